@@ -147,7 +147,7 @@ export class ShardGroup implements WatchedShards {
 
   /** As {@link write}, for a batch. One that concerns a single shard costs what it costs there. */
   async commit(batch: ShardedBatch, durability: Durability | undefined): Promise<Commit> {
-    const { commands, conditions = [], ranges = [], atomic } = batch;
+    const { commands, conditions = [], ranges = [], atomic, freesRoom } = batch;
     const noted = this.#names.note(this.shards.at(0), batch);
     if (noted !== undefined) await noted;
     const keys: readonly PlacedKey[] = [...commands, ...conditions];
@@ -160,7 +160,8 @@ export class ShardGroup implements WatchedShards {
     const before = this.positions;
     if (concerned.length === 1 && ranges.length === 0 && !layout.isMoving) {
       const shard = concerned[0]!;
-      const call = (): Promise<Commit> => shard.store.commit(commands, { atomic, conditions, durability });
+      const call = (): Promise<Commit> =>
+        shard.store.commit(commands, { atomic, conditions, durability, freesRoom });
       const commit = await this.shards.write(shard, call, leave);
       return { ...commit, sequence: textBehind(before, [[shard.index, commit.sequence]]) };
     }

@@ -38,6 +38,7 @@ import {
   saveLayout,
   type OpenShard,
 } from './open-shards.ts';
+import { keyHash } from './placement/key-hash.ts';
 import { LayoutBoard } from './placement/layout-board.ts';
 import { SHARDS_MAX, type Layout } from './placement/layout.ts';
 import { moveAll } from './resize/resize.ts';
@@ -166,6 +167,30 @@ export class ShardedStore extends ShardedReads {
       return new ShardedSnapshot(views, layout);
     };
     return runAtOnce(group.still((layout) => wait(take(layout))));
+  }
+
+  /** The stores that it is made of, by index. For packages above it: a write past the sharded store may be lost. */
+  get shards(): readonly KvStore[] {
+    const { width } = this.#group.layout;
+    return this.#group.shards.all.slice(0, width).map(({ store }) => store);
+  }
+
+  /**
+   * The shards, or those that may have `key`. Reading each before the next one is taken misses no key that a resize moves
+   * meanwhile: shards that keys leave come first, and all come again if a resize has begun or ended.
+   */
+  *shardsToRead(key?: Uint8Array): Generator<KvStore, void, undefined> {
+    const group = this.#group;
+    const hash = key && keyHash(key);
+    for (let layout: Layout | undefined; layout !== group.layout;) {
+      this.requireOpen();
+      layout = group.layout;
+      const shards =
+        hash === undefined
+          ? group.inReadingOrder(layout)
+          : [layout.source(hash), layout.target(hash)].map((index) => group.shards.at(index));
+      for (const { store } of new Set(shards)) yield store;
+    }
   }
 
   /** The number of shards; while it changes, the new one. */

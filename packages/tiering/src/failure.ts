@@ -17,3 +17,7 @@ export type TieringCode =
 export function tieringFailure(code: TieringCode, what: string, cause?: unknown): CodedError<TieringCode> {
   return new CodedError(code, what, { cause });
 }
+
+export function tierClosed(): Error {
+  return tieringFailure('TIERING_CLOSED', 'the tier is closed');
+}

@@ -5,7 +5,7 @@
  */
 import { heldPlaces, valuesOutside } from './held-values.ts';
 import { bytesInObject } from './object-format.ts';
-import { Mover } from './mover.ts';
+import { moveValues } from './mover.ts';
 import type { ObjectRecord } from './records.ts';
 import type { TierParts } from './tier-parts.ts';
 
@@ -39,8 +39,9 @@ export async function collectGarbage(parts: TierParts): Promise<GarbageReport> {
       bytesRemoved += record.bytes;
     }
   }
-  if (sparse.size > 0)
-    await new Mover(parts).move(valuesOutside(parts, ({ objectId }) => sparse.has(objectId)));
+  if (sparse.size > 0) {
+    await moveValues(parts, (holder) => valuesOutside(parts, holder, ({ objectId }) => sparse.has(objectId)));
+  }
   return { objectsRemoved, bytesRemoved, objectsEmptied: sparse.size };
 }
 

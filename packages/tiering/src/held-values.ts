@@ -1,6 +1,7 @@
-/** What a store holds of its entries, and the values behind the places, in the order of the keys. */
+/** What an engine holds of the entries of a store, and the values behind the places, in the order of the keys. */
 import type { EntryHead, SingleNodeEngine } from '@htkv/engine';
 
+import { holdersOf, type Holder } from './holders.ts';
 import type { MovingValue } from './packed-object.ts';
 import { decodePlace, type Place } from './place.ts';
 import { Slices } from './slices.ts';
@@ -23,16 +24,16 @@ export async function keysInOrder(engine: SingleNodeEngine): Promise<void> {
   for await (const _ of engine.keys({ limit: 1 })) return;
 }
 
-/** What is known of all entries without their values. The event loop runs in between. */
-export async function* headGroups({
-  engine,
-  requireOpen,
-}: TierParts): AsyncGenerator<readonly (readonly [key: Uint8Array, head: EntryHead])[], void, undefined> {
+/** What is known of a holder's entries without their values, by their keys in the engine. The event loop runs in between. */
+export async function* headGroups(
+  { requireOpen }: TierParts,
+  { engine, prefix }: Holder,
+): AsyncGenerator<readonly (readonly [key: Uint8Array, head: EntryHead])[], void, undefined> {
   const slices = new Slices();
   await keysInOrder(engine);
   for (let last: Uint8Array | undefined; ;) {
     requireOpen();
-    const group = engine.heads({ gt: last, limit: ENTRIES_PER_GROUP }).toArray();
+    const group = engine.heads({ prefix, gt: last, limit: ENTRIES_PER_GROUP }).toArray();
     if (group.length > 0) yield group;
     if (group.length < ENTRIES_PER_GROUP) return;
     last = group.at(-1)![0];
@@ -40,10 +41,15 @@ export async function* headGroups({
   }
 }
 
+/** The places of all values that lie outside. That of a key which moves to another shard may come twice. */
 export async function* heldPlaces(parts: TierParts): AsyncGenerator<HeldPlace, void, undefined> {
-  for await (const group of headGroups(parts)) {
+  for (const holder of holdersOf(parts.store)) yield* placesIn(parts, holder);
+}
+
+async function* placesIn(parts: TierParts, holder: Holder): AsyncGenerator<HeldPlace, void, undefined> {
+  for await (const group of headGroups(parts, holder)) {
     for (const [key, { outside }] of group) {
-      const entry = outside === true ? parts.engine.getHeld(key) : undefined;
+      const entry = outside === true ? holder.engine.getHeld(key) : undefined;
       if (entry?.outside !== true) continue;
       yield { key, version: entry.version, place: decodePlace(entry.value) };
     }
@@ -75,11 +81,12 @@ export class FetchedValue implements MovingValue {
 /** The values behind the places for which `isWanted` is true, in groups. */
 export async function* valuesOutside(
   parts: TierParts,
+  holder: Holder,
   isWanted: (place: Place) => boolean,
 ): AsyncGenerator<FetchedValue[], void, undefined> {
   let held: HeldPlace[] = [];
   let bytes = 0;
-  for await (const each of heldPlaces(parts)) {
+  for await (const each of placesIn(parts, holder)) {
     if (!isWanted(each.place)) continue;
     held.push(each);
     bytes += each.place.valueBytes;

@@ -1,36 +1,40 @@
 /** Chooses the values that move to the object store: by age, and by the room that the store takes on disk. */
 import type { EntryHead } from '@htkv/engine';
-import { startsWith, utf8 } from '@htkv/state';
+import { joinBytes, startsWith, utf8 } from '@htkv/state';
 
 import { headGroups } from './held-values.ts';
-import { Mover, type MoveReport } from './mover.ts';
+import { enginesOf, holdersOf, type Holder } from './holders.ts';
+import { moveValues, type MoveReport } from './mover.ts';
 import type { MovingValue } from './packed-object.ts';
-import type { ReadAges } from './read-ages.ts';
+import type { EngineReads } from './read-ages.ts';
 import type { TierParts } from './tier-parts.ts';
 
 /** Share of the limit that is in use when values stop to move for want of room. */
 const LOW_WATER = 0.8;
 
 /** Moves all values that are at least `ageMs` old. */
-export async function migrate(parts: TierParts, reads: ReadAges, ageMs: number): Promise<MoveReport> {
-  return new Mover(parts).move(valuesFrom(parts, reads, ageMs));
+export async function migrate(parts: TierParts, ageMs: number): Promise<MoveReport> {
+  return moveValues(parts, (holder) => valuesFrom(parts, holder, ageMs));
 }
 
 /**
  * The age from which on values have to move so that the store has room again; undefined if it has enough. A full device has
  * no more than the store takes now.
  */
-export async function ageToFreeRoom(parts: TierParts, reads: ReadAges): Promise<number | undefined> {
-  const { logBytes, valueBytes, readOnlyReason } = parts.engine.stats();
-  const taken = logBytes + valueBytes;
+export async function ageToFreeRoom(parts: TierParts): Promise<number | undefined> {
+  const stats = enginesOf(parts.store).map((engine) => engine.stats());
+  const taken = stats.reduce((sum, { logBytes, valueBytes }) => sum + logBytes + valueBytes, 0);
+  const isFull = stats.some(({ readOnlyReason }) => readOnlyReason === 'noSpace');
   const { diskBytesMax } = parts.settings;
-  if (taken <= diskBytesMax && readOnlyReason !== 'noSpace') return undefined;
+  if (taken <= diskBytesMax && !isFull) return undefined;
   const ages = new AgeSizes();
-  for await (const group of headGroups(parts)) {
-    const ageOf = agesNow(parts, reads);
-    for (const [key, head] of group) {
-      const age = ageOf(key, head);
-      if (age !== undefined) ages.add(age, head.valueBytes);
+  for (const holder of holdersOf(parts.store)) {
+    for await (const group of headGroups(parts, holder)) {
+      const ageOf = agesNow(parts, holder);
+      for (const [key, head] of group) {
+        const age = ageOf(key, head);
+        if (age !== undefined) ages.add(age, head.valueBytes);
+      }
     }
   }
   return ages.ageWith(taken - LOW_WATER * Math.min(taken, diskBytesMax));
@@ -38,12 +42,12 @@ export async function ageToFreeRoom(parts: TierParts, reads: ReadAges): Promise<
 
 /** A value in the engine. */
 class LocalValue implements MovingValue {
-  readonly #reads: ReadAges;
+  readonly #reads: EngineReads;
   readonly key: Uint8Array;
   readonly version: number;
   readonly valueBytes: number;
 
-  constructor(reads: ReadAges, key: Uint8Array, { version, valueBytes }: EntryHead) {
+  constructor(reads: EngineReads, key: Uint8Array, { version, valueBytes }: EntryHead) {
     this.#reads = reads;
     this.key = key;
     this.version = version;
@@ -57,11 +61,12 @@ class LocalValue implements MovingValue {
 
 async function* valuesFrom(
   parts: TierParts,
-  reads: ReadAges,
+  holder: Holder,
   ageMs: number,
 ): AsyncGenerator<Iterable<MovingValue>, void, undefined> {
-  for await (const group of headGroups(parts)) {
-    const ageOf = agesNow(parts, reads);
+  const reads = parts.reads.of(holder.engine);
+  for await (const group of headGroups(parts, holder)) {
+    const ageOf = agesNow(parts, holder);
     const old: MovingValue[] = [];
     for (const [key, head] of group) {
       if ((ageOf(key, head) ?? -1) >= ageMs) old.push(new LocalValue(reads, key, head));
@@ -72,17 +77,18 @@ async function* valuesFrom(
 
 /** How long ago an entry was written or read, in milliseconds; undefined if its value stays here. */
 function agesNow(
-  { settings, now }: TierParts,
-  reads: ReadAges,
+  { settings, now, reads: allReads }: TierParts,
+  { engine, prefix }: Holder,
 ): (key: Uint8Array, head: EntryHead) => number | undefined {
-  const kept = settings.keep.map((prefix) => utf8(prefix));
+  const kept = settings.keep.map((each) => joinBytes(prefix, utf8(each)));
+  const reads = allReads.of(engine);
   const time = now();
   reads.advance();
   return (key, { outside, valueBytes, timestamp, expiresAt }) => {
     if (outside === true || valueBytes < settings.valueBytesMin) return undefined;
     // It is gone before it would have been worth the way.
     if (expiresAt !== undefined && expiresAt - time < settings.migrationAgeMs) return undefined;
-    if (kept.some((prefix) => startsWith(key, prefix))) return undefined;
+    if (kept.some((each) => startsWith(key, each))) return undefined;
     return Math.max(0, Math.min(time - timestamp, reads.ageOf(key)));
   };
 }

@@ -10,9 +10,11 @@
  * and in the object, which is only garbage there. So no value is ever without a home, and no place without its value.
  */
 import { randomBytes } from 'node:crypto';
+import type { SingleNodeEngine } from '@htkv/engine';
 import { equalBytes, type SetCommand } from '@htkv/state';
 
 import { tieringFailure } from './failure.ts';
+import { holdersOf, type Holder } from './holders.ts';
 import { TRAILER_BYTES } from './object-format.ts';
 import { PackedObject, type MovingValue } from './packed-object.ts';
 import { encodePlace } from './place.ts';
@@ -31,8 +33,35 @@ const VALUES_PER_BATCH = 256;
 /** Objects that are packed or uploaded at a time. */
 const UPLOADS_MAX = 2;
 
-export class Mover {
+/** Values in groups, by their keys in the engine. */
+export type ValueSource = AsyncIterable<Iterable<MovingValue>>;
+
+export const NOTHING_MOVED: MoveReport = { values: 0, bytes: 0, objects: 0 };
+
+export function sumOfMoves(one: MoveReport, other: MoveReport): MoveReport {
+  return {
+    values: one.values + other.values,
+    bytes: one.bytes + other.bytes,
+    objects: one.objects + other.objects,
+  };
+}
+
+/** Moves the values that `choose` names of each holder. Rejects with what an upload rejects with, once all have ended. */
+export async function moveValues(
+  parts: TierParts,
+  choose: (holder: Holder) => ValueSource,
+): Promise<MoveReport> {
+  let moved = NOTHING_MOVED;
+  for (const holder of holdersOf(parts.store)) {
+    moved = sumOfMoves(moved, await new Mover(parts, holder.engine).move(choose(holder)));
+  }
+  return moved;
+}
+
+/** Moves values of one engine: versions of different engines cannot be compared. */
+class Mover {
   readonly #parts: TierParts;
+  readonly #engine: SingleNodeEngine;
   readonly #slices = new Slices();
   /** Resolves when the object that is being packed is complete. Values are only replaced then, so that uploads go on. */
   #packing = Promise.withResolvers<void>();
@@ -40,15 +69,13 @@ export class Mover {
   #bytes = 0;
   #objects = 0;
 
-  constructor(parts: TierParts) {
+  constructor(parts: TierParts, engine: SingleNodeEngine) {
     this.#parts = parts;
+    this.#engine = engine;
   }
 
-  /**
-   * Packs the values, which come in groups, in their order, and moves them. Rejects with what an upload rejects with, once all
-   * have ended.
-   */
-  async move(source: AsyncIterable<Iterable<MovingValue>>): Promise<MoveReport> {
+  /** Packs the values in their order, and moves them. */
+  async move(source: ValueSource): Promise<MoveReport> {
     const uploads = new Set<Promise<void>>();
     let failure: Error | undefined;
     const begin = async (packed: PackedObject): Promise<void> => {
@@ -108,12 +135,14 @@ export class Mover {
     requireOpen();
     await records.set(objectId, { ...record, state: 'there', since: now() });
     this.#objects += 1;
+    // Records may lie in another shard. A write is durable before its value leaves, or a crash could take it from watches.
+    await this.#engine.durable(this.#engine.latestSequence());
     await this.#packing.promise;
     await this.#replaceValues(packed);
   }
 
   async #replaceValues(packed: PackedObject): Promise<void> {
-    const { engine, onStep, requireOpen } = this.#parts;
+    const { onStep, requireOpen } = this.#parts;
     for (const group of packed.groups(VALUES_PER_BATCH)) {
       requireOpen();
       onStep('before values are replaced');
@@ -121,7 +150,7 @@ export class Mover {
         const value = encodePlace(packed.placeOf(entry));
         return { type: 'set', key: entry.key, value, ifVersion: entry.version, move: 'outside' };
       });
-      engine.submitBatchSync(commands).forEach((outcome, index) => {
+      this.#engine.submitBatchSync(commands).forEach((outcome, index) => {
         if (outcome !== 'applied') return;
         this.#values += 1;
         this.#bytes += group[index]!.valueBytes;

@@ -7,6 +7,7 @@ import { randomUUID } from 'node:crypto';
 import { errorCode } from '@htkv/state';
 
 import { tieringFailure } from './failure.ts';
+import { enginesOf } from './holders.ts';
 import type { TierParts } from './tier-parts.ts';
 
 const MARKER = 'owner';
@@ -28,7 +29,8 @@ export async function claimPrefix(parts: TierParts): Promise<void> {
 }
 
 /** Ends with a hash that another store has for it, so that a store which was filled from this one gets another name. */
-async function nameOf({ engine, records }: TierParts): Promise<string> {
+async function nameOf({ store, records }: TierParts): Promise<string> {
+  const engine = enginesOf(store)[0]!;
   const known = await records.owner();
   const [id = ''] = known?.split(' ') ?? [];
   if (known !== undefined && known === `${id} ${engine.hashOf(id)}`) return known;

@@ -5,16 +5,61 @@
  */
 import type { ReadMarks, SingleNodeEngine } from '@htkv/engine';
 
+import { tierClosed } from './failure.ts';
+
 const STAMPS = 255;
 /** Stamps in the migration age. */
 const STEPS = 8;
 const STEP_MS_MIN = 1_000;
 
+/** An engine has one set of marks, so the tiers over its parts share one clock for them: that of the first. */
+const shared = new WeakMap<SingleNodeEngine, { readonly reads: EngineReads; tiers: number }>();
+
+/** The reads of all engines below a tier. */
 export class ReadAges {
+  readonly #migrationAgeMs: number;
+  readonly #now: () => number;
+  readonly #engines = new Set<SingleNodeEngine>();
+  #isClosed = false;
+
+  constructor(migrationAgeMs: number, now: () => number) {
+    this.#migrationAgeMs = migrationAgeMs;
+    this.#now = now;
+  }
+
+  /** Reads are noted from the first call for an engine on. */
+  of(engine: SingleNodeEngine): EngineReads {
+    if (this.#isClosed) throw tierClosed();
+    const use = shared.get(engine) ?? {
+      reads: new EngineReads(engine, this.#migrationAgeMs, this.#now),
+      tiers: 0,
+    };
+    if (this.#engines.has(engine)) return use.reads;
+    this.#engines.add(engine);
+    use.tiers += 1;
+    shared.set(engine, use);
+    return use.reads;
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    for (const engine of this.#engines) {
+      const use = shared.get(engine)!;
+      use.tiers -= 1;
+      if (use.tiers > 0) continue;
+      use.reads.close();
+      shared.delete(engine);
+    }
+  }
+}
+
+export class EngineReads {
   readonly #engine: SingleNodeEngine;
   readonly #marks: ReadMarks;
   readonly #stepMs: number;
   readonly #now: () => number;
+  /** Whether no tier of another thread had begun to note reads. */
+  readonly #isFirst: boolean;
   #steps: number;
   readonly #timer: NodeJS.Timeout;
 
@@ -25,14 +70,15 @@ export class ReadAges {
     this.#now = now;
     this.#steps = this.#stepsNow();
     // Without a stamp there was no tier that has kept the marks up to date.
-    if (this.#marks.stamp === 0) this.#marks.forget();
+    this.#isFirst = this.#marks.stamp === 0;
+    if (this.#isFirst) this.#marks.forget();
     this.#marks.stamp = stampOf(this.#steps);
     this.#timer = setInterval(() => this.advance(), this.#stepMs).unref();
   }
 
   close(): void {
     clearInterval(this.#timer);
-    this.#marks.stamp = 0;
+    if (this.#isFirst) this.#marks.stamp = 0;
   }
 
   /** Gives reads from now on the stamp of this time. The reads that have it are the oldest of all. */

@@ -11,6 +11,7 @@
 import type { KvStore, SingleInput } from '@htkv/engine';
 
 import { tieringFailure } from './failure.ts';
+import { enginesOf } from './holders.ts';
 
 export interface ObjectRecord {
   readonly state: 'writing' | 'there' | 'garbage';
@@ -23,24 +24,29 @@ export interface ObjectRecord {
 
 const OBJECTS = 'object/';
 const OWNER = 'owner';
-const SETTLED = 'settled';
+/** Each engine has this record for itself, under a name of its own: writing it makes the engine sync. */
+const SYNC = 'tiering/sync';
+const SETTLED = { type: 'set', key: 'settled', value: '' } as const;
 const text = new TextDecoder();
 
 export class Records {
+  readonly #below: KvStore;
   readonly #store: KvStore;
 
-  /** `store` holds nothing else. */
-  constructor(store: KvStore) {
-    this.#store = store;
+  /** `below` is the store below the tier. */
+  constructor(below: KvStore) {
+    this.#below = below;
+    this.#store = below.system('tiering');
   }
 
   async set(objectId: string, record: ObjectRecord): Promise<void> {
-    await this.#write({ type: 'set', key: `${OBJECTS}${objectId}`, value: JSON.stringify(record) });
+    await write(this.#store, { type: 'set', key: `${OBJECTS}${objectId}`, value: JSON.stringify(record) });
   }
 
   /** Resolves when everything that was written before is on disk: moves too, which have no place in the commit order. */
   async settle(): Promise<void> {
-    await this.#write({ type: 'set', key: SETTLED, value: '' });
+    const engines = enginesOf(this.#below);
+    await Promise.all(engines.map((engine) => write(engine.system(SYNC), SETTLED)));
   }
 
   async remove(objectId: string): Promise<void> {
@@ -63,12 +69,12 @@ export class Records {
   }
 
   async setOwner(name: string): Promise<void> {
-    await this.#write({ type: 'set', key: OWNER, value: name });
+    await write(this.#store, { type: 'set', key: OWNER, value: name });
   }
+}
 
-  async #write(command: SingleInput): Promise<void> {
-    await this.#store.commit([command], { durability: 'disk', freesRoom: true });
-  }
+async function write(store: KvStore, command: SingleInput): Promise<void> {
+  await store.commit([command], { durability: 'disk', freesRoom: true });
 }
 
 function recordFrom(value: Uint8Array): ObjectRecord {

@@ -7,11 +7,11 @@ import { errorCode, type SetCommand } from '@htkv/state';
 
 import { collectGarbage, type GarbageReport } from './garbage.ts';
 import { heldPlaces, valuesOutside } from './held-values.ts';
+import { enginesOf, holdersOf, type Holder } from './holders.ts';
 import { ageToFreeRoom, migrate } from './migration.ts';
-import type { MoveReport } from './mover.ts';
+import { NOTHING_MOVED, sumOfMoves, type MoveReport } from './mover.ts';
 import { readObject } from './object-format.ts';
 import { claimPrefix } from './owner.ts';
-import type { ReadAges } from './read-ages.ts';
 import { Slices } from './slices.ts';
 import type { TierParts } from './tier-parts.ts';
 
@@ -41,18 +41,16 @@ const DAMAGES: ReadonlySet<string | undefined> = new Set(['TIERING_OBJECT_MISSIN
 
 export class TierJobs {
   readonly #parts: TierParts;
-  readonly #reads: ReadAges;
   readonly #ended = new AbortController();
   #last: Promise<unknown> = Promise.resolve();
   #isOwner = false;
-  #moved: MoveReport = { values: 0, bytes: 0, objects: 0 };
+  #moved: MoveReport = NOTHING_MOVED;
   #failure: unknown;
   /** Values that came back because they were read. */
   returned = 0;
 
-  constructor(parts: TierParts, reads: ReadAges) {
+  constructor(parts: TierParts) {
     this.#parts = parts;
-    this.#reads = reads;
     if (parts.settings.intervalMs > 0) void this.#runPeriodically();
   }
 
@@ -63,13 +61,13 @@ export class TierJobs {
   migrate(ageMs?: number): Promise<MoveReport> {
     return this.#next(async () => {
       await this.#claim();
-      let moved = await migrate(this.#parts, this.#reads, ageMs ?? this.#parts.settings.migrationAgeMs);
-      const age = await ageToFreeRoom(this.#parts, this.#reads);
+      let moved = await migrate(this.#parts, ageMs ?? this.#parts.settings.migrationAgeMs);
+      const age = await ageToFreeRoom(this.#parts);
       if (age !== undefined) {
-        moved = sum(moved, await migrate(this.#parts, this.#reads, age));
-        await this.#parts.engine.runCompactionNow();
+        moved = sumOfMoves(moved, await migrate(this.#parts, age));
+        for (const engine of enginesOf(this.#parts.store)) await engine.runCompactionNow();
       }
-      this.#moved = sum(this.#moved, moved);
+      this.#moved = sumOfMoves(this.#moved, moved);
       return moved;
     });
   }
@@ -93,16 +91,8 @@ export class TierJobs {
    */
   fetchAll(): Promise<number> {
     return this.#next(async () => {
-      const { engine } = this.#parts;
-      const slices = new Slices();
       let count = 0;
-      for await (const group of valuesOutside(this.#parts, () => true)) {
-        for (const { key, version, value } of group) {
-          const command: SetCommand = { type: 'set', key, value, ifVersion: version, move: 'inside' };
-          if (engine.submitSync(command) === 'applied') count += 1;
-          if (slices.isOver) await slices.pause();
-        }
-      }
+      for (const holder of holdersOf(this.#parts.store)) count += await this.#fetchInto(holder);
       await this.#parts.records.settle();
       return count;
     });
@@ -181,6 +171,19 @@ export class TierJobs {
     await this.#last;
   }
 
+  async #fetchInto(holder: Holder): Promise<number> {
+    const slices = new Slices();
+    let count = 0;
+    for await (const group of valuesOutside(this.#parts, holder, () => true)) {
+      for (const { key, version, value } of group) {
+        const command: SetCommand = { type: 'set', key, value, ifVersion: version, move: 'inside' };
+        if (holder.engine.submitSync(command) === 'applied') count += 1;
+        if (slices.isOver) await slices.pause();
+      }
+    }
+    return count;
+  }
+
   /** Runs jobs one after the other. */
   #next<Result>(job: () => Promise<Result>): Promise<Result> {
     const done = this.#last.then(() => {
@@ -212,12 +215,4 @@ export class TierJobs {
       }
     }
   }
-}
-
-function sum(one: MoveReport, other: MoveReport): MoveReport {
-  return {
-    values: one.values + other.values,
-    bytes: one.bytes + other.bytes,
-    objects: one.objects + other.objects,
-  };
 }

@@ -1,14 +1,17 @@
 /** What the jobs of a tier share. */
-import type { SingleNodeEngine } from '@htkv/engine';
+import type { KvStore } from '@htkv/engine';
 
 import type { ColdValues } from './cold-values.ts';
 import type { ObjectStore } from './objects/object-store.ts';
 import type { CheckedSettings } from './options.ts';
+import type { ReadAges } from './read-ages.ts';
 import type { Records } from './records.ts';
 import type { SpareMemory } from './spare-memory.ts';
 
 export interface TierParts {
-  readonly engine: SingleNodeEngine;
+  /** The store below the tier. */
+  readonly store: KvStore;
+  readonly reads: ReadAges;
   readonly objects: ObjectStore;
   readonly records: Records;
   readonly values: ColdValues;

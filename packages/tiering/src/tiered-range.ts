@@ -18,8 +18,8 @@ const GROUPS_AHEAD = 2;
 export type HeldEntry = readonly [key: Uint8Array, entry: Entry];
 
 export interface RangeParts {
-  /** The entries with places for values that lie outside, in their order. */
-  held(): Iterable<HeldEntry>;
+  /** The entries with places for values that lie outside, in their order, in runs that are read without waiting. */
+  held(): Iterable<Iterable<HeldEntry>> | AsyncIterable<Iterable<HeldEntry>>;
   /** Lets the event loop run until all keys are in order. */
   ready(): Promise<void>;
   /** Puts values in the place of places; undefined for a key that is gone. */
@@ -49,7 +49,7 @@ export class TieredRange<Item> implements StoreRange<Item> {
     const ahead: Promise<Item[]>[] = [];
     const slices = new Slices();
     await this.#parts.ready();
-    for (const group of this.#groups()) {
+    for await (const group of this.#groups()) {
       const items = this.#itemsOf(group);
       // A failure is thrown when the iteration reaches this group.
       items.catch(() => undefined);
@@ -70,19 +70,21 @@ export class TieredRange<Item> implements StoreRange<Item> {
     return items;
   }
 
-  *#groups(): Generator<HeldEntry[], void, undefined> {
+  async *#groups(): AsyncGenerator<HeldEntry[], void, undefined> {
     let group: HeldEntry[] = [];
     let bytes = 0;
     let most = ENTRIES_FIRST;
-    for (const each of this.#parts.held()) {
-      group.push(each);
-      const { value, outside } = each[1];
-      bytes += outside === true ? valueBytesOf(value) : value.length;
-      if (group.length < most && bytes < BYTES_PER_GROUP) continue;
-      yield group;
-      group = [];
-      bytes = 0;
-      most = Math.min(ENTRIES_PER_GROUP, most * 4);
+    for await (const run of this.#parts.held()) {
+      for (const each of run) {
+        group.push(each);
+        const { value, outside } = each[1];
+        bytes += outside === true ? valueBytesOf(value) : value.length;
+        if (group.length < most && bytes < BYTES_PER_GROUP) continue;
+        yield group;
+        group = [];
+        bytes = 0;
+        most = Math.min(ENTRIES_PER_GROUP, most * 4);
+      }
     }
     if (group.length > 0) yield group;
   }

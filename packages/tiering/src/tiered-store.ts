@@ -1,6 +1,6 @@
 /**
- * A store whose values live in an object store if they were not used for a while. Keys stay in the engine, with version,
- * timestamp and deadline: conditions, ranges of keys, writes, deletes and watching are the engine's own, and never wait for
+ * A store whose values live in an object store if they were not used for a while. Keys stay in the store below, with version,
+ * timestamp and deadline: conditions, ranges of keys, writes, deletes and watching are that store's own, and never wait for
  * the network. Only a read of a value that lies outside does.
  */
 import {
@@ -19,7 +19,6 @@ import {
   type PutOptions,
   type RangeOptions,
   type SingleInput,
-  type SingleNodeEngine,
   type StoreRange,
   type StoreSupport,
   type StoreWatch,
@@ -29,7 +28,8 @@ import { allKeyBytes, keyBytes } from '@htkv/engine/store';
 
 import { ColdValues } from './cold-values.ts';
 import { keysInOrder } from './held-values.ts';
-import { tieringFailure } from './failure.ts';
+import { tierClosed } from './failure.ts';
+import { enginesOf, findHeld, heldRange, type Held } from './holders.ts';
 import { openS3 } from './objects/s3-objects.ts';
 import { checkSettings, type TieringOptions } from './options.ts';
 import { decodePlace } from './place.ts';
@@ -47,8 +47,7 @@ const ATTEMPTS_MAX = 10;
 
 export class TieredStore extends BaseStore {
   readonly #parts: TierParts;
-  readonly #engine: SingleNodeEngine;
-  readonly #reads: ReadAges;
+  readonly #store: KvStore;
   /** What moves values: by itself now and then, and when it is told to. */
   readonly tier: TierJobs;
   /** Ends all requests. */
@@ -60,30 +59,34 @@ export class TieredStore extends BaseStore {
     super();
     this.#ended = ended;
     this.#parts = { ...made, requireOpen: () => this.#requireOpen() };
-    this.#engine = made.engine;
-    this.#reads = new ReadAges(made.engine, made.settings.migrationAgeMs, made.now);
-    this.tier = new TierJobs(this.#parts, this.#reads);
+    this.#store = made.store;
+    for (const engine of enginesOf(made.store)) made.reads.of(engine);
+    this.tier = new TierJobs(this.#parts);
   }
 
   /**
-   * A tier below an open engine, which stays the caller's. Makes no request: an object store that cannot be reached only
-   * fails what needs it. Rejects with a `TypeError` or `RangeError`, and with `TIERING_CLIENT_MISSING`.
+   * A tier for an open engine, a part of one, or shards of these, which stay the caller's. Makes no request: an object store
+   * that cannot be reached only fails what needs it. Rejects with a `TypeError` or `RangeError`, and with `TIERING_CLIENT_MISSING`.
    */
-  static async open(engine: SingleNodeEngine, options: TieringOptions): Promise<TieredStore> {
+  static async open(store: KvStore, options: TieringOptions): Promise<TieredStore> {
+    // Throws if it is another kind of store.
+    enginesOf(store);
     const settings = checkSettings(options);
     const objects = 'objects' in options ? options.objects : await openS3(options);
     const ended = new AbortController();
     const within = (milliseconds: number): AbortSignal =>
       AbortSignal.any([AbortSignal.timeout(milliseconds), ended.signal]);
     const spare = new SpareMemory();
+    const now = options.now ?? Date.now;
     const made = {
-      engine,
+      store,
+      reads: new ReadAges(settings.migrationAgeMs, now),
       objects,
-      records: new Records(engine.system('tiering')),
+      records: new Records(store),
       values: new ColdValues(objects, settings.cacheBytes, spare, () => within(settings.readTimeoutMs)),
       spare,
       settings,
-      now: options.now ?? Date.now,
+      now,
       onStep: options.onStep ?? ((): void => undefined),
       within,
     };
@@ -91,13 +94,13 @@ export class TieredStore extends BaseStore {
   }
 
   get supports(): StoreSupport {
-    return { ...this.#engine.supports, synchronous: false };
+    return { ...this.#store.supports, synchronous: false };
   }
 
   override get(key: BytesLike): Awaitable<Uint8Array | undefined> {
     this.#requireOpen();
     try {
-      return this.#engine.get(key);
+      return this.#store.get(key);
     } catch {
       const entry = this.#heldEntry(key);
       return entry instanceof Promise ? entry.then((found) => found?.value) : entry?.value;
@@ -107,7 +110,7 @@ export class TieredStore extends BaseStore {
   getEntry(key: BytesLike): Awaitable<Entry | undefined> {
     this.#requireOpen();
     try {
-      return this.#engine.getEntry(key);
+      return this.#store.getEntry(key);
     } catch {
       return this.#heldEntry(key);
     }
@@ -117,22 +120,22 @@ export class TieredStore extends BaseStore {
     this.#requireOpen();
     const all = allKeyBytes(keys);
     try {
-      return this.#engine.getMany(all);
+      return await this.#store.getMany(all);
     } catch {
       // Some lie outside, or this throws again.
     }
-    const held = all.map((key): [Uint8Array, Entry | undefined] => [key, this.#engine.getHeld(key)]);
+    const held = all.map((key): [Uint8Array, Entry | undefined] => [key, findHeld(this.#store, key)?.entry]);
     return (await this.#valuesOf(held)).map((entry) => entry?.value);
   }
 
-  override has(key: BytesLike): boolean {
+  override has(key: BytesLike): Awaitable<boolean> {
     this.#requireOpen();
-    return this.#engine.has(key);
+    return this.#store.has(key);
   }
 
   override async hasMany(keys: Iterable<BytesLike>): Promise<boolean[]> {
     this.#requireOpen();
-    return this.#engine.hasMany(keys);
+    return this.#store.hasMany(keys);
   }
 
   fullEntries(range?: RangeOptions): StoreRange<Item> {
@@ -149,50 +152,50 @@ export class TieredStore extends BaseStore {
 
   override keys(range?: RangeOptions): StoreRange<Uint8Array> {
     this.#requireOpen();
-    return this.#engine.keys(range);
+    return this.#store.keys(range);
   }
 
   override versions(range?: RangeOptions): StoreRange<[key: Uint8Array, version: number]> {
     this.#requireOpen();
-    return this.#engine.versions(range);
+    return this.#store.versions(range);
   }
 
   override async count(range?: RangeOptions): Promise<number> {
     this.#requireOpen();
-    return this.#engine.count(range);
+    return this.#store.count(range);
   }
 
   async commit(commands: readonly SingleInput[], options?: CommitOptions): Promise<Commit> {
     this.#requireOpen();
-    return this.#engine.commit(commands, options);
+    return this.#store.commit(commands, options);
   }
 
   override async put(key: BytesLike, value: BytesLike, options?: PutOptions): Promise<ApplyOutcome> {
     this.#requireOpen();
-    return this.#engine.put(key, value, options);
+    return this.#store.put(key, value, options);
   }
 
   override async delete(key: BytesLike, options?: DeleteOptions): Promise<ApplyOutcome> {
     this.#requireOpen();
-    return this.#engine.delete(key, options);
+    return this.#store.delete(key, options);
   }
 
   override async clear(range?: RangeOptions, options?: DurabilityOption): Promise<number> {
     this.#requireOpen();
-    return this.#engine.clear(range, options);
+    return this.#store.clear(range, options);
   }
 
   watch(options?: WatchOptions<Position>): StoreWatch {
     this.#requireOpen();
-    return this.#engine.watch(options as WatchOptions);
+    return this.#store.watch(options);
   }
 
   override system(name: string): KvStore {
     this.#requireOpen();
-    return this.#engine.system(name);
+    return this.#store.system(name);
   }
 
-  /** Ends the tier after the step that it is at. The engine stays open. Every call resolves when that is done. */
+  /** Ends the tier after the step that it is at. The store below stays open. Every call resolves when that is done. */
   close(): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;
@@ -201,7 +204,7 @@ export class TieredStore extends BaseStore {
   async #close(): Promise<void> {
     this.#isClosed = true;
     this.#ended.abort();
-    this.#reads.close();
+    this.#parts.reads.close();
     await this.tier.close();
     this.#parts.objects.close();
   }
@@ -211,41 +214,47 @@ export class TieredStore extends BaseStore {
     toItem: (key: Uint8Array, entry: Entry) => Each,
   ): StoreRange<Each> {
     this.#requireOpen();
-    const held = this.#engine.heldEntries(range);
+    const held = heldRange(this.#store, range);
+    const keys = this.#store.keys(range);
     const parts = {
-      held: () => held,
-      ready: () => keysInOrder(this.#engine),
+      held: () => (held === undefined ? this.#heldOf(keys) : [held]),
+      ready: async () => {
+        for (const engine of enginesOf(this.#store)) await keysInOrder(engine);
+      },
       resolve: (entries: readonly HeldEntry[]) => this.#valuesOf(entries),
     };
     return new TieredRange(parts, toItem);
   }
 
-  /** What the engine would not give, since the value lies outside; else this throws again. */
+  /** The entries of keys that lie in several engines. */
+  async *#heldOf(keys: StoreRange<Uint8Array>): AsyncGenerator<HeldEntry[], void, undefined> {
+    for await (const key of keys) {
+      const held = findHeld(this.#store, key);
+      if (held !== undefined) yield [[key, held.entry]];
+    }
+  }
+
+  /** What the store would not give, since the value lies outside; else this throws again. */
   #heldEntry(key: BytesLike): Awaitable<Entry | undefined> {
-    const held = this.#engine.getHeld(key);
-    return held?.outside === true ? this.#coldEntry(keyBytes(key), held) : held;
+    const bytes = keyBytes(key);
+    const held = findHeld(this.#store, bytes);
+    return held?.entry.outside === true ? this.#coldEntry(bytes, held) : held?.entry;
   }
 
   /** Reads a value that lies outside, and returns it to the engine if that is due. */
-  async #coldEntry(key: Uint8Array, held: Entry): Promise<Entry | undefined> {
-    const wasRead = this.#reads.note(key);
-    const [entry] = await this.#valuesOf([[key, held]]);
+  async #coldEntry(key: Uint8Array, held: Held): Promise<Entry | undefined> {
+    const wasRead = this.#parts.reads.of(held.engine).note(held.key);
+    const [entry] = await this.#valuesOf([[key, held.entry]]);
     const { returnAtRead } = this.#parts.settings;
-    if (entry !== undefined && (returnAtRead === 1 || (returnAtRead === 2 && wasRead)))
-      this.#return(key, entry);
+    const isDue = returnAtRead === 1 || (returnAtRead === 2 && wasRead);
+    if (isDue && entry?.version === held.entry.version) this.#return(held, entry);
     return entry;
   }
 
-  #return(key: Uint8Array, { value, version }: Entry): void {
+  #return({ engine, key }: Held, { value, version }: Entry): void {
     if (this.#isClosed || !this.supports.writes) return;
     try {
-      const outcome = this.#engine.submitSync({
-        type: 'set',
-        key,
-        value,
-        ifVersion: version,
-        move: 'inside',
-      });
+      const outcome = engine.submitSync({ type: 'set', key, value, ifVersion: version, move: 'inside' });
       if (outcome === 'applied') this.tier.returned += 1;
     } catch {
       // The engine takes no writes now; the value stays where it is.
@@ -274,7 +283,7 @@ export class TieredStore extends BaseStore {
       } catch (error) {
         if (errorCode(error) !== 'TIERING_OBJECT_MISSING' || attempt === ATTEMPTS_MAX) throw error;
         const before = cold.map((index) => entries[index]!.value);
-        for (const index of cold) entries[index] = this.#engine.getHeld(held[index]![0]);
+        for (const index of cold) entries[index] = findHeld(this.#store, held[index]![0])?.entry;
         const isSame = cold.every((index, at) => {
           const entry = entries[index];
           return entry?.outside === true && Buffer.compare(entry.value, before[at]!) === 0;
@@ -287,6 +296,6 @@ export class TieredStore extends BaseStore {
   }
 
   #requireOpen(): void {
-    if (this.#isClosed) throw tieringFailure('TIERING_CLOSED', 'the tier is closed');
+    if (this.#isClosed) throw tierClosed();
   }
 }

@@ -1,5 +1,5 @@
 /** Stores whose values are all outside after each write, or move out and back under the calls of a test. */
-import { errorCode, type KvStore, type SingleNodeEngine } from '@htkv/engine';
+import { errorCode, type KvStore } from '@htkv/engine';
 import type { TieredStore } from '@htkv/tiering';
 import { onTestFinished } from 'vitest';
 
@@ -8,6 +8,8 @@ import { TrialTier } from './trial-tier.ts';
 /** Makes the store of a test from tiered ones. */
 export interface Shape {
   readonly stores: number;
+  /** The store below each tier; an engine unless given. */
+  readonly below?: (trial: TrialTier) => KvStore | Promise<KvStore>;
   readonly make: (stores: readonly TieredStore[]) => KvStore | Promise<KvStore>;
 }
 
@@ -19,11 +21,11 @@ export interface Moves {
   readonly ends: Set<unknown>;
 }
 
-/** Calls `move` after each commit of `engine`, before its caller goes on. */
-function afterCommits(engine: SingleNodeEngine, move: () => Promise<unknown>): void {
+/** Calls `move` after each commit of `store`, before its caller goes on. */
+function afterCommits(store: KvStore, move: () => Promise<unknown>): void {
   for (const name of ['commit', 'put', 'delete', 'clear'] as const) {
-    const call = engine[name].bind(engine) as (...words: unknown[]) => Promise<unknown>;
-    Object.assign(engine, {
+    const call = store[name].bind(store) as (...words: unknown[]) => Promise<unknown>;
+    Object.assign(store, {
       [name]: async (...words: unknown[]) => {
         const result = await call(...words);
         await move();
@@ -33,12 +35,13 @@ function afterCommits(engine: SingleNodeEngine, move: () => Promise<unknown>): v
   }
 }
 
-export async function coldStore({ stores, make }: Shape, moves: Moves): Promise<KvStore> {
+export async function coldStore({ stores, below, make }: Shape, moves: Moves): Promise<KvStore> {
   const cold = async (): Promise<TieredStore> => {
     const trial = new TrialTier();
     onTestFinished(() => trial.close());
-    const store = await trial.open({ keep: [], returnAtRead: 0 });
-    afterCommits(trial.engine, async () => {
+    const held = (await below?.(trial)) ?? trial.engine;
+    const store = await trial.open({ keep: [], returnAtRead: 0 }, held);
+    afterCommits(held, async () => {
       moves.moved += (await store.tier.migrate(0)).values;
     });
     return store;
@@ -46,17 +49,18 @@ export async function coldStore({ stores, make }: Shape, moves: Moves): Promise<
   return make(await Promise.all(Array.from({ length: stores }, cold)));
 }
 
-export async function movingStore({ stores, make }: Shape, moves: Moves): Promise<KvStore> {
-  return make(await Promise.all(Array.from({ length: stores }, () => moving(moves))));
+export async function movingStore({ stores, below, make }: Shape, moves: Moves): Promise<KvStore> {
+  return make(await Promise.all(Array.from({ length: stores }, () => moving(moves, below))));
 }
 
-async function moving(moves: Moves): Promise<TieredStore> {
+async function moving(moves: Moves, below: Shape['below']): Promise<TieredStore> {
   const trial = new TrialTier();
-  const store = await trial.open({ keep: [], keepGarbageMs: 0, returnAtRead: 1, objectBytes: 1000 });
+  const held = (await below?.(trial)) ?? trial.engine;
+  const store = await trial.open({ keep: [], keepGarbageMs: 0, returnAtRead: 1, objectBytes: 1000 }, held);
   let round = Promise.withResolvers<void>();
   let commits = 0;
   // Every other writer waits until values have moved, so that the calls meet them in every state.
-  afterCommits(trial.engine, async () => {
+  afterCommits(held, async () => {
     commits += 1;
     if (commits % 2 === 0) await round.promise;
   });

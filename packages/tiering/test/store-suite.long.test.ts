@@ -14,8 +14,15 @@ const part: Shape = {
   },
 };
 const shards: Shape = { stores: 3, make: (stores) => ShardedStore.open(stores) };
+const overShards: Shape = { stores: 1, below: (trial) => trial.shards(3), make: ([store]) => store! };
+const overPartOfShards: Shape = {
+  ...overShards,
+  below: async (trial) => prefixed(await trial.shards(2), 'part/'),
+};
 
 describe.each([
+  ['a tier over shards with everything cold', coldStore, overShards],
+  ['a tier over a part of shards whose values move all the time', movingStore, overPartOfShards],
   ['a part with everything cold', coldStore, part],
   ['a part whose values move all the time', movingStore, part],
   ['shards with everything cold', coldStore, shards],

@@ -3,7 +3,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-import { SingleNodeEngine, type StoreConfig } from '@htkv/engine';
+import { SingleNodeEngine, type KvStore, type StoreConfig } from '@htkv/engine';
+import { ShardedStore } from '@htkv/sharding';
 import { TieredStore, type TierSettings } from '@htkv/tiering';
 import { MemoryObjects } from '@htkv/tiering/testing';
 
@@ -16,13 +17,25 @@ export class TrialTier {
 
   readonly directory = mkdtempSync(join(tmpdir(), 'htkv-tier-'));
 
+  readonly #config: StoreConfig;
+  readonly #sharded: ShardedStore[] = [];
+
   constructor(config: StoreConfig = {}) {
-    const common = { memoryBudget: 2 ** 20, workerThreads: 0, ...config };
-    this.engine = SingleNodeEngine.openSync({ dataDir: join(this.directory, 'store'), ...common });
+    this.#config = { memoryBudget: 2 ** 20, workerThreads: 0, ...config };
+    this.engine = this.#openEngine('store');
   }
 
-  open(settings: Partial<TierSettings> = {}): Promise<TieredStore> {
-    return TieredStore.open(this.engine, {
+  /** Shards in `folder`, beside the engine. */
+  async shards(count: number, folder = 'shards'): Promise<ShardedStore> {
+    const open = async (index: number): Promise<KvStore> => this.#openEngine(`${folder}/${index}`);
+    const first = await Promise.all(Array.from({ length: count }, (_, index) => open(index)));
+    const store = await ShardedStore.open(first, { open });
+    this.#sharded.push(store);
+    return store;
+  }
+
+  open(settings: Partial<TierSettings> = {}, below: KvStore = this.engine): Promise<TieredStore> {
+    return TieredStore.open(below, {
       objects: this.objects,
       intervalMs: 0,
       valueBytesMin: 0,
@@ -38,7 +51,11 @@ export class TrialTier {
   }
 
   async close(): Promise<void> {
-    await this.engine.close();
+    for (const store of [this.engine, ...this.#sharded]) await store.close();
     rmSync(this.directory, { recursive: true });
+  }
+
+  #openEngine(folder: string): SingleNodeEngine {
+    return SingleNodeEngine.openSync({ dataDir: join(this.directory, folder), ...this.#config });
   }
 }

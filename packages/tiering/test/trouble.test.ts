@@ -113,7 +113,7 @@ test('a cold read is one request for what it needs, and nothing else makes any',
   const before = { reads: objects.reads, writes: objects.writes };
   const command: SingleInput = { type: 'set', key: 'cold 5', value: 'x', ifAbsent: true };
   await store.commit([command]);
-  store.has('cold 5');
+  await store.has('cold 5');
   await store.count();
   await store.keys().toArray();
   await store.get('absent');

@@ -11,6 +11,7 @@ import {
   type SingleCommand,
 } from '@htkv/state';
 
+import { notSupported } from '../failure.ts';
 import { findIn, type PlacedKey } from '../placement/placed-key.ts';
 import { readMerged, versionPairs, type ReadPairs } from '../range/read-merged.ts';
 import { REFUSED } from '../records/records.ts';
@@ -33,6 +34,8 @@ const UNTRIED_BYTES_MAX = 1_048_576;
 export interface ShardedBatch extends BatchCommand {
   /** The package whose records `ranges` are about; undefined for users' keys. */
   readonly rangesOf?: string | undefined;
+  /** As in `CommitOptions`; only for a batch that concerns one shard. */
+  readonly freesRoom?: boolean | undefined;
 }
 
 /** The result, but for the place in the commit order, and the shards that have a part of it. */
@@ -58,6 +61,9 @@ export function* commitAcross(
   { shards, home, left }: BatchPlaces,
   batch: ShardedBatch,
 ): Steps<BatchResult> {
+  if (batch.commands.some((command) => command.type === 'set' && command.move !== undefined)) {
+    throw notSupported('expected sets without move: a value is moved in the shard that has it');
+  }
   const shares = sharesOf(batch, home);
   const draft: Draft = { outcomes: [], existed: [], versions: batch.commands.map(() => undefined) };
   if (!(yield* conditionsHold(shards, shares, batch))) return yield* refusedAll(shares, draft);

@@ -5,7 +5,6 @@
 import type { DeleteCommand, SingleCommand } from '@htkv/state';
 
 import type { LayoutBoard } from '../placement/layout-board.ts';
-import { findIn } from '../placement/placed-key.ts';
 import {
   decodeBatchRecord,
   decodePart,
@@ -14,6 +13,7 @@ import {
   type BatchRecord,
 } from '../records/batch-record.ts';
 import { setRecord } from '../records/records.ts';
+import { heldIn } from '../shard/held-entry.ts';
 import type { Shard } from '../shard/shard.ts';
 import { wait, type Steps } from '../steps/steps.ts';
 
@@ -66,8 +66,7 @@ function* lostBy(source: Shard, commands: readonly SingleCommand[]): Steps<Delet
   const lost: DeleteCommand[] = [];
   for (const command of commands) {
     if (command.type !== 'delete' || command.ifVersion === undefined) continue;
-    const [store, key] = findIn(source.store, command);
-    if ((yield* wait(store.getEntry(key)))?.version !== command.ifVersion) lost.push(command);
+    if ((yield* wait(heldIn(source, command)))?.version !== command.ifVersion) lost.push(command);
   }
   return lost;
 }
@@ -76,9 +75,9 @@ function* lostBy(source: Shard, commands: readonly SingleCommand[]): Steps<Delet
 function* writeAgain(shards: readonly Shard[], lost: readonly DeleteCommand[]): Steps<void> {
   for (const { key, system, ifVersion } of lost) {
     for (const shard of shards) {
-      const [store, own] = findIn(shard.store, { key, system });
-      const entry = yield* wait(store.getEntry(own));
-      if (entry === undefined || entry.version !== ifVersion) continue;
+      const entry = yield* wait(heldIn(shard, { key, system }));
+      // A value only moves outside when its write is durable, so watches have it.
+      if (entry === undefined || entry.version !== ifVersion || entry.outside === true) continue;
       yield* wait(shard.apply([{ type: 'set', key, system, ...entry, version: undefined }]));
     }
   }
@@ -86,7 +85,7 @@ function* writeAgain(shards: readonly Shard[], lost: readonly DeleteCommand[]): 
 
 /** The condition of a delete only tells what was moved. */
 function unconditional(command: SingleCommand): SingleCommand {
-  return command.ifVersion === undefined ? command : { ...command, ifVersion: undefined };
+  return command.type === 'set' ? command : { ...command, ifVersion: undefined };
 }
 
 /** As {@link completeBatches}, if one of the shards has a batch that was begun and not ended. */

@@ -6,7 +6,8 @@ import type { Commit, Entry } from '@htkv/engine';
 import type { DeleteCommand, SetCommand } from '@htkv/state';
 
 import { applyHalfMove, applyMove, type PartWriting } from '../commit/apply-parts.ts';
-import { findIn, type PlacedKey } from '../placement/placed-key.ts';
+import type { PlacedKey } from '../placement/placed-key.ts';
+import { heldIn, setsOf, type MovingEntry } from '../shard/held-entry.ts';
 import type { Shard } from '../shard/shard.ts';
 import { wait, type Steps } from '../steps/steps.ts';
 
@@ -17,6 +18,10 @@ const BATCH_KEYS = 256;
 /** A value beyond this size is on disk in its new shard before the old one deletes it, instead of being written twice. */
 const LARGE_BYTES = 4_194_304;
 
+interface Moving extends PlacedKey {
+  readonly entry: MovingEntry;
+}
+
 /** Returns how many of `keys` it has dealt with. Keys that are no longer there count. */
 export function* moveKeys(
   writing: PartWriting,
@@ -24,36 +29,31 @@ export function* moveKeys(
   target: Shard,
   keys: readonly PlacedKey[],
 ): Steps<number> {
-  const sets: SetCommand[] = [];
-  const deletes: DeleteCommand[] = [];
+  const moving: Moving[] = [];
   let bytes = 0;
   let count = 0;
   for (const placed of keys) {
     if (bytes >= BATCH_BYTES || count >= BATCH_KEYS) break;
     count += 1;
-    const [store, own] = findIn(source.store, placed);
-    const entry: Entry | undefined = yield* wait(store.getEntry(own));
+    const entry: Entry | undefined = yield* wait(heldIn(source, placed));
     if (entry === undefined) continue;
     bytes += entry.value.length;
     // It may be a command with more to it.
-    const { key, system } = placed;
-    sets.push({ type: 'set', key, system, ...entry });
-    deletes.push({ type: 'delete', key, system });
+    moving.push({ key: placed.key, system: placed.system, entry });
   }
-  if (sets.length === 0) return count;
-  const move = (arriving: readonly SetCommand[]): Steps<Commit> =>
-    bytes > LARGE_BYTES
-      ? moveLarge(writing, source, target, arriving, deletes)
-      : moveTogether(writing, source, target, arriving, deletes);
-  const { applied, outcomes } = yield* move(sets);
+  if (moving.length === 0) return count;
+  const move = bytes > LARGE_BYTES ? moveLarge : moveTogether;
+  const { applied, outcomes } = yield* move(writing, source, target, moving);
   if (applied) return count;
   // A target that has had a key before remembers its deletion with a higher version.
   const next = target.nextVersion();
-  yield* move(
-    sets.map((set, index) =>
-      outcomes[index] === 'applied' ? set : { ...set, version: next && next + index },
-    ),
-  );
+  let at = 0;
+  const renewed = moving.map((each, index): Moving => {
+    const isApplied = outcomes[at] === 'applied';
+    at += setsOf(each, each.entry).length;
+    return isApplied ? each : { ...each, entry: { ...each.entry, version: next && next + index } };
+  });
+  yield* move(writing, source, target, renewed);
   return count;
 }
 
@@ -61,15 +61,15 @@ function* moveTogether(
   writing: PartWriting,
   source: Shard,
   target: Shard,
-  sets: readonly SetCommand[],
-  deletes: readonly DeleteCommand[],
+  moving: readonly Moving[],
 ): Steps<Commit> {
+  const [sets, deletes] = commandsOf(moving);
   const version = source.nextVersion();
   // By the version that was moved, completing this after a crash finds out what the source has lost.
   const remembered = deletes.map((command, index) => ({
     ...command,
     version,
-    ifVersion: sets[index]!.version,
+    ifVersion: moving[index]!.entry.version,
   }));
   return yield* applyMove(
     writing,
@@ -83,11 +83,18 @@ function* moveLarge(
   writing: PartWriting,
   source: Shard,
   target: Shard,
-  sets: readonly SetCommand[],
-  deletes: readonly DeleteCommand[],
+  moving: readonly Moving[],
 ): Steps<Commit> {
+  const [sets, deletes] = commandsOf(moving);
   const shards = [source, target];
   const commit = yield* applyHalfMove(writing, shards, { shard: target, commands: sets }, 'disk');
   if (commit.applied) yield* applyHalfMove(writing, shards, { shard: source, commands: deletes });
   return commit;
+}
+
+function commandsOf(moving: readonly Moving[]): readonly [SetCommand[], DeleteCommand[]] {
+  return [
+    moving.flatMap((each) => setsOf(each, each.entry)),
+    moving.map(({ key, system }) => ({ type: 'delete', key, system })),
+  ];
 }

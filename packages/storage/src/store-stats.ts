@@ -69,7 +69,7 @@ export interface StoreStats {
   readonly indexBytes: number;
   /** Undefined if the index keeps every key. */
   readonly coldIndex: ColdIndexStats | undefined;
-  /** The ordered index; 0 before the first range was read. */
+  /** The ordered index; 0 before it is built. */
   readonly orderedBytes: number;
   /** Pages of the log in memory, limited by `memoryBudget`. */
   readonly residentBytes: number;

@@ -2,6 +2,7 @@
  * Takes checkpoints of an engine's store in slices, with the event loop running in between: on request, and
  * when so much was written since the last one that the next opening would take long.
  */
+import { CodedError } from '@htkv/state';
 import type { CheckpointResult, CheckpointRun, LogStore } from '@htkv/storage';
 
 import type { Environment } from '../environment.ts';
@@ -12,6 +13,9 @@ import { StoreSteps } from './store-steps.ts';
 
 /** Writes between two checks of whether a checkpoint is due. */
 const WRITES_PER_CHECK = 1024;
+/** The ordered index catches up with so many writes for each of its steps, and with a burst of the second number. */
+const WRITES_PER_STEP = 256;
+const WRITES_OF_BURST = 4096;
 
 /** A durable checkpoint. */
 export type Checkpoint = CheckpointResult;
@@ -91,12 +95,43 @@ export class Checkpointer {
     if (isWanted || this.#store.isCheckpointDue) await this.#begin().promise;
   }
 
-  /** Resolves when a checkpoint that shows all writes so far is durable. Rejects with what writing it throws. */
-  take(): Promise<Checkpoint> {
+  /**
+   * Resolves when a checkpoint that shows all writes so far is durable. It has their keys in order too, unless writes go on
+   * faster than the ordered index follows. Rejects with what writing it throws.
+   */
+  async take(): Promise<Checkpoint> {
+    const store = this.#store;
+    store.requireWritable();
+    let sequenceMax = store.progress.lastSequence + WRITES_OF_BURST;
+    while (!store.isJoined && store.progress.lastSequence <= sequenceMax && this.#advanceOrder()) {
+      sequenceMax += WRITES_PER_STEP;
+      // If the index outgrows its memory, a checkpoint makes room.
+      await (this.#running !== undefined || store.isCheckpointDue ? this.#join() : this.#soon());
+      if (store.hasEnded) throw engineClosed();
+    }
+    return this.#join();
+  }
+
+  /** A step of the ordered index; whether there is more to do. Its failures are left to ranges. */
+  #advanceOrder(): boolean {
+    try {
+      return !this.#store.advanceOrder();
+    } catch (error) {
+      if (error instanceof CodedError) return false;
+      throw error;
+    }
+  }
+
+  #soon(): Promise<void> {
+    return new Promise(this.#environment.soon);
+  }
+
+  /** The running checkpoint, or a new one. */
+  #join(): Promise<Checkpoint> {
     const running = this.#running ?? this.#begin();
     running.isAwaited = true;
     // A checkpoint that is already durable lacks the latest writes.
-    return running.run.isDurable ? running.promise.then(() => this.take()) : running.promise;
+    return running.run.isDurable ? running.promise.then(() => this.#join()) : running.promise;
   }
 
   /** Discards the checkpoint that is being written. A caller that waits for it gets `ENGINE_CLOSED`. */
@@ -132,7 +167,7 @@ export class Checkpointer {
 
   /** Lets other code run. Compaction waits for a checkpoint that it has disturbed, so that one must go on. */
   async #rest(running: Running): Promise<void> {
-    do await new Promise<void>(this.#environment.soon);
+    do await this.#soon();
     while (!running.isAwaited && !this.isDisturbed && this.#mustWait());
   }
 }

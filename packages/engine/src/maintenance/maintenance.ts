@@ -154,11 +154,10 @@ export class Maintenance {
     const isBusy = this.#wasOrdered && lastSequence !== this.#orderedAt;
     this.#orderedAt = lastSequence;
     try {
-      if (!this.#store.advanceOrder(true)) {
-        // If the index outgrows its memory, a checkpoint is what makes room.
-        this.checkpointer.takeIfDue();
-        return isBusy ? ORDERING_MS : REST_MS;
-      }
+      const isComplete = this.#store.advanceOrder(true);
+      // A checkpoint saves an index that has caught up, and makes room in one that outgrows its memory.
+      this.checkpointer.takeIfDue();
+      if (!isComplete) return isBusy ? ORDERING_MS : REST_MS;
     } catch (error) {
       // Ranges report it.
       if (errorCode(error) !== 'STORAGE_ORDER_FULL') throw error;

@@ -16,7 +16,7 @@ import { CodedError } from '@htkv/base';
 
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
-import type { LogWalk } from './log-walk.ts';
+import type { LogPlace, LogWalk } from './log-walk.ts';
 import type { HashIndex } from './hash-index.ts';
 import { allocateUpTo, type Allocate } from '../threads/allocate.ts';
 import type { PageRing } from '../segment/page-ring.ts';
@@ -42,6 +42,7 @@ const IS_READ = 33;
 const READ_LATELY = 17;
 /** Keys that were deleted lately, before they join the others that were deleted. */
 const RECENT_MAX = 256;
+const LOG_START: LogPlace = { segmentId: 0, offset: 0 };
 
 interface OrderParts {
   /** Opens the index that was saved beside a checkpoint; nothing is read yet. */
@@ -64,6 +65,8 @@ export class OrderedIndex {
   #recentCount = 0;
   /** The sets of keys that are saved, in the order of their blocks. */
   readonly #sets: readonly KeySet[];
+  /** The place from which the next opening would have to follow the log. Only the thread that opened the store knows it. */
+  savedAt: LogPlace = LOG_START;
 
   /**
    * `memory` is zeroed, or holds an ordered index; if it is empty, the store has none. While no other thread
@@ -126,6 +129,11 @@ export class OrderedIndex {
   ): boolean | undefined {
     if (!this.#isBegun || this.#progress.read().builds !== begun.builds) return undefined;
     return this.#unlessLost(() => this.#sets[set]!.visitLeaves(after, visit));
+  }
+
+  /** How far it has followed the log. */
+  get place(): LogPlace {
+    return this.#isBegun ? this.#progress.read() : this.savedAt;
   }
 
   /** Whether the index has to go on with what is saved next: some of it is only in a file, or has to leave memory. */
@@ -300,9 +308,9 @@ export class OrderedIndex {
   #begin(): OrderProgress {
     this.#nodes.clear();
     this.#recentCount = 0;
+    this.savedAt = LOG_START;
     this.#progress.begin({
-      segmentId: 0,
-      offset: 0,
+      ...LOG_START,
       sequence: 0,
       changes: UNKNOWN,
       segmentsRemoved: 0,
@@ -319,6 +327,7 @@ export class OrderedIndex {
     for (const [set, root] of saved.roots.entries()) this.#sets[set]!.take(root);
     const recentFrom = this.#parts.control.get(Field.lastSequence);
     const { segmentId, offset, sequence } = saved.header;
+    this.savedAt = { segmentId, offset };
     this.#progress.begin({
       segmentId,
       offset,

@@ -24,7 +24,8 @@ export function finishStore(
     parts.space.shrink();
     const isTimeNoted = parts.clock.highWater > clockHighWaterKept;
     // The manifest may still mark a sealed segment as closed without footer.
-    if (block.get(Field.isClean) === 1 && !isTimeNoted && !store.sealing.hasSealed) return;
+    const isUnchanged = block.get(Field.isClean) === 1 && !isTimeNoted && !store.sealing.hasSealed;
+    if (isUnchanged && !checkpoints.isOrderUnsaved) return;
     checkpoints.publishEnd();
   } finally {
     if (isOwner) block.set(Field.isClosed, 1);

@@ -1,12 +1,13 @@
 /**
  * Decides when a store takes a checkpoint, and begins one. A checkpoint limits how much of the log the next
- * recovery reads. It pays off when the log since the last one is long compared to the live data, and on
- * closing, unless that log can be read as quickly.
+ * opening reads, for recovery and for the ordered index. It pays off when the log that it spares is long compared to the
+ * live data, and on closing, unless that log can be read as quickly.
  */
 import { CodedError } from '@htkv/base';
 
 import { Field } from '../threads/store-fields.ts';
 import { isNoSpaceFailure } from '../failure.ts';
+import type { LogPlace } from '../index/log-walk.ts';
 import type { StoreParts } from '../store-parts.ts';
 import type { NamingOwner } from './checkpoint-naming.ts';
 import { CheckpointRun } from './checkpoint-run.ts';
@@ -53,16 +54,24 @@ export class CheckpointKeeper {
   }
 
   /**
-   * Whether this thread opened the store, and the log since the last checkpoint exceeds both 4 MiB and a
+   * Whether this thread opened the store, and the log that a checkpoint would spare exceeds both 4 MiB and a
    * quarter of the live bytes, or the ordered index needs one to stay within its memory. O(segments).
    */
   get isDue(): boolean {
     if (this.#parts.leave !== undefined) return false;
     return this.#owner.exclusively(() => {
-      if (this.#parts.index.ordered.isSaveDue) return true;
-      const bytes = this.#bytesSince();
+      const { ordered } = this.#parts.index;
+      if (ordered.isSaveDue) return true;
+      // An index that is being built is saved once, when it is nearly complete.
+      const isBuilt = this.#bytesBehind(ordered.place) < CHECKPOINT_LOG_BYTES_MIN;
+      const bytes = Math.max(this.#bytesSince(), isBuilt ? this.#bytesOrdered() : 0);
       return bytes >= CHECKPOINT_LOG_BYTES_MIN && bytes >= LOG_SHARE * this.#liveBytes();
     });
+  }
+
+  /** Whether closing takes a checkpoint for the ordered index, even if nothing was written. */
+  get isOrderUnsaved(): boolean {
+    return this.#bytesOrdered() >= CHECKPOINT_LOG_BYTES_MIN;
   }
 
   /** Throws `STORAGE_NOT_OPENER`. */
@@ -96,7 +105,7 @@ export class CheckpointKeeper {
 
   /** A durable checkpoint that only the last manifest has yet to name. */
   #beforeClosing(): CheckpointRun | undefined {
-    if (this.#bytesSince() < CHECKPOINT_LOG_BYTES_MIN) return undefined;
+    if (this.#bytesSince() < CHECKPOINT_LOG_BYTES_MIN && !this.isOrderUnsaved) return undefined;
     const run = this.begin();
     try {
       while (!run.isDurable) run.step();
@@ -112,12 +121,21 @@ export class CheckpointKeeper {
   /** Bytes of the log behind the end of the last checkpoint. */
   #bytesSince(): number {
     const block = this.#parts.control.block;
-    const endSegment = block.get(Field.checkpointEndSegment);
-    const endBytes = block.get(Field.checkpointEndBytes);
+    const segmentId = block.get(Field.checkpointEndSegment);
+    return this.#bytesBehind({ segmentId, offset: block.get(Field.checkpointEndBytes) });
+  }
+
+  /** Bytes of the log that the ordered index has followed since it was saved. */
+  #bytesOrdered(): number {
+    const { savedAt, place } = this.#parts.index.ordered;
+    return this.#bytesBehind(savedAt) - this.#bytesBehind(place);
+  }
+
+  #bytesBehind({ segmentId, offset }: LogPlace): number {
     let bytes = 0;
     for (const segment of this.#parts.segments.inOrder) {
-      if (segment.segmentId > endSegment) bytes += segment.bytes;
-      else if (segment.segmentId === endSegment) bytes += segment.bytes - endBytes;
+      if (segment.segmentId > segmentId) bytes += segment.bytes;
+      else if (segment.segmentId === segmentId) bytes += Math.max(0, segment.bytes - offset);
     }
     return bytes;
   }

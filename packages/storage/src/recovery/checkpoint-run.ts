@@ -183,6 +183,7 @@ export class CheckpointRun {
       if (index.ordered.needsSaved && !isUsable && !this.#isNamed) return this.#restart();
       if (this.#syncs.canWait) this.#publishSoon();
       else this.publish(control.block.get(Field.isClean) === 1);
+      index.ordered.savedAt = this.#order?.progress ?? index.ordered.place;
       index.ordered.goOnWith(isUsable ? this.#checkpointId : 0);
     });
   }

@@ -44,7 +44,8 @@ export class OrderSave {
   readonly #index: OrderedIndex;
   readonly #identity: FileIdentity;
   readonly #checkpointId: number;
-  readonly #progress: OrderProgress;
+  /** How far the index had followed the log when saving began. */
+  readonly progress: OrderProgress;
   readonly #file: File;
   readonly #buffer = new Uint8Array(STEP_BYTES);
   readonly #view = new DataView(this.#buffer.buffer);
@@ -75,7 +76,7 @@ export class OrderSave {
     const name = storeFileName('checkpoint', orderFileId(checkpointId));
     this.#fileSystem = fileSystem;
     this.#index = parts.index.ordered;
-    this.#progress = progress;
+    this.progress = progress;
     this.#identity = identity;
     this.#checkpointId = checkpointId;
     this.#file = createFile(fileSystem, fileSystem.join(parts.identity.directory, name));
@@ -97,7 +98,7 @@ export class OrderSave {
    */
   step(exclusively: (copy: () => boolean | undefined) => boolean | undefined): boolean {
     const isWhole = exclusively(() =>
-      this.#index.visitLeaves(this.#progress, this.#tree, this.#after, (leaf) => this.#add(leaf)),
+      this.#index.visitLeaves(this.progress, this.#tree, this.#after, (leaf) => this.#add(leaf)),
     );
     if (isWhole === undefined) {
       this.close();
@@ -140,7 +141,7 @@ export class OrderSave {
   #writeEnd(): void {
     const directory = Buffer.concat(this.#blocks);
     writeFile(this.#file, directory, this.#offset);
-    const { segmentId, offset, sequence } = this.#progress;
+    const { segmentId, offset, sequence } = this.progress;
     const header = encodeOrderHeader({
       identity: this.#identity,
       checkpointId: this.#checkpointId,

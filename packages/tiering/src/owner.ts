@@ -28,6 +28,14 @@ export async function claimPrefix(parts: TierParts): Promise<void> {
   }
 }
 
+/** Removes the marker if it names this store. Rejects with what reading and removing reject with. */
+export async function releasePrefix(parts: TierParts): Promise<void> {
+  const { objects, records, settings, within } = parts;
+  if ((await records.owner()) === undefined) return;
+  const signal = within(settings.readTimeoutMs);
+  if ((await ownerOf(parts, signal)) === (await nameOf(parts))) await objects.remove(MARKER, signal);
+}
+
 /** Ends with a hash that another store has for it, so that a store which was filled from this one gets another name. */
 async function nameOf({ store, records }: TierParts): Promise<string> {
   const engine = enginesOf(store)[0]!;

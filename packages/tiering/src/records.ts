@@ -8,7 +8,7 @@
  * So each object that may exist has a record. One that a crash has left `writing` is garbage. On a full device the records go
  * where the store keeps room for deletions, since values have to move for it to have room again.
  */
-import type { KvStore, SingleInput } from '@htkv/engine';
+import type { BytesLike, KvStore, SingleInput } from '@htkv/engine';
 
 import { tieringFailure } from './failure.ts';
 import { enginesOf } from './holders.ts';
@@ -27,6 +27,7 @@ const OWNER = 'owner';
 /** Each engine has this record for itself, under a name of its own: writing it makes the engine sync. */
 const SYNC = 'tiering/sync';
 const SETTLED = { type: 'set', key: 'settled', value: '' } as const;
+const DELETIONS_PER_COMMIT = 1_000;
 const text = new TextDecoder();
 
 export class Records {
@@ -50,7 +51,16 @@ export class Records {
   }
 
   async remove(objectId: string): Promise<void> {
-    await this.#store.delete(`${OBJECTS}${objectId}`);
+    await write(this.#store, deletion(`${OBJECTS}${objectId}`));
+  }
+
+  /** Removes every record. No value lies outside. */
+  async clear(): Promise<void> {
+    const keys = await this.#store.keys().toArray();
+    for (let first = 0; first < keys.length; first += DELETIONS_PER_COMMIT) {
+      await write(this.#store, ...keys.slice(first, first + DELETIONS_PER_COMMIT).map(deletion));
+    }
+    for (const engine of enginesOf(this.#below)) await write(engine.system(SYNC), deletion(SETTLED.key));
   }
 
   /** All objects, by id. */
@@ -73,8 +83,13 @@ export class Records {
   }
 }
 
-async function write(store: KvStore, command: SingleInput): Promise<void> {
-  await store.commit([command], { durability: 'disk', freesRoom: true });
+/** No late write can follow, so it is dated to time 0: compaction need not keep its tombstone for `tombstoneGraceMs`. */
+function deletion(key: BytesLike): SingleInput {
+  return { type: 'delete', key, timestamp: 0 };
+}
+
+async function write(store: KvStore, ...commands: SingleInput[]): Promise<void> {
+  await store.commit(commands, { durability: 'disk', freesRoom: true });
 }
 
 function recordFrom(value: Uint8Array): ObjectRecord {

@@ -11,7 +11,7 @@ import { enginesOf, holdersOf, type Holder } from './holders.ts';
 import { ageToFreeRoom, migrate } from './migration.ts';
 import { NOTHING_MOVED, sumOfMoves, type MoveReport } from './mover.ts';
 import { readObject } from './object-format.ts';
-import { claimPrefix } from './owner.ts';
+import { claimPrefix, releasePrefix } from './owner.ts';
 import { Slices } from './slices.ts';
 import type { TierParts } from './tier-parts.ts';
 
@@ -85,15 +85,22 @@ export class TierJobs {
     });
   }
 
-  /**
-   * Brings all values back into the store. Resolves with their number, once they are durable. The log still says that some lay
-   * outside, until `runCompactionNow({ whole: true })` of the engine has written it anew.
-   */
+  /** Brings all values back into the store. Resolves with their number, once they are durable. */
   fetchAll(): Promise<number> {
+    return this.#next(() => this.#fetchAll());
+  }
+
+  /**
+   * As {@link fetchAll}, and then removes the tier's records from the store, and its claim from the bucket. The objects stay, for
+   * backups. After `runCompactionNow({ whole: true })` of the engine, nothing in the log says that there was a tier.
+   */
+  retire(): Promise<number> {
     return this.#next(async () => {
-      let count = 0;
-      for (const holder of holdersOf(this.#parts.store)) count += await this.#fetchInto(holder);
-      await this.#parts.records.settle();
+      const count = await this.#fetchAll();
+      this.#isOwner = false;
+      // Credentials that only read are enough to leave. A claim that stays is named when the prefix is next used.
+      await releasePrefix(this.#parts).catch(() => undefined);
+      await this.#parts.records.clear();
       return count;
     });
   }
@@ -169,6 +176,13 @@ export class TierJobs {
   async close(): Promise<void> {
     this.#ended.abort();
     await this.#last;
+  }
+
+  async #fetchAll(): Promise<number> {
+    let count = 0;
+    for (const holder of holdersOf(this.#parts.store)) count += await this.#fetchInto(holder);
+    await this.#parts.records.settle();
+    return count;
   }
 
   async #fetchInto(holder: Holder): Promise<number> {

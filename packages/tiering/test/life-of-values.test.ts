@@ -134,3 +134,30 @@ test('everything comes back, and the object store is empty in the end', async ()
   await store.tier.collectGarbage();
   expect(trial.objectCount).toBe(0);
 });
+
+test('a retired tier leaves a store that uses no feature of it, and can be begun again', async () => {
+  await fill('old', 30);
+  await store.tier.migrate(0);
+  await store.clear({ prefix: 'old' });
+  await fill('key', 30);
+  await store.tier.migrate(0);
+  for (const hours of [0, 25]) {
+    trial.now += hours * HOUR;
+    await store.tier.collectGarbage();
+  }
+  const { objectCount } = trial;
+  expect(await store.tier.retire()).toBe(30);
+  await trial.engine.runCompactionNow({ whole: true });
+  expect(trial.engine.stats()).toMatchObject({ hasValuesOutside: false, hasSystemKeys: false });
+  expect(trial.engine.values().toArray()).toHaveLength(30);
+  expect(trial.objects.objects.size).toBe(objectCount);
+  expect((await store.tier.migrate(0)).values).toBe(30);
+});
+
+test('retiring leaves the claim of another store', async () => {
+  await fill('key', 1);
+  await store.tier.migrate(0);
+  trial.objects.objects.set('owner', new TextEncoder().encode('another store'));
+  await store.tier.retire();
+  expect(trial.objects.objects.has('owner')).toBe(true);
+});

@@ -59,7 +59,7 @@ export const addTier: CommandDefinition = (program, context) => {
     .addOption(jsonOption('{"values":12}'))
     .action(async (directory: string | undefined, words: TierWords, command: Command) => {
       const values = await withTier(context, command, directory, words, async (store, engine) => {
-        const count = await store.tier.fetchAll();
+        const count = await store.tier.retire();
         await engine.runCompactionNow({ whole: true });
         return count;
       });

@@ -97,6 +97,25 @@ export function bytesOverBound(
   return total - (SPACE_FACTOR * live + SPACE_SEGMENTS * segmentBytesMax);
 }
 
+/** What decides which records may be removed. */
+export interface Forgetting {
+  /** Milliseconds since the epoch. */
+  readonly now: number;
+  readonly tombstoneGraceMs: number;
+  /** Whether the log has nothing older than this segment. */
+  readonly isOldest: boolean;
+  /** The lowest place in the commit order at which a reader still sees the store. */
+  readonly keptFrom: number;
+}
+
+/** Whether the record's value can never be read again, although a delete may still be needed in its place. */
+export function isPastGrace(
+  { expiresAt }: RecordHead,
+  { now, tombstoneGraceMs, keptFrom }: Forgetting,
+): boolean {
+  return expiresAt !== undefined && expiresAt + tombstoneGraceMs <= now && keptFrom === Infinity;
+}
+
 /**
  * When a record that no reader sees is old enough to be removed; undefined for a set that does not expire.
  */

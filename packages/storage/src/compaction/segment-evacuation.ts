@@ -27,7 +27,7 @@ import { LiveMarks } from '../index/live-marks.ts';
 import { RecordGroup } from '../index/record-group.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 import type { Segment } from '../segment/segment.ts';
-import { forgettableAt } from './compaction-policy.ts';
+import { forgettableAt, isPastGrace, type Forgetting } from './compaction-policy.ts';
 import { EvacuatedPage } from './evacuated-page.ts';
 import { RecordCopier, type CopyCounts } from './record-copier.ts';
 import { SortedRecords } from './sorted-records.ts';
@@ -37,17 +37,6 @@ import { noteFeatures } from './whole-pass.ts';
 /** What was done so far. */
 export interface EvacuationCounts extends CopyCounts {
   keysDropped: number;
-}
-
-/** What decides which records may be removed. */
-export interface Forgetting {
-  /** Milliseconds since the epoch. */
-  readonly now: number;
-  readonly tombstoneGraceMs: number;
-  /** Whether the log has nothing older than this segment. */
-  readonly isOldest: boolean;
-  /** The lowest place in the commit order at which a reader still sees the store. */
-  readonly keptFrom: number;
 }
 
 interface EvacuationParts extends Rewriting {
@@ -272,8 +261,9 @@ export class SegmentEvacuation {
       }
       this.#requireSound(from);
       const flags = head >>> FLAGS_SHIFT;
-      if ((flags & ~this.#flags) !== 0) noteFeatures(this.#parts.control, (this.#flags |= flags));
       const isLasting = ((head >>> 16) & 0xff) === RecordType.set && (flags & RecordFlag.expires) === 0;
+      if (!isLasting && this.#drops(record, forgetting)) continue;
+      if ((flags & ~this.#flags) !== 0) noteFeatures(this.#parts.control, (this.#flags |= flags));
       const isInline = (flags & RecordFlag.separated) === 0;
       if (isLasting && isInline && this.#sorted !== undefined) {
         this.#sorted.add(this.#page.image, from, hashes[record]!, addresses[record]!);
@@ -302,19 +292,26 @@ export class SegmentEvacuation {
     this.#sorted = undefined;
   }
 
-  /** Handles a delete, or a record with an expiry time, that is the newest of its key. */
-  #processExpiring(record: number, forgetting: Forgetting): void {
+  /** Drops a delete, or a record with an expiry time, that is the newest of its key; false if it has to stay. */
+  #drops(record: number, forgetting: Forgetting): boolean {
     const { index, control } = this.#parts;
+    const from = this.#group.froms[record]!;
+    const head = this.#head(from);
+    if (!this.#isRemovable(head, forgetting)) return false;
+    if (control.get(Field.droppingKeys) === 0) control.set(Field.droppingKeys, 1);
+    index.drop(this.#group.addresses[record]! >>> 0, head);
+    index.ordered.remove(this.#key(from, head), head.system);
+    this.counts.keysDropped += 1;
+    return true;
+  }
+
+  /** Copies such a record, or a delete in the place of one that has expired. */
+  #processExpiring(record: number, forgetting: Forgetting): void {
     const from = this.#group.froms[record]!;
     const head = this.#head(from);
     const bytes = itemBytes(this.#page.image.view, from);
     const address = this.#group.addresses[record]! >>> 0;
-    if (this.#isRemovable(head, forgetting)) {
-      if (control.get(Field.droppingKeys) === 0) control.set(Field.droppingKeys, 1);
-      index.drop(address, head);
-      index.ordered.remove(this.#key(from, head), head.system);
-      this.counts.keysDropped += 1;
-    } else if (this.#isExpired(head, forgetting)) {
+    if (isPastGrace(head, forgetting)) {
       replaceExpired(this.#parts, address, head, this.#key(from, head));
       if (head.separated) this.#noteValue(from, head);
       this.counts.recordsRelocated += 1;
@@ -361,11 +358,6 @@ export class SegmentEvacuation {
     }
     // Open snapshots have their own time, at which the record may not have expired yet.
     return isOldest && (head.type === RecordType.delete ? keptFrom >= head.sequence : keptFrom === Infinity);
-  }
-
-  /** Whether the record's value can never be read again, although a delete may still be needed in its place. */
-  #isExpired({ expiresAt }: RecordHead, { now, tombstoneGraceMs, keptFrom }: Forgetting): boolean {
-    return expiresAt !== undefined && expiresAt + tombstoneGraceMs <= now && keptFrom === Infinity;
   }
 
   /**

@@ -4,6 +4,8 @@
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
+import { LoneWrites } from '../src/data/lone-writes.ts';
+import { SharedCounts } from '../src/observation/shared-counts.ts';
 import { MarkedStore, type Mark } from '../src/repetition/marked-store.ts';
 import { request, type Answer } from './request.ts';
 import { served, type Served } from './served.ts';
@@ -53,8 +55,9 @@ test('at the same time too', async () => {
 });
 
 test('another thread that got the same request writes nothing', async () => {
-  const mark = (): Mark => ({ key: 'mark', value: 'x', expiresAt: Date.now() + 60_000, isWritten: false });
-  const [first, second] = [mark(), mark()].map((each) => new MarkedStore(server.engine, server.engine, each));
+  const mark: Mark = { key: 'mark', kept: { request: 'x' }, expiresAt: Date.now() + 60_000 };
+  const writes = new LoneWrites(server.engine, new SharedCounts());
+  const [first, second] = [mark, mark].map((each) => new MarkedStore(server.engine, writes, each));
   expect(await first!.put('threads', 'one')).toBe('applied');
   await expect(second!.put('threads', 'two')).rejects.toMatchObject({ code: 'SERVER_BUSY', statusCode: 503 });
   expect(server.engine.getString('threads')).toBe('one');
@@ -90,7 +93,7 @@ test('a write whose answer was lost in a crash is not made again', async () => {
   const answers = server.engine.system('http/answer');
   for (const [each, content] of answers.entries().toArray()) {
     const { request: digest } = JSON.parse(Buffer.from(content).toString()) as { request: string };
-    // As the commit of the write leaves it.
+    // As a crash leaves it between the write and its result.
     await answers.put(each, JSON.stringify({ request: digest }), { ttl: 60_000 });
   }
   expect(await send('crashed', '/counters/crashed')).toMatchObject({

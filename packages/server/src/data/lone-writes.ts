@@ -5,7 +5,7 @@
  */
 import { setImmediate } from 'node:timers/promises';
 
-import type { Commit, CommitOptions, DurabilityOption, KvStore, SingleInput } from '@htkv/engine';
+import type { Awaitable, Commit, CommitOptions, DurabilityOption, KvStore, SingleInput } from '@htkv/engine';
 
 import type { SharedCounts } from '../observation/shared-counts.ts';
 import type { ServedStore } from '../served-store.ts';
@@ -24,6 +24,8 @@ const PAUSE_MS = 1000;
 /** The writes that requests make. */
 export type Writer = Pick<KvStore, 'commit' | 'increment'>;
 
+type Committer = (commands: readonly SingleInput[], options: CommitOptions) => Awaitable<Commit>;
+
 export class LoneWrites implements Writer {
   readonly #store: ServedStore;
   readonly #counts: SharedCounts;
@@ -37,28 +39,37 @@ export class LoneWrites implements Writer {
 
   /** As `commit` of the store. */
   async commit(commands: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
-    const store = this.#store;
-    if (store.commitSync === undefined || !this.#isAlone(commands, options))
-      return store.commit(commands, options);
+    return (await this.committerFor(commands, options))(commands, options);
+  }
+
+  /** The way to commit such a write, to be taken at once. In an engine, the commands are applied when it returns. */
+  async committerFor(commands: readonly SingleInput[], options: CommitOptions): Promise<Committer> {
+    if (!this.#isAlone(commands, options)) return this.#inGroup;
     // Other requests that have arrived are read first. If each were alone, each would have a sync of its own.
     await setImmediate();
-    if (!this.#isAlone(commands, options)) return store.commit(commands, options);
+    return this.#isAlone(commands, options) ? this.#here : this.#inGroup;
+  }
+
+  readonly #inGroup: Committer = (commands, options) => this.#store.commit(commands, options);
+
+  readonly #here: Committer = (commands, options) => {
     const beganAt = performance.now();
     try {
-      return store.commitSync(commands, { ...options, durability: 'disk' });
+      return this.#store.commitSync!(commands, { ...options, durability: 'disk' });
     } finally {
       const endedAt = performance.now();
       const isSlow = endedAt - beganAt > SLOW_MS;
       this.#slowShare += WEIGHT * (Number(isSlow) - this.#slowShare);
       if (this.#slowShare > 1 / 2) this.#notBefore = endedAt + PAUSE_MS;
     }
-  }
+  };
 
   async increment(key: Uint8Array | string, by: number, options: DurabilityOption): Promise<number> {
     return this.#store.increment(key, by, options);
   }
 
   #isAlone(commands: readonly SingleInput[], { durability = 'disk' }: CommitOptions): boolean {
+    if (this.#store.commitSync === undefined) return false;
     const isShort = commands.every((each) => each.type === 'delete' || each.value.length <= VALUE_BYTES_MAX);
     const isOne = commands.length <= 2 && isShort && durability === 'disk';
     return isOne && performance.now() >= this.#notBefore && this.#counts.sum('requests') === 1;

@@ -1,8 +1,13 @@
 /**
  * A store whose next write leaves a mark in the same commit, and is refused if the mark is there: so a request that is sent again
- * writes once.
+ * writes once. The result of the write then takes the place of the mark. An engine gets both before any other code runs, so
+ * one sync makes them durable together; only the end of a commit group can fall between them. Other stores sync twice.
  */
+import { Buffer } from 'node:buffer';
+
 import type {
+  BytesLike,
+  DurabilityOption,
   Commit,
   CommitOptions,
   Entry,
@@ -15,28 +20,30 @@ import type {
 } from '@htkv/engine';
 import { BaseStore } from '@htkv/engine/store';
 
-import type { Writer } from '../data/lone-writes.ts';
+import type { LoneWrites } from '../data/lone-writes.ts';
 import { ANSWERS } from '../data/own-records.ts';
 import { answeredElsewhere } from '../http-failure.ts';
+import type { ServedStore } from '../served-store.ts';
+import type { KeptWrite } from './kept-write.ts';
 
 export interface Mark {
   /** Among the answers that the server keeps. */
   readonly key: string;
-  readonly value: string;
+  readonly kept: KeptWrite;
   /** In milliseconds since the epoch. */
   readonly expiresAt: number;
-  isWritten: boolean;
 }
 
 export class MarkedStore extends BaseStore {
-  readonly #store: KvStore;
-  readonly #writer: Writer;
+  readonly #store: ServedStore;
+  readonly #writes: LoneWrites;
   readonly #mark: Mark;
+  #isCounter = false;
 
-  constructor(store: KvStore, writer: Writer, mark: Mark) {
+  constructor(store: ServedStore, writes: LoneWrites, mark: Mark) {
     super();
     this.#store = store;
-    this.#writer = writer;
+    this.#writes = writes;
     this.#mark = mark;
   }
 
@@ -52,29 +59,37 @@ export class MarkedStore extends BaseStore {
     return this.#store.fullEntries(range);
   }
 
+  override increment(key: BytesLike, by?: number, options?: DurabilityOption): Promise<number> {
+    this.#isCounter = true;
+    return super.increment(key, by, options);
+  }
+
   async commit(commands: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
-    const { isWritten, key, value, expiresAt } = this.#mark;
-    if (isWritten) return this.#writer.commit(commands, options);
-    const mark = { type: 'set', key, value, expiresAt, system: ANSWERS } as const;
-    const result = await this.#writer.commit([...commands, mark], {
+    const store = this.#store;
+    const { key, kept } = this.#mark;
+    const { durability } = options;
+    const marked = [...commands, this.#record(kept)];
+    const guarded: CommitOptions = {
       ...options,
       // A write that is refused leaves no mark.
       atomic: commands.length === 1 ? 'allOrNothing' : options.atomic,
       conditions: [...(options.conditions ?? []), { key, system: ANSWERS }],
-    });
-    const { applied, outcomes, existed, versions, sequence } = result;
-    if (!applied && (await this.#store.system(ANSWERS).has(key))) throw answeredElsewhere();
-    this.#mark.isWritten = applied;
-    const count = commands.length;
-    const own = outcomes.slice(0, count);
-    return {
-      applied:
-        applied && (count === 0 || own.some((outcome) => outcome === 'applied' || outcome === 'removed')),
-      outcomes: own,
-      existed: existed.slice(0, count),
-      versions: versions.slice(0, count),
-      sequence,
     };
+    const commit = await this.#writes.committerFor(commands, options);
+    const whole =
+      store.commitSync?.(marked, { ...guarded, durability: 'memory' }) ?? (await commit(marked, guarded));
+    const result = resultOf(whole, commands.length);
+    if (!whole.applied) {
+      // The refusal tells of writes that have to be durable.
+      await commit([], { durability });
+      if (await store.system(ANSWERS).has(key)) throw answeredElsewhere();
+      return result;
+    }
+    const sum = this.#isCounter ? sumOf(commands) : undefined;
+    const record = { ...this.#record({ ...kept, commit: result, sum }), ifVersion: whole.versions.at(-1) };
+    // If the mark is gone, a full device has rolled the write back.
+    if (!(await commit([record], { durability })).applied) throw answeredElsewhere();
+    return result;
   }
 
   override system(name: string): KvStore {
@@ -87,4 +102,27 @@ export class MarkedStore extends BaseStore {
 
   /** The store stays open. */
   async close(): Promise<void> {}
+
+  #record(kept: KeptWrite): SingleInput {
+    const { key, expiresAt } = this.#mark;
+    return { type: 'set', key, value: JSON.stringify(kept), expiresAt, system: ANSWERS };
+  }
+}
+
+/** The result of the first `count` commands. */
+function resultOf({ applied, outcomes, existed, versions, sequence }: Commit, count: number): Commit {
+  const own = outcomes.slice(0, count);
+  return {
+    applied:
+      applied && (count === 0 || own.some((outcome) => outcome === 'applied' || outcome === 'removed')),
+    outcomes: own,
+    existed: existed.slice(0, count),
+    versions: versions.slice(0, count),
+    sequence,
+  };
+}
+
+/** The number that the commit of an increment sets. */
+function sumOf([command]: readonly SingleInput[]): number | undefined {
+  return command?.type === 'set' ? Number(Buffer.from(command.value).toString()) : undefined;
 }

@@ -1,103 +1,80 @@
 /**
- * `Idempotency-Key`: a write whose answer was lost can be sent again. The first answer is kept for ten minutes, and given to
- * every request of the same client with the same key.
+ * `Idempotency-Key`: a write whose answer was lost can be sent again. Its result is kept for ten minutes, and every request of
+ * the same client with the same key is answered from that.
  */
 import { createHash } from 'node:crypto';
+import { finished } from 'node:stream';
 
-import type { KvStore } from '@htkv/engine';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 
-import type { Writer } from '../data/lone-writes.ts';
+import type { LoneWrites, Writer } from '../data/lone-writes.ts';
 import { ANSWERS } from '../data/own-records.ts';
 import { answeredElsewhere, HttpFailure, invalidRequest, notSupported } from '../http-failure.ts';
 import type { HttpServer } from '../schema-types.ts';
-import { MarkedStore, type Mark } from './marked-store.ts';
+import { settleReads, type ServedStore } from '../served-store.ts';
+import { decodeKeptWrite, type KeptWrite } from './kept-write.ts';
+import { MarkedStore } from './marked-store.ts';
 
 /** Routes that write with one commit. */
 const SINGLE_COMMIT = /^\/(?:kv|values|counters|batch)\b/;
 
 const KEPT_MS = 10 * 60 * 1000;
 
-/** A thread that has made a write and not kept its answer for so long has died in between. */
+/** A thread that has made a write and not kept its result for so long has died in between. */
 const UNANSWERED_MS = 60_000;
 
-/** What a mark holds: at first only `request` and `run`. */
-interface KeptAnswer {
-  /** A digest of method, URL and body. */
-  readonly request: string;
-  /** The run of the server that has made the write. */
-  readonly run?: string;
-  readonly status?: number;
-  readonly headers?: Readonly<Record<string, string>>;
-  readonly body?: string;
-}
-
 export class RepeatableRequests {
-  readonly #store: KvStore;
-  readonly #writer: Writer;
+  readonly #store: ServedStore;
+  readonly #writes: LoneWrites;
   readonly #run: string;
-  readonly #marks = new WeakMap<FastifyRequest, Mark>();
+  readonly #writers = new WeakMap<FastifyRequest, Writer>();
   /** Requests that this thread is answering, by the keys of their marks. */
   readonly #running = new Map<string, Promise<void>>();
 
   /** `run` is the same in all threads of the server. */
-  constructor(store: KvStore, writer: Writer, run: string) {
+  constructor(store: ServedStore, writes: LoneWrites, run: string) {
     this.#store = store;
-    this.#writer = writer;
+    this.#writes = writes;
     this.#run = run;
   }
 
-  /** Makes the writes of a request. */
+  /** Makes the write of a request; of one that was sent before, it only returns the first result. */
   writerFor(request: FastifyRequest): Writer {
-    const mark = this.#marks.get(request);
-    return mark === undefined ? this.#writer : new MarkedStore(this.#store, this.#writer, mark);
+    return this.#writers.get(request) ?? this.#writes;
   }
 
   /** Heeds the header in the routes of `server`, and refuses it in those that may write in several steps. */
   heedIn(server: HttpServer): void {
     server.addHook('preHandler', async (request, reply) => {
       const name = nameOf(request);
-      return name !== undefined && (await this.#begin(request, reply, name)) ? reply : undefined;
-    });
-    server.addHook('onSend', async (request, reply, payload) => {
-      const mark = this.#marks.get(request);
-      if (mark?.isWritten === true) await this.#keep(mark, reply, payload);
+      if (name !== undefined) this.#writers.set(request, await this.#begin(request, reply, name));
     });
   }
 
-  /** Whether the request was sent before, and has got its first answer. */
-  async #begin(request: FastifyRequest, reply: FastifyReply, name: string): Promise<boolean> {
+  async #begin(request: FastifyRequest, reply: FastifyReply, name: string): Promise<Writer> {
     if (!this.#store.supports.systemKeys) throw notSupported('Idempotency-Key');
     const key = digestOf([request.headers.authorization ?? '', name]);
     for (let other = this.#running.get(key); other !== undefined; other = this.#running.get(key)) await other;
     const digest = digestOf([request.method, request.originalUrl, bodyOf(request)]);
-    const kept = await this.#store.system(ANSWERS).getEntry(key);
-    if (kept !== undefined) {
-      const answer = JSON.parse(new TextDecoder().decode(kept.value)) as KeptAnswer;
-      const isNew = answer.run === this.#run && Date.now() - kept.timestamp < UNANSWERED_MS;
-      if (answer.status === undefined && isNew) throw answeredElsewhere();
-      answerAgain(reply, answer, digest);
-      return true;
+    const entry = await this.#store.system(ANSWERS).getEntry(key);
+    if (entry !== undefined) {
+      const kept = decodeKeptWrite(entry.value);
+      const isNew = kept.run === this.#run && Date.now() - entry.timestamp < UNANSWERED_MS;
+      if (kept.commit === undefined && isNew) throw answeredElsewhere();
+      const writer = replayOf(kept, digest);
+      await settleReads(this.#store);
+      reply.header('idempotency-replayed', 'true');
+      return writer;
     }
     const { promise, resolve } = Promise.withResolvers<void>();
     this.#running.set(key, promise);
-    reply.raw.once('close', () => {
+    // Also if the client has gone meanwhile.
+    finished(reply.raw, () => {
       this.#running.delete(key);
       resolve();
     });
-    const value = JSON.stringify({ request: digest, run: this.#run } satisfies KeptAnswer);
-    this.#marks.set(request, { key, value, expiresAt: Date.now() + KEPT_MS, isWritten: false });
-    return false;
-  }
-
-  async #keep({ key, value, expiresAt }: Mark, reply: FastifyReply, payload: unknown): Promise<void> {
-    const { request } = JSON.parse(value) as KeptAnswer;
-    const names = ['etag', 'content-type'].filter((name) => reply.hasHeader(name));
-    const headers = Object.fromEntries(names.map((name) => [name, String(reply.getHeader(name))]));
-    const body = typeof payload === 'string' ? payload : '';
-    const answer: KeptAnswer = { request, status: reply.statusCode, headers, body };
-    const kept = { expiresAt, durability: 'memory' } as const;
-    await this.#store.system(ANSWERS).put(key, JSON.stringify(answer), kept);
+    const mark = { key, kept: { request: digest, run: this.#run }, expiresAt: Date.now() + KEPT_MS };
+    return new MarkedStore(this.#store, this.#writes, mark);
   }
 }
 
@@ -123,20 +100,16 @@ function digestOf(parts: readonly (string | Uint8Array)[]): string {
   return hash.digest('base64url');
 }
 
-function answerAgain(
-  reply: FastifyReply,
-  { request, status, headers = {}, body }: KeptAnswer,
-  digest: string,
-): void {
+function replayOf({ request, commit, sum }: KeptWrite, digest: string): Writer {
   if (request !== digest) {
     throw new HttpFailure(422, 'SERVER_KEY_REUSED', 'expected another Idempotency-Key for another request');
   }
-  if (status === undefined) {
+  if (commit === undefined) {
     throw new HttpFailure(
       409,
       'SERVER_ANSWER_LOST',
       'the write was made, and its answer was lost in a crash',
     );
   }
-  void reply.code(status).headers(headers).header('idempotency-replayed', 'true').send(body);
+  return { commit: async () => commit, increment: async () => sum! };
 }

@@ -1,0 +1,21 @@
+/** What the server keeps of a write with an `Idempotency-Key`, as JSON. */
+import type { Commit } from '@htkv/engine';
+
+export interface KeptWrite {
+  /** A digest of method, URL and body. */
+  readonly request: string;
+  /** The run of the server that has made the write. */
+  readonly run?: string;
+  /** Missing between the write and the record of its result. */
+  readonly commit?: Commit;
+  /** The value of a counter behind the write. */
+  readonly sum?: number | undefined;
+}
+
+export function decodeKeptWrite(bytes: Uint8Array): KeptWrite {
+  const kept = JSON.parse(new TextDecoder().decode(bytes)) as KeptWrite;
+  if (kept.commit === undefined) return kept;
+  // JSON has made `null` of the versions that were not written.
+  const versions = kept.commit.versions.map((version) => version ?? undefined);
+  return { ...kept, commit: { ...kept.commit, versions } };
+}

@@ -21,7 +21,7 @@ export interface RangeSource {
   /** Brings the ordered index closer to being complete, and returns whether it is. */
   advanceOrder(): boolean;
   /** Whether an expiry time has passed. */
-  hasExpired(expiresAt: number): boolean;
+  readonly hasExpired: (expiresAt: number) => boolean;
   /** Throws once nothing may be returned any more. */
   requireOpen(): void;
   /** The entry of the key if it is present now. */
@@ -127,9 +127,11 @@ export class EntryRangeReader<Item> implements RangeReader<Item> {
       return;
     }
     const omitted = this.#prefix.length;
-    for (let most = first; ; most = KEYS_PER_STEP) {
+    const query = { ...wanted, hasExpired: this.#source.hasExpired };
+    // A step behind the limit follows one with expired entries, of which there may be many more.
+    for (let most = Math.min(first, limit); ; most = Math.min(KEYS_PER_STEP, Math.max(limit, 2 * most))) {
       signal?.throwIfAborted();
-      const entries = this.#source.collect({ ...keys, omitted }, reverse, Math.min(most, limit), wanted);
+      const entries = this.#source.collect({ ...keys, omitted }, reverse, most, query);
       yield entries;
       if (entries.lastKey === undefined) return;
       keys = rangeBehind(this.#range, entries.lastKey);

@@ -121,7 +121,7 @@ export function assembleParts(
     ring,
     reader,
     index,
-    entries: new EntryCollector({ ring, reader, index, control }),
+    entries: new EntryCollector({ ring, reader, index, control, walk }),
     values: new ValueFiles(fileSystem, directory, { storeId, salt: randomBytes(16) }),
     space: new StoreSpace({
       fileSystem,

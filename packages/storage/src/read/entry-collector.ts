@@ -12,8 +12,10 @@ import { RECORD_HEADER_BYTES, RecordFlag, recordLayout, RecordType } from '../fo
 import type { KeyIndex } from '../index/key-index.ts';
 import type { KeyRange } from '../index/key-tree/key-range.ts';
 import type { LogReader } from '../index/log-reader.ts';
+import type { LogWalk } from '../index/log-walk.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 import { CollectedEntries } from './collected-entries.ts';
+import { ExpiredRuns } from './expired-runs.ts';
 import { BY_ITSELF, GROUP, GroupLookup } from './group-lookup.ts';
 
 const { valueBytes, version: VERSION, timestamp: TIMESTAMP } = recordLayout.fields;
@@ -36,6 +38,8 @@ export interface EntryParts {
   readonly sharesBuffers?: boolean;
   /** Entries as they were at this place of the commit order, which a snapshot holds; as they are now by default. */
   readonly upTo?: number;
+  /** Whether an expiry time has passed for the caller. Such entries may be left out then. */
+  readonly hasExpired?: (expiresAt: number) => boolean;
 }
 
 interface Parts {
@@ -43,11 +47,13 @@ interface Parts {
   readonly reader: LogReader;
   readonly index: KeyIndex;
   readonly control: ControlMemory;
+  readonly walk: LogWalk;
 }
 
 export class EntryCollector {
   readonly #parts: Parts;
   readonly #lookup: GroupLookup;
+  readonly #expired: ExpiredRuns;
   #wantsValues = false;
   #wantsHeads = false;
   #buffers: SharedBuffers | undefined;
@@ -57,6 +63,7 @@ export class EntryCollector {
   constructor(parts: Parts) {
     this.#parts = parts;
     this.#lookup = new GroupLookup(parts.ring, parts.index);
+    this.#expired = new ExpiredRuns(parts.walk, parts.control.block);
   }
 
   /**
@@ -65,6 +72,21 @@ export class EntryCollector {
    */
   collect(range: KeyRange, reverse: boolean, limit: number, query: EntryQuery): CollectedEntries {
     const parts: EntryParts = typeof query === 'boolean' ? { values: query } : query;
+    const { hasExpired, upTo = Number.POSITIVE_INFINITY } = parts;
+    const { block } = this.#parts.control;
+    if (
+      hasExpired === undefined ||
+      block.get(Field.keysWithDeadline) === 0 ||
+      upTo < block.get(Field.lastSequence)
+    ) {
+      return this.#collect(range, reverse, limit, parts);
+    }
+    return this.#expired.collect(range, reverse, hasExpired, (rest) =>
+      this.#collect(rest, reverse, limit, parts),
+    );
+  }
+
+  #collect(range: KeyRange, reverse: boolean, limit: number, parts: EntryParts): CollectedEntries {
     const { values, heads = false, upTo = Number.POSITIVE_INFINITY } = parts;
     const { index, control } = this.#parts;
     const isNow = upTo === Number.POSITIVE_INFINITY;

@@ -1,0 +1,147 @@
+/**
+ * Lets ranges jump over expired entries. Their keys stay in the ordered index until the sweep replaces them by deletes, and a
+ * queue or a time series would pass all of them in each query.
+ *
+ * A run is a range in which this thread has found only expired entries. Before it is used again, the log since then is checked
+ * for a write into it. The caller holds the writer lock.
+ */
+import { CodedError, compareBytes, copyBytes, joinBytes } from '@htkv/base';
+
+import { decodeRecordHead, recordKey, RecordType } from '../format/record.ts';
+import { isEmptyRange, rangeBehind, rangeUpTo, type KeyRange } from '../index/key-tree/key-range.ts';
+import type { LogPlace, LogWalk, RecordImage } from '../index/log-walk.ts';
+import type { ControlBlock } from '../threads/control-block.ts';
+import { Field } from '../threads/store-fields.ts';
+import type { CollectedEntries } from './collected-entries.ts';
+
+/** Whether an expiry time has passed for the reader. */
+type HasExpired = (expiresAt: number) => boolean;
+
+interface Run {
+  readonly reverse: boolean;
+  /** From the start of the query that found it, up to {@link last}. */
+  readonly keys: KeyRange;
+  readonly last: Uint8Array;
+  readonly count: number;
+  /** All of its entries have expired at this time. */
+  readonly expiredAt: number;
+  readonly rollbacks: number;
+  /** Up to here, the log has no write into it. */
+  checked: LogPlace;
+}
+
+/** The shortest run makes room for a new one. */
+const RUNS_MAX = 16;
+
+export class ExpiredRuns {
+  readonly #walk: LogWalk;
+  readonly #control: ControlBlock;
+  readonly #runs = new Set<Run>();
+
+  constructor(walk: LogWalk, control: ControlBlock) {
+    this.#walk = walk;
+    this.#control = control;
+  }
+
+  /** What `collect` returns of the range as it is now, behind the expired entries that it is known to begin with. */
+  collect(
+    range: KeyRange,
+    reverse: boolean,
+    hasExpired: HasExpired,
+    collect: (rest: KeyRange) => CollectedEntries,
+  ): CollectedEntries {
+    const known = this.#runAtStart(range, reverse, hasExpired);
+    const entries = collect(known === undefined ? range : rangeBehind(range, known.last, reverse));
+    let count = 0;
+    let expiredAt = known?.expiredAt ?? 0;
+    for (; count < entries.count; count += 1) {
+      const expiresAt = entries.deadlineAt(count);
+      if (expiresAt === 0 || !hasExpired(expiresAt)) break;
+      expiredAt = Math.max(expiredAt, expiresAt);
+    }
+    if (count === 0) return entries;
+    const last = joinBytes(
+      range.lower?.subarray(0, entries.omitted) ?? new Uint8Array(),
+      entries.keys[count - 1]!,
+    );
+    this.#makeRoom(known);
+    this.#runs.add({
+      reverse,
+      keys: rangeUpTo(known?.keys ?? copyOf(range), last, reverse),
+      last,
+      count: count + (known?.count ?? 0),
+      expiredAt,
+      rollbacks: this.#control.get(Field.revocations),
+      checked: this.#walk.end,
+    });
+    return entries;
+  }
+
+  #runAtStart(range: KeyRange, reverse: boolean, hasExpired: HasExpired): Run | undefined {
+    for (const run of this.#runs) {
+      if (run.reverse !== reverse || !startsIn(range, run) || !hasExpired(run.expiredAt)) continue;
+      if (this.#isUnchanged(run)) return run;
+      this.#runs.delete(run);
+    }
+    return undefined;
+  }
+
+  /** False too if checking would take longer than finding the run again. */
+  #isUnchanged(run: Run): boolean {
+    if (run.rollbacks !== this.#control.get(Field.revocations)) return false;
+    let isUnchanged = true;
+    try {
+      const reached = this.#walk.visit(run.checked, run.count, (image, from) => {
+        isUnchanged &&= !writesInto(run, image, from);
+      });
+      if (reached === undefined || !this.#walk.isEnd(reached)) return false;
+      run.checked = reached;
+      return isUnchanged;
+    } catch (error) {
+      // Damage is reported by the reads that it concerns.
+      if (error instanceof CodedError) return false;
+      throw error;
+    }
+  }
+
+  #makeRoom(replaced: Run | undefined): void {
+    const runs = this.#runs;
+    if (replaced !== undefined) runs.delete(replaced);
+    if (runs.size < RUNS_MAX) return;
+    runs.delete([...runs].reduce((shortest, run) => (run.count < shortest.count ? run : shortest)));
+  }
+}
+
+/** Whether the record at byte `from` is an entry in the run that may not have expired. */
+function writesInto({ keys, expiredAt }: Run, { bytes, view }: RecordImage, from: number): boolean {
+  const head = decodeRecordHead(view, from);
+  if (head === undefined) return true;
+  if (head.type === RecordType.delete || head.system !== keys.system) return false;
+  if (head.expiresAt !== undefined && head.expiresAt <= expiredAt) return false;
+  const key = recordKey(bytes, from, head);
+  return !isEmptyRange(rangeUpTo(keys, key, false)) && !isEmptyRange(rangeUpTo(keys, key, true));
+}
+
+/** Whether the keys of `range` up to the run's last one all lie in the run, and the range begins no later than there. */
+function startsIn(range: KeyRange, { keys, last, reverse }: Run): boolean {
+  if (range.system !== keys.system) return false;
+  const [start, isInclusive] = startOf(range, reverse);
+  const [first, hasFirst] = startOf(keys, reverse);
+  if (start === undefined) return first === undefined;
+  const sign = reverse ? -1 : 1;
+  const order = first === undefined ? 1 : compareBytes(start, first) * sign;
+  return (order > 0 || (order === 0 && (hasFirst || !isInclusive))) && compareBytes(start, last) * sign <= 0;
+}
+
+function startOf(range: KeyRange, reverse: boolean): [key: Uint8Array | undefined, isInclusive: boolean] {
+  return reverse ? [range.upper, range.upperInclusive] : [range.lower, range.lowerInclusive];
+}
+
+/** The bounds of a query are borrowed. */
+function copyOf(range: KeyRange): KeyRange {
+  return {
+    ...range,
+    lower: range.lower && copyBytes(range.lower),
+    upper: range.upper && copyBytes(range.upper),
+  };
+}

@@ -12,7 +12,11 @@ export interface CatalogEntry {
   readonly stats?: NamespaceStats | undefined;
 }
 
-const text = new TextDecoder();
+/** A byte order mark is part of a name. */
+const text = new TextDecoder('utf-8', { ignoreBOM: true });
+
+/** Whatever durability the engines have: keys without a name are deleted, and saved numbers are believed. */
+const ON_DISK = { durability: 'disk' } as const;
 
 export class Catalog {
   readonly #store: KvStore;
@@ -28,11 +32,14 @@ export class Catalog {
   }
 
   async write(entries: Iterable<readonly [name: string, entry: CatalogEntry]>): Promise<void> {
-    await this.#store.putMany(Array.from(entries, ([name, entry]) => [name, JSON.stringify(entry)]));
+    await this.#store.putMany(
+      Array.from(entries, ([name, entry]) => [name, JSON.stringify(entry)]),
+      ON_DISK,
+    );
   }
 
   async delete(name: string): Promise<void> {
-    await this.#store.delete(name);
+    await this.#store.delete(name, ON_DISK);
   }
 }
 

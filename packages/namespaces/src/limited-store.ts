@@ -20,6 +20,7 @@ import { keyText, type ApplyOutcome } from '@htkv/state';
 
 import type { Limits } from './batch/planned-writes.ts';
 import { expiryRefused, namespaceFull, systemKeysRefused, valueTooLarge } from './failure.ts';
+import { readEntries, type CurrentEntries } from './read-entries.ts';
 import type { Totals } from './totals.ts';
 
 export interface LimitedParts {
@@ -28,9 +29,6 @@ export interface LimitedParts {
   readonly limits: () => Limits;
   readonly requireOpen: () => void;
 }
-
-/** The keys of a commit, by their text, with what they had before. */
-type Current = ReadonlyMap<string, { readonly key: Uint8Array; readonly entry: Entry | undefined }>;
 
 export class LimitedStore extends BaseStore {
   readonly #parts: LimitedParts;
@@ -67,13 +65,16 @@ export class LimitedStore extends BaseStore {
     const { commands, conditions = [] } = commitCommand(given, options);
     if ([...commands, ...conditions].some((each) => each.system !== undefined)) throw systemKeysRefused();
     this.#checkValues(commands);
+    const keys = commands.map(({ key }) => key);
+    const distinct = new Map(keys.map((key) => [keyText(key), key]));
     await totals.begin();
     let taken = 0;
     try {
       for (;;) {
-        const current = await this.#read(commands);
+        const read = readEntries(store, keys);
+        const current = read instanceof Promise ? await read : read;
         const { maxKeys } = limits();
-        const added = newKeys(commands, current);
+        const added = Math.max(0, newKeys(commands, current) - deletedKeys(commands, current, options));
         const room = totals.take(added, maxKeys);
         if (typeof room !== 'number') {
           await room;
@@ -81,17 +82,17 @@ export class LimitedStore extends BaseStore {
         }
         taken = room;
         if (room < added) throw namespaceFull(maxKeys);
-        const unchanged = Array.from(current.values(), ({ key, entry }) => ({
+        const unchanged = Array.from(distinct, ([name, key]) => ({
           key,
-          version: entry?.version,
+          version: current.get(name)?.version,
         }));
-        const result = await this.#commit(commands, {
-          ...options,
-          conditions: [...conditions, ...unchanged],
-        });
-        if (result.applied) totals.add(...difference(commands, result.outcomes, current));
+        const result = await totals.commit(
+          commands,
+          { ...options, conditions: [...conditions, ...unchanged] },
+          ({ outcomes }) => difference(commands, outcomes, current),
+        );
         // If nothing has changed, a condition of the caller does not hold.
-        if (result.applied || (await this.#isAsRead(current, store))) return result;
+        if (result.applied || isSame(current, await readEntries(store, keys))) return result;
         totals.giveBack(taken);
         taken = 0;
       }
@@ -113,16 +114,6 @@ export class LimitedStore extends BaseStore {
     return this.#parts.store;
   }
 
-  async #commit(commands: readonly SingleInput[], options: CommitOptions): Promise<Commit> {
-    try {
-      return await this.#store.commit(commands, options);
-    } catch (error) {
-      // It may have been written or not.
-      this.#parts.totals.forget();
-      throw error;
-    }
-  }
-
   #checkValues(commands: readonly SingleInput[]): void {
     const { maxValueSize } = this.#parts.limits();
     for (const command of commands) {
@@ -132,42 +123,42 @@ export class LimitedStore extends BaseStore {
       if (maxValueSize > 0 && length > maxValueSize) throw valueTooLarge(length, maxValueSize);
     }
   }
+}
 
-  async #read(commands: readonly SingleInput[]): Promise<Current> {
-    const current = new Map<string, { key: Uint8Array; entry: Entry | undefined }>();
-    for (const command of commands) {
-      const key = keyBytes(command.key);
-      if (!current.has(keyText(key)))
-        current.set(keyText(key), { key, entry: await this.#store.getEntry(key) });
-    }
-    return current;
-  }
-
-  async #isAsRead(current: Current, store: ShardedStore): Promise<boolean> {
-    for (const { key, entry } of current.values()) {
-      if ((await store.getEntry(key))?.version !== entry?.version) return false;
-    }
-    return true;
-  }
+function isSame(before: CurrentEntries, after: CurrentEntries): boolean {
+  return [...before].every(([name, entry]) => after.get(name)?.version === entry?.version);
 }
 
 /** How many keys the commands may add. Those that need their key add none. */
-function newKeys(commands: readonly SingleInput[], current: Current): number {
+function newKeys(commands: readonly SingleInput[], current: CurrentEntries): number {
   const names = commands
     .filter(
       ({ type, ifPresent, ifVersion }) => type === 'set' && ifPresent !== true && ifVersion === undefined,
     )
     .map(({ key }) => keyText(keyBytes(key)));
-  return new Set(names.filter((name) => current.get(name)!.entry === undefined)).size;
+  return new Set(names.filter((name) => current.get(name) === undefined)).size;
+}
+
+/** How many keys are certain to be gone if any of the commands is applied. */
+function deletedKeys(
+  commands: readonly SingleInput[],
+  current: CurrentEntries,
+  { atomic }: CommitOptions,
+): number {
+  const last = new Map(commands.map((command) => [keyText(keyBytes(command.key)), command]));
+  return [...last].filter(([name, { type, version, ifVersion }]) => {
+    const isCertain = atomic === 'allOrNothing' || (version === undefined && ifVersion === undefined);
+    return type === 'delete' && isCertain && current.get(name) !== undefined;
+  }).length;
 }
 
 /** How many keys and bytes more there are than before. */
 function difference(
   commands: readonly SingleInput[],
   outcomes: readonly ApplyOutcome[],
-  current: Current,
+  current: CurrentEntries,
 ): [keys: number, bytes: number] {
-  const after = new Map(Array.from(current, ([name, { entry }]) => [name, entry?.value.length]));
+  const after = new Map(Array.from(current, ([name, entry]) => [name, entry?.value.length]));
   for (const [index, command] of commands.entries()) {
     const name = keyText(keyBytes(command.key));
     if (outcomes[index] === 'removed') after.set(name, undefined);
@@ -176,7 +167,7 @@ function difference(
     }
   }
   let [keys, bytes] = [0, 0];
-  for (const [name, { entry }] of current) {
+  for (const [name, entry] of current) {
     const length = after.get(name);
     keys += Number(length !== undefined) - Number(entry !== undefined);
     bytes += (length ?? 0) - (entry?.value.length ?? 0);

@@ -2,10 +2,10 @@
  * Keys and values of their own, with limits. Each call is atomic, and what it has written is on disk when it resolves. All calls
  * reject with `NAMESPACES_NOT_FOUND` once the namespace was deleted.
  */
-import type { BytesLike, Entry, KvStore } from '@htkv/engine';
-import { allKeyBytes, keyBytes, valueBytes } from '@htkv/engine/store';
+import type { BytesLike, KvStore } from '@htkv/engine';
+import { keyBytes, valueBytes } from '@htkv/engine/store';
 import type { ShardedStore } from '@htkv/sharding';
-import { ArgumentRangeError, ArgumentTypeError, errorCode, keyText } from '@htkv/state';
+import { ArgumentRangeError, errorCode } from '@htkv/state';
 
 import {
   batchResult,
@@ -14,10 +14,12 @@ import {
   type BatchOperation,
   type BatchResult,
 } from './batch/batch-result.ts';
+import { entriesOf, keysOf } from './batch/batch-input.ts';
 import { countNewKeys, planWrites, type Item, type Plan } from './batch/planned-writes.ts';
 import { notSharded } from './failure.ts';
 import { LimitedStore } from './limited-store.ts';
-import { checkNamespaceConfig, type NamespaceConfig } from './namespace-config.ts';
+import { checkCount, checkNamespaceConfig, type NamespaceConfig } from './namespace-config.ts';
+import { readEntries } from './read-entries.ts';
 import type { NamespaceStats, Totals } from './totals.ts';
 
 /** What a namespace needs of its storage. */
@@ -73,6 +75,12 @@ export class Namespace {
     return this.#totals.read();
   }
 
+  /** The number of keys in each shard. O(keys). While keys move, one may be counted twice or not at all. */
+  async shardKeyCounts(): Promise<number[]> {
+    this.#surroundings.requireOpen();
+    return Promise.all(this.#store.shards.map(async (shard) => shard.count()));
+  }
+
   /** Returns the value before. Rejects with `NAMESPACES_VALUE_TOO_LARGE` or `NAMESPACES_FULL`. */
   async set(key: BytesLike, value: BytesLike): Promise<Uint8Array | undefined> {
     return this.#writeOne(key, valueBytes(value), false);
@@ -108,10 +116,7 @@ export class Namespace {
     entries: Iterable<readonly [key: BytesLike, value: BytesLike]>,
     mode: BatchMode,
   ): Promise<BatchResult> {
-    if (!(Symbol.iterator in Object(entries))) {
-      throw new ArgumentTypeError(`expected entries to be iterable, got ${typeof entries}`);
-    }
-    const items = Array.from(entries, ([key, value]) => itemOf(key, valueBytes(value), false));
+    const items = entriesOf(entries).map(([key, value]) => itemOf(key, value, false));
     return this.#writeAll(items, mode, 'set');
   }
 
@@ -119,7 +124,7 @@ export class Namespace {
   async getMultiple(keys: Iterable<BytesLike>, mode: BatchMode): Promise<BatchResult> {
     this.#surroundings.requireOpen();
     checkMode(mode);
-    const given = [...keys];
+    const given = keysOf(keys);
     const values = await this.#store.getMany(given);
     const data = given.map((key, index) => [key, values[index]] as const);
     const errors = data.flatMap(([key, value], index) =>
@@ -150,6 +155,7 @@ export class Namespace {
    * with `NAMESPACES_NOT_SHARDED`.
    */
   async resizeShards(shardCount: number): Promise<void> {
+    checkCount(shardCount, 'shardCount');
     const { shardCount: current } = this.#config;
     if (shardCount <= current) {
       throw new ArgumentRangeError(
@@ -160,10 +166,12 @@ export class Namespace {
   }
 
   async setMaxKeys(maxKeys: number): Promise<void> {
+    checkCount(maxKeys, 'maxKeys');
     await this.updateConfig({ maxKeys });
   }
 
   async setMaxValueSize(maxValueSize: number): Promise<void> {
+    checkCount(maxValueSize, 'maxValueSize');
     await this.updateConfig({ maxValueSize });
   }
 
@@ -193,8 +201,8 @@ export class Namespace {
     // Writers have the new limit from here on, so that none exceeds it while the keys are counted.
     this.#config = next;
     try {
-      const { keyCount } = maxKeys === 0 ? { keyCount: 0 } : await this.#totals.read();
-      if (keyCount > maxKeys && maxKeys > 0) {
+      const keyCount = maxKeys === 0 ? 0 : await this.#totals.keyCountUnder(maxKeys);
+      if (keyCount > maxKeys) {
         throw new ArgumentRangeError(
           `expected maxKeys to be at least the number of keys, ${keyCount}, got ${maxKeys}`,
         );
@@ -231,11 +239,13 @@ export class Namespace {
   /** Reads, decides and writes, again if another writer has changed a key in between. */
   async #write(items: readonly Item[], mode: BatchMode): Promise<Plan> {
     this.#surroundings.requireOpen();
+    const keys = items.map(({ bytes }) => bytes);
     await this.#totals.begin();
     let taken = 0;
     try {
       for (;;) {
-        const current = await this.#read(items);
+        const read = readEntries(this.#store, keys);
+        const current = read instanceof Promise ? await read : read;
         const limits = this.#config;
         const room = this.#totals.take(countNewKeys(items, current, limits), limits.maxKeys);
         if (typeof room !== 'number') {
@@ -245,33 +255,15 @@ export class Namespace {
         taken = room;
         const plan = planWrites(items, current, limits, room);
         if (plan.commands.length === 0 || (mode === 'allOrNothing' && plan.failed.length > 0)) return plan;
-        if (await this.#commit(plan)) return plan;
+        const added = () => [plan.addedKeys, plan.addedBytes] as const;
+        if ((await this.#totals.commit(plan.commands, { atomic: 'allOrNothing' }, added)).applied)
+          return plan;
         this.#totals.giveBack(taken);
         taken = 0;
       }
     } finally {
       this.#totals.end(taken);
     }
-  }
-
-  async #commit({ commands, addedKeys, addedBytes }: Plan): Promise<boolean> {
-    try {
-      const { applied } = await this.#store.commit(commands, { atomic: 'allOrNothing' });
-      if (applied) this.#totals.add(addedKeys, addedBytes);
-      return applied;
-    } catch (error) {
-      this.#totals.forget();
-      throw error;
-    }
-  }
-
-  async #read(items: readonly Item[]): Promise<Map<string, Entry | undefined>> {
-    const current = new Map<string, Entry | undefined>();
-    for (const { bytes } of items) {
-      const name = keyText(bytes);
-      if (!current.has(name)) current.set(name, await this.#store.getEntry(bytes));
-    }
-    return current;
   }
 }
 
@@ -281,11 +273,5 @@ function itemOf(key: BytesLike, value: Uint8Array | undefined, needsKey: boolean
 }
 
 function removalsOf(keys: Iterable<BytesLike>): Item[] {
-  const given = Array.from(keys);
-  return allKeyBytes(given).map((bytes, index) => ({
-    key: given[index]!,
-    bytes,
-    value: undefined,
-    needsKey: true,
-  }));
+  return keysOf(keys).map((key) => itemOf(key, undefined, true));
 }

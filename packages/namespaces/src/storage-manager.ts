@@ -2,6 +2,7 @@
  * Namespaces, each with its own keys, limits and snapshots, over a folder of engines or over one open store. What a call has
  * written is on disk when it resolves; snapshots are for copying, and for going back.
  */
+import { keyBytes } from '@htkv/engine/store';
 import type { ShardedStore } from '@htkv/sharding';
 import { ArgumentTypeError, errorCode } from '@htkv/state';
 
@@ -59,6 +60,7 @@ export class StorageManager {
   readonly #tasks = new AutosaveTasks();
   /** Calls that change the list of namespaces run one after the other. */
   #turn: Promise<unknown> = Promise.resolve();
+  readonly #saving = new Set<Promise<void>>();
   #isClosed = false;
   #closing: Promise<void> | undefined;
 
@@ -81,6 +83,7 @@ export class StorageManager {
       await room.close();
       throw error;
     }
+    await storage.#files.removeAbandoned(Date.now());
     await storage.startMissingAutosaveTasks();
     return storage;
   }
@@ -222,13 +225,17 @@ export class StorageManager {
   async #close(): Promise<void> {
     this.#isClosed = true;
     await this.#tasks.stopAll();
-    await this.#turn.catch(() => undefined);
+    await Promise.allSettled([this.#turn, ...this.#saving]);
     try {
       const closing = Array.from(this.#namespaces, async ([name, { entry, totals }]) => {
         return [name, { ...entry, stats: await totals.final() }] as const;
       });
       const entries = await Promise.all(closing);
-      for (const { store } of this.#namespaces.values()) await store.close();
+      for (const { store } of this.#namespaces.values()) {
+        // The numbers must not be on disk before the keys are.
+        await store.flush();
+        await store.close();
+      }
       await this.#catalog.write(entries);
     } finally {
       await this.#room.close();
@@ -284,6 +291,12 @@ export class StorageManager {
   async #save(filename: string, names: readonly string[]): Promise<void> {
     const open = names.map((name) => this.#required(name));
     this.#files.pathOf(filename);
+    const saving = this.#write(filename, open).finally(() => this.#saving.delete(saving));
+    this.#saving.add(saving);
+    await saving;
+  }
+
+  async #write(filename: string, open: readonly OpenNamespace[]): Promise<void> {
     const shown = await showNamespaces(open.map(({ store }) => store));
     try {
       const sources = open.map(({ handle: { name, config } }, index) => {
@@ -365,6 +378,7 @@ export class StorageManager {
 
 function checkName(name: unknown): void {
   if (typeof name !== 'string') throw new ArgumentTypeError(`expected a name, got ${typeof name}`);
+  keyBytes(name, 'a name');
 }
 
 /** The settings of a file are checked like those of a caller. */

@@ -2,7 +2,7 @@
  * Counts the keys of a namespace and the bytes of their values. Room for new keys is taken before they are written, so writers
  * at the same time cannot exceed a limit together.
  */
-import type { KvStore } from '@htkv/engine';
+import type { Commit, CommitOptions, KvStore, SingleInput } from '@htkv/engine';
 
 export interface NamespaceStats {
   readonly keyCount: number;
@@ -11,24 +11,39 @@ export interface NamespaceStats {
 }
 
 export class Totals {
-  readonly #store: Pick<KvStore, 'values'>;
+  readonly #store: Pick<KvStore, 'values' | 'commit'>;
   /** Undefined until they were counted. */
   #stats: NamespaceStats | undefined;
+  /** The number of keys; while there are no `#stats`, the most that there can be. */
+  #keysMax: number;
   #counting: Promise<void> | undefined;
   #writers = 0;
   #taken = 0;
+  /** Commits under way that delete keys. */
+  #deleting = 0;
   /** Resolves when a writer has ended. */
   #ended = Promise.withResolvers<void>();
 
   /** The entries of `store` are counted at the first use, unless there are `stats`. */
-  constructor(store: Pick<KvStore, 'values'>, stats?: NamespaceStats) {
+  constructor(store: Pick<KvStore, 'values' | 'commit'>, stats?: NamespaceStats) {
     this.#store = store;
     this.#stats = stats;
+    this.#keysMax = stats?.keyCount ?? 0;
   }
 
   async read(): Promise<NamespaceStats> {
     while (this.#stats === undefined) await this.#known();
     return this.#stats;
+  }
+
+  /** The number of keys, once the writes under way cannot take it beyond `maxKeys`. Requires that later ones keep that limit. */
+  async keyCountUnder(maxKeys: number): Promise<number> {
+    for (;;) {
+      const { keyCount } = await this.read();
+      const isCurrent = this.#stats?.keyCount === keyCount;
+      if (isCurrent && (this.#taken === 0 || keyCount + this.#taken <= maxKeys)) return keyCount;
+      if (isCurrent) await this.#ended.promise;
+    }
   }
 
   /** Resolves when no write is under way; with undefined if they would have to be counted. */
@@ -59,25 +74,43 @@ export class Totals {
 
   /**
    * Takes room for `count` new keys, or for as many as there is room for. While others have taken some that they may not
-   * need, returns a promise instead, after which the caller looks again.
+   * need, or may be making some, returns a promise instead, after which the caller looks again.
    */
   take(count: number, maxKeys: number): number | Promise<void> {
-    const room = maxKeys === 0 ? count : maxKeys - (this.#stats?.keyCount ?? 0) - this.#taken;
-    if (room < count && this.#taken > 0) return this.#ended.promise;
-    const taken = Math.max(0, Math.min(count, room));
+    const room = maxKeys === 0 ? count : Math.max(0, maxKeys - this.#keysMax - this.#taken);
+    if (room < count && (this.#taken > 0 || this.#deleting > 0)) return this.#ended.promise;
+    const taken = Math.min(count, room);
     this.#taken += taken;
     return taken;
   }
 
-  add(keys: number, bytes: number): void {
+  /** Commits, and counts the keys and bytes that `added` finds there are more if that is applied. */
+  async commit(
+    commands: readonly SingleInput[],
+    options: CommitOptions,
+    added: (commit: Commit) => readonly [keys: number, bytes: number],
+  ): Promise<Commit> {
+    const deleting = Number(commands.some(({ type }) => type === 'delete'));
+    this.#deleting += deleting;
+    try {
+      const commit = await this.#store.commit(commands, options);
+      if (commit.applied) this.#add(...added(commit));
+      return commit;
+    } catch (error) {
+      // It may have been written or not, so they are counted again before the next write begins.
+      this.#keysMax += commands.filter(({ type }) => type === 'set').length;
+      this.#stats = undefined;
+      throw error;
+    } finally {
+      this.#deleting -= deleting;
+    }
+  }
+
+  #add(keys: number, bytes: number): void {
+    this.#keysMax += keys;
     if (this.#stats === undefined) return;
     const { keyCount, totalSize } = this.#stats;
     this.#stats = { keyCount: keyCount + keys, totalSize: totalSize + bytes };
-  }
-
-  /** They are counted again before the next write: one has failed that may be there or not. */
-  forget(): void {
-    this.#stats = undefined;
   }
 
   #known(): Promise<void> {
@@ -93,5 +126,6 @@ export class Totals {
       totalSize += value.length;
     }
     this.#stats = { keyCount, totalSize };
+    this.#keysMax = keyCount;
   }
 }

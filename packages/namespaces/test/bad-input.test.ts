@@ -71,6 +71,13 @@ test('wrong keys, values and modes change nothing', async () => {
       ),
     () => app.setMultiple([['k', 'w']], 'most' as never),
     () => app.deleteMultiple(['k', null as never], 'bestEffort'),
+    () => app.deleteMultiple('key', 'bestEffort'),
+    () => app.consumeMultiple(5 as never, 'bestEffort'),
+    () => app.getMultiple(5 as never, 'bestEffort'),
+    () => app.setMultiple(['kw'] as never, 'bestEffort'),
+    () => app.resizeShards(undefined as never),
+    () => app.setMaxKeys(undefined as never),
+    () => app.setMaxValueSize(undefined as never),
   ]) {
     await expect(call()).rejects.toMatchObject({ code: expect.stringMatching(/^VALIDATION_/) });
   }

@@ -1,5 +1,5 @@
 /** Proves that a snapshot file is there as a whole or as it was before, whatever fails while it is written. */
-import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 
 import { expect, test } from 'vitest';
 
@@ -22,6 +22,24 @@ test('a write that fails in the middle changes nothing', async () => {
   await expect(files.write('folder', [bytes('x')])).rejects.toMatchObject({ code: 'NAMESPACES_SAVE_FAILED' });
   expect(readdirSync(directory).toSorted()).toEqual(['folder', 'name']);
   expect(readFileSync(`${directory}/name`, 'utf8')).toBe('before');
+});
+
+test('what a save has left when its process ended is removed, unless it may still be written', async () => {
+  const directory = freshDirectory();
+  const files = new SnapshotFiles(directory);
+  const left = `name.${crypto.randomUUID()}.unfinished`;
+  for (const name of [left, 'other.unfinished']) writeFileSync(`${directory}/${name}`, 'x');
+  const { mtimeMs } = statSync(`${directory}/${left}`);
+  await files.removeAbandoned(mtimeMs + 60_000);
+  expect(readdirSync(directory)).toHaveLength(2);
+  await files.removeAbandoned(mtimeMs + 7_200_000);
+  expect(readdirSync(directory)).toEqual(['other.unfinished']);
+});
+
+test.for(['über', '.a', '-a', '/'])('a pattern may begin with the name %j', async (name) => {
+  await expect(
+    new SnapshotFiles(freshDirectory()).write(fileNameOf('{ns}_{ts}', name, 0), []),
+  ).resolves.toBeUndefined();
 });
 
 test('names from patterns are plain, in the order of time, and found again', async () => {

@@ -19,20 +19,29 @@ export class EngineFolder implements Room {
   readonly catalog: KvStore;
   readonly #directory: string;
   readonly #options: EngineOptions;
-  readonly #engines: Promise<SingleNodeEngine>[];
+  readonly #engines: SingleNodeEngine[];
+  /** The engine behind the last one, while it is being opened. */
+  #opening: Promise<unknown> | undefined;
 
   private constructor(directory: string, options: EngineOptions, first: SingleNodeEngine) {
     this.#directory = directory;
     this.#options = options;
-    this.#engines = [Promise.resolve(first)];
+    this.#engines = [first];
     this.catalog = catalogOf(first);
   }
 
   static async open(directory: string, options: EngineOptions = {}): Promise<EngineFolder> {
-    const first = await openEngine(directory, options, 0);
+    const names = engineNames(directory);
+    // A new engine in place of the first one would know no names, and the keys in all others would be deleted.
+    const mustExist = names.some((name) => name !== '0');
+    const first = await openEngine(
+      directory,
+      mustExist ? { ...options, createIfMissing: false } : options,
+      0,
+    );
     const folder = new EngineFolder(directory, options, first);
     try {
-      for (let index = 1; index < countEngines(directory); index += 1) await folder.#engine(index);
+      for (let index = 1; index < names.length; index += 1) await folder.#engine(index);
     } catch (error) {
       await folder.close();
       throw error;
@@ -48,27 +57,29 @@ export class EngineFolder implements Room {
   }
 
   async clear(id: string): Promise<void> {
-    for (const engine of this.#engines) await clearShard(dataOf(await engine, id));
+    for (const engine of this.#engines) await clearShard(dataOf(engine, id));
   }
 
   async ids(): Promise<string[]> {
     const ids = new Set<string>();
-    for (const engine of this.#engines) for (const id of await idsOf(await engine)) ids.add(id);
+    for (const engine of this.#engines) for (const id of await idsOf(engine)) ids.add(id);
     return [...ids];
   }
 
   async close(): Promise<void> {
-    const closed = await Promise.allSettled(this.#engines.map(async (engine) => (await engine).close()));
+    await this.#opening?.catch(() => undefined);
+    const closed = await Promise.allSettled(this.#engines.map((engine) => engine.close()));
     const failed = closed.find(({ status }) => status === 'rejected');
     if (failed !== undefined) throw (failed as PromiseRejectedResult).reason;
   }
 
-  /** They are opened in order, so that the folder never has a gap. */
+  /** They are opened in order, so that the folder never has a gap. One that fails is tried again by the next call. */
   async #engine(index: number): Promise<SingleNodeEngine> {
     while (this.#engines.length <= index) {
-      const opening = openEngine(this.#directory, this.#options, this.#engines.length);
-      this.#engines.push(opening);
-      await opening;
+      this.#opening ??= openEngine(this.#directory, this.#options, this.#engines.length)
+        .then((engine) => this.#engines.push(engine))
+        .finally(() => (this.#opening = undefined));
+      await this.#opening;
     }
     return this.#engines[index]!;
   }
@@ -82,11 +93,11 @@ function openEngine(directory: string, options: EngineOptions, index: number): P
   });
 }
 
-function countEngines(directory: string): number {
+function engineNames(directory: string): string[] {
   try {
-    return readdirSync(directory).filter((name) => /^\d+$/.test(name)).length;
+    return readdirSync(directory).filter((name) => /^\d+$/.test(name));
   } catch (error) {
-    if (errorCode(error) === 'ENOENT') return 0;
+    if (errorCode(error) === 'ENOENT') return [];
     throw error;
   }
 }

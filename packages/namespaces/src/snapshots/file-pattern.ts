@@ -23,5 +23,5 @@ function timeName(now: number): string {
 function plainName(namespace: string): string {
   const encoded = (text: string): string =>
     Array.from(new TextEncoder().encode(text), (byte) => `=${byte.toString(16).padStart(2, '0')}`).join('');
-  return namespace.replaceAll(/[^A-Za-z0-9_.-]|^\./gu, encoded);
+  return namespace.replaceAll(/[^A-Za-z0-9_.-]|^[.-]/gu, encoded);
 }

@@ -3,7 +3,7 @@
  * complete, so the one that had the name before is there until then.
  */
 import { createReadStream } from 'node:fs';
-import { mkdir, open, readdir, rename, rm } from 'node:fs/promises';
+import { mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 
 import { ArgumentRangeError, ArgumentTypeError, errorCode } from '@htkv/state';
@@ -12,6 +12,8 @@ import { noSnapshotDir, saveFailed, snapshotNotFound } from '../failure.ts';
 
 const NAME_CHARACTERS_MAX = 200;
 const UNFINISHED = '.unfinished';
+const UNFINISHED_NAME = /\.[\da-f-]{36}\.unfinished$/;
+const ABANDONED_MS = 3_600_000;
 
 /** Windows opens a device by these names, in every folder. */
 const DEVICE = /^(con|prn|aux|nul|com\d|lpt\d)(\.|$)/i;
@@ -56,7 +58,22 @@ export class SnapshotFiles {
     try {
       for await (const chunk of createReadStream(path)) yield chunk as Uint8Array;
     } catch (error) {
-      throw errorCode(error) === 'ENOENT' ? snapshotNotFound(path, error) : error;
+      throw ['ENOENT', 'EISDIR', 'ENOTDIR'].includes(errorCode(error) ?? '')
+        ? snapshotNotFound(path, error)
+        : error;
+    }
+  }
+
+  /** Removes what saves have left when their process ended. The folder may be shared, so only files that no save has touched for long. */
+  async removeAbandoned(now: number): Promise<void> {
+    if (this.#directory === undefined) return;
+    // They only take room, so nothing fails because of them.
+    const names = await readdir(this.#directory).catch(() => []);
+    for (const name of names.filter((each) => UNFINISHED_NAME.test(each))) {
+      const path = join(this.#directory, name);
+      await stat(path)
+        .then(({ mtimeMs }) => (now - mtimeMs > ABANDONED_MS ? rm(path) : undefined))
+        .catch(() => undefined);
     }
   }
 
@@ -81,7 +98,7 @@ export function checkFileName(name: unknown): asserts name is string {
   if (typeof name !== 'string') {
     throw new ArgumentTypeError(`expected a file name, got ${typeof name}`);
   }
-  const isPlain = /^\w[\w .@+,=-]*$/.test(name) && !/[ .]$/.test(name) && !DEVICE.test(name);
+  const isPlain = /^[\w=][\w .@+,=-]*$/.test(name) && !/[ .]$/.test(name) && !DEVICE.test(name);
   if (isPlain && name.length <= NAME_CHARACTERS_MAX) return;
   throw new ArgumentRangeError(
     `expected a file name of letters, digits and _.-@+,= with at most ${NAME_CHARACTERS_MAX} characters, got ${JSON.stringify(name.slice(0, 60))}`,

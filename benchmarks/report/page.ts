@@ -37,7 +37,7 @@ export function page({ machine, date, keys, rounds, rows }: Results): string {
 <style>${STYLE}</style>
 <h1>Hightower KV, measured</h1>
 <p>${text(machine)}. ${date}.</p>
-<p>${keys.toLocaleString('en')} keys, medians of ${rounds} rounds in which all stores took turns. Compare ratios of one run only.</p>
+<p>${keys.toLocaleString('en')} keys, ${rounds === 1 ? 'one round' : `medians of ${rounds} rounds`} in which all stores took turns. Compare ratios of one run only.</p>
 <h2>Pictures</h2>
 <div class="pictures">
 ${pictures.join('\n')}

@@ -28,7 +28,7 @@ function tablePage({ machine, date, keys, rounds, rows }: Results): string {
 
 Written by \`npx -y pnpm@12 bench\`; [docs/benchmarks.md](../docs/benchmarks.md) says how each question is asked.
 
-${machine}; ${date}; ${keys} keys, ${rounds} rounds.
+${machine}; ${date}; ${keys} keys, ${rounds} ${rounds === 1 ? 'round' : 'rounds'}.
 
 ${header()}
 ${rows.map((row) => `${line(row)}\n`).join('')}`;

@@ -120,7 +120,7 @@ export class ApiKeyCheck {
           const isStillDue = key !== undefined && isDue(key.lastUsed, now, options.lastUsedIntervalMs);
           if (entry === undefined || !isStillDue) return { writes: [], result: undefined };
           const writes = [...apiKeyWrites({ ...key, lastUsed: now }, { ifVersion: entry.version })];
-          // Entries of earlier versions have no deadline in the store; all entries of a key end together.
+          // Entries of earlier versions have no expiry time in the store; all entries of a key expire together.
           if (entry.expiresAt === undefined && key.expiresAt !== undefined) writes.push(ownedKeyWrite(key));
           return { writes, result: undefined };
         },

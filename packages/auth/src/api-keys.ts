@@ -86,7 +86,7 @@ export class ApiKeys {
     const record = await this.#change(keyId, (key, version) => {
       const before = apiKeyMetadata(store, key);
       const next = { ...key, ...fields, metadata: metadata === undefined ? before : envelope };
-      // All entries of the key, because they share its deadline.
+      // All entries of the key, because they share its expiry time.
       const writes = [...apiKeyWrites(next, { ifVersion: version }), ownedKeyWrite(next)];
       if (next.metadata === undefined) writes.push({ type: 'delete', key: apiKeyMetadataKey(keyId) });
       return { writes, result: apiKeyRecord(next, next.metadata) };

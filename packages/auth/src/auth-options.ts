@@ -23,7 +23,7 @@ export interface ThrottleOptions {
   readonly forgetAfterMs?: number | undefined;
   /**
    * After so many failures in a row, logins under the name are refused until the failures are forgotten or
-   * `resetPassword` is called. Unlimited unless given: with it, anybody can lock a user out, except from a `source` that
+   * `resetPassword` is called. Unlimited unless given: with it, an attacker can lock a user out, except from a `source` that
    * the user has logged in from. SP 800-63B asks for 100.
    */
   readonly failuresMax?: number | undefined;

@@ -226,7 +226,7 @@ export class AuthService {
   }
 
   /**
-   * Changes label, scopes, deadline or metadata of a key; what is not given stays. Applies at once, to every token of
+   * Changes label, scopes, expiry time or metadata of a key; what is not given stays. Applies at once, to every token of
    * the key. Resolves with the new record. Rejects with `AUTH_API_KEY_NOT_FOUND`.
    */
   async updateApiKey(keyId: string, changes: ApiKeyChanges): Promise<ApiKeyRecord> {

@@ -1,7 +1,7 @@
 /**
  * Converts a typed password to the bytes that are hashed: all of them, never a part. Lengths are checked before any
  * work that grows with them. Bytes are taken as they are. Text is only normalised on request, and each record says
- * how its password was normalised, so that changing the option locks nobody out.
+ * how its password was normalised, so that changing the option locks no user out.
  */
 import { checkNames } from './option-checks.ts';
 import { kindOf, outOfRange, wrongType } from './failure.ts';

@@ -1,7 +1,7 @@
 /**
  * The writes that make or replace a record. Metadata that a record still holds itself moves to an entry of its own.
  *
- * API keys have a deadline in the store too, a month after their own, when the store drops them.
+ * API keys have an expiry time in the store too, a month after their own, when the store drops them.
  */
 import type { SetCommand, SingleInput } from '@htkv/engine';
 

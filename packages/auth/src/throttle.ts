@@ -5,9 +5,9 @@
  * user. It survives a restart and is visible to every thread. A login during the delay is refused without checking
  * the password, and is not counted. The delay has a maximum, and old counts are forgotten.
  *
- * An attacker who sends a guess whenever a delay ends must not keep the user out. So a delay ends a little before the
- * time that is told, at a moment that only the store knows: whoever tries again and again is the first to come after it,
- * not whoever waits as told. A source that has logged in under the name before has a count of its own.
+ * An attacker who sends a guess whenever a delay ends must not keep the user out. So a delay ends before the
+ * reported time, at a moment that only the store knows: a user who keeps trying comes before an attacker who waits
+ * for that time. A source that has logged in under the name before has a count of its own.
  */
 import { createHash } from 'node:crypto';
 
@@ -150,7 +150,7 @@ function delayMs(failures: number, policy: CheckedThrottle): number {
 }
 
 /**
- * How long before its time the delay after the last failure ends: up to half of it. Random to whoever does not know the
+ * How long before its time the delay after the last failure ends: up to half of it. Unpredictable without the
  * keyed hash of the name, and the same on every machine. 0 for a name that has reached `failuresMax`.
  */
 function earlyMs(nameTag: string, attempts: Attempts, policy: CheckedThrottle): number {

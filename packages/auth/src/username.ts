@@ -14,7 +14,7 @@ const encoder = new TextEncoder();
  * look the same.
  */
 const INVISIBLE = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}]/u;
-/** Further characters without a shape. Only new names are refused for them, so that whoever has one can log in. */
+/** Further characters without a shape. Only new names are refused for them, so that existing users can still log in. */
 const BLANK = /\u2800|\u{1d159}|\u{16fe4}/u;
 
 const NO_INVISIBLE = 'expected username to have no invisible characters';

@@ -38,7 +38,7 @@ export interface SetCommand {
   readonly ifPresent?: boolean | undefined;
   /**
    * Moves the value of the entry that has version `ifVersion`, and changes nothing else of it: version, timestamp and
-   * deadline stay. `outside`: the value now lies outside of the store, and `value` says where. `inside`: `value` is the
+   * expiry time stay. `outside`: the value now lies outside of the store, and `value` says where. `inside`: `value` is the
    * value itself again.
    */
   readonly move?: Move | undefined;

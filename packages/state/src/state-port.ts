@@ -12,7 +12,7 @@ export interface SetMutation {
   readonly timestamp: number;
   readonly expiresAt?: number | undefined;
   readonly system?: true | undefined;
-  /** Given where only the place of the value changes; the entry has this version, timestamp and deadline already. */
+  /** Given where only the place of the value changes; the entry has this version, timestamp and expiry time already. */
   readonly move?: Move | undefined;
 }
 

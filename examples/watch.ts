@@ -32,7 +32,7 @@ function begin(engine: SingleNodeEngine): void {
       copy.set(decoder.decode(key), decoder.decode(value));
     return view.sequence;
   });
-  console.log(`Began with ${copy.size} entries`);
+  console.log(`Entries at the beginning: ${copy.size}`);
 }
 
 /** Goes on behind `place`, up to what is durable now. */
@@ -45,7 +45,7 @@ async function catchUp(engine: SingleNodeEngine): Promise<void> {
       count += 1;
     }
     place = Math.max(place, changes.position);
-    console.log(`Caught up with ${count} changes`);
+    console.log(`Changes caught up with: ${count}`);
   } catch (error) {
     if (errorCode(error) !== 'ENGINE_SEQUENCE_COMPACTED') throw error;
     console.log('Compaction has removed what was missed');

@@ -16,11 +16,11 @@ test('the copy is kept up to date, goes on after a restart, and begins again whe
     });
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
     expect(stdout.split('\n').slice(0, -2)).toEqual([
-      'Began with 1 entries',
+      'Entries at the beginning: 1',
       'Following: price:lamp 25, price:chair 80, price:table 200',
-      'Caught up with 1 changes',
+      'Changes caught up with: 1',
       'Compaction has removed what was missed',
-      'Began with 2 entries',
+      'Entries at the beginning: 2',
       'In the end: price:lamp 20, price:table 200',
     ]);
   } finally {

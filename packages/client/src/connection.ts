@@ -14,6 +14,12 @@ export interface ConnectionOptions {
   readonly fetch: typeof fetch;
 }
 
+/** An answer that has come whole. */
+export interface Answer {
+  readonly headers: Headers;
+  readonly body: Uint8Array;
+}
+
 type Send = (signal: AbortSignal) => Promise<Response>;
 
 const PAUSE_MS_FIRST = 50;
@@ -48,7 +54,7 @@ export class Connection {
   }
 
   /** Undefined if there is nothing at `path`. */
-  async get(path: string): Promise<Response | undefined> {
+  async get(path: string): Promise<Answer | undefined> {
     try {
       return await this.#retrying((signal) => this.#send(path, { signal }), false);
     } catch (error) {
@@ -57,17 +63,25 @@ export class Connection {
     }
   }
 
-  /** A read whose question is too long for a URL. */
-  async ask(path: string, body: unknown): Promise<unknown> {
-    const response = await this.#retrying((signal) => this.#post(path, body, signal), false);
-    return response.json();
+  /** A read that answers with JSON. `body` is for a question that is too long for a URL. */
+  async ask(path: string, body?: unknown): Promise<unknown> {
+    const send: Send = (signal) =>
+      body === undefined ? this.#send(path, { signal }) : this.#post(path, body, signal);
+    return jsonOf(await this.#retrying(send, false));
   }
 
   /** Rejects with `CLIENT_COMMIT_UNKNOWN` if the server may have made the change and has never answered. */
   async change(path: string, body: unknown): Promise<unknown> {
     const headers = { 'idempotency-key': toBase64Url(crypto.getRandomValues(new Uint8Array(KEY_BYTES))) };
-    const response = await this.#retrying((signal) => this.#post(path, body, signal, headers), true);
-    return response.json();
+    return jsonOf(await this.#retrying((signal) => this.#post(path, body, signal, headers), true));
+  }
+
+  /** Waits for something that the server has to do. Rejects with `CLIENT_UNREACHABLE` when the time of a call is over. */
+  async waitFor(done: Promise<unknown>): Promise<void> {
+    const waiting = new AbortController();
+    void done.then(() => waiting.abort());
+    await pause(this.#options.timeoutMs, waiting.signal);
+    if (!waiting.signal.aborted) throw unreachable(this.#url, undefined);
   }
 
   /** An answer that goes on until `signal` aborts. */
@@ -77,14 +91,16 @@ export class Connection {
     return body!;
   }
 
-  async #retrying(send: Send, isWrite: boolean): Promise<Response> {
+  async #retrying(send: Send, isWrite: boolean): Promise<Answer> {
     const limit = AbortSignal.timeout(this.#options.timeoutMs);
     const signal = AbortSignal.any([limit, this.#closing.signal]);
     let mayBeMade = false;
     for (let pauseMs = PAUSE_MS_FIRST; ; pauseMs = Math.min(2 * pauseMs, PAUSE_MS_MAX)) {
       if (this.isClosed) throw clientClosed();
       try {
-        return await send(signal);
+        const response = await send(signal);
+        // The connection can break behind the head of an answer as well.
+        return { headers: response.headers, body: new Uint8Array(await response.arrayBuffer()) };
       } catch (error) {
         const effect = effectOf(error);
         if (effect === 'refused') throw error;
@@ -109,6 +125,14 @@ export class Connection {
     const response = await fetch(this.#url + path, { ...init, headers });
     if (response.ok) return response;
     throw refused(response.status, await response.json().catch(() => undefined));
+  }
+}
+
+function jsonOf({ body }: Answer): unknown {
+  try {
+    return JSON.parse(new TextDecoder().decode(body));
+  } catch {
+    throw refused(200, undefined);
   }
 }
 

@@ -27,7 +27,10 @@ export async function* readEvents(
       const { done, value } = await reader.read();
       clearTimeout(silence);
       if (done) return;
-      const blocks = (rest + decoder.decode(value, { stream: true })).split('\n\n');
+      const text = decoder.decode(value, { stream: true });
+      rest += text;
+      // A long value comes in many chunks, and is not searched anew for each.
+      const blocks = text.includes('\n') ? rest.split('\n\n') : [rest];
       rest = blocks.pop() ?? '';
       // The caller may take its time.
       for (const block of blocks) yield eventOf(block);

@@ -7,6 +7,7 @@ import {
   BaseStore,
   checkFollow,
   checkRange,
+  CodedError,
   commitCommand,
   keyBytes,
   type ApplyOutcome,
@@ -88,10 +89,10 @@ export class HttpStore extends BaseStore {
     if (bytes.length > URL_KEY_BYTES_MAX) return (await this.#entriesOf([bytes]))[0];
     const response = await this.#connection.get(`values/${toBase64Url(bytes)}?encoding=base64`);
     if (response === undefined) return undefined;
-    const { headers } = response;
+    const { headers, body } = response;
     const expiresAt = headers.get('htkv-expires-at');
     return {
-      value: new Uint8Array(await response.arrayBuffer()),
+      value: body,
       version: Number(headers.get('etag')?.replaceAll(/[^\d]/g, '')),
       timestamp: Number(headers.get('htkv-timestamp')),
       ...(expiresAt === null ? {} : { expiresAt: Number(expiresAt) }),
@@ -118,8 +119,7 @@ export class HttpStore extends BaseStore {
     const { keys, isEmpty, limit } = checkRange(range);
     if (isEmpty) return 0;
     const query = new URLSearchParams({ ...boundTexts(keys), encoding: 'base64' });
-    const response = await this.#connection.get(`count?${query.toString()}`);
-    const { count } = (await response!.json()) as { readonly count: number };
+    const { count } = (await this.#connection.ask(`count?${query.toString()}`)) as { readonly count: number };
     return Math.min(count, limit);
   }
 
@@ -139,7 +139,7 @@ export class HttpStore extends BaseStore {
       conditions: conditions.map(({ key, version }) => ({ key: toBase64(key), encoding: 'base64', version })),
       ranges: ranges.map(contentTexts),
     };
-    await Promise.all(this.#beginning);
+    if (this.#beginning.size > 0) await this.#connection.waitFor(Promise.all(this.#beginning));
     const answer = (await this.#connection.change('batch', body)) as CommitAnswer;
     return { ...answer, versions: answer.versions.map((version) => version ?? undefined) };
   }
@@ -156,7 +156,7 @@ export class HttpStore extends BaseStore {
 
   /** The figures of `/stats`. */
   async stats(): Promise<ServerStats> {
-    const figures = (await (await this.#connection.get('stats'))!.json()) as Record<string, number>;
+    const figures = (await this.#connection.ask('stats')) as Record<string, number>;
     return {
       size: figures['disk_entries']!,
       logBytes: figures['disk_size_bytes']!,
@@ -172,11 +172,17 @@ export class HttpStore extends BaseStore {
 
   async #entriesOf(keys: readonly Uint8Array[]): Promise<(Entry | undefined)[]> {
     const found: (Entry | undefined)[] = [];
-    for (let from = 0; from < keys.length; from += KEYS_AT_ONCE) {
-      const part = keys.slice(from, from + KEYS_AT_ONCE).map(toBase64);
-      const answer = await this.#connection.ask('read', { keys: part, encoding: 'base64' });
-      const { entries } = answer as { readonly entries: readonly (JsonEntry | null)[] };
-      for (const entry of entries) found.push(entry === null ? undefined : entryOf(entry));
+    for (let count = KEYS_AT_ONCE; found.length < keys.length;) {
+      const part = keys.slice(found.length, found.length + count).map(toBase64);
+      try {
+        const answer = await this.#connection.ask('read', { keys: part, encoding: 'base64' });
+        const { entries } = answer as { readonly entries: readonly (JsonEntry | null)[] };
+        for (const entry of entries) found.push(entry === null ? undefined : entryOf(entry));
+      } catch (error) {
+        const isTooMuch = error instanceof CodedError && error.code === 'SERVER_BODY_TOO_LARGE';
+        if (!isTooMuch || part.length === 1) throw error;
+        count = Math.ceil(part.length / 2);
+      }
     }
     return found;
   }

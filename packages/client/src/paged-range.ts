@@ -59,6 +59,6 @@ export class PagedRange<Item> implements StoreRange<Item> {
     const query = new URLSearchParams(this.#query);
     query.set('limit', String(limit));
     if (cursor !== undefined) query.set('cursor', cursor);
-    return (await (await this.#connection.get(`entries?${query.toString()}`))!.json()) as Page;
+    return (await this.#connection.ask(`entries?${query.toString()}`)) as Page;
   }
 }

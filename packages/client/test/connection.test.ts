@@ -110,3 +110,26 @@ test('the package imports nothing of Node, so that browsers can load it', () => 
   );
   expect([...new Set(names)]).toEqual(['@htkv/engine/store']);
 });
+
+test('an answer that breaks off behind its head is asked for again', async () => {
+  let requests = 0;
+  const url = await answering((request, response) => {
+    requests += 1;
+    if (requests % 2 === 0) json({ ...ANSWER, count: 5 })(request, response);
+    else response.writeHead(200, { 'content-length': 100 }).write('{', () => request.socket.end());
+  });
+  await using store = new HttpStore(url);
+  expect(await store.put('k', 'v')).toBe('applied');
+  expect(await store.count()).toBe(5);
+});
+
+test('a write does not wait for ever for a watch that cannot begin', async () => {
+  await using store = new HttpStore(await answering(() => undefined), { timeoutMs: 100 });
+  store.watch();
+  await expect(store.put('k', 'v')).rejects.toMatchObject({ code: 'CLIENT_UNREACHABLE' });
+});
+
+test('a server that answers everything with a page is no store', async () => {
+  await using store = new HttpStore(await answering((_request, response) => response.end('<html>')));
+  await expect(store.count()).rejects.toMatchObject({ code: 'CLIENT_NO_STORE' });
+});

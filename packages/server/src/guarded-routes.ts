@@ -67,6 +67,7 @@ export async function addGuardedRoutes(
     diskBytesMax,
     tiers: new TierCount(store, counts),
     watches: new Quota(counts, 'watches', limits.watches),
+    memory: new Quota(counts, 'bodyBytes', limits.memoryBytes),
     dataFor: (request) => {
       const permission = access.permissionOf(request);
       const writer = repeatable.writerFor(request);
@@ -101,13 +102,13 @@ export async function addGuardedRoutes(
     // Their reads may go through several stores, so it is not known where the values were.
     contexts['/ns/:namespace'] = { ...context, dataFor, tiers: new TierCount({}, new SharedCounts()) };
   }
-  // Streams take little memory, however long they are.
+  // Streams count the part that they hold, however long they are.
   for (const [prefix, each] of Object.entries(contexts)) {
     await server.register(async (scope) => addTransferRoutes(scope as HttpServer, each), { prefix });
   }
   // In a scope of its own, because a hook of `server` would reach the routes above as well.
   await server.register(async (scope) => {
-    limitMemory(scope, limits, counts);
+    limitMemory(scope, context.memory, limits);
     for (const [prefix, each] of Object.entries(contexts)) await addDataRoutes(scope, each, prefix);
   });
 

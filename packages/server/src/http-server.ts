@@ -7,6 +7,7 @@ import type { SecureContextOptions } from 'node:tls';
 import { threadId } from 'node:worker_threads';
 
 import fastify, {
+  errorCodes,
   LogController,
   type FastifySchemaValidationError,
   type FastifyServerFactory,
@@ -24,6 +25,8 @@ import { protectKey } from './wire/path-key.ts';
 const SILENCE_MS = 120_000;
 /** How long a connection may wait for the next request. */
 const IDLE_MS = 72_000;
+/** How long the head of a request may take to arrive. */
+const HEAD_MS = 60_000;
 
 /** Whoever starts the server tells its address, so no line of the log repeats it. */
 class ServerLog extends LogController {
@@ -38,8 +41,8 @@ export function createHttpServer(
   const serverFactory: FastifyServerFactory = (answer) => {
     const listener: RequestListener = (request, response) =>
       (handOn?.isNeeded(request.url ?? '/') === true ? handOn.answer : answer)(request, response);
-    // An import may take longer than Node lets a request last.
-    const options = { keepAliveTimeout: IDLE_MS, requestTimeout: 0 };
+    // An import may take longer than Node lets a request last. Without that limit Node has none for the head either.
+    const options = { keepAliveTimeout: IDLE_MS, requestTimeout: 0, headersTimeout: HEAD_MS };
     const server =
       tls === undefined
         ? createServer(options, listener)
@@ -52,6 +55,7 @@ export function createHttpServer(
     trustProxy: trustedProxies ?? false,
     bodyLimit: bodyBytes,
     clientErrorHandler: refuseBrokenRequest,
+    frameworkErrors: (error, request, reply) => void sendFailure(error, request, reply),
     return503OnClosing: false,
     genReqId: requestIds(),
     schemaErrorFormatter: (errors, part) =>
@@ -63,10 +67,18 @@ export function createHttpServer(
   }) as unknown as HttpServer;
   server.setValidatorCompiler(compileCheck);
   server.setErrorHandler(sendFailure);
-  server.setNotFoundHandler(() => {
-    throw new HttpFailure(404, 'SERVER_ROUTE_NOT_FOUND', 'there is nothing at this path; see /openapi.json');
-  });
   parseJsonStrictly(server);
+  void server.register(async (scope) => {
+    // No token and no limit is checked here, so no body is read.
+    scope.removeAllContentTypeParsers();
+    scope.setNotFoundHandler(() => {
+      throw new HttpFailure(
+        404,
+        'SERVER_ROUTE_NOT_FOUND',
+        'there is nothing at this path; see /openapi.json',
+      );
+    });
+  });
   refuseWhileStopping(server);
   if (logLevel === 'debug' || logLevel === 'trace') logRequests(server);
   return server;
@@ -115,13 +127,20 @@ function requestIds(): () => string {
   return () => `${prefix}-${(last += 1)}`;
 }
 
+/** Many clients name a type in every request, so an empty body of any type is no body. */
 function parseJsonStrictly(server: HttpServer): void {
   server.removeAllContentTypeParsers();
   const parse = server.getDefaultJsonParser('error', 'error');
   server.addContentTypeParser('application/json', { parseAs: 'buffer' }, (request, body, done) => {
+    if (body.length === 0) done(null);
     // Decoding would put U+FFFD in place of other bytes, and the original ones would be lost.
-    if (isUtf8(body as Buffer)) void parse(request, body.toString(), done);
+    else if (isUtf8(body as Buffer)) void parse(request, body.toString(), done);
     else done(invalidRequest('expected JSON in UTF-8'));
+  });
+  server.addContentTypeParser('*', ({ headers }, _body, done) => {
+    const isEmpty =
+      headers['transfer-encoding'] === undefined && Number(headers['content-length'] ?? 0) === 0;
+    done(isEmpty ? null : new errorCodes.FST_ERR_CTP_INVALID_MEDIA_TYPE());
   });
 }
 

@@ -13,6 +13,8 @@ export interface ServerContext {
   readonly tiers: TierCount;
   /** Clients that follow changes. */
   readonly watches: Quota;
+  /** Bytes of bodies that are on their way in or out. */
+  readonly memory: Quota;
   readonly version: string;
   readonly diskBytesMax: number;
   /** The data that the request may use. */

@@ -69,6 +69,8 @@ export function answerTo(error: unknown): Answer {
 
 export function sendFailure(error: unknown, request: FastifyRequest, reply: FastifyReply): FastifyReply {
   const { status, code, message, headers = {} } = answerTo(error);
-  if (status >= 500) request.log.error({ err: error }, 'request failed');
+  // A server that is too busy has no time for a stack trace with each refusal.
+  if (code === 'SERVER_BUSY') request.log.warn(message);
+  else if (status >= 500) request.log.error({ err: error }, 'request failed');
   return reply.code(status).headers(headers).type('application/json').send({ error: message, code });
 }

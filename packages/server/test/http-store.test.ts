@@ -48,6 +48,20 @@ test('long ranges come in pages, and keys that no URL can have work too', async 
   expect(await store.has(long)).toBe(true);
 });
 
+test('values of many megabytes are written, followed, and read together', async () => {
+  await using store = await open();
+  const value = new Uint8Array(12_000_000).fill(7);
+  await using watch = store.watch();
+  await store.put('large', value);
+  const { value: change } = await watch.next();
+  expect(change?.type === 'set' && Buffer.compare(change.value, value)).toBe(0);
+  const values = await store.getMany([...Array.from({ length: 6 }, () => 'large'), 'none']);
+  expect(values.map((each) => each?.length)).toEqual([
+    ...Array.from({ length: 6 }, () => value.length),
+    undefined,
+  ]);
+}, 60_000);
+
 test('a watch goes on over a server that was away', async () => {
   const server = await served();
   await using store = new HttpStore(server.url);

@@ -2,6 +2,9 @@
  * Proves that a write which is sent again is made once, and answered as the first time: after the answer was lost, at the same
  * time, and after a crash.
  */
+import { connect } from 'node:net';
+import { text } from 'node:stream/consumers';
+
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
 import { LoneWrites } from '../src/data/lone-writes.ts';
@@ -54,6 +57,13 @@ test('at the same time too', async () => {
   expect(answers.map(({ json }) => json)).toEqual(answers.map(() => ({ value: 1 })));
 });
 
+test('and if they arrive in one packet', async () => {
+  const head = 'POST /counters/packet HTTP/1.1\r\nHost: localhost\r\nIdempotency-Key: packet\r\n';
+  const socket = connect(Number(new URL(server.url).port), '127.0.0.1');
+  socket.write(`${head}\r\n${head}Connection: close\r\n\r\n`);
+  expect((await text(socket)).match(/\{.*?\}/g)).toEqual(['{"value":1}', '{"value":1}']);
+});
+
 test('another thread that got the same request writes nothing', async () => {
   const mark: Mark = { key: 'mark', kept: { request: 'x' }, expiresAt: Date.now() + 60_000 };
   const writes = new LoneWrites(server.engine, new SharedCounts());
@@ -83,6 +93,11 @@ test('a key is for one request', async () => {
     status: 422,
     json: { code: 'SERVER_KEY_REUSED' },
   });
+  await send('plain', '/values/plain', 'PUT', 'x');
+  const headers = { 'idempotency-key': 'plain', 'if-match': '"1"' };
+  expect((await request(`${server.url}/values/plain`, { method: 'PUT', body: 'x', headers })).status).toBe(
+    422,
+  );
   expect((await send('x'.repeat(256), '/counters/n')).status).toBe(400);
   expect((await send('clear', '/entries?prefix=x', 'DELETE')).status).toBe(400);
   expect((await send('import', '/import')).status).toBe(400);

@@ -3,13 +3,13 @@ import type { Socket } from 'node:net';
 import { pipeline, Transform, type Readable, type TransformCallback } from 'node:stream';
 
 import { VALUE_BYTES_MAX } from '@htkv/engine';
-import type { FastifyReply } from 'fastify';
 
 import { onConnection } from '../connections.ts';
 import { HttpFailure } from '../http-failure.ts';
 import type { HttpServer } from '../schema-types.ts';
 import type { ServerLimits } from '../server-options.ts';
 import type { SharedCounts } from '../observation/shared-counts.ts';
+import { HeldMemory, SMALL_BYTES } from './held-memory.ts';
 import { Quota } from './quota.ts';
 
 export type CheckedLimits = Readonly<Record<keyof ServerLimits, number>>;
@@ -21,9 +21,6 @@ export const DEFAULT_LIMITS: CheckedLimits = {
   bodyBytes: VALUE_BYTES_MAX,
   memoryBytes: 1024 ** 3,
 };
-
-/** Answers below this size are not counted: there are as many as there are requests. */
-const SMALL_BYTES = 64 * 1024;
 
 /** Counts connections and requests. */
 export function limitRequests(server: HttpServer, limits: CheckedLimits, counts: SharedCounts): void {
@@ -59,34 +56,29 @@ function limitConnections(
 }
 
 /** Counts the bytes of bodies until the answer is sent, so that slow clients cannot hold all memory. */
-export function limitMemory(server: HttpServer, limits: CheckedLimits, counts: SharedCounts): void {
-  const memory = new Quota(counts, 'bodyBytes', limits.memoryBytes);
-
-  server.addHook('preParsing', (request, reply, payload, done) => {
-    const { 'content-length': declared, 'transfer-encoding': encoding } = request.headers;
+export function limitMemory(server: HttpServer, memory: Quota, { bodyBytes }: CheckedLimits): void {
+  server.addHook('preParsing', ({ headers }, { raw }, payload, done) => {
     // What is too long is refused by the parser.
-    const length = Number(declared ?? 0);
-    if (length > SMALL_BYTES && length <= limits.bodyBytes) reply.raw.once('close', memory.take(length));
-    done(null, encoding === undefined ? payload : counted(payload as Readable, reply, memory));
+    const length = Number(headers['content-length'] ?? 0);
+    if (length > SMALL_BYTES && length <= bodyBytes) new HeldMemory(memory, raw).hold(length);
+    const isChunked = headers['transfer-encoding'] !== undefined;
+    done(null, isChunked ? counted(payload as Readable, new HeldMemory(memory, raw)) : payload);
   });
 
-  server.addHook('onSend', (_request, reply, payload, done) => {
+  server.addHook('onSend', (_request, { raw }, payload, done) => {
     const length = typeof payload === 'string' || payload instanceof Uint8Array ? payload.length : 0;
-    if (length > SMALL_BYTES) reply.raw.once('close', memory.take(length));
+    if (length > SMALL_BYTES) new HeldMemory(memory, raw).hold(length);
     done();
   });
 }
 
 /** A body that does not say how long it is takes memory as it comes. */
-function counted(body: Readable, reply: FastifyReply, memory: Quota): Readable {
+function counted(body: Readable, held: HeldMemory): Readable {
   let bytes = 0;
-  let release = (): void => undefined;
-  reply.raw.once('close', () => release());
   const transform = (chunk: Uint8Array, _encoding: string, done: TransformCallback): void => {
     bytes += chunk.length;
-    release();
     try {
-      release = memory.take(bytes);
+      held.grow(bytes);
       done(null, chunk);
     } catch (error) {
       done(error as Error);

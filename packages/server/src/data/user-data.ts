@@ -23,6 +23,7 @@ import { HttpFailure } from '../http-failure.ts';
 import type { HiddenKeys } from './hidden-keys.ts';
 import type { Writer } from './lone-writes.ts';
 import { canHaveType, MEDIA_TYPES } from './own-records.ts';
+import { readKeys } from './read-keys.ts';
 
 export type Access = 'read' | 'write';
 /** Whether the request may read or change a key, or every key of a range. */
@@ -36,7 +37,7 @@ export type KeyCommand = SingleInput & { readonly key: Uint8Array };
 
 export interface PageOptions {
   readonly limit: number;
-  /** A page ends when its values have this many bytes, but has one entry at least. */
+  /** A page ends when its keys and values have this many bytes, but has one entry at least. */
   readonly bytesMax: number;
 }
 
@@ -82,9 +83,10 @@ export class UserData {
     return entry;
   }
 
+  /** Throws `SERVER_BODY_TOO_LARGE` if the values are too long for one answer. */
   async getEntries(keys: readonly Uint8Array[]): Promise<(Entry | undefined)[]> {
     for (const key of keys) this.#requireKey('read', key);
-    const entries = await Promise.all(keys.map(async (key) => this.#store.getEntry(key)));
+    const entries = await readKeys(this.#store, keys);
     await this.#settle();
     return entries;
   }
@@ -105,10 +107,14 @@ export class UserData {
     );
   }
 
-  /** All entries of a range, each once it is on disk. */
-  async *entries(range: RangeOptions): AsyncGenerator<readonly [Uint8Array, Entry], void, undefined> {
+  /** All entries of a range, each once it is on disk. `hold` is told how many bytes wait in memory, and may throw. */
+  async *entries(
+    range: RangeOptions,
+    hold: (bytes: number) => void,
+  ): AsyncGenerator<readonly [Uint8Array, Entry], void, undefined> {
     for (let rest = range; ;) {
       const { items, next } = await this.page(rest, { limit: 1000, bytesMax: 1024 * 1024 });
+      hold(items.reduce((sum, [key, { value }]) => sum + key.length + value.length, 0));
       yield* items;
       if (next === undefined) return;
       rest = { ...range, gt: next };
@@ -126,7 +132,11 @@ export class UserData {
   async clear(range: RangeOptions, options: DurabilityOption): Promise<number> {
     this.#requireRange('write', range);
     let removed = 0;
-    for (const part of this.#hidden.partsOf(range)) removed += await this.#store.clear(part, options);
+    for (const part of this.#hidden.partsOf(range)) {
+      // Types first: afterwards they might be those of new values.
+      await this.#types?.clear(part, { durability: 'memory' });
+      removed += await this.#store.clear(part, options);
+    }
     return removed;
   }
 
@@ -202,7 +212,7 @@ export class UserData {
     for (const part of parts) {
       // One more than the page has tells whether there is another page.
       for await (const item of read({ ...part, limit: limit - items.length + 1 })) {
-        bytes += sizeOf(item);
+        bytes += item[0].length + sizeOf(item);
         isFull = items.length === limit || (items.length > 0 && bytes > bytesMax);
         if (isFull) break;
         items.push(item);

@@ -2,7 +2,7 @@
 import type { Commit } from '@htkv/engine';
 
 export interface KeptWrite {
-  /** A digest of method, URL and body. */
+  /** A digest of method, URL, conditions and body. */
   readonly request: string;
   /** The run of the server that has made the write. */
   readonly run?: string;

@@ -53,9 +53,18 @@ export class RepeatableRequests {
 
   async #begin(request: FastifyRequest, reply: FastifyReply, name: string): Promise<Writer> {
     if (!this.#store.supports.systemKeys) throw notSupported('Idempotency-Key');
-    const key = digestOf([request.headers.authorization ?? '', name]);
+    const { headers } = request;
+    const key = digestOf([headers.authorization ?? '', name]);
     for (let other = this.#running.get(key); other !== undefined; other = this.#running.get(key)) await other;
-    const digest = digestOf([request.method, request.originalUrl, bodyOf(request)]);
+    const { promise, resolve } = Promise.withResolvers<void>();
+    this.#running.set(key, promise);
+    // Also if the client has gone meanwhile.
+    finished(reply.raw, () => {
+      this.#running.delete(key);
+      resolve();
+    });
+    const conditions = [headers['if-match'] ?? '', headers['if-none-match'] ?? ''];
+    const digest = digestOf([request.method, request.originalUrl, ...conditions, bodyOf(request)]);
     const entry = await this.#store.system(ANSWERS).getEntry(key);
     if (entry !== undefined) {
       const kept = decodeKeptWrite(entry.value);
@@ -66,13 +75,6 @@ export class RepeatableRequests {
       reply.header('idempotency-replayed', 'true');
       return writer;
     }
-    const { promise, resolve } = Promise.withResolvers<void>();
-    this.#running.set(key, promise);
-    // Also if the client has gone meanwhile.
-    finished(reply.raw, () => {
-      this.#running.delete(key);
-      resolve();
-    });
     const mark = { key, kept: { request: digest, run: this.#run }, expiresAt: Date.now() + KEPT_MS };
     return new MarkedStore(this.#store, this.#writes, mark);
   }

@@ -6,13 +6,19 @@ import { Type } from 'typebox';
 import { HttpFailure, keyNotFound } from '../http-failure.ts';
 import type { HttpServer } from '../schema-types.ts';
 import type { ServerContext } from '../server-context.ts';
-import { textOfBytes } from '../wire/byte-text.ts';
+import { bytesOfText, textOfBytes } from '../wire/byte-text.ts';
 import { keyOf } from '../wire/path-key.ts';
 import { FailureSchema, NoBody } from './route-schemas.ts';
 
 const ValueBody = Type.Object({
   value: Type.String(),
-  ttl: Type.Optional(Type.Integer({ minimum: 0, description: 'Seconds until the value is gone.' })),
+  ttl: Type.Optional(
+    Type.Unsafe<number | null>({
+      type: ['integer', 'null'],
+      minimum: 0,
+      description: 'Seconds until the value is gone.',
+    }),
+  ),
 });
 const ValueAnswer = Type.Object({
   key: Type.String(),
@@ -52,8 +58,9 @@ export function addKvRoutes(server: HttpServer, { dataFor, tiers }: ServerContex
     },
     handler: async (request, reply) => {
       const key = keyOf(request);
-      const { value, ttl } = request.body;
-      const expiresAt = ttl === undefined ? undefined : Date.now() + ttl * 1000;
+      const { ttl } = request.body;
+      const value = bytesOfText(request.body.value, 'utf8', 'value');
+      const expiresAt = typeof ttl === 'number' ? Date.now() + ttl * 1000 : undefined;
       await dataFor(request).commit([{ type: 'set', key, value, expiresAt }]);
       return reply.code(201).send(undefined);
     },
@@ -69,7 +76,7 @@ export function addKvRoutes(server: HttpServer, { dataFor, tiers }: ServerContex
     },
     handler: async (request) => {
       const key = keyOf(request);
-      const { existed } = await dataFor(request).commit([{ type: 'delete', key }]);
+      const { existed } = await dataFor(request).commitTyped({ type: 'delete', key }, undefined, {});
       return { key: textOfBytes(key, 'utf8'), deleted: existed[0] === true };
     },
   });

@@ -3,6 +3,7 @@ import type { StorageManager } from '@htkv/namespaces';
 import { Type } from 'typebox';
 
 import type { AccessControl } from '../access/access-control.ts';
+import { SMALL_BYTES } from '../access/held-memory.ts';
 import type { HttpServer } from '../schema-types.ts';
 import { FailureSchema, NoBody } from './route-schemas.ts';
 
@@ -57,6 +58,7 @@ export function addNamespaceRoutes(server: HttpServer, storage: StorageManager, 
   server.route({
     method: 'PUT',
     url: '/ns/:namespace',
+    bodyLimit: SMALL_BYTES,
     schema: {
       tags,
       summary: 'Make a namespace, or change its limits',
@@ -77,6 +79,7 @@ export function addNamespaceRoutes(server: HttpServer, storage: StorageManager, 
   server.route({
     method: 'DELETE',
     url: '/ns/:namespace',
+    bodyLimit: SMALL_BYTES,
     schema: {
       tags,
       summary: 'Delete a namespace with all its keys',

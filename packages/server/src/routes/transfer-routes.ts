@@ -3,6 +3,7 @@ import { Readable } from 'node:stream';
 
 import { Type } from 'typebox';
 
+import { HeldMemory } from '../access/held-memory.ts';
 import { notSupported } from '../http-failure.ts';
 import type { HttpServer } from '../schema-types.ts';
 import type { ServerContext } from '../server-context.ts';
@@ -37,7 +38,7 @@ const Snapshot = {
   content: { 'application/octet-stream': { schema: stream } },
 };
 
-export function addTransferRoutes(server: HttpServer, { dataFor }: ServerContext): void {
+export function addTransferRoutes(server: HttpServer, { dataFor, memory }: ServerContext): void {
   // Read as it arrives, so that its length does not matter.
   server.removeAllContentTypeParsers();
   server.addContentTypeParser('*', (_request, body, done) => done(null, body));
@@ -54,7 +55,8 @@ export function addTransferRoutes(server: HttpServer, { dataFor }: ServerContext
     },
     handler: async (request, reply) => {
       const { format = 'jsonl', ...query } = request.query;
-      const entries = dataFor(request).entries(rangeOf(query));
+      const held = new HeldMemory(memory, reply.raw);
+      const entries = dataFor(request).entries(rangeOf(query), (bytes) => held.hold(bytes));
       return reply
         .type(MEDIA_TYPES[format])
         .send(Readable.from(writtenEntries(entries, format), { objectMode: false }));
@@ -72,10 +74,16 @@ export function addTransferRoutes(server: HttpServer, { dataFor }: ServerContext
       body: Entries,
       response: { 200: Type.Object({ imported: Type.Integer() }), '4xx': FailureSchema },
     },
-    handler: async (request) => {
+    handler: async (request, reply) => {
       const { format = 'jsonl', keepVersions = false } = request.query;
-      const body = (request.body ?? []) as AsyncIterable<Uint8Array>;
-      return { imported: await importEntries(dataFor(request), readEntries(body, format), keepVersions) };
+      const body = request.raw.iterator({ destroyOnReturn: false }) as AsyncIterable<Uint8Array>;
+      const entries = readEntries(body, format, new HeldMemory(memory, reply.raw));
+      try {
+        return { imported: await importEntries(dataFor(request), entries, keepVersions) };
+      } finally {
+        // Most clients send all of a body before they read the answer, an error too.
+        request.raw.resume();
+      }
     },
   });
 }

@@ -89,6 +89,9 @@ export function addValueRoutes(server: HttpServer, { dataFor, tiers }: ServerCon
       const { encoding, durability, ttl, expires } = request.query;
       if (ttl !== undefined && expires !== undefined)
         throw invalidRequest('expected ttl or expires, got both');
+      // An upload that is resumed would put its last part in the place of the value.
+      if (request.headers['content-range'] !== undefined)
+        throw invalidRequest('expected a whole value, got Content-Range');
       const expiresAt = ttl === undefined ? expires : Date.now() + Math.ceil(ttl * 1000);
       const { existed, version } = await commitOne(
         dataFor(request),

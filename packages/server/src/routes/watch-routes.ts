@@ -1,7 +1,10 @@
 /** `/watch`: changes as server-sent events, each once and in order, over reconnects too. */
+import { finished } from 'node:stream';
+
 import type { Position } from '@htkv/engine';
 import { Type } from 'typebox';
 
+import { HeldMemory } from '../access/held-memory.ts';
 import type { HttpServer } from '../schema-types.ts';
 import type { ServerContext } from '../server-context.ts';
 import { ChangeEvents } from '../wire/change-events.ts';
@@ -22,7 +25,7 @@ const Events = {
   content: { 'text/event-stream': { schema: Type.Unsafe<ChangeEvents>({ type: 'string' }) } },
 };
 
-export function addWatchRoutes(server: HttpServer, { dataFor, watches }: ServerContext): void {
+export function addWatchRoutes(server: HttpServer, { dataFor, watches, memory }: ServerContext): void {
   const running = new Set<ChangeEvents>();
   // A server that stops waits for the end of every answer.
   server.addHook('preClose', async () => {
@@ -44,7 +47,9 @@ export function addWatchRoutes(server: HttpServer, { dataFor, watches }: ServerC
     handler: async (request, reply) => {
       const { key, since, encoding, ...query } = request.query;
       const data = dataFor(request);
-      reply.raw.once('close', watches.take());
+      const { raw } = reply;
+      finished(raw, watches.take());
+      const held = new HeldMemory(memory, raw);
       const position = positionOf(request.headers['last-event-id']?.toString() ?? since);
       const watch = data.watch({
         ...(key === undefined
@@ -55,7 +60,9 @@ export function addWatchRoutes(server: HttpServer, { dataFor, watches }: ServerC
       const events = await ChangeEvents.open(watch, {
         encoding,
         visible: (changes) => data.visible(changes),
+        hold: (bytes) => held.hold(bytes + raw.writableLength),
       });
+      raw.on('drain', () => events.readableLength === 0 && held.hold(0));
       running.add(events);
       events.once('close', () => running.delete(events));
       return reply

@@ -6,6 +6,7 @@ import { Ajv } from 'ajv';
 import { Decoder } from 'cbor-x';
 import { Type } from 'typebox';
 
+import type { HeldMemory } from '../access/held-memory.ts';
 import { invalidRequest } from '../http-failure.ts';
 import { bytesOfText, EncodingSchema } from '../wire/byte-text.ts';
 import type { TransferFormat } from './entry-writer.ts';
@@ -37,6 +38,7 @@ const ENTRY_BYTES_MAX = VALUE_BYTES_MAX * 2 + 1024 * 1024;
 export async function* readEntries(
   body: AsyncIterable<Uint8Array>,
   format: TransferFormat,
+  held: HeldMemory,
 ): AsyncGenerator<ReadEntry, void, undefined> {
   const decode = format === 'jsonl' ? decodeLines : decodeMaps;
   let rest = Buffer.alloc(0);
@@ -48,7 +50,10 @@ export async function* readEntries(
     pieces.push(chunk);
     bytes += chunk.length;
     // A long entry in short chunks is not decoded anew for each of them.
-    if (bytes < worthTrying) continue;
+    if (bytes < worthTrying) {
+      held.grow(bytes);
+      continue;
+    }
     rest = Buffer.concat(pieces, bytes);
     const { entries, used } = decode(rest, place, false);
     yield* entries;
@@ -57,6 +62,8 @@ export async function* readEntries(
     pieces = [rest];
     bytes = rest.length;
     worthTrying = bytes * 2;
+    if (used > 0) held.hold(bytes);
+    else held.grow(bytes);
     if (bytes > ENTRY_BYTES_MAX) throw malformed(place, 'an entry that a store takes');
   }
   if (bytes > 0) yield* decode(Buffer.concat(pieces, bytes), place, true).entries;
@@ -76,7 +83,9 @@ function decodeLines(bytes: Buffer, place: number, isEnd: boolean): Decoded {
   const lines = complete
     .toString()
     .split('\n')
-    .filter((line) => line.trim() !== '');
+    // A byte-order mark goes with the white space.
+    .map((line) => line.trim())
+    .filter((line) => line !== '');
   return { entries: lines.map((line, index) => entryOfLine(line, place + index)), used };
 }
 
@@ -88,7 +97,9 @@ function entryOfLine(line: string, place: number): ReadEntry {
     // The parser's own message has a part of the line.
   }
   if (!isLine(parsed)) throw malformed(place, 'an object with key and value in a line of JSON');
-  const { key, value, encoding, ...stamps } = parsed;
+  // Other members of the line must not become part of a command.
+  const { key, value, encoding, version, timestamp, expiresAt } = parsed;
+  const stamps = { version, timestamp, expiresAt };
   return { ...stamps, key: bytesOfText(key, encoding), value: bytesOfText(value, encoding, 'value') };
 }
 

@@ -16,10 +16,17 @@ export const EncodingSchema: Type.TUnsafe<ByteEncoding> = Type.Unsafe<ByteEncodi
   description: 'How keys and values are written: `utf8` unless given. `base64` may be that for URLs.',
 });
 
+/** A pattern that repeats a group would overflow the stack for a value of some megabytes. */
 const DIGITS = {
-  hex: { pattern: /^(?:[0-9a-fA-F]{2})*$/, name: 'hexadecimal digits in pairs' },
-  base64: { pattern: /^(?:[A-Za-z0-9+/_-]{4})*(?:[A-Za-z0-9+/_-]{2,3}={0,2})?$/, name: 'base64 digits' },
-} as const;
+  hex: {
+    isRight: (text) => text.length % 2 === 0 && !/[^0-9a-fA-F]/.test(text),
+    name: 'hexadecimal digits in pairs',
+  },
+  base64: { isRight: isBase64, name: 'base64 digits' },
+} as const satisfies Record<string, { isRight: (text: string) => boolean; name: string }>;
+
+/** In JSON a byte can take six characters, and a string has at most 512 Mi of them. */
+const TEXT_BYTES_MAX = 64 * 1024 * 1024;
 
 /** `name` is that of the member or parameter, for the error. */
 export function bytesOfText(text: string, encoding: ByteEncoding = 'utf8', name = 'key'): Uint8Array {
@@ -28,8 +35,8 @@ export function bytesOfText(text: string, encoding: ByteEncoding = 'utf8', name 
     if (!text.isWellFormed()) throw invalidRequest(`expected ${name} to be well-formed text`);
     return Buffer.from(text);
   }
-  const { pattern, name: digits } = DIGITS[encoding];
-  if (!pattern.test(text)) throw invalidRequest(`expected ${name} to be ${digits}`);
+  const { isRight, name: digits } = DIGITS[encoding];
+  if (!isRight(text)) throw invalidRequest(`expected ${name} to be ${digits}`);
   return Buffer.from(text, encoding);
 }
 
@@ -42,11 +49,19 @@ export function bytesOfQuery(text: string, encoding: ByteEncoding | undefined, n
   throw invalidRequest(`expected ${name} to be UTF-8; write other bytes with encoding=hex`);
 }
 
-/** The encoding that was asked for; `base64` in place of `utf8` where that would lose bytes. */
+/** The encoding that was asked for; `base64` where `utf8` would lose bytes, and for very long values. */
 export function encodingFor(asked: ByteEncoding = 'utf8', ...all: readonly Uint8Array[]): ByteEncoding {
+  if (all.some((bytes) => bytes.length > TEXT_BYTES_MAX)) return 'base64';
   return asked === 'utf8' && !all.every((bytes) => isUtf8(bytes)) ? 'base64' : asked;
 }
 
 export function textOfBytes(bytes: Uint8Array, encoding: ByteEncoding): string {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString(encoding);
+}
+
+function isBase64(text: string): boolean {
+  const padding = text.endsWith('==') ? 2 : Number(text.endsWith('='));
+  const digits = text.slice(0, text.length - padding);
+  const rest = digits.length % 4;
+  return (rest > 1 || (rest === 0 && padding === 0)) && !/[^A-Za-z0-9+/_-]/.test(digits);
 }

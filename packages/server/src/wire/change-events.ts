@@ -13,6 +13,8 @@ export interface EventOptions {
   readonly encoding: ByteEncoding | undefined;
   /** The changes that may be shown. */
   readonly visible: (changes: readonly Change<Position>[]) => readonly Change<Position>[];
+  /** Is told the size of events before they wait for the client; throws if there is no memory for them. */
+  readonly hold: (bytes: number) => void;
 }
 
 type Batches = ReturnType<StoreWatch['batches']>;
@@ -74,13 +76,24 @@ export class ChangeEvents extends Readable {
       this.#isWaiting = false;
       this.#next = undefined;
       if (done === true) this.push(null);
-      else this.push(this.#eventsOf(value) + this.#place);
+      else this.#pushEvents(this.#eventsOf(value) + this.#place);
     } catch (error) {
       this.#isWaiting = false;
       const { code = 'INTERNAL_ERROR', message } = error as Error & { code?: string };
       this.push(`event: error\ndata: ${JSON.stringify({ error: message, code })}\n\n`);
       this.push(null);
     }
+  }
+
+  /** Without memory for them the answer ends, and the client asks for them again. */
+  #pushEvents(text: string): void {
+    try {
+      this.#options.hold(text.length);
+    } catch {
+      this.push(null);
+      return;
+    }
+    this.push(text);
   }
 
   /** An id without data makes no event, but is where the client begins when it connects again. */

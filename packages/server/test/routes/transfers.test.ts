@@ -93,3 +93,17 @@ test('a backup is the store of one moment, with its users', async () => {
   // The snapshot is given back, with the disk space that it kept.
   await expect.poll(() => source.engine.stats().openSnapshots).toBe(0);
 });
+
+test('other members of a line are no part of its write', async () => {
+  await using server = await served();
+  const body = '{"key":"a","value":"1","system":"http/type"}\n{"key":"b","value":"2","type":"user","id":7}\n';
+  expect((await request(`${server.url}/import`, { method: 'POST', body })).json).toEqual({ imported: 2 });
+  expect([server.engine.getString('a'), server.engine.getString('b')]).toEqual(['1', '2']);
+  expect(server.engine.system('http/type').has('a')).toBe(false);
+});
+
+test('lines as Windows saves them are read', async () => {
+  await using server = await served();
+  const body = '\uFEFF{"key":"a","value":"1"}\r\n\r\n{"key":"b","value":"2"}';
+  expect((await request(`${server.url}/import`, { method: 'POST', body })).json).toEqual({ imported: 2 });
+});

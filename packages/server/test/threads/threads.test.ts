@@ -178,7 +178,9 @@ test('a thread that dies is replaced, and everything that was answered is there'
   for (const key of acknowledged.slice(-100))
     expect((await send(`${url}/values/${key}`)).text).toBe(`${key}`);
   // The requests that died with the thread hold no places.
-  expect((await send(`${url}/metrics`)).text).toContain('\nhttp_requests_in_flight 1\n');
+  await expect
+    .poll(async () => (await send(`${url}/metrics`)).text, soon)
+    .toContain('\nhttp_requests_in_flight 1\n');
   expect(await stop()).toBe(0);
 });
 

@@ -1,0 +1,29 @@
+/** Reads the entries of many keys, and stops as soon as they are too long for one answer. */
+import type { Entry, KvStore } from '@htkv/engine';
+
+import { HttpFailure } from '../http-failure.ts';
+
+/** Of all values together, unless there is only one key. */
+const VALUES_BYTES_MAX = 64 * 1024 * 1024;
+/** Reads that wait at a time, for a bucket for example. */
+const READS_AT_ONCE = 16;
+
+/** Throws `SERVER_BODY_TOO_LARGE`. */
+export async function readKeys(store: KvStore, keys: readonly Uint8Array[]): Promise<(Entry | undefined)[]> {
+  const entries: (Entry | undefined)[] = keys.map(() => undefined);
+  const unread = keys.entries();
+  let bytes = 0;
+  const readOn = async (): Promise<void> => {
+    for (const [index, key] of unread) {
+      if (bytes > VALUES_BYTES_MAX) return;
+      const read = store.getEntry(key);
+      // An engine answers at once, and no other request of this thread comes between its reads.
+      const entry = read instanceof Promise ? await read : read;
+      entries[index] = entry;
+      bytes += entry?.value.length ?? 0;
+    }
+  };
+  await Promise.all(Array.from({ length: READS_AT_ONCE }, readOn));
+  if (bytes <= VALUES_BYTES_MAX || keys.length === 1) return entries;
+  throw new HttpFailure(413, 'SERVER_BODY_TOO_LARGE', 'the values have more than 64 MiB; ask for fewer keys');
+}

@@ -5,16 +5,11 @@
  * names begin with `_`.
  */
 import type { KvEngine } from '@htkv/engine';
-import {
-  CodedError,
-  type BytesLike,
-  type DurabilityOption,
-  type KvStore,
-  type SingleInput,
-} from '@htkv/engine/store';
+import { CodedError, type BytesLike, type DurabilityOption, type KvStore } from '@htkv/engine/store';
 import type { AbstractDatabaseOptions } from 'abstract-level';
 
 import { argumentTypeError } from '../argument-type-error.ts';
+import { batchCommands, type Operation } from './level-batch.ts';
 import { ENCODINGS, inFormat, type Format } from './level-format.ts';
 import { LevelIterator, type IteratorOptions, type Reads } from './level-iterator.ts';
 import { storeRange, type LevelRange } from './level-range.ts';
@@ -29,10 +24,6 @@ interface ReadOptions {
   readonly valueEncoding: Format;
   readonly snapshot?: LevelSnapshot;
 }
-
-type Operation =
-  | { readonly type: 'put'; readonly key: BytesLike; readonly value: BytesLike }
-  | { readonly type: 'del'; readonly key: BytesLike };
 
 /** Keys of a snapshot that are deleted as one batch. */
 const KEYS_PER_BATCH = 1024;
@@ -109,12 +100,7 @@ export class HtkvLevel<Key = string, Value = string> extends SyncedLevelBase<Key
   }
 
   async _batch(operations: readonly Operation[], options: SyncOption): Promise<void> {
-    const commands = operations.map((each): SingleInput =>
-      each.type === 'put'
-        ? { type: 'set', key: each.key, value: each.value }
-        : { type: 'delete', key: each.key },
-    );
-    await this.#store.submitBatch(commands, this.#durabilityOf(options));
+    await this.#store.submitBatch(batchCommands(operations), this.#durabilityOf(options));
   }
 
   async _clear(options: LevelRange & SyncOption & Pick<ReadOptions, 'snapshot'>): Promise<void> {

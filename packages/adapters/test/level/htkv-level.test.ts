@@ -165,3 +165,17 @@ test('shards that are no engines can be iterated, and have no snapshots', async 
   expect(database.supports.explicitSnapshots).toBe(false);
   expect(() => database.snapshot()).toThrow(expect.objectContaining({ code: 'LEVEL_NOT_SUPPORTED' }));
 });
+
+test('a batch has its values whatever their characters and lengths, and allocates nothing for each', async () => {
+  const database = new HtkvLevel(engine);
+  const put = (value: string, index: number) => ({ type: 'put', key: `${index}`, value }) as const;
+  const values = ['', 'ü'.repeat(90), 'a'.repeat(100), '😀😀', 'b'.repeat(5000), 'c'.repeat(70), '€', '😀'];
+  await database.batch(values.map(put));
+  expect(await database.values().all()).toEqual(values);
+  const encode = vi.spyOn(TextEncoder.prototype, 'encode');
+  await database.batch(Array.from({ length: 100 }, (_, index) => put('v'.repeat(100), index)));
+  const { length } = encode.mock.calls;
+  encode.mockRestore();
+  expect(length).toBe(0);
+  await database.close();
+});

@@ -115,7 +115,7 @@ function checkMove({ move, value, version, ifVersion, expiresAt }: Fields, path:
   if (ifVersion === undefined) throw new ArgumentTypeError(`expected ${path}move with ifVersion, got none`);
   if (expiresAt !== undefined) {
     throw new ArgumentTypeError(
-      `expected ${path}move without expiresAt, got both: a move keeps the deadline`,
+      `expected ${path}move without expiresAt, got both: a move keeps the expiry time`,
     );
   }
   if (version !== undefined && version !== ifVersion) {

@@ -1,6 +1,6 @@
 /**
  * A store whose values live in an object store if they were not used for a while. Keys stay in the store below, with version,
- * timestamp and deadline: conditions, ranges of keys, writes, deletes and watching are that store's own, and never wait for
+ * timestamp and expiry time: conditions, ranges of keys, writes, deletes and watching are that store's own, and never wait for
  * the network. Only a read of a value that lies outside does.
  */
 import {

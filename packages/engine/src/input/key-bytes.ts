@@ -8,7 +8,7 @@ import {
   utf8,
 } from '@htkv/state';
 
-import { shown } from './known-options.ts';
+import { kindOf, shown } from './known-options.ts';
 
 /**
  * Up to this length, encoding ASCII in a loop is faster than `TextEncoder`: 36 against 288 ns for 16
@@ -29,8 +29,15 @@ export function keyBytes(key: BytesLike, name = 'key'): Uint8Array {
 /** Throws a `TypeError` or `RangeError` for anything that is not a value. */
 export function valueBytes(value: BytesLike): Uint8Array {
   const bytes = typeof value === 'string' ? textBytes(value) : value;
+  if (!ArrayBuffer.isView(bytes)) throw notAValue(bytes);
   checkValue(bytes);
   return bytes;
+}
+
+function notAValue(given: unknown): Error {
+  const isData = given !== undefined && given !== null && !(given instanceof ArrayBuffer);
+  const hint = isData ? ": pass JSON.stringify(value), or use encoded(store, { value: 'json' })" : '';
+  return new ArgumentTypeError(`expected value to be a string or a Uint8Array, got ${kindOf(given)}${hint}`);
 }
 
 /** Throws a `TypeError` or `RangeError` unless `target` is a `Uint8Array` and `offset` is at most its length. */

@@ -93,7 +93,7 @@ export class WaitingStreams {
     this.#isReading = true;
     const { signal } = this.#feed;
     try {
-      // Two turns of the event loop later, the next writes of those who waited for the commit are being synced.
+      // Two turns of the event loop later, the next writes of callers that waited for the commit are being synced.
       await new Promise<void>(this.#soon);
       await new Promise<void>(this.#soon);
       while (this.#count > 0) {

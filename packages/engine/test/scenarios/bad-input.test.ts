@@ -454,3 +454,11 @@ describe('arguments', () => {
     expectUnchanged();
   });
 });
+
+test('an object as a value is refused with the ways to store one', () => {
+  const own = new SimulatedMachine().open();
+  expect(() => own.putSync('key', untyped({ name: 'Ada' }))).toThrow(
+    'expected value to be a string or a Uint8Array, got an object: pass JSON.stringify(value), or use encoded(',
+  );
+  own.closeSync();
+});

@@ -3,7 +3,7 @@
  *
  * The thread that makes a write hands the value to the system, which costs no more than copying it in memory, and
  * leaves the sync to the commit. Until then the pointer in the record notes what is left to do ({@link ValueSync}).
- * Whoever syncs the value takes the note, so the record is written without it.
+ * The thread that syncs the value clears the note, so the record is written without it.
  *
  * A value is synced through the file handle that wrote it: through another one, an error that the system has met in
  * between could go unnoticed. If that handle is gone, or was taken by a thread that did not finish, the value is

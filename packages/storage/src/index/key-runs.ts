@@ -2,7 +2,7 @@
  * Brings many keys into order before they are added to a tree: they are collected in runs, each run is sorted, and the
  * runs are merged. So neighbours are added together, and each leaf is written once for all of them.
  *
- * Adding a key goes on with the record that it is of, for it may be deleted, replaced or moved before it is its turn.
+ * Each key is kept with the address of its record, which may be deleted, replaced or moved before the key is added.
  */
 import { compareKeys } from './key-tree/compare-keys.ts';
 import { KEY_BYTES_MAX } from './key-tree/key-entries.ts';

@@ -231,7 +231,7 @@ export class RecordWriter {
 
   /**
    * Appends a copy of the record looked up last with another value, or, `outside`, with the place of it. It is no new
-   * write: sequence, version, times and deadline stay. Throws as {@link append} does.
+   * write: sequence, version, timestamp and expiry time stay. Throws as {@link append} does.
    */
   move(value: Uint8Array, to: 'outside' | 'inside'): void {
     const { head } = this;

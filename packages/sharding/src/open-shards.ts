@@ -7,10 +7,10 @@ import { recordCorrupt, shardMissing, wrongShard } from './failure.ts';
 import { Layout, SHARDS_MAX } from './placement/layout.ts';
 import { LayoutBoard } from './placement/layout-board.ts';
 import { nextTurn } from './resize/pace.ts';
-import { deleteRecord, setRecord } from './records/records.ts';
+import { deleteRecord, RECORDS, setRecord } from './records/records.ts';
 import type { EngineShard } from './shard/engine-shard.ts';
 import type { Shard } from './shard/shard.ts';
-import type { Shards } from './shard/shards.ts';
+import { checkShardStore, isStore, type Shards } from './shard/shards.ts';
 import { run } from './steps/steps.ts';
 
 /** Opens the shard with this index, which may be new. */
@@ -36,7 +36,11 @@ export async function openShards(shards: Shards, open: OpenShard | undefined): P
   if (saved === undefined) {
     await claimShards(shards, 0, layout);
     await saveLayout(shards, layout);
-  } else await checkPlaces(shards, layout.width);
+  } else {
+    await checkPlaces(shards, layout.width);
+    // Those beyond wait for a resize, but snapshots and the completion of batches already read them.
+    for (const { store, index } of shards.all.slice(layout.width)) await checkClaimable(first, store, index);
+  }
   const { slots, run: lastRun } = await run(completeBatches(shards.all));
   await forgetBatches(shards.all, slots, lastRun);
   return LayoutBoard.create(layout, lastRun + 1);
@@ -53,6 +57,21 @@ export async function addShards(shards: Shards, count: number, open: OpenShard |
   }
 }
 
+/** As `open`, for a resize: a store that cannot become a shard is closed again, and never gets among them. */
+export function openingClaimable({ all }: Shards, open: OpenShard): OpenShard {
+  return async (index) => {
+    const store = await open(index);
+    try {
+      checkShardStore(store);
+      await checkClaimable(all[0]!, store, index);
+    } catch (error) {
+      if (isStore(store) && !all.some((shard) => shard.store === store)) await store.close();
+      throw error;
+    }
+    return store;
+  };
+}
+
 export async function saveLayout({ all }: Shards, { from, to, serial }: Layout): Promise<void> {
   const numbers = [from, to, serial];
   await all[0]!.records.commit([setRecord(LAYOUT, bytes.encode(numbers.join(' ')))], { durability: 'disk' });
@@ -66,13 +85,7 @@ export async function claimShards({ all }: Shards, from: number, { serial }: Lay
   const store = (await placeOf(all[0]!))?.store ?? crypto.randomUUID();
   const version = Math.max(...all.map((shard) => shard.nextVersion() ?? 0));
   for (const shard of all.slice(from)) {
-    const place = await placeOf(shard);
-    if (place !== undefined && (place.store !== store || place.index !== shard.index)) {
-      throw wrongShard(shard.index, `shard ${place.index} of ${place.store === store ? 'it' : 'another'}`);
-    }
-    if (place === undefined && (await shard.store.keys({ limit: 1 }).toArray()).length > 0) {
-      throw wrongShard(shard.index, 'a store that has keys of its own');
-    }
+    const place = await checkClaimable(all[0]!, shard.store, shard.index);
     // One that was a shard before may remember batches of that time.
     await shard.records.clear();
     const claims = [...(place?.claims ?? []), `${serial}:${shard.position}`];
@@ -103,6 +116,18 @@ async function readNumbers(first: Shard): Promise<Layout | undefined> {
   const isCount = (count: number): boolean => Number.isInteger(count) && count >= 1 && count <= SHARDS_MAX;
   if (!isCount(from) || !isCount(to)) throw recordCorrupt('the number of shards');
   return Layout.of(from, to, serial);
+}
+
+/** Throws `SHARDING_WRONG_SHARD` unless `store` is empty, or had this index beside `first`; then it returns that record. */
+async function checkClaimable(first: Shard, store: KvStore, index: number): Promise<ShardRecord | undefined> {
+  const place = readPlace(await store.system(RECORDS).get(PLACE));
+  if (place === undefined) {
+    if ((await store.keys({ limit: 1 }).toArray()).length === 0) return undefined;
+    throw wrongShard(index, 'a store that has keys of its own');
+  }
+  const isOurs = place.store === (await placeOf(first))?.store;
+  if (isOurs && place.index === index) return place;
+  throw wrongShard(index, `shard ${place.index} of ${isOurs ? 'it' : 'another'}`);
 }
 
 async function checkPlaces({ all }: Shards, count: number): Promise<void> {

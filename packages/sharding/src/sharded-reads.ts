@@ -66,6 +66,12 @@ export abstract class ShardedReads extends BaseStore {
     return count;
   }
 
+  /** Engines have a clock of their own, by which their entries expire. */
+  protected override now(): number {
+    const { shards, all } = this.#group;
+    return shards.areEngines ? all[0]!.engine.readWith(({ timestamp }) => timestamp) : super.now();
+  }
+
   /** What is read of a shard. */
   protected partOf(shard: KvStore): KvStore {
     return shard;

@@ -26,7 +26,7 @@ import {
   type WatchOptions,
 } from '@htkv/engine';
 import { checkFollow, checkKnownOptions, keyBytes } from '@htkv/engine/store';
-import { ArgumentRangeError, systemPrefix, type BatchCommand } from '@htkv/state';
+import { ArgumentRangeError, ArgumentTypeError, systemPrefix, type BatchCommand } from '@htkv/state';
 
 import { completeBatches } from './commit/complete-batches.ts';
 import { notSupported, storeClosed } from './failure.ts';
@@ -34,6 +34,7 @@ import {
   addShards,
   claimShards,
   forgetBatches,
+  openingClaimable,
   openShards,
   saveLayout,
   type OpenShard,
@@ -89,6 +90,13 @@ export class ShardedStore extends ShardedReads {
    */
   static async open(stores: readonly KvStore[], options: ShardedOptions = {}): Promise<ShardedStore> {
     checkKnownOptions(options, ['open'], 'options');
+    if (!Array.isArray(stores)) throw new ArgumentTypeError('expected an array of stores');
+    if (stores.length > SHARDS_MAX) {
+      throw new ArgumentRangeError(`expected at most ${SHARDS_MAX} shards, got ${stores.length}`);
+    }
+    if (options.open !== undefined && typeof options.open !== 'function') {
+      throw new ArgumentTypeError(`expected open to be a function, got ${typeof options.open}`);
+    }
     const shards = new Shards();
     for (const store of stores) shards.add(store);
     const board = await openShards(shards, options.open).catch(async (error: unknown) => {
@@ -316,7 +324,7 @@ export class ShardedStore extends ShardedReads {
   /** From now on keys have two numbers of shards. */
   async #begin(count: number): Promise<void> {
     const { shards, layout, board } = this.#group;
-    await addShards(shards, count, this.#open);
+    await addShards(shards, count, this.#open && openingClaimable(shards, this.#open));
     if (shards.areEngines) this.#group.repairLosses();
     const next = layout.next(layout.to, count);
     await claimShards(shards, layout.to, next);

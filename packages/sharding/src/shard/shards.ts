@@ -20,7 +20,7 @@ export class Shards {
 
   add(store: KvStore): void {
     const index = this.#shards.length;
-    if (!store.supports.systemKeys) throw notSupported('expected shards that have system keys');
+    checkShardStore(store);
     const place = new ShardPlace(store);
     const { base } = place;
     const shard = isEngine(base) ? new EngineShard(index, place, base) : new StoreShard(index, place);
@@ -71,6 +71,16 @@ export class Shards {
     const inOrder = shards.toSorted((left, right) => left.index - right.index);
     return locked(inOrder as readonly Shard[] as readonly EngineShard[], 0, () => runAtOnce(steps()));
   }
+}
+
+export function isStore(given: unknown): given is KvStore {
+  return typeof (given as Partial<KvStore> | undefined)?.commit === 'function';
+}
+
+/** Throws a `TypeError`, or `ENGINE_UNSUPPORTED`. */
+export function checkShardStore(store: KvStore): void {
+  if (!isStore(store)) throw new ArgumentTypeError('expected each shard to be an open store');
+  if (!store.supports.systemKeys) throw notSupported('expected shards that have system keys');
 }
 
 /** Two copies of the package may be installed side by side, so the class does not tell. */

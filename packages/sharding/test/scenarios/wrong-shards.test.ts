@@ -1,5 +1,5 @@
 /** Proves that stores in the wrong place, missing ones and wrong arguments are refused by name, with nothing changed. */
-import { errorCode } from '@htkv/engine';
+import { errorCode, prefixed } from '@htkv/engine';
 import { ShardedStore } from '@htkv/sharding';
 import { expect, test } from 'vitest';
 
@@ -39,6 +39,36 @@ test('a store with keys of its own does not become a shard', async () => {
   expect(await codeOf(ShardedStore.open(engines))).toBe('SHARDING_WRONG_SHARD');
   expect(engines[1]!.getString('k')).toBe('v');
   for (const engine of engines) await engine.close();
+});
+
+test('a store that a resize refuses is left alone, and the next resize opens another', async () => {
+  const directory = freshDirectory();
+  const [foreign] = await enginesOf(`${directory}/foreign`, 1);
+  await foreign!.put('own', 'v');
+  const offered = [prefixed(foreign!, 'o')];
+  const open = (index: number) => offered.pop() ?? opener(directory)(index);
+  const store = await ShardedStore.open(await enginesOf(directory, 1), { open });
+  await store.put('k', 'v');
+  expect(await codeOf(store.resize(2))).toBe('SHARDING_WRONG_SHARD');
+  {
+    using view = store.snapshot();
+    expect(view.size).toBe(1);
+  }
+  await store.resize(2);
+  await store.close();
+  const withOneMore = [...(await enginesOf(directory, 2)), foreign!];
+  expect(await codeOf(ShardedStore.open(withOneMore))).toBe('SHARDING_WRONG_SHARD');
+});
+
+test('what are no shards, or too many, is refused before anything is written', async () => {
+  const [engine] = await enginesOf(freshDirectory(), 1);
+  for (const stores of [undefined, engine, [undefined], [Promise.resolve(engine)]]) {
+    expect(await codeOf(ShardedStore.open(stores as never))).toBe('VALIDATION_TYPE');
+  }
+  expect(await codeOf(ShardedStore.open([engine!], { open: 5 as never }))).toBe('VALIDATION_TYPE');
+  const parts = Array.from({ length: 257 }, (_, index) => prefixed(engine!, `${index}/`));
+  expect(await codeOf(ShardedStore.open(parts))).toBe('VALIDATION_RANGE');
+  expect(engine!.latestSequence()).toBe(0);
 });
 
 test('wrong numbers of shards, and calls after the end', async () => {

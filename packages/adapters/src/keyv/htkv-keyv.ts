@@ -66,13 +66,10 @@ export class HtkvKeyv {
 
   /** Writes them as one atomic unit. */
   async setMany(items: readonly KeyvItem[]): Promise<boolean[]> {
-    const now = Date.now();
-    const commands = items.map(({ key, value, ttl }): SingleInput => {
-      const milliseconds = wholeTtl(ttl);
-      const expiresAt = milliseconds === undefined ? undefined : now + milliseconds;
-      return { type: 'set', key, value: serialized(value), expiresAt };
-    });
-    await this.#store.submitBatch(commands, this.#durability);
+    const entries = items.map(
+      ({ key, value, ttl }) => [key, serialized(value), { ttl: wholeTtl(ttl) }] as const,
+    );
+    await this.#store.putMany(entries, this.#durability);
     return items.map(() => true);
   }
 

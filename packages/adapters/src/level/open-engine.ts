@@ -22,6 +22,9 @@ export async function openEngine(dataDir: string, options: OpenOptions): Promise
     return await SingleNodeEngine.open({ dataDir, createIfMissing, errorIfExists });
   } catch (error) {
     const code = errorCode(error) ?? '';
+    if (code === 'STORAGE_LOCKED') {
+      throw new CodedError('LEVEL_LOCKED', `the database is open elsewhere: ${dataDir}`, { cause: error });
+    }
     const message = MESSAGES[code];
     if (message === undefined) throw error;
     throw new CodedError(code, `${message}: ${dataDir}`, { cause: error });

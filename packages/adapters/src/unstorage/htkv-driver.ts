@@ -1,7 +1,7 @@
 /**
  * A store as a driver of unstorage. A key is `a:b:c` in the store too, without the place where the driver is mounted.
  */
-import type { DurabilityOption, KvStore, SingleInput } from '@htkv/engine/store';
+import type { DurabilityOption, KvStore } from '@htkv/engine/store';
 
 import { argumentTypeError } from '../argument-type-error.ts';
 import { decodeText } from '../decode-text.ts';
@@ -86,12 +86,10 @@ export function htkvDriver(options: DriverOptions): HtkvDriver {
 
     setItem: put,
     async setItems(items, commonOptions) {
-      const now = Date.now();
-      const commands = items.map(({ key, value, options: itemOptions }): SingleInput => {
-        const ttl = ttlOf({ ...commonOptions, ...itemOptions });
-        return { type: 'set', key, value, expiresAt: ttl === undefined ? undefined : now + ttl };
-      });
-      await store.submitBatch(commands, { durability });
+      const entries = items.map(
+        ({ key, value, options: own }) => [key, value, { ttl: ttlOf({ ...commonOptions, ...own }) }] as const,
+      );
+      await store.putMany(entries, { durability });
     },
     setItemRaw: async (key, value, itemOptions) => put(key, rawBytes(value), itemOptions),
     async removeItem(key) {

@@ -179,3 +179,10 @@ test('a batch has its values whatever their characters and lengths, and allocate
   expect(length).toBe(0);
   await database.close();
 });
+
+test('a directory that is open elsewhere is refused by the code that programs for Level look for', async () => {
+  await expect(new HtkvLevel(join(directory, 'shared')).open()).rejects.toMatchObject({
+    code: 'LEVEL_DATABASE_NOT_OPEN',
+    cause: { code: 'LEVEL_LOCKED', cause: { code: 'STORAGE_LOCKED' } },
+  });
+});

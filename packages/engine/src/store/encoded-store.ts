@@ -1,12 +1,14 @@
 /** A store with the keys and values of the program instead of bytes. */
-import type { ApplyOutcome, Entry } from '@htkv/state';
+import { ArgumentTypeError, type ApplyOutcome, type Entry } from '@htkv/state';
 
 import type { DeadlineOptions } from '../input/atomic-options.ts';
-import { checkKnownOptions } from '../input/known-options.ts';
+import { checkKnownOptions, kindOf } from '../input/known-options.ts';
+import type { EntryInput } from '../input/many-input.ts';
 import type { DeleteOptions, DurabilityOption, PutOptions } from '../input/write-options.ts';
 import { RANGE_NAMES, type RangeOptions } from '../range/range.ts';
 import type { RangeReader } from '../range/range-reader.ts';
 import { checkFunction } from '../snapshot/read-with.ts';
+import { checkStore } from './check-store.ts';
 import type { KvStore } from './kv-store.ts';
 import { MappedRange, mappedReader, whenThere } from './mapped-range.ts';
 import type { Awaitable, StoreRange } from './store-range.ts';
@@ -42,6 +44,9 @@ export interface EncodedRange<Key> extends Pick<RangeOptions, 'reverse' | 'limit
   readonly prefix?: Key | undefined;
 }
 
+/** An entry to put, which may have an expiry time of its own. */
+type EncodedInput<Key, Value> = readonly [key: Key, value: Value, deadline?: EntryInput[2]];
+
 /** An entry with its value as the program has it. */
 export interface EncodedEntry<Value> extends Omit<Entry, 'value'> {
   readonly value: Value;
@@ -68,6 +73,7 @@ export function encoded<
   InputOf<ValueEncoding>,
   OutputOf<ValueEncoding>
 > {
+  checkStore(store);
   checkKnownOptions(options, ['key', 'value'], 'the encodings');
   return new EncodedStore(store, encodingOf(options.key, 'key'), encodingOf(options.value, 'value')) as never;
 }
@@ -99,7 +105,7 @@ export class EncodedStore<Store extends KvStore | SyncStore, Key, KeyRead, Value
   }
 
   getMany(keys: Iterable<Key>): Read<Store, (ValueRead | undefined)[]> {
-    const found = this.#store.getMany(Array.from(keys, (key) => this.#key.encode(key)));
+    const found = this.#store.getMany(eachOf(keys, 'keys', (key) => this.#key.encode(key)));
     return whenThere(found, (values) => values.map((value) => this.#decoded(value))) as never;
   }
 
@@ -131,12 +137,18 @@ export class EncodedStore<Store extends KvStore | SyncStore, Key, KeyRead, Value
   }
 
   async putMany(
-    entries: Iterable<readonly [key: Key, value: Value]>,
+    entries: Iterable<EncodedInput<Key, Value>>,
     options?: DeadlineOptions,
   ): Promise<readonly ApplyOutcome[]> {
-    const encode = ([key, value]: readonly [Key, Value]) =>
-      [this.#key.encode(key), this.#value.encode(value)] as const;
-    return this.#store.putMany(Array.from(entries, encode), options);
+    const encode = (entry: EncodedInput<Key, Value>): EntryInput => {
+      if (!Array.isArray(entry) || entry.length < 2) {
+        throw new ArgumentTypeError(
+          `expected each entry to be an array of key and value, got ${kindOf(entry)}`,
+        );
+      }
+      return [this.#key.encode(entry[0]), this.#value.encode(entry[1]), entry[2]];
+    };
+    return this.#store.putMany(eachOf(entries, 'entries', encode), options);
   }
 
   async delete(key: Key, options?: DeleteOptions): Promise<ApplyOutcome> {
@@ -196,6 +208,18 @@ export class EncodedStore<Store extends KvStore | SyncStore, Key, KeyRead, Value
       : new MappedRange(range, convert);
     return mapped as never;
   }
+}
+
+/** Converts each item when the store takes it, which copies it if an iterable or an encoding may reuse its buffer. */
+function* eachOf<Item, Result>(
+  items: Iterable<Item>,
+  name: string,
+  convert: (item: Item) => Result,
+): Generator<Result, void, undefined> {
+  if (!(Symbol.iterator in Object(items))) {
+    throw new ArgumentTypeError(`expected ${name} to be iterable, got ${kindOf(items)}`);
+  }
+  for (const item of items) yield convert(item);
 }
 
 /** A transaction with the keys and values of the program. */

@@ -1,5 +1,6 @@
 /** Parts of stores. */
 import type { BytesLike } from '../input/key-bytes.ts';
+import { checkStore } from './check-store.ts';
 import { KeyPrefix } from './key-prefix.ts';
 import type { KvStore } from './kv-store.ts';
 import { PartOfStore } from './part-of-store.ts';
@@ -14,6 +15,7 @@ export function prefixed(store: SyncStore, prefix: BytesLike): SyncStore;
 export function prefixed(store: KvStore, prefix: BytesLike): KvStore;
 export function prefixed(store: KvStore, prefix: BytesLike): KvStore {
   if (store instanceof PartOfStore) return store.part(prefix);
+  checkStore(store);
   const keys = new KeyPrefix(prefix);
   return isSync(store) ? new PartOfSyncStore(store, keys) : new PartOfStore(store, keys);
 }

@@ -81,3 +81,24 @@ test('what an encoding cannot say is refused, with nothing written', async () =>
     expect(errorOf(() => encoded(engine, options))).toMatchObject({ code: 'VALIDATION_TYPE' });
   }
 });
+
+test('putMany takes what that of a store takes: expiry times of entries, and a buffer that is reused', async () => {
+  const numbers = encoded(engine, { value: 'json' });
+  await numbers.putMany([['own', 1, { expiresAt: 9_000_000_000_000 }]]);
+  expect(numbers.getEntry('own')?.expiresAt).toBe(9_000_000_000_000);
+  const buffer = new Uint8Array(1);
+  const entries = function* (): Generator<[Uint8Array, number]> {
+    for (const byte of [1, 2]) yield [buffer.fill(byte), byte];
+  };
+  await numbers.putMany(entries());
+  expect(numbers.getMany([Uint8Array.of(1), Uint8Array.of(2)])).toEqual([1, 2]);
+  for (const wrong of [5, ['ab']] as never[]) {
+    await expect(numbers.putMany(wrong)).rejects.toMatchObject({ code: 'VALIDATION_TYPE' });
+  }
+});
+
+test('a store that is still being opened is refused by name', () => {
+  const opening = Promise.resolve(engine) as never;
+  expect(() => prefixed(opening, 'a')).toThrow('expected an open store, got a promise');
+  expect(() => encoded(opening, {})).toThrow('expected an open store, got a promise');
+});

@@ -18,7 +18,7 @@ export interface ConsoleFile {
 /** Undefined if there is no such file. */
 export function consoleFile(name: string): ConsoleFile | undefined {
   if (name === 'style.css') return { type: 'text/css', text: `${textOf(chartStyle)}\n${textOf(style)}` };
-  if (name === 'charts.js') return { type: 'text/javascript', text: textOf(charts) };
+  if (name === 'charts.js') return { type: 'text/javascript', text: inValidLanguage(textOf(charts)) };
   if (name === 'program.js') return { type: 'text/javascript', text: scriptOf(program) };
   if (typeof program === 'string' || !/^[a-z-]+\.ts$/.test(name)) return undefined;
   return { type: 'text/javascript', text: scriptOf(new URL(name, program)) };
@@ -36,6 +36,12 @@ export const CONSOLE_PAGE: string = `<!doctype html>
 <body><noscript>The console needs JavaScript.</noscript></body>
 </html>
 `;
+
+/** uPlot throws while it loads if `navigator.language` is no language tag, such as `en-US@posix` under `LANG=C`. */
+function inValidLanguage(script: string): string {
+  const language = 'Intl.NumberFormat().resolvedOptions().locale';
+  return `var uPlot = ((navigator) => {\n${script}\nreturn uPlot;\n})({ language: ${language} });`;
+}
 
 function scriptOf(source: URL | string): string {
   return typeof source === 'string' ? source : stripTypeScriptTypes(textOf(source));

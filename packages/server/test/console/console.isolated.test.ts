@@ -117,3 +117,11 @@ test.runIf(hasBrowser)('fits on a phone, and says why there are no users', async
   await page.getByText('They need a master key').waitFor();
   expect(await page.getByRole('button').count()).toBe(0);
 });
+
+test.runIf(hasBrowser)('figures have plots, also in a browser whose system has no language', async () => {
+  const { page } = await opened({});
+  await page.addInitScript("Object.defineProperty(navigator, 'language', { value: 'en-US@posix' })");
+  await page.reload();
+  await page.locator('nav').getByText('Statistics').click();
+  await page.locator('canvas').nth(3).waitFor();
+});

@@ -91,10 +91,9 @@ function refuseWhileStopping(server: HttpServer): void {
     isStopping = true;
   });
   server.addHook('onRequest', (_request, _reply, done) => {
-    const refusal = { 'retry-after': '1' };
     done(
       isStopping
-        ? new HttpFailure(503, 'SERVER_STOPPING', 'the server is about to stop', refusal)
+        ? new HttpFailure(503, 'SERVER_STOPPING', 'the server is about to stop', { 'retry-after': '1' })
         : undefined,
     );
   });
@@ -158,6 +157,7 @@ function refuseBrokenRequest(error: Error & { code?: string }, socket: Socket): 
 /** A parameter that is given twice is a list, which no schema allows. */
 function parseQuery(text: string): Record<string, unknown> {
   const query: Record<string, unknown> = {};
+  if (text === '') return query;
   for (const [name, value] of new URLSearchParams(text)) {
     query[name] = name in query ? [query[name], value] : value;
   }

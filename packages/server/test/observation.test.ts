@@ -1,7 +1,9 @@
 /** Proves that what an operator looks at is true: health, metrics, log lines and spans. */
 import { trace, type Span, type Tracer } from '@opentelemetry/api';
+import { Histogram, Registry } from '@prometheus-io/client';
 import { expect, test } from 'vitest';
 
+import { RequestDurations } from '../src/observation/request-durations.ts';
 import { request, sendJson } from './request.ts';
 import { served } from './served.ts';
 
@@ -26,6 +28,25 @@ test('metrics count requests, reads and the store', async () => {
   }
   expect(text).toContain('process_cpu_seconds_total');
   await request(`${server.url}/metrics`);
+});
+
+test('durations are told as the histogram of the library tells them', async () => {
+  const registry = new Registry();
+  const histogram = new Histogram({
+    name: 'http_request_duration_seconds',
+    help: 'Time from the head of a request to the end of its answer',
+    labelNames: ['method', 'route', 'status_code'],
+    buckets: [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10],
+    registers: [registry],
+  });
+  const durations = new RequestDurations();
+  for (const [index, milliseconds] of [0, 0.5, 0.6, 3, 3, 250, 10_000, 60_000].entries()) {
+    const status = index % 2 === 0 ? 200 : 404;
+    durations.observe('GET', '/kv/*', status, milliseconds);
+    histogram.observe({ method: 'GET', route: '/kv/*', status_code: status }, milliseconds / 1000);
+  }
+  const [ours, theirs] = [await durations.figures(), await registry.getMetricsAsJSON()];
+  expect(await RequestDurations.textOf([ours, ours])).toBe(await RequestDurations.textOf([theirs, theirs]));
 });
 
 test('a store that takes no writes is not ready, but alive', async () => {

@@ -21,12 +21,15 @@ export interface AccessOptions {
 
 type Scopes = readonly string[];
 
+/** Where a request has its scopes. A `WeakMap` would cost each one microseconds. */
+const SCOPES: unique symbol = Symbol('scopes');
+type Identified = FastifyRequest & { [SCOPES]?: Scopes };
+
 const EVERYTHING: Scopes = ['admin'];
 const ALL_DATA: Scopes = ['write'];
 
 export class AccessControl {
   readonly #options: AccessOptions;
-  readonly #scopes = new WeakMap<FastifyRequest, Scopes>();
   /** Stays true, so that revoking the last key opens nothing. */
   #hasKeys = false;
 
@@ -47,11 +50,11 @@ export class AccessControl {
   }
 
   /** Finds out who sends a request. Throws `SERVER_TOKEN` or `SERVER_FOREIGN_REQUEST`. */
-  async identify(request: FastifyRequest): Promise<void> {
+  async identify(request: Identified): Promise<void> {
     const { authorization } = request.headers;
     const scopes =
       authorization === undefined ? await this.#withoutToken(request) : await this.#ofToken(authorization);
-    this.#scopes.set(request, scopes);
+    request[SCOPES] = scopes;
   }
 
   /** Throws unless an identified request may do what concerns the store, or a namespace, as a whole. */
@@ -71,8 +74,8 @@ export class AccessControl {
     };
   }
 
-  #scopesOf(request: FastifyRequest): Scopes {
-    return this.#scopes.get(request) ?? [];
+  #scopesOf(request: Identified): Scopes {
+    return request[SCOPES] ?? [];
   }
 
   async #ofToken(authorization: string): Promise<Scopes> {

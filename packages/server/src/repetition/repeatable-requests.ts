@@ -4,6 +4,7 @@
  */
 import { createHash } from 'node:crypto';
 import { finished } from 'node:stream';
+import { callbackify } from 'node:util';
 
 import type { FastifyReply, FastifyRequest } from 'fastify';
 
@@ -45,9 +46,14 @@ export class RepeatableRequests {
 
   /** Heeds the header in the routes of `server`, and refuses it in those that may write in several steps. */
   heedIn(server: HttpServer): void {
-    server.addHook('preHandler', async (request, reply) => {
+    const begin = callbackify(async (request: FastifyRequest, reply: FastifyReply, name: string) => {
+      this.#writers.set(request, await this.#begin(request, reply, name));
+    });
+    server.addHook('preHandler', (request, reply, done) => {
       const name = nameOf(request);
-      if (name !== undefined) this.#writers.set(request, await this.#begin(request, reply, name));
+      // Other requests do not pay for a promise.
+      if (name === undefined) done();
+      else begin(request, reply, name, (error) => done(error ?? undefined));
     });
   }
 

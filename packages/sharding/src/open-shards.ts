@@ -83,11 +83,12 @@ export async function saveLayout({ all }: Shards, { from, to, serial }: Layout):
  */
 export async function claimShards({ all }: Shards, from: number, { serial }: Layout): Promise<void> {
   const store = (await placeOf(all[0]!))?.store ?? crypto.randomUUID();
-  const version = Math.max(...all.map((shard) => shard.nextVersion() ?? 0));
   for (const shard of all.slice(from)) {
     const place = await checkClaimable(all[0]!, shard.store, shard.index);
     // One that was a shard before may remember batches of that time.
     await shard.records.clear();
+    // Behind these deletions, which would win over an earlier version.
+    const version = Math.max(...all.map((each) => each.nextVersion() ?? 0));
     const claims = [...(place?.claims ?? []), `${serial}:${shard.position}`];
     const record = bytes.encode(`${store} ${shard.index} ${claims.join(',')}`);
     await shard.records.commit([setRecord(PLACE, record, version === 0 ? undefined : version)], {

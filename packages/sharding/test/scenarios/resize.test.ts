@@ -123,3 +123,13 @@ test('a resize that closing the store has interrupted does not resolve', async (
   while (store.shardCount < 3) await new Promise((resolve) => setImmediate(resolve));
   await Promise.all([expect(resizing).rejects.toMatchObject({ code: 'SHARDING_CLOSED' }), store.close()]);
 });
+
+test('a shard that was removed and is added again belongs to the store at the next opening', async () => {
+  const directory = freshDirectory();
+  const store = await storeOf(directory, 1);
+  await store.putMany(KEYS.slice(0, 100).map((key) => [key, 'first']));
+  for (const count of [3, 1, 3]) await store.resize(count);
+  await store.close();
+  await using again = await storeOf(directory, 1);
+  expect([again.shardCount, await again.count()]).toEqual([3, 100]);
+});

@@ -2,12 +2,12 @@
 import type { Awaitable, KvStore } from '@htkv/engine';
 import { ArgumentTypeError } from '@htkv/state';
 
-import { completeBatches, COMPLETE_RUN } from './commit/complete-batches.ts';
+import { completeBatches, completeRecord, type BatchTurn } from './commit/complete-batches.ts';
 import { recordCorrupt, shardMissing, wrongShard } from './failure.ts';
 import { Layout, SHARDS_MAX } from './placement/layout.ts';
 import { LayoutBoard } from './placement/layout-board.ts';
 import { nextTurn } from './resize/pace.ts';
-import { deleteRecord, RECORDS, setRecord } from './records/records.ts';
+import { BATCHES, deleteRecord, RECORDS, setRecord } from './records/records.ts';
 import type { EngineShard } from './shard/engine-shard.ts';
 import type { Shard } from './shard/shard.ts';
 import { checkShardStore, isStore, type Shards } from './shard/shards.ts';
@@ -34,7 +34,7 @@ export async function openShards(shards: Shards, open: OpenShard | undefined): P
   const layout = saved ?? Layout.of(shards.all.length, shards.all.length);
   await addShards(shards, layout.width, open);
   if (saved === undefined) {
-    await claimShards(shards, 0, layout);
+    await claimShards(shards, 0, layout, { run: 0, turn: 0 });
     await saveLayout(shards, layout);
   } else {
     await checkPlaces(shards, layout.width);
@@ -79,21 +79,29 @@ export async function saveLayout({ all }: Shards, { from, to, serial }: Layout):
 
 /**
  * Makes shards part of the store. Their next versions are higher than all before, so that a key that moves or is made anew
- * never has a version a second time.
+ * never has a version a second time. No batch up to `last` is incomplete in them.
  */
-export async function claimShards({ all }: Shards, from: number, { serial }: Layout): Promise<void> {
+export async function claimShards(
+  { all }: Shards,
+  from: number,
+  { serial }: Layout,
+  last: BatchTurn,
+): Promise<void> {
   const store = (await placeOf(all[0]!))?.store ?? crypto.randomUUID();
   for (const shard of all.slice(from)) {
     const place = await checkClaimable(all[0]!, shard.store, shard.index);
-    // One that was a shard before may remember batches of that time.
-    await shard.records.clear();
-    // Behind these deletions, which would win over an earlier version.
     const version = Math.max(...all.map((each) => each.nextVersion() ?? 0));
     const claims = [...(place?.claims ?? []), `${serial}:${shard.position}`];
     const record = bytes.encode(`${store} ${shard.index} ${claims.join(',')}`);
-    await shard.records.commit([setRecord(PLACE, record, version === 0 ? undefined : version)], {
-      durability: 'disk',
-    });
+    // One that was a shard before has records of batches of that time, and others still have its parts of them. These must not
+    // be applied again: they would delete keys that come back.
+    const batches = await shard.records.keys({ prefix: BATCHES }).toArray();
+    const commands = [
+      ...batches.map((name) => deleteRecord(text.decode(name))),
+      completeRecord(last),
+      setRecord(PLACE, record, version === 0 ? undefined : version),
+    ];
+    await shard.records.commit(commands, { durability: 'disk' });
   }
 }
 
@@ -104,7 +112,7 @@ export async function forgetBatches(
   lastRun: number,
 ): Promise<void> {
   if (slots.size === 0) return;
-  const complete = setRecord(COMPLETE_RUN, bytes.encode(String(lastRun)));
+  const complete = completeRecord({ run: lastRun, turn: Number.POSITIVE_INFINITY });
   await Promise.all(shards.map(({ records }) => records.commit([complete], { durability: 'disk' })));
   const deletes = Array.from(slots, (name) => deleteRecord(name));
   for (const { records } of shards) await records.commit(deletes, { durability: 'memory' });

@@ -327,7 +327,7 @@ export class ShardedStore extends ShardedReads {
     await addShards(shards, count, this.#open && openingClaimable(shards, this.#open));
     if (shards.areEngines) this.#group.repairLosses();
     const next = layout.next(layout.to, count);
-    await claimShards(shards, layout.to, next);
+    await claimShards(shards, layout.to, next, { run: board.run, turn: board.nextTurn() });
     await saveLayout(shards, next);
     await board.change(next);
   }

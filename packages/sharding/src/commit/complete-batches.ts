@@ -2,6 +2,7 @@
  * Completes the batches that some shards have and others have not: after a crash, after the death of a thread, and after a
  * full device took a part back. Requires that nothing else writes to the shards.
  */
+import type { SingleInput } from '@htkv/engine';
 import type { DeleteCommand, SingleCommand } from '@htkv/state';
 
 import type { LayoutBoard } from '../placement/layout-board.ts';
@@ -17,14 +18,23 @@ import { heldIn } from '../shard/held-entry.ts';
 import type { Shard } from '../shard/shard.ts';
 import { wait, type Steps } from '../steps/steps.ts';
 
-/** The name of the record with the last run whose batches are complete. */
-export const COMPLETE_RUN = 'complete run';
+/** The name of the record with the run, and the turn in it, up to which a shard lacks no batch; all turns if it names none. */
+const COMPLETE_RUN = 'complete run';
+
+export type BatchTurn = Pick<BatchRecord, 'run' | 'turn'>;
+
+export function completeRecord({ run, turn }: BatchTurn): SingleInput {
+  return setRecord(
+    COMPLETE_RUN,
+    new TextEncoder().encode(Number.isFinite(turn) ? `${run} ${turn}` : `${run}`),
+  );
+}
 
 const text = new TextDecoder();
 
 interface Found {
   readonly shard: Shard;
-  readonly completeRun: number;
+  readonly complete: BatchTurn;
   readonly batches: Map<string, BatchRecord>;
 }
 
@@ -34,7 +44,7 @@ export function* completeBatches(shards: readonly Shard[]): Steps<{ slots: Set<s
   for (const shard of shards) {
     const records = yield* wait(shard.records.entries({ prefix: 'batch/' }).toArray());
     const batches = new Map(records.map(([name, bytes]) => [text.decode(name), decodeBatchRecord(bytes)]));
-    found.push({ shard, completeRun: yield* completeRunOf(shard), batches });
+    found.push({ shard, complete: yield* completeOf(shard), batches });
   }
   const lost: DeleteCommand[] = [];
   const inOrder = found
@@ -54,7 +64,7 @@ export function* completeBatches(shards: readonly Shard[]): Steps<{ slots: Set<s
   }
   if (lost.length > 0) yield* writeAgain(shards, lost);
   const all = found.flatMap(({ batches }) => [...batches]);
-  const runs = [...all.map(([, { run }]) => run), ...found.map(({ completeRun }) => completeRun)];
+  const runs = [...all.map(([, { run }]) => run), ...found.map(({ complete }) => complete.run)];
   return { slots: new Set(all.map(([name]) => name)), run: Math.max(0, ...runs) };
 }
 
@@ -95,13 +105,14 @@ export function* completeIfNeeded(board: LayoutBoard, shards: readonly Shard[]):
   for (const { index } of shards) board.markUnfinished(index, false);
 }
 
-function* completeRunOf({ records }: Shard): Steps<number> {
+function* completeOf({ records }: Shard): Steps<BatchTurn> {
   const bytes = yield* wait(records.get(COMPLETE_RUN));
-  return bytes === undefined ? 0 : Number(text.decode(bytes));
+  const [run = 0, turn = Number.POSITIVE_INFINITY] = text.decode(bytes).split(' ').map(Number);
+  return { run, turn };
 }
 
-function has({ completeRun, batches }: Found, name: string, { run, turn }: BatchRecord): boolean {
-  if (completeRun >= run) return true;
-  const own = batches.get(name);
-  return own !== undefined && (own.run > run || (own.run === run && own.turn >= turn));
+function has({ complete, batches }: Found, name: string, { run, turn }: BatchRecord): boolean {
+  return [complete, batches.get(name)].some(
+    (own) => own !== undefined && (own.run > run || (own.run === run && own.turn >= turn)),
+  );
 }

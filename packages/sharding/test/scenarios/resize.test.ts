@@ -124,12 +124,19 @@ test('a resize that closing the store has interrupted does not resolve', async (
   await Promise.all([expect(resizing).rejects.toMatchObject({ code: 'SHARDING_CLOSED' }), store.close()]);
 });
 
-test('a shard that was removed and is added again belongs to the store at the next opening', async () => {
+test('keys that come back to a shard which has forgotten their deletion stay there', async () => {
   const directory = freshDirectory();
-  const store = await storeOf(directory, 1);
-  await store.putMany(KEYS.slice(0, 100).map((key) => [key, 'first']));
-  for (const count of [3, 1, 3]) await store.resize(count);
+  const config = { tombstoneGraceMs: 0 };
+  const engines = await enginesOf(directory, 2, config);
+  const store = await ShardedStore.open(engines, { open: opener(directory, config) });
+  await store.putMany(KEYS.map((key) => [key, 'first']));
+  // Batches at the same time take many slots, more than the move back uses again.
+  const shrunk = store.resize(1);
+  while (store.shardCount > 1) await new Promise((resolve) => setImmediate(resolve));
+  await Promise.all([shrunk, store.commit([], { conditions: KEYS.map((key) => ({ key })) })]);
+  await engines[1]!.runCompactionNow({ whole: true });
+  await store.resize(2);
   await store.close();
-  await using again = await storeOf(directory, 1);
-  expect([again.shardCount, await again.count()]).toEqual([3, 100]);
+  await using again = await storeOf(directory, 2);
+  expect(await again.count()).toBe(KEYS.length);
 });

@@ -183,6 +183,8 @@ test('a running server is compacted, and backed up', async () => {
     damages: [],
   });
   expect(JSON.parse((await at('checkpoint', '--json')).stdout)).toMatchObject({ keys: 1 });
+  expect(await at('tier', 'migrate')).toEqual(done('0 values moved\n'));
+  expect((await at('tier', 'migrate', '--older-than', '1h')).stderr).toContain('the server has its own');
   const file = join(directory, 'store.backup');
   expect(JSON.parse((await at('backup', '--json', file)).stdout)).toMatchObject({ entries: 1 });
   const restored = join(directory, 'restored');

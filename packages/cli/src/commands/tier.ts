@@ -6,18 +6,22 @@ import type { TieredStore } from '@htkv/tiering';
 import { counted } from '../counted.ts';
 import { addBucketOptions, BUCKET_HELP, bucketOf, withBucket, type BucketWords } from '../bucket.ts';
 import {
+  addAnyStoreCommand,
   addCommand,
   addStoreCommand,
   dataDirOf,
   jsonOption,
+  storePlaceOf,
   type CommandContext,
   type CommandDefinition,
   type JsonOption,
 } from '../command-context.ts';
-import { damageFound } from '../failure.ts';
+import { damageFound, usage } from '../failure.ts';
 import { maintainStore } from '../maintain-store.ts';
 import { factsOf, grouped, readableBytes } from '../plain-table.ts';
 import { withoutControls } from '../printable.ts';
+import { askJson } from '../server-admin.ts';
+import type { ServerPlace } from '../store-place.ts';
 import { duration, type Duration } from '../time-argument.ts';
 
 interface TierWords extends BucketWords, JsonOption {}
@@ -35,7 +39,7 @@ export const addTier: CommandDefinition = (program, context) => {
     .description(
       `Move values of a store to a bucket of S3 and back, and check what is there. ${BUCKET_HELP}`,
     );
-  addBucketCommand(tier, 'migrate')
+  addBucketCommand(tier, 'migrate', addAnyStoreCommand)
     .summary('move values that are old')
     .description('Move values to the bucket that were not written for some time. Done when they are there.')
     .addOption(
@@ -45,10 +49,12 @@ export const addTier: CommandDefinition = (program, context) => {
     )
     .addOption(jsonOption('{"values":12,"bytes":48211,"objects":1}'))
     .action(async (directory: string | undefined, words: MigrateWords, command: Command) => {
+      const place = storePlaceOf(command, context, directory);
+      if (typeof place !== 'string') return migrateOnServer(context, command, place, words);
       const ageMs = words.olderThan.milliseconds;
       const moved = await withTier(context, command, directory, words, (store) => store.tier.migrate(ageMs));
       const text = counted(grouped(moved.values), `values moved, ${readableBytes(moved.bytes)}\n`);
-      await (words.json === true ? context.stdout.writeJson(moved) : context.stdout.write(text));
+      return words.json === true ? context.stdout.writeJson(moved) : context.stdout.write(text);
     });
   addBucketCommand(tier, 'fetch')
     .summary('bring all values back')
@@ -100,10 +106,27 @@ export const addTier: CommandDefinition = (program, context) => {
     });
 };
 
-function addBucketCommand(tier: Command, name: string): Command {
+/** A server has its own bucket and age, and tells only the number of values. */
+async function migrateOnServer(
+  { stdout }: CommandContext,
+  command: Command,
+  place: ServerPlace,
+  words: JsonOption,
+): Promise<void> {
+  const settings = ['olderThan', 'endpoint', 'region', 'bucket', 'prefix'];
+  if (settings.some((name) => command.getOptionValueSource(name) === 'cli')) {
+    throw usage('expected no bucket and no --older-than with --url: the server has its own');
+  }
+  const { migrated: values } = await askJson<{ migrated: number }>(place, 'POST', 'migrate');
+  await (words.json === true
+    ? stdout.writeJson({ values })
+    : stdout.write(counted(grouped(values), 'values moved\n')));
+}
+
+function addBucketCommand(tier: Command, name: string, add = addStoreCommand): Command {
   const example = `htkvctl tier ${name} ${name === 'fetch' ? '--all ' : ''}${BUCKET} ./kv-data`;
   return addBucketOptions(
-    addStoreCommand(tier, name, example).argument('[dir]', 'directory of the store, in place of --data-dir'),
+    add(tier, name, example).argument('[dir]', 'directory of the store, in place of --data-dir'),
   );
 }
 

@@ -92,7 +92,7 @@ export async function addGuardedRoutes(
       const { store: own } = namespaces.namespace(namespace);
       return new UserData({
         store: own,
-        writer: own,
+        writer: repeatable.writerFor(request, own),
         types: undefined,
         settle,
         hidden: NOTHING_HIDDEN,

@@ -1,4 +1,5 @@
 /** Proves that a server gives values that lie in object storage, says that it does, and answers 503 when it cannot reach them. */
+import { runServer } from '@htkv/server';
 import { MemoryObjects } from '@htkv/tiering/testing';
 import { expect, test } from 'vitest';
 
@@ -21,7 +22,26 @@ test('values move, and are answered from where they are', async () => {
 
   objects.fault = 'busy';
   expect((await request(`${url}/kv/old`)).status).toBe(503);
+  expect((await request(`${url}/kv/old`, { method: 'HEAD' })).status).toBe(200);
   expect((await request(`${url}/kv/absent`)).status).toBe(404);
   await sendJson(`${url}/kv/new`, { value }, 'PUT');
   expect((await request(`${url}/kv/new`)).json).toMatchObject({ value });
+  expect(await request(`${url}/admin/migrate`, { method: 'POST' })).toMatchObject({
+    status: 500,
+    json: { code: 'MIGRATION_ERROR', error: expect.stringContaining('TIERING_UNAVAILABLE') as string },
+  });
+});
+
+test('a start without the bucket that has values says so', async () => {
+  const DATA_DIR = freshDirectory();
+  {
+    await using server = await servedOver(new MemoryObjects(), DATA_DIR);
+    await server.engine.put('old', 'v'.repeat(1000));
+    await request(`${server.url}/admin/migrate`, { method: 'POST' });
+  }
+  let said = '';
+  const output = { write: (text: string): unknown => (said += text) };
+  const env = { DATA_DIR, HTTP_PORT: '0' };
+  await runServer([], { env, stdout: output, stderr: output, once: (_signal, stop) => stop() }, '1.2.3');
+  expect(said).toContain('warning: values of this store lie in a bucket');
 });

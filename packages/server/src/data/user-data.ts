@@ -83,6 +83,14 @@ export class UserData {
     return entry;
   }
 
+  /** Reads no value, wherever it lies. */
+  async has(key: Uint8Array): Promise<boolean> {
+    this.#requireKey('read', key);
+    const isThere = await this.#store.has(key);
+    await this.#settle();
+    return isThere;
+  }
+
   /** Throws `SERVER_BODY_TOO_LARGE` if the values are too long for one answer. */
   async getEntries(keys: readonly Uint8Array[]): Promise<(Entry | undefined)[]> {
     for (const key of keys) this.#requireKey('read', key);

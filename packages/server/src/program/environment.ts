@@ -37,7 +37,12 @@ const WITHOUT_EFFECT: Readonly<Record<string, string>> = {
   TTL_RULES: 'give each value its ttl',
 };
 
-const NEEDED = ['S3_ENDPOINT', 'S3_BUCKET', 'AWS_ACCESS_KEY_ID', 'AWS_SECRET_ACCESS_KEY'] as const;
+export const BUCKET_VARIABLES = [
+  'S3_ENDPOINT',
+  'S3_BUCKET',
+  'AWS_ACCESS_KEY_ID',
+  'AWS_SECRET_ACCESS_KEY',
+] as const;
 const NO_BUCKET = 'everything stays on disk, unless a bucket is given with its address and credentials';
 const OF_TIER = ['DISK_MIGRATION_AGE_HOURS', 'S3_BUCKET', 'S3_REGION', 'S3_ENDPOINT', 'S3_PREFIX'].map(
   (name) => [name, NO_BUCKET] as const,
@@ -120,7 +125,7 @@ function scaled(value: number | undefined, unit: number): number | undefined {
 
 /** Nothing of it is looked for elsewhere. */
 function tierOf(env: Environment): TierSettings | undefined {
-  const [endpoint, bucket, accessKeyId, secretAccessKey] = NEEDED.map((name) => env[name]);
+  const [endpoint, bucket, accessKeyId, secretAccessKey] = BUCKET_VARIABLES.map((name) => env[name]);
   const hours = numberOf(env, 'DISK_MIGRATION_AGE_HOURS', 0, 1_000_000);
   if (endpoint === undefined || bucket === undefined) return undefined;
   if (accessKeyId === undefined || secretAccessKey === undefined) return undefined;

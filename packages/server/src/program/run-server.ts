@@ -11,7 +11,13 @@ import type { ServedStore } from '../served-store.ts';
 import { httpThreadData, runHttpThread } from '../threads/http-thread.ts';
 import { serveInThreads } from '../threads/serve-in-threads.ts';
 import { createFirstKey } from './create-first-key.ts';
-import { configFailure, settingsOf, type Environment, type Settings } from './environment.ts';
+import {
+  BUCKET_VARIABLES,
+  configFailure,
+  settingsOf,
+  type Environment,
+  type Settings,
+} from './environment.ts';
 import { masterKeyOf } from './master-key.ts';
 
 /** `process`, or a substitute. */
@@ -119,6 +125,9 @@ async function serve(
     const auth = masterKey === undefined ? undefined : createArgon2AesGcmAuth(engine, masterKey);
     const served: ServedStore = tier === undefined ? engine : await openTier(engine, tier);
     const warn = (message: string): void => void surroundings.stderr.write(`warning: ${message}\n`);
+    if (tier === undefined && engine.stats().hasValuesOutside) {
+      warn(`values of this store lie in a bucket, and cannot be read without ${BUCKET_VARIABLES.join(', ')}`);
+    }
     // Nothing waits for it: what is on disk is served meanwhile.
     served.tier?.reach().catch((error: Error) => {
       if (errorCode(error) !== 'TIERING_CLOSED') warn(`no values move to the bucket: ${error.message}`);

@@ -15,20 +15,24 @@ import type { HttpServer } from '../schema-types.ts';
 import { settleReads, type ServedStore } from '../served-store.ts';
 import { decodeKeptWrite, type KeptWrite } from './kept-write.ts';
 import { MarkedStore } from './marked-store.ts';
+import { writerBehindMark } from './write-behind-mark.ts';
 
 /** Routes that write with one commit. */
-const SINGLE_COMMIT = /^\/(?:kv|values|counters|batch)\b/;
+const SINGLE_COMMIT = /^(?:\/ns\/:namespace)?\/(?:kv|values|counters|batch)\b/;
 
 const KEPT_MS = 10 * 60 * 1000;
 
 /** A thread that has made a write and not kept its result for so long has died in between. */
 const UNANSWERED_MS = 60_000;
 
+/** The writer of a request: to the store, or to one of its namespaces. */
+type WriterFor = (namespace: Writer | undefined) => Writer;
+
 export class RepeatableRequests {
   readonly #store: ServedStore;
   readonly #writes: LoneWrites;
   readonly #run: string;
-  readonly #writers = new WeakMap<FastifyRequest, Writer>();
+  readonly #writers = new WeakMap<FastifyRequest, WriterFor>();
   /** Requests that this thread is answering, by the keys of their marks. */
   readonly #running = new Map<string, Promise<void>>();
 
@@ -40,8 +44,8 @@ export class RepeatableRequests {
   }
 
   /** Makes the write of a request; of one that was sent before, it only returns the first result. */
-  writerFor(request: FastifyRequest): Writer {
-    return this.#writers.get(request) ?? this.#writes;
+  writerFor(request: FastifyRequest, namespace?: Writer): Writer {
+    return this.#writers.get(request)?.(namespace) ?? namespace ?? this.#writes;
   }
 
   /** Heeds the header in the routes of `server`, and refuses it in those that may write in several steps. */
@@ -57,7 +61,7 @@ export class RepeatableRequests {
     });
   }
 
-  async #begin(request: FastifyRequest, reply: FastifyReply, name: string): Promise<Writer> {
+  async #begin(request: FastifyRequest, reply: FastifyReply, name: string): Promise<WriterFor> {
     if (!this.#store.supports.systemKeys) throw notSupported('Idempotency-Key');
     const { headers } = request;
     const key = digestOf([headers.authorization ?? '', name]);
@@ -79,10 +83,13 @@ export class RepeatableRequests {
       const writer = replayOf(kept, digest);
       await settleReads(this.#store);
       reply.header('idempotency-replayed', 'true');
-      return writer;
+      return () => writer;
     }
     const mark = { key, kept: { request: digest, run: this.#run }, expiresAt: Date.now() + KEPT_MS };
-    return new MarkedStore(this.#store, this.#writes, mark);
+    return (namespace) =>
+      namespace === undefined
+        ? new MarkedStore(this.#store, this.#writes, mark)
+        : writerBehindMark(namespace, this.#store.system(ANSWERS), mark);
   }
 }
 
@@ -116,7 +123,7 @@ function replayOf({ request, commit, sum }: KeptWrite, digest: string): Writer {
     throw new HttpFailure(
       409,
       'SERVER_ANSWER_LOST',
-      'the write was made, and its answer was lost in a crash',
+      'the result of the write was lost in a crash; it is not made again',
     );
   }
   return { commit: async () => commit, increment: async () => sum! };

@@ -1,9 +1,10 @@
 /** Maintenance. */
 import { Type } from 'typebox';
 
-import { notSupported } from '../http-failure.ts';
+import { HttpFailure, notSupported } from '../http-failure.ts';
 import type { HttpServer } from '../schema-types.ts';
 import type { ServerContext } from '../server-context.ts';
+import { answerTo } from '../server-failure.ts';
 import { FailureSchema, NoBody } from './route-schemas.ts';
 
 const MigrateAnswer = Type.Object({ migrated: Type.Integer(), message: Type.String() });
@@ -33,7 +34,7 @@ export function addAdminRoutes(server: HttpServer, { store }: ServerContext): vo
       response: { 200: NoBody, '5xx': FailureSchema },
     },
     handler: async (_request, reply) => {
-      await store.flush?.();
+      await store.flush?.().catch(failAs('FLUSH_ERROR'));
       return reply.send(undefined);
     },
   });
@@ -47,7 +48,7 @@ export function addAdminRoutes(server: HttpServer, { store }: ServerContext): vo
       response: { 200: MigrateAnswer, '5xx': FailureSchema },
     },
     handler: async () => {
-      const migrated = (await store.tier?.migrate())?.values ?? 0;
+      const migrated = (await store.tier?.migrate().catch(failAs('MIGRATION_ERROR')))?.values ?? 0;
       return { migrated, message: `Migrated ${migrated} entries to object storage` };
     },
   });
@@ -76,6 +77,14 @@ export function addAdminRoutes(server: HttpServer, { store }: ServerContext): vo
     },
     handler: async () => (await store.checkpoint?.()) ?? refuse('checkpoints'),
   });
+}
+
+/** TieredKV has one code for every failure of a route; the message names the cause. */
+function failAs(code: string): (error: unknown) => never {
+  return (error) => {
+    const cause = answerTo(error);
+    throw Object.assign(new HttpFailure(500, code, `${cause.message} (${cause.code})`), { cause: error });
+  };
 }
 
 function refuse(what: string): never {

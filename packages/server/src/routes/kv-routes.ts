@@ -37,6 +37,7 @@ export function addKvRoutes(server: HttpServer, { dataFor, tiers }: ServerContex
       summary: 'Get a text value',
       response: { 200: ValueAnswer, '4xx': FailureSchema },
     },
+    exposeHeadRoute: false,
     handler: async (request) => {
       const bytes = keyOf(request);
       const key = textOfBytes(bytes, 'utf8');
@@ -45,6 +46,15 @@ export function addKvRoutes(server: HttpServer, { dataFor, tiers }: ServerContex
       if (isUtf8(found.value)) return { key, value: textOfBytes(found.value, 'utf8'), tier };
       throw new HttpFailure(406, 'SERVER_NOT_TEXT', `the value is no text; it is at /values/`);
     },
+  });
+
+  server.route({
+    method: 'HEAD',
+    url: '/kv/*',
+    config: { swagger: { exposeHeadRoute: true } },
+    schema: { tags, summary: 'Whether there is a value', response: { 200: NoBody, '4xx': NoBody } },
+    handler: async (request, reply) =>
+      reply.code((await dataFor(request).has(keyOf(request))) ? 200 : 404).send(undefined),
   });
 
   server.route({

@@ -76,7 +76,7 @@ export class ChangeEvents extends Readable {
       this.#isWaiting = false;
       this.#next = undefined;
       if (done === true) this.push(null);
-      else this.#pushEvents(this.#eventsOf(value) + this.#place);
+      else this.#pushEvents(value);
     } catch (error) {
       this.#isWaiting = false;
       const { code = 'INTERNAL_ERROR', message } = error as Error & { code?: string };
@@ -86,14 +86,20 @@ export class ChangeEvents extends Readable {
   }
 
   /** Without memory for them the answer ends, and the client asks for them again. */
-  #pushEvents(text: string): void {
+  #pushEvents(changes: readonly Change<Position>[]): void {
+    // The watch keeps the changes until it is read again, and their text is at least as long.
+    const bytes = changes.reduce(
+      (sum, each) => sum + each.key.length + (each.type === 'set' ? each.value.length : 0),
+      0,
+    );
     try {
-      this.#options.hold(text.length);
+      this.#options.hold(2 * bytes);
     } catch {
+      this.stop();
       this.push(null);
       return;
     }
-    this.push(text);
+    this.push(this.#eventsOf(changes) + this.#place);
   }
 
   /** An id without data makes no event, but is where the client begins when it connects again. */

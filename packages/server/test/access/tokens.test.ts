@@ -96,6 +96,7 @@ describe('no route shows or changes users and API keys, whatever the token', () 
     ['DELETE', `/values/${key}`],
     ['GET', `/values/617574682f736563726574?encoding=hex`],
     ['GET', `/kv/auth/secret`],
+    ['HEAD', `/kv/auth/secret`],
     ['PUT', `/kv/${key}`, { value: '' }],
     ['DELETE', `/kv/${key}`],
     ['POST', `/counters/${key}`],

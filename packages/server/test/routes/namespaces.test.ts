@@ -1,5 +1,6 @@
 /** Proves that a namespace has the routes of a store with its own keys and limits, and that no other route shows them. */
 import { createArgon2AesGcmAuth } from '@htkv/auth';
+import { HttpStore } from '@htkv/client';
 import { SingleNodeEngine } from '@htkv/engine';
 import { StorageManager } from '@htkv/namespaces';
 import { serveStore } from '@htkv/server';
@@ -99,4 +100,20 @@ test('a key for one namespace reaches no other, and not the store', async () => 
     expect(await statusOf(path), path).toBe(403);
   }
   expect(await statusOf('/ns/shop', 'DELETE')).toBe(403);
+});
+
+test('a write to a namespace can be sent again, so the client works on one', async () => {
+  const { url } = await served();
+  const shop = `${url}/ns/shop`;
+  await sendJson(shop, { maxKeys: 2 }, 'PUT');
+  const add = (counter: string): Promise<Answer> =>
+    request(`${shop}/counters/${counter}`, { method: 'POST', headers: { 'idempotency-key': counter } });
+  for (const _ of [1, 2]) expect((await add('n')).json).toEqual({ value: 1 });
+
+  await using store = new HttpStore(shop);
+  expect(await store.put('k', 'v')).toBe('applied');
+  expect(await store.put('k', 'w', { ifAbsent: true })).toBe('conflict');
+  expect((await add('third')).json).toMatchObject({ code: 'NAMESPACES_FULL' });
+  await store.delete('k');
+  expect((await add('third')).json).toEqual({ value: 1 });
 });

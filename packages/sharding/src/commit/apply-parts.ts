@@ -53,7 +53,7 @@ function* applyAll(writing: PartWriting, parts: readonly Part[], isMove: boolean
   const encoded = new Map(
     parts.map((part) => [part.shard.index, encodePart(part.remembered ?? remembered(part))] as const),
   );
-  const batch = newBatch(writing, encoded, isMove);
+  const batch = newBatch(writing, encoded, isMove ? parts[0]!.shard : undefined);
   const commits: Commit[] = [];
   const abandon = (): void => {
     for (const { shard } of parts) board.markUnfinished(shard.index, false);
@@ -87,15 +87,21 @@ export function* applyHalfMove(
   durability?: Durability,
 ): Steps<Commit> {
   const slot = writing.slots.take();
-  const batch = newBatch(writing, new Map(shards.map(({ index }) => [index, NO_PART])), true);
+  const batch = newBatch(writing, new Map(shards.map(({ index }) => [index, NO_PART])), shard);
   const records = [setRecord(slot.name, encodeBatchRecord(batch, shard.index))];
   const commit = yield* wait(shard.apply(commands, { atomic: 'allOrNothing', durability, records }));
   writing.slots.giveBack({ ...slot, ends: [[shard, commit.sequence]] });
   return commit;
 }
 
-function newBatch({ board, layout }: PartWriting, parts: BatchRecord['parts'], isMove: boolean): BatchRecord {
-  return { run: board.run, turn: board.nextTurn(), layout, isMove, parts };
+/** `target` is the shard that a move writes to first. */
+function newBatch(
+  { board, layout }: PartWriting,
+  parts: BatchRecord['parts'],
+  target: Shard | undefined,
+): BatchRecord {
+  const [isMove, targetVersion] = [target !== undefined, target?.nextVersion() ?? 0];
+  return { run: board.run, turn: board.nextTurn(), layout, isMove, targetVersion, parts };
 }
 
 /**

@@ -3,7 +3,7 @@
  * full device took a part back. Requires that nothing else writes to the shards.
  */
 import type { SingleInput } from '@htkv/engine';
-import type { DeleteCommand, SingleCommand } from '@htkv/state';
+import type { DeleteCommand, SetCommand, SingleCommand } from '@htkv/state';
 
 import type { LayoutBoard } from '../placement/layout-board.ts';
 import {
@@ -58,7 +58,8 @@ export function* completeBatches(shards: readonly Shard[]): Steps<{ slots: Set<s
       const records = [setRecord(name, encodeBatchRecord(record, index))];
       const commands = decodePart(part);
       if (batch.isMove) lost.push(...(yield* lostBy(other.shard, commands)));
-      yield* wait(other.shard.apply(commands.map(unconditional), { records }));
+      const renewed = yield* withVersion(other.shard, commands, batch.targetVersion);
+      yield* wait(other.shard.apply([...commands.map(unconditional), ...renewed], { records }));
       other.batches.set(name, record);
     }
   }
@@ -66,6 +67,28 @@ export function* completeBatches(shards: readonly Shard[]): Steps<{ slots: Set<s
   const all = found.flatMap(({ batches }) => [...batches]);
   const runs = [...all.map(([, { run }]) => run), ...found.map(({ complete }) => complete.run)];
   return { slots: new Set(all.map(([name]) => name)), run: Math.max(0, ...runs) };
+}
+
+/**
+ * The sets of a move once more, with `version`, for keys that are still absent behind them. The move may have met no tombstone
+ * only because compaction had just dropped it, and the crash has brought it back.
+ */
+function* withVersion(
+  target: Shard,
+  commands: readonly SingleCommand[],
+  version: number,
+): Steps<SetCommand[]> {
+  const renewed: SetCommand[] = [];
+  for (const command of commands) {
+    if (version === 0 || command.type !== 'set' || (yield* wait(heldIn(target, command))) !== undefined)
+      continue;
+    renewed.push(
+      command.move === undefined
+        ? { ...command, version, ifAbsent: true }
+        : { ...command, ifVersion: version },
+    );
+  }
+  return renewed;
 }
 
 /**

@@ -3,7 +3,8 @@
  * others. So if a crash leaves the batch in one shard and not in another, opening the store finds there what is missing.
  *
  * ```
- * | run, 4 bytes | turn, 8 | layout, 4 | number of shards, 2 | per shard: index, 2 | length, 4 | part: a command of `@htkv/state` |
+ * | run, 4 bytes | turn, 8 | layout, 4 | target version, 8 | number of shards, 2 |
+ * per shard: | index, 2 | length, 4 | part: a command of `@htkv/state` |
  * ```
  *
  * A batch takes a slot, the name of its record. A slot is used again once its last batch is on disk in every shard; so a shard
@@ -25,15 +26,18 @@ export interface BatchRecord {
   readonly layout: Layout;
   /** Whether it only moves keys, which changes nothing for users. */
   readonly isMove: boolean;
+  /** Of a move: wins over every earlier write of the shard that the keys go to, and over no later one; 0 if it cannot tell. */
+  readonly targetVersion: number;
   /** The parts of the other shards, by index; empty for the shard that has the record. */
   readonly parts: ReadonlyMap<number, Uint8Array>;
 }
 
-const HEAD_BYTES = 18;
+const HEAD_BYTES = 26;
 const RUN = 0;
 const TURN = 4;
 const LAYOUT = 12;
-const SHARDS = 16;
+const TARGET_VERSION = 16;
+const SHARDS = 24;
 /** In the word of the layout. */
 const MOVE_BIT = 0x80000000;
 const PART_HEAD_BYTES = 6;
@@ -52,7 +56,7 @@ export function decodePart(part: Uint8Array): readonly SingleCommand[] {
 
 /** For the shard `home`, whose part is left out. */
 export function encodeBatchRecord(
-  { run, turn, layout, isMove, parts }: BatchRecord,
+  { run, turn, layout, isMove, targetVersion, parts }: BatchRecord,
   home: number,
 ): Uint8Array {
   let length = HEAD_BYTES;
@@ -62,6 +66,7 @@ export function encodeBatchRecord(
   view.setUint32(RUN, run);
   view.setFloat64(TURN, turn);
   view.setUint32(LAYOUT, isMove ? layout.word + MOVE_BIT : layout.word);
+  view.setFloat64(TARGET_VERSION, targetVersion);
   view.setUint16(SHARDS, parts.size);
   let at = HEAD_BYTES;
   for (const [shard, whole] of parts) {
@@ -91,5 +96,6 @@ export function decodeBatchRecord(bytes: Uint8Array): BatchRecord {
   const word = view.getUint32(LAYOUT);
   const isMove = word >= MOVE_BIT;
   const layout = new Layout(isMove ? word - MOVE_BIT : word);
-  return { run: view.getUint32(RUN), turn: view.getFloat64(TURN), layout, isMove, parts };
+  const targetVersion = view.getFloat64(TARGET_VERSION);
+  return { run: view.getUint32(RUN), turn: view.getFloat64(TURN), layout, isMove, targetVersion, parts };
 }

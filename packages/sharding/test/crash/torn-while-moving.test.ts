@@ -4,6 +4,7 @@
  */
 import { cpSync, rmSync } from 'node:fs';
 
+import type { SingleNodeEngine } from '@htkv/engine';
 import { ShardedStore } from '@htkv/sharding';
 import { expect, test } from 'vitest';
 
@@ -47,4 +48,27 @@ test.for([0b0011, 0b0101, 0b0111, 0b1101, 0b1110])('shards %i are put back', asy
   const values = await found.values({ prefix: 'z ' }).toArray();
   expect(values.map((value) => text.decode(value))).toEqual(Array(30).fill('after'));
   await found.close();
+});
+
+test('keys that come back to a shard survive a crash that brings their old deletions back', async () => {
+  const directory = freshDirectory();
+  const config = { tombstoneGraceMs: 0 };
+  const engines = await enginesOf(`${directory}/live`, 1, config);
+  const store = await ShardedStore.open(engines, { open: opener(`${directory}/live`, config) });
+  await store.putMany(KEYS.map((key) => [key, 'value']));
+  await store.resize(2);
+  // These are moved first, and give compaction time.
+  await store.putMany(Array.from({ length: 40_000 }, (_, each) => [`a ${each}`, 'x']));
+  const resized = store.resize(1).catch(() => undefined);
+  while (store.shardCount > 1) await new Promise((resolve) => setImmediate(resolve));
+  // Compaction drops a deletion from the index before its segment is removed.
+  cpSync(`${directory}/live/0`, `${directory}/torn/0`, { recursive: true });
+  await engines[0]!.runCompactionNow({ whole: true });
+  await store.commit([], { conditions: KEYS.map((key) => ({ key })) });
+  await (store.shards[1] as SingleNodeEngine).flush();
+  cpSync(`${directory}/live/1`, `${directory}/torn/1`, { recursive: true });
+  await store.close();
+  await resized;
+  await using found = await ShardedStore.open(await enginesOf(`${directory}/torn`, 2));
+  expect(await found.count({ prefix: 'z ' })).toBe(KEYS.length);
 });

@@ -1,7 +1,8 @@
 /**
  * Writes, reads and moves values until it is killed, by itself at a chosen step or by its parent, and keeps a ledger of what
  * was begun and acknowledged. First it compares the store with the ledger of those before it: each key has its last acknowledged
- * value, or one that was begun after it. Arguments: a directory, a seed, the number of the step at which it ends.
+ * value, or one that was begun after it. Arguments: a directory, a seed, the number of the step at which it ends, and
+ * `shards` for a tier over shards that are resized all the time.
  */
 import {
   appendFileSync,
@@ -17,11 +18,12 @@ import { argv, exit, kill, pid, stdout } from 'node:process';
 import { setImmediate } from 'node:timers/promises';
 
 import { SingleNodeEngine } from '@htkv/engine';
+import { ShardedStore } from '@htkv/sharding';
 import { TieredStore } from '@htkv/tiering';
 
 import { FileObjects } from './file-objects.ts';
 
-const [directory, seed, endAt] = argv.slice(2) as [string, string, string];
+const [directory, seed, endAt, below] = argv.slice(2) as [string, string, string, string];
 const KEYS = 120;
 const LANES = 4;
 /** For the value of an absent key. */
@@ -68,15 +70,18 @@ if (existsSync(ledgerPath)) {
 }
 
 mkdirSync(join(directory, 'objects'), { recursive: true });
-const engine = await SingleNodeEngine.open({
-  dataDir: join(directory, 'store'),
-  maxSegmentSize: 64 * 1024,
-  compactionIntervalMs: 50,
-  tombstoneGraceMs: 20,
-  memoryBudget: 2 ** 21,
-});
+const open = (index: number): Promise<SingleNodeEngine> =>
+  SingleNodeEngine.open({
+    dataDir: join(directory, `store ${index}`),
+    maxSegmentSize: 64 * 1024,
+    compactionIntervalMs: 50,
+    tombstoneGraceMs: 20,
+    memoryBudget: 2 ** 21,
+  });
+const engine = await open(0);
+const shards = below === 'shards' ? await ShardedStore.open([engine], { open }) : undefined;
 const objects = new FileObjects(join(directory, 'objects'));
-const store = await TieredStore.open(engine, {
+const store = await TieredStore.open(shards ?? engine, {
   objects,
   intervalMs: 0,
   migrationAgeMs: 0,
@@ -141,5 +146,10 @@ async function move(): Promise<never> {
   }
 }
 
+async function resize(): Promise<void> {
+  if (shards === undefined) return;
+  for (;;) await shards.resize(1 + random(3));
+}
+
 const lanes = Array.from({ length: LANES }, (_, lane) => write(lane));
-await Promise.all([...lanes, move()]).catch((error: unknown) => fail(String(error)));
+await Promise.all([...lanes, move(), resize()]).catch((error: unknown) => fail(String(error)));

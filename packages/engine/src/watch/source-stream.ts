@@ -178,7 +178,8 @@ export class SourceStream<Item extends { readonly sequence: Place }, Place = num
   #waitForMore(seen: number): Promise<void> {
     const { signal, persistent = true } = this.#options;
     const environment = this.#environment;
-    this.#hasJustRead = false;
+    // `#hasJustRead` stays set, so streams that are woken together read in separate tasks. Each caller then gets its changes
+    // before the next copy of a large value is made.
     return new Promise((resolve) => {
       const wait = persistent ? environment.later : environment.whenever;
       const wake = (): void => {

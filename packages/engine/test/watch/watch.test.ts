@@ -347,9 +347,20 @@ describe('the end', () => {
       true,
     );
     expect(waits).toBe(0);
-    expect(watches.map(({ position }) => position)).toEqual(
-      watches.map((_, index) => (index === 57 ? 12 : 13)),
-    );
+    expect(watches.map(({ position }) => position)).toEqual(watches.map(() => 13));
+  });
+
+  test('of many that are woken together, each gets a large value before the next one reads it', async () => {
+    const machine = new SimulatedMachine();
+    const engine = machine.open();
+    const readsAtDelivery = Array.from({ length: 5 }, async () => {
+      await using watch = engine.watch();
+      await watch.next();
+      return machine.calls('read');
+    });
+    await engine.put('large', new Uint8Array(300_000));
+    expect(new Set(await Promise.all(readsAtDelivery)).size).toBe(5);
+    engine.closeSync();
   });
 
   test('several ask at once, and are answered in their order', async () => {

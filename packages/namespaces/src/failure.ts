@@ -6,6 +6,15 @@ export function storageClosed(): CodedError {
   return new CodedError('NAMESPACES_CLOSED', 'the storage is closed');
 }
 
+/** Engines in it would keep that store from opening. */
+export function directoryOfStore(path: string): CodedError {
+  return new CodedError(
+    'STORAGE_FOREIGN_FILE',
+    `expected a folder for namespaces, and ${path} is a store: choose another dataDir, or open that store and pass it as store`,
+    { details: { path } },
+  );
+}
+
 export function namespaceNotFound(name: string): CodedError {
   return new CodedError('NAMESPACES_NOT_FOUND', `expected a namespace ${JSON.stringify(name)}, found none`);
 }

@@ -67,3 +67,13 @@ test('the saved numbers of keys are gone from the disk before a write, whatever 
   const engine = (await opens.mock.results[0]!.value) as SingleNodeEngine;
   expect(engine.commitLog.durableSequence).toBe(engine.latestSequence());
 });
+
+test('the directory of a store is refused, and the store still opens', async () => {
+  const dataDir = freshDirectory();
+  const engine = await SingleNodeEngine.open({ dataDir });
+  await engine.put('key', 'value');
+  await engine.close();
+  await expect(storageOf({ dataDir })).rejects.toMatchObject({ code: 'STORAGE_FOREIGN_FILE' });
+  await using again = await SingleNodeEngine.open({ dataDir });
+  expect(again.getString('key')).toBe('value');
+});

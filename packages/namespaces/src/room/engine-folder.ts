@@ -6,6 +6,7 @@ import { SingleNodeEngine, type KvStore, type StoreConfig } from '@htkv/engine';
 import { clearShard, ShardedStore } from '@htkv/sharding';
 import { errorCode } from '@htkv/state';
 
+import { directoryOfStore } from '../failure.ts';
 import type { Room } from './room.ts';
 import { catalogOf, dataOf, idsOf } from './store-part.ts';
 
@@ -31,7 +32,9 @@ export class EngineFolder implements Room {
   }
 
   static async open(directory: string, options: EngineOptions = {}): Promise<EngineFolder> {
-    const names = engineNames(directory);
+    const all = namesIn(directory);
+    if (all.some((name) => name.startsWith('manifest-'))) throw directoryOfStore(directory);
+    const names = all.filter((name) => /^\d+$/.test(name));
     // A new engine in place of the first one would know no names, and the keys in all others would be deleted.
     const mustExist = names.some((name) => name !== '0');
     const first = await openEngine(
@@ -93,9 +96,9 @@ function openEngine(directory: string, options: EngineOptions, index: number): P
   });
 }
 
-function engineNames(directory: string): string[] {
+function namesIn(directory: string): string[] {
   try {
-    return readdirSync(directory).filter((name) => /^\d+$/.test(name));
+    return readdirSync(directory);
   } catch (error) {
     if (errorCode(error) === 'ENOENT') return [];
     throw error;

@@ -14,6 +14,7 @@ const ignoredNames = new Set([
   'node_modules',
   'dist',
   'coverage',
+  'results',
   '.turbo',
   '.DS_Store',
   '.idea',

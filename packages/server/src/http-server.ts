@@ -28,7 +28,7 @@ const IDLE_MS = 72_000;
 /** How long the head of a request may take to arrive. */
 const HEAD_MS = 60_000;
 
-/** Whoever starts the server tells its address, so no line of the log repeats it. */
+/** The program that starts the server prints its address, so no line of the log repeats it. */
 class ServerLog extends LogController {
   override serverListening(): void {}
 }

@@ -70,7 +70,8 @@ export function answerTo(error: unknown): Answer {
 export function sendFailure(error: unknown, request: FastifyRequest, reply: FastifyReply): FastifyReply {
   const { status, code, message, headers = {} } = answerTo(error);
   // A server that is too busy has no time for a stack trace with each refusal.
-  if (code === 'SERVER_BUSY' || code === 'SERVER_STOPPING') request.log.warn(message);
+  if (code === 'SERVER_BUSY') request.log.warn(message);
+  else if (code === 'SERVER_STOPPING') request.log.debug(message);
   else if (status >= 500) request.log.error({ err: error }, 'request failed');
   return reply.code(status).headers(headers).type('application/json').send({ error: message, code });
 }

@@ -24,9 +24,9 @@ export const SCOPE_HELP: string =
 
 export function describeUpdate(command: Command, context: CommandContext): void {
   command
-    .summary('change the scopes, deadline or label of an API key')
+    .summary('change the scopes, expiry time or label of an API key')
     .description(
-      'Change scopes, deadline or label of an API key, at once and with the same token. What is not given stays. Exit ' +
+      'Change scopes, expiry time or label of an API key, at once and with the same token. What is not given stays. Exit ' +
         `code 3 if there is no such key. ${SCOPE_HELP}`,
     )
     .argument('<key-id>', 'as apikey list prints it')

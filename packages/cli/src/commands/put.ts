@@ -68,7 +68,7 @@ export const addPut: CommandDefinition = (program, context) => {
       const { expiresAt, ifAbsent, ifPresent, ifVersion } = options;
       const ttl = options.ttl === undefined ? undefined : await millisecondsOf(context, '--ttl', options.ttl);
       if (ttl === 0 || (expiresAt !== undefined && expiresAt <= Date.now())) {
-        await say(context, 'the deadline has passed already: there is no such key from now on');
+        await say(context, 'the expiry time has passed already: there is no such key from now on');
       }
       const conditions = { ifAbsent, ifPresent, ifVersion };
       // A write that requires an existing key would fail in a new store.

@@ -111,7 +111,7 @@ test('an entry has the deadline that was given, as a moment or as a length of ti
   }
   expect(await put('--expires-at', '2001-01-01')).toMatchObject({
     code: 0,
-    stderr: 'the deadline has passed already: there is no such key from now on\n',
+    stderr: 'the expiry time has passed already: there is no such key from now on\n',
   });
   expect(await runCommand(['get', '-d', dataDir, 'key'])).toMatchObject({ code: 3, stdout: '' });
 });

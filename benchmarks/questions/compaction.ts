@@ -112,7 +112,7 @@ function passRow(passes: readonly number[]): Row {
   return {
     question: `compaction of ${PASS_KEYS}, a fifth deleted`,
     ours: `${passMs.toFixed(0)} ms`,
-    against: 'earlier system 118 ms, with nothing to remove',
+    against: 'published 118 ms, another machine, no garbage',
     figure: passMs,
     unit: 'ms',
     target: { atMost: 25 },

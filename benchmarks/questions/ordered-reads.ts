@@ -73,7 +73,7 @@ async function compare(stage: Stage, keys: number, times: number): Promise<Row[]
     rows.push({
       question,
       ours,
-      against: 'earlier system 88 k/s',
+      against: 'published 88 k/s, another machine',
       figure,
       unit: 'x',
       target: { atLeast: 20 },

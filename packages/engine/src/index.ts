@@ -74,6 +74,7 @@ export { SourceStream } from './watch/source-stream.ts';
 export type { StreamOptions } from './watch/source-stream.ts';
 export type { BatchInput, CommandInput, ConditionInput, SingleInput } from './input/command-input.ts';
 export type { AppliedEntry, EntryOutcomes, ExtraWrites } from './write/log-entry.ts';
+export type { FollowUp } from './write/writing-engine.ts';
 export type { WritesLost } from './write/lost-writes.ts';
 export { commitCommand } from './store/commit-command.ts';
 export { SubmittedWrites } from './write/submitted-writes.ts';

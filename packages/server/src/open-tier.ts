@@ -1,5 +1,5 @@
 /** The store of a server whose unused values live in object storage: a tiered store, with the calls of its engine. */
-import type { CommitOptions, SingleInput, SingleNodeEngine } from '@htkv/engine';
+import type { SingleNodeEngine } from '@htkv/engine';
 import { TieredStore, type S3Credentials, type S3Options, type TieringOptions } from '@htkv/tiering';
 
 import type { ServedStore } from './served-store.ts';
@@ -15,8 +15,8 @@ export async function openTier(engine: SingleNodeEngine, options: TieringOptions
   const store = await TieredStore.open(engine, options);
   const calls = {
     checkpoint: () => engine.checkpoint(),
-    commitSync: (commands: readonly SingleInput[], given?: CommitOptions) =>
-      engine.commitSync(commands, given),
+    commit: engine.commit.bind(engine),
+    commitSync: engine.commitSync.bind(engine),
     durable: (sequence: number) => engine.durable(sequence),
     flush: () => engine.flush(),
     latestSequence: () => engine.latestSequence(),

@@ -5,7 +5,15 @@
  */
 import { setImmediate } from 'node:timers/promises';
 
-import type { Awaitable, Commit, CommitOptions, DurabilityOption, KvStore, SingleInput } from '@htkv/engine';
+import type {
+  Commit,
+  CommitOptions,
+  DurabilityOption,
+  FollowUp,
+  KvStore,
+  SingleNodeEngine,
+  SingleInput,
+} from '@htkv/engine';
 
 import type { SharedCounts } from '../observation/shared-counts.ts';
 import type { ServedStore } from '../served-store.ts';
@@ -24,8 +32,6 @@ const PAUSE_MS = 1000;
 /** The writes that requests make. */
 export type Writer = Pick<KvStore, 'commit' | 'increment'>;
 
-type Committer = (commands: readonly SingleInput[], options: CommitOptions) => Awaitable<Commit>;
-
 export class LoneWrites implements Writer {
   readonly #store: ServedStore;
   readonly #counts: SharedCounts;
@@ -37,32 +43,29 @@ export class LoneWrites implements Writer {
     this.#counts = counts;
   }
 
-  /** As `commit` of the store. */
-  async commit(commands: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
-    return (await this.committerFor(commands, options))(commands, options);
-  }
-
-  /** The way to commit such a write, to be taken at once. In an engine, the commands are applied when it returns. */
-  async committerFor(commands: readonly SingleInput[], options: CommitOptions): Promise<Committer> {
-    if (!this.#isAlone(commands, options)) return this.#inGroup;
+  /** As `commit` of an engine. Other stores do not call `followUp`. */
+  async commit(
+    commands: readonly SingleInput[],
+    options: CommitOptions = {},
+    followUp?: FollowUp,
+  ): Promise<Commit> {
+    const store = this.#store;
+    const inGroup = (): Promise<Commit> =>
+      (store as Pick<SingleNodeEngine, 'commit'>).commit(commands, options, followUp);
+    if (!this.#isAlone(commands, options)) return inGroup();
     // Other requests that have arrived are read first. If each were alone, each would have a sync of its own.
     await setImmediate();
-    return this.#isAlone(commands, options) ? this.#here : this.#inGroup;
-  }
-
-  readonly #inGroup: Committer = (commands, options) => this.#store.commit(commands, options);
-
-  readonly #here: Committer = (commands, options) => {
+    if (!this.#isAlone(commands, options)) return inGroup();
     const beganAt = performance.now();
     try {
-      return this.#store.commitSync!(commands, { ...options, durability: 'disk' });
+      return store.commitSync!(commands, { ...options, durability: 'disk' }, followUp);
     } finally {
       const endedAt = performance.now();
       const isSlow = endedAt - beganAt > SLOW_MS;
       this.#slowShare += WEIGHT * (Number(isSlow) - this.#slowShare);
       if (this.#slowShare > 1 / 2) this.#notBefore = endedAt + PAUSE_MS;
     }
-  };
+  }
 
   async increment(key: Uint8Array | string, by: number, options: DurabilityOption): Promise<number> {
     return this.#store.increment(key, by, options);

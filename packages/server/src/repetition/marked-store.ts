@@ -1,7 +1,7 @@
 /**
  * A store whose next write leaves a mark in the same commit, and is refused if the mark is there: so a request that is sent again
- * writes once. The result of the write then takes the place of the mark. An engine gets both before any other code runs, so
- * one sync makes them durable together; only the end of a commit group can fall between them. Other stores sync twice.
+ * writes once. The result of the write then takes the place of the mark. An engine applies both at once, so
+ * one sync makes them durable together, unless a segment ends between them. Other stores sync twice.
  */
 import { Buffer } from 'node:buffer';
 
@@ -75,21 +75,16 @@ export class MarkedStore extends BaseStore {
       atomic: commands.length === 1 ? 'allOrNothing' : options.atomic,
       conditions: [...(options.conditions ?? []), { key, system: ANSWERS }],
     };
-    const commit = await this.#writes.committerFor(commands, options);
-    const whole =
-      store.commitSync?.(marked, { ...guarded, durability: 'memory' }) ?? (await commit(marked, guarded));
-    const result = resultOf(whole, commands.length);
-    if (!whole.applied) {
-      // The refusal tells of writes that have to be durable.
-      await commit([], { durability });
-      if (await store.system(ANSWERS).has(key)) throw answeredElsewhere();
-      return result;
-    }
     const sum = this.#isCounter ? sumOf(commands) : undefined;
-    const record = { ...this.#record({ ...kept, commit: result, sum }), ifVersion: whole.versions.at(-1) };
-    // If the mark is gone, a full device has rolled the write back.
-    if (!(await commit([record], { durability })).applied) throw answeredElsewhere();
-    return result;
+    let isRecorded = false;
+    const recordOf = (whole: Commit): SingleInput[] => {
+      isRecorded = true;
+      return whole.applied ? [this.#record({ ...kept, commit: resultOf(whole, commands.length), sum })] : [];
+    };
+    const whole = await this.#writes.commit(marked, guarded, recordOf);
+    if (!whole.applied && (await store.system(ANSWERS).has(key))) throw answeredElsewhere();
+    if (whole.applied && !isRecorded) await store.commit(recordOf(whole), { durability });
+    return resultOf(whole, commands.length);
   }
 
   override system(name: string): KvStore {

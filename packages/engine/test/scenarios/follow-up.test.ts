@@ -1,0 +1,32 @@
+/** Proves that the commands which follow from a commit are in its commit group, also when a sync is overdue. */
+import { expect, test } from 'vitest';
+
+import { SimulatedMachine } from '../simulated-machine.ts';
+
+const SET = { type: 'set', key: 'key', value: 'value' } as const;
+
+test('no sync comes between a commit and its follow-up', async () => {
+  const machine = new SimulatedMachine();
+  const engine = machine.open();
+  engine.putSync('earlier', '');
+  machine.now += 1_000;
+  let between: SimulatedMachine | undefined;
+  const { versions } = await engine.commit([SET], {}, (commit) => {
+    between = machine.afterKill();
+    return [{ type: 'set', key: 'record', value: String(commit.versions) }];
+  });
+  expect(between!.open().has('key')).toBe(false);
+  expect(machine.afterPowerLoss().open().getString('record')).toBe(String(versions));
+});
+
+test('a follow-up that throws leaves the commit, which becomes durable', async () => {
+  const machine = new SimulatedMachine({ isManual: true });
+  const engine = machine.open();
+  const followUp = (): never => {
+    throw new Error('no record');
+  };
+  expect(() => engine.commitSync([SET], {}, followUp)).toThrow('no record');
+  machine.advance(1_000);
+  await machine.settle();
+  expect(machine.afterPowerLoss().open().has('key')).toBe(true);
+});

@@ -39,7 +39,9 @@ beforeAll(() => {
   for (const { path, text } of examples) trial.write(path, text);
 });
 
-afterEach(() => trial.remove('kv-data'));
+afterEach(() => {
+  for (const directory of ['kv-data', 'namespaces', 'shards', 'snapshots']) trial.remove(directory);
+});
 
 afterAll(() => trial[Symbol.dispose]());
 

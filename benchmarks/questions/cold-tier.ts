@@ -72,7 +72,7 @@ async function coldReads(stage: Stage): Promise<Row> {
   await store.tier.migrate(0);
   for (let key = 0; key < READS; key += 1) await store.get(`${key}`);
   const { requests } = store.tier;
-  for (let key = 0; key < READS; key += 1) store.has(`${key}`);
+  for (let key = 0; key < READS; key += 1) await store.has(`${key}`);
   await store.count();
   if (store.tier.requests !== requests) throw new Error('what needs no value has made a request');
   return {

@@ -92,12 +92,6 @@ export function removeQuietly(fileSystem: Files, path: string): void {
   }
 }
 
-/** As {@link removeQuietly}, but in the background if the file system supports it. */
-export function removeLater(fileSystem: FileSystem, path: string): void {
-  if (fileSystem.removeLater === undefined) removeQuietly(fileSystem, path);
-  else fileSystem.removeLater(path);
-}
-
 /** As {@link removeQuietly}, for a large file whose space is not needed at once. */
 export function removeSoon(fileSystem: Files, path: string): void {
   try {

@@ -102,11 +102,6 @@ export interface Files {
 }
 
 export interface FileSystem extends Files {
-  /**
-   * As `remove`, but in the background, and whether it succeeds is not reported. If it is missing, `remove` is
-   * called.
-   */
-  removeLater?(path: string): void;
   /** As `syncDirectory`, but in the background. If it is missing, `syncDirectory` is called. */
   syncDirectorySoon?(path: string): Promise<void>;
   /**

@@ -3,7 +3,7 @@
  * writer.
  */
 import { errorCode } from '@htkv/base';
-import { constants, mkdirSync, statSync, unlink } from 'node:fs';
+import { constants, mkdirSync, statSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { dirname } from 'node:path';
 
@@ -31,10 +31,6 @@ export class NodeFileSystem extends NodeFiles implements FileSystem {
     }
     this.syncDirectory(parent);
   }
-
-  readonly removeLater?: (path: string) => void = (path) => {
-    unlink(path, () => undefined);
-  };
 
   readonly syncDirectorySoon?: (path: string) => Promise<void> = async (path) => {
     // Windows refuses even to open a directory, which `syncDirectory` knows how to take.

@@ -43,15 +43,10 @@ export interface CatalogOptions {
   readonly randomBytes: (count: number) => Uint8Array;
 }
 
-/** How many removals in the background may be under way when a store closes. */
-const LATEST_REMOVALS = 8;
-
 export class Catalog {
   readonly #options: CatalogOptions;
   /** Generations of manifest files that are removed once a newer one is durable. */
   #replaced: number[];
-  /** The last ones whose removal has begun. */
-  #removed: number[] = [];
 
   constructor(options: CatalogOptions) {
     this.#options = options;
@@ -70,7 +65,7 @@ export class Catalog {
     const { generation } = this.#write(clean, publishManifest);
     control.stage(Field.newGeneration, 0);
     control.stage(Field.isClean, clean ? 1 : 0);
-    this.#replaceBy(generation, clean);
+    this.#replaceBy(generation);
   }
 
   /**
@@ -87,7 +82,7 @@ export class Catalog {
     }
     const { generation, result } = this.#write(isClean, publishManifestSoon);
     return result.then(
-      () => inTurn(() => this.#replaceBy(generation, false)),
+      () => inTurn(() => this.#replaceBy(generation)),
       (error: unknown) =>
         inTurn(() => {
           throw error;
@@ -112,27 +107,22 @@ export class Catalog {
   }
 
   /** Removes the manifests that a durable one has replaced, unless a newer one has replaced it meanwhile. */
-  #replaceBy(generation: number, isLast: boolean): void {
+  #replaceBy(generation: number): void {
     const { control } = this.#options;
     const published = control.get(Field.publishedGeneration);
     const older = published > generation ? [generation] : this.#replaced;
     for (let old = published; old < generation; old += 1) {
       if (old > 0 && !older.includes(old)) older.push(old);
     }
-    this.#remove(older, isLast);
+    this.#remove(older);
     if (published > generation) return;
     this.#replaced = [generation];
     control.stage(Field.publishedGeneration, generation);
     control.publish();
   }
 
-  /** Removes manifest files. With `isLast` they, and those before them, are gone on return: the store closes. */
-  #remove(generations: readonly number[], isLast: boolean): void {
-    const { fileSystem, directory } = this.#options;
-    const removed = [...this.#removed, ...generations];
-    removeManifests(fileSystem, directory, isLast ? removed : generations, isLast);
-    // Without a background, they are gone already.
-    if (fileSystem.removeLater !== undefined) this.#removed = removed.slice(-LATEST_REMOVALS);
+  #remove(generations: readonly number[]): void {
+    removeManifests(this.#options.fileSystem, this.#options.directory, generations);
   }
 
   /** A manifest of the current segments, with a generation of its own. */
@@ -204,7 +194,7 @@ export class Catalog {
     // The new one may never be completed, so the current one stays until then.
     const current = control.get(Field.publishedGeneration);
     const replaced = this.#replaced.filter((older) => older < current);
-    this.#remove(replaced, false);
+    this.#remove(replaced);
     this.#replaced = [current];
     control.stage(Field.newGeneration, manifest.generation);
     control.stage(Field.isClean, 0);

@@ -7,14 +7,7 @@ import { equalBytes, type CodedError } from '@htkv/base';
 import { corrupt, foreignFile, ioFailure } from '../failure.ts';
 import { storeFileName } from '../format/file-names.ts';
 import { decodeManifest, encodeManifest, type Manifest, type ManifestReading } from '../format/manifest.ts';
-import {
-  createFile,
-  removeLater,
-  removeQuietly,
-  syncFile,
-  syncFileSoon,
-  writeFile,
-} from '../fs/checked-io.ts';
+import { createFile, removeQuietly, syncFile, syncFileSoon, writeFile } from '../fs/checked-io.ts';
 import type { File, FileSystem } from '../fs/file-system.ts';
 import { readWhole } from '../fs/read-whole.ts';
 import { invertChecksum, isUnfinished } from './name-segment.ts';
@@ -156,18 +149,13 @@ export function writeNewManifest(fileSystem: FileSystem, directory: string, mani
   }
 }
 
-/**
- * Removes manifests that a newer one has replaced; with `isLast` before the call returns. If one remains, the newer one
- * still takes precedence.
- */
+/** Removes manifests that a newer one has replaced. If one remains, the newer one still takes precedence. */
 export function removeManifests(
   fileSystem: FileSystem,
   directory: string,
   generations: readonly number[],
-  isLast: boolean,
 ): void {
-  const remove = isLast ? removeQuietly : removeLater;
   for (const generation of generations) {
-    remove(fileSystem, fileSystem.join(directory, storeFileName('manifest', generation)));
+    removeQuietly(fileSystem, fileSystem.join(directory, storeFileName('manifest', generation)));
   }
 }

@@ -115,14 +115,9 @@ test('a sync beside the caller that failed stays failed', async () => {
   file.close();
 });
 
-test('a directory is synced and a file is removed beside the program', async () => {
-  const path = join(directory, 'late');
-  nodeFileSystem.create(path).close();
+test('a directory is synced beside the program', async () => {
   await nodeFileSystem.syncDirectorySoon!(directory);
   await expect(nodeFileSystem.syncDirectorySoon!(join(directory, 'nowhere'))).rejects.toThrow('ENOENT');
-  nodeFileSystem.removeLater!(path);
-  nodeFileSystem.removeLater!(join(directory, 'nowhere'));
-  await expect.poll(() => nodeFileSystem.list(directory)).not.toContain('late');
 });
 
 test('writes and reads go on after the system moved only a part', () => {

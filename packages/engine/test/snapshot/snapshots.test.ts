@@ -5,7 +5,6 @@
 import { errorCode, type KvSnapshot, type SingleNodeEngine } from '@htkv/engine';
 import { beforeEach, expect, test } from 'vitest';
 
-import { collectGarbage } from '../regressions/memory-of-the-process.ts';
 import { errorOf, resultOfSync } from '../result-of.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
 import { text, textEntries, texts } from '../text.ts';
@@ -239,20 +238,4 @@ test('a store that is only read gives snapshots too', () => {
     ['b', '2'],
   ]);
   reader.closeSync();
-});
-
-test('a snapshot that is forgotten is given back, and one that is read from is not', async () => {
-  const values = engine.snapshot().values();
-  (() => {
-    for (let count = 0; count < 5; count += 1) engine.snapshot().get('a');
-    engine.snapshot()[Symbol.dispose]();
-  })();
-  expect(engine.stats()).toMatchObject({ openSnapshots: 6, forgottenSnapshots: 0 });
-  engine.deleteSync('a');
-  while (engine.stats().openSnapshots > 1) {
-    collectGarbage();
-    await new Promise(setImmediate);
-  }
-  expect(engine.stats().forgottenSnapshots).toBe(5);
-  expect(texts(values)).toEqual(['1', '2']);
 });

@@ -65,7 +65,8 @@ function ownDeadline(deadline: NonNullable<EntryInput[2]>, now: () => number): n
   return deadlineOf(deadline, now);
 }
 
-function checkIterable(given: unknown, name: string): void {
+/** Throws a `TypeError`. */
+export function checkIterable(given: unknown, name: string): void {
   const isIterable = given !== undefined && given !== null && Symbol.iterator in Object(given);
   if (!isIterable) throw new ArgumentTypeError(`expected ${name} to be iterable, got ${kindOf(given)}`);
 }

@@ -3,7 +3,7 @@ import { ArgumentTypeError, type ApplyOutcome, type Entry } from '@htkv/state';
 
 import type { DeadlineOptions } from '../input/atomic-options.ts';
 import { checkKnownOptions, kindOf } from '../input/known-options.ts';
-import type { EntryInput } from '../input/many-input.ts';
+import { checkIterable, type EntryInput } from '../input/many-input.ts';
 import type { DeleteOptions, DurabilityOption, PutOptions } from '../input/write-options.ts';
 import { RANGE_NAMES, type RangeOptions } from '../range/range.ts';
 import type { RangeReader } from '../range/range-reader.ts';
@@ -216,9 +216,7 @@ function* eachOf<Item, Result>(
   name: string,
   convert: (item: Item) => Result,
 ): Generator<Result, void, undefined> {
-  if (!(Symbol.iterator in Object(items))) {
-    throw new ArgumentTypeError(`expected ${name} to be iterable, got ${kindOf(items)}`);
-  }
+  checkIterable(items, name);
   for (const item of items) yield convert(item);
 }
 

@@ -34,7 +34,8 @@ const HEADER = {
   clockHighWater: 8,
   checkpointId: 8,
   historyFrom: 8,
-  reserved: 44,
+  entriesChecksum: 4,
+  reserved: 40,
   checksum: 4,
 } as const;
 export const manifestLayout: Layout<keyof typeof HEADER> = defineLayout(192, HEADER);
@@ -114,6 +115,8 @@ export interface Manifest {
 export function encodeManifest(manifest: Manifest): Uint8Array {
   const { identity, segments, clean, incomplete, features } = manifest;
   const fileBytes = MANIFEST_HEADER_BYTES + segments.length * ENTRY_BYTES + 4;
+  const bytes = new Uint8Array(fileBytes);
+  for (const [index, segment] of segments.entries()) entryView(bytes, index).numbers = segment;
   const numbers = {
     ...manifest,
     fileBytes,
@@ -121,13 +124,20 @@ export function encodeManifest(manifest: Manifest): Uint8Array {
     slotLog2: SLOT_LOG2,
     flags: (clean ? ManifestFlag.clean : 0) | (incomplete ? ManifestFlag.incomplete : 0),
     segmentCount: segments.length,
+    entriesChecksum: checksumOfEntries(bytes),
   };
-  const bytes = new Uint8Array(fileBytes);
   bytes.set(encodeHeader(FileKind.manifest, manifestLayout, identity, numbers, features));
-  for (const [index, segment] of segments.entries()) entryView(bytes, index).numbers = segment;
   const end = new DataView(bytes.buffer);
   end.setUint32(fileBytes - 4, crc32(bytes.subarray(0, fileBytes - 4)), true);
   return bytes;
+}
+
+/**
+ * Binds the entries to their header. The checksum of the file cannot: a CRC over a header that ends with its own CRC
+ * is the same for every header, so a torn write could leave a new header before the entries of an old manifest.
+ */
+function checksumOfEntries(manifest: Uint8Array): number {
+  return crc32(manifest.subarray(MANIFEST_HEADER_BYTES, manifest.length - 4));
 }
 
 function entryView(manifest: Uint8Array, index: number): LayoutView<keyof typeof ENTRY> {
@@ -142,7 +152,15 @@ export function decodeManifest(bytes: Uint8Array): ManifestReading {
   if (reading.kind === 'damaged') return reading;
   const { identity, readOnlyFeatures } = reading;
   const view = new LayoutView(manifestLayout, bytes);
-  const { fileBytes: stated, segmentCount, flags, unitLog2, slotLog2, ...numbers } = view.numbers;
+  const {
+    fileBytes: stated,
+    segmentCount,
+    entriesChecksum,
+    flags,
+    unitLog2,
+    slotLog2,
+    ...numbers
+  } = view.numbers;
   const fileBytes = MANIFEST_HEADER_BYTES + segmentCount * ENTRY_BYTES + 4;
   if (stated !== fileBytes || bytes.length !== fileBytes) {
     return { kind: 'damaged', expected: `a manifest of ${fileBytes} bytes`, actual: `${bytes.length} bytes` };
@@ -150,6 +168,10 @@ export function decodeManifest(bytes: Uint8Array): ManifestReading {
   const stored = new DataView(bytes.buffer, bytes.byteOffset).getUint32(fileBytes - 4, true);
   if (crc32(bytes.subarray(0, fileBytes - 4)) !== stored) {
     return { kind: 'damaged', expected: 'a manifest that matches its checksum', actual: 'another checksum' };
+  }
+  // 0 in manifests of versions that did not write it.
+  if (entriesChecksum !== 0 && entriesChecksum !== checksumOfEntries(bytes)) {
+    return { kind: 'damaged', expected: 'the entries that the header was written with', actual: 'others' };
   }
   refuseGeometry(unitLog2, numbers.pageLog2, slotLog2);
   const segments = Array.from({ length: segmentCount }, (_, index) => entryView(bytes, index).numbers);

@@ -1,0 +1,61 @@
+/**
+ * Prefetches what the lookups of several keys will read: first their cells, then their records. A lookup alone waits for
+ * two cache misses in a row. Here each kind is taken in a loop without a branch on what it loads, so that the processor
+ * overlaps them. It changes nothing, so any thread may do it at any time.
+ */
+import type { PageRing } from '../segment/page-ring.ts';
+import type { KeyIndex } from './key-index.ts';
+
+/** Keys that are prefetched at once. The pages of more would not stay in the processor's TLB. */
+const PREFETCHED_KEYS = 128;
+/** Offset, in words, of the end of a short key in its record: it may lie in the next cache line. */
+const KEY_END = 15;
+
+interface PrefetchedKey {
+  readonly key: Uint8Array;
+  readonly system?: true | undefined;
+}
+
+export class KeyPrefetch {
+  readonly #ring: PageRing;
+  readonly #index: KeyIndex;
+  readonly #hashes = new Int32Array(PREFETCHED_KEYS);
+  readonly #addresses = new Float64Array(PREFETCHED_KEYS);
+  readonly #places = new Int32Array(PREFETCHED_KEYS);
+  /** Sink for the loads, so that the JIT does not remove them. */
+  readonly #loaded = new Int32Array(1);
+
+  constructor(ring: PageRing, index: KeyIndex) {
+    this.#ring = ring;
+    this.#index = index;
+  }
+
+  /** Prefetches some keys from `first` on, and returns the index behind them. Replaces the lookup key. */
+  run(keys: readonly PrefetchedKey[], first: number): number {
+    const count = Math.min(PREFETCHED_KEYS, keys.length - first);
+    if (count === 1) return first + 1;
+    const { table, lookup } = this.#index;
+    const ring = this.#ring;
+    const hashes = this.#hashes;
+    const addresses = this.#addresses;
+    const places = this.#places;
+    for (let index = 0; index < count; index += 1) {
+      const { key, system } = keys[first + index]!;
+      lookup.load(key, system);
+      hashes[index] = lookup.hash;
+    }
+    table.candidates(hashes, addresses, count);
+    for (let index = 0; index < count; index += 1) {
+      const address = addresses[index]!;
+      places[index] = address > 0 ? Math.max(0, ring.findWord(address)) : 0;
+    }
+    const { words } = ring;
+    let loaded = 0;
+    for (let index = 0; index < count; index += 1) {
+      const place = places[index]!;
+      loaded ^= words[place]! ^ words[place + KEY_END]!;
+    }
+    this.#loaded[0] = loaded;
+    return first + count;
+  }
+}

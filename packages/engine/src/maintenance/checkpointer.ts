@@ -8,7 +8,7 @@ import type { CheckpointResult, CheckpointRun, LogStore } from '@htkv/storage';
 import type { Environment } from '../environment.ts';
 import { engineClosed } from '../failure.ts';
 import type { Committer } from '../write/committer.ts';
-import type { BackgroundTask, BackgroundTasks } from './background-tasks.ts';
+import type { BackgroundTask, BackgroundTasks, Rest } from './background-tasks.ts';
 import { StoreSteps } from './store-steps.ts';
 
 /** Writes between two checks of whether a checkpoint is due. */
@@ -16,6 +16,8 @@ const WRITES_PER_CHECK = 1024;
 /** The ordered index catches up with so many writes for each of its steps, and with a burst of the second number. */
 const WRITES_PER_STEP = 256;
 const WRITES_OF_BURST = 4096;
+/** A checkpoint that is due waits so long for the end of a burst of writes, and again if there was another. */
+const BURST_MS = 50;
 
 /** A durable checkpoint. */
 export type Checkpoint = CheckpointResult;
@@ -45,6 +47,8 @@ export class Checkpointer {
   #isWanted = false;
   #running: Running | undefined;
   #writesToCheck = WRITES_PER_CHECK;
+  /** The last write when a checkpoint was last due. */
+  #dueAt = 0;
 
   constructor(
     store: LogStore,
@@ -87,12 +91,22 @@ export class Checkpointer {
     this.#background.start(0);
   }
 
-  async #takeIfDue(): Promise<undefined> {
+  async #takeIfDue(): Promise<Rest> {
     const { isJoined, space } = this.#store;
     const isWanted = this.#isWanted;
     this.#isWanted = false;
-    if (!this.#tasks.canWrite || isJoined || space.isOut || this.#running !== undefined) return;
-    if (isWanted || this.#store.isCheckpointDue) await this.#begin().promise;
+    if (!this.#tasks.canWrite || isJoined || space.isOut || this.#running !== undefined) return undefined;
+    if (!isWanted && !this.#store.isCheckpointDue) return undefined;
+    if (!isWanted && this.#isInBurst() && this.#store.checkpoints.canWait) return BURST_MS;
+    await this.#begin().promise;
+    return undefined;
+  }
+
+  /** Whether there were many writes since the last call. Checkpoints would take a fifth of the time of a small, busy store. */
+  #isInBurst(): boolean {
+    const before = this.#dueAt;
+    this.#dueAt = this.#store.progress.lastSequence;
+    return this.#dueAt - before >= WRITES_OF_BURST;
   }
 
   /**

@@ -73,6 +73,38 @@ test('one is taken when much was written since the last one', async () => {
   expect(recovery.records).toBeLessThan(3 * 1024);
 });
 
+/** Writes 5,000 values in 50 ms. */
+async function burst(valueBytes: number): Promise<void> {
+  const value = new Uint8Array(valueBytes);
+  for (let index = 0; index < 5000; index += 1) engine.putSync(`key ${index}`, value);
+  await pass(50);
+}
+
+async function pass(milliseconds: number): Promise<void> {
+  machine.advance(milliseconds);
+  for (let turns = 0; turns < 50; turns += 1) await machine.turn();
+}
+
+function hasCheckpoint(): boolean {
+  return machine.afterKill().open().stats().recovery.checkpointId > 0;
+}
+
+test('one that is due waits for the end of a burst of writes', async () => {
+  for (let bursts = 0; bursts < 4; bursts += 1) await burst(1000);
+  expect(hasCheckpoint()).toBe(false);
+  for (let pauses = 0; pauses < 3; pauses += 1) await pass(50);
+  expect(hasCheckpoint()).toBe(true);
+});
+
+test('a burst of writes that does not end puts it off by 64 MiB at most', async () => {
+  engine.closeSync();
+  engine = machine.open({ compactionIntervalMs: 0, emitSnapshotAfterCompaction: false });
+  for (let bursts = 0; bursts < 5; bursts += 1) await burst(2000);
+  expect(hasCheckpoint()).toBe(false);
+  for (let bursts = 0; bursts < 4; bursts += 1) await burst(2000);
+  expect(hasCheckpoint()).toBe(true);
+});
+
 test('a failure is told to who asked, and the engine goes on', async () => {
   await settled(engine.put('key', '1'));
   machine.faults.plan({ at: 1, kinds: ['create'], code: 'ENOSPC' });

@@ -43,20 +43,24 @@ export class CheckpointFile {
   /** Adds those of the first `count` cells that are not empty. */
   addCells(cells: Int32Array, count: number): void {
     const block = this.#block;
+    let inBlock = this.#inBlock;
     for (let word = 0; word < count * 2; word += 2) {
       const hash = cells[word]!;
       const address = cells[word + 1]!;
-      if (hash === 0 || address === 0) continue;
-      block[this.#inBlock * 2] = hash;
-      block[this.#inBlock * 2 + 1] = address;
-      this.#inBlock += 1;
-      if (this.#inBlock === CHECKPOINT_BLOCK_CELLS) this.#writeBlock();
+      block[inBlock * 2] = hash;
+      block[inBlock * 2 + 1] = address;
+      // 1 if neither is 0. A branch would be mispredicted for every other cell.
+      inBlock += ((hash | (~hash + 1)) & (address | (~address + 1))) >>> 31;
+      if (inBlock < CHECKPOINT_BLOCK_CELLS) continue;
+      this.#writeBlock(inBlock);
+      inBlock = 0;
     }
+    this.#inBlock = inBlock;
   }
 
   /** Writes the last block. */
   endCells(): void {
-    if (this.#inBlock > 0) this.#writeBlock();
+    if (this.#inBlock > 0) this.#writeBlock(this.#inBlock);
     this.#block = NO_WORDS;
   }
 
@@ -71,14 +75,13 @@ export class CheckpointFile {
     this.#file.close();
   }
 
-  #writeBlock(): void {
-    const cellBytes = this.#inBlock * CHECKPOINT_CELL_BYTES;
+  #writeBlock(cells: number): void {
+    const cellBytes = cells * CHECKPOINT_CELL_BYTES;
     const bytes = new Uint8Array(this.#block.buffer, 0, cellBytes + CHECKPOINT_BLOCK_END_BYTES);
     sealCheckpointBlock(bytes, this.#seed, this.#blocks);
     writeFile(this.#file, bytes, CHECKPOINT_HEADER_BYTES + checkpointCellsBytes(this.#cellCount));
     this.#syncs.file(this.#file);
-    this.#cellCount += this.#inBlock;
+    this.#cellCount += cells;
     this.#blocks += 1;
-    this.#inBlock = 0;
   }
 }

@@ -16,6 +16,8 @@ import { CheckpointRun } from './checkpoint-run.ts';
 export const CHECKPOINT_LOG_BYTES_MIN: number = 4 * 1024 * 1024;
 /** Another checkpoint is due when the log since the last one reaches this share of the live bytes. */
 const LOG_SHARE = 0.25;
+/** A burst of writes may put a checkpoint off until the log since the last one is so long: recovery reads it in a moment. */
+const BURST_BYTES_MAX = 64 * 1024 * 1024;
 
 /** What checkpoints need of the store. */
 export interface CheckpointStore {
@@ -67,6 +69,12 @@ export class CheckpointKeeper {
       const bytes = Math.max(this.#bytesSince(), isBuilt ? this.#bytesOrdered() : 0);
       return bytes >= CHECKPOINT_LOG_BYTES_MIN && bytes >= LOG_SHARE * this.#liveBytes();
     });
+  }
+
+  /** Whether a checkpoint that is due may wait for the end of a burst of writes. O(segments). */
+  get canWait(): boolean {
+    const { ordered } = this.#parts.index;
+    return this.#owner.exclusively(() => !ordered.isSaveDue && this.#bytesSince() < BURST_BYTES_MAX);
   }
 
   /** Whether closing takes a checkpoint for the ordered index, even if nothing was written. */

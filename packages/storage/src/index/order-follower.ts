@@ -1,8 +1,8 @@
 /**
  * Takes the records of the log into account that are the newest of their keys: adds or removes these keys.
  *
- * Over a long part of the log, keys that exist are only collected at first, and added in order at its end
- * (`key-runs.ts`): that takes a third of the time of adding them one by one.
+ * Over a long part of the log, keys are only collected at first, and added or removed in order at its end
+ * (`key-runs.ts`): that takes a third of the time of doing so one by one.
  */
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
@@ -33,13 +33,21 @@ const COLLECTED_SHARE = 8;
 interface Collected {
   readonly begun: OrderProgress;
   readonly rollbacks: number;
-  /** The end of the log at that time. */
+  /** The end of the log at that time, and how many keys compaction had dropped. */
   readonly end: LogPlace;
+  readonly keysDropped: number;
   /** The place up to which the log was visited. */
   place: LogPlace;
-  readonly runs: KeyRuns;
+  /** Keys that exist, and keys that were deleted; undefined while there are none. */
+  live: KeyRuns | undefined;
+  deleted: KeyRuns | undefined;
   /** The keys in order, once all are collected. */
-  sorted: NewestKeys | undefined;
+  sorted: SortedChanges[] | undefined;
+}
+
+interface SortedChanges {
+  readonly keys: NewestKeys;
+  readonly areDeleted: boolean;
 }
 
 interface FollowedParts {
@@ -81,7 +89,7 @@ export class OrderFollower {
    * addresses of replaced records are still valid.
    */
   follow(progress: OrderProgress, records: number, known: number): LogPlace | undefined {
-    const { walk } = this.#parts;
+    const { walk, control } = this.#parts;
     const { sequence } = progress;
     this.deletedAt = progress.deletedAt;
     const collected = this.#collectedSince(progress);
@@ -91,20 +99,19 @@ export class OrderFollower {
       return walk.visit(progress, records, (image, from) => this.#apply(image, from, sequence, known));
     }
     if (collected.sorted === undefined) {
-      const { runs } = collected;
       const reached = walk.visit(collected.place, records, (image, from, address) =>
-        this.#apply(image, from, sequence, known, runs, address),
+        this.#apply(image, from, sequence, known, collected, address),
       );
       if (reached === undefined) return undefined;
       collected.place = reached;
-      if (
-        walk.isEnd(reached) ||
-        runs.bytes >= Math.min(COLLECTED_BYTES_MAX, this.#nodes.bytesMax / COLLECTED_SHARE)
-      ) {
-        runs.beginMerge();
-        collected.sorted = new NewestKeys(runs, this.#parts.table);
-      }
-    } else if (this.#addSorted(collected.sorted, records, walk.isEnd(collected.end))) return collected.place;
+      const bytes = (collected.live?.bytes ?? 0) + (collected.deleted?.bytes ?? 0);
+      const bytesMax = Math.min(COLLECTED_BYTES_MAX, this.#nodes.bytesMax / COLLECTED_SHARE);
+      if (walk.isEnd(reached) || bytes >= bytesMax) collected.sorted = this.#sort(collected);
+    } else {
+      const isUnchanged =
+        walk.isEnd(collected.end) && control.get(Field.keysDropped) === collected.keysDropped;
+      if (this.#applySorted(collected.sorted, records, isUnchanged)) return collected.place;
+    }
     this.#collected = collected;
     return progress;
   }
@@ -118,31 +125,56 @@ export class OrderFollower {
     const isValid = begun?.builds === builds && begun.segmentId === segmentId && begun.offset === offset;
     if (isValid && this.#collected!.rollbacks === rollbacks) return this.#collected;
     if (!walk.isFarBehind(progress)) return undefined;
-    const { end } = walk;
-    return { begun: progress, rollbacks, end, place: progress, runs: new KeyRuns(), sorted: undefined };
+    return {
+      begun: progress,
+      rollbacks,
+      end: walk.end,
+      keysDropped: control.get(Field.keysDropped),
+      place: progress,
+      live: undefined,
+      deleted: undefined,
+      sorted: undefined,
+    };
   }
 
-  /** Adds about `keys` keys, and returns whether these were all. See {@link NewestKeys.begin}. */
-  #addSorted(sorted: NewestKeys, keys: number, isUnchanged: boolean): boolean {
-    for (let left = keys; left > 0;) {
-      const count = sorted.begin(isUnchanged);
-      if (count === 0) return true;
-      while (!sorted.isAtEnd) this.#users.addSorted(sorted);
+  #sort({ live, deleted }: Collected): SortedChanges[] {
+    return [deleted, live].flatMap((runs) => {
+      if (runs === undefined) return [];
+      runs.beginMerge();
+      return { keys: new NewestKeys(runs, this.#parts.table), areDeleted: runs === deleted };
+    });
+  }
+
+  /** Adds or removes about `most` keys, and returns whether these were all. See {@link NewestKeys.begin}. */
+  #applySorted(sorted: SortedChanges[], most: number, isUnchanged: boolean): boolean {
+    for (let left = most; left > 0 && sorted.length > 0;) {
+      const { keys, areDeleted } = sorted[0]!;
+      const count = keys.begin(isUnchanged);
+      if (count === 0) sorted.shift();
+      while (!keys.isAtEnd) {
+        if (areDeleted) this.#deleteNext(keys);
+        else this.#users.addSorted(keys);
+      }
       left -= count;
     }
-    return false;
+    return sorted.length === 0;
+  }
+
+  #deleteNext(keys: NewestKeys): void {
+    if (this.#users.set(keys.key, keys.length, true)) this.#onDelete();
+    keys.next();
   }
 
   /**
    * Takes the newest record of a key into account. Everything up to place `sequence` of the commit order was before.
-   * With `runs`, a key of users that exists is only collected.
+   * With `collected`, a key of users is only collected.
    */
   #apply(
     { bytes, view }: RecordImage,
     from: number,
     sequence: number,
     known: number,
-    runs?: KeyRuns,
+    collected?: Collected,
     address = 0,
   ): void {
     const first = view.getUint32(from, true);
@@ -160,9 +192,12 @@ export class OrderFollower {
     const length = view.getUint16(from + KEY_BYTES.offset, true);
     const start = from + RECORD_HEADER_BYTES + ((flags & RecordFlag.expires) === 0 ? 0 : 8);
     const isOfUser = (flags & RecordFlag.system) === 0;
-    const isCollected = runs !== undefined && isOfUser && !isDelete;
-    if (isCollected) runs.add(bytes, start, length, view.getInt32(from + KEY_HASH.offset, true), address);
-    if (isCollected && previous === 0) return;
+    const isCollected = collected !== undefined && isOfUser;
+    if (isCollected) {
+      const runs = (collected[isDelete ? 'deleted' : 'live'] ??= new KeyRuns());
+      runs.add(bytes, start, length, view.getInt32(from + KEY_HASH.offset, true), address);
+      if (isDelete || previous === 0) return;
+    }
     const key = this.#key;
     for (let index = 0; index < length; index += 1) key[index] = bytes[start + index]!;
     const space = isOfUser ? this.#users : this.#system;

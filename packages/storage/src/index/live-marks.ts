@@ -11,8 +11,8 @@ import { SLOT_COUNT, UNIT_LOG2 } from '../format/geometry.ts';
 import type { Segment } from '../segment/segment.ts';
 import type { HashIndex } from './hash-index.ts';
 
-/** Maximum number of cells scanned per step: half a millisecond. */
-const CELLS_PER_STEP = 1 << 18;
+/** Maximum number of cells scanned per step: less than a millisecond. */
+const CELLS_PER_STEP = 1 << 16;
 /** Work per step on a running rebuild of the table, in insertions. */
 const GROWTH_PER_STEP = 1024;
 /** Scanning so few cells takes no longer than looking up a few records. */

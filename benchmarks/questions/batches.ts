@@ -3,74 +3,122 @@
  * of the calling thread, which all else in the program waits for; lmdb and classic-level write on threads of their own.
  */
 import { rmSync } from 'node:fs';
+import { setTimeout } from 'node:timers/promises';
 
 import { Level } from '../contestants/classic-level.ts';
 import type { BatchItem, BatchWriter } from '../contestants/contestant.ts';
 import { Htkv } from '../contestants/htkv.ts';
 import { Lmdb } from '../contestants/lmdb.ts';
-import { alternate } from '../rounds.ts';
+import { alternate, type Figures } from '../rounds.ts';
 import { putAll, type Stage } from '../stage.ts';
 import type { Row } from '../table.ts';
 import { KeyWalk } from '../workload.ts';
-import { besideOthers } from './beside-others.ts';
+import { besideOthers, type Other } from './beside-others.ts';
 import type { Question } from './question.ts';
 
 const AT_ONCE = 1000;
-const VALUE = new Uint8Array(100).fill(7);
+export const VALUE: Uint8Array = new Uint8Array(100).fill(7);
 const KINDS: readonly { open(directory: string): Promise<BatchWriter> }[] = [Htkv, Lmdb, Level];
+const LMDB: Other = { name: 'lmdb transactions' };
+const LEVEL: Other = { name: 'classic-level batches' };
+/** The thread is idle once it works for less than this share of a window of time. */
+const IDLE_SHARE = 0.01;
+const IDLE_WINDOW_MS = 200;
+const IDLE_WINDOWS_MAX = 50;
+
+/** Items per second of the calling thread. */
+interface Rates {
+  readonly awaited: number;
+  /** Also counting what the thread does afterwards: checkpoints, compaction, the order of keys. */
+  readonly withUpkeep: number;
+}
 
 export const batches: Question = {
   name: 'batches',
   async ask(stage: Stage): Promise<readonly Row[]> {
     const old = [await stage.htkv(), await stage.lmdb(), await stage.level()];
-    const over = await alternate(stage.rounds, old, (one) => writeAll(stage, one, VALUE));
-    const fresh = await alternate(stage.rounds, KINDS, async (kind) => {
+    const over = await measure(stage, old, (one) => writeAll(stage, one, VALUE));
+    const fresh = await measure(stage, KINDS, async (kind) => {
       const directory = stage.newDirectory();
       const one = await kind.open(directory);
-      const rate = await writeAll(stage, one, VALUE);
+      const rates = await writeAll(stage, one, VALUE);
       await one.close();
       rmSync(directory, { recursive: true });
-      return rate;
+      return rates;
     });
-    const deleted = await alternate(stage.rounds, old, async (one) => {
-      const rate = await writeAll(stage, one, undefined);
+    const deleted = await measure(stage, old, async (one) => {
+      const rates = await writeAll(stage, one, undefined);
       await putAll(one, stage.keys, stage.newOrder());
       await one.rest();
-      return rate;
+      await upkeep(stage);
+      return rates;
     });
     return [
-      ...besideOthers('batches over old values, by CPU', over, [
-        { name: 'lmdb transactions', target: { atLeast: 3 } },
-        { name: 'classic-level batches', target: { atLeast: 1.5 } },
+      ...rows('batches over old values', over, [
+        { ...LMDB, target: { atLeast: 3 } },
+        { ...LEVEL, target: { atLeast: 1.5 } },
       ]),
-      ...besideOthers('batches into a new store, by CPU', fresh, [
-        { name: 'lmdb transactions' },
-        { name: 'classic-level batches', target: { atLeast: 1.1 } },
-      ]),
-      ...besideOthers('batches of deletions, by CPU', deleted, [
-        { name: 'lmdb transactions' },
-        { name: 'classic-level batches', target: { atLeast: 1.1 } },
-      ]),
+      ...rows('batches into a new store', fresh, [LMDB, { ...LEVEL, target: { atLeast: 1.1 } }]),
+      ...rows('batches of deletions', deleted, [LMDB, { ...LEVEL, target: { atLeast: 1.1 } }]),
     ];
   },
 };
 
-/** Writes all keys, or deletes them without a value; items per second of the calling thread. */
-async function writeAll(stage: Stage, one: BatchWriter, value: Uint8Array | undefined): Promise<number> {
+/** Writes all keys, or deletes them without a value, and lets the upkeep end: it must not count for the next store. */
+async function writeAll(stage: Stage, one: BatchWriter, value: Uint8Array | undefined): Promise<Rates> {
+  const walk = KeyWalk.over(stage.keys, stage.newOrder());
   const before = process.threadCpuUsage();
-  await writeInBatches(stage, one, value);
-  const { user, system } = process.threadCpuUsage(before);
-  // It is counted in steps, and a few keys may take none.
-  return stage.keys / (Math.max(1, user + system) / 1e6);
+  const rateSoFar = (): number => {
+    const { user, system } = process.threadCpuUsage(before);
+    // It is counted in steps, and a few keys may take none.
+    return stage.keys / (Math.max(1, user + system) / 1e6);
+  };
+  await writeInBatches(stage, walk, one, value);
+  const awaited = rateSoFar();
+  await upkeep(stage);
+  return { awaited, withUpkeep: rateSoFar() };
 }
 
-/** Writes all keys, or deletes them without a value, and awaits each batch. */
+/** Waits until this thread is nearly idle. */
+async function upkeep(stage: Stage): Promise<void> {
+  const windowMs = Math.min(IDLE_WINDOW_MS, stage.keys / 1000);
+  for (let windows = 0; windows < IDLE_WINDOWS_MAX; windows += 1) {
+    const before = performance.eventLoopUtilization();
+    await setTimeout(windowMs);
+    if (performance.eventLoopUtilization(before).utilization < IDLE_SHARE) return;
+  }
+}
+
+/** Alternating rounds of the rates while batches are awaited, and the same with the upkeep that follows. */
+async function measure<One>(
+  stage: Stage,
+  those: readonly One[],
+  write: (one: One) => Promise<Rates>,
+): Promise<Record<keyof Rates, Figures[]>> {
+  const withUpkeep = those.map((): number[] => []);
+  const awaited = await alternate(stage.rounds, those, async (one, round) => {
+    const rates = await write(one);
+    if (round > 0) withUpkeep[those.indexOf(one)]!.push(rates.withUpkeep);
+    return rates.awaited;
+  });
+  return { awaited, withUpkeep };
+}
+
+function rows(name: string, figures: Record<keyof Rates, Figures[]>, others: readonly Other[]): Row[] {
+  const [, ...level] = besideOthers(`${name}, with the upkeep that follows`, figures.withUpkeep, [
+    LMDB,
+    LEVEL,
+  ]);
+  return [...besideOthers(`${name}, by CPU`, figures.awaited, others), ...level];
+}
+
+/** Writes the keys of a walk, or deletes them without a value, and awaits each batch. */
 export async function writeInBatches(
   stage: Stage,
+  walk: KeyWalk,
   one: BatchWriter,
-  value: Uint8Array | undefined = VALUE,
+  value: Uint8Array | undefined,
 ): Promise<void> {
-  const walk = KeyWalk.over(stage.keys, stage.newOrder());
   for (let written = 0; written < stage.keys; written += AT_ONCE) {
     const batch = Array.from({ length: Math.min(AT_ONCE, stage.keys - written) }, (): BatchItem => {
       const key = Buffer.from(walk.next());

@@ -10,7 +10,8 @@ import { Htkv } from '../contestants/htkv.ts';
 import type { Stage } from '../stage.ts';
 import { median } from '../statistics.ts';
 import type { Row } from '../table.ts';
-import { writeInBatches } from './batches.ts';
+import { KeyWalk } from '../workload.ts';
+import { VALUE, writeInBatches } from './batches.ts';
 import type { Question } from './question.ts';
 
 export const stops: Question = {
@@ -21,12 +22,13 @@ export const stops: Question = {
     for (let round = 0; round <= stage.rounds; round += 1) {
       const directory = stage.newDirectory();
       const one = await Htkv.open(directory);
+      const walk = KeyWalk.over(stage.keys, stage.newOrder());
       const start = performance.now();
-      const fresh = await longestStop(() => writeInBatches(stage, one));
+      const fresh = await longestStop(() => writeInBatches(stage, walk, one, VALUE));
       const elapsedMs = performance.now() - start;
       await one.close();
       rmSync(directory, { recursive: true });
-      const over = await longestStop(() => writeInBatches(stage, old));
+      const over = await longestStop(() => writeInBatches(stage, walk, old, VALUE));
       const idle = await longestStop(() => setTimeout(elapsedMs));
       // The first round warms up.
       if (round === 0) continue;

@@ -44,7 +44,7 @@ const encoder = new TextEncoder();
 export function checkApiKeyOptions(options: ApiKeyOptions, now: number): CheckedApiKeyOptions {
   checkNames(options, ['scopes', 'expiresAt'], 'options');
   const { expiresAt } = options;
-  if (expiresAt !== undefined) checkDeadline(expiresAt, now);
+  if (expiresAt !== undefined) checkExpiry(expiresAt, now);
   return { scopes: checkScopes(options.scopes ?? []), expiresAt };
 }
 
@@ -55,7 +55,7 @@ export function checkApiKeyChanges(
 ): Partial<Pick<StoredApiKey, 'label' | 'scopes' | 'expiresAt'>> & Pick<ApiKeyChanges, 'metadata'> {
   checkNames(changes, ['label', 'scopes', 'expiresAt', 'metadata'], 'changes');
   const { label, scopes, expiresAt, metadata } = changes;
-  if (expiresAt !== undefined && expiresAt !== 'never') checkDeadline(expiresAt, now);
+  if (expiresAt !== undefined && expiresAt !== 'never') checkExpiry(expiresAt, now);
   return {
     ...(label === undefined ? {} : { label: checkLabel(label) }),
     ...(scopes === undefined ? {} : { scopes: checkScopes(scopes) }),
@@ -85,13 +85,11 @@ export function checkId(id: unknown, name: string): void {
   if (typeof id !== 'string') throw wrongType(`expected ${name} to be a string, got ${kindOf(id)}`);
 }
 
-function checkDeadline(expiresAt: unknown, now: number): void {
-  const deadline = checkWhole(expiresAt, 'expiresAt');
-  if (deadline > now) return;
-  const hint = deadline * 1_000 > now ? ', which looks like seconds' : '';
-  throw outOfRange(
-    `expected expiresAt to lie ahead, in milliseconds since the epoch, got ${deadline}${hint}`,
-  );
+function checkExpiry(expiresAt: unknown, now: number): void {
+  const expiry = checkWhole(expiresAt, 'expiresAt');
+  if (expiry > now) return;
+  const hint = expiry * 1_000 > now ? ', which looks like seconds' : '';
+  throw outOfRange(`expected expiresAt to lie ahead, in milliseconds since the epoch, got ${expiry}${hint}`);
 }
 
 function checkScopes(scopes: unknown): readonly string[] {

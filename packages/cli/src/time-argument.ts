@@ -54,7 +54,7 @@ export function duration(text: string): Duration {
 }
 
 /** Parses what {@link moment} does, and `90d` for 90 days from now. */
-export function deadline(text: string): number {
+export function expiry(text: string): number {
   return /^\d+[a-z]+$/.test(text) ? Date.now() + duration(text).milliseconds : moment(text);
 }
 

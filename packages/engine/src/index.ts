@@ -1,4 +1,4 @@
-export type { DeadlineOptions, ValueChange } from './input/atomic-options.ts';
+export type { DeadlineOptions, ExpiryOptions, ValueChange } from './input/atomic-options.ts';
 export type { EngineHandle } from './engine-handle.ts';
 export type {
   BackgroundFailure,

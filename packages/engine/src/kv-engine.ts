@@ -12,7 +12,7 @@
  */
 import type { ApplyOutcome, Entry, StateView } from '@htkv/state';
 
-import type { DeadlineOptions, ValueChange } from './input/atomic-options.ts';
+import type { ExpiryOptions, ValueChange } from './input/atomic-options.ts';
 import type { BytesLike } from './input/key-bytes.ts';
 import type { EntryInput } from './input/many-input.ts';
 import type { KvReader, KvSnapshot } from './kv-reader.ts';
@@ -65,8 +65,8 @@ export interface KvEngine extends KvReader {
   ): Promise<Result>;
   transactionSync<Result>(body: (transaction: KvTransaction) => Result, options?: TransactionOptions): Result;
   /** Puts entries as one atomic unit. */
-  putMany(entries: Iterable<EntryInput>, options?: DeadlineOptions): Promise<readonly ApplyOutcome[]>;
-  putManySync(entries: Iterable<EntryInput>, options?: DeadlineOptions): readonly ApplyOutcome[];
+  putMany(entries: Iterable<EntryInput>, options?: ExpiryOptions): Promise<readonly ApplyOutcome[]>;
+  putManySync(entries: Iterable<EntryInput>, options?: ExpiryOptions): readonly ApplyOutcome[];
   /**
    * Adds to a counter, atomically, and returns the sum. A counter is a safe integer in decimal digits as text;
    * an absent key counts as 0, and an expiry time is kept. Throws `ENGINE_NOT_A_COUNTER`,
@@ -79,8 +79,8 @@ export interface KvEngine extends KvReader {
    * from the entry and may be called more than once. The expiry time is kept unless another is given. Returns
    * the new value. Throws `ENGINE_KEY_ABSENT`.
    */
-  update(key: BytesLike, change: ValueChange, options?: DeadlineOptions): Promise<Uint8Array>;
-  updateSync(key: BytesLike, change: ValueChange, options?: DeadlineOptions): Uint8Array;
+  update(key: BytesLike, change: ValueChange, options?: ExpiryOptions): Promise<Uint8Array>;
+  updateSync(key: BytesLike, change: ValueChange, options?: ExpiryOptions): Uint8Array;
   /** Deletes a key and returns the entry that it had, atomically: of several concurrent callers, one gets it. */
   consume(key: BytesLike, options?: DurabilityOption): Promise<Entry | undefined>;
   consumeSync(key: BytesLike, options?: DurabilityOption): Entry | undefined;

@@ -1,5 +1,5 @@
 /** The reading calls of an engine. Each sees the state at its moment, takes no lock, and leaves nothing behind. */
-import { BEFORE_EVERY_DEADLINE, isExpired, type Entry } from '@htkv/state';
+import { BEFORE_EVERY_EXPIRY, isExpired, type Entry } from '@htkv/state';
 import type { EntryHead, EntryParts, KeyReads } from '@htkv/storage';
 
 import type { Clock } from './clock.ts';
@@ -51,7 +51,7 @@ export abstract class ReadingEngine {
     this.requireOpen();
     const now = this.#clock.now();
     const size = this.#store.liveKeys(now);
-    if (size < this.#store.liveKeys(BEFORE_EVERY_DEADLINE)) this.#store.noteTime(now);
+    if (size < this.#store.liveKeys(BEFORE_EVERY_EXPIRY)) this.#store.noteTime(now);
     return size;
   }
 
@@ -70,7 +70,7 @@ export abstract class ReadingEngine {
 
   /** The marks that reads of single values leave, in every thread, by the {@link hashOf} their keys. For a tier. */
   readMarks(): ReadMarks {
-    return (this.#marks ??= ReadMarks.forKeys(this.#store.liveKeys(BEFORE_EVERY_DEADLINE)));
+    return (this.#marks ??= ReadMarks.forKeys(this.#store.liveKeys(BEFORE_EVERY_EXPIRY)));
   }
 
   /** A number for `key` with 32 bits, the same as long as the store exists. */

@@ -75,7 +75,7 @@ test('what is no option does not compile', () => {
     engine.get(5),
     // @ts-expect-error -- a value is bytes or text
     engine.putSync('k', { a: 1 }),
-    // @ts-expect-error -- deletes have no deadline
+    // @ts-expect-error -- deletes have no expiry time
     engine.deleteSync('k', { ttl: 5 }),
     // @ts-expect-error -- there are three levels
     engine.putSync('k', 'v', { durability: 'always' }),

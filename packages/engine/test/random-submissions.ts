@@ -1,6 +1,6 @@
 /**
- * Random commands for a replicated log: sets and deletes with and without versions, conditions and deadlines, batches,
- * and transactions. The log's clock begins at 1,000 and ticks once a command, so some deadlines come while commands run.
+ * Random commands for a replicated log: sets and deletes with and without versions, conditions and expiry times, batches,
+ * and transactions. The log's clock begins at 1,000 and ticks once a command, so some expiry times come while commands run.
  */
 import { SubmittedWrites, type SingleNodeEngine } from '@htkv/engine';
 import type { ReplicationHandle } from '@htkv/replication';
@@ -94,7 +94,7 @@ export const submissionsAndTransactions: fc.Arbitrary<Submission> = fc.oneof(
             { attempts: 2 },
           );
         } catch (error) {
-          // A deadline that comes with the very command.
+          // An expiry time that comes with the very command.
           if (errorCode(error) === 'ENGINE_CONFLICT') return undefined;
           throw error;
         }

@@ -10,7 +10,7 @@ import {
   type BytesLike,
   type Commit,
   type CommitOptions,
-  type DeadlineOptions,
+  type ExpiryOptions,
   type DeleteOptions,
   type DurabilityOption,
   type Entry,
@@ -248,7 +248,7 @@ export class ShardedStore extends ShardedReads {
     return this.#write(key, (store, bytes) => store.increment(bytes, by, options));
   }
 
-  override update(key: BytesLike, change: ValueChange, options?: DeadlineOptions): Promise<Uint8Array> {
+  override update(key: BytesLike, change: ValueChange, options?: ExpiryOptions): Promise<Uint8Array> {
     return this.#write(key, (store, bytes) => store.update(bytes, change, options));
   }
 

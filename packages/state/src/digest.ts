@@ -12,12 +12,12 @@
  */
 
 import type { Entry, Tombstone } from './entry.ts';
-import { BEFORE_EVERY_DEADLINE } from './entry.ts';
+import { BEFORE_EVERY_EXPIRY } from './entry.ts';
 import { Fnv64 } from './fnv64.ts';
 import type { StateView } from './state-view.ts';
 
 export interface DigestOptions {
-  /** Entries that have expired by this time do not count. `BEFORE_EVERY_DEADLINE` when left out: all entries count. */
+  /** Entries that have expired by this time do not count. `BEFORE_EVERY_EXPIRY` when left out: all entries count. */
   readonly now?: number | undefined;
   /** Whether tombstones count; `false` when left out. For states that never drop a tombstone. */
   readonly tombstones?: boolean | undefined;
@@ -30,7 +30,7 @@ const KIND_OUTSIDE = 3;
 /** The digest of `view` as 16 hexadecimal digits. O(bytes). */
 export function digestState(view: StateView, options: DigestOptions = {}): string {
   const digest = new RecordDigest();
-  for (const [key, entry] of view.entries(options.now ?? BEFORE_EVERY_DEADLINE)) digest.addEntry(key, entry);
+  for (const [key, entry] of view.entries(options.now ?? BEFORE_EVERY_EXPIRY)) digest.addEntry(key, entry);
   if (options.tombstones === true) {
     for (const [key, tombstone] of view.tombstones()) digest.addTombstone(key, tombstone);
   }

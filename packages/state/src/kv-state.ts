@@ -6,7 +6,7 @@
  */
 
 import type { Entry, EntryHead, Tombstone } from './entry.ts';
-import { BEFORE_EVERY_DEADLINE } from './entry.ts';
+import { BEFORE_EVERY_EXPIRY } from './entry.ts';
 import { MemoryEntries } from './memory-entries.ts';
 import { StateMachine, type StateMachineOptions } from './state-machine.ts';
 import type { SnapshotRecord } from './snapshot-records.ts';
@@ -33,7 +33,7 @@ export class KvState extends StateMachine implements StateView, HeadReader {
    */
   static from(view: StateView): KvState {
     const state = new KvState();
-    for (const [key, entry] of view.entries(BEFORE_EVERY_DEADLINE)) state.insertSnapshot(key, entry);
+    for (const [key, entry] of view.entries(BEFORE_EVERY_EXPIRY)) state.insertSnapshot(key, entry);
     for (const [key, tombstone] of view.tombstones()) state.insertSnapshot(key, tombstone);
     for (const [key, record] of view.systemRecords?.() ?? []) state.insertSnapshot(key, record, true);
     return state;

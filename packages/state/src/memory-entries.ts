@@ -9,7 +9,7 @@ import { assert, compareBytes, copyBytes, valueOutside } from '@htkv/base';
 
 import type { KeyBounds } from './command.ts';
 import type { Entry, EntryHead, Tombstone } from './entry.ts';
-import { BEFORE_EVERY_DEADLINE, isPresent } from './entry.ts';
+import { BEFORE_EVERY_EXPIRY, isPresent } from './entry.ts';
 import { keyText } from './key-text.ts';
 import type { SnapshotRecord } from './snapshot-records.ts';
 import type { Mutation, StatePort } from './state-port.ts';
@@ -52,23 +52,23 @@ export class MemoryEntries implements StatePort, StateView {
     for (const mutation of mutations) this.#replace(mutation);
   }
 
-  get(key: Uint8Array, now: number = BEFORE_EVERY_DEADLINE): Uint8Array | undefined {
+  get(key: Uint8Array, now: number = BEFORE_EVERY_EXPIRY): Uint8Array | undefined {
     const record = this.#records.get(keyText(key));
     if (!isPresent(record, now)) return undefined;
     if (record.outside === true) throw valueOutside();
     return valueOf(record);
   }
 
-  has(key: Uint8Array, now: number = BEFORE_EVERY_DEADLINE): boolean {
+  has(key: Uint8Array, now: number = BEFORE_EVERY_EXPIRY): boolean {
     return isPresent(this.#records.get(keyText(key)), now);
   }
 
-  getEntry(key: Uint8Array, now: number = BEFORE_EVERY_DEADLINE): Entry | undefined {
+  getEntry(key: Uint8Array, now: number = BEFORE_EVERY_EXPIRY): Entry | undefined {
     const record = this.#records.get(keyText(key));
     return isPresent(record, now) ? entryOf(record) : undefined;
   }
 
-  entries(now: number = BEFORE_EVERY_DEADLINE): IterableIterator<[key: Uint8Array, entry: Entry]> {
+  entries(now: number = BEFORE_EVERY_EXPIRY): IterableIterator<[key: Uint8Array, entry: Entry]> {
     return entriesOf(this.#sorted((record) => isPresent(record, now)));
   }
 

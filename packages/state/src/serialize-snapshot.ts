@@ -10,7 +10,7 @@ import { ArgumentRangeError, compareBytes, valueOutside } from '@htkv/base';
 
 import { checkKey, checkTimestamp, checkValue, checkVersion } from './check-fields.ts';
 import type { Entry, Tombstone } from './entry.ts';
-import { BEFORE_EVERY_DEADLINE } from './entry.ts';
+import { BEFORE_EVERY_EXPIRY } from './entry.ts';
 import {
   chainedChecksum,
   encodeSnapshotHeader,
@@ -106,7 +106,7 @@ function* allRecords(
 export function* recordsInOrder(
   view: Pick<StateView, 'entries' | 'tombstones'>,
 ): Generator<SnapshotRecord, void, undefined> {
-  const entries = view.entries(BEFORE_EVERY_DEADLINE)[Symbol.iterator]();
+  const entries = view.entries(BEFORE_EVERY_EXPIRY)[Symbol.iterator]();
   const tombstones = view.tombstones()[Symbol.iterator]();
   let entry = entries.next();
   let tombstone = tombstones.next();

@@ -116,13 +116,13 @@ export const snapshotTrailerLayout: SnapshotLayout<keyof typeof TRAILER> = new S
  */
 export const SnapshotRecordKind = {
   entry: 1,
-  entryWithDeadline: 2,
+  entryWithExpiry: 2,
   tombstone: 3,
   systemEntry: 4,
-  systemEntryWithDeadline: 5,
+  systemEntryWithExpiry: 5,
   systemTombstone: 6,
   outsideEntry: 7,
-  outsideEntryWithDeadline: 8,
+  outsideEntryWithExpiry: 8,
 } as const;
 
 /** What a reader must support: records of system keys, and places of values that lie outside of the store. */

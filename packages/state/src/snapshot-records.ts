@@ -113,9 +113,9 @@ export class SnapshotRecordReader {
       throw malformedSnapshot(at, `a value of at most ${valueBytesMax} bytes`, `${valueBytes} bytes`);
     }
     const expiresAt = this.#field('expiresAt', at);
-    const isDeadlineTaken = kind !== SnapshotRecordKind.entryWithDeadline && expiresAt !== 0;
+    const isExpiryTaken = kind !== SnapshotRecordKind.entryWithExpiry && expiresAt !== 0;
     const isValueTaken = kind === SnapshotRecordKind.tombstone && valueBytes !== 0;
-    if (isDeadlineTaken || isValueTaken || this.#field('reserved', at) !== 0) {
+    if (isExpiryTaken || isValueTaken || this.#field('reserved', at) !== 0) {
       throw malformedSnapshot(at, `zeros where kind ${kind} has nothing`, 'other bytes');
     }
     const timestamp = this.#field('timestamp', at);
@@ -125,7 +125,7 @@ export class SnapshotRecordReader {
   }
 
   #isKind(stated: number): boolean {
-    if (stated > SnapshotRecordKind.outsideEntryWithDeadline) return false;
+    if (stated > SnapshotRecordKind.outsideEntryWithExpiry) return false;
     if (stated > OUTSIDE) return (this.#features & SnapshotFeature.outsideValues) !== 0;
     if (stated > SYSTEM) return (this.#features & SnapshotFeature.systemKeys) !== 0;
     return stated >= SnapshotRecordKind.entry;
@@ -151,7 +151,6 @@ function recordOf({ kind, outside, version, timestamp, expiresAt, value }: Pendi
 
 function kindOf(record: Entry | Tombstone): number {
   if ('deleted' in record) return SnapshotRecordKind.tombstone;
-  const kind =
-    record.expiresAt === undefined ? SnapshotRecordKind.entry : SnapshotRecordKind.entryWithDeadline;
+  const kind = record.expiresAt === undefined ? SnapshotRecordKind.entry : SnapshotRecordKind.entryWithExpiry;
   return record.outside === true ? kind + OUTSIDE : kind;
 }

@@ -2,7 +2,7 @@
  * A read-only view of a state, as snapshots return it and replicas are filled from it.
  *
  * Reads take the time as an argument, because a state has no clock. By default it is the time at which the view was
- * taken, or `BEFORE_EVERY_DEADLINE` for a view that has no such time, such as a live state in memory. Returned bytes
+ * taken, or `BEFORE_EVERY_EXPIRY` for a view that has no such time, such as a live state in memory. Returned bytes
  * are copies that the caller owns.
  */
 
@@ -24,7 +24,7 @@ export interface StateView {
   getEntry(key: Uint8Array, now?: number): Entry | undefined;
   /**
    * All entries that are present at `now`, in key order. Later writes do not show. To fill a replica, read them at
-   * `BEFORE_EVERY_DEADLINE`, because an expired entry's version still counts.
+   * `BEFORE_EVERY_EXPIRY`, because an expired entry's version still counts.
    */
   entries(now?: number): Iterable<[key: Uint8Array, entry: Entry]>;
   /**

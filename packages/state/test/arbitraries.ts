@@ -41,7 +41,7 @@ const deleteConditions = fc.oneof(
   fc.record({ ifVersion: version }),
   fc.record({ ifPresent: fc.boolean() }),
 );
-const deadline = fc.oneof(fc.constant({}), fc.record({ expiresAt: timestamp }));
+const expiry = fc.oneof(fc.constant({}), fc.record({ expiresAt: timestamp }));
 /** Which of the two key spaces a key is in. */
 const space: fc.Arbitrary<{ system?: true }> = fc.oneof(
   { weight: 3, arbitrary: fc.constant({}) },
@@ -52,7 +52,7 @@ const stampedSingle: fc.Arbitrary<StampedSingle> = fc.oneof(
   {
     weight: 2,
     arbitrary: fc
-      .tuple(fc.record({ key, value, version, timestamp }), deadline, setConditions, space)
+      .tuple(fc.record({ key, value, version, timestamp }), expiry, setConditions, space)
       .map((parts) => Object.assign({ type: 'set' as const }, ...parts) as StampedSingle),
   },
   {

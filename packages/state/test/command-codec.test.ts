@@ -146,7 +146,7 @@ describe('a defect is reported where it is', () => {
     ['kind 7', '01 07', 1, 'kind 1 to 6', '7'],
     ['a move of no version', '01 05 00 0100 01000000 6b 70', 2, 'a move of one version', 'another command'],
     ['an unknown flag', '01 01 80 0000 00000000', 2, 'no flags but 0x7f', '0x80'],
-    ['a deadline on a delete', '01 02 04 0000', 2, 'no flags but 0x6b', '0x4'],
+    ['an expiry time on a delete', '01 02 04 0000', 2, 'no flags but 0x6b', '0x4'],
     ['ifAbsent on a delete', '01 02 10 0000', 2, 'no flags but 0x6b', '0x10'],
     ['ifAbsent and ifPresent', '01 01 30 0000 00000000', 2, 'ifAbsent as the only condition', '0x30'],
     [

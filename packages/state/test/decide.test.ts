@@ -111,7 +111,7 @@ describe('conditions', () => {
 });
 
 describe('expiry', () => {
-  test('now is the time of the command: an entry is expired from its deadline on', () => {
+  test('now is the time of the command: an entry is expired from its expiry time on', () => {
     const head = { ...present, expiresAt: 2000 };
     const outcomes = [1999, 2000, 2001].map((timestamp) =>
       decide(set('a', '1', 8, { timestamp, ifAbsent: true }), head),
@@ -136,13 +136,13 @@ describe('with a grace', () => {
     expect(decide(set('a', '1', 6, { timestamp: 1_000_000 }), head)).toBe('ignoredStale');
   });
 
-  test('an entry that has expired does so too, counted from its deadline', () => {
+  test('an entry that has expired does so too, counted from its expiry time', () => {
     const head = { version: 7, timestamp: 5, expiresAt: 1_000, deleted: false };
     const outcomes = times.map((timestamp) => decide(set('a', '1', 6, { timestamp }), head, grace));
     expect(outcomes).toEqual(['ignoredStale', 'applied', 'applied']);
   });
 
-  test('an entry without a deadline is never forgotten, and conditions do not hold for what is', () => {
+  test('an entry without an expiry time is never forgotten, and conditions do not hold for what is', () => {
     expect(decide(set('a', '1', 7, { timestamp: 1_000_000 }), present, grace)).toBe('ignoredStale');
     const head = { version: 7, timestamp: 1_000, deleted: true };
     expect(decide(set('a', '1', 6, { timestamp: 1_100, ifVersion: 7 }), head, grace)).toBe('conflict');

@@ -98,7 +98,7 @@ describe('the digest of a state', () => {
     const byKey = stateOf({ ...set('', '', 1), key: onesKey, expiresAt: 8 });
     expect(digestState(byValue)).not.toBe(digestState(byKey));
 
-    // Kind, version, timestamp, length of the key, the key "b", no deadline: an entry up to its value.
+    // Kind, version, timestamp, length of the key, the key "b", no expiry time: an entry up to its value.
     const bytes = new Uint8Array(41).fill(0xff);
     const view = new DataView(bytes.buffer);
     for (const [index, integer] of [1, 2, 1000, 1].entries())

@@ -11,7 +11,7 @@ import { expect, test } from 'vitest';
 import { decodeCommand, encodeCommand } from '../src/command-codec.ts';
 import { isStamped } from '../src/command.ts';
 import { digestState } from '../src/digest.ts';
-import { BEFORE_EVERY_DEADLINE } from '../src/entry.ts';
+import { BEFORE_EVERY_EXPIRY } from '../src/entry.ts';
 import { KvState } from '../src/kv-state.ts';
 import { MemoryEntries } from '../src/memory-entries.ts';
 import type { Mutation } from '../src/state-port.ts';
@@ -67,7 +67,7 @@ test('outcomes and records are those of a naive model', () => {
       const living = byKey.filter((record) => record.value !== undefined);
       const deleted = byKey.filter((record) => record.value === undefined);
       const visible = living.filter((record) => record.expiresAt === undefined || now < record.expiresAt);
-      expect(recordsOf(state, BEFORE_EVERY_DEADLINE)).toEqual([...living, ...deleted]);
+      expect(recordsOf(state, BEFORE_EVERY_EXPIRY)).toEqual([...living, ...deleted]);
       expect(recordsOf(state, now)).toEqual([...visible, ...deleted]);
       expect(state.size).toBe(living.length);
       expect(state.latestVersion()).toBe(Math.max(0, ...naive.records.map((record) => record.version)));

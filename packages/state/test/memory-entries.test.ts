@@ -1,12 +1,12 @@
 /**
  * Proves that records in memory share no bytes with their callers: bytes are copied in and out, Node's buffers included. And that
- * reads, order, size and deadlines are what the view promises.
+ * reads, order, size and expiry times are what the view promises.
  */
 
 import { utf8 } from '@htkv/base';
 import { describe, expect, test } from 'vitest';
 
-import { BEFORE_EVERY_DEADLINE } from '../src/entry.ts';
+import { BEFORE_EVERY_EXPIRY } from '../src/entry.ts';
 import { KvState } from '../src/kv-state.ts';
 import { MemoryEntries } from '../src/memory-entries.ts';
 import { remove, set } from './commands.ts';
@@ -60,7 +60,7 @@ describe('reads', () => {
     expect(state.head(utf8('gone'))).toMatchObject({ version: 2, timestamp: 1000, deleted: true });
   });
 
-  test('of an entry give all that was set, and no deadline where there is none', () => {
+  test('of an entry give all that was set, and no expiry time where there is none', () => {
     const state = new KvState();
     state.apply(set('a', 'one', 3, { timestamp: 5 }));
     state.apply(set('b', 'two', 4, { timestamp: 6, expiresAt: 7 }));
@@ -81,7 +81,7 @@ describe('reads', () => {
     expect(state.size).toBe(1);
   });
 
-  test('judge deadlines by the moment they are asked about', () => {
+  test('judge expiry times by the moment they are asked about', () => {
     const state = new KvState();
     state.apply(set('k', 'v', 1, { expiresAt: 2000 }));
     const at = (now?: number): unknown[] => [
@@ -93,7 +93,7 @@ describe('reads', () => {
     expect(at(1999)).toEqual([true, true, true, true]);
     expect(at(2000)).toEqual([false, false, false, false]);
     expect(at()).toEqual([true, true, true, true]);
-    expect(at(BEFORE_EVERY_DEADLINE)).toEqual([true, true, true, true]);
+    expect(at(BEFORE_EVERY_EXPIRY)).toEqual([true, true, true, true]);
     expect(state.size).toBe(1);
   });
 });

@@ -121,7 +121,7 @@ describe('items of a batch see the items before them', () => {
     expect(port.commits[0]).toHaveLength(4);
   });
 
-  test('a deadline set by an earlier item is judged by the time of the later one', () => {
+  test('an expiry time set by an earlier item is judged by the time of the later one', () => {
     const { machine } = machineOver();
     const outcomes = machine.apply(
       perItem(

@@ -13,7 +13,7 @@ import type { EntryCollector } from './read/entry-collector.ts';
 import type { RecoveryReport } from './recovery/recovery-report.ts';
 import type { SegmentTable } from './segment/segment-table.ts';
 import type { Poison } from './threads/poison.ts';
-import type { Publication } from './threads/publication.ts';
+import type { BatchSeqlock } from './threads/batch-seqlock.ts';
 import type { SharedClock } from './threads/shared-clock.ts';
 import type { SnapshotPins } from './threads/snapshot-pins.ts';
 import type { ThreadSlots } from './threads/thread-slots.ts';
@@ -33,7 +33,7 @@ export interface StoreParts {
   /** Number of this thread's slot. */
   readonly slot: number;
   readonly pins: SnapshotPins;
-  readonly publication: Publication;
+  readonly seqlock: BatchSeqlock;
   readonly poison: Poison;
   readonly clock: SharedClock;
   readonly cell: CommitJobCell;

@@ -34,7 +34,7 @@ const SYSTEM_KEYS: readonly Uint8Array[] = KEYS.filter((_, index) => index % 3 =
 );
 const ALL_KEYS = [...KEYS, ...SYSTEM_KEYS];
 
-/** Between the deadlines that records have, so that some have passed and some have not. */
+/** Between the expiry times that records have, so that some have passed and some have not. */
 export const NOW = 500;
 
 interface Entry {

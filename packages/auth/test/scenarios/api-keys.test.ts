@@ -1,5 +1,5 @@
 /**
- * Proves what API keys are: tokens shown once, of which the store has a keyed hash; with scopes and a deadline; rotated
+ * Proves what API keys are: tokens shown once, of which the store has a keyed hash; with scopes and an expiry time; rotated
  * with an overlap, listed, revoked; and checked without a write for each use.
  */
 
@@ -68,7 +68,7 @@ test('keys of a user are listed, those of others are not', async () => {
   expect(await service.listApiKeys('usr-0123456789abcdef')).toEqual([]);
 });
 
-test('a key ends at its deadline, that moment included', async () => {
+test('a key ends at its expiry time, that moment included', async () => {
   const trial = new TrialAuth();
   const { service } = trial;
   const { userId } = await service.createUser('captain', 'secret');
@@ -167,7 +167,7 @@ test('a use that is noted late does not bring a revoked key back', async () => {
   expect(await service.authenticateApiKey(token)).toBeUndefined();
 });
 
-test('a deadline that has passed makes no key, and an ended key gets no useless token', async () => {
+test('an expiry time that has passed makes no key, and an ended key gets no useless token', async () => {
   const trial = new TrialAuth();
   const { service } = trial;
   const { userId } = await service.createUser('captain', 'secret');
@@ -187,7 +187,7 @@ test('a deadline that has passed makes no key, and an ended key gets no useless 
   expect(await service.authenticateApiKey(token)).toMatchObject({ keyId });
 });
 
-test('label, scopes, deadline and metadata can be changed, each without the others', async () => {
+test('label, scopes, expiry time and metadata can be changed, each without the others', async () => {
   const trial = new TrialAuth();
   const { service } = trial;
   const { userId } = await service.createUser('captain', 'secret');
@@ -253,18 +253,18 @@ test('the store drops a key a month after its end, with all that belongs to it',
   const [{ keyId }, token] = await service.createApiKeyWithMetadata(userId, 'ci', 'notes', {
     expiresAt: trial.now + 1,
   });
-  const deadlines = (): unknown[] => {
+  const expiryTimes = (): unknown[] => {
     const writes = engine.batches.flat().filter(({ key }) => Buffer.from(key as Uint8Array).includes(keyId));
     const latest = new Map(writes.map((write) => [Buffer.from(write.key as Uint8Array).toString(), write]));
     return [...latest.values()].map((write) => ('expiresAt' in write ? write.expiresAt : 'none'));
   };
   const month = 30 * 86_400_000;
-  expect(deadlines()).toEqual([1, 1, 1].map((after) => trial.now + after + month));
+  expect(expiryTimes()).toEqual([1, 1, 1].map((after) => trial.now + after + month));
   await service.authenticateApiKey(token);
   await service.settled();
-  expect(deadlines()).toEqual([1, 1, 1].map((after) => trial.now + after + month));
+  expect(expiryTimes()).toEqual([1, 1, 1].map((after) => trial.now + after + month));
   await service.updateApiKey(keyId, { expiresAt: 'never' });
-  expect(deadlines()).toEqual([undefined, undefined, undefined]);
+  expect(expiryTimes()).toEqual([undefined, undefined, undefined]);
 });
 
 test('what is read to check a token does not grow with the metadata of the key', async () => {

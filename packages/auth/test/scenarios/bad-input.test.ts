@@ -242,7 +242,7 @@ test('any text whatever is an answer or a coded error for every call', async () 
   );
 });
 
-test('labels, scopes, deadlines and metadata have limits', async () => {
+test('labels, scopes, expiry times and metadata have limits', async () => {
   const { service } = new TrialAuth();
   const { userId } = await service.createUser('captain', 'secret');
   const calls = [

@@ -8,7 +8,7 @@ import { jsonOption, type CommandContext, type JsonOption } from '../command-con
 import { usage } from '../failure.ts';
 import { masterKeyOption } from '../master-key.ts';
 import { confirmDone } from '../say.ts';
-import { deadline } from '../time-argument.ts';
+import { expiry } from '../time-argument.ts';
 
 interface UpdateWords extends JsonOption {
   readonly label?: string;
@@ -32,7 +32,7 @@ export function describeUpdate(command: Command, context: CommandContext): void 
     .argument('<key-id>', 'as apikey list prints it')
     .option('--label <label>', 'what people call the key')
     .option('--scope <scope>', 'in place of all scopes; may be repeated', gathered)
-    .option('--expires <date>', 'until when it is valid, as 2027-01-01 or 90d, or never', deadlineOrNever)
+    .option('--expires <date>', 'until when it is valid, as 2027-01-01 or 90d, or never', expiryOrNever)
     .addOption(masterKeyOption())
     .addOption(jsonOption('the key as one line of JSON'))
     .action(async (keyId: string, words: UpdateWords, self: Command) => {
@@ -52,9 +52,9 @@ export function gathered(scope: string, before: string[] | undefined): string[] 
   return [...(before ?? []), scope];
 }
 
-function deadlineOrNever(text: string): number | 'never' {
+function expiryOrNever(text: string): number | 'never' {
   try {
-    return text === 'never' ? text : deadline(text);
+    return text === 'never' ? text : expiry(text);
   } catch (error) {
     throw error instanceof InvalidArgumentError
       ? new InvalidArgumentError(`${error.message} Or never.`)

@@ -18,7 +18,7 @@ import { withoutControls } from '../printable.ts';
 import { confirmOrRefuse } from '../prompts.ts';
 import { wholeNumber } from '../range-options.ts';
 import { confirmDone, say } from '../say.ts';
-import { deadline, duration, millisecondsOf, type Duration } from '../time-argument.ts';
+import { expiry, duration, millisecondsOf, type Duration } from '../time-argument.ts';
 import { describeUpdate, gathered, SCOPE_HELP, UPDATE_EXAMPLE } from './apikey-update.ts';
 
 interface CreateWords extends JsonOption {
@@ -65,11 +65,7 @@ function describeCreate(create: Command, context: CommandContext): void {
     .argument('<user>', 'name or id')
     .option('--label <label>', 'what people call the key')
     .option('--scope <scope>', 'what the key is for; may be repeated', gathered)
-    .option(
-      '--expires <date>',
-      'until when it is valid, as 2027-01-01, 2027-01-01T12:00:00Z or 90d',
-      deadline,
-    )
+    .option('--expires <date>', 'until when it is valid, as 2027-01-01, 2027-01-01T12:00:00Z or 90d', expiry)
     .addOption(masterKeyOption())
     .addOption(jsonOption('key and token as one line of JSON'))
     .action(async (nameOrId: string, words: CreateWords, command: Command) => {

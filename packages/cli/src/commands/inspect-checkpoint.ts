@@ -86,7 +86,7 @@ async function print(
     ['cells', `${grouped(cellCount)} in ${grouped(blocks)} ${blocks === 1 ? 'block' : 'blocks'}`],
     ['keys', grouped(keys)],
     ['of these deleted', grouped(deletedKeys)],
-    ['with a deadline', grouped(keysWithDeadline)],
+    ['with an expiry time', grouped(keysWithDeadline)],
     ['highest version', grouped(highestVersion)],
     ['last sequence', grouped(lastSequence)],
     ['next value file', grouped(nextValueId)],

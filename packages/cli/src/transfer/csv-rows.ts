@@ -16,8 +16,8 @@ export const csvEncoder: EntryEncoder = {
   start: '\uFEFFkey,value,encoding,expiresAt\r\n',
   encode: ({ key, value, expiresAt }: TransferEntry) => {
     const entry = jsonEntry(key, value, 'utf8');
-    const deadline = expiresAt === undefined ? '' : dateOf(expiresAt);
-    return `${cellOf(entry.key)},${cellOf(entry.value ?? '')},${entry.encoding},${deadline}\r\n`;
+    const expiry = expiresAt === undefined ? '' : dateOf(expiresAt);
+    return `${cellOf(entry.key)},${cellOf(entry.value ?? '')},${entry.encoding},${expiry}\r\n`;
   },
 };
 

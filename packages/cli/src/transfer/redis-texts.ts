@@ -1,5 +1,5 @@
 /**
- * What commands of Redis leave behind: the keys that hold a text, with their deadlines. Lists, sets, hashes and other
+ * What commands of Redis leave behind: the keys that hold a text, with their expiry times. Lists, sets, hashes and other
  * kinds of values are counted, because a store has no place for them.
  */
 import { Buffer } from 'node:buffer';
@@ -27,8 +27,8 @@ const KINDS: readonly (readonly [kind: string, commands: RegExp])[] = [
 const WITHOUT_EFFECT =
   /^(?:MULTI|EXEC|PING|AUTH|HELLO|CLIENT|CONFIG|INFO|GET|TTL|PTTL|EXISTS|KEYS|SCAN|PUBLISH|QUIT)$/;
 
-/** What a deadline is measured in, by the option of `SET` or the command. */
-const DEADLINES: Readonly<Record<string, (count: number, now: number) => number>> = {
+/** What an expiry time is measured in, by the option of `SET` or the command. */
+const EXPIRY_UNITS: Readonly<Record<string, (count: number, now: number) => number>> = {
   EX: (seconds, now) => now + seconds * 1000,
   PX: (milliseconds, now) => now + milliseconds,
   EXAT: (seconds) => seconds * 1000,
@@ -86,7 +86,7 @@ export class RedisTexts {
         return true;
       case 'SETEX':
       case 'PSETEX':
-        this.#put(key, third, DEADLINES[name === 'SETEX' ? 'EX' : 'PX']!(numberOf(value), this.#now));
+        this.#put(key, third, EXPIRY_UNITS[name === 'SETEX' ? 'EX' : 'PX']!(numberOf(value), this.#now));
         return true;
       case 'MSET':
         for (let index = 0; index < words.length; index += 2) this.#put(words[index], words[index + 1]);
@@ -129,10 +129,10 @@ export class RedisTexts {
     let expiresAt: number | undefined;
     for (let index = 0; index < options.length; index += 1) {
       const option = textOf(options[index]).toUpperCase();
-      const deadline = DEADLINES[option];
-      if (deadline !== undefined) {
+      const expiry = EXPIRY_UNITS[option];
+      if (expiry !== undefined) {
         index += 1;
-        expiresAt = deadline(numberOf(options[index]), this.#now);
+        expiresAt = expiry(numberOf(options[index]), this.#now);
       } else if (option === 'KEEPTTL') expiresAt = this.#texts.get(textOf(key))?.expiresAt;
       else if (option === 'NX' && this.#texts.has(textOf(key))) return;
       else if (option === 'XX' && !this.#texts.has(textOf(key))) return;
@@ -161,7 +161,7 @@ export class RedisTexts {
 
   #expire(unit: string, [key, count]: Words): void {
     const text = this.#texts.get(textOf(key));
-    if (text !== undefined) this.#put(key, text.value, DEADLINES[unit]!(numberOf(count), this.#now));
+    if (text !== undefined) this.#put(key, text.value, EXPIRY_UNITS[unit]!(numberOf(count), this.#now));
   }
 
   #remove(key: string): void {

@@ -44,7 +44,7 @@ export function entryFrom(members: Readonly<Record<string, unknown>>): TransferE
     value: bytesOf(members['value'], encoding as ByteEncoding, 'value'),
     version: optionalCount(members['version'], 'version', 1),
     timestamp: optionalCount(members['timestamp'], 'timestamp'),
-    expiresAt: deadlineOf(members['expiresAt'] ?? members['expires_at']),
+    expiresAt: expiryOf(members['expiresAt'] ?? members['expires_at']),
   });
 }
 
@@ -93,16 +93,16 @@ function optionalCount(member: unknown, name: string, least = 0): number | undef
   throw new EntryFault(`${name} to be a whole number${least === 0 ? '' : ` from ${least}`}`);
 }
 
-function deadlineOf(member: unknown): number | undefined {
+function expiryOf(member: unknown): number | undefined {
   if (member instanceof Date) return member.getTime();
   const expected = 'expiresAt to be milliseconds since 1970';
   const text = typeof member === 'string' ? momentOf(isoDate(member)) : undefined;
   if (typeof member === 'string' && text === undefined) {
     throw new EntryFault(`${expected}, or a date as 2027-01-31 or 2027-01-31T12:00:00Z`);
   }
-  const deadline = text ?? optionalCount(member, 'expiresAt');
-  if (deadline === undefined || deadline >= SECONDS_MAX) return deadline;
-  throw deadline === 0
+  const expiry = text ?? optionalCount(member, 'expiresAt');
+  if (expiry === undefined || expiry >= SECONDS_MAX) return expiry;
+  throw expiry === 0
     ? new EntryFault(expected, '0: leave it out of an entry that stays')
     : new EntryFault(expected, 'what looks like seconds or days');
 }

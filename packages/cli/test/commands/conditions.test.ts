@@ -85,18 +85,18 @@ test('delete takes a version; a key that is not there stays another matter', asy
   });
 });
 
-test('an entry has the deadline that was given, as a moment or as a length of time', async () => {
+test('an entry has the expiry time that was given, as a moment or as a length of time', async () => {
   const dataDir = join(freshDirectory(), 'store');
   const put = (...words: string[]): ReturnType<typeof runCommand> =>
     runCommand(['put', '-d', dataDir, ...words, 'key', 'value']);
-  const deadline = async (...words: string[]): Promise<number> => {
+  const expiry = async (...words: string[]): Promise<number> => {
     expect(await put(...words)).toMatchObject({ code: 0, stderr: '' });
     return (await entry(dataDir, 'key')).expiresAt ?? Number.NaN;
   };
   const far = Date.parse('2999-01-01');
-  expect(await deadline('--expires-at', '2999-01-01')).toBe(far);
-  expect(await deadline('--expires-at', '2999-01-01T02:00:00+02:00')).toBe(far);
-  expect(await deadline('--expires-at', String(far))).toBe(far);
+  expect(await expiry('--expires-at', '2999-01-01')).toBe(far);
+  expect(await expiry('--expires-at', '2999-01-01T02:00:00+02:00')).toBe(far);
+  expect(await expiry('--expires-at', String(far))).toBe(far);
   const lengths = {
     '600000ms': 600_000,
     '90s': 90_000,
@@ -105,7 +105,7 @@ test('an entry has the deadline that was given, as a moment or as a length of ti
   };
   for (const [text, length] of Object.entries({ ...lengths, '7d': 604_800_000 })) {
     const before = Date.now();
-    const moment = (await deadline('--ttl', text)) - length;
+    const moment = (await expiry('--ttl', text)) - length;
     expect(moment, text).toBeGreaterThanOrEqual(before);
     expect(moment, text).toBeLessThanOrEqual(Date.now());
   }

@@ -84,10 +84,10 @@ test('an export for a spreadsheet keeps formulas as text, and comes back as it w
   expect(await list(copy)).toBe(await list(dataDir));
 });
 
-test('a deadline comes back from a table, also one beyond every date', async () => {
-  const deadlines = [4_102_444_800_000, Number.MAX_SAFE_INTEGER - 1];
+test('an expiry time comes back from a table, also one beyond every date', async () => {
+  const expiryTimes = [4_102_444_800_000, Number.MAX_SAFE_INTEGER - 1];
   const dataDir = join(freshDirectory(), 'store');
-  const lines = deadlines.map((expiresAt, index) =>
+  const lines = expiryTimes.map((expiresAt, index) =>
     JSON.stringify({ key: `k${index}`, value: '1', expiresAt }),
   );
   await runCommand(['import', '-d', dataDir], { stdin: [lines.join('\n')] });
@@ -99,7 +99,7 @@ test('a deadline comes back from a table, also one beyond every date', async () 
     .trimEnd()
     .split('\n')
     .map((line) => (JSON.parse(line) as { expiresAt: number }).expiresAt);
-  expect(found).toEqual(deadlines);
+  expect(found).toEqual(expiryTimes);
 });
 
 test('an export as an array is JSON, also without entries', async () => {

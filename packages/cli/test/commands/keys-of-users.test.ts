@@ -1,4 +1,4 @@
-/** Proves that scopes, deadlines, tokens and master keys of users can be changed from a shell. */
+/** Proves that scopes, expiry times, tokens and master keys of users can be changed from a shell. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 

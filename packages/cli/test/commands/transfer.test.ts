@@ -112,7 +112,7 @@ test('lines that people write are enough: key and value, text unless said otherw
   expect((await runCommand(['list', '-d', target, '--hex'])).stdout).toBe('61\t31\n62\tff\n');
 });
 
-test('a deadline goes along', async () => {
+test('an expiry time goes along', async () => {
   const dataDir = join(freshDirectory(), 'store');
   const engine = await SingleNodeEngine.open({ dataDir });
   const expiresAt = Date.now() + 3_600_000;

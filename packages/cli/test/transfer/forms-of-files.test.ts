@@ -26,7 +26,7 @@ async function importOf(content: Uint8Array | string, ...words: string[]): Promi
 const TWO = 'a\t1\nb\tzwei\n';
 const utf16 = (text: string): Buffer => Buffer.from(text, 'utf16le');
 const LINES = '{"key":"a","value":"1"}\n{"key":"b","value":"zwei"}\n';
-/** As Python's cbor2 writes a deadline, and an entry without one. */
+/** As Python's cbor2 writes an expiry time, and an entry without one. */
 const CBOR = `a3636b657961616576616c75656131696578706972657341741b000003bb2cc3d800a2636b657961626576616c7565647a776569`;
 const PAIRS = 'a2636b657961616576616c75656131a2636b657961626576616c7565647a776569';
 const ARRAY = '[{"key":"a","value":"1"},{"key":"b","value":"zwei"}]';
@@ -181,7 +181,7 @@ test('what has no meaning here is counted, and what would change an entry is und
   );
 });
 
-test('deadlines of other stores are kept', async () => {
+test('expiry times of other stores are kept', async () => {
   const dataDir = join(freshDirectory(), 'store');
   const files = [
     '{"key":"a","value":"1","expiration":4102444800}',
@@ -192,11 +192,11 @@ test('deadlines of other stores are kept', async () => {
   ];
   for (const file of files) await runCommand(['import', '-d', dataDir, '-q'], { stdin: [file] });
   const { stdout } = await runCommand(['export', '-d', dataDir]);
-  const deadlines = stdout
+  const expiryTimes = stdout
     .trimEnd()
     .split('\n')
     .map((line) => (JSON.parse(line) as { expiresAt: number }).expiresAt);
-  expect(deadlines).toEqual(files.map(() => 4_102_444_800_000));
+  expect(expiryTimes).toEqual(files.map(() => 4_102_444_800_000));
 });
 
 test('dates are read as spreadsheets, databases and people write them', async () => {

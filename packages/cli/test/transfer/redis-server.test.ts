@@ -1,4 +1,4 @@
-/** Proves that the texts of a running Redis are imported with their deadlines, and that other values are counted. */
+/** Proves that the texts of a running Redis are imported with their expiry times, and that other values are counted. */
 import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';

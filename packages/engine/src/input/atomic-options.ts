@@ -3,14 +3,17 @@ import type { Entry } from '@htkv/state';
 
 import { valueBytes, type BytesLike } from './key-bytes.ts';
 import { checkKnownOptions } from './known-options.ts';
-import { checkDeadline, checkDurability, deadlineAfter, type DurabilityOption } from './write-options.ts';
+import { checkExpiry, checkDurability, expiryAfter, type DurabilityOption } from './write-options.ts';
 
+/** The released name of {@link ExpiryOptions}. */
 export interface DeadlineOptions extends DurabilityOption {
   /** Milliseconds since the epoch from which on the entry is invisible. */
   readonly expiresAt?: number | undefined;
   /** Milliseconds until the entry is invisible; instead of `expiresAt`. */
   readonly ttl?: number | undefined;
 }
+
+export type ExpiryOptions = DeadlineOptions;
 
 /**
  * The new value of a present key, or a function that makes it from the old entry and may be called more than
@@ -19,12 +22,12 @@ export interface DeadlineOptions extends DurabilityOption {
 export type ValueChange = BytesLike | ((entry: Entry) => BytesLike);
 
 /** The expiry time that `options` give; undefined for none. Throws a `TypeError` or `RangeError`. */
-export function deadlineOf(options: DeadlineOptions, now: () => number): number | undefined {
+export function expiryOf(options: ExpiryOptions, now: () => number): number | undefined {
   checkKnownOptions(options, ['durability', 'expiresAt', 'ttl'], 'options');
   const { durability, expiresAt, ttl } = options;
   if (durability !== undefined) checkDurability(durability);
-  checkDeadline(options);
-  return ttl === undefined ? expiresAt : deadlineAfter(now(), ttl);
+  checkExpiry(options);
+  return ttl === undefined ? expiresAt : expiryAfter(now(), ttl);
 }
 
 /**

@@ -1,7 +1,7 @@
 /** Converts and checks iterables of keys or entries that callers pass. */
 import { ArgumentTypeError, type SetCommand } from '@htkv/state';
 
-import { deadlineOf, type DeadlineOptions } from './atomic-options.ts';
+import { expiryOf, type ExpiryOptions } from './atomic-options.ts';
 import { keyBytes, valueBytes, type BytesLike } from './key-bytes.ts';
 import { checkKnownOptions, kindOf } from './known-options.ts';
 
@@ -12,7 +12,7 @@ const CHUNK_BYTES = 64 * 1024;
 export type EntryInput = readonly [
   key: BytesLike,
   value: BytesLike,
-  deadline?: Pick<DeadlineOptions, 'expiresAt' | 'ttl'> | undefined,
+  expiry?: Pick<ExpiryOptions, 'expiresAt' | 'ttl'> | undefined,
 ];
 
 /** The keys as bytes. Throws a `TypeError` or `RangeError`. */
@@ -43,12 +43,12 @@ export function allSetCommands(
     }
     const key = entry[0];
     const value = entry[1];
-    const deadline = entry[2];
+    const expiry = entry[2];
     all.push({
       type: 'set',
       key: own(copies, key, keyBytes(key)),
       value: own(copies, value, valueBytes(value)),
-      expiresAt: deadline === undefined ? expiresAt : (ownDeadline(deadline, now) ?? expiresAt),
+      expiresAt: expiry === undefined ? expiresAt : (ownExpiry(expiry, now) ?? expiresAt),
     });
   }
   return all;
@@ -60,9 +60,9 @@ function isEntry(entry: unknown): entry is EntryInput {
   return entry.length === 2 || (entry.length === 3 && ['object', 'undefined'].includes(typeof entry[2]));
 }
 
-function ownDeadline(deadline: NonNullable<EntryInput[2]>, now: () => number): number | undefined {
-  checkKnownOptions(deadline, ['expiresAt', 'ttl'], 'the expiry time of an entry');
-  return deadlineOf(deadline, now);
+function ownExpiry(expiry: NonNullable<EntryInput[2]>, now: () => number): number | undefined {
+  checkKnownOptions(expiry, ['expiresAt', 'ttl'], 'the expiry time of an entry');
+  return expiryOf(expiry, now);
 }
 
 /** Throws a `TypeError`. */

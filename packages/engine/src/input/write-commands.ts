@@ -4,7 +4,7 @@
  */
 import type { BatchCommand, SingleCommand } from '@htkv/state';
 
-import { deadlineOf, type DeadlineOptions } from './atomic-options.ts';
+import { expiryOf, type ExpiryOptions } from './atomic-options.ts';
 import type { Clock } from '../clock.ts';
 import { keyBytes, valueBytes, type BytesLike } from './key-bytes.ts';
 import { allSetCommands, type EntryInput } from './many-input.ts';
@@ -13,7 +13,7 @@ import {
   checkBatchOptions,
   checkDeleteOptions,
   checkPutOptions,
-  deadlineAfter,
+  expiryAfter,
   type BatchOptions,
   type DeleteOptions,
   type PutOptions,
@@ -34,7 +34,7 @@ export function setCommand(
   if (options === NO_OPTIONS) return { type: 'set', key: keyInBytes, value: valueInBytes };
   checkPutOptions(options);
   const { ifVersion, ifAbsent, ifPresent, ttl } = options;
-  const expiresAt = ttl === undefined ? options.expiresAt : deadlineAfter(clock.now(), ttl);
+  const expiresAt = ttl === undefined ? options.expiresAt : expiryAfter(clock.now(), ttl);
   return { type: 'set', key: keyInBytes, value: valueInBytes, ifVersion, ifAbsent, ifPresent, expiresAt };
 }
 
@@ -57,9 +57,9 @@ export function batchCommand(commands: readonly SingleInput[], options: BatchOpt
 /** The batch that puts these entries. Throws a `TypeError` or `RangeError`. */
 export function putBatch(
   entries: Iterable<EntryInput>,
-  options: DeadlineOptions,
+  options: ExpiryOptions,
   clock: Pick<Clock, 'now'>,
 ): BatchCommand {
-  const expiresAt = options === NO_OPTIONS ? undefined : deadlineOf(options, () => clock.now());
+  const expiresAt = options === NO_OPTIONS ? undefined : expiryOf(options, () => clock.now());
   return { type: 'batch', commands: allSetCommands(entries, expiresAt, () => clock.now()) };
 }

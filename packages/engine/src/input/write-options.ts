@@ -48,10 +48,10 @@ const SUBMIT_OPTIONS = ['durability'];
 export function checkPutOptions(options: PutOptions): void {
   checkNames(options, PUT_OPTIONS);
   checkConditions(options);
-  checkDeadline(options);
+  checkExpiry(options);
 }
 
-export function checkDeadline({ expiresAt, ttl }: Pick<PutOptions, 'expiresAt' | 'ttl'>): void {
+export function checkExpiry({ expiresAt, ttl }: Pick<PutOptions, 'expiresAt' | 'ttl'>): void {
   if (expiresAt !== undefined) checkTimestamp(expiresAt, 'expiresAt');
   if (ttl === undefined) return;
   checkTimestamp(ttl, 'ttl');
@@ -89,7 +89,7 @@ export function checkDurability(durability: unknown): asserts durability is Dura
 }
 
 /** The time `ttl` milliseconds after `now`. Throws a `RangeError` if it is not a safe integer. */
-export function deadlineAfter(now: number, ttl: number): number {
+export function expiryAfter(now: number, ttl: number): number {
   const expiresAt = now + ttl;
   if (Number.isSafeInteger(expiresAt)) return expiresAt;
   throw new ArgumentRangeError(`expected ttl to end at a safe integer, got ${ttl}`);

@@ -4,7 +4,7 @@
  */
 import { changesState, type ApplyOutcome, type Entry, type SingleCommand } from '@htkv/state';
 
-import { changeOf, deadlineOf, type DeadlineOptions, type ValueChange } from '../input/atomic-options.ts';
+import { changeOf, expiryOf, type ExpiryOptions, type ValueChange } from '../input/atomic-options.ts';
 import { consumeStep, incrementStep, updateStep, type AtomicStep } from '../atomic/atomic-step.ts';
 import { countRemoved } from '../atomic/clear-steps.ts';
 import { checkIncrement } from '../atomic/counter.ts';
@@ -109,7 +109,7 @@ export abstract class BaseStore implements KvStore {
 
   async putMany(
     entries: Iterable<EntryInput>,
-    options: DeadlineOptions = {},
+    options: ExpiryOptions = {},
   ): Promise<readonly ApplyOutcome[]> {
     const { commands } = putBatch(entries, options, { now: () => this.now() });
     return (await this.commit(commands, durabilityOf(options))).outcomes;
@@ -144,8 +144,8 @@ export abstract class BaseStore implements KvStore {
     return this.#run(key, incrementStep(by), options);
   }
 
-  async update(key: BytesLike, change: ValueChange, options: DeadlineOptions = {}): Promise<Uint8Array> {
-    const expiresAt = deadlineOf(options, () => this.now());
+  async update(key: BytesLike, change: ValueChange, options: ExpiryOptions = {}): Promise<Uint8Array> {
+    const expiresAt = expiryOf(options, () => this.now());
     return this.#run(key, updateStep(changeOf(change), expiresAt), durabilityOf(options));
   }
 

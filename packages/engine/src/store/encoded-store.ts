@@ -1,7 +1,7 @@
 /** A store with the keys and values of the program instead of bytes. */
 import { ArgumentTypeError, type ApplyOutcome, type Entry } from '@htkv/state';
 
-import type { DeadlineOptions } from '../input/atomic-options.ts';
+import type { ExpiryOptions } from '../input/atomic-options.ts';
 import { checkKnownOptions, kindOf } from '../input/known-options.ts';
 import { checkIterable, type EntryInput } from '../input/many-input.ts';
 import type { DeleteOptions, DurabilityOption, PutOptions } from '../input/write-options.ts';
@@ -45,7 +45,7 @@ export interface EncodedRange<Key> extends Pick<RangeOptions, 'reverse' | 'limit
 }
 
 /** An entry to put, which may have an expiry time of its own. */
-type EncodedInput<Key, Value> = readonly [key: Key, value: Value, deadline?: EntryInput[2]];
+type EncodedInput<Key, Value> = readonly [key: Key, value: Value, expiry?: EntryInput[2]];
 
 /** An entry with its value as the program has it. */
 export interface EncodedEntry<Value> extends Omit<Entry, 'value'> {
@@ -138,7 +138,7 @@ export class EncodedStore<Store extends KvStore | SyncStore, Key, KeyRead, Value
 
   async putMany(
     entries: Iterable<EncodedInput<Key, Value>>,
-    options?: DeadlineOptions,
+    options?: ExpiryOptions,
   ): Promise<readonly ApplyOutcome[]> {
     const encode = (entry: EncodedInput<Key, Value>): EntryInput => {
       if (!Array.isArray(entry) || entry.length < 2) {
@@ -156,7 +156,7 @@ export class EncodedStore<Store extends KvStore | SyncStore, Key, KeyRead, Value
   }
 
   /** Replaces the value of a present key by what `change` makes of it, atomically; `change` may be called more than once. */
-  async update(key: Key, change: (value: ValueRead) => Value, options?: DeadlineOptions): Promise<ValueRead> {
+  async update(key: Key, change: (value: ValueRead) => Value, options?: ExpiryOptions): Promise<ValueRead> {
     checkFunction(change, 'the change');
     const update = ({ value }: Entry) => this.#value.encode(change(this.#value.decode(value)));
     return this.#value.decode(await this.#store.update(this.#key.encode(key), update, options));

@@ -1,4 +1,4 @@
-export type { DeadlineOptions, ValueChange } from '../input/atomic-options.ts';
+export type { DeadlineOptions, ExpiryOptions, ValueChange } from '../input/atomic-options.ts';
 export { encoded } from './encoded-store.ts';
 export type { EncodedEntry, EncodedRange, EncodedStore, EncodedTransaction } from './encoded-store.ts';
 export { encodings, json } from '../encoding/encoding.ts';

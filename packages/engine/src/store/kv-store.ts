@@ -8,7 +8,7 @@
  */
 import type { ApplyOutcome, Entry } from '@htkv/state';
 
-import type { DeadlineOptions, ValueChange } from '../input/atomic-options.ts';
+import type { ExpiryOptions, ValueChange } from '../input/atomic-options.ts';
 import type { BytesLike } from '../input/key-bytes.ts';
 import type { EntryInput } from '../input/many-input.ts';
 import type { RangeOptions } from '../range/range.ts';
@@ -66,13 +66,13 @@ export interface KvStore extends AsyncDisposable {
   /** The following calls are those of `KvEngine`, which documents them. */
   put(key: BytesLike, value: BytesLike, options?: PutOptions): Promise<ApplyOutcome>;
   delete(key: BytesLike, options?: DeleteOptions): Promise<ApplyOutcome>;
-  putMany(entries: Iterable<EntryInput>, options?: DeadlineOptions): Promise<readonly ApplyOutcome[]>;
+  putMany(entries: Iterable<EntryInput>, options?: ExpiryOptions): Promise<readonly ApplyOutcome[]>;
   submit(command: SingleInput, options?: DurabilityOption): Promise<ApplyOutcome>;
   submit(command: BatchInput, options?: DurabilityOption): Promise<readonly ApplyOutcome[]>;
   submit(command: CommandInput, options?: DurabilityOption): Promise<ApplyOutcome | readonly ApplyOutcome[]>;
   submitBatch(commands: readonly SingleInput[], options?: BatchOptions): Promise<readonly ApplyOutcome[]>;
   increment(key: BytesLike, by?: number, options?: DurabilityOption): Promise<number>;
-  update(key: BytesLike, change: ValueChange, options?: DeadlineOptions): Promise<Uint8Array>;
+  update(key: BytesLike, change: ValueChange, options?: ExpiryOptions): Promise<Uint8Array>;
   consume(key: BytesLike, options?: DurabilityOption): Promise<Entry | undefined>;
   clear(range?: RangeOptions, options?: DurabilityOption): Promise<number>;
   transaction<Result>(

@@ -4,7 +4,7 @@
  */
 import type { ApplyOutcome, Entry } from '@htkv/state';
 
-import type { DeadlineOptions, ValueChange } from '../input/atomic-options.ts';
+import type { ExpiryOptions, ValueChange } from '../input/atomic-options.ts';
 import { unsupported } from '../failure.ts';
 import type { BatchInput, CommandInput, SingleInput } from '../input/command-input.ts';
 import type { BytesLike } from '../input/key-bytes.ts';
@@ -109,7 +109,7 @@ export class PartOfStore implements KvStore {
     return this.#store.delete(this.#keys.add(key), options);
   }
 
-  async putMany(entries: Iterable<EntryInput>, options?: DeadlineOptions): Promise<readonly ApplyOutcome[]> {
+  async putMany(entries: Iterable<EntryInput>, options?: ExpiryOptions): Promise<readonly ApplyOutcome[]> {
     return this.#store.putMany(this.#added(entries), options);
   }
 
@@ -145,7 +145,7 @@ export class PartOfStore implements KvStore {
     return this.#store.increment(this.#keys.add(key), by, options);
   }
 
-  async update(key: BytesLike, change: ValueChange, options?: DeadlineOptions): Promise<Uint8Array> {
+  async update(key: BytesLike, change: ValueChange, options?: ExpiryOptions): Promise<Uint8Array> {
     return this.#store.update(this.#keys.add(key), change, options);
   }
 

@@ -1,7 +1,7 @@
 /** What all transactions do with writes: they keep them until the function has returned, and show them to its reads. */
 import { copyBytes } from '@htkv/state';
 
-import { deadlineOf } from '../input/atomic-options.ts';
+import { expiryOf } from '../input/atomic-options.ts';
 import { transactionEnded } from '../failure.ts';
 import { commandFrom, type SingleInput } from '../input/command-input.ts';
 import { keyBytes, valueBytes, type BytesLike } from '../input/key-bytes.ts';
@@ -33,8 +33,8 @@ export abstract class WritingTransaction {
   put(key: BytesLike, value: BytesLike, options: TransactionPutOptions = NO_OPTIONS): void {
     this.requireOpen();
     checkKnownOptions(options, ['expiresAt', 'ttl', 'system'], 'options');
-    const { system, ...deadline } = options;
-    const expiresAt = deadlineOf(deadline, () => this.timestamp);
+    const { system, ...expiry } = options;
+    const expiresAt = expiryOf(expiry, () => this.timestamp);
     const kept = copyBytes(valueBytes(value));
     if (system === undefined) this.#write(keyBytes(key), kept, expiresAt);
     else this.#writeSystem({ type: 'set', key: copyBytes(keyBytes(key)), value: kept, expiresAt, system });

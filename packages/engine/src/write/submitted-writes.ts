@@ -6,7 +6,7 @@
 import type { CommandSubmitter } from '@htkv/replication';
 import { changesState, type BatchCommand, type Entry } from '@htkv/state';
 
-import { changeOf, deadlineOf, type DeadlineOptions, type ValueChange } from '../input/atomic-options.ts';
+import { changeOf, expiryOf, type ExpiryOptions, type ValueChange } from '../input/atomic-options.ts';
 import { consumeStep, incrementStep, updateStep, type AtomicStep } from '../atomic/atomic-step.ts';
 import { clearSteps, countRemoved } from '../atomic/clear-steps.ts';
 import { checkIncrement } from '../atomic/counter.ts';
@@ -66,9 +66,9 @@ export class SubmittedWrites {
   async update(
     key: BytesLike,
     change: ValueChange,
-    options: DeadlineOptions = NO_OPTIONS,
+    options: ExpiryOptions = NO_OPTIONS,
   ): Promise<Uint8Array> {
-    const expiresAt = deadlineOf(options, this.#now);
+    const expiresAt = expiryOf(options, this.#now);
     const { durability } = options;
     return this.#run(key, updateStep(changeOf(change), expiresAt), { durability });
   }

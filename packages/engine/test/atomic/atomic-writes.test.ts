@@ -152,7 +152,7 @@ test('what is no counter stays as it is', () => {
   expect(resultOfSync(() => engine.incrementSync('k', -1))).toBe('ENGINE_COUNTER_RANGE');
 });
 
-test('deadlines stay where nothing else is said, and an expired key is absent', () => {
+test('expiry times stay where nothing else is said, and an expired key is absent', () => {
   engine.putSync('n', '1', { ttl: 100 });
   engine.incrementSync('n');
   engine.updateSync('n', '7');
@@ -191,7 +191,7 @@ test('what a change throws is thrown, and nothing was written', () => {
   expect(engine.putSync('k', 'w')).toBe('applied');
 });
 
-test('putMany is one atomic unit with one deadline', async () => {
+test('putMany is one atomic unit with one expiry time', async () => {
   expect(
     await engine.putMany(
       [

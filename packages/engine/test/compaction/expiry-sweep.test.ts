@@ -72,7 +72,7 @@ test('what was swept is gone with the next passes, entry and deletion', async ()
   expect(engine.stats().logBytes).toBeLessThan(logBytes / 10);
 });
 
-test('entries that are not due stay: with a later deadline, without one, renewed, or within the grace', () => {
+test('entries that are not due stay: with a later expiry time, without one, renewed, or within the grace', () => {
   const machine = new SimulatedMachine();
   const engine = machine.open({ ...CONFIG, tombstoneGraceMs: MINUTE });
   engine.putSync('renewed', 'r', { ttl: 500 });

@@ -1,5 +1,5 @@
 /**
- * Proves that an entry is invisible to every read from its deadline on and not before, that no write takes it for
+ * Proves that an entry is invisible to every read from its expiry time on and not before, that no write takes it for
  * present then, and that setting the clock back never brings it back, not even over a restart. The clock moves by
  * hand.
  */
@@ -35,7 +35,7 @@ function isVisible(): boolean {
   return seen[0]!;
 }
 
-test('an entry is visible until the millisecond before its deadline, and never again', () => {
+test('an entry is visible until the millisecond before its expiry time, and never again', () => {
   expect(isVisible()).toBe(true);
   machine.advance(499);
   expect(isVisible()).toBe(true);
@@ -52,7 +52,7 @@ test('ttl counts from now, expiresAt is a moment', () => {
   expect('expiresAt' in engine.getEntry('stays')!).toBe(false);
 });
 
-test('a put without a deadline takes it away; one with a past deadline hides the key at once', () => {
+test('a put without an expiry time takes it away; one with a past expiry time hides the key at once', () => {
   engine.putSync('goes', 'g');
   machine.advance(10_000);
   expect(isVisible()).toBe(true);
@@ -86,7 +86,7 @@ describe.for([
   ['counted by size', (): unknown => engine.size],
   ['met by a range', (): unknown => engine.keys().toArray()],
   ['met by a condition', (): unknown => engine.putSync('goes', 'x', { ifPresent: true })],
-] as const)('a deadline that was %s', ([, see]) => {
+] as const)('an expiry time that was %s', ([, see]) => {
   test('stays passed when the clock is set back', () => {
     machine.advance(600);
     see();
@@ -107,7 +107,7 @@ describe.for([
   });
 });
 
-test('a write after the deadline keeps it passed over a restart, whatever it was about', () => {
+test('a write after the expiry time keeps it passed over a restart, whatever it was about', () => {
   machine.advance(600);
   engine.putSync('stays', 'other');
   engine.closeSync();
@@ -128,7 +128,7 @@ test('a session that only reads and sees nothing expire writes nothing', () => {
   expect(writes).toBe(0);
 });
 
-test('deadlines are kept over a restart and a power loss', () => {
+test('expiry times are kept over a restart and a power loss', () => {
   engine.putSync('z', 'z', { durability: 'disk' });
   machine = machine.afterPowerLoss();
   engine = machine.open();
@@ -138,7 +138,7 @@ test('deadlines are kept over a restart and a power loss', () => {
   expect(isVisible()).toBe(false);
 });
 
-test('the state that a snapshot holds knows the deadline and the entry behind it', () => {
+test('the state that a snapshot holds knows the expiry time and the entry behind it', () => {
   machine.advance(500);
   const snapshot = engine.snapshotState();
   const key = new TextEncoder().encode('goes');

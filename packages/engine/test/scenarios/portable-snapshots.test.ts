@@ -18,7 +18,7 @@ const NOW = 1_700_000_000_000;
 const digest = (engine: SingleNodeEngine): string =>
   digestState(engine.snapshotState(), { tombstones: true });
 
-/** Entries, deadlines that have come and that have not, tombstones, a value of many blocks, and history. */
+/** Entries, expiry times that have come and that have not, tombstones, a value of many blocks, and history. */
 function filledMachine(): { machine: SimulatedMachine; engine: SingleNodeEngine } {
   const machine = new SimulatedMachine({ now: NOW });
   const engine = machine.open({ maxSegmentSize: 8_192 });

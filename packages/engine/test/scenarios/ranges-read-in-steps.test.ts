@@ -42,7 +42,7 @@ describe.for([false, true])('reverse: %s', (reverse) => {
   });
 });
 
-test('an entry whose deadline comes after its step was read is not given out', () => {
+test('an entry whose expiry time comes after its step was read is not given out', () => {
   const machine = new SimulatedMachine();
   const engine = machine.open();
   for (const key of ['a', 'b', 'c']) engine.putSync(key, key, { expiresAt: machine.now + 1000 });

@@ -59,7 +59,7 @@ test('a value outside is no value for reads, and its key is there as before', as
   expect(engine.heldEntries().toArray()).toHaveLength(3);
 });
 
-test('the value comes back with the version, time and deadline of its entry', () => {
+test('the value comes back with the version, time and expiry time of its entry', () => {
   const expiresAt = machine.now + 1000;
   engine.putSync('a', 'one', { expiresAt });
   const before = engine.getEntry('a');
@@ -201,7 +201,7 @@ test('a value with a file of its own frees it when it goes, and gets another whe
 
 test.for([
   ['without a version', { ifVersion: undefined }],
-  ['with a deadline', { expiresAt: 5 }],
+  ['with an expiry time', { expiresAt: 5 }],
   ['to nowhere', { move: 'away' }],
   ['with another version', { version: 7 }],
   ['with a place that is too long', { value: 'x'.repeat(2000) }],

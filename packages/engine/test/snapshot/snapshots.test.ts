@@ -80,7 +80,7 @@ test('a snapshot of an empty store stays empty', () => {
   expect([view.sequence, view.version]).toEqual([0, 0]);
 });
 
-test('deadlines are judged by the time at which it was taken', () => {
+test('expiry times are judged by the time at which it was taken', () => {
   engine.putSync('soon', 's', { ttl: 100 });
   using early = engine.snapshot();
   machine.advance(100);
@@ -92,7 +92,7 @@ test('deadlines are judged by the time at which it was taken', () => {
   expect(engine.has('soon')).toBe(false);
 });
 
-test('a deadline that has come in a snapshot has come for good, even if the clock is set back over a restart', () => {
+test('an expiry time that has come in a snapshot has come for good, even if the clock is set back over a restart', () => {
   engine.putSync('soon', 's', { ttl: 100 });
   machine.advance(100);
   expect(engine.readWith((view) => view.has('soon'))).toBe(false);

@@ -71,9 +71,9 @@ class OwnKeys {
     const index = this.#pick();
     const counter = this.#begin(index);
     const isDurable = this.#random.chance(0.01);
-    const deadline = this.#deadline();
+    const expiry = this.#expiry();
     // Without options, as most writes are: those go the short way.
-    const options = isDurable ? ({ durability: 'disk', ...deadline } as const) : deadline;
+    const options = isDurable ? ({ durability: 'disk', ...expiry } as const) : expiry;
     if (isDelete(counter)) this.#engine.deleteSync(ownKey(index), isDurable ? { durability: 'disk' } : {});
     else this.#engine.putSync(ownKey(index), ownValue(index, counter), options);
     Atomics.store(this.#ledger.visible, index, counter);
@@ -102,7 +102,7 @@ class OwnKeys {
       const counter = this.#begin(index);
       const done = isDelete(counter)
         ? this.#engine.delete(ownKey(index))
-        : this.#engine.put(ownKey(index), ownValue(index, counter), this.#deadline());
+        : this.#engine.put(ownKey(index), ownValue(index, counter), this.#expiry());
       // The write has been made by now; only its way to the disk is waited for.
       Atomics.store(this.#ledger.visible, index, counter);
       return { pair: [index, counter] as const, done };
@@ -126,7 +126,7 @@ class OwnKeys {
     return Atomics.add(this.#ledger.attempted, index, 1) + 1;
   }
 
-  #deadline(): { readonly ttl: number } | undefined {
+  #expiry(): { readonly ttl: number } | undefined {
     return this.#random.chance(0.1) ? { ttl: DAY_MS } : undefined;
   }
 

@@ -1,5 +1,5 @@
 /**
- * Proves that every thread reads the same store: ranges, counts, values of every size, deadlines and what was read back
+ * Proves that every thread reads the same store: ranges, counts, values of every size, expiry times and what was read back
  * from the disk, whichever thread wrote it, and while others write.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -126,21 +126,21 @@ test('what has left memory is read back by each thread', async () => {
   expect(shared.engine.stats().residentBytes).toBeLessThanOrEqual(1024 * 1024);
 });
 
-test('a deadline that one thread sets has come for all', async () => {
+test('an expiry time that one thread sets has come for all', async () => {
   const [one, two] = shared.threads;
   const sizeBefore = shared.engine.size;
-  const deadline = Date.now() + 60;
+  const expiry = Date.now() + 60;
   await one!.run((engine, expiresAt) => {
     for (let key = 0; key < 20; key += 1) engine.putSync(`brief ${key}`, '', { expiresAt });
     engine.putSync('brief 0', 'kept after all');
-  }, deadline);
+  }, expiry);
   const seen = await two!.run((engine, expiresAt) => {
     const before = { now: Date.now(), size: engine.size, keys: engine.getPrefix('brief ').length };
     const cell = new Int32Array(new SharedArrayBuffer(4));
     while (Date.now() < expiresAt) Atomics.wait(cell, 0, 0, 5);
     return { before, size: engine.size, keys: engine.getPrefix('brief ').length, has: engine.has('brief 7') };
-  }, deadline);
-  if (seen.before.now < deadline - 30) expect(seen.before.size).toBe(sizeBefore + 20);
+  }, expiry);
+  if (seen.before.now < expiry - 30) expect(seen.before.size).toBe(sizeBefore + 20);
   expect([seen.size, seen.keys, seen.has]).toEqual([sizeBefore + 1, 1, false]);
   expect([shared.engine.size, shared.engine.has('brief 7'), shared.engine.has('brief 0')]).toEqual([
     sizeBefore + 1,

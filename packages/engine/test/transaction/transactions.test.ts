@@ -259,7 +259,7 @@ describe.for(runners)('$name', ({ make }) => {
   });
 });
 
-test('deadlines count from the moment of the transaction, and one that comes before its end is a change', () => {
+test('expiry times count from the moment of the transaction, and one that comes before its end is a change', () => {
   engine.putSync('soon', 's', { ttl: 10 });
   const seen: boolean[] = [];
   engine.transactionSync((tx) => {

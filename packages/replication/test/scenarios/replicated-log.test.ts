@@ -86,7 +86,7 @@ class ReplicatedLog implements ReplicationHandle {
   }
 }
 
-/** A little history with everything in it: conditions, chosen versions, deadlines, deletes, both kinds of batch. */
+/** A little history with everything in it: conditions, chosen versions, expiry times, deletes, both kinds of batch. */
 async function live(submitter: CommandSubmitter): Promise<Outcomes[]> {
   const set = (key: string, value: string, extras: object = {}): SingleCommand => ({
     type: 'set',

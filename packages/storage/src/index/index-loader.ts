@@ -10,7 +10,7 @@ import { CAPACITY_LOG2_MIN, IndexWord, tableAt, wordsOfTable, type IndexMemory }
 import { indexFull } from './table-space.ts';
 
 /** What is known of a cell's record, as bits; `isSystem` for a set of a system key. */
-export const Mark = { isDelete: 1, hasDeadline: 2, isUnknown: 4, isSystem: 8 } as const;
+export const Mark = { isDelete: 1, hasExpiry: 2, isUnknown: 4, isSystem: 8 } as const;
 
 export class IndexLoader {
   /** The table; a cell is two words, hash and address. */

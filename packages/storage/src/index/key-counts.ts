@@ -5,10 +5,10 @@
  * log for them again.
  */
 import type { ControlBlock } from '../threads/control-block.ts';
-import { DEADLINE_CHANGES } from '../threads/shared-memory.ts';
+import { EXPIRY_CHANGES } from '../threads/shared-memory.ts';
 import { Field } from '../threads/store-fields.ts';
-import type { DeadlineChanges } from './deadline-changes.ts';
-import { Deadlines, keptDeadline } from './deadlines.ts';
+import type { ExpiryChanges } from './expiry-changes.ts';
+import { ExpiryTimes, keptExpiry } from './expiry-times.ts';
 
 /** What the counts need of a record. */
 export interface CountedRecord {
@@ -62,26 +62,26 @@ const CHANGES_AT_ONCE = 1024;
 /** Instead of a change number: the expiry times are not known. */
 const NEVER = Number.NEGATIVE_INFINITY;
 
-/** A running scan for expiry times; see `deadline-search.ts`. */
+/** A running scan for expiry times; see `expiry-search.ts`. */
 export interface Search {
-  readonly found: Deadlines;
+  readonly found: ExpiryTimes;
   step(): boolean;
 }
 
 export class KeyCounts {
   readonly #control: ControlBlock;
-  readonly #changes: DeadlineChanges;
+  readonly #changes: ExpiryChanges;
   readonly #newSearch: () => Search;
-  /** The scan that runs while not all expiry times are known; `#deadlines` is its result so far. */
+  /** The scan that runs while not all expiry times are known; `#expiryTimes` is its result so far. */
   #search: Search | undefined;
   /** Expiry times of the newest records. */
-  #deadlines = new Deadlines();
+  #expiryTimes = new ExpiryTimes();
   /**
-   * Number of the last change that `#deadlines` includes. A new store has no changes, so 0 is right for it.
+   * Number of the last change that `#expiryTimes` includes. A new store has no changes, so 0 is right for it.
    */
   #changesSeen = 0;
 
-  constructor(control: ControlBlock, changes: DeadlineChanges, newSearch: () => Search) {
+  constructor(control: ControlBlock, changes: ExpiryChanges, newSearch: () => Search) {
     this.#newSearch = newSearch;
     this.#control = control;
     this.#changes = changes;
@@ -108,15 +108,15 @@ export class KeyCounts {
     const system = (record?.system === true ? 1 : 0) - (replaced?.system === true ? 1 : 0);
     if (system !== 0) control.stage(Field.systemKeys, control.get(Field.systemKeys) + system);
     if (record?.expiresAt !== undefined || replaced?.expiresAt !== undefined) {
-      this.stageDeadline(address, record?.expiresAt, previous, replaced?.expiresAt, record?.system);
+      this.stageExpiry(address, record?.expiresAt, previous, replaced?.expiresAt, record?.system);
     }
   }
 
   /** Addresses of the newest records that have expired by `time`. Costs as much as {@link live}. */
   *expiredBefore(time: number): Generator<number, void, undefined> {
     if (this.#control.get(Field.keysWithDeadline) === 0) return;
-    while (this.learnDeadlines());
-    yield* this.#deadlines.until(time);
+    while (this.learnExpiryTimes());
+    yield* this.#expiryTimes.until(time);
   }
 
   /**
@@ -127,8 +127,8 @@ export class KeyCounts {
     const control = this.#control;
     const count = keysSet(control, system);
     if (control.get(Field.keysWithDeadline) === 0) return count;
-    while (this.learnDeadlines());
-    return count - this.#deadlines.countUntil(now, system);
+    while (this.learnExpiryTimes());
+    return count - this.#expiryTimes.countUntil(now, system);
   }
 
   /**
@@ -137,26 +137,26 @@ export class KeyCounts {
    */
   liveIn(fields: Float64Array, now: number): number {
     const count = fields[Field.keys]! - fields[Field.deletedKeys]! - fields[Field.systemKeys]!;
-    const isKnown = fields[Field.keysWithDeadline] !== 0 && this.#catchUp(fields[Field.deadlineChanges]!);
-    return isKnown ? count - this.#deadlines.countUntil(now) : count;
+    const isKnown = fields[Field.keysWithDeadline] !== 0 && this.#catchUp(fields[Field.expiryChanges]!);
+    return isKnown ? count - this.#expiryTimes.countUntil(now) : count;
   }
 
   /**
-   * Begins with the counts of recovery. `deadlines` are the expiry times of the newest records; undefined if
+   * Begins with the counts of recovery. `expiryTimes` are the expiry times of the newest records; undefined if
    * they are not known, and have to be read from the log.
    */
-  restore(counts: RecoveredCounts, deadlines: Deadlines | undefined): void {
+  restore(counts: RecoveredCounts, expiryTimes: ExpiryTimes | undefined): void {
     const control = this.#control;
     control.stage(Field.keys, counts.keys);
     control.stage(Field.keyChanges, counts.keys);
     control.stage(Field.deletedKeys, counts.deletedKeys);
     control.stage(Field.keysWithDeadline, counts.keysWithDeadline);
     control.stage(Field.systemKeys, counts.systemKeys);
-    control.stage(Field.deadlineChanges, 1);
+    control.stage(Field.expiryChanges, 1);
     this.#changes.noteAnything(1);
     control.publish();
-    if (deadlines === undefined) return;
-    this.#deadlines = deadlines;
+    if (expiryTimes === undefined) return;
+    this.#expiryTimes = expiryTimes;
     this.#changesSeen = 1;
   }
 
@@ -164,12 +164,12 @@ export class KeyCounts {
    * Scans one more log page for expiry times, if not all are known; returns false when done. The caller holds
    * the writer lock. Called in the background, so that the first count does not have to scan the whole log.
    */
-  learnDeadlines(): boolean {
-    const changes = this.#control.get(Field.deadlineChanges);
+  learnExpiryTimes(): boolean {
+    const changes = this.#control.get(Field.expiryChanges);
     if (this.#control.get(Field.keysWithDeadline) === 0) return false;
     if (!this.#takeOver(changes)) {
       this.#search = this.#newSearch();
-      this.#deadlines = this.#search.found;
+      this.#expiryTimes = this.#search.found;
       this.#changesSeen = changes;
     }
     if (this.#search?.step() === true) return true;
@@ -181,7 +181,7 @@ export class KeyCounts {
    * Called whenever the writer lock was taken: applies changes before too many have come for the shared list.
    */
   follow(): void {
-    const changes = this.#control.get(Field.deadlineChanges);
+    const changes = this.#control.get(Field.expiryChanges);
     if (changes - this.#changesSeen >= CHANGES_AT_ONCE) this.#takeOver(changes);
   }
 
@@ -189,21 +189,21 @@ export class KeyCounts {
   recount(records: Iterable<CountedRecord>): void {
     let keys = 0;
     let deleted = 0;
-    let deadlines = 0;
+    let expiryTimes = 0;
     let systemKeys = 0;
     for (const { isDelete, expiresAt, system } of records) {
       keys += 1;
       if (system === true) systemKeys += 1;
       if (isDelete) deleted += 1;
-      if (expiresAt !== undefined) deadlines += 1;
+      if (expiresAt !== undefined) expiryTimes += 1;
     }
     const control = this.#control;
     control.stage(Field.keys, keys);
     control.stage(Field.deletedKeys, deleted);
-    control.stage(Field.keysWithDeadline, deadlines);
+    control.stage(Field.keysWithDeadline, expiryTimes);
     control.stage(Field.systemKeys, systemKeys);
-    const changes = control.get(Field.deadlineChanges) + 1;
-    control.stage(Field.deadlineChanges, changes);
+    const changes = control.get(Field.expiryChanges) + 1;
+    control.stage(Field.expiryChanges, changes);
     this.#changes.noteAnything(changes);
     control.publish();
   }
@@ -213,7 +213,7 @@ export class KeyCounts {
     const seen = this.#changesSeen;
     if (seen >= changes) return true;
     if (!this.#takeOver(changes)) return false;
-    if (this.#control.peek(Field.deadlineChanges) - seen < DEADLINE_CHANGES) return true;
+    if (this.#control.peek(Field.expiryChanges) - seen < EXPIRY_CHANGES) return true;
     this.#changesSeen = NEVER;
     this.#search = undefined;
     return false;
@@ -221,14 +221,14 @@ export class KeyCounts {
 
   /** Applies the latest changes; false if some are no longer known, and the log has to be scanned again. */
   #takeOver(changes: number): boolean {
-    const isKnown = this.#changes.apply(this.#deadlines, this.#changesSeen, changes);
+    const isKnown = this.#changes.apply(this.#expiryTimes, this.#changesSeen, changes);
     this.#changesSeen = isKnown ? changes : NEVER;
     if (!isKnown) this.#search = undefined;
     return isKnown;
   }
 
   /** As {@link stage}, for the expiry times only. */
-  stageDeadline(
+  stageExpiry(
     address: number,
     expiresAt: number | undefined,
     previous: number,
@@ -236,11 +236,11 @@ export class KeyCounts {
     system: true | undefined,
   ): void {
     const control = this.#control;
-    const changes = control.get(Field.deadlineChanges) + 1;
+    const changes = control.get(Field.expiryChanges) + 1;
     const added = (expiresAt === undefined ? 0 : 1) - (replaced === undefined ? 0 : 1);
-    control.stage(Field.deadlineChanges, changes);
+    control.stage(Field.expiryChanges, changes);
     control.stage(Field.keysWithDeadline, control.get(Field.keysWithDeadline) + added);
-    const kept = expiresAt === undefined ? undefined : keptDeadline(expiresAt, system);
+    const kept = expiresAt === undefined ? undefined : keptExpiry(expiresAt, system);
     this.#changes.note(changes, address, kept, previous);
   }
 }

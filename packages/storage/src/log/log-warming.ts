@@ -17,7 +17,7 @@ import type { PageRing } from '../segment/page-ring.ts';
 interface WarmingParts {
   readonly ring: PageRing;
   readonly segments: SegmentTable;
-  readonly index: { readonly counts: { learnDeadlines(): boolean } };
+  readonly index: { readonly counts: { learnExpiryTimes(): boolean } };
 }
 
 /**
@@ -48,7 +48,7 @@ export class LogWarming {
     this.#left ??= this.#withLock(() => this.#plan()).reverse();
     for (let done = 0; done < bytes; done += this.#page.length) {
       const page = this.#left.pop();
-      if (page === undefined) return this.#withLock(() => this.#parts.index.counts.learnDeadlines());
+      if (page === undefined) return this.#withLock(() => this.#parts.index.counts.learnExpiryTimes());
       const image = this.#read(page);
       if (image !== undefined && !this.#withLock(() => this.#enter(page, image))) this.#left = [];
     }

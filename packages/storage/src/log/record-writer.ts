@@ -77,7 +77,7 @@ export type WriteValue = (value: Uint8Array, keyHash: number, sequence: number) 
 
 export class RecordWriter {
   readonly #control: ControlBlock;
-  readonly #parts: Pick<StoreParts, 'reader' | 'poison' | 'publication'>;
+  readonly #parts: Pick<StoreParts, 'reader' | 'poison' | 'seqlock'>;
   readonly #ring: PageRing;
   readonly #index: KeyIndex;
   readonly #writeValue: WriteValue;
@@ -169,7 +169,7 @@ export class RecordWriter {
     const control = this.#control;
     const { isReady } = this;
     this.#versionBefore = control.get(HIGHEST_VERSION);
-    beginBatch(control, this.#parts.publication);
+    beginBatch(control, this.#parts.seqlock);
     // Only the fields of the batch have changed, so the last check still holds.
     if (isReady) this.#readyAt = control.restVersion;
     this.#isBatch = true;
@@ -337,7 +337,7 @@ export class RecordWriter {
     if (this.#last >= 0) this.#ring.words[this.#last]! &= ~CONTINUED;
     this.#isBatch = false;
     const { isReady } = this;
-    endBatch(control, this.#parts.publication);
+    endBatch(control, this.#parts.seqlock);
     if (isReady) this.#readyAt = control.restVersion;
     this.#countValues();
   }

@@ -7,8 +7,8 @@ import { Field } from '../threads/store-fields.ts';
 import { LogSignal } from '../feed/log-signal.ts';
 import type { FileSystem } from '../fs/file-system.ts';
 import { coldKeysOf } from '../index/cold-keys.ts';
-import { DeadlineChanges } from '../index/deadline-changes.ts';
-import { DeadlineSearch } from '../index/deadline-search.ts';
+import { ExpiryChanges } from '../index/expiry-changes.ts';
+import { ExpirySearch } from '../index/expiry-search.ts';
 import { DirectLookup } from '../index/direct-lookup.ts';
 import { HashIndex } from '../index/hash-index.ts';
 import { KeyCounts } from '../index/key-counts.ts';
@@ -27,7 +27,7 @@ import { wholeArray } from '../threads/shared-arrays.ts';
 import { EntryCollector } from '../read/entry-collector.ts';
 import { SegmentTable } from '../segment/segment-table.ts';
 import { Poison } from '../threads/poison.ts';
-import { Publication } from '../threads/publication.ts';
+import { BatchSeqlock } from '../threads/batch-seqlock.ts';
 import { SharedClock } from '../threads/shared-clock.ts';
 import { SnapshotPins } from '../threads/snapshot-pins.ts';
 import { ThreadSlots } from '../threads/thread-slots.ts';
@@ -86,9 +86,9 @@ export function assembleParts(
     growth?.orderedBytesMax,
   );
   const direct = new DirectLookup(cells, ring, lookup);
-  const changes = new DeadlineChanges(control.deadlineChanges);
+  const changes = new ExpiryChanges(control.deadlineChanges);
   const searched = { ring, segments, control: control.block, table };
-  const counts = new KeyCounts(control.block, changes, () => new DeadlineSearch(searched));
+  const counts = new KeyCounts(control.block, changes, () => new ExpirySearch(searched));
   const index = new KeyIndex(reader, lookup, table, ordered, control, direct, counts, cold);
   const clock = new SharedClock(control);
   return {
@@ -99,7 +99,7 @@ export function assembleParts(
     control,
     slots: new ThreadSlots(control.threadSlots),
     pins: new SnapshotPins(control),
-    publication: new Publication(control),
+    seqlock: new BatchSeqlock(control),
     poison: new Poison(control),
     clock,
     cell: new CommitJobCell(control),

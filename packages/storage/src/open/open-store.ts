@@ -19,7 +19,7 @@ import { pageLog2For } from '../format/geometry.ts';
 import type { Manifest } from '../format/manifest.ts';
 import type { FileSystem, Lock } from '../fs/file-system.ts';
 import { hasCopiedLock } from '../fs/read-lock-file.ts';
-import { Deadlines } from '../index/deadlines.ts';
+import { ExpiryTimes } from '../index/expiry-times.ts';
 import { NO_KEYS } from '../index/key-counts.ts';
 import { LogStore } from '../log-store.ts';
 import { scanManifests } from '../segment/manifest-files.ts';
@@ -120,7 +120,7 @@ function openScanned(options: StoreOptions, scan: DirectoryScan, lock: Lock | un
       manifest === undefined
         ? NOTHING_FOUND
         : recoverIndex({ options, scan, manifest, parts, isReading: lock === undefined });
-    if (manifest === undefined) parts.index.restore(NO_KEYS, new Deadlines());
+    if (manifest === undefined) parts.index.restore(NO_KEYS, new ExpiryTimes());
     const { recovered, checkpointId } = found;
     const milliseconds = options.monotonicTime() - startedAt;
     const orphans = findOrphans({ fileSystem, directory, scan, manifest, recovered, checkpointId, damaged });

@@ -85,12 +85,12 @@ export class CollectedEntries {
   }
 
   /** Notes the numbers of the entry that is added next. */
-  note(version: number, timestamp: number, deadline: number, valueBytes: number, outside: boolean): void {
+  note(version: number, timestamp: number, expiry: number, valueBytes: number, outside: boolean): void {
     const numbers = (this.#numbers ??= new Float64Array(this.#most * NUMBERS));
     const at = this.count * NUMBERS;
     numbers[at] = version;
     numbers[at + 1] = timestamp;
-    numbers[at + 2] = deadline;
+    numbers[at + 2] = expiry;
     numbers[at + 3] = outside ? ~valueBytes : valueBytes;
   }
 
@@ -103,12 +103,12 @@ export class CollectedEntries {
   headAt(index: number): EntryHead {
     const numbers = this.#numbers!;
     const at = index * NUMBERS;
-    const deadline = numbers[at + 2]!;
+    const expiry = numbers[at + 2]!;
     const valueBytes = numbers[at + 3]!;
     return {
       version: numbers[at]!,
       timestamp: numbers[at + 1]!,
-      expiresAt: deadline === 0 ? undefined : deadline,
+      expiresAt: expiry === 0 ? undefined : expiry,
       valueBytes: valueBytes < 0 ? ~valueBytes : valueBytes,
       outside: valueBytes < 0 ? true : undefined,
     };

@@ -143,13 +143,13 @@ export class EntryCollector {
     const flags = head >>> 24;
     const expires = (flags & RecordFlag.expires) !== 0;
     if (expires || this.#wantsHeads) {
-      const deadline = expires ? numberAt(words, place + HEADER) : 0;
+      const expiry = expires ? numberAt(words, place + HEADER) : 0;
       const [version, timestamp] = [
         numberAt(words, place + VERSION_WORD),
         numberAt(words, place + TIMESTAMP_WORD),
       ];
       const outside = (flags & RecordFlag.outside) !== 0;
-      entries.note(version, timestamp, deadline, words[place + VALUE_BYTES]!, outside);
+      entries.note(version, timestamp, expiry, words[place + VALUE_BYTES]!, outside);
     }
     let value: Uint8Array | undefined;
     // What has no head would take a place for a value.

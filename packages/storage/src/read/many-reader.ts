@@ -14,12 +14,12 @@ const VALUE_BYTES = recordLayout.fields.valueBytes.offset / 4;
 const HEADER = RECORD_HEADER_BYTES / 4;
 
 export class ManyReader {
-  readonly #parts: Pick<StoreParts, 'ring' | 'index' | 'publication'>;
+  readonly #parts: Pick<StoreParts, 'ring' | 'index' | 'seqlock'>;
   readonly #view: RecordView;
   readonly #lookup: GroupLookup;
 
   /** Reads the keys of the space that `view` reads. */
-  constructor(parts: Pick<StoreParts, 'ring' | 'index' | 'publication'>, view: RecordView) {
+  constructor(parts: Pick<StoreParts, 'ring' | 'index' | 'seqlock'>, view: RecordView) {
     this.#parts = parts;
     this.#view = view;
     this.#lookup = new GroupLookup(parts.ring, parts.index);
@@ -47,14 +47,14 @@ export class ManyReader {
     hasExpired: (expiresAt: number) => boolean,
     values: (Uint8Array | undefined)[],
   ): void {
-    const { ring, publication } = this.#parts;
-    const { mark } = publication;
+    const { ring, seqlock } = this.#parts;
+    const { version } = seqlock;
     const { evictions } = ring;
     const { places } = this.#lookup;
-    if ((mark & 1) === 1 || count === 1) places.fill(BY_ITSELF, 0, count);
+    if ((version & 1) === 1 || count === 1) places.fill(BY_ITSELF, 0, count);
     else this.#lookup.find(keys, first, count, this.#view.system);
     for (let index = 0; index < count; index += 1) values.push(this.#take(index, hasExpired));
-    const isValid = publication.isAt(mark) && ring.evictions === evictions;
+    const isValid = seqlock.isAt(version) && ring.evictions === evictions;
     for (let index = 0; index < count; index += 1) {
       if (isValid && places[index]! !== BY_ITSELF) continue;
       values[first + index] = this.#view.value(keys[first + index]!, hasExpired);
@@ -76,8 +76,8 @@ export class ManyReader {
     }
     if (((head >>> 16) & 0xff) === RecordType.delete) return undefined;
     if ((flags & RecordFlag.expires) !== 0) {
-      const deadline = (words[keyAt - 2]! >>> 0) + words[keyAt - 1]! * 2 ** 32;
-      if (hasExpired(deadline)) return undefined;
+      const expiry = (words[keyAt - 2]! >>> 0) + words[keyAt - 1]! * 2 ** 32;
+      if (hasExpired(expiry)) return undefined;
     }
     const start = keyAt * 4 + ((length + 7) & ~7);
     return bytes.slice(start, start + words[place + VALUE_BYTES]!);

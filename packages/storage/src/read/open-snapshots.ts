@@ -7,7 +7,7 @@ import type { StoreParts } from '../store-parts.ts';
 import { StoreSnapshot } from './store-snapshot.ts';
 
 export class OpenSnapshots {
-  readonly #parts: Pick<StoreParts, 'pins' | 'publication' | 'slot'>;
+  readonly #parts: Pick<StoreParts, 'pins' | 'seqlock' | 'slot'>;
   readonly #control: ControlBlock;
   readonly #view: RecordView;
   readonly #open: StoreSnapshot[] = [];
@@ -24,11 +24,11 @@ export class OpenSnapshots {
    */
   take(now: number, view: RecordView = this.#view): StoreSnapshot {
     const control = this.#control;
-    const hasDeadlines = control.get(Field.keysWithDeadline) > 0;
-    const snapshot: StoreSnapshot = new StoreSnapshot(view, this.#parts.publication, control, {
+    const hasExpiryTimes = control.get(Field.keysWithDeadline) > 0;
+    const snapshot: StoreSnapshot = new StoreSnapshot(view, this.#parts.seqlock, control, {
       sequence: control.get(Field.lastSequence),
       highestVersion: control.get(Field.highestVersion),
-      liveKeys: hasDeadlines ? undefined : keysSet(control, view.system),
+      liveKeys: hasExpiryTimes ? undefined : keysSet(control, view.system),
       takenAt: now,
       release: () => this.#release(snapshot),
     });

@@ -1,7 +1,7 @@
 /**
  * Reads the newest visible record of a key without a lock, while other threads write.
  *
- * A read notes the publication's version counter, finds the record, copies what it needs, and validates: if
+ * A read notes the seqlock's version counter, finds the record, copies what it needs, and validates: if
  * nothing became visible and the record's page was not evicted, the copy is valid; otherwise it reads again.
  * Pending records are skipped by following their `previous` links; so are records behind the requested place
  * of the commit order, when a snapshot reads.
@@ -19,7 +19,7 @@ import { DirectResult } from '../index/direct-lookup.ts';
 import type { KeyIndex } from '../index/key-index.ts';
 import type { LogReader } from '../index/log-reader.ts';
 import type { PageRing } from '../segment/page-ring.ts';
-import type { Publication } from '../threads/publication.ts';
+import type { BatchSeqlock } from '../threads/batch-seqlock.ts';
 import type { StoreParts } from '../store-parts.ts';
 import { storedEntry, storedHead, type StoredEntry, type StoredValueHead } from '../stored-record.ts';
 import type { ValueFiles } from '../segment/value-files.ts';
@@ -40,21 +40,18 @@ export class RecordView {
   readonly #index: KeyIndex;
   readonly #reader: LogReader;
   readonly #values: ValueFiles;
-  readonly #publication: Publication;
+  readonly #seqlock: BatchSeqlock;
   readonly #ring: PageRing;
   readonly system: true | undefined;
 
   /** Of the system keys with `system`, else of those of users. */
-  constructor(
-    parts: Pick<StoreParts, 'index' | 'reader' | 'values' | 'publication' | 'ring'>,
-    system?: true,
-  ) {
+  constructor(parts: Pick<StoreParts, 'index' | 'reader' | 'values' | 'seqlock' | 'ring'>, system?: true) {
     this.system = system;
     this.#ring = parts.ring;
     this.#index = parts.index;
     this.#reader = parts.reader;
     this.#values = parts.values;
-    this.#publication = parts.publication;
+    this.#seqlock = parts.seqlock;
   }
 
   /** The hash of a key, as in the index. */
@@ -80,10 +77,10 @@ export class RecordView {
    */
   head(key: Uint8Array, upTo: number = NEWEST): StoredValueHead | undefined {
     for (;;) {
-      const mark = this.#publication.mark;
-      const look = this.#look(key, mark, upTo);
+      const version = this.#seqlock.version;
+      const look = this.#look(key, version, upTo);
       const head = look === Look.found ? this.#reader.tryHead() : undefined;
-      if (!this.#isValid(look, mark)) continue;
+      if (!this.#isValid(look, version)) continue;
       return head === undefined ? undefined : storedHead(head);
     }
   }
@@ -102,15 +99,15 @@ export class RecordView {
     if (plain !== UNKNOWN) return plain;
     const reader = this.#reader;
     for (;;) {
-      const mark = this.#publication.mark;
-      const look = this.#look(key, mark, upTo);
+      const version = this.#seqlock.version;
+      const look = this.#look(key, version, upTo);
       if (look !== Look.found || reader.isDelete) {
-        if (this.#isValid(look, mark)) return undefined;
+        if (this.#isValid(look, version)) return undefined;
         continue;
       }
       const { expiresAt, isSeparated, isOutside } = reader;
       const value = isSeparated ? undefined : reader.copyInlineValue();
-      if (!this.#isValid(look, mark)) continue;
+      if (!this.#isValid(look, version)) continue;
       if (expiresAt !== undefined && hasExpired(expiresAt)) return undefined;
       if (isOutside) throw valueOutside();
       return isSeparated ? this.#separatedValue(key, hasExpired, upTo) : value;
@@ -122,12 +119,12 @@ export class RecordView {
    * {@link UNKNOWN}.
    */
   #plainValue(key: Uint8Array): Uint8Array | undefined {
-    const { mark } = this.#publication;
-    if ((mark & 1) === 1) return UNKNOWN;
+    const { version } = this.#seqlock;
+    if ((version & 1) === 1) return UNKNOWN;
     const word = this.#index.findDirectly(key, this.system);
     const value = word < 0 ? undefined : this.#plainValueAt(word, key.length);
     if (word === DirectResult.unknown || value === UNKNOWN) return UNKNOWN;
-    return this.#publication.isAt(mark) && this.#index.direct.isIntact ? value : UNKNOWN;
+    return this.#seqlock.isAt(version) && this.#index.direct.isIntact ? value : UNKNOWN;
   }
 
   #plainValueAt(word: number, keyBytes: number): Uint8Array {
@@ -153,15 +150,15 @@ export class RecordView {
   ): number {
     const reader = this.#reader;
     for (;;) {
-      const mark = this.#publication.mark;
-      const look = this.#look(key, mark, upTo);
+      const version = this.#seqlock.version;
+      const look = this.#look(key, version, upTo);
       const isAbsent = look !== Look.found || reader.isDelete;
       const isSeparated = !isAbsent && reader.isSeparated;
       const expiresAt = isAbsent ? undefined : reader.expiresAt;
       const isOutside = !isAbsent && reader.isOutside;
       const isInline = !isAbsent && !isSeparated && !isOutside;
       const length = isInline ? reader.copyInlineValueInto(target, offset) : -1;
-      if (!this.#isValid(look, mark)) continue;
+      if (!this.#isValid(look, version)) continue;
       if (isAbsent || (expiresAt !== undefined && hasExpired(expiresAt))) return -1;
       if (isOutside) throw valueOutside();
       return isInline ? length : copyInto(this.#separatedValue(key, hasExpired, upTo), target, offset);
@@ -171,12 +168,12 @@ export class RecordView {
   /** The record of `key`; of a value that lies outside of the store, its place. */
   entry(key: Uint8Array, upTo: number = NEWEST): StoredEntry | undefined {
     for (;;) {
-      const mark = this.#publication.mark;
-      const look = this.#look(key, mark, upTo);
+      const version = this.#seqlock.version;
+      const look = this.#look(key, version, upTo);
       const head = look === Look.found ? this.#reader.tryHead() : undefined;
       const value = head === undefined || head.separated ? EMPTY : this.#reader.copyValue(head);
       const pointer = head?.separated === true ? this.#reader.pointer(head) : undefined;
-      if (!this.#isValid(look, mark)) continue;
+      if (!this.#isValid(look, version)) continue;
       if (head === undefined) return undefined;
       if (pointer === undefined) return storedEntry(head, value);
       const separated = this.#readValue(key, head, pointer, upTo);
@@ -211,9 +208,9 @@ export class RecordView {
   }
 
   /** Moves the reader to the newest visible record of `key`. */
-  #look(key: Uint8Array, mark: number, upTo: number): Look {
+  #look(key: Uint8Array, version: number, upTo: number): Look {
     if (this.#index.find(key, this.system) === 0) return Look.absent;
-    const isPending = (mark & 1) === 1;
+    const isPending = (version & 1) === 1;
     return isPending || upTo !== NEWEST ? this.#skipInvisible(isPending, upTo) : Look.found;
   }
 
@@ -222,7 +219,7 @@ export class RecordView {
     const reader = this.#reader;
     for (;;) {
       const { sequence } = reader;
-      if (sequence <= upTo && !(isPending && this.#publication.hides(sequence))) return Look.found;
+      if (sequence <= upTo && !(isPending && this.#seqlock.hides(sequence))) return Look.found;
       const { previous } = reader;
       if (!reader.isIntact) return Look.again;
       if (previous === 0) return Look.absent;
@@ -230,9 +227,9 @@ export class RecordView {
     }
   }
 
-  /** Whether what was read since `mark` was valid at one moment. */
-  #isValid(look: Look, mark: number): boolean {
-    if (look === Look.again || !this.#publication.isAt(mark)) return false;
+  /** Whether what was read since `version` was valid at one moment. */
+  #isValid(look: Look, version: number): boolean {
+    if (look === Look.again || !this.#seqlock.isAt(version)) return false;
     return look === Look.absent || this.#reader.isIntact;
   }
 }

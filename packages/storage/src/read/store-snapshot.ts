@@ -11,7 +11,7 @@ import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
 import type { RecordView } from './record-view.ts';
 import type { StoredEntry, StoredValueHead } from '../stored-record.ts';
-import type { Publication } from '../threads/publication.ts';
+import type { BatchSeqlock } from '../threads/batch-seqlock.ts';
 
 /** What is recorded when a snapshot is taken. */
 export interface SnapshotFigures {
@@ -32,7 +32,7 @@ export class StoreSnapshot {
   readonly takenAt: number;
   readonly #release: () => void;
   readonly #view: RecordView;
-  readonly #publication: Publication;
+  readonly #seqlock: BatchSeqlock;
   readonly #control: ControlBlock;
   /** Number of rollbacks when the snapshot was taken. */
   readonly #revocations: number;
@@ -40,22 +40,22 @@ export class StoreSnapshot {
   #isSettled: boolean;
   #isRevoked = false;
   #isReleased = false;
-  /** Version counter of the publication when the snapshot was last known to be intact. */
+  /** Version counter of the seqlock when the snapshot was last known to be intact. */
   #versionSeen: number;
 
   /** The caller holds the writer lock. */
-  constructor(view: RecordView, publication: Publication, control: ControlBlock, figures: SnapshotFigures) {
+  constructor(view: RecordView, seqlock: BatchSeqlock, control: ControlBlock, figures: SnapshotFigures) {
     this.sequence = figures.sequence;
     this.highestVersion = figures.highestVersion;
     this.liveKeys = figures.liveKeys;
     this.takenAt = figures.takenAt;
     this.#release = figures.release;
     this.#view = view;
-    this.#publication = publication;
+    this.#seqlock = seqlock;
     this.#control = control;
     this.#revocations = control.get(Field.revocations);
     this.#isSettled = control.get(Field.writtenSequence) >= figures.sequence;
-    this.#versionSeen = publication.mark;
+    this.#versionSeen = seqlock.version;
   }
 
   /**
@@ -89,11 +89,11 @@ export class StoreSnapshot {
   /** Throws if writes that the snapshot shows were rolled back. */
   requireWhole(): void {
     if (this.#isSettled) return;
-    const { mark } = this.#publication;
-    if (mark === this.#versionSeen) return;
+    const { version } = this.#seqlock;
+    if (version === this.#versionSeen) return;
     this.#settle();
     if (this.#isRevoked) throw revoked();
-    this.#versionSeen = mark;
+    this.#versionSeen = version;
   }
 
   get isReleased(): boolean {

@@ -23,7 +23,7 @@ import {
   RecordType,
 } from '../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
-import { Deadlines, keptDeadline } from '../index/deadlines.ts';
+import { ExpiryTimes, keptExpiry } from '../index/expiry-times.ts';
 import { Mark, type IndexLoader } from '../index/index-loader.ts';
 import type { RecoveredCounts } from '../index/key-counts.ts';
 import type { LookupKey } from '../index/lookup-key.ts';
@@ -73,7 +73,7 @@ export class IndexBuilder {
   #keysWithDeadline = 0;
   #systemKeys = 0;
   /** Expiry times by address; undefined if some are only known from the records. */
-  #deadlines: Deadlines | undefined = new Deadlines();
+  #expiryTimes: ExpiryTimes | undefined = new ExpiryTimes();
   /** Mark of the keys loaded from a checkpoint. */
   #loadedMark = 0;
   /** Number of keys of a partial checkpoint that have no cell; undefined if all keys have one. */
@@ -101,8 +101,8 @@ export class IndexBuilder {
     };
   }
 
-  get deadlines(): Deadlines | undefined {
-    return this.#deadlines;
+  get expiryTimes(): ExpiryTimes | undefined {
+    return this.#expiryTimes;
   }
 
   /** Starts over with an empty index. */
@@ -113,7 +113,7 @@ export class IndexBuilder {
     this.#deletedKeys = 0;
     this.#keysWithDeadline = 0;
     this.#systemKeys = 0;
-    this.#deadlines = new Deadlines();
+    this.#expiryTimes = new ExpiryTimes();
     this.#loadedMark = 0;
     this.#outside = undefined;
   }
@@ -134,7 +134,7 @@ export class IndexBuilder {
     this.#systemKeys = expected.systemKeys;
     const isPlain = deletedKeys + keysWithDeadline + this.#systemKeys === 0;
     this.#loadedMark = isPlain ? 0 : Mark.isUnknown;
-    if (keysWithDeadline > 0) this.#deadlines = undefined;
+    if (keysWithDeadline > 0) this.#expiryTimes = undefined;
   }
 
   /** Sets the garbage that a checkpoint states for the segment in `slot`. */
@@ -306,24 +306,24 @@ export class IndexBuilder {
 
   /** Updates the counts for a record that replaces the one of `cell`, if there is one. */
   #count({ view }: SegmentImage, offset: number, address: number, mark: number, cell: number): void {
-    const deadlines = this.#deadlines;
+    const expiryTimes = this.#expiryTimes;
     if (cell !== NOWHERE) {
       const replaced = this.#loader.cells[cell + 1]! >>> 0;
       const markBefore = this.#knownMark(cell, replaced);
       if ((markBefore & Mark.isDelete) !== 0) this.#deletedKeys -= 1;
       if ((markBefore & Mark.isSystem) !== 0) this.#systemKeys -= 1;
-      if ((markBefore & Mark.hasDeadline) !== 0) {
+      if ((markBefore & Mark.hasExpiry) !== 0) {
         this.#keysWithDeadline -= 1;
-        deadlines?.delete(replaced);
+        expiryTimes?.delete(replaced);
       }
     }
     if ((mark & Mark.isDelete) !== 0) this.#deletedKeys += 1;
     const system = (mark & Mark.isSystem) === 0 ? undefined : true;
     if (system === true) this.#systemKeys += 1;
-    if ((mark & Mark.hasDeadline) !== 0) {
+    if ((mark & Mark.hasExpiry) !== 0) {
       this.#keysWithDeadline += 1;
-      const deadline = getUint64(view, offset + RECORD_HEADER_BYTES);
-      deadlines?.set(address >>> 0, keptDeadline(deadline, system));
+      const expiry = getUint64(view, offset + RECORD_HEADER_BYTES);
+      expiryTimes?.set(address >>> 0, keptExpiry(expiry, system));
     }
   }
 
@@ -334,7 +334,7 @@ export class IndexBuilder {
     this.#reader.open(address);
     const { isDelete, expiresAt, system } = this.#reader.counted;
     const spaceMark = system === true ? Mark.isSystem : 0;
-    return (isDelete ? Mark.isDelete : 0) | (expiresAt === undefined ? 0 : Mark.hasDeadline) | spaceMark;
+    return (isDelete ? Mark.isDelete : 0) | (expiresAt === undefined ? 0 : Mark.hasExpiry) | spaceMark;
   }
 }
 
@@ -344,5 +344,5 @@ function markOf(first: number): number {
   if (isDelete) return Mark.isDelete;
   const flags = first >>> 24;
   const spaceMark = (flags & RecordFlag.system) === 0 ? 0 : Mark.isSystem;
-  return spaceMark | ((flags & RecordFlag.expires) === 0 ? 0 : Mark.hasDeadline);
+  return spaceMark | ((flags & RecordFlag.expires) === 0 ? 0 : Mark.hasExpiry);
 }

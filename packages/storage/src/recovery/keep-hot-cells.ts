@@ -23,16 +23,16 @@ export function keepHotCells(
   const most = 2 ** cold.capacityLog2Goal * loadFactor;
   const leaving =
     recovered.used < most ? NONE : cold.leavingSlots(recovered.used, most / 2, keysBySlot(recovered));
-  const hasDeadlines = control.get(Field.keysWithDeadline) > 0;
+  const hasExpiryTimes = control.get(Field.keysWithDeadline) > 0;
   kept.expect(Math.min(recovered.used, Math.floor(most / 2)));
   for (const { hash, address, mark } of cellsOf(recovered)) {
-    const isStaying = !leaving.has(slotOf(address)) || (hasDeadlines && mayHaveDeadline(cold, address, mark));
+    const isStaying = !leaving.has(slotOf(address)) || (hasExpiryTimes && mayHaveExpiry(cold, address, mark));
     if (isStaying) kept.insert(hash, address | 0, 0, 0);
   }
 }
 
-function mayHaveDeadline(cold: ColdKeys, address: number, mark: number): boolean {
-  return (mark & Mark.isUnknown) === 0 ? (mark & Mark.hasDeadline) !== 0 : !cold.isLeaving(address);
+function mayHaveExpiry(cold: ColdKeys, address: number, mark: number): boolean {
+  return (mark & Mark.isUnknown) === 0 ? (mark & Mark.hasExpiry) !== 0 : !cold.isLeaving(address);
 }
 
 function keysBySlot(loader: IndexLoader): Int32Array {

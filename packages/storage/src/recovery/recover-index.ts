@@ -66,7 +66,7 @@ export function recoverIndex(source: RecoverySource): RecoveredIndex {
   const loader = newLoader();
   const index = new IndexBuilder(loader, parts);
   const found = fromCheckpoint(source, index) ?? fromLog(source, index);
-  parts.index.restore(index.counts, index.deadlines);
+  parts.index.restore(index.counts, index.expiryTimes);
   const { block } = parts.control;
   if (cold !== undefined && found.isPartial) cold.expectMissing(found.checkpointEnd!.segmentId);
   const kept = cold === undefined ? loader : newLoader();

@@ -4,7 +4,7 @@
  *
  * ```
  * bytes 0        1 Ki            ...                              4 Ki
- *       | words  | control block | publication, clock, job, poison | thread slots | segment counts |
+ *       | words  | control block | seqlock, clock, job, poison | thread slots | segment counts |
  *
  *   ... | segment blocks | garbage by slot | snapshot pins | cold segments | changes of expiry times |
  *
@@ -28,9 +28,9 @@ export const Word = {
   /** 1 while the only writer appends a record without the lock; see `threads/lock-bias.ts`. */
   appending: 24,
   /**
-   * Version counter for batches and rollbacks, odd while one is in progress; see `threads/publication.ts`.
+   * Version counter for batches and rollbacks, odd while one is in progress; see `threads/batch-seqlock.ts`.
    */
-  publication: 32,
+  seqlock: 32,
   /** Pages ever loaded into the ring, pages ever evicted, and frames ever used. */
   pagesEntered: 48,
   pagesLeft: 49,
@@ -61,8 +61,8 @@ export const COMMIT_SLOT: number = THREAD_SLOTS;
 export const THREAD_SLOT_WORDS = 16;
 
 const BLOCK_BYTES = 1024;
-const PUBLICATION_BYTES = BLOCK_BYTES + 2 * STORE_FIELDS * 8;
-const CLOCK_BYTES = PUBLICATION_BYTES + 64;
+const SEQLOCK_BYTES = BLOCK_BYTES + 2 * STORE_FIELDS * 8;
+const CLOCK_BYTES = SEQLOCK_BYTES + 64;
 const JOB_BYTES = CLOCK_BYTES + 64;
 const POISON_BYTES = 2560;
 const SLOTS_BYTES = 4096;
@@ -80,10 +80,10 @@ const PINS_BYTES = GARBAGE_BYTES + SLOT_COUNT * 4;
 /** Numbers per thread that describe its open snapshots; see `threads/snapshot-pins.ts`. */
 export const PIN_NUMBERS = 3;
 const COLD_BYTES: number = PINS_BYTES + THREAD_SLOTS * PIN_NUMBERS * 8;
-/** Number of changes of expiry times that are kept; see `index/deadline-changes.ts`. */
-export const DEADLINE_CHANGES = 65_536;
-const DEADLINE_BYTES: number = COLD_BYTES + SLOT_COUNT * 4;
-const PAGE_ORDER_BYTES: number = DEADLINE_BYTES + DEADLINE_CHANGES * 16;
+/** Number of changes of expiry times that are kept; see `index/expiry-changes.ts`. */
+export const EXPIRY_CHANGES = 65_536;
+const EXPIRY_BYTES: number = COLD_BYTES + SLOT_COUNT * 4;
+const PAGE_ORDER_BYTES: number = EXPIRY_BYTES + EXPIRY_CHANGES * 16;
 
 /** Size of the control memory of a store with `frames` frames. */
 export function controlBytes(frames: number): number {
@@ -110,7 +110,7 @@ export class ControlMemory {
   readonly pins: Float64Array;
   /** For each slot, whether keys of its segment may be missing in the index; see `index/cold-keys.ts`. */
   readonly coldStates: Int32Array;
-  /** Two numbers for each change of an expiry time; see `index/deadline-changes.ts`. */
+  /** Two numbers for each change of an expiry time; see `index/expiry-changes.ts`. */
   readonly deadlineChanges: Float64Array;
   /** Page numbers by frame. */
   readonly pageOrder: Int32Array;
@@ -125,7 +125,7 @@ export class ControlMemory {
       Word.flips,
       RECORD_FIELDS,
     );
-    this.publicationFirst = new Float64Array(buffer, PUBLICATION_BYTES, 1);
+    this.publicationFirst = new Float64Array(buffer, SEQLOCK_BYTES, 1);
     this.clock = new Float64Array(buffer, CLOCK_BYTES, 1);
     this.clockBits = new BigInt64Array(buffer, CLOCK_BYTES, 1);
     this.job = new Float64Array(buffer, JOB_BYTES, JOB_NUMBERS);
@@ -135,7 +135,7 @@ export class ControlMemory {
     this.garbage = new Int32Array(buffer, GARBAGE_BYTES, SLOT_COUNT);
     this.pins = new Float64Array(buffer, PINS_BYTES, THREAD_SLOTS * PIN_NUMBERS);
     this.coldStates = new Int32Array(buffer, COLD_BYTES, SLOT_COUNT);
-    this.deadlineChanges = new Float64Array(buffer, DEADLINE_BYTES, DEADLINE_CHANGES * 2);
+    this.deadlineChanges = new Float64Array(buffer, EXPIRY_BYTES, EXPIRY_CHANGES * 2);
     this.pageOrder = new Int32Array(buffer, PAGE_ORDER_BYTES, frames);
   }
 

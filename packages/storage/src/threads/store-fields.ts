@@ -32,7 +32,7 @@ export const Field = {
   deletedKeys: 9,
   keysWithDeadline: 10,
   /** Number of changes so far that involved a record with an expiry time. */
-  deadlineChanges: 11,
+  expiryChanges: 11,
   /** Number of times that a key was added to the index, deleted, set again or removed, or more. */
   keyChanges: 12,
   /** Bytes of records that compaction has copied since the store was opened. */

@@ -21,7 +21,7 @@ import { repairWrites } from './unfinished-writes.ts';
 
 /** The caller has taken over the lock. Throws what reading records and rolling back a group throws. */
 export function repairStore(parts: StoreParts, log: HybridLog, failures: FailureSettler): void {
-  const { ring, index, segments, publication, cell } = parts;
+  const { ring, index, segments, seqlock, cell } = parts;
   const control = parts.control.block;
   control.drop();
   segments.repair();
@@ -30,7 +30,7 @@ export function repairStore(parts: StoreParts, log: HybridLog, failures: Failure
   log.repair();
   if (control.get(Field.isRollingBack) === 1) failures.resume();
   else repairWrites(parts, log);
-  publication.end();
+  seqlock.end();
   cell.wake();
   parts.signal.notify();
   const { last } = segments;

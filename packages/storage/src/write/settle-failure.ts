@@ -59,21 +59,21 @@ export class FailureSettler {
       // Its failure was already handled, and has rolled everything back.
       return;
     }
-    const { publication, segments, poison } = this.#parts;
+    const { seqlock, segments, poison } = this.#parts;
     try {
       this.#undoOpenGroup();
-      publication.end();
+      seqlock.end();
       this.#discardValues();
       this.#log.abandonGroup(isInFile);
     } catch (error) {
-      publication.end();
+      seqlock.end();
       poison.set(wrapFailure(segments.last?.path ?? '', 'sync', error));
     }
   }
 
   /** Restores the index to the versions before the open group; readers see all of the group or none of it. */
   #undoOpenGroup(): void {
-    const { index, publication } = this.#parts;
+    const { index, seqlock } = this.#parts;
     const control = this.#parts.control.block;
     const writtenSequence = control.get(Field.writtenSequence);
     const addresses = this.#log.unwritten().reverse();
@@ -84,7 +84,7 @@ export class FailureSettler {
       control.stage(Field.isRollingBack, 1);
       control.publish();
     }
-    if (!publication.isPending) publication.begin(writtenSequence + 1);
+    if (!seqlock.isPending) seqlock.begin(writtenSequence + 1);
     for (const address of addresses) index.rollBack(address);
   }
 

@@ -25,13 +25,13 @@ export function repairWrites(parts: StoreParts, log: HybridLog): void {
 }
 
 /** Rolls back the batch that is being appended; readers never see a part of it. */
-export function rollBackBatch({ control, index, publication }: StoreParts, log: HybridLog): void {
+export function rollBackBatch({ control, index, seqlock }: StoreParts, log: HybridLog): void {
   const { block } = control;
   const tail = block.get(Field.batchTail);
   const lastSequence = block.get(Field.batchLastSequence);
   for (const address of log.unwritten(tail).reverse()) index.rollBack(address);
   // Readers that hold one of these records must notice the rollback before its bytes are zeroed.
-  publication.end();
+  seqlock.end();
   block.stage(Field.batch, 0);
   block.stage(Field.lastSequence, lastSequence);
   log.rewind(tail, lastSequence);

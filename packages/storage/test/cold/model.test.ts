@@ -1,6 +1,6 @@
 /**
  * Proves that a store whose keys leave the index and come back all the time holds what a map holds, through random writes,
- * batches, deadlines, compaction, clean ends and crashes; and that keys do leave.
+ * batches, expiry times, compaction, clean ends and crashes; and that keys do leave.
  */
 import { expect, test } from 'vitest';
 

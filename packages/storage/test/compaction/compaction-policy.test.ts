@@ -60,7 +60,7 @@ test('the log may be twice what is live and two segments more, besides the one t
   expect(bytesOverBound([live, dead(1200)], 1, 100)).toBe(1);
 });
 
-test('a deletion is remembered for the grace, an entry that has expired from its deadline on, others for ever', () => {
+test('a deletion is remembered for the grace, an entry that has expired from its expiry time on, others for ever', () => {
   expect(forgettableAt({ ...head, type: RecordType.delete }, 500)).toBe(1500);
   expect(forgettableAt({ ...head, expiresAt: 3000 }, 500)).toBe(3500);
   expect(forgettableAt(head, 500)).toBeUndefined();

@@ -109,7 +109,7 @@ test('a deletion stays as long as an older record of its key is somewhere, and a
   });
 });
 
-test('an entry whose deadline has come goes like a deletion', () => {
+test('an entry whose expiry time has come goes like a deletion', () => {
   const options = { compaction: { garbageRatio: 0.5, tombstoneGraceMs: 0 } };
   const memory = new MemoryFileSystem();
   const store = openTrialStore({ ...options, fileSystem: memory });

@@ -33,7 +33,7 @@ function expectWritable(store: LogStore): void {
   store.commit(true);
 }
 
-test('deadlines that cannot be read hold up neither writing nor compaction', () => {
+test('expiry times that cannot be read hold up neither writing nor compaction', () => {
   const memory = new MemoryFileSystem();
   const first = openTrialStore({ ...options, fileSystem: memory, maxSegmentSize: 2 ** 20 });
   first.apply([set('soon', 1, 20, 100)]);

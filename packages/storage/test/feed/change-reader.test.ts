@@ -48,8 +48,8 @@ function fill(store: LogStore, random: SeededRandom, count: number): RecordWrite
       const version = written.length + index + 1;
       // Little is replaced, so that compaction has no reason to begin.
       const name = `key ${random.chance(0.1) ? random.below(version) : version}`;
-      const deadline = random.chance(0.2) ? 1000 + version : undefined;
-      return random.chance(0.2) ? remove(name, version) : set(name, version, random.below(300), deadline);
+      const expiry = random.chance(0.2) ? 1000 + version : undefined;
+      return random.chance(0.2) ? remove(name, version) : set(name, version, random.below(300), expiry);
     });
     store.apply(batch);
     written.push(...batch);

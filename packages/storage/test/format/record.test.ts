@@ -52,11 +52,14 @@ function encoded(head: RecordHead, seed: number, position: number): { bytes: Uin
 
 const shapes: readonly (readonly [string, Partial<RecordHead>])[] = [
   ['a set', {}],
-  ['a set with a deadline', { expiresAt: Number.MAX_SAFE_INTEGER }],
+  ['a set with an expiry time', { expiresAt: Number.MAX_SAFE_INTEGER }],
   ['a set of the empty key to the empty value', { keyBytes: 0, valueBytes: 0 }],
   ['a set of the longest key', { keyBytes: 65_535, valueBytes: 1000 }],
   ['a set whose value is elsewhere', { separated: true, valueBytes: 2 ** 31 }],
-  ['a set whose value is elsewhere, with a deadline', { separated: true, valueBytes: 2 ** 28, expiresAt: 0 }],
+  [
+    'a set whose value is elsewhere, with an expiry time',
+    { separated: true, valueBytes: 2 ** 28, expiresAt: 0 },
+  ],
   ['a delete', { type: RecordType.delete, valueBytes: 0 }],
 ];
 

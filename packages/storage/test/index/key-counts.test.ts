@@ -5,10 +5,10 @@
 import { expect, test } from 'vitest';
 
 import { ControlBlock } from '../../src/threads/control-block.ts';
-import { DEADLINE_CHANGES } from '../../src/threads/shared-memory.ts';
+import { EXPIRY_CHANGES } from '../../src/threads/shared-memory.ts';
 import { Field, STORE_FIELDS } from '../../src/threads/store-fields.ts';
-import { DeadlineChanges } from '../../src/index/deadline-changes.ts';
-import { Deadlines } from '../../src/index/deadlines.ts';
+import { ExpiryChanges } from '../../src/index/expiry-changes.ts';
+import { ExpiryTimes } from '../../src/index/expiry-times.ts';
 import {
   countedRecord,
   KeyCounts,
@@ -20,12 +20,12 @@ import {
 /** Newest records by address, counted by one of several censuses over one control block. */
 class Counted {
   readonly control: ControlBlock = ControlBlock.alone(STORE_FIELDS);
-  readonly #changes = new Float64Array(DEADLINE_CHANGES * 2);
+  readonly #changes = new Float64Array(EXPIRY_CHANGES * 2);
   readonly #newest = new Map<number, CountedRecord>();
   searches = 0;
 
   counts(): KeyCounts {
-    return new KeyCounts(this.control, new DeadlineChanges(this.#changes), () => this.#search());
+    return new KeyCounts(this.control, new ExpiryChanges(this.#changes), () => this.#search());
   }
 
   /** The record at `address` takes the place of the one at `previous`; each undefined for none. */
@@ -42,7 +42,7 @@ class Counted {
 
   #search(): Search {
     this.searches += 1;
-    const found = new Deadlines();
+    const found = new ExpiryTimes();
     for (const [address, { expiresAt }] of this.#newest) {
       if (expiresAt !== undefined) found.set(address, expiresAt);
     }
@@ -93,7 +93,7 @@ test('it counts system keys by themselves', () => {
   expect(both(0)).toEqual([2, 1]);
 });
 
-test('a delete has no deadline, whatever its record says', () => {
+test('a delete has no expiry time, whatever its record says', () => {
   const counted = new Counted();
   const counts = counted.counts();
   counted.change(counts, 1, countedRecord(true, 100));
@@ -110,7 +110,7 @@ test('what was staged and not published does not count', () => {
   expect([counts.keys, counts.live(0)]).toEqual([1, 1]);
 });
 
-test('deadlines that another thread has changed are taken over, and not searched for', () => {
+test('expiry times that another thread has changed are taken over, and not searched for', () => {
   const counted = new Counted();
   const [one, other] = [counted.counts(), counted.counts()];
   counted.change(one, 1, until(100));
@@ -127,21 +127,21 @@ test('deadlines that another thread has changed are taken over, and not searched
 test('who has missed more than is remembered gathers them, and who follows misses nothing', () => {
   const counted = new Counted();
   const [writer, follower, sleeper] = [counted.counts(), counted.counts(), counted.counts()];
-  for (let address = 1; address <= DEADLINE_CHANGES + 1; address += 1) {
+  for (let address = 1; address <= EXPIRY_CHANGES + 1; address += 1) {
     counted.change(writer, address, until(address), address <= 10 ? 0 : address - 10);
     follower.follow();
   }
-  expect(follower.live(DEADLINE_CHANGES)).toBe(1);
+  expect(follower.live(EXPIRY_CHANGES)).toBe(1);
   expect(counted.searches).toBe(0);
-  expect(sleeper.live(DEADLINE_CHANGES)).toBe(1);
-  expect(sleeper.live(DEADLINE_CHANGES - 5)).toBe(6);
+  expect(sleeper.live(EXPIRY_CHANGES)).toBe(1);
+  expect(sleeper.live(EXPIRY_CHANGES - 5)).toBe(6);
   expect(counted.searches).toBe(1);
 });
 
 test('who joins a store gathers them when asked, and follows from then on', () => {
   const counted = new Counted();
   const opener = counted.counts();
-  opener.restore(NO_KEYS, new Deadlines());
+  opener.restore(NO_KEYS, new ExpiryTimes());
   const joined = counted.counts();
   counted.change(opener, 1, until(100));
   expect(opener.live(100)).toBe(0);

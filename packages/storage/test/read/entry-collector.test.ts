@@ -65,9 +65,9 @@ test.for([
   const shots: StoreSnapshot[] = [];
   for (let version = 1; version < 3_000; version += 1) {
     const key = new TextDecoder().decode(keys[random.below(keys.length)]);
-    const deadline = random.chance(0.2) ? 400 + random.below(200) : undefined;
+    const expiry = random.chance(0.2) ? 400 + random.below(200) : undefined;
     if (random.chance(0.3)) store.apply([remove(key, version)]);
-    else store.apply([set(key, version, random.chance(0.01) ? 70_000 : random.below(900), deadline)]);
+    else store.apply([set(key, version, random.chance(0.01) ? 70_000 : random.below(900), expiry)]);
     if (random.chance(0.01)) store.commit(true);
     if (version % 700 === 0) shots.push(store.snapshot(0));
   }

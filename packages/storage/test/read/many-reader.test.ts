@@ -34,9 +34,9 @@ describe.for([
     keys.push('', 'x'.repeat(63), 'x'.repeat(64), 'x'.repeat(65), 'x'.repeat(65_535));
     for (let version = 1; version < 3_000; version += 1) {
       const key = keys[random.below(keys.length)]!;
-      const deadline = random.chance(0.3) ? 400 + random.below(200) : undefined;
+      const expiry = random.chance(0.3) ? 400 + random.below(200) : undefined;
       if (random.chance(0.2)) store.apply([remove(key, version)]);
-      else store.apply([set(key, version, random.chance(0.02) ? 70_000 : random.below(2_000), deadline)]);
+      else store.apply([set(key, version, random.chance(0.02) ? 70_000 : random.below(2_000), expiry)]);
       if (version % 500 === 0) store.commit(true);
     }
     const shuffled = Array.from({ length: 1_000 }, () => keys[random.below(keys.length)]!);

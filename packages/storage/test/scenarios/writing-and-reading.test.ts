@@ -1,6 +1,6 @@
 /**
  * Proves what the store does with single writes: what they look like when they are read, what the counters say, and
- * that batches, deletes, deadlines and values of every size are what was put in.
+ * that batches, deletes, expiry times and values of every size are what was put in.
  */
 import { utf8 } from '@htkv/base';
 import type { LogStore } from '@htkv/storage';
@@ -131,7 +131,7 @@ test('a batch of nothing is nothing', () => {
   expect(memory.counts.write).toBe(1);
 });
 
-test('keys with a deadline are counted until it has come', () => {
+test('keys with an expiry time are counted until it has come', () => {
   store.apply([
     { type: 'set', key: utf8('a'), value: utf8('1'), version: 1, timestamp: 0, expiresAt: 100 },
     { type: 'set', key: utf8('b'), value: utf8('1'), version: 1, timestamp: 0, expiresAt: 200 },

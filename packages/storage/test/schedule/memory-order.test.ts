@@ -8,7 +8,7 @@ import { expect, test } from 'vitest';
 import type { ControlBlock } from '../../src/threads/control-block.ts';
 import type { HashIndex } from '../../src/index/hash-index.ts';
 import type { PageRing } from '../../src/segment/page-ring.ts';
-import type { Publication } from '../../src/threads/publication.ts';
+import type { BatchSeqlock } from '../../src/threads/batch-seqlock.ts';
 import { alteredSource, type Change } from './altered-source.ts';
 import { loadSteppableText, type SteppableMethods } from './load-steppable.ts';
 import { OTHER_PROCESSOR, RecordedMemory, wrongRead } from './reorderings.ts';
@@ -85,24 +85,24 @@ async function fieldChanges(isLeading: boolean, ...changes: readonly Change[]): 
 
 /** Records are rolled back and overwritten, and the next batch begins, while a reader passes over what is pending. */
 async function batchIsRolledBack(...changes: readonly Change[]): Promise<string | undefined> {
-  const loaded = await load({ 'threads/publication.ts': changes });
+  const loaded = await load({ 'threads/batch-seqlock.ts': changes });
   const memory = new RecordedMemory();
-  const publication = new loaded['Publication']!({
+  const seqlock = new loaded['BatchSeqlock']!({
     words: memory.array('control', new Int32Array(64)),
     publicationFirst: memory.array('first', new Float64Array(1)),
-  }) as SteppableMethods<Publication>;
+  }) as SteppableMethods<BatchSeqlock>;
   const log = memory.array('log', Int32Array.of(7));
-  memory.record(() => settle(publication.begin(5)));
+  memory.record(() => settle(seqlock.begin(5)));
   const reader = memory.record(() => {
-    const { mark } = publication;
-    expect(settle(publication.hides(5))).toBe(true);
+    const { version } = seqlock;
+    expect(settle(seqlock.hides(5))).toBe(true);
     expect(log[0]).toBe(7);
-    expect(settle(publication.isAt(mark))).toBe(true);
+    expect(settle(seqlock.isAt(version))).toBe(true);
   });
   const writer = memory.record(() => {
-    settle(publication.end());
+    settle(seqlock.end());
     log[0] = 0;
-    settle(publication.begin(9));
+    settle(seqlock.begin(9));
   });
   return wrongRead(writer, reader, (word) => /log|first/.test(word));
 }

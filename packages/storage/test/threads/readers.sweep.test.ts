@@ -7,7 +7,7 @@ import { utf8 } from '@htkv/base';
 import { expect, test } from 'vitest';
 
 import { ControlMemory } from '../../src/threads/shared-memory.ts';
-import { Publication } from '../../src/threads/publication.ts';
+import { BatchSeqlock } from '../../src/threads/batch-seqlock.ts';
 import { repairScripts, remove, set } from './repair-scripts.ts';
 import { RepairTrial } from './repair-trial.ts';
 import { SharedStoreTemplate, type SharedStore } from './shared-store.ts';
@@ -20,15 +20,15 @@ const template = new SharedStoreTemplate({}, (store) => {
   store.apply([set('a', 1), set('b', 2), set('soon', 3, 20, 100)]);
 });
 
-/** The publication as one more thread has it. */
-function publicationOf({ memory }: SharedStore): Publication {
-  return new Publication(new ControlMemory(memory.control, 8));
+/** The seqlock as one more thread has it. */
+function seqlockOf({ memory }: SharedStore): BatchSeqlock {
+  return new BatchSeqlock(new ControlMemory(memory.control, 8));
 }
 
 test('records that are pending are passed over to the version before, whichever way a key is read', () => {
   const shared = template.copy();
   const [writer, reader] = [shared.join().store, shared.join().store];
-  const publication = publicationOf(shared);
+  const seqlock = seqlockOf(shared);
   writer.apply([set('a', 4), set('new', 5)]);
   writer.apply([set('a', 6), remove('b', 7), set('soon', 8)]);
   const versions = (): unknown[] =>
@@ -45,9 +45,9 @@ test('records that are pending are passed over to the version before, whichever 
     [4, [1, 2, 3, undefined]],
     [1, [undefined, undefined, undefined, undefined]],
   ] as const) {
-    publication.begin(first);
+    seqlock.begin(first);
     expect(versions(), `from ${first} on`).toEqual(expected);
-    publication.end();
+    seqlock.end();
     expect(versions()).toEqual([6, 'deleted', 8, 5]);
   }
 });

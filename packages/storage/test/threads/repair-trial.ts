@@ -14,7 +14,7 @@ import { DyingThread } from './dying-thread.ts';
 import { remove, set, type RepairScript } from './repair-scripts.ts';
 import { SharedStoreTemplate, type Joined, type SharedStore } from './shared-store.ts';
 
-/** A moment between the deadlines of the scripts. */
+/** A moment between the expiry times of the scripts. */
 const NOW = 500;
 const EVERYTHING = { lower: undefined, lowerInclusive: true, upper: undefined, upperInclusive: true };
 const KEYS = [

@@ -12,20 +12,20 @@ import { remove, set } from './repair-scripts.ts';
 
 const KEY = utf8('key');
 const BYTES = 200_000;
-const DEADLINE = 100;
+const EXPIRY = 100;
 
-/** What reads find if `write` comes between their looks: the deadline is asked for there. */
+/** What reads find if `write` comes between their looks: the expiry time is asked for there. */
 function readsAround(write: RecordWrite): { value: number | undefined; into: number; head: number } {
   const between = (
     read: (store: LogStore, hasExpired: (expiresAt: number) => boolean) => number | undefined,
   ) =>
     withTrialStore({ fileSystem: new MemoryFileSystem() }, (store) => {
-      store.apply([set('key', 1, BYTES, DEADLINE)]);
+      store.apply([set('key', 1, BYTES, EXPIRY)]);
       let isFirst = true;
       return read(store, (expiresAt) => {
         if (isFirst) store.apply([write]);
         isFirst = false;
-        return expiresAt < DEADLINE;
+        return expiresAt < EXPIRY;
       });
     });
   const target = new Uint8Array(BYTES);
@@ -40,12 +40,12 @@ test('a key that is deleted meanwhile has no value', () => {
   expect(readsAround(remove('key', 2))).toEqual({ value: undefined, into: -1, head: 0 });
 });
 
-test('neither has one that gets a value whose deadline has come', () => {
-  expect(readsAround(set('key', 2, BYTES, DEADLINE - 1))).toEqual({ value: undefined, into: -1, head: 0 });
+test('neither has one that gets a value whose expiry time has come', () => {
+  expect(readsAround(set('key', 2, BYTES, EXPIRY - 1))).toEqual({ value: undefined, into: -1, head: 0 });
 });
 
 test('one that gets another value has that', () => {
-  expect(readsAround(set('key', 2, BYTES + 1, DEADLINE)).value).toBe(BYTES + 1);
+  expect(readsAround(set('key', 2, BYTES + 1, EXPIRY)).value).toBe(BYTES + 1);
   expect(readsAround(set('key', 2, BYTES - 1))).toEqual({ value: BYTES - 1, into: BYTES - 1, head: 2 });
   expect(readsAround(set('key', 3, 10))).toEqual({ value: 10, into: 10, head: 3 });
 });

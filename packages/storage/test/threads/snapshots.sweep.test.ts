@@ -72,7 +72,7 @@ test('versions that have left memory are read from their files', () => {
   expect(store.stats().coldReads).toBeGreaterThan(0);
 });
 
-test('keys with deadlines are not counted when a snapshot is taken', () => {
+test('keys with expiry times are not counted when a snapshot is taken', () => {
   const store = openTrialStore({ fileSystem: new MemoryFileSystem() });
   store.apply([set('soon', 1, 20, 100)]);
   expect(store.snapshot(NOW).liveKeys).toBeUndefined();

@@ -5,19 +5,19 @@
 import { expect, test } from 'vitest';
 
 import { ControlMemory, controlBytes } from '../../src/threads/shared-memory.ts';
-import { Publication } from '../../src/threads/publication.ts';
+import { BatchSeqlock } from '../../src/threads/batch-seqlock.ts';
 
-function twoOverOneMemory(): [Publication, Publication] {
+function twoOverOneMemory(): [BatchSeqlock, BatchSeqlock] {
   const memory = new ArrayBuffer(controlBytes(1));
-  return [new Publication(new ControlMemory(memory, 1)), new Publication(new ControlMemory(memory, 1))];
+  return [new BatchSeqlock(new ControlMemory(memory, 1)), new BatchSeqlock(new ControlMemory(memory, 1))];
 }
 
-test('a mark ends when a publication begins, and when it ends', () => {
+test('the version changes when a batch begins, and when it ends', () => {
   const [one, other] = twoOverOneMemory();
-  const before = other.mark;
+  const before = other.version;
   expect([before & 1, other.isAt(before), other.isPending]).toEqual([0, true, false]);
   one.begin(5);
-  const during = other.mark;
+  const during = other.version;
   expect([during & 1, other.isAt(before), other.isAt(during), other.isPending]).toEqual([
     1,
     false,
@@ -25,7 +25,7 @@ test('a mark ends when a publication begins, and when it ends', () => {
     true,
   ]);
   one.end();
-  const after = other.mark;
+  const after = other.version;
   expect([after & 1, other.isAt(before), other.isAt(during), other.isPending]).toEqual([
     0,
     false,
@@ -44,17 +44,17 @@ test('what is pending is everything from a place on', () => {
   ]);
 });
 
-test('a repair ends the publication of another thread, and ending none changes nothing', () => {
+test('a repair ends the batch of another thread, and ending none changes nothing', () => {
   const [one, other] = twoOverOneMemory();
   one.begin(1);
   other.end();
-  const { mark } = one;
+  const { version: mark } = one;
   one.end();
-  expect([one.isPending, one.mark]).toEqual([false, mark]);
+  expect([one.isPending, one.version]).toEqual([false, mark]);
 });
 
-test('one publication at a time', () => {
+test('one batch is pending at a time', () => {
   const [one, other] = twoOverOneMemory();
   one.begin(1);
-  expect(() => other.begin(2)).toThrow('one publication');
+  expect(() => other.begin(2)).toThrow('one batch is pending');
 });

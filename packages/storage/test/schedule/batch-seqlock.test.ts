@@ -2,7 +2,7 @@
  * Proves that readers, who take no lock, never see half of a batch: two records that become visible together, one of a
  * key that is there and one of a new key, in whatever order the readers ask for them and however the threads are
  * interleaved; that they see nothing of a batch that is rolled back, although what comes next takes its place; and that
- * a batch whose writer dies is there or not, for everybody. What is played is the view of records, the publication
+ * a batch whose writer dies is there or not, for everybody. What is played is the view of records, the seqlock
  * and the hash index; the log is a model.
  *
  * Schedules by the number of preemptions:
@@ -31,7 +31,7 @@ import type { SteppableIndex } from './hash-index-scenarios.ts';
 import { loadSteppableText } from './load-steppable.ts';
 import { stepper, type Steps } from './stepper.ts';
 
-interface Publication {
+interface BatchSeqlock {
   begin(firstSequence: number): Steps<void>;
   end(): Steps<void>;
 }
@@ -42,7 +42,7 @@ interface View {
 
 /** The classes in their steppable form. */
 interface Parts {
-  readonly Publication: new (memory: { words: Int32Array; publicationFirst: Float64Array }) => Publication;
+  readonly BatchSeqlock: new (memory: { words: Int32Array; publicationFirst: Float64Array }) => BatchSeqlock;
   readonly RecordView: new (parts: object) => View;
   readonly HashIndex: SteppableIndex;
   readonly DirectLookup: SteppableIndex['Lookup'];
@@ -52,7 +52,7 @@ async function loadParts(change?: Change): Promise<Parts> {
   const source = (path: string, ...changes: Change[]): { path: string; source: string } =>
     alteredSource(new URL(`../../src/${path}`, import.meta.url), changes);
   const loaded = await loadSteppableText([
-    source('threads/publication.ts', ...(change === undefined ? [] : [change])),
+    source('threads/batch-seqlock.ts', ...(change === undefined ? [] : [change])),
     source('read/record-view.ts'),
     source('index/hash-index.ts'),
     source('index/probe.ts'),
@@ -178,7 +178,7 @@ class Thread {
   readonly #store: Store;
   readonly #reader: Reader;
   readonly #table: InstanceType<SteppableIndex>;
-  readonly #publication: Publication;
+  readonly #seqlock: BatchSeqlock;
   readonly #view: View;
 
   constructor(parts: Parts, store: Store) {
@@ -187,7 +187,7 @@ class Thread {
     this.#store = store;
     this.#reader = reader;
     this.#table = table;
-    this.#publication = new parts.Publication({ words, publicationFirst });
+    this.#seqlock = new parts.BatchSeqlock({ words, publicationFirst });
     const { ring } = store;
     const isKeyAt = (_: unknown, at: number): boolean => store.at(at / RECORD_WORDS).key === reader.lookup;
     const lookup = { hash: 0, isKeyAt };
@@ -204,7 +204,7 @@ class Thread {
         return direct.find();
       },
     };
-    this.#view = new parts.RecordView({ index, reader, ring, values: {}, publication: this.#publication });
+    this.#view = new parts.RecordView({ index, reader, ring, values: {}, seqlock: this.#seqlock });
   }
 
   /** Looks a key up. Value 1 comes with the batch, for both keys; 2 with a record of key 1 behind it. */
@@ -225,7 +225,7 @@ class Thread {
     const store = this.#store;
     yield* stepper.boundary();
     store.batch = store.tail + 1;
-    yield* this.#publication.begin(store.at(store.tail).sequence + 1);
+    yield* this.#seqlock.begin(store.at(store.tail).sequence + 1);
     yield* this.append(1, 1);
     yield* this.append(2, 1);
     if (isRolledBack) {
@@ -235,7 +235,7 @@ class Thread {
     yield* stepper.boundary();
     store.batch = 0;
     store.beginBatch();
-    yield* this.#publication.end();
+    yield* this.#seqlock.end();
     store.completeValue(1, 1);
   }
 
@@ -258,7 +258,7 @@ class Thread {
     const store = this.#store;
     if (store.batch === 0) yield* this.#ensureLast();
     else yield* this.#takeBack();
-    yield* this.#publication.end();
+    yield* this.#seqlock.end();
     for (const key of [1, 2]) store.completeValue(key, store.begun[key]!);
   }
 
@@ -277,7 +277,7 @@ class Thread {
       const { key, previous } = store.at(address);
       yield* this.#table.replace(hashOf(key), address, previous);
     }
-    yield* this.#publication.end();
+    yield* this.#seqlock.end();
     store.tail = store.batch - 1;
     store.batch = 0;
   }
@@ -344,7 +344,7 @@ test.for<[fault: string, isRolledBack: boolean, ...change: Change]>([
   [
     'a reader that does not look again',
     true,
-    'return Atomics.load(this.#words, Word.publication) === mark;',
+    'return Atomics.load(this.#words, Word.seqlock) === version;',
     'return true;',
   ],
   [
@@ -363,7 +363,7 @@ test.for<[fault: string, isRolledBack: boolean, ...change: Change]>([
     'a count that is what it was after a batch was rolled back',
     true,
     'if (this.isPending) this.#count();',
-    'if (this.isPending) Atomics.sub(this.#words, Word.publication, 1);',
+    'if (this.isPending) Atomics.sub(this.#words, Word.seqlock, 1);',
   ],
 ])('%s is found out', async ([, isRolledBack, ...change]) => {
   const scenario = publishing(await loadParts(change), {

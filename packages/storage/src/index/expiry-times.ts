@@ -6,32 +6,32 @@
  * Those of system keys are kept as negative numbers, so that users' keys can be counted alone.
  */
 
-export function keptDeadline(deadline: number, system: true | undefined): number {
-  return system === true ? -1 - deadline : deadline;
+export function keptExpiry(expiry: number, system: true | undefined): number {
+  return system === true ? -1 - expiry : expiry;
 }
 
 /** A mebibyte in units of 16 bytes. */
 const PART_LOG2 = 16;
 const UNIT_MASK = 2 ** PART_LOG2 - 1;
 
-export class Deadlines implements Iterable<readonly [address: number, deadline: number]> {
-  readonly #parts = new Map<number, DeadlinePart>();
+export class ExpiryTimes implements Iterable<readonly [address: number, expiry: number]> {
+  readonly #parts = new Map<number, ExpiryPart>();
 
   /** Addresses are unsigned 32-bit numbers. */
-  static from(entries: Iterable<readonly [address: number, deadline: number]>): Deadlines {
-    const deadlines = new Deadlines();
-    for (const [address, deadline] of entries) deadlines.set(address, deadline);
-    return deadlines;
+  static from(entries: Iterable<readonly [address: number, expiry: number]>): ExpiryTimes {
+    const expiryTimes = new ExpiryTimes();
+    for (const [address, expiry] of entries) expiryTimes.set(address, expiry);
+    return expiryTimes;
   }
 
-  set(address: number, deadline: number): void {
+  set(address: number, expiry: number): void {
     const name = address >>> PART_LOG2;
     let part = this.#parts.get(name);
     if (part === undefined) {
-      part = new DeadlinePart();
+      part = new ExpiryPart();
       this.#parts.set(name, part);
     }
-    part.set(address & UNIT_MASK, deadline);
+    part.set(address & UNIT_MASK, expiry);
   }
 
   delete(address: number): void {
@@ -44,7 +44,7 @@ export class Deadlines implements Iterable<readonly [address: number, deadline: 
 
   /** Keys of one key space that have expired by `time`. O(expiry times), a nanosecond or two for each. */
   countUntil(time: number, system?: true): number {
-    const least = system === true ? keptDeadline(time, true) : 0;
+    const least = system === true ? keptExpiry(time, true) : 0;
     const most = system === true ? -1 : time;
     let count = 0;
     for (const part of this.#parts.values()) count += part.countBetween(least, most);
@@ -61,9 +61,9 @@ export class Deadlines implements Iterable<readonly [address: number, deadline: 
   }
 
   /** In no order. */
-  *[Symbol.iterator](): Generator<readonly [address: number, deadline: number], void, undefined> {
+  *[Symbol.iterator](): Generator<readonly [address: number, expiry: number], void, undefined> {
     for (const [name, part] of this.#parts) {
-      for (const [unit, deadline] of part.entries()) yield [name * 2 ** PART_LOG2 + unit, deadline];
+      for (const [unit, expiry] of part.entries()) yield [name * 2 ** PART_LOG2 + unit, expiry];
     }
   }
 }
@@ -81,24 +81,24 @@ const SPREAD = 40_503;
  * The expiry times of one part, by the unit at which a record begins. Open addressing with linear probing;
  * deletion shifts entries back and leaves no tombstone.
  */
-class DeadlinePart {
+class ExpiryPart {
   count = 0;
   #units = new Uint16Array(FIRST_PLACES);
   /** `NaN` marks a free place. */
-  #deadlines = new Float64Array(FIRST_PLACES).fill(Number.NaN);
+  #expiryTimes = new Float64Array(FIRST_PLACES).fill(Number.NaN);
 
-  set(unit: number, deadline: number): void {
+  set(unit: number, expiry: number): void {
     const place = this.#placeOf(unit);
     if (this.#isFree(place)) {
       if (this.count + 1 > this.#units.length * LOAD_MAX) {
         this.#grow();
-        this.set(unit, deadline);
+        this.set(unit, expiry);
         return;
       }
       this.count += 1;
       this.#units[place] = unit;
     }
-    this.#deadlines[place] = deadline;
+    this.#expiryTimes[place] = expiry;
   }
 
   delete(unit: number): void {
@@ -110,35 +110,35 @@ class DeadlinePart {
       const pushed = this.#distance(this.#home(this.#units[place]!), place);
       if (pushed < this.#distance(free, place)) continue;
       this.#units[free] = this.#units[place]!;
-      this.#deadlines[free] = this.#deadlines[place]!;
+      this.#expiryTimes[free] = this.#expiryTimes[place]!;
       free = place;
     }
-    this.#deadlines[free] = Number.NaN;
+    this.#expiryTimes[free] = Number.NaN;
   }
 
   /** Free places do not count, since comparisons with `NaN` are false. */
   countBetween(least: number, most: number): number {
-    const deadlines = this.#deadlines;
+    const expiryTimes = this.#expiryTimes;
     let count = 0;
-    for (let place = 0; place < deadlines.length; place += 1) {
-      if (deadlines[place]! <= most && deadlines[place]! >= least) count += 1;
+    for (let place = 0; place < expiryTimes.length; place += 1) {
+      if (expiryTimes[place]! <= most && expiryTimes[place]! >= least) count += 1;
     }
     return count;
   }
 
   until(time: number): readonly number[] {
-    const deadlines = this.#deadlines;
+    const expiryTimes = this.#expiryTimes;
     const units: number[] = [];
-    for (let place = 0; place < deadlines.length; place += 1) {
-      const deadline = deadlines[place]!;
-      if ((deadline < 0 ? keptDeadline(deadline, true) : deadline) <= time) units.push(this.#units[place]!);
+    for (let place = 0; place < expiryTimes.length; place += 1) {
+      const expiry = expiryTimes[place]!;
+      if ((expiry < 0 ? keptExpiry(expiry, true) : expiry) <= time) units.push(this.#units[place]!);
     }
     return units;
   }
 
-  *entries(): Generator<readonly [unit: number, deadline: number], void, undefined> {
+  *entries(): Generator<readonly [unit: number, expiry: number], void, undefined> {
     for (let place = 0; place < this.#units.length; place += 1) {
-      if (!this.#isFree(place)) yield [this.#units[place]!, this.#deadlines[place]!];
+      if (!this.#isFree(place)) yield [this.#units[place]!, this.#expiryTimes[place]!];
     }
   }
 
@@ -162,17 +162,17 @@ class DeadlinePart {
   }
 
   #isFree(place: number): boolean {
-    return Number.isNaN(this.#deadlines[place]);
+    return Number.isNaN(this.#expiryTimes[place]);
   }
 
   #grow(): void {
-    const [units, deadlines] = [this.#units, this.#deadlines];
+    const [units, expiryTimes] = [this.#units, this.#expiryTimes];
     const places = Math.ceil(units.length * GROWTH);
     this.#units = new Uint16Array(places);
-    this.#deadlines = new Float64Array(places).fill(Number.NaN);
+    this.#expiryTimes = new Float64Array(places).fill(Number.NaN);
     this.count = 0;
     for (let place = 0; place < units.length; place += 1) {
-      if (!Number.isNaN(deadlines[place])) this.set(units[place]!, deadlines[place]!);
+      if (!Number.isNaN(expiryTimes[place])) this.set(units[place]!, expiryTimes[place]!);
     }
   }
 }

@@ -12,12 +12,12 @@ import type { PageRing } from '../segment/page-ring.ts';
 import { readBack } from '../segment/read-back.ts';
 import type { Segment } from '../segment/segment.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
-import { Deadlines, keptDeadline } from './deadlines.ts';
+import { ExpiryTimes, keptExpiry } from './expiry-times.ts';
 import type { HashIndex } from './hash-index.ts';
 
 /** Bits of a record's first word that identify a set with an expiry time. */
 const MASK = (RecordFlag.expires << 24) | (0xff << 16);
-const SET_WITH_DEADLINE = (RecordFlag.expires << 24) | (RecordType.set << 16);
+const SET_WITH_EXPIRY = (RecordFlag.expires << 24) | (RecordType.set << 16);
 const KEY_HASH = 16;
 
 export interface SearchedLog {
@@ -34,9 +34,9 @@ interface Part {
   readonly end: number;
 }
 
-export class DeadlineSearch {
+export class ExpirySearch {
   /** Expiry times of the newest records found so far. */
-  readonly found: Deadlines = new Deadlines();
+  readonly found: ExpiryTimes = new ExpiryTimes();
   readonly #log: SearchedLog;
   readonly #left: Part[];
   #page: Uint8Array | undefined;
@@ -84,12 +84,11 @@ export class DeadlineSearch {
       const at = shift + offset;
       const bytes = itemBytes(view, at);
       if (bytes === 0) return;
-      if ((view.getUint32(at, true) & MASK) === SET_WITH_DEADLINE) {
+      if ((view.getUint32(at, true) & MASK) === SET_WITH_EXPIRY) {
         const address = addressOf(segment.slot, offset);
         const isNewest = table.holds(view.getInt32(at + KEY_HASH, true), address);
         const system = (view.getUint8(at + 3) & RecordFlag.system) === 0 ? undefined : true;
-        if (isNewest)
-          this.found.set(address, keptDeadline(getUint64(view, at + RECORD_HEADER_BYTES), system));
+        if (isNewest) this.found.set(address, keptExpiry(getUint64(view, at + RECORD_HEADER_BYTES), system));
       }
       offset += bytes;
     }

@@ -11,7 +11,7 @@ import { assert } from '@htkv/base';
 import { fence } from './memory-order.ts';
 import { Word, type ControlMemory } from './shared-memory.ts';
 
-export class Publication {
+export class BatchSeqlock {
   readonly #words: Int32Array;
   readonly #first: Float64Array;
 
@@ -21,19 +21,19 @@ export class Publication {
   }
 
   /** The version counter, to validate with {@link isAt}; odd while records are pending. */
-  get mark(): number {
-    return Atomics.load(this.#words, Word.publication);
+  get version(): number {
+    return Atomics.load(this.#words, Word.seqlock);
   }
 
   /** Whether records are pending. */
   get isPending(): boolean {
-    return (this.mark & 1) === 1;
+    return (this.version & 1) === 1;
   }
 
-  /** Whether nothing became visible or was rolled back since {@link mark} returned `mark`. */
-  isAt(mark: number): boolean {
+  /** Whether nothing became visible or was rolled back since {@link version} returned `version`. */
+  isAt(version: number): boolean {
     fence();
-    return Atomics.load(this.#words, Word.publication) === mark;
+    return Atomics.load(this.#words, Word.seqlock) === version;
   }
 
   /** Whether the record of `sequence` is pending; valid if the counter is odd and does not change. */
@@ -43,7 +43,7 @@ export class Publication {
 
   /** From now on, all records from `firstSequence` on are pending. */
   begin(firstSequence: number): void {
-    assert(!this.isPending, 'one publication at a time');
+    assert(!this.isPending, 'one batch is pending at a time');
     this.#first[0] = firstSequence;
     this.#count();
   }
@@ -58,7 +58,7 @@ export class Publication {
    * elsewhere.
    */
   #count(): void {
-    Atomics.add(this.#words, Word.publication, 1);
+    Atomics.add(this.#words, Word.seqlock, 1);
     fence();
   }
 }

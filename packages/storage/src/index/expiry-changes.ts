@@ -11,8 +11,8 @@
  */
 import { assert } from '@htkv/base';
 
-import { DEADLINE_CHANGES } from '../threads/shared-memory.ts';
-import type { Deadlines } from './deadlines.ts';
+import { EXPIRY_CHANGES } from '../threads/shared-memory.ts';
+import type { ExpiryTimes } from './expiry-times.ts';
 
 /** Instead of an expiry time: the new record has none. */
 const NONE = Number.POSITIVE_INFINITY;
@@ -22,46 +22,46 @@ const NONE = Number.POSITIVE_INFINITY;
  */
 const ANYTHING = Number.NEGATIVE_INFINITY;
 
-export class DeadlineChanges {
+export class ExpiryChanges {
   readonly #addresses: Uint32Array;
-  readonly #deadlines: Float64Array;
+  readonly #expiryTimes: Float64Array;
 
-  /** `memory` has two numbers for each of {@link DEADLINE_CHANGES}. */
+  /** `memory` has two numbers for each of {@link EXPIRY_CHANGES}. */
   constructor(memory: Float64Array) {
-    this.#deadlines = memory;
+    this.#expiryTimes = memory;
     this.#addresses = new Uint32Array(memory.buffer, memory.byteOffset, memory.length * 2);
   }
 
   /**
-   * Notes change number `change`: the record at `address` replaced the one at `previous`; 0 for none. `deadline` is
-   * as in {@link Deadlines}.
+   * Notes change number `change`: the record at `address` replaced the one at `previous`; 0 for none. `expiry` is
+   * as in {@link ExpiryTimes}.
    */
-  note(change: number, address: number, deadline: number | undefined, previous: number): void {
-    const at = change % DEADLINE_CHANGES;
+  note(change: number, address: number, expiry: number | undefined, previous: number): void {
+    const at = change % EXPIRY_CHANGES;
     this.#addresses[at * 4] = address;
     this.#addresses[at * 4 + 1] = previous;
-    this.#deadlines[at * 2 + 1] = deadline ?? NONE;
+    this.#expiryTimes[at * 2 + 1] = expiry ?? NONE;
   }
 
   /** Notes that unknown changes were made. */
   noteAnything(change: number): void {
-    this.#deadlines[(change % DEADLINE_CHANGES) * 2 + 1] = ANYTHING;
+    this.#expiryTimes[(change % EXPIRY_CHANGES) * 2 + 1] = ANYTHING;
   }
 
   /**
-   * Updates `deadlines` from change number `from` to `to`. Returns false if some changes are no longer known;
-   * `deadlines` is then invalid. O(changes).
+   * Updates `expiryTimes` from change number `from` to `to`. Returns false if some changes are no longer known;
+   * `expiryTimes` is then invalid. O(changes).
    */
-  apply(deadlines: Deadlines, from: number, to: number): boolean {
+  apply(expiryTimes: ExpiryTimes, from: number, to: number): boolean {
     assert(to >= from, 'what is published stays so');
     // One slot is left out: an unpublished change may have overwritten it.
-    if (to - from >= DEADLINE_CHANGES) return false;
+    if (to - from >= EXPIRY_CHANGES) return false;
     for (let change = from + 1; change <= to; change += 1) {
-      const at = change % DEADLINE_CHANGES;
-      const deadline = this.#deadlines[at * 2 + 1]!;
-      if (deadline === ANYTHING) return false;
-      deadlines.delete(this.#addresses[at * 4 + 1]!);
-      if (deadline !== NONE) deadlines.set(this.#addresses[at * 4]!, deadline);
+      const at = change % EXPIRY_CHANGES;
+      const expiry = this.#expiryTimes[at * 2 + 1]!;
+      if (expiry === ANYTHING) return false;
+      expiryTimes.delete(this.#addresses[at * 4 + 1]!);
+      if (expiry !== NONE) expiryTimes.set(this.#addresses[at * 4]!, expiry);
     }
     return true;
   }

@@ -1,5 +1,5 @@
 /**
- * Proves that a store which was opened from a checkpoint finds out the deadlines of its keys, whatever is written, deleted,
+ * Proves that a store which was opened from a checkpoint finds out the expiry times of its keys, whatever is written, deleted,
  * rolled back and compacted between the pages that it goes through.
  */
 import type { LogStore } from '@htkv/storage';
@@ -15,7 +15,7 @@ const TIMES = [0, 250, 500, 999];
 class Writer {
   readonly random: SeededRandom;
   /** By key; `Infinity` for those without. */
-  readonly deadlines = new Map<string, number>();
+  readonly expiryTimes = new Map<string, number>();
   #version = 0;
 
   constructor(seed: string) {
@@ -28,17 +28,17 @@ class Writer {
       this.#version += 1;
       if (this.random.chance(0.2)) {
         store.apply([remove(key, this.#version)]);
-        this.deadlines.delete(key);
+        this.expiryTimes.delete(key);
       } else {
-        const deadline = this.random.chance(0.6) ? 1 + this.random.below(1000) : undefined;
-        store.apply([set(key, this.#version, this.random.pick([0, 30, 9000]), deadline)]);
-        this.deadlines.set(key, deadline ?? Number.POSITIVE_INFINITY);
+        const expiry = this.random.chance(0.6) ? 1 + this.random.below(1000) : undefined;
+        store.apply([set(key, this.#version, this.random.pick([0, 30, 9000]), expiry)]);
+        this.expiryTimes.set(key, expiry ?? Number.POSITIVE_INFINITY);
       }
     }
   }
 
   alive(now: number): number {
-    return [...this.deadlines.values()].filter((deadline) => deadline > now).length;
+    return [...this.expiryTimes.values()].filter((expiry) => expiry > now).length;
   }
 }
 

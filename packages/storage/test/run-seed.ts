@@ -18,11 +18,18 @@ export function tryWithSeed<Result>(seed: string, trial: () => Result): Result {
 }
 
 /**
- * For files named `*.sweep.test.ts`, which have very many cases: takes one in `every`, others for each commit. The long run
- * takes all.
+ * For files named `*.sweep.test.ts`, which have very many cases: takes one of each `every` in a row, others for each commit,
+ * so that no commit tries fewer than another. The long run takes all.
  */
 export function chooseSome(name: string, every: number): () => boolean {
   const takesAll = process.env['MODE'] === 'long';
   const random = new SeededRandom(`${name} ${RUN_SEED}`);
-  return () => takesAll || random.below(every) === 0;
+  let asked = 0;
+  let chosen = 0;
+  return () => {
+    const place = asked % every;
+    asked += 1;
+    if (place === 0) chosen = random.below(every);
+    return takesAll || place === chosen;
+  };
 }

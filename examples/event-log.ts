@@ -22,7 +22,7 @@ const decoder = new TextDecoder();
 /** Numbers and events are one step: a reader never finds event 8 before event 7, and then passes 7. */
 async function append(...payments: readonly Payment[]): Promise<void> {
   await engine.transaction((tx) => {
-    const count = Number(decoder.decode(tx.get('events')));
+    const count = Number(tx.getString('events') ?? 0);
     for (const [index, payment] of payments.entries()) {
       tx.put(`event:${String(count + index).padStart(12, '0')}`, JSON.stringify(payment));
     }
@@ -39,7 +39,7 @@ async function catchUp(): Promise<number> {
   await engine.transaction((tx) => {
     for (const [, event] of events) {
       const { account, cents } = JSON.parse(decoder.decode(event)) as Payment;
-      const balance = Number(decoder.decode(tx.get(`view:balance:${account}`)));
+      const balance = Number(tx.getString(`view:balance:${account}`) ?? 0);
       tx.put(`view:balance:${account}`, String(balance + cents));
     }
     tx.put('view:position', last);

@@ -69,7 +69,7 @@ showDigests(replicas);
 for (const engine of [first, second, third]) await engine.close();
 console.log(`The stores are in ${dataDir}`);
 
-/** The digest is over every entry and every delete that is remembered, with versions, timestamps and deadlines. */
+/** The digest is over every entry and every delete that is remembered, with versions, timestamps and expiry times. */
 function showDigests(handles: readonly ReplicationHandle[]): void {
   const digests = handles.map((handle) => digestState(handle.latestSnapshot(), { tombstones: true }));
   const names = ['first', 'second', 'third'];

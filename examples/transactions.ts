@@ -22,7 +22,7 @@ await engine.putMany([
 /** Takes one from the stock and notes the order, both or neither. */
 async function order(customer: string, article: string): Promise<number> {
   return engine.transaction(async (tx) => {
-    const stock = Number(decoder.decode(tx.get(`stock:${article}`)));
+    const stock = Number(tx.getString(`stock:${article}`) ?? 0);
     if (stock === 0) throw new Error(`no ${article} left for ${customer}`);
     // Something slow: a customer who is faster meanwhile makes this function run again.
     await new Promise((resolve) => setTimeout(resolve, 1));

@@ -29,6 +29,8 @@ export interface KvTransaction {
   /** 1 for the first attempt. */
   readonly attempt: number;
   get(key: BytesLike): Uint8Array | undefined;
+  /** The value as text: UTF-8, with U+FFFD for invalid bytes. */
+  getString(key: BytesLike): string | undefined;
   has(key: BytesLike): boolean;
   getEntry(key: BytesLike): TransactionEntry | undefined;
   getPrefix(prefix: BytesLike): [key: Uint8Array, value: Uint8Array][];

@@ -133,6 +133,7 @@ async function compareRuntimes(project: string): Promise<void> {
     if (output !== said[0]!.output) {
       throw new Error(`expected the examples to say in ${runtime}\n${said[0]!.output}\ngot\n${output}`);
     }
+    if (output.includes('NaN')) throw new Error(`expected the examples to compute numbers, got\n${output}`);
     console.log(`${runtime}: ${examples.length} examples work`);
   }
 }

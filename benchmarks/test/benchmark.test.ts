@@ -22,29 +22,41 @@ function run(...given: string[]): SpawnSyncReturns<string> {
   return spawnSync(process.execPath, ['--expose-gc', program, ...given], { encoding: 'utf8' });
 }
 
-test('it prints a table with at least one row for every question, and leaves a report of all of them', () => {
-  const out = mkdtempSync(join(tmpdir(), 'htkv-report-'));
-  onTestFinished(() => rmSync(out, { recursive: true }));
-  const { stdout, stderr, status } = run('5000', '1', '--out', out);
-  expect(stderr).toBe('');
-  expect(status).toBe(0);
-  expect(stdout).toContain(`Node ${process.versions.node}`);
-  const rows = stdout.split('\n').filter((line) => /^\| (?!question|-)/.test(line));
-  expect(rows.length).toBeGreaterThanOrEqual(names.length);
-  for (const row of rows) {
-    expect(row).toMatch(/^(\| [^|]+ ){3}\| [\d.]+ (x|us|ms|B|ns\/key) +\| [^|]+ \| [^|]+ \|$/);
-    expect(row).not.toContain('NaN');
-  }
+/** All questions together take minutes on a busy machine, so each run has a third of them. */
+const RUNS = [0, 1, 2].map((third) => ({ third, asked: names.filter((_, index) => index % 3 === third) }));
 
-  const results = JSON.parse(readFileSync(join(out, 'results.json'), 'utf8')) as Results;
-  expect(results.rows).toHaveLength(rows.length);
-  expect(readFileSync(join(out, 'measured.md'), 'utf8')).toContain(`\n${rows.join('\n')}\n`);
-  const report = readFileSync(join(out, 'report.html'), 'utf8');
-  for (const { question } of results.rows) expect(report).toContain(question);
-  const pictures = readdirSync(out).filter((name) => name.endsWith('.svg'));
-  expect(pictures).toContain('random-get.svg');
-  expect(report.match(/<svg /g)).toHaveLength(pictures.length);
-});
+test.for(RUNS)(
+  'run $third prints a row for each of its questions, and leaves a report of all',
+  ({ asked }) => {
+    const out = mkdtempSync(join(tmpdir(), 'htkv-report-'));
+    onTestFinished(() => rmSync(out, { recursive: true }));
+    const { stdout, stderr, status } = run(
+      '5000',
+      '1',
+      '--out',
+      out,
+      ...asked.flatMap((name) => ['--only', name]),
+    );
+    expect(stderr).toBe('');
+    expect(status).toBe(0);
+    expect(stdout).toContain(`Node ${process.versions.node}`);
+    const rows = stdout.split('\n').filter((line) => /^\| (?!question|-)/.test(line));
+    expect(rows.length).toBeGreaterThanOrEqual(asked.length);
+    for (const row of rows) {
+      expect(row).toMatch(/^(\| [^|]+ ){3}\| [\d.]+ (x|us|ms|B|ns\/key) +\| [^|]+ \| [^|]+ \|$/);
+      expect(row).not.toContain('NaN');
+    }
+
+    const results = JSON.parse(readFileSync(join(out, 'results.json'), 'utf8')) as Results;
+    expect(results.rows).toHaveLength(rows.length);
+    expect(readFileSync(join(out, 'measured.md'), 'utf8')).toContain(`\n${rows.join('\n')}\n`);
+    const report = readFileSync(join(out, 'report.html'), 'utf8');
+    for (const { question } of results.rows) expect(report).toContain(question);
+    const pictures = readdirSync(out).filter((name) => name.endsWith('.svg'));
+    expect(pictures.includes('random-get.svg')).toBe(asked.includes('random-gets'));
+    expect(report.match(/<svg /g)).toHaveLength(pictures.length);
+  },
+);
 
 test('a picture has a bar for each store, its figures, and colours for light and dark pages', () => {
   const bars = [

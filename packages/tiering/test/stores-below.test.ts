@@ -3,7 +3,7 @@ import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 
-import { prefixed, type KvStore } from '@htkv/engine';
+import { prefixed, type KvStore, type SingleNodeEngine, type StoreConfig } from '@htkv/engine';
 import { describe, expect, onTestFinished, test } from 'vitest';
 
 import { TrialTier } from './trial-tier.ts';
@@ -15,8 +15,8 @@ function valueOf(key: string): string {
   return `value of ${key}`;
 }
 
-function newTrial(): TrialTier {
-  const trial = new TrialTier();
+function newTrial(config?: StoreConfig): TrialTier {
+  const trial = new TrialTier(config);
   onTestFinished(() => trial.close());
   return trial;
 }
@@ -130,10 +130,10 @@ describe('over shards', () => {
   });
 
   test.for([0, 1])('a crash that takes the moves of shard %i back loses no place', async (lost) => {
-    const trial = newTrial();
+    // No shard syncs while they move: a crash cannot take back what is durable.
+    const trial = newTrial({ fsyncIntervalMs: 60_000 });
     const shards = await trial.shards(1, 'live');
     await using store = await trial.open({ returnAtRead: 0 }, shards);
-    // So few that no shard syncs while they move: a crash cannot take back what is durable.
     const keys = KEYS.slice(0, 40);
     await fill(store, keys);
     await store.tier.migrate(0);
@@ -141,9 +141,10 @@ describe('over shards', () => {
     const resized = shards.resize(2);
     while (shards.shardCount < 2) await Promise.race([setImmediate(), resized]);
     cpSync(at('live'), at('old'), { recursive: true });
-    // A commit moves its keys first, and one with a range waits for the disks of all shards.
-    await store.commit([], { conditions: keys.map((key) => ({ key })) });
-    await shards.commit([{ type: 'delete', key: 'none' }], { ranges: [{ prefix: 'none', versions: [] }] });
+    // A commit moves its keys first. The event loop gets no turn up to the second copy, so the resize does not go on.
+    await store.commit([], { conditions: keys.map((key) => ({ key })), durability: 'memory' });
+    for (const shard of shards.shards) (shard as SingleNodeEngine).commitSync([], { durability: 'disk' });
+    expect(await shards.shards[1]!.count()).toBeGreaterThan(10);
     cpSync(at('live'), at('torn'), { recursive: true });
     await resized;
     rmSync(at(`torn/${lost}`), { recursive: true });

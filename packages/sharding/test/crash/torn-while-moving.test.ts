@@ -15,11 +15,14 @@ const SHARDS = 4;
 /** The last ones that move. */
 const KEYS = Array.from({ length: 40 }, (_, each) => `z ${each}`);
 
+/** A crash cannot take back what is durable, and the record of a move is reused once that is: no shard may sync by itself. */
+const NO_SYNCS = { fsyncIntervalMs: 60_000, emitSnapshotAfterCompaction: false };
+
 const text = new TextDecoder();
 
 test.for([0b0011, 0b0101, 0b0111, 0b1101, 0b1110])('shards %i are put back', async (lost) => {
   const directory = freshDirectory();
-  const open = opener(`${directory}/live`);
+  const open = opener(`${directory}/live`, NO_SYNCS);
   const store = await ShardedStore.open([await open(0)], { open });
   await store.putMany(Array.from({ length: 20_000 }, (_, each) => [`a ${each}`, 'x']));
   await store.putMany(KEYS.map((key) => [key, 'before']));
@@ -52,7 +55,7 @@ test.for([0b0011, 0b0101, 0b0111, 0b1101, 0b1110])('shards %i are put back', asy
 
 test('keys that come back to a shard survive a crash that brings their old deletions back', async () => {
   const directory = freshDirectory();
-  const config = { tombstoneGraceMs: 0 };
+  const config = { ...NO_SYNCS, tombstoneGraceMs: 0 };
   const engines = await enginesOf(`${directory}/live`, 1, config);
   const store = await ShardedStore.open(engines, { open: opener(`${directory}/live`, config) });
   await store.putMany(KEYS.map((key) => [key, 'value']));

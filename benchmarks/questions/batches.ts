@@ -30,7 +30,7 @@ const IDLE_WINDOWS_MAX = 50;
 interface Rates {
   readonly awaited: number;
   /** Also counting what the thread does afterwards: checkpoints, compaction, the order of keys. */
-  readonly withUpkeep: number;
+  readonly withMaintenance: number;
 }
 
 export const batches: Question = {
@@ -50,7 +50,7 @@ export const batches: Question = {
       const rates = await writeAll(stage, one, undefined);
       await putAll(one, stage.keys, stage.newOrder());
       await one.rest();
-      await upkeep(stage);
+      await untilIdle(stage);
       return rates;
     });
     return [
@@ -64,7 +64,7 @@ export const batches: Question = {
   },
 };
 
-/** Writes all keys, or deletes them without a value, and lets the upkeep end: it must not count for the next store. */
+/** Writes all keys, or deletes them without a value, and lets the maintenance end: it must not count for the next store. */
 async function writeAll(stage: Stage, one: BatchWriter, value: Uint8Array | undefined): Promise<Rates> {
   const walk = KeyWalk.over(stage.keys, stage.newOrder());
   const before = process.threadCpuUsage();
@@ -75,12 +75,12 @@ async function writeAll(stage: Stage, one: BatchWriter, value: Uint8Array | unde
   };
   await writeInBatches(stage, walk, one, value);
   const awaited = rateSoFar();
-  await upkeep(stage);
-  return { awaited, withUpkeep: rateSoFar() };
+  await untilIdle(stage);
+  return { awaited, withMaintenance: rateSoFar() };
 }
 
 /** Waits until this thread is nearly idle. */
-async function upkeep(stage: Stage): Promise<void> {
+async function untilIdle(stage: Stage): Promise<void> {
   const windowMs = Math.min(IDLE_WINDOW_MS, stage.keys / 1000);
   for (let windows = 0; windows < IDLE_WINDOWS_MAX; windows += 1) {
     const before = performance.eventLoopUtilization();
@@ -89,23 +89,23 @@ async function upkeep(stage: Stage): Promise<void> {
   }
 }
 
-/** Alternating rounds of the rates while batches are awaited, and the same with the upkeep that follows. */
+/** Alternating rounds of the rates while batches are awaited, and the same with the maintenance that follows. */
 async function measure<One>(
   stage: Stage,
   those: readonly One[],
   write: (one: One) => Promise<Rates>,
 ): Promise<Record<keyof Rates, Figures[]>> {
-  const withUpkeep = those.map((): number[] => []);
+  const withMaintenance = those.map((): number[] => []);
   const awaited = await alternate(stage.rounds, those, async (one, round) => {
     const rates = await write(one);
-    if (round > 0) withUpkeep[those.indexOf(one)]!.push(rates.withUpkeep);
+    if (round > 0) withMaintenance[those.indexOf(one)]!.push(rates.withMaintenance);
     return rates.awaited;
   });
-  return { awaited, withUpkeep };
+  return { awaited, withMaintenance };
 }
 
 function rows(name: string, figures: Record<keyof Rates, Figures[]>, others: readonly Other[]): Row[] {
-  const [, ...level] = besideOthers(`${name}, with the upkeep that follows`, figures.withUpkeep, [
+  const [, ...level] = besideOthers(`${name}, with the maintenance that follows`, figures.withMaintenance, [
     LMDB,
     LEVEL,
   ]);

@@ -2,11 +2,13 @@
  * Prefetches what the lookups of several keys will read: first their cells, then their records. A lookup alone waits for
  * two cache misses in a row. Here each kind is taken in a loop without a branch on what it loads, so that the processor
  * overlaps them. It changes nothing, so any thread may do it at any time.
+ *
+ * `read/group-lookup.ts` does the same for reads, and compares the keys too. With it, batches take a tenth longer.
  */
 import type { PageRing } from '../segment/page-ring.ts';
 import type { KeyIndex } from './key-index.ts';
 
-/** Keys that are prefetched at once. The pages of more would not stay in the processor's TLB. */
+/** Keys that are prefetched at once: few enough to stay in the processor's caches until they are looked up. */
 const PREFETCHED_KEYS = 128;
 /** Offset, in words, of the end of a short key in its record: it may lie in the next cache line. */
 const KEY_END = 15;

@@ -2,7 +2,7 @@
  * Takes the records of the log into account that are the newest of their keys: adds or removes these keys.
  *
  * Over a long part of the log, keys are only collected at first, and added or removed in order at its end
- * (`key-runs.ts`): that takes a third of the time of doing so one by one.
+ * (`key-runs.ts`): that takes a third to half of the time of doing so one by one.
  */
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';

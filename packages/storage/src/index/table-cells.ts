@@ -15,6 +15,19 @@ export const MOVED = -1;
 /** Not an address: the key has to be looked up in another table, or is in none. */
 export const NO_CANDIDATE = -1;
 
+/** Sink for prefetch reads, so that the JIT does not remove them. */
+const PREFETCHED = new Int32Array(1);
+
+/**
+ * Loads the first cell of the probe for each of `count` hashes. The loop has no branch on what it loads, so the processor
+ * overlaps the cache misses.
+ */
+export function prefetchCells(cells: Int32Array, mask: number, hashes: Int32Array, count: number): void {
+  let loaded = 0;
+  for (let index = 0; index < count; index += 1) loaded ^= cells[(hashes[index]! & mask) * 2]!;
+  PREFETCHED[0] = loaded;
+}
+
 /** Addresses of all keys of the index in `memory`, in no order. It must not change meanwhile. */
 export function* addressesIn(memory: IndexMemory): Generator<number, void, undefined> {
   for (const table of [memory.words[IndexWord.current]!, memory.words[IndexWord.next]!]) {

@@ -22,7 +22,7 @@ import { hasCopiedLock } from '../fs/read-lock-file.ts';
 import { ExpiryTimes } from '../index/expiry-times.ts';
 import { NO_KEYS } from '../index/key-counts.ts';
 import { LogStore } from '../log-store.ts';
-import { scanManifests } from '../segment/manifest-files.ts';
+import { scanManifests, type ManifestScan } from '../segment/manifest-files.ts';
 import { leftMemory } from '../threads/left-memory.ts';
 import { planMemory } from '../store-memory.ts';
 import { releaseMemory } from './release-memory.ts';
@@ -59,8 +59,8 @@ export function openStore(options: StoreOptions): LogStore {
 }
 
 /**
- * A writer may replace files while they are read. If the directory has changed, apparent damage leads to
- * another attempt.
+ * A writer may replace files while they are read. If the directory has changed, or another manifest counts,
+ * apparent damage leads to another attempt.
  */
 const READ_ATTEMPTS = 5;
 
@@ -69,14 +69,29 @@ function openForReading(options: StoreOptions): LogStore {
   let scan = scanDirectory(fileSystem, directory);
   for (let attempt = 1; ; attempt += 1) {
     if (scan === undefined || holdsNoStore(scan)) throw storeMissing(directory);
+    let chosen: ChosenManifest | undefined;
     try {
-      return openScanned(options, scan, undefined);
+      chosen = chooseManifest(options, scan, undefined);
+      return openScanned(options, scan, undefined, chosen);
     } catch (error) {
       const again = scanDirectory(fileSystem, directory);
-      const isStale = again === undefined || !isSameScan(scan, again);
+      const isStale =
+        again === undefined || !isSameScan(scan, again) || isSuperseded(options, again, chosen?.manifest);
       if (attempt === READ_ATTEMPTS || !isStale) throw error;
       scan = again;
     }
+  }
+}
+
+/** Whether a newer manifest counts by now. A writer completes one in place, so no name in the directory tells. */
+function isSuperseded(options: StoreOptions, scan: DirectoryScan, manifest: Manifest | undefined): boolean {
+  if (manifest === undefined) return false;
+  const newer = scan.manifests.filter((generation) => generation > manifest.generation);
+  try {
+    return scanManifests(options.fileSystem, options.directory, newer).manifest !== undefined;
+  } catch {
+    // It was replaced since. The next attempt meets any other failure again.
+    return true;
   }
 }
 
@@ -110,10 +125,15 @@ function openLocked(options: StoreOptions, lock: Lock): LogStore {
 }
 
 /** Opens the store found by a scan of the directory; read-only without `lock`. */
-function openScanned(options: StoreOptions, scan: DirectoryScan, lock: Lock | undefined): LogStore {
+function openScanned(
+  options: StoreOptions,
+  scan: DirectoryScan,
+  lock: Lock | undefined,
+  chosen?: ChosenManifest,
+): LogStore {
   const { fileSystem, directory } = options;
   const startedAt = options.monotonicTime();
-  const { manifest, damaged } = chooseManifest(options, scan, lock);
+  const { manifest, damaged } = chosen ?? chooseManifest(options, scan, lock);
   const parts = preparedParts(options, scan, manifest);
   try {
     const found =
@@ -242,12 +262,10 @@ function commitRunnerStart(
   };
 }
 
+type ChosenManifest = Pick<ManifestScan, 'manifest' | 'damaged'>;
+
 /** The current manifest; `undefined` if a store is to be created. */
-function chooseManifest(
-  options: StoreOptions,
-  scan: DirectoryScan,
-  lock: Lock | undefined,
-): { readonly manifest: Manifest | undefined; readonly damaged: CodedError | undefined } {
+function chooseManifest(options: StoreOptions, scan: DirectoryScan, lock: Lock | undefined): ChosenManifest {
   const { fileSystem, directory } = options;
   const { manifest, readOnlyFeatures, damaged } = scanManifests(fileSystem, directory, scan.manifests);
   if (manifest === undefined) {

@@ -1,14 +1,15 @@
 /**
  * A store was opened for reading while another process wrote to it. Between listing the directory and reading the log
  * the writer added a value with a file of its own, and the reader called the store damaged, because a proven record
- * named a file that its list did not have. Likewise when a manifest that was listed had been replaced by then. A reader
- * looks again before it judges.
+ * named a file that its list did not have. Likewise when a manifest that was listed had been replaced by then, or
+ * completed. A reader looks again before it judges.
  */
 import { utf8 } from '@htkv/base';
 import type { LogStore } from '@htkv/storage';
 import { FaultyFileSystem, MemoryFileSystem } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
+import { SteppedCommitRunner } from '../commit/stepped-commit-runner.ts';
 import { openTrialStore } from '../trial-store.ts';
 
 function set(store: LogStore, name: string, bytes: number): void {
@@ -41,4 +42,26 @@ test.for([
   reader.close();
   writer.close();
   expect(memory.openFileCount).toBe(0);
+});
+
+test('a manifest that was completed meanwhile is no damage', () => {
+  const memory = new MemoryFileSystem();
+  const before = openTrialStore({ fileSystem: memory });
+  set(before, 'first', 10);
+  before.close();
+  const writer = openTrialStore({
+    fileSystem: memory,
+    startCommitRunner: (shared, onDone) => new SteppedCommitRunner(memory, shared, onDone),
+  });
+  // Its manifest is written now, and counts from its commit on.
+  writer.apply([{ type: 'set', key: utf8('second'), value: utf8('2'), version: 2, timestamp: 0 }]);
+  const fileSystem = new FaultyFileSystem(memory, {
+    onCall: (kind, path) => {
+      if (kind === 'open' && path.includes('segment-')) writer.commit(true);
+    },
+  });
+  const reader = openTrialStore({ fileSystem, readOnly: true });
+  expect(reader.read(utf8('second'))?.version).toBe(2);
+  reader.close();
+  writer.close();
 });

@@ -20,14 +20,22 @@ test('fifty thousand entries more take hardly a byte each of the heap, and their
     const memoryBudget = 1024 * 1024;
     const engine = SingleNodeEngine.openSync({ dataDir, memoryBudget, workerThreads: 0 });
     const value = new Uint8Array(136);
-    // Compiled code and buffers for reading ahead are held too, each up to a megabyte. What an entry holds shows in every round.
+    const write = (round: number): void => {
+      for (let index = 0; index < COUNT; index += 1) engine.putSync(`${round} ${index}`, value);
+    };
+    // The read-ahead buffers are allocated on first use, which a hash collision may cause in any round. Reading
+    // neighbours at many places allocates them all before the first measurement.
+    write(ROUNDS);
+    for (let index = 0; index < COUNT; index += 500)
+      engine.getMany([`${ROUNDS} ${index}`, `${ROUNDS} ${index + 1}`]);
+    // Compiled code and a doubled index show in some rounds. What an entry holds shows in every round.
     const heldByRound = Array.from({ length: ROUNDS }, (_, round) => {
       const before = heldBytes();
-      for (let index = 0; index < COUNT; index += 1) engine.putSync(`${round} ${index}`, value);
+      write(round);
       return heldBytes() - before;
     });
     const { indexBytes, residentBytes, logBytes, size } = engine.stats();
-    expect(size).toBe(ROUNDS * COUNT);
+    expect(size).toBe((ROUNDS + 1) * COUNT);
     expect(logBytes).toBeGreaterThan(8 * memoryBudget);
     expect(residentBytes).toBeLessThanOrEqual(memoryBudget);
     expect(indexBytes / size).toBeLessThan(48);

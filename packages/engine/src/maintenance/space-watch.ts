@@ -61,7 +61,8 @@ export class SpaceWatch {
     const { space, compactor } = this.#store;
     if (!this.#tasks.canWrite || !space.isOut) return undefined;
     // Compact first: the write that met the full device may need more space than the ballast leaves free.
-    if (this.#store.exclusively(() => compactor.canFree)) await this.#compaction.runNow();
+    if (this.#store.exclusively(() => compactor.canFree))
+      await space.whileCompacting(() => this.#compaction.runNow());
     const found = this.#store.exclusively(() => space.regain());
     if (found === 'whole') return undefined;
     return found === 'more' ? 0 : RECOVER_MS;

@@ -257,6 +257,30 @@ test('room for the ballast alone is not enough to take writes again', async () =
   expect(put(engine, 'b')).toBe('applied');
 });
 
+test.for([200_000, 240_000, 280_000, 1_000_000])(
+  'writes that are taken again stay so while compaction goes on, with %i bytes free',
+  async (freeBytes) => {
+    const engine = machine.open({ maxSegmentSize: 2 ** 18, memoryBudget: 2 ** 20, compactionIntervalMs: 0 });
+    for (let index = 0; index < 600; index += 1) engine.putSync(`key ${index}`, new Uint8Array(900));
+    for (let index = 0; index < 600; index += 8) engine.deleteSync(`key ${index}`);
+    await machine.settle();
+    machine.advance(5000);
+    await machine.settle();
+    leave(0);
+    expect(put(engine, 'new')).toBe('STORAGE_NO_SPACE');
+    await machine.turn();
+    leave(freeBytes);
+    const answers: string[] = [];
+    for (let turn = 0; turn < 200; turn += 1) {
+      answers.push(put(engine, 'new', 10));
+      await machine.turn();
+    }
+    expect(new Set(answers.slice(answers.indexOf('applied')))).toEqual(new Set(['applied']));
+    expect(answers[0] === 'applied').toBe(freeBytes === 1_000_000);
+    await engine.close();
+  },
+);
+
 test('a full device keeps neither from closing nor, after a crash, from opening', async () => {
   const engine = machine.open(SMALL);
   put(engine, 'a');

@@ -16,6 +16,9 @@ const FILES_BYTES_MAX = 64 * 1024;
 const DELETIONS_SHARE = 1 / 32;
 export const DELETIONS_BYTES_MAX: number = 64 * 1024 * 1024;
 
+/** Initial size of the ballast, which is created when the store is opened. */
+export const BALLAST_FIRST_BYTES: number = 128 * 1024;
+
 /** Minimum number of segments that fit on a device. */
 const SEGMENTS_PER_DEVICE = 64;
 const SEGMENT_BYTES_MIN = 64 * 1024;
@@ -34,8 +37,23 @@ export function roomToEmpty(liveBytes: number, filesBytes: number = FILES_BYTES_
  * Space for deletes in a log of this size. Rounded up to a power of two, so that a log which grows rarely needs more: each
  * time costs a sync, for which commits wait.
  */
-export function roomForDeletions(logBytes: number): number {
+function roomForDeletions(logBytes: number): number {
   return Math.min(DELETIONS_BYTES_MAX, 2 ** Math.ceil(Math.log2(Math.ceil(logBytes * DELETIONS_SHARE))));
+}
+
+/**
+ * Intended size of the ballast: space to empty the longest segment, with its length rounded up to a power of two, and a
+ * share of the log for deletes.
+ */
+export function ballastFor(segments: readonly { readonly bytes: number }[], maxSegmentSize: number): number {
+  let logBytes = 0;
+  let longest = BALLAST_FIRST_BYTES;
+  for (const { bytes } of segments) {
+    logBytes += bytes;
+    longest = Math.max(longest, bytes);
+  }
+  const rounded = Math.min(maxSegmentSize, 2 ** Math.ceil(Math.log2(longest)));
+  return roomToEmpty(rounded) + roomForDeletions(logBytes);
 }
 
 /**

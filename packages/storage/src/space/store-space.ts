@@ -25,7 +25,13 @@ import type { SegmentFigures } from '../segment/segment.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
 import { bytesOfWrite, type WriteDraft } from '../stored-record.ts';
 import { Ballast, BALLAST_SLICE_BYTES } from './ballast.ts';
-import { DELETIONS_BYTES_MAX, roomForDeletions, roomForFiles, roomToEmpty } from './room-policy.ts';
+import {
+  BALLAST_FIRST_BYTES,
+  ballastFor,
+  DELETIONS_BYTES_MAX,
+  roomForFiles,
+  roomToEmpty,
+} from './room-policy.ts';
 
 export interface SpaceSurroundings {
   readonly fileSystem: FileSystem;
@@ -60,8 +66,6 @@ type Attempt = 'done' | 'noRoom' | 'failed';
 /** Result of {@link StoreSpace.regain}. */
 export type RegainedRoom = 'whole' | 'more' | 'none';
 
-/** Initial size of the ballast, which is created when the store is opened. */
-const FIRST_BYTES = 128 * 1024;
 /** Block size if the device does not report one. */
 const BLOCK_BYTES = 4096;
 /** Free space required beyond the ballast before writes are accepted again, as a share of the ballast. */
@@ -86,6 +90,8 @@ export class StoreSpace {
   /** When this thread last found no space, and how long it waits before it tries again. */
   #searchedAt = -Infinity;
   #restMs = 0;
+  /** Whether this thread compacts beside the writes; see {@link whileCompacting}. */
+  #isCompacting = false;
 
   constructor(surroundings: SpaceSurroundings) {
     const { fileSystem, directory, control, ballastBytes, maxSegmentSize } = surroundings;
@@ -160,7 +166,7 @@ export class StoreSpace {
     const held = Math.min(found, this.#wanted);
     if (hasFile && (held < found || held === 0)) this.#ballast.cut(held);
     this.#hold(held);
-    const first = Math.min(FIRST_BYTES, this.#wanted);
+    const first = Math.min(BALLAST_FIRST_BYTES, this.#wanted);
     if (held < first) this.#extendTo(first);
   }
 
@@ -290,6 +296,19 @@ export class StoreSpace {
     return found;
   }
 
+  /**
+   * Runs a compaction that frees space. Until it ends, {@link regain} also requires room for the copies of a segment:
+   * they would use up the space that was found, and the next write would be refused again.
+   */
+  async whileCompacting(compact: () => Promise<unknown>): Promise<void> {
+    this.#isCompacting = true;
+    try {
+      await compact();
+    } finally {
+      this.#isCompacting = false;
+    }
+  }
+
   /** Removes the ballast; false if there was none. */
   release(): boolean {
     if (this.#held === 0) return false;
@@ -319,7 +338,8 @@ export class StoreSpace {
   #search(): RegainedRoom {
     const wanted = this.#wanted;
     const headroom = this.roomForFiles + Math.min(BALLAST_SLICE_BYTES, Math.ceil(wanted * HEADROOM_SHARE));
-    const needed = wanted - this.#held + headroom;
+    const copies = this.#isCompacting ? this.#surroundings.maxSegmentSize : 0;
+    const needed = wanted - this.#held + headroom + copies;
     if (this.#lacks(needed)) {
       if ((this.#reportedFree ?? 0) < needed) return 'none';
       this.#tryFree(headroom);
@@ -373,23 +393,11 @@ export class StoreSpace {
     if (bytes !== this.#held) this.#control.set(Field.ballastBytes, bytes);
   }
 
-  /**
-   * Intended size of the ballast: space to empty the longest segment, with its length rounded up to a power
-   * of two, and a share of the log for deletes.
-   */
   get #wanted(): number {
     return this.#wantedFor(this.#surroundings.segments.inOrder);
   }
 
   #wantedFor(segments: readonly SizedSegment[]): number {
-    const { maxSegmentSize } = this.#surroundings;
-    let logBytes = 0;
-    let longest = FIRST_BYTES;
-    for (const { bytes } of segments) {
-      logBytes += bytes;
-      longest = Math.max(longest, bytes);
-    }
-    const rounded = Math.min(maxSegmentSize, 2 ** Math.ceil(Math.log2(longest)));
-    return Math.min(this.#limit, roomToEmpty(rounded) + roomForDeletions(logBytes));
+    return Math.min(this.#limit, ballastFor(segments, this.#surroundings.maxSegmentSize));
   }
 }

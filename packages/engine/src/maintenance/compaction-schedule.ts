@@ -134,7 +134,7 @@ export class CompactionSchedule {
 
   async #runIfDue(): Promise<undefined> {
     if (!this.#canRun || !this.#store.exclusively(() => this.#store.compactor.isDue)) return;
-    await this.#beforeRequested(this.#drive(this.#store.compactor.begin(false)));
+    await this.#beforeRequested(this.#drive(this.#store.compactor.begin(false, { sorts: true })));
   }
 
   async #makeRoom(): Promise<undefined> {

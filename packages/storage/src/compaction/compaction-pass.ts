@@ -24,11 +24,11 @@ export interface CompactionPass {
   readonly report: CompactionReport;
 }
 
-/** What a forced pass takes beside segments with garbage. */
+/** What a pass takes beside segments with garbage. */
 export interface PassExtent {
   /** Those that are not in key order yet, where ranges read from disk; see `key-order.ts`. */
   readonly sorts?: boolean;
-  /** Every segment. */
+  /** Every segment; only for a forced pass. */
   readonly isWhole?: boolean;
 }
 

@@ -37,7 +37,7 @@ import {
   type CompactionOptions,
 } from './compaction-policy.ts';
 import { ExpirySweep } from './expiry-sweep.ts';
-import { readsFromDisk, unsortedSegment } from './key-order.ts';
+import { payForSorting, readsFromDisk, unsortedSegment } from './key-order.ts';
 import { SegmentEvacuation } from './segment-evacuation.ts';
 import { beginFeatures, endFeatures } from './whole-pass.ts';
 
@@ -100,7 +100,10 @@ export class Compactor {
   get isDue(): boolean {
     if (this.#parts.clock.highWater >= this.#expiredCountedAt + EXPIRED_INTERVAL_MS) this.#countExpired();
     const hasFree = this.#obsolete.some((segment) => this.#isFree(segment));
-    return hasFree || this.#values.isDue || this.#victim(false, new Set()) !== undefined;
+    if (hasFree || this.#values.isDue || this.#victim(false, new Set()) !== undefined) return true;
+    return (
+      unsortedSegment(this.#parts, new PassState(this, false, { sorts: true }), this.#damaged) !== undefined
+    );
   }
 
   /** Bytes by which the log exceeds its limit; negative if there is room left. O(segments). */
@@ -224,6 +227,7 @@ export class Compactor {
     if (victim === undefined && pass.extent.isWhole) endFeatures(this.#parts, this.#log, pass);
     if (victim === undefined || victim.segmentId > pass.lastSegmentId) return false;
     pass.visited.add(victim.segmentId);
+    if (best === undefined) payForSorting(this.#parts, victim);
     pass.evacuation = new SegmentEvacuation(victim, {
       control: this.#control,
       index: this.#parts.index,

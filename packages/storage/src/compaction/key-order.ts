@@ -1,10 +1,22 @@
-/** Decides which segments compaction puts in the order of their keys, so that ranges read neighbours together. */
+/**
+ * Decides which segments compaction puts in the order of their keys, so that ranges read neighbours together. Sorting writes each
+ * record once more. A forced pass sorts all segments; any other pass sorts one only after ranges have wasted about as much on
+ * scattered reads as that costs. So a log whose keys ascend, or whose ranges are rare, is left as it is.
+ */
 import { SegmentState } from '../format/manifest.ts';
 import type { Segment } from '../segment/segment.ts';
 import type { StoreParts } from '../store-parts.ts';
+import { Field } from '../threads/store-fields.ts';
 import type { PassState } from './compaction-pass.ts';
 
-type LogParts = Pick<StoreParts, 'index' | 'ring' | 'segments' | 'space'>;
+type LogParts = Pick<StoreParts, 'control' | 'index' | 'ring' | 'segments' | 'space'>;
+
+/** Records that are copied in the time of one read from disk. */
+const RECORDS_PER_READ = 8;
+/** What the syncs for one segment cost, in reads. */
+const READS_PER_SEGMENT = 1000;
+/** A segment counts as sorted if less than this share of its records are writes; the others are copies. */
+const WRITES_SHARE = 1 / 4;
 
 /** Whether ranges are read, and find records on disk. A full device has other worries. O(segments). */
 export function readsFromDisk({ index, ring, segments, space }: LogParts): boolean {
@@ -14,23 +26,40 @@ export function readsFromDisk({ index, ring, segments, space }: LogParts): boole
 }
 
 /**
- * A segment that has to be put in order although it has no garbage, or any for a pass that takes all. Each of its records is
- * written once more, so only a pass that was asked for takes it. `damaged` have the ids of segments that cannot be read. O(segments).
+ * A segment that has to be put in order although it has no garbage, or any for a pass that takes all. `damaged` has the ids of
+ * segments that cannot be read. O(segments).
  */
 export function unsortedSegment(
   parts: LogParts,
-  { extent: { sorts, isWhole }, visited, lastSegmentId }: PassState,
+  { isForced, extent: { sorts, isWhole }, visited, lastSegmentId }: PassState,
   damaged: ReadonlySet<number>,
 ): Segment | undefined {
   if (!isWhole && (!sorts || !readsFromDisk(parts))) return undefined;
+  // While a snapshot keeps emptied segments, each sorted one would stay on disk twice.
+  if (!isForced && parts.segments.inOrder.some(({ isCondemned }) => isCondemned)) return undefined;
+  const scatteredReads = parts.control.block.get(Field.scatteredReads);
+  const isWorthIt = (segment: Segment): boolean => {
+    const writes = segment.lastSequence - segment.firstSequence + 1;
+    if (isForced) return isWhole === true || writes > 0;
+    return writes >= segment.recordCount * WRITES_SHARE && costOf(segment) <= scatteredReads;
+  };
   return parts.segments.inLog.find(
-    ({ segmentId, state, bytes, firstSequence, lastSequence }) =>
-      state !== SegmentState.active &&
-      segmentId <= lastSegmentId &&
-      // Copies alone are in order.
-      (isWhole || lastSequence >= firstSequence) &&
-      parts.space.hasRoomFor(2 * bytes) &&
-      !visited.has(segmentId) &&
-      !damaged.has(segmentId),
+    (segment) =>
+      segment.state !== SegmentState.active &&
+      segment.segmentId <= lastSegmentId &&
+      isWorthIt(segment) &&
+      !visited.has(segment.segmentId) &&
+      !damaged.has(segment.segmentId) &&
+      parts.space.hasRoomFor(2 * segment.bytes),
   );
+}
+
+/** Subtracts the cost of sorting a segment from the scattered reads. */
+export function payForSorting({ control: { block } }: LogParts, segment: Segment): void {
+  block.set(Field.scatteredReads, Math.max(0, block.get(Field.scatteredReads) - costOf(segment)));
+}
+
+/** In reads. */
+function costOf({ recordCount }: Segment): number {
+  return READS_PER_SEGMENT + Math.ceil(recordCount / RECORDS_PER_READ);
 }

@@ -26,6 +26,8 @@ const HEADER = RECORD_HEADER_BYTES / 4;
 const NO_BYTES = new Uint8Array();
 
 const BUFFER_WORDS = 2 ** 13;
+/** A range that reads a file more often than once for so many keys has scattered records. */
+const KEYS_PER_READ = 4;
 
 /** What is read of each entry besides its key: its value, if it is a boolean. */
 export type EntryQuery = boolean | EntryParts;
@@ -88,7 +90,7 @@ export class EntryCollector {
 
   #collect(range: KeyRange, reverse: boolean, limit: number, parts: EntryParts): CollectedEntries {
     const { values, heads = false, upTo = Number.POSITIVE_INFINITY } = parts;
-    const { index, control } = this.#parts;
+    const { index, control, reader } = this.#parts;
     const isNow = upTo === Number.POSITIVE_INFINITY;
     this.#wantsValues = values;
     this.#wantsHeads = heads;
@@ -105,6 +107,7 @@ export class EntryCollector {
       // The keys say it all: no record is needed.
       return entries.end(true);
     }
+    const { coldReads } = reader;
     for (let first = 0; first < keys.length; first += GROUP) {
       const inGroup = Math.min(keys.length - first, GROUP);
       this.#lookup.find(keys, first, inGroup, range.system, prefix);
@@ -119,7 +122,15 @@ export class EntryCollector {
         }
       }
     }
+    this.#noteReads(reader.coldReads - coldReads, keys.length);
     return entries.end();
+  }
+
+  /** Counts the reads that records in key order would not have needed. The first one is always needed. */
+  #noteReads(reads: number, keys: number): void {
+    const { block } = this.#parts.control;
+    const scattered = reads - 1 - Math.floor(keys / KEYS_PER_READ);
+    if (scattered > 0) block.set(Field.scatteredReads, block.get(Field.scatteredReads) + scattered);
   }
 
   /** As {@link #takeSlowly}, but returns false if a record cannot be read, unless it is the first of all. */

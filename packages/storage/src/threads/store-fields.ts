@@ -145,6 +145,8 @@ export const Field = {
   features: 65,
   /** What they say besides while a pass finds out what records still use; see `compaction/whole-pass.ts`. */
   featuresBefore: 66,
+  /** Reads of files by ranges that sorting would have saved, less those that paid for it; see `compaction/key-order.ts`. */
+  scatteredReads: 67,
 } as const;
 
 /**
@@ -156,4 +158,4 @@ export const FillingState = { none: 0, underWay: 1, ending: 2 } as const;
 export const RECORD_FIELDS = 16;
 
 /** Number of fields in the block. */
-export const STORE_FIELDS = 67;
+export const STORE_FIELDS = 68;

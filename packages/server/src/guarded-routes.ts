@@ -65,6 +65,7 @@ export async function addGuardedRoutes(
     thread,
     version,
     diskBytesMax,
+    repeatable,
     tiers: new TierCount(store, counts),
     watches: new Quota(counts, 'watches', limits.watches),
     memory: new Quota(counts, 'bodyBytes', limits.memoryBytes),

@@ -20,7 +20,7 @@ type EngineCalls = Pick<
 
 const SETTLED = Promise.resolve();
 
-export type ServedStore = KvStore & Partial<EngineCalls> & Partial<Pick<TieredStore, 'tier'>>;
+export type ServedStore = KvStore & Partial<EngineCalls> & Partial<Pick<TieredStore, 'coldHead' | 'tier'>>;
 
 /**
  * Resolves when everything that a read can have shown by now is on disk. Writes are visible before they are durable, and a

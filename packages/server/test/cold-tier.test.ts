@@ -32,6 +32,39 @@ test('values move, and are answered from where they are', async () => {
   });
 });
 
+test('what needs no value is answered without the bucket, as it was before the value moved', async () => {
+  const objects = new MemoryObjects();
+  await using server = await servedOver(objects, freshDirectory());
+  const url = `${server.url}/values/old`;
+  const stored = await request(`${url}?ttl=1000`, {
+    method: 'PUT',
+    body: 'v'.repeat(1000),
+    headers: { 'content-type': 'text/css' },
+  });
+  const etag = stored.headers.get('etag')!;
+  const asked: RequestInit[] = [
+    { method: 'HEAD' },
+    { method: 'HEAD', headers: { 'if-none-match': etag } },
+    { headers: { 'if-none-match': etag } },
+    { headers: { 'if-match': '"999"' } },
+  ];
+  const answers = (): Promise<unknown[][]> =>
+    Promise.all(
+      asked.map(async (init) => {
+        const { status, headers } = await request(url, init);
+        return [status, [...headers].filter(([name]) => name !== 'date' && name !== 'x-request-id')];
+      }),
+    );
+  const before = await answers();
+  expect(before.map(([status]) => status)).toEqual([200, 304, 304, 412]);
+  expect((await request(`${server.url}/admin/migrate`, { method: 'POST' })).json).toMatchObject({
+    migrated: 1,
+  });
+  objects.fault = 'busy';
+  expect(await answers()).toEqual(before);
+  expect((await request(url, { headers: { 'if-none-match': '"999"' } })).status).toBe(503);
+});
+
 test('a start without the bucket that has values says so', async () => {
   const DATA_DIR = freshDirectory();
   {

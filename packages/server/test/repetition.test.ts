@@ -99,8 +99,20 @@ test('a key is for one request', async () => {
     422,
   );
   expect((await send('x'.repeat(256), '/counters/n')).status).toBe(400);
-  expect((await send('clear', '/entries?prefix=x', 'DELETE')).status).toBe(400);
   expect((await send('import', '/import')).status).toBe(400);
+});
+
+test('a range that is deleted again keeps what was written since', async () => {
+  await server.engine.putMany([
+    ['range 1', 'a'],
+    ['range 2', 'b'],
+  ]);
+  expect((await send('clear', '/entries?prefix=range', 'DELETE')).json).toEqual({ deleted: 2 });
+  await server.engine.put('range 3', 'c');
+  const again = await send('clear', '/entries?prefix=range', 'DELETE');
+  expect([again.json, again.headers.get('idempotency-replayed')]).toEqual([{ deleted: 2 }, 'true']);
+  expect((await send('clear', '/entries?prefix=r', 'DELETE')).status).toBe(422);
+  expect(server.engine.getString('range 3')).toBe('c');
 });
 
 test('a write whose answer was lost in a crash is not made again', async () => {

@@ -7,3 +7,4 @@ export { decodePlace } from './place.ts';
 export type { Place } from './place.ts';
 export type { TierCheck, TierJobs, TierStatus } from './tier-jobs.ts';
 export { TieredStore } from './tiered-store.ts';
+export type { ColdHead } from './tiered-store.ts';

@@ -42,6 +42,14 @@ import { TieredRange, type HeldEntry } from './tiered-range.ts';
 
 type Item = [key: Uint8Array, entry: Entry];
 
+/** An entry without its value. */
+export interface ColdHead {
+  readonly version: number;
+  readonly timestamp: number;
+  readonly expiresAt: number | undefined;
+  readonly valueBytes: number;
+}
+
 /** How often an entry is read again whose value was moved meanwhile. */
 const ATTEMPTS_MAX = 10;
 
@@ -114,6 +122,15 @@ export class TieredStore extends BaseStore {
     } catch {
       return this.#heldEntry(key);
     }
+  }
+
+  /** What is known without a request about an entry whose value lies outside; undefined for any other key. */
+  coldHead(key: BytesLike): ColdHead | undefined {
+    this.#requireOpen();
+    const entry = findHeld(this.#store, keyBytes(key))?.entry;
+    if (entry?.outside !== true) return undefined;
+    const { version, timestamp, expiresAt } = entry;
+    return { version, timestamp, expiresAt, valueBytes: decodePlace(entry.value).valueBytes };
   }
 
   override async getMany(keys: Iterable<BytesLike>): Promise<(Uint8Array | undefined)[]> {

@@ -18,8 +18,11 @@ import type {
   StoreWatch,
   WatchOptions,
 } from '@htkv/engine';
+import { errorCode } from '@htkv/engine';
+import type { ColdHead } from '@htkv/tiering';
 
 import { HttpFailure } from '../http-failure.ts';
+import type { ServedStore } from '../served-store.ts';
 import type { HiddenKeys } from './hidden-keys.ts';
 import type { Writer } from './lone-writes.ts';
 import { canHaveType, MEDIA_TYPES } from './own-records.ts';
@@ -48,7 +51,7 @@ export interface Page<Item> {
 }
 
 export interface UserDataParts {
-  readonly store: KvStore;
+  readonly store: ServedStore;
   /** Writes to the store. */
   readonly writer: Writer;
   /** Has the media types of the values, if the store can have any. */
@@ -60,7 +63,7 @@ export interface UserDataParts {
 }
 
 export class UserData {
-  readonly #store: KvStore;
+  readonly #store: ServedStore;
   readonly #writer: Writer;
   readonly #types: KvStore | undefined;
   readonly #settle: () => Promise<void>;
@@ -81,6 +84,14 @@ export class UserData {
     const entry = await this.#store.getEntry(key);
     await this.#settle();
     return entry;
+  }
+
+  /** The entry without its value, if that lies in object storage. */
+  async coldHead(key: Uint8Array): Promise<ColdHead | undefined> {
+    this.#requireKey('read', key);
+    const head = this.#store.coldHead?.(key);
+    if (head !== undefined) await this.#settle();
+    return head;
   }
 
   /** Reads no value, wherever it lies. */
@@ -157,11 +168,13 @@ export class UserData {
     for (const { key } of commands) this.#requireKey('write', key);
     const { conditions = [], ranges = [] } = options;
     for (const { key } of conditions) this.#requireKey('read', bytesOf(key));
-    return this.#writer.commit(commands, {
+    const commit = await this.#writer.commit(commands, {
       ...options,
       conditions,
       ranges: ranges.flatMap((range) => this.#visibleContent(range)),
     });
+    if (commit.outcomes.includes('removed')) await this.#removeTypes(commands, commit).catch(ignoreCoded);
+    return commit;
   }
 
   /**
@@ -188,7 +201,7 @@ export class UserData {
   }
 
   /** The media type of a value that was read. */
-  async typeOf(key: Uint8Array, { version }: Entry): Promise<string | undefined> {
+  async typeOf(key: Uint8Array, { version }: Pick<Entry, 'version'>): Promise<string | undefined> {
     const record = canHaveType(key) ? await this.#types?.getEntry(key) : undefined;
     return record?.version === version + 1 ? new TextDecoder().decode(record.value) : undefined;
   }
@@ -231,6 +244,24 @@ export class UserData {
     return { items, next: isFull ? items.at(-1)?.[0] : undefined };
   }
 
+  /**
+   * Removes the media types of keys that a commit has deleted; it is only known afterwards which those are. A type that stays, after
+   * a crash or on a full device, names a version that is gone, and so only takes space.
+   */
+  async #removeTypes(commands: readonly KeyCommand[], { outcomes, versions }: Commit): Promise<void> {
+    const types = this.#types;
+    if (types === undefined) return;
+    const deletes: SingleInput[] = [];
+    for (const [index, { key }] of commands.entries()) {
+      const record =
+        outcomes[index] === 'removed' && canHaveType(key) ? await types.getEntry(key) : undefined;
+      // A later record is that of a new value.
+      if (record === undefined || record.version > (versions[index] ?? 0)) continue;
+      deletes.push({ type: 'delete', key, ifVersion: record.version });
+    }
+    if (deletes.length > 0) await types.commit(deletes, { durability: 'memory' });
+  }
+
   /** `versions` are those that a reader was shown, so hidden keys are no part of the condition. */
   #visibleContent(range: RangeContent): RangeContent[] {
     this.#requireRange('read', range);
@@ -249,6 +280,11 @@ export class UserData {
   #requireRange(access: Access, range: RangeOptions): void {
     if (!this.#permission.range(access, range)) throw forbidden(access);
   }
+}
+
+/** The request has succeeded, whatever the store says to the cleanup after it. */
+function ignoreCoded(error: unknown): void {
+  if (errorCode(error) === undefined) throw error;
 }
 
 function forbidden(access: Access): HttpFailure {

@@ -8,7 +8,7 @@ export interface KeptWrite {
   readonly run?: string;
   /** Missing between the write and the record of its result. */
   readonly commit?: Commit;
-  /** The value of a counter behind the write. */
+  /** The value of a counter after the write, or the number of keys that were deleted. */
   readonly sum?: number | undefined;
 }
 

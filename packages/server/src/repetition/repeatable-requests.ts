@@ -6,6 +6,7 @@ import { createHash } from 'node:crypto';
 import { finished } from 'node:stream';
 import { callbackify } from 'node:util';
 
+import type { DurabilityOption } from '@htkv/engine';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 
 import type { LoneWrites, Writer } from '../data/lone-writes.ts';
@@ -15,24 +16,28 @@ import type { HttpServer } from '../schema-types.ts';
 import { settleReads, type ServedStore } from '../served-store.ts';
 import { decodeKeptWrite, type KeptWrite } from './kept-write.ts';
 import { MarkedStore } from './marked-store.ts';
-import { writerBehindMark } from './write-behind-mark.ts';
+import { countBehindMark, writerBehindMark } from './write-behind-mark.ts';
 
-/** Routes that write with one commit. */
-const SINGLE_COMMIT = /^(?:\/ns\/:namespace)?\/(?:kv|values|counters|batch)\b/;
+/** Routes whose writes can be sent again. */
+const REPEATABLE = /^(?:\/ns\/:namespace)?\/(?:kv|values|counters|batch|entries)\b/;
 
 const KEPT_MS = 10 * 60 * 1000;
 
 /** A thread that has made a write and not kept its result for so long has died in between. */
 const UNANSWERED_MS = 60_000;
 
-/** The writer of a request: to the store, or to one of its namespaces. */
-type WriterFor = (namespace: Writer | undefined) => Writer;
+/** How a request with the header writes: once, and if it was sent before, not at all. */
+interface Repeatable {
+  /** Writes to the store, or to one of its namespaces. */
+  writerFor(namespace: Writer | undefined): Writer;
+  count(write: () => Promise<number>, options: DurabilityOption): Promise<number>;
+}
 
 export class RepeatableRequests {
   readonly #store: ServedStore;
   readonly #writes: LoneWrites;
   readonly #run: string;
-  readonly #writers = new WeakMap<FastifyRequest, WriterFor>();
+  readonly #requests = new WeakMap<FastifyRequest, Repeatable>();
   /** Requests that this thread is answering, by the keys of their marks. */
   readonly #running = new Map<string, Promise<void>>();
 
@@ -45,13 +50,18 @@ export class RepeatableRequests {
 
   /** Makes the write of a request; of one that was sent before, it only returns the first result. */
   writerFor(request: FastifyRequest, namespace?: Writer): Writer {
-    return this.#writers.get(request)?.(namespace) ?? namespace ?? this.#writes;
+    return this.#requests.get(request)?.writerFor(namespace) ?? namespace ?? this.#writes;
   }
 
-  /** Heeds the header in the routes of `server`, and refuses it in those that may write in several steps. */
+  /** As {@link writerFor}, for a write of several steps that returns how many keys it has changed. */
+  count(request: FastifyRequest, write: () => Promise<number>, options: DurabilityOption): Promise<number> {
+    return this.#requests.get(request)?.count(write, options) ?? write();
+  }
+
+  /** Heeds the header in the routes of `server`, and refuses it in those whose writes cannot be sent again. */
   heedIn(server: HttpServer): void {
     const begin = callbackify(async (request: FastifyRequest, reply: FastifyReply, name: string) => {
-      this.#writers.set(request, await this.#begin(request, reply, name));
+      this.#requests.set(request, await this.#begin(request, reply, name));
     });
     server.addHook('preHandler', (request, reply, done) => {
       const name = nameOf(request);
@@ -61,7 +71,7 @@ export class RepeatableRequests {
     });
   }
 
-  async #begin(request: FastifyRequest, reply: FastifyReply, name: string): Promise<WriterFor> {
+  async #begin(request: FastifyRequest, reply: FastifyReply, name: string): Promise<Repeatable> {
     if (!this.#store.supports.systemKeys) throw notSupported('Idempotency-Key');
     const { headers } = request;
     const key = digestOf([headers.authorization ?? '', name]);
@@ -83,13 +93,17 @@ export class RepeatableRequests {
       const writer = replayOf(kept, digest);
       await settleReads(this.#store);
       reply.header('idempotency-replayed', 'true');
-      return () => writer;
+      return { writerFor: () => writer, count: async () => kept.sum! };
     }
     const mark = { key, kept: { request: digest, run: this.#run }, expiresAt: Date.now() + KEPT_MS };
-    return (namespace) =>
-      namespace === undefined
-        ? new MarkedStore(this.#store, this.#writes, mark)
-        : writerBehindMark(namespace, this.#store.system(ANSWERS), mark);
+    const answers = this.#store.system(ANSWERS);
+    return {
+      writerFor: (namespace) =>
+        namespace === undefined
+          ? new MarkedStore(this.#store, this.#writes, mark)
+          : writerBehindMark(namespace, answers, mark),
+      count: (write, options) => countBehindMark(write, answers, mark, options),
+    };
   }
 }
 
@@ -97,7 +111,7 @@ function nameOf(request: FastifyRequest): string | undefined {
   const { method, headers } = request;
   const name = headers['idempotency-key'];
   if (name === undefined || method === 'GET' || method === 'HEAD') return undefined;
-  if (!SINGLE_COMMIT.test(request.routeOptions.url ?? '')) {
+  if (!REPEATABLE.test(request.routeOptions.url ?? '')) {
     throw invalidRequest('expected no Idempotency-Key: this route may write in several steps');
   }
   if (typeof name === 'string' && name.length > 0 && name.length <= 255) return name;

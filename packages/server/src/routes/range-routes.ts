@@ -29,7 +29,7 @@ const PageAnswer = Type.Object({
 const ClearQuery = rangeQuery({ durability: Type.Optional(DurabilitySchema) });
 const tags = ['ranges'];
 
-export function addRangeRoutes(server: HttpServer, { dataFor }: ServerContext): void {
+export function addRangeRoutes(server: HttpServer, { dataFor, repeatable }: ServerContext): void {
   server.route({
     method: 'GET',
     url: '/entries',
@@ -70,7 +70,9 @@ export function addRangeRoutes(server: HttpServer, { dataFor }: ServerContext): 
       const range = rangeOf(query);
       if (Object.keys(range).length === 0)
         throw invalidRequest('expected a prefix or a bound; prefix= is every key');
-      return { deleted: await dataFor(request).clear(range, { durability }) };
+      const data = dataFor(request);
+      const clear = (): Promise<number> => data.clear(range, { durability });
+      return { deleted: await repeatable.count(request, clear, { durability }) };
     },
   });
 

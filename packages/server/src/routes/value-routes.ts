@@ -1,7 +1,9 @@
 /** `/values/<key>`: values as the bytes that they are. */
 import type { IncomingHttpHeaders } from 'node:http';
+import { Readable } from 'node:stream';
 
 import type { Entry } from '@htkv/engine';
+import type { ColdHead } from '@htkv/tiering';
 import type { FastifyReply } from 'fastify';
 import { Type } from 'typebox';
 
@@ -57,15 +59,20 @@ export function addValueRoutes(server: HttpServer, { dataFor, tiers }: ServerCon
     handler: async (request, reply) => {
       const key = keyOf(request, request.query.encoding);
       const data = dataFor(request);
+      const { headers, method } = request;
+      const mayNeedNoValue = method === 'HEAD' || 'if-none-match' in headers || 'if-match' in headers;
+      const cold = mayNeedNoValue ? await data.coldHead(key) : undefined;
+      if (cold !== undefined && (method === 'HEAD' || judgeRead(headers, cold.version) !== 'value')) {
+        return answerWithoutValue(reply, cold, await data.typeOf(key, cold));
+      }
       const { found } = await tiers.read(() => data.getEntry(key));
-      const verdict = judgeRead(request.headers, found?.version);
+      const verdict = judgeRead(headers, found?.version);
       if (verdict === 'failed') throw conditionFailed();
       if (found === undefined) throw keyNotFound(pathKey(request));
       describe(reply, found, await data.typeOf(key, found));
       if (verdict === 'notModified') return reply.code(304).send(undefined);
       const { value, version } = found;
-      const part =
-        request.method === 'GET' ? partOf(request.headers, tagOf(version), value.length) : undefined;
+      const part = method === 'GET' ? partOf(headers, tagOf(version), value.length) : undefined;
       if (part === undefined) return reply.send(value);
       const { start, end } = part;
       reply.code(206).header('content-range', `bytes ${start}-${end - 1}/${value.length}`);
@@ -136,7 +143,21 @@ export function addValueRoutes(server: HttpServer, { dataFor, tiers }: ServerCon
   });
 }
 
-function describe(reply: FastifyReply, { version, timestamp, expiresAt }: Entry, type?: string): void {
+/** Answers `HEAD`, or a read whose conditions rule the value out, without a request to object storage. */
+function answerWithoutValue(reply: FastifyReply, head: ColdHead, type: string | undefined): FastifyReply {
+  const verdict = judgeRead(reply.request.headers, head.version);
+  if (verdict === 'failed') throw conditionFailed();
+  describe(reply, head, type);
+  if (verdict === 'notModified') return reply.code(304).send(undefined);
+  // Fastify takes the length from any body but a stream.
+  return reply.header('content-length', head.valueBytes).send(Readable.from([]));
+}
+
+function describe(
+  reply: FastifyReply,
+  { version, timestamp, expiresAt }: Omit<Entry, 'value'>,
+  type?: string,
+): void {
   reply.headers({
     etag: tagOf(version),
     // Caches ask whether the version is still the same.

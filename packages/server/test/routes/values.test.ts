@@ -1,7 +1,7 @@
 /** Proves that `/values` gives back the bytes that it got, for every key, and that versions guard reads and writes. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
-import { request } from '../request.ts';
+import { request, sendJson } from '../request.ts';
 import { served, type Served } from '../served.ts';
 
 type Headers = Record<string, string>;
@@ -58,6 +58,19 @@ test('a value has the type that it came with, until it is replaced', async () =>
   await put(long, 'text', { 'content-type': 'text/html' });
   expect(await typeOf(long)).toBe('text/html');
   expect((await request(`${values}/${long}`)).headers.get('content-security-policy')).toBe('sandbox');
+});
+
+test('a batch removes the types of the keys that it deletes, and no others', async () => {
+  for (const key of ['typed gone', 'typed kept']) await put(key, 'a', { 'content-type': 'text/css' });
+  const commands = [
+    { type: 'delete', key: 'typed gone' },
+    { type: 'delete', key: 'typed kept', ifVersion: 1 },
+  ];
+  expect((await sendJson(`${server.url}/batch`, { commands })).json).toMatchObject({
+    outcomes: ['removed', 'conflict'],
+  });
+  expect(server.engine.system('http/type').hasMany(['typed gone', 'typed kept'])).toEqual([false, true]);
+  expect((await request(`${values}/typed kept`)).headers.get('content-type')).toBe('text/css');
 });
 
 test('a version guards writes', async () => {

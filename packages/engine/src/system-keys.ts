@@ -115,7 +115,7 @@ function markedWrites(writes: WriteCalls): WriteCalls {
   return {
     single: (command) => writes.single(marked(command)),
     batch: (batch) => writes.batch(markedBatch(batch)),
-    commit: (batch) => writes.commit(markedBatch(batch)),
+    commit: (batch, isFollowed) => writes.commit(markedBatch(batch), isFollowed),
     entry: () => {
       throw unsupported('the entries of a log for system keys alone');
     },

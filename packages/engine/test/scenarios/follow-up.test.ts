@@ -19,6 +19,23 @@ test('no sync comes between a commit and its follow-up', async () => {
   expect(machine.afterPowerLoss().open().getString('record')).toBe(String(versions));
 });
 
+test('nor when earlier writes, whose callers wait for the disk, were written out to make room in memory', async () => {
+  const machine = new SimulatedMachine({ isManual: true });
+  const engine = machine.open({ memoryBudget: 2 ** 20 });
+  const keys = Array.from({ length: 150 }, (_, index) => `key ${index}`);
+  const separated: string[] = [];
+  const commits = keys.map((key) =>
+    engine.commit([{ type: 'set', key, value: new Uint8Array(10_000) }], {}, () => {
+      if (machine.afterKill().open().has(key)) separated.push(key);
+      return [{ type: 'set', key: `record of ${key}`, value: '' }];
+    }),
+  );
+  await machine.settle();
+  await Promise.all(commits);
+  expect(separated).toEqual([]);
+  expect(machine.afterPowerLoss().open().size).toBe(2 * keys.length);
+});
+
 test('a follow-up that throws leaves the commit, which becomes durable', async () => {
   const machine = new SimulatedMachine({ isManual: true });
   const engine = machine.open();

@@ -62,7 +62,7 @@ export function commitUnknown(cause: unknown): CodedError {
 }
 
 /** Writes of this thread were rolled back when another one found the disk full. */
-export function writesRevoked(): CodedError {
+export function writesRolledBack(): CodedError {
   return new CodedError('STORAGE_NO_SPACE', 'no space left for the commit group: the write is not committed');
 }
 

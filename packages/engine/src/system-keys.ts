@@ -27,7 +27,7 @@ export interface SystemKeysOwner {
   readonly supports: StoreSupport;
   requireOpen(): void;
   alone<Result>(step: () => Result): Result;
-  inTurn<Result>(step: () => Result): Result;
+  withLock<Result>(step: () => Result): Result;
 }
 
 export class SystemKeys extends WritingEngine implements SyncStore {
@@ -92,8 +92,8 @@ export class SystemKeys extends WritingEngine implements SyncStore {
     return this.#owner.alone(step);
   }
 
-  protected override inTurn<Result>(step: () => Result): Result {
-    return this.#owner.inTurn(step);
+  protected override withLock<Result>(step: () => Result): Result {
+    return this.#owner.withLock(step);
   }
 
   protected override briefSnapshot(): KvSnapshot {

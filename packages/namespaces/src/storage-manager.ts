@@ -93,7 +93,7 @@ export class StorageManager {
     checkName(name);
     const checked = checkNamespaceConfig(config, this.#defaults);
     if (!this.#room.isSharded && checked.shardCount !== 1) throw notSharded();
-    return this.#inTurn(async () => {
+    return this.#serially(async () => {
       this.#requireRoomFor([name]);
       const entry = { id: crypto.randomUUID(), config: checked };
       const store = await this.#room.open(entry.id, checked.shardCount);
@@ -116,7 +116,7 @@ export class StorageManager {
 
   /** Deletes a namespace with all its keys, and ends its autosave. Rejects with `NAMESPACES_NOT_FOUND`. */
   async deleteNamespace(name: string): Promise<void> {
-    await this.#inTurn(async () => {
+    await this.#serially(async () => {
       const { entry, store } = this.#required(name);
       await this.#tasks.stop(NAMESPACE_TASK + name);
       this.#namespaces.delete(name);
@@ -312,7 +312,7 @@ export class StorageManager {
     filename: string,
     rename: (saved: readonly SavedNamespace[]) => readonly SavedNamespace[],
   ): Promise<string[]> {
-    return this.#inTurn(async () => {
+    return this.#serially(async () => {
       const path = this.#files.pathOf(filename);
       const loaded = await loadNamespaces(this.#room, this.#files.read(filename), path, (saved) => {
         const named = rename(saved);
@@ -342,7 +342,7 @@ export class StorageManager {
     });
   }
 
-  async #inTurn<Result>(call: () => Promise<Result>): Promise<Result> {
+  async #serially<Result>(call: () => Promise<Result>): Promise<Result> {
     this.#requireOpen();
     const before = this.#turn;
     const turn = (async () => {

@@ -15,7 +15,7 @@ export interface AtomicSurroundings<Outcome> {
   getEntry(key: Uint8Array): Entry | undefined;
   submit(command: SingleCommand): Outcome;
   /** Runs `step`, which reads and submits, under the writer lock if there is one. */
-  inTurn<Result>(step: () => Result): Result;
+  withLock<Result>(step: () => Result): Result;
 }
 
 /** Throws `ENGINE_CONFLICT` after too many attempts, and what reading, the step and submitting throw. */
@@ -51,7 +51,7 @@ function attemptIn<Result, Outcome>(
   key: Uint8Array,
   step: AtomicStep<Result>,
 ): { readonly result: Result; readonly outcome: Outcome | undefined } {
-  return surroundings.inTurn(() => {
+  return surroundings.withLock(() => {
     const { command, result }: Attempt<Result> = step(key, surroundings.getEntry(key));
     return { result, outcome: command === undefined ? undefined : surroundings.submit(command) };
   });

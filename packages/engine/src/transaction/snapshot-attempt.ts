@@ -20,7 +20,7 @@ export interface SyncSurroundings {
   /** Runs `step` while no other thread writes. */
   alone<Result>(step: () => Result): Result;
   /** Runs `step` under the writer lock. */
-  inTurn<Result>(step: () => Result): Result;
+  withLock<Result>(step: () => Result): Result;
   /** Whether `view` still shows the current state. Requires the writer lock. */
   isLatest(view: KvSnapshot): boolean;
 }
@@ -36,7 +36,7 @@ export async function attemptOn<Result>(
     const result = await body(transaction);
     return { result, command: transaction.command() };
   } catch (error) {
-    if (isRevocation(error)) return undefined;
+    if (isRollback(error)) return undefined;
     throw error;
   } finally {
     // Later writes would be silently lost, so they throw.
@@ -69,10 +69,10 @@ function attemptSync<Result>(
     try {
       const result = body(transaction);
       requireNoPromise(result);
-      if (!transaction.hasWritten || surroundings.inTurn(() => commit(surroundings, transaction, view)))
+      if (!transaction.hasWritten || surroundings.withLock(() => commit(surroundings, transaction, view)))
         return result;
     } catch (error) {
-      if (!isRevocation(error)) throw error;
+      if (!isRollback(error)) throw error;
     } finally {
       transaction.end();
       view[Symbol.dispose]();
@@ -91,7 +91,7 @@ function commit(surroundings: SyncSurroundings, transaction: Transaction, view: 
 }
 
 /** Writes that it has read were rolled back, which is treated like a change by another writer. */
-function isRevocation(error: unknown): boolean {
+function isRollback(error: unknown): boolean {
   return errorCode(error) === 'STORAGE_SNAPSHOT_REVOKED';
 }
 

@@ -15,7 +15,7 @@ import { errorCode } from '@htkv/state';
 import type { LogStore } from '@htkv/storage';
 
 import type { Environment } from '../environment.ts';
-import { commitFailure, commitUnknown, writesRevoked } from '../failure.ts';
+import { commitFailure, commitUnknown, writesRolledBack } from '../failure.ts';
 import { LostWrites } from './lost-writes.ts';
 import { joined, newWaiters, type RunningCommit, type Waiters } from './waiters.ts';
 
@@ -295,7 +295,7 @@ export class Committer {
   /** Reports a failure that another thread met and that rolled back or poisoned this thread's writes. */
   #detectLosses(): void {
     const { poison } = this.#store;
-    if (this.lost.hasNew) this.#fail(writesRevoked());
+    if (this.lost.hasNew) this.#fail(writesRolledBack());
     else if (poison !== undefined && (this.#forDisk ?? this.#forOs) !== undefined) {
       this.#fail(commitUnknown(poison));
     }
@@ -338,17 +338,17 @@ export class Committer {
 
   #fail(failure: Error): void {
     this.noteUnwatched();
-    const isRevocation = this.lost.note(this.#writtenSeen, failure);
+    const isRollback = this.lost.note(this.#writtenSeen, failure);
     const { poison, progress } = this.#store;
     const { writtenSequence, durableSequence } = progress;
     this.#writtenSeen = writtenSequence;
-    const written = isRevocation ? progress.revokedAfter : writtenSequence;
+    const written = isRollback ? progress.revokedAfter : writtenSequence;
     if (this.#unwatchedSequence > (poison === undefined ? written : durableSequence)) {
       this.#unreportedLoss ??= failure;
     }
     this.#unwatchedSequence = 0;
     // `lost` knows which writes were rolled back; younger writes go on waiting.
-    const reported = isRevocation && poison === undefined ? undefined : failure;
+    const reported = isRollback && poison === undefined ? undefined : failure;
     this.#forOs = this.#settle(this.#forOs, 'os', reported);
     this.#forDisk = this.#settle(this.#forDisk, 'disk', reported);
     if ((this.#forOs ?? this.#forDisk) === undefined) this.close();

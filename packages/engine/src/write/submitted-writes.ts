@@ -97,7 +97,7 @@ export class SubmittedWrites {
       getEntry: (bytes: Uint8Array) => this.#reader.getEntry(bytes),
       submit: (command: Parameters<CommandSubmitter['submitBatch']>[0][number]) =>
         this.#locks.behind(command.key, this.#submitter.submit(command, options)),
-      inTurn: <Value>(attempt: () => Value): Value => attempt(),
+      withLock: <Value>(attempt: () => Value): Value => attempt(),
     };
     return runStep(surroundings, keyBytes(key), step);
   }

@@ -181,7 +181,7 @@ test('every call of a closed engine says ENGINE_CLOSED', async () => {
   const others = ['close', 'closeSync', 'coldReads', 'readMarks', 'supports'];
   const internal = new Set([
     'constructor',
-    'inTurn',
+    'withLock',
     'alone',
     'now',
     'apply',

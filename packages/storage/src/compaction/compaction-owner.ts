@@ -7,8 +7,8 @@ export interface CompactionOwner {
    * Runs a step under the writer lock, with the store ready to be written to; a failure is handled like that
    * of a write.
    */
-  inTurn<Result>(step: () => Result): Result;
-  /** As `Catalog.publishSoon`, in a step of {@link inTurn}. */
+  withLock<Result>(step: () => Result): Result;
+  /** As `Catalog.publishSoon`, in a step of {@link withLock}. */
   publishSoon(): Promise<void>;
   /**
    * The lowest place in the commit order at which a reader still sees the store; infinite without such

@@ -178,7 +178,7 @@ export class Compactor {
 
   /** One step of a pass: continues the current evacuation, or selects the next segment. */
   advance(pass: PassState): boolean {
-    return this.#owner.inTurn(() => {
+    return this.#owner.withLock(() => {
       this.#removeObsolete(pass);
       if (pass.syncs.isRunning || this.#sweepValues(pass)) return true;
       if (pass.evacuation !== undefined) this.#empty(pass, pass.evacuation);

@@ -69,7 +69,7 @@ export class ExpirySweep {
 
   /** Processes up to `keys` more entries, in a locked section of its own. Throws what appending throws. */
   step(keys: number): void {
-    this.#owner.inTurn(() => {
+    this.#owner.withLock(() => {
       const { control } = this.#parts;
       if (this.#isBlocked || control.block.get(Field.revocations) !== this.#revocations) {
         this.#next = this.#addresses.length;

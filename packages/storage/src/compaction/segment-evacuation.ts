@@ -84,7 +84,7 @@ export class SegmentEvacuation {
    */
   #isReturning = false;
   /** Rollbacks when the pass began: a later one may have removed copies, and made their originals valid again. */
-  #revocationsSeen: number;
+  #rollbacksSeen: number;
   /** Those of all records that were copied, or are next. */
   #flags = 0;
 
@@ -97,7 +97,7 @@ export class SegmentEvacuation {
       { ...parts, seed: segment.seed, counts: this.counts },
       this.#group.froms.length,
     );
-    this.#revocationsSeen = parts.control.get(Field.revocations);
+    this.#rollbacksSeen = parts.control.get(Field.revocations);
     this.#restart();
   }
 
@@ -117,8 +117,8 @@ export class SegmentEvacuation {
    */
   step(bytes: number, forgetting: Forgetting): void {
     const revocations = this.#parts.control.get(Field.revocations);
-    if (revocations !== this.#revocationsSeen) {
-      this.#revocationsSeen = revocations;
+    if (revocations !== this.#rollbacksSeen) {
+      this.#rollbacksSeen = revocations;
       this.#restart();
       // After a rollback, the list of obsolete values is invalid as well.
       this.unneededValues.length = 0;

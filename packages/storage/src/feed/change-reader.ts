@@ -248,7 +248,7 @@ export class ChangeReader {
     } catch (error) {
       const { segment, offset } = slice;
       const address = addressOf(segment.slot, offset + at);
-      this.#parts.inTurn(() => {
+      this.#parts.withLock(() => {
         this.#requireHistory();
         // The record may have been copied, and its value file removed once the copy was replaced.
         const isGone = error instanceof CodedError && errorCode(error.cause) === 'ENOENT';

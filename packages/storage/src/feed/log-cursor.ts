@@ -27,7 +27,7 @@ export interface CursorParts {
   /** A buffer for one page, and a view of it; valid until another cursor takes a slice. */
   readonly image: Uint8Array;
   readonly view: DataView;
-  inTurn<Result>(step: () => Result): Result;
+  withLock<Result>(step: () => Result): Result;
 }
 
 /** Position of a cursor. */
@@ -74,7 +74,7 @@ export class LogCursor {
    */
   take(since: number, requireHistory: () => void, onEnd: (reached: number) => void): LogSlice | undefined {
     for (;;) {
-      const slice = this.#parts.inTurn(() => {
+      const slice = this.#parts.withLock(() => {
         requireHistory();
         const found = this.#find(since);
         if (found === undefined) onEnd(this.#reached());

@@ -64,7 +64,7 @@ export class LogFeed {
     if (this.#readerParts === undefined) {
       const image = new Uint8Array(ring.pageBytes);
       const view = new DataView(image.buffer);
-      this.#readerParts = { ring, segments, control, values, index, image, view, inTurn: this.#withLock };
+      this.#readerParts = { ring, segments, control, values, index, image, view, withLock: this.#withLock };
     }
     return this.#readerParts;
   }

@@ -87,13 +87,13 @@ export class ColdKeys implements CellKeeper {
   }
 
   /** Runs a step under the writer lock. */
-  inTurn<Result>(step: () => Result): Result {
+  withLock<Result>(step: () => Result): Result {
     return this.#runLocked === undefined ? step() : this.#runLocked(step);
   }
 
   /** The version counter, to validate with {@link isAt}. Any thread may read it. */
   get epoch(): number {
-    return Atomics.load(this.#words, Word.coldEpoch);
+    return Atomics.load(this.#words, Word.coldVersion);
   }
 
   /** Whether the segments to search are still those of version `epoch`. Any thread may call it. */
@@ -255,7 +255,7 @@ export class ColdKeys implements CellKeeper {
   }
 
   #beginEpoch(): void {
-    Atomics.add(this.#words, Word.coldEpoch, 1);
+    Atomics.add(this.#words, Word.coldVersion, 1);
   }
 
   #canLeave(segment: Segment): boolean {

@@ -53,7 +53,7 @@ export class DirectLookup {
   /** Points the key that was found at `address` instead, while the caller still holds the writer lock. */
   replace(address: number): void {
     const { cells, word } = this.#probe;
-    assert(cells[word]! >>> 0 === this.address, 'no other thread writes in this turn');
+    assert(cells[word]! >>> 0 === this.address, 'no other thread writes while the lock is held');
     // A release store: publishes the record's bytes with its address.
     storeRelease(cells, word, address | 0);
   }

@@ -3,7 +3,7 @@ import type { BackgroundCommit } from '../commit/background-commit.ts';
 import type { HybridLog } from '../log/hybrid-log.ts';
 import { repairStore } from '../write/repair-store.ts';
 import { StoreLock } from '../threads/store-lock.ts';
-import { StoreSession, type TurnOwner } from '../threads/store-session.ts';
+import { StoreSession, type SessionOwner } from '../threads/store-session.ts';
 import type { StoreParts } from '../store-parts.ts';
 import type { FailureSettler } from '../write/settle-failure.ts';
 
@@ -22,7 +22,7 @@ export function newStoreSession(
 ): StoreSession {
   const { control, slots, slot, index, cell, values } = parts;
   const lock = new StoreLock(control.words, slots, slot);
-  const owner: TurnOwner = {
+  const owner: SessionOwner = {
     repair: () => repairStore(parts, log, failures),
     begin: () => {
       index.counts.follow();

@@ -69,10 +69,10 @@ export class Catalog {
   }
 
   /**
-   * As {@link publish}, but the syncs run in the background while the store is in use. `inTurn` runs the last step
+   * As {@link publish}, but the syncs run in the background while the store is in use. `withLock` runs the last step
    * under the writer lock, and handles a failed sync. Resolves when the manifest is durable.
    */
-  publishSoon(inTurn: (step: () => void) => void): Promise<void> {
+  publishSoon(withLock: (step: () => void) => void): Promise<void> {
     const { control } = this.#options;
     const isClean = control.get(Field.isClean) === 1;
     if (control.get(Field.newGeneration) !== 0) {
@@ -82,9 +82,9 @@ export class Catalog {
     }
     const { generation, result } = this.#write(isClean, publishManifestSoon);
     return result.then(
-      () => inTurn(() => this.#replaceBy(generation)),
+      () => withLock(() => this.#replaceBy(generation)),
       (error: unknown) =>
-        inTurn(() => {
+        withLock(() => {
           throw error;
         }),
     );

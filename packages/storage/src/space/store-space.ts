@@ -185,27 +185,27 @@ export class StoreSpace {
 
   /**
    * Extends the ballast by up to a slice, if it is too small; returns whether it did. One that is too large is cut, as by
-   * {@link shrink}. Never throws. The sync runs in the background if the file system supports it; then `inTurn` runs the
+   * {@link shrink}. Never throws. The sync runs in the background if the file system supports it; then `withLock` runs the
    * rest under the writer lock.
    */
-  growSoon(inTurn: ((step: () => boolean) => boolean) | undefined): boolean | Promise<boolean> {
+  growSoon(withLock: ((step: () => boolean) => boolean) | undefined): boolean | Promise<boolean> {
     this.shrink();
     if (!this.isGrowing) return false;
     const held = this.#held;
     const bytes = Math.min(BALLAST_SLICE_BYTES, this.#wanted - held);
     let sync: Promise<void> | undefined;
-    const result = this.#attempt(() => (sync = this.#ballast.extend(held, bytes, inTurn !== undefined)));
+    const result = this.#attempt(() => (sync = this.#ballast.extend(held, bytes, withLock !== undefined)));
     if (result !== 'done') return false;
     const keep = (): boolean => {
       // The ballast may have been used for a probe, or reduced, in the meantime.
       if (this.#held === held && this.#ballast.size() >= held + bytes) this.#hold(held + bytes);
       return true;
     };
-    if (sync === undefined || inTurn === undefined) return keep();
+    if (sync === undefined || withLock === undefined) return keep();
     return sync.then(
-      () => inTurn(keep),
+      () => withLock(keep),
       (error: unknown) =>
-        inTurn(() => {
+        withLock(() => {
           this.#attempt(() => {
             throw error;
           });

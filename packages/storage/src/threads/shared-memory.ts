@@ -50,7 +50,7 @@ export const Word = {
    * Version counter: changes when the index begins to evict keys of a segment, or has them all back; see
    * `index/cold-keys.ts`.
    */
-  coldEpoch: 160,
+  coldVersion: 160,
 } as const;
 
 /** Maximum number of threads that can have the store open at the same time. */

@@ -15,7 +15,7 @@ const PAUSE = new Int32Array(new SharedArrayBuffer(4));
 const PAUSE_MS = 0.1;
 
 /** Called around the sections in which the thread holds the lock. */
-export interface TurnOwner {
+export interface SessionOwner {
   /** Completes or rolls back what a thread has left that died while it held the lock. */
   repair(): void;
   /** The lock was taken. */
@@ -27,7 +27,7 @@ export interface TurnOwner {
 export class StoreSession {
   readonly #words: Int32Array;
   readonly #lock: StoreLock;
-  readonly #owner: TurnOwner;
+  readonly #owner: SessionOwner;
   #isShared: boolean;
   /** Whether another thread may take the lock. */
   #isGuarded = false;
@@ -35,7 +35,12 @@ export class StoreSession {
   #isAppending = false;
   #depth = 0;
 
-  constructor(control: Pick<ControlMemory, 'words'>, lock: StoreLock, owner: TurnOwner, isShared: boolean) {
+  constructor(
+    control: Pick<ControlMemory, 'words'>,
+    lock: StoreLock,
+    owner: SessionOwner,
+    isShared: boolean,
+  ) {
     this.#words = control.words;
     this.#lock = lock;
     this.#owner = owner;

@@ -12,7 +12,7 @@ import { storeEnded } from '../failure.ts';
 import { storeIncomplete, storeNotEmpty } from '../store-options.ts';
 import type { StoreParts } from '../store-parts.ts';
 import type { RecordWrite } from '../stored-record.ts';
-import type { WriteTurns } from './write-turns.ts';
+import type { LockedWrites } from './locked-writes.ts';
 
 /** Position of the other store. */
 export interface FilledPosition {
@@ -35,9 +35,9 @@ type FillingParts = Pick<StoreParts, 'control' | 'clock' | 'identity' | 'index'>
 export class StoreFilling {
   readonly #parts: FillingParts;
   readonly #owner: FillingOwner;
-  readonly #writing: Pick<WriteTurns, 'publish' | 'apply'>;
+  readonly #writing: Pick<LockedWrites, 'publish' | 'apply'>;
 
-  constructor(parts: FillingParts, owner: FillingOwner, writing: Pick<WriteTurns, 'publish' | 'apply'>) {
+  constructor(parts: FillingParts, owner: FillingOwner, writing: Pick<LockedWrites, 'publish' | 'apply'>) {
     this.#parts = parts;
     this.#owner = owner;
     this.#writing = writing;

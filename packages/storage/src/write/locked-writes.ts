@@ -23,7 +23,7 @@ import { rollBackBatch } from './unfinished-writes.ts';
 /** Bytes that the fast path may append before the next write must take the slow path. */
 const READY_BYTES_MAX = 256 * 1024;
 
-export class WriteTurns {
+export class LockedWrites {
   readonly #parts: StoreParts;
   readonly #log: HybridLog;
   readonly #failures: FailureSettler;

@@ -10,7 +10,7 @@ import type { KeyIndex } from './index/key-index.ts';
 import type { BackgroundCommit, CommitThreadStats } from './commit/background-commit.ts';
 import type { RecoveryReport } from './recovery/recovery-report.ts';
 import type { OldestSnapshot } from './threads/snapshot-pins.ts';
-import type { SpaceStats } from './space/store-space.ts';
+import type { SpaceStats } from './space/space-stats.ts';
 import type { StoreParts } from './store-parts.ts';
 import { appliedSequenceIn } from './store-progress.ts';
 

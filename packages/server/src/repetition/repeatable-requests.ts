@@ -85,7 +85,8 @@ export class RepeatableRequests {
     });
     const conditions = [headers['if-match'] ?? '', headers['if-none-match'] ?? ''];
     const digest = digestOf([request.method, request.originalUrl, ...conditions, bodyOf(request)]);
-    const entry = await this.#store.system(ANSWERS).getEntry(key);
+    const answers = this.#store.system(ANSWERS);
+    const entry = await answers.getEntry(key);
     if (entry !== undefined) {
       const kept = decodeKeptWrite(entry.value);
       const isNew = kept.run === this.#run && Date.now() - entry.timestamp < UNANSWERED_MS;
@@ -96,7 +97,6 @@ export class RepeatableRequests {
       return { writerFor: () => writer, count: async () => kept.sum! };
     }
     const mark = { key, kept: { request: digest, run: this.#run }, expiresAt: Date.now() + KEPT_MS };
-    const answers = this.#store.system(ANSWERS);
     return {
       writerFor: (namespace) =>
         namespace === undefined

@@ -4,7 +4,7 @@ import { Readable } from 'node:stream';
 
 import type { Entry } from '@htkv/engine';
 import type { ColdHead } from '@htkv/tiering';
-import type { FastifyReply } from 'fastify';
+import type { FastifyReply, FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
 
 import type { KeyCommand, UserData } from '../data/user-data.ts';
@@ -36,7 +36,7 @@ const PutQuery = Type.Object(
 /** Values have any type; what is declared is how they are described. */
 const Bytes = {
   description: 'The value.',
-  content: { 'application/octet-stream': { schema: Type.Unsafe<Uint8Array>({}) } },
+  content: { 'application/octet-stream': { schema: Type.Unsafe<Uint8Array | Readable>({}) } },
 };
 const tags = ['values'];
 
@@ -61,16 +61,16 @@ export function addValueRoutes(server: HttpServer, { dataFor, tiers }: ServerCon
       const data = dataFor(request);
       const { headers, method } = request;
       const mayNeedNoValue = method === 'HEAD' || 'if-none-match' in headers || 'if-match' in headers;
-      const cold = mayNeedNoValue ? await data.coldHead(key) : undefined;
-      if (cold !== undefined && (method === 'HEAD' || judgeRead(headers, cold.version) !== 'value')) {
-        return answerWithoutValue(reply, cold, await data.typeOf(key, cold));
-      }
-      const { found } = await tiers.read(() => data.getEntry(key));
+      const head = mayNeedNoValue ? await sufficientHead(data, key, request) : undefined;
+      const found = head ?? (await tiers.read(() => data.getEntry(key))).found;
       const verdict = judgeRead(headers, found?.version);
       if (verdict === 'failed') throw conditionFailed();
       if (found === undefined) throw keyNotFound(pathKey(request));
       describe(reply, found, await data.typeOf(key, found));
       if (verdict === 'notModified') return reply.code(304).send(undefined);
+      // Fastify takes the length from any body but a stream.
+      if (!('value' in found))
+        return reply.header('content-length', found.valueBytes).send(Readable.from([]));
       const { value, version } = found;
       const part = method === 'GET' ? partOf(headers, tagOf(version), value.length) : undefined;
       if (part === undefined) return reply.send(value);
@@ -143,14 +143,16 @@ export function addValueRoutes(server: HttpServer, { dataFor, tiers }: ServerCon
   });
 }
 
-/** Answers `HEAD`, or a read whose conditions rule the value out, without a request to object storage. */
-function answerWithoutValue(reply: FastifyReply, head: ColdHead, type: string | undefined): FastifyReply {
-  const verdict = judgeRead(reply.request.headers, head.version);
-  if (verdict === 'failed') throw conditionFailed();
-  describe(reply, head, type);
-  if (verdict === 'notModified') return reply.code(304).send(undefined);
-  // Fastify takes the length from any body but a stream.
-  return reply.header('content-length', head.valueBytes).send(Readable.from([]));
+/** The head of a value in object storage, if the answer needs no more: for `HEAD`, or if conditions rule the value out. */
+async function sufficientHead(
+  data: UserData,
+  key: Uint8Array,
+  { method, headers }: FastifyRequest,
+): Promise<ColdHead | undefined> {
+  const head = await data.coldHead(key);
+  return head !== undefined && (method === 'HEAD' || judgeRead(headers, head.version) !== 'value')
+    ? head
+    : undefined;
 }
 
 function describe(

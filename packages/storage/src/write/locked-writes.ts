@@ -60,14 +60,7 @@ export class LockedWrites {
     this.writer = new RecordWriter(parts, (value, keyHash, sequence) =>
       this.#writeValue(value, keyHash, sequence),
     );
-    parts.index.cold?.takeTurnsBy((step) => {
-      session.enter();
-      try {
-        return step();
-      } finally {
-        session.leave();
-      }
-    });
+    parts.index.cold?.takeTurnsBy((step) => session.run(step));
   }
 
   /** Throws unless the store accepts writes: `STORAGE_ENDED`, `STORAGE_READ_ONLY`, `STORAGE_POISONED`. */

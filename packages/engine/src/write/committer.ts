@@ -385,9 +385,9 @@ export class Committer {
 
   /** Schedules a commit for when the oldest write, made at `since`, has been undurable for the interval. */
   #startTimer(since: number): void {
+    this.#store.watchOpenGroup(this.#cancelTimer === undefined);
     if (this.#cancelTimer !== undefined) return;
     this.#undurableSince = since;
-    this.#store.watchOpenGroup();
     this.#startThreadSoon();
     const waited = this.#environment.systemTime() - since;
     const delayMs = Math.min(this.#fsyncIntervalMs, Math.max(0, this.#fsyncIntervalMs - waited));

@@ -167,11 +167,11 @@ export class BackgroundCommit {
   }
 
   /**
-   * Tells the runner, if it is up, that there are writes to be synced; it commits them if this thread is
-   * late.
+   * Tells the commit thread that there are writes to be synced; it commits them if this thread is late. If they are
+   * the first of an interval, it is woken in any case, to count from now.
    */
-  watch(): void {
-    if (this.#runner?.isUp === true) this.#cell.wake();
+  watch(isFirst: boolean): void {
+    if (isFirst || this.#cell.isRunnerAsleep) this.#cell.wake();
   }
 
   /** Lets a runner that is stepped from outside deliver the result of its job. */

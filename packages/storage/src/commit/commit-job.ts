@@ -15,6 +15,7 @@
  */
 import { assert, type CodedError } from '@htkv/base';
 
+import { loadAcquire } from '../threads/memory-order.ts';
 import { JOB_NUMBERS, Word, type ControlMemory } from '../threads/shared-memory.ts';
 import { ioFailure } from '../failure.ts';
 import type { ClosedGroup } from '../log/group-writer.ts';
@@ -43,6 +44,7 @@ const ERRNO_LENGTH = Word.job + 3;
 const POSTS = Word.job + 4;
 const ERRNO = Word.job + 5;
 const ERRNO_LENGTH_MAX = 32;
+const RUNNER_SLEEPS = Word.runnerSleeps;
 
 const IDLE = 0;
 const POSTED = 1;
@@ -103,8 +105,19 @@ export class CommitJobCell {
 
   /** Wakes the commit thread, so that it checks for work. */
   wake(): void {
+    Atomics.store(this.#words, RUNNER_SLEEPS, 0);
     Atomics.add(this.#words, POSTS, 1);
     Atomics.notify(this.#words, POSTS);
+  }
+
+  /** Whether the commit thread has announced that only {@link wake} will make it check for work. */
+  get isRunnerAsleep(): boolean {
+    return loadAcquire(this.#words, RUNNER_SLEEPS) !== 0;
+  }
+
+  /** For the commit thread: sets {@link isRunnerAsleep}; false if it was set already. */
+  announceSleep(): boolean {
+    return Atomics.exchange(this.#words, RUNNER_SLEEPS, 1) === 0;
   }
 
   /** The job that was posted last. */
@@ -205,13 +218,13 @@ export class CommitJobCell {
   }
 
   /**
-   * For the commit thread: resolves when a job is posted, after a {@link wake}, or after `timeoutMs`.
-   * Undefined if there may be a job already.
+   * For the commit thread: resolves when a job is posted, after a {@link wake}, or after `timeoutMs()`; a
+   * wake-up during that call counts. Undefined if there may be a job already.
    */
-  posted(timeoutMs: number = Infinity): Promise<unknown> | undefined {
+  posted(timeoutMs: () => number): Promise<unknown> | undefined {
     const posts = Atomics.load(this.#words, POSTS);
     if (this.isPosted) return undefined;
-    const waiting = Atomics.waitAsync(this.#words, POSTS, posts, timeoutMs);
+    const waiting = Atomics.waitAsync(this.#words, POSTS, posts, timeoutMs());
     return waiting.async ? waiting.value : undefined;
   }
 

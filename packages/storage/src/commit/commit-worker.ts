@@ -78,7 +78,7 @@ async function run(): Promise<never> {
   // soon.
   ring.touchAhead();
   for (;;) {
-    await cell.posted(overdue.waitMs);
+    await cell.posted(() => overdue.beginWait());
     if (!cell.isPosted && !overdue.begin()) continue;
     const { number } = cell;
     const job = cell.job();

@@ -4,6 +4,10 @@
  *
  * The writers have timers for this, which only fail if their event loop does not run. So the commit thread
  * waits a little longer than they do. Between two calls it keeps only a time and a place in the commit order.
+ *
+ * While everything is durable it sleeps without a timeout, and the next write wakes it. It announces that
+ * first, and checks the log once more a moment later: as in `threads/lock-bias.ts`, a write that has missed the
+ * announcement is visible by then, so writers need no fence.
  */
 import type { ControlBlock } from '../threads/control-block.ts';
 import { COMMIT_SLOT, Word, type ControlMemory } from '../threads/shared-memory.ts';
@@ -11,7 +15,7 @@ import { Field, FillingState } from '../threads/store-fields.ts';
 import { systemThread } from '../fs/node-system-thread.ts';
 import type { CommitGroups } from '../log/commit-groups.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
-import { revokeBias } from '../threads/lock-bias.ts';
+import { revokeBias, SETTLE_MS } from '../threads/lock-bias.ts';
 import { StoreLock } from '../threads/store-lock.ts';
 import type { ThreadSlots } from '../threads/thread-slots.ts';
 import type { CommitJobCell } from './commit-job.ts';
@@ -62,7 +66,13 @@ export class OverdueCommit {
     this.#syncedSequence = Math.max(this.#syncedSequence, sequence);
   }
 
-  /** How long the thread may wait for a job; evaluated again after each wake-up. */
+  /** How long the thread may wait for a job now; call it again after each wake-up. */
+  beginWait(): number {
+    const { waitMs } = this;
+    return waitMs === Infinity && this.#parts.cell.announceSleep() ? SETTLE_MS : waitMs;
+  }
+
+  /** Time until the oldest undurable write is overdue. */
   get waitMs(): number {
     const lastSequence = this.#control.peek(Field.lastSequence);
     const durableSequence = Math.max(this.#syncedSequence, this.#control.peek(Field.durableSequence));

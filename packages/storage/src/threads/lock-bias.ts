@@ -20,7 +20,8 @@
  */
 import { Word } from './shared-memory.ts';
 
-const SETTLE_MS = 1;
+/** After this time a plain store of another thread is visible. */
+export const SETTLE_MS = 1;
 
 /**
  * For the commit thread, which has just taken the lock: whether the writer stays out until the lock is

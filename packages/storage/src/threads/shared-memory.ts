@@ -42,6 +42,8 @@ export const Word = {
   /** 1 while there is a commit thread, and the id of the current or last one. */
   runner: 128,
   runnerThread: 129,
+  /** 1 while the commit thread may wait without a timeout; see `commit/overdue-commit.ts`. */
+  runnerSleeps: 130,
   /** Grows when more of the log becomes durable, and when a thread leaves; see `feed/log-signal.ts`. */
   signal: 144,
   /** Threads that wait for `signal` to grow; may include one that has died. */

@@ -111,6 +111,22 @@ test('a write that comes while the thread commits is committed too, without any 
   expect(survived(shared)).toBe(5);
 });
 
+test('it sleeps without a timeout only after it has announced that, and checked the log again', () => {
+  const shared = template.copy();
+  const { store } = shared.join();
+  const { cell } = shared.parts();
+  const { overdue } = new CommitThreadTrial(shared);
+  expect(overdue.beginWait()).toBe(1);
+  expect(cell.isRunnerAsleep).toBe(true);
+  expect(overdue.beginWait()).toBe(Infinity);
+  cell.wake();
+  expect(cell.isRunnerAsleep).toBe(false);
+  expect(overdue.beginWait()).toBe(1);
+  // A write that has missed the announcement.
+  put(store, 4);
+  expect(overdue.beginWait()).toBeLessThan(LATE_MS);
+});
+
 test('it leaves alone a writer that is in the middle of a record', () => {
   const shared = template.copy();
   const { store } = shared.join();

@@ -4,6 +4,7 @@
  * finding is one contiguous damaged run.
  */
 import { crc32Range } from '../checksum/crc32.ts';
+import { PageWalk } from '../format/page-walk.ts';
 import { COMMIT_TRAILER_BYTES, decodeCommitTrailer, type CommitTrailer } from '../format/commit-trailer.ts';
 import { UNIT_BYTES } from '../format/geometry.ts';
 import {
@@ -76,27 +77,21 @@ export class PageCheck {
    */
   check(bytes: Uint8Array, start: number): void {
     const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-    let at = start === 0 ? SEGMENT_HEADER_BYTES : 0;
-    let from = at;
-    while (at < bytes.length) {
+    let from = start === 0 ? SEGMENT_HEADER_BYTES : 0;
+    const walk = new PageWalk(view, from, bytes.length);
+    while (walk.next() || !walk.isComplete) {
+      const { at } = walk;
       const trailer = this.#trailerAt(bytes, view, at, start);
       if (trailer !== undefined) {
         this.#running = crc32Range(bytes, from, at, this.#running);
         this.#endGroup(trailer, start + at);
-        at += COMMIT_TRAILER_BYTES;
-        from = at;
-        continue;
+        from = at + COMMIT_TRAILER_BYTES;
+      } else if (walk.bytes === 0 || !(walk.isFiller || this.#isRecord(bytes, view, at, start, walk.bytes))) {
+        walk.seek(this.#nextGood(bytes, view, at + UNIT_BYTES, start));
+        this.#isGroupBad = true;
+        const [expected, actual] = ['a record that matches its checksum', 'other bytes'];
+        this.#found({ offset: start + at, end: start + walk.at, expected, actual });
       }
-      const length = this.#goodItem(bytes, view, at, start);
-      if (length > 0) {
-        at += length;
-        continue;
-      }
-      const next = this.#nextGood(bytes, view, at + UNIT_BYTES, start);
-      this.#isGroupBad = true;
-      const [expected, actual] = ['a record that matches its checksum', 'other bytes'];
-      this.#found({ offset: start + at, end: start + next, expected, actual });
-      at = next;
     }
     this.#running = crc32Range(bytes, from, bytes.length, this.#running);
   }
@@ -139,16 +134,6 @@ export class PageCheck {
     if (at + COMMIT_TRAILER_BYTES > bytes.length || itemType(view, at) !== RecordType.commit)
       return undefined;
     return decodeCommitTrailer(bytes, at, start + at, this.#seed);
-  }
-
-  /** Length of the item at `at`, which is not a trailer; 0 if it is not as written. */
-  #goodItem(bytes: Uint8Array, view: DataView, at: number, start: number): number {
-    if (at + UNIT_BYTES > bytes.length) return 0;
-    const length = itemBytes(view, at);
-    if (length === 0 || at + length > bytes.length) return 0;
-    const type = itemType(view, at);
-    if (type === RecordType.pad || type === RecordType.invalid) return length;
-    return this.#isRecord(bytes, view, at, start, length) ? length : 0;
   }
 
   #isRecord(bytes: Uint8Array, view: DataView, at: number, start: number, length: number): boolean {

@@ -11,10 +11,11 @@
  */
 import { crc32 } from '../checksum/crc32.ts';
 import { ioFailure } from '../failure.ts';
+import { PageWalk } from '../format/page-walk.ts';
 import { storeFileName } from '../format/file-names.ts';
 import {
   decodeRecordHead,
-  itemBytes,
+  RecordFlag,
   POINTER_SYNC_OFFSET,
   pointerOffset,
   recordPointer,
@@ -62,9 +63,11 @@ function* unsyncedValues(ring: PageRing, group: ClosedGroup): Generator<Unsynced
   const { view, words } = ring;
   for (const { offset, bytes } of pieces(ring.pageBytes, group.start, group.trailerOffset)) {
     const start = ring.at(addressOf(group.slot, offset));
-    for (let at = start; at < start + bytes; at += itemBytes(view, at)) {
+    for (const walk = new PageWalk(view, start, start + bytes); walk.nextRecord();) {
+      if ((walk.flags & RecordFlag.separated) === 0) continue;
+      const { at } = walk;
       const head = decodeRecordHead(view, at);
-      if (head?.separated !== true) continue;
+      if (head === undefined) continue;
       const { valueId, checksum } = recordPointer(view, at, head);
       // Compaction copies records of older groups, whose values are durable.
       if (valueId < group.firstValueId) continue;

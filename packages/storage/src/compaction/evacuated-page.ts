@@ -6,6 +6,7 @@
 import { assert } from '@htkv/base';
 
 import { corrupt, wrapFailure } from '../failure.ts';
+import { newImage, type LogImage } from '../format/page-walk.ts';
 import { UNIT_BYTES } from '../format/geometry.ts';
 import { checkRecord } from '../format/record.ts';
 import { addressOf } from '../format/address.ts';
@@ -21,23 +22,16 @@ import type { Segment } from '../segment/segment.ts';
 const SPARE_FRAMES = 6;
 const SEGMENT_PAGES_MIN = 4;
 
-/** Bytes, and two views of them. */
-export interface Image {
-  readonly bytes: Uint8Array;
-  readonly words: Int32Array;
-  readonly view: DataView;
-}
-
 export class EvacuatedPage implements PageImage {
   /** The memory that holds the page, from byte `at` on. */
-  image: Image;
+  image: LogImage;
   at = 0;
   /** Offset of the page in the segment; -1 before the first. */
   start = -1;
   readonly #segment: Segment;
   readonly #ring: PageRing;
   /** A buffer for a copy of the page, allocated on first use. */
-  #copy: Image | undefined;
+  #copy: LogImage | undefined;
   readonly #isReadInPlace: boolean;
   #isFromMemory = false;
 
@@ -95,10 +89,6 @@ export class EvacuatedPage implements PageImage {
     return this.start - this.at;
   }
 
-  get words(): Int32Array {
-    return this.image.words;
-  }
-
   get slot(): number {
     return this.#segment.slot;
   }
@@ -130,9 +120,4 @@ export class EvacuatedPage implements PageImage {
       throw wrapFailure(path, 'read', error);
     }
   }
-}
-
-function newImage(byteLength: number): Image {
-  const buffer = new ArrayBuffer(byteLength);
-  return { bytes: new Uint8Array(buffer), words: new Int32Array(buffer), view: new DataView(buffer) };
 }

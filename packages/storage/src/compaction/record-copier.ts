@@ -11,6 +11,7 @@ import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
 import { COMMIT_TRAILER_BYTES } from '../format/commit-trailer.ts';
 import { UNIT_LOG2 } from '../format/geometry.ts';
+import type { LogImage } from '../format/page-walk.ts';
 import { addressOf, offsetOf } from '../format/address.ts';
 import { copiedChecksum, RecordFlag, recordLayout, RecordType, type RecordHead } from '../format/record.ts';
 import { countedRecord } from '../index/key-counts.ts';
@@ -48,7 +49,7 @@ export interface CopyCounts {
 
 /** Memory that records are copied from. */
 export interface CopySource {
-  readonly words: Int32Array;
+  readonly image: LogImage;
   /** Asserts that it still holds them. */
   requirePresent(): void;
 }
@@ -148,7 +149,7 @@ export class RecordCopier {
     }
     const { slot, seed } = log.active;
     const start = addressOf(slot, placeBehind(ring, slot, log.tail, bytes));
-    this.#copyRuns(page.words, ring.at(start) >>> 2, first, end);
+    this.#copyRuns(page.image.words, ring.at(start) >>> 2, first, end);
     this.#stageCopies(start, seed, first, end);
     if (head !== undefined) {
       const counted = countedRecord(head.type === RecordType.delete, head.expiresAt);

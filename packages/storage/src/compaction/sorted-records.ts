@@ -5,20 +5,20 @@
  * Their keys are sorted in short runs as they come, and the runs are merged as records are taken, so that no step takes
  * long.
  */
+import { newImage, type LogImage } from '../format/page-walk.ts';
 import { offsetOf } from '../format/address.ts';
 import { itemBytes, RECORD_HEADER_BYTES, recordLayout } from '../format/record.ts';
 import { KeyRuns } from '../index/key-runs.ts';
 import type { RecordGroup } from '../index/record-group.ts';
 import { copyWords } from '../segment/copy-words.ts';
 import type { Segment } from '../segment/segment.ts';
-import type { Image } from './evacuated-page.ts';
 import type { CopySource, RecordCopier } from './record-copier.ts';
 
 const KEY_BYTES = recordLayout.fields.keyBytes.offset;
 
 export class SortedRecords implements CopySource {
   /** Each record is where it is in the segment. */
-  readonly image: Image;
+  readonly image: LogImage;
   readonly #keys = new KeyRuns();
 
   /** For the records of a segment; undefined if the system has no memory for them. */
@@ -32,12 +32,7 @@ export class SortedRecords implements CopySource {
   }
 
   private constructor(bytes: number) {
-    const buffer = new ArrayBuffer(bytes);
-    this.image = { bytes: new Uint8Array(buffer), words: new Int32Array(buffer), view: new DataView(buffer) };
-  }
-
-  get words(): Int32Array {
-    return this.image.words;
+    this.image = newImage(bytes);
   }
 
   /** Private memory stays as it is. */
@@ -51,7 +46,7 @@ export class SortedRecords implements CopySource {
   }
 
   /** Copies the record at `address`, which begins at byte `from` of `source` and has no expiry time. */
-  add({ words, view }: Image, from: number, hash: number, address: number): void {
+  add({ words, view }: LogImage, from: number, hash: number, address: number): void {
     const { image } = this;
     const at = offsetOf(address);
     // A step that failed is repeated.

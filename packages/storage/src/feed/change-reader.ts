@@ -10,6 +10,7 @@ import { assert, CodedError, errorCode } from '@htkv/base';
 
 import { Field, FillingState } from '../threads/store-fields.ts';
 import { corrupt } from '../failure.ts';
+import { PageWalk } from '../format/page-walk.ts';
 import {
   checkRecord,
   decodeRecordHead,
@@ -18,7 +19,6 @@ import {
   RecordFlag,
   RecordType,
 } from '../format/record.ts';
-import { UNIT_LOG2 } from '../format/geometry.ts';
 import { COMMIT_TRAILER_BYTES, commitTrailerLayout, decodeCommitTrailer } from '../format/commit-trailer.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import type { KeyIndex } from '../index/key-index.ts';
@@ -179,36 +179,31 @@ export class ChangeReader {
     const { view } = this.#parts;
     const changes = this.#changes;
     let separatedBytes = 0;
-    let at = 0;
+    const walk = new PageWalk(view, 0, slice.bytes);
     // A group lies in one segment. If the group before was incomplete, its segment was removed, and only
     // copies were left to read.
     if (slice.offset === SEGMENT_HEADER_BYTES) this.#groupRecords = 0;
     try {
-      while (at < slice.bytes) {
-        const first = view.getUint32(at, true);
-        const length = (first & 0xffff) << UNIT_LOG2;
-        if (at + length > slice.bytes && at > 0) break;
-        if (length === 0 || at + length > slice.bytes) throw damaged(slice, at, 'an impossible length');
-        const type = (first >>> 16) & 0xff;
-        if (type === RecordType.set || type === RecordType.delete) {
-          if (slice.isCold) this.#requireSound(slice, at, length);
-          const flags = first >>> 24;
+      // The last item of a slice may be cut off; the next slice begins with it.
+      while (walk.next() && (separatedBytes < SEPARATED_BYTES || this.#isInBatch)) {
+        const { at, type, flags } = walk;
+        if (walk.isRecord) {
+          if (slice.isCold) this.#requireSound(slice, at, walk.bytes);
           if ((flags & RecordFlag.relocated) === 0) this.#takeRecord(slice, at, type, flags);
           this.#groupRecords += 1;
           if ((flags & RecordFlag.separated) !== 0) separatedBytes += valueBytesAt(view, at);
         } else if (type === RecordType.commit) {
           this.#endGroup(slice, at);
-        } else if (type !== RecordType.pad && type !== RecordType.invalid) {
+        } else if (!walk.isFiller) {
           throw damaged(slice, at, `an item of type ${type}`);
         }
-        at += length;
-        if (separatedBytes >= SEPARATED_BYTES && !this.#isInBatch) break;
       }
     } catch (error) {
       // Changes before the failed record are returned first; the next call meets the failure again.
-      if (at === 0) throw error;
+      if (walk.at === 0) throw error;
     }
-    this.#cursor.pass(slice, at);
+    if (walk.at === 0 && !walk.isComplete) throw damaged(slice, 0, 'an impossible length');
+    this.#cursor.pass(slice, walk.at);
     this.#changes = changes.splice(this.#batchStart);
     this.#batchStart = 0;
     return changes;

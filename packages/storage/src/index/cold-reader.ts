@@ -3,6 +3,7 @@
  * are read one after the other, as by a range over records in key order, it reads ahead.
  */
 import { corrupt, wrapFailure } from '../failure.ts';
+import { newImage, type LogImage } from '../format/page-walk.ts';
 import { checkRecord, isRecordHead, itemBytes, RECORD_HEADER_BYTES } from '../format/record.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 import type { Segment } from '../segment/segment.ts';
@@ -25,12 +26,12 @@ interface Window {
   last: number;
   from: number;
   end: number;
-  image: Image | undefined;
+  image: LogImage | undefined;
 }
 
 export class ColdReader {
   /** The memory that holds the last record, and its position there. Borrowed until the next one. */
-  image: Image = new Image(FIRST_READ_BYTES);
+  image: LogImage = newImage(FIRST_READ_BYTES);
   at = 0;
   /** Reads of files. */
   reads = 0;
@@ -75,7 +76,7 @@ export class ColdReader {
     const isForward = offset > window.last;
     window.last = offset;
     if (this.#isInside(window, segment, offset)) return true;
-    const image = (window.image ??= new Image(AHEAD_BYTES));
+    const image = (window.image ??= newImage(AHEAD_BYTES));
     window.from = isForward ? offset : Math.max(0, offset + NEAR_BYTES - AHEAD_BYTES);
     window.end = 0;
     this.reads += 1;
@@ -118,7 +119,7 @@ export class ColdReader {
       const length = itemBytes(this.#single.view, 0);
       if (length < RECORD_HEADER_BYTES || offset + length > pageEnd) throw damaged('an impossible length');
       if (length > FIRST_READ_BYTES) {
-        if (length > this.#single.bytes.length) this.#single = new Image(length);
+        if (length > this.#single.bytes.length) this.#single = newImage(length);
         read = segment.file.read(this.#single.bytes.subarray(0, length), offset);
       }
       if (read < length) throw damaged('the end of the file');
@@ -126,18 +127,5 @@ export class ColdReader {
     } catch (error) {
       throw wrapFailure(segment.path, 'read', error);
     }
-  }
-}
-
-class Image {
-  readonly bytes: Uint8Array;
-  readonly words: Int32Array;
-  readonly view: DataView;
-
-  constructor(bytes: number) {
-    const buffer = new ArrayBuffer(bytes);
-    this.bytes = new Uint8Array(buffer);
-    this.words = new Int32Array(buffer);
-    this.view = new DataView(buffer);
   }
 }

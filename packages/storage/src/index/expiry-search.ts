@@ -4,7 +4,8 @@
  * applied to the result.
  */
 import type { ControlBlock } from '../threads/control-block.ts';
-import { getUint64, itemBytes, RECORD_HEADER_BYTES, RecordFlag, RecordType } from '../format/record.ts';
+import { PageWalk } from '../format/page-walk.ts';
+import { getUint64, RECORD_HEADER_BYTES, RecordFlag, recordLayout, RecordType } from '../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import { addressOf } from '../format/address.ts';
 import { endOf } from './log-walk.ts';
@@ -15,10 +16,7 @@ import type { SegmentTable } from '../segment/segment-table.ts';
 import { ExpiryTimes, keptExpiry } from './expiry-times.ts';
 import type { HashIndex } from './hash-index.ts';
 
-/** Bits of a record's first word that identify a set with an expiry time. */
-const MASK = (RecordFlag.expires << 24) | (0xff << 16);
-const SET_WITH_EXPIRY = (RecordFlag.expires << 24) | (RecordType.set << 16);
-const KEY_HASH = 16;
+const KEY_HASH = recordLayout.fields.keyHash.offset;
 
 export interface SearchedLog {
   readonly ring: PageRing;
@@ -80,17 +78,14 @@ export class ExpirySearch {
    */
   #visit(view: DataView, shift: number, { segment, start, end }: Part): void {
     const { table } = this.#log;
-    for (let offset = start; offset + RECORD_HEADER_BYTES + 8 <= end;) {
-      const at = shift + offset;
-      const bytes = itemBytes(view, at);
-      if (bytes === 0) return;
-      if ((view.getUint32(at, true) & MASK) === SET_WITH_EXPIRY) {
-        const address = addressOf(segment.slot, offset);
-        const isNewest = table.holds(view.getInt32(at + KEY_HASH, true), address);
-        const system = (view.getUint8(at + 3) & RecordFlag.system) === 0 ? undefined : true;
-        if (isNewest) this.found.set(address, keptExpiry(getUint64(view, at + RECORD_HEADER_BYTES), system));
-      }
-      offset += bytes;
+    for (const walk = new PageWalk(view, shift + start, shift + end); walk.next();) {
+      const { at, type, flags } = walk;
+      if (type !== RecordType.set || (flags & RecordFlag.expires) === 0) continue;
+      if (walk.bytes <= RECORD_HEADER_BYTES) return;
+      const address = addressOf(segment.slot, at - shift);
+      if (!table.holds(view.getInt32(at + KEY_HASH, true), address)) continue;
+      const system = (flags & RecordFlag.system) === 0 ? undefined : true;
+      this.found.set(address, keptExpiry(getUint64(view, at + RECORD_HEADER_BYTES), system));
     }
   }
 

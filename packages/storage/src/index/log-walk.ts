@@ -9,6 +9,7 @@
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
 import { wrapFailure, corrupt } from '../failure.ts';
+import { newImage, type LogImage } from '../format/page-walk.ts';
 import { itemBytes, checkRecord, isRecordHead } from '../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import type { HashIndex } from './hash-index.ts';
@@ -31,15 +32,8 @@ const SEGMENTS_MARKED = 32;
 const NO_MARKS: ReadonlyMap<number, LiveMarks> = new Map();
 const NO_PAGE: LogPlace = { segmentId: 0, offset: 0 };
 
-/** Memory that holds records; borrowed while they are visited. */
-export interface RecordImage {
-  readonly bytes: Uint8Array;
-  readonly words: Int32Array;
-  readonly view: DataView;
-}
-
-/** Gets a record that is the newest of its key: it begins at byte `from` of `image`. */
-export type VisitRecord = (image: RecordImage, from: number, address: number) => void;
+/** Gets a record that is the newest of its key: it begins at byte `from` of `image`, which is borrowed. */
+export type VisitRecord = (image: LogImage, from: number, address: number) => void;
 
 interface WalkedLog {
   readonly ring: PageRing;
@@ -51,13 +45,13 @@ interface WalkedLog {
 export class LogWalk {
   readonly #log: WalkedLog;
   /** The page read from a file last, the segment that it is of, and its offset there. */
-  #page: RecordImage | undefined;
+  #page: LogImage | undefined;
   #pageOf = NO_PAGE;
   /** By segment: the live records of those in which the walk has met an evicted page, or soon will. */
   #marks: ReadonlyMap<number, LiveMarks> = NO_MARKS;
   readonly #group: RecordGroup;
   /** The memory that holds the current group. */
-  #image: RecordImage;
+  #image: LogImage;
 
   constructor(log: WalkedLog) {
     this.#log = log;
@@ -138,7 +132,7 @@ export class LogWalk {
     this.#image = ring;
     const at = ring.at(addressOf(slot, start));
     const pageEnd = at - (at % ring.pageBytes) + ring.pageBytes;
-    return this.#group.take({ words: ring.words, slot, shift: start - at, end: pageEnd }, start, end);
+    return this.#group.take({ image: ring, slot, shift: start - at, end: pageEnd }, start, end);
   }
 
   /**
@@ -159,10 +153,11 @@ export class LogWalk {
     const offset = marks.next(start);
     if (offset >= marks.bytes || this.#isInMemory(segment, offset)) return offset;
     const shift = offset - (offset % pageBytes);
-    const { bytes, words, view } = (this.#image = this.#load(segment, shift));
+    const image = (this.#image = this.#load(segment, shift));
+    const { bytes, view } = image;
     const damaged = (at: number): Error =>
       corrupt(segment.path, at, 'a record that matches its checksum', 'another checksum');
-    const page = { words, slot: segment.slot, shift, end: pageBytes };
+    const page = { image, slot: segment.slot, shift, end: pageBytes };
     const next = group.takeMarked(page, marks, offset, marks.bytes, (from) => {
       const isSound = checkRecord(bytes, view, itemBytes(view, from), segment.seed, from + shift, from);
       if (!isSound || !isRecordHead(view, from)) throw damaged(from + shift);
@@ -191,9 +186,9 @@ export class LogWalk {
   }
 
   /** Reads the page of the file that begins at `start`. */
-  #load(segment: Segment, start: number): RecordImage {
+  #load(segment: Segment, start: number): LogImage {
     const { segmentId, path } = segment;
-    const page = (this.#page ??= newPage(this.#log.ring.pageBytes));
+    const page = (this.#page ??= newImage(this.#log.ring.pageBytes));
     if (this.#pageOf.segmentId === segmentId && this.#pageOf.offset === start) return page;
     this.#pageOf = NO_PAGE;
     try {
@@ -205,11 +200,6 @@ export class LogWalk {
     this.#pageOf = { segmentId, offset: start };
     return page;
   }
-}
-
-function newPage(pageBytes: number): RecordImage {
-  const buffer = new ArrayBuffer(pageBytes);
-  return { bytes: new Uint8Array(buffer), words: new Int32Array(buffer), view: new DataView(buffer) };
 }
 
 /** End of a segment's records. The caller holds the writer lock. */

@@ -7,13 +7,14 @@
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
 import type { PageRing } from '../segment/page-ring.ts';
+import type { LogImage } from '../format/page-walk.ts';
 import { getUint64, RECORD_HEADER_BYTES, RecordFlag, recordLayout, RecordType } from '../format/record.ts';
 import type { HashIndex } from './hash-index.ts';
 import { KeyRuns } from './key-runs.ts';
 import type { KeySpace } from './key-space.ts';
 import { KEY_BYTES_MAX } from './key-tree/key-entries.ts';
 import type { TreeNodes } from './key-tree/tree-nodes.ts';
-import type { LogPlace, LogWalk, RecordImage } from './log-walk.ts';
+import type { LogPlace, LogWalk } from './log-walk.ts';
 import { NewestKeys } from './newest-keys.ts';
 import type { OrderProgress } from './order-progress.ts';
 
@@ -170,7 +171,7 @@ export class OrderFollower {
    * With `collected`, a key of users is only collected.
    */
   #apply(
-    { bytes, view }: RecordImage,
+    { bytes, view }: LogImage,
     from: number,
     sequence: number,
     known: number,

@@ -2,8 +2,9 @@
  * The next records of a page, taken and looked up together, so that their cache misses overlap. This is how
  * compaction and the ordered index walk over the log.
  */
-import { UNIT_BYTES, UNIT_LOG2 } from '../format/geometry.ts';
-import { recordLayout, RecordType } from '../format/record.ts';
+import { PageWalk, type LogImage } from '../format/page-walk.ts';
+import { UNIT_BYTES } from '../format/geometry.ts';
+import { recordLayout } from '../format/record.ts';
 import { addressOf } from '../format/address.ts';
 import type { HashIndex } from './hash-index.ts';
 import type { LiveMarks } from './live-marks.ts';
@@ -13,9 +14,9 @@ const GROUP = 64;
 
 const HASH_WORD = recordLayout.fields.keyHash.offset / 4;
 
-/** A page of the segment in `slot`: byte `at + shift` of the segment is byte `at` of `words`, up to byte `end`. */
+/** A page of the segment in `slot`: byte `at + shift` of the segment is byte `at` of `image`, up to byte `end`. */
 export interface PageImage {
-  readonly words: Int32Array;
+  readonly image: LogImage;
   readonly slot: number;
   readonly shift: number;
   readonly end: number;
@@ -40,19 +41,15 @@ export class RecordGroup {
    * item has an impossible length, the complement of its offset.
    */
   take(page: PageImage, offset: number, end: number): number {
-    const { words, shift } = page;
+    const { shift } = page;
     const stop = Math.min(end - shift, page.end);
-    let at = offset - shift;
+    const walk = new PageWalk(page.image.view, offset - shift, page.end);
     this.count = 0;
-    while (at < stop && this.count < GROUP) {
-      const first = words[at >>> 2]!;
-      const length = (first & 0xffff) << UNIT_LOG2;
-      if (length === 0 || at + length > page.end) return ~(at + shift);
-      const type = (first >>> 16) & 0xff;
-      if (type === RecordType.set || type === RecordType.delete) this.#add(page, at);
-      at += length;
+    while (walk.at + walk.bytes < stop && this.count < GROUP) {
+      if (!walk.next()) return ~(walk.at + shift);
+      if (walk.isRecord) this.#add(page, walk.at);
     }
-    return at + shift;
+    return walk.at + walk.bytes + shift;
   }
 
   /**
@@ -67,14 +64,14 @@ export class RecordGroup {
     check?: (at: number) => void,
   ): number {
     const stop = Math.min(end, page.end + page.shift);
+    const walk = new PageWalk(page.image.view, 0, page.end);
     let next = offset;
     this.count = 0;
     while (next < stop && this.count < GROUP) {
-      const at = next - page.shift;
-      const length = (page.words[at >>> 2]! & 0xffff) << UNIT_LOG2;
-      if (length === 0 || at + length > page.end) return ~next;
-      check?.(at);
-      this.#add(page, at);
+      walk.seek(next - page.shift);
+      if (!walk.next()) return ~next;
+      check?.(walk.at);
+      this.#add(page, walk.at);
       next = marks.next(next + UNIT_BYTES);
     }
     return next;
@@ -86,8 +83,8 @@ export class RecordGroup {
     this.#table.holdAll(this.hashes, this.addresses, this.newest, this.count);
   }
 
-  #add({ words, slot, shift }: PageImage, at: number): void {
-    const hash = words[(at >>> 2) + HASH_WORD]!;
+  #add({ image, slot, shift }: PageImage, at: number): void {
+    const hash = image.words[(at >>> 2) + HASH_WORD]!;
     this.froms[this.count] = at;
     this.hashes[this.count] = hash;
     this.addresses[this.count] = addressOf(slot, at + shift);

@@ -4,8 +4,9 @@
  * twice writes the same bytes to the same place.
  */
 import { crc32 } from '../checksum/crc32.ts';
+import { PageWalk } from '../format/page-walk.ts';
 import { COMMIT_TRAILER_BYTES, encodeCommitTrailer } from '../format/commit-trailer.ts';
-import { isSealedCopy, itemBytes, itemType, RecordType, sealRecord } from '../format/record.ts';
+import { isSealedCopy, sealRecord } from '../format/record.ts';
 import { writeFile } from '../fs/checked-io.ts';
 import type { File } from '../fs/file-system.ts';
 import { addressOf } from '../format/address.ts';
@@ -75,13 +76,9 @@ export function writeGroup(ring: PageRing, file: File, group: ClosedGroup): numb
  */
 function sealRecords(ring: PageRing, seed: number, at: number, length: number, position: number): void {
   const { bytes, view } = ring;
-  for (let done = 0; done < length;) {
-    const type = itemType(view, at + done);
-    const isRecord = type === RecordType.set || type === RecordType.delete;
-    if (isRecord && !isSealedCopy(view, at + done)) {
-      sealRecord(bytes, view, at + done, seed, position + done);
-    }
-    done += itemBytes(view, at + done);
+  const walk = new PageWalk(view, at, at + length);
+  while (walk.nextRecord()) {
+    if (!isSealedCopy(view, walk.at)) sealRecord(bytes, view, walk.at, seed, position + walk.at - at);
   }
 }
 

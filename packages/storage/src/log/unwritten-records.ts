@@ -1,5 +1,5 @@
 /** Records that are appended but not yet written, and may be rolled back. */
-import { itemBytes, itemType, RecordType } from '../format/record.ts';
+import { PageWalk } from '../format/page-walk.ts';
 import { addressOf } from '../format/address.ts';
 import { pieces } from './group-writer.ts';
 import type { PageRing } from '../segment/page-ring.ts';
@@ -9,12 +9,10 @@ import type { PageRing } from '../segment/page-ring.ts';
  */
 export function recordsBetween(ring: PageRing, slot: number, start: number, end: number): number[] {
   const addresses: number[] = [];
-  for (let offset = start; offset < end;) {
-    const address = addressOf(slot, offset);
-    const at = ring.at(address);
-    const type = itemType(ring.view, at);
-    if (type === RecordType.set || type === RecordType.delete) addresses.push(address);
-    offset += itemBytes(ring.view, at);
+  for (const { offset, bytes } of pieces(ring.pageBytes, start, end)) {
+    const at = ring.at(addressOf(slot, offset));
+    const walk = new PageWalk(ring.view, at, at + bytes);
+    while (walk.nextRecord()) addresses.push(addressOf(slot, offset + walk.at - at));
   }
   return addresses;
 }

@@ -7,9 +7,10 @@
  */
 import { CodedError, compareBytes, copyBytes, joinBytes } from '@htkv/base';
 
+import type { LogImage } from '../format/page-walk.ts';
 import { decodeRecordHead, recordKey, RecordType } from '../format/record.ts';
 import { isEmptyRange, rangeBehind, rangeUpTo, type KeyRange } from '../index/key-tree/key-range.ts';
-import type { LogPlace, LogWalk, RecordImage } from '../index/log-walk.ts';
+import type { LogPlace, LogWalk } from '../index/log-walk.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
 import type { CollectedEntries } from './collected-entries.ts';
@@ -113,7 +114,7 @@ export class ExpiredRuns {
 }
 
 /** Whether the record at byte `from` is an entry in the run that may not have expired. */
-function writesInto({ keys, expiredAt }: Run, { bytes, view }: RecordImage, from: number): boolean {
+function writesInto({ keys, expiredAt }: Run, { bytes, view }: LogImage, from: number): boolean {
   const head = decodeRecordHead(view, from);
   if (head === undefined) return true;
   if (head.type === RecordType.delete || head.system !== keys.system) return false;

@@ -13,6 +13,7 @@
  */
 import { assert } from '@htkv/base';
 
+import type { LogImage } from '../format/page-walk.ts';
 import { SLOT_LOG2, UNIT_BYTES, UNIT_LOG2 } from '../format/geometry.ts';
 import {
   decodeRecordHead,
@@ -32,13 +33,6 @@ import { addressOf, slotOf } from '../format/address.ts';
 import type { LogReader } from '../index/log-reader.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
 
-/** The bytes of a segment from its start, and views of them. */
-export interface SegmentImage {
-  readonly bytes: Uint8Array;
-  readonly words: Int32Array;
-  readonly view: DataView;
-}
-
 /** The counts stated in a checkpoint. */
 export interface ExpectedCheckpoint extends RecoveredCounts {
   readonly cellCount: number;
@@ -56,11 +50,6 @@ const UNITS_MASK = (1 << (SLOT_LOG2 - UNIT_LOG2)) - 1;
 const UNITS_OF_RECORD = 0xffff;
 /** Number of records prefetched at a time. */
 const GROUP = 32;
-
-export function segmentImage(bytes: Uint8Array): SegmentImage {
-  const words = new Int32Array(bytes.buffer, bytes.byteOffset, bytes.byteLength >>> 2);
-  return { bytes, words, view: new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength) };
-}
 
 export class IndexBuilder {
   readonly #loader: IndexLoader;
@@ -152,7 +141,7 @@ export class IndexBuilder {
   /**
    * Makes the records at `offsets` of the segment in `slot` the newest of their keys. Called in log order.
    */
-  take(slot: number, image: SegmentImage, offsets: readonly number[]): void {
+  take(slot: number, image: LogImage, offsets: readonly number[]): void {
     const { words } = image;
     const loader = this.#loader;
     const slotBits = addressOf(slot, SEGMENT_HEADER_BYTES) & ~UNITS_MASK;
@@ -173,7 +162,7 @@ export class IndexBuilder {
   }
 
   /** As {@link take}, for a record that may replace another one, is a delete or has an expiry time. */
-  #takeOne(image: SegmentImage, offset: number, address: number): void {
+  #takeOne(image: LogImage, offset: number, address: number): void {
     const { words } = image;
     const loader = this.#loader;
     const { cells } = loader;
@@ -228,7 +217,7 @@ export class IndexBuilder {
    * Updates outdated cells of a checkpoint from the records before its end. Called in log order, from its
    * begin on.
    */
-  move(slot: number, { words }: SegmentImage, offsets: readonly number[]): void {
+  move(slot: number, { words }: LogImage, offsets: readonly number[]): void {
     const loader = this.#loader;
     const { cells } = loader;
     const unmatched = this.#unmatched;
@@ -281,7 +270,7 @@ export class IndexBuilder {
    * Finds the cell of a record's key, if cells with its hash have other addresses than the one that it
    * replaces.
    */
-  #cellOfKey({ bytes, view }: SegmentImage, offset: number, hash: number): number {
+  #cellOfKey({ bytes, view }: LogImage, offset: number, hash: number): number {
     const head = decodeRecordHead(view, offset);
     assert(head !== undefined, 'a record that checks out has a head');
     this.#lookup.load(recordKey(bytes, offset, head), head.system);
@@ -305,7 +294,7 @@ export class IndexBuilder {
   }
 
   /** Updates the counts for a record that replaces the one of `cell`, if there is one. */
-  #count({ view }: SegmentImage, offset: number, address: number, mark: number, cell: number): void {
+  #count({ view }: LogImage, offset: number, address: number, mark: number, cell: number): void {
     const expiryTimes = this.#expiryTimes;
     if (cell !== NOWHERE) {
       const replaced = this.#loader.cells[cell + 1]! >>> 0;

@@ -10,6 +10,7 @@
 import { assert, equalBytes } from '@htkv/base';
 
 import { corrupt, foreignFile, wrapFailure } from '../failure.ts';
+import { imageOf, type LogImage } from '../format/page-walk.ts';
 import type { CheckpointHeader } from '../format/checkpoint.ts';
 import { SegmentState, type Manifest, type ManifestEntry } from '../format/manifest.ts';
 import { decodeRecordHead, RecordFlag, recordPointer, type ValuePointer } from '../format/record.ts';
@@ -23,7 +24,7 @@ import type { Segment } from '../segment/segment.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
 import { storeFileName } from '../format/file-names.ts';
 import type { ValueFiles } from '../segment/value-files.ts';
-import { segmentImage, type IndexBuilder, type SegmentImage } from './index-builder.ts';
+import type { IndexBuilder } from './index-builder.ts';
 import { SegmentBuffer } from './segment-buffer.ts';
 import { judgeTail, type TailVerdict } from './verdict.ts';
 
@@ -170,7 +171,7 @@ class CheckpointProgress {
   }
 
   /** Processes the records of the next group, which begins at the current end of `segment`. */
-  take(segment: Segment, image: SegmentImage, group: CommittedGroup): void {
+  take(segment: Segment, image: LogImage, group: CommittedGroup): void {
     if (this.#isMoving && this.#isAtEnd(segment)) this.#end(segment);
     if (this.#isMoving) this.#index.move(segment.slot, image, group.records);
     else this.#index.take(segment.slot, image, group.records);
@@ -232,7 +233,7 @@ function openSegment(
   predecessor: ManifestEntry | undefined,
   from: number | undefined,
   buffer: SegmentBuffer,
-): { segment: Segment; image: SegmentImage; bytesRead: number } {
+): { segment: Segment; image: LogImage; bytesRead: number } {
   const { fileSystem, directory, manifest } = options;
   const path = fileSystem.join(directory, storeFileName('segment', entry.segmentId));
   let read: PartialRead;
@@ -261,7 +262,7 @@ function openSegment(
   const segment = options.table.add(header, chainStart(bytes));
   segment.end(entry.state);
   if (from === undefined) requireEnd(segment, entry, read);
-  return { segment, image: segmentImage(bytes), bytesRead: read.bytesRead };
+  return { segment, image: imageOf(bytes), bytesRead: read.bytesRead };
 }
 
 /**
@@ -315,7 +316,7 @@ interface MissingValue extends SeparatedValue {
 }
 
 function separatedValues(
-  { words, view }: SegmentImage,
+  { words, view }: LogImage,
   { records, hasSeparated }: CommittedGroup,
 ): readonly SeparatedValue[] {
   if (!hasSeparated) return NO_VALUES;

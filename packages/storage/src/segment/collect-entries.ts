@@ -6,8 +6,9 @@
  * A record is not the newest of its key if a later record of the segment names it as its predecessor, so no
  * keys need to be compared or even read.
  */
+import { PageWalk } from '../format/page-walk.ts';
 import { UNIT_LOG2 } from '../format/geometry.ts';
-import { checkRecord, RecordType } from '../format/record.ts';
+import { checkRecord, recordLayout } from '../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import type { IndexEntries } from '../format/sparse-index.ts';
 import { addressOf, offsetOf, slotOf } from '../format/address.ts';
@@ -16,8 +17,8 @@ import { readBack } from './read-back.ts';
 import type { Segment } from './segment.ts';
 import { ENTRIES_PER_STEP, inParts, type Steps } from './steps.ts';
 
-const KEY_HASH = 16;
-const PREVIOUS = 20;
+const KEY_HASH = recordLayout.fields.keyHash.offset;
+const PREVIOUS = recordLayout.fields.previous.offset;
 
 /** Approximate number of pages per step. */
 const PAGES_PER_STEP = 2;
@@ -27,7 +28,7 @@ const PAGES_PER_STEP = 2;
  * back as written. O(segment). Each step needs the writer lock.
  */
 export function* collectEntries(segment: Segment, ring: PageRing): Steps<IndexEntries | undefined> {
-  const collector = new EntryCollector(segment, ring);
+  const collector = new NewestRecords(segment, ring);
   const { pageBytes } = ring;
   for (let page = 0; page * pageBytes < segment.bytes; page += 1) {
     const start = page * pageBytes;
@@ -37,7 +38,7 @@ export function* collectEntries(segment: Segment, ring: PageRing): Steps<IndexEn
   return yield* collector.newest();
 }
 
-class EntryCollector {
+class NewestRecords {
   readonly #segment: Segment;
   readonly #ring: PageRing;
   readonly #hashes: Uint32Array;
@@ -71,26 +72,20 @@ class EntryCollector {
    * `shift` is the position in `view` at which the segment would start. With `cold`, checksums are verified.
    */
   #visit(view: DataView, shift: number, first: number, end: number, cold: Uint8Array | undefined): boolean {
-    const { slot } = this.#segment;
-    for (let offset = first; offset < end;) {
-      const at = shift + offset;
-      const word = view.getUint32(at, true);
-      const bytes = (word & 0xffff) << UNIT_LOG2;
-      const type = (word >>> 16) & 0xff;
-      if (bytes === 0 || offset + bytes > end) return false;
-      if (type === RecordType.set || type === RecordType.delete) {
-        if (cold !== undefined && !checkRecord(cold, view, bytes, this.#segment.seed, offset, at))
-          return false;
-        if (this.#count === this.#hashes.length) return false;
-        this.#hashes[this.#count] = view.getUint32(at + KEY_HASH, true);
-        this.#units[this.#count] = offset >>> UNIT_LOG2;
-        this.#count += 1;
-        const previous = view.getUint32(at + PREVIOUS, true);
-        if (previous !== 0 && slotOf(previous) === slot) this.#replace(offsetOf(previous), offset);
-      }
-      offset += bytes;
+    const { slot, seed } = this.#segment;
+    const walk = new PageWalk(view, shift + first, shift + end);
+    while (walk.nextRecord()) {
+      const { at, bytes } = walk;
+      const offset = at - shift;
+      if (cold !== undefined && !checkRecord(cold, view, bytes, seed, offset, at)) return false;
+      if (this.#count === this.#hashes.length) return false;
+      this.#hashes[this.#count] = view.getUint32(at + KEY_HASH, true);
+      this.#units[this.#count] = offset >>> UNIT_LOG2;
+      this.#count += 1;
+      const previous = view.getUint32(at + PREVIOUS, true);
+      if (previous !== 0 && slotOf(previous) === slot) this.#replace(offsetOf(previous), offset);
     }
-    return true;
+    return walk.isComplete;
   }
 
   #replace(offset: number, by: number): void {

@@ -3,17 +3,10 @@
  * only examines bytes; `recovery/verdict.ts` decides what an invalid one means.
  */
 import { crc32 } from '../checksum/crc32.ts';
+import { PageWalk } from '../format/page-walk.ts';
 import { COMMIT_TRAILER_BYTES, decodeCommitTrailer, type CommitTrailer } from '../format/commit-trailer.ts';
-import { UNIT_BYTES, UNIT_LOG2 } from '../format/geometry.ts';
-import {
-  RECORD_HEADER_BYTES,
-  isRecordHead,
-  itemBytes,
-  itemType,
-  RecordFlag,
-  recordLayout,
-  RecordType,
-} from '../format/record.ts';
+import { UNIT_BYTES } from '../format/geometry.ts';
+import { isRecordHead, itemBytes, RecordFlag, recordLayout, RecordType } from '../format/record.ts';
 
 const PREVIOUS = recordLayout.fields.previous.offset;
 
@@ -55,7 +48,6 @@ export function scanGroups(
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   let end = start;
   let found = new FoundRecords();
-  let offset = start;
   const stop = (kind: ScanEnd['kind'], expected: string, actual: string): ScanEnd => ({
     end,
     chain,
@@ -63,14 +55,9 @@ export function scanGroups(
     expected,
     actual,
   });
-  while (offset + UNIT_BYTES <= bytes.length) {
-    offset = passRecords(view, offset, found);
-    if (offset + UNIT_BYTES > bytes.length) break;
-    const length = itemBytes(view, offset);
-    if (length === 0) return stop('bad', 'a record', 'a place that was not written');
-    if (offset + length > bytes.length)
-      return stop('bad', `${length} bytes of a record`, 'the end of the file');
-    const type = itemType(view, offset);
+  const walk = new PageWalk(view, start, bytes.length);
+  while (passRecords(view, walk, found)) {
+    const { at: offset, type } = walk;
     if (type === RecordType.commit) {
       const trailer = decodeCommitTrailer(bytes, offset, offset, seed);
       if (trailer === undefined)
@@ -81,14 +68,18 @@ export function scanGroups(
       chain = trailer.chain;
       onGroup(groupOf(trailer, found, end));
       found = new FoundRecords();
-    } else if (type === RecordType.set || type === RecordType.delete) {
+    } else if (walk.isRecord) {
       return stop('bad', 'a record', 'lengths that contradict each other');
-    } else if (type !== RecordType.pad && type !== RecordType.invalid) {
+    } else if (!walk.isFiller) {
       return stop('bad', 'a record', `an item of type ${type}`);
     }
-    offset += length;
   }
-  if (offset !== end) return stop('bad', 'a commit trailer', 'the end of the file');
+  if (walk.at + UNIT_BYTES <= bytes.length) {
+    const length = itemBytes(view, walk.at);
+    if (length === 0) return stop('bad', 'a record', 'a place that was not written');
+    return stop('bad', `${length} bytes of a record`, 'the end of the file');
+  }
+  if (walk.at !== end) return stop('bad', 'a commit trailer', 'the end of the file');
   return stop('complete', 'more of the log', 'the end of the file');
 }
 
@@ -104,26 +95,18 @@ class FoundRecords {
   flags = 0;
 }
 
-/** Adds the records from `offset` on; returns the offset of the first item that is not a whole record. */
-function passRecords(view: DataView, offset: number, found: FoundRecords): number {
-  const { offsets } = found;
-  let at = offset;
-  let deleteCount = 0;
-  let newKeyCount = 0;
-  let flags = 0;
+/** Adds the next records, and stops at the first item that is not a valid one; false if there is no such item. */
+function passRecords(view: DataView, walk: PageWalk, found: FoundRecords): boolean {
   const end = view.byteLength;
-  while (at + RECORD_HEADER_BYTES <= end && isRecordHead(view, at, end)) {
-    const first = view.getUint32(at, true);
-    offsets.push(at);
-    if (((first >>> 16) & 0xff) === RecordType.delete) deleteCount += 1;
-    if (view.getUint32(at + PREVIOUS, true) === 0) newKeyCount += 1;
-    flags |= first >>> 24;
-    at += (first & 0xffff) << UNIT_LOG2;
+  while (walk.next()) {
+    const { at } = walk;
+    if (!isRecordHead(view, at, end)) return true;
+    found.offsets.push(at);
+    if (walk.type === RecordType.delete) found.deleteCount += 1;
+    if (view.getUint32(at + PREVIOUS, true) === 0) found.newKeyCount += 1;
+    found.flags |= walk.flags;
   }
-  found.deleteCount += deleteCount;
-  found.newKeyCount += newKeyCount;
-  found.flags |= flags;
-  return at;
+  return false;
 }
 
 function groupOf(trailer: CommitTrailer, found: FoundRecords, end: number): CommittedGroup {

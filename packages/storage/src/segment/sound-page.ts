@@ -1,7 +1,7 @@
 /** Checks a single page of a segment by the checksums of its records. */
+import { PageWalk } from '../format/page-walk.ts';
 import { decodeCommitTrailer } from '../format/commit-trailer.ts';
-import { UNIT_BYTES } from '../format/geometry.ts';
-import { checkRecord, isRecordHead, itemBytes, itemType, RecordType } from '../format/record.ts';
+import { checkRecord, isRecordHead, RecordType } from '../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 
 /** Length of an item's first word; the rest of padding is zero. */
@@ -10,25 +10,14 @@ const FIRST_WORD_BYTES = 4;
 /** Whether all of `page` is as written; it starts at byte `start` of a segment with that seed. */
 export function isPageSound(page: Uint8Array, start: number, seed: number): boolean {
   const view = new DataView(page.buffer, page.byteOffset, page.byteLength);
-  let offset = start === 0 ? SEGMENT_HEADER_BYTES : 0;
-  while (offset + UNIT_BYTES <= page.length) {
-    const length = itemBytes(view, offset);
-    if (length === 0 || offset + length > page.length) return false;
-    if (!isItemSound(page, view, offset, length, start, seed)) return false;
-    offset += length;
-  }
-  return offset === page.length;
+  const walk = new PageWalk(view, start === 0 ? SEGMENT_HEADER_BYTES : 0, page.length);
+  while (walk.next()) if (!isItemSound(page, view, walk, start, seed)) return false;
+  return walk.at === page.length;
 }
 
-function isItemSound(
-  page: Uint8Array,
-  view: DataView,
-  offset: number,
-  length: number,
-  start: number,
-  seed: number,
-): boolean {
-  switch (itemType(view, offset)) {
+function isItemSound(page: Uint8Array, view: DataView, item: PageWalk, start: number, seed: number): boolean {
+  const { at: offset, bytes: length } = item;
+  switch (item.type) {
     case RecordType.set:
     case RecordType.delete:
       return isRecordHead(view, offset) && checkRecord(page, view, length, seed, start + offset, offset);

@@ -1,0 +1,97 @@
+/**
+ * Walks over the items of a page of the log, each of which states its own length: records, commit trailers and padding.
+ * It checks only that a length is possible. What else an item has to prove depends on where its bytes came from, and is
+ * up to the caller.
+ */
+import { UNIT_BYTES, UNIT_LOG2 } from './geometry.ts';
+import { RecordType } from './record.ts';
+
+/** Local constants, since the compiler does not treat imported ones as constant. */
+const { set: SET, delete: DELETE, pad: PAD, invalid: INVALID } = RecordType;
+const UNIT = UNIT_BYTES;
+const UNIT_SHIFT = UNIT_LOG2;
+
+/** Bytes of the log, and two views of them. */
+export interface LogImage {
+  readonly bytes: Uint8Array;
+  readonly words: Int32Array;
+  readonly view: DataView;
+}
+
+/** `bytes` must begin at a whole word of their buffer. */
+export function imageOf(bytes: Uint8Array): LogImage {
+  const { buffer, byteOffset, length } = bytes;
+  return {
+    bytes,
+    words: new Int32Array(buffer, byteOffset, length >>> 2),
+    view: new DataView(buffer, byteOffset, length),
+  };
+}
+
+export function newImage(byteLength: number): LogImage {
+  return imageOf(new Uint8Array(byteLength));
+}
+
+export class PageWalk {
+  /** Where the current item begins; once {@link next} has returned false, where the walk has stopped. */
+  at = 0;
+  /** Length of the current item; 0 if there is none. */
+  bytes = 0;
+  #first = 0;
+  readonly #view: DataView;
+  readonly #end: number;
+
+  /** Stands before the item at byte `from` of `view`; no item may reach beyond `end`. */
+  constructor(view: DataView, from: number, end: number) {
+    this.#view = view;
+    this.#end = end;
+    this.at = from;
+  }
+
+  /** Moves to the next item; false at the end, and before an item whose length is impossible. */
+  next(): boolean {
+    const at = (this.at += this.bytes);
+    const first = at + UNIT <= this.#end ? this.#view.getInt32(at, true) : 0;
+    const bytes = (first & 0xffff) << UNIT_SHIFT;
+    this.#first = first;
+    this.bytes = at + bytes <= this.#end ? bytes : 0;
+    return this.bytes !== 0;
+  }
+
+  /** As {@link next}, but passes over items that are neither sets nor deletes. */
+  nextRecord(): boolean {
+    while (this.next()) if (this.isRecord) return true;
+    return false;
+  }
+
+  /** Goes on before the item at `at`. */
+  seek(at: number): void {
+    this.at = at;
+    this.bytes = 0;
+  }
+
+  /** Whether the walk has come to its end, and not to an impossible length. */
+  get isComplete(): boolean {
+    return this.at >= this.#end;
+  }
+
+  /** A {@link RecordType}, or an unknown one. */
+  get type(): number {
+    return (this.#first >>> 16) & 0xff;
+  }
+
+  get flags(): number {
+    return this.#first >>> 24;
+  }
+
+  get isRecord(): boolean {
+    const { type } = this;
+    return type === SET || type === DELETE;
+  }
+
+  /** Whether the item only takes up space. */
+  get isFiller(): boolean {
+    const { type } = this;
+    return type === PAD || type === INVALID;
+  }
+}

@@ -12,9 +12,9 @@ const KEPT = [
   Field.lastSequence,
   Field.writtenSequence,
   Field.durableSequence,
-  Field.revocations,
-  Field.revokedAfter,
-  Field.revokedSequence,
+  Field.rollbacks,
+  Field.rolledBackAfter,
+  Field.rolledBackSequence,
   Field.highestVersion,
 ] as const;
 
@@ -74,17 +74,30 @@ export class StoreProgress {
   }
 
   /** How often writes were rolled back because the device was full. */
-  get revocations(): number {
-    return this.#get(Field.revocations);
+  get rollbacks(): number {
+    return this.#get(Field.rollbacks);
   }
 
-  /** The last writes that were rolled back: those behind `revokedAfter`, up to `revokedSequence`. */
+  /** The last writes that were rolled back: those behind `rolledBackAfter`, up to `rolledBackSequence`. */
+  get rolledBackAfter(): number {
+    return this.#get(Field.rolledBackAfter);
+  }
+
+  get rolledBackSequence(): number {
+    return this.#get(Field.rolledBackSequence);
+  }
+
+  /** The same as {@link rollbacks}, {@link rolledBackAfter} and {@link rolledBackSequence}. */
+  get revocations(): number {
+    return this.rollbacks;
+  }
+
   get revokedAfter(): number {
-    return this.#get(Field.revokedAfter);
+    return this.rolledBackAfter;
   }
 
   get revokedSequence(): number {
-    return this.#get(Field.revokedSequence);
+    return this.rolledBackSequence;
   }
 
   /**

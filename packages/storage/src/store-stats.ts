@@ -157,7 +157,7 @@ export function statsOf(
     highestVersion: fields[Field.highestVersion]!,
     durableSequence: fields[Field.durableSequence]!,
     commits: fields[Field.commits]!,
-    rollbacks: fields[Field.revocations]!,
+    rollbacks: fields[Field.rollbacks]!,
     commitThread: background?.stats ?? { state: 'off', failure: undefined },
     threads: parts.slots.count,
     openSnapshots: parts.pins.count,

@@ -133,7 +133,7 @@ export class CompactionSchedule {
   }
 
   async #runIfDue(): Promise<undefined> {
-    if (!this.#canRun || !this.#store.exclusively(() => this.#store.compactor.isDue)) return;
+    if (!this.#canRun || !this.#store.withLock(() => this.#store.compactor.isDue)) return;
     await this.#beforeRequested(this.#drive(this.#store.compactor.begin(false, { sorts: true })));
   }
 
@@ -185,7 +185,7 @@ export class CompactionSchedule {
 
   get #urgency(): number {
     if (this.#isClosed || this.#store.hasEnded) return 0;
-    return this.#store.exclusively(() => this.#store.compactor.urgency);
+    return this.#store.withLock(() => this.#store.compactor.urgency);
   }
 
   async #stepWhenFree(pass: CompactionPass): Promise<boolean> {

@@ -94,7 +94,7 @@ export class ExpirySweeper {
   #begin(): ExpirySweep | undefined {
     this.#store.filling.requireNone();
     const now = this.#clock.now();
-    const sweep = this.#store.exclusively(() => this.#store.compactor.beginSweep(now));
+    const sweep = this.#store.withLock(() => this.#store.compactor.beginSweep(now));
     // Entries that expire by this time must stay expired, even if the clock is set back.
     if (sweep !== undefined) this.#store.noteTime(now);
     return sweep;

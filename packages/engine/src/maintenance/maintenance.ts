@@ -75,7 +75,7 @@ export class Maintenance {
     this.#store = store;
     const tasks = new BackgroundTasks(store, environment);
     this.tasks = tasks;
-    const preload = store.warming();
+    const preload = store.preload();
     this.#preloading = tasks.add('cache preload', () => (preload.step(PRELOAD_BYTES) ? REST_MS : undefined));
     this.#sealing = tasks.add('sealing', async () => {
       const hasMore = !store.space.isOut && (await store.sealing.stepSoon());

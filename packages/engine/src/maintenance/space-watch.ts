@@ -61,9 +61,9 @@ export class SpaceWatch {
     const { space, compactor } = this.#store;
     if (!this.#tasks.canWrite || !space.isOut) return undefined;
     // Compact first: the write that met the full device may need more space than the ballast leaves free.
-    if (this.#store.exclusively(() => compactor.canFree))
+    if (this.#store.withLock(() => compactor.canFree))
       await space.whileCompacting(() => this.#compaction.runNow());
-    const found = this.#store.exclusively(() => space.regain());
+    const found = this.#store.withLock(() => space.regain());
     if (found === 'whole') return undefined;
     return found === 'more' ? 0 : RECOVER_MS;
   }
@@ -74,8 +74,8 @@ export class SpaceWatch {
     // The ballast's sync would delay the syncs of the pass that a caller waits for.
     if (this.#compaction.isAwaited) return GROW_MS;
     const restOf = (hasMore: boolean): Rest => (hasMore ? GROW_MS : undefined);
-    const growth = store.exclusively(() =>
-      store.space.growSoon((step) => !store.hasEnded && store.exclusively(step)),
+    const growth = store.withLock(() =>
+      store.space.growSoon((step) => !store.hasEnded && store.withLock(step)),
     );
     return typeof growth === 'boolean' ? restOf(growth) : growth.then(restOf);
   }

@@ -161,7 +161,7 @@ export class EntryRangeReader<Item> implements RangeReader<Item> {
   }
 
   #isExpiredAt(entries: CollectedEntries, index: number): boolean {
-    const expiresAt = entries.deadlineAt(index);
+    const expiresAt = entries.expiresAt(index);
     return expiresAt !== 0 && this.#source.hasExpired(expiresAt);
   }
 }

@@ -342,7 +342,7 @@ export class Committer {
     const { poison, progress } = this.#store;
     const { writtenSequence, durableSequence } = progress;
     this.#writtenSeen = writtenSequence;
-    const written = isRollback ? progress.revokedAfter : writtenSequence;
+    const written = isRollback ? progress.rolledBackAfter : writtenSequence;
     if (this.#unwatchedSequence > (poison === undefined ? written : durableSequence)) {
       this.#unreportedLoss ??= failure;
     }

@@ -33,12 +33,12 @@ export class LostWrites {
   constructor(progress: LogStore['progress'], soon: (task: () => void) => void) {
     this.#progress = progress;
     this.#soon = soon;
-    this.#seen = progress.revocations;
+    this.#seen = progress.rollbacks;
   }
 
   /** Whether there was a rollback since the last call of {@link note}. */
   get hasNew(): boolean {
-    return this.#progress.revocations !== this.#seen;
+    return this.#progress.rollbacks !== this.#seen;
   }
 
   /**
@@ -46,15 +46,15 @@ export class LostWrites {
    * known to be written.
    */
   note(writtenSeen: number, failure: Error): boolean {
-    const { revocations, revokedSequence, revokedAfter } = this.#progress;
-    const missed = (revocations - this.#seen) | 0;
+    const { rollbacks, rolledBackSequence, rolledBackAfter } = this.#progress;
+    const missed = (rollbacks - this.#seen) | 0;
     if (missed === 0) return false;
-    this.#seen = revocations;
+    this.#seen = rollbacks;
     // Of several rollbacks only the last is known; the result of the writes between them is not.
     if (missed > 1)
-      this.#losses.push({ after: writtenSeen, upTo: revokedAfter, failure: commitUnknown(failure) });
-    this.#losses.push({ after: revokedAfter, upTo: revokedSequence, failure });
-    const after = missed > 1 ? Math.min(writtenSeen, revokedAfter) : revokedAfter;
+      this.#losses.push({ after: writtenSeen, upTo: rolledBackAfter, failure: commitUnknown(failure) });
+    this.#losses.push({ after: rolledBackAfter, upTo: rolledBackSequence, failure });
+    const after = missed > 1 ? Math.min(writtenSeen, rolledBackAfter) : rolledBackAfter;
     for (const listener of this.listeners) this.#soon(() => listener({ after }));
     return true;
   }

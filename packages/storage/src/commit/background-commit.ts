@@ -166,14 +166,6 @@ export class BackgroundCommit {
     }
   }
 
-  /**
-   * Tells the commit thread that there are writes to be synced; it commits them if this thread is late. If they are
-   * the first of an interval, it is woken in any case, to count from now.
-   */
-  watch(isFirst: boolean): void {
-    if (isFirst || this.#cell.isRunnerAsleep) this.#cell.wake();
-  }
-
   /** Lets a runner that is stepped from outside deliver the result of its job. */
   poll(): void {
     this.#runner?.poll();

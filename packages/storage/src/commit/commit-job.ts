@@ -221,7 +221,7 @@ export class CommitJobCell {
    * For the commit thread: resolves when a job is posted, after a {@link wake}, or after `timeoutMs()`; a
    * wake-up during that call counts. Undefined if there may be a job already.
    */
-  posted(timeoutMs: () => number): Promise<unknown> | undefined {
+  posted(timeoutMs: () => number = () => Infinity): Promise<unknown> | undefined {
     const posts = Atomics.load(this.#words, POSTS);
     if (this.isPosted) return undefined;
     const waiting = Atomics.waitAsync(this.#words, POSTS, posts, timeoutMs());

@@ -266,13 +266,13 @@ export class Compactor {
     // The copies have to be durable next. The caller may let the commit thread do that before the next step.
     if (!wasDone || !evacuation.isDone) return;
     this.#noneRemovableBefore = Math.max(this.#noneRemovableBefore, evacuation.forgettableAt);
-    this.#markObsolete(pass, evacuation);
+    this.#condemn(pass, evacuation);
     pass.finish(evacuation);
     this.#removeObsolete(pass);
   }
 
   /** Marks a segment as obsolete, once the copies of its live records are durable. */
-  #markObsolete(pass: PassState, { segment, unneededValues }: SegmentEvacuation): void {
+  #condemn(pass: PassState, { segment, unneededValues }: SegmentEvacuation): void {
     this.#log.commit(true);
     assert(segment !== this.#parts.segments.active, 'what is written to is not compacted');
     if (unneededValues.length > 0) this.#unneededValues.set(segment.segmentId, unneededValues);

@@ -29,7 +29,7 @@ export class ExpirySweep {
   readonly #addresses: number[] = [];
   /** Segment ids by slot when the addresses were collected, since a slot can be reused. */
   readonly #segmentIds = new Map<number, number>();
-  readonly #revocations: number;
+  readonly #rollbacks: number;
   #next = 0;
   #keysSwept = 0;
 
@@ -47,7 +47,7 @@ export class ExpirySweep {
     this.#rewriting = rewriting;
     this.#owner = owner;
     this.#expiredBy = now - options.tombstoneGraceMs;
-    this.#revocations = parts.control.block.get(Field.revocations);
+    this.#rollbacks = parts.control.block.get(Field.rollbacks);
     if (this.#isBlocked) return;
     for (const address of parts.index.expiredBefore(this.#expiredBy)) {
       this.#addresses.push(address);
@@ -71,7 +71,7 @@ export class ExpirySweep {
   step(keys: number): void {
     this.#owner.withLock(() => {
       const { control } = this.#parts;
-      if (this.#isBlocked || control.block.get(Field.revocations) !== this.#revocations) {
+      if (this.#isBlocked || control.block.get(Field.rollbacks) !== this.#rollbacks) {
         this.#next = this.#addresses.length;
         return;
       }

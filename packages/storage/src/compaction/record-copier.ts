@@ -17,9 +17,8 @@ import { copiedChecksum, RecordFlag, recordLayout, RecordType, type RecordHead }
 import { countedRecord } from '../index/key-counts.ts';
 import type { KeyIndex } from '../index/key-index.ts';
 import { ENDING_BYTES } from '../log/batch-limit.ts';
-import { stageRecords } from '../log/group-fields.ts';
 import type { HybridLog } from '../log/hybrid-log.ts';
-import { offsetBehind, placeBehind } from '../log/padding.ts';
+import { offsetBehind, placeBehind, stageRecords } from '../log/log-tail.ts';
 import { copyWords } from '../segment/copy-words.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 

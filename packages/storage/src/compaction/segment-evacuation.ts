@@ -97,7 +97,7 @@ export class SegmentEvacuation {
       { ...parts, seed: segment.seed, counts: this.counts },
       this.#group.froms.length,
     );
-    this.#rollbacksSeen = parts.control.get(Field.revocations);
+    this.#rollbacksSeen = parts.control.get(Field.rollbacks);
     this.#restart();
   }
 
@@ -116,9 +116,9 @@ export class SegmentEvacuation {
    * stay in the segment.
    */
   step(bytes: number, forgetting: Forgetting): void {
-    const revocations = this.#parts.control.get(Field.revocations);
-    if (revocations !== this.#rollbacksSeen) {
-      this.#rollbacksSeen = revocations;
+    const rollbacks = this.#parts.control.get(Field.rollbacks);
+    if (rollbacks !== this.#rollbacksSeen) {
+      this.#rollbacksSeen = rollbacks;
       this.#restart();
       // After a rollback, the list of obsolete values is invalid as well.
       this.unneededValues.length = 0;

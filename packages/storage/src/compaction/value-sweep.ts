@@ -78,7 +78,7 @@ export class ValueSweep {
   *run(isForced: boolean, publish: () => void): Steps<number> {
     const { block } = this.#parts.control;
     if (!this.#hasValues || !(isForced || this.isDue)) return 0;
-    const revocations = block.get(Field.revocations);
+    const rollbacks = block.get(Field.rollbacks);
     const bytesBefore = block.get(Field.valueBytes);
     const garbageBefore = block.get(Field.valueGarbageBytes);
     const unneeded: Unneeded[] = [];
@@ -97,7 +97,7 @@ export class ValueSweep {
     if (removable.length > 0) {
       this.#log.commit(true);
       // After a rollback, an overwritten value may be the current one again.
-      if (block.get(Field.revocations) !== revocations) return 0;
+      if (block.get(Field.rollbacks) !== rollbacks) return 0;
       this.#noteHistory(removable);
       publish();
       yield;
@@ -148,7 +148,7 @@ export class ValueSweep {
     };
     try {
       if (index.table.find(keyHash | 0, { matches }) !== 0) return true;
-      return index.cold?.mayHold(keyHash | 0, index.cold.epoch) === true;
+      return index.cold?.mayHold(keyHash | 0, index.cold.version) === true;
     } catch (error) {
       // Kept if in doubt; a check of the store reports what cannot be read.
       if (error instanceof CodedError) return true;

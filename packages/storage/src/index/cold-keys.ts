@@ -11,7 +11,7 @@
  * ```
  *
  * Only rebuilds remove cells, and only those of segments that are `missing`. States change under the writer
- * lock, and a version counter (`epoch`) changes before the first cell is removed and before a segment is no
+ * lock, and a version counter changes before the first cell is removed and before a segment is no
  * longer searched. So a reader that finds the counter unchanged has searched every segment that could hold
  * the key. Compaction copies a segment's records once all its keys are back; the segment is not searched from
  * then on, so what compaction drops stays dropped.
@@ -82,7 +82,7 @@ export class ColdKeys implements CellKeeper {
   }
 
   /** Sets how a step is run under the writer lock, once there is a session. */
-  takeTurnsBy(runLocked: <Result>(step: () => Result) => Result): void {
+  lockWith(runLocked: <Result>(step: () => Result) => Result): void {
     this.#runLocked = runLocked;
   }
 
@@ -92,14 +92,14 @@ export class ColdKeys implements CellKeeper {
   }
 
   /** The version counter, to validate with {@link isAt}. Any thread may read it. */
-  get epoch(): number {
+  get version(): number {
     return Atomics.load(this.#words, Word.coldVersion);
   }
 
-  /** Whether the segments to search are still those of version `epoch`. Any thread may call it. */
-  isAt(epoch: number): boolean {
+  /** Whether the segments to search are still those of that version. Any thread may call it. */
+  isAt(version: number): boolean {
     fence();
-    return this.epoch === epoch;
+    return this.version === version;
   }
 
   /** Whether any key may be missing in the table. */
@@ -111,8 +111,8 @@ export class ColdKeys implements CellKeeper {
    * False if no key with that hash is missing in the table. True also if finding out needs the writer lock.
    * Any thread may call it.
    */
-  mayHold(keyHash: number, epoch: number): boolean {
-    if (this.#searchedAt !== epoch) this.#updateSearched(epoch);
+  mayHold(keyHash: number, version: number): boolean {
+    if (this.#searchedAt !== version) this.#updateSearched(version);
     for (const { footer } of this.#searched) if (footer === undefined || footer.mayHold(keyHash)) return true;
     return false;
   }
@@ -122,7 +122,7 @@ export class ColdKeys implements CellKeeper {
    * the writer lock. Throws as reading does.
    */
   resolve(keyHash: number, key: Uint8Array): number {
-    this.#updateSearched(this.epoch);
+    this.#updateSearched(this.version);
     return this.#resolveBefore(this.#searched.length, keyHash, key);
   }
 
@@ -143,7 +143,7 @@ export class ColdKeys implements CellKeeper {
   *addresses(
     isInIndex: (key: Uint8Array, system: true | undefined) => boolean,
   ): Generator<number, void, undefined> {
-    this.#updateSearched(this.epoch);
+    this.#updateSearched(this.version);
     const { reader } = this.#parts;
     for (const [index, { segment }] of this.#searched.entries()) {
       const { units, count } = this.#footers.entriesOf(segment);
@@ -172,7 +172,7 @@ export class ColdKeys implements CellKeeper {
       isChanged = true;
       left -= live;
     }
-    if (isChanged) this.#beginEpoch();
+    if (isChanged) this.#raiseVersion();
     return Math.max(0, left);
   }
 
@@ -186,7 +186,7 @@ export class ColdKeys implements CellKeeper {
       if (isSealed && segment.segmentId <= segmentId)
         Atomics.store(this.#states, segment.slot, ColdState.missing);
     }
-    this.#beginEpoch();
+    this.#raiseVersion();
   }
 
   /**
@@ -203,7 +203,7 @@ export class ColdKeys implements CellKeeper {
       leaving.add(segment.slot);
       left -= keysBySlot[segment.slot]!;
     }
-    this.#beginEpoch();
+    this.#raiseVersion();
     return leaving;
   }
 
@@ -243,18 +243,18 @@ export class ColdKeys implements CellKeeper {
   endReturning({ slot }: Segment): void {
     // Before the change: a reader that missed a key now back in the table, and then skips the segment, has to
     // look again.
-    this.#beginEpoch();
+    this.#raiseVersion();
     Atomics.store(this.#states, slot, ColdState.held);
     // After the change: a reader that still searched the segment could find what compaction drops.
-    this.#beginEpoch();
+    this.#raiseVersion();
   }
 
   /** Changes the version: a thread that died may have changed states without doing so. */
   repair(): void {
-    this.#beginEpoch();
+    this.#raiseVersion();
   }
 
-  #beginEpoch(): void {
+  #raiseVersion(): void {
     Atomics.add(this.#words, Word.coldVersion, 1);
   }
 
@@ -268,8 +268,8 @@ export class ColdKeys implements CellKeeper {
   }
 
   /** Determines which segments to search. */
-  #updateSearched(epoch: number): void {
-    if (this.#searchedAt === epoch) return;
+  #updateSearched(version: number): void {
+    if (this.#searchedAt === version) return;
     const found: Segment[] = [];
     for (let slot = 0; slot < SLOT_COUNT; slot += 1) {
       if (!isSearched(this.#states[slot]!)) continue;
@@ -277,7 +277,7 @@ export class ColdKeys implements CellKeeper {
       if (segment !== undefined) found.push(segment);
     }
     this.#searched = this.#footers.only(found.sort((one, other) => other.segmentId - one.segmentId));
-    this.#searchedAt = epoch;
+    this.#searchedAt = version;
   }
 
   #isOf(address: number, key: Uint8Array): boolean {

@@ -52,7 +52,7 @@ export class IndexLoader {
   }
 
   /** Prefetches the first cell of the probe for `hash`. Ignore the return value. */
-  warm(hash: number): number {
+  prefetch(hash: number): number {
     return this.cells[this.start(hash)]!;
   }
 

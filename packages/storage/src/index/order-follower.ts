@@ -120,7 +120,7 @@ export class OrderFollower {
   /** What was collected since `progress`, or will be; undefined if there is too little for that. */
   #collectedSince(progress: OrderProgress): Collected | undefined {
     const { walk, control } = this.#parts;
-    const rollbacks = control.get(Field.revocations);
+    const rollbacks = control.get(Field.rollbacks);
     const { segmentId, offset, builds } = progress;
     const begun = this.#collected?.begun;
     const isValid = begun?.builds === builds && begun.segmentId === segmentId && begun.offset === offset;

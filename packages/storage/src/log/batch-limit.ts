@@ -7,7 +7,7 @@ import { COMMIT_TRAILER_BYTES } from '../format/commit-trailer.ts';
 import { SLOT_BYTES } from '../format/geometry.ts';
 import { SEGMENT_FOOTER_BYTES } from '../format/segment-footer.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
-import { endBehind } from './padding.ts';
+import { endBehind } from './log-tail.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 
 /** Bytes that a segment keeps free for its end: trailer, the padding before it, and footer. */

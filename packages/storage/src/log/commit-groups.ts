@@ -12,7 +12,7 @@ import type { SegmentTable } from '../segment/segment-table.ts';
 import { addressOf } from '../format/address.ts';
 import { closedGroupOf, stageClosing } from './group-fields.ts';
 import { groupEnd, type ClosedGroup } from './group-writer.ts';
-import { placeBehind } from './padding.ts';
+import { placeBehind } from './log-tail.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 
 export interface GroupParts {

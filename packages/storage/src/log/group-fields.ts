@@ -9,30 +9,6 @@ import { COMMIT_TRAILER_BYTES } from '../format/commit-trailer.ts';
 import type { Segment } from '../segment/segment.ts';
 import type { ClosedGroup } from './group-writer.ts';
 
-const { tail, lastRecord, groupRecords, groupDeletes, groupFirstSequence, groupLastSequence } = Field;
-
-/**
- * Stages that `records` records, `deletes` of them deletes, join the open group: the last one begins at
- * `last`, and they end at `end`, in bytes from the start of the segment. `place` is the last one's place in
- * the commit order; for copies of older records it is the latest place given out.
- */
-export function stageRecords(
-  control: ControlBlock,
-  last: number,
-  end: number,
-  records: number,
-  deletes: number,
-  place: number,
-): void {
-  const before = control.get(groupRecords);
-  control.stage(tail, end);
-  control.stage(lastRecord, last);
-  control.stage(groupRecords, before + records);
-  control.stage(groupLastSequence, place);
-  if (before === 0) control.stage(groupFirstSequence, place);
-  if (deletes > 0) control.stage(groupDeletes, control.get(groupDeletes) + deletes);
-}
-
 /**
  * Stages that the open group is closed by a trailer at `trailerOffset` of `segment`, and that a new, empty
  * group is open.

@@ -26,7 +26,7 @@ import { ENDING_BYTES, requireBatchFits } from './batch-limit.ts';
 import { stageEmptyGroup } from './group-fields.ts';
 import { groupEnd, type ClosedGroup } from './group-writer.ts';
 import { CommitGroups, type GroupOwner, type GroupParts } from './commit-groups.ts';
-import { endBehind, offsetBehind } from './padding.ts';
+import { endBehind, offsetBehind } from './log-tail.ts';
 import { recordsBetween, zeroBetween } from './unwritten-records.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 

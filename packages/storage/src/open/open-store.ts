@@ -159,7 +159,7 @@ function openScanned(
     if (manifest === undefined) parts.catalog.publish(false);
     else if (!isClean) {
       const { unproven } = recovered;
-      orphans.push(...store.exclusively(() => settleTail(store.rewriter, parts, unproven)));
+      orphans.push(...store.withLock(() => settleTail(store.rewriter, parts, unproven)));
     }
     removeOrphans(fileSystem, directory, orphans);
     if (options.ballastBytes > 0 || scan.hasBallast) parts.space.adopt(scan.hasBallast);

@@ -46,7 +46,7 @@ export class CollectedEntries {
   readonly #table: HashIndex;
   readonly #control: ControlMemory;
   readonly #flips: number;
-  readonly #revocations: number;
+  readonly #rollbacks: number;
   readonly #segmentsVersion: number;
 
   /**
@@ -60,7 +60,7 @@ export class CollectedEntries {
     this.#table = table;
     this.#control = control;
     this.#flips = control.words[Word.flips]!;
-    this.#revocations = control.block.get(Field.revocations);
+    this.#rollbacks = control.block.get(Field.rollbacks);
     this.#segmentsVersion = control.block.get(Field.segmentsVersion);
   }
 
@@ -95,8 +95,13 @@ export class CollectedEntries {
   }
 
   /** Expiry time in milliseconds since the epoch; 0 for none. */
-  deadlineAt(index: number): number {
+  expiresAt(index: number): number {
     return this.#numbers === undefined ? 0 : this.#numbers[index * NUMBERS + 2]!;
+  }
+
+  /** The same as {@link expiresAt}. */
+  deadlineAt(index: number): number {
+    return this.expiresAt(index);
   }
 
   /** Only if heads were requested. */
@@ -119,7 +124,7 @@ export class CollectedEntries {
     const { words, block } = this.#control;
     if (!this.#canChange || Atomics.load(words, Word.flips) === this.#flips) return true;
     // Records do not change, but their addresses can be reused after a rollback or a removed segment.
-    if (block.peek(Field.revocations) !== this.#revocations) return false;
+    if (block.peek(Field.rollbacks) !== this.#rollbacks) return false;
     if (block.peek(Field.segmentsVersion) !== this.#segmentsVersion) return false;
     const cells = this.#cells;
     return cells !== undefined && this.#table.holds(cells[index * 2]!, cells[index * 2 + 1]!);

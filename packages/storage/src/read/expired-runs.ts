@@ -56,7 +56,7 @@ export class ExpiredRuns {
     let count = 0;
     let expiredAt = known?.expiredAt ?? 0;
     for (; count < entries.count; count += 1) {
-      const expiresAt = entries.deadlineAt(count);
+      const expiresAt = entries.expiresAt(count);
       if (expiresAt === 0 || !hasExpired(expiresAt)) break;
       expiredAt = Math.max(expiredAt, expiresAt);
     }
@@ -72,7 +72,7 @@ export class ExpiredRuns {
       last,
       count: count + (known?.count ?? 0),
       expiredAt,
-      rollbacks: this.#control.get(Field.revocations),
+      rollbacks: this.#control.get(Field.rollbacks),
       checked: this.#walk.end,
     });
     return entries;
@@ -89,7 +89,7 @@ export class ExpiredRuns {
 
   /** False too if checking would take longer than finding the run again. */
   #isUnchanged(run: Run): boolean {
-    if (run.rollbacks !== this.#control.get(Field.revocations)) return false;
+    if (run.rollbacks !== this.#control.get(Field.rollbacks)) return false;
     let isUnchanged = true;
     try {
       const reached = this.#walk.visit(run.checked, run.count, (image, from) => {

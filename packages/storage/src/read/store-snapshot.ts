@@ -35,7 +35,7 @@ export class StoreSnapshot {
   readonly #seqlock: BatchSeqlock;
   readonly #control: ControlBlock;
   /** Number of rollbacks when the snapshot was taken. */
-  readonly #revocations: number;
+  readonly #rollbacks: number;
   /** Whether everything that it shows is written, and cannot be rolled back any more. */
   #isSettled: boolean;
   #isRevoked = false;
@@ -53,7 +53,7 @@ export class StoreSnapshot {
     this.#view = view;
     this.#seqlock = seqlock;
     this.#control = control;
-    this.#revocations = control.get(Field.revocations);
+    this.#rollbacks = control.get(Field.rollbacks);
     this.#isSettled = control.get(Field.writtenSequence) >= figures.sequence;
     this.#versionSeen = seqlock.version;
   }
@@ -127,13 +127,13 @@ export class StoreSnapshot {
     const control = this.#control;
     const written = control.peek(Field.writtenSequence);
     for (;;) {
-      const revocations = control.peek(Field.revocations);
-      const revokedAfter = control.peek(Field.revokedAfter);
-      if (control.peek(Field.revocations) !== revocations) continue;
-      const missed = (revocations - this.#revocations) | 0;
+      const rollbacks = control.peek(Field.rollbacks);
+      const rolledBackAfter = control.peek(Field.rolledBackAfter);
+      if (control.peek(Field.rollbacks) !== rollbacks) continue;
+      const missed = (rollbacks - this.#rollbacks) | 0;
       // What was written before the first rollback stays.
       if (missed === 0) this.#isSettled = written >= this.sequence;
-      else if (missed === 1 && this.sequence <= revokedAfter) this.#isSettled = true;
+      else if (missed === 1 && this.sequence <= rolledBackAfter) this.#isSettled = true;
       // Only the last rollback is recorded: earlier ones may have removed writes that the snapshot shows.
       else this.#isRevoked = true;
       return;

@@ -62,7 +62,7 @@ export class SystemKeys implements KeyReads {
   }
 
   snapshot(now: number): StoreSnapshot {
-    return this.#store.exclusively(() => this.#snapshots.take(now, this.view));
+    return this.#store.withLock(() => this.#snapshots.take(now, this.view));
   }
 
   liveKeys(now: number): number {

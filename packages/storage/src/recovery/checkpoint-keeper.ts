@@ -21,7 +21,7 @@ const BURST_BYTES_MAX = 64 * 1024 * 1024;
 
 /** What checkpoints need of the store. */
 export interface CheckpointStore {
-  exclusively<Result>(step: () => Result): Result;
+  withLock<Result>(step: () => Result): Result;
   commit(durable: boolean): void;
 }
 
@@ -48,7 +48,7 @@ export class CheckpointKeeper {
       }
     };
     this.#owner = {
-      exclusively: (step) => store.exclusively(step),
+      withLock: (step) => store.withLock(step),
       commit: () => store.commit(true),
       publish: (clean) => settled(() => parts.catalog.publish(clean)),
       publishSoon: () => settled(publishSoon),
@@ -61,7 +61,7 @@ export class CheckpointKeeper {
    */
   get isDue(): boolean {
     if (this.#parts.leave !== undefined) return false;
-    return this.#owner.exclusively(() => {
+    return this.#owner.withLock(() => {
       const { ordered } = this.#parts.index;
       if (ordered.isSaveDue) return true;
       // An index that is being built is saved once, when it is nearly complete.
@@ -74,7 +74,7 @@ export class CheckpointKeeper {
   /** Whether a checkpoint that is due may wait for the end of a burst of writes. O(segments). */
   get canWait(): boolean {
     const { ordered } = this.#parts.index;
-    return this.#owner.exclusively(() => !ordered.isSaveDue && this.#bytesSince() < BURST_BYTES_MAX);
+    return this.#owner.withLock(() => !ordered.isSaveDue && this.#bytesSince() < BURST_BYTES_MAX);
   }
 
   /** Whether closing takes a checkpoint for the ordered index, even if nothing was written. */

@@ -12,7 +12,7 @@ import type { StoreParts } from '../store-parts.ts';
 /** What naming a checkpoint needs of the store. */
 export interface NamingOwner {
   /** Runs a step while holding the writer lock. */
-  exclusively<Result>(step: () => Result): Result;
+  withLock<Result>(step: () => Result): Result;
   /** Makes the log durable. Throws what committing throws, after handling the failure. */
   commit(): void;
   /** Publishes a manifest that names the checkpoint, and handles its failure. */
@@ -34,7 +34,7 @@ export class CheckpointNaming {
 
   /** Publishes a manifest, and removes the previous checkpoint. `clean` marks the end of the log. */
   publish(checkpointId: number, end: LogPosition, clean: boolean): void {
-    this.#owner.exclusively(() => {
+    this.#owner.withLock(() => {
       this.#stage(checkpointId, end);
       this.#owner.publish(clean);
       this.removeReplaced();
@@ -43,7 +43,7 @@ export class CheckpointNaming {
 
   /** As {@link publish}, but {@link removeReplaced} is left to the caller, after the result has resolved. */
   publishSoon(checkpointId: number, end: LogPosition): Promise<void> {
-    return this.#owner.exclusively(() => {
+    return this.#owner.withLock(() => {
       this.#stage(checkpointId, end);
       return this.#owner.publishSoon();
     });

@@ -134,7 +134,7 @@ export class CheckpointRun {
       else {
         // O(keys), with a sync or two.
         this.#syncs.canWait = false;
-        this.#owner.exclusively(() => {
+        this.#owner.withLock(() => {
           while (this.#state !== 'published') this.#next();
         });
       }
@@ -177,7 +177,7 @@ export class CheckpointRun {
    */
   #publishAndGoOn(): void {
     const { control, index } = this.#parts;
-    this.#owner.exclusively(() => {
+    this.#owner.withLock(() => {
       // A key that was dropped since would come back.
       const isUsable = this.#order?.isComplete === true && this.#isValid();
       if (index.ordered.needsSaved && !isUsable && !this.#isNamed) return this.#restart();
@@ -238,7 +238,7 @@ export class CheckpointRun {
   #begin(): void {
     const { segments, index, control } = this.#parts;
     const { block } = control;
-    this.#beginning = this.#owner.exclusively(() => {
+    this.#beginning = this.#owner.withLock(() => {
       // The first records of a store may all be in the open group.
       if (lastWithRecords(segments) === undefined) this.#owner.commit();
       const last = lastWithRecords(segments);
@@ -267,7 +267,7 @@ export class CheckpointRun {
 
   #copy(): void {
     const { table } = this.#parts.index;
-    const count = this.#owner.exclusively(() =>
+    const count = this.#owner.withLock(() =>
       this.#isValid() && table.onlyTable === this.#beginning!.table
         ? table.copyCells(this.#copied, this.#slice)
         : undefined,
@@ -282,14 +282,14 @@ export class CheckpointRun {
     if (count > 0) return;
     file.endCells();
     this.#slice = NO_WORDS;
-    this.#order = this.#owner.exclusively(() =>
+    this.#order = this.#owner.withLock(() =>
       OrderSave.begin(this.#parts, this.#identity, this.#checkpointId),
     );
     this.#state = this.#order === undefined ? 'ending' : 'ordering';
   }
 
   #saveOrder(): void {
-    if (this.#order!.step((copy) => this.#owner.exclusively(copy))) this.#state = 'ending';
+    if (this.#order!.step((copy) => this.#owner.withLock(copy))) this.#state = 'ending';
   }
 
   /** Whether no record that a cell may point at was rolled back or removed with its segment. */
@@ -301,8 +301,7 @@ export class CheckpointRun {
   get #changes(): number {
     const { control, index } = this.#parts;
     const { block } = control;
-    const gone =
-      block.get(Field.revocations) + block.get(Field.segmentsEmptied) + block.get(Field.keysDropped);
+    const gone = block.get(Field.rollbacks) + block.get(Field.segmentsEmptied) + block.get(Field.keysDropped);
     return gone + index.table.rebuilds;
   }
 
@@ -316,7 +315,7 @@ export class CheckpointRun {
   }
 
   #finishFile(): void {
-    const ending = this.#owner.exclusively(() => {
+    const ending = this.#owner.withLock(() => {
       // The commit itself can roll records back if the device is full, but then it throws.
       if (!this.#isValid()) return undefined;
       this.#owner.commit();

@@ -197,7 +197,7 @@ export class IndexBuilder {
     const end = Math.min(from + GROUP, offsets.length);
     let prefetched = 0;
     for (let index = from; index < end; index += 1) {
-      prefetched ^= this.#loader.warm(words[(offsets[index]! >>> 2) + HASH]!);
+      prefetched ^= this.#loader.prefetch(words[(offsets[index]! >>> 2) + HASH]!);
     }
     this.#prefetched[0] = prefetched;
   }

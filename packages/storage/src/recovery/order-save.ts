@@ -93,11 +93,11 @@ export class OrderSave {
 
   /**
    * Copies and writes some of the index; returns true when the file is complete, or when the index was lost
-   * meanwhile, and the file is removed. `exclusively` runs a step under the writer lock. Throws `STORAGE_NO_SPACE`
+   * meanwhile, and the file is removed. `withLock` runs a step under the writer lock. Throws `STORAGE_NO_SPACE`
    * and `STORAGE_IO`.
    */
-  step(exclusively: (copy: () => boolean | undefined) => boolean | undefined): boolean {
-    const isWhole = exclusively(() =>
+  step(withLock: (copy: () => boolean | undefined) => boolean | undefined): boolean {
+    const isWhole = withLock(() =>
       this.#index.visitLeaves(this.progress, this.#tree, this.#after, (leaf) => this.#add(leaf)),
     );
     if (isWhole === undefined) {

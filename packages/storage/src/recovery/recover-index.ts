@@ -17,7 +17,7 @@ import type { DirectoryScan } from './directory-scan.ts';
 import { IndexBuilder } from './index-builder.ts';
 import { keepHotCells } from './keep-hot-cells.ts';
 import { NOTHING_RECOVERED, recoverSegments, type RecoveredSegments } from './recover-segments.ts';
-import { PageWarming } from './warm-pages.ts';
+import { PagePreload } from './page-preload.ts';
 
 export interface RecoveredIndex {
   readonly recovered: RecoveredSegments;
@@ -161,7 +161,7 @@ function scanSegments(
   index: IndexBuilder,
   checkpoint: LoadedCheckpoint | undefined,
 ): RecoveredSegments {
-  const warming = new PageWarming(parts.ring, manifest.segments);
+  const preload = new PagePreload(parts.ring, manifest.segments);
   const recovered = recoverSegments({
     fileSystem: options.fileSystem,
     directory: options.directory,
@@ -172,7 +172,7 @@ function scanSegments(
     acceptUnproven: isReading,
     checkpoint: checkpoint?.header,
     index,
-    onSegment: (segment, entry, bytes, from) => warming.take(segment, entry, bytes, from),
+    onSegment: (segment, entry, bytes, from) => preload.take(segment, entry, bytes, from),
   });
-  return { ...recovered, bytes: recovered.bytes + warming.bytesRead };
+  return { ...recovered, bytes: recovered.bytes + preload.bytesRead };
 }

@@ -68,10 +68,10 @@ export const Field = {
    */
   writtenSequence: 30,
   durableSequence: 31,
-  revokedSequence: 32,
+  rolledBackSequence: 32,
   /** Number of rollbacks, and `writtenSequence` at the last one. */
-  revocations: 33,
-  revokedAfter: 34,
+  rollbacks: 33,
+  rolledBackAfter: 34,
   /** 1 while the open group is being rolled back. */
   isRollingBack: 35,
   /** Groups written since the store was opened. */

@@ -60,7 +60,7 @@ export class LockedWrites {
     this.writer = new RecordWriter(parts, (value, keyHash, sequence) =>
       this.#writeValue(value, keyHash, sequence),
     );
-    parts.index.cold?.takeTurnsBy((step) => session.run(step));
+    parts.index.cold?.lockWith((step) => session.run(step));
   }
 
   /** Throws unless the store accepts writes: `STORAGE_ENDED`, `STORAGE_READ_ONLY`, `STORAGE_POISONED`. */

@@ -78,9 +78,9 @@ export class FailureSettler {
     const writtenSequence = control.get(Field.writtenSequence);
     const addresses = this.#log.unwritten().reverse();
     if (addresses.length > 0) {
-      control.stage(Field.revokedSequence, control.get(Field.lastSequence));
-      control.stage(Field.revokedAfter, writtenSequence);
-      control.stage(Field.revocations, control.get(Field.revocations) + 1);
+      control.stage(Field.rolledBackSequence, control.get(Field.lastSequence));
+      control.stage(Field.rolledBackAfter, writtenSequence);
+      control.stage(Field.rollbacks, control.get(Field.rollbacks) + 1);
       control.stage(Field.isRollingBack, 1);
       control.publish();
     }

@@ -25,7 +25,7 @@ export interface FilledPosition {
 /** What filling needs of the store. */
 export interface FillingOwner {
   readonly hasEnded: boolean;
-  exclusively(step: () => void): void;
+  withLock(step: () => void): void;
   requireWritable(): void;
   commit(durable: boolean): void;
 }
@@ -115,6 +115,6 @@ export class StoreFilling {
 
   #step(step: () => void): void {
     if (this.#owner.hasEnded) throw storeEnded();
-    this.#owner.exclusively(step);
+    this.#owner.withLock(step);
   }
 }

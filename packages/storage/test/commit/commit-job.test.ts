@@ -179,13 +179,13 @@ test('a wake-up that comes late, of the job before, does not end the wait for th
 });
 
 test('the commit thread is told of a job, and of another one once it has ended', async () => {
-  const posted = worker.posted(() => Infinity);
+  const posted = worker.posted();
   expect(posted).toBeDefined();
   cell.post(jobs[0]!);
   expect(await posted).toBe('ok');
-  expect(worker.posted(() => Infinity)).toBeUndefined();
+  expect(worker.posted()).toBeUndefined();
   worker.end(worker.number, 'written', 5, '');
-  const next = worker.posted(() => Infinity);
+  const next = worker.posted();
   expect(next).toBeDefined();
   cell.clear();
   cell.post(jobs[0]!);

@@ -14,7 +14,7 @@ import { isPageSound } from '../segment/sound-page.ts';
 import { addressOf } from '../format/address.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 
-interface WarmingParts {
+interface PreloadParts {
   readonly ring: PageRing;
   readonly segments: SegmentTable;
   readonly index: { readonly counts: { learnExpiryTimes(): boolean } };
@@ -30,14 +30,14 @@ interface LeftPage {
   readonly end: number;
 }
 
-export class LogWarming {
-  readonly #parts: WarmingParts;
+export class LogPreload {
+  readonly #parts: PreloadParts;
   readonly #withLock: <Result>(step: () => Result) => Result;
   readonly #page: Uint8Array;
   /** Pages still to be read, in reverse log order; undefined before the first step. */
   #left: LeftPage[] | undefined;
 
-  constructor(parts: WarmingParts, withLock: <Result>(step: () => Result) => Result) {
+  constructor(parts: PreloadParts, withLock: <Result>(step: () => Result) => Result) {
     this.#parts = parts;
     this.#withLock = withLock;
     this.#page = new Uint8Array(parts.ring.pageBytes);

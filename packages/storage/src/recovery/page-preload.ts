@@ -3,7 +3,7 @@
  * Of the pages before the start of reading, only the last page of the log is read for this, and verified,
  * since checksums are not checked again for records in memory. If it is damaged, it stays on disk, where only
  * its damaged records are lost, and the log continues in a new segment. The other pages are loaded later
- * (`log/log-warming.ts`).
+ * (`log/log-preload.ts`).
  */
 import { UNIT_BYTES } from '../format/geometry.ts';
 import { SegmentState, type ManifestEntry } from '../format/manifest.ts';
@@ -14,7 +14,7 @@ import type { Segment } from '../segment/segment.ts';
 import { isPageSound } from '../segment/sound-page.ts';
 
 /** Fills frames as long as the segments still to be read leave some free. */
-export class PageWarming {
+export class PagePreload {
   readonly #ring: PageRing;
   /** Bytes of the segments that are still to come. */
   #bytesBehind: number;

@@ -1,5 +1,5 @@
 /**
- * Batches of 1,000, each awaited until it is on disk: over old values, into a new store, and of deletions. Measured is the processor time
+ * Batches of 1,000, each awaited until it is on disk: over old values, into a new store, also with values of 1 KB, and of deletions. Measured is the processor time
  * of the calling thread, which all else in the program waits for; lmdb and classic-level write on threads of their own.
  */
 import { rmSync } from 'node:fs';
@@ -18,13 +18,18 @@ import type { Question } from './question.ts';
 
 const AT_ONCE = 1000;
 export const VALUE: Uint8Array = new Uint8Array(100).fill(7);
-const KINDS: readonly { open(directory: string): Promise<BatchWriter> }[] = [Htkv, Lmdb, Level];
+const LARGE_VALUE = new Uint8Array(1000).fill(7);
+const KINDS: readonly Kind[] = [Htkv, Lmdb, Level];
 const LMDB: Other = { name: 'lmdb transactions' };
 const LEVEL: Other = { name: 'classic-level batches' };
 /** The thread is idle once it works for less than this share of a window of time. */
 const IDLE_SHARE = 0.01;
 const IDLE_WINDOW_MS = 200;
 const IDLE_WINDOWS_MAX = 50;
+
+interface Kind {
+  open(directory: string): Promise<BatchWriter>;
+}
 
 /** Items per second of the calling thread. */
 interface Rates {
@@ -38,14 +43,8 @@ export const batches: Question = {
   async ask(stage: Stage): Promise<readonly Row[]> {
     const old = [await stage.htkv(), await stage.lmdb(), await stage.level()];
     const over = await measure(stage, old, (one) => writeAll(stage, one, VALUE));
-    const fresh = await measure(stage, KINDS, async (kind) => {
-      const directory = stage.newDirectory();
-      const one = await kind.open(directory);
-      const rates = await writeAll(stage, one, VALUE);
-      await one.close();
-      rmSync(directory, { recursive: true });
-      return rates;
-    });
+    const fresh = await measure(stage, KINDS, (kind) => fillNew(stage, kind, VALUE));
+    const large = await measure(stage, KINDS, (kind) => fillNew(stage, kind, LARGE_VALUE));
     const deleted = await measure(stage, old, async (one) => {
       const rates = await writeAll(stage, one, undefined);
       await putAll(one, stage.keys, stage.newOrder());
@@ -59,10 +58,20 @@ export const batches: Question = {
         { ...LEVEL, target: { atLeast: 1.5 } },
       ]),
       ...rows('batches into a new store', fresh, [LMDB, { ...LEVEL, target: { atLeast: 1.1 } }]),
+      ...rows('batches of 1 KB values into a new store', large, [LMDB, LEVEL]),
       ...rows('batches of deletions', deleted, [LMDB, { ...LEVEL, target: { atLeast: 1.1 } }]),
     ];
   },
 };
+
+async function fillNew(stage: Stage, kind: Kind, value: Uint8Array): Promise<Rates> {
+  const directory = stage.newDirectory();
+  const one = await kind.open(directory);
+  const rates = await writeAll(stage, one, value);
+  await one.close();
+  rmSync(directory, { recursive: true });
+  return rates;
+}
 
 /** Writes all keys, or deletes them without a value, and lets the maintenance end: it must not count for the next store. */
 async function writeAll(stage: Stage, one: BatchWriter, value: Uint8Array | undefined): Promise<Rates> {

@@ -60,6 +60,16 @@ export class KeySet {
     this.#added.remove(key, length);
   }
 
+  /** Removes some keys that come in order, and moves behind them. */
+  removeSorted(keys: SortedKeys): void {
+    if (this.#added.isEmpty) {
+      if (this.#tree.removeSorted(keys) === undefined) this.#removed.insertSorted(keys);
+      return;
+    }
+    this.remove(keys.key, keys.length);
+    keys.next();
+  }
+
   /** As {@link remove}, but a key whose leaf is not in memory stays. */
   removeIfLoaded(key: Uint8Array, length: number): void {
     this.#tree.remove(key, length, false);

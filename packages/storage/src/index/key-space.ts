@@ -5,11 +5,12 @@
 import { KeyList } from './key-tree/key-list.ts';
 import type { KeyLister } from './key-tree/key-lister.ts';
 import { EVERY_KEY, type KeyRange } from './key-tree/key-range.ts';
-import { KeyTree, type SortedKeys } from './key-tree/key-tree.ts';
+import { KeyTree } from './key-tree/key-tree.ts';
 import { mergeKeys } from './key-tree/merge-keys.ts';
 import type { NodeImage } from './key-tree/node-image.ts';
 import type { TreeNodes } from './key-tree/tree-nodes.ts';
 import { KeySet } from './key-set.ts';
+import type { NewestKeys } from './newest-keys.ts';
 import type { OrderProgress } from './order-progress.ts';
 
 export class KeySpace {
@@ -54,9 +55,16 @@ export class KeySpace {
     this.#live.insert(key, length);
   }
 
-  /** As {@link add}, for some keys that come in order. Moves behind them. */
-  addSorted(keys: SortedKeys): void {
-    this.#live.insertSorted(keys);
+  /** As {@link add}, for the current group of `keys`. */
+  addSorted(keys: NewestKeys): void {
+    while (!keys.isAtEnd) this.#live.insertSorted(keys);
+  }
+
+  /** As {@link set} for deletes, for the current group of `keys`; they do not count as deleted lately. */
+  deleteSorted(keys: NewestKeys): void {
+    while (!keys.isAtEnd) this.#deleted.insertSorted(keys);
+    keys.rewind();
+    while (!keys.isAtEnd) this.#live.removeSorted(keys);
   }
 
   /**

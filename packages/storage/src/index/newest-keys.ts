@@ -39,10 +39,15 @@ export class NewestKeys implements SortedKeys {
     this.#places.fill(0, 0, count);
     if (!isUnchanged) this.#table.holdAll(this.#hashes, this.#addresses, this.#places, count);
     this.#count = count;
+    this.rewind();
+    return count;
+  }
+
+  /** Moves to the first of the keys that were taken last. */
+  rewind(): void {
     this.#index = -1;
     this.length = 0;
     this.next();
-    return count;
   }
 
   /** Whether there is no current key, until {@link begin} is called again. */

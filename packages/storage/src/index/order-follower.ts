@@ -2,7 +2,7 @@
  * Takes the records of the log into account that are the newest of their keys: adds or removes these keys.
  *
  * Over a long part of the log, keys are only collected at first, and added or removed in order at its end
- * (`key-runs.ts`): that takes a third to half of the time of doing so one by one.
+ * (`key-runs.ts`): each leaf is written once, which takes a third to half of the time of doing so one by one.
  */
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
@@ -51,6 +51,14 @@ interface SortedChanges {
   readonly areDeleted: boolean;
 }
 
+/** The keys that were deleted lately; see `ordered-index.ts`. */
+interface RecentDeletes {
+  /** Called when there is one more. */
+  note(): void;
+  /** Moves them to the other deleted keys, where all snapshots until now look from then on. */
+  settle(): void;
+}
+
 interface FollowedParts {
   readonly walk: LogWalk;
   readonly ring: PageRing;
@@ -63,8 +71,7 @@ export class OrderFollower {
   readonly #nodes: TreeNodes;
   readonly #users: KeySpace;
   readonly #system: KeySpace;
-  /** Called with each key that was deleted, and was not among the recent ones. */
-  readonly #onDelete: () => void;
+  readonly #recent: RecentDeletes;
   readonly #key = new Uint8Array(KEY_BYTES_MAX);
   #collected: Collected | undefined;
   /** No key was deleted behind this place of the commit order. */
@@ -75,13 +82,13 @@ export class OrderFollower {
     nodes: TreeNodes,
     users: KeySpace,
     system: KeySpace,
-    onDelete: () => void,
+    recent: RecentDeletes,
   ) {
     this.#parts = parts;
     this.#nodes = nodes;
     this.#users = users;
     this.#system = system;
-    this.#onDelete = onDelete;
+    this.#recent = recent;
   }
 
   /**
@@ -152,18 +159,13 @@ export class OrderFollower {
       const { keys, areDeleted } = sorted[0]!;
       const count = keys.begin(isUnchanged);
       if (count === 0) sorted.shift();
-      while (!keys.isAtEnd) {
-        if (areDeleted) this.#deleteNext(keys);
-        else this.#users.addSorted(keys);
-      }
+      else if (areDeleted) {
+        this.#recent.settle();
+        this.#users.deleteSorted(keys);
+      } else this.#users.addSorted(keys);
       left -= count;
     }
     return sorted.length === 0;
-  }
-
-  #deleteNext(keys: NewestKeys): void {
-    if (this.#users.set(keys.key, keys.length, true)) this.#onDelete();
-    keys.next();
   }
 
   /**
@@ -204,7 +206,7 @@ export class OrderFollower {
     const space = isOfUser ? this.#users : this.#system;
     if (isCollected) space.forgetDeleted(key, length);
     else if (!isDelete && previous === 0) space.add(key, length);
-    else if (space.set(key, length, isDelete)) this.#onDelete();
+    else if (space.set(key, length, isDelete)) this.#recent.note();
   }
 
   /** Whether the replaced record at `address` is known to be a set that was taken into account. */

@@ -7,7 +7,7 @@
  *
  * Deleted keys leave the tree of live keys. They are kept in two other trees until compaction has removed their
  * deletes: snapshots may still show them, and copies of the store's state contain deletes. The smaller tree has
- * those that were deleted lately, so that new snapshots need not pass all others.
+ * those that were deleted lately, so that new snapshots need not pass all others; a bulk of deletes bypasses it.
  *
  * All of it runs under the writer lock. Each change of a tree and each step of the progress takes effect by one
  * store, and repeating a step changes nothing, so a thread that dies leaves nothing to repair.
@@ -81,8 +81,8 @@ export class OrderedIndex {
     this.#system = new KeySpace(this.#nodes, KeySpace.trees, images, lister);
     this.#sets = [...this.#users.sets, ...this.#system.sets];
     this.#progress = new ProgressRecord(this.#nodes);
-    const onDelete = (): void => this.#noteRecent();
-    this.#follower = new OrderFollower(parts, this.#nodes, this.#users, this.#system, onDelete);
+    const recent = { note: (): void => this.#noteRecent(), settle: (): void => this.#settleRecent() };
+    this.#follower = new OrderFollower(parts, this.#nodes, this.#users, this.#system, recent);
     this.#loader = new OrderLoader(this.#nodes, this.#progress, parts.savedBeside);
   }
 

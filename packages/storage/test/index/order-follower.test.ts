@@ -69,6 +69,17 @@ test('a deleted key that is set again stays, and the others are listed for those
   });
 });
 
+test('deleted keys are listed for those who look back, also if only a part of a leaf goes', () => {
+  const store = open();
+  for (const name of [...NAMES, ...NAMES.map((each) => `${each} stays`)]) store.apply([set(name)]);
+  while (!store.advanceOrder());
+  const before = store.progress.lastSequence;
+  const all = keysSince(store, before);
+  for (const name of NAMES) store.apply([remove(name)]);
+  expect(keysSince(store, Number.POSITIVE_INFINITY)).toEqual(all.filter((name) => name.endsWith('stays')));
+  expect(keysSince(store, before)).toEqual(all);
+});
+
 test('a key whose delete compaction has dropped is in no list', () => {
   afterEachStep(deleteAll, (store) => {
     expect(compact(store)).toBeGreaterThan(NAMES.length / 2);

@@ -8,6 +8,7 @@ import { SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
 import { EntryReader, EntrySearch } from '../../src/index/key-tree/key-entries.ts';
+import { KeyList } from '../../src/index/key-tree/key-list.ts';
 import { KeyLister } from '../../src/index/key-tree/key-lister.ts';
 import { NodeImage } from '../../src/index/key-tree/node-image.ts';
 import { NODE_BYTES, TreeNodes } from '../../src/index/key-tree/tree-nodes.ts';
@@ -81,10 +82,10 @@ test.for([1, 2, 3, 4])('with seed %s', (seed) => {
     const all = sorted();
     // Whole stretches go, so that leaves are joined with what is beside them, and blocks become empty.
     const from = random.below(all.length);
-    for (const key of all.slice(from, from + random.pick([0, 0, 1, 30]))) {
-      keys.remove(key);
-      model.delete(toHex(key));
-    }
+    const gone = all.slice(from, from + random.pick([0, 0, 1, 30]));
+    if (step % 2 === 0) for (const key of gone) keys.remove(key);
+    else for (const list = new KeyList(gone); !list.isAtEnd;) keys.removeSorted(list);
+    for (const key of gone) model.delete(toHex(key));
     for (let count = random.below(12); count > 0; count -= 1) {
       const key = make();
       keys.insert(key, key.length);

@@ -133,15 +133,39 @@ export class KeyTree {
     if (this.isEmpty) return false;
     if (!this.#descend(key, length, loads)) return undefined;
     if (!this.#search.isFound) return false;
-    const depth = this.#depth;
-    const leaf = this.#path[depth]!;
+    const leaf = this.#path[this.#depth]!;
+    this.#image.load(this.#nodes, leaf);
+    this.#image.removeAt(this.#search.at - this.#nodes.startOf(leaf));
+    this.#storeSmaller(length);
+    return true;
+  }
+
+  /** As {@link insertSorted}, but removes the keys. */
+  removeSorted(keys: SortedKeys): true | undefined {
+    if (this.isEmpty) {
+      keys.next();
+      return true;
+    }
+    if (!this.#descend(keys.key, keys.length, false)) return undefined;
     const image = this.#image;
-    image.load(this.#nodes, leaf);
-    image.remove(this.#search.index);
-    this.#change(length, SPARE_BYTES, () => {
-      if (image.count === 0) this.#removeNode(depth);
-      else if (image.used >= SPARSE_BYTES || !this.#join(depth)) this.#store(depth, false);
-    });
+    const search = this.#search;
+    image.load(this.#nodes, this.#path[this.#depth]!);
+    const end = this.#separatorBehind();
+    const before = image.count;
+    let longest = 0;
+    let [from, skipped, known] = [0, 0, 0];
+    do {
+      search.find(image.bytes, from, image.used, keys.key, keys.length, skipped, known);
+      if (search.isFound) {
+        image.removeAt(search.at);
+        longest = Math.max(longest, keys.length);
+      }
+      // The next key is searched for behind the entry that came before this one.
+      from = search.at;
+      skipped = search.index;
+      known = Math.min(search.common, keys.next());
+    } while (known >= 0 && (end === undefined || keys.isBefore(end.key, end.length)));
+    if (image.count < before) this.#storeSmaller(longest);
     return true;
   }
 
@@ -202,6 +226,16 @@ export class KeyTree {
       nodes.abandon();
       throw error;
     }
+  }
+
+  /** Writes the image, from which keys of up to `keyBytes` were removed, in place of the leaf at the end of the path. */
+  #storeSmaller(keyBytes: number): void {
+    const depth = this.#depth;
+    const image = this.#image;
+    this.#change(keyBytes, SPARE_BYTES, () => {
+      if (image.count === 0) this.#removeNode(depth);
+      else if (image.used >= SPARSE_BYTES || !this.#join(depth)) this.#store(depth, false);
+    });
   }
 
   /** Writes the image in place of the node at `depth`, as two nodes if it is too large for one. */

@@ -155,7 +155,17 @@ export class NodeImage {
     const reader = this.#reader;
     reader.begin(this.bytes, 0, this.used);
     for (let entry = 0; entry <= index; entry += 1) reader.next();
-    const { at, shared } = reader;
+    this.removeAt(reader.at);
+    if (this.isInner) this.children.copyWithin(index, index + 1, this.count + 1);
+  }
+
+  /** Removes the entry that begins at byte `at`, but no child. */
+  removeAt(at: number): void {
+    const reader = this.#reader;
+    // The bytes that the entry shares with the one before are not needed.
+    reader.begin(this.bytes, at, this.used);
+    reader.next();
+    const { shared } = reader;
     if (reader.next()) {
       // The next entry may now have less in common with the one before.
       const common = Math.min(shared, reader.shared);
@@ -163,7 +173,6 @@ export class NodeImage {
       this.#move(reader.behind, at + bytes);
       this.#put(at, common, reader.key, common, reader.length);
     } else this.used = at;
-    if (this.isInner) this.children.copyWithin(index, index + 1, this.count);
     this.count -= 1;
   }
 

@@ -61,6 +61,20 @@ describe.for(Object.entries(KINDS))('keys %s', ([name, make]) => {
     expect(trial.size).toBeGreaterThan(5);
   });
 
+  test('are the same if they are added and removed in order, few or many at a time', () => {
+    const random = new SeededRandom(`in order, ${name}`);
+    const trial = new TreeTrial();
+    const known = Array.from({ length: 1000 }, () => make(random));
+    for (let step = 0; step < 60; step += 1) {
+      const share = random.pick([0.01, 0.2, 0.6, 0.95]);
+      const keys = known.filter(() => random.chance(share));
+      trial.changeSorted(keys, step % 2 === 0 ? 'insertSorted' : 'removeSorted');
+      trial.check();
+    }
+    trial.changeSorted(known, 'removeSorted');
+    expect(trial.tree.isEmpty).toBe(true);
+  });
+
   test('leave their memory when all of them are removed', () => {
     const random = new SeededRandom(`emptying, ${name}`);
     const trial = new TreeTrial();

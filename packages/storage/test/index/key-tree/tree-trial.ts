@@ -3,6 +3,7 @@ import { compareBytes, equalBytes } from '@htkv/base';
 import { expect } from 'vitest';
 
 import type { KeyRange } from '../../../src/index/key-tree/key-range.ts';
+import { KeyList } from '../../../src/index/key-tree/key-list.ts';
 import { KeyLister } from '../../../src/index/key-tree/key-lister.ts';
 import { KeyTree } from '../../../src/index/key-tree/key-tree.ts';
 import { NodeImage } from '../../../src/index/key-tree/node-image.ts';
@@ -54,6 +55,18 @@ export class TreeTrial {
 
   remove(key: Uint8Array): void {
     requireSame(this.tree.remove(key), this.#model.delete(textOf(key)));
+  }
+
+  /** Adds or removes keys in order, leaf by leaf. */
+  changeSorted(keys: readonly Uint8Array[], change: 'insertSorted' | 'removeSorted'): void {
+    const distinct = new Map(keys.map((key) => [textOf(key), key]));
+    for (const list = new KeyList([...distinct.values()].sort(compareBytes)); !list.isAtEnd;) {
+      this.tree[change](list);
+    }
+    for (const [text, key] of distinct) {
+      if (change === 'insertSorted') this.#model.set(text, key);
+      else this.#model.delete(text);
+    }
   }
 
   range(range: KeyRange, reverse: boolean, limit: number): Uint8Array[] {

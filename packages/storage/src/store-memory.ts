@@ -7,8 +7,8 @@
 import { controlBytes } from './threads/shared-memory.ts';
 import { notShared } from './failure.ts';
 import { PAGES_MIN, UNIT_LOG2 } from './format/geometry.ts';
-import { capacityLog2Max, INDEX_WORDS, wordsOfTable, type IndexTables } from './index/index-memory.ts';
-import { TREE_BYTES_MIN } from './index/key-tree/tree-nodes.ts';
+import { capacityLog2Max, INDEX_WORDS, wordsOfTable, type IndexTables } from './index/hash/index-memory.ts';
+import { TREE_BYTES_MIN } from './index/ordered/key-tree/tree-nodes.ts';
 import { allocateOrRefuse, type Allocate } from './threads/allocate.ts';
 import { arrayOver } from './threads/shared-arrays.ts';
 

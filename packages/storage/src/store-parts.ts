@@ -5,7 +5,7 @@ import type { FileSystem, Lock } from './fs/file-system.ts';
 import type { KeyIndex } from './index/key-index.ts';
 import type { CommitJobCell } from './commit/commit-job.ts';
 import type { CommitRunner } from './commit/commit-runner.ts';
-import type { LogReader } from './index/log-reader.ts';
+import type { LogReader } from './index/reader/log-reader.ts';
 import type { PageRing } from './segment/page-ring.ts';
 import type { Catalog } from './segment/catalog.ts';
 import type { MemoryGrowth, StoreMemory } from './store-memory.ts';

@@ -4,7 +4,7 @@
  */
 import { CodedError } from '@htkv/base';
 
-import { keysSet } from '../index/key-counts.ts';
+import { keysSet } from '../index/expiry/key-counts.ts';
 import type { KeyIndex } from '../index/key-index.ts';
 import type { OrderReader } from '../recovery/order-reader.ts';
 import type { ControlBlock } from '../threads/control-block.ts';

@@ -224,7 +224,7 @@ export class Compactor {
   #next(pass: PassState): boolean {
     const best = pass.extent.isWhole ? undefined : this.#victim(pass.isForced, pass.visited);
     const victim = best ?? unsortedSegment(this.#parts, pass, this.#damaged);
-    if (victim === undefined && pass.extent.isWhole) endFeatures(this.#parts, this.#log, pass);
+    if (victim === undefined && pass.extent.isWhole) endFeatures(this.#parts, this.#log, pass.lastSegmentId);
     if (victim === undefined || victim.segmentId > pass.lastSegmentId) return false;
     pass.visited.add(victim.segmentId);
     if (best === undefined) payForSorting(this.#parts, victim);

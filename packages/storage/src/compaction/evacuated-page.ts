@@ -10,7 +10,7 @@ import { newImage, type LogImage } from '../format/page-walk.ts';
 import { UNIT_BYTES } from '../format/geometry.ts';
 import { checkRecord } from '../format/record.ts';
 import { addressOf } from '../format/address.ts';
-import type { PageImage } from '../index/record-group.ts';
+import type { PageImage } from '../index/walk/record-group.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 import type { Segment } from '../segment/segment.ts';
 

@@ -14,7 +14,7 @@ import { UNIT_LOG2 } from '../format/geometry.ts';
 import type { LogImage } from '../format/page-walk.ts';
 import { addressOf, offsetOf } from '../format/address.ts';
 import { copiedChecksum, RecordFlag, recordLayout, RecordType, type RecordHead } from '../format/record.ts';
-import { countedRecord } from '../index/key-counts.ts';
+import { countedRecord } from '../index/expiry/key-counts.ts';
 import type { KeyIndex } from '../index/key-index.ts';
 import { ENDING_BYTES } from '../log/batch-limit.ts';
 import type { HybridLog } from '../log/hybrid-log.ts';

@@ -23,8 +23,8 @@ import {
 } from '../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import type { KeyIndex } from '../index/key-index.ts';
-import { LiveMarks } from '../index/live-marks.ts';
-import { RecordGroup } from '../index/record-group.ts';
+import { LiveMarks } from '../index/walk/live-marks.ts';
+import { RecordGroup } from '../index/walk/record-group.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 import type { Segment } from '../segment/segment.ts';
 import { forgettableAt, isPastGrace, type Forgetting } from './compaction-policy.ts';

@@ -8,8 +8,8 @@
 import { newImage, type LogImage } from '../format/page-walk.ts';
 import { offsetOf } from '../format/address.ts';
 import { itemBytes, RECORD_HEADER_BYTES, recordLayout } from '../format/record.ts';
-import { KeyRuns } from '../index/key-runs.ts';
-import type { RecordGroup } from '../index/record-group.ts';
+import { KeyRuns } from '../index/ordered/key-runs.ts';
+import type { RecordGroup } from '../index/walk/record-group.ts';
 import { copyWords } from '../segment/copy-words.ts';
 import type { Segment } from '../segment/segment.ts';
 import type { CopySource, RecordCopier } from './record-copier.ts';

@@ -11,7 +11,6 @@ import { IncompatibleFeature } from '../format/file-header.ts';
 import { RecordFlag } from '../format/record.ts';
 import type { HybridLog } from '../log/hybrid-log.ts';
 import type { StoreParts } from '../store-parts.ts';
-import type { PassState } from './compaction-pass.ts';
 
 /** The caller holds the writer lock, here and below. */
 export function beginFeatures(control: ControlBlock): void {
@@ -30,11 +29,11 @@ export function noteFeatures(control: ControlBlock, flags: number): void {
   if ((found & ~before) !== 0) control.set(Field.features, before | found);
 }
 
-/** Publishes what was found, if no segment is left that was there when the pass began. */
+/** Publishes what was found, if no segment is left that was there when the pass began, up to `lastSegmentId`. */
 export function endFeatures(
   { control, segments, catalog }: Pick<StoreParts, 'control' | 'segments' | 'catalog'>,
   log: HybridLog,
-  { lastSegmentId }: PassState,
+  lastSegmentId: number,
 ): void {
   const { block } = control;
   const isWhole = segments.inLog.every(({ segmentId }) => segmentId > lastSegmentId);

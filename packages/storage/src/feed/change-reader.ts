@@ -22,7 +22,7 @@ import {
 import { COMMIT_TRAILER_BYTES, commitTrailerLayout, decodeCommitTrailer } from '../format/commit-trailer.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import type { KeyIndex } from '../index/key-index.ts';
-import type { KeyRange } from '../index/key-tree/key-range.ts';
+import type { KeyRange } from '../index/ordered/key-tree/key-range.ts';
 import { addressOf } from '../format/address.ts';
 import type { ValueFiles } from '../segment/value-files.ts';
 import { LogCursor, type CursorParts, type CursorPlace, type LogSlice } from './log-cursor.ts';

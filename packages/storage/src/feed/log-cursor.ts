@@ -11,7 +11,7 @@ import { corrupt, wrapFailure } from '../failure.ts';
 import { itemBytes } from '../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import { addressOf } from '../format/address.ts';
-import type { LogPlace } from '../index/log-walk.ts';
+import type { LogPlace } from '../index/walk/log-walk.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 import type { Segment } from '../segment/segment.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';

@@ -1,6 +1,6 @@
 /** Changes as the log stores them, decoded from their records. */
 import { getUint64, RECORD_HEADER_BYTES, recordLayout, RecordFlag } from '../format/record.ts';
-import type { KeyRange } from '../index/key-tree/key-range.ts';
+import type { KeyRange } from '../index/ordered/key-tree/key-range.ts';
 
 interface ChangeHead {
   readonly sequence: number;

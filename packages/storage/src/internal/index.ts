@@ -1,3 +1,3 @@
 export type { CommitThreadStats } from '../commit/background-commit.ts';
 export { addressSpaceLeft, memoryLimit } from '../fs/node-memory-limits.ts';
-export { EVERY_KEY } from '../index/key-tree/key-range.ts';
+export { EVERY_KEY } from '../index/ordered/key-tree/key-range.ts';

@@ -29,8 +29,8 @@ import {
   type ValuePointer,
 } from '../format/record.ts';
 import { IncompatibleFeature } from '../format/file-header.ts';
-import { DirectResult } from '../index/direct-lookup.ts';
-import { countedRecord } from '../index/key-counts.ts';
+import { DirectResult } from '../index/hash/direct-lookup.ts';
+import { countedRecord } from '../index/expiry/key-counts.ts';
 import type { KeyIndex } from '../index/key-index.ts';
 import { addressOf } from '../format/address.ts';
 import { placeBehind, stageRecords } from './log-tail.ts';

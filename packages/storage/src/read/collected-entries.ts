@@ -2,7 +2,7 @@
  * Entries of a range that were read together. A reader that returns them one after the other asks before each
  * whether it has changed since.
  */
-import type { HashIndex } from '../index/hash-index.ts';
+import type { HashIndex } from '../index/hash/hash-index.ts';
 import { Word, type ControlMemory } from '../threads/shared-memory.ts';
 import { Field } from '../threads/store-fields.ts';
 

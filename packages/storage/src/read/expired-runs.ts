@@ -9,8 +9,8 @@ import { CodedError, compareBytes, copyBytes, joinBytes } from '@htkv/base';
 
 import type { LogImage } from '../format/page-walk.ts';
 import { decodeRecordHead, recordKey, RecordType } from '../format/record.ts';
-import { isEmptyRange, rangeBehind, rangeUpTo, type KeyRange } from '../index/key-tree/key-range.ts';
-import type { LogPlace, LogWalk } from '../index/log-walk.ts';
+import { isEmptyRange, rangeBehind, rangeUpTo, type KeyRange } from '../index/ordered/key-tree/key-range.ts';
+import type { LogPlace, LogWalk } from '../index/walk/log-walk.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
 import type { CollectedEntries } from './collected-entries.ts';

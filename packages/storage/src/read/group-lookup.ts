@@ -8,7 +8,7 @@
  */
 import { RECORD_HEADER_BYTES, RecordFlag, recordLayout } from '../format/record.ts';
 import type { KeyIndex } from '../index/key-index.ts';
-import { NO_CANDIDATE } from '../index/table-cells.ts';
+import { NO_CANDIDATE } from '../index/hash/table-cells.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 
 const KEY_BYTES = recordLayout.fields.keyBytes.offset / 4;

@@ -1,7 +1,7 @@
 /** The open snapshots of one thread, in the order in which they were taken: the first is the oldest. */
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
-import { keysSet } from '../index/key-counts.ts';
+import { keysSet } from '../index/expiry/key-counts.ts';
 import type { RecordView } from './record-view.ts';
 import type { StoreParts } from '../store-parts.ts';
 import { StoreSnapshot } from './store-snapshot.ts';

@@ -2,7 +2,7 @@
  * Reads ranges of keys and entries. What the ordered index has not followed yet is read before, in steps between
  * which other threads can write.
  */
-import type { KeyRange } from '../index/key-tree/key-range.ts';
+import type { KeyRange } from '../index/ordered/key-tree/key-range.ts';
 import type { StoreSession } from '../threads/store-session.ts';
 import type { StoreParts } from '../store-parts.ts';
 import type { CollectedEntries } from './collected-entries.ts';

@@ -15,9 +15,9 @@ import {
   type RecordHead,
   type ValuePointer,
 } from '../format/record.ts';
-import { DirectResult } from '../index/direct-lookup.ts';
+import { DirectResult } from '../index/hash/direct-lookup.ts';
 import type { KeyIndex } from '../index/key-index.ts';
-import type { LogReader } from '../index/log-reader.ts';
+import type { LogReader } from '../index/reader/log-reader.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 import type { BatchSeqlock } from '../threads/batch-seqlock.ts';
 import type { StoreParts } from '../store-parts.ts';

@@ -1,5 +1,5 @@
 /** The system keys of a store, read as `LogStore` reads those of users. */
-import type { KeyRange } from '../index/key-tree/key-range.ts';
+import type { KeyRange } from '../index/ordered/key-tree/key-range.ts';
 import type { LogStore } from '../log-store.ts';
 import type { StoreParts } from '../store-parts.ts';
 import type { StoredEntry, StoredValueHead } from '../stored-record.ts';

@@ -7,7 +7,7 @@ import { CodedError } from '@htkv/base';
 
 import { Field } from '../threads/store-fields.ts';
 import { isNoSpaceFailure } from '../failure.ts';
-import type { LogPlace } from '../index/log-walk.ts';
+import type { LogPlace } from '../index/walk/log-walk.ts';
 import type { StoreParts } from '../store-parts.ts';
 import type { NamingOwner } from './checkpoint-naming.ts';
 import { CheckpointRun } from './checkpoint-run.ts';

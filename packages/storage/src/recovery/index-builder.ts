@@ -24,13 +24,13 @@ import {
   RecordType,
 } from '../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
-import { ExpiryTimes, keptExpiry } from '../index/expiry-times.ts';
-import { Mark, type IndexLoader } from '../index/index-loader.ts';
-import type { RecoveredCounts } from '../index/key-counts.ts';
-import type { LookupKey } from '../index/lookup-key.ts';
+import { ExpiryTimes, keptExpiry } from '../index/expiry/expiry-times.ts';
+import { Mark, type IndexLoader } from '../index/hash/index-loader.ts';
+import type { RecoveredCounts } from '../index/expiry/key-counts.ts';
+import type { LookupKey } from '../index/hash/lookup-key.ts';
 import type { AssembledParts } from '../store-parts.ts';
 import { addressOf, slotOf } from '../format/address.ts';
-import type { LogReader } from '../index/log-reader.ts';
+import type { LogReader } from '../index/reader/log-reader.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
 
 /** The counts stated in a checkpoint. */

@@ -6,8 +6,8 @@
 import { Field } from '../threads/store-fields.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
 import { SLOT_COUNT } from '../format/geometry.ts';
-import type { ColdKeys } from '../index/cold-keys.ts';
-import { Mark, type IndexLoader } from '../index/index-loader.ts';
+import type { ColdKeys } from '../index/cold/cold-keys.ts';
+import { Mark, type IndexLoader } from '../index/hash/index-loader.ts';
 import { slotOf } from '../format/address.ts';
 
 const NONE: ReadonlySet<number> = new Set();

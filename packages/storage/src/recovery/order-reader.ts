@@ -1,7 +1,7 @@
 /** Reads the ordered index that was saved beside a checkpoint, a block at a time. */
 import { equalBytes } from '@htkv/base';
 
-import { crc32 } from '../checksum/crc32.ts';
+import { crc32 } from '../format/crc32.ts';
 import { corrupt, wrapFailure } from '../failure.ts';
 import { storeFileName } from '../format/file-names.ts';
 import {
@@ -17,7 +17,7 @@ import {
   type OrderHeader,
 } from '../format/order.ts';
 import type { File, FileSystem } from '../fs/file-system.ts';
-import type { SavedLeaf, SavedOrder } from '../index/order-loader.ts';
+import type { SavedLeaf, SavedOrder } from '../index/ordered/order-loader.ts';
 
 export interface OrderFilePlace {
   readonly fileSystem: FileSystem;

@@ -7,7 +7,7 @@
  */
 import { Buffer } from 'node:buffer';
 
-import { crc32 } from '../checksum/crc32.ts';
+import { crc32 } from '../format/crc32.ts';
 import {
   encodeOrderBlock,
   encodeOrderHeader,
@@ -24,10 +24,10 @@ import { storeFileName } from '../format/file-names.ts';
 import { createFile, removeQuietly, writeFile } from '../fs/checked-io.ts';
 import type { File, FileSystem } from '../fs/file-system.ts';
 import type { StepSyncs } from '../fs/step-syncs.ts';
-import { firstKeyAt } from '../index/key-tree/key-entries.ts';
-import type { NodeImage } from '../index/key-tree/node-image.ts';
-import type { OrderProgress } from '../index/order-progress.ts';
-import type { OrderedIndex } from '../index/ordered-index.ts';
+import { firstKeyAt } from '../index/ordered/key-tree/key-entries.ts';
+import type { NodeImage } from '../index/ordered/key-tree/node-image.ts';
+import type { OrderProgress } from '../index/ordered/order-progress.ts';
+import type { OrderedIndex } from '../index/ordered/ordered-index.ts';
 import type { StoreParts } from '../store-parts.ts';
 
 /** Bytes that are copied in one step. There is room for the largest leaf, of two keys of 65,535 bytes. */

@@ -10,7 +10,7 @@ import { Field } from '../threads/store-fields.ts';
 import { corrupt } from '../failure.ts';
 import type { LogPosition } from '../format/checkpoint.ts';
 import type { Manifest } from '../format/manifest.ts';
-import { IndexLoader } from '../index/index-loader.ts';
+import { IndexLoader } from '../index/hash/index-loader.ts';
 import type { AssembledParts } from '../store-parts.ts';
 import type { StoreOptions } from '../store-options.ts';
 import type { DirectoryScan } from './directory-scan.ts';

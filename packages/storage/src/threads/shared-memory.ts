@@ -50,7 +50,7 @@ export const Word = {
   signalWaiters: 145,
   /**
    * Version counter: changes when the index begins to evict keys of a segment, or has them all back; see
-   * `index/cold-keys.ts`.
+   * `index/cold/cold-keys.ts`.
    */
   coldVersion: 160,
 } as const;
@@ -82,7 +82,7 @@ const PINS_BYTES = GARBAGE_BYTES + SLOT_COUNT * 4;
 /** Numbers per thread that describe its open snapshots; see `threads/snapshot-pins.ts`. */
 export const PIN_NUMBERS = 3;
 const COLD_BYTES: number = PINS_BYTES + THREAD_SLOTS * PIN_NUMBERS * 8;
-/** Number of changes of expiry times that are kept; see `index/expiry-changes.ts`. */
+/** Number of changes of expiry times that are kept; see `index/expiry/expiry-changes.ts`. */
 export const EXPIRY_CHANGES = 65_536;
 const EXPIRY_BYTES: number = COLD_BYTES + SLOT_COUNT * 4;
 const PAGE_ORDER_BYTES: number = EXPIRY_BYTES + EXPIRY_CHANGES * 16;
@@ -110,9 +110,9 @@ export class ControlMemory {
    */
   readonly garbage: Int32Array;
   readonly pins: Float64Array;
-  /** For each slot, whether keys of its segment may be missing in the index; see `index/cold-keys.ts`. */
+  /** For each slot, whether keys of its segment may be missing in the index; see `index/cold/cold-keys.ts`. */
   readonly coldStates: Int32Array;
-  /** Two numbers for each change of an expiry time; see `index/expiry-changes.ts`. */
+  /** Two numbers for each change of an expiry time; see `index/expiry/expiry-changes.ts`. */
   readonly deadlineChanges: Float64Array;
   /** Page numbers by frame. */
   readonly pageOrder: Int32Array;

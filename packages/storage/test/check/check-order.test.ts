@@ -4,7 +4,7 @@ import { MemoryFileSystem } from '@htkv/storage/testing';
 import type { LogStore } from '@htkv/storage';
 import { expect, test } from 'vitest';
 
-import { countedRecord } from '../../src/index/key-counts.ts';
+import { countedRecord } from '../../src/index/expiry/key-counts.ts';
 import { SharedStoreTemplate } from '../threads/shared-store.ts';
 import { set } from '../threads/repair-scripts.ts';
 import { openTrialStore } from '../trial-store.ts';

@@ -7,8 +7,8 @@ import { SortedRecords } from '../../src/compaction/sorted-records.ts';
 import { addressOf } from '../../src/format/address.ts';
 import { UNIT_BYTES } from '../../src/format/geometry.ts';
 import { RECORD_HEADER_BYTES, recordLayout } from '../../src/format/record.ts';
-import type { HashIndex } from '../../src/index/hash-index.ts';
-import { RecordGroup } from '../../src/index/record-group.ts';
+import type { HashIndex } from '../../src/index/hash/hash-index.ts';
+import { RecordGroup } from '../../src/index/walk/record-group.ts';
 import type { Segment } from '../../src/segment/segment.ts';
 
 test('records are taken in key order, each once', () => {

@@ -8,7 +8,7 @@ import type { LogStore } from '@htkv/storage';
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { describe, expect, test } from 'vitest';
 
-import { LookupKey } from '../../src/index/lookup-key.ts';
+import { LookupKey } from '../../src/index/hash/lookup-key.ts';
 import { remove, set } from '../threads/repair-scripts.ts';
 import { openTrialStore } from '../trial-store.ts';
 

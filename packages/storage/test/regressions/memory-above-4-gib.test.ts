@@ -8,8 +8,8 @@ import { MemoryFileSystem } from '@htkv/storage/testing';
 
 import { ControlMemory, controlBytes } from '../../src/threads/shared-memory.ts';
 import { RecordType } from '../../src/format/record.ts';
-import { LookupKey } from '../../src/index/lookup-key.ts';
-import { LogReader } from '../../src/index/log-reader.ts';
+import { LookupKey } from '../../src/index/hash/lookup-key.ts';
+import { LogReader } from '../../src/index/reader/log-reader.ts';
 import { PageRing } from '../../src/segment/page-ring.ts';
 import { SegmentTable } from '../../src/segment/segment-table.ts';
 import { encodeRecord } from '../format/encode-record.ts';

@@ -20,9 +20,9 @@
 import { expect, test } from 'vitest';
 
 import { PLAIN_SET, plainValueOffset, recordLayout } from '../../src/format/record.ts';
-import { HashIndex, type KeyMatcher } from '../../src/index/hash-index.ts';
-import { indexMemoryIn } from '../index/index-memory-in.ts';
-import type { LookupKey } from '../../src/index/lookup-key.ts';
+import { HashIndex, type KeyMatcher } from '../../src/index/hash/hash-index.ts';
+import { indexMemoryIn } from '../index/hash/index-memory-in.ts';
+import type { LookupKey } from '../../src/index/hash/lookup-key.ts';
 import type { PageRing } from '../../src/segment/page-ring.ts';
 import { alteredSource, type Change } from './altered-source.ts';
 import { explore, replay, type Scenario } from './explore.ts';
@@ -54,11 +54,11 @@ async function loadParts(change?: Change): Promise<Parts> {
   const loaded = await loadSteppableText([
     source('threads/batch-seqlock.ts', ...(change === undefined ? [] : [change])),
     source('read/record-view.ts'),
-    source('index/hash-index.ts'),
-    source('index/probe.ts'),
-    source('index/table-rebuild.ts'),
-    source('index/cell-writer.ts'),
-    source('index/direct-lookup.ts'),
+    source('index/hash/hash-index.ts'),
+    source('index/hash/probe.ts'),
+    source('index/hash/table-rebuild.ts'),
+    source('index/hash/cell-writer.ts'),
+    source('index/hash/direct-lookup.ts'),
     source('threads/memory-order.ts'),
   ]);
   return Object.assign({}, ...loaded) as Parts;

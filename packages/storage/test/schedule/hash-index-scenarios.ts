@@ -8,13 +8,13 @@
  * a read can be judged by itself: it sees a record that is at least as new as the newest one that was complete, or
  * seen by any thread, before it began, and that a writer had begun to publish before it ended.
  */
-import { DirectResult, type DirectLookup } from '../../src/index/direct-lookup.ts';
-import { HashIndex, type KeyMatcher } from '../../src/index/hash-index.ts';
-import type { IndexMemory } from '../../src/index/index-memory.ts';
-import type { LookupKey } from '../../src/index/lookup-key.ts';
+import { DirectResult, type DirectLookup } from '../../src/index/hash/direct-lookup.ts';
+import { HashIndex, type KeyMatcher } from '../../src/index/hash/hash-index.ts';
+import type { IndexMemory } from '../../src/index/hash/index-memory.ts';
+import type { LookupKey } from '../../src/index/hash/lookup-key.ts';
 import type { PageRing } from '../../src/segment/page-ring.ts';
 
-import { indexMemoryIn } from '../index/index-memory-in.ts';
+import { indexMemoryIn } from '../index/hash/index-memory-in.ts';
 import type { Scenario, Trial } from './explore.ts';
 import { loadSteppable, type Steppable } from './load-steppable.ts';
 import { stepper, type Steps } from './stepper.ts';
@@ -26,11 +26,11 @@ export type SteppableIndex = Steppable<typeof HashIndex> & {
 
 /** The sources of an index. */
 export const INDEX_SOURCES: readonly URL[] = [
-  'index/hash-index',
-  'index/probe',
-  'index/table-rebuild',
-  'index/cell-writer',
-  'index/direct-lookup',
+  'index/hash/hash-index',
+  'index/hash/probe',
+  'index/hash/table-rebuild',
+  'index/hash/cell-writer',
+  'index/hash/direct-lookup',
   'threads/memory-order',
 ].map((path) => new URL(`../../src/${path}.ts`, import.meta.url));
 

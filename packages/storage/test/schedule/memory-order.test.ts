@@ -6,7 +6,7 @@
 import { expect, test } from 'vitest';
 
 import type { ControlBlock } from '../../src/threads/control-block.ts';
-import type { HashIndex } from '../../src/index/hash-index.ts';
+import type { HashIndex } from '../../src/index/hash/hash-index.ts';
 import type { PageRing } from '../../src/segment/page-ring.ts';
 import type { BatchSeqlock } from '../../src/threads/batch-seqlock.ts';
 import { alteredSource, type Change } from './altered-source.ts';
@@ -110,8 +110,10 @@ async function batchIsRolledBack(...changes: readonly Change[]): Promise<string 
 /** The table that a reader is in is left, and its place cleared for another one. */
 async function tableIsCleared(...changes: readonly Change[]): Promise<string | undefined> {
   const loaded = await load({
-    ...Object.fromEntries(Object.entries(SMALLER_INDEX).map(([name, each]) => [`index/${name}.ts`, each])),
-    'index/table-space.ts': [...SMALLER_INDEX['table-space'], ...changes],
+    ...Object.fromEntries(
+      Object.entries(SMALLER_INDEX).map(([name, each]) => [`index/hash/${name}.ts`, each]),
+    ),
+    'index/hash/table-space.ts': [...SMALLER_INDEX['table-space'], ...changes],
   });
   const memory = new RecordedMemory();
   const tables = {

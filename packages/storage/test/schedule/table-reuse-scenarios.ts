@@ -60,7 +60,7 @@ export interface Fault {
 /** The index with tiny tables, and a fault if one is given. */
 export async function tinyIndex(fault?: Fault): Promise<SteppableIndex> {
   const source = (file: keyof typeof SMALLER_INDEX): { path: string; source: string } =>
-    alteredSource(new URL(`../../src/index/${file}.ts`, import.meta.url), [
+    alteredSource(new URL(`../../src/index/hash/${file}.ts`, import.meta.url), [
       ...(fault?.file === file ? fault.changes : []),
       ...SMALLER_INDEX[file],
     ]);

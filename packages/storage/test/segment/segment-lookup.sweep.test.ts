@@ -9,7 +9,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 
 import { decodeSegmentHeader } from '../../src/format/segment-header.ts';
 import { decodeRecordHead, recordKey } from '../../src/format/record.ts';
-import { LookupKey } from '../../src/index/lookup-key.ts';
+import { LookupKey } from '../../src/index/hash/lookup-key.ts';
 import { offsetOf, slotOf } from '../../src/format/address.ts';
 import { SegmentLookup, type RangedReads } from '../../src/segment/segment-lookup.ts';
 import { chooseSome } from '../run-seed.ts';

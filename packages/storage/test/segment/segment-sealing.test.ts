@@ -8,7 +8,7 @@ import { FaultyFileSystem, MemoryFileSystem } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
 import { decodeSegmentHeader, SEGMENT_HEADER_BYTES } from '../../src/format/segment-header.ts';
-import { LookupKey } from '../../src/index/lookup-key.ts';
+import { LookupKey } from '../../src/index/hash/lookup-key.ts';
 import { systemError } from '../../src/fs/system-error.ts';
 import { SegmentLookup } from '../../src/segment/segment-lookup.ts';
 import { ScriptedRun } from '../crash/scripted-run.ts';

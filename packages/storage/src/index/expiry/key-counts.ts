@@ -1,0 +1,246 @@
+/**
+ * Counts the keys whose newest record is a delete or has an expiry time. All threads share the counts. The
+ * expiry times themselves are kept by the thread that opened the store, and by each thread that has needed
+ * them; they are updated from the shared list of changes. A thread that has missed too many changes scans the
+ * log for them again.
+ */
+import type { ControlBlock } from '../../threads/control-block.ts';
+import { EXPIRY_CHANGES } from '../../threads/shared-memory.ts';
+import { Field } from '../../threads/store-fields.ts';
+import type { ExpiryChanges } from './expiry-changes.ts';
+import { ExpiryTimes, keptExpiry } from './expiry-times.ts';
+
+/** What the counts need of a record. */
+export interface CountedRecord {
+  readonly isDelete: boolean;
+  /** Milliseconds since the epoch; undefined without an expiry time. */
+  readonly expiresAt: number | undefined;
+  /** True for a set of a system key. */
+  readonly system: true | undefined;
+}
+
+/** Key counts as recovery has determined them. */
+export interface RecoveredCounts {
+  /** Deleted keys included. */
+  readonly keys: number;
+  readonly deletedKeys: number;
+  readonly keysWithDeadline: number;
+  /** System keys that are not deleted. */
+  readonly systemKeys: number;
+}
+
+/** The counts of a new store. */
+export const NO_KEYS: RecoveredCounts = Object.freeze({
+  keys: 0,
+  deletedKeys: 0,
+  keysWithDeadline: 0,
+  systemKeys: 0,
+});
+
+const LIVE: CountedRecord = Object.freeze({ isDelete: false, expiresAt: undefined, system: undefined });
+const SYSTEM: CountedRecord = Object.freeze({ isDelete: false, expiresAt: undefined, system: true });
+const DELETED: CountedRecord = Object.freeze({ isDelete: true, expiresAt: undefined, system: undefined });
+
+export function countedRecord(
+  isDelete: boolean,
+  expiresAt: number | undefined,
+  system?: true,
+): CountedRecord {
+  if (isDelete) return DELETED;
+  if (expiresAt === undefined) return system === true ? SYSTEM : LIVE;
+  return { isDelete, expiresAt, system };
+}
+
+/** Keys of one key space whose newest record is a set. */
+export function keysSet(control: ControlBlock, system?: true): number {
+  const systemKeys = control.get(Field.systemKeys);
+  return system === true ? systemKeys : control.get(Field.keys) - control.get(Field.deletedKeys) - systemKeys;
+}
+
+/** Changes applied at a time, which takes a fraction of a millisecond. */
+const CHANGES_AT_ONCE = 1024;
+/** Instead of a change number: the expiry times are not known. */
+const NEVER = Number.NEGATIVE_INFINITY;
+
+/** A running scan for expiry times; see `expiry-search.ts`. */
+export interface Search {
+  readonly found: ExpiryTimes;
+  step(): boolean;
+}
+
+export class KeyCounts {
+  readonly #control: ControlBlock;
+  readonly #changes: ExpiryChanges;
+  readonly #newSearch: () => Search;
+  /** The scan that runs while not all expiry times are known; `#expiryTimes` is its result so far. */
+  #search: Search | undefined;
+  /** Expiry times of the newest records. */
+  #expiryTimes = new ExpiryTimes();
+  /**
+   * Number of the last change that `#expiryTimes` includes. A new store has no changes, so 0 is right for it.
+   */
+  #changesSeen = 0;
+
+  constructor(control: ControlBlock, changes: ExpiryChanges, newSearch: () => Search) {
+    this.#newSearch = newSearch;
+    this.#control = control;
+    this.#changes = changes;
+  }
+
+  /** Keys in the index, deleted ones included. */
+  get keys(): number {
+    return this.#control.get(Field.keys);
+  }
+
+  /** Stages that the record at `address` replaces the one at `previous`; undefined for none. */
+  stage(
+    address: number,
+    record: CountedRecord | undefined,
+    previous: number,
+    replaced: CountedRecord | undefined,
+  ): void {
+    const control = this.#control;
+    const added = (record === undefined ? 0 : 1) - (replaced === undefined ? 0 : 1);
+    if (added !== 0) control.stage(Field.keys, control.get(Field.keys) + added);
+    const deleted = (record?.isDelete === true ? 1 : 0) - (replaced?.isDelete === true ? 1 : 0);
+    if (deleted !== 0) control.stage(Field.deletedKeys, control.get(Field.deletedKeys) + deleted);
+    if (added !== 0 || deleted !== 0) control.stage(Field.keyChanges, control.get(Field.keyChanges) + 1);
+    const system = (record?.system === true ? 1 : 0) - (replaced?.system === true ? 1 : 0);
+    if (system !== 0) control.stage(Field.systemKeys, control.get(Field.systemKeys) + system);
+    if (record?.expiresAt !== undefined || replaced?.expiresAt !== undefined) {
+      this.stageExpiry(address, record?.expiresAt, previous, replaced?.expiresAt, record?.system);
+    }
+  }
+
+  /** Addresses of the newest records that have expired by `time`. Costs as much as {@link live}. */
+  *expiredBefore(time: number): Generator<number, void, undefined> {
+    if (this.#control.get(Field.keysWithDeadline) === 0) return;
+    while (this.learnExpiryTimes());
+    yield* this.#expiryTimes.until(time);
+  }
+
+  /**
+   * Keys of one key space that are neither deleted nor expired at `now`. O(keys with an expiry time); O(log) if those are not
+   * known.
+   */
+  live(now: number, system?: true): number {
+    const control = this.#control;
+    const count = keysSet(control, system);
+    if (control.get(Field.keysWithDeadline) === 0) return count;
+    while (this.learnExpiryTimes());
+    return count - this.#expiryTimes.countUntil(now, system);
+  }
+
+  /**
+   * As {@link live}, for users' keys. Any thread may call it at any time, with a copy of the control block; expired keys
+   * count as long as it does not know all expiry times.
+   */
+  liveIn(fields: Float64Array, now: number): number {
+    const count = fields[Field.keys]! - fields[Field.deletedKeys]! - fields[Field.systemKeys]!;
+    const isKnown = fields[Field.keysWithDeadline] !== 0 && this.#catchUp(fields[Field.expiryChanges]!);
+    return isKnown ? count - this.#expiryTimes.countUntil(now) : count;
+  }
+
+  /**
+   * Begins with the counts of recovery. `expiryTimes` are the expiry times of the newest records; undefined if
+   * they are not known, and have to be read from the log.
+   */
+  restore(counts: RecoveredCounts, expiryTimes: ExpiryTimes | undefined): void {
+    const control = this.#control;
+    control.stage(Field.keys, counts.keys);
+    control.stage(Field.keyChanges, counts.keys);
+    control.stage(Field.deletedKeys, counts.deletedKeys);
+    control.stage(Field.keysWithDeadline, counts.keysWithDeadline);
+    control.stage(Field.systemKeys, counts.systemKeys);
+    control.stage(Field.expiryChanges, 1);
+    this.#changes.noteAnything(1);
+    control.publish();
+    if (expiryTimes === undefined) return;
+    this.#expiryTimes = expiryTimes;
+    this.#changesSeen = 1;
+  }
+
+  /**
+   * Scans one more log page for expiry times, if not all are known; returns false when done. The caller holds
+   * the writer lock. Called in the background, so that the first count does not have to scan the whole log.
+   */
+  learnExpiryTimes(): boolean {
+    const changes = this.#control.get(Field.expiryChanges);
+    if (this.#control.get(Field.keysWithDeadline) === 0) return false;
+    if (!this.#takeOver(changes)) {
+      this.#search = this.#newSearch();
+      this.#expiryTimes = this.#search.found;
+      this.#changesSeen = changes;
+    }
+    if (this.#search?.step() === true) return true;
+    this.#search = undefined;
+    return false;
+  }
+
+  /**
+   * Called whenever the writer lock was taken: applies changes before too many have come for the shared list.
+   */
+  follow(): void {
+    const changes = this.#control.get(Field.expiryChanges);
+    if (changes - this.#changesSeen >= CHANGES_AT_ONCE) this.#takeOver(changes);
+  }
+
+  /** Counts again after a thread died during a rollback. O(keys). */
+  recount(records: Iterable<CountedRecord>): void {
+    let keys = 0;
+    let deleted = 0;
+    let expiryTimes = 0;
+    let systemKeys = 0;
+    for (const { isDelete, expiresAt, system } of records) {
+      keys += 1;
+      if (system === true) systemKeys += 1;
+      if (isDelete) deleted += 1;
+      if (expiresAt !== undefined) expiryTimes += 1;
+    }
+    const control = this.#control;
+    control.stage(Field.keys, keys);
+    control.stage(Field.deletedKeys, deleted);
+    control.stage(Field.keysWithDeadline, expiryTimes);
+    control.stage(Field.systemKeys, systemKeys);
+    const changes = control.get(Field.expiryChanges) + 1;
+    control.stage(Field.expiryChanges, changes);
+    this.#changes.noteAnything(changes);
+    control.publish();
+  }
+
+  /** As {@link #takeOver}, without the writer lock: fails if writers have overwritten the changes in the meantime. */
+  #catchUp(changes: number): boolean {
+    const seen = this.#changesSeen;
+    if (seen >= changes) return true;
+    if (!this.#takeOver(changes)) return false;
+    if (this.#control.peek(Field.expiryChanges) - seen < EXPIRY_CHANGES) return true;
+    this.#changesSeen = NEVER;
+    this.#search = undefined;
+    return false;
+  }
+
+  /** Applies the latest changes; false if some are no longer known, and the log has to be scanned again. */
+  #takeOver(changes: number): boolean {
+    const isKnown = this.#changes.apply(this.#expiryTimes, this.#changesSeen, changes);
+    this.#changesSeen = isKnown ? changes : NEVER;
+    if (!isKnown) this.#search = undefined;
+    return isKnown;
+  }
+
+  /** As {@link stage}, for the expiry times only. */
+  stageExpiry(
+    address: number,
+    expiresAt: number | undefined,
+    previous: number,
+    replaced: number | undefined,
+    system: true | undefined,
+  ): void {
+    const control = this.#control;
+    const changes = control.get(Field.expiryChanges) + 1;
+    const added = (expiresAt === undefined ? 0 : 1) - (replaced === undefined ? 0 : 1);
+    control.stage(Field.expiryChanges, changes);
+    control.stage(Field.keysWithDeadline, control.get(Field.keysWithDeadline) + added);
+    const kept = expiresAt === undefined ? undefined : keptExpiry(expiresAt, system);
+    this.#changes.note(changes, address, kept, previous);
+  }
+}

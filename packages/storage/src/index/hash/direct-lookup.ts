@@ -1,0 +1,73 @@
+/**
+ * The fast path of lookups, for keys whose record is in memory and keys without a record: it compares keys in
+ * the log's pages, in a third of the time of a reader that can also read files. If it meets a record on disk,
+ * the caller uses `HashIndex.find` instead.
+ *
+ * Any thread may use it. Without the writer lock, the result must be validated with
+ * {@link DirectLookup.isStill}.
+ */
+import { assert } from '@htkv/base';
+
+import { storeRelease } from '../../threads/memory-order.ts';
+import type { PageRing } from '../../segment/page-ring.ts';
+import type { IndexMemory } from './index-memory.ts';
+import { Probe } from './probe.ts';
+import type { LookupKey } from './lookup-key.ts';
+
+/** Results of {@link DirectLookup.find} without a record: the key has none, or the fast path cannot tell. */
+export const DirectResult = { absent: -1, unknown: -2 } as const;
+
+export class DirectLookup {
+  readonly #probe: Probe;
+  readonly #ring: PageRing;
+  readonly #lookup: LookupKey;
+  /** Address of the record that was found. */
+  address = 0;
+  /** Pages evicted when the lookup began. */
+  evictions = 0;
+
+  /** `memory` is that of the hash index. */
+  constructor(memory: IndexMemory, ring: PageRing, lookup: LookupKey) {
+    this.#probe = new Probe(memory);
+    this.#ring = ring;
+    this.#lookup = lookup;
+  }
+
+  /** Word of the ring at which the newest record of the lookup key begins, or a {@link DirectResult}. */
+  find(): number {
+    const probe = this.#probe;
+    const ring = this.#ring;
+    const lookup = this.#lookup;
+    this.evictions = ring.evictions;
+    for (let address = probe.first(lookup.hash); address !== 0; address = probe.next()) {
+      const at = ring.findWord(address);
+      if (at < 0) return DirectResult.unknown;
+      if (lookup.isKeyAt(ring.words, at)) {
+        this.address = address >>> 0;
+        return at;
+      }
+    }
+    return DirectResult.absent;
+  }
+
+  /** Points the key that was found at `address` instead, while the caller still holds the writer lock. */
+  replace(address: number): void {
+    const { cells, word } = this.#probe;
+    assert(cells[word]! >>> 0 === this.address, 'no other thread writes while the lock is held');
+    // A release store: publishes the record's bytes with its address.
+    storeRelease(cells, word, address | 0);
+  }
+
+  /** Whether no new table was begun since the lookup began, so that its result is valid. */
+  get isStill(): boolean {
+    return this.#probe.isStill();
+  }
+
+  /**
+   * Whether {@link isStill} is true and the record's page was not evicted since. Call it after an atomic
+   * load, which keeps the compiler from reusing the counters that the lookup has read.
+   */
+  get isIntact(): boolean {
+    return this.#probe.isUnchanged && this.#ring.evictions === this.evictions;
+  }
+}

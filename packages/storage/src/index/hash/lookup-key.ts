@@ -1,0 +1,114 @@
+/**
+ * The lookup key, prepared once: its hash, and its bytes as words in the layout of a record, so that it is
+ * compared with records word by word.
+ *
+ * The hash is MurmurHash3 x86 32-bit (Austin Appleby, public domain algorithm), seeded per store so that a
+ * client that chooses keys cannot provoke collisions. It is stored in every record, so it is part of the
+ * format.
+ *
+ * The hash of a system key differs from that of a user's key with the same bytes. So wherever keys with the same
+ * hash are compared by their bytes, the key space is compared with them.
+ */
+import { assert } from '@htkv/base';
+
+import { RECORD_HEADER_BYTES, RecordFlag, recordLayout } from '../../format/record.ts';
+
+/** Words of the longest key, 65,535 bytes. */
+const WORDS_MAX = 16_384;
+
+/** Offsets in a record, in words. */
+const KEY_HASH_WORD = recordLayout.fields.keyHash.offset / 4;
+const KEY_BYTES_WORD = recordLayout.fields.keyBytes.offset / 4;
+const HEADER_WORDS = RECORD_HEADER_BYTES / 4;
+/** The flags are the highest byte of the first word. */
+const EXPIRES_BIT = RecordFlag.expires << 24;
+
+/** What the hash of a system key is combined with. */
+const SYSTEM_HASH = 0x53595354;
+
+export class LookupKey {
+  readonly #seed: number;
+  /** The key's bytes, zero-filled to a whole word. */
+  readonly words: Int32Array = new Int32Array(WORDS_MAX);
+  /** The key itself; borrowed from the caller of {@link load}. */
+  key: Uint8Array = new Uint8Array();
+  bytes = 0;
+  wordCount = 0;
+  /** A signed integer other than 0 and -1, which have a meaning in the index. */
+  hash = 1;
+  /** Whether it is a system key. */
+  system: true | undefined;
+
+  constructor(seed: number) {
+    this.#seed = seed | 0;
+  }
+
+  /** Makes `key` the lookup key. O(key). */
+  load(key: Uint8Array, system?: true): void {
+    const { length } = key;
+    assert(length < WORDS_MAX * 4, 'a key has at most 65,535 bytes');
+    this.hash = this.hashOf(key, this.words, 0, system);
+    this.key = key;
+    this.system = system;
+    this.bytes = length;
+    this.wordCount = (length + 3) >>> 2;
+  }
+
+  /** The hash of `key`, whose words are copied to word `at` of `words`. O(key). */
+  hashOf(key: Uint8Array, words: Int32Array, at: number, system?: true): number {
+    const { length } = key;
+    let hash = this.#seed;
+    let offset = 0;
+    let count = at;
+    for (; offset + 4 <= length; offset += 4) {
+      const word =
+        key[offset]! | (key[offset + 1]! << 8) | (key[offset + 2]! << 16) | (key[offset + 3]! << 24);
+      words[count] = word;
+      count += 1;
+      hash ^= scramble(word);
+      hash = (hash << 13) | (hash >>> 19);
+      hash = (Math.imul(hash, 5) + 0xe6546b64) | 0;
+    }
+    if (offset < length) {
+      let word = 0;
+      for (let shift = 0; offset < length; offset += 1, shift += 8) word |= key[offset]! << shift;
+      words[count] = word;
+      hash ^= scramble(word);
+    }
+    hash = usable(finish(hash ^ length));
+    return system === true ? usable(hash ^ SYSTEM_HASH) : hash;
+  }
+
+  /** Copies the words of the key to word `at` of `target`, which is zeroed there. */
+  copyTo(target: Int32Array, at: number): void {
+    const { words, wordCount } = this;
+    for (let index = 0; index < wordCount; index += 1) target[at + index] = words[index]!;
+  }
+
+  /** Whether the record at word `at` of `image` holds this key. */
+  isKeyAt(image: Int32Array, at: number): boolean {
+    if (image[at + KEY_HASH_WORD] !== this.hash) return false;
+    if ((image[at + KEY_BYTES_WORD]! & 0xffff) !== this.bytes) return false;
+    const { words, wordCount } = this;
+    const key = at + HEADER_WORDS + ((image[at]! & EXPIRES_BIT) === 0 ? 0 : 2);
+    for (let index = 0; index < wordCount; index += 1) {
+      if (image[key + index] !== words[index]) return false;
+    }
+    return true;
+  }
+}
+
+function usable(hash: number): number {
+  return hash === 0 || hash === -1 ? 1 : hash;
+}
+
+function scramble(word: number): number {
+  const mixed = Math.imul(word, 0xcc9e2d51);
+  return Math.imul((mixed << 15) | (mixed >>> 17), 0x1b873593);
+}
+
+function finish(hash: number): number {
+  const first = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
+  const second = Math.imul(first ^ (first >>> 13), 0xc2b2ae35);
+  return second ^ (second >>> 16);
+}

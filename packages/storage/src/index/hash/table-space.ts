@@ -1,0 +1,233 @@
+/**
+ * Manages the memory and size of an index's tables.
+ *
+ * Tables use the two places of `index-memory.ts` in turn. A used place is cleared before its next use, a few
+ * pages at a time. The counter `taken` is incremented before its first word changes, which tells readers that
+ * are still in the old table that what they read is invalid.
+ *
+ * While only this thread uses the index, each table has memory of its own: a larger one is allocated when
+ * needed, and memory too small for the next table is freed.
+ */
+import { assert, CodedError } from '@htkv/base';
+
+import { noMemory, type Allocate } from '../../threads/allocate.ts';
+import type { CellKeeper } from './cell-keeper.ts';
+import {
+  CAPACITY_LOG2_MIN,
+  capacityLog2Of,
+  cellsOf,
+  INDEX_WORDS,
+  IndexWord,
+  placeOf,
+  tableAt,
+  wordsOfTable,
+  type IndexMemory,
+} from './index-memory.ts';
+
+/** Words cleared at a time: 16 KiB, about a microsecond. */
+const WORDS_PER_CLEARING = 4096;
+/**
+ * The table is doubled if keys exceed this share of its limit; otherwise dropping the cells of removed keys
+ * makes enough room.
+ */
+const DOUBLING_SHARE = 3 / 4;
+/** The table is halved if keys are below this share of its limit. */
+const HALVING_SHARE = 1 / 8;
+const NONE = new Int32Array();
+
+const { current, next, prepared, cleared, taken, touched, usedNext, migrated } = IndexWord;
+
+/**
+ * Log2 of the cells of the table that one with `keys` keys is rebuilt into. `keeper` evicts keys before the
+ * table exceeds its goal.
+ */
+export function nextCapacityLog2(
+  capacityLog2: number,
+  keys: number,
+  loadFactor: number,
+  largestLog2: number,
+  keeper?: CellKeeper,
+): number {
+  const planned = capacityLog2For(capacityLog2, keys, loadFactor, largestLog2);
+  if (keeper === undefined || planned <= keeper.capacityLog2Goal) return planned;
+  const left = keeper.makeRoom(keys, 2 ** (keeper.capacityLog2Goal - 1) * loadFactor);
+  // The number of keys left is an estimate; a table of the same size is certain to hold them.
+  return Math.max(capacityLog2, capacityLog2For(capacityLog2, left, loadFactor, largestLog2));
+}
+
+function capacityLog2For(
+  capacityLog2: number,
+  keys: number,
+  loadFactor: number,
+  largestLog2: number,
+): number {
+  const keysMax = 2 ** capacityLog2 * loadFactor;
+  if (keys > keysMax * DOUBLING_SHARE) {
+    let larger = capacityLog2 + 1;
+    // Many keys may have been added at once.
+    while (keys >= 2 ** larger * loadFactor) larger += 1;
+    return Math.min(larger, largestLog2);
+  }
+  if (keys < keysMax * HALVING_SHARE) return Math.max(capacityLog2 - 1, CAPACITY_LOG2_MIN);
+  return capacityLog2;
+}
+
+export class TableSpace {
+  readonly #memory: IndexMemory;
+  readonly #words: Int32Array;
+  #largestLog2: number;
+  #isGrowing: boolean;
+
+  /**
+   * `memory` is zeroed, or holds an index. With `growsToLog2`, only this thread uses it, and a table may grow
+   * to 2 to that power cells, in new memory if necessary.
+   */
+  constructor(memory: IndexMemory, growsToLog2?: number) {
+    this.#memory = memory;
+    this.#words = memory.words;
+    this.#isGrowing = growsToLog2 !== undefined;
+    this.#largestLog2 = growsToLog2 ?? Math.log2(memory.first.length) - 1;
+    if (this.#words[current] !== 0) return;
+    const tableWords = wordsOfTable(CAPACITY_LOG2_MIN);
+    assert(memory.first.length >= tableWords, 'the memory of an index holds its first table');
+    this.#words[touched] = tableWords;
+    this.#words[current] = tableAt(0, CAPACITY_LOG2_MIN);
+  }
+
+  /** Log2 of the cells of the largest possible table. */
+  get largestLog2(): number {
+    return this.#largestLog2;
+  }
+
+  /** Whether a larger table needs memory that the system may refuse. */
+  get isGrowing(): boolean {
+    return this.#isGrowing;
+  }
+
+  /** Bytes of memory that tables have ever used. */
+  get bytes(): number {
+    const words = this.#words;
+    return (INDEX_WORDS + words[touched]! + words[touched + 1]!) * Int32Array.BYTES_PER_ELEMENT;
+  }
+
+  get isPreparing(): boolean {
+    return this.#words[prepared] !== 0;
+  }
+
+  /**
+   * Reserves the place that the current table does not use. Throws `STORAGE_FULL` if the table does not fit.
+   */
+  prepare(capacityLog2: number): void {
+    const words = this.#words;
+    const place = placeOf(words[current]!) === 0 ? 1 : 0;
+    this.#provide(place, capacityLog2);
+    // Readers that are still in the old table there must see the counter change before its cells do: the
+    // insertion that calls this continues with an atomic load, and only the next one clears cells.
+    Atomics.add(words, taken, 1);
+    words[cleared] = 0;
+    Atomics.store(words, prepared, tableAt(place, capacityLog2));
+  }
+
+  /** Clears a little more of the reserved place; once it is clear, its table becomes the next one. */
+  clearSome(): void {
+    const words = this.#words;
+    const table = words[prepared]!;
+    const cells = cellsOf(this.#memory, table);
+    const tableWords = wordsOfTable(capacityLog2Of(table));
+    const touchedWord = touched + placeOf(table);
+    const from = words[cleared]!;
+    const end = Math.min(tableWords, words[touchedWord]!);
+    const to = Math.min(end, from + WORDS_PER_CLEARING);
+    cells.fill(0, from, to);
+    words[cleared] = to;
+    if (to < end) return;
+    words[touchedWord] = Math.max(words[touchedWord]!, tableWords);
+    words[migrated] = 0;
+    words[usedNext] = 0;
+    Atomics.store(words, next, table);
+    words[prepared] = 0;
+  }
+
+  /** Frees the memory of the old table after a rebuild, if it is too small for the next one. */
+  leaveOld(): void {
+    if (!this.#isGrowing) return;
+    const table = this.#words[current]!;
+    const place = placeOf(table) === 0 ? 1 : 0;
+    if (this.#cellsIn(place).length < wordsOfTable(capacityLog2Of(table))) this.#put(place, NONE);
+  }
+
+  /**
+   * Allocates all the memory that both places can ever use, before other threads attach: `bytesMax` together,
+   * or as much of it as the system gives. Throws `STORAGE_NO_MEMORY` if that is less than what is in use,
+   * with nothing changed.
+   */
+  share(allocate: Allocate, bytesMax: number): void {
+    if (!this.#isGrowing) return;
+    const words = this.#words;
+    const leastLog2 = Math.max(...[current, next, prepared].map((word) => capacityLog2Of(words[word]!)));
+    const wantedLog2 = Math.floor(Math.log2(bytesMax / 2 / Int32Array.BYTES_PER_ELEMENT)) - 1;
+    const [capacityLog2, first, second] = allocateTables(
+      allocate,
+      Math.max(leastLog2, wantedLog2),
+      leastLog2,
+    );
+    first.set(this.#memory.first.subarray(0, Math.min(first.length, words[touched]!)));
+    second.set(this.#memory.second.subarray(0, Math.min(second.length, words[touched + 1]!)));
+    this.#memory.first = first;
+    this.#memory.second = second;
+    this.#largestLog2 = capacityLog2;
+    this.#isGrowing = false;
+  }
+
+  /**
+   * Repairs what a thread that died may have left: a table that is already the next one but still marked as
+   * prepared.
+   */
+  repair(): void {
+    const words = this.#words;
+    if (words[next] !== 0) words[prepared] = 0;
+  }
+
+  #provide(place: 0 | 1, capacityLog2: number): void {
+    const tableWords = wordsOfTable(capacityLog2);
+    if (this.#cellsIn(place).length >= tableWords) return;
+    if (!this.#isGrowing) throw indexFull();
+    // The old table is not needed any more, and freeing it first may make room for the new one.
+    this.#put(place, NONE);
+    try {
+      this.#put(place, new Int32Array(tableWords));
+    } catch (error) {
+      throw error instanceof RangeError ? indexFull(error) : error;
+    }
+  }
+
+  #cellsIn(place: 0 | 1): Int32Array {
+    return place === 0 ? this.#memory.first : this.#memory.second;
+  }
+
+  #put(place: 0 | 1, cells: Int32Array): void {
+    if (place === 0) this.#memory.first = cells;
+    else this.#memory.second = cells;
+    this.#words[touched + place] = 0;
+  }
+}
+
+/** Memory for two tables of the same size, as large as the system gives it, and the log2 of their cells. */
+function allocateTables(
+  allocate: Allocate,
+  capacityLog2: number,
+  leastLog2: number,
+): [capacityLog2: number, first: Int32Array, second: Int32Array] {
+  const bytes = wordsOfTable(capacityLog2) * Int32Array.BYTES_PER_ELEMENT;
+  try {
+    return [capacityLog2, new Int32Array(allocate(bytes)), new Int32Array(allocate(bytes))];
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
+    if (capacityLog2 <= leastLog2) throw noMemory(2 * bytes, error);
+    return allocateTables(allocate, capacityLog2 - 1, leastLog2);
+  }
+}
+
+export function indexFull(cause?: unknown): CodedError {
+  return new CodedError('STORAGE_FULL', 'the index has reached the largest size it can have', { cause });
+}

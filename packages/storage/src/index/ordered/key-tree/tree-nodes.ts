@@ -1,0 +1,310 @@
+/**
+ * The memory of the ordered index: nodes of B+-trees, allocated from one piece of shared memory.
+ *
+ * ```
+ * node:  | size, kind, entries | bytes used | saved block | entries ... free ... children, backwards |
+ * ```
+ *
+ * Nodes are never changed after they are published, except for a child's word in an inner node. A change
+ * writes new nodes and publishes them with one store, so a thread that dies leaves the trees as they were, and
+ * loses a few nodes at most. A node holds 512 bytes; only a node for long keys is larger, up to a power of two.
+ *
+ * A word that names a child or a root can hold the number of a saved block instead, inverted: its leaves are
+ * loaded when they are needed, and take its place. The topmost node above them keeps that number until one of them
+ * changes. Until then, the block can take its place again.
+ */
+import { CodedError, InvariantError } from '@htkv/base';
+
+import { copyWords } from '../../../segment/copy-words.ts';
+import type { NodeImage } from './node-image.ts';
+
+/**
+ * Words of the memory before the nodes. The first ones are the state of the ordered index (`ordered-index.ts`). Then
+ * come the roots of the trees, the end of the nodes, the words of free ones, the number of blocks that are not loaded,
+ * and the lists of free nodes by size.
+ */
+export const TreeWord = {
+  state: 0,
+  roots: 36,
+  next: 50,
+  unused: 51,
+  unloaded: 52,
+  free: 53,
+  end: 72,
+} as const;
+const STATE_NUMBERS = 18;
+
+/** Least memory for the trees. */
+export const TREE_BYTES_MIN = 4096;
+export const NODE_LOG2 = 9;
+export const NODE_BYTES: number = 2 ** NODE_LOG2;
+
+/** Levels of the deepest tree: of inner nodes with two children, for very long keys. */
+export const DEPTH_MAX = 64;
+
+/** Words of a node before its entries. */
+const HEADER_WORDS = 3;
+/** Of these, the one with the saved block, inverted; 0 for none. */
+const BLOCK = 2;
+export const NODE_HEADER_BYTES: number = HEADER_WORDS * 4;
+const SIZE_MASK = 31;
+const INNER = 32;
+const COUNT_SHIFT = 8;
+
+/** The blocks of a saved ordered index. */
+export interface SavedBlocks {
+  /** Writes the leaves of a block to nodes, and returns the topmost one. */
+  load(block: number): number;
+  /** Visits the leaves of a block, in order, until `visit` returns false; false then. The entries are borrowed. */
+  read(block: number, visit: (entries: Uint8Array, keys: number) => boolean): boolean;
+}
+
+const NO_BLOCKS: SavedBlocks = {
+  load: () => noBlocks(),
+  read: () => noBlocks(),
+};
+
+function noBlocks(): never {
+  throw new InvariantError('only loaded trees have saved blocks');
+}
+
+export class TreeNodes {
+  words!: Int32Array;
+  bytes!: Uint8Array;
+  /** The state of the ordered index, as doubles. */
+  state!: Float64Array;
+  #growsToBytes: number;
+  #spareWords = 0;
+  saved: SavedBlocks = NO_BLOCKS;
+  /** Nodes that the running change has allocated, and those that it replaces. Emptied by `pop`, which keeps their memory. */
+  readonly #taken: number[] = [];
+  readonly #replaced: number[] = [];
+
+  /**
+   * `memory` has at least {@link TREE_BYTES_MIN} bytes, or none if there is no ordered index. While no other
+   * thread uses it, it is replaced by larger memory when it is full, up to `growsToBytes`.
+   */
+  constructor(memory: Int32Array, growsToBytes: number) {
+    this.#use(memory);
+    this.#growsToBytes = growsToBytes;
+  }
+
+  /** Removes all nodes; every tree has to be created again. */
+  clear(): void {
+    this.words.fill(0, TreeWord.roots, TreeWord.end);
+    this.words[TreeWord.next] = TreeWord.end;
+  }
+
+  /** Bytes that nodes have used so far. */
+  get bytesTaken(): number {
+    return this.words[TreeWord.next]! * 4;
+  }
+
+  /** The memory that there can be. */
+  get bytesMax(): number {
+    return Math.max(this.#growsToBytes, this.words.byteLength);
+  }
+
+  /** Whether the nodes in use take more than half of it. */
+  get isHalfFull(): boolean {
+    return (this.words[TreeWord.next]! - this.words[TreeWord.unused]!) * 4 > this.bytesMax / 2;
+  }
+
+  isInner(node: number): boolean {
+    return (this.words[node]! & INNER) !== 0;
+  }
+
+  /** Number of entries. */
+  countOf(node: number): number {
+    return this.words[node]! >>> COUNT_SHIFT;
+  }
+
+  bytesOf(node: number): number {
+    return 1 << (this.words[node]! & SIZE_MASK);
+  }
+
+  /** Where the entries of a node begin and end in {@link bytes}. */
+  startOf(node: number): number {
+    return node * 4 + NODE_HEADER_BYTES;
+  }
+
+  endOf(node: number): number {
+    return node * 4 + NODE_HEADER_BYTES + this.words[node + 1]!;
+  }
+
+  /** The word that names child `index` of an inner node. */
+  childWord(node: number, index: number): number {
+    return node + (1 << ((this.words[node]! & SIZE_MASK) - 2)) - 1 - index;
+  }
+
+  /** The node that `word` names; 0 for none. Not during a change. Throws what loading a block throws. */
+  at(word: number): number {
+    const node = this.words[word]!;
+    if (node >= 0) return node;
+    const loaded = this.saved.load(~node);
+    this.words[loaded + BLOCK] = node;
+    this.publish(word, loaded);
+    // Too many are counted if the thread dies before this, and never too few.
+    this.words[TreeWord.unloaded]! -= 1;
+    return loaded;
+  }
+
+  /** Whether `node` is the topmost one of a block that has not changed since it was loaded. */
+  isBlock(node: number, block: number): boolean {
+    return this.words[node + BLOCK] === ~block;
+  }
+
+  /** Notes that leaves below `node` are about to change. */
+  touch(node: number): void {
+    this.words[node + BLOCK] = 0;
+  }
+
+  /** Drops the nodes of a block that has not changed; `word` names the topmost one. Not during a change. */
+  unload(word: number): void {
+    const node = this.words[word]!;
+    this.#replaceAll(node);
+    this.words[TreeWord.unloaded]! += 1;
+    this.publish(word, this.words[node + BLOCK]!);
+  }
+
+  /** Removes the tree whose root `word` names. Not during a change. */
+  remove(word: number): void {
+    this.#replaceAll(this.words[word]!);
+    this.publish(word, 0);
+  }
+
+  /** Before a change: grows the memory, if it can, unless `bytes` more fit. Leaves `spareBytes` free. */
+  ensure(bytes: number, spareBytes: number): void {
+    this.#spareWords = spareBytes / 4;
+    const needed = this.bytesTaken + bytes;
+    if (needed <= this.words.byteLength) return;
+    const wanted = Math.min(this.#growsToBytes, Math.max(needed, 2 * this.words.byteLength));
+    if (wanted <= this.words.byteLength) return;
+    try {
+      this.moveTo(new Int32Array(Math.floor(wanted / Int32Array.BYTES_PER_ELEMENT)));
+    } catch (error) {
+      // If the system refuses, the trees keep their memory, and are full sooner.
+      if (!(error instanceof RangeError)) throw error;
+    }
+  }
+
+  /** Moves the trees to other, zeroed memory that is large enough. Not during a change. */
+  moveTo(memory: Int32Array): void {
+    memory.set(this.words.subarray(0, Math.max(TreeWord.end, this.words[TreeWord.next]!)));
+    this.#use(memory);
+  }
+
+  /** Other threads use the memory from now on, so it keeps its size. */
+  fix(): void {
+    this.#growsToBytes = 0;
+  }
+
+  /** Drops the memory. */
+  releaseMemory(): void {
+    this.#use(new Int32Array());
+  }
+
+  /** Writes `image` to a new node. Throws `STORAGE_ORDER_FULL`; the caller then calls {@link abandon}. */
+  write(image: NodeImage): number {
+    const log2 = log2Of(image.nodeBytes);
+    const node = this.#allocate(log2);
+    const { words } = this;
+    words[node] = log2 | (image.isInner ? INNER : 0) | (image.count << COUNT_SHIFT);
+    words[node + 1] = image.used;
+    words[node + BLOCK] = 0;
+    copyWords(image.words, 0, words, node + HEADER_WORDS, (image.used + 3) >>> 2);
+    if (image.isInner) {
+      const last = node + (1 << (log2 - 2)) - 1;
+      for (let index = 0; index < image.count; index += 1) words[last - index] = image.children[index]!;
+    }
+    return node;
+  }
+
+  /** Writes the entries of a leaf to a new node. Throws as {@link write} does. */
+  writeLeaf(entries: Uint8Array, count: number): number {
+    const log2 = log2Of(NODE_HEADER_BYTES + entries.length);
+    const node = this.#allocate(log2);
+    this.words[node] = log2 | (count << COUNT_SHIFT);
+    this.words[node + 1] = entries.length;
+    this.words[node + BLOCK] = 0;
+    this.bytes.set(entries, this.startOf(node));
+    return node;
+  }
+
+  /** Notes that the running change replaces a node. */
+  replace(node: number): void {
+    this.#replaced.push(node);
+  }
+
+  /** Completes a change by one store: `word` names `node` from now on. */
+  publish(word: number, node: number): void {
+    this.words[word] = node;
+    this.#releaseAll(this.#replaced);
+    this.keep();
+  }
+
+  /** Completes a change that nothing names yet. */
+  keep(): void {
+    while (this.#taken.length > 0) this.#taken.pop();
+  }
+
+  /** Ends a change that has failed before it was published. */
+  abandon(): void {
+    this.#releaseAll(this.#taken);
+    this.#replaced.length = 0;
+  }
+
+  #replaceAll(node: number): void {
+    this.replace(node);
+    if (!this.isInner(node)) return;
+    for (let child = this.countOf(node) - 1; child >= 0; child -= 1) {
+      this.#replaceAll(this.words[this.childWord(node, child)]!);
+    }
+  }
+
+  #use(memory: Int32Array): void {
+    this.words = memory;
+    this.bytes = new Uint8Array(memory.buffer, memory.byteOffset, memory.byteLength);
+    const isEmpty = memory.length === 0;
+    this.state = new Float64Array(memory.buffer, memory.byteOffset, isEmpty ? 0 : STATE_NUMBERS);
+  }
+
+  #allocate(log2: number): number {
+    const { words } = this;
+    const list = TreeWord.free + log2 - NODE_LOG2;
+    let node = words[list]!;
+    if (node === 0) {
+      node = words[TreeWord.next]!;
+      const end = node + (1 << (log2 - 2));
+      if (end + this.#spareWords > words.length) throw orderFull(words.byteLength);
+      words[TreeWord.next] = end;
+    } else {
+      words[list] = words[node + 1]!;
+      words[TreeWord.unused]! -= 1 << (log2 - 2);
+    }
+    this.#taken.push(node);
+    return node;
+  }
+
+  #releaseAll(nodes: number[]): void {
+    const { words } = this;
+    for (let node = nodes.pop(); node !== undefined; node = nodes.pop()) {
+      const log2 = words[node]! & SIZE_MASK;
+      const list = TreeWord.free + log2 - NODE_LOG2;
+      words[node + 1] = words[list]!;
+      words[list] = node;
+      words[TreeWord.unused]! += 1 << (log2 - 2);
+    }
+  }
+}
+
+/** Log2 of the size of a node with so many bytes. */
+function log2Of(bytes: number): number {
+  return Math.max(NODE_LOG2, 32 - Math.clz32(bytes - 1));
+}
+
+function orderFull(bytes: number): CodedError {
+  return new CodedError('STORAGE_ORDER_FULL', 'the ordered index has reached its largest size', {
+    details: { bytes },
+  });
+}

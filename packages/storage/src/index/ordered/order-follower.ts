@@ -1,0 +1,219 @@
+/**
+ * Takes the records of the log into account that are the newest of their keys: adds or removes these keys.
+ *
+ * Over a long part of the log, keys are only collected at first, and added or removed in order at its end
+ * (`key-runs.ts`): each leaf is written once, which takes a third to half of the time of doing so one by one.
+ */
+import type { ControlBlock } from '../../threads/control-block.ts';
+import { Field } from '../../threads/store-fields.ts';
+import type { PageRing } from '../../segment/page-ring.ts';
+import type { LogImage } from '../../format/page-walk.ts';
+import { getUint64, RECORD_HEADER_BYTES, RecordFlag, recordLayout, RecordType } from '../../format/record.ts';
+import type { HashIndex } from '../hash/hash-index.ts';
+import { KeyRuns } from './key-runs.ts';
+import type { KeySpace } from './key-space.ts';
+import { KEY_BYTES_MAX } from './key-tree/key-entries.ts';
+import type { TreeNodes } from './key-tree/tree-nodes.ts';
+import type { LogPlace, LogWalk } from '../walk/log-walk.ts';
+import { NewestKeys } from './newest-keys.ts';
+import type { OrderProgress } from './order-progress.ts';
+
+const {
+  type: TYPE,
+  keyBytes: KEY_BYTES,
+  previous: PREVIOUS,
+  sequence: SEQUENCE,
+  keyHash: KEY_HASH,
+} = recordLayout.fields;
+
+/** Keys take at most so many bytes while they are collected, and this part of the memory for the trees. */
+const COLLECTED_BYTES_MAX = 2 ** 26;
+const COLLECTED_SHARE = 8;
+
+/** What this thread has collected. It is of no use once another thread has followed the log. */
+interface Collected {
+  readonly begun: OrderProgress;
+  readonly rollbacks: number;
+  /** The end of the log at that time, and how many keys compaction had dropped. */
+  readonly end: LogPlace;
+  readonly keysDropped: number;
+  /** The place up to which the log was visited. */
+  place: LogPlace;
+  /** Keys that exist, and keys that were deleted; undefined while there are none. */
+  live: KeyRuns | undefined;
+  deleted: KeyRuns | undefined;
+  /** The keys in order, once all are collected. */
+  sorted: SortedChanges[] | undefined;
+}
+
+interface SortedChanges {
+  readonly keys: NewestKeys;
+  readonly areDeleted: boolean;
+}
+
+/** The keys that were deleted lately; see `ordered-index.ts`. */
+interface RecentDeletes {
+  /** Called when there is one more. */
+  note(): void;
+  /** Moves them to the other deleted keys, where all snapshots until now look from then on. */
+  settle(): void;
+}
+
+interface FollowedParts {
+  readonly walk: LogWalk;
+  readonly ring: PageRing;
+  readonly table: HashIndex;
+  readonly control: ControlBlock;
+}
+
+export class OrderFollower {
+  readonly #parts: FollowedParts;
+  readonly #nodes: TreeNodes;
+  readonly #users: KeySpace;
+  readonly #system: KeySpace;
+  readonly #recent: RecentDeletes;
+  readonly #key = new Uint8Array(KEY_BYTES_MAX);
+  #collected: Collected | undefined;
+  /** No key was deleted behind this place of the commit order. */
+  deletedAt = 0;
+
+  constructor(
+    parts: FollowedParts,
+    nodes: TreeNodes,
+    users: KeySpace,
+    system: KeySpace,
+    recent: RecentDeletes,
+  ) {
+    this.#parts = parts;
+    this.#nodes = nodes;
+    this.#users = users;
+    this.#system = system;
+    this.#recent = recent;
+  }
+
+  /**
+   * Follows the log over about `records` records, and returns the place up to which all are taken into account;
+   * undefined as `LogWalk.visit`, and throws as that and as adding keys does. Up to place `known` of the commit order, the
+   * addresses of replaced records are still valid.
+   */
+  follow(progress: OrderProgress, records: number, known: number): LogPlace | undefined {
+    const { walk, control } = this.#parts;
+    const { sequence } = progress;
+    this.deletedAt = progress.deletedAt;
+    const collected = this.#collectedSince(progress);
+    // What is collected is lost if a step fails, and kept if it was not all.
+    this.#collected = undefined;
+    if (collected === undefined) {
+      return walk.visit(progress, records, (image, from) => this.#apply(image, from, sequence, known));
+    }
+    if (collected.sorted === undefined) {
+      const reached = walk.visit(collected.place, records, (image, from, address) =>
+        this.#apply(image, from, sequence, known, collected, address),
+      );
+      if (reached === undefined) return undefined;
+      collected.place = reached;
+      const bytes = (collected.live?.bytes ?? 0) + (collected.deleted?.bytes ?? 0);
+      const bytesMax = Math.min(COLLECTED_BYTES_MAX, this.#nodes.bytesMax / COLLECTED_SHARE);
+      if (walk.isEnd(reached) || bytes >= bytesMax) collected.sorted = this.#sort(collected);
+    } else {
+      const isUnchanged =
+        walk.isEnd(collected.end) && control.get(Field.keysDropped) === collected.keysDropped;
+      if (this.#applySorted(collected.sorted, records, isUnchanged)) return collected.place;
+    }
+    this.#collected = collected;
+    return progress;
+  }
+
+  /** What was collected since `progress`, or will be; undefined if there is too little for that. */
+  #collectedSince(progress: OrderProgress): Collected | undefined {
+    const { walk, control } = this.#parts;
+    const rollbacks = control.get(Field.rollbacks);
+    const { segmentId, offset, builds } = progress;
+    const begun = this.#collected?.begun;
+    const isValid = begun?.builds === builds && begun.segmentId === segmentId && begun.offset === offset;
+    if (isValid && this.#collected!.rollbacks === rollbacks) return this.#collected;
+    if (!walk.isFarBehind(progress)) return undefined;
+    return {
+      begun: progress,
+      rollbacks,
+      end: walk.end,
+      keysDropped: control.get(Field.keysDropped),
+      place: progress,
+      live: undefined,
+      deleted: undefined,
+      sorted: undefined,
+    };
+  }
+
+  #sort({ live, deleted }: Collected): SortedChanges[] {
+    return [deleted, live].flatMap((runs) => {
+      if (runs === undefined) return [];
+      runs.beginMerge();
+      return { keys: new NewestKeys(runs, this.#parts.table), areDeleted: runs === deleted };
+    });
+  }
+
+  /** Adds or removes about `most` keys, and returns whether these were all. See {@link NewestKeys.begin}. */
+  #applySorted(sorted: SortedChanges[], most: number, isUnchanged: boolean): boolean {
+    for (let left = most; left > 0 && sorted.length > 0;) {
+      const { keys, areDeleted } = sorted[0]!;
+      const count = keys.begin(isUnchanged);
+      if (count === 0) sorted.shift();
+      else if (areDeleted) {
+        this.#recent.settle();
+        this.#users.deleteSorted(keys);
+      } else this.#users.addSorted(keys);
+      left -= count;
+    }
+    return sorted.length === 0;
+  }
+
+  /**
+   * Takes the newest record of a key into account. Everything up to place `sequence` of the commit order was before.
+   * With `collected`, a key of users is only collected.
+   */
+  #apply(
+    { bytes, view }: LogImage,
+    from: number,
+    sequence: number,
+    known: number,
+    collected?: Collected,
+    address = 0,
+  ): void {
+    const first = view.getUint32(from, true);
+    const flags = first >>> 24;
+    const isDelete = ((first >>> 16) & 0xff) === RecordType.delete;
+    const previous = view.getUint32(from + PREVIOUS.offset, true);
+    const place = getUint64(view, from + SEQUENCE.offset);
+    if (isDelete) this.deletedAt = Math.max(this.deletedAt, place);
+    else {
+      // Neither a copy nor a new value changes which keys there are.
+      const isCopy = (flags & RecordFlag.relocated) !== 0;
+      if (isCopy && place <= sequence) return;
+      if (!isCopy && previous !== 0 && this.#wasLive(previous, known)) return;
+    }
+    const length = view.getUint16(from + KEY_BYTES.offset, true);
+    const start = from + RECORD_HEADER_BYTES + ((flags & RecordFlag.expires) === 0 ? 0 : 8);
+    const isOfUser = (flags & RecordFlag.system) === 0;
+    const isCollected = collected !== undefined && isOfUser;
+    if (isCollected) {
+      const runs = (collected[isDelete ? 'deleted' : 'live'] ??= new KeyRuns());
+      runs.add(bytes, start, length, view.getInt32(from + KEY_HASH.offset, true), address);
+      if (isDelete || previous === 0) return;
+    }
+    const key = this.#key;
+    for (let index = 0; index < length; index += 1) key[index] = bytes[start + index]!;
+    const space = isOfUser ? this.#users : this.#system;
+    if (isCollected) space.forgetDeleted(key, length);
+    else if (!isDelete && previous === 0) space.add(key, length);
+    else if (space.set(key, length, isDelete)) this.#recent.note();
+  }
+
+  /** Whether the replaced record at `address` is known to be a set that was taken into account. */
+  #wasLive(address: number, known: number): boolean {
+    const { ring } = this.#parts;
+    const at = ring.find(address);
+    if (at < 0 || getUint64(ring.view, at + SEQUENCE.offset) > known) return false;
+    return ring.view.getUint8(at + TYPE.offset) === RecordType.set;
+  }
+}

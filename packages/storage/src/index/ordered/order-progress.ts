@@ -1,0 +1,105 @@
+/**
+ * How far the ordered index has followed the log. The numbers belong together, so they are kept twice, and one
+ * store tells which copy is valid: a thread that dies leaves the progress before or after its step.
+ *
+ * ```
+ * doubles 0     | 8     |          word 32                                                  | double 17
+ *         copy  | copy  |          0 for no ordered index, else the number of the valid copy | id of its checkpoint
+ * ```
+ */
+import type { LogPlace } from '../walk/log-walk.ts';
+import type { TreeNodes } from './key-tree/tree-nodes.ts';
+
+export interface OrderProgress extends LogPlace {
+  /**
+   * Every write up to this place of the commit order is taken into account, wherever compaction has copied
+   * it; 0 until the end of the log was reached for the first time.
+   */
+  readonly sequence: number;
+  /** The counts of key changes and removed segments at that time; the first is -1 if more is to follow. */
+  readonly changes: number;
+  readonly segmentsRemoved: number;
+  /** Keys that were deleted behind this place of the commit order are in a tree of their own. */
+  readonly recentFrom: number;
+  /** No key was deleted behind this place. */
+  readonly deletedAt: number;
+  /** How often the index was built so far. */
+  readonly builds: number;
+}
+
+const COPY_NUMBERS = 8;
+const VALID = 4 * COPY_NUMBERS;
+const SAVED_BESIDE = 2 * COPY_NUMBERS + 1;
+
+export class ProgressRecord {
+  readonly #nodes: TreeNodes;
+
+  /** The numbers are in the memory of the nodes, before them. */
+  constructor(nodes: TreeNodes) {
+    this.#nodes = nodes;
+  }
+
+  get exists(): boolean {
+    return this.#nodes.words[VALID] !== 0;
+  }
+
+  /** Whether it is known that nothing was written and no segment removed since. */
+  isAt(sequence: number, changes: number, segmentsRemoved: number): boolean {
+    const { words, state: numbers } = this.#nodes;
+    const at = (words[VALID]! - 1) * COPY_NUMBERS;
+    if (at < 0 || numbers[at + 2] !== sequence) return false;
+    return numbers[at + 3] === changes && numbers[at + 4] === segmentsRemoved;
+  }
+
+  /** Only if it {@link exists}. */
+  read(): OrderProgress {
+    const { words, state: numbers } = this.#nodes;
+    const at = (words[VALID]! - 1) * COPY_NUMBERS;
+    return {
+      segmentId: numbers[at]!,
+      offset: numbers[at + 1]!,
+      sequence: numbers[at + 2]!,
+      changes: numbers[at + 3]!,
+      segmentsRemoved: numbers[at + 4]!,
+      recentFrom: numbers[at + 5]!,
+      deletedAt: numbers[at + 6]!,
+      builds: numbers[at + 7]!,
+    };
+  }
+
+  /** Writes the progress of an index that is built anew. */
+  begin(progress: Omit<OrderProgress, 'builds'>): void {
+    const { state: numbers } = this.#nodes;
+    const before = Math.max(numbers[COPY_NUMBERS - 1]!, numbers[2 * COPY_NUMBERS - 1]!);
+    this.write({ ...progress, builds: before + 1 });
+  }
+
+  write(progress: OrderProgress): void {
+    const { words, state: numbers } = this.#nodes;
+    const copy = words[VALID] === 1 ? 2 : 1;
+    const at = (copy - 1) * COPY_NUMBERS;
+    numbers[at] = progress.segmentId;
+    numbers[at + 1] = progress.offset;
+    numbers[at + 2] = progress.sequence;
+    numbers[at + 3] = progress.changes;
+    numbers[at + 4] = progress.segmentsRemoved;
+    numbers[at + 5] = progress.recentFrom;
+    numbers[at + 6] = progress.deletedAt;
+    numbers[at + 7] = progress.builds;
+    words[VALID] = copy;
+  }
+
+  /** The checkpoint beside which blocks were saved that are not loaded yet. */
+  get savedBeside(): number {
+    return this.#nodes.state[SAVED_BESIDE]!;
+  }
+
+  set savedBeside(checkpointId: number) {
+    this.#nodes.state[SAVED_BESIDE] = checkpointId;
+  }
+
+  /** Marks the ordered index as invalid: it is built again. */
+  clear(): void {
+    this.#nodes.words[VALID] = 0;
+  }
+}

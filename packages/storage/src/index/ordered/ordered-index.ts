@@ -1,0 +1,383 @@
+/**
+ * The ordered index: the keys of the store in B+-trees that all threads share, and how they are kept up to date.
+ *
+ * Writes do not touch it. It follows the log in steps: maintenance, commits and range queries read what was
+ * appended since, and add or remove keys. The first walk over the log builds it. Ranges read keys here and
+ * nowhere else; the hash index tells where their records are.
+ *
+ * Deleted keys leave the tree of live keys. They are kept in two other trees until compaction has removed their
+ * deletes: snapshots may still show them, and copies of the store's state contain deletes. The smaller tree has
+ * those that were deleted lately, so that new snapshots need not pass all others; a bulk of deletes bypasses it.
+ *
+ * All of it runs under the writer lock. Each change of a tree and each step of the progress takes effect by one
+ * store, and repeating a step changes nothing, so a thread that dies leaves nothing to repair.
+ */
+import { CodedError } from '@htkv/base';
+
+import type { ControlBlock } from '../../threads/control-block.ts';
+import { Field } from '../../threads/store-fields.ts';
+import type { LogPlace, LogWalk } from '../walk/log-walk.ts';
+import type { HashIndex } from '../hash/hash-index.ts';
+import { allocateUpTo, type Allocate } from '../../threads/allocate.ts';
+import type { PageRing } from '../../segment/page-ring.ts';
+import type { CountedRecord } from '../expiry/key-counts.ts';
+import { KeySpace } from './key-space.ts';
+import { isEmptyRange, type KeyRange } from './key-tree/key-range.ts';
+import { KeyLister } from './key-tree/key-lister.ts';
+import type { VisitLeaf } from './key-tree/key-lister.ts';
+import { NodeImage } from './key-tree/node-image.ts';
+import { TreeNodes, TreeWord } from './key-tree/tree-nodes.ts';
+import type { KeySet } from './key-set.ts';
+import { OrderFollower } from './order-follower.ts';
+import { OrderLoader, type SavedOrder } from './order-loader.ts';
+import { ProgressRecord, type OrderProgress } from './order-progress.ts';
+
+/** Instead of a count of key changes: there may be more to take into account. */
+const UNKNOWN = -1;
+/**
+ * Word of the memory that is 0 until a range is read. Each range sets it to the second number; commits follow the log, and
+ * count it down, until it is 1.
+ */
+const IS_READ = 33;
+const READ_LATELY = 17;
+/** Keys that were deleted lately, before they join the others that were deleted. */
+const RECENT_MAX = 256;
+const LOG_START: LogPlace = { segmentId: 0, offset: 0 };
+
+interface OrderParts {
+  /** Opens the index that was saved beside a checkpoint; nothing is read yet. */
+  readonly savedBeside: (checkpointId: number) => SavedOrder;
+  readonly walk: LogWalk;
+  readonly ring: PageRing;
+  readonly table: HashIndex;
+  readonly control: ControlBlock;
+}
+
+export class OrderedIndex {
+  readonly #parts: OrderParts;
+  readonly #nodes: TreeNodes;
+  readonly #users: KeySpace;
+  readonly #system: KeySpace;
+  readonly #progress: ProgressRecord;
+  readonly #loader: OrderLoader;
+  readonly #follower: OrderFollower;
+  /** Keys added to the tree of recent deletes by this thread since it was last emptied. */
+  #recentCount = 0;
+  /** The sets of keys that are saved, in the order of their blocks. */
+  readonly #sets: readonly KeySet[];
+  /** The place from which the next opening would have to follow the log. Only the thread that opened the store knows it. */
+  savedAt: LogPlace = LOG_START;
+
+  /**
+   * `memory` is zeroed, or holds an ordered index; if it is empty, the store has none. While no other thread
+   * uses it, it grows up to `growsToBytes`.
+   */
+  constructor(memory: Int32Array, parts: OrderParts, growsToBytes = 0) {
+    this.#parts = parts;
+    this.#nodes = new TreeNodes(memory, growsToBytes);
+    const images = [new NodeImage(), new NodeImage()] as const;
+    const lister = new KeyLister(this.#nodes);
+    this.#users = new KeySpace(this.#nodes, 0, images, lister);
+    this.#system = new KeySpace(this.#nodes, KeySpace.trees, images, lister);
+    this.#sets = [...this.#users.sets, ...this.#system.sets];
+    this.#progress = new ProgressRecord(this.#nodes);
+    const recent = { note: (): void => this.#noteRecent(), settle: (): void => this.#settleRecent() };
+    this.#follower = new OrderFollower(parts, this.#nodes, this.#users, this.#system, recent);
+    this.#loader = new OrderLoader(this.#nodes, this.#progress, parts.savedBeside);
+  }
+
+  /**
+   * Prepares the trees for other threads: allocates all the memory that they can ever use, `bytesMax` or as much
+   * of it as the system gives, and returns it. Throws `STORAGE_NO_MEMORY`, with nothing changed.
+   */
+  share(allocate: Allocate, bytesMax: number): ArrayBuffer | SharedArrayBuffer {
+    this.#takeSaved();
+    const nodes = this.#nodes;
+    const bytesLeast = nodes.words.byteLength;
+    if (bytesLeast > 0) {
+      nodes.moveTo(new Int32Array(allocateUpTo(allocate, Math.max(bytesMax, bytesLeast), bytesLeast)));
+    }
+    nodes.fix();
+    return nodes.words.buffer;
+  }
+
+  /** Begins with the index that was saved beside a checkpoint. If that cannot be read, the log is. */
+  restore(checkpointId: number): void {
+    if (this.#nodes.words.length > 0) this.#loader.restore(checkpointId);
+  }
+
+  /** Begins to save the index, and returns how far it has followed the log; undefined if it was not built. */
+  beginSave(): OrderProgress | undefined {
+    this.#takeSaved();
+    if (!this.#isBegun) return undefined;
+    return this.#unlessLost(() => {
+      this.#settleRecent();
+      return this.#progress.read();
+    });
+  }
+
+  /**
+   * As {@link KeySet.visitLeaves}, for one of the sets that are saved: of the keys that exist, of those that were
+   * deleted, and then the same for system keys. Undefined if the index was lost or built again since
+   * {@link beginSave} returned `begun`.
+   */
+  visitLeaves(
+    begun: OrderProgress,
+    set: number,
+    after: Uint8Array | undefined,
+    visit: VisitLeaf,
+  ): boolean | undefined {
+    if (!this.#isBegun || this.#progress.read().builds !== begun.builds) return undefined;
+    return this.#unlessLost(() => this.#sets[set]!.visitLeaves(after, visit));
+  }
+
+  /** How far it has followed the log. */
+  get place(): LogPlace {
+    return this.#isBegun ? this.#progress.read() : this.savedAt;
+  }
+
+  /** Whether the index has to go on with what is saved next: some of it is only in a file, or has to leave memory. */
+  get needsSaved(): boolean {
+    return this.#isBegun && (this.#nodes.words[TreeWord.unloaded]! > 0 || this.#nodes.isHalfFull);
+  }
+
+  /**
+   * Goes on with the index that was saved beside a checkpoint, which has taken the place of the one before; 0 if there
+   * is none, and then it is built from the log. No key was dropped since it was saved. O(blocks of leaves).
+   */
+  goOnWith(checkpointId: number): void {
+    if (this.needsSaved) {
+      this.forget();
+      this.restore(checkpointId);
+      this.#takeSaved();
+    } else this.#progress.savedBeside = 0;
+  }
+
+  /**
+   * Whether it takes more than half of its memory, and only for keys that changed since it was last saved. The other
+   * half is for changes until it is saved again.
+   */
+  get isSaveDue(): boolean {
+    return this.#isBegun && !this.#loader.dropBlocks(this.#sets, true);
+  }
+
+  /**
+   * Makes some changes of leaves that are still in a saved file; false if there are more. Ranges can do without, but
+   * are a little slower.
+   */
+  settle(): boolean {
+    if (!this.#isBegun || this.#nodes.isHalfFull) return true;
+    return this.#unlessLost(() => this.#users.settle() && this.#system.settle()) ?? true;
+  }
+
+  /** Drops its memory after the store was closed; no range is read any more. */
+  release(): void {
+    this.#nodes.releaseMemory();
+    this.#loader.close();
+  }
+
+  /** Bytes of memory that the trees use; 0 before they are built. */
+  get bytes(): number {
+    return this.#isBegun ? this.#nodes.bytesTaken : 0;
+  }
+
+  /** Whether a range was read since the store was opened. */
+  get isRead(): boolean {
+    return this.#nodes.words.length > 0 && this.#nodes.words[IS_READ]! > 0;
+  }
+
+  /** Throws `STORAGE_NOT_ORDERED` if the store has no ordered index. */
+  requireOrder(): void {
+    if (this.#nodes.words.length > 0) return;
+    throw new CodedError('STORAGE_NOT_ORDERED', 'the store was opened without the order of its keys');
+  }
+
+  /**
+   * Up to `limit` keys of the range, in order, owned by the caller: the live ones, and those that were deleted
+   * behind place `since` of the commit order. `Infinity` is for the live ones only, 0 for all that the store has
+   * a record of. O(log keys + result), plus what {@link advance} has left. Throws `STORAGE_NOT_ORDERED` and as
+   * {@link advance} does.
+   */
+  list(range: KeyRange, reverse: boolean, limit: number, since: number): Uint8Array[] {
+    this.requireOrder();
+    if (limit === 0 || isEmptyRange(range)) return [];
+    this.#nodes.words[IS_READ] = READ_LATELY;
+    this.#loader.dropBlocks(this.#sets, false);
+    for (;;) {
+      while (!this.advance(Number.POSITIVE_INFINITY));
+      const keys = this.#unlessLost(() =>
+        this.#space(range.system).list(range, reverse, limit, since, this.#progress.read()),
+      );
+      if (keys !== undefined) return keys;
+    }
+  }
+
+  /**
+   * Follows the log over about `records` records, from its begin on if that was not done yet. Returns whether
+   * the end is reached. Throws `STORAGE_ORDER_FULL`, `STORAGE_CORRUPT` and `STORAGE_IO`.
+   */
+  advance(records: number): boolean {
+    const { walk, control } = this.#parts;
+    this.#takeSaved();
+    const changes = control.get(Field.keyChanges);
+    const lastSequence = control.get(Field.lastSequence);
+    const segmentsRemoved = control.get(Field.segmentsRemoved);
+    if (this.#progress.isAt(lastSequence, changes, segmentsRemoved)) return true;
+    const before = this.#isBegun ? this.#progress.read() : this.#begin();
+    const known = segmentsRemoved === before.segmentsRemoved ? before.sequence : 0;
+    const hasChanged = changes !== before.changes;
+    const reached = hasChanged ? this.#follower.follow(before, records, known) : walk.end;
+    if (reached === undefined) {
+      this.forget();
+      return false;
+    }
+    const isAtEnd = walk.isEnd(reached);
+    this.#progress.write({
+      segmentId: reached.segmentId,
+      offset: reached.offset,
+      sequence: isAtEnd ? lastSequence : before.sequence,
+      changes: isAtEnd ? changes : before.changes,
+      segmentsRemoved: isAtEnd ? segmentsRemoved : before.segmentsRemoved,
+      // Moved keys have changed it.
+      recentFrom: this.#progress.read().recentFrom,
+      deletedAt: hasChanged ? this.#follower.deletedAt : before.deletedAt,
+      builds: before.builds,
+    });
+    return isAtEnd;
+  }
+
+  /** As {@link advance}, for a commit, and only if a range was read lately. Errors are left to the next query. */
+  follow(records: number): void {
+    const { words } = this.#nodes;
+    if (!this.#isBegun || words[IS_READ]! <= 1) return;
+    words[IS_READ]! -= 1;
+    try {
+      this.advance(records);
+    } catch (error) {
+      if (!(error instanceof CodedError)) throw error;
+    }
+  }
+
+  /** Removes `key`, which has left the hash index. */
+  remove(key: Uint8Array, system?: true): void {
+    this.#orForget(() => this.#space(system).remove(key));
+  }
+
+  /**
+   * Undoes a record of `key` for a rollback. `before` is the one that it replaced; `sequence` is the place of the
+   * write in the commit order, `Infinity` if it was a copy.
+   */
+  rollBack(
+    key: Uint8Array,
+    system: true | undefined,
+    before: CountedRecord | undefined,
+    sequence: number,
+  ): void {
+    if (!this.#isBegun) return;
+    const { segmentId, offset } = this.#parts.walk.writtenEnd;
+    const progress = this.#progress.read();
+    // What is appended in its place has to be read again. Rollbacks only affect the last segment.
+    const isBehind = progress.segmentId === segmentId && progress.offset > offset;
+    this.#progress.write({
+      ...progress,
+      offset: isBehind ? offset : progress.offset,
+      sequence: Math.min(progress.sequence, sequence - 1),
+      changes: UNKNOWN,
+      deletedAt: this.#parts.control.get(Field.lastSequence),
+    });
+    if (before === undefined) this.remove(key, system);
+    else {
+      this.#orForget(() => {
+        if (this.#space(system).set(key, key.length, before.isDelete)) this.#noteRecent();
+      });
+    }
+  }
+
+  /** Marks the index as invalid: it is built again. */
+  forget(): void {
+    this.#loader.isLost = false;
+    if (!this.#isBegun) return;
+    this.#progress.clear();
+    this.#progress.savedBeside = 0;
+  }
+
+  get #isBegun(): boolean {
+    return this.#nodes.words.length > 0 && this.#progress.exists;
+  }
+
+  #begin(): OrderProgress {
+    this.#nodes.clear();
+    this.#recentCount = 0;
+    this.savedAt = LOG_START;
+    this.#progress.begin({
+      ...LOG_START,
+      sequence: 0,
+      changes: UNKNOWN,
+      segmentsRemoved: 0,
+      recentFrom: 0,
+      deletedAt: 0,
+    });
+    return this.#progress.read();
+  }
+
+  /** Takes over the index that was saved, if there is one. */
+  #takeSaved(): void {
+    const saved = this.#loader.begin();
+    if (saved === undefined) return;
+    for (const [set, root] of saved.roots.entries()) this.#sets[set]!.take(root);
+    const recentFrom = this.#parts.control.get(Field.lastSequence);
+    const { segmentId, offset, sequence } = saved.header;
+    this.savedAt = { segmentId, offset };
+    this.#progress.begin({
+      segmentId,
+      offset,
+      sequence,
+      changes: UNKNOWN,
+      // Addresses of replaced records are not trusted: segments may have been removed since.
+      segmentsRemoved: UNKNOWN,
+      recentFrom,
+      deletedAt: recentFrom,
+    });
+  }
+
+  /** The result of a step; undefined if it has met a saved block that cannot be read. The log is read then. */
+  #unlessLost<Result>(step: () => Result): Result | undefined {
+    try {
+      return step();
+    } catch (error) {
+      if (!this.#loader.isLost) throw error;
+      this.forget();
+      return undefined;
+    }
+  }
+
+  /** Notes that there is one more key among those that were deleted lately. */
+  #noteRecent(): void {
+    this.#recentCount += 1;
+    if (this.#recentCount >= RECENT_MAX) this.#settleRecent();
+  }
+
+  #space(system: true | undefined): KeySpace {
+    return system === true ? this.#system : this.#users;
+  }
+
+  /** Moves the keys that were deleted lately to the others. Older snapshots have to look there from now on. */
+  #settleRecent(): void {
+    const recentFrom = this.#parts.control.get(Field.lastSequence);
+    this.#progress.write({ ...this.#progress.read(), recentFrom });
+    this.#users.settleRecent();
+    this.#system.settleRecent();
+    this.#recentCount = 0;
+  }
+
+  /** Runs a step whose failure must not stop the caller: the index is built again then. */
+  #orForget(step: () => void): void {
+    if (!this.#isBegun) return;
+    try {
+      step();
+    } catch (error) {
+      if (!(error instanceof CodedError)) throw error;
+      this.forget();
+    }
+  }
+}

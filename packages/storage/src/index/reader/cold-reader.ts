@@ -1,0 +1,131 @@
+/**
+ * Reads records from the files of segments, each verified by its checksum. Where records that lie close to each other
+ * are read one after the other, as by a range over records in key order, it reads ahead.
+ */
+import { corrupt, wrapFailure } from '../../failure.ts';
+import { newImage, type LogImage } from '../../format/page-walk.ts';
+import { checkRecord, isRecordHead, itemBytes, RECORD_HEADER_BYTES } from '../../format/record.ts';
+import type { PageRing } from '../../segment/page-ring.ts';
+import type { Segment } from '../../segment/segment.ts';
+
+/** Size of the first read of a record; most records need no second one. */
+const FIRST_READ_BYTES = 512;
+/** A record this close to the last one of its segment is read with what lies around it. */
+const NEAR_BYTES = 2 ** 13;
+const AHEAD_BYTES = 2 ** 16;
+/** Places of the log at which it can read ahead at the same time: more with a larger page ring. */
+const WINDOWS_MIN = 16;
+const WINDOWS_MAX = 64;
+/** Share of the page ring's size that windows may take beside it. */
+const WINDOWS_SHARE = 1 / 16;
+
+/** A part of a segment's file. */
+interface Window {
+  segmentId: number;
+  /** Where the last record that was read begins. */
+  last: number;
+  from: number;
+  end: number;
+  image: LogImage | undefined;
+}
+
+export class ColdReader {
+  /** The memory that holds the last record, and its position there. Borrowed until the next one. */
+  image: LogImage = newImage(FIRST_READ_BYTES);
+  at = 0;
+  /** Reads of files. */
+  reads = 0;
+  readonly #pageBytes: number;
+  readonly #windowsMax: number;
+  /** For one record at a time. */
+  #single = this.image;
+  readonly #windows: Window[] = [];
+  /** The window that is used for another place next. */
+  #oldest = 0;
+
+  constructor({ pageBytes, frames }: Pick<PageRing, 'pageBytes' | 'frames'>) {
+    this.#pageBytes = pageBytes;
+    const windows = Math.floor((frames * pageBytes * WINDOWS_SHARE) / AHEAD_BYTES);
+    this.#windowsMax = Math.min(WINDOWS_MAX, Math.max(WINDOWS_MIN, windows));
+  }
+
+  /** Moves to the record at `offset` of a segment. Throws `STORAGE_CORRUPT` and `STORAGE_IO`. */
+  read(segment: Segment, offset: number): void {
+    if (this.#isAhead(segment, offset)) return;
+    const pageEnd = offset - (offset % this.#pageBytes) + this.#pageBytes;
+    const damaged = (actual: string): Error =>
+      corrupt(segment.path, offset, 'a record that matches its checksum', actual);
+    const length = this.#readSingle(segment, offset, pageEnd, damaged);
+    const { bytes, view } = this.#single;
+    if (!checkRecord(bytes, view, length, segment.seed, offset)) throw damaged('another checksum');
+    if (!isRecordHead(view, 0)) throw damaged('lengths that contradict each other');
+    this.image = this.#single;
+    this.at = 0;
+  }
+
+  /** Whether the record was read ahead, or is now. If anything is wrong with it, it is read by itself. */
+  #isAhead(segment: Segment, offset: number): boolean {
+    const { segmentId } = segment;
+    const window = this.#windows.find(
+      (each) => each.segmentId === segmentId && Math.abs(offset - each.last) < NEAR_BYTES,
+    );
+    if (window === undefined) {
+      this.#begin(segmentId, offset);
+      return false;
+    }
+    const isForward = offset > window.last;
+    window.last = offset;
+    if (this.#isInside(window, segment, offset)) return true;
+    const image = (window.image ??= newImage(AHEAD_BYTES));
+    window.from = isForward ? offset : Math.max(0, offset + NEAR_BYTES - AHEAD_BYTES);
+    window.end = 0;
+    this.reads += 1;
+    try {
+      window.end = window.from + segment.file.read(image.bytes, window.from);
+    } catch {
+      return false;
+    }
+    return this.#isInside(window, segment, offset);
+  }
+
+  /** Notes where a record was read by itself: others may follow. */
+  #begin(segmentId: number, last: number): void {
+    const window = (this.#windows[this.#oldest] ??= { segmentId, last, from: 0, end: 0, image: undefined });
+    window.segmentId = segmentId;
+    window.last = last;
+    window.end = 0;
+    this.#oldest = (this.#oldest + 1) % this.#windowsMax;
+  }
+
+  #isInside({ image, from, end }: Window, segment: Segment, offset: number): boolean {
+    const at = offset - from;
+    if (image === undefined || at < 0 || offset + RECORD_HEADER_BYTES > end) return false;
+    const { bytes, view } = image;
+    const length = itemBytes(view, at);
+    if (offset + length > end || !checkRecord(bytes, view, length, segment.seed, offset, at)) return false;
+    if (!isRecordHead(view, at, at + length)) return false;
+    this.image = image;
+    this.at = at;
+    return true;
+  }
+
+  /** Reads the record at `offset` into its own image. Returns its length, which was checked to be possible. */
+  #readSingle(segment: Segment, offset: number, pageEnd: number, damaged: (actual: string) => Error): number {
+    this.reads += 1;
+    try {
+      const first = Math.min(FIRST_READ_BYTES, pageEnd - offset);
+      let read = segment.file.read(this.#single.bytes.subarray(0, first), offset);
+      if (read < 4) throw damaged('the end of the file');
+      const length = itemBytes(this.#single.view, 0);
+      if (length < RECORD_HEADER_BYTES || offset + length > pageEnd) throw damaged('an impossible length');
+      if (length > FIRST_READ_BYTES) {
+        if (length > this.#single.bytes.length) this.#single = newImage(length);
+        read = segment.file.read(this.#single.bytes.subarray(0, length), offset);
+      }
+      if (read < length) throw damaged('the end of the file');
+      return length;
+    } catch (error) {
+      throw wrapFailure(segment.path, 'read', error);
+    }
+  }
+}

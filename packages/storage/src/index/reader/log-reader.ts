@@ -1,0 +1,278 @@
+/**
+ * Reads records by address: from the page in memory, else from the file, verified by checksum. The reader is
+ * a cursor: after `open`, and after a `matches` that returned true, it stands on a record whose fields can be
+ * read.
+ *
+ * Another thread may evict the page meanwhile, so callers check `isIntact` after reading. A thread that holds
+ * the writer lock need not.
+ */
+import { assert } from '@htkv/base';
+
+import { corrupt } from '../../failure.ts';
+import {
+  decodeRecordHead,
+  getUint64,
+  inlineValueOffset,
+  itemBytes,
+  RECORD_HEADER_BYTES,
+  RecordFlag,
+  recordKey,
+  recordLayout,
+  recordPointer,
+  RecordType,
+  recordValue,
+  type RecordHead,
+  type ValuePointer,
+} from '../../format/record.ts';
+import { ColdReader } from './cold-reader.ts';
+import type { KeyMatcher } from '../hash/hash-index.ts';
+import { countedRecord, type CountedRecord } from '../expiry/key-counts.ts';
+import type { LookupKey } from '../hash/lookup-key.ts';
+import type { SegmentTable } from '../../segment/segment-table.ts';
+import { offsetOf, slotOf } from '../../format/address.ts';
+import type { PageRing } from '../../segment/page-ring.ts';
+
+const { keyBytes, keyHash, previous, sequence, valueBytes } = recordLayout.fields;
+
+export class LogReader implements KeyMatcher {
+  readonly #segments: SegmentTable;
+  readonly #ring: PageRing;
+  readonly #lookup: LookupKey;
+  /** The image that the cursor stands in, and its position there. */
+  #bytes: Uint8Array;
+  #words: Int32Array;
+  #view: DataView;
+  #at = 0;
+  /** 0 while the cursor stands in the cold image, which holds a record read from disk. */
+  #residentAddress = 0;
+  /** Evictions counted when the cursor moved to the record. */
+  #evictions = 0;
+  /** Whether the record is no longer in any file: compaction has copied it, or it was obsolete. */
+  #isGone = false;
+  #cold: ColdReader;
+  /** Reads of separate values. */
+  valueReads = 0;
+
+  constructor(segments: SegmentTable, ring: PageRing, lookup: LookupKey) {
+    this.#segments = segments;
+    this.#ring = ring;
+    this.#lookup = lookup;
+    this.#cold = new ColdReader(ring);
+    this.#bytes = ring.bytes;
+    this.#words = ring.words;
+    this.#view = ring.view;
+  }
+
+  /**
+   * Moves to the record at `address`. Throws `STORAGE_CORRUPT` or `STORAGE_IO`. O(record) from disk, else
+   * O(1).
+   */
+  open(address: number): void {
+    const { evictions } = this.#ring;
+    const at = this.#ring.find(address);
+    if (at < 0) {
+      this.#openCold(address);
+      return;
+    }
+    this.#bytes = this.#ring.bytes;
+    this.#words = this.#ring.words;
+    this.#view = this.#ring.view;
+    this.#at = at;
+    this.#residentAddress = address;
+    this.#evictions = evictions;
+    this.#isGone = false;
+  }
+
+  /**
+   * Moves to the record at `address`, found at `word` of the ring when the eviction count was `evictions`.
+   */
+  stand(address: number, word: number, evictions: number): void {
+    this.#bytes = this.#ring.bytes;
+    this.#words = this.#ring.words;
+    this.#view = this.#ring.view;
+    this.#at = word * 4;
+    this.#residentAddress = address;
+    this.#evictions = evictions;
+    this.#isGone = false;
+  }
+
+  /** Reads of files. */
+  get coldReads(): number {
+    return this.#cold.reads + this.valueReads;
+  }
+
+  /** Drops references to the memory that the cursor stands in, after the ring has dropped its own. */
+  release(): void {
+    this.stand(0, 0, 0);
+    this.#cold = new ColdReader(this.#ring);
+  }
+
+  /** Whether everything read since {@link open} belongs to the record. */
+  get isIntact(): boolean {
+    if (this.#isGone) return false;
+    return this.#residentAddress === 0 || this.#ring.isAt(this.#residentAddress, this.#at, this.#evictions);
+  }
+
+  /**
+   * Whether the record at `address` holds the lookup key; moves there. True as well if the record is gone:
+   * {@link isIntact} is then false, and the caller looks up the key again. Throws as {@link open} does.
+   */
+  matches(address: number): boolean {
+    for (;;) {
+      this.open(address);
+      if (this.#isGone) return true;
+      const isEqual = this.#lookup.isKeyAt(this.#words, this.#at / 4);
+      if (this.isIntact) return isEqual;
+    }
+  }
+
+  /** The record's header; undefined if the record is not intact. Throws as {@link head} does. */
+  tryHead(): RecordHead | undefined {
+    const head = decodeRecordHead(this.#view, this.#at);
+    if (!this.isIntact) return undefined;
+    if (head === undefined) {
+      throw corrupt('a page in memory', this.#at, 'a record', 'lengths that contradict each other');
+    }
+    return head;
+  }
+
+  /**
+   * As {@link tryHead}, while no thread evicts pages. Throws `STORAGE_CORRUPT` if its lengths contradict each
+   * other.
+   */
+  head(): RecordHead {
+    const head = this.tryHead();
+    assert(head !== undefined, 'the page of the record stays in memory');
+    return head;
+  }
+
+  /** The memory that the cursor stands in; borrowed as {@link key} is. The record begins at {@link word}. */
+  get words(): Int32Array {
+    return this.#words;
+  }
+
+  get word(): number {
+    return this.#at >>> 2;
+  }
+
+  /** Length of the record in the log. */
+  get bytes(): number {
+    return itemBytes(this.#view, this.#at);
+  }
+
+  /** Address of the version that the record replaces, 0 for none. */
+  get previous(): number {
+    return this.#view.getUint32(this.#at + previous.offset, true);
+  }
+
+  get sequence(): number {
+    return getUint64(this.#view, this.#at + sequence.offset);
+  }
+
+  /** What the key counts need of the record. */
+  get counted(): CountedRecord {
+    return countedRecord(this.isDelete, this.expiresAt, this.system);
+  }
+
+  get isDelete(): boolean {
+    return this.#view.getUint8(this.#at + 2) === RecordType.delete;
+  }
+
+  /** Whether the key is a system key. */
+  get system(): true | undefined {
+    return (this.#view.getUint8(this.#at + 3) & RecordFlag.system) === 0 ? undefined : true;
+  }
+
+  /** Whether the value has a file of its own. */
+  get isSeparated(): boolean {
+    return (this.#view.getUint8(this.#at + 3) & RecordFlag.separated) !== 0;
+  }
+
+  /** Whether the value lies outside of the store. */
+  get isOutside(): boolean {
+    return (this.#view.getUint8(this.#at + 3) & RecordFlag.outside) !== 0;
+  }
+
+  /** Milliseconds since the epoch; undefined for a record without an expiry time. */
+  get expiresAt(): number | undefined {
+    if ((this.#view.getUint8(this.#at + 3) & RecordFlag.expires) === 0) return undefined;
+    const at = this.#at + RECORD_HEADER_BYTES;
+    // The flag can be set without an expiry time behind it only in a page that was evicted meanwhile.
+    if (at + 8 > this.#view.byteLength) return undefined;
+    return getUint64(this.#view, at);
+  }
+
+  /** The memory that the cursor stands in; borrowed as {@link key} is. */
+  get image(): Uint8Array {
+    return this.#bytes;
+  }
+
+  /** Where the key begins in {@link image}. */
+  get keyStart(): number {
+    const expires = (this.#view.getUint8(this.#at + 3) & RecordFlag.expires) !== 0;
+    return this.#at + RECORD_HEADER_BYTES + (expires ? 8 : 0);
+  }
+
+  get keyLength(): number {
+    return this.#view.getUint16(this.#at + keyBytes.offset, true);
+  }
+
+  /** Hash of the key, signed as in the index. */
+  get keyHash(): number {
+    return this.#view.getInt32(this.#at + keyHash.offset, true);
+  }
+
+  /** The key, owned by the caller. */
+  copyKey(): Uint8Array {
+    const { keyStart } = this;
+    return this.#bytes.slice(keyStart, keyStart + this.keyLength);
+  }
+
+  /** The inline value, owned by the caller; as {@link copyValue}, without a decoded header. */
+  copyInlineValue(): Uint8Array {
+    const start = inlineValueOffset(this.#view, this.#at);
+    return this.#bytes.slice(start, start + this.#view.getUint32(this.#at + valueBytes.offset, true));
+  }
+
+  /** Copies the inline value to `offset` of `target` if it fits. Returns its length in either case. */
+  copyInlineValueInto(target: Uint8Array, offset: number): number {
+    const start = inlineValueOffset(this.#view, this.#at);
+    const length = this.#view.getUint32(this.#at + valueBytes.offset, true);
+    if (length <= target.length - offset) target.set(this.#bytes.subarray(start, start + length), offset);
+    return length;
+  }
+
+  /** The key, valid until the cursor moves or the log is appended to. */
+  key(head: RecordHead): Uint8Array {
+    return recordKey(this.#bytes, this.#at, head);
+  }
+
+  /** The inline value, owned by the caller. */
+  copyValue(head: RecordHead): Uint8Array {
+    return recordValue(this.#bytes, this.#at, head).slice();
+  }
+
+  pointer(head: RecordHead): ValuePointer {
+    return recordPointer(this.#view, this.#at, head);
+  }
+
+  #openCold(address: number): void {
+    const offset = offsetOf(address);
+    const segment = this.#segments.find(slotOf(address));
+    this.#isGone = segment === undefined;
+    if (segment === undefined) return;
+    try {
+      const cold = this.#cold;
+      cold.read(segment, offset);
+      this.#bytes = cold.image.bytes;
+      this.#words = cold.image.words;
+      this.#view = cold.image.view;
+      this.#at = cold.at;
+      this.#residentAddress = 0;
+    } catch (error) {
+      // A segment that was removed during the read is not damaged.
+      if (segment.isPresent) throw error;
+    }
+    this.#isGone = !segment.isPresent;
+  }
+}

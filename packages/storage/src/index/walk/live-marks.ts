@@ -1,0 +1,111 @@
+/**
+ * Marks the live records of a segment, as a garbage collector does: the newest ones of their keys.
+ *
+ * The marks come from the hash index, not from the records. Segments worth compacting are mostly garbage, and
+ * scanning all cells in order takes a fraction of the time of a lookup for every record. If a segment has no
+ * marks, none of it is read.
+ */
+import { assert } from '@htkv/base';
+
+import { SLOT_COUNT, UNIT_LOG2 } from '../../format/geometry.ts';
+import type { Segment } from '../../segment/segment.ts';
+import type { HashIndex } from '../hash/hash-index.ts';
+
+/** Maximum number of cells scanned per step: less than a millisecond. */
+const CELLS_PER_STEP = 1 << 16;
+/** Work per step on a running rebuild of the table, in insertions. */
+const GROWTH_PER_STEP = 1024;
+/** Scanning so few cells takes no longer than looking up a few records. */
+const FEW_CELLS = 1 << 14;
+/** Looking up a record takes as long as scanning this number of cells. */
+const CELLS_PER_RECORD = 16;
+
+export class LiveMarks {
+  readonly #scan: MarkScan;
+  /** Bytes of the segment that are marked. */
+  readonly bytes: number;
+  readonly #marks: Int32Array;
+
+  constructor(table: HashIndex, segment: Segment, scan: MarkScan = new MarkScan(table)) {
+    this.#scan = scan;
+    this.bytes = segment.bytes;
+    this.#marks = scan.add(segment);
+  }
+
+  /** Marks of several segments, which take one scan together. */
+  static of(table: HashIndex, segments: readonly Segment[]): LiveMarks[] {
+    const scan = new MarkScan(table);
+    return segments.map((segment) => new LiveMarks(table, segment, scan));
+  }
+
+  /** Whether scanning the whole index is faster than looking up each record of the segment. */
+  static areWorthIt(table: HashIndex, { recordCount }: Segment): boolean {
+    return table.cellCount <= Math.max(FEW_CELLS, recordCount * CELLS_PER_RECORD);
+  }
+
+  /** Whether all marks are set. */
+  get isComplete(): boolean {
+    return this.#scan.isComplete;
+  }
+
+  /** See {@link MarkScan.advance}. */
+  advance(): boolean {
+    return this.#scan.advance();
+  }
+
+  /** Offset of the first marked record at or behind `offset`; the end of the marked part if there is none. */
+  next(offset: number): number {
+    assert(this.#scan.isComplete, 'all marks are there before one is missed');
+    const marks = this.#marks;
+    const unit = offset >>> UNIT_LOG2;
+    let word = unit >>> 5;
+    let bits = word < marks.length ? marks[word]! & (-1 << (unit & 31)) : 0;
+    while (bits === 0) {
+      word += 1;
+      if (word >= marks.length) return this.bytes;
+      bits = marks[word]!;
+    }
+    return (word * 32 + 31 - Math.clz32(bits & -bits)) << UNIT_LOG2;
+  }
+}
+
+/** Sets the marks of some segments. */
+class MarkScan {
+  readonly #table: HashIndex;
+  /** For each slot with a segment, one bit per unit of it. */
+  readonly #marks: (Int32Array | undefined)[] = Array.from({ length: SLOT_COUNT });
+  /** Next cell to scan, and the number of rebuilds of the table when the scan began; -1 before that. */
+  #from = 0;
+  #rebuilds = -1;
+  isComplete = false;
+
+  constructor(table: HashIndex) {
+    this.#table = table;
+  }
+
+  /** Before the scan begins. */
+  add({ slot, bytes }: Segment): Int32Array {
+    const marks = new Int32Array(Math.ceil(bytes / 2 ** (UNIT_LOG2 + 5)));
+    this.#marks[slot] = marks;
+    return marks;
+  }
+
+  /**
+   * Continues the scan; true once it is complete. The caller holds the writer lock. Writes may happen between
+   * two calls, since none of their records is in the marked part of a segment. O(index).
+   */
+  advance(): boolean {
+    assert(!this.isComplete, 'there is something to look at');
+    const table = this.#table;
+    // The table must not be moving cells, or some would be missed.
+    if (!table.settle(GROWTH_PER_STEP)) return false;
+    if (table.rebuilds !== this.#rebuilds) {
+      this.#rebuilds = table.rebuilds;
+      this.#from = 0;
+      for (const marks of this.#marks) marks?.fill(0);
+    }
+    this.#from += table.markCells(this.#from, CELLS_PER_STEP, this.#marks);
+    this.isComplete = this.#from === table.cellCount;
+    return this.isComplete;
+  }
+}

@@ -1,0 +1,209 @@
+/**
+ * Walks forward over the log and finds the records that are the newest of their keys: this is how the ordered
+ * index is built, and how it learns of what any thread has written since.
+ *
+ * Pages in memory are read item by item. Pages that were evicted are read whole from their files, one after the
+ * other. There the hash index tells which records to look at, so damage to a length or a type hides none, and
+ * each is verified by checksum.
+ */
+import type { ControlBlock } from '../../threads/control-block.ts';
+import { Field } from '../../threads/store-fields.ts';
+import { wrapFailure, corrupt } from '../../failure.ts';
+import { newImage, type LogImage } from '../../format/page-walk.ts';
+import { itemBytes, checkRecord, isRecordHead } from '../../format/record.ts';
+import { SEGMENT_HEADER_BYTES } from '../../format/segment-header.ts';
+import type { HashIndex } from '../hash/hash-index.ts';
+import { LiveMarks } from './live-marks.ts';
+import { RecordGroup } from './record-group.ts';
+import type { Segment } from '../../segment/segment.ts';
+import type { SegmentTable } from '../../segment/segment-table.ts';
+import { addressOf } from '../../format/address.ts';
+import type { PageRing } from '../../segment/page-ring.ts';
+
+/** A place in the log: bytes from the start of a segment. */
+export interface LogPlace {
+  readonly segmentId: number;
+  readonly offset: number;
+}
+
+const FAR_BYTES = 2 ** 18;
+/** Segments whose live records are marked together; each takes half a megabyte for that. */
+const SEGMENTS_MARKED = 32;
+const NO_MARKS: ReadonlyMap<number, LiveMarks> = new Map();
+const NO_PAGE: LogPlace = { segmentId: 0, offset: 0 };
+
+/** Gets a record that is the newest of its key: it begins at byte `from` of `image`, which is borrowed. */
+export type VisitRecord = (image: LogImage, from: number, address: number) => void;
+
+interface WalkedLog {
+  readonly ring: PageRing;
+  readonly segments: SegmentTable;
+  readonly control: ControlBlock;
+  readonly table: HashIndex;
+}
+
+export class LogWalk {
+  readonly #log: WalkedLog;
+  /** The page read from a file last, the segment that it is of, and its offset there. */
+  #page: LogImage | undefined;
+  #pageOf = NO_PAGE;
+  /** By segment: the live records of those in which the walk has met an evicted page, or soon will. */
+  #marks: ReadonlyMap<number, LiveMarks> = NO_MARKS;
+  readonly #group: RecordGroup;
+  /** The memory that holds the current group. */
+  #image: LogImage;
+
+  constructor(log: WalkedLog) {
+    this.#log = log;
+    this.#group = new RecordGroup(log.table);
+    this.#image = log.ring;
+  }
+
+  /** End of the log. The caller holds the writer lock. */
+  get end(): LogPlace {
+    const { segments, control } = this.#log;
+    const { last } = segments;
+    if (last === undefined) return { segmentId: 0, offset: 0 };
+    return { segmentId: last.segmentId, offset: endOf(last, control) };
+  }
+
+  /** Whether nothing was appended behind `place`. The caller holds the writer lock. */
+  isEnd(place: LogPlace): boolean {
+    const { segmentId, offset } = this.end;
+    return place.segmentId === segmentId && place.offset === offset;
+  }
+
+  /** End of what is written in the last segment: nothing before it is ever rolled back. */
+  get writtenEnd(): LogPlace {
+    const { last } = this.#log.segments;
+    if (last === undefined) return { segmentId: 0, offset: 0 };
+    return { segmentId: last.segmentId, offset: last.bytes };
+  }
+
+  /** Whether there is more than a quarter of a megabyte behind `place`. The caller holds the writer lock. */
+  isFarBehind(place: LogPlace): boolean {
+    const { segments, control } = this.#log;
+    let bytes = 0;
+    for (let index = segments.inOrder.length - 1; index >= 0 && bytes <= FAR_BYTES; index -= 1) {
+      const segment = segments.inOrder[index]!;
+      if (segment.segmentId < place.segmentId) return false;
+      bytes += endOf(segment, control) - (segment.segmentId === place.segmentId ? place.offset : 0);
+    }
+    return bytes > FAR_BYTES;
+  }
+
+  /**
+   * Visits the newest records from `place` on, over at most about `records` records of the log, or prepares
+   * that for half a millisecond. Returns the place that it has reached; undefined if it came upon bytes that
+   * were never written. The caller holds the writer lock. Throws `STORAGE_CORRUPT` and `STORAGE_IO`, after some
+   * visits.
+   */
+  visit(place: LogPlace, records: number, visit: VisitRecord): LogPlace | undefined {
+    let left = records;
+    for (const segment of this.#log.segments.inOrder) {
+      const { segmentId } = segment;
+      // The live records of an obsolete segment were copied.
+      if (segmentId < place.segmentId || segment.isCondemned) continue;
+      let offset = segmentId === place.segmentId ? place.offset : SEGMENT_HEADER_BYTES;
+      const end = endOf(segment, this.#log.control);
+      while (offset < end) {
+        if (left <= 0) return { segmentId, offset };
+        const next = this.#isInMemory(segment, offset)
+          ? this.#takeGroup(segment, offset, end)
+          : this.#takeMarked(segment, offset);
+        if (next < 0) return undefined;
+        this.#visitNewest(visit);
+        if (next === offset) return { segmentId, offset };
+        left -= Math.max(1, this.#group.count);
+        offset = next;
+      }
+    }
+    this.#marks = NO_MARKS;
+    return this.end;
+  }
+
+  #isInMemory(segment: Segment, offset: number): boolean {
+    return this.#log.ring.find(addressOf(segment.slot, offset)) >= 0;
+  }
+
+  /** Takes the next records of a page in memory. Returns the offset behind them, negative if it was not written. */
+  #takeGroup({ slot }: Segment, start: number, end: number): number {
+    const { ring } = this.#log;
+    this.#image = ring;
+    const at = ring.at(addressOf(slot, start));
+    const pageEnd = at - (at % ring.pageBytes) + ring.pageBytes;
+    return this.#group.take({ image: ring, slot, shift: start - at, end: pageEnd }, start, end);
+  }
+
+  /**
+   * Takes the next live records of an evicted page, and returns the offset of the one behind them; `start`
+   * while it is not known which are live.
+   */
+  #takeMarked(segment: Segment, start: number): number {
+    let marks = this.#marks.get(segment.segmentId);
+    if (marks === undefined || start >= marks.bytes) {
+      marks = this.#markFrom(segment);
+      // The segment may have grown since.
+      this.#pageOf = NO_PAGE;
+    }
+    const group = this.#group;
+    group.count = 0;
+    if (!marks.isComplete && !marks.advance()) return start;
+    const { pageBytes } = this.#log.ring;
+    const offset = marks.next(start);
+    if (offset >= marks.bytes || this.#isInMemory(segment, offset)) return offset;
+    const shift = offset - (offset % pageBytes);
+    const image = (this.#image = this.#load(segment, shift));
+    const { bytes, view } = image;
+    const damaged = (at: number): Error =>
+      corrupt(segment.path, at, 'a record that matches its checksum', 'another checksum');
+    const page = { image, slot: segment.slot, shift, end: pageBytes };
+    const next = group.takeMarked(page, marks, offset, marks.bytes, (from) => {
+      const isSound = checkRecord(bytes, view, itemBytes(view, from), segment.seed, from + shift, from);
+      if (!isSound || !isRecordHead(view, from)) throw damaged(from + shift);
+    });
+    if (next < 0) throw damaged(~next);
+    return next;
+  }
+
+  /** Begins to mark the live records of a segment, and of some that follow it: one scan of the hash index is enough. */
+  #markFrom(segment: Segment): LiveMarks {
+    const { segments, table } = this.#log;
+    const marked = segments.inOrder
+      .filter(({ segmentId, isCondemned }) => segmentId >= segment.segmentId && !isCondemned)
+      .slice(0, SEGMENTS_MARKED);
+    const marks = LiveMarks.of(table, marked);
+    this.#marks = new Map(marked.map(({ segmentId }, index) => [segmentId, marks[index]!]));
+    return marks[0]!;
+  }
+
+  #visitNewest(visit: VisitRecord): void {
+    const { newest, addresses, count } = this.#group;
+    this.#group.findNewest();
+    for (let record = 0; record < count; record += 1) {
+      if (newest[record]! >= 0) visit(this.#image, newest[record]!, addresses[record]!);
+    }
+  }
+
+  /** Reads the page of the file that begins at `start`. */
+  #load(segment: Segment, start: number): LogImage {
+    const { segmentId, path } = segment;
+    const page = (this.#page ??= newImage(this.#log.ring.pageBytes));
+    if (this.#pageOf.segmentId === segmentId && this.#pageOf.offset === start) return page;
+    this.#pageOf = NO_PAGE;
+    try {
+      const bytes = Math.min(page.bytes.length, segment.bytes - start);
+      page.bytes.fill(0, segment.file.read(page.bytes.subarray(0, bytes), start));
+    } catch (error) {
+      throw wrapFailure(path, 'read', error);
+    }
+    this.#pageOf = { segmentId, offset: start };
+    return page;
+  }
+}
+
+/** End of a segment's records. The caller holds the writer lock. */
+export function endOf(segment: Segment, control: ControlBlock): number {
+  const isActive = control.get(Field.active) === segment.slot + 1;
+  return isActive ? control.get(Field.tail) : segment.bytes;
+}

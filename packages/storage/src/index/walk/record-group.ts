@@ -1,0 +1,93 @@
+/**
+ * The next records of a page, taken and looked up together, so that their cache misses overlap. This is how
+ * compaction and the ordered index walk over the log.
+ */
+import { PageWalk, type LogImage } from '../../format/page-walk.ts';
+import { UNIT_BYTES } from '../../format/geometry.ts';
+import { recordLayout } from '../../format/record.ts';
+import { addressOf } from '../../format/address.ts';
+import type { HashIndex } from '../hash/hash-index.ts';
+import type { LiveMarks } from './live-marks.ts';
+
+/** Maximum number of records in a group. */
+const GROUP = 64;
+
+const HASH_WORD = recordLayout.fields.keyHash.offset / 4;
+
+/** A page of the segment in `slot`: byte `at + shift` of the segment is byte `at` of `image`, up to byte `end`. */
+export interface PageImage {
+  readonly image: LogImage;
+  readonly slot: number;
+  readonly shift: number;
+  readonly end: number;
+}
+
+export class RecordGroup {
+  /** For each record: its first byte in the image, the hash of its key, and its address. */
+  readonly froms: Int32Array = new Int32Array(GROUP);
+  readonly hashes: Int32Array = new Int32Array(GROUP);
+  readonly addresses: Int32Array = new Int32Array(GROUP);
+  /** As `froms`, but -1 for records that are not the newest of their keys; see {@link findNewest}. */
+  readonly newest: Int32Array = new Int32Array(GROUP);
+  count = 0;
+  readonly #table: HashIndex;
+
+  constructor(table: HashIndex) {
+    this.#table = table;
+  }
+
+  /**
+   * Takes the records from byte `offset` of the segment up to byte `end`, and returns where they end; if an
+   * item has an impossible length, the complement of its offset.
+   */
+  take(page: PageImage, offset: number, end: number): number {
+    const { shift } = page;
+    const stop = Math.min(end - shift, page.end);
+    const walk = new PageWalk(page.image.view, offset - shift, page.end);
+    this.count = 0;
+    while (walk.at + walk.bytes < stop && this.count < GROUP) {
+      if (!walk.next()) return ~(walk.at + shift);
+      if (walk.isRecord) this.#add(page, walk.at);
+    }
+    return walk.at + walk.bytes + shift;
+  }
+
+  /**
+   * As {@link take}, but only the marked records; returns the offset of the next one. Marks are followed
+   * instead of record lengths. `check` is called before a record is taken.
+   */
+  takeMarked(
+    page: PageImage,
+    marks: LiveMarks,
+    offset: number,
+    end: number,
+    check?: (at: number) => void,
+  ): number {
+    const stop = Math.min(end, page.end + page.shift);
+    const walk = new PageWalk(page.image.view, 0, page.end);
+    let next = offset;
+    this.count = 0;
+    while (next < stop && this.count < GROUP) {
+      walk.seek(next - page.shift);
+      if (!walk.next()) return ~next;
+      check?.(walk.at);
+      this.#add(page, walk.at);
+      next = marks.next(next + UNIT_BYTES);
+    }
+    return next;
+  }
+
+  /** Determines {@link newest}. The caller holds the writer lock. */
+  findNewest(): void {
+    this.newest.set(this.froms);
+    this.#table.holdAll(this.hashes, this.addresses, this.newest, this.count);
+  }
+
+  #add({ image, slot, shift }: PageImage, at: number): void {
+    const hash = image.words[(at >>> 2) + HASH_WORD]!;
+    this.froms[this.count] = at;
+    this.hashes[this.count] = hash;
+    this.addresses[this.count] = addressOf(slot, at + shift);
+    this.count += 1;
+  }
+}

@@ -1,0 +1,19 @@
+/** The memory of an index in one buffer, so that a test can watch it, or bound it, as a whole. */
+import {
+  capacityLog2Max,
+  INDEX_WORDS,
+  wordsOfTable,
+  type IndexMemory,
+} from '../../../src/index/hash/index-memory.ts';
+
+/** With two places for tables as large as there is room for, or one if that is for the smallest table only. */
+export function indexMemoryIn(buffer: ArrayBuffer | SharedArrayBuffer): IndexMemory {
+  const wordsMax = Math.floor(buffer.byteLength / 4);
+  const tableWords = wordsOfTable(capacityLog2Max(wordsMax));
+  const hasSecond = INDEX_WORDS + 2 * tableWords <= wordsMax;
+  return {
+    words: new Int32Array(buffer, 0, INDEX_WORDS),
+    first: new Int32Array(buffer, INDEX_WORDS * 4, tableWords),
+    second: new Int32Array(buffer, (INDEX_WORDS + tableWords) * 4, hasSecond ? tableWords : 0),
+  };
+}

@@ -1,0 +1,44 @@
+/** Proves that keys come out of the runs in order, each with its record, whatever they have in common. */
+import { compareBytes } from '@htkv/base';
+import { SeededRandom } from '@htkv/storage/testing';
+import { expect, test } from 'vitest';
+
+import { KEY_HEADER, KEY_LENGTH, KeyRuns } from '../../../src/index/ordered/key-runs.ts';
+
+const KINDS: Readonly<Record<string, (random: SeededRandom) => Uint8Array>> = {
+  random: (random) => random.bytes(16),
+  short: (random) => random.bytes(random.below(4)),
+  'beginnings of each other': (random) => new Uint8Array(random.below(400)).fill(random.pick([0, 0, 0, 1])),
+  'with long parts in common': (random) =>
+    Uint8Array.from([
+      ...new Uint8Array(20).fill(7),
+      random.below(3),
+      ...new Uint8Array(9),
+      ...random.bytes(2),
+    ]),
+  'of all lengths': (random) =>
+    new Uint8Array(random.chance(0.001) ? 65_535 : random.below(40)).fill(random.below(9)),
+};
+
+test.for(Object.entries(KINDS))('keys %s', ([name, make]) => {
+  const random = new SeededRandom(`key runs, ${name}`);
+  const runs = new KeyRuns();
+  const keys = Array.from({ length: 40_000 }, () => make(random));
+  for (const [index, key] of keys.entries()) runs.add(key, 0, key.length, index, -index);
+  runs.beginMerge();
+  const found: Uint8Array[] = [];
+  const records = new Set<number>();
+  for (let run = runs.current; run !== undefined; run = runs.current) {
+    const { at, words, bytes } = run;
+    const start = (at + KEY_HEADER) * 4;
+    const key = bytes.subarray(start, start + words[at + KEY_LENGTH]!);
+    found.push(key);
+    const record = words[at]!;
+    records.add(record);
+    if (compareBytes(key, keys[record]!) !== 0 || words[at + 1] !== -record)
+      throw new Error('another record');
+    runs.next();
+  }
+  expect(records.size).toBe(keys.length);
+  expect(found.findIndex((key, index) => index > 0 && compareBytes(found[index - 1]!, key) > 0)).toBe(-1);
+});

@@ -136,7 +136,7 @@ test('the keys are in order before a batch with ranges takes the lock, so that o
   const engine = machine.open();
   for (let index = 0; index < 5000; index += 1) engine.putSync(name(index), '');
   expect(engine.stats().orderedBytes).toBe(0);
-  const exclusively = vi.spyOn(LogStore.prototype, 'exclusively').mockImplementationOnce(() => {
+  const withLock = vi.spyOn(LogStore.prototype, 'withLock').mockImplementationOnce(() => {
     throw new Error(`ordered: ${engine.stats().orderedBytes > 0}`);
   });
   const commit = (): unknown =>
@@ -144,7 +144,7 @@ test('the keys are in order before a batch with ranges takes the lock, so that o
   try {
     expect(commit).toThrow('ordered: true');
   } finally {
-    exclusively.mockRestore();
+    withLock.mockRestore();
   }
   expect(commit()).toMatchObject({ applied: true });
 });

@@ -17,7 +17,7 @@
  */
 import { assert } from '@htkv/base';
 
-import { crc32 } from '../format/crc32.ts';
+import { crc32 } from '../checksum/crc32.ts';
 import { Field } from '../threads/store-fields.ts';
 import {
   checkpointBytes,

@@ -1,7 +1,7 @@
 /** Reads the ordered index that was saved beside a checkpoint, a block at a time. */
 import { equalBytes } from '@htkv/base';
 
-import { crc32 } from '../format/crc32.ts';
+import { crc32 } from '../checksum/crc32.ts';
 import { corrupt, wrapFailure } from '../failure.ts';
 import { storeFileName } from '../format/file-names.ts';
 import {

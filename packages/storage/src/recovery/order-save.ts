@@ -7,7 +7,7 @@
  */
 import { Buffer } from 'node:buffer';
 
-import { crc32 } from '../format/crc32.ts';
+import { crc32 } from '../checksum/crc32.ts';
 import {
   encodeOrderBlock,
   encodeOrderHeader,

@@ -5,7 +5,7 @@
  * The sections are built from the written records. If those cannot be read back, the segment is sealed
  * without sections, which only makes lookups slower.
  */
-import { crc32 } from '../format/crc32.ts';
+import { crc32 } from '../checksum/crc32.ts';
 import { addToBloomFilter, beginBloomFilter, bloomFilterBytes } from '../format/bloom-filter.ts';
 import {
   decodeSegmentFooter,

@@ -8,7 +8,7 @@
  */
 import { equalBytes } from '@htkv/base';
 
-import { crc32 } from '../format/crc32.ts';
+import { crc32 } from '../checksum/crc32.ts';
 import { corrupt, wrapFailure } from '../failure.ts';
 import { decodeBloomFilter, type BloomFilter } from '../format/bloom-filter.ts';
 import {

@@ -3,7 +3,7 @@
  * file and its name in the directory are synced before the record's group is written. So a valid group has all
  * its values.
  */
-import { crc32 } from '../format/crc32.ts';
+import { crc32 } from '../checksum/crc32.ts';
 import { storeFileName } from '../format/file-names.ts';
 import type { FileIdentity } from '../format/file-header.ts';
 import type { ValuePointer } from '../format/record.ts';

@@ -7,7 +7,7 @@ import type { LogStore, StoreSnapshot } from '@htkv/storage';
 import { FaultyFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { expect } from 'vitest';
 
-import { crc32 } from '../../src/format/crc32.ts';
+import { crc32 } from '../../src/checksum/crc32.ts';
 import { chooseSome } from '../run-seed.ts';
 import { withTrialStore } from '../trial-store.ts';
 import { DyingThread } from './dying-thread.ts';

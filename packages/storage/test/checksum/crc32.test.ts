@@ -6,7 +6,7 @@ import { utf8 } from '@htkv/base';
 import { SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
-import { crc32, crc32Range } from '../../src/format/crc32.ts';
+import { crc32, crc32Range } from '../../src/checksum/crc32.ts';
 
 test('the check value of CRC-32 is right', () => {
   expect(crc32(utf8('123456789'))).toBe(0xcbf43926);

@@ -2,7 +2,7 @@
  * The program of the commit thread: does the posted jobs, one at a time, with its own file handle for the
  * segment, and posts one itself when the writing threads are late.
  */
-import { parentPort, threadId, workerData, type MessagePort } from 'node:worker_threads';
+import { parentPort, threadId, workerData } from 'node:worker_threads';
 
 import { assert } from '@htkv/base';
 
@@ -16,6 +16,7 @@ import { wholeArray } from '../threads/shared-arrays.ts';
 import { SegmentTable } from '../segment/segment-table.ts';
 import { watchThreads } from '../threads/registration.ts';
 import { ThreadSlots } from '../threads/thread-slots.ts';
+import { AttachedThreads } from './attached-threads.ts';
 import { CommitJobCell } from './commit-job.ts';
 import type { CommitMemory } from './commit-runner.ts';
 import { OverdueCommit } from './overdue-commit.ts';
@@ -55,23 +56,23 @@ function openFile(path: string): File {
   return file;
 }
 
-/** Ports of the threads that have the store open, by slot. */
-const attached = new Map<number, MessagePort>();
-
-function notifyWaiting(): void {
-  port.postMessage('done');
-  for (const [slot, thread] of attached) {
-    if (slots.isWaiting(slot)) thread.postMessage('done');
-  }
-}
+const attached = new AttachedThreads(slots);
 
 watchThreads({
   store: memory.store,
   slots,
   claims: true,
-  onCome: (slot, thread) => void attached.set(slot, thread),
-  onGone: (slot) => void attached.delete(slot),
+  onCome: (slot, thread) => attached.add(slot, thread),
+  onGone: (_slot, thread) => attached.remove(thread),
 });
+
+function perform(): void {
+  const { number } = cell;
+  const job = cell.job();
+  const { outcome, chain, errno } = performCommit(place, job, openFile);
+  if (outcome === 'written' && job.durable) overdue.noteSynced(job.group?.lastSequence ?? 0);
+  cell.end(number, outcome, chain, errno);
+}
 
 async function run(): Promise<never> {
   // The store has much to write, or this thread would not have been started, so the next pages are needed
@@ -79,15 +80,14 @@ async function run(): Promise<never> {
   ring.touchAhead();
   for (;;) {
     await cell.posted(() => overdue.beginWait());
-    if (!cell.isPosted && !overdue.begin()) continue;
-    const { number } = cell;
-    const job = cell.job();
-    const { outcome, chain, errno } = performCommit(place, job, openFile);
-    if (outcome === 'written' && job.durable) overdue.noteSynced(job.group?.lastSequence ?? 0);
-    cell.end(number, outcome, chain, errno);
-    // A thread that waited too long for a slow disk may have given this one up as lost.
+    const hasJob = cell.isPosted || overdue.begin();
+    if (hasJob) perform();
+    // Also without a job: a thread that waited too long may have given it up as lost before this one saw it, and this
+    // thread with it. Others that wait for that job learn of its end only here.
     cell.hasRunner = true;
-    notifyWaiting();
+    attached.notifyWaiting();
+    if (!hasJob) continue;
+    port.postMessage('done');
     ring.touchAhead();
   }
 }

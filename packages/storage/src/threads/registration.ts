@@ -132,7 +132,7 @@ export interface ThreadWatcher {
   /** Called when a thread has come; messages may be posted to its port. */
   onCome?(slot: number, port: MessagePort): void;
   /** Called when a thread is gone. Its slot is marked as dead unless it had left in order. */
-  onGone(slot: number): void;
+  onGone(slot: number, port: MessagePort): void;
 }
 
 /** Starts to listen for threads of a store; the returned function stops it. */
@@ -151,7 +151,7 @@ function admit(watcher: ThreadWatcher, { reply, envelope }: Registration): void 
   port.on('close', () => {
     if (Atomics.load(words, OUTCOME) !== CLAIMED) return;
     watcher.slots.bury(words[SLOT]!, words[CLAIM]!);
-    watcher.onGone(words[SLOT]!);
+    watcher.onGone(words[SLOT]!, port);
   });
   // Deno reports that the other end is closed only on a port that was started.
   port.start();

@@ -1,6 +1,6 @@
 /**
- * Gate: programs and data of the released version work with what is built. Runs the checks of `.ci/released`, whose README
- * says what each of them holds. They wait for the disk most of the time, so they run side by side.
+ * Gate: programs and data of the released versions work with what is built. Runs the checks of `.ci/released`, whose READMEs
+ * say what each of them holds. They wait for the disk most of the time, so they run side by side.
  */
 
 import { readdirSync } from 'node:fs';
@@ -10,6 +10,17 @@ import { runSideBySide } from './side-by-side.ts';
 
 const LANES = 6;
 const folder = '.ci/released';
+const SECOND_RELEASE = [
+  'data/check.mjs',
+  'api/package.mjs',
+  'api/commands.mjs',
+  'api/program.mjs',
+  'api/settings.mjs',
+  'api/types.mjs',
+  'api/requests.mjs',
+  'api/surface.mjs',
+  'api/openapi.mjs',
+];
 
 await runScript(async () => {
   const stores = readdirSync(join(root, folder, 'golden/stores')).toSorted();
@@ -18,6 +29,7 @@ await runScript(async () => {
   );
   const checks = [
     ['api/commands.mjs'],
+    ...SECOND_RELEASE.map((script) => [`5900646/${script}`]),
     ...dealt.map((names) => ['golden/check.mjs', ...names]),
     ['golden/check.mjs', 'files', 'vectors', 'lock'],
     ['api/program.mjs'],
@@ -29,5 +41,5 @@ await runScript(async () => {
   }));
   const ended = await runSideBySide(checks, LANES, { ...process.env, HTKV_SRC: root });
   const failed = ended.filter(({ passed }) => !passed).map(({ name }) => name);
-  if (failed.length > 0) throw new Error(`\nbroken promises to the released version: ${failed.join('; ')}`);
+  if (failed.length > 0) throw new Error(`\nbroken promises to the released versions: ${failed.join('; ')}`);
 });

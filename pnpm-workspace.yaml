@@ -9,6 +9,7 @@ packages:
 publicHoistPattern:
   - '@arethetypeswrong/cli'
   - '@changesets/cli'
+  - '@htkv/development'
   - '@seriousme/openapi-schema-validator'
   - '@types/node'
   - '@types/papaparse'

@@ -4,6 +4,8 @@ import { join } from 'node:path';
 
 import { defineConfig } from 'vitest/config';
 
+import { CpuTimeReporter } from './.ci/cpu-time-reporter.ts';
+
 /** Tests that replace modules by others, or measure the memory of their process. */
 const ALONE = '{packages,apps}/*/test/**/*.isolated.test.ts';
 
@@ -32,17 +34,28 @@ export default defineConfig(({ mode }) => {
         // Programs that tests start take half of the time to load.
         NODE_COMPILE_CACHE: join(import.meta.dirname, 'node_modules/.cache/compiled'),
       },
+      // As `until` of `.ci/development/real-time.ts`, a poll ends only with its test.
+      expect: { poll: { timeout: 240_000, interval: 5 } },
       // Some tests wait for the disk or for a process.
       maxWorkers: availableParallelism() + 1,
       // What hangs is told from what is slow on a machine that is busy with other things.
       testTimeout: long ? 600_000 : 240_000,
       hookTimeout: 120_000,
+      reporters: [new CpuTimeReporter(), 'default'],
+      setupFiles: ['.ci/measure-file.ts'],
       passWithNoTests: long,
       projects: [
         // A process for file after file, which loads the sources once.
         {
           extends: true,
-          test: { name: 'shared', include, exclude, isolate: false, setupFiles: ['.ci/free-memory.ts'] },
+          test: {
+            name: 'shared',
+            include,
+            exclude,
+            isolate: false,
+            setupFiles: ['.ci/free-memory.ts'],
+            experimental: { viteModuleRunner: false, nodeLoader: false },
+          },
         },
         { extends: true, test: { name: 'isolated', include: long || mode === 'tidy' ? [] : [ALONE] } },
       ],
@@ -50,7 +63,7 @@ export default defineConfig(({ mode }) => {
   };
 });
 
-/** What chooses the crashes that are tried; see `packages/storage/test/run-seed.ts`. */
+/** What chooses the crashes that are tried; see `.ci/development/trials.ts`. */
 function commit(): string {
   const { stdout } = spawnSync('git', ['rev-parse', '--short=12', 'HEAD'], { encoding: 'utf8' });
   return stdout?.trim() || 'no commit';

@@ -3,12 +3,12 @@
  * whatever happens in between (more writes, a commit on the spot, a full segment, a lost runner, no room, a power
  * cut), a store that is opened again is a prefix of the commit order that holds everything acknowledged.
  */
+import { RUN_SEED } from '@htkv/development/trials';
 import { describe, expect, it } from 'vitest';
 
 import type { LogStore } from '@htkv/storage';
 import { FaultyFileSystem, MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 
-import { RUN_SEED } from '../run-seed.ts';
 import { openTrialStore } from '../trial-store.ts';
 import { WriteHistory } from '../write-history.ts';
 import { SteppedCommitRunner } from './stepped-commit-runner.ts';

@@ -5,6 +5,7 @@
  * or, above the last proof of a store that was not closed, a shorter prefix of it. Never a wrong value, never another
  * kind of error, never more memory than the file is long.
  */
+import { scaled } from '@htkv/development/trials';
 import { describe, expect, test } from 'vitest';
 
 import { damageFixtures } from './damage-fixtures.ts';
@@ -23,7 +24,7 @@ describe.for(damageFixtures())('a store that was $name', (fixture) => {
   test('survives or reports a flipped bit anywhere', () => {
     const trial = new DamageTrial(fixture);
     for (const file of trial.files) trial.flipBits(file, effort);
-    expect(trial.table['flipped bit of manifest']?.refused).toBeGreaterThan(50);
+    expect(trial.table['flipped bit of manifest']?.refused).toBeGreaterThan(scaled(50));
     expect(trial.table['flipped bit of value']).not.toHaveProperty('harmless');
     expect(trial.table['flipped bit of value']).not.toHaveProperty('shorter');
     if (isClosed) requireNothingDropped(trial);

@@ -1,9 +1,9 @@
 /**
  * Damages each file of a store, bit by bit, cut by cut, sector by sector, and has every damage judged.
  */
+import { chooseSome } from '@htkv/development/trials';
 import { SeededRandom, type MemoryFileSystem } from '@htkv/storage/testing';
 
-import { chooseSome } from '../run-seed.ts';
 import { DIRECTORY } from '../trial-store.ts';
 import { copyOf, type DamageFixture } from './damage-fixtures.ts';
 import { judgeDamage, type DamageOutcome } from './judge-damage.ts';

@@ -3,11 +3,11 @@
  * power fails several times over on copies of the same machine, each copy keeping something else of what was not
  * synced, and every copy has to recover.
  */
+import { RUN_SEED, tryWithSeed } from '@htkv/development/trials';
 import type { StoreOptions } from '@htkv/storage';
 import { MemoryFileSystem, SeededRandom, type CrashOptions } from '@htkv/storage/testing';
 import { expect } from 'vitest';
 
-import { RUN_SEED, tryWithSeed } from '../run-seed.ts';
 import { withTrialStore } from '../trial-store.ts';
 import { NOW, WriteHistory } from '../write-history.ts';
 import { liveOnce, type LifeEnd } from './trial-run.ts';

@@ -2,6 +2,7 @@
  * A scripted workload on a machine whose state is looked at before every call of its file system: with each choice of
  * what a power failure at that moment could leave, a store is recovered and compared with the history.
  */
+import { chooseSome } from '@htkv/development/trials';
 import type {
   CheckpointRun,
   CompactionPass,
@@ -18,7 +19,6 @@ import {
   type FileCallKind,
 } from '@htkv/storage/testing';
 
-import { chooseSome } from '../run-seed.ts';
 import { openTrialStore, withTrialStore } from '../trial-store.ts';
 import { SteppedCommitRunner } from '../commit/stepped-commit-runner.ts';
 import { KEYS, valueOf, WriteHistory } from '../write-history.ts';

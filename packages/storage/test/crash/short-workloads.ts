@@ -3,9 +3,9 @@
  * recovery show in three operations or less (Mohan et al., "Finding Crash-Consistency Bugs with Bounded Black-Box Crash
  * Testing", 2018).
  */
+import { chooseSome } from '@htkv/development/trials';
 import { expect } from 'vitest';
 
-import { chooseSome } from '../run-seed.ts';
 import { ScriptedRun } from './scripted-run.ts';
 
 const operations: Readonly<Record<string, (run: ScriptedRun) => void>> = {

@@ -5,11 +5,11 @@
  * there is room; any other failure to write or sync ends writing and not reading; nothing stays open; and whatever
  * opens afterwards, after a kill or a power failure, finds every acknowledged write and none that was rolled back.
  */
+import { chooseSome } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 
 import type { Fault } from '@htkv/storage/testing';
 
-import { chooseSome } from '../run-seed.ts';
 import { FaultyRun, type FaultyLife, type SyncLoss } from './faulty-run.ts';
 
 /** Two segments' worth of records, batches, a value file, deletes, a clean end, an unclean one, and cold reads. */

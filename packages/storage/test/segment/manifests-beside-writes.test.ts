@@ -3,6 +3,7 @@
  * any order, a power cut at any moment leaves a store that opens, with everything that was acknowledged and no more than a
  * prefix of the rest.
  */
+import { RUN_SEED, tryWithSeed } from '@htkv/development/trials';
 import { utf8 } from '@htkv/base';
 import type { CheckpointRun, CompactionPass, LogStore } from '@htkv/storage';
 import { SeededRandom } from '@htkv/storage/testing';
@@ -10,7 +11,6 @@ import { expect, test } from 'vitest';
 
 import type { CommitRunner } from '../../src/commit/commit-runner.ts';
 import { LateSyncs } from '../fs/late-syncs.ts';
-import { RUN_SEED, tryWithSeed } from '../run-seed.ts';
 import { openTrialStore } from '../trial-store.ts';
 
 const KEYS = 12;

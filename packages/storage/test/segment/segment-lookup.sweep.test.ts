@@ -3,6 +3,7 @@
  * record, an absent one costs no read as often as promised, and damage is an error that names the place, never another
  * answer.
  */
+import { chooseSome } from '@htkv/development/trials';
 import { CodedError, utf8 } from '@htkv/base';
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { beforeAll, describe, expect, test } from 'vitest';
@@ -12,7 +13,6 @@ import { decodeRecordHead, recordKey } from '../../src/format/record.ts';
 import { LookupKey } from '../../src/index/hash/lookup-key.ts';
 import { offsetOf, slotOf } from '../../src/format/address.ts';
 import { SegmentLookup, type RangedReads } from '../../src/segment/segment-lookup.ts';
-import { chooseSome } from '../run-seed.ts';
 import { DIRECTORY, openTrialStore, type TrialOptions } from '../trial-store.ts';
 
 const PATH = `${DIRECTORY}/segment-0000000000000001`;

@@ -2,13 +2,13 @@
  * One trial of repair: a thread dies in the middle of a script, perhaps another one in the middle of the repair, and
  * the survivors are asked for everything that has to be true then.
  */
+import { chooseSome } from '@htkv/development/trials';
 import { CodedError, errorCode, utf8 } from '@htkv/base';
 import type { LogStore, StoreSnapshot } from '@htkv/storage';
 import { FaultyFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { expect } from 'vitest';
 
 import { crc32 } from '../../src/checksum/crc32.ts';
-import { chooseSome } from '../run-seed.ts';
 import { withTrialStore } from '../trial-store.ts';
 import { DyingThread } from './dying-thread.ts';
 import { remove, set, type RepairScript } from './repair-scripts.ts';

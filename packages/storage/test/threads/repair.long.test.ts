@@ -2,10 +2,10 @@
  * A thread that dies at every instruction of every script, and after each of these deaths others that die while they
  * repair.
  */
+import { RUN_SEED, tryWithSeed } from '@htkv/development/trials';
 import { SeededRandom } from '@htkv/storage/testing';
 import { test } from 'vitest';
 
-import { RUN_SEED, tryWithSeed } from '../run-seed.ts';
 import { leavingScripts, repairScripts } from './repair-scripts.ts';
 import { RepairTrial } from './repair-trial.ts';
 

@@ -5,10 +5,10 @@
  * The same where the thread that repairs dies too. The instructions are chosen by a seed, others for each commit; the
  * long run takes every one.
  */
+import { RUN_SEED, tryWithSeed } from '@htkv/development/trials';
 import { SeededRandom } from '@htkv/storage/testing';
 import { test } from 'vitest';
 
-import { RUN_SEED, tryWithSeed } from '../run-seed.ts';
 import { leavingScripts, repairScripts } from './repair-scripts.ts';
 import { RepairTrial } from './repair-trial.ts';
 

@@ -1,0 +1,29 @@
+/**
+ * All that tests may do with real time; `.ci/tidy/real-time.test.ts` keeps clocks and timers out of their own code. Nothing
+ * here can fail a test because the machine is slow: only the time-out of the test itself ends a wait that hangs.
+ */
+import { setTimeout } from 'node:timers/promises';
+
+/** Resolves once `isReached` says so. For a state that no event announces; where there is an event, wait for that. */
+export async function until(isReached: () => boolean | Promise<boolean>): Promise<void> {
+  // The pauses grow, so that a wait that its test has given up costs next to nothing.
+  for (let pauseMs = 1; !(await isReached()); pauseMs += Math.ceil(pauseMs / 8)) await setTimeout(pauseMs);
+}
+
+/**
+ * The time of the system, for code under test that reads it too: to make an expiry time, or to enclose one between two
+ * readings. Never for a bound on how long something takes.
+ */
+export function systemTime(): number {
+  return Date.now();
+}
+
+/** Lets time pass to vary when something happens, such as a kill. The test has to hold however long this takes. */
+export function jitter(milliseconds: number): Promise<void> {
+  return setTimeout(milliseconds);
+}
+
+/** As {@link jitter}, and blocks the thread. */
+export function jitterSync(milliseconds: number): void {
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds);
+}

@@ -1,0 +1,147 @@
+/**
+ * How much a simulation or a sweep tries, and which of its cases. The seed is the commit, so that every change tries
+ * something else, and the same commit always the same. The amount is a count in the default run and in CI, and a time in the
+ * long run. `vitest.config.ts` and `.ci/run-long.ts` set the variables.
+ */
+import { createHash } from 'node:crypto';
+
+import { noteCoverage, timeOfTest } from './long-run.ts';
+
+/** `HTKV_SEED=...` in front of the test command repeats the run that had it. */
+export const RUN_SEED: string = process.env['HTKV_SEED'] ?? 'none';
+
+/** The share of its full count that each simulation tries. `.ci/run` and the long run set `HTKV_SCALE=1`. */
+export const SCALE: number = Number(process.env['HTKV_SCALE'] ?? 0.1);
+if (!(SCALE > 0)) throw new RangeError(`expected HTKV_SCALE above 0, got ${process.env['HTKV_SCALE']}`);
+
+/** The count of this run, where CI tries `full`. */
+export function scaled(full: number, least = 1): number {
+  return Math.max(least, Math.round(full * SCALE));
+}
+
+/** Runs a trial that follows from `seed`. What it throws says how to repeat it. */
+export function tryWithSeed<Result>(seed: string, trial: () => Result): Result {
+  try {
+    return trial();
+  } catch (error) {
+    throw withSeed(seed, error);
+  }
+}
+
+/** Runs `trial` with `scaled(full)` seeds, and in the long run with new ones until the time is up. Returns how many. */
+export async function forSeeds(
+  name: string,
+  full: number,
+  trial: (seed: string, index: number) => unknown,
+): Promise<number> {
+  const time = timeOfTest();
+  let tried = 0;
+  do {
+    const seed = `${name} ${RUN_SEED} ${tried}`;
+    try {
+      await trial(seed, tried);
+    } catch (error) {
+      throw withSeed(seed, error);
+    }
+    tried += 1;
+  } while (time === undefined ? tried < scaled(full) : time.hasRoomFor(1, tried));
+  noteCoverage(`${tried} seeds`);
+  return tried;
+}
+
+/** A seed for fast-check and other generators that take a number. */
+export function numberOf(seed: string): number {
+  return createHash('sha256').update(seed).digest().readUInt32BE() >>> 1;
+}
+
+/** Runs `trial` for one in `every` of `cases` at full scale, and in the long run for as many as the time allows. */
+export async function forCases<Case>(
+  name: string,
+  cases: readonly Case[],
+  every: number,
+  trial: (chosen: Case) => unknown,
+): Promise<number> {
+  const time = timeOfTest();
+  const shuffled = cases
+    .map((each, index) => ({ each, rank: numberOf(`${name} ${RUN_SEED} ${index}`) }))
+    .toSorted((left, right) => left.rank - right.rank);
+  let tried = 0;
+  for (const { each } of time === undefined ? shuffled.slice(0, scaled(cases.length / every)) : shuffled) {
+    if (time?.hasRoomFor(1, tried) === false) break;
+    try {
+      await trial(each);
+    } catch (error) {
+      throw withSeed(name, error);
+    }
+    tried += 1;
+  }
+  noteCoverage(`${tried} of ${cases.length} cases`);
+  return tried;
+}
+
+/** The part of its cases that a pass of {@link sweep} takes, as shares from 0 to 1, and what it has met. */
+interface Slice {
+  readonly from: number;
+  readonly to: number;
+  asked: number;
+  chosen: number;
+}
+
+let slice: Slice | undefined;
+
+/**
+ * For cases that turn up while a workload runs, such as its calls to the disk: says for each whether it is tried. At full scale
+ * that is one of each `every` in a row, others for each commit. Inside of {@link sweep}, the long run chooses.
+ */
+export function chooseSome(name: string, every: number): () => boolean {
+  const row = Math.max(1, Math.round(every / SCALE));
+  const start = numberOf(`${name} ${RUN_SEED}`) / 2 ** 31;
+  let asked = 0;
+  let chosen = 0;
+  return () => {
+    const place = asked % row;
+    asked += 1;
+    if (slice === undefined) {
+      if (place === 0) chosen = numberOf(`${name} ${RUN_SEED} ${asked}`) % row;
+      return place === chosen;
+    }
+    // Steps of the golden ratio spread every slice evenly over the cases.
+    const share = (start + asked * 0.618_033_988_749_895) % 1;
+    const isChosen = share >= slice.from && share < slice.to;
+    slice.asked += 1;
+    if (isChosen) slice.chosen += 1;
+    return isChosen;
+  };
+}
+
+/** The share of all cases that the long run begins with, to learn how long they take. */
+const FIRST_SLICE = 1 / 64;
+
+/**
+ * Runs `pass`, which calls {@link chooseSome}, once. The long run repeats it with other cases each time, until it has tried
+ * all or the time is up.
+ */
+export async function sweep(pass: () => unknown): Promise<void> {
+  const time = timeOfTest();
+  if (time === undefined) return void (await pass());
+  let [done, tried, cases] = [0, 0, 0];
+  for (let share = FIRST_SLICE; done < 1 && share >= FIRST_SLICE; share = time.roomFor(done) * 0.8) {
+    const current = { from: done, to: Math.min(1, done + share), asked: 0, chosen: 0 };
+    slice = current;
+    try {
+      await pass();
+    } finally {
+      slice = undefined;
+    }
+    done = current.asked === 0 ? 1 : current.to;
+    tried += current.chosen;
+    cases = Math.max(cases, current.asked);
+  }
+  noteCoverage(cases === 0 ? 'every case' : `${tried} of ${cases} cases`);
+}
+
+function withSeed(seed: string, error: unknown): Error {
+  const message = error instanceof Error ? error.message : String(error);
+  const repeat = `HTKV_SEED='${RUN_SEED}' HTKV_SCALE=${SCALE}`;
+  return new Error(`seed '${seed}', repeated with ${repeat}: ${message}`, { cause: error });
+}

@@ -61,7 +61,7 @@ export function* checkOrder(
       if (keys.length < KEYS_PER_STEP) break;
     }
     const expected = withLock(() =>
-      control.get(Field.keyChanges) === changes ? keysSet(control) : undefined,
+      control.get(Field.keyChanges) === changes ? keysSet(control, undefined) : undefined,
     );
     if (expected === undefined) continue;
     if (expected === found && unknown === 0) return undefined;

@@ -151,7 +151,7 @@ export class RecordCopier {
     this.#copyRuns(page.image.words, ring.at(start) >>> 2, first, end);
     this.#stageCopies(start, seed, first, end);
     if (head !== undefined) {
-      const counted = countedRecord(head.type === RecordType.delete, head.expiresAt);
+      const counted = countedRecord(head.type === RecordType.delete, head.expiresAt, head.system);
       index.counts.stage(start, counted, addresses[first]! >>> 0, counted);
     }
     control.stage(Field.bytesRelocated, control.get(Field.bytesRelocated) + bytes);

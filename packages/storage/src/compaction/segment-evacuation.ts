@@ -218,7 +218,7 @@ export class SegmentEvacuation {
       if (index.isNewest(head.keyHash, this.#group.addresses[record]! >>> 0)) continue;
       // The key must be valid before it is looked up.
       this.#requireSound(from);
-      this.#orKeepSegment(() => index.find(this.#key(from, head)));
+      this.#orKeepSegment(() => index.find(this.#key(from, head), head.system));
     }
   }
 

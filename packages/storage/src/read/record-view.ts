@@ -57,7 +57,7 @@ export class RecordView {
   /** The hash of a key, as in the index. */
   hashOf(key: Uint8Array): number {
     const { lookup } = this.#index;
-    lookup.load(key);
+    lookup.load(key, this.system);
     return lookup.hash;
   }
 

@@ -92,7 +92,7 @@ function collidingKeys(seed: number): [string, string] {
   const seen = new Map<number, string>();
   for (let index = 0; ; index += 1) {
     const key = `collides ${index}`;
-    lookup.load(utf8(key));
+    lookup.load(utf8(key), undefined);
     const earlier = seen.get(lookup.hash);
     if (earlier !== undefined) return [earlier, key];
     seen.set(lookup.hash, key);

@@ -27,7 +27,7 @@ test('a record behind the first 4 GiB of memory holds its key', () => {
 
   const key = new Uint8Array([1, 2, 3]);
   const lookup = new LookupKey(7);
-  lookup.load(key);
+  lookup.load(key, undefined);
   const head = {
     type: RecordType.set,
     keyBytes: key.length,

@@ -76,7 +76,7 @@ function hashing(bytes: Uint8Array): (key: Uint8Array) => number {
   if (reading.kind === 'damaged') throw new Error('expected a whole header');
   const lookup = new LookupKey(reading.header.keyHashSeed);
   return (key) => {
-    lookup.load(key);
+    lookup.load(key, undefined);
     return lookup.hash;
   };
 }

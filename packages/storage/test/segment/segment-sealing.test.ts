@@ -80,7 +80,7 @@ test('a segment of many keys is sealed in many steps, and each key is found in i
   const lookup = SegmentLookup.open(file)!;
   for (let key = 0; key < keys; key += 7) {
     const name = utf8(`key ${key}`);
-    wanted.load(name);
+    wanted.load(name, undefined);
     if (lookup.find(wanted.hash, name) === 0) throw new Error(`expected key ${key} to be found`);
   }
 });

@@ -43,7 +43,7 @@ export class ExpiryTimes implements Iterable<readonly [address: number, expiry: 
   }
 
   /** Keys of one key space that have expired by `time`. O(expiry times), a nanosecond or two for each. */
-  countUntil(time: number, system?: true): number {
+  countUntil(time: number, system: true | undefined): number {
     const least = system === true ? keptExpiry(time, true) : 0;
     const most = system === true ? -1 : time;
     let count = 0;

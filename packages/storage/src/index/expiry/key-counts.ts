@@ -44,7 +44,7 @@ const DELETED: CountedRecord = Object.freeze({ isDelete: true, expiresAt: undefi
 export function countedRecord(
   isDelete: boolean,
   expiresAt: number | undefined,
-  system?: true,
+  system: true | undefined,
 ): CountedRecord {
   if (isDelete) return DELETED;
   if (expiresAt === undefined) return system === true ? SYSTEM : LIVE;
@@ -52,7 +52,7 @@ export function countedRecord(
 }
 
 /** Keys of one key space whose newest record is a set. */
-export function keysSet(control: ControlBlock, system?: true): number {
+export function keysSet(control: ControlBlock, system: true | undefined): number {
   const systemKeys = control.get(Field.systemKeys);
   return system === true ? systemKeys : control.get(Field.keys) - control.get(Field.deletedKeys) - systemKeys;
 }
@@ -123,7 +123,7 @@ export class KeyCounts {
    * Keys of one key space that are neither deleted nor expired at `now`. O(keys with an expiry time); O(log) if those are not
    * known.
    */
-  live(now: number, system?: true): number {
+  live(now: number, system: true | undefined): number {
     const control = this.#control;
     const count = keysSet(control, system);
     if (control.get(Field.keysWithDeadline) === 0) return count;
@@ -138,7 +138,7 @@ export class KeyCounts {
   liveIn(fields: Float64Array, now: number): number {
     const count = fields[Field.keys]! - fields[Field.deletedKeys]! - fields[Field.systemKeys]!;
     const isKnown = fields[Field.keysWithDeadline] !== 0 && this.#catchUp(fields[Field.expiryChanges]!);
-    return isKnown ? count - this.#expiryTimes.countUntil(now) : count;
+    return isKnown ? count - this.#expiryTimes.countUntil(now, undefined) : count;
   }
 
   /**

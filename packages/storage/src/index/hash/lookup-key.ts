@@ -44,7 +44,7 @@ export class LookupKey {
   }
 
   /** Makes `key` the lookup key. O(key). */
-  load(key: Uint8Array, system?: true): void {
+  load(key: Uint8Array, system: true | undefined): void {
     const { length } = key;
     assert(length < WORDS_MAX * 4, 'a key has at most 65,535 bytes');
     this.hash = this.hashOf(key, this.words, 0, system);
@@ -55,7 +55,7 @@ export class LookupKey {
   }
 
   /** The hash of `key`, whose words are copied to word `at` of `words`. O(key). */
-  hashOf(key: Uint8Array, words: Int32Array, at: number, system?: true): number {
+  hashOf(key: Uint8Array, words: Int32Array, at: number, system: true | undefined): number {
     const { length } = key;
     let hash = this.#seed;
     let offset = 0;

@@ -25,7 +25,7 @@ test('it holds what a map would', () => {
     expect([...expiryTimes].toSorted(byAddress)).toEqual(expected);
     const due = expected.filter(([, expiry]) => expiry <= step / 2).map(([address]) => address);
     expect([...expiryTimes.until(step / 2)].toSorted((left, right) => left - right)).toEqual(due);
-    expect(expiryTimes.countUntil(step / 2)).toBe(due.length);
+    expect(expiryTimes.countUntil(step / 2, undefined)).toBe(due.length);
     expect([...ExpiryTimes.from(expected)].toSorted(byAddress)).toEqual(expected);
   }
 });

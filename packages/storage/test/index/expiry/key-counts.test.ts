@@ -50,11 +50,11 @@ class Counted {
   }
 }
 
-const live = countedRecord(false, undefined);
-const deleted = countedRecord(true, undefined);
+const live = countedRecord(false, undefined, undefined);
+const deleted = countedRecord(true, undefined, undefined);
 
 function until(expiresAt: number): CountedRecord {
-  return countedRecord(false, expiresAt);
+  return countedRecord(false, expiresAt, undefined);
 }
 
 test('it counts what is not simply live', () => {
@@ -65,12 +65,12 @@ test('it counts what is not simply live', () => {
   counted.change(counts, 3, until(200));
   counted.change(counts, 4, live);
   expect([counts.keys, counted.control.get(Field.deletedKeys)]).toEqual([4, 1]);
-  expect([99, 100, 199, 200].map((now) => counts.live(now))).toEqual([3, 2, 2, 1]);
+  expect([99, 100, 199, 200].map((now) => counts.live(now, undefined))).toEqual([3, 2, 2, 1]);
   counted.change(counts, 5, live, 1);
   counted.change(counts, 6, live, 3);
   counted.change(counts, 0, undefined, 4);
   expect([counts.keys, counted.control.get(Field.deletedKeys)]).toEqual([3, 0]);
-  expect([99, 1000].map((now) => counts.live(now))).toEqual([3, 2]);
+  expect([99, 1000].map((now) => counts.live(now, undefined))).toEqual([3, 2]);
   expect(counted.control.get(Field.keysWithDeadline)).toBe(1);
   // Four keys came, one was set again after its delete, and one was removed.
   expect([counted.control.get(Field.keyChanges), counted.searches]).toEqual([6, 0]);
@@ -83,7 +83,7 @@ test('it counts system keys by themselves', () => {
   counted.change(counts, 2, countedRecord(false, 100, true));
   counted.change(counts, 3, until(200));
   counted.change(counts, 4, live);
-  const both = (now: number): number[] => [counts.live(now), counts.live(now, true)];
+  const both = (now: number): number[] => [counts.live(now, undefined), counts.live(now, true)];
   expect([99, 100, 200].map(both)).toEqual([
     [2, 2],
     [2, 1],
@@ -96,9 +96,9 @@ test('it counts system keys by themselves', () => {
 test('a delete has no expiry time, whatever its record says', () => {
   const counted = new Counted();
   const counts = counted.counts();
-  counted.change(counts, 1, countedRecord(true, 100));
+  counted.change(counts, 1, countedRecord(true, 100, undefined));
   expect(counted.control.get(Field.deletedKeys)).toBe(1);
-  expect([counts.live(1000), counted.control.get(Field.keysWithDeadline)]).toEqual([0, 0]);
+  expect([counts.live(1000, undefined), counted.control.get(Field.keysWithDeadline)]).toEqual([0, 0]);
 });
 
 test('what was staged and not published does not count', () => {
@@ -107,7 +107,7 @@ test('what was staged and not published does not count', () => {
   counted.change(counts, 1, live);
   counts.stage(2, deleted, 1, live);
   counted.control.drop();
-  expect([counts.keys, counts.live(0)]).toEqual([1, 1]);
+  expect([counts.keys, counts.live(0, undefined)]).toEqual([1, 1]);
 });
 
 test('expiry times that another thread has changed are taken over, and not searched for', () => {
@@ -117,10 +117,10 @@ test('expiry times that another thread has changed are taken over, and not searc
   counted.change(other, 2, until(200));
   counted.change(other, 3, until(300), 1);
   for (const counts of [one, other]) {
-    expect([100, 200, 300].map((now) => counts.live(now))).toEqual([2, 1, 0]);
+    expect([100, 200, 300].map((now) => counts.live(now, undefined))).toEqual([2, 1, 0]);
   }
   counted.change(other, 4, until(400), 2);
-  expect([200, 300].map((now) => one.live(now))).toEqual([2, 1]);
+  expect([200, 300].map((now) => one.live(now, undefined))).toEqual([2, 1]);
   expect(counted.searches).toBe(0);
 });
 
@@ -131,10 +131,10 @@ test('who has missed more than is remembered gathers them, and who follows misse
     counted.change(writer, address, until(address), address <= 10 ? 0 : address - 10);
     follower.follow();
   }
-  expect(follower.live(EXPIRY_CHANGES)).toBe(1);
+  expect(follower.live(EXPIRY_CHANGES, undefined)).toBe(1);
   expect(counted.searches).toBe(0);
-  expect(sleeper.live(EXPIRY_CHANGES)).toBe(1);
-  expect(sleeper.live(EXPIRY_CHANGES - 5)).toBe(6);
+  expect(sleeper.live(EXPIRY_CHANGES, undefined)).toBe(1);
+  expect(sleeper.live(EXPIRY_CHANGES - 5, undefined)).toBe(6);
   expect(counted.searches).toBe(1);
 });
 
@@ -144,12 +144,12 @@ test('who joins a store gathers them when asked, and follows from then on', () =
   opener.restore(NO_KEYS, new ExpiryTimes());
   const joined = counted.counts();
   counted.change(opener, 1, until(100));
-  expect(opener.live(100)).toBe(0);
+  expect(opener.live(100, undefined)).toBe(0);
   expect(counted.searches).toBe(0);
-  expect(joined.live(100)).toBe(0);
+  expect(joined.live(100, undefined)).toBe(0);
   expect(counted.searches).toBe(1);
   counted.change(opener, 2, until(200), 1);
-  expect([joined.live(100), joined.live(200)]).toEqual([1, 0]);
+  expect([joined.live(100, undefined), joined.live(200, undefined)]).toEqual([1, 0]);
   expect(counted.searches).toBe(1);
 });
 
@@ -164,5 +164,5 @@ test('where no count is known any more, it counts again', () => {
   counted.control.set(Field.keysWithDeadline, 0);
   counts.recount(counted.newest());
   expect([counts.keys, counted.control.get(Field.deletedKeys)]).toEqual([3, 1]);
-  expect([99, 100].map((now) => counts.live(now))).toEqual([2, 1]);
+  expect([99, 100].map((now) => counts.live(now, undefined))).toEqual([2, 1]);
 });

@@ -9,7 +9,7 @@ import { LookupKey } from '../../../src/index/hash/lookup-key.ts';
 
 function hashOf(key: Uint8Array, seed: number): number {
   const lookup = new LookupKey(seed);
-  lookup.load(key);
+  lookup.load(key, undefined);
   return lookup.hash >>> 0;
 }
 
@@ -41,17 +41,17 @@ test('a hash is never one of the two that mean something else', () => {
 
 test('the words are the key, zero-filled to a whole word, whatever the key before was', () => {
   const lookup = new LookupKey(7);
-  lookup.load(new Uint8Array(9).fill(0xff));
-  lookup.load(bytes(1, 2, 3, 4, 5));
+  lookup.load(new Uint8Array(9).fill(0xff), undefined);
+  lookup.load(bytes(1, 2, 3, 4, 5), undefined);
   expect([lookup.bytes, lookup.wordCount]).toEqual([5, 2]);
   expect([...lookup.words.subarray(0, 2)]).toEqual([0x04030201, 5]);
-  lookup.load(bytes());
+  lookup.load(bytes(), undefined);
   expect([lookup.bytes, lookup.wordCount]).toEqual([0, 0]);
 });
 
 test('the longest key is taken, a longer one is a mistake of the code', () => {
   const lookup = new LookupKey(7);
-  lookup.load(new Uint8Array(65_535));
+  lookup.load(new Uint8Array(65_535), undefined);
   expect(lookup.bytes).toBe(65_535);
-  expect(() => lookup.load(new Uint8Array(65_536))).toThrow('at most 65,535');
+  expect(() => lookup.load(new Uint8Array(65_536), undefined)).toThrow('at most 65,535');
 });

@@ -6,9 +6,9 @@
  * 3. The index is loaded from a checkpoint, or starts empty. From there on, segments are read in order, every
  *    group is verified, and the index is built (`recovery/recover-index.ts`).
  * 4. After an unclean stop, the end of the log is rewritten to a new segment (`recovery/settle-tail.ts`).
- * 5. Unreferenced files are removed (`recovery/orphans.ts`).
+ * 5. Unreferenced files are removed (`recovery/orphans.ts`), once a manifest without them is known to be durable.
  */
-import { toHex, type CodedError } from '@htkv/base';
+import { CodedError, toHex } from '@htkv/base';
 
 import { Field } from '../threads/store-fields.ts';
 import { corrupt, isNoSpace, isNoSpaceFailure, isSystemFailure, wrapFailure } from '../failure.ts';
@@ -22,7 +22,7 @@ import { hasCopiedLock } from '../fs/read-lock-file.ts';
 import { ExpiryTimes } from '../index/expiry/expiry-times.ts';
 import { NO_KEYS } from '../index/expiry/key-counts.ts';
 import { LogStore } from '../log-store.ts';
-import { scanManifests, type ManifestScan } from '../segment/manifest-files.ts';
+import { scanFinishedManifests, scanManifests, type ManifestScan } from '../segment/manifest-files.ts';
 import { leftMemory } from '../threads/left-memory.ts';
 import { planMemory } from '../store-memory.ts';
 import { releaseMemory } from './release-memory.ts';
@@ -88,7 +88,7 @@ function isSuperseded(options: StoreOptions, scan: DirectoryScan, manifest: Mani
   if (manifest === undefined) return false;
   const newer = scan.manifests.filter((generation) => generation > manifest.generation);
   try {
-    return scanManifests(options.fileSystem, options.directory, newer).manifest !== undefined;
+    return scanFinishedManifests(options.fileSystem, options.directory, newer).manifest !== undefined;
   } catch {
     // It was replaced since. The next attempt meets any other failure again.
     return true;
@@ -160,13 +160,27 @@ function openScanned(
     else if (!isClean) {
       const { unproven } = recovered;
       orphans.push(...store.withLock(() => settleTail(store.rewriter, parts, unproven)));
-    }
+    } else if (scan.manifests.length > 1 && !republish(parts.catalog)) orphans.length = 0;
     removeOrphans(fileSystem, directory, orphans);
     if (options.ballastBytes > 0 || scan.hasBallast) parts.space.adopt(scan.hasBallast);
     return store;
   } catch (error) {
     parts.segments.close();
     releaseMemory(parts);
+    throw error;
+  }
+}
+
+/**
+ * Replaces a clean manifest that has others beside it: the process that wrote it may have been killed before its sync,
+ * and then a power failure brings back an older one. False if the device is full.
+ */
+function republish(catalog: AssembledParts['catalog']): boolean {
+  try {
+    catalog.publish(true);
+    return true;
+  } catch (error) {
+    if (isNoSpaceFailure(error)) return false;
     throw error;
   }
 }
@@ -216,7 +230,7 @@ function preparedParts(
   block.stage(Field.openValues, nextValueId);
   // Checkpoints share their ids with the generations.
   block.stage(Field.nextGeneration, nextId(newestGeneration + 1, scan.checkpoints));
-  block.stage(Field.publishedGeneration, newestGeneration);
+  block.stage(Field.publishedGeneration, manifest?.generation ?? 0);
   block.stage(Field.isClean, manifest?.clean === true ? 1 : 0);
   block.stage(Field.compactedSequence, compactedSequenceOf(manifest));
   block.stage(Field.features, manifest?.features ?? 0);
@@ -233,13 +247,16 @@ function refuseRemains(fileSystem: FileSystem, directory: string, scan: Director
   if (scan.manifests.length > 0) return;
   if (!needsManifest(scan) && !hasCopiedLock(fileSystem, directory)) return;
   const again = scanDirectory(fileSystem, directory);
-  if (again !== undefined && isSameScan(scan, again)) throw manifestMissing(fileSystem, directory);
+  if (again !== undefined && isSameScan(scan, again)) throw noManifest(fileSystem, directory);
 }
 
-/** A store was copied incompletely. */
-function manifestMissing(fileSystem: FileSystem, directory: string): CodedError {
+/** The store has no manifest that can be read; `damaged` says why, if there is a file. */
+function noManifest(fileSystem: FileSystem, directory: string, damaged?: CodedError): CodedError {
   const path = fileSystem.join(directory, storeFileName('manifest', 1));
-  return corrupt(path, 0, 'a manifest', 'no file beside others of a store, as in a copy that broke off');
+  const { code, message, details } =
+    damaged ??
+    corrupt(path, 0, 'a manifest', 'no file beside others of a store, as in a copy that broke off');
+  return new CodedError(code, `${message}; htkvctl salvage copies the records into a new store`, { details });
 }
 
 function nextId(stated: number | undefined, present: Iterable<number>): number {
@@ -269,7 +286,7 @@ function chooseManifest(options: StoreOptions, scan: DirectoryScan, lock: Lock |
   const { fileSystem, directory } = options;
   const { manifest, readOnlyFeatures, damaged } = scanManifests(fileSystem, directory, scan.manifests);
   if (manifest === undefined) {
-    if (needsManifest(scan)) throw damaged ?? manifestMissing(fileSystem, directory);
+    if (needsManifest(scan)) throw noManifest(fileSystem, directory, damaged);
     if (lock === undefined || !options.createIfMissing) throw storeMissing(directory, damaged);
     return { manifest, damaged };
   }

@@ -191,11 +191,13 @@ export class Catalog {
     const { fileSystem, directory, control } = this.#options;
     const manifest = this.#nextManifest(false);
     writeNewManifest(fileSystem, directory, manifest);
-    // The new one may never be completed, so the current one stays until then.
+    // The new one may never be completed, so the current one stays until then. If that was found at opening, it may
+    // not be durable, and the older ones stay too.
     const current = control.get(Field.publishedGeneration);
-    const replaced = this.#replaced.filter((older) => older < current);
-    this.#remove(replaced);
-    this.#replaced = [current];
+    if (!this.#options.generations.includes(current)) {
+      this.#remove(this.#replaced.filter((older) => older < current));
+      this.#replaced = [current];
+    }
     control.stage(Field.newGeneration, manifest.generation);
     control.stage(Field.isClean, 0);
     control.publish();

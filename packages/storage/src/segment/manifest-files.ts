@@ -14,7 +14,7 @@ import { invertChecksum, isUnfinished } from './name-segment.ts';
 
 /** Result of reading the manifest files of a directory. */
 export interface ManifestScan {
-  /** The newest valid manifest. */
+  /** The newest valid manifest; if there is none, the newest unfinished one. */
   readonly manifest: Manifest | undefined;
   /** Its feature bits that allow this version to read the store but not to write it. */
   readonly readOnlyFeatures: number;
@@ -25,11 +25,40 @@ export interface ManifestScan {
 /**
  * Reads the newest manifest. Throws `STORAGE_FORMAT_UNSUPPORTED`, and `STORAGE_FOREIGN_FILE` if there are
  * manifests of two stores.
+ *
+ * An earlier version could remove the last valid manifest in favour of an unfinished one. That one describes the log
+ * truly, since no group is written before it is complete, so it stands in where nothing else is left.
  */
 export function scanManifests(
   fileSystem: FileSystem,
   directory: string,
   generations: readonly number[],
+): ManifestScan {
+  const finished = scanFinishedManifests(fileSystem, directory, generations);
+  if (finished.manifest !== undefined) return finished;
+  const unfinished = newestManifest(fileSystem, directory, generations, (bytes) => {
+    if (!isUnfinished(bytes)) return false;
+    invertChecksum(bytes);
+    return true;
+  });
+  return { ...unfinished, damaged: finished.damaged };
+}
+
+/** As {@link scanManifests}, but an unfinished manifest never counts. */
+export function scanFinishedManifests(
+  fileSystem: FileSystem,
+  directory: string,
+  generations: readonly number[],
+): ManifestScan {
+  return newestManifest(fileSystem, directory, generations, (bytes) => !isUnfinished(bytes));
+}
+
+/** Decodes the files whose bytes `accept` returns true for; it may change them. */
+function newestManifest(
+  fileSystem: FileSystem,
+  directory: string,
+  generations: readonly number[],
+  accept: (bytes: Uint8Array) => boolean,
 ): ManifestScan {
   const newestFirst = [...generations].sort((left, right) => right - left);
   let manifest: Manifest | undefined;
@@ -37,8 +66,9 @@ export function scanManifests(
   let damaged: CodedError | undefined;
   for (const generation of newestFirst) {
     const path = fileSystem.join(directory, storeFileName('manifest', generation));
-    const reading = readManifest(fileSystem, path, generation);
-    if (reading === undefined) continue;
+    const bytes = readWhole(fileSystem, path);
+    if (!accept(bytes)) continue;
+    const reading = decodeGeneration(bytes, generation);
     if (reading.kind === 'damaged') {
       if (manifest === undefined) damaged ??= corrupt(path, 0, reading.expected, reading.actual);
     } else if (manifest === undefined) {
@@ -50,13 +80,8 @@ export function scanManifests(
   return { manifest, readOnlyFeatures, damaged };
 }
 
-/**
- * A manifest is only valid under its original name: a copy of an old one must not pass as the newest. Undefined for one
- * that does not count yet.
- */
-function readManifest(fileSystem: FileSystem, path: string, generation: number): ManifestReading | undefined {
-  const bytes = readWhole(fileSystem, path);
-  if (isUnfinished(bytes)) return undefined;
+/** A manifest is only valid under its original name: a copy of an old one must not pass as the newest. */
+function decodeGeneration(bytes: Uint8Array, generation: number): ManifestReading {
   const reading = decodeManifest(bytes);
   if (reading.kind === 'damaged' || reading.manifest.generation === generation) return reading;
   return {

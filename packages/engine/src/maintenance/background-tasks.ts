@@ -7,7 +7,7 @@
  * | error | result |
  * |---|---|
  * | expected: the writer lock is held, the device is full, a snapshot is being installed, the store was closed | the task tries again later |
- * | a failed assertion | reported, the task ends, and the process gets an uncaught exception |
+ * | a failed assertion | reported, the task ends, and the store refuses writes until it is opened again |
  * | any other | reported in `stats().background`, and the task tries again later |
  */
 import { errorCode } from '@htkv/state';
@@ -58,14 +58,14 @@ export interface BackgroundTask {
 }
 
 export class BackgroundTasks {
-  readonly #store: Pick<LogStore, 'hasEnded' | 'poison'>;
+  readonly #store: Pick<LogStore, 'hasEnded' | 'poison' | 'endWriting'>;
   readonly #environment: Environment;
   readonly #cancels = new Set<() => void>();
   #isStopped = false;
   #failures = 0;
   #lastFailure: BackgroundFailure | undefined;
 
-  constructor(store: Pick<LogStore, 'hasEnded' | 'poison'>, environment: Environment) {
+  constructor(store: Pick<LogStore, 'hasEnded' | 'poison' | 'endWriting'>, environment: Environment) {
     this.#store = store;
     this.#environment = environment;
   }
@@ -136,10 +136,7 @@ export class BackgroundTasks {
     this.#failures += 1;
     this.#lastFailure = { task, code, message, at: this.#environment.systemTime() };
     if (code !== 'INVARIANT_VIOLATED') return 'passing';
-    // Thrown outside of any promise and of any caller's `try`, so that only the process can handle it.
-    this.#environment.soon(() => {
-      throw error;
-    });
+    this.#store.endWriting(error);
     return 'fatal';
   }
 }

@@ -16,6 +16,7 @@ import type { LogStore } from '@htkv/storage';
 
 import type { Environment } from '../environment.ts';
 import { commitFailure, commitUnknown, writesRolledBack } from '../failure.ts';
+import { CommitTimers } from './commit-timers.ts';
 import { LostWrites } from './lost-writes.ts';
 import { joined, newWaiters, type RunningCommit, type Waiters } from './waiters.ts';
 
@@ -36,9 +37,7 @@ export class Committer {
   /** The commit that runs in the background. Invariant: `#forDisk` and `#forOs` wait for younger writes. */
   #running: RunningCommit | undefined;
   #isScheduled = false;
-  #cancelTimer: (() => void) | undefined;
-  /** When the oldest undurable write was made, as the timer counts. Only valid while the timer runs. */
-  #undurableSince = 0;
+  readonly #timers: CommitTimers;
   /** Up to this sequence it is known whether a caller waits for a write. */
   #accountedSequence: number;
   /** The last write that no caller waits for. Invariant: at most `#accountedSequence`. */
@@ -51,7 +50,6 @@ export class Committer {
   onFailure: (() => void) | undefined;
   /** Why writes were lost that no caller waited for. The next {@link flush} or closing the engine reports it. */
   #unreportedLoss: Error | undefined;
-  #isThreadStartScheduled = false;
   /** Whether the program is ending: no timer fires any more, so each write is committed before it returns. */
   #isEnding = false;
 
@@ -62,6 +60,11 @@ export class Committer {
     this.#accountedSequence = store.progress.lastSequence;
     this.#writtenSeen = store.progress.writtenSequence;
     this.lost = new LostWrites(store.progress, environment.soon);
+    this.#timers = new CommitTimers(store, environment, fsyncIntervalMs, {
+      onDue: () => this.#commitForWaiters('disk'),
+      running: () => this.#running,
+      onUnknown: (error) => this.#rejectRunning(error),
+    });
   }
 
   /**
@@ -139,8 +142,8 @@ export class Committer {
     // At the other levels `commitNow` waits for it, since its failure would roll this write back too.
     if (this.#running !== undefined && level === 'memory') this.#store.pollBackground();
     if (!this.#store.progress.isDirty) return;
-    this.#startTimer(now);
-    const waited = now - this.#undurableSince;
+    this.#timers.startInterval(now);
+    const waited = now - this.#timers.undurableSince;
     // If the clock was set back, commit now rather than wait until it has caught up.
     const isDue = waited >= this.#fsyncIntervalMs || waited < 0;
     if (level === 'os' || this.#isEnding) this.commitNow(isDue ? 'disk' : 'os');
@@ -203,7 +206,7 @@ export class Committer {
 
   /** Makes writes that a thread left undurable when it died durable within the interval, as this thread's own. */
   commitAbandoned(): void {
-    if (this.#store.progress.isDirty) this.#startTimer(this.#environment.systemTime());
+    if (this.#store.progress.isDirty) this.#timers.startInterval(this.#environment.systemTime());
   }
 
   /** Returns the failure that lost writes no caller waited for, once. */
@@ -214,10 +217,9 @@ export class Committer {
     return loss;
   }
 
-  /** Stops the timer. Invariant: no caller waits, because a commit settles all of them. */
+  /** Stops the timers. Invariant: no caller waits, because a commit settles all of them. */
   close(): void {
-    this.#cancelTimer?.();
-    this.#cancelTimer = undefined;
+    this.#timers.close();
   }
 
   /**
@@ -249,6 +251,7 @@ export class Committer {
       this.#forDisk = undefined;
       this.#forOs = undefined;
     }
+    this.#timers.watchRunning();
   }
 
   /** Takes over the result of a background commit. */
@@ -271,10 +274,12 @@ export class Committer {
     if (!isDirty) return this.#resolveWaiters();
     if (durableSequence < writtenSequence) {
       this.#unwatchedSequence = Math.max(this.#unwatchedSequence, writtenSequence);
-    } else if (this.#cancelTimer !== undefined) {
-      this.close();
+    } else {
+      this.#timers.stopInterval();
     }
-    this.#startTimer(durableSequence < writtenSequence ? this.#undurableSince : running.beganAt);
+    this.#timers.startInterval(
+      durableSequence < writtenSequence ? this.#timers.undurableSince : running.beganAt,
+    );
     if (this.#forOs !== undefined || this.#forDisk !== undefined) this.#schedule();
   }
 
@@ -285,11 +290,11 @@ export class Committer {
     this.#writtenSeen = writtenSequence;
     this.#forOs = this.#settle(this.#forOs, 'os');
     this.#forDisk = this.#settle(this.#forDisk, 'disk');
-    if (!isDirty) this.close();
+    if (!isDirty) this.#timers.stopInterval();
     if (durableSequence === writtenSequence || this.#store.poison !== undefined) return;
     // What is written still has to become durable, and no caller waits for that any more.
     this.#unwatchedSequence = Math.max(this.#unwatchedSequence, writtenSequence);
-    this.#startTimer(this.#environment.systemTime());
+    this.#timers.startInterval(this.#environment.systemTime());
   }
 
   /** Reports a failure that another thread met and that rolled back or poisoned this thread's writes. */
@@ -332,7 +337,7 @@ export class Committer {
     // Another thread holds the writer lock. Nothing was tried, so nothing is lost, and the commit is still due.
     this.#forOs = this.#settle(this.#forOs, 'os', failure);
     this.#forDisk = this.#settle(this.#forDisk, 'disk', failure);
-    this.#startTimer(this.#environment.systemTime());
+    this.#timers.startInterval(this.#environment.systemTime());
     return failure;
   }
 
@@ -351,7 +356,7 @@ export class Committer {
     const reported = isRollback && poison === undefined ? undefined : failure;
     this.#forOs = this.#settle(this.#forOs, 'os', reported);
     this.#forDisk = this.#settle(this.#forDisk, 'disk', reported);
-    if ((this.#forOs ?? this.#forDisk) === undefined) this.close();
+    if ((this.#forOs ?? this.#forDisk) === undefined) this.#timers.stopInterval();
     else this.#schedule();
     this.onFailure?.();
   }
@@ -362,7 +367,7 @@ export class Committer {
     this.#environment.soon(() => {
       this.#isScheduled = false;
       if (this.#forOs !== undefined || this.#forDisk !== undefined) this.#commitForWaiters('os');
-      this.#startThreadSoon();
+      this.#timers.startThreadSoon();
     });
   }
 
@@ -376,24 +381,12 @@ export class Committer {
     }
   }
 
-  /** Starts the commit thread behind the first write, unless the store is closed in the same turn of the event loop. */
-  #startThreadSoon(): void {
-    if (this.#isThreadStartScheduled) return;
-    this.#isThreadStartScheduled = true;
-    this.#environment.soon(() => this.#store.hasEnded || this.#store.expectCommits());
-  }
-
-  /** Schedules a commit for when the oldest write, made at `since`, has been undurable for the interval. */
-  #startTimer(since: number): void {
-    this.#store.watchOpenGroup(this.#cancelTimer === undefined);
-    if (this.#cancelTimer !== undefined) return;
-    this.#undurableSince = since;
-    this.#startThreadSoon();
-    const waited = this.#environment.systemTime() - since;
-    const delayMs = Math.min(this.#fsyncIntervalMs, Math.max(0, this.#fsyncIntervalMs - waited));
-    this.#cancelTimer = this.#environment.later(delayMs, () => {
-      this.#cancelTimer = undefined;
-      this.#commitForWaiters('disk');
-    });
+  /** The result of the running commit cannot be applied now, so its callers are not kept waiting for it. */
+  #rejectRunning(error: unknown): void {
+    const failure = commitUnknown(error);
+    this.#running?.forOs?.reject(failure);
+    this.#running?.forDisk?.reject(failure);
+    this.#forOs = this.#settle(this.#forOs, 'os', failure);
+    this.#forDisk = this.#settle(this.#forDisk, 'disk', failure);
   }
 }

@@ -8,7 +8,7 @@ import { expect, test } from 'vitest';
 import { BackgroundTasks, type Rest } from '../../src/maintenance/background-tasks.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
 
-const OPEN_STORE = { hasEnded: false, poison: undefined };
+const OPEN_STORE = { hasEnded: false, poison: undefined, endWriting: (): void => undefined };
 
 /** Tasks on a machine whose time and event loop the test drives. */
 function newTasks(): { machine: SimulatedMachine; tasks: BackgroundTasks } {
@@ -74,13 +74,17 @@ test('another error is reported, and the task tries again', async () => {
   expect(tasks.stats).toEqual({ failures: 2, lastFailure });
 });
 
-test('a failed assertion reaches the process, and the task ends', async () => {
-  const { machine, tasks } = newTasks();
+test('a failed assertion ends writing and the task, but not the process', async () => {
+  const machine = new SimulatedMachine({ isManual: true });
+  const reasons: string[] = [];
+  const store = { ...OPEN_STORE, endWriting: (error: unknown) => void reasons.push(String(error)) };
+  const tasks = new BackgroundTasks(store, machine.environment);
   const { step, times } = failing(machine, new InvariantError('one is one'));
   const task = tasks.add('test', step);
   task.start(1000);
   machine.advance(1000);
-  await expect(machine.turn()).rejects.toThrow('one is one');
+  await machine.turn();
+  expect(reasons).toEqual([expect.stringContaining('one is one')]);
   expect(tasks.stats.lastFailure).toMatchObject({ task: 'test', code: 'INVARIANT_VIOLATED' });
   task.start(1000);
   machine.advance(60_000);

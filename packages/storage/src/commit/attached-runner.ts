@@ -82,6 +82,6 @@ export class AttachedRunner implements CommitRunner {
     this.#isLost = true;
     if (this.#cell.runnerThread !== this.#thread) return;
     this.#cell.hasRunner = false;
-    this.#cell.lose();
+    this.#cell.lose(this.#thread);
   }
 }

@@ -5,8 +5,9 @@
  */
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
-import { noSpace } from '../failure.ts';
+import { ioFailure, noSpace, storeEnded } from '../failure.ts';
 import { syncFile } from '../fs/checked-io.ts';
+import { systemError } from '../fs/system-error.ts';
 import type { ClosedGroup } from '../log/group-writer.ts';
 import type { HybridLog } from '../log/hybrid-log.ts';
 import type { Segment } from '../segment/segment.ts';
@@ -151,6 +152,7 @@ export class BackgroundCommit {
     if (this.#cell.isPosted) {
       this.start();
       this.#runner?.wait();
+      if (this.#cell.isPosted) throw this.#stopWriting();
     }
     const failure = this.#cell.isDone ? this.#applyResult() : undefined;
     this.#notify(failure);
@@ -166,15 +168,30 @@ export class BackgroundCommit {
     }
   }
 
-  /** Lets a runner that is stepped from outside deliver the result of its job. */
-  poll(): void {
+  /** Lets a runner that is stepped from outside deliver its result, and gives up an abandoned job that `isLate`. */
+  poll(isLate: boolean): void {
     this.#runner?.poll();
+    if (isLate) this.#cell.loseIfAbandoned();
   }
 
-  /** Ends the runner. No job is running. */
-  close(): void {
+  /** Settles this thread's waiters; the store has been committed on the spot, if it could. */
+  abandon(): void {
     this.#soon.close();
+    this.#settleWaiter(this.#owner.poison() ?? storeEnded());
+  }
+
+  /** Ends the runner. No job of this thread's runner is running. */
+  close(): void {
     this.#runner?.close();
+  }
+
+  /** Ends writing because a job neither ends nor is known to be dead, so that its pages and offsets stay as they are. */
+  #stopWriting(): Error {
+    const path = this.#segments.last?.path ?? '';
+    const cause = systemError('ETIMEDOUT', 'write', path, 'the commit thread does not respond');
+    const failure = this.#owner.settle(ioFailure(path, 'write', cause));
+    this.#settleWaiter(failure);
+    return failure;
   }
 
   #applyResult(): Error | undefined {
@@ -214,9 +231,15 @@ export class BackgroundCommit {
     const waiting = this.#waiting;
     if (waiting === undefined || this.#isSettling || this.#control.get(Field.jobsLanded) < waiting.job)
       return;
+    this.#settleWaiter(failure ?? this.#rollbackFailure(waiting));
+  }
+
+  #settleWaiter(failure: Error | undefined): void {
+    const waiting = this.#waiting;
+    if (waiting === undefined) return;
     this.#waiting = undefined;
     this.#runner?.rest();
-    waiting.onSettled(failure ?? this.#rollbackFailure(waiting));
+    waiting.onSettled(failure);
   }
 
   /** The error for a job whose result another thread has applied. */

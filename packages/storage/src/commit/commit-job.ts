@@ -7,21 +7,27 @@
  * word 0       1         2       3              4       5
  *      | state | outcome | chain | errno length | posts | ... text of the errno |     and the job as doubles
  *
- *        idle -- post --> posted -- end ----> done -- result applied --> idle
- *                               \-- lose --> lost -- done again, applied --> idle
+ *   idle -- post --> posted -- claim --> claimed -- end --> done -- result applied --> idle
+ *                       \                   \-- its thread is dead --\
+ *                        \-- time-out ----------------------------------> lost -- done again, applied --> idle
  * ```
  *
- * The state includes the number of the job, so that ending a job late does not end the next one.
+ * The claim is a fence. A time-out only takes back a job that no thread has claimed, and the commit thread touches
+ * nothing of a job whose claim has failed. A claimed job reads pages of the log and writes to files, so it is waited
+ * for until it ends or its thread is known to be dead, however long it stalls.
  */
 import { assert, type CodedError } from '@htkv/base';
 
 import { loadAcquire } from '../threads/memory-order.ts';
 import { JOB_NUMBERS, Word, type ControlMemory } from '../threads/shared-memory.ts';
 import { ioFailure } from '../failure.ts';
+import { isSystemThreadGone } from '../fs/node-system-thread.ts';
 import type { ClosedGroup } from '../log/group-writer.ts';
 
-/** How long a thread waits for a job before it does the job itself. */
+/** How long a thread waits for a job before it checks whether the commit thread has abandoned it. */
 const JOB_PATIENCE_MS = 1000;
+/** How long it waits for a claimed job where the system cannot say whether the commit thread is alive. */
+const UNKNOWN_THREAD_PATIENCE_MS = 60_000;
 
 export interface CommitJob {
   readonly segmentId: number;
@@ -50,9 +56,10 @@ const IDLE = 0;
 const POSTED = 1;
 const DONE = 2;
 const LOST = 3;
-/** The state word holds the number of the job, and these bits. */
+/** The state word holds these bits, a flag beside `POSTED`, and the number of the job. */
 const STATE_BITS = 3;
-const NUMBER_STEP = 4;
+const CLAIMED = 4;
+const NUMBER_STEP = 8;
 
 /** `notBegun`: a file could not be opened, and nothing was written. */
 const OUTCOMES = ['written', 'noSpace', 'writeFailed', 'syncFailed', 'notBegun'] as const;
@@ -82,7 +89,7 @@ export class CommitJobCell {
 
   /** Number of the current job, for {@link end}. */
   get number(): number {
-    return this.#state & ~STATE_BITS;
+    return this.#state & -NUMBER_STEP;
   }
 
   /** Posts a job; none may be running. */
@@ -149,28 +156,49 @@ export class CommitJobCell {
     return { segmentId: segmentId!, durable: durable === 1, group };
   }
 
-  /**
-   * Ends the job with that number; `errno` says why it failed. Does nothing if the job was given up as lost:
-   * another thread has done it, and the next one may be running.
-   */
+  /** For the commit thread: takes the posted job; false if there is none, or it was taken back. */
+  claim(): boolean {
+    const posted = this.number | POSTED;
+    return Atomics.compareExchange(this.#words, STATE, posted, posted | CLAIMED) === posted;
+  }
+
+  /** Ends the job with that number; `errno` says why it failed. Does nothing if the job was given up as lost. */
   end(number: number, outcome: CommitOutcome, chain: number, errno: string): void {
     const text = errno.slice(0, ERRNO_LENGTH_MAX);
     this.#words[OUTCOME] = OUTCOMES.indexOf(outcome);
     this.#words[CHAIN] = chain | 0;
     this.#words[ERRNO_LENGTH] = text.length;
     for (let index = 0; index < text.length; index += 1) this.#words[ERRNO + index] = text.charCodeAt(index);
-    this.#finish(number, DONE);
+    if (!this.#finish(number | POSTED | CLAIMED, DONE)) this.#finish(number | POSTED, DONE);
   }
 
-  /** Ends a running job without a result; the thread that applies it does it again. */
-  lose(): void {
-    this.#finish(this.number, LOST);
+  /**
+   * Ends a running job without a result; the thread that applies it does it again. Only after the commit thread has
+   * ended: the one with the id `threadId`, if another may have been started since.
+   */
+  lose(threadId: number = this.runnerThread): void {
+    // The state is read first: a new commit thread stores its id before it claims a job.
+    const state = this.#state;
+    if (this.runnerThread === threadId) this.#finish(state, LOST);
   }
 
-  #finish(number: number, state: number): void {
-    const posted = number | POSTED;
-    if (Atomics.compareExchange(this.#words, STATE, posted, number | state) !== posted) return;
+  /** After a time-out: gives up the running job and the commit thread, unless that is alive and has claimed the job. */
+  loseIfAbandoned(): void {
+    const state = this.#state;
+    if ((state & CLAIMED) !== 0 && !isSystemThreadGone(this.runnerSystemThread)) return;
+    if (!this.#finish(state, LOST)) return;
+    this.hasRunner = false;
+    // A thread that was only late announces itself again.
+    this.wake();
+  }
+
+  /** Ends a job that is still in the state `running`; returns whether it was. */
+  #finish(running: number, ending: number): boolean {
+    if ((running & STATE_BITS) !== POSTED) return false;
+    const ended = (running & -NUMBER_STEP) | ending;
+    if (Atomics.compareExchange(this.#words, STATE, running, ended) !== running) return false;
     Atomics.notify(this.#words, STATE);
+    return true;
   }
 
   /** Waits up to `timeoutMs` for the end of the job; false if it is still running. */
@@ -184,12 +212,14 @@ export class CommitJobCell {
   }
 
   /**
-   * Waits for the end of the job. If it does not come, the job and the commit thread are given up as lost.
+   * Waits for the end of the job, and gives it up as lost if it is abandoned. The job is still running afterwards if
+   * it stalls for a minute where the system cannot say whether its thread is alive.
    */
   waitOrLose(): void {
-    if (this.wait(JOB_PATIENCE_MS)) return;
-    this.hasRunner = false;
-    this.lose();
+    for (let waitedMs = JOB_PATIENCE_MS; !this.wait(JOB_PATIENCE_MS); waitedMs += JOB_PATIENCE_MS) {
+      this.loseIfAbandoned();
+      if (this.runnerSystemThread === 0 && waitedMs >= UNKNOWN_THREAD_PATIENCE_MS) return;
+    }
   }
 
   /** Whether there is a commit thread to do a job that is posted now. */
@@ -209,6 +239,15 @@ export class CommitJobCell {
 
   set runnerThread(threadId: number) {
     Atomics.store(this.#words, Word.runnerThread, threadId);
+  }
+
+  /** Id of that thread in the operating system; 0 if unknown. */
+  get runnerSystemThread(): number {
+    return Atomics.load(this.#words, Word.runnerSystemThread);
+  }
+
+  set runnerSystemThread(thread: number) {
+    Atomics.store(this.#words, Word.runnerSystemThread, thread);
   }
 
   /** Waits up to `timeoutMs` for a commit thread; returns whether there is one. */

@@ -27,7 +27,7 @@ export interface CommitRunner {
   begin(): void;
   /** Called when this thread no longer waits for a job. */
   rest(): void;
-  /** Waits for the end of the posted job, and gives it up as lost if it does not come. */
+  /** Waits for the end of the posted job, and gives it up as lost if it is certain that no thread works on it. */
   wait(): void;
   /** Ends the posted job if its result is there. */
   poll(): void;

@@ -1,8 +1,8 @@
 /**
  * Runs the commit thread, so that the writing threads neither compute checksums nor wait for the disk.
  *
- * Jobs and results are in shared memory, so a caller can also wait for them without its event loop. If a job
- * does not end because the thread died or the disk is stuck, it is given up as lost, and a writer does it
+ * Jobs and results are in shared memory, so a caller can also wait for them without its event loop. If the
+ * thread dies, or does not begin a job in time, the job is given up as lost, and a writer does it
  * again. The thread does not keep the process alive, but a job does. If the thread dies, it is restarted; if
  * it cannot start, the writing threads commit by themselves.
  */

@@ -92,6 +92,8 @@ export class SyncSoon {
               file,
               newHeaderChain(bytes, chain),
               newGeneration,
+              // After closing, the directory may belong to another writer.
+              () => this.#running !== undefined,
             );
       const written = { segmentId, newGeneration, bytes, lastSequence };
       const running = { ...written, onSettled, hasEnded: false, problem: undefined };

@@ -6,12 +6,17 @@
  */
 import { Word } from '../threads/shared-memory.ts';
 
+/** How often a waiting thread reads the counter without being woken. */
+const RECHECK_MS = 1000;
+
 export class LogSignal {
   readonly #words: Int32Array;
   readonly #isShared: boolean;
   readonly #listeners = new Set<() => void>();
   /** Whether this thread is already waiting for the others. */
   #isWaiting = false;
+  /** The counter when the listeners were last called. */
+  #heard = 0;
 
   constructor(words: Int32Array) {
     this.#words = words;
@@ -48,7 +53,7 @@ export class LogSignal {
     // Registered before the counter is read: a thread that misses this waiter has already changed the
     // counter.
     Atomics.add(this.#words, Word.signalWaiters, 1);
-    const waiting = Atomics.waitAsync(this.#words, Word.signal, this.count);
+    const waiting = Atomics.waitAsync(this.#words, Word.signal, this.count, RECHECK_MS);
     if (!waiting.async) {
       Atomics.sub(this.#words, Word.signalWaiters, 1);
       // The counter has changed in between.
@@ -66,11 +71,13 @@ export class LogSignal {
     await news;
     this.#isWaiting = false;
     Atomics.sub(this.#words, Word.signalWaiters, 1);
-    this.#callListeners();
+    // Waits first, so that a notification during the calls wakes this thread again.
     this.#wait();
+    if (this.count !== this.#heard) this.#callListeners();
   }
 
   #callListeners(): void {
+    this.#heard = this.count;
     for (const listener of this.#listeners) listener();
   }
 }

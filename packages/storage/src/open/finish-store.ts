@@ -1,9 +1,13 @@
 /** The last steps of a thread on a store; if it opened the store, the last steps of all. */
+import type { BackgroundCommit } from '../commit/background-commit.ts';
+import { handleEvent, retryUntil } from '../threads/event-handler.ts';
+import type { StoreSession } from '../threads/store-session.ts';
 import { Field } from '../threads/store-fields.ts';
 import type { LogStore } from '../log-store.ts';
 import type { CheckpointKeeper } from '../recovery/checkpoint-keeper.ts';
 import type { StoreParts } from '../store-parts.ts';
 import { releaseMemory } from './release-memory.ts';
+import type { StoreSharing } from './store-sharing.ts';
 
 /**
  * Makes everything durable, and publishes the manifest that marks the end of the log. No commit runs in the background.
@@ -32,11 +36,42 @@ export function finishStore(
   }
 }
 
-/** Releases what a thread holds of a store that it has finished. */
-export function leaveStore(parts: StoreParts): void {
-  parts.segments.close();
-  parts.values.closeSynced(Infinity);
-  parts.lock?.release();
-  parts.leave?.();
-  releaseMemory(parts);
+/**
+ * Releases what a thread holds of a store. If closing gave up waiting for a stalled thread, that thread may still wake
+ * up and write: then files, memory and the lock of the directory are kept until it no longer can.
+ */
+export function leaveStore(
+  parts: StoreParts,
+  session: StoreSession,
+  sharing: StoreSharing,
+  background: BackgroundCommit | undefined,
+): void {
+  const release = (): void => {
+    parts.signal.notify();
+    sharing.stop();
+    background?.close();
+    parts.segments.close();
+    parts.values.closeSynced(Infinity);
+    parts.lock?.release();
+    parts.leave?.();
+    releaseMemory(parts);
+  };
+  background?.abandon();
+  if (parts.leave !== undefined || endWriting(parts, session)) return release();
+  parts.signal.notify();
+  retryUntil(() => {
+    if (!endWriting(parts, session)) return false;
+    handleEvent(parts.poison, release);
+    return true;
+  });
+}
+
+/** Marks the store as closed if the writer lock is free; returns whether no other thread can write any more. */
+function endWriting({ control: { block }, cell }: StoreParts, session: StoreSession): boolean {
+  if (block.peek(Field.isClosed) === 0) {
+    if (!session.tryEnter()) return false;
+    block.set(Field.isClosed, 1);
+    session.leave();
+  }
+  return !cell.isPosted;
 }

@@ -5,6 +5,7 @@
 import { isMainThread } from 'node:worker_threads';
 
 import { notShared } from '../failure.ts';
+import { handleEvent, retryUntil } from '../threads/event-handler.ts';
 import { arrayOver } from '../threads/shared-arrays.ts';
 import { sharedReserve } from './shared-reserve.ts';
 import type { StoreHandle } from '../store-options.ts';
@@ -36,11 +37,11 @@ export class StoreSharing {
     if (!isMainThread) throw notShared('expected the store to be opened by the main thread');
     requireThreadMessages();
     if (this.#stopWatching === undefined) {
-      const { slots, index } = this.#parts;
+      const { slots, index, poison } = this.#parts;
       const { indexBytes, orderedBytes } = sharedReserve(growth);
       memory.ordered = arrayOver(index.ordered.share(growth.allocate, orderedBytes));
       memory.indexTables = index.table.share(growth.allocate, indexBytes);
-      const onGone = (): void => this.#reap();
+      const onGone = (): void => retryUntil(() => handleEvent(poison, () => this.#reap()));
       this.#stopWatching = watchThreads({ store: identity.name, slots, claims: false, onGone });
       this.#session.share();
       startRunner();

@@ -42,16 +42,21 @@ export function nameSegment(
   }
 }
 
-/** As {@link nameSegment}, with syncs in the background. The file may be closed meanwhile. */
+/**
+ * As {@link nameSegment}, with syncs in the background. The file may be closed meanwhile. Stops without another step
+ * once `isWanted` returns false.
+ */
 export async function nameSegmentSoon(
   fileSystem: FileSystem,
   directory: string,
   file: File,
   chain: number | undefined,
   generation: number,
+  isWanted: () => boolean,
 ): Promise<void> {
   for (const unsynced of namingSteps(fileSystem, directory, file, chain, generation)) {
     await (typeof unsynced === 'string' ? syncDirectorySoon(fileSystem, unsynced) : syncFileSoon(unsynced));
+    if (!isWanted()) return;
   }
 }
 

@@ -39,6 +39,11 @@ export class Poison {
     Atomics.store(this.#words, Word.poison, text.length);
   }
 
+  /** Ends writing because of an error outside of any write, such as a failed assertion. */
+  setByCause(cause: unknown): void {
+    this.set(new CodedError('STORAGE_POISONED', `background work has failed: ${String(cause)}`, { cause }));
+  }
+
   #read(): CodedError {
     const length = Atomics.load(this.#words, Word.poison);
     const { code, message, details } = JSON.parse(new TextDecoder().decode(this.#text.slice(0, length))) as {

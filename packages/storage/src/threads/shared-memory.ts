@@ -44,6 +44,8 @@ export const Word = {
   runnerThread: 129,
   /** 1 while the commit thread may wait without a timeout; see `commit/overdue-commit.ts`. */
   runnerSleeps: 130,
+  /** Id of the commit thread in the operating system; 0 if unknown. */
+  runnerSystemThread: 131,
   /** Grows when more of the log becomes durable, and when a thread leaves; see `feed/log-signal.ts`. */
   signal: 144,
   /** Threads that wait for `signal` to grow; may include one that has died. */

@@ -26,6 +26,8 @@ export interface Environment {
    * saves the last writes.
    */
   readonly atExit?: (task: () => void) => () => void;
+  /** Lower limits in bytes for the hash index and the ordered index, which a simulation can reach with few keys. */
+  readonly storeLimits?: { readonly indexBytesMax?: number; readonly orderedBytesMax?: number } | undefined;
 }
 
 /** The real machine. */

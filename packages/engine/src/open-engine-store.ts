@@ -35,6 +35,7 @@ export function openEngineStore(config: CheckedConfig, environment: Environment)
     now: environment.systemTime,
     monotonicTime: environment.monotonicTime,
     randomBytes: environment.randomBytes,
+    ...environment.storeLimits,
   });
 }
 

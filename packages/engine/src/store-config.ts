@@ -16,7 +16,8 @@ export interface StoreConfig {
   /** Bytes, 4 KiB to 64 MiB: a segment is sealed when the next record does not fit. 64 MiB unless given. */
   readonly maxSegmentSize?: number | undefined;
   /**
-   * Bytes for resident pages of the log, from 1 MiB; the index comes on top. Unless given 256 MiB, or a quarter of the
+   * Bytes for resident pages of the log, from 1 MiB, of which up to 2,047 MiB are used; the index comes on top.
+   * Unless given 256 MiB, or a quarter of the
    * memory that the process may take, if that is less.
    */
   readonly memoryBudget?: number | undefined;

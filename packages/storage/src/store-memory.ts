@@ -6,7 +6,7 @@
  */
 import { controlBytes } from './threads/shared-memory.ts';
 import { notShared } from './failure.ts';
-import { PAGES_MIN, UNIT_LOG2 } from './format/geometry.ts';
+import { PAGE_LOG2_MAX, PAGES_MIN, UNIT_LOG2 } from './format/geometry.ts';
 import { capacityLog2Max, INDEX_WORDS, wordsOfTable, type IndexTables } from './index/hash/index-memory.ts';
 import { TREE_BYTES_MIN } from './index/ordered/key-tree/tree-nodes.ts';
 import { allocateOrRefuse, type Allocate } from './threads/allocate.ts';
@@ -43,6 +43,11 @@ export interface MemoryGrowth {
 }
 
 const WORD_BYTES = Int32Array.BYTES_PER_ELEMENT;
+/**
+ * Most memory for pages of the log. Byte offsets in the ring, that of its end too, are signed 32-bit numbers on the hot
+ * paths. A larger budget is left to the system's cache of files.
+ */
+const RING_BYTES_MAX = 2 ** 31 - 2 ** PAGE_LOG2_MAX;
 /** Initial size of each of the two tables of the hash index: enough for fifty thousand keys. */
 const TABLE_BYTES_FIRST = 2 ** 19;
 /** Initial size of the ordered index. */
@@ -55,7 +60,7 @@ export function planMemory(
   ringBytes: number,
 ): StoreMemory {
   const give = (bytes: number): ArrayBuffer | SharedArrayBuffer => allocateOrRefuse(allocate, bytes);
-  const frames = Math.max(PAGES_MIN, Math.floor(ringBytes / 2 ** pageLog2));
+  const frames = Math.max(PAGES_MIN, Math.floor(Math.min(ringBytes, RING_BYTES_MAX) / 2 ** pageLog2));
   const pages = 2 ** (32 - (pageLog2 - UNIT_LOG2));
   const tableBytesMax = wordsOfTable(capacityLog2Max(indexBytesMax / WORD_BYTES)) * WORD_BYTES;
   const tableBytes = Math.min(tableBytesMax, TABLE_BYTES_FIRST);

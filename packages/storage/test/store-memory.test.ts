@@ -19,6 +19,23 @@ test('a small budget is stretched to the fewest frames, a larger one is used up'
   expect(plan(17, 20.5 * 2 ** 17, 10_240).ring.byteLength).toBe(20 * 2 ** 17);
 });
 
+test('the ring ends below 2 GiB whatever the budget, since its offsets are signed 32-bit numbers', () => {
+  const ringBytes = (pageLog2: number, budget: number): number => {
+    const asked: number[] = [];
+    const allocate = (bytes: number): ArrayBuffer => {
+      asked.push(bytes);
+      return new ArrayBuffer(8);
+    };
+    planMemory({ allocate, indexBytesMax: 10_240, orderedBytesMax: 0 }, pageLog2, budget);
+    return Math.max(...asked);
+  };
+  for (const pageLog2 of [17, 20]) {
+    for (const budget of [2047 * MEBIBYTE, 2 ** 31, 3 * 2 ** 30, Number.MAX_SAFE_INTEGER]) {
+      expect(ringBytes(pageLog2, budget)).toBe(2047 * MEBIBYTE);
+    }
+  }
+});
+
 test('each page of 64 GiB has its place in the table', () => {
   expect(plan(20, 1, 10_240).pageTable.buffer.byteLength).toBe(4 * (2 ** 36 / 2 ** 20));
   expect(plan(17, 1, 10_240).pageTable.buffer.byteLength).toBe(4 * (2 ** 36 / 2 ** 17));

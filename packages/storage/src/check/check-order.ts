@@ -35,7 +35,7 @@ export function* checkSavedOrder(
 
 /**
  * Compares users' keys in order with the hash index: their number, of those whose hash it has. A key that ranges do not
- * show would be the only fault that no read reports. Yields after each step; says nothing if keys come and go all the
+ * show would be the only fault that no read reports. An index that differs is built again. Yields after each step; says nothing if keys come and go all the
  * time.
  */
 export function* checkOrder(
@@ -65,6 +65,7 @@ export function* checkOrder(
     );
     if (expected === undefined) continue;
     if (expected === found && unknown === 0) return undefined;
+    withLock(() => index.ordered.forget());
     const more = unknown === 0 ? '' : `, ${unknown} of which do not exist`;
     return { expected: `${expected} keys in order`, actual: `${found}${more}` };
   }

@@ -299,8 +299,9 @@ export class SegmentEvacuation {
     const head = this.#head(from);
     if (!this.#isRemovable(head, forgetting)) return false;
     if (control.get(Field.droppingKeys) === 0) control.set(Field.droppingKeys, 1);
-    index.drop(this.#group.addresses[record]! >>> 0, head);
+    // First: if this thread dies in between, ranges must not list a key that no record will ever remove.
     index.ordered.remove(this.#key(from, head), head.system);
+    index.drop(this.#group.addresses[record]! >>> 0, head);
     this.counts.keysDropped += 1;
     return true;
   }

@@ -4,7 +4,7 @@
  * The magic number follows PNG's: a byte above 0x7F and both line endings reveal damage by a text-mode
  * transfer. Features follow ext4's three sets: unknown compatible ones are ignored, unknown
  * read-only-compatible ones make the store read-only, and unknown incompatible ones make it fail to open.
- * Manifests have the bits of the store, other files have none.
+ * Manifests have the bits of the store; of the other files only a saved ordered index has one (`order.ts`).
  */
 import { CodedError } from '@htkv/base';
 

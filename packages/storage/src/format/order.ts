@@ -4,7 +4,15 @@
  * first needed. The header is written last, so a file with a valid header is complete.
  */
 import { crc32 } from '../checksum/crc32.ts';
-import { decodeHeader, encodeHeader, FileKind, type FileIdentity, type Reading } from './file-header.ts';
+import {
+  decodeHeader,
+  encodeHeader,
+  fileHeaderLayout,
+  FileKind,
+  sealHeader,
+  type FileIdentity,
+  type Reading,
+} from './file-header.ts';
 import { defineLayout, LayoutView, type Layout } from './layout.ts';
 
 const HEADER = {
@@ -33,6 +41,12 @@ export const orderBlockLayout: Layout<keyof typeof BLOCK_HEAD> = defineLayout(12
 export const ORDER_HEADER_BYTES: number = orderHeaderLayout.totalBytes;
 export const ORDER_LEAF_BYTES: number = orderLeafLayout.totalBytes;
 export const ORDER_BLOCK_HEAD_BYTES: number = orderBlockLayout.totalBytes;
+
+/**
+ * The bit of `featuresCompatible` that says that the file has exactly the keys of the store. Writers that do not set it can
+ * save keys that compaction has dropped, and omit others, which neither a checksum nor a count reveals.
+ */
+const EXACT_KEYS = 1;
 
 export interface OrderHeader {
   readonly identity: FileIdentity;
@@ -63,7 +77,15 @@ export function orderFileId(checkpointId: number): number {
 
 /** Returns a new buffer. */
 export function encodeOrderHeader(header: OrderHeader): Uint8Array {
-  return encodeHeader(FileKind.order, orderHeaderLayout, header.identity, header);
+  const bytes = encodeHeader(FileKind.order, orderHeaderLayout, header.identity, header);
+  new LayoutView(fileHeaderLayout, bytes).set('featuresCompatible', EXACT_KEYS);
+  sealHeader(bytes);
+  return bytes;
+}
+
+/** Whether the writer of a valid header vouches for the keys. */
+export function hasExactKeys(header: Uint8Array): boolean {
+  return (new LayoutView(fileHeaderLayout, header).get('featuresCompatible') & EXACT_KEYS) !== 0;
 }
 
 /** Decodes the header at the start of a file of `fileBytes` bytes. Throws `STORAGE_FORMAT_UNSUPPORTED`. */

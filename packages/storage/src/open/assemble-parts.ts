@@ -14,7 +14,7 @@ import { HashIndex } from '../index/hash/hash-index.ts';
 import { KeyCounts } from '../index/expiry/key-counts.ts';
 import { KeyIndex } from '../index/key-index.ts';
 import { OrderedIndex } from '../index/ordered/ordered-index.ts';
-import { OrderReader } from '../recovery/order-reader.ts';
+import { OrderFiles } from '../recovery/order-files.ts';
 import { LookupKey } from '../index/hash/lookup-key.ts';
 import { CommitJobCell } from '../commit/commit-job.ts';
 import { LogReader } from '../index/reader/log-reader.ts';
@@ -56,7 +56,7 @@ export function assembleParts(
   memory: StoreMemory,
   surroundings: ThreadSurroundings,
   generations: readonly number[],
-  growth: MemoryGrowth | undefined,
+  growth: (MemoryGrowth & { readonly readOnly?: boolean }) | undefined,
 ): AssembledParts {
   const { fileSystem, randomBytes, now } = surroundings;
   const { directory, storeId, keyHashSeed, pageLog2 } = identity;
@@ -77,12 +77,13 @@ export function assembleParts(
   const table = new HashIndex(cells, identity.indexLoadFactor, countKeys, cold, growsToLog2);
   const { block } = control;
   const nodes = wholeArray(memory.ordered);
-  const savedBeside = (checkpointId: number): OrderReader =>
-    new OrderReader({ fileSystem, directory, storeId }, checkpointId);
+  const poison = new Poison(control);
+  const canWrite = (): boolean => growth?.readOnly !== true && poison.failure === undefined;
+  const files = new OrderFiles({ fileSystem, directory, storeId, control: block, randomBytes, canWrite });
   const walk = new LogWalk({ ring, segments, control: block, table });
   const ordered = new OrderedIndex(
     nodes,
-    { savedBeside, walk, ring, table, control: block },
+    { files, walk, ring, table, control: block },
     growth?.orderedBytesMax,
   );
   const direct = new DirectLookup(cells, ring, lookup);
@@ -100,7 +101,7 @@ export function assembleParts(
     slots: new ThreadSlots(control.threadSlots),
     pins: new SnapshotPins(control),
     seqlock: new BatchSeqlock(control),
-    poison: new Poison(control),
+    poison,
     clock,
     cell: new CommitJobCell(control),
     signal: new LogSignal(control.words),

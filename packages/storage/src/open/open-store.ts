@@ -306,7 +306,7 @@ function reportOf(
   orphans: readonly string[] | undefined,
 ): RecoveryReport {
   const { bytes, groups, records, tornBytes, unproven } = found.recovered;
-  const { checkpointId, checkpointKeys, checkpointBytes, checkpointRefusal } = found;
+  const { checkpointId, checkpointKeys, checkpointBytes, checkpointRefusal, orderRefusal } = found;
   return {
     clean: manifest?.clean ?? true,
     segments: manifest?.segments.length ?? 0,
@@ -318,6 +318,7 @@ function reportOf(
     checkpointKeys,
     checkpointBytes,
     checkpointRefusal,
+    orderRefusal,
     tornBytes,
     rewrittenGroups: orphans === undefined ? 0 : unproven.length,
     orphans: orphans?.length ?? 0,

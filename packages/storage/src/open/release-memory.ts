@@ -9,7 +9,9 @@ import { tablesOf } from '../store-memory.ts';
 import { NO_ARRAY } from '../threads/shared-arrays.ts';
 
 /** After this, only the control memory of the store may be used. */
-export function releaseMemory(parts: Pick<StoreParts, 'memory' | 'ring' | 'index' | 'reader'>): void {
+export function releaseMemory(
+  parts: Pick<StoreParts, 'memory' | 'ring' | 'index' | 'reader' | 'growth'>,
+): void {
   const { memory, ring, index, reader } = parts;
   const { first, second } = tablesOf(memory);
   const left = [memory.ring, memory.pageTable.buffer, first, second, memory.ordered.buffer];
@@ -23,5 +25,5 @@ export function releaseMemory(parts: Pick<StoreParts, 'memory' | 'ring' | 'index
   reader.release();
   index.cold?.release();
   index.table.release();
-  index.ordered.release();
+  index.ordered.release(parts.growth !== undefined);
 }

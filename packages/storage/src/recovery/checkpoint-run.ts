@@ -282,8 +282,9 @@ export class CheckpointRun {
     if (count > 0) return;
     file.endCells();
     this.#slice = NO_WORDS;
+    const place = { fileSystem: this.#parts.fileSystem, directory: this.#parts.identity.directory };
     this.#order = this.#owner.withLock(() =>
-      OrderSave.begin(this.#parts, this.#identity, this.#checkpointId),
+      OrderSave.begin(place, this.#parts.index.ordered, this.#identity, this.#checkpointId),
     );
     this.#state = this.#order === undefined ? 'ending' : 'ordering';
   }

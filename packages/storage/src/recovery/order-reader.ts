@@ -1,12 +1,14 @@
 /** Reads the ordered index that was saved beside a checkpoint, a block at a time. */
-import { equalBytes } from '@htkv/base';
+import { CodedError, equalBytes } from '@htkv/base';
 
 import { crc32 } from '../checksum/crc32.ts';
 import { corrupt, wrapFailure } from '../failure.ts';
+import { decodeFileHeader, FileKind } from '../format/file-header.ts';
 import { storeFileName } from '../format/file-names.ts';
 import {
   decodeOrderDirectory,
   decodeOrderHeader,
+  hasExactKeys,
   ORDER_HEADER_BYTES,
   ORDER_LEAF_BYTES,
   orderBlockChecksum,
@@ -17,6 +19,7 @@ import {
   type OrderHeader,
 } from '../format/order.ts';
 import type { File, FileSystem } from '../fs/file-system.ts';
+import { readWhole } from '../fs/read-whole.ts';
 import type { SavedLeaf, SavedOrder } from '../index/ordered/order-loader.ts';
 
 export interface OrderFilePlace {
@@ -54,6 +57,22 @@ export class OrderReader implements SavedOrder {
     const { fileSystem, directory } = this.#place;
     const name = storeFileName('checkpoint', orderFileId(this.checkpointId));
     return this.#wrapped(() => fileSystem.list(directory)).includes(name);
+  }
+
+  /** Why an existing file must not be used, as far as its header tells; undefined if it may be. */
+  get refusal(): string | undefined {
+    try {
+      return this.#wrapped(() => {
+        const bytes = readWhole(this.#place.fileSystem, this.path, ORDER_HEADER_BYTES);
+        const reading = decodeFileHeader(bytes, FileKind.order, ORDER_HEADER_BYTES);
+        if (reading.kind === 'damaged') throw corrupt(this.path, 0, reading.expected, reading.actual);
+        if (hasExactKeys(bytes)) return undefined;
+        return `${this.path} may have wrong keys: an earlier version saved it`;
+      });
+    } catch (error) {
+      if (!(error instanceof CodedError)) throw error;
+      return error.message;
+    }
   }
 
   /** The file's header. This and what follows throws `STORAGE_CORRUPT`, `STORAGE_FORMAT_UNSUPPORTED`, `STORAGE_IO`. */

@@ -1,5 +1,5 @@
 /**
- * Saves the ordered index beside a checkpoint, while the store is in use: leaves are copied in key order, a block
+ * Saves the ordered index beside a checkpoint, or to a spill file, while the store is in use: leaves are copied in key order, a block
  * at a time under the writer lock, and written without it.
  *
  * The file is of no single moment. It says how far the index had followed the log when saving began; the
@@ -27,8 +27,8 @@ import type { StepSyncs } from '../fs/step-syncs.ts';
 import { firstKeyAt } from '../index/ordered/key-tree/key-entries.ts';
 import type { NodeImage } from '../index/ordered/key-tree/node-image.ts';
 import type { OrderProgress } from '../index/ordered/order-progress.ts';
-import type { OrderedIndex } from '../index/ordered/ordered-index.ts';
-import type { StoreParts } from '../store-parts.ts';
+import type { SavableOrder } from '../index/ordered/order-storage.ts';
+import type { OrderFilePlace } from './order-reader.ts';
 
 /** Bytes that are copied in one step. There is room for the largest leaf, of two keys of 65,535 bytes. */
 const STEP_BYTES = 2 ** 18;
@@ -37,13 +37,13 @@ const BLOCK_BYTES = 2 ** 15;
 
 const NO_KEY = new Uint8Array();
 
-type SavedParts = Pick<StoreParts, 'fileSystem' | 'identity' | 'index'>;
+type SavePlace = Pick<OrderFilePlace, 'fileSystem' | 'directory'>;
 
 export class OrderSave {
   readonly #fileSystem: FileSystem;
-  readonly #index: OrderedIndex;
+  readonly #index: SavableOrder;
   readonly #identity: FileIdentity;
-  readonly #checkpointId: number;
+  readonly checkpointId: number;
   /** How far the index had followed the log when saving began. */
   readonly progress: OrderProgress;
   readonly #file: File;
@@ -67,36 +67,41 @@ export class OrderSave {
   #isClosed = false;
 
   private constructor(
-    parts: SavedParts,
+    { fileSystem, directory }: SavePlace,
+    index: SavableOrder,
     progress: OrderProgress,
     identity: FileIdentity,
     checkpointId: number,
   ) {
-    const { fileSystem } = parts;
     const name = storeFileName('checkpoint', orderFileId(checkpointId));
     this.#fileSystem = fileSystem;
-    this.#index = parts.index.ordered;
+    this.#index = index;
     this.progress = progress;
     this.#identity = identity;
-    this.#checkpointId = checkpointId;
-    this.#file = createFile(fileSystem, fileSystem.join(parts.identity.directory, name));
+    this.checkpointId = checkpointId;
+    this.#file = createFile(fileSystem, fileSystem.join(directory, name));
   }
 
   /**
    * Creates the file; undefined if the store has no ordered index, or has not built it. The caller holds the
    * writer lock. `identity` is that of the checkpoint's file.
    */
-  static begin(parts: SavedParts, identity: FileIdentity, checkpointId: number): OrderSave | undefined {
-    const progress = parts.index.ordered.beginSave();
-    return progress === undefined ? undefined : new OrderSave(parts, progress, identity, checkpointId);
+  static begin(
+    place: SavePlace,
+    index: SavableOrder,
+    identity: FileIdentity,
+    checkpointId: number,
+  ): OrderSave | undefined {
+    const progress = index.beginSave();
+    return progress === undefined ? undefined : new OrderSave(place, index, progress, identity, checkpointId);
   }
 
   /**
    * Copies and writes some of the index; returns true when the file is complete, or when the index was lost
-   * meanwhile, and the file is removed. `withLock` runs a step under the writer lock. Throws `STORAGE_NO_SPACE`
+   * meanwhile, and the file is removed. `withLock` runs a step under the writer lock, unless the caller holds it. Throws `STORAGE_NO_SPACE`
    * and `STORAGE_IO`.
    */
-  step(withLock: (copy: () => boolean | undefined) => boolean | undefined): boolean {
+  step(withLock: (copy: () => boolean | undefined) => boolean | undefined = (copy) => copy()): boolean {
     const isWhole = withLock(() =>
       this.#index.visitLeaves(this.progress, this.#tree, this.#after, (leaf) => this.#add(leaf)),
     );
@@ -144,7 +149,7 @@ export class OrderSave {
     const { segmentId, offset, sequence } = this.progress;
     const header = encodeOrderHeader({
       identity: this.#identity,
-      checkpointId: this.#checkpointId,
+      checkpointId: this.checkpointId,
       fileBytes: this.#offset + directory.length,
       ...this.#blocksOf,
       segmentId,

@@ -10,12 +10,14 @@ import { Field } from '../threads/store-fields.ts';
 import { corrupt } from '../failure.ts';
 import type { LogPosition } from '../format/checkpoint.ts';
 import type { Manifest } from '../format/manifest.ts';
+import { orderFileId } from '../format/order.ts';
 import { IndexLoader } from '../index/hash/index-loader.ts';
 import type { AssembledParts } from '../store-parts.ts';
 import type { StoreOptions } from '../store-options.ts';
 import type { DirectoryScan } from './directory-scan.ts';
 import { IndexBuilder } from './index-builder.ts';
 import { keepHotCells } from './keep-hot-cells.ts';
+import { OrderReader } from './order-reader.ts';
 import { NOTHING_RECOVERED, recoverSegments, type RecoveredSegments } from './recover-segments.ts';
 import { PagePreload } from './page-preload.ts';
 
@@ -31,6 +33,8 @@ export interface RecoveredIndex {
   readonly isPartial: boolean;
   /** Why the checkpoint that the manifest names was not used. */
   readonly checkpointRefusal: string | undefined;
+  /** Why the ordered index beside the checkpoint is not used. */
+  readonly orderRefusal: string | undefined;
 }
 
 /** The start of a newly created store. */
@@ -42,6 +46,7 @@ export const NOTHING_FOUND: RecoveredIndex = {
   checkpointEnd: undefined,
   isPartial: false,
   checkpointRefusal: undefined,
+  orderRefusal: undefined,
 };
 
 export interface RecoverySource {
@@ -107,7 +112,7 @@ function fromCheckpoint(source: RecoverySource, index: IndexBuilder): RecoveredI
       }
       const recovered = scanSegments(source, index, checkpoint);
       const { keys } = checkpoint.header;
-      if (!checkpoint.isCompactedSince) source.parts.index.ordered.restore(checkpointId);
+      const orderRefusal = checkpoint.isCompactedSince ? undefined : restoreOrder(source, checkpointId);
       return {
         recovered,
         checkpointId,
@@ -116,6 +121,7 @@ function fromCheckpoint(source: RecoverySource, index: IndexBuilder): RecoveredI
         checkpointEnd: checkpoint.header.end,
         isPartial,
         checkpointRefusal: refusal,
+        orderRefusal,
       };
     } catch (error) {
       refusal ??= refusalOf(error);
@@ -124,6 +130,18 @@ function fromCheckpoint(source: RecoverySource, index: IndexBuilder): RecoveredI
   }
   if (refusal === undefined) return undefined;
   return { ...fromLog(source, index), checkpointRefusal: refusal };
+}
+
+/** Lets the ordered index begin with the file beside a checkpoint, if there is one; or returns why it must not. */
+function restoreOrder({ options, scan, parts }: RecoverySource, checkpointId: number): string | undefined {
+  const { fileSystem, directory, orderedBytesMax } = options;
+  if (orderedBytesMax === 0 || !scan.checkpoints.has(orderFileId(checkpointId))) return undefined;
+  const { refusal } = new OrderReader(
+    { fileSystem, directory, storeId: parts.identity.storeId },
+    checkpointId,
+  );
+  if (refusal === undefined) parts.index.ordered.restore(checkpointId);
+  return refusal;
 }
 
 function fromLog(source: RecoverySource, index: IndexBuilder): RecoveredIndex {

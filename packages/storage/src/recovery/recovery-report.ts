@@ -16,6 +16,8 @@ export interface RecoveryReport {
   readonly checkpointBytes: number;
   /** Why the checkpoint that the manifest names was not used; undefined if it was, or there is none. */
   readonly checkpointRefusal: string | undefined;
+  /** Why the ordered index beside that checkpoint is not used but rebuilt from the log; undefined if it is used, or there is none. */
+  readonly orderRefusal?: string | undefined;
   /** Bytes dropped because a crash cut a write short. */
   readonly tornBytes: number;
   /** Valid groups that were not proven durable, and were rewritten. */

@@ -1,15 +1,20 @@
 /**
  * Proves that the keys in order survive with a checkpoint: an opened store reads them from there and not from the log,
  * knows what was written since, whatever happened while they were saved, and builds them from the log where the file is
- * missing or damaged.
+ * missing or damaged, or was saved by a version whose files can have wrong keys.
  */
 import { compareBytes, toHex, utf8 } from '@htkv/base';
 import type { LogStore, RecordWrite } from '@htkv/storage';
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
-import { decodeFileHeader, FileKind } from '../../src/format/file-header.ts';
-import { ORDER_HEADER_BYTES } from '../../src/format/order.ts';
+import { decodeFileHeader, fileHeaderLayout, FileKind, sealHeader } from '../../src/format/file-header.ts';
+import { LayoutView } from '../../src/format/layout.ts';
+import { decodeOrderHeader, ORDER_HEADER_BYTES } from '../../src/format/order.ts';
+import { LeafWriter } from '../../src/index/ordered/key-tree/leaf-writer.ts';
+import type { OrderProgress } from '../../src/index/ordered/order-progress.ts';
+import type { SavableOrder } from '../../src/index/ordered/order-storage.ts';
+import { OrderSave } from '../../src/recovery/order-save.ts';
 import { DIRECTORY, openTrialStore } from '../trial-store.ts';
 
 const ROOMY = {
@@ -193,6 +198,58 @@ test.for(['removed', 'damaged', 'cut off', 'of another checkpoint'] as const)(
     expect(listed(open(copy))).toEqual(expected.map((keys) => [...keys, 'new'].sort()));
   },
 );
+
+/** Replaces the saved keys by `names`, in a file that is valid otherwise, without the feature bit for exact keys. */
+function saveAsEarlierVersion(fileSystem: MemoryFileSystem, names: readonly string[]): void {
+  const path = orderFile(fileSystem)!;
+  const reading = decodeOrderHeader(fileSystem.bytesOf(path), fileSystem.bytesOf(path).length);
+  if (reading.kind !== 'ok') throw new Error(reading.actual);
+  const { header } = reading;
+  const wrong: SavableOrder = {
+    beginSave: () => header as unknown as OrderProgress,
+    visitLeaves: (_begun, keySet, _after, visit) => {
+      const leaves = new LeafWriter(visit);
+      for (const name of keySet === 0 ? names : []) leaves.add(utf8(name), name.length);
+      return leaves.finish();
+    },
+  };
+  fileSystem.remove(path);
+  const save = OrderSave.begin(
+    { fileSystem, directory: DIRECTORY },
+    wrong,
+    header.identity,
+    header.checkpointId,
+  )!;
+  while (!save.step());
+  save.close();
+  const bytes = fileSystem.bytesOf(path).slice();
+  new LayoutView(fileHeaderLayout, bytes).set('featuresCompatible', 0);
+  sealHeader(bytes.subarray(0, ORDER_HEADER_BYTES));
+  fileSystem.replaceDurable(path, bytes);
+}
+
+test.for([
+  ['a key that compaction has dropped', ['a', 'b', 'dropped']],
+  ['a key too few', ['a']],
+  ['a deleted key in place of a live one, so that all counts match', ['a', 'c']],
+] as const)('the file of an earlier version is not used, and recovery says so: %s', ([, names]) => {
+  const fileSystem = new MemoryFileSystem();
+  const first = open(fileSystem);
+  first.apply([set('a'), set('b'), remove('c')]);
+  const expected = listed(first);
+  saveCheckpoint(first);
+  first.close();
+  saveAsEarlierVersion(fileSystem, names);
+  for (const readOnly of [true, false]) {
+    const store = openTrialStore({ ...ROOMY, fileSystem, readOnly });
+    expect(store.stats().recovery.orderRefusal).toMatch(/may have wrong keys/);
+    expect(listed(store)).toEqual(expected);
+    if (!readOnly) saveCheckpoint(store);
+    store.close();
+  }
+  const repaired = open(fileSystem);
+  expect([repaired.stats().recovery.orderRefusal, listed(repaired)]).toEqual([undefined, expected]);
+});
 
 test('keys that do not fit the memory for them are listed from the file, whatever changes', () => {
   const random = new SeededRandom('more keys than memory');

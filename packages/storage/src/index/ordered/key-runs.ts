@@ -42,8 +42,6 @@ export class KeyRuns {
   /** Six bytes of the current key of each, behind those that all keys have in common: most comparisons need no more. */
   #heads = new Float64Array();
   #common = 0;
-  /** Bytes of all runs. */
-  bytes = 0;
 
   /** Adds the key of `length` bytes at `from`, with hash and address of its record. */
   add(bytes: Uint8Array, from: number, length: number, hash: number, address: number): void {
@@ -113,7 +111,6 @@ export class KeyRuns {
       at += wordsOf(length);
     }
     this.#runs.push({ words, bytes, at: 0, last });
-    this.bytes += bytes.length;
     this.#count = 0;
   }
 

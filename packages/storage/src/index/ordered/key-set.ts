@@ -85,10 +85,11 @@ export class KeySet {
     return mergeKeys(keys, this.#lister.list(this.#added, range, reverse, limit), reverse ? -1 : 1, limit);
   }
 
-  /** As {@link KeyLister.visitLeaves}, but the leaves are as they will be once all changes are made. */
-  visitLeaves(after: Uint8Array | undefined, visit: VisitLeaf): boolean {
-    const [tree, added, removed] = [this.#tree, this.#added, this.#removed];
-    if (added.isEmpty && removed.isEmpty) return this.#lister.visitLeaves(tree, after, visit);
+  /** As {@link KeyLister.visitLeaves}, with the leaves as they are once all changes are made and `more` is added. */
+  visitLeaves(after: Uint8Array | undefined, visit: VisitLeaf, more?: KeyTree): boolean {
+    const [tree, removed] = [this.#tree, this.#removed];
+    const added = [this.#added, more ?? []].flat().filter((keys) => !keys.isEmpty);
+    if (added.length === 0 && removed.isEmpty) return this.#lister.visitLeaves(tree, after, visit);
     return new MergedLeaves(this.#lister, { tree, added, removed }, after, visit).visit();
   }
 

@@ -3,7 +3,7 @@
  * their own: `ordered-index.ts` says why.
  */
 import { KeyList } from './key-tree/key-list.ts';
-import type { KeyLister } from './key-tree/key-lister.ts';
+import type { KeyLister, VisitLeaf } from './key-tree/key-lister.ts';
 import { EVERY_KEY, type KeyRange } from './key-tree/key-range.ts';
 import { KeyTree } from './key-tree/key-tree.ts';
 import { mergeKeys } from './key-tree/merge-keys.ts';
@@ -89,8 +89,17 @@ export class KeySpace {
     this.#deleted.removeIfLoaded(key, length);
   }
 
-  remove(key: Uint8Array): void {
+  /** Removes a key from all sets, and returns true. */
+  remove(key: Uint8Array): true {
     for (const keys of [this.#live, this.#recent, this.#deleted]) keys.remove(key);
+    return true;
+  }
+
+  /** {@link KeySet.visitLeaves} for the live keys, or for the deleted ones including those that were deleted lately. */
+  visitLeaves(areDeleted: boolean, after: Uint8Array | undefined, visit: VisitLeaf): boolean {
+    return areDeleted
+      ? this.#deleted.visitLeaves(after, visit, this.#recent)
+      : this.#live.visitLeaves(after, visit);
   }
 
   /** Moves the keys that were deleted lately to the others. */

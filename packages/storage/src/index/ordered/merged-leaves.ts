@@ -8,14 +8,15 @@ import type { KeyLister, VisitLeaf } from './key-tree/key-lister.ts';
 import { EVERY_KEY, rangeBehind, type KeyRange } from './key-tree/key-range.ts';
 import type { KeyTree } from './key-tree/key-tree.ts';
 import { LeafWriter } from './key-tree/leaf-writer.ts';
+import { mergeKeys } from './key-tree/merge-keys.ts';
 
 /** Keys that are read at once. */
 const KEYS_PER_READ = 256;
 
 interface Trees {
   readonly tree: KeyTree;
-  /** Keys in both `tree` and `added` are there once. */
-  readonly added: KeyTree;
+  /** Each of their keys is there once, whichever other trees have it. */
+  readonly added: readonly KeyTree[];
   readonly removed: KeyTree;
 }
 
@@ -39,7 +40,7 @@ export class MergedLeaves {
     this.#tree = tree;
     this.#after = after;
     this.#added = new Keys(lister, added, after);
-    this.#removed = new Keys(lister, removed, after);
+    this.#removed = new Keys(lister, [removed], after);
     this.#writer = new LeafWriter(visit);
   }
 
@@ -51,39 +52,41 @@ export class MergedLeaves {
       while (reader.next()) if (!this.#add(reader)) return false;
       return true;
     });
-    return isWhole && this.#addBefore(undefined) && this.#writer.finish();
+    if (!isWhole) return false;
+    while (this.#added.key !== undefined) if (!this.#addNext()) return false;
+    return this.#writer.finish();
   }
 
   /** Adds a key of the tree, unless it is removed, and what belongs before it. */
   #add(reader: EntryReader): boolean {
-    if (!this.#addBefore(reader)) return false;
+    const added = this.#added;
+    let order = added.compare(reader);
+    for (; order < 0; order = added.compare(reader)) if (!this.#addNext()) return false;
+    if (order === 0) return this.#addNext();
     const removed = this.#removed;
     while (removed.compare(reader) < 0) removed.next();
     return removed.compare(reader) === 0 || this.#writer.add(reader.key, reader.length);
   }
 
-  #addBefore(reader: EntryReader | undefined): boolean {
-    const added = this.#added;
-    for (; added.key !== undefined; added.next()) {
-      const order = reader === undefined ? -1 : added.compare(reader);
-      if (order > 0) return true;
-      if (order < 0 && !this.#writer.add(added.key, added.key.length)) return false;
-    }
-    return true;
+  /** Writes the current one of the added keys, and moves past it. */
+  #addNext(): boolean {
+    const key = this.#added.key!;
+    this.#added.next();
+    return this.#writer.add(key, key.length);
   }
 }
 
-/** The keys of a tree, one after the other. */
+/** The keys of some trees in order, each once. */
 class Keys {
   readonly #lister: KeyLister;
-  readonly #tree: KeyTree;
+  readonly #trees: readonly KeyTree[];
   #range: KeyRange;
   #keys: readonly Uint8Array[] = [];
   #index = 0;
 
-  constructor(lister: KeyLister, tree: KeyTree, after: Uint8Array | undefined) {
+  constructor(lister: KeyLister, trees: readonly KeyTree[], after: Uint8Array | undefined) {
     this.#lister = lister;
-    this.#tree = tree;
+    this.#trees = trees;
     this.#range = after === undefined ? EVERY_KEY : rangeBehind(EVERY_KEY, after, false);
     this.#read();
   }
@@ -108,7 +111,9 @@ class Keys {
   #read(): void {
     const last = this.#keys.at(-1);
     if (last !== undefined) this.#range = rangeBehind(this.#range, last, false);
-    this.#keys = this.#lister.list(this.#tree, this.#range, false, KEYS_PER_READ);
+    const lists = this.#trees.map((tree) => this.#lister.list(tree, this.#range, false, KEYS_PER_READ));
+    this.#keys = lists.pop() ?? [];
+    for (const others of lists) this.#keys = mergeKeys(this.#keys, others, 1, KEYS_PER_READ);
     this.#index = 0;
   }
 }

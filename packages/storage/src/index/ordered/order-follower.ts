@@ -10,13 +10,14 @@ import type { PageRing } from '../../segment/page-ring.ts';
 import type { LogImage } from '../../format/page-walk.ts';
 import { getUint64, RECORD_HEADER_BYTES, RecordFlag, recordLayout, RecordType } from '../../format/record.ts';
 import type { HashIndex } from '../hash/hash-index.ts';
-import { KeyRuns } from './key-runs.ts';
+import { KEY_HEADER, KeyRuns } from './key-runs.ts';
 import type { KeySpace } from './key-space.ts';
 import { KEY_BYTES_MAX } from './key-tree/key-entries.ts';
 import type { TreeNodes } from './key-tree/tree-nodes.ts';
-import type { LogPlace, LogWalk } from '../walk/log-walk.ts';
+import type { LogPlace, LogWalk, VisitRecord } from '../walk/log-walk.ts';
 import { NewestKeys } from './newest-keys.ts';
 import type { OrderProgress } from './order-progress.ts';
+import type { RecentDeletes } from './recent-deletes.ts';
 
 const {
   type: TYPE,
@@ -51,14 +52,6 @@ interface SortedChanges {
   readonly areDeleted: boolean;
 }
 
-/** The keys that were deleted lately; see `ordered-index.ts`. */
-interface RecentDeletes {
-  /** Called when there is one more. */
-  note(): void;
-  /** Moves them to the other deleted keys, where all snapshots until now look from then on. */
-  settle(): void;
-}
-
 interface FollowedParts {
   readonly walk: LogWalk;
   readonly ring: PageRing;
@@ -74,6 +67,8 @@ export class OrderFollower {
   readonly #recent: RecentDeletes;
   readonly #key = new Uint8Array(KEY_BYTES_MAX);
   #collected: Collected | undefined;
+  /** Estimated bytes of the keys that were collected or applied since the progress last moved. */
+  #stepBytes = 0;
   /** No key was deleted behind this place of the commit order. */
   deletedAt = 0;
 
@@ -103,18 +98,18 @@ export class OrderFollower {
     const collected = this.#collectedSince(progress);
     // What is collected is lost if a step fails, and kept if it was not all.
     this.#collected = undefined;
-    if (collected === undefined) {
-      return walk.visit(progress, records, (image, from) => this.#apply(image, from, sequence, known));
-    }
+    if (collected === undefined || collected.place === progress) this.#stepBytes = 0;
+    // All keys of a step have to fit the trees, since the progress only moves after the last one.
+    const bytesMax = Math.min(COLLECTED_BYTES_MAX, this.#nodes.bytesMax / COLLECTED_SHARE);
+    const isEnough = (): boolean => this.#stepBytes >= bytesMax;
+    const apply: VisitRecord = (image, from, address) =>
+      this.#apply(image, from, sequence, known, collected, address);
+    if (collected === undefined) return walk.visit(progress, records, apply, isEnough);
     if (collected.sorted === undefined) {
-      const reached = walk.visit(collected.place, records, (image, from, address) =>
-        this.#apply(image, from, sequence, known, collected, address),
-      );
+      const reached = walk.visit(collected.place, records, apply, isEnough);
       if (reached === undefined) return undefined;
       collected.place = reached;
-      const bytes = (collected.live?.bytes ?? 0) + (collected.deleted?.bytes ?? 0);
-      const bytesMax = Math.min(COLLECTED_BYTES_MAX, this.#nodes.bytesMax / COLLECTED_SHARE);
-      if (walk.isEnd(reached) || bytes >= bytesMax) collected.sorted = this.#sort(collected);
+      if (walk.isEnd(reached) || isEnough()) collected.sorted = this.#sort(collected);
     } else {
       const isUnchanged =
         walk.isEnd(collected.end) && control.get(Field.keysDropped) === collected.keysDropped;
@@ -177,8 +172,8 @@ export class OrderFollower {
     from: number,
     sequence: number,
     known: number,
-    collected?: Collected,
-    address = 0,
+    collected: Collected | undefined,
+    address: number,
   ): void {
     const first = view.getUint32(from, true);
     const flags = first >>> 24;
@@ -195,6 +190,7 @@ export class OrderFollower {
     const length = view.getUint16(from + KEY_BYTES.offset, true);
     const start = from + RECORD_HEADER_BYTES + ((flags & RecordFlag.expires) === 0 ? 0 : 8);
     const isOfUser = (flags & RecordFlag.system) === 0;
+    this.#stepBytes += 4 * KEY_HEADER + length;
     const isCollected = collected !== undefined && isOfUser;
     if (isCollected) {
       const runs = (collected[isDelete ? 'deleted' : 'live'] ??= new KeyRuns());

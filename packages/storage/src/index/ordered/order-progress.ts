@@ -3,8 +3,8 @@
  * store tells which copy is valid: a thread that dies leaves the progress before or after its step.
  *
  * ```
- * doubles 0     | 8     |          word 32                                                  | double 17
- *         copy  | copy  |          0 for no ordered index, else the number of the valid copy | id of its checkpoint
+ * doubles 0     | 8     | word 32                                     | double 17            | 18
+ *         copy  | copy  | the valid copy, or 0 for no ordered index   | id of its checkpoint | id of its spill file
  * ```
  */
 import type { LogPlace } from '../walk/log-walk.ts';
@@ -27,9 +27,13 @@ export interface OrderProgress extends LogPlace {
   readonly builds: number;
 }
 
+/** Instead of a count of key changes or removed segments: there may be more to take into account. */
+export const UNKNOWN = -1;
+
 const COPY_NUMBERS = 8;
 const VALID = 4 * COPY_NUMBERS;
 const SAVED_BESIDE = 2 * COPY_NUMBERS + 1;
+const SPILLED_AS = SAVED_BESIDE + 1;
 
 export class ProgressRecord {
   readonly #nodes: TreeNodes;
@@ -67,11 +71,21 @@ export class ProgressRecord {
     };
   }
 
-  /** Writes the progress of an index that is built anew. */
-  begin(progress: Omit<OrderProgress, 'builds'>): void {
+  /** Writes the progress of new trees, which have no key that was deleted after sequence `deletedAt`. */
+  begin({ segmentId, offset, sequence }: LogPlace & { readonly sequence: number }, deletedAt: number): void {
     const { state: numbers } = this.#nodes;
     const before = Math.max(numbers[COPY_NUMBERS - 1]!, numbers[2 * COPY_NUMBERS - 1]!);
-    this.write({ ...progress, builds: before + 1 });
+    this.write({
+      segmentId,
+      offset,
+      sequence,
+      changes: UNKNOWN,
+      // Addresses of replaced records are not trusted: segments may have been removed since.
+      segmentsRemoved: UNKNOWN,
+      recentFrom: deletedAt,
+      deletedAt,
+      builds: before + 1,
+    });
   }
 
   write(progress: OrderProgress): void {
@@ -96,6 +110,15 @@ export class ProgressRecord {
 
   set savedBeside(checkpointId: number) {
     this.#nodes.state[SAVED_BESIDE] = checkpointId;
+  }
+
+  /** The same id if that file is a spill file, which no checkpoint owns; else 0. */
+  get spilledAs(): number {
+    return this.#nodes.state[SPILLED_AS]!;
+  }
+
+  set spilledAs(checkpointId: number) {
+    this.#nodes.state[SPILLED_AS] = checkpointId;
   }
 
   /** Marks the ordered index as invalid: it is built again. */

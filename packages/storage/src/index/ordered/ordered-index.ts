@@ -23,37 +23,34 @@ import type { PageRing } from '../../segment/page-ring.ts';
 import type { CountedRecord } from '../expiry/key-counts.ts';
 import { KeySpace } from './key-space.ts';
 import { isEmptyRange, type KeyRange } from './key-tree/key-range.ts';
-import { KeyLister } from './key-tree/key-lister.ts';
-import type { VisitLeaf } from './key-tree/key-lister.ts';
+import { KeyLister, type VisitLeaf } from './key-tree/key-lister.ts';
 import { NodeImage } from './key-tree/node-image.ts';
 import { TreeNodes, TreeWord } from './key-tree/tree-nodes.ts';
 import type { KeySet } from './key-set.ts';
 import { OrderFollower } from './order-follower.ts';
-import { OrderLoader, type SavedOrder } from './order-loader.ts';
-import { ProgressRecord, type OrderProgress } from './order-progress.ts';
+import { OrderLoader } from './order-loader.ts';
+import { OrderOverflow } from './order-overflow.ts';
+import { ProgressRecord, UNKNOWN, type OrderProgress } from './order-progress.ts';
+import type { OrderStorage, SavableOrder } from './order-storage.ts';
+import { RecentDeletes } from './recent-deletes.ts';
 
-/** Instead of a count of key changes: there may be more to take into account. */
-const UNKNOWN = -1;
 /**
  * Word of the memory that is 0 until a range is read. Each range sets it to the second number; commits follow the log, and
  * count it down, until it is 1.
  */
 const IS_READ = 33;
 const READ_LATELY = 17;
-/** Keys that were deleted lately, before they join the others that were deleted. */
-const RECENT_MAX = 256;
 const LOG_START: LogPlace = { segmentId: 0, offset: 0 };
 
 interface OrderParts {
-  /** Opens the index that was saved beside a checkpoint; nothing is read yet. */
-  readonly savedBeside: (checkpointId: number) => SavedOrder;
+  readonly files: OrderStorage;
   readonly walk: LogWalk;
   readonly ring: PageRing;
   readonly table: HashIndex;
   readonly control: ControlBlock;
 }
 
-export class OrderedIndex {
+export class OrderedIndex implements SavableOrder {
   readonly #parts: OrderParts;
   readonly #nodes: TreeNodes;
   readonly #users: KeySpace;
@@ -61,8 +58,8 @@ export class OrderedIndex {
   readonly #progress: ProgressRecord;
   readonly #loader: OrderLoader;
   readonly #follower: OrderFollower;
-  /** Keys added to the tree of recent deletes by this thread since it was last emptied. */
-  #recentCount = 0;
+  readonly #overflow: OrderOverflow;
+  readonly #recent: RecentDeletes;
   /** The sets of keys that are saved, in the order of their blocks. */
   readonly #sets: readonly KeySet[];
   /** The place from which the next opening would have to follow the log. Only the thread that opened the store knows it. */
@@ -81,9 +78,14 @@ export class OrderedIndex {
     this.#system = new KeySpace(this.#nodes, KeySpace.trees, images, lister);
     this.#sets = [...this.#users.sets, ...this.#system.sets];
     this.#progress = new ProgressRecord(this.#nodes);
-    const recent = { note: (): void => this.#noteRecent(), settle: (): void => this.#settleRecent() };
-    this.#follower = new OrderFollower(parts, this.#nodes, this.#users, this.#system, recent);
-    this.#loader = new OrderLoader(this.#nodes, this.#progress, parts.savedBeside);
+    this.#recent = new RecentDeletes([this.#users, this.#system], this.#progress, parts.control);
+    this.#follower = new OrderFollower(parts, this.#nodes, this.#users, this.#system, this.#recent);
+    this.#loader = new OrderLoader(this.#nodes, this.#progress, (id) => parts.files.open(id));
+    this.#overflow = new OrderOverflow(this.#nodes, parts.control, {
+      dropBlocks: () => this.#loader.dropBlocks(this.#sets, true),
+      beginSpill: () => parts.files.beginSpill(this),
+      switchTo: (checkpointId) => this.#switchTo(checkpointId, true),
+    });
   }
 
   /**
@@ -106,21 +108,11 @@ export class OrderedIndex {
     if (this.#nodes.words.length > 0) this.#loader.restore(checkpointId);
   }
 
-  /** Begins to save the index, and returns how far it has followed the log; undefined if it was not built. */
   beginSave(): OrderProgress | undefined {
     this.#takeSaved();
-    if (!this.#isBegun) return undefined;
-    return this.#unlessLost(() => {
-      this.#settleRecent();
-      return this.#progress.read();
-    });
+    return this.#isBegun ? this.#progress.read() : undefined;
   }
 
-  /**
-   * As {@link KeySet.visitLeaves}, for one of the sets that are saved: of the keys that exist, of those that were
-   * deleted, and then the same for system keys. Undefined if the index was lost or built again since
-   * {@link beginSave} returned `begun`.
-   */
   visitLeaves(
     begun: OrderProgress,
     set: number,
@@ -128,7 +120,8 @@ export class OrderedIndex {
     visit: VisitLeaf,
   ): boolean | undefined {
     if (!this.#isBegun || this.#progress.read().builds !== begun.builds) return undefined;
-    return this.#unlessLost(() => this.#sets[set]!.visitLeaves(after, visit));
+    const space = set < 2 ? this.#users : this.#system;
+    return this.#unlessLost(() => space.visitLeaves(set % 2 === 1, after, visit));
   }
 
   /** How far it has followed the log. */
@@ -136,21 +129,19 @@ export class OrderedIndex {
     return this.#isBegun ? this.#progress.read() : this.savedAt;
   }
 
-  /** Whether the index has to go on with what is saved next: some of it is only in a file, or has to leave memory. */
+  /** Whether the index must switch to the next checkpoint's file: some of it is not in memory, or has to leave it. */
   get needsSaved(): boolean {
     return this.#isBegun && (this.#nodes.words[TreeWord.unloaded]! > 0 || this.#nodes.isHalfFull);
   }
 
   /**
-   * Goes on with the index that was saved beside a checkpoint, which has taken the place of the one before; 0 if there
+   * Continues with the index that was saved beside a checkpoint, which has taken the place of the one before; 0 if there
    * is none, and then it is built from the log. No key was dropped since it was saved. O(blocks of leaves).
    */
   goOnWith(checkpointId: number): void {
-    if (this.needsSaved) {
-      this.forget();
-      this.restore(checkpointId);
-      this.#takeSaved();
-    } else this.#progress.savedBeside = 0;
+    this.#overflow.discardSpill();
+    if (this.needsSaved) this.#switchTo(checkpointId, false);
+    else this.#leaveFile();
   }
 
   /**
@@ -167,13 +158,15 @@ export class OrderedIndex {
    */
   settle(): boolean {
     if (!this.#isBegun || this.#nodes.isHalfFull) return true;
-    return this.#unlessLost(() => this.#users.settle() && this.#system.settle()) ?? true;
+    return this.#withMemory(() => this.#users.settle() && this.#system.settle()) ?? true;
   }
 
-  /** Drops its memory after the store was closed; no range is read any more. */
-  release(): void {
-    this.#nodes.releaseMemory();
+  /** Drops its memory after the store was closed, and in the thread that opened it the spill file. */
+  release(isOpener: boolean): void {
+    this.#overflow.discardSpill();
     this.#loader.close();
+    if (isOpener && this.#nodes.words.length > 0) this.#leaveFile();
+    this.#nodes.releaseMemory();
   }
 
   /** Bytes of memory that the trees use; 0 before they are built. */
@@ -205,7 +198,7 @@ export class OrderedIndex {
     this.#loader.dropBlocks(this.#sets, false);
     for (;;) {
       while (!this.advance(Number.POSITIVE_INFINITY));
-      const keys = this.#unlessLost(() =>
+      const keys = this.#withMemory(() =>
         this.#space(range.system).list(range, reverse, limit, since, this.#progress.read()),
       );
       if (keys !== undefined) return keys;
@@ -217,8 +210,18 @@ export class OrderedIndex {
    * the end is reached. Throws `STORAGE_ORDER_FULL`, `STORAGE_CORRUPT` and `STORAGE_IO`.
    */
   advance(records: number): boolean {
-    const { walk, control } = this.#parts;
     this.#takeSaved();
+    try {
+      if (!this.#overflow.isSpilling) return this.#advance(records);
+      this.#overflow.continueSpill();
+    } catch (error) {
+      this.#overflow.relieve(error);
+    }
+    return false;
+  }
+
+  #advance(records: number): boolean {
+    const { walk, control } = this.#parts;
     const changes = control.get(Field.keyChanges);
     const lastSequence = control.get(Field.lastSequence);
     const segmentsRemoved = control.get(Field.segmentsRemoved);
@@ -231,6 +234,8 @@ export class OrderedIndex {
       this.forget();
       return false;
     }
+    if (reached.offset !== before.offset || reached.segmentId !== before.segmentId)
+      this.#overflow.noteSuccess();
     const isAtEnd = walk.isEnd(reached);
     this.#progress.write({
       segmentId: reached.segmentId,
@@ -252,15 +257,20 @@ export class OrderedIndex {
     if (!this.#isBegun || words[IS_READ]! <= 1) return;
     words[IS_READ]! -= 1;
     try {
-      this.advance(records);
+      this.#advance(records);
     } catch (error) {
       if (!(error instanceof CodedError)) throw error;
     }
   }
 
-  /** Removes `key`, which has left the hash index. */
-  remove(key: Uint8Array, system?: true): void {
-    this.#orForget(() => this.#space(system).remove(key));
+  /** Removes `key`, which leaves the hash index. No record says so, so a saved index has to be taken over for it. */
+  remove(key: Uint8Array, system: true | undefined): void {
+    this.#takeSaved();
+    this.#orForget(() => {
+      while (this.#isBegun && this.#withMemory(() => this.#space(system).remove(key)) === undefined) {
+        while (this.#overflow.isSpilling) this.#overflow.continueSpill();
+      }
+    });
   }
 
   /**
@@ -273,6 +283,7 @@ export class OrderedIndex {
     before: CountedRecord | undefined,
     sequence: number,
   ): void {
+    // A saved index that is not taken over yet has only durable records.
     if (!this.#isBegun) return;
     const { segmentId, offset } = this.#parts.walk.writtenEnd;
     const progress = this.#progress.read();
@@ -285,12 +296,10 @@ export class OrderedIndex {
       changes: UNKNOWN,
       deletedAt: this.#parts.control.get(Field.lastSequence),
     });
-    if (before === undefined) this.remove(key, system);
-    else {
-      this.#orForget(() => {
-        if (this.#space(system).set(key, key.length, before.isDelete)) this.#noteRecent();
-      });
-    }
+    this.#orForget(() => {
+      if (before === undefined) this.#space(system).remove(key);
+      else if (this.#space(system).set(key, key.length, before.isDelete)) this.#recent.note();
+    });
   }
 
   /** Marks the index as invalid: it is built again. */
@@ -298,7 +307,7 @@ export class OrderedIndex {
     this.#loader.isLost = false;
     if (!this.#isBegun) return;
     this.#progress.clear();
-    this.#progress.savedBeside = 0;
+    this.#leaveFile();
   }
 
   get #isBegun(): boolean {
@@ -307,16 +316,8 @@ export class OrderedIndex {
 
   #begin(): OrderProgress {
     this.#nodes.clear();
-    this.#recentCount = 0;
     this.savedAt = LOG_START;
-    this.#progress.begin({
-      ...LOG_START,
-      sequence: 0,
-      changes: UNKNOWN,
-      segmentsRemoved: 0,
-      recentFrom: 0,
-      deletedAt: 0,
-    });
+    this.#progress.begin({ ...LOG_START, sequence: 0 }, 0);
     return this.#progress.read();
   }
 
@@ -325,19 +326,39 @@ export class OrderedIndex {
     const saved = this.#loader.begin();
     if (saved === undefined) return;
     for (const [set, root] of saved.roots.entries()) this.#sets[set]!.take(root);
-    const recentFrom = this.#parts.control.get(Field.lastSequence);
-    const { segmentId, offset, sequence } = saved.header;
-    this.savedAt = { segmentId, offset };
-    this.#progress.begin({
-      segmentId,
-      offset,
-      sequence,
-      changes: UNKNOWN,
-      // Addresses of replaced records are not trusted: segments may have been removed since.
-      segmentsRemoved: UNKNOWN,
-      recentFrom,
-      deletedAt: recentFrom,
-    });
+    if (this.#progress.spilledAs === 0) this.savedAt = saved.header;
+    this.#progress.begin(saved.header, this.#parts.control.get(Field.lastSequence));
+  }
+
+  /** Replaces the trees by those of a file. False if it cannot be read; the log is read then. */
+  #switchTo(checkpointId: number, isSpill: boolean): boolean {
+    this.forget();
+    if (isSpill) this.#progress.spilledAs = checkpointId;
+    this.restore(checkpointId);
+    this.#takeSaved();
+    if (!this.#isBegun) this.#leaveFile();
+    return this.#isBegun;
+  }
+
+  /** Reads no more blocks from the current file, and removes it if it is a spill file. */
+  #leaveFile(): void {
+    const { spilledAs } = this.#progress;
+    this.#progress.savedBeside = 0;
+    this.#progress.spilledAs = 0;
+    this.#loader.close();
+    if (spilledAs > 0) this.#parts.files.removeSpill(spilledAs);
+  }
+
+  /** As {@link #unlessLost}, and also undefined if the memory was full: the step can be repeated after the remedy. */
+  #withMemory<Result>(step: () => Result): Result | undefined {
+    try {
+      const result = this.#unlessLost(step);
+      this.#overflow.noteSuccess();
+      return result;
+    } catch (error) {
+      this.#overflow.relieve(error);
+      return undefined;
+    }
   }
 
   /** The result of a step; undefined if it has met a saved block that cannot be read. The log is read then. */
@@ -346,28 +367,14 @@ export class OrderedIndex {
       return step();
     } catch (error) {
       if (!this.#loader.isLost) throw error;
+      if (this.#progress.spilledAs > 0) this.#overflow.hasSpillFailed = true;
       this.forget();
       return undefined;
     }
   }
 
-  /** Notes that there is one more key among those that were deleted lately. */
-  #noteRecent(): void {
-    this.#recentCount += 1;
-    if (this.#recentCount >= RECENT_MAX) this.#settleRecent();
-  }
-
   #space(system: true | undefined): KeySpace {
     return system === true ? this.#system : this.#users;
-  }
-
-  /** Moves the keys that were deleted lately to the others. Older snapshots have to look there from now on. */
-  #settleRecent(): void {
-    const recentFrom = this.#parts.control.get(Field.lastSequence);
-    this.#progress.write({ ...this.#progress.read(), recentFrom });
-    this.#users.settleRecent();
-    this.#system.settleRecent();
-    this.#recentCount = 0;
   }
 
   /** Runs a step whose failure must not stop the caller: the index is built again then. */

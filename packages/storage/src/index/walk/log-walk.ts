@@ -94,11 +94,16 @@ export class LogWalk {
 
   /**
    * Visits the newest records from `place` on, over at most about `records` records of the log, or prepares
-   * that for half a millisecond. Returns the place that it has reached; undefined if it came upon bytes that
+   * that for half a millisecond, or until `isEnough` returns true. Returns the place that it has reached; undefined if it came upon bytes that
    * were never written. The caller holds the writer lock. Throws `STORAGE_CORRUPT` and `STORAGE_IO`, after some
    * visits.
    */
-  visit(place: LogPlace, records: number, visit: VisitRecord): LogPlace | undefined {
+  visit(
+    place: LogPlace,
+    records: number,
+    visit: VisitRecord,
+    isEnough?: () => boolean,
+  ): LogPlace | undefined {
     let left = records;
     for (const segment of this.#log.segments.inOrder) {
       const { segmentId } = segment;
@@ -107,7 +112,7 @@ export class LogWalk {
       let offset = segmentId === place.segmentId ? place.offset : SEGMENT_HEADER_BYTES;
       const end = endOf(segment, this.#log.control);
       while (offset < end) {
-        if (left <= 0) return { segmentId, offset };
+        if (left <= 0 || isEnough?.() === true) return { segmentId, offset };
         const next = this.#isInMemory(segment, offset)
           ? this.#takeGroup(segment, offset, end)
           : this.#takeMarked(segment, offset);

@@ -1,7 +1,7 @@
 /**
  * Proves that the order of the keys knows every key however it came and went: before the first range query and after it,
  * from other threads, from pages that left memory, beside writes that were rolled back and records that were moved; that
- * a store without ranges does not pay for it; and that it says so when there is none or it is full.
+ * a store without ranges does not pay for it; and that it says so when there is none.
  */
 import { errorCode, utf8 } from '@htkv/base';
 import type { LogStore, RecordWrite } from '@htkv/storage';
@@ -100,20 +100,6 @@ test('without an order, ranges are an error and everything else is as ever', () 
   expect(store.stats().orderedBytes).toBe(0);
   expect(text(store.allKeys()).toSorted()).toEqual(['a', 'b']);
   expect(store.read(utf8('a'))?.version).toBe(1);
-});
-
-test('a full order is an error of ranges, and writing goes on', () => {
-  const store = open({ orderedBytesMax: 4096 });
-  store.apply([set('a')]);
-  expect(listed(store)).toEqual(['a']);
-  for (let index = 0; index < 1000; index += 1) store.apply([set(`key ${index}`)]);
-  store.commit(true);
-  for (let round = 0; round < 2; round += 1) {
-    expect(() => listed(store)).toThrow(expect.objectContaining({ code: 'STORAGE_ORDER_FULL' }));
-    store.apply([set(`more ${round}`)]);
-    store.commit(true);
-  }
-  expect(store.read(utf8('key 999'))).toBeDefined();
 });
 
 describe.for([0, 40, 300])('with %i pages that left memory behind the order', (pages) => {

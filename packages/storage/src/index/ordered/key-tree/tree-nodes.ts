@@ -25,17 +25,21 @@ import type { NodeImage } from './node-image.ts';
  */
 export const TreeWord = {
   state: 0,
-  roots: 36,
-  next: 50,
-  unused: 51,
-  unloaded: 52,
-  free: 53,
+  roots: 38,
+  next: 52,
+  unused: 53,
+  unloaded: 54,
+  free: 55,
   end: 72,
 } as const;
-const STATE_NUMBERS = 18;
+const STATE_NUMBERS = 19;
 
 /** Least memory for the trees. */
 export const TREE_BYTES_MIN = 4096;
+/** Most memory for the trees: byte offsets in it are signed 32-bit numbers. */
+const TREE_BYTES_MAX = 2 ** 31;
+/** Memory grows by this factor. Growing copies it, and what is not touched yet only takes address space. */
+const GROWTH = 8;
 export const NODE_LOG2 = 9;
 export const NODE_BYTES: number = 2 ** NODE_LOG2;
 
@@ -178,13 +182,30 @@ export class TreeNodes {
     this.#spareWords = spareBytes / 4;
     const needed = this.bytesTaken + bytes;
     if (needed <= this.words.byteLength) return;
-    const wanted = Math.min(this.#growsToBytes, Math.max(needed, 2 * this.words.byteLength));
-    if (wanted <= this.words.byteLength) return;
+    // Counted down from the budget, so that the last and largest copy is a small part of it.
+    let wanted = this.#growsToBytes;
+    while (wanted / GROWTH >= needed) wanted /= GROWTH;
+    // If the system refuses, the trees are full sooner.
+    if (!this.#growTo(wanted)) this.#growTo(Math.min(wanted, Math.max(needed, 2 * this.words.byteLength)));
+  }
+
+  /** Doubles the memory whatever its budget; false if threads share it, or there is no more. Not during a change. */
+  exceedBudget(): boolean {
+    const bytes = Math.min(TREE_BYTES_MAX, 2 * this.words.byteLength);
+    if (this.#growsToBytes === 0 || !this.#growTo(bytes)) return false;
+    this.#growsToBytes = Math.max(this.#growsToBytes, bytes);
+    return true;
+  }
+
+  #growTo(bytes: number): boolean {
+    const words = Math.floor(bytes / Int32Array.BYTES_PER_ELEMENT);
+    if (words <= this.words.length) return false;
     try {
-      this.moveTo(new Int32Array(Math.floor(wanted / Int32Array.BYTES_PER_ELEMENT)));
+      this.moveTo(new Int32Array(words));
+      return true;
     } catch (error) {
-      // If the system refuses, the trees keep their memory, and are full sooner.
       if (!(error instanceof RangeError)) throw error;
+      return false;
     }
   }
 

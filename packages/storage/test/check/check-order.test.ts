@@ -27,13 +27,22 @@ test('a key that ranges do not show, and one that does not exist', () => {
   const { store } = shared.join();
   expect(findingsOf(store)).toEqual([]);
   const { ordered } = shared.parts().index;
-  ordered.remove(utf8('key 7'));
-  expect(findingsOf(store)).toEqual([['/data', '100 keys in order', '99']]);
-  // The end of the log is read again after this, which finds the key.
-  ordered.rollBack(utf8('key 700'), undefined, countedRecord(false, undefined, undefined), Infinity);
-  expect(findingsOf(store)).toEqual([['/data', '100 keys in order', '101, 1 of which do not exist']]);
-  ordered.remove(utf8('key 7'));
-  expect(findingsOf(store)).toEqual([['/data', '100 keys in order', '100, 1 of which do not exist']]);
+  const lose = (): void => ordered.remove(utf8('key 7'), undefined);
+  const invent = (): void => {
+    ordered.rollBack(utf8('key 700'), undefined, countedRecord(false, undefined, undefined), Infinity);
+    // The end of the log is read again after a rollback, which would find a key that was lost.
+    store.collectKeys(EVERYTHING, false, 1);
+  };
+  for (const [faults, actual] of [
+    [[lose], '99'],
+    [[invent], '101, 1 of which do not exist'],
+    [[invent, lose], '100, 1 of which do not exist'],
+  ] as const) {
+    for (const fault of faults) fault();
+    expect(findingsOf(store)).toEqual([['/data', '100 keys in order', actual]]);
+    // The check has had the order rebuilt.
+    expect([store.collectKeys(EVERYTHING, false, 1000).length, findingsOf(store)]).toEqual([100, []]);
+  }
 });
 
 test('damage to the saved keys', () => {

@@ -7,7 +7,7 @@
  *
  * 1. An abstract unix socket (`node-kernel-lock.ts`), named by device and inode of the directory, so that
  *    every path to it means the same lock. Linux only, and within one network namespace; all versions of the
- *    store use it.
+ *    store use it. On macOS, a lock on the directory takes its place (`node-flock.ts`).
  * 2. A file that the kernel keeps locked (`node-file-lock.ts`). It works across the containers of a machine.
  * 3. The file `LOCK` (`node-lock-file.ts`), for people, and for holders that the first two do not reach:
  *    those on other machines, and, in other containers, those of earlier versions or of runtimes without file
@@ -19,6 +19,7 @@ import type { Lock } from './file-system.ts';
 import type { LockHolder } from './lock-holder.ts';
 import { directoryPlace, type DirectoryPlace } from './node-directory-place.ts';
 import { acquireFileLock, type FileLock } from './node-file-lock.ts';
+import { acquireFlock } from './node-flock.ts';
 import { acquireKernelLock, type KernelLock } from './node-kernel-lock.ts';
 import { LockFile, type LivenessCheck } from './node-lock-file.ts';
 import { isProcessAlive, processIdentity, type ProcessIdentity } from './node-process-identity.ts';
@@ -28,7 +29,7 @@ export interface LockSurroundings {
   identity(): ProcessIdentity;
   readonly isAlive: LivenessCheck;
   place(path: string): DirectoryPlace;
-  acquireKernelLock(name: string): KernelLock | 'busy' | 'unavailable';
+  acquireKernelLock(name: string, path: string): KernelLock | 'busy' | 'unavailable';
   acquireFileLock(path: string): FileLock | 'busy' | 'unavailable';
 }
 
@@ -37,7 +38,8 @@ export const realSurroundings: LockSurroundings = {
   identity: processIdentity,
   isAlive: isProcessAlive,
   place: directoryPlace,
-  acquireKernelLock,
+  acquireKernelLock: (name, path) =>
+    process.platform === 'darwin' ? acquireFlock(path) : acquireKernelLock(name),
   acquireFileLock,
 };
 
@@ -48,7 +50,7 @@ export const realSurroundings: LockSurroundings = {
  */
 export function lockDirectory(path: string, surroundings: LockSurroundings = realSurroundings): Lock {
   const { name, isLocal } = surroundings.place(path);
-  const kernelLock = surroundings.acquireKernelLock(name);
+  const kernelLock = surroundings.acquireKernelLock(name, path);
   const fileLock = kernelLock === 'busy' ? 'busy' : surroundings.acquireFileLock(path);
   const holder: LockHolder = {
     ...surroundings.identity(),

@@ -15,7 +15,7 @@ export interface LockHolder extends ProcessIdentity {
    * Name of the locked directory, as `directoryPlace` returns it; `undefined` if the file does not have it.
    */
   readonly directory: string | undefined;
-  /** Name of the abstract socket that the holder has bound; `undefined` if the platform has none. */
+  /** Name of the abstract socket that the holder has bound, or of the directory that it has locked; else `undefined`. */
   readonly kernelLock: string | undefined;
   /** Inode of the file that the holder has locked; `undefined` if it could lock none. */
   readonly lockedFile: string | undefined;

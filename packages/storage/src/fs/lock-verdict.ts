@@ -16,6 +16,7 @@
  * for another directory, of which this is a copy                     | gone
  * by the holder of the socket that is ours now                       | gone
  * by a process that is visible from here and has ended               | gone
+ * without a start time, by the holder of both locks, now ours        | gone
  * by a process that is visible from here and runs                    | held
  * by the holder of the locked file that is ours now                  | gone
  * otherwise: in another container, by a holder without such a file   | unknown
@@ -37,6 +38,8 @@ export interface LockObserver extends ProcessIdentity {
   readonly kernelLock: string | undefined;
   /** Inode of the file that the observer has locked or found free; `undefined` without one. */
   readonly lockedFile: string | undefined;
+  /** Whether a process keeps its locked file when it copies the directory, as on Windows. */
+  readonly keepsFileLocks?: boolean;
 }
 
 /** `'unknown'`: the holder is on another machine, or in a container that is not visible from here. */
@@ -72,8 +75,11 @@ export function judgeLockHolder(
   // Copying the directory does not free the locked file within the same process, so the thread that had it
   // has ended.
   if (holder.pid === observer.pid && holder.startTime === observer.startTime) return 'gone';
-  // Without a start time, the pid may have been reused by another process.
-  return holder.startTime === undefined ? 'unknown' : 'held';
+  if (holder.startTime !== undefined) return 'held';
+  // Either another process has reused the pid, or the holder has copied the directory. A lock that copying does not free
+  // tells which.
+  const hasKernelLock = holder.kernelLock !== undefined && observer.kernelLock !== undefined;
+  return hasKernelLock || observer.keepsFileLocks === true ? 'gone' : 'unknown';
 }
 
 /** The inode in the name of a directory. */

@@ -55,7 +55,7 @@ export class LockFile {
   constructor(path: string, holder: LockHolder, isLocal: boolean, isAlive: LivenessCheck) {
     this.#path = path;
     this.#holder = holder;
-    this.#observer = { ...holder, isLocal };
+    this.#observer = { ...holder, isLocal, keepsFileLocks: process.platform === 'win32' };
     this.#isAlive = isAlive;
   }
 

@@ -31,6 +31,7 @@ export function probeLock(path: string): LockProbe {
       ...processIdentity(),
       directory: name,
       isLocal,
+      keepsFileLocks: process.platform === 'win32',
       kernelLock: socket === 'free' ? name : undefined,
       lockedFile: typeof file === 'object' ? file.inode : undefined,
     },

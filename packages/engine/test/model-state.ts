@@ -2,11 +2,10 @@
  * The model that an engine is compared with: a sorted map and its history, and how the two are compared. After a crash the
  * engine must be in one of the states since the last one that is known to be durable.
  */
-import { isDeepStrictEqual } from 'node:util';
+import { deepStrictEqual } from 'node:assert';
 
 import type { SingleNodeEngine } from '@htkv/engine';
 import type * as fc from 'fast-check';
-import { expect } from 'vitest';
 
 import type { SimulatedMachine } from './simulated-machine.ts';
 import { text } from './text.ts';
@@ -64,9 +63,9 @@ export interface Real {
 /** What may happen in a life. */
 export type ModelCommand = fc.ICommand<Model, Real, void | Promise<void>>;
 
-/** Throws unless both are the same; quickly if they are. */
+/** Throws unless both are the same; quicker than `expect`. */
 export function agree(given: unknown, expected: unknown): void {
-  if (!isDeepStrictEqual(given, expected)) expect(given).toEqual(expected);
+  deepStrictEqual(given, expected);
 }
 
 /** Values that were moved out of a store, by the place that it holds of them. */

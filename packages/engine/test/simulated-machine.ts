@@ -1,6 +1,7 @@
 /**
  * A machine for an engine under test: a disk in memory whose power can fail, a clock that stands still until a test
  * moves it, timers that fire when it does, and a queue of tasks that runs by itself or, to look between them, by hand.
+ * With `concurrency` it also has what runs beside an engine in production: a commit thread and background syncs.
  */
 
 import { SingleNodeEngine, type Environment, type StoreConfig } from '@htkv/engine';
@@ -12,10 +13,16 @@ import {
   type FileCallKind,
 } from '@htkv/storage/testing';
 
+import { LateSyncFileSystem } from './late-sync-file-system.ts';
+import { SimulatedCommitThread } from './simulated-commit-thread.ts';
 import { SteppedCommitRunner } from './stepped-commit-runner.ts';
 
 /** Far more than any workload of a test needs. */
 const TURNS_MAX = 1_000;
+/** Far more than any call needs, together with all background work beside it. */
+const RUN_TURNS_MAX = 50_000;
+/** The default would make each opening costly. */
+const MEMORY_BUDGET = 16 * 2 ** 20;
 
 /** Where the store of every simulated machine lies. */
 export const DIRECTORY = '/data/store';
@@ -31,6 +38,12 @@ export interface MachineOptions {
    * that it is asked for. Without it, everything is done on the spot.
    */
   readonly hasLanded?: () => boolean;
+  /**
+   * Gives the machine the real work of the commit thread and background syncs, and decides when they make progress: in
+   * each {@link SimulatedMachine.turn}, and between the engine's own writes and syncs.
+   */
+  readonly concurrency?: SeededRandom;
+  readonly storeLimits?: Environment['storeLimits'];
   /** Sees every call to the disk before it is made. */
   readonly onCall?: (kind: FileCallKind, path: string) => void;
 }
@@ -51,6 +64,10 @@ export class SimulatedMachine {
   now: number;
   /** The thread of the engine that was opened last, once it has one. */
   runner: SteppedCommitRunner | undefined;
+  /** With `concurrency`: the commit thread of the engine that was opened last, once it has one, and the syncs. */
+  thread: SimulatedCommitThread | undefined;
+  readonly syncs: LateSyncFileSystem | undefined;
+  readonly #concurrency: SeededRandom | undefined;
   readonly #isManual: boolean;
   readonly #hasLanded: (() => boolean) | undefined;
   readonly #timers = new Set<Timer>();
@@ -59,26 +76,26 @@ export class SimulatedMachine {
 
   constructor(options: MachineOptions = {}) {
     this.disk = options.disk ?? new MemoryFileSystem();
-    this.faults = new FaultyFileSystem(
-      this.disk,
-      options.onCall === undefined ? {} : { onCall: options.onCall },
-    );
+    const { concurrency, onCall, storeLimits } = options;
+    this.#concurrency = concurrency;
+    this.faults = new FaultyFileSystem(this.disk, {
+      onCall: (kind, path) => {
+        const isReading = kind === 'open' || kind === 'read';
+        while (!isReading && concurrency?.chance(0.2) === true) this.thread?.step();
+        onCall?.(kind, path);
+      },
+    });
+    this.syncs = concurrency && new LateSyncFileSystem(this.faults, concurrency, () => this.#elapsed);
     this.now = options.now ?? 1_700_000_000_000;
     this.#isManual = options.isManual ?? false;
-    const { hasLanded } = options;
-    this.#hasLanded = hasLanded;
-    const random = new SeededRandom('simulated machine');
+    this.#hasLanded = options.hasLanded;
+    const random = new SeededRandom(concurrency?.word() ?? 'simulated machine');
     this.environment = {
-      fileSystem: this.faults,
+      fileSystem: this.syncs ?? this.faults,
+      storeLimits,
       systemTime: () => this.now,
       monotonicTime: () => this.#elapsed,
-      startCommitThread:
-        hasLanded === undefined
-          ? undefined
-          : (memory, onDone) => {
-              this.runner = new SteppedCommitRunner(memory, onDone, hasLanded);
-              return this.runner;
-            },
+      startCommitThread: this.#threadStart(),
       randomBytes: (count) => random.bytes(count),
       soon: (task) => {
         if (this.#isManual) this.#tasks.push(task);
@@ -90,18 +107,44 @@ export class SimulatedMachine {
   }
 
   open(config: StoreConfig = {}): SingleNodeEngine {
-    return SingleNodeEngine.openSync({ dataDir: DIRECTORY, ...config }, this.environment);
+    return SingleNodeEngine.openSync(
+      { dataDir: DIRECTORY, memoryBudget: MEMORY_BUDGET, ...config },
+      this.environment,
+    );
   }
 
   /** Lets time pass, timers included. */
   advance(milliseconds: number): void {
-    this.now += milliseconds;
-    this.#elapsed += milliseconds;
+    this.#block(milliseconds);
     for (const timer of this.#timers) {
       if (timer.due > this.#elapsed) continue;
       this.#timers.delete(timer);
       timer.task();
     }
+  }
+
+  /** Lets time pass in which the program computes: other threads run, its event loop does not. */
+  compute(milliseconds: number): void {
+    for (let passed = 0; passed < milliseconds; passed += 1) {
+      this.#block(1);
+      this.thread?.step();
+    }
+  }
+
+  /** Runs until `promise` has settled, and lets time pass whenever nothing else is to do. Throws if it hangs. */
+  async runUntil<Result>(promise: Promise<Result>): Promise<Result> {
+    const waiting = { isOver: false };
+    const end = (): void => void (waiting.isOver = true);
+    promise.then(end, end);
+    await this.#run(() => waiting.isOver, Infinity);
+    return promise;
+  }
+
+  /** Runs everything that becomes due within so many milliseconds. */
+  async runFor(milliseconds: number): Promise<void> {
+    const end = this.#elapsed + milliseconds;
+    await this.#run(() => this.#elapsed >= end || this.#dueAt > end, end);
+    this.advance(Math.max(0, end - this.#elapsed));
   }
 
   /** Timers that wait. A process could not end before they have fired. */
@@ -120,6 +163,12 @@ export class SimulatedMachine {
     this.#tasks = [];
     for (const task of tasks) task();
     this.runner?.step();
+    const random = this.#concurrency;
+    if (random !== undefined) {
+      while (random.chance(0.7)) this.thread?.step();
+      while (random.chance(0.6)) this.syncs?.step();
+      if (random.chance(0.7)) this.thread?.deliver();
+    }
     await continuations();
   }
 
@@ -128,7 +177,8 @@ export class SimulatedMachine {
     for (let turns = 0; turns < TURNS_MAX; turns += 1) {
       this.runner?.land();
       await this.turn();
-      if (this.#tasks.length === 0 && this.runner?.isRunning !== true) return;
+      if (this.#tasks.length === 0 && this.runner?.isRunning !== true && this.#backgroundDueAt === Infinity)
+        return;
     }
     throw new Error(`expected the engine to come to rest within ${TURNS_MAX} turns`);
   }
@@ -156,6 +206,44 @@ export class SimulatedMachine {
     return this.#successor(this.disk.killed());
   }
 
+  get #backgroundDueAt(): number {
+    return Math.min(this.thread?.dueAt ?? Infinity, this.syncs?.dueAt ?? Infinity);
+  }
+
+  /** When anything can next happen. */
+  get #dueAt(): number {
+    if (this.#tasks.length > 0) return this.#elapsed;
+    return Math.min(this.#backgroundDueAt, ...[...this.#timers].map(({ due }) => due));
+  }
+
+  async #run(isOver: () => boolean, end: number): Promise<void> {
+    for (let turns = 0; turns < RUN_TURNS_MAX; turns += 1) {
+      await this.turn();
+      if (isOver()) return;
+      // Long series of turns take time, or a task that yields until a stall is over would never end.
+      const dueAt = Math.min(end, Math.max(this.#dueAt, this.#elapsed + (turns >> 9)));
+      if (dueAt === Infinity) throw new Error('expected a promise to settle, but nothing is left to run');
+      this.advance(Math.max(0, dueAt - this.#elapsed));
+    }
+    throw new Error(`expected the engine to come to an end within ${RUN_TURNS_MAX} turns`);
+  }
+
+  #block(milliseconds: number): void {
+    this.now += milliseconds;
+    this.#elapsed += milliseconds;
+  }
+
+  #threadStart(): Environment['startCommitThread'] {
+    const [random, hasLanded] = [this.#concurrency, this.#hasLanded];
+    if (random !== undefined) {
+      const time = { now: () => this.#elapsed, block: (milliseconds: number) => this.#block(milliseconds) };
+      const machine = { fileSystem: this.faults, random, time };
+      return (memory, onDone) => (this.thread = new SimulatedCommitThread(memory, onDone, machine));
+    }
+    if (hasLanded === undefined) return undefined;
+    return (memory, onDone) => (this.runner = new SteppedCommitRunner(memory, onDone, hasLanded));
+  }
+
   #addTimer(delayMs: number, task: () => void, keepsAlive: boolean): () => void {
     const timer = { due: this.#elapsed + delayMs, task, keepsAlive };
     this.#timers.add(timer);
@@ -167,6 +255,8 @@ export class SimulatedMachine {
       disk,
       now: this.now,
       isManual: this.#isManual,
+      storeLimits: this.environment.storeLimits,
+      ...(this.#concurrency === undefined ? {} : { concurrency: this.#concurrency }),
       ...(this.#hasLanded === undefined ? {} : { hasLanded: this.#hasLanded }),
     });
   }

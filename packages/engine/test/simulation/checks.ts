@@ -1,0 +1,77 @@
+/** What must hold after each step of a life, seen through the public calls of its engine. */
+import type { KvReader, SingleNodeEngine } from '@htkv/engine';
+
+import { agree } from '../model-state.ts';
+import { text, textEntries, texts } from '../text.ts';
+import { SYSTEM, type KeptSnapshot, type Life } from './life.ts';
+
+/** Keys that are read after each step; after some, and after each opening, all are. */
+const SAMPLE = 12;
+
+export function checkContents(life: Life, isWhole: boolean, engine: SingleNodeEngine = life.engine): void {
+  const { ledger, random } = life;
+  const all = ledger.keys();
+  const keys = all.filter((key) => !key.startsWith(SYSTEM));
+  const sample =
+    isWhole || all.length <= SAMPLE ? all : Array.from({ length: SAMPLE }, () => random.pick(all));
+  for (const key of sample) agree([key, life.read(key, engine)], [key, ledger.get(key)]);
+  agree({ size: engine.size }, { size: keys.length });
+  if (life.stepsWithoutRange > 0 && engine === life.engine) return;
+  checkRange(
+    life,
+    engine,
+    keys.map((key) => [key, ledger.get(key)]),
+    isWhole,
+  );
+  if (!isWhole) return;
+  const system = engine.system('simulated');
+  agree([texts(system.keys()), system.count()], [all.slice(keys.length), all.length - keys.length]);
+}
+
+function checkRange(life: Life, reader: KvReader, entries: KeptSnapshot['entries'], isWhole: boolean): void {
+  const { random } = life;
+  if (isWhole || entries.length === 0) {
+    agree(
+      texts(reader.keys()),
+      entries.map(([key]) => key),
+    );
+    agree([textEntries(reader.entries()), reader.count()], [entries, entries.length]);
+    return;
+  }
+  const index = random.below(entries.length);
+  const [key, value] = entries[index]!;
+  const limit = random.between(1, 40);
+  agree(text(reader.get(key)), value);
+  if (random.chance(0.5)) {
+    agree(textEntries(reader.entries({ gte: key, limit })), entries.slice(index, index + limit));
+  } else {
+    const before = entries.slice(Math.max(0, index - limit), index).map(([each]) => each);
+    agree(texts(reader.keys({ lt: key, limit, reverse: true })), before.toReversed());
+  }
+}
+
+export function checkSnapshot(life: Life, { view, entries }: KeptSnapshot): void {
+  agree({ size: view.size }, { size: entries.length });
+  checkRange(life, view, entries, life.random.chance(0.3));
+}
+
+/** No background task has failed, and nothing has gone wrong in a callback. */
+export function checkHealth(life: Life): void {
+  const { background, readOnlyReason, scrub } = life.engine.stats();
+  if (life.violation !== undefined) throw new Error(life.violation);
+  if (life.mayBePoisoned) return;
+  agree([background.lastFailure, readOnlyReason === 'poisoned'], [undefined, false]);
+  agree(scrub.lastPass?.findings ?? [], []);
+}
+
+/** A reader opens what a crash has left, before any writer has, and finds a prefix of the writes too. */
+export function checkImage(life: Life, floor: number): void {
+  const { ledger, machine, profile } = life;
+  if (ledger.lastId === 0) return;
+  const reader = machine.open({ ...profile.config, readOnly: true });
+  const lost = ledger.rewindTo((key) => life.read(key, reader), floor, false);
+  checkContents(life, true, reader);
+  ledger.replay(lost);
+  reader.closeSync();
+  life.count('images read before recovery');
+}

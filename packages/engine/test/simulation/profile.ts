@@ -1,0 +1,41 @@
+/** What a seed makes of one life: the settings of its store, the limits of its machine, and the shape of its data. */
+import type { Environment, StoreConfig } from '@htkv/engine';
+import type { SeededRandom } from '@htkv/storage/testing';
+
+export interface Profile {
+  readonly config: StoreConfig & { readonly maxSegmentSize: number };
+  readonly storeLimits: Environment['storeLimits'];
+  /** The longest keys and values, in bytes, and the most writes of a batch. */
+  readonly keyBytes: number;
+  readonly valueBytes: number;
+  readonly batchMax: number;
+  /** Whether other programs fill the device at times. */
+  readonly hasSmallDevice: boolean;
+}
+
+const KIB = 1024;
+
+export function profileOf(random: SeededRandom): Profile {
+  // Eight frames, and each segment has pages of its own: the ninth segment evicts the first.
+  const config = {
+    memoryBudget: 1024 * KIB,
+    maxSegmentSize: random.pick([4, 4, 4, 16, 16, 64, 256]) * KIB,
+    workerThreads: random.chance(0.9) ? 1 : 0,
+    fsyncIntervalMs: random.pick([25, 25, 25, 0, 2000]),
+    tombstoneGraceMs: random.pick([undefined, undefined, 1000, 0]),
+    compactionGarbageRatio: random.pick([undefined, undefined, 0.1, 0.9]),
+    emitSnapshotAfterCompaction: random.chance(0.7),
+  };
+  const storeLimits = {
+    ...(random.chance(0.25) && { indexBytesMax: random.pick([8, 16]) * KIB }),
+    ...(random.chance(0.6) && { orderedBytesMax: random.pick([128, 256]) * KIB }),
+  };
+  return {
+    config,
+    storeLimits,
+    keyBytes: random.pick([0, 0, 40, 300, 1500]),
+    valueBytes: random.pick([10, 100, 100, 1000]),
+    batchMax: random.pick([5, 30, 30, 150]),
+    hasSmallDevice: random.chance(0.25),
+  };
+}

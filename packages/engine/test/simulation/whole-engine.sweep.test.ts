@@ -1,0 +1,27 @@
+/**
+ * Proves that an engine as it runs in production keeps every acknowledged write, and stays within its bounds, through
+ * crashes in series, stalls of the commit thread and of syncs, lost messages, full devices and indexes, and jumps of
+ * the clock by days. Everything follows from the seed; `live.ts` runs a life, and `checks.ts` says what must hold.
+ */
+import { forSeeds } from '@htkv/development/trials';
+import { expect, test } from 'vitest';
+
+import { live } from './live.ts';
+
+const LIVES = 300;
+/** What even the few lives of the default run meet. */
+const COMMON = [
+  'kills',
+  'power failures',
+  'crashes while opening',
+  'writes lost in crashes',
+  'jobs of the commit thread',
+  'waits that timed out',
+  'syncs out of order',
+];
+
+test('an engine agrees with its model after every step of a life', async () => {
+  const met = new Map<string, number>();
+  await forSeeds('life', LIVES, (seed) => live(seed, met));
+  expect(COMMON.filter((what) => (met.get(what) ?? 0) === 0)).toEqual([]);
+});

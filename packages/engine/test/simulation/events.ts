@@ -2,6 +2,7 @@
 import { agree } from '../model-state.ts';
 import { checkSnapshot } from './checks.ts';
 import { SYSTEM, type Life } from './life.ts';
+import { writeSteps } from './writes.ts';
 
 const MINUTE_MS = 60_000;
 const DAY_MS = 86_400_000;
@@ -35,6 +36,14 @@ export const eventSteps: Readonly<Record<string, (life: Life) => unknown>> = {
     }
   },
   'await the calls under way': awaitPending,
+  'await writes one by one': async (life) => {
+    for (let writes = life.random.between(2, 12); writes > 0 && !life.hasCrashed; writes -= 1) {
+      await writeSteps[life.random.pick(['add jobs', 'change hot keys', 'write a large value'])]!(life);
+      life.track(life.engine.flush(), 'disk');
+      await awaitPending(life);
+      if (!life.hasCrashed) life.followRollbacks();
+    }
+  },
   flush: (life) => life.track(life.engine.flush(), 'disk'),
   'seconds pass': ({ machine, random }) => machine.runFor(random.between(100, 3000)),
   'minutes pass': ({ machine, random }) => machine.runFor(random.between(1, 7) * MINUTE_MS),

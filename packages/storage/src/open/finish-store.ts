@@ -52,9 +52,10 @@ export function leaveStore(
     background?.close();
     parts.segments.close();
     parts.values.closeSynced(Infinity);
+    // Before the lock is released: the ordered index removes its temporary file.
+    releaseMemory(parts);
     parts.lock?.release();
     parts.leave?.();
-    releaseMemory(parts);
   };
   background?.abandon();
   if (parts.leave !== undefined || endWriting(parts, session)) return release();

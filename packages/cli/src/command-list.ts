@@ -33,6 +33,7 @@ const COMMANDS: readonly (readonly [name: string, load: LoadCommand])[] = [
   ['upgrade', async () => (await import('./commands/upgrade.ts')).addUpgrade],
   ['tier', async () => (await import('./commands/tier.ts')).addTier],
   ['unlock', async () => (await import('./commands/unlock.ts')).addUnlock],
+  ['reset-clock', async () => (await import('./commands/reset-clock.ts')).addResetClock],
   ['list-users', async () => (await import('./commands/list-users.ts')).addListUsers],
   ['user', async () => (await import('./commands/user.ts')).addUser],
   ['apikey', async () => (await import('./commands/apikey.ts')).addApiKey],

@@ -1,19 +1,17 @@
 /**
- * The engine's clock. It never goes back, not even over a restart, so an expired entry stays expired when the
+ * The engine's clock. It never goes back by itself, not even over a restart, so an expired entry stays expired when the
  * machine's clock is set back.
  */
 export class Clock {
   readonly #systemTime: () => number;
-  readonly #noted: () => number;
+  readonly #noted: NotedTime;
   readonly #source: (() => number) | undefined;
   #highWater = 0;
   #lastReading = 0;
+  #resets = 0;
 
-  /**
-   * `noted` returns the latest time that any thread has acted on in this store, also before a restart;
-   * milliseconds since the epoch. `source` replaces the system's clock, except in {@link lastReading}.
-   */
-  constructor(systemTime: () => number, noted: () => number, source?: () => number) {
+  /** `source` replaces the system's clock, except in {@link lastReading}. */
+  constructor(systemTime: () => number, noted: NotedTime, source?: () => number) {
     this.#systemTime = systemTime;
     this.#noted = noted;
     this.#source = source;
@@ -21,19 +19,36 @@ export class Clock {
 
   /** Milliseconds since the epoch. */
   now(): number {
-    this.#lastReading = this.#systemTime();
-    const time = this.#source === undefined ? this.#lastReading : this.#source();
-    this.#highWater = Math.max(this.#highWater, time, this.#noted());
-    return this.#highWater;
+    return this.#advanceTo(this.read());
   }
 
-  /** The last result of {@link now}. */
-  get latest(): number {
-    return this.#highWater;
+  /** The time of the system or the source, which may have gone back. */
+  read(): number {
+    this.#lastReading = this.#systemTime();
+    return this.#source === undefined ? this.#lastReading : this.#source();
+  }
+
+  /** By how many milliseconds {@link now} is ahead of {@link read}. It stands still for so long. */
+  get aheadMs(): number {
+    const time = this.read();
+    return this.#advanceTo(time) - time;
   }
 
   /** The last reading of the system's clock. */
   get lastReading(): number {
     return this.#lastReading;
   }
+
+  #advanceTo(time: number): number {
+    const resets = this.#noted.time.readResets();
+    const own = resets === this.#resets ? this.#highWater : 0;
+    this.#resets = resets;
+    return (this.#highWater = Math.max(own, time, this.#noted.clockHighWater));
+  }
+}
+
+/** The latest time that any thread has acted on in this store, also before a restart, and a count of its resets. */
+interface NotedTime {
+  readonly clockHighWater: number;
+  readonly time: { readResets(): number };
 }

@@ -23,6 +23,8 @@ export interface EngineStats extends StoreStats {
   readonly sweep: SweepStats;
   /** Errors of compaction, checkpoints and other background tasks that no call has thrown. */
   readonly background: BackgroundStats;
+  /** By how much the engine's time is ahead of its clock, which was set back; see `resetClock()`. An engine always sets it. */
+  readonly clockAheadMs?: number;
   /** Snapshots of this thread that were garbage collected without being disposed. */
   readonly forgottenSnapshots: number;
 }

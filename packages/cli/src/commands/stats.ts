@@ -98,6 +98,7 @@ async function take(place: StorePlace): Promise<Reading> {
 
 function ofDirectory(stats: EngineStats): Reading {
   const { size, indexedKeys, logBytes, indexBytes, lastSequence, latestVersion, recovery, segments } = stats;
+  const { clockAheadMs = 0 } = stats;
   const records = segments.reduce((sum, segment) => sum + segment.records, 0);
   const members = {
     keys: size,
@@ -110,6 +111,7 @@ function ofDirectory(stats: EngineStats): Reading {
     latestVersion,
     isClean: recovery.clean,
     tornBytes: recovery.tornBytes,
+    clockAheadMs,
   };
   const facts: Fact[] = [
     ['keys', grouped(size)],
@@ -123,6 +125,8 @@ function ofDirectory(stats: EngineStats): Reading {
     ['state', recovery.clean ? 'closed in good order' : 'open, or not closed in good order'],
     ['dropped at the end', readableBytes(recovery.tornBytes)],
   ];
+  if (clockAheadMs > 0)
+    facts.push(['time ahead of the clock', `${grouped(clockAheadMs)} ms; see reset-clock`]);
   return { takenAtMs: Date.now(), logBytes, lastSequence, members, facts };
 }
 

@@ -61,6 +61,11 @@ export class ExpirySweeper {
     if (this.#options.expirySweepIntervalMs > 0) this.#task.start(this.#options.expirySweepIntervalMs);
   }
 
+  /** Drops the running sweep, which goes by the time at which it began. */
+  abandon(): void {
+    this.#sweep = undefined;
+  }
+
   #run(): Rest {
     const { expirySweepIntervalMs, expirySweepKeysPerSecond } = this.#options;
     if (!this.#tasks.canWrite) return undefined;

@@ -11,6 +11,7 @@ import type { CheckedConfig } from '../store-config.ts';
 import type { Committer } from '../write/committer.ts';
 import { BackgroundTasks, type BackgroundTask, type Rest } from './background-tasks.ts';
 import { Checkpointer } from './checkpointer.ts';
+import { ClockReset } from './clock-reset.ts';
 import { CompactionSchedule } from './compaction-schedule.ts';
 import { ExpirySweeper } from './expiry-sweeper.ts';
 import { Scrubber } from './scrubber.ts';
@@ -35,6 +36,7 @@ const WRITES_PER_CHECK = 256;
 export class Maintenance {
   readonly tasks: BackgroundTasks;
   readonly checkpointer: Checkpointer;
+  readonly clockReset: ClockReset;
   readonly compaction: CompactionSchedule;
   readonly scrubber: Scrubber;
   readonly space: SpaceWatch;
@@ -93,6 +95,7 @@ export class Maintenance {
     });
     this.scrubber = new Scrubber(store, environment, tasks, config);
     this.sweeper = new ExpirySweeper(store, committer, clock, tasks, config);
+    this.clockReset = new ClockReset({ store, committer, clock, environment, config, sweeper: this.sweeper });
     this.checkpointer = new Checkpointer(
       store,
       committer,

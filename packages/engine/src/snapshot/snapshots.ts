@@ -22,7 +22,8 @@ export class Snapshots {
       requireOpen,
       collectEntries: (range, reverse, limit, query) => store.collectEntries(range, reverse, limit, query),
       advanceOrder: () => store.advanceOrder(),
-      noteTime: (now) => store.noteTime(now),
+      // A snapshot from before a reset of the clock must not undo it.
+      noteTime: (takenAt) => store.noteTime(Math.min(takenAt, clock.now())),
     };
   }
 

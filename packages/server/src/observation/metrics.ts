@@ -28,6 +28,11 @@ const OF_ENGINE: readonly Figure<EngineStats>[] = [
   ],
   ['htkv_open_snapshots', 'Snapshots that keep old versions', ({ openSnapshots }) => openSnapshots],
   [
+    'htkv_clock_ahead_seconds',
+    'How far the time of the store is ahead of the clock',
+    ({ clockAheadMs = 0 }) => clockAheadMs / 1000,
+  ],
+  [
     'htkv_writable',
     '1 if the store takes writes',
     ({ readOnlyReason }) => (readOnlyReason === undefined ? 1 : 0),

@@ -26,7 +26,7 @@ export function finishStore(
     store.commit(true);
     if (!isOwner) return;
     parts.space.shrink();
-    const isTimeNoted = parts.clock.highWater > clockHighWaterKept;
+    const isTimeNoted = parts.clock.highWater !== clockHighWaterKept;
     // The manifest may still mark a sealed segment as closed without footer.
     const isUnchanged = block.get(Field.isClean) === 1 && !isTimeNoted && !store.sealing.hasSealed;
     if (isUnchanged && !checkpoints.isOrderUnsaved) return;

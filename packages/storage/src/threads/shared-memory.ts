@@ -55,6 +55,8 @@ export const Word = {
    * `index/cold/cold-keys.ts`.
    */
   coldVersion: 160,
+  /** Counts resets of the store's time twice; see `threads/shared-clock.ts`. */
+  clockResets: 176,
 } as const;
 
 /** Maximum number of threads that can have the store open at the same time. */

@@ -64,3 +64,14 @@ test.for([
     expect(one!.highWater).toBe(expected);
   },
 );
+
+test('a time that a thread has read before a reset is not noted after it', () => {
+  const [opener, other] = threadsOver(2) as [SharedClock, SharedClock];
+  other.note(9000);
+  const resets = other.readResets();
+  opener.reset(100);
+  other.note(9001);
+  expect([opener.highWater, other.readResets() === resets]).toEqual([100, false]);
+  other.note(101);
+  expect(opener.highWater).toBe(101);
+});

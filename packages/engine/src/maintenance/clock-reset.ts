@@ -1,0 +1,49 @@
+/** Sets an engine's time back to that of its clock, and then the timestamps of tombstones, in steps beside writes. */
+import type { LogStore } from '@htkv/storage';
+
+import type { Clock } from '../clock.ts';
+import type { Environment } from '../environment.ts';
+import type { CheckedConfig } from '../store-config.ts';
+import type { Committer } from '../write/committer.ts';
+import type { ExpirySweeper } from './expiry-sweeper.ts';
+import { StoreSteps } from './store-steps.ts';
+
+interface ResetParts {
+  readonly store: LogStore;
+  readonly committer: Committer;
+  readonly clock: Clock;
+  readonly environment: Environment;
+  readonly config: CheckedConfig;
+  readonly sweeper: ExpirySweeper;
+}
+
+export class ClockReset {
+  readonly #parts: ResetParts;
+
+  constructor(parts: ResetParts) {
+    this.#parts = parts;
+  }
+
+  /** Resolves with the milliseconds that the time went back. `forgetTime` drops the timestamp that writes have cached. */
+  async run(forgetTime: () => void): Promise<number> {
+    const { store, committer, clock, environment, config, sweeper } = this.#parts;
+    store.requireWritable();
+    store.filling.requireNone();
+    const steps = new StoreSteps(store, committer);
+    const take = (stepSoon: () => boolean): Promise<boolean> =>
+      steps.take({ commitsNext: false, stepSoon }, () => true);
+    const { aheadMs } = clock;
+    await take(() => {
+      sweeper.abandon();
+      forgetTime();
+      store.time.reset(clock.read());
+      return true;
+    });
+    // The timestamps of a replica are those of its log, and decide the outcome of later commands.
+    if (config.follower || config.tombstoneGraceBy === 'commands') return aheadMs;
+    const step = store.time.beginRestamping();
+    while (!(await take(step))) await new Promise<void>(environment.soon);
+    await committer.whenDone('disk');
+    return aheadMs;
+  }
+}

@@ -1,0 +1,121 @@
+/**
+ * Proves that a clock that was a year ahead shows in the statistics, and that a reset undoes it for good: over a close and a
+ * power loss, whatever records, checkpoints, snapshots and sweeps still have the wrong time.
+ */
+import type { SingleNodeEngine, StoreConfig } from '@htkv/engine';
+import { expect, test } from 'vitest';
+
+import { SimulatedMachine } from '../simulated-machine.ts';
+
+const HOUR = 3_600_000;
+const YEAR = 365 * 24 * HOUR;
+
+/** An engine with an entry that expires in an hour, and `whileAhead` done under a clock that has been corrected since. */
+async function afterWrongClock(
+  whileAhead: (engine: SingleNodeEngine, machine: SimulatedMachine) => unknown,
+  config: StoreConfig = {},
+): Promise<{ readonly machine: SimulatedMachine; readonly engine: SingleNodeEngine }> {
+  const machine = new SimulatedMachine({ isManual: true });
+  const engine = machine.open(config);
+  engine.putSync('token', 'secret', { ttl: HOUR });
+  machine.now += YEAR;
+  engine.putSync('any', 'write');
+  await whileAhead(engine, machine);
+  machine.now -= YEAR;
+  return { machine, engine };
+}
+
+test.for(['a close', 'a power loss'] as const)(
+  'the reset survives %s, and a checkpoint of the wrong time',
+  async (end) => {
+    const before = await afterWrongClock((engine, machine) => machine.runUntil(engine.checkpoint()));
+    before.engine.closeSync();
+    let { machine } = before;
+    let engine = machine.open();
+    expect([engine.stats().clockAheadMs, engine.has('token'), engine.size]).toEqual([YEAR, false, 1]);
+    expect(await machine.runUntil(engine.resetClock())).toBe(YEAR);
+    expect([engine.stats().clockAheadMs, engine.has('token'), engine.size, engine.count()]).toEqual([
+      0,
+      true,
+      2,
+      2,
+    ]);
+    if (end === 'a close') engine.closeSync();
+    else machine = machine.afterPowerLoss();
+    engine = machine.open();
+    expect([engine.stats().clockAheadMs, engine.has('token')]).toEqual([0, true]);
+    engine.putSync('session', 'secret', { ttl: 50 });
+    machine.now += 50;
+    expect(engine.has('session')).toBe(false);
+    engine.closeSync();
+  },
+);
+
+test('after the reset the time again never goes back by itself', async () => {
+  const before = await afterWrongClock(() => undefined);
+  const { machine } = before;
+  before.engine.closeSync();
+  const engine = machine.open();
+  await machine.runUntil(engine.resetClock());
+  machine.now += HOUR;
+  expect(engine.has('token')).toBe(false);
+  engine.closeSync();
+  machine.now -= HOUR;
+  expect(machine.open({ readOnly: true }).has('token')).toBe(false);
+});
+
+test('a write within the same millisecond has the right time, and an older snapshot does not undo the reset', async () => {
+  const { machine, engine } = await afterWrongClock(() => undefined);
+  using snapshot = engine.snapshot();
+  for (const value of ['slow path', 'fast path']) engine.putSync('any', value);
+  await machine.runUntil(engine.resetClock());
+  engine.putSync('any', 'after');
+  expect(engine.getEntry('any')?.timestamp).toBe(machine.now);
+  expect([snapshot.has('token'), engine.has('token'), engine.stats().clockAheadMs]).toEqual([false, true, 0]);
+});
+
+test('a sweep that has begun under the wrong time removes no more', async () => {
+  const machine = new SimulatedMachine({ isManual: true });
+  const engine = machine.open({ expirySweepIntervalMs: 1000, expirySweepKeysPerSecond: 100 });
+  for (let key = 0; key < 200; key += 1) engine.putSync(`key ${key}`, '', { ttl: HOUR });
+  machine.now += YEAR;
+  await machine.runFor(1000);
+  machine.now -= YEAR;
+  const { keysSwept } = engine.stats().sweep;
+  await machine.runUntil(engine.resetClock());
+  await machine.runFor(5000);
+  expect([keysSwept, engine.size]).toEqual([64, 200 - 64]);
+});
+
+test.for([
+  ['in memory', {}],
+  ['on disk', { maxSegmentSize: 4096, memoryBudget: 2 ** 20 }],
+] as const)(
+  'tombstones from the future are kept for the grace period from the reset on: %s',
+  async ([, config]) => {
+    const deleteMany = (engine: SingleNodeEngine): void => {
+      for (let key = 0; key < 1500; key += 1) engine.putSync(`key ${key}`, '');
+      for (let key = 0; key < 1500; key += 1) engine.deleteSync(`key ${key}`);
+      engine.putSync('key 7', 'back');
+    };
+    const before = await afterWrongClock(deleteMany, config);
+    await before.machine.runUntil(before.engine.resetClock());
+    const machine = before.machine.afterPowerLoss();
+    const engine = machine.open(config);
+    const indexedAfter = async (milliseconds: number): Promise<number> => {
+      machine.now += milliseconds;
+      await machine.runUntil(engine.runCompactionNow({ whole: true }));
+      return engine.stats().indexedKeys;
+    };
+    expect([await indexedAfter(290_000), await indexedAfter(20_000)]).toEqual([1502, 3]);
+    expect([engine.getString('key 7'), engine.count()]).toEqual(['back', 3]);
+  },
+);
+
+test('a read-only engine shows the difference, and refuses the reset', async () => {
+  const { machine, engine } = await afterWrongClock(() => undefined);
+  engine.closeSync();
+  const reader = machine.open({ readOnly: true });
+  await expect(reader.resetClock()).rejects.toMatchObject({ code: 'STORAGE_READ_ONLY' });
+  expect(reader.stats().clockAheadMs).toBe(YEAR);
+});

@@ -1,0 +1,85 @@
+/**
+ * Gives tombstones that are stamped in the future the present time. After a clock that was ahead is reset, they would
+ * otherwise stay until their time has come. Each is replaced as an expired entry is, which readers cannot tell.
+ */
+import { CodedError } from '@htkv/base';
+
+import { decodeRecordHead, itemBytes, recordKey, RecordType, type RecordHead } from '../format/record.ts';
+import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
+import { RecordGroup } from '../index/walk/record-group.ts';
+import type { Segment } from '../segment/segment.ts';
+import type { Steps } from '../segment/steps.ts';
+import type { StoreParts } from '../store-parts.ts';
+import { Field } from '../threads/store-fields.ts';
+import { EvacuatedPage } from './evacuated-page.ts';
+import { replaceExpired, type Rewriting } from './replace-expired.ts';
+
+/** Groups of records per step: about a millisecond of work. */
+const GROUPS_PER_STEP = 16;
+
+interface Tombstone {
+  readonly address: number;
+  readonly head: RecordHead;
+  readonly key: Uint8Array;
+}
+
+/** What it takes to append, and to make what was appended part of its segment. */
+export interface RestampOwner extends Rewriting {
+  /** Runs a step that appends, and handles its failure. */
+  append(step: () => void): void;
+  commit(): void;
+}
+
+/**
+ * Reads the segments that have tombstones. Each step needs the writer lock, and throws what appending throws. What cannot be
+ * read is left out: a check of the store reports it.
+ */
+export function* restampTombstones(parts: StoreParts, owner: RestampOwner): Steps<void> {
+  for (let after = 0; parts.control.block.get(Field.deletedKeys) > 0;) {
+    // Compaction may have copied tombstones to the open group.
+    owner.commit();
+    const segment = parts.segments.inLog.find(
+      ({ segmentId, deleteCount }) => segmentId > after && deleteCount > 0,
+    );
+    if (segment === undefined) return;
+    after = segment.segmentId;
+    yield* restampSegment(segment, parts, owner);
+  }
+}
+
+function* restampSegment(segment: Segment, parts: StoreParts, owner: RestampOwner): Steps<void> {
+  const { index, ring, identity, clock } = parts;
+  const group = new RecordGroup(index.table);
+  const page = new EvacuatedPage(segment, ring, identity.maxSegmentSize);
+  const { bytes } = segment;
+  const isInLog = (): boolean => segment.isPresent && !segment.isCondemned;
+  for (
+    let [offset, groups] = [SEGMENT_HEADER_BYTES, 1];
+    isInLog() && offset >= 0 && offset < bytes;
+    groups += 1
+  ) {
+    try {
+      page.load(offset);
+    } catch (error) {
+      if (error instanceof CodedError) return;
+      throw error;
+    }
+    offset = group.take(page, offset, bytes);
+    for (const { address, head, key } of tombstonesAfter(clock.highWater, group, page)) {
+      if (!isInLog() || !index.isNewestOfKey(head.keyHash, address)) continue;
+      owner.append(() => replaceExpired(owner, address, { ...head, timestamp: clock.highWater }, key));
+    }
+    if (groups % GROUPS_PER_STEP === 0) yield;
+  }
+}
+
+/** Copies of the group's tombstones that are stamped after `time`: appending may evict the page. */
+function tombstonesAfter(time: number, group: RecordGroup, page: EvacuatedPage): Tombstone[] {
+  const { bytes, view } = page.image;
+  return [...group.froms.subarray(0, group.count)].flatMap((from, record) => {
+    const head = decodeRecordHead(view, from);
+    if (head?.type !== RecordType.delete || head.timestamp <= time) return [];
+    if (!page.isSound(from, itemBytes(view, from))) return [];
+    return { address: group.addresses[record]! >>> 0, head, key: recordKey(bytes, from, head).slice() };
+  });
+}

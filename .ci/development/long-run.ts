@@ -36,11 +36,11 @@ export function timeOfTest(): TimeOfTest | undefined {
   return new TimeOfTest((Number(FILE_ENDS_AT) - Date.now()) / testsLeft);
 }
 
-/** Adds a line to what the long run prints at its end, such as `120 of 4000 cases`. Other runs print nothing. */
-export function noteCoverage(covered: string): void {
+/** Adds to what the long run prints for this file at its end, such as `120 of 4000 cases`. Other runs print nothing. */
+export function noteCoverage(unit: string, tried: number, all?: number): void {
   if (COVERAGE_FILE === undefined) return;
-  const test = TestRunner.getCurrentTest();
-  appendFileSync(COVERAGE_FILE, `${JSON.stringify([test?.file.name, test?.fullTestName, covered])}\n`);
+  const file = TestRunner.getCurrentTest()?.file.name;
+  appendFileSync(COVERAGE_FILE, `${JSON.stringify({ file, unit, tried, all })}\n`);
 }
 
 function countWaiting(task: RunnerTask): number {

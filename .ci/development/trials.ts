@@ -14,6 +14,9 @@ export const RUN_SEED: string = process.env['HTKV_SEED'] ?? 'none';
 export const SCALE: number = Number(process.env['HTKV_SCALE'] ?? 0.1);
 if (!(SCALE > 0)) throw new RangeError(`expected HTKV_SCALE above 0, got ${process.env['HTKV_SCALE']}`);
 
+/** For `test.runIf`: whether this run takes the tests that are too dear for every run and cannot be made smaller. */
+export const IS_FULL_SCALE: boolean = SCALE >= 1;
+
 /** The count of this run, where CI tries `full`. */
 export function scaled(full: number, least = 1): number {
   return Math.max(least, Math.round(full * SCALE));
@@ -45,7 +48,7 @@ export async function forSeeds(
     }
     tried += 1;
   } while (time === undefined ? tried < scaled(full) : time.hasRoomFor(1, tried));
-  noteCoverage(`${tried} seeds`);
+  noteCoverage('seeds', tried);
   return tried;
 }
 
@@ -62,11 +65,9 @@ export async function forCases<Case>(
   trial: (chosen: Case) => unknown,
 ): Promise<number> {
   const time = timeOfTest();
-  const shuffled = cases
-    .map((each, index) => ({ each, rank: numberOf(`${name} ${RUN_SEED} ${index}`) }))
-    .toSorted((left, right) => left.rank - right.rank);
+  const all = shuffled(name, cases);
   let tried = 0;
-  for (const { each } of time === undefined ? shuffled.slice(0, scaled(cases.length / every)) : shuffled) {
+  for (const each of time === undefined ? all.slice(0, scaled(cases.length / every)) : all) {
     if (time?.hasRoomFor(1, tried) === false) break;
     try {
       await trial(each);
@@ -75,8 +76,14 @@ export async function forCases<Case>(
     }
     tried += 1;
   }
-  noteCoverage(`${tried} of ${cases.length} cases`);
+  noteCoverage('cases', tried, cases.length);
   return tried;
+}
+
+/** All of `cases` at full scale, and otherwise that share of them, others for each commit. For `test.for` and the like. */
+export function someOf<Case>(name: string, cases: readonly Case[], least = 1): Case[] {
+  const chosen = new Set(shuffled(name, cases).slice(0, scaled(cases.length, least)));
+  return cases.filter((each) => chosen.has(each));
 }
 
 /** The part of its cases that a pass of {@link sweep} takes, as shares from 0 to 1, and what it has met. */
@@ -114,6 +121,12 @@ export function chooseSome(name: string, every: number): () => boolean {
   };
 }
 
+/** The numbers from 1 on that {@link chooseSome} takes, without end: for the n-th call, until there is none. */
+export function* someNumbers(name: string, every: number): Generator<number, never> {
+  const isChosen = chooseSome(name, every);
+  for (let number = 1; ; number += 1) if (isChosen()) yield number;
+}
+
 /** The share of all cases that the long run begins with, to learn how long they take. */
 const FIRST_SLICE = 1 / 64;
 
@@ -137,7 +150,14 @@ export async function sweep(pass: () => unknown): Promise<void> {
     tried += current.chosen;
     cases = Math.max(cases, current.asked);
   }
-  noteCoverage(cases === 0 ? 'every case' : `${tried} of ${cases} cases`);
+  if (cases > 0) noteCoverage('cases', tried, cases);
+}
+
+function shuffled<Case>(name: string, cases: readonly Case[]): Case[] {
+  return cases
+    .map((each, index) => ({ each, rank: numberOf(`${name} ${RUN_SEED} ${index}`) }))
+    .toSorted((left, right) => left.rank - right.rank)
+    .map(({ each }) => each);
 }
 
 function withSeed(seed: string, error: unknown): Error {

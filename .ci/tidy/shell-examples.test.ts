@@ -73,7 +73,7 @@ test('what is shown is compared', () => {
   expect(matches('hello', 'Hello')).toBe(false);
 });
 
-test.for(pages)('the shell lines of $path work', { timeout: 300_000 }, ({ blocks }) => {
+test.for(pages)('the shell lines of $path work', ({ blocks }) => {
   const directory = mkdtempSync(join(tmpdir(), 'htkv-page-'));
   const run = (...words: string[]): ReturnType<typeof spawnSync> =>
     spawnSync('bash', words, {

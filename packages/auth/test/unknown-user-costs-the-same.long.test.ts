@@ -16,7 +16,7 @@ const PAIRS = 5_000;
 const KEPT = 0.95;
 const SEED = 20_261_120;
 
-test('an unknown name and a wrong password take the same time', { timeout: 1_800_000 }, async () => {
+test('an unknown name and a wrong password take the same time', async () => {
   await using engine = await SingleNodeEngine.open({ dataDir: freshDirectory() });
   const auth = createArgon2AesGcmAuth(engine, masterKey(7), { throttle: { freeAttempts: 1_000_000 } });
   await auth.createUserWithMetadata('captain', 'right', 'x'.repeat(200));

@@ -81,40 +81,36 @@ function check(found: Ledger, acknowledged: Ledger, context: string): void {
   }
 }
 
-test(
-  `every acknowledged write survives ${kills} kills, seed ${seed}`,
-  { timeout: 240_000 + kills * 3_000 },
-  async () => {
-    const random = new SeededRandom(seed);
-    let total = 0;
-    for (let kill = 0; kill < kills;) {
-      const directory = mkdtempSync(join(tmpdir(), 'htkv-ledger-'));
-      try {
-        const dataDir = join(directory, 'store');
-        let ledger: Ledger = new Map();
-        for (let generation = 0; generation <= GENERATIONS; generation += 1) {
-          const isLast = generation === GENERATIONS || kill === kills;
-          const lines = random.chance(0.3) ? random.between(1, 40) : random.between(1, 4_000);
-          const isReaderFirst = random.chance(0.5);
-          const { found, acknowledged } = await run({
-            dataDir,
-            threads: generation % 2,
-            // Every second one that has a thread for its writes.
-            joined: generation % 4 === 1 ? 2 : 0,
-            isReaderFirst,
-            lines: isLast ? 0 : lines,
-          });
-          check(found, ledger, `after kill ${kill}, seed ${seed}`);
-          if (isLast) break;
-          kill += 1;
-          // What was found counts from now on: it must not go away any more.
-          ledger = new Map([...found, ...acknowledged]);
-        }
-        for (const counter of ledger.values()) total += counter;
-      } finally {
-        rmSync(directory, { recursive: true });
+test(`every acknowledged write survives ${kills} kills, seed ${seed}`, async () => {
+  const random = new SeededRandom(seed);
+  let total = 0;
+  for (let kill = 0; kill < kills;) {
+    const directory = mkdtempSync(join(tmpdir(), 'htkv-ledger-'));
+    try {
+      const dataDir = join(directory, 'store');
+      let ledger: Ledger = new Map();
+      for (let generation = 0; generation <= GENERATIONS; generation += 1) {
+        const isLast = generation === GENERATIONS || kill === kills;
+        const lines = random.chance(0.3) ? random.between(1, 40) : random.between(1, 4_000);
+        const isReaderFirst = random.chance(0.5);
+        const { found, acknowledged } = await run({
+          dataDir,
+          threads: generation % 2,
+          // Every second one that has a thread for its writes.
+          joined: generation % 4 === 1 ? 2 : 0,
+          isReaderFirst,
+          lines: isLast ? 0 : lines,
+        });
+        check(found, ledger, `after kill ${kill}, seed ${seed}`);
+        if (isLast) break;
+        kill += 1;
+        // What was found counts from now on: it must not go away any more.
+        ledger = new Map([...found, ...acknowledged]);
       }
+      for (const counter of ledger.values()) total += counter;
+    } finally {
+      rmSync(directory, { recursive: true });
     }
-    expect(total).toBeGreaterThan(kills * 50);
-  },
-);
+  }
+  expect(total).toBeGreaterThan(kills * 50);
+});

@@ -83,58 +83,50 @@ function machineState(entries: readonly Uint8Array[]): StateView {
   return state;
 }
 
-test(
-  `the same commands end in the same entries, whatever was forgotten where, ${runs} lists, seed ${seed}`,
-  { timeout: 240_000 + runs * 200 },
-  async () => {
-    let dropped = 0;
-    let swept = 0;
-    await fc.assert(
-      fc.asyncProperty(
-        fc.array(fc.tuple(submissionsAndTransactions, maintenance, maintenance, maintenance), {
-          minLength: 20,
-          maxLength: 50,
-          size: 'max',
-        }),
-        fc.nat(),
-        async (steps, place) => {
-          // The first one's clock is that of the log, for transactions read from it; the others are years ahead.
-          const replicas = [
-            new Replica(1_000),
-            new Replica(1_700_000_000_000),
-            new Replica(1_900_000_000_000),
-          ];
-          const [first, , third] = replicas as [Replica, Replica, Replica];
-          const stores = replicas.map(({ store }) => store) as never[];
-          const log = new ReplicatedLog(stores.slice(0, 2), { graceMs: GRACE });
-          const joinsAt = place % steps.length;
-          for (const [index, [submit, ...happenings]] of steps.entries()) {
-            if (index === joinsAt) await log.join(stores[2]!);
-            first.machine.now = log.now;
-            // Throws where a store decides otherwise than the state machine.
-            await submit(log, first.engine, log.now);
-            for (const [each, what] of happenings.entries()) {
-              if (replicas[each] !== third || index >= joinsAt) await replicas[each]!.undergo(what);
-            }
+test(`the same commands end in the same entries, whatever was forgotten where, ${runs} lists, seed ${seed}`, async () => {
+  let dropped = 0;
+  let swept = 0;
+  await fc.assert(
+    fc.asyncProperty(
+      fc.array(fc.tuple(submissionsAndTransactions, maintenance, maintenance, maintenance), {
+        minLength: 20,
+        maxLength: 50,
+        size: 'max',
+      }),
+      fc.nat(),
+      async (steps, place) => {
+        // The first one's clock is that of the log, for transactions read from it; the others are years ahead.
+        const replicas = [new Replica(1_000), new Replica(1_700_000_000_000), new Replica(1_900_000_000_000)];
+        const [first, , third] = replicas as [Replica, Replica, Replica];
+        const stores = replicas.map(({ store }) => store) as never[];
+        const log = new ReplicatedLog(stores.slice(0, 2), { graceMs: GRACE });
+        const joinsAt = place % steps.length;
+        for (const [index, [submit, ...happenings]] of steps.entries()) {
+          if (index === joinsAt) await log.join(stores[2]!);
+          first.machine.now = log.now;
+          // Throws where a store decides otherwise than the state machine.
+          await submit(log, first.engine, log.now);
+          for (const [each, what] of happenings.entries()) {
+            if (replicas[each] !== third || index >= joinsAt) await replicas[each]!.undergo(what);
           }
-          const { now } = log;
-          const expected = digestState(machineState(log.entries), { now });
-          const found = replicas.map(({ engine }) => digestState(engine.snapshotState(), { now }));
-          expect(found).toEqual(replicas.map(() => expected));
-          const places = replicas.map(({ engine }) => [engine.latestSequence(), engine.latestVersion()]);
-          expect(places).toEqual(replicas.map(() => places[0]));
-          for (const replica of replicas) {
-            dropped += replica.dropped;
-            swept += replica.swept;
-          }
-        },
-      ),
-      { numRuns: runs, seed },
-    );
-    expect(dropped, 'keys that were forgotten').toBeGreaterThan(runs);
-    expect(swept, 'entries that were swept').toBeGreaterThan(runs / 4);
-  },
-);
+        }
+        const { now } = log;
+        const expected = digestState(machineState(log.entries), { now });
+        const found = replicas.map(({ engine }) => digestState(engine.snapshotState(), { now }));
+        expect(found).toEqual(replicas.map(() => expected));
+        const places = replicas.map(({ engine }) => [engine.latestSequence(), engine.latestVersion()]);
+        expect(places).toEqual(replicas.map(() => places[0]));
+        for (const replica of replicas) {
+          dropped += replica.dropped;
+          swept += replica.swept;
+        }
+      },
+    ),
+    { numRuns: runs, seed },
+  );
+  expect(dropped, 'keys that were forgotten').toBeGreaterThan(runs);
+  expect(swept, 'entries that were swept').toBeGreaterThan(runs / 4);
+});
 
 describe('deletions that are as old as commands say', () => {
   const submit = (engine: SingleNodeEngine, version: number, timestamp: number): unknown =>

@@ -17,39 +17,35 @@ import { SimulatedMachine } from './simulated-machine.ts';
 const runs = Number(process.env['HTKV_MODEL_RUNS'] ?? (process.env['MODE'] === 'long' ? 4000 : 400));
 const seed = Number(process.env['HTKV_MODEL_SEED'] ?? 20_261_120);
 
-test(
-  `an engine is a sorted map over ${runs} lives with crashes, seed ${seed}`,
-  { timeout: 240_000 + runs * 20 },
-  async () => {
-    let commands = 0;
-    let jobs = 0;
-    let swept = 0;
-    let dropped = 0;
-    await fc.assert(
-      fc.asyncProperty(lives, fc.boolean(), fc.nat(), async (life, hasThread, landingSeed) => {
-        const landing = new SeededRandom(landingSeed);
-        const thread = hasThread ? { hasLanded: () => landing.chance(0.4) } : {};
-        const machine = new SimulatedMachine({ isManual: true, ...thread });
-        const real: Real = { machine, engine: openEngine(machine) };
-        commands += [...life].length;
-        const model = new Model(machine.now);
-        for (const command of life) await command.run(model, real);
-        const { sweep, compaction } = real.engine.stats();
-        swept += sweep.keysSwept;
-        dropped += compaction.keysDropped;
-        real.engine.closeSync();
-        jobs += real.machine.runner?.jobs ?? 0;
-      }),
-      { numRuns: runs, seed },
-    );
-    expect(commands).toBeGreaterThan(runs * 10);
-    expect(jobs, 'groups that a thread wrote').toBeGreaterThan(runs / 50);
-    expect(swept, 'entries that were swept').toBeGreaterThan(runs / 10);
-    expect(dropped, 'keys that were forgotten').toBeGreaterThan(runs / 50);
-  },
-);
+test(`an engine is a sorted map over ${runs} lives with crashes, seed ${seed}`, async () => {
+  let commands = 0;
+  let jobs = 0;
+  let swept = 0;
+  let dropped = 0;
+  await fc.assert(
+    fc.asyncProperty(lives, fc.boolean(), fc.nat(), async (life, hasThread, landingSeed) => {
+      const landing = new SeededRandom(landingSeed);
+      const thread = hasThread ? { hasLanded: () => landing.chance(0.4) } : {};
+      const machine = new SimulatedMachine({ isManual: true, ...thread });
+      const real: Real = { machine, engine: openEngine(machine) };
+      commands += [...life].length;
+      const model = new Model(machine.now);
+      for (const command of life) await command.run(model, real);
+      const { sweep, compaction } = real.engine.stats();
+      swept += sweep.keysSwept;
+      dropped += compaction.keysDropped;
+      real.engine.closeSync();
+      jobs += real.machine.runner?.jobs ?? 0;
+    }),
+    { numRuns: runs, seed },
+  );
+  expect(commands).toBeGreaterThan(runs * 10);
+  expect(jobs, 'groups that a thread wrote').toBeGreaterThan(runs / 50);
+  expect(swept, 'entries that were swept').toBeGreaterThan(runs / 10);
+  expect(dropped, 'keys that were forgotten').toBeGreaterThan(runs / 50);
+});
 
-test('and so it is while values are moved out of it and back', { timeout: 240_000 + runs * 20 }, async () => {
+test('and so it is while values are moved out of it and back', async () => {
   await fc.assert(
     fc.asyncProperty(livesWithMoves, fc.boolean(), fc.nat(), async (life, hasThread, landingSeed) => {
       const landing = new SeededRandom(landingSeed);

@@ -60,7 +60,7 @@ test('values of many megabytes are written, followed, and read together', async 
     ...Array.from({ length: 6 }, () => value.length),
     undefined,
   ]);
-}, 60_000);
+});
 
 test('a watch goes on over a server that was away', async () => {
   const server = await served();

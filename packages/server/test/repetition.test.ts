@@ -5,6 +5,7 @@
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 
+import { systemTime } from '@htkv/development/real-time';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
 import { LoneWrites } from '../src/data/lone-writes.ts';
@@ -65,7 +66,7 @@ test('and if they arrive in one packet', async () => {
 });
 
 test('another thread that got the same request writes nothing', async () => {
-  const mark: Mark = { key: 'mark', kept: { request: 'x' }, expiresAt: Date.now() + 60_000 };
+  const mark: Mark = { key: 'mark', kept: { request: 'x' }, expiresAt: systemTime() + 60_000 };
   const writes = new LoneWrites(server.engine, new SharedCounts());
   const [first, second] = [mark, mark].map((each) => new MarkedStore(server.engine, writes, each));
   expect(await first!.put('threads', 'one')).toBe('applied');

@@ -145,7 +145,7 @@ test('a bucket that does not answer is told at the start, and the store is serve
     AWS_ACCESS_KEY_ID: 'id',
     AWS_SECRET_ACCESS_KEY: 'secret',
   });
-  await expect.poll(() => running.stderr, { timeout: 30_000 }).toContain('no values move to the bucket');
+  await expect.poll(() => running.stderr).toContain('no values move to the bucket');
   await expect.poll(() => running.stdout).toContain('is served at');
   running.stop();
   expect(await running.code).toBe(0);

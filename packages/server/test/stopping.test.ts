@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { served } from './served.ts';
 
@@ -41,8 +41,9 @@ test('a connection that has sent nothing, as browsers open some in advance, dela
   const socket = connect(Number(new URL(server.url).port), '127.0.0.1');
   const answer = text(socket);
   await once(socket, 'connect');
-  const beganAt = Date.now();
+  // The time after which the server cuts connections never comes.
+  vi.useFakeTimers({ toFake: ['setTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
   await server[Symbol.asyncDispose]();
-  expect(Date.now() - beganAt).toBeLessThan(8000);
   expect(await answer).toBe('');
 });

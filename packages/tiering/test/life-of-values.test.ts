@@ -2,6 +2,7 @@
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 
+import { systemTime, until } from '@htkv/development/real-time';
 import type { TieredStore } from '@htkv/tiering';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 
@@ -105,11 +106,13 @@ test('a store that is too large moves its oldest values, until it has room again
   await store.close();
   store = await trial.open({ diskBytesMax: 1_000_000, objectBytes: 200_000 });
   for (let batch = 0; batch < 4; batch += 1) {
-    trial.now = Date.now();
+    trial.now = systemTime();
     await fill(`batch ${batch} `, 40, 10_000);
-    await new Promise((resolve) => setTimeout(resolve, 20));
+    // Records get their times from the clock of the system.
+    const filledAt = systemTime();
+    await until(() => systemTime() >= filledAt + 20);
   }
-  trial.now = Date.now();
+  trial.now = systemTime();
   expect(trial.engine.stats().logBytes).toBeGreaterThan(1_000_000);
   await store.tier.migrate();
   const moved = outside();

@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
+import { systemTime } from '@htkv/development/real-time';
 import { SingleNodeEngine, type KvStore, type StoreConfig } from '@htkv/engine';
 import { ShardedStore } from '@htkv/sharding';
 import { TieredStore, type TierSettings } from '@htkv/tiering';
@@ -13,7 +14,7 @@ export class TrialTier {
   readonly engine: SingleNodeEngine;
   /** Steps of moves so far, by their names. */
   readonly steps: string[] = [];
-  now: number = Date.now();
+  now: number = systemTime();
 
   readonly directory = mkdtempSync(join(tmpdir(), 'htkv-tier-'));
 

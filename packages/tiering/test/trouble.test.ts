@@ -3,10 +3,11 @@
  * what is here go on, reads of values there fail in time with a code that names the cause, and nothing is ever absent because
  * it cannot be reached.
  */
+import { until } from '@htkv/development/real-time';
 import { errorCode, type SingleInput } from '@htkv/engine';
 import type { TieredStore } from '@htkv/tiering';
 import type { ObjectStoreFault } from '@htkv/tiering/testing';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
 import { TrialTier } from './trial-tier.ts';
 
@@ -29,6 +30,10 @@ afterEach(async () => {
   await trial.close();
 });
 
+function expectGivenUp(signals: readonly AbortSignal[]): void {
+  expect(new Set(signals.map(({ aborted }) => aborted))).toEqual(new Set([true]));
+}
+
 test.for<[ObjectStoreFault, string]>([
   ['hanging', 'TIERING_UNAVAILABLE'],
   ['busy', 'TIERING_UNAVAILABLE'],
@@ -36,10 +41,11 @@ test.for<[ObjectStoreFault, string]>([
   ['slow', 'done'],
 ])('an object store that is %s', async ([fault, code]) => {
   trial.objects.fault = fault;
-  const begun = performance.now();
+  const reads = vi.spyOn(trial.objects, 'read');
   expect(await codeOf(Promise.resolve(store.get('cold 1')))).toBe(code);
   expect(await codeOf(Promise.resolve(store.values().toArray()))).toBe(code);
-  expect(performance.now() - begun).toBeLessThan(5_000);
+  // The tier has given up by itself, and has not waited for the object store to do so.
+  if (fault === 'hanging' || fault === 'answers lost') expectGivenUp(reads.mock.calls.map((call) => call[3]));
 
   expect(store.has('cold 1')).toBe(true);
   expect(await store.count()).toBe(50);
@@ -159,11 +165,14 @@ test('a value comes back at its second read, as it was', async () => {
 
 test('closing does not wait for a server that hangs', async () => {
   trial.objects.fault = 'hanging';
-  const patient = await trial.open({ readTimeoutMs: 60_000, writeTimeoutMs: 60_000 });
+  const patient = await trial.open({ readTimeoutMs: 3_600_000, writeTimeoutMs: 3_600_000 });
   await patient.put('here', 'value');
+  const reads = vi.spyOn(trial.objects, 'read');
+  const requestsBefore = trial.objects.requests;
   const calls = [codeOf(patient.tier.migrate(0)), codeOf(Promise.resolve(patient.get('cold 1')))];
-  await new Promise((resolve) => setTimeout(resolve, 50));
+  await until(() => trial.objects.requests >= requestsBefore + 2);
   await patient.close();
+  expectGivenUp(reads.mock.calls.map((call) => call[3]));
   expect(await Promise.all(calls)).toEqual(['TIERING_UNAVAILABLE', 'TIERING_UNAVAILABLE']);
 });
 

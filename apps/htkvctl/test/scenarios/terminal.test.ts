@@ -11,49 +11,44 @@ import { freshDirectory } from '../fresh-directory.ts';
 import { Terminal } from '../terminal.ts';
 
 /** Processes come up slowly on a machine that is busy with other tests. */
-const LONG = { timeout: 300_000 };
 
 const KEY = { HTKV_MASTER_KEY: 'ab'.repeat(32) };
 const CTRL_C = '\u0003';
 const CTRL_D = '\u0004';
 const UP = '\u001b[A';
 
-test(
-  'a password is asked for twice and never shown; deleting asks, and no is the answer unless given',
-  LONG,
-  async () => {
-    const dataDir = join(freshDirectory(), 'kv-data');
-    const add = new Terminal(['user', 'add', '-d', dataDir, 'alice'], KEY);
-    await add.shows(/the password/);
-    add.type('hush hush 1\r');
-    await add.shows(/once more/);
-    add.type('hush hush 1\r');
-    expect(await add.exitCode()).toBe(0);
-    expect(add.screen).toMatch(/^usr-[0-9a-f]{16}$/m);
-    expect(add.screen).not.toContain('hush');
-    const passwd = await runBinary(['user', 'passwd', '-d', dataDir, 'alice'], {
-      env: KEY,
-      stdin: 'hush hush 1\nanother one\n',
-    });
-    expect(passwd).toMatchObject({ code: 0, stdout: '' });
+test('a password is asked for twice and never shown; deleting asks, and no is the answer unless given', async () => {
+  const dataDir = join(freshDirectory(), 'kv-data');
+  const add = new Terminal(['user', 'add', '-d', dataDir, 'alice'], KEY);
+  await add.shows(/the password/);
+  add.type('hush hush 1\r');
+  await add.shows(/once more/);
+  add.type('hush hush 1\r');
+  expect(await add.exitCode()).toBe(0);
+  expect(add.screen).toMatch(/^usr-[0-9a-f]{16}$/m);
+  expect(add.screen).not.toContain('hush');
+  const passwd = await runBinary(['user', 'passwd', '-d', dataDir, 'alice'], {
+    env: KEY,
+    stdin: 'hush hush 1\nanother one\n',
+  });
+  expect(passwd).toMatchObject({ code: 0, stdout: '' });
 
-    const keep = new Terminal(['user', 'delete', '-d', dataDir, 'alice'], KEY);
-    await keep.shows(/Delete this user with all API keys\?[^]*Yes[^]*No/);
-    keep.type('\r');
-    expect(await keep.exitCode()).toBe(1);
-    expect(keep.screen).toMatch(/error: not confirmed; nothing was done \(CLI_DECLINED\)/);
-    const remove = new Terminal(['user', 'delete', '-d', dataDir, 'alice'], KEY);
-    await remove.shows(/Delete this user with all API keys\?[^]*Yes[^]*No/);
-    remove.type('y');
-    expect(await remove.exitCode()).toBe(0);
-    expect(await runBinary(['list-users', dataDir])).toMatchObject({
-      stdout: '',
-      stderr: 'no users found\n',
-    });
-  },
-);
+  const keep = new Terminal(['user', 'delete', '-d', dataDir, 'alice'], KEY);
+  await keep.shows(/Delete this user with all API keys\?[^]*Yes[^]*No/);
+  keep.type('\r');
+  expect(await keep.exitCode()).toBe(1);
+  expect(keep.screen).toMatch(/error: not confirmed; nothing was done \(CLI_DECLINED\)/);
+  const remove = new Terminal(['user', 'delete', '-d', dataDir, 'alice'], KEY);
+  await remove.shows(/Delete this user with all API keys\?[^]*Yes[^]*No/);
+  remove.type('y');
+  expect(await remove.exitCode()).toBe(0);
+  expect(await runBinary(['list-users', dataDir])).toMatchObject({
+    stdout: '',
+    stderr: 'no users found\n',
+  });
+});
 
-test('the shell has commands, completion, history, and an end', LONG, async () => {
+test('the shell has commands, completion, history, and an end', async () => {
   const dataDir = join(freshDirectory(), 'kv-data');
   await runBinary(['put', '-d', dataDir, 'greeting', 'hello']);
   const shell = new Terminal(['shell', dataDir]);
@@ -76,7 +71,7 @@ test('the shell has commands, completion, history, and an end', LONG, async () =
   expect(await shell.exitCode()).toBe(0);
 });
 
-test('lines that are pasted into the shell together are all run', LONG, async () => {
+test('lines that are pasted into the shell together are all run', async () => {
   const dataDir = join(freshDirectory(), 'kv-data');
   const shell = new Terminal(['shell', dataDir]);
   await shell.shows(/htkv> $/);
@@ -88,7 +83,7 @@ test('lines that are pasted into the shell together are all run', LONG, async ()
   expect(await shell.exitCode()).toBe(0);
 });
 
-test('a table by default, and figures that are watched until Ctrl-C', LONG, async () => {
+test('a table by default, and figures that are watched until Ctrl-C', async () => {
   const dataDir = join(freshDirectory(), 'kv-data');
   await runBinary(['put', '-d', dataDir, 'greeting', 'hello']);
   const segments = new Terminal(['segments', dataDir]);

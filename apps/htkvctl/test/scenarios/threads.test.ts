@@ -12,7 +12,7 @@ import { freshDirectory } from '../fresh-directory.ts';
 /** As many as take several commits. */
 const ENTRIES = 40_000;
 
-test('a command that writes much has a thread that writes', { timeout: 60_000 }, async () => {
+test('a command that writes much has a thread that writes', async () => {
   const dataDir = join(freshDirectory(), 'kv-data');
   const preload = pathToFileURL(join(import.meta.dirname, '../tell-of-threads.ts')).href;
   const words = ['--disable-warning=ExperimentalWarning', '--experimental-strip-types', '--import', preload];

@@ -7,9 +7,9 @@ import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as delay } from 'node:timers/promises';
 import { promisify } from 'node:util';
 
+import { until } from '@htkv/development/real-time';
 import { expect, onTestFinished, test } from 'vitest';
 
 import { nodeArguments, plainEnvironment, runBinary, startBinary } from '../binary.ts';
@@ -17,7 +17,6 @@ import { freshDirectory } from '../fresh-directory.ts';
 import { Terminal } from '../terminal.ts';
 
 /** Processes come up slowly on a machine that is busy with other tests. */
-const LONG = { timeout: 120_000 };
 
 /** Runs a command in a pipe and at a terminal, and expects the exit code of both; returns what each showed. */
 async function both(words: readonly string[], code: number): Promise<{ piped: string; shown: string }> {
@@ -28,34 +27,30 @@ async function both(words: readonly string[], code: number): Promise<{ piped: st
   return { piped: stdout + stderr, shown: terminal.screen };
 }
 
-test(
-  'a store that another process writes: exit code 4 with the holder, and reading goes on',
-  LONG,
-  async () => {
-    const directory = freshDirectory();
-    const dataDir = join(directory, 'kv-data');
-    const state = join(directory, 'state');
-    // An import whose input does not end holds the store.
-    const holder = startBinary(['import', '-d', dataDir, '--resume', state]);
-    const closed = once(holder, 'close');
-    onTestFinished(() => void holder.kill('SIGKILL'));
-    holder.stdin.write('{"key":"a","value":"1"}\n'.repeat(3000));
-    while (!existsSync(state)) await delay(5);
+test('a store that another process writes: exit code 4 with the holder, and reading goes on', async () => {
+  const directory = freshDirectory();
+  const dataDir = join(directory, 'kv-data');
+  const state = join(directory, 'state');
+  // An import whose input does not end holds the store.
+  const holder = startBinary(['import', '-d', dataDir, '--resume', state]);
+  const closed = once(holder, 'close');
+  onTestFinished(() => void holder.kill('SIGKILL'));
+  holder.stdin.write('{"key":"a","value":"1"}\n'.repeat(3000));
+  await until(() => existsSync(state));
 
-    const { piped, shown } = await both(['put', 'a', '2', '-d', dataDir], 4);
-    expect(piped).toMatch(new RegExp(`^error: [^\\n]*\\b${holder.pid}\\b[^\\n]* \\(STORAGE_LOCKED\\)\\n$`));
-    expect(shown.trim()).toBe(piped.trim());
-    const read = await both(['get', '-d', dataDir, 'a'], 0);
-    expect([read.piped, read.shown]).toEqual(['1', '1\n']);
-    expect(await runBinary(['check', '-q', dataDir])).toMatchObject({ code: 0, stdout: '', stderr: '' });
+  const { piped, shown } = await both(['put', 'a', '2', '-d', dataDir], 4);
+  expect(piped).toMatch(new RegExp(`^error: [^\\n]*\\b${holder.pid}\\b[^\\n]* \\(STORAGE_LOCKED\\)\\n$`));
+  expect(shown.trim()).toBe(piped.trim());
+  const read = await both(['get', '-d', dataDir, 'a'], 0);
+  expect([read.piped, read.shown]).toEqual(['1', '1\n']);
+  expect(await runBinary(['check', '-q', dataDir])).toMatchObject({ code: 0, stdout: '', stderr: '' });
 
-    holder.stdin.end();
-    expect(await closed).toEqual([0, null]);
-    expect(await runBinary(['put', 'a', '2', '-d', dataDir])).toMatchObject({ code: 0 });
-  },
-);
+  holder.stdin.end();
+  expect(await closed).toEqual([0, null]);
+  expect(await runBinary(['put', 'a', '2', '-d', dataDir])).toMatchObject({ code: 0 });
+});
 
-test('a damaged store: file and byte, the way out, and nothing that is changed', LONG, async () => {
+test('a damaged store: file and byte, the way out, and nothing that is changed', async () => {
   const directory = freshDirectory();
   const dataDir = join(directory, 'kv-data');
   const entries = '{"key":"first","value":"value-of-first"}\n{"key":"second","value":"value-of-second"}\n';
@@ -90,7 +85,7 @@ test('a damaged store: file and byte, the way out, and nothing that is changed',
   expect(await runBinary(['get', '-d', saved, 'second'])).toMatchObject({ stdout: 'value-of-second' });
 });
 
-test('no room for a copy: what was to be made is not there, what was there stays', LONG, async () => {
+test('no room for a copy: what was to be made is not there, what was there stays', async () => {
   const directory = freshDirectory();
   const dataDir = join(directory, 'kv-data');
   const value = 'x'.repeat(2_000_000);

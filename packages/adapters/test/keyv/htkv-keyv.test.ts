@@ -1,4 +1,5 @@
 /** Proves what the suite of Keyv does not ask: expiry in the store, namespaces, failures, and that Keyv 6 works as Keyv 5 does. */
+import { systemTime } from '@htkv/development/real-time';
 import { HtkvKeyv } from '@htkv/adapters/keyv';
 import { Keyv as Keyv5 } from 'keyv';
 import { Keyv as Keyv6 } from 'keyv-6';
@@ -43,7 +44,7 @@ describe.for([
 
   test('the store expires what has a ttl', async () => {
     const cache = open('cache');
-    const before = Date.now();
+    const before = systemTime();
     await cache.set('short', 1, 60_000);
     await cache.setMany([{ key: 'long', value: 2, ttl: 120_000 }]);
     await cache.set('forever', 3);

@@ -75,9 +75,8 @@ test('other code runs during a long iteration', async () => {
   const database = new HtkvLevel(engine);
   await engine.putMany(Array.from({ length: 5000 }, (_, index) => [`key-${index}`, 'value']));
   let turns = 0;
-  const timer = setInterval(() => (turns += 1), 0);
+  setImmediate(() => (turns += 1));
   const entries = await database.iterator().all();
-  clearInterval(timer);
   expect(entries).toHaveLength(5000);
   expect(turns).toBeGreaterThan(0);
 });

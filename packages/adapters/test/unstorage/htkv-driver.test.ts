@@ -1,4 +1,5 @@
 /** Proves that the driver does what the documentation of unstorage says, through a storage that has it mounted. */
+import { systemTime } from '@htkv/development/real-time';
 import { htkvDriver } from '@htkv/adapters/unstorage';
 import { createStorage, prefixStorage, restoreSnapshot, snapshot, type StorageValue } from 'unstorage';
 import { afterAll, beforeEach, expect, test } from 'vitest';
@@ -69,7 +70,7 @@ test('keys below a base and down to a depth', async () => {
 });
 
 test('metadata: what the store knows, and what callers add', async () => {
-  const before = Date.now();
+  const before = systemTime();
   await storage.setItem('item', 'four', { ttl: 60 });
   await storage.setMeta('item', { author: 'Ada' });
   const { mtime, size, ttl, ...others } = await storage.getMeta('item');
@@ -84,7 +85,7 @@ test('metadata: what the store knows, and what callers add', async () => {
 
 test('items expire after their ttl, or that of the driver, in seconds', async () => {
   const cache = createStorage({ driver: htkvDriver({ store: engine, ttl: 100 }) });
-  const before = Date.now();
+  const before = systemTime();
   await cache.setItem('a', 1);
   await cache.setItem('b', 1, { ttl: 200 });
   await cache.setItem('c', 1, { ttl: 0 });

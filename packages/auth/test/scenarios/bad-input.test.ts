@@ -4,6 +4,7 @@
  * of it costs a hash.
  */
 
+import { systemTime } from '@htkv/development/real-time';
 import { AesGcmEncryptor } from '@htkv/crypto';
 import {
   AuthService,
@@ -273,7 +274,7 @@ test('options that are unknown or impossible are an error when the service is ma
   const types = [
     null,
     [],
-    { clock: Date.now },
+    { clock: systemTime },
     { now: 5 },
     { passwordForm: 'nfc' },
     { throttle: 5 },

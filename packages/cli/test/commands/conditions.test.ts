@@ -5,6 +5,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { systemTime } from '@htkv/development/real-time';
 import { expect, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
@@ -104,10 +105,10 @@ test('an entry has the expiry time that was given, as a moment or as a length of
     '12h': 43_200_000,
   };
   for (const [text, length] of Object.entries({ ...lengths, '7d': 604_800_000 })) {
-    const before = Date.now();
+    const before = systemTime();
     const moment = (await expiry('--ttl', text)) - length;
     expect(moment, text).toBeGreaterThanOrEqual(before);
-    expect(moment, text).toBeLessThanOrEqual(Date.now());
+    expect(moment, text).toBeLessThanOrEqual(systemTime());
   }
   expect(await put('--expires-at', '2001-01-01')).toMatchObject({
     code: 0,
@@ -118,14 +119,14 @@ test('an entry has the expiry time that was given, as a moment or as a length of
 
 test('a length of time without a unit is milliseconds, with a word about it', async () => {
   const dataDir = join(freshDirectory(), 'store');
-  const before = Date.now();
+  const before = systemTime();
   expect(await runCommand(['put', '-d', dataDir, '--ttl', '3600000', 'key', 'value'])).toMatchObject({
     code: 0,
     stderr: '--ttl 3600000 is 3600000 milliseconds: write 3600000ms, or 3600000s for seconds\n',
   });
   const { expiresAt = 0 } = await entry(dataDir, 'key');
   expect(expiresAt).toBeGreaterThanOrEqual(before + 3_600_000);
-  expect(expiresAt).toBeLessThanOrEqual(Date.now() + 3_600_000);
+  expect(expiresAt).toBeLessThanOrEqual(systemTime() + 3_600_000);
 });
 
 test.for([

@@ -2,6 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { systemTime } from '@htkv/development/real-time';
 import { expect, test } from 'vitest';
 
 import { runCommand, type Completed } from '../captured-io.ts';
@@ -35,7 +36,7 @@ test('what an API key may do is shown and changed', async () => {
   expect(JSON.parse(changed.stdout)).toMatchObject({ keyId, label: 'ci', scopes: ['read', 'write@shop'] });
   expect(await listed()).toBe(`${keyId}\tci\tread write@shop\tnever\tnever\n`);
   await run([...update, '--expires', '90d']);
-  const days = (Date.parse((await listed()).split('\t')[3]!) - Date.now()) / 86_400_000;
+  const days = (Date.parse((await listed()).split('\t')[3]!) - systemTime()) / 86_400_000;
   expect(Math.round(days)).toBe(90);
   const rotate = ['apikey', 'rotate', keyId];
   expect(await run([...rotate, '--overlap', '10m'])).toMatchObject({ code: 0 });

@@ -5,6 +5,7 @@
 import { appendFileSync, existsSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { systemTime } from '@htkv/development/real-time';
 import { SingleNodeEngine } from '@htkv/engine';
 import { describe, expect, test } from 'vitest';
 
@@ -115,7 +116,7 @@ test('lines that people write are enough: key and value, text unless said otherw
 test('an expiry time goes along', async () => {
   const dataDir = join(freshDirectory(), 'store');
   const engine = await SingleNodeEngine.open({ dataDir });
-  const expiresAt = Date.now() + 3_600_000;
+  const expiresAt = systemTime() + 3_600_000;
   await engine.put('soon', 'gone', { expiresAt });
   await engine.close();
   const target = join(freshDirectory(), 'target');

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 
+import { systemTime } from '@htkv/development/real-time';
 import { expect, onTestFinished, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
@@ -44,7 +45,7 @@ test('the texts of a server are imported, page by page', async () => {
   onTestFinished(() => void server.close());
   const { port } = server.address() as AddressInfo;
   const dataDir = join(freshDirectory(), 'store');
-  const before = Date.now();
+  const before = systemTime();
   expect(await runCommand(['import', '-d', dataDir, `redis://127.0.0.1:${port}`])).toMatchObject({
     code: 0,
     stderr: '2 entries imported\n1 key not imported, with a hash as the value\n',
@@ -54,5 +55,5 @@ test('the texts of a server are imported, page by page', async () => {
     readonly expiresAt: number;
   };
   expect(expiresAt).toBeGreaterThanOrEqual(before + 600_000);
-  expect(expiresAt).toBeLessThanOrEqual(Date.now() + 600_000);
+  expect(expiresAt).toBeLessThanOrEqual(systemTime() + 600_000);
 });

@@ -20,7 +20,6 @@ const cases: readonly (readonly [RealDevice, number, number, number?])[] = [
 
 test.skipIf(reason !== undefined).for(cases)(
   `%o with values of %i bytes, deleted %i at a time ${reason ?? ''}`,
-  { timeout: 600_000 },
   async ([device, valueBytes, batch, maxSegmentSize]) => {
     const config = maxSegmentSize === undefined ? {} : { maxSegmentSize };
     const result = await withDevice(device, (directory) =>

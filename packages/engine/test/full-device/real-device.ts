@@ -6,7 +6,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as wait } from 'node:timers/promises';
+import { jitter } from '@htkv/development/real-time';
 import { errorCode, SingleNodeEngine, type StoreConfig } from '@htkv/engine';
 
 export interface RealDevice {
@@ -102,7 +102,7 @@ export async function fillAndEmpty(
     if (!Array.isArray(answer)) refused.push(String(answer));
     deleted += some.length;
     // Others have their turns, as in a service.
-    if (deleted % 1000 < batch) await wait(1);
+    if (deleted % 1000 < batch) await jitter(1);
   }
   const put = await engine.put('new', 'value').catch(errorCode);
   if (put !== 'applied') refused.push(String(put));

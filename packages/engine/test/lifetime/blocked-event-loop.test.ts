@@ -5,11 +5,9 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { jitter, systemTime } from '@htkv/development/real-time';
 import { nodeEnvironment, SingleNodeEngine } from '@htkv/engine';
 import { expect, onTestFinished, test } from 'vitest';
-
-const PATIENCE = { timeout: 20_000, interval: 5 };
 
 /** The number of keys that another process finds. */
 function writtenKeys(dataDir: string): number {
@@ -27,7 +25,7 @@ test.for([
 ] as const)('a write on %s wakes the commit thread', async ([, stepMs]) => {
   const dataDir = mkdtempSync(join(tmpdir(), 'htkv-blocked-'));
   // For the writer the interval never ends.
-  let now = Date.now();
+  let now = systemTime();
   const engine = SingleNodeEngine.openSync(
     { dataDir },
     { ...nodeEnvironment(), systemTime: () => now, later: () => () => undefined },
@@ -37,11 +35,12 @@ test.for([
     rmSync(dataDir, { recursive: true });
   });
   engine.putSync('key 0', 'value');
-  await expect.poll(() => engine.stats().commitThread.state, PATIENCE).toBe('running');
+  await expect.poll(() => engine.stats().commitThread.state).toBe('running');
   for (let keys = 2; keys <= 5; keys += 1) {
     now += stepMs;
     engine.putSync(`key ${keys}`, 'value');
-    await expect.poll(() => writtenKeys(dataDir), PATIENCE).toBe(keys);
-    await sleep(50);
+    await expect.poll(() => writtenKeys(dataDir)).toBe(keys);
+    // With nothing to do, the commit thread goes to sleep.
+    await jitter(50);
   }
 });

@@ -1,16 +1,28 @@
 /**
- * A program that uses a store and has nothing left to do then, or ends in the way that its first argument names. Before its
- * last statement it prints what time it is.
+ * A program that uses a store and has nothing left to do then, or ends in the way that its first argument names. One that
+ * has nothing left to do prints what still keeps it alive.
  */
 import { writeSync } from 'node:fs';
-import { argv, exit, kill, pid } from 'node:process';
+import { argv, exit, getActiveResourcesInfo, kill, pid } from 'node:process';
 import { isMainThread, Worker, workerData } from 'node:worker_threads';
+import { jitterSync, until } from '@htkv/development/real-time';
 import { SingleNodeEngine, type EngineHandle } from '@htkv/engine';
 
 const [ending = '', dataDir = ''] = argv.slice(2);
 
+/** Prints what the event loop waits for, once all that the program has begun is done. */
 function last(): void {
-  writeSync(1, `${Date.now()}\n`);
+  setImmediate(() =>
+    writeSync(1, JSON.stringify(getActiveResourcesInfo().filter((kind) => kind !== 'Immediate'))),
+  );
+}
+
+/** The number of keys that another process finds. */
+function writtenKeys(): number {
+  const reader = SingleNodeEngine.openSync({ dataDir, readOnly: true });
+  const { size } = reader;
+  reader.closeSync();
+  return size;
 }
 
 async function putMany(engine: SingleNodeEngine, count = 9): Promise<void> {
@@ -33,8 +45,7 @@ const endings: Record<string, () => Promise<void>> = {
   async 'not awaited'() {
     const engine = await SingleNodeEngine.open({ dataDir });
     await putMany(engine, 8);
-    last();
-    void engine.put('8', 'v');
+    void engine.put('8', 'v').then(last);
   },
   async 'without a commit thread'() {
     await putMany(await SingleNodeEngine.open({ dataDir, workerThreads: 0 }));
@@ -69,16 +80,14 @@ const endings: Record<string, () => Promise<void>> = {
   async 'killed while it computes'() {
     const engine = await SingleNodeEngine.open({ dataDir });
     engine.putSync('0', 'v');
-    while (engine.stats().commitThread.state !== 'running') await new Promise((done) => setTimeout(done, 5));
+    await until(() => engine.stats().commitThread.state === 'running');
     putSync(engine);
-    last();
-    // Forty times as long as the interval, for a machine with much to do.
-    for (const from = Date.now(); Date.now() < from + 1_000;);
+    // The event loop never turns again.
+    while (writtenKeys() < 9) jitterSync(25);
     kill(pid, 'SIGKILL');
   },
   async 'process.exit'() {
     putSync(await SingleNodeEngine.open({ dataDir }));
-    last();
     exit();
   },
   async 'process.exit with a commit under way'() {
@@ -89,7 +98,6 @@ const endings: Record<string, () => Promise<void>> = {
     setImmediate(() =>
       setImmediate(() => {
         putSync(engine);
-        last();
         exit();
       }),
     );
@@ -97,17 +105,15 @@ const endings: Record<string, () => Promise<void>> = {
   async 'process.exit, and another listener writes'() {
     const engine = await SingleNodeEngine.open({ dataDir });
     process.on('exit', () => putSync(engine));
-    last();
     exit();
   },
   async 'an uncaught error'() {
     putSync(await SingleNodeEngine.open({ dataDir }));
-    last();
     throw new Error('of the test');
   },
   async 'process.exit in a thread of its own'() {
     if (isMainThread) {
-      new Worker(new URL(import.meta.url), { argv: [ending, dataDir] }).on('exit', last);
+      void new Worker(new URL(import.meta.url), { argv: [ending, dataDir] });
       return;
     }
     putSync(await SingleNodeEngine.open({ dataDir }));
@@ -116,7 +122,7 @@ const endings: Record<string, () => Promise<void>> = {
   async 'an uncaught error in a thread of its own'() {
     if (isMainThread) {
       const thread = new Worker(new URL(import.meta.url), { argv: [ending, dataDir] });
-      thread.on('error', () => undefined).on('exit', last);
+      thread.on('error', () => undefined);
       return;
     }
     putSync(await SingleNodeEngine.open({ dataDir }));
@@ -133,7 +139,6 @@ const endings: Record<string, () => Promise<void>> = {
       workerData: engine.share(),
     });
     thread.on('exit', () => {
-      last();
       exit();
     });
   },

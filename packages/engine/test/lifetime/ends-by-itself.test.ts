@@ -1,5 +1,5 @@
 /**
- * Proves with real processes that a program which has not closed its store ends at once and with everything on disk: one
+ * Proves with real processes that a program which has not closed its store ends by itself, without waiting for anything, and with everything on disk: one
  * that has nothing left to do, one that calls `process.exit`, and one that fails.
  */
 import { spawn } from 'node:child_process';
@@ -9,14 +9,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { SingleNodeEngine } from '@htkv/engine';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 
 const program = fileURLToPath(new URL('./ending-program.ts', import.meta.url));
-const END_MS = 100;
-/** A program that hangs is ended then. */
-const PATIENCE_MS = 20_000;
-/** One quick end shows that nothing holds a program back; how long others take is the machine's doing. */
-const ATTEMPTS = 40;
 
 let directory: string;
 
@@ -28,24 +23,20 @@ afterEach(() => {
   rmSync(directory, { recursive: true });
 });
 
-/** Runs the program, which ends with `exitCode`, or is killed if that is `null`; resolves with how long it took to end after its last statement. */
-async function run(ending: string, dataDir: string, exitCode: number | null): Promise<number> {
+/** Runs the program, which ends with `exitCode`, or is killed if that is `null`; resolves with what it has printed. */
+async function run(ending: string, dataDir: string, exitCode: number | null): Promise<string> {
   const child = spawn(process.execPath, [program, ending, dataDir], {
     stdio: ['ignore', 'pipe', exitCode === 0 ? 'inherit' : 'ignore'],
-    timeout: PATIENCE_MS,
-    killSignal: 'SIGKILL',
   });
+  onTestFinished(() => void child.kill('SIGKILL'));
   let printed = '';
   child.stdout.setEncoding('utf8').on('data', (chunk: string) => (printed += chunk));
-  const closed = once(child, 'close');
-  await once(child, 'exit');
-  const endedAt = Date.now();
-  await closed;
+  await once(child, 'close');
   expect([child.exitCode, child.signalCode], 'how the program ended').toEqual([
     exitCode,
     exitCode === null ? 'SIGKILL' : null,
   ]);
-  return endedAt - Number(printed);
+  return printed;
 }
 
 /** What a program has left behind. */
@@ -67,14 +58,10 @@ test.each([
   ['in a thread of its own', 9],
   ['with a thread that has joined', 9],
   ['after a refused write', 9],
-])('a program with nothing left to do ends at once: %s', async (ending, keys) => {
-  const times: number[] = [];
-  for (let attempt = 0; attempt < ATTEMPTS && !times.some((time) => time <= END_MS); attempt += 1) {
-    const dataDir = join(directory, `${attempt}`);
-    times.push(await run(ending, dataDir, 0));
-    expect(keysIn(dataDir)).toBe(keys);
-  }
-  expect(Math.min(...times)).toBeLessThanOrEqual(END_MS);
+])('a program with nothing left to do waits for nothing, and ends: %s', async (ending, keys) => {
+  const dataDir = join(directory, 'store');
+  expect(await run(ending, dataDir, 0)).toBe('[]');
+  expect(keysIn(dataDir)).toBe(keys);
 });
 
 test.each([

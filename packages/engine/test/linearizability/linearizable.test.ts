@@ -292,13 +292,20 @@ test('a call that returns before it was invoked is a mistake of the recorder', (
 
 const shape = { threads: 4, operationsPerThread: 1000, keys: 50 };
 
-test('four threads of 1,000 calls on 50 keys are legal as a correct register answers, and quickly seen to be', () => {
-  const history0 = simulateHistory({ ...shape, seed: 1 });
-  expect(history0).toHaveLength(4000);
-  const startedAt = performance.now();
-  expect(findViolation(history0)?.message).toBeUndefined();
-  // About 20 ms where this was written; the bound leaves room for a busy machine.
-  expect(performance.now() - startedAt).toBeLessThan(1000);
+test('four threads of 1,000 calls on 50 keys are legal as a correct register answers, and the search looks at each only a few times', () => {
+  let looks = 0;
+  const counted = simulateHistory({ ...shape, seed: 1 }).map(
+    (operation) =>
+      new Proxy(operation, {
+        get(target, name) {
+          if (name === 'result') looks += 1;
+          return Reflect.get(target, name) as unknown;
+        },
+      }),
+  );
+  expect(counted).toHaveLength(4000);
+  expect(findViolation(counted)?.message).toBeUndefined();
+  expect(looks).toBeLessThan(20 * counted.length);
 });
 
 test('a history is the same after its way between threads', () => {

@@ -77,51 +77,43 @@ function overlaps(history: readonly Operation[]): number {
   ).length;
 }
 
-test(
-  `${HISTORIES} histories of ${THREADS} threads have a legal order, seed ${seed}`,
-  { timeout: 240_000 + HISTORIES * 1_000 },
-  async () => {
-    let overlapping = 0;
-    for (let index = 0; index < HISTORIES; index += 1) {
-      const plans = plansOf(`${seed} ${index}`, THREADS);
-      const done = workers.map((worker, thread) => {
-        worker.postMessage(plans[thread + 1]);
-        return once(worker, 'message');
-      });
-      makeCalls(shared.engine, plans[0]!);
-      await Promise.all(done);
-      const history = check(plans);
-      expect(history).toHaveLength(THREADS * CALLS);
-      if (index < 3) overlapping += overlaps(history);
-    }
-    expect(overlapping).toBeGreaterThan(0);
-  },
-);
+test(`${HISTORIES} histories of ${THREADS} threads have a legal order, seed ${seed}`, async () => {
+  let overlapping = 0;
+  for (let index = 0; index < HISTORIES; index += 1) {
+    const plans = plansOf(`${seed} ${index}`, THREADS);
+    const done = workers.map((worker, thread) => {
+      worker.postMessage(plans[thread + 1]);
+      return once(worker, 'message');
+    });
+    makeCalls(shared.engine, plans[0]!);
+    await Promise.all(done);
+    const history = check(plans);
+    expect(history).toHaveLength(THREADS * CALLS);
+    if (index < 3) overlapping += overlaps(history);
+  }
+  expect(overlapping).toBeGreaterThan(0);
+});
 
-test(
-  `${KILLED_HISTORIES} histories in which a thread is killed have a legal order, seed ${seed}`,
-  { timeout: 240_000 + HISTORIES * 1_000 },
-  async () => {
-    const random = new SeededRandom(seed);
-    let cutShort = 0;
-    for (let index = 0; index < KILLED_HISTORIES; index += 1) {
-      // The thread that kills makes no calls.
-      const plans = plansOf(`${seed} killed ${index}`, workers.length);
-      const done = workers.map((worker, thread) => {
-        worker.postMessage(plans[thread]);
-        return once(worker, 'message');
-      });
-      const [victim] = workers;
-      const fate = plans[0]!.rows;
-      const killAfter = random.below(CALLS / 2);
-      // A row begins with numbers of which the fifth is the time of the call.
-      while (fate[killAfter * 8 + 4] === 0) await new Promise((resolve) => setImmediate(resolve));
-      await victim!.terminate();
-      await Promise.all(done.slice(1));
-      if (check(plans).filter(({ thread }) => thread === 0).length < CALLS * 0.9) cutShort += 1;
-      workers = [...workers.slice(1), await start()];
-    }
-    expect(cutShort).toBeGreaterThan(0);
-    await shared.untilThreads(THREADS);
-  },
-);
+test(`${KILLED_HISTORIES} histories in which a thread is killed have a legal order, seed ${seed}`, async () => {
+  const random = new SeededRandom(seed);
+  let cutShort = 0;
+  for (let index = 0; index < KILLED_HISTORIES; index += 1) {
+    // The thread that kills makes no calls.
+    const plans = plansOf(`${seed} killed ${index}`, workers.length);
+    const done = workers.map((worker, thread) => {
+      worker.postMessage(plans[thread]);
+      return once(worker, 'message');
+    });
+    const [victim] = workers;
+    const fate = plans[0]!.rows;
+    const killAfter = random.below(CALLS / 2);
+    // A row begins with numbers of which the fifth is the time of the call.
+    while (fate[killAfter * 8 + 4] === 0) await new Promise((resolve) => setImmediate(resolve));
+    await victim!.terminate();
+    await Promise.all(done.slice(1));
+    if (check(plans).filter(({ thread }) => thread === 0).length < CALLS * 0.9) cutShort += 1;
+    workers = [...workers.slice(1), await start()];
+  }
+  expect(cutShort).toBeGreaterThan(0);
+  await shared.untilThreads(THREADS);
+});

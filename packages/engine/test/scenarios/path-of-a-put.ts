@@ -1,6 +1,7 @@
 /** Prints, by file, the functions of the packages that one warm `putSync` runs. Its argument is the data directory. */
 import { Session } from 'node:inspector/promises';
 import { argv, stdout } from 'node:process';
+import { systemTime } from '@htkv/development/real-time';
 import { nodeEnvironment, SingleNodeEngine } from '@htkv/engine';
 
 const session = new Session();
@@ -9,7 +10,7 @@ await session.post('Profiler.enable');
 await session.post('Profiler.startPreciseCoverage', { callCount: true });
 
 // The clock stands still: the first write of a millisecond also does what is due.
-const now = Date.now();
+const now = systemTime();
 const engine = SingleNodeEngine.openSync(
   { dataDir: argv[2]!, fsyncIntervalMs: 60_000 },
   { ...nodeEnvironment(), systemTime: () => now },

@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { SingleNodeEngine } from '@htkv/engine';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 
 const SEGMENT_BYTES = 2 * 1024 * 1024;
 const KEYS = 70_000;
@@ -24,7 +24,7 @@ test('segments are sealed once the index has a memory budget, also those from be
     expect(statesOf(engine)).toEqual(['cut', 'cut', 'active']);
     engine.closeSync();
     const again = SingleNodeEngine.openSync({ ...config, indexMemoryBudget: 2 ** 20 });
-    await vi.waitFor(() => expect(statesOf(again)).toEqual(['sealed', 'sealed', 'active']), 10_000);
+    await expect.poll(() => statesOf(again)).toEqual(['sealed', 'sealed', 'active']);
     for (let key = 0; key < KEYS; key += 1) again.putSync(`more ${key}`, new Uint8Array());
     expect(statesOf(again)).not.toContain('cut');
     expect(statesOf(again).length).toBeGreaterThan(4);

@@ -8,7 +8,7 @@ import { runSoak } from './soak.ts';
 
 const MINUTES = 0.1;
 
-test('a soak of a few seconds', { timeout: 120_000 }, async () => {
+test('a soak of a few seconds', async () => {
   const lines: string[] = [];
   const report = await runSoak(MINUTES, 'a few seconds', (line) => lines.push(line));
   expect(report.kills).toBeGreaterThan(0);

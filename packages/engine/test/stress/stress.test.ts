@@ -14,7 +14,7 @@ const seed = process.env['HTKV_STRESS_SEED'] ?? 'short ones';
 /** For a round that stands still; one takes a second or two. */
 const PATIENCE_MS = 300_000 + ROUNDS * 10_000;
 
-test(`${ROUNDS} rounds of threads that die, seed ${seed}`, { timeout: PATIENCE_MS + 10_000 }, async () => {
+test(`${ROUNDS} rounds of threads that die, seed ${seed}`, async () => {
   const program = fileURLToPath(new URL('./main.ts', import.meta.url));
   const parameters = ['--rounds', ROUNDS, '--seconds', SECONDS_PER_ROUND, '--seed', seed].map(String);
   const child = spawn(process.execPath, [program, ...parameters], {

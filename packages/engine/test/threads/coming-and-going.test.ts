@@ -8,6 +8,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
+import { until } from '@htkv/development/real-time';
 import { SingleNodeEngine } from '@htkv/engine';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 
@@ -202,11 +203,11 @@ test('a thread that leaves takes nothing from the others: commits go on, and oth
   expect(await leaver!.run((engine) => engine.put('k', 'v'), undefined)).toBe('applied');
   await leaver!.run(async (engine) => await engine.close(), undefined);
   await shared.untilThreads(2);
-  const began = Date.now();
+  const { commitThread } = shared.engine.stats();
   expect(await stayer!.run((engine) => engine.put('k', 'v'), undefined)).toBe('applied');
   const [next] = await shared.join(1);
   expect(await next!.run((engine) => engine.put('k', 'v'), undefined)).toBe('applied');
-  expect(Date.now() - began).toBeLessThan(8_000);
+  expect(shared.engine.stats().commitThread).toEqual(commitThread);
   await Promise.all([stayer!.terminate(), next!.terminate()]);
   await shared.untilThreads(1);
 });
@@ -225,7 +226,7 @@ test('threads hear that the engine was closed under them, at rest and at work, a
       }
     }
   }, undefined);
-  while (!shared.engine.has('at work 20')) await new Promise((resolve) => setTimeout(resolve, 1));
+  await until(() => shared.engine.has('at work 20'));
   shared.reopen();
   const { acknowledged, code } = await work;
   expect(code).toBe('ENGINE_CLOSED');

@@ -4,6 +4,7 @@
  */
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
+import { until } from '@htkv/development/real-time';
 import { SingleNodeEngine } from '@htkv/engine';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
@@ -16,7 +17,8 @@ import { SharedEngine } from './shared-engine.ts';
 let shared: SharedEngine;
 
 beforeAll(async () => {
-  shared = await SharedEngine.start(2, { fsyncIntervalMs: 60_000 });
+  // Whatever waits for the interval waits longer than its test may take.
+  shared = await SharedEngine.start(2, { fsyncIntervalMs: 3_600_000 });
 });
 
 afterAll(() => shared.end());
@@ -41,7 +43,6 @@ test('a put that is awaited is on disk, in whichever thread', async () => {
 });
 
 test('puts of all threads in flight resolve together, and none waits for the interval', async () => {
-  const began = Date.now();
   const putMany = JoinedThread.runTogether(
     shared.threads,
     (thread) => thread,
@@ -63,7 +64,6 @@ test('puts of all threads in flight resolve together, and none waits for the int
   }
   await Promise.all(here);
   expect(await putMany).toEqual([true, true]);
-  expect(Date.now() - began).toBeLessThan(20_000);
   expect(onDisk(['many 0 19 19', 'many 1 19 19', 'many here 199'])).toEqual(['v', 'v', 'v']);
   // Far fewer commits than writes.
   expect(shared.engine.stats().commits).toBeLessThan(600);
@@ -135,10 +135,7 @@ test('what a thread left undurable when it was killed becomes durable by itself'
     await own.threads[0]!.run((engine) => void engine.putSync('left behind', 'v'), undefined);
     await own.threads[0]!.terminate();
     const sequence = own.engine.latestSequence();
-    const deadline = Date.now() + 5_000;
-    while (own.engine.stats().durableSequence < sequence && Date.now() < deadline) {
-      await new Promise((resolve) => setTimeout(resolve, 5));
-    }
+    await until(() => own.engine.stats().durableSequence >= sequence);
     expect(own.engine.stats().durableSequence).toBe(sequence);
   } finally {
     await own.end();

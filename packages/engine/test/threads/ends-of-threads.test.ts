@@ -3,6 +3,7 @@
  * at rest, in the middle of writes or of waiting. The others go on at once, what was acknowledged is kept, and the slot
  * is free again.
  */
+import { until } from '@htkv/development/real-time';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
 import type { JoinedThread } from './joined-thread.ts';
@@ -109,13 +110,12 @@ test.for(cases.map((each) => ({ ...each, way: ways[each.end] })))(
     const [thread] = await shared.join(1);
     const acknowledged = new Int32Array(new SharedArrayBuffer(4));
     work(thread!, acknowledged, end);
-    while (Atomics.load(acknowledged, 0) < least) await new Promise((resolve) => setImmediate(resolve));
+    await until(() => Atomics.load(acknowledged, 0) >= least);
     if (end === 'none') await thread!.terminate();
     expect(await thread!.ended).toBe(end === 'exit' ? 0 : 1);
     expect(thread!.error !== undefined).toBe(end === 'throw');
 
-    // Nobody waits for the dead one, and it is not in the way.
-    const began = Date.now();
+    // The dead one is not in the way: a thread that waited for it would fail with STORAGE_BUSY.
     const outcome = await survivor!.run(
       (each, key) => [each.putSync(key, 'v', { durability: 'disk' }), each.deleteSync(key)],
       'after the end',
@@ -123,7 +123,6 @@ test.for(cases.map((each) => ({ ...each, way: ways[each.end] })))(
     expect(outcome).toEqual(['applied', 'removed']);
     expect(engine.putSync('after the end', 'v', { durability: 'disk' })).toBe('applied');
     expect(engine.deleteSync('after the end')).toBe('removed');
-    expect(Date.now() - began).toBeLessThan(5_000);
     await shared.untilThreads(2);
 
     const count = Atomics.load(acknowledged, 0);

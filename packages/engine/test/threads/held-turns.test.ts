@@ -2,6 +2,7 @@
  * Proves what a thread does of itself while another one does not let go of the store: it goes on when it can, and nothing
  * that no caller asked for fails, unless the code is wrong. The minute for which it would wait passes at once.
  */
+import { systemTime, until } from '@htkv/development/real-time';
 import { nodeEnvironment, SingleNodeEngine } from '@htkv/engine';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -95,7 +96,8 @@ function fire(delayMs: number): void {
 test('a look whether compaction is due that cannot be taken is taken the next time', async () => {
   await whileHeld(() => fire(456));
   fire(RETRY_MS);
-  await vi.waitFor(() => fire(456));
+  await until(() => [...timers].some(({ delayMs }) => delayMs === 456));
+  fire(456);
   expect(engine.stats().background.failures).toBe(0);
 });
 
@@ -123,7 +125,7 @@ test('an assertion that fails while it is looked whether compaction is due ends 
   });
   fire(456);
   vi.restoreAllMocks();
-  await vi.waitFor(() => expect(uncaught).toHaveLength(1));
+  await expect.poll(() => uncaught).toHaveLength(1);
   expect(uncaught).toMatchObject([{ code: 'INVARIANT_VIOLATED' }]);
   expect(engine.stats().background.lastFailure).toMatchObject({ task: 'compaction' });
 });

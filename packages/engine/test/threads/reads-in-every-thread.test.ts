@@ -2,6 +2,7 @@
  * Proves that every thread reads the same store: ranges, counts, values of every size, expiry times and what was read back
  * from the disk, whichever thread wrote it, and while others write.
  */
+import { systemTime, until } from '@htkv/development/real-time';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
 import { textEntries } from '../text.ts';
@@ -129,18 +130,21 @@ test('what has left memory is read back by each thread', async () => {
 test('an expiry time that one thread sets has come for all', async () => {
   const [one, two] = shared.threads;
   const sizeBefore = shared.engine.size;
-  const expiry = Date.now() + 60;
+  const expiry = systemTime() + 60;
   await one!.run((engine, expiresAt) => {
     for (let key = 0; key < 20; key += 1) engine.putSync(`brief ${key}`, '', { expiresAt });
     engine.putSync('brief 0', 'kept after all');
   }, expiry);
-  const seen = await two!.run((engine, expiresAt) => {
-    const before = { now: Date.now(), size: engine.size, keys: engine.getPrefix('brief ').length };
-    const cell = new Int32Array(new SharedArrayBuffer(4));
-    while (Date.now() < expiresAt) Atomics.wait(cell, 0, 0, 5);
-    return { before, size: engine.size, keys: engine.getPrefix('brief ').length, has: engine.has('brief 7') };
-  }, expiry);
-  if (seen.before.now < expiry - 30) expect(seen.before.size).toBe(sizeBefore + 20);
+  const sizeMeanwhile = await two!.run(
+    (engine) => [engine.size, engine.getPrefix('brief ').length],
+    undefined,
+  );
+  if (systemTime() < expiry - 30) expect(sizeMeanwhile).toEqual([sizeBefore + 20, 20]);
+  await until(() => systemTime() >= expiry);
+  const seen = await two!.run(
+    (engine) => ({ size: engine.size, keys: engine.getPrefix('brief ').length, has: engine.has('brief 7') }),
+    undefined,
+  );
   expect([seen.size, seen.keys, seen.has]).toEqual([sizeBefore + 1, 1, false]);
   expect([shared.engine.size, shared.engine.has('brief 7'), shared.engine.has('brief 0')]).toEqual([
     sizeBefore + 1,

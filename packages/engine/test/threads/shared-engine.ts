@@ -2,11 +2,10 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { until } from '@htkv/development/real-time';
 import { SingleNodeEngine, type StoreConfig } from '@htkv/engine';
 
 import { JoinedThread, type EngineHandle } from './joined-thread.ts';
-
-const PATIENCE_MS = 120_000;
 
 export class SharedEngine {
   readonly directory: string = mkdtempSync(join(tmpdir(), 'htkv-threads-'));
@@ -42,15 +41,9 @@ export class SharedEngine {
     this.handle = this.engine.share();
   }
 
-  /** Resolves when just so many threads have the store open; fails if that does not come. */
-  async untilThreads(count: number): Promise<void> {
-    const deadline = Date.now() + PATIENCE_MS;
-    while (this.engine.stats().threads !== count) {
-      if (Date.now() > deadline) {
-        throw new Error(`expected ${count} threads, found ${this.engine.stats().threads}`);
-      }
-      await new Promise((resolve) => setTimeout(resolve, 1));
-    }
+  /** Resolves when just so many threads have the store open. */
+  untilThreads(count: number): Promise<void> {
+    return until(() => this.engine.stats().threads === count);
   }
 
   /** Ends everything and removes the directory. */

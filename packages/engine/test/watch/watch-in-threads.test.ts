@@ -172,20 +172,14 @@ async function runProgram(program: string): Promise<string> {
   }
 }
 
-test(
-  'a process waits for a change as long as a watch does, and ends when none does',
-  {
-    timeout: 120_000,
-  },
-  async () => {
-    const late = "setTimeout(() => engine.put('k', 'late'), 300).unref();";
-    const first = 'console.log(new TextDecoder().decode((await watch.next()).value.value));';
-    const printed = await Promise.all([
-      runProgram(`${late} const watch = engine.watch(); ${first} await watch.return();`),
-      // One that is not read holds nothing, and one that is not persistent neither.
-      runProgram(`engine.watch(); engine.watch({ persistent: false }).next(); console.log('over');`),
-      runProgram(`const end = engine.watch().next(); await engine.close(); console.log((await end).done);`),
-    ]);
-    expect(printed).toEqual(['late', 'over', 'true']);
-  },
-);
+test('a process waits for a change as long as a watch does, and ends when none does', async () => {
+  const late = "setTimeout(() => engine.put('k', 'late'), 300).unref();";
+  const first = 'console.log(new TextDecoder().decode((await watch.next()).value.value));';
+  const printed = await Promise.all([
+    runProgram(`${late} const watch = engine.watch(); ${first} await watch.return();`),
+    // One that is not read holds nothing, and one that is not persistent neither.
+    runProgram(`engine.watch(); engine.watch({ persistent: false }).next(); console.log('over');`),
+    runProgram(`const end = engine.watch().next(); await engine.close(); console.log((await end).done);`),
+  ]);
+  expect(printed).toEqual(['late', 'over', 'true']);
+});

@@ -5,4 +5,4 @@ import { liveLives } from './watch-life.ts';
 
 const lives = Number(process.env['HTKV_WATCH_LIVES'] ?? 1000);
 
-test(`over ${lives} lives`, { timeout: 240_000 + lives * 1000 }, () => liveLives('long watch', lives));
+test(`over ${lives} lives`, () => liveLives('long watch', lives));

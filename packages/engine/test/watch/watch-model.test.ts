@@ -9,4 +9,4 @@ import { liveLives } from './watch-life.ts';
 
 const lives = Number(process.env['HTKV_WATCH_LIVES'] ?? 30);
 
-test(`over ${lives} lives`, { timeout: 240_000 + lives * 1000 }, () => liveLives('watch', lives));
+test(`over ${lives} lives`, () => liveLives('watch', lives));

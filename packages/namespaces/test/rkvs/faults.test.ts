@@ -1,6 +1,7 @@
 /** Proves that none of the sixteen faults that RKVS 0.4.0 has is here; each test names what went wrong there. */
 import { mkdirSync, readdirSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
 
+import { until } from '@htkv/development/real-time';
 import { StorageManager, type Namespace } from '@htkv/namespaces';
 import { afterEach, expect, test, vi } from 'vitest';
 
@@ -249,9 +250,9 @@ test('16: results were in another order, a delete was called otherwise, and fail
   expect(await app.exists('key 3')).toBe(true);
   const state = async () => {
     vi.advanceTimersByTime(1_000);
-    await vi.waitFor(() => {
+    await until(() => {
       const { savedAt, failure } = storage.listRunningAutosaveTasks().namespaces['app']!;
-      expect(savedAt ?? failure).toBeDefined();
+      return (savedAt ?? failure) !== undefined;
     });
     return storage.listRunningAutosaveTasks().namespaces['app']!;
   };

@@ -54,9 +54,7 @@ test('the answer to a client that has left takes no memory', async () => {
   const leaving = begin(server, 'GET /values/large');
   await asked.promise;
   leaving.destroy();
-  await expect
-    .poll(async () => (await request(`${server.url}/metrics`)).text, { timeout: 20_000 })
-    .toContain('in_flight 1\n');
+  await expect.poll(async () => (await request(`${server.url}/metrics`)).text).toContain('in_flight 1\n');
   durable.resolve();
   await request(`${server.url}/count`);
   expect(await putLarge(server)).toBe(204);

@@ -1,4 +1,5 @@
 /** Proves that a token allows what its scopes say and nothing else, and nothing at all once it is revoked. */
+import { systemTime } from '@htkv/development/real-time';
 import { createArgon2AesGcmAuth, type AuthService } from '@htkv/auth';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 
@@ -8,8 +9,15 @@ import { served, type Served } from '../served.ts';
 let server: Served;
 let auth: AuthService;
 let userId: string;
+/** How far the clock of `auth` is ahead. */
+let aheadMs = 0;
 beforeAll(async () => {
-  server = await served({}, {}, (engine) => (auth = createArgon2AesGcmAuth(engine, new Uint8Array(32))));
+  server = await served(
+    {},
+    {},
+    (engine) =>
+      (auth = createArgon2AesGcmAuth(engine, new Uint8Array(32), { clock: () => systemTime() + aheadMs })),
+  );
   ({ userId } = await auth.createUser('ada', 'a long password'));
   await server.engine.putMany([
     ['orders/1', 'x'],
@@ -80,10 +88,11 @@ test('a revoked token is refused by the next request, and so is an expired one',
   expect((await send(token, '/count')).status).toBe(200);
   await auth.revokeApiKey(keyId);
   expect((await send(token, '/count')).status).toBe(401);
-  const expiresAt = Date.now() + 600;
+  const expiresAt = systemTime() + 3_600_000;
   const [, brief] = await auth.createApiKey(userId, 'test', { scopes: ['read'], expiresAt });
   expect((await send(brief, '/count')).status).toBe(200);
-  await expect.poll(async () => (await send(brief, '/count')).status).toBe(401);
+  aheadMs += 3_600_000;
+  expect((await send(brief, '/count')).status).toBe(401);
 });
 
 describe('no route shows or changes users and API keys, whatever the token', () => {

@@ -14,7 +14,7 @@ beforeAll(async () => {
   const executablePath = await chromium.executablePath();
   // Its own arguments are for one page, and turn protections of browsers off. Root needs this one.
   browser = await browsers.launch({ executablePath, args: ['--no-sandbox'] });
-}, 60_000);
+});
 afterAll(() => browser?.close());
 
 /** Opens the console over a store with these entries. Fails if the page reports an error. */

@@ -3,6 +3,7 @@
  * about its cluster. What it did with wrong settings is in `settings.test.ts`, with text that looks like JSON in `tieredkv.test.ts`, and
  * without users, rights and limits in `access/`.
  */
+import { systemTime } from '@htkv/development/real-time';
 import { MemoryObjects } from '@htkv/tiering/testing';
 import { expect, test } from 'vitest';
 
@@ -106,7 +107,7 @@ test('what has expired is gone at once, also from a bucket', async () => {
   const objects = new MemoryObjects();
   await using server = await servedOver(objects, freshDirectory());
   const { url } = server;
-  const expires = Date.now() + 60_000;
+  const expires = systemTime() + 60_000;
   await request(`${url}/values/a?expires=${expires}`, { method: 'PUT', body: value });
   await migrate(url);
   expect((await request(`${url}/values/a`)).headers.get('htkv-expires-at')).toBe(String(expires));

@@ -1,6 +1,7 @@
 /** Proves that entries leave and come back as they were, in both formats and in any pieces, and that a backup is the whole store. */
 import { Readable } from 'node:stream';
 
+import { systemTime } from '@htkv/development/real-time';
 import { createArgon2AesGcmAuth } from '@htkv/auth';
 import type { SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
@@ -32,7 +33,7 @@ test.for([
     Array.from({ length: 3000 }, (_, index) => [`key ${index}`, `value\n${index}`]),
   );
   await source.engine.put(new Uint8Array([0xff, 0]), new Uint8Array([0, 0xfe]), {
-    expiresAt: Date.now() + 100_000,
+    expiresAt: systemTime() + 100_000,
   });
   await source.engine.put('long', 'x'.repeat(1_500_000));
   await source.engine.put('auth/x', 'hidden');

@@ -1,4 +1,5 @@
 /** Proves that an administrator can manage users and API keys over HTTP, and that the keys work at once. */
+import { systemTime } from '@htkv/development/real-time';
 import { createArgon2AesGcmAuth } from '@htkv/auth';
 import { expect, test } from 'vitest';
 
@@ -47,7 +48,7 @@ test('users and keys are made, listed, changed and removed', async () => {
     keyId: string;
   };
   const thirdKey = `${server.url}/admin/keys/${third.keyId}`;
-  const expiresAt = Date.now() + 100_000;
+  const expiresAt = systemTime() + 100_000;
   expect((await send(thirdKey, 'PATCH', { label: 'third', expiresAt })).json).toMatchObject({
     label: 'third',
     scopes: ['read'],

@@ -1,4 +1,5 @@
 /** Proves that `/values` gives back the bytes that it got, for every key, and that versions guard reads and writes. */
+import { systemTime, until } from '@htkv/development/real-time';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
 import { request, sendJson } from '../request.ts';
@@ -129,7 +130,7 @@ test('a download that broke goes on', async () => {
 });
 
 test('a value goes when its time is over', async () => {
-  const expires = Date.now() + 100_000;
+  const expires = systemTime() + 100_000;
   await put(`timed?expires=${expires}`, 'x');
   expect((await request(`${values}/timed`)).headers.get('htkv-expires-at')).toBe(String(expires));
   await put('timed?ttl=0.5&durability=memory', 'x');

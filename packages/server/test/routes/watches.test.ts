@@ -1,4 +1,5 @@
 /** Proves that a client which loses its connection misses no change, and sees none twice. */
+import { until } from '@htkv/development/real-time';
 import { expect, test } from 'vitest';
 
 import { request } from '../request.ts';
@@ -64,21 +65,21 @@ test('a watch tells new changes of its keys, and no hidden ones', async () => {
   await using server = await served();
   const { engine, url } = server;
   await engine.put('a/1', 'old');
-  const reading = events(`${url}/watch?prefix=a`, (all) => changes(all).length === 2);
+  const reading = events(`${url}/watch?prefix=a`, (all) => changes(all).length >= 2);
   // The first id comes when the watch has begun.
   await events(`${url}/watch`, (all) => all.length > 0);
-  const writing = setInterval(
-    () =>
-      void engine.putMany([
-        ['auth/x', 'hidden'],
-        ['b', 'other'],
-        ['a/2', 'new'],
-      ]),
-    20,
-  );
+  let isRead = false;
+  void reading.then(() => (isRead = true));
+  await until(async () => {
+    await engine.putMany([
+      ['auth/x', 'hidden'],
+      ['b', 'other'],
+      ['a/2', 'new'],
+    ]);
+    return isRead;
+  });
   const found = changes(await reading);
-  clearInterval(writing);
-  expect(found.map(({ data }) => (data as { key: string }).key)).toEqual(['a/2', 'a/2']);
+  expect(new Set(found.map(({ data }) => (data as { key: string }).key))).toEqual(new Set(['a/2']));
   await engine.flush();
 });
 

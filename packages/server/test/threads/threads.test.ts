@@ -17,7 +17,6 @@ import { freshDirectory } from '../fresh-directory.ts';
 
 const program = new URL('./http-program.ts', import.meta.url);
 /** For a machine that is busy with other things. */
-const soon = { timeout: 60_000 };
 /** Enough connections that each thread gets some. */
 const MANY = 64;
 
@@ -50,7 +49,7 @@ async function started(env: Record<string, string> = {}): Promise<Running> {
     return code;
   };
   onTestFinished(async () => void (await end()));
-  await expect.poll(() => said, soon).toMatch(/ is served at /);
+  await expect.poll(() => said).toMatch(/ is served at /);
   return { url: /http:\S+/.exec(said)![0], threads, stop: end };
 }
 
@@ -153,7 +152,7 @@ test('places are those of the whole server', async () => {
   );
   expect(answers.filter(({ status }) => status === 200)).toHaveLength(5);
   leave.abort();
-  await expect.poll(async () => (await send(`${url}/metrics`)).text, soon).toContain('\nhtkv_watches 0\n');
+  await expect.poll(async () => (await send(`${url}/metrics`)).text).toContain('\nhtkv_watches 0\n');
 });
 
 test('a thread that dies is replaced, and everything that was answered is there', async () => {
@@ -166,11 +165,11 @@ test('a thread that dies is replaced, and everything that was answered is there'
       if (status === 201) acknowledged.push(key);
     }
   });
-  await expect.poll(() => acknowledged.length, soon).toBeGreaterThan(200);
+  await expect.poll(() => acknowledged.length).toBeGreaterThan(200);
   await threads[0]!.terminate();
-  await expect.poll(() => threads.length, soon).toBe(2);
+  await expect.poll(() => threads.length).toBe(2);
   const before = acknowledged.length;
-  await expect.poll(() => acknowledged.length, soon).toBeGreaterThan(before + 200);
+  await expect.poll(() => acknowledged.length).toBeGreaterThan(before + 200);
   isWriting = false;
   await writing;
   const { count } = JSON.parse((await send(`${url}/count`)).text) as { count: number };
@@ -179,7 +178,7 @@ test('a thread that dies is replaced, and everything that was answered is there'
     expect((await send(`${url}/values/${key}`)).text).toBe(`${key}`);
   // The requests that died with the thread hold no places.
   await expect
-    .poll(async () => (await send(`${url}/metrics`)).text, soon)
+    .poll(async () => (await send(`${url}/metrics`)).text)
     .toContain('\nhttp_requests_in_flight 1\n');
   expect(await stop()).toBe(0);
 });

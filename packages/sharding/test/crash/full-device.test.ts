@@ -7,7 +7,6 @@ import { freshDirectory } from '../fresh-directory.ts';
 
 const KEYS = Array.from({ length: 12 }, (_, each) => `key ${each}`);
 /** The engine has to find room and fill its reserve first, which takes seconds on a busy machine. */
-const WAIT_MS = 30_000;
 const text = new TextDecoder();
 
 /** A machine whose files take no more bytes while `isFull` says so. */
@@ -49,9 +48,9 @@ test('a part that a full device rolls back comes again', async () => {
   isFull = true;
   await store.putMany(KEYS.map((key) => [key, 'after']));
   expect(await valuesOf()).toEqual(new Set(['after']));
-  await vi.waitFor(() => expect(lost).toHaveBeenCalled(), WAIT_MS);
+  await expect.poll(() => lost).toHaveBeenCalled();
   // A part without the rest is never shown.
   await expect(valuesOf()).rejects.toMatchObject({ code: 'STORAGE_NO_SPACE' });
   isFull = false;
-  await vi.waitFor(async () => expect(await valuesOf()).toEqual(new Set(['after'])), WAIT_MS);
+  await expect.poll(valuesOf).toEqual(new Set(['after']));
 });

@@ -27,7 +27,7 @@ async function runUntil(directory: string, first: number, lines: number): Promis
   return Number(output.split('\n').at(-2));
 }
 
-test('killed again and again', { timeout: 120_000 }, async () => {
+test('killed again and again', async () => {
   const directory = freshDirectory();
   let acknowledged = 0;
   for (let round = 0; round < ROUNDS; round += 1) {

@@ -1,10 +1,12 @@
 /** Proves that a layout changes only when no write goes by the one before, whichever threads write. */
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { Layout } from '../../src/placement/layout.ts';
 import { LayoutBoard } from '../../src/placement/layout-board.ts';
 
 test('a change waits for the writers of the layout before, and for no others', async () => {
+  vi.useFakeTimers({ toFake: ['performance', 'setTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
   const first = Layout.of(2, 2);
   const board = LayoutBoard.create(first, 1);
   // Another thread has another object over the same memory.
@@ -14,16 +16,18 @@ test('a change waits for the writers of the layout before, and for no others', a
   const changing = board.change(first.next(2, 4)).then(() => (hasChanged = true));
   const after = other.enter(() => 1);
   expect([before.layout.to, after.layout.to]).toEqual([2, 4]);
-  await new Promise((resolve) => setTimeout(resolve, 20));
+  await vi.advanceTimersByTimeAsync(20);
   expect(hasChanged).toBe(false);
   other.leave(before);
+  await vi.advanceTimersByTimeAsync(1);
   await changing;
-  const next = board.change(board.layout.next(4, 4)).then(() => 'changed');
-  expect(await Promise.race([next, new Promise((resolve) => setTimeout(resolve, 20, 'waits'))])).toBe(
-    'waits',
-  );
+  hasChanged = false;
+  const next = board.change(board.layout.next(4, 4)).then(() => (hasChanged = true));
+  await vi.advanceTimersByTimeAsync(20);
+  expect(hasChanged).toBe(false);
   other.leave(after);
-  expect(await next).toBe('changed');
+  await vi.advanceTimersByTimeAsync(1);
+  expect(await next).toBe(true);
 });
 
 test('one integer has a layout, and those that follow each other differ in parity', () => {

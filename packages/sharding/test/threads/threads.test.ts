@@ -2,13 +2,14 @@
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 
+import { until } from '@htkv/development/real-time';
 import { ShardedStore } from '@htkv/sharding';
 import { expect, test } from 'vitest';
 
 import { enginesOf, opener } from '../engines-of.ts';
 import { freshDirectory } from '../fresh-directory.ts';
 
-test('threads lose nothing while the store grows', { timeout: 30_000 }, async () => {
+test('threads lose nothing while the store grows', async () => {
   const directory = freshDirectory();
   const config = { workerThreads: 1 };
   const store = await ShardedStore.open(await enginesOf(directory, 2, config), {
@@ -24,17 +25,19 @@ test('threads lose nothing while the store grows', { timeout: 30_000 }, async ()
   );
   await Promise.all(workers.map((worker) => once(worker, 'message')));
   await store.resize(5);
-  await new Promise((resolve) => setTimeout(resolve, 100));
+  const count = async (): Promise<number> => Number(new TextDecoder().decode(await store.get('count')));
+  const countAfterResize = await count();
+  await until(async () => (await count()) > countAfterResize + 20);
   Atomics.store(new Int32Array(stop), 0, 1);
   const results = await Promise.all(workers.map(async (worker) => (await once(worker, 'message'))[0]));
   const rounds = results.reduce((sum, each) => sum + each.rounds, 0);
   expect(results.map(({ torn }) => torn)).toEqual([0, 0]);
-  expect(new TextDecoder().decode(await store.get('count'))).toBe(String(rounds));
+  expect(await count()).toBe(rounds);
   expect((await store.keys().toArray()).length).toBe(rounds + 4);
   await store.close();
 });
 
-test('a thread watches what others write, in shards that come later too', { timeout: 30_000 }, async () => {
+test('a thread watches what others write, in shards that come later too', async () => {
   const directory = freshDirectory();
   const config = { workerThreads: 1 };
   const store = await ShardedStore.open(await enginesOf(directory, 2, config), {

@@ -158,7 +158,7 @@ describe('a commit in the background', () => {
 });
 
 describe('a power cut at any moment of a store whose commits run in the background', () => {
-  it('leaves a prefix that holds everything acknowledged', { timeout: 3_600_000 }, () => {
+  it('leaves a prefix that holds everything acknowledged', () => {
     const seeds = process.env['MODE'] === 'long' ? 1000 : 40;
     let begun = 0;
     let lost = 0;

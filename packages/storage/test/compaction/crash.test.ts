@@ -8,14 +8,10 @@ import { expect, test } from 'vitest';
 import { ScriptedRun } from '../crash/scripted-run.ts';
 import { shortScripts } from './crash-scripts.ts';
 
-test.for(shortScripts)(
-  'a crash is survived at every call while $name',
-  { timeout: 300_000 },
-  ({ name, depth, removed, run }) => {
-    const scripted = new ScriptedRun(name, {}, depth, true);
-    run(scripted);
-    scripted.requireSound();
-    expect(scripted.segmentsRemoved).toBeGreaterThanOrEqual(removed);
-    expect(scripted.states).toBeGreaterThan(scripted.calls);
-  },
-);
+test.for(shortScripts)('a crash is survived at every call while $name', ({ name, depth, removed, run }) => {
+  const scripted = new ScriptedRun(name, {}, depth, true);
+  run(scripted);
+  scripted.requireSound();
+  expect(scripted.segmentsRemoved).toBeGreaterThanOrEqual(removed);
+  expect(scripted.states).toBeGreaterThan(scripted.calls);
+});

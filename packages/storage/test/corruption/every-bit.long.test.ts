@@ -9,7 +9,7 @@ import { DamageTrial } from './every-bit.ts';
 const effort = { everyBit: true, valueStride: 1, every: 1 };
 
 describe.for(damageFixtures())('a store that was $name', (fixture) => {
-  test('survives or reports a flip of any bit and a cut at any byte', { timeout: 3_600_000 }, () => {
+  test('survives or reports a flip of any bit and a cut at any byte', () => {
     const trial = new DamageTrial(fixture);
     for (const file of trial.files) {
       trial.flipBits(file, effort);

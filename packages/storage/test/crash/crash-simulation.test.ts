@@ -12,6 +12,6 @@ import { simulateCrashes } from './crash-simulation.ts';
 /** What is built has to do the same as its sources. */
 const CRASHES = process.env['MODE'] === 'built' ? 2500 : 10_000;
 
-test('crashes lose nothing that was acknowledged', { timeout: 3_600_000 }, () => {
+test('crashes lose nothing that was acknowledged', () => {
   simulateCrashes(CRASHES, 'crash');
 });

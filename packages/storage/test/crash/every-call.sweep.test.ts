@@ -176,14 +176,10 @@ const scripts: readonly Script[] = [
   },
 ];
 
-test.for(scripts)(
-  'a crash is survived at every call while $name',
-  { timeout: 600_000 },
-  ({ name, depth, run }) => {
-    const scripted = new ScriptedRun(name, {}, depth);
-    run(scripted);
-    scripted.requireSound();
-    expect(scripted.calls).toBeGreaterThan(10);
-    expect(scripted.states).toBeGreaterThan(scripted.calls);
-  },
-);
+test.for(scripts)('a crash is survived at every call while $name', ({ name, depth, run }) => {
+  const scripted = new ScriptedRun(name, {}, depth);
+  run(scripted);
+  scripted.requireSound();
+  expect(scripted.calls).toBeGreaterThan(10);
+  expect(scripted.states).toBeGreaterThan(scripted.calls);
+});

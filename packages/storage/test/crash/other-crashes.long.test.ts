@@ -3,6 +3,6 @@ import { test } from 'vitest';
 
 import { simulateCrashes } from './crash-simulation.ts';
 
-test('125,000 other crashes lose nothing that was acknowledged', { timeout: 24 * 3_600_000 }, () => {
+test('125,000 other crashes lose nothing that was acknowledged', () => {
   simulateCrashes(125_000, 'other crash');
 });

@@ -5,6 +5,6 @@ import { test } from 'vitest';
 
 import { runShortWorkloads } from './short-workloads.ts';
 
-test('every crash in every workload of 3 operations is survived', { timeout: 3_600_000 }, () => {
+test('every crash in every workload of 3 operations is survived', () => {
   runShortWorkloads(3, 1);
 });

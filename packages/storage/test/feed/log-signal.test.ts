@@ -1,5 +1,6 @@
 /** Proves that a listener is told of new commits, of its own thread and of others, from its start to its end. */
 import { Worker } from 'node:worker_threads';
+import { jitter } from '@htkv/development/real-time';
 import { expect, test } from 'vitest';
 
 import { Word } from '../../src/threads/shared-memory.ts';
@@ -22,7 +23,7 @@ test.for([false, true])(
     expect(signal.count).not.toBe(before);
     stopFirst();
     signal.notify();
-    await new Promise((resolve) => setTimeout(resolve, 1));
+    await jitter(1);
     expect(calls).toEqual(['first', 'second', 'second']);
   },
 );

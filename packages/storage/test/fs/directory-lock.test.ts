@@ -10,6 +10,7 @@ import { symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
+import { systemTime } from '@htkv/development/real-time';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { errorCode, type CodedError } from '@htkv/base';
 
@@ -94,12 +95,14 @@ async function end(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
 
 describe('in one thread', () => {
   test('the file says who holds the lock, for its owner only, and goes with the lock', () => {
+    const before = systemTime();
     const lock = lockDirectory(directory);
     expect(holderInFile()).toMatchObject({
       ...processIdentity(),
       token: expect.stringMatching(/^[0-9a-f]{32}$/),
     });
-    expect(Math.abs(Date.parse(holderInFile()!.since) - Date.now())).toBeLessThan(60_000);
+    expect(Date.parse(holderInFile()!.since)).toBeGreaterThanOrEqual(before);
+    expect(Date.parse(holderInFile()!.since)).toBeLessThanOrEqual(systemTime());
     expect(statSync(lockFile).mode & 0o777).toBe(0o600);
     expect(readdirSync(directory)).toEqual([...kept, 'LOCK']);
     for (const name of kept) {
@@ -325,14 +328,14 @@ describe('between processes', () => {
     const module = new URL('../../src/fs/directory-lock.ts', import.meta.url).href;
     const text = `import { lockDirectory } from '${module}';
       lockDirectory(process.argv[1]);`;
-    execFileSync(process.execPath, ['--input-type=module', '-e', text, directory], { timeout: 120_000 });
+    execFileSync(process.execPath, ['--input-type=module', '-e', text, directory]);
     expect(existsSync(lockFile)).toBe(true);
     lockDirectory(directory).release();
   });
 
   test('workers of node:cluster do not share the lock', () => {
     const path = new URL('./hold-lock-in-cluster.ts', import.meta.url);
-    const answer = execFileSync(process.execPath, [path.pathname, directory], { timeout: 120_000 });
+    const answer = execFileSync(process.execPath, [path.pathname, directory]);
     expect(String(answer)).toBe('1');
     if (isLinux) expect(holderInFile()?.kernelLock).toContain('htkv-directory-');
   });

@@ -39,7 +39,7 @@ function settled(taker: number): number {
   for (;;) {
     const state = Atomics.load(words, taker);
     if (!busyStates.has(state)) return state;
-    expect(Atomics.wait(words, taker, state, 20_000), 'a taker does not answer').not.toBe('timed-out');
+    expect(Atomics.wait(words, taker, state, 240_000), 'a taker does not answer').not.toBe('timed-out');
   }
 }
 

@@ -53,15 +53,17 @@ test.runIf(isLinux)('a process whose name looks like the end of its name is read
 });
 
 test.runIf(isLinux)('a zombie is not alive, though its pid is taken', async () => {
-  // The shell starts a program, says its pid, and becomes another one, before that ends, that does not collect it.
-  const child = spawn('/bin/sh', ['-c', 'sleep 0.3 & echo $!; exec sleep 60'], {
+  // The shell starts a program, says its pid, and becomes another one, which does not collect it.
+  const child = spawn('/bin/sh', ['-c', 'sleep 600 & echo $!; exec sleep 600'], {
     stdio: ['ignore', 'pipe', 'ignore'],
   });
   try {
     const [text] = (await once(child.stdout, 'data')) as [Uint8Array];
     const pid = Number(new TextDecoder().decode(text));
     const stateOf = (): string => readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]![0]!;
-    await expect.poll(stateOf, { interval: 5 }).toBe('Z');
+    await expect.poll(() => readFileSync(`/proc/${child.pid}/comm`, 'utf8')).toBe('sleep\n');
+    process.kill(pid, 'SIGKILL');
+    await expect.poll(stateOf).toBe('Z');
     expect(isProcessAlive(pid, undefined)).toBe(false);
   } finally {
     child.kill('SIGKILL');

@@ -9,18 +9,14 @@ import { test } from 'vitest';
 import { leavingScripts, repairScripts } from './repair-scripts.ts';
 import { RepairTrial } from './repair-trial.ts';
 
-test.for([...repairScripts, ...leavingScripts])(
-  'a thread dies while it $name',
-  { timeout: 3_600_000 },
-  (script) => {
-    const trial = new RepairTrial(script);
-    const seed = `long repair ${RUN_SEED} ${script.name}`;
-    const random = new SeededRandom(seed);
-    tryWithSeed(seed, () => {
-      for (let deathAt = 1; deathAt <= trial.steps; deathAt += script.stride ?? 1) {
-        trial.die(deathAt);
-        for (const most of [20, 200]) trial.die(deathAt, 1 + random.below(most));
-      }
-    });
-  },
-);
+test.for([...repairScripts, ...leavingScripts])('a thread dies while it $name', (script) => {
+  const trial = new RepairTrial(script);
+  const seed = `long repair ${RUN_SEED} ${script.name}`;
+  const random = new SeededRandom(seed);
+  tryWithSeed(seed, () => {
+    for (let deathAt = 1; deathAt <= trial.steps; deathAt += script.stride ?? 1) {
+      trial.die(deathAt);
+      for (const most of [20, 200]) trial.die(deathAt, 1 + random.below(most));
+    }
+  });
+});

@@ -5,6 +5,7 @@
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 
+import { until } from '@htkv/development/real-time';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 
 import { ControlMemory, controlBytes, Word } from '../../src/threads/shared-memory.ts';
@@ -104,12 +105,8 @@ test('a thread waits for a live holder, and is woken when it lets go', async () 
   const [one, waiting] = [join(), join()];
   one.lock.acquire();
   const { done } = await start(waiting.slot, 1);
-  const deadline = Date.now() + 20_000;
   // The holder sees that a thread sleeps before it lets go.
-  while (Atomics.load(control.words, Word.lock) === one.slot + 1 && Date.now() < deadline) {
-    await new Promise((resume) => setImmediate(resume));
-  }
-  expect(Atomics.load(control.words, Word.lock)).not.toBe(one.slot + 1);
+  await until(() => Atomics.load(control.words, Word.lock) !== one.slot + 1);
   expect(control.job[0]).toBe(0);
   one.lock.release();
   await done;

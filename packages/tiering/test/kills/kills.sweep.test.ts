@@ -16,27 +16,23 @@ const ROUNDS = Number(process.env['HTKV_KILLS'] ?? (isLong ? 500 : 24));
 /** Each commit tries others. */
 const FIRST = Number.parseInt(process.env['HTKV_SEED']?.slice(0, 6) ?? '', 16) || 0;
 
-test.for(['an engine', 'shards'])(
-  `${ROUNDS} kills of a tier over %s lose nothing`,
-  { timeout: 60_000 + ROUNDS * 10_000 },
-  async (below) => {
-    const directory = mkdtempSync(join(tmpdir(), 'htkv-tier-kills-'));
-    onTestFinished(() => rmSync(directory, { recursive: true }));
-    for (let round = FIRST + 1; round <= FIRST + ROUNDS; round += 1) {
-      const isChosen = round % 3 !== 0;
-      const endAt = isChosen ? 1 + ((round * 37) % 61) : 0;
-      const child = spawn(process.execPath, [PROGRAM, directory, String(round), String(endAt), below], {
-        stdio: ['ignore', 'pipe', 'inherit'],
-      });
-      child.stdout.once('data', () => {
-        setTimeout(() => child.kill('SIGKILL'), isChosen ? 3_000 : 5 + ((round * 53) % 300));
-      });
-      const [, signal] = (await once(child, 'exit')) as [number | null, string | null];
-      const failures = join(directory, 'failures');
-      expect(existsSync(failures) ? readFileSync(failures, 'utf8') : '').toBe('');
-      expect(signal).toBe('SIGKILL');
-    }
-    const ends = new Set(readFileSync(join(directory, 'ends'), 'utf8').trim().split('\n'));
-    expect(ends.size).toBeGreaterThan(ROUNDS > 100 ? 6 : 3);
-  },
-);
+test.for(['an engine', 'shards'])(`${ROUNDS} kills of a tier over %s lose nothing`, async (below) => {
+  const directory = mkdtempSync(join(tmpdir(), 'htkv-tier-kills-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  for (let round = FIRST + 1; round <= FIRST + ROUNDS; round += 1) {
+    const isChosen = round % 3 !== 0;
+    const endAt = isChosen ? 1 + ((round * 37) % 61) : 0;
+    const child = spawn(process.execPath, [PROGRAM, directory, String(round), String(endAt), below], {
+      stdio: ['ignore', 'pipe', 'inherit'],
+    });
+    child.stdout.once('data', () => {
+      setTimeout(() => child.kill('SIGKILL'), isChosen ? 3_000 : 5 + ((round * 53) % 300));
+    });
+    const [, signal] = (await once(child, 'exit')) as [number | null, string | null];
+    const failures = join(directory, 'failures');
+    expect(existsSync(failures) ? readFileSync(failures, 'utf8') : '').toBe('');
+    expect(signal).toBe('SIGKILL');
+  }
+  const ends = new Set(readFileSync(join(directory, 'ends'), 'utf8').trim().split('\n'));
+  expect(ends.size).toBeGreaterThan(ROUNDS > 100 ? 6 : 3);
+});

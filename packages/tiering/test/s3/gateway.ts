@@ -4,8 +4,8 @@ import { once } from 'node:events';
 import { accessSync, constants, mkdirSync } from 'node:fs';
 import { connect, createServer, type AddressInfo } from 'node:net';
 import { delimiter, join } from 'node:path';
-import { setTimeout } from 'node:timers/promises';
 
+import { until } from '@htkv/development/real-time';
 import { loopback } from './s3-server.ts';
 
 export const BUCKET = 'cold';
@@ -67,7 +67,7 @@ export class Gateway {
       '--keep-alive',
     ];
     this.#process = spawn(gatewayPath!, [...options, 'posix', this.#directory], { stdio: 'ignore' });
-    while (!(await this.#answers())) await setTimeout(50);
+    await until(() => this.#answers());
   }
 
   async stop(): Promise<void> {

@@ -8,7 +8,7 @@ import { expect, onTestFinished, test } from 'vitest';
 
 import { BUCKET, CREDENTIALS, Gateway, gatewayPath } from './gateway.ts';
 
-test.runIf(gatewayPath !== undefined)('a store with a bucket', { timeout: 60_000 }, async () => {
+test.runIf(gatewayPath !== undefined)('a store with a bucket', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'htkv-tier-s3-'));
   const gateway = await Gateway.start(join(directory, 's3'));
   const engine = await SingleNodeEngine.open({ dataDir: join(directory, 'store') });

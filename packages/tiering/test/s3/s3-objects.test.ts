@@ -3,9 +3,11 @@
  * uploads again, tells causes apart, and makes no request but to the address that it was given.
  */
 import { execFile } from 'node:child_process';
+import { setImmediate } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 
+import { systemTime, until } from '@htkv/development/real-time';
 import { errorCode } from '@htkv/engine';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 
@@ -28,9 +30,8 @@ function optionsOf(changes: Partial<S3Options> = {}): S3Options {
   };
 }
 
-function within(milliseconds: number): AbortSignal {
-  return AbortSignal.timeout(milliseconds);
-}
+/** Of a caller who waits for as long as it takes. */
+const patient = new AbortController().signal;
 
 async function codeOf(call: Promise<unknown>): Promise<unknown> {
   return call.then(() => 'done', errorCode);
@@ -48,63 +49,72 @@ afterEach(async () => {
 
 test('objects are written once, read in parts, and removed', async () => {
   const bytes = Buffer.from('0123456789');
-  await objects.put('a', bytes, within(5_000));
+  await objects.put('a', bytes, patient);
   expect([...server.objects.keys()]).toEqual(['store/a']);
-  expect(Buffer.from(await objects.read('a', 2, 3, within(5_000))).toString()).toBe('234');
-  expect(Buffer.from(await objects.read('a', 8, 100, within(5_000))).toString()).toBe('89');
-  expect(await objects.read('a', 10, 5, within(5_000))).toHaveLength(0);
-  expect(await codeOf(objects.put('a', Buffer.from('other'), within(5_000)))).toBe('TIERING_PREFIX_TAKEN');
-  await objects.remove('a', within(5_000));
-  await objects.remove('a', within(5_000));
-  expect(await codeOf(objects.read('a', 0, 1, within(5_000)))).toBe('TIERING_OBJECT_MISSING');
+  expect(Buffer.from(await objects.read('a', 2, 3, patient)).toString()).toBe('234');
+  expect(Buffer.from(await objects.read('a', 8, 100, patient)).toString()).toBe('89');
+  expect(await objects.read('a', 10, 5, patient)).toHaveLength(0);
+  expect(await codeOf(objects.put('a', Buffer.from('other'), patient))).toBe('TIERING_PREFIX_TAKEN');
+  await objects.remove('a', patient);
+  await objects.remove('a', patient);
+  expect(await codeOf(objects.read('a', 0, 1, patient))).toBe('TIERING_OBJECT_MISSING');
 });
 
 test('a long object goes up in one piece, and is whole', async () => {
-  await objects.put('large', LARGE, within(20_000));
+  await objects.put('large', LARGE, patient);
   expect(Buffer.compare(server.objects.get('store/large')!, LARGE)).toBe(0);
   expect(server.requests.filter((method) => method === 'PUT')).toHaveLength(1);
 });
 
 test('what is read lies in the memory that the caller has for it', async () => {
-  await objects.put('a', Buffer.from('0123456789'), within(5_000));
+  await objects.put('a', Buffer.from('0123456789'), patient);
   const memory = new Uint8Array(5);
   for (const [offset, expected] of [
     [2, '23456'],
     [7, '789'],
   ] as const) {
-    const found = await objects.read('a', offset, 5, within(5_000), memory);
+    const found = await objects.read('a', offset, 5, patient, memory);
     expect([found.buffer === memory.buffer, Buffer.from(found).toString()]).toEqual([true, expected]);
   }
 });
 
 test.for([Buffer.from('short'), LARGE])('an upload whose answer is lost is known again', async (bytes) => {
   server.fault = 'lose the answer to an upload';
-  await objects.put('a', bytes, within(20_000));
+  await objects.put('a', bytes, patient);
   expect(Buffer.compare(server.objects.get('store/a')!, bytes)).toBe(0);
 });
 
 test.for(['busy', 'cut'] as const)('a read is repeated after an answer that is %s', async (fault) => {
-  await objects.put('a', Buffer.from('0123456789'), within(5_000));
+  await objects.put('a', Buffer.from('0123456789'), patient);
   server.fault = fault;
-  expect(Buffer.from(await objects.read('a', 0, 10, within(5_000))).toString()).toBe('0123456789');
+  expect(Buffer.from(await objects.read('a', 0, 10, patient)).toString()).toBe('0123456789');
 });
 
-test.for(['hang', 'busy', 'cut'] as const)('a server that is always %s is left in time', async (fault) => {
-  await objects.put('a', Buffer.from('0123456789'), within(5_000));
-  Object.assign(server, { fault, isLasting: true });
-  const begun = performance.now();
-  expect(await codeOf(objects.read('a', 0, 10, within(1_000)))).toBe('TIERING_UNAVAILABLE');
-  expect(await codeOf(objects.put('b', Buffer.from('b'), within(1_000)))).toMatch(
-    /^(done|TIERING_UNAVAILABLE)$/,
-  );
-  expect(performance.now() - begun).toBeLessThan(4_000);
-});
+test.for(['hang', 'busy', 'cut'] as const)(
+  'a server that is always %s is left when the caller gives up',
+  async (fault) => {
+    await objects.put('a', Buffer.from('0123456789'), patient);
+    Object.assign(server, { fault, isLasting: true });
+    const codeAfterAbort = async (call: (signal: AbortSignal) => Promise<unknown>): Promise<unknown> => {
+      const caller = new AbortController();
+      const requestsBefore = server.requests.length;
+      const code = codeOf(call(caller.signal));
+      await until(() => server.requests.length > requestsBefore);
+      caller.abort();
+      return Promise.race([code, setImmediate('still waits')]);
+    };
+    expect(await codeAfterAbort((signal) => objects.read('a', 0, 10, signal))).toBe('TIERING_UNAVAILABLE');
+    expect(await codeAfterAbort((signal) => objects.put('b', Buffer.from('b'), signal))).toMatch(
+      /^(done|TIERING_UNAVAILABLE)$/,
+    );
+  },
+);
 
 test('causes have their codes', async () => {
   const codeWith = async (changes: Partial<S3Options>): Promise<unknown> => {
     const other = await openS3(optionsOf(changes));
     try {
-      return await codeOf(other.read('a', 0, 1, within(3_000)));
+      return await codeOf(other.read('a', 0, 1, patient));
     } finally {
       other.close();
     }
@@ -116,7 +126,7 @@ test('causes have their codes', async () => {
   expect(await codeWith({})).toBe('TIERING_OBJECT_MISSING');
   await server.stop();
   expect(await codeWith({})).toBe('TIERING_UNAVAILABLE');
-  await expect(objects.read('a', 0, 1, within(3_000))).rejects.toThrow('cannot read a: ECONNREFUSED');
+  await expect(objects.read('a', 0, 1, patient)).rejects.toThrow('cannot read a: ECONNREFUSED');
 });
 
 test('credentials may be a function, and end', async () => {
@@ -127,11 +137,11 @@ test('credentials may be a function, and end', async () => {
     expiration: Date;
   }> => {
     asked += 1;
-    return { accessKeyId: 'right', secretAccessKey: 's', expiration: new Date(Date.now() + 1_000) };
+    return { accessKeyId: 'right', secretAccessKey: 's', expiration: new Date(systemTime() + 1_000) };
   };
   const other = await openS3(optionsOf({ credentials }));
-  await other.put('a', Buffer.from('a'), within(5_000));
-  await other.put('b', Buffer.from('b'), within(5_000));
+  await other.put('a', Buffer.from('a'), patient);
+  await other.put('b', Buffer.from('b'), patient);
   expect(asked).toBeGreaterThan(1);
   other.close();
 });
@@ -147,12 +157,12 @@ test.for([{ endpoint: '' }, { region: '' }, { bucket: '' }, { credentials: undef
 /** What a program beside this file prints, if it ends. */
 async function printed(name: string, ...words: string[]): Promise<string> {
   const program = fileURLToPath(new URL(name, import.meta.url));
-  const { stdout } = await promisify(execFile)(process.execPath, [program, ...words], { timeout: 60_000 });
+  const { stdout } = await promisify(execFile)(process.execPath, [program, ...words]);
   return stdout.trim();
 }
 
 test('a program ends although a server has not sent all of an answer', async () => {
-  await objects.put('a', Buffer.from('0123456789'), within(5_000));
+  await objects.put('a', Buffer.from('0123456789'), patient);
   Object.assign(server, { fault: 'stop in the middle', isLasting: true });
   expect(await printed('leaving-program.ts', server.endpoint)).toBe('given up');
 });

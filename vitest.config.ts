@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 
-import { defineConfig } from 'vitest/config';
+import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 
 import { CpuTimeReporter } from './.ci/cpu-time-reporter.ts';
 
@@ -13,55 +13,82 @@ const ALONE = '{packages,apps}/*/test/**/*.isolated.test.ts';
 const TIDY = ['benchmarks/test/**/*.test.ts', '.ci/tidy/**/*.test.ts'];
 
 /**
- * One run covers every package and every app.
+ * Without it, V8 collects the whole heap for every 64 MB of buffers, which is every few stores: opening one takes four times as
+ * long. Not every version of Node has the option.
+ */
+const COUNT_BUFFERS_AS_HEAP = '--external-memory-accounted-in-global-limit';
+
+/** Each group has processes of its own, which load its sources once and take file after file. So none of them grows large. */
+const GROUPS = {
+  storage: 'packages/{base,replication,state,storage}',
+  engine: 'packages/{adapters,engine,namespaces,sharding}',
+  above: '{packages,apps}/!(base|replication|state|storage|adapters|engine|namespaces|sharding)',
+};
+
+/** The kinds of files that a mode runs instead of the usual ones. */
+const KINDS: Readonly<Record<string, string>> = { long: '{long,sweep}.test.ts', release: 'release.test.ts' };
+
+/**
+ * One run covers every package and every app. `HTKV_SCALE` says how much the simulations try; see `.ci/development/trials.ts`.
  *
- * `--mode tidy`   runs the tests of the repository itself and of the benchmarks instead.
- * `--mode long`   runs the files named `*.long.test.ts` instead: more seeds, minutes instead of seconds.
- * `--mode built`  runs the packages' tests with `dist` behind the names of the packages, so that what is published is what
- *                 was tested. `.ci/test-built.ts` does so on every supported Node, and in the threads that tests start.
+ * `--mode tidy`     runs the tests of the repository itself and of the benchmarks instead.
+ * `--mode long`     runs the files named `*.long.test.ts` and `*.sweep.test.ts`; `.ci/run-long.ts` gives each its time.
+ * `--mode release`  runs those named `*.release.test.ts`, one after the other: they take minutes, or need a quiet machine.
+ * `--mode built`    runs the packages' tests with `dist` behind the names of the packages, so that what is published is what
+ *                   was tested. `.ci/test-built.ts` does so, and in the threads that tests start.
  */
 export default defineConfig(({ mode }) => {
-  const long = mode === 'long';
-  const built = mode === 'built';
-  const packageTests = '{packages,apps}/*/test/**';
-  const include = mode === 'tidy' ? TIDY : [`${packageTests}/*.${long ? '{long,sweep}.' : ''}test.ts`];
-  const exclude = ['**/node_modules/**', ...(long ? [] : ['**/*.long.test.ts', ALONE])];
+  const kind = KINDS[mode];
+  const exclude = [
+    '**/node_modules/**',
+    ...(kind === undefined ? ['**/*.{long,release}.test.ts', ALONE] : []),
+  ];
+  const shared = (name: string, include: string[]): TestProjectInlineConfiguration => ({
+    extends: true,
+    test: {
+      name,
+      include,
+      exclude,
+      isolate: false,
+      setupFiles: ['.ci/free-memory.ts'],
+      // Node's own loader: that of Vite turns each use of an import into a call of a getter.
+      experimental: { viteModuleRunner: false, nodeLoader: false },
+    },
+  });
+  const groups = Object.entries(GROUPS).map(([name, folders]) =>
+    shared(name, [`${folders}/test/**/*.${kind ?? 'test.ts'}`]),
+  );
+  const isolated = {
+    extends: true,
+    test: { name: 'isolated', include: kind === undefined ? [ALONE] : [] },
+  } as const;
+  // What hangs is told from what is slow on a machine that is busy with other things. The long run has a clock of its own.
+  const timeoutMs = kind === undefined ? 600_000 : 24 * 3_600_000;
   return {
-    ssr: built ? { resolve: { conditions: ['built', 'node'] } } : {},
+    ssr: mode === 'built' ? { resolve: { conditions: ['built', 'node'] } } : {},
     test: {
       env: {
         HTKV_SEED: process.env['HTKV_SEED'] ?? commit(),
         // Programs that tests start take half of the time to load.
         NODE_COMPILE_CACHE: join(import.meta.dirname, 'node_modules/.cache/compiled'),
       },
-      // As `until` of `.ci/development/real-time.ts`, a poll ends only with its test.
-      expect: { poll: { timeout: 240_000, interval: 5 } },
+      execArgv: hasOption(COUNT_BUFFERS_AS_HEAP) ? [COUNT_BUFFERS_AS_HEAP] : [],
       // Some tests wait for the disk or for a process.
-      maxWorkers: availableParallelism() + 1,
-      // What hangs is told from what is slow on a machine that is busy with other things.
-      testTimeout: long ? 600_000 : 240_000,
-      hookTimeout: 120_000,
-      reporters: [new CpuTimeReporter(), 'default'],
+      maxWorkers: mode === 'release' ? 1 : availableParallelism() + 1,
+      testTimeout: timeoutMs,
+      hookTimeout: timeoutMs,
+      expect: { poll: { timeout: timeoutMs, interval: 5 } },
+      // Only the verbose one tells of a failed test before its file has ended.
+      reporters: [new CpuTimeReporter(), mode === 'long' ? 'verbose' : 'default'],
       setupFiles: ['.ci/measure-file.ts'],
-      passWithNoTests: long,
-      projects: [
-        // A process for file after file, which loads the sources once.
-        {
-          extends: true,
-          test: {
-            name: 'shared',
-            include,
-            exclude,
-            isolate: false,
-            setupFiles: ['.ci/free-memory.ts'],
-            experimental: { viteModuleRunner: false, nodeLoader: false },
-          },
-        },
-        { extends: true, test: { name: 'isolated', include: long || mode === 'tidy' ? [] : [ALONE] } },
-      ],
+      projects: mode === 'tidy' ? [shared('tidy', TIDY)] : [...groups, isolated],
     },
   };
 });
+
+function hasOption(option: string): boolean {
+  return spawnSync(process.execPath, ['--v8-options'], { encoding: 'utf8' }).stdout.includes(`${option} `);
+}
 
 /** What chooses the crashes that are tried; see `.ci/development/trials.ts`. */
 function commit(): string {

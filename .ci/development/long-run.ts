@@ -8,6 +8,8 @@ import { TestRunner, type RunnerTask } from 'vitest';
 const FILE_ENDS_AT = process.env['HTKV_ENDS_AT'];
 const COVERAGE_FILE = process.env['HTKV_COVERAGE_FILE'];
 
+export const IS_LONG_RUN: boolean = FILE_ENDS_AT !== undefined;
+
 export class TimeOfTest {
   readonly #beganAt = Date.now();
   readonly #endsAt: number;

@@ -2,6 +2,7 @@
  * Proves that scopes allow what they say and nothing else: against a model that looks at single keys, with keys of any
  * bytes and ranges of any bounds, and by the cases that a server relies on.
  */
+import { scaled } from '@htkv/development/trials';
 import { AUTH_PREFIX, isAllowed, scopeOf, type Access, type Grant, type Role } from '@htkv/auth';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -58,7 +59,7 @@ test('a key is allowed if one of the scopes grants it, and only then', () => {
         );
       },
     ),
-    { seed: SEED, numRuns: 1_000 },
+    { seed: SEED, numRuns: scaled(1_000) },
   );
 });
 
@@ -72,7 +73,7 @@ test('what is allowed for a range is allowed for each key in it', () => {
       allowed += inside.length;
       expect(inside.every((key) => isGranted(given, access, key))).toBe(true);
     }),
-    { seed: SEED, numRuns: 1_000 },
+    { seed: SEED, numRuns: scaled(1_000) },
   );
   expect(allowed).toBeGreaterThan(1_000);
 });
@@ -86,7 +87,7 @@ test('a scope allows the range that it names and every part of it, more scopes n
         expect(isAllowed([...others, scopeOf(given)], access)).toBe(true);
       }
     }),
-    { seed: SEED, numRuns: 500 },
+    { seed: SEED, numRuns: scaled(500) },
   );
 });
 

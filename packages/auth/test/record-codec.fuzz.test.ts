@@ -4,6 +4,7 @@
  * from real records by cutting, extending and changing them, or hostile CBOR written by hand.
  */
 
+import { scaled } from '@htkv/development/trials';
 import { errorCode } from '@htkv/engine';
 import { encode } from 'cbor-x';
 import * as fc from 'fast-check';
@@ -139,7 +140,7 @@ describe.for(codecs)('$name', ({ sample, roundTrip }) => {
       fc.property(start, fc.uint8Array({ maxLength: 60 }), (head, tail) => {
         expect(['corrupt', 'unsupported', 'record']).toContain(verdict(Uint8Array.from([...head, ...tail])));
       }),
-      { seed: SEED, numRuns: 3_000 },
+      { seed: SEED, numRuns: scaled(3_000) },
     );
   });
 
@@ -152,7 +153,7 @@ describe.for(codecs)('$name', ({ sample, roundTrip }) => {
         for (const { at, byte } of changes) bytes[at] = byte;
         verdicts[verdict(bytes)] += 1;
       }),
-      { seed: SEED, numRuns: 5_000 },
+      { seed: SEED, numRuns: scaled(5_000) },
     );
     expect(verdicts.corrupt).toBeGreaterThan(100);
     expect(verdicts.record).toBeGreaterThan(10);

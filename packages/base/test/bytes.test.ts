@@ -3,6 +3,7 @@
  * bytes; and that nothing a caller passes in is ever changed or shared.
  */
 
+import { scaled } from '@htkv/development/trials';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 
@@ -23,7 +24,7 @@ const bytes = fc.uint8Array({ maxLength: 5 });
 const similar = fc
   .array(fc.constantFrom(0, 1, 254, 255), { maxLength: 4 })
   .map((list) => Uint8Array.from(list));
-const parameters = { seed: SEED, numRuns: 2000 };
+const parameters = { seed: SEED, numRuns: scaled(2000) };
 
 describe('utf8', () => {
   test('encodes text, and a lone surrogate as U+FFFD', () => {

@@ -2,6 +2,7 @@
  * Proves that keys and values survive every encoding, however the digits are cut into pieces and lines, and that what
  * is no whole number of digits is refused and never guessed.
  */
+import { scaled } from '@htkv/development/trials';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 
@@ -52,7 +53,7 @@ test.for(encodings)('any text is %s or is refused with the code of a wrong comma
         expect(again.slice(0, -1)).toBe(unpadded.slice(0, -1).replaceAll('+', '-').replaceAll('/', '_'));
       }
     }),
-    { seed: SEED, numRuns: 500 },
+    { seed: SEED, numRuns: scaled(500) },
   );
 });
 

@@ -1,6 +1,7 @@
 /**
  * Proves that printed bytes are one harmless line and can be read back, on chosen examples and on arbitrary bytes.
  */
+import { scaled } from '@htkv/development/trials';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 
@@ -44,7 +45,7 @@ test('whatever the bytes are, they are one harmless line and can be read back', 
       expect(text).not.toMatch(/[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/u);
       expect(readBack(text)).toEqual(Buffer.from(bytes));
     }),
-    { seed: 20_260_401, numRuns: 500 },
+    { seed: 20_260_401, numRuns: scaled(500) },
   );
 });
 

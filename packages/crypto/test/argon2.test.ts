@@ -4,6 +4,7 @@
  * time.
  */
 
+import { scaled } from '@htkv/development/trials';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Argon2SecretHasher } from '@htkv/crypto';
@@ -57,7 +58,7 @@ describe('the computation', () => {
         );
         for (const tag of tags) expect(tag).toEqual(tags[0]);
       }),
-      { seed: SEED, numRuns: 40 },
+      { seed: SEED, numRuns: scaled(40) },
     );
   });
 

@@ -2,6 +2,7 @@
  * Proves that the comparison is right for equal, different and empty byte strings, and for views of larger memory.
  */
 
+import { scaled } from '@htkv/development/trials';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { equalConstantTime } from '@htkv/crypto';
@@ -16,6 +17,6 @@ test('it agrees with a comparison byte by byte', () => {
       const around = Uint8Array.of(9, ...a, 9);
       expect(equalConstantTime(around.subarray(1, 1 + a.length), a)).toBe(true);
     }),
-    { seed: SEED, numRuns: 2000 },
+    { seed: SEED, numRuns: scaled(2000) },
   );
 });

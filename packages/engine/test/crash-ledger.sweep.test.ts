@@ -2,8 +2,7 @@
  * Proves with real processes that are really killed that every acknowledged write is there afterwards: a program
  * writes and prints what was acknowledged, is killed after a random number of lines, and the next one prints what it
  * finds. Over several generations on one directory, with a reader in between or not, with the writes made by a thread
- * of their own and on the spot, and with other threads that write as well. `HTKV_KILLS` says how many kills,
- * `HTKV_KILL_SEED` when.
+ * of their own and on the spot, and with other threads that write as well.
  */
 
 import { spawn } from 'node:child_process';
@@ -12,12 +11,11 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { forSeeds, IS_FULL_SCALE, scaled } from '@htkv/development/trials';
 import { SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
-const kills = Number(process.env['HTKV_KILLS'] ?? (process.env['MODE'] === 'long' ? 100 : 6));
-const seed = process.env['HTKV_KILL_SEED'] ?? 'crash ledger';
-const GENERATIONS = 5;
+const GENERATIONS = scaled(6, 2);
 const program = fileURLToPath(new URL('./ledger-writer.ts', import.meta.url));
 
 /** Counters by key. */
@@ -81,16 +79,16 @@ function check(found: Ledger, acknowledged: Ledger, context: string): void {
   }
 }
 
-test(`every acknowledged write survives ${kills} kills, seed ${seed}`, async () => {
-  const random = new SeededRandom(seed);
+test('every acknowledged write survives kill after kill', async () => {
   let total = 0;
-  for (let kill = 0; kill < kills;) {
+  const seeds = await forSeeds('crash ledger', 1, async (seed) => {
+    const random = new SeededRandom(seed);
     const directory = mkdtempSync(join(tmpdir(), 'htkv-ledger-'));
     try {
       const dataDir = join(directory, 'store');
       let ledger: Ledger = new Map();
       for (let generation = 0; generation <= GENERATIONS; generation += 1) {
-        const isLast = generation === GENERATIONS || kill === kills;
+        const isLast = generation === GENERATIONS;
         const lines = random.chance(0.3) ? random.between(1, 40) : random.between(1, 4_000);
         const isReaderFirst = random.chance(0.5);
         const { found, acknowledged } = await run({
@@ -101,9 +99,8 @@ test(`every acknowledged write survives ${kills} kills, seed ${seed}`, async () 
           isReaderFirst,
           lines: isLast ? 0 : lines,
         });
-        check(found, ledger, `after kill ${kill}, seed ${seed}`);
+        check(found, ledger, `after kill ${generation}`);
         if (isLast) break;
-        kill += 1;
         // What was found counts from now on: it must not go away any more.
         ledger = new Map([...found, ...acknowledged]);
       }
@@ -111,6 +108,6 @@ test(`every acknowledged write survives ${kills} kills, seed ${seed}`, async () 
     } finally {
       rmSync(directory, { recursive: true });
     }
-  }
-  expect(total).toBeGreaterThan(kills * 50);
+  });
+  if (IS_FULL_SCALE) expect(total).toBeGreaterThan(seeds * GENERATIONS * 50);
 });

@@ -5,6 +5,7 @@
  * next flush or by close, and no call waits for ever.
  */
 
+import { someNumbers, sweep } from '@htkv/development/trials';
 import type { SingleNodeEngine } from '@htkv/engine';
 import { SeededRandom } from '@htkv/storage/testing';
 import { expect } from 'vitest';
@@ -99,8 +100,9 @@ async function runWithFault({ seed, code, effect, hasThread }: FaultSweep, at: n
  * fail.
  */
 export async function sweepFaults(sweep: FaultSweep, every = 1): Promise<number> {
-  const random = new SeededRandom(`${sweep.seed} ${process.env['HTKV_SEED'] ?? 'none'}`);
-  let at = 1 + random.below(every);
-  while (await runWithFault(sweep, at)) at += every;
-  return at - 1;
+  const calls = someNumbers(`faults ${sweep.seed}`, every);
+  for (;;) {
+    const at = calls.next().value;
+    if (!(await runWithFault(sweep, at))) return at - 1;
+  }
 }

@@ -4,6 +4,7 @@
  * command as the state machine in memory does, which forgets nothing and knows the grace; and end with the same entries.
  * `HTKV_REPLICATION_RUNS` says how many lists of commands, `HTKV_REPLICATION_SEED` which.
  */
+import { scaled } from '@htkv/development/trials';
 import type { SingleNodeEngine, StoreConfig } from '@htkv/engine';
 import { decodeCommand, digestState, isStamped, KvState, MemoryEntries, type StateView } from '@htkv/state';
 import * as fc from 'fast-check';
@@ -13,7 +14,7 @@ import { submissionsAndTransactions } from './random-submissions.ts';
 import { ReplicatedLog } from './replicated-log.ts';
 import { SimulatedMachine } from './simulated-machine.ts';
 
-const runs = Number(process.env['HTKV_REPLICATION_RUNS'] ?? 40);
+const runs = scaled(40);
 const seed = Number(process.env['HTKV_REPLICATION_SEED'] ?? 20_261_129);
 
 /** Of the log's time, which ticks once a command. */

@@ -6,6 +6,7 @@
  * `HTKV_REPLICATION_SEED` which.
  */
 
+import { scaled } from '@htkv/development/trials';
 import type { SingleNodeEngine } from '@htkv/engine';
 import { LocalReplication } from '@htkv/replication';
 import { decodeCommand, digestState, isStamped, KvState } from '@htkv/state';
@@ -16,7 +17,7 @@ import { submissionsAndTransactions } from './random-submissions.ts';
 import { ReplicatedLog, replay } from './replicated-log.ts';
 import { SimulatedMachine } from './simulated-machine.ts';
 
-const runs = Number(process.env['HTKV_REPLICATION_RUNS'] ?? 60);
+const runs = scaled(60);
 const seed = Number(process.env['HTKV_REPLICATION_SEED'] ?? 20_261_128);
 
 /** The log's clock is far behind that of the machines: deletions are never old enough to be forgotten. */

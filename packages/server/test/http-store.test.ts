@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 
+import { IS_FULL_SCALE } from '@htkv/development/trials';
 import { HttpStore } from '@htkv/client';
 import { prefixed } from '@htkv/engine';
 import { storeSuite } from '@htkv/engine/testing';
@@ -48,7 +49,7 @@ test('long ranges come in pages, and keys that no URL can have work too', async 
   expect(await store.has(long)).toBe(true);
 });
 
-test('values of many megabytes are written, followed, and read together', async () => {
+test.runIf(IS_FULL_SCALE)('values of many megabytes are written, followed, and read together', async () => {
   await using store = await open();
   const value = new Uint8Array(12_000_000).fill(7);
   await using watch = store.watch();

@@ -20,7 +20,7 @@ export async function served(
   prepare?: (engine: SingleNodeEngine) => Promise<unknown>,
 ): Promise<Served> {
   const dataDir = await mkdtemp(join(tmpdir(), 'htkv-server-'));
-  const engine = await SingleNodeEngine.open({ dataDir, ...config });
+  const engine = await SingleNodeEngine.open({ dataDir, memoryBudget: 32 * 2 ** 20, ...config });
   const end = async (): Promise<void> => {
     await engine.close();
     await rm(dataDir, { recursive: true });

@@ -12,7 +12,7 @@ export async function servedOver(
   dataDir: string,
   config: StoreConfig = {},
 ): Promise<Served> {
-  const engine = await SingleNodeEngine.open({ dataDir, ...config });
+  const engine = await SingleNodeEngine.open({ dataDir, memoryBudget: 32 * 2 ** 20, ...config });
   const store = await openTier(engine, {
     objects,
     migrationAgeMs: 0,

@@ -4,6 +4,7 @@
  * random, or made from real commands by cutting, extending and changing them.
  */
 
+import { scaled } from '@htkv/development/trials';
 import { errorCode } from '@htkv/base';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -35,7 +36,7 @@ test('random bytes', () => {
     fc.property(start, fc.uint8Array({ maxLength: 60 }), (head, tail) => {
       expect(['command', 'malformed']).toContain(decodeWithin(Uint8Array.from([...head, ...tail])));
     }),
-    { seed: SEED, numRuns: 10_000 },
+    { seed: SEED, numRuns: scaled(10_000) },
   );
 });
 
@@ -47,7 +48,7 @@ test('every beginning of a command, which is never a whole one', () => {
         expect(decodeWithin(bytes.subarray(0, length))).toBe('malformed');
       }
     }),
-    { seed: SEED, numRuns: 200 },
+    { seed: SEED, numRuns: scaled(200) },
   );
 });
 
@@ -68,7 +69,7 @@ test('commands with bytes changed and appended', () => {
         verdicts[decodeWithin(bytes)] += 1;
       },
     ),
-    { seed: SEED, numRuns: 20_000 },
+    { seed: SEED, numRuns: scaled(20_000) },
   );
   // Both verdicts have to occur often, or this proves nothing.
   expect(verdicts.command).toBeGreaterThan(500);

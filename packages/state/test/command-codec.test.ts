@@ -3,6 +3,7 @@
  * there and back, that a meaning has one encoding, and that every defect is reported at its offset.
  */
 
+import { scaled } from '@htkv/development/trials';
 import { toHex, utf8 } from '@htkv/base';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -97,7 +98,7 @@ test('every command survives encoding and decoding', () => {
     fc.property(plainCommand, (command) => {
       expect(decodeCommand(encodeCommand(command))).toStrictEqual(command);
     }),
-    { seed: SEED, numRuns: 2000 },
+    { seed: SEED, numRuns: scaled(2000) },
   );
 });
 

@@ -3,6 +3,7 @@
  * integers, and that the digest of a state depends on every part of every record and on nothing else.
  */
 
+import { scaled } from '@htkv/development/trials';
 import { utf8 } from '@htkv/base';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -45,7 +46,7 @@ describe('FNV-1a', () => {
         expect(hashOf(bytes)).toBe(hash);
         expect(hashOf(bytes.subarray(0, cut), bytes.subarray(cut))).toBe(hash);
       }),
-      { seed: SEED, numRuns: 500 },
+      { seed: SEED, numRuns: scaled(500) },
     );
   });
 

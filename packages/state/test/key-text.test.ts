@@ -2,6 +2,7 @@
  * Proves that keys as strings are one to one with keys and sort like them, for random keys and for the longest.
  */
 
+import { scaled } from '@htkv/development/trials';
 import { compareBytes } from '@htkv/base';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -18,7 +19,7 @@ test('texts compare as the keys do', () => {
       const comparison = leftText < rightText ? -1 : Number(leftText > rightText);
       expect(comparison).toBe(Math.sign(compareBytes(left, right)));
     }),
-    { seed: SEED, numRuns: 2000 },
+    { seed: SEED, numRuns: scaled(2000) },
   );
 });
 

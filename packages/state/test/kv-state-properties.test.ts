@@ -4,6 +4,7 @@
  * conditions arrive at the same state in whatever order they come.
  */
 
+import { scaled } from '@htkv/development/trials';
 import { toHex } from '@htkv/base';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -19,7 +20,7 @@ import { SEED, commandOrMove, unconditionalWrites } from './arbitraries.ts';
 import { NaiveState } from './naive-state.ts';
 
 const commands = fc.array(commandOrMove, { maxLength: 25 });
-const parameters = { seed: SEED, numRuns: 1000 };
+const parameters = { seed: SEED, numRuns: scaled(1000) };
 
 /** Counts commits, to hold the machine to one per command. */
 class CountingEntries extends MemoryEntries {
@@ -91,7 +92,7 @@ test('evaluating changes nothing and foretells outcomes and records', () => {
         expect(fullDigest(new KvState(follower))).toBe(fullDigest(state));
       }
     }),
-    { ...parameters, numRuns: 300 },
+    { ...parameters, numRuns: scaled(300) },
   );
 });
 

@@ -4,6 +4,7 @@
  * in another order, random bytes, and changes behind which all checksums are right.
  */
 
+import { scaled } from '@htkv/development/trials';
 import { CodedError } from '@htkv/base';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -101,7 +102,7 @@ test('random bytes', async () => {
       expect(await verdictOn(bytes)).not.toBe('whole');
       expect(await verdictOn(mend(bytes))).not.toBe('whole');
     }),
-    { seed: SEED, numRuns: 3_000 },
+    { seed: SEED, numRuns: scaled(3_000) },
   );
 });
 

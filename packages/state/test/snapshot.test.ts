@@ -4,6 +4,7 @@
  * CRC-32, and that memory is bounded on both sides.
  */
 
+import { scaled } from '@htkv/development/trials';
 import { errorCode, toHex, utf8 } from '@htkv/base';
 import { crc32 } from '@htkv/base';
 import * as fc from 'fast-check';
@@ -45,7 +46,7 @@ describe('a state comes back', () => {
           expect(snapshotBytes(copy)).toEqual(bytes);
         },
       ),
-      { seed: SEED, numRuns: 300 },
+      { seed: SEED, numRuns: scaled(300) },
     );
   });
 

@@ -2,6 +2,7 @@
  * Proves that a tiered store is a store, with all values outside after every write, and while they move out and back under
  * its calls; over an engine, a part of one and shards; and that shards of such stores are one.
  */
+import { someOf } from '@htkv/development/trials';
 import { prefixed } from '@htkv/engine';
 import { storeSuite } from '@htkv/engine/testing';
 import { ShardedStore } from '@htkv/sharding';
@@ -20,20 +21,24 @@ const overPart: Shape = {
 };
 const overShards: Shape = { ...alone, below: (trial) => trial.shards(2) };
 
-describe.each([
-  ['an engine', alone],
-  ['a part', overPart],
-] as const)('a tier over %s with everything cold', (_, shape) => {
+describe.each(
+  someOf('shapes', [
+    ['an engine', alone],
+    ['a part', overPart],
+  ] as const),
+)('a tier over %s with everything cold', (_, shape) => {
   const moves: Moves = { moved: 0, returned: 0, ends: new Set() };
   storeSuite(() => coldStore(shape, moves), test);
   test('and it was cold', () => expect(moves.moved).toBeGreaterThan(500));
 });
 
-describe.each([
-  ['a tiered store whose values', alone],
-  ['shards whose values', shards],
-  ['a tier over shards whose values', overShards],
-] as const)('%s move all the time', (_, shape) => {
+describe.each(
+  someOf('shapes', [
+    ['a tiered store whose values', alone],
+    ['shards whose values', shards],
+    ['a tier over shards whose values', overShards],
+  ] as const),
+)('%s move all the time', (_, shape) => {
   const moves: Moves = { moved: 0, returned: 0, ends: new Set() };
   storeSuite(() => movingStore(shape, moves), test);
   test('and they did', () => {

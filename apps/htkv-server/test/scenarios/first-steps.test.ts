@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 
+import { IS_FULL_SCALE } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 
 import { addressOf, freshDirectory, run, start } from '../program.ts';
@@ -49,7 +50,7 @@ test('lines of the log are JSON, and name their request', async () => {
   });
 });
 
-test('init prints a token once, with which the server lets in', async () => {
+test.runIf(IS_FULL_SCALE)('init prints a token once, with which the server lets in', async () => {
   const env = { DATA_DIR: join(freshDirectory(), 'data'), HTKV_MASTER_KEY: 'ab'.repeat(32) };
   const made = await run(['init'], env);
   expect(made).toMatchObject({

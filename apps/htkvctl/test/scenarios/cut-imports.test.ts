@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 
+import { IS_FULL_SCALE } from '@htkv/development/trials';
 import { until } from '@htkv/development/real-time';
 import { expect, test } from 'vitest';
 
@@ -55,26 +56,29 @@ test('kill -INT in the middle: whole batches are in, it is told how many, the lo
   expect(await count(dataDir)).toBe(6000);
 });
 
-test('a full device: what is said to be on disk is there, and nothing else', async () => {
-  const directory = freshDirectory();
-  const dataDir = join(directory, 'kv-data');
-  const file = join(directory, 'entries.jsonl');
-  writeFileSync(file, lines(0, 20_000));
-  // A limit of the process stands for the full device.
-  const argv = ['-c', 'ulimit -f 1200 && exec "$@"', 'sh', process.execPath];
-  const words = nodeArguments(['import', '-d', dataDir, file]);
-  const failed: unknown = await promisify(execFile)('sh', [...argv, ...words], {
-    env: plainEnvironment(),
-  }).catch((error: unknown) => error);
-  expect(failed).toMatchObject({ code: 1, stdout: '' });
-  const { stderr } = failed as { stderr: string };
-  const done = Number(/^(\d+) entries of the file are on disk: go on with --skip \1$/m.exec(stderr)?.[1]);
-  expect(stderr).toMatch(/^error: no space left for .* \(STORAGE_NO_SPACE\)$/m);
-  expect(done).toBeGreaterThan(0);
-  expect(await count(dataDir)).toBe(done);
-  expect(await runBinary(['import', '-d', dataDir, '--skip', String(done), '-q', file])).toMatchObject({
-    code: 0,
-    stderr: '',
-  });
-  expect(await count(dataDir)).toBe(20_000);
-});
+test.runIf(IS_FULL_SCALE)(
+  'a full device: what is said to be on disk is there, and nothing else',
+  async () => {
+    const directory = freshDirectory();
+    const dataDir = join(directory, 'kv-data');
+    const file = join(directory, 'entries.jsonl');
+    writeFileSync(file, lines(0, 20_000));
+    // A limit of the process stands for the full device.
+    const argv = ['-c', 'ulimit -f 1200 && exec "$@"', 'sh', process.execPath];
+    const words = nodeArguments(['import', '-d', dataDir, file]);
+    const failed: unknown = await promisify(execFile)('sh', [...argv, ...words], {
+      env: plainEnvironment(),
+    }).catch((error: unknown) => error);
+    expect(failed).toMatchObject({ code: 1, stdout: '' });
+    const { stderr } = failed as { stderr: string };
+    const done = Number(/^(\d+) entries of the file are on disk: go on with --skip \1$/m.exec(stderr)?.[1]);
+    expect(stderr).toMatch(/^error: no space left for .* \(STORAGE_NO_SPACE\)$/m);
+    expect(done).toBeGreaterThan(0);
+    expect(await count(dataDir)).toBe(done);
+    expect(await runBinary(['import', '-d', dataDir, '--skip', String(done), '-q', file])).toMatchObject({
+      code: 0,
+      stderr: '',
+    });
+    expect(await count(dataDir)).toBe(20_000);
+  },
+);

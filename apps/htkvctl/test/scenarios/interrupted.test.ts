@@ -6,6 +6,7 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 
+import { IS_FULL_SCALE } from '@htkv/development/trials';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
 import { runBinary } from '../binary.ts';
@@ -52,14 +53,14 @@ async function expectWhole(dataDir: string): Promise<void> {
   expect(await runBinary(['count', '-d', dataDir])).toMatchObject({ stdout: `${ENTRIES}\n` });
 }
 
-test('backup: neither the file nor a part of it', async () => {
+test.runIf(IS_FULL_SCALE)('backup: neither the file nor a part of it', async () => {
   const directory = freshDirectory();
   const words = ['backup', '-d', store, join(directory, 'copy')];
   await interrupt(words, directory, /^copy/);
   expect(readdirSync(directory)).toEqual([]);
 });
 
-test.for([
+test.runIf(IS_FULL_SCALE).for([
   ['salvage', store],
   ['restore', backup],
 ] as const)('%s: neither the new store nor a part of it', async ([command, source]) => {
@@ -68,12 +69,15 @@ test.for([
   expect(readdirSync(directory)).toEqual([]);
 });
 
-test('compact: the store is sound and has every entry, and the next one does what is left', async () => {
-  // What is needed is copied behind the end of the log, or into a segment of its own.
-  await interrupt(['compact', store], store, /^segment-/);
-  await expectWhole(store);
-  const { code, stdout } = await runBinary(['compact', '--json', store]);
-  expect(code, basename(store)).toBe(0);
-  expect((JSON.parse(stdout) as { segmentsRemoved: number }).segmentsRemoved).toBeGreaterThan(0);
-  await expectWhole(store);
-});
+test.runIf(IS_FULL_SCALE)(
+  'compact: the store is sound and has every entry, and the next one does what is left',
+  async () => {
+    // What is needed is copied behind the end of the log, or into a segment of its own.
+    await interrupt(['compact', store], store, /^segment-/);
+    await expectWhole(store);
+    const { code, stdout } = await runBinary(['compact', '--json', store]);
+    expect(code, basename(store)).toBe(0);
+    expect((JSON.parse(stdout) as { segmentsRemoved: number }).segmentsRemoved).toBeGreaterThan(0);
+    await expectWhole(store);
+  },
+);

@@ -5,6 +5,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { IS_FULL_SCALE } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 
 import { manifestVersion, runBinary } from '../binary.ts';
@@ -35,7 +36,7 @@ test('every byte goes in through a pipe and out through a pipe', async () => {
   expect(Buffer.compare(got.bytes, value)).toBe(0);
 });
 
-test('a file goes in as it is', async () => {
+test.runIf(IS_FULL_SCALE)('a file goes in as it is', async () => {
   const directory = freshDirectory();
   const file = join(directory, 'picture');
   writeFileSync(file, Uint8Array.of(0, 10, 13, 255));
@@ -47,7 +48,7 @@ test('a file goes in as it is', async () => {
   });
 });
 
-test('what one command prints as digits another one takes as digits', async () => {
+test.runIf(IS_FULL_SCALE)('what one command prints as digits another one takes as digits', async () => {
   const dataDir = freshDirectory();
   const value = Uint8Array.from({ length: 100_000 }, (_, index) => index % 253);
   await runBinary(['put', '-d', dataDir, 'from', '-'], { stdin: value });

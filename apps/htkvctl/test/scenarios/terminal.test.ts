@@ -4,6 +4,7 @@
  */
 import { join } from 'node:path';
 
+import { IS_FULL_SCALE } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 
 import { runBinary } from '../binary.ts';
@@ -71,7 +72,7 @@ test('the shell has commands, completion, history, and an end', async () => {
   expect(await shell.exitCode()).toBe(0);
 });
 
-test('lines that are pasted into the shell together are all run', async () => {
+test.runIf(IS_FULL_SCALE)('lines that are pasted into the shell together are all run', async () => {
   const dataDir = join(freshDirectory(), 'kv-data');
   const shell = new Terminal(['shell', dataDir]);
   await shell.shows(/htkv> $/);
@@ -83,7 +84,7 @@ test('lines that are pasted into the shell together are all run', async () => {
   expect(await shell.exitCode()).toBe(0);
 });
 
-test('a table by default, and figures that are watched until Ctrl-C', async () => {
+test.runIf(IS_FULL_SCALE)('a table by default, and figures that are watched until Ctrl-C', async () => {
   const dataDir = join(freshDirectory(), 'kv-data');
   await runBinary(['put', '-d', dataDir, 'greeting', 'hello']);
   const segments = new Terminal(['segments', dataDir]);

@@ -9,6 +9,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 
+import { IS_FULL_SCALE } from '@htkv/development/trials';
 import { until } from '@htkv/development/real-time';
 import { expect, onTestFinished, test } from 'vitest';
 
@@ -50,62 +51,70 @@ test('a store that another process writes: exit code 4 with the holder, and read
   expect(await runBinary(['put', 'a', '2', '-d', dataDir])).toMatchObject({ code: 0 });
 });
 
-test('a damaged store: file and byte, the way out, and nothing that is changed', async () => {
-  const directory = freshDirectory();
-  const dataDir = join(directory, 'kv-data');
-  const entries = '{"key":"first","value":"value-of-first"}\n{"key":"second","value":"value-of-second"}\n';
-  expect(await runBinary(['import', '-d', dataDir], { stdin: entries })).toMatchObject({ code: 0 });
-  const segment = join(
-    dataDir,
-    readdirSync(dataDir).find((name) => name.startsWith('segment-'))!,
-  );
-  const bytes = readFileSync(segment);
-  bytes[bytes.indexOf('value-of-first')]! ^= 1;
-  writeFileSync(segment, bytes);
-  const before = readdirSync(dataDir);
-
-  const refused = await both(['get', '-d', dataDir, 'second'], 5);
-  expect(refused.piped).toMatch(
-    /^error: \S+segment-\d+ is damaged at byte 128: [^\n]+ \(STORAGE_CORRUPT\)\n$/,
-  );
-  expect(refused.shown.trim()).toBe(refused.piped.trim());
-  const checked = await both(['check', dataDir], 5);
-  for (const said of [checked.piped, checked.shown]) {
-    expect(said).toMatch(/damage \S+segment-\d+ at byte 128: expected/);
-    expect(said).toMatch(/error: the store is damaged in 1 place \(CLI_DAMAGE_FOUND\)/);
-  }
-  const findings = (await runBinary(['check', '--json', dataDir])).stdout.trimEnd().split('\n');
-  expect(JSON.parse(findings[0]!)).toMatchObject({ severity: 'damage', path: segment, offset: 128 });
-  expect([readdirSync(dataDir), readFileSync(segment)]).toEqual([before, bytes]);
-
-  const saved = join(directory, 'saved');
-  const salvage = new Terminal(['salvage', dataDir, saved]);
-  expect(await salvage.exitCode()).toBe(0);
-  expect(salvage.screen).toMatch(/lost: [^]*1 writes saved, 1 entries; 1 losses/);
-  expect(await runBinary(['get', '-d', saved, 'second'])).toMatchObject({ stdout: 'value-of-second' });
-});
-
-test('no room for a copy: what was to be made is not there, what was there stays', async () => {
-  const directory = freshDirectory();
-  const dataDir = join(directory, 'kv-data');
-  const value = 'x'.repeat(2_000_000);
-  expect(await runBinary(['put', '-d', dataDir, 'large', '-'], { stdin: value })).toMatchObject({ code: 0 });
-  // A limit of the process stands for the full device.
-  const argv = ['-c', 'ulimit -f 1200 && exec "$@"', 'sh', process.execPath];
-  const limited = (words: readonly string[]): Promise<unknown> =>
-    promisify(execFile)('sh', [...argv, ...nodeArguments(words)], { env: plainEnvironment() }).catch(
-      (error: unknown) => error,
+test.runIf(IS_FULL_SCALE)(
+  'a damaged store: file and byte, the way out, and nothing that is changed',
+  async () => {
+    const directory = freshDirectory();
+    const dataDir = join(directory, 'kv-data');
+    const entries = '{"key":"first","value":"value-of-first"}\n{"key":"second","value":"value-of-second"}\n';
+    expect(await runBinary(['import', '-d', dataDir], { stdin: entries })).toMatchObject({ code: 0 });
+    const segment = join(
+      dataDir,
+      readdirSync(dataDir).find((name) => name.startsWith('segment-'))!,
     );
-  for (const words of [
-    ['backup', '-d', dataDir, join(directory, 'copy')],
-    ['salvage', dataDir, join(directory, 'new')],
-  ]) {
-    expect(await limited(words), words[0]).toMatchObject({
-      code: 1,
-      stdout: '',
-      stderr: expect.stringMatching(/^error: [^\n]* \((CLI_OUTPUT|STORAGE_NO_SPACE)\)\n$/) as unknown,
+    const bytes = readFileSync(segment);
+    bytes[bytes.indexOf('value-of-first')]! ^= 1;
+    writeFileSync(segment, bytes);
+    const before = readdirSync(dataDir);
+
+    const refused = await both(['get', '-d', dataDir, 'second'], 5);
+    expect(refused.piped).toMatch(
+      /^error: \S+segment-\d+ is damaged at byte 128: [^\n]+ \(STORAGE_CORRUPT\)\n$/,
+    );
+    expect(refused.shown.trim()).toBe(refused.piped.trim());
+    const checked = await both(['check', dataDir], 5);
+    for (const said of [checked.piped, checked.shown]) {
+      expect(said).toMatch(/damage \S+segment-\d+ at byte 128: expected/);
+      expect(said).toMatch(/error: the store is damaged in 1 place \(CLI_DAMAGE_FOUND\)/);
+    }
+    const findings = (await runBinary(['check', '--json', dataDir])).stdout.trimEnd().split('\n');
+    expect(JSON.parse(findings[0]!)).toMatchObject({ severity: 'damage', path: segment, offset: 128 });
+    expect([readdirSync(dataDir), readFileSync(segment)]).toEqual([before, bytes]);
+
+    const saved = join(directory, 'saved');
+    const salvage = new Terminal(['salvage', dataDir, saved]);
+    expect(await salvage.exitCode()).toBe(0);
+    expect(salvage.screen).toMatch(/lost: [^]*1 writes saved, 1 entries; 1 losses/);
+    expect(await runBinary(['get', '-d', saved, 'second'])).toMatchObject({ stdout: 'value-of-second' });
+  },
+);
+
+test.runIf(IS_FULL_SCALE)(
+  'no room for a copy: what was to be made is not there, what was there stays',
+  async () => {
+    const directory = freshDirectory();
+    const dataDir = join(directory, 'kv-data');
+    const value = 'x'.repeat(2_000_000);
+    expect(await runBinary(['put', '-d', dataDir, 'large', '-'], { stdin: value })).toMatchObject({
+      code: 0,
     });
-  }
-  expect(readdirSync(directory)).toEqual(['kv-data']);
-  expect(await runBinary(['check', '--json', dataDir])).toMatchObject({ code: 0, stderr: '' });
-});
+    // A limit of the process stands for the full device.
+    const argv = ['-c', 'ulimit -f 1200 && exec "$@"', 'sh', process.execPath];
+    const limited = (words: readonly string[]): Promise<unknown> =>
+      promisify(execFile)('sh', [...argv, ...nodeArguments(words)], { env: plainEnvironment() }).catch(
+        (error: unknown) => error,
+      );
+    for (const words of [
+      ['backup', '-d', dataDir, join(directory, 'copy')],
+      ['salvage', dataDir, join(directory, 'new')],
+    ]) {
+      expect(await limited(words), words[0]).toMatchObject({
+        code: 1,
+        stdout: '',
+        stderr: expect.stringMatching(/^error: [^\n]* \((CLI_OUTPUT|STORAGE_NO_SPACE)\)\n$/) as unknown,
+      });
+    }
+    expect(readdirSync(directory)).toEqual(['kv-data']);
+    expect(await runBinary(['check', '--json', dataDir])).toMatchObject({ code: 0, stderr: '' });
+  },
+);

@@ -5,6 +5,7 @@
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 
+import { IS_FULL_SCALE } from '@htkv/development/trials';
 import { HtkvLevel, type LevelOptions } from '@htkv/adapters/level';
 import { prefixed, type SingleNodeEngine } from '@htkv/engine';
 import { AbstractSublevel, type AbstractResource } from 'abstract-level';
@@ -95,7 +96,7 @@ test('the suite passes over engines', async () => {
   expect(assertions).toBeGreaterThan(5000);
 });
 
-test('the suite passes over parts of a store whose reads return promises', async () => {
+test.runIf(IS_FULL_SCALE)('the suite passes over parts of a store whose reads return promises', async () => {
   const engine = newEngine();
   let count = 0;
   const factory = (options?: LevelOptions): HtkvLevel => {

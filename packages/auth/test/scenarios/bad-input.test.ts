@@ -4,6 +4,7 @@
  * of it costs a hash.
  */
 
+import { scaled } from '@htkv/development/trials';
 import { systemTime } from '@htkv/development/real-time';
 import { AesGcmEncryptor } from '@htkv/crypto';
 import {
@@ -213,7 +214,7 @@ test('junk instead of a token is undefined, of whatever type and length, without
     fc.asyncProperty(fc.oneof(fc.string({ maxLength: 100 }), fc.anything()), async (junk) => {
       expect(await service.authenticateApiKey(junk as string)).toBeUndefined();
     }),
-    { seed: SEED, numRuns: 2_000 },
+    { seed: SEED, numRuns: scaled(2_000) },
   );
 });
 
@@ -239,7 +240,7 @@ test('any text whatever is an answer or a coded error for every call', async () 
       }
       expect(await service.revokeApiKey(first)).toBe(false);
     }),
-    { seed: SEED, numRuns: 200 },
+    { seed: SEED, numRuns: scaled(200) },
   );
 });
 

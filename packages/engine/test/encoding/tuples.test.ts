@@ -1,4 +1,5 @@
 /** Proves that the bytes of tuples have the order of the tuples, lead back to them, and begin with those of shorter ones. */
+import { scaled } from '@htkv/development/trials';
 import { encodings, type Tuple, type TuplePart } from '@htkv/engine';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -59,7 +60,7 @@ test('bytes are in the order of the tuples', () => {
     fc.property(tuple, tuple, (left, right) => {
       expect(Math.sign(Buffer.compare(bytesOf(left), bytesOf(right)))).toBe(Math.sign(compare(left, right)));
     }),
-    { numRuns: 1_000 },
+    { numRuns: scaled(1_000) },
   );
 });
 
@@ -99,6 +100,6 @@ test('any bytes are a tuple, or no tuple by name', () => {
       const result = resultOfSync(() => encodings.tuple.decode(bytes));
       if (result !== 'ENGINE_NOT_DECODABLE') expect(result).toBeInstanceOf(Array);
     }),
-    { numRuns: 2_000 },
+    { numRuns: scaled(2_000) },
   );
 });

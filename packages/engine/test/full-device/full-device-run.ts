@@ -24,7 +24,7 @@ const KEYS = Array.from({ length: 8 }, (_, index) => `key ${index}`);
 const PATIENCE_MS = 70_000;
 
 /** One run, in which the device is full from one of its calls on, until room is made. */
-class FullDeviceRun {
+export class FullDeviceRun {
   readonly #fullAt: number;
   readonly #random = new SeededRandom('full at every call');
   /** What was answered with `applied`, by key. */
@@ -168,25 +168,4 @@ class FullDeviceRun {
 
 function textOf(bytes: Uint8Array): string {
   return new TextDecoder().decode(bytes);
-}
-
-export interface FullDeviceSweep {
-  /** Calls to the device in a run without trouble. */
-  readonly calls: number;
-  readonly refused: number;
-  /** The last call after which even opening was refused. */
-  readonly lastRefusedOpening: number;
-}
-
-/** Lets the device become full at one call after the other, `stride` apart. Throws at the first thing that is not so. */
-export async function sweepFullDevice(from: number, stride: number): Promise<FullDeviceSweep> {
-  let refused = 0;
-  let lastRefusedOpening = 0;
-  for (let fullAt = from; ; fullAt += stride) {
-    const run = new FullDeviceRun(fullAt);
-    await run.run();
-    refused += run.refused;
-    if (run.refusedOpenings > 0) lastRefusedOpening = fullAt;
-    if (run.calls < fullAt) return { calls: run.calls, refused, lastRefusedOpening };
-  }
 }

@@ -1,4 +1,5 @@
 /** As `real-device.test.ts`, on more and larger devices, with blocks of every size. */
+import { forCases } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 
 import { fillAndEmpty, whyNotMounted, withDevice, type RealDevice } from './real-device.ts';
@@ -18,14 +19,16 @@ const cases: readonly (readonly [RealDevice, number, number, number?])[] = [
   [{ kind: 'tmpfs', megabytes: 300 }, 100, 1000],
 ];
 
-test.skipIf(reason !== undefined).for(cases)(
-  `%o with values of %i bytes, deleted %i at a time ${reason ?? ''}`,
-  async ([device, valueBytes, batch, maxSegmentSize]) => {
+test.skipIf(reason !== undefined)(`a full device is emptied and written to again ${reason ?? ''}`, () =>
+  forCases('devices', cases, 1, async ([device, valueBytes, batch, maxSegmentSize]) => {
     const config = maxSegmentSize === undefined ? {} : { maxSegmentSize };
     const result = await withDevice(device, (directory) =>
       fillAndEmpty(`${directory}/store`, valueBytes, batch, config),
     );
-    expect(result).toMatchObject({ refused: [], found: result.expected });
+    expect(result, JSON.stringify([device, valueBytes, batch])).toMatchObject({
+      refused: [],
+      found: result.expected,
+    });
     expect(result.deleted).toBeLessThan(result.entries / 2);
-  },
+  }),
 );

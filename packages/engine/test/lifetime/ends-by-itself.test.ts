@@ -8,6 +8,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { someOf } from '@htkv/development/trials';
 import { SingleNodeEngine } from '@htkv/engine';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 
@@ -49,30 +50,42 @@ function keysIn(dataDir: string): number {
   }
 }
 
-test.each([
-  ['opened', 0],
-  ['awaited', 9],
-  ['not awaited', 9],
-  ['without a commit thread', 9],
-  ['with a snapshot and an iterator open', 9],
-  ['in a thread of its own', 9],
-  ['with a thread that has joined', 9],
-  ['after a refused write', 9],
-])('a program with nothing left to do waits for nothing, and ends: %s', async (ending, keys) => {
+test.each(
+  someOf<[string, number]>(
+    'endings',
+    [
+      ['opened', 0],
+      ['awaited', 9],
+      ['not awaited', 9],
+      ['without a commit thread', 9],
+      ['with a snapshot and an iterator open', 9],
+      ['in a thread of its own', 9],
+      ['with a thread that has joined', 9],
+      ['after a refused write', 9],
+    ],
+    2,
+  ),
+)('a program with nothing left to do waits for nothing, and ends: %s', async (ending, keys) => {
   const dataDir = join(directory, 'store');
   expect(await run(ending, dataDir, 0)).toBe('[]');
   expect(keysIn(dataDir)).toBe(keys);
 });
 
-test.each([
-  ['process.exit', 0],
-  ['process.exit with a commit under way', 0],
-  ['process.exit, and another listener writes', 0],
-  ['process.exit in a thread of its own', 0],
-  ['process.exit in a thread that has joined', 0],
-  ['an uncaught error', 1],
-  ['an uncaught error in a thread of its own', 0],
-])('what was written a moment before the end is there: %s', async (ending, exitCode) => {
+test.each(
+  someOf<[string, number]>(
+    'endings',
+    [
+      ['process.exit', 0],
+      ['process.exit with a commit under way', 0],
+      ['process.exit, and another listener writes', 0],
+      ['process.exit in a thread of its own', 0],
+      ['process.exit in a thread that has joined', 0],
+      ['an uncaught error', 1],
+      ['an uncaught error in a thread of its own', 0],
+    ],
+    2,
+  ),
+)('what was written a moment before the end is there: %s', async (ending, exitCode) => {
   const dataDir = join(directory, 'store');
   await run(ending, dataDir, exitCode);
   expect(keysIn(dataDir)).toBe(9);

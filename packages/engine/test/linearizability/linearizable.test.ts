@@ -3,6 +3,7 @@
  * answer: on histories written by hand, and on histories of four simulated threads on a correct register, as they
  * are and with one answer made wrong. The seed is in the message of a failure.
  */
+import { scaled } from '@htkv/development/trials';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 
@@ -319,7 +320,7 @@ test('any history of a correct register is legal', () => {
       const operations = simulateHistory({ threads: 4, operationsPerThread: 25, keys, seed });
       expect(findViolation(operations)?.message).toBeUndefined();
     }),
-    { seed: 20, numRuns: 150 },
+    { seed: 20, numRuns: scaled(150) },
   );
 });
 

@@ -1,10 +1,11 @@
 /**
  * Proves that real threads on one engine see what a single thread could have seen: histories of four threads, the one
  * that opened the engine among them, each of 1,000 calls on few keys, are recorded and searched for a legal order;
- * then histories in which threads are killed in the middle. `HTKV_HISTORIES` says how many, `HTKV_HISTORY_SEED` which.
+ * then histories in which threads are killed in the middle.
  */
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
+import { forSeeds } from '@htkv/development/trials';
 import { SeededRandom } from '@htkv/storage/testing';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
@@ -13,12 +14,8 @@ import { SharedEngine } from '../threads/shared-engine.ts';
 import { findViolation, type Operation } from './linearizable.ts';
 import { makeCalls, newClock, recordedCalls, rowsFor, type CallPlan } from './recorded-calls.ts';
 
-const HISTORIES = Number(process.env['HTKV_HISTORIES'] ?? (process.env['MODE'] === 'long' ? 200 : 15));
-const seed = process.env['HTKV_HISTORY_SEED'] ?? 'histories';
 const CALLS = 1_000;
 const THREADS = 4;
-/** A thread is started for each that is killed. */
-const KILLED_HISTORIES = Math.max(3, HISTORIES / 20);
 
 let shared: SharedEngine;
 let workers: Worker[];
@@ -77,10 +74,10 @@ function overlaps(history: readonly Operation[]): number {
   ).length;
 }
 
-test(`${HISTORIES} histories of ${THREADS} threads have a legal order, seed ${seed}`, async () => {
+test(`histories of ${THREADS} threads have a legal order`, async () => {
   let overlapping = 0;
-  for (let index = 0; index < HISTORIES; index += 1) {
-    const plans = plansOf(`${seed} ${index}`, THREADS);
+  const record = async (seed: string): Promise<void> => {
+    const plans = plansOf(seed, THREADS);
     const done = workers.map((worker, thread) => {
       worker.postMessage(plans[thread + 1]);
       return once(worker, 'message');
@@ -89,31 +86,34 @@ test(`${HISTORIES} histories of ${THREADS} threads have a legal order, seed ${se
     await Promise.all(done);
     const history = check(plans);
     expect(history).toHaveLength(THREADS * CALLS);
-    if (index < 3) overlapping += overlaps(history);
-  }
-  expect(overlapping).toBeGreaterThan(0);
+    if (overlapping === 0) overlapping = overlaps(history);
+  };
+  await forSeeds('histories', 15, record);
+  // On a busy machine the threads may happen to run one after the other.
+  for (let more = 0; overlapping === 0; more += 1) await record(`more histories ${more}`);
 });
 
-test(`${KILLED_HISTORIES} histories in which a thread is killed have a legal order, seed ${seed}`, async () => {
-  const random = new SeededRandom(seed);
+test('histories in which a thread is killed have a legal order', async () => {
   let cutShort = 0;
-  for (let index = 0; index < KILLED_HISTORIES; index += 1) {
+  const record = async (seed: string): Promise<void> => {
     // The thread that kills makes no calls.
-    const plans = plansOf(`${seed} killed ${index}`, workers.length);
+    const plans = plansOf(seed, workers.length);
     const done = workers.map((worker, thread) => {
       worker.postMessage(plans[thread]);
       return once(worker, 'message');
     });
     const [victim] = workers;
     const fate = plans[0]!.rows;
-    const killAfter = random.below(CALLS / 2);
+    const killAfter = new SeededRandom(seed).below(CALLS / 2);
     // A row begins with numbers of which the fifth is the time of the call.
     while (fate[killAfter * 8 + 4] === 0) await new Promise((resolve) => setImmediate(resolve));
     await victim!.terminate();
     await Promise.all(done.slice(1));
     if (check(plans).filter(({ thread }) => thread === 0).length < CALLS * 0.9) cutShort += 1;
     workers = [...workers.slice(1), await start()];
-  }
-  expect(cutShort).toBeGreaterThan(0);
+  };
+  await forSeeds('killed', 3, record);
+  // On a busy machine the victim may be done before the kill comes.
+  for (let more = 0; cutShort === 0; more += 1) await record(`more killed ${more}`);
   await shared.untilThreads(THREADS);
 });

@@ -4,6 +4,7 @@
  * dropped, reported and not written over, and a flipped bit of what was proven is refused.
  */
 
+import { someNumbers } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 
 import { errorOf } from '../result-of.ts';
@@ -22,7 +23,8 @@ function stopped(): { machine: SimulatedMachine; segment: string; length: number
 
 test('a last group that is cut anywhere is dropped, and the store goes on', () => {
   const { length } = stopped();
-  for (let cut = 1; cut <= 120; cut += 1) {
+  for (const cut of someNumbers('torn tails', 1)) {
+    if (cut > 120) break;
     const { machine, segment } = stopped();
     machine.disk.truncateDurable(segment, length - cut);
     const engine = machine.open();

@@ -2,6 +2,7 @@
  * Proves that an engine applies the entries of a log as a replica has to: many commands in one atomic unit end as they do one by
  * one, with what is written beside them, and nothing else changes the store.
  */
+import { scaled } from '@htkv/development/trials';
 import type { SingleNodeEngine } from '@htkv/engine';
 import { decodeCommand, digestState, digestVersions } from '@htkv/state';
 import * as fc from 'fast-check';
@@ -43,7 +44,7 @@ test('commands in groups of any size end as they do one by one', async () => {
         await follower.close();
       },
     ),
-    { numRuns: 40 },
+    { numRuns: scaled(40) },
   );
 });
 

@@ -1,12 +1,11 @@
 /**
- * As `every-answer-is-true.test.ts`, with many more workloads. `HTKV_FAULT_SEEDS` says how many.
+ * As `every-answer-is-true.test.ts`, with many more workloads.
  */
 
+import { forSeeds } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 
 import { sweepFaults } from '../fault-sweep.ts';
-
-const seeds = Number(process.env['HTKV_FAULT_SEEDS'] ?? 60);
 
 const kinds = ['ENOSPC', 'EIO'].flatMap((code) =>
   (['none', 'prefix'] as const).flatMap((effect) =>
@@ -15,7 +14,7 @@ const kinds = ['ENOSPC', 'EIO'].flatMap((code) =>
 );
 
 test.for(kinds)('with a fault at every call to the disk: %j', async (kind) => {
-  for (let seed = 1; seed <= seeds; seed += 1) {
-    expect(await sweepFaults({ ...kind, seed: `long ${seed}` })).toBeGreaterThan(20);
-  }
+  await forSeeds('faults', 60, async (seed) => {
+    expect(await sweepFaults({ ...kind, seed })).toBeGreaterThan(20);
+  });
 });

@@ -14,6 +14,6 @@ const sweeps = [
   { code: 'EIO', effect: 'none', hasThread: true, seed: '4' },
 ] as const;
 
-test.for(sweeps)('with a fault at a call to the disk, one in five: %j', async (sweep) => {
+test.for(sweeps)('with a fault at a call to the disk: %j', async (sweep) => {
   expect(await sweepFaults(sweep, 5)).toBeGreaterThan(20);
 });

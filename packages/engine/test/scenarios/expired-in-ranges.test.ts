@@ -1,4 +1,5 @@
 /** Proves that ranges pass expired entries once, and still show everything that is written among them. */
+import { scaled } from '@htkv/development/trials';
 import { prefixed, type RangeOptions, type SingleNodeEngine } from '@htkv/engine';
 import { SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
@@ -85,7 +86,7 @@ test.for(['a', 'b', 'c'])(
     const part = prefixed(engine, 'job ');
     const all = Array.from({ length: 120 }, (_, index) => keyOf(index));
     const key = (): string => random.pick(all);
-    for (let step = 1; step <= 3_000; step += 1) {
+    for (let step = 1; step <= scaled(3_000, 600); step += 1) {
       const ttl = random.pick([1, 2, 5, 20, 200, 0]);
       if (ttl === 0) engine.deleteSync(key());
       else engine.putSync(key(), '', step % 97 === 0 ? {} : { ttl });

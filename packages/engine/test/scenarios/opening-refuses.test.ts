@@ -17,6 +17,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { someNumbers } from '@htkv/development/trials';
 import { SingleNodeEngine, type StoreConfig } from '@htkv/engine';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 
@@ -172,7 +173,7 @@ describe('damage of what was durable', () => {
 
 test('an open that fails at any call gives back the lock and every file, and the next one succeeds', () => {
   for (const code of ['EIO', 'ENOSPC', 'EMFILE']) {
-    for (let at = 1; ; at += 1) {
+    for (const at of someNumbers(`failing opens, ${code}`, 1)) {
       const machine = new SimulatedMachine();
       const engine = machine.open({ maxSegmentSize: 4096 });
       for (let index = 0; index < 10; index += 1) engine.putSync(`${index}`, new Uint8Array(1_000));

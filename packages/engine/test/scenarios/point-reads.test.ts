@@ -6,6 +6,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { scaled } from '@htkv/development/trials';
 import { KEY_BYTES_MAX, SingleNodeEngine } from '@htkv/engine';
 import { SeededRandom } from '@htkv/storage/testing';
 import * as fc from 'fast-check';
@@ -142,7 +143,7 @@ test('any text, short or long, means the bytes that the platform makes of it', (
       engine.submitSync({ type: 'set', key, value: key });
       expect(engine.get(encoder.encode(key))).toEqual(encoder.encode(key));
     }),
-    { seed: 20_261_120, numRuns: 500 },
+    { seed: 20_261_120, numRuns: scaled(500) },
   );
 });
 

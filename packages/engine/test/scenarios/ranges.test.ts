@@ -3,6 +3,7 @@
  * sorted list of keys that are few and close together, and the corners by hand. Options and keys are random by seed.
  */
 
+import { scaled } from '@htkv/development/trials';
 import type { RangeOptions, SingleNodeEngine } from '@htkv/engine';
 import * as fc from 'fast-check';
 import { beforeAll, describe, expect, test } from 'vitest';
@@ -71,7 +72,7 @@ test('every combination of options gives the keys that satisfy all of them, in o
         }
       },
     ),
-    { seed: SEED, numRuns: 300 },
+    { seed: SEED, numRuns: scaled(300) },
   );
 });
 

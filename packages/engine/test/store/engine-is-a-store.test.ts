@@ -2,6 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { IS_FULL_SCALE } from '@htkv/development/trials';
 import { SingleNodeEngine } from '@htkv/engine';
 import { storeSuite } from '@htkv/engine/testing';
 import { afterAll, describe, test } from 'vitest';
@@ -13,11 +14,11 @@ describe('an engine', () => {
   storeSuite(() => new SimulatedMachine().open(), test);
 });
 
-describe('an engine without order', () => {
+describe.runIf(IS_FULL_SCALE)('an engine without order', () => {
   storeSuite(() => new SimulatedMachine().open({ ordered: false }), test);
 });
 
-describe('the system keys of a package in an engine', () => {
+describe.runIf(IS_FULL_SCALE)('the system keys of a package in an engine', () => {
   storeSuite(async () => {
     const engine = new SimulatedMachine().open();
     await engine.put('key', 'of users');
@@ -25,7 +26,7 @@ describe('the system keys of a package in an engine', () => {
   }, test);
 });
 
-describe('an attached engine', () => {
+describe.runIf(IS_FULL_SCALE)('an attached engine', () => {
   const directory = mkdtempSync(join(tmpdir(), 'htkv-suite-'));
   const thread = new SuiteThread();
   afterAll(async () => {

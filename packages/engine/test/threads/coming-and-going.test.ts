@@ -8,6 +8,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
+import { scaled } from '@htkv/development/trials';
 import { until } from '@htkv/development/real-time';
 import { SingleNodeEngine } from '@htkv/engine';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -21,7 +22,7 @@ import { SharedEngine } from './shared-engine.ts';
 /** `STORAGE_TOO_MANY_THREADS` comes with one more; the thread that opened the store is one of them. */
 const THREADS_MAX = 64;
 /** Threads that join and are killed one after another. */
-const KILLED = Number(process.env['HTKV_KILLED_THREADS'] ?? 6);
+const KILLED = scaled(6, 2);
 
 let shared: SharedEngine;
 

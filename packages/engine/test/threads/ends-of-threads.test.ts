@@ -3,6 +3,7 @@
  * at rest, in the middle of writes or of waiting. The others go on at once, what was acknowledged is kept, and the slot
  * is free again.
  */
+import { someOf } from '@htkv/development/trials';
 import { until } from '@htkv/development/real-time';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
@@ -101,7 +102,7 @@ const cases = works.flatMap(([name, work, least]) =>
 );
 const ways = { none: 'it is killed', exit: 'it exits', throw: 'it throws' };
 
-test.for(cases.map((each) => ({ ...each, way: ways[each.end] })))(
+test.for(someOf('ends', cases, 3).map((each) => ({ ...each, way: ways[each.end] })))(
   'a thread ends $name, because $way',
   async ({ name, work, least, end }) => {
     const { engine } = shared;

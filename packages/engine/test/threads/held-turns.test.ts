@@ -2,7 +2,7 @@
  * Proves what a thread does of itself while another one does not let go of the store: it goes on when it can, and nothing
  * that no caller asked for fails, unless the code is wrong. The minute for which it would wait passes at once.
  */
-import { systemTime, until } from '@htkv/development/real-time';
+import { until } from '@htkv/development/real-time';
 import { nodeEnvironment, SingleNodeEngine } from '@htkv/engine';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

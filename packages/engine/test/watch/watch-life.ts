@@ -3,6 +3,7 @@
  * compaction, checkpoints, reopening and crashes, between steps of slow and quick watchers. What was applied is noted by its
  * place in the commit order, and each watcher compares what comes with what has to come next.
  */
+import { forSeeds } from '@htkv/development/trials';
 import {
   errorCode,
   type Change,
@@ -320,18 +321,15 @@ export class WatchLife {
 }
 
 /** Fails with the seed of the life that went wrong, and unless the lives had enough of everything. */
-export async function liveLives(name: string, lives: number): Promise<void> {
+export async function liveLives(full: number): Promise<void> {
   const sum: LifeCounts = { changes: 0, told: 0, crashes: 0, waits: 0, batches: 0 };
-  for (let life = 0; life < lives; life += 1) {
-    const random = new SeededRandom(`${name} ${life}`);
-    const one = new WatchLife(random);
-    try {
-      await one.live(STEPS);
-    } catch (error) {
-      throw new Error(`in the life of seed ${random.seed}`, { cause: error });
-    }
+  const lives = await forSeeds('watch', full, async (seed) => {
+    const one = new WatchLife(new SeededRandom(seed));
+    await one.live(STEPS);
     for (const count of Object.keys(sum) as (keyof LifeCounts)[]) sum[count] += one.counts[count];
-  }
+  });
+  // A few lives may meet nothing of what they are for.
+  if (lives < full) return;
   expect(sum.changes).toBeGreaterThan(lives * 50);
   for (const count of ['told', 'crashes', 'waits', 'batches'] as const) {
     expect(sum[count], count).toBeGreaterThan(lives);

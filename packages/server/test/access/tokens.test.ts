@@ -1,6 +1,7 @@
 /** Proves that a token allows what its scopes say and nothing else, and nothing at all once it is revoked. */
 import { systemTime } from '@htkv/development/real-time';
-import { createArgon2AesGcmAuth, type AuthService } from '@htkv/auth';
+import { AuthService } from '@htkv/auth';
+import { AesGcmEncryptor, Argon2SecretHasher } from '@htkv/crypto';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 
 import { request, type Answer } from '../request.ts';
@@ -12,11 +13,12 @@ let userId: string;
 /** How far the clock of `auth` is ahead. */
 let aheadMs = 0;
 beforeAll(async () => {
+  const options = { clock: () => systemTime() + aheadMs };
+  const encryptor = new AesGcmEncryptor(new Uint8Array(32));
   server = await served(
     {},
     {},
-    (engine) =>
-      (auth = createArgon2AesGcmAuth(engine, new Uint8Array(32), { clock: () => systemTime() + aheadMs })),
+    (engine) => (auth = new AuthService(engine, new Argon2SecretHasher(), encryptor, options)),
   );
   ({ userId } = await auth.createUser('ada', 'a long password'));
   await server.engine.putMany([

@@ -1,4 +1,5 @@
 /** Proves that the keys as folders are all there, once and in order, page by page. */
+import { scaled } from '@htkv/development/trials';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 
@@ -54,7 +55,7 @@ test('every key is in one item', async () => {
         expect(await listed(server.url, `limit=${limit}`)).toEqual([...new Set(expected)]);
       },
     ),
-    { numRuns: 10 },
+    { numRuns: scaled(10) },
   );
 });
 

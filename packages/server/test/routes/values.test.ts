@@ -1,5 +1,5 @@
 /** Proves that `/values` gives back the bytes that it got, for every key, and that versions guard reads and writes. */
-import { systemTime, until } from '@htkv/development/real-time';
+import { systemTime } from '@htkv/development/real-time';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
 import { request, sendJson } from '../request.ts';

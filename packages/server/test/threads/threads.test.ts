@@ -7,6 +7,7 @@ import { createServer, request as httpRequest } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Worker } from 'node:worker_threads';
 
+import { IS_FULL_SCALE } from '@htkv/development/trials';
 import { SingleNodeEngine } from '@htkv/engine';
 import { runServer } from '@htkv/server';
 import { TieredStore } from '@htkv/tiering';
@@ -109,7 +110,7 @@ test('data, figures and limits of namespaces are those of the whole server', asy
   expect(await stop()).toBe(0);
 });
 
-test('every thread reads values that lie in a bucket', async () => {
+test.runIf(IS_FULL_SCALE)('every thread reads values that lie in a bucket', async () => {
   const DATA_DIR = freshDirectory();
   const objects = new MemoryObjects();
   const engine = await SingleNodeEngine.open({ dataDir: DATA_DIR });
@@ -155,35 +156,38 @@ test('places are those of the whole server', async () => {
   await expect.poll(async () => (await send(`${url}/metrics`)).text).toContain('\nhtkv_watches 0\n');
 });
 
-test('a thread that dies is replaced, and everything that was answered is there', async () => {
-  const { url, threads, stop } = await started();
-  const acknowledged: number[] = [];
-  let isWriting = true;
-  const writing = many(async (first) => {
-    for (let key = first; isWriting; key += MANY) {
-      const { status } = await send(`${url}/values/${key}`, 'PUT', `${key}`);
-      if (status === 201) acknowledged.push(key);
-    }
-  });
-  await expect.poll(() => acknowledged.length).toBeGreaterThan(200);
-  await threads[0]!.terminate();
-  await expect.poll(() => threads.length).toBe(2);
-  const before = acknowledged.length;
-  await expect.poll(() => acknowledged.length).toBeGreaterThan(before + 200);
-  isWriting = false;
-  await writing;
-  const { count } = JSON.parse((await send(`${url}/count`)).text) as { count: number };
-  expect(count).toBeGreaterThanOrEqual(acknowledged.length);
-  for (const key of acknowledged.slice(-100))
-    expect((await send(`${url}/values/${key}`)).text).toBe(`${key}`);
-  // The requests that died with the thread hold no places.
-  await expect
-    .poll(async () => (await send(`${url}/metrics`)).text)
-    .toContain('\nhttp_requests_in_flight 1\n');
-  expect(await stop()).toBe(0);
-});
+test.runIf(IS_FULL_SCALE)(
+  'a thread that dies is replaced, and everything that was answered is there',
+  async () => {
+    const { url, threads, stop } = await started();
+    const acknowledged: number[] = [];
+    let isWriting = true;
+    const writing = many(async (first) => {
+      for (let key = first; isWriting; key += MANY) {
+        const { status } = await send(`${url}/values/${key}`, 'PUT', `${key}`);
+        if (status === 201) acknowledged.push(key);
+      }
+    });
+    await expect.poll(() => acknowledged.length).toBeGreaterThan(200);
+    await threads[0]!.terminate();
+    await expect.poll(() => threads.length).toBe(2);
+    const before = acknowledged.length;
+    await expect.poll(() => acknowledged.length).toBeGreaterThan(before + 200);
+    isWriting = false;
+    await writing;
+    const { count } = JSON.parse((await send(`${url}/count`)).text) as { count: number };
+    expect(count).toBeGreaterThanOrEqual(acknowledged.length);
+    for (const key of acknowledged.slice(-100))
+      expect((await send(`${url}/values/${key}`)).text).toBe(`${key}`);
+    // The requests that died with the thread hold no places.
+    await expect
+      .poll(async () => (await send(`${url}/metrics`)).text)
+      .toContain('\nhttp_requests_in_flight 1\n');
+    expect(await stop()).toBe(0);
+  },
+);
 
-test('a port that another server has is refused', async () => {
+test.runIf(IS_FULL_SCALE)('a port that another server has is refused', async () => {
   const { url } = await started();
   let said = '';
   const write = (text: string): unknown => (said += text);

@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 
+import { scaled } from '@htkv/development/trials';
 import { ShardedStore } from '@htkv/sharding';
 import { expect, test } from 'vitest';
 
@@ -10,7 +11,7 @@ import { enginesOf, opener } from '../engines-of.ts';
 import { freshDirectory } from '../fresh-directory.ts';
 
 const PROGRAM = fileURLToPath(new URL('writing-program.ts', import.meta.url));
-const ROUNDS = 6;
+const ROUNDS = scaled(6, 2);
 const text = new TextDecoder();
 
 /** The last acknowledged round when the process was killed, after `lines` rounds. */

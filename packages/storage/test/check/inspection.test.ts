@@ -3,6 +3,7 @@
  * it ended; any single byte that is changed is either without meaning or found, in the right file; and whatever is
  * damaged, what is saved was once written, and all of it that lies elsewhere is saved.
  */
+import { scaled } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 
 import { checkStore, readSegment, recordsOf, salvageRecords, spaceMap, surveyStore } from '@htkv/storage';
@@ -12,7 +13,7 @@ import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { DIRECTORY, openTrialStore } from '../trial-store.ts';
 
 const KEYS = 80;
-const SAMPLES = 80;
+const SAMPLES = scaled(80, 16);
 
 const key = (index: number): Uint8Array => new TextEncoder().encode(`key:${index}`);
 const value = (index: number): Uint8Array => new Uint8Array(100).fill(index);

@@ -3,6 +3,7 @@
  * finds nothing in a store that is whole, however it is written to meanwhile, and forgets what it found in a segment
  * that has gone away.
  */
+import { chooseSome } from '@htkv/development/trials';
 import { utf8 } from '@htkv/base';
 import type { LogStore, VerifyReport } from '@htkv/storage';
 import { FaultyFileSystem, MemoryFileSystem } from '@htkv/storage/testing';
@@ -54,7 +55,9 @@ test('a flipped bit anywhere in what counts is found where it is', () => {
   for (const name of memory.list(DIRECTORY).filter((each) => !each.startsWith('LOCK'))) {
     const path = `${DIRECTORY}/${name}`;
     const { length } = memory.bytesOf(path);
+    const isChosen = chooseSome(`flipped bits of ${name}`, 1);
     for (let offset = 0; offset < length; offset += name.startsWith('value') && offset > 128 ? 997 : 1) {
+      if (!isChosen()) continue;
       const bit = 1 << (offset % 8);
       memory.corrupt(path, offset, bit);
       const { findings } = checked(store);

@@ -3,6 +3,7 @@
  * sectors and garbage behind it, a store is the same as without it; and damage to the log is found when the store is
  * opened, when the key is read, or by a check of the store.
  */
+import { IS_FULL_SCALE } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
@@ -60,7 +61,7 @@ test('no bit of a checkpoint changes what a store is', () => {
   const trial = new DamageTrial(fixture);
   trial.flipBits(file, everyBit);
   expect(trial.table['flipped bit of checkpoint']).toEqual({ harmless: expect.any(Number) });
-  expect(trial.table['flipped bit of checkpoint']!.harmless).toBeGreaterThan(300);
+  if (IS_FULL_SCALE) expect(trial.table['flipped bit of checkpoint']!.harmless).toBeGreaterThan(300);
 });
 
 test('neither does a cut, a zeroed sector or garbage behind it', () => {

@@ -2,8 +2,8 @@
  * Proves that a store which was opened with a checkpoint is the one that its log makes: in random lives, with writes,
  * commits, rotation, growth and lack of room between the slices of a checkpoint, at every kind of end.
  *
- * `HTKV_CHECKPOINT_LIVES` asks for another number of lives.
  */
+import { scaled } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 
 import type { CheckpointRun, LogStore } from '@htkv/storage';
@@ -13,7 +13,7 @@ import { withTrialStore } from '../trial-store.ts';
 import { WriteHistory } from '../write-history.ts';
 import { openBothWays } from './open-both-ways.ts';
 
-const lives = Number(process.env['HTKV_CHECKPOINT_LIVES'] ?? 50);
+const lives = scaled(50);
 const lengths = [0, 10, 50, 300, 1300, 40_000];
 
 /** Goes on with a store for a while; a checkpoint is begun now and then and goes on between writes. */

@@ -3,7 +3,7 @@
  * whatever happens in between (more writes, a commit on the spot, a full segment, a lost runner, no room, a power
  * cut), a store that is opened again is a prefix of the commit order that holds everything acknowledged.
  */
-import { RUN_SEED } from '@htkv/development/trials';
+import { forSeeds } from '@htkv/development/trials';
 import { describe, expect, it } from 'vitest';
 
 import type { LogStore } from '@htkv/storage';
@@ -158,12 +158,10 @@ describe('a commit in the background', () => {
 });
 
 describe('a power cut at any moment of a store whose commits run in the background', () => {
-  it('leaves a prefix that holds everything acknowledged', () => {
-    const seeds = process.env['MODE'] === 'long' ? 1000 : 40;
+  it('leaves a prefix that holds everything acknowledged', async () => {
     let begun = 0;
     let lost = 0;
-    for (let trial = 0; trial < seeds; trial += 1) {
-      const seed = `background ${RUN_SEED} ${trial}`;
+    const seeds = await forSeeds('background', 40, (seed) => {
       const random = new SeededRandom(seed);
       const history = new WriteHistory(seed);
       const disk = new MemoryFileSystem();
@@ -190,8 +188,9 @@ describe('a power cut at any moment of a store whose commits run in the backgrou
       store.close();
       history.acknowledged = history.sequence;
       history.check(openTrialStore({ fileSystem: disk.crashed({ random, keep: 'none' }) }));
-    }
-    // Otherwise the simulation met nothing of what it is for.
+    });
+    // Otherwise the simulation met nothing of what it is for. A few seeds may.
+    if (seeds < 40) return;
     expect(begun).toBeGreaterThan(seeds * 5);
     expect(lost).toBeGreaterThan(seeds / 10);
   });

@@ -2,6 +2,7 @@
  * Proves that the commit thread closes and commits a group that the writers leave open too long, not one that is in time, and
  * that it may die at any instruction of that: the next writer repairs, and nothing is lost or doubled.
  */
+import { IS_FULL_SCALE } from '@htkv/development/trials';
 import { utf8 } from '@htkv/base';
 import type { LogStore } from '@htkv/storage';
 import { SeededRandom } from '@htkv/storage/testing';
@@ -142,7 +143,7 @@ test('it leaves alone a writer that is in the middle of a record', () => {
   expect(thread.overdue.begin()).toBe(true);
 });
 
-test('the thread may die at any instruction', () => {
+test.runIf(IS_FULL_SCALE)('the thread may die at any instruction', () => {
   let deaths = 0;
   for (let deathAt = 1; ; deathAt += 1) {
     const shared = template.copy();

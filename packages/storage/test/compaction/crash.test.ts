@@ -3,15 +3,19 @@
  * taken beside that, leaves a store with everything that was acknowledged and
  * nothing that was deleted: with each choice of what was not synced, after a kill, and after a kill and a power failure.
  */
+import { IS_FULL_SCALE } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 
 import { ScriptedRun } from '../crash/scripted-run.ts';
 import { shortScripts } from './crash-scripts.ts';
 
-test.for(shortScripts)('a crash is survived at every call while $name', ({ name, depth, removed, run }) => {
-  const scripted = new ScriptedRun(name, {}, depth, true);
-  run(scripted);
-  scripted.requireSound();
-  expect(scripted.segmentsRemoved).toBeGreaterThanOrEqual(removed);
-  expect(scripted.states).toBeGreaterThan(scripted.calls);
-});
+test.for(shortScripts)(
+  'a crash at a call to the disk is survived while $name',
+  ({ name, depth, removed, run }) => {
+    const scripted = new ScriptedRun(name, {}, depth, true);
+    run(scripted);
+    scripted.requireSound();
+    expect(scripted.segmentsRemoved).toBeGreaterThanOrEqual(removed);
+    if (IS_FULL_SCALE) expect(scripted.states).toBeGreaterThan(scripted.calls);
+  },
+);

@@ -5,7 +5,7 @@
  * or, above the last proof of a store that was not closed, a shorter prefix of it. Never a wrong value, never another
  * kind of error, never more memory than the file is long.
  */
-import { scaled } from '@htkv/development/trials';
+import { IS_FULL_SCALE, scaled, someOf } from '@htkv/development/trials';
 import { describe, expect, test } from 'vitest';
 
 import { damageFixtures } from './damage-fixtures.ts';
@@ -18,10 +18,10 @@ function requireNothingDropped(trial: DamageTrial): void {
   for (const row of Object.values(trial.table)) expect(row).not.toHaveProperty('shorter');
 }
 
-describe.for(damageFixtures())('a store that was $name', (fixture) => {
+describe.for(someOf('damaged stores', damageFixtures()))('a store that was $name', (fixture) => {
   const isClosed = fixture.proven === fixture.history.sequence;
 
-  test('survives or reports a flipped bit anywhere', () => {
+  test('survives or reports a flipped bit in any file', () => {
     const trial = new DamageTrial(fixture);
     for (const file of trial.files) trial.flipBits(file, effort);
     expect(trial.table['flipped bit of manifest']?.refused).toBeGreaterThan(scaled(50));
@@ -30,11 +30,11 @@ describe.for(damageFixtures())('a store that was $name', (fixture) => {
     if (isClosed) requireNothingDropped(trial);
     // Of a sealed segment every byte counts, its footer too; of one that was cut, what lies behind its end does not.
     expect(trial.table['flipped bit of segment-1']).toEqual({ refused: expect.any(Number) });
-    expect(trial.table['flipped bit of segment-2']?.harmless).toBeGreaterThan(0);
+    if (IS_FULL_SCALE) expect(trial.table['flipped bit of segment-2']?.harmless).toBeGreaterThan(0);
     if (isClosed) expect(trial.table['flipped bit of segment-3']).toEqual({ refused: expect.any(Number) });
   });
 
-  test('survives or reports a cut at any byte', () => {
+  test('survives or reports a cut of any file', () => {
     const trial = new DamageTrial(fixture);
     for (const file of trial.files) trial.cut(file, effort);
     expect(trial.table['cut of value']).not.toHaveProperty('harmless');

@@ -56,7 +56,9 @@ export class DamageTrial {
 
   zeroSectors(file: string): void {
     const bytes = this.#bytes(file);
+    const isChosen = chooseSome(`sectors of ${this.#fixture.name} ${file}`, 1);
     for (let offset = 0; offset < bytes.length; offset += 512) {
+      if (offset > 0 && !isChosen()) continue;
       this.#judge('zeroed sector', file, `at ${offset}`, (memory, path) => {
         memory.replaceDurable(path, bytes.slice().fill(0, offset, offset + 512));
       });
@@ -100,11 +102,13 @@ export class DamageTrial {
   }
 
   #offsets(file: string, { valueStride, every }: DamageEffort): number[] {
-    const isChosen = chooseSome(`${this.#fixture.name} ${file}`, every);
+    const name = `${this.#fixture.name} ${file}`;
     const all = Array.from({ length: this.#bytes(file).length }, (_, offset) => offset);
-    if (!file.startsWith('value-')) return all.filter(isChosen);
+    if (!file.startsWith('value-')) return all.filter(chooseSome(name, every));
+    const isChosen = chooseSome(name, 1);
     return all.filter(
-      (offset) => offset < headerBytes || offset % valueStride === 0 || offset === all.length - 1,
+      (offset) =>
+        offset === all.length - 1 || ((offset < headerBytes || offset % valueStride === 0) && isChosen()),
     );
   }
 

@@ -3,6 +3,7 @@
  * power fails several times over on copies of the same machine, each copy keeping something else of what was not
  * synced, and every copy has to recover.
  */
+import { noteCoverage, timeOfTest } from '@htkv/development/long-run';
 import { RUN_SEED, tryWithSeed } from '@htkv/development/trials';
 import type { StoreOptions } from '@htkv/storage';
 import { MemoryFileSystem, SeededRandom, type CrashOptions } from '@htkv/storage/testing';
@@ -29,11 +30,11 @@ const lives = 4;
 const copiesPerEnd = 3;
 
 /**
- * Simulates seed after seed until there were `crashes`, or as many as `HTKV_CRASHES` says. `name` keeps simulations apart
- * that run side by side. Throws at the first store that is not what it may be.
+ * Simulates seed after seed until there were `least` crashes, and in the long run until the time is up. Throws at the first store
+ * that is not what it may be.
  */
-export function simulateCrashes(crashes: number, name: string): void {
-  const wanted = Number(process.env['HTKV_CRASHES'] ?? crashes);
+export function simulateCrashes(least: number): void {
+  const time = timeOfTest();
   const tally: SimulationTally = {
     crashes: 0,
     kills: 0,
@@ -42,15 +43,17 @@ export function simulateCrashes(crashes: number, name: string): void {
     rewrittenGroups: 0,
     segmentsMost: 0,
   };
-  for (let life = 0; tally.crashes < wanted; life += 1) {
-    const seed = `${name} ${RUN_SEED} ${life}`;
+  for (let life = 0; time?.hasRoomFor(1, life) ?? tally.crashes < least; life += 1) {
+    const seed = `crash ${RUN_SEED} ${life}`;
     tryWithSeed(seed, () => simulateSeed(seed, tally));
   }
+  const { crashes } = tally;
+  noteCoverage('crashes', crashes);
   // The simulation met what it is for.
-  expect(tally.kills).toBeGreaterThan(wanted / 50);
-  expect(tally.deathsInRecovery).toBeGreaterThan(wanted / 200);
-  expect(tally.tornTails).toBeGreaterThan(wanted / 50);
-  expect(tally.rewrittenGroups).toBeGreaterThan(wanted / 10);
+  expect(tally.kills).toBeGreaterThan(crashes / 50);
+  expect(tally.deathsInRecovery).toBeGreaterThan(crashes / 200);
+  expect(tally.tornTails).toBeGreaterThan(crashes / 50);
+  expect(tally.rewrittenGroups).toBeGreaterThan(crashes / 10);
   expect(tally.segmentsMost).toBeGreaterThan(5);
 }
 

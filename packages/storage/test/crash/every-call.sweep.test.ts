@@ -2,8 +2,10 @@
  * Proves for scripted workloads what the simulation proves for random ones, but at every moment: before each call of
  * the file system, with each choice of what was not synced (all subsets of a few operations; nothing, all, one, all but
  * one and random parts of many), after a kill, and after a kill and a power failure. Recovery itself is interrupted
- * in the same way, at some of its calls, and in the long run at each.
+ * in the same way, at one in 36 of its calls, and in the long run at as many as the time allows. Below full scale, only some
+ * calls of each script are taken.
  */
+import { IS_FULL_SCALE, sweep } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 
 import { ScriptedRun } from './scripted-run.ts';
@@ -176,10 +178,12 @@ const scripts: readonly Script[] = [
   },
 ];
 
-test.for(scripts)('a crash is survived at every call while $name', ({ name, depth, run }) => {
-  const scripted = new ScriptedRun(name, {}, depth);
-  run(scripted);
-  scripted.requireSound();
-  expect(scripted.calls).toBeGreaterThan(10);
-  expect(scripted.states).toBeGreaterThan(scripted.calls);
-});
+test.for(scripts)('a crash at a call to the disk is survived while $name', ({ name, depth, run }) =>
+  sweep(() => {
+    const scripted = new ScriptedRun(name, {}, depth);
+    run(scripted);
+    scripted.requireSound();
+    expect(scripted.calls).toBeGreaterThan(10);
+    if (IS_FULL_SCALE) expect(scripted.states).toBeGreaterThan(scripted.calls);
+  }),
+);

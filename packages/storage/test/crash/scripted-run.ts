@@ -2,7 +2,7 @@
  * A scripted workload on a machine whose state is looked at before every call of its file system: with each choice of
  * what a power failure at that moment could leave, a store is recovered and compared with the history.
  */
-import { chooseSome } from '@htkv/development/trials';
+import { chooseSome, IS_FULL_SCALE } from '@htkv/development/trials';
 import type {
   CheckpointRun,
   CompactionPass,
@@ -33,6 +33,8 @@ export class ScriptedRun {
   readonly #depth: number;
   /** Whether a recovery is interrupted at a call of its own. */
   readonly #isChosen: () => boolean;
+  /** Whether the disk is looked at before a call of the script. At full scale it is before each. */
+  readonly #isLookedAt: () => boolean;
   #machine = new MemoryFileSystem();
   #fileSystem: FaultyFileSystem | undefined;
   #store: LogStore | undefined;
@@ -44,7 +46,7 @@ export class ScriptedRun {
   #failure: Error | undefined;
   /** States of the disk that were recovered from. */
   states = 0;
-  /** Calls before which the disk was looked at. */
+  /** Calls that the script has made to the disk. */
   calls = 0;
 
   /**
@@ -57,6 +59,7 @@ export class ScriptedRun {
     this.#options = options;
     this.#depth = depth;
     this.#isChosen = chooseSome(name, 36);
+    this.#isLookedAt = IS_FULL_SCALE ? () => true : chooseSome(`calls, ${name}`, 1);
   }
 
   /** Opens the store on the machine, looking at the disk before every call from now on. */
@@ -64,7 +67,7 @@ export class ScriptedRun {
     this.#fileSystem = new FaultyFileSystem(this.#machine, {
       onCall: (kind) => {
         this.calls += 1;
-        this.#lookAtQuietly(this.#machine, kind, this.#depth);
+        if (isChange(kind) && this.#isLookedAt()) this.#lookAtQuietly(this.#machine, kind, this.#depth);
       },
     });
     this.#store = openTrialStore({ ...this.#options, ...options, fileSystem: this.#fileSystem });
@@ -220,8 +223,7 @@ export class ScriptedRun {
 
   /** Recovers from everything that a failure before this call could leave. */
   #lookAt(machine: MemoryFileSystem, kind: FileCallKind, depth: number): void {
-    // A call that changes nothing leaves what was there before it.
-    if (kind === 'list' || kind === 'open' || kind === 'read') return;
+    if (!isChange(kind)) return;
     for (const keep of this.#choices(machine, depth < this.#depth)) {
       const random = this.#random.fork(this.states);
       this.#recover(machine.crashed({ random, keep }), depth);
@@ -264,6 +266,11 @@ export class ScriptedRun {
     ]);
     return ['none', 'all', 'random', 'random', 'prefix', ...singles];
   }
+}
+
+/** A call that changes nothing leaves what was there before it. */
+function isChange(kind: FileCallKind): boolean {
+  return kind !== 'list' && kind !== 'open' && kind !== 'read';
 }
 
 function nameOf({ order, kind }: { order: number; kind: string }): string {

@@ -5,7 +5,7 @@
  * there is room; any other failure to write or sync ends writing and not reading; nothing stays open; and whatever
  * opens afterwards, after a kill or a power failure, finds every acknowledged write and none that was rolled back.
  */
-import { chooseSome } from '@htkv/development/trials';
+import { chooseSome, scaled, someOf, sweep } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 
 import type { Fault } from '@htkv/storage/testing';
@@ -139,21 +139,23 @@ const cases = faults.flatMap((kind) => [
   { ...kind, often: 'for good', isSticky: true },
 ]);
 
-test.for(cases)('$name fails $often', (kind) => {
-  const { name, fault, syncLoss = 'nothing', code, isSticky, isHarmless = false } = kind;
-  const isChosen = chooseSome(`${name} ${isSticky}`, 8);
-  let at = 0;
-  for (let strikes = 1; strikes > 0;) {
-    at += 1;
-    // There are at least a few of most kinds.
-    while (at > 4 && !isChosen()) at += 1;
-    const run = new FaultyRun(`${name}, call ${at}`, { ...fault, at, isSticky }, syncLoss);
-    const result = run.run(lives);
-    ({ strikes } = result);
-    if (result.codes.length > 0) expect(result.codes[0], `${name}, call ${at}`).toBe(code);
-    if (isHarmless) expect(result.codes, `${name}, call ${at}`).not.toContain('STORAGE_POISONED');
-    if (!isSticky)
-      expect(result.codes.every((each) => each === code || each === 'STORAGE_POISONED')).toBe(true);
-  }
-  expect(at).toBeGreaterThan(1);
-});
+test.for(someOf('faults', cases, 12))('$name fails $often', (kind) =>
+  sweep(() => {
+    const { name, fault, syncLoss = 'nothing', code, isSticky, isHarmless = false } = kind;
+    const isChosen = chooseSome(`${name} ${isSticky}`, 8);
+    let at = 0;
+    for (let strikes = 1; strikes > 0;) {
+      at += 1;
+      // There are at least a few of most kinds.
+      while (at > scaled(4) && !isChosen()) at += 1;
+      const run = new FaultyRun(`${name}, call ${at}`, { ...fault, at, isSticky }, syncLoss);
+      const result = run.run(lives);
+      ({ strikes } = result);
+      if (result.codes.length > 0) expect(result.codes[0], `${name}, call ${at}`).toBe(code);
+      if (isHarmless) expect(result.codes, `${name}, call ${at}`).not.toContain('STORAGE_POISONED');
+      if (!isSticky)
+        expect(result.codes.every((each) => each === code || each === 'STORAGE_POISONED')).toBe(true);
+    }
+    expect(at).toBeGreaterThan(1);
+  }),
+);

@@ -6,6 +6,7 @@
  * that matters has been seen, and small ones are enumerated.
  */
 
+import { scaled } from '@htkv/development/trials';
 import { describe, expect, test } from 'vitest';
 import { MemoryFileSystem, SeededRandom, type CrashKeep, type CrashOptions } from '@htkv/storage/testing';
 
@@ -130,7 +131,7 @@ class Workload {
 
 test('no crash takes what was synced or invents what was never written', () => {
   let images = 0;
-  for (let seed = 0; seed < 30; seed += 1) {
+  for (let seed = 0; seed < scaled(30); seed += 1) {
     const random = new SeededRandom(`memory-crash/${seed}`);
     const workload = new Workload(random.fork('workload'));
     for (let step = 0; step < 60; step += 1) {
@@ -144,7 +145,7 @@ test('no crash takes what was synced or invents what was never written', () => {
       images += 1;
     }
   }
-  expect(images).toBe(1800);
+  expect(images).toBe(scaled(30) * 60);
 });
 
 test('the same seed leaves the same disk, another one another', () => {

@@ -3,8 +3,8 @@
  * checksums, gives a value, says what is wrong, or refuses with the documented code, without looking outside of what it
  * was given. What it accepts is sound enough to go on with.
  *
- * `HTKV_FUZZ` asks for another number of inputs for each decoder.
  */
+import { scaled } from '@htkv/development/trials';
 import { CodedError } from '@htkv/base';
 import { SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
@@ -43,7 +43,7 @@ import { formatSeeds, trailerSeed } from './format-seeds.ts';
 import { decodeGuarded } from './guarded-bytes.ts';
 import { fuzzedBytes, type FuzzSeed } from './mutated-bytes.ts';
 
-const inputs = Number(process.env['HTKV_FUZZ'] ?? 4000);
+const inputs = scaled(4000);
 
 const seeds = formatSeeds();
 const trailer = trailerSeed(seeds);

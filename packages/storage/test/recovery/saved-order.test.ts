@@ -3,6 +3,7 @@
  * knows what was written since, whatever happened while they were saved, and builds them from the log where the file is
  * missing or damaged, or was saved by a version whose files can have wrong keys.
  */
+import { scaled } from '@htkv/development/trials';
 import { compareBytes, toHex, utf8 } from '@htkv/base';
 import type { LogStore, RecordWrite } from '@htkv/storage';
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
@@ -155,7 +156,7 @@ test.for([false, true])(
 
 test('a store that was written to while they were saved has all keys, after any crash', () => {
   const random = new SeededRandom('saved in order');
-  for (let round = 0; round < 12; round += 1) {
+  for (let round = 0; round < scaled(12, 2); round += 1) {
     const fileSystem = new MemoryFileSystem();
     const store = open(fileSystem);
     const write = (): void => {

@@ -3,6 +3,7 @@
  * whichever call to the disk fails, the directory opens empty, refuses to open, or holds everything. And that a store
  * which was filled goes on where the other one stood.
  */
+import { IS_FULL_SCALE } from '@htkv/development/trials';
 import { errorCode, utf8 } from '@htkv/base';
 import type { LogStore, RecordWrite } from '@htkv/storage';
 import { CrashSignal, FaultyFileSystem, MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
@@ -132,7 +133,7 @@ test('closed in between, or only read, it is incomplete', () => {
   expect(verdictOn(memory)).toBe('incomplete');
 });
 
-test('a crash at any call to the disk leaves it empty, incomplete or whole', () => {
+test.runIf(IS_FULL_SCALE)('a crash at any call to the disk leaves it empty, incomplete or whole', () => {
   const verdicts = new Map<string, number>();
   let isMet = true;
   for (let at = 1; isMet; at += 1) {
@@ -162,24 +163,29 @@ test('a crash at any call to the disk leaves it empty, incomplete or whole', () 
   expect(verdicts.get('incomplete')).toBeGreaterThan(50);
 });
 
-test('a failure of any call to the disk leaves it empty, incomplete or whole, and refused until it is', () => {
-  const verdicts = new Map<string, number>();
-  for (const code of ['EIO', 'ENOSPC']) {
-    let isMet = true;
-    for (let at = 1; isMet; at += 1) {
-      const memory = new MemoryFileSystem();
-      const faults = new FaultyFileSystem(memory);
-      const store = openTrialStore({ fileSystem: faults });
-      faults.plan({ at, kinds: ['write', 'sync', 'create', 'syncDirectory'], code, effect: 'prefix' });
-      const failure = codeOf(() => fill(store));
-      isMet = faults.strikes > 0;
-      const isRefused = codeOf(() => store.filling.requireNone()) === 'STORAGE_INCOMPLETE';
-      codeOf(() => store.close());
-      const verdict = verdictOn(memory.crashed({ random: new SeededRandom(`failing ${at}`), keep: 'none' }));
-      verdicts.set(verdict, (verdicts.get(verdict) ?? 0) + 1);
-      if (failure === undefined) expect([isRefused, verdict], `${code} at ${at}`).toEqual([false, 'whole']);
-      else if (!isRefused) expect(verdict, `${code} at ${at}`).not.toBe('whole');
+test.runIf(IS_FULL_SCALE)(
+  'a failure of any call to the disk leaves it empty, incomplete or whole, and refused until it is',
+  () => {
+    const verdicts = new Map<string, number>();
+    for (const code of ['EIO', 'ENOSPC']) {
+      let isMet = true;
+      for (let at = 1; isMet; at += 1) {
+        const memory = new MemoryFileSystem();
+        const faults = new FaultyFileSystem(memory);
+        const store = openTrialStore({ fileSystem: faults });
+        faults.plan({ at, kinds: ['write', 'sync', 'create', 'syncDirectory'], code, effect: 'prefix' });
+        const failure = codeOf(() => fill(store));
+        isMet = faults.strikes > 0;
+        const isRefused = codeOf(() => store.filling.requireNone()) === 'STORAGE_INCOMPLETE';
+        codeOf(() => store.close());
+        const verdict = verdictOn(
+          memory.crashed({ random: new SeededRandom(`failing ${at}`), keep: 'none' }),
+        );
+        verdicts.set(verdict, (verdicts.get(verdict) ?? 0) + 1);
+        if (failure === undefined) expect([isRefused, verdict], `${code} at ${at}`).toEqual([false, 'whole']);
+        else if (!isRefused) expect(verdict, `${code} at ${at}`).not.toBe('whole');
+      }
     }
-  }
-  expect(verdicts.get('incomplete')).toBeGreaterThan(30);
-});
+    expect(verdicts.get('incomplete')).toBeGreaterThan(30);
+  },
+);

@@ -21,6 +21,7 @@
  */
 import { readFileSync } from 'node:fs';
 
+import { someOf } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 
 import { alteredSource, type Change } from './altered-source.ts';
@@ -35,30 +36,36 @@ import {
 } from './hash-index-scenarios.ts';
 import { loadSteppableText } from './load-steppable.ts';
 
-test.for<[name: ScenarioName, threads: number, preemptions: number, atLeast: number]>([
-  ['insertAndReplace', 3, 2, 1000],
-  ['insertAgainstInsert', 2, 3, 1000],
-  ['replaceAgainstReplace', 3, 3, 1000],
-  ['growthBegins', 3, 2, 10_000],
-  ['growthBegins', 2, 3, 1000],
-  ['growthEnds', 3, 2, 5000],
-  ['growthEnds', 2, 3, 1000],
-  ['growthAgainstReplace', 3, 2, 1000],
-  ['growthAgainstReplace', 2, 3, 1000],
-  ['takeOverAsGrowthBegins', 3, 0, 1000],
-  ['takeOverAsGrowthBegins', 2, 1, 10_000],
-  ['takeOverAsGrowthEnds', 3, 0, 500],
-  ['takeOverAsGrowthEnds', 2, 1, 2000],
-])('%s of %i threads with up to %i preemptions', ([name, threads, preemptions, atLeast]) => {
+type Extent = [name: ScenarioName, threads: number, preemptions: number, atLeast: number];
+
+test.for(
+  someOf<Extent>('schedules', [
+    ['insertAndReplace', 3, 2, 1000],
+    ['insertAgainstInsert', 2, 3, 1000],
+    ['replaceAgainstReplace', 3, 3, 1000],
+    ['growthBegins', 3, 2, 10_000],
+    ['growthBegins', 2, 3, 1000],
+    ['growthEnds', 3, 2, 5000],
+    ['growthEnds', 2, 3, 1000],
+    ['growthAgainstReplace', 3, 2, 1000],
+    ['growthAgainstReplace', 2, 3, 1000],
+    ['takeOverAsGrowthBegins', 3, 0, 1000],
+    ['takeOverAsGrowthBegins', 2, 1, 10_000],
+    ['takeOverAsGrowthEnds', 3, 0, 500],
+    ['takeOverAsGrowthEnds', 2, 1, 2000],
+  ]),
+)('%s of %i threads with up to %i preemptions', ([name, threads, preemptions, atLeast]) => {
   expect(explore(hashIndexScenarios[name]({ threads, preemptions })).schedules).toBeGreaterThan(atLeast);
 });
 
-test.for<[name: ScenarioName, threads: number, preemptions: number, atLeast: number]>([
-  ['insertAndReplace', 3, 2, 500],
-  ['growthBegins', 3, 2, 5000],
-  ['growthEnds', 3, 2, 3000],
-  ['takeOverAsGrowthBegins', 2, 1, 5000],
-])(
+test.for(
+  someOf<Extent>('schedules', [
+    ['insertAndReplace', 3, 2, 500],
+    ['growthBegins', 3, 2, 5000],
+    ['growthEnds', 3, 2, 3000],
+    ['takeOverAsGrowthBegins', 2, 1, 5000],
+  ]),
+)(
   '%s of %i threads that read the short way, with %i preemptions',
   ([name, threads, preemptions, atLeast]) => {
     const scenario = hashIndexScenarios[name]({ threads, preemptions, isShort: true });

@@ -1,4 +1,5 @@
 /** Proves what `table-reuse.test.ts` proves, with more threads and preemptions. */
+import { forCases } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 
 import { explore } from './explore.ts';
@@ -6,12 +7,12 @@ import { readersBesideReuse, takeOverOfReuse, tinyIndex } from './table-reuse-sc
 
 const Index = await tinyIndex();
 
-test('three threads with up to two preemptions', () => {
-  const explored = explore(readersBesideReuse(Index, { threads: 3, preemptions: 2 }));
-  expect(explored.schedules).toBeGreaterThan(40_000);
-});
+const extents = [
+  { scenario: readersBesideReuse(Index, { threads: 3, preemptions: 2 }), atLeast: 40_000 },
+  { scenario: takeOverOfReuse(Index, { threads: 2, preemptions: 1 }), atLeast: 80_000 },
+];
 
-test('two threads one of which may die, with a preemption', () => {
-  const explored = explore(takeOverOfReuse(Index, { threads: 2, preemptions: 1 }));
-  expect(explored.schedules).toBeGreaterThan(80_000);
-});
+test('three threads with up to two preemptions, and two of which one may die, with one', () =>
+  forCases('schedules', extents, 1, ({ scenario, atLeast }) => {
+    expect(explore(scenario).schedules).toBeGreaterThan(atLeast);
+  }));

@@ -3,7 +3,7 @@
  * any order, a power cut at any moment leaves a store that opens, with everything that was acknowledged and no more than a
  * prefix of the rest.
  */
-import { RUN_SEED, tryWithSeed } from '@htkv/development/trials';
+import { IS_FULL_SCALE, RUN_SEED, scaled, tryWithSeed } from '@htkv/development/trials';
 import { utf8 } from '@htkv/base';
 import type { CheckpointRun, CompactionPass, LogStore } from '@htkv/storage';
 import { SeededRandom } from '@htkv/storage/testing';
@@ -129,7 +129,7 @@ function versionAt(last: number, key: number): number {
 
 test('a power cut at any moment leaves everything acknowledged', async () => {
   let waits = 0;
-  for (let round = 0; round < 5; round += 1) {
+  for (let round = 0; round < scaled(5); round += 1) {
     const seed = `manifests ${round} ${RUN_SEED}`;
     const random = new SeededRandom(seed);
     const store = new BusyStore();
@@ -151,5 +151,5 @@ test('a power cut at any moment leaves everything acknowledged', async () => {
     }
     waits += store.waits;
   }
-  expect(waits).toBeGreaterThan(20);
+  if (IS_FULL_SCALE) expect(waits).toBeGreaterThan(20);
 });

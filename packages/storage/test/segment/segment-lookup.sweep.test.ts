@@ -3,7 +3,7 @@
  * record, an absent one costs no read as often as promised, and damage is an error that names the place, never another
  * answer.
  */
-import { chooseSome } from '@htkv/development/trials';
+import { chooseSome, sweep } from '@htkv/development/trials';
 import { CodedError, utf8 } from '@htkv/base';
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { beforeAll, describe, expect, test } from 'vitest';
@@ -149,35 +149,37 @@ test('opening reads header, footer, filter and sparse level, and nothing else', 
   expect(source.reads).toBe(5);
 });
 
-test('damage is an error that names the place, and never another answer', () => {
-  const bytes = sealedSegment(12, { maxSegmentSize: 4096 });
-  const newest = newestRecords(bytes);
-  const hashOf = hashing(bytes);
-  const isChosen = chooseSome('damage', 8);
-  const outcomes = { refused: 0, right: 0 };
-  for (let offset = 0; offset < bytes.length; offset += 1) {
-    for (let bit = 0; bit < 8; bit += 1) {
-      if (!isChosen()) continue;
-      const damaged = bytes.slice();
-      damaged[offset]! ^= 1 << bit;
-      try {
-        const lookup = SegmentLookup.open(new CountedReads(damaged))!;
-        for (const [name, place] of newest) {
-          expect(offsetOf(lookup.find(hashOf(utf8(name)), utf8(name))), name).toBe(place);
+test('damage is an error that names the place, and never another answer', () =>
+  sweep(() => {
+    const bytes = sealedSegment(12, { maxSegmentSize: 4096 });
+    const newest = newestRecords(bytes);
+    const hashOf = hashing(bytes);
+    const isChosen = chooseSome('damage', 8);
+    const outcomes = { refused: 0, right: 0 };
+    for (let offset = 0; offset < bytes.length; offset += 1) {
+      for (let bit = 0; bit < 8; bit += 1) {
+        if (!isChosen()) continue;
+        const damaged = bytes.slice();
+        damaged[offset]! ^= 1 << bit;
+        try {
+          const lookup = SegmentLookup.open(new CountedReads(damaged))!;
+          for (const [name, place] of newest) {
+            expect(offsetOf(lookup.find(hashOf(utf8(name)), utf8(name))), name).toBe(place);
+          }
+          expect(lookup.find(hashOf(utf8('absent')), utf8('absent'))).toBe(0);
+          outcomes.right += 1;
+        } catch (error) {
+          if (!(error instanceof CodedError))
+            throw new Error(`bit ${bit} of byte ${offset}`, { cause: error });
+          expect(['STORAGE_CORRUPT', 'STORAGE_FORMAT_UNSUPPORTED']).toContain(error.code);
+          if (error.code === 'STORAGE_CORRUPT') expect(error.details['path']).toBe(PATH);
+          outcomes.refused += 1;
         }
-        expect(lookup.find(hashOf(utf8('absent')), utf8('absent'))).toBe(0);
-        outcomes.right += 1;
-      } catch (error) {
-        if (!(error instanceof CodedError)) throw new Error(`bit ${bit} of byte ${offset}`, { cause: error });
-        expect(['STORAGE_CORRUPT', 'STORAGE_FORMAT_UNSUPPORTED']).toContain(error.code);
-        if (error.code === 'STORAGE_CORRUPT') expect(error.details['path']).toBe(PATH);
-        outcomes.refused += 1;
       }
     }
-  }
-  // What is right is older records of a key, padding and trailers, which a look-up does not need.
-  expect(outcomes.refused).toBeGreaterThan(outcomes.right);
-});
+    // What is right is older records of a key, padding and trailers, which a look-up does not need.
+    expect(outcomes.refused).toBeGreaterThan(outcomes.right);
+  }));
 
 test('a file that lost its end is refused', () => {
   const bytes = sealedSegment(12, { maxSegmentSize: 4096 });

@@ -3,6 +3,7 @@
  * instruction the writing thread is at: it reads every key before a third of them, and before each in the long run. And that of two threads that write in
  * turns each sees what the other has written.
  */
+import { someOf, sweep } from '@htkv/development/trials';
 import { utf8 } from '@htkv/base';
 import { expect, test } from 'vitest';
 
@@ -12,8 +13,9 @@ import { repairScripts, remove, set } from './repair-scripts.ts';
 import { RepairTrial } from './repair-trial.ts';
 import { SharedStoreTemplate, type SharedStore } from './shared-store.ts';
 
-test.for(repairScripts)('a reader reads while a thread $name', (script) => {
-  expect(new RepairTrial(script).readEverywhere()).toBeLessThan(2);
+test.for(someOf('readers', repairScripts, 4))('a reader reads while a thread $name', (script) => {
+  const trial = new RepairTrial(script);
+  return sweep(() => expect(trial.readEverywhere()).toBeLessThan(2));
 });
 
 const template = new SharedStoreTemplate({}, (store) => {

@@ -3,24 +3,27 @@
  * good: all of the write is there or nothing of it, counts are right, writing goes on, and what is committed then is
  * what a reopened directory holds. Readers who look in between see one of the two as well, and nothing that goes away.
  * The same where the thread that repairs dies too. The instructions are chosen by a seed, others for each commit; the
- * long run takes every one.
+ * long run goes through all.
  */
-import { RUN_SEED, tryWithSeed } from '@htkv/development/trials';
+import { RUN_SEED, someOf, tryWithSeed } from '@htkv/development/trials';
 import { SeededRandom } from '@htkv/storage/testing';
 import { test } from 'vitest';
 
 import { leavingScripts, repairScripts } from './repair-scripts.ts';
 import { RepairTrial } from './repair-trial.ts';
 
-test.for([...repairScripts, ...leavingScripts])('a thread dies while it $name', (script) => {
-  const trial = new RepairTrial(script);
-  const seed = `repair ${RUN_SEED} ${script.name}`;
-  const random = new SeededRandom(seed);
-  tryWithSeed(seed, () => {
-    for (let round = 0; round < 8; round += 1) trial.die(1 + random.below(trial.steps));
-    // The next thread dies as well, while it repairs.
-    for (let round = 0; round < 4; round += 1) {
-      trial.die(1 + random.below(trial.steps), 1 + random.below(60));
-    }
-  });
-});
+test.for(someOf('repairs', [...repairScripts, ...leavingScripts], 4))(
+  'a thread dies while it $name',
+  (script) => {
+    const trial = new RepairTrial(script);
+    const seed = `repair ${RUN_SEED} ${script.name}`;
+    const random = new SeededRandom(seed);
+    tryWithSeed(seed, () => {
+      for (let round = 0; round < 8; round += 1) trial.die(1 + random.below(trial.steps));
+      // The next thread dies as well, while it repairs.
+      for (let round = 0; round < 4; round += 1) {
+        trial.die(1 + random.below(trial.steps), 1 + random.below(60));
+      }
+    });
+  },
+);

@@ -3,6 +3,7 @@
  * at: batches, pages that leave memory, segments that end, writes that are rolled back. And that the pins say which
  * place is the lowest, for as long as a snapshot of any thread is open.
  */
+import { someOf, sweep } from '@htkv/development/trials';
 import { errorCode, utf8 } from '@htkv/base';
 import type { LogStore, StoreSnapshot } from '@htkv/storage';
 import { MemoryFileSystem, FaultyFileSystem } from '@htkv/storage/testing';
@@ -18,9 +19,13 @@ import { SharedStoreTemplate } from './shared-store.ts';
 const NOW = 50;
 const never = (): boolean => false;
 
-test.for(repairScripts)('a snapshot stays what it is while a thread $name', (script) => {
-  new RepairTrial(script).snapshotEverywhere();
-});
+test.for(someOf('snapshots', repairScripts, 4))(
+  'a snapshot stays what it is while a thread $name',
+  (script) => {
+    const trial = new RepairTrial(script);
+    return sweep(() => trial.snapshotEverywhere());
+  },
+);
 
 test('some of them take back what the snapshot shows', () => {
   const revoking = repairScripts.filter(({ fault }) => fault?.code === 'ENOSPC');

@@ -23,6 +23,7 @@ test('an unknown key and a wrong secret take the same time, and that is microsec
   const secret = '0'.repeat(64);
   const tokens = { right: token, wrong: `${keyId}.${secret}`, unknown: `key-0123456789abcdef.${secret}` };
   const times = { right: [] as number[], wrong: [] as number[], unknown: [] as number[] };
+  const cpuBefore = process.cpuUsage();
   for (let round = 0; round < ROUNDS; round += 1) {
     for (const kind of ['right', 'wrong', 'unknown'] as const) {
       const start = performance.now();
@@ -37,6 +38,7 @@ test('an unknown key and a wrong secret take the same time, and that is microsec
     `right ${right.toFixed(2)}, wrong secret ${wrong.toFixed(2)}, unknown key ${unknown.toFixed(2)} microseconds\n`,
   );
   expect(Math.abs(unknown - wrong) / wrong).toBeLessThan(0.1);
-  expect(right).toBeLessThan(100);
+  const { user, system } = process.cpuUsage(cpuBefore);
+  expect((user + system) / (ROUNDS * CHECKS * 3), 'microseconds of CPU time for a check').toBeLessThan(100);
   await auth.settled();
 });

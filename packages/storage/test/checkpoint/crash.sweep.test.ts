@@ -3,6 +3,7 @@
  * one, leaves a store with everything that was acknowledged: with each choice of what was not synced, after a kill, and
  * after a kill and a power failure.
  */
+import { IS_FULL_SCALE, sweep } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 
 import { ScriptedRun } from '../crash/scripted-run.ts';
@@ -120,10 +121,12 @@ const scripts: readonly Script[] = [
   },
 ];
 
-test.for(scripts)('a crash is survived at every call while $name', ({ name, depth, run }) => {
-  const scripted = new ScriptedRun(name, {}, depth);
-  run(scripted);
-  scripted.requireSound();
-  expect(scripted.calls).toBeGreaterThan(10);
-  expect(scripted.states).toBeGreaterThan(scripted.calls);
-});
+test.for(scripts)('a crash at a call to the disk is survived while $name', ({ name, depth, run }) =>
+  sweep(() => {
+    const scripted = new ScriptedRun(name, {}, depth);
+    run(scripted);
+    scripted.requireSound();
+    expect(scripted.calls).toBeGreaterThan(10);
+    if (IS_FULL_SCALE) expect(scripted.states).toBeGreaterThan(scripted.calls);
+  }),
+);

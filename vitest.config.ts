@@ -22,7 +22,8 @@ const COUNT_BUFFERS_AS_HEAP = '--external-memory-accounted-in-global-limit';
 const GROUPS = {
   storage: 'packages/{base,replication,state,storage}',
   engine: 'packages/{adapters,engine,namespaces,sharding}',
-  above: '{packages,apps}/!(base|replication|state|storage|adapters|engine|namespaces|sharding)',
+  cli: 'packages/cli',
+  above: '{packages,apps}/!(base|replication|state|storage|adapters|engine|namespaces|sharding|cli)',
 };
 
 /** The kinds of files that a mode runs instead of the usual ones. */

@@ -1,5 +1,5 @@
 /**
- * Long gate: a program with the installed packages works from inside of what rollup, webpack, vite and Next.js make of it with
+ * Release gate: a program with the installed packages works from inside of what rollup, webpack, vite and Next.js make of it with
  * their defaults, threads included.
  */
 import { once } from 'node:events';

@@ -1,7 +1,7 @@
 /**
  * Gate: the repository installs from its git address and from the tarball of `pnpm pack`, in an empty project of somebody
- * who has nothing else, and what it gives works: the code of the README, the types, the binary, and all examples, which say the same in the
- * oldest Node, in Bun and in Deno.
+ * who has nothing else, and what it gives works: the code of the README, the types, the binary, and all examples in the oldest
+ * Node. With the argument `everywhere` they have to say the same in Bun and in Deno.
  */
 
 import { execFile } from 'node:child_process';
@@ -104,17 +104,9 @@ function useProject(project: string): void {
 
 /** Throws where an example says something else in another runtime. */
 async function compareRuntimes(project: string): Promise<void> {
-  const tools = join(installTools('runtimes'), 'node_modules/.bin');
   const runtimes = {
     [`Node ${version}`]: [node, '--experimental-strip-types'],
-    Bun: [join(tools, 'bun')],
-    // What its page names, and no more.
-    Deno: [
-      join(tools, 'deno'),
-      'run',
-      '--no-prompt',
-      ...(read('docs/versions.md').match(/--allow-\w+/g) ?? []),
-    ],
+    ...(process.argv[2] === 'everywhere' ? otherRuntimes() : {}),
   };
   // Not every runtime has SQLite.
   const examples = readdirSync(join(root, 'examples')).filter((name) => /^(?!start|cache).*\.ts$/.test(name));
@@ -136,6 +128,13 @@ async function compareRuntimes(project: string): Promise<void> {
     if (output.includes('NaN')) throw new Error(`expected the examples to compute numbers, got\n${output}`);
     console.log(`${runtime}: ${examples.length} examples work`);
   }
+}
+
+function otherRuntimes(): Record<string, string[]> {
+  const tools = join(installTools('runtimes'), 'node_modules/.bin');
+  // What its page names, and no more.
+  const permissions = read('docs/versions.md').match(/--allow-\w+/g) ?? [];
+  return { Bun: [join(tools, 'bun')], Deno: [join(tools, 'deno'), 'run', '--no-prompt', ...permissions] };
 }
 
 /** What an example prints, without what is random. */

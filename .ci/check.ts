@@ -1,7 +1,7 @@
 /**
  * Runs every gate except the tests of the sources, and goes on after a failure, so that one run tells everything. Ends
- * with a line `N passed, N failed`. Names of gates as arguments run just those; `--long` runs those that take long, which
- * is `npx -y pnpm@12 test:long`.
+ * with a line `N passed, N failed`. Names of gates as arguments run just those; `--release` runs those that take too long for
+ * every change, and run each night and before a release: `npx -y pnpm@12 test:release`.
  *
  * The build comes first and alone, then the tools of the gates. All other gates only read the checkout, and run side by side: those that take longest begin.
  */
@@ -14,14 +14,14 @@ interface Gate extends Program {
   /** What it looks at. */
   readonly of: 'build' | 'sources';
   /** Whether it takes too long for every change. */
-  readonly isLong?: boolean;
+  readonly isForRelease?: boolean;
 }
 
 const build: Program = { name: 'build', command: ['pnpm', 'build'] };
 /** What several gates install; two of them would disturb each other. */
 const tools: Program = {
   name: 'tools',
-  command: ['node', '.ci/install-tools.ts', 'node', 'loaders', 'runtimes'],
+  command: ['node', '.ci/install-tools.ts', 'node', 'loaders'],
 };
 
 const gates: readonly Gate[] = [
@@ -37,26 +37,45 @@ const gates: readonly Gate[] = [
   { name: 'format', of: 'sources', command: ['pnpm', 'format:check'] },
   { name: 'start', of: 'sources', command: ['pnpm', 'start'] },
 
-  { name: 'long', of: 'sources', isLong: true, command: ['pnpm', 'exec', 'vitest', 'run', '--mode', 'long'] },
-  { name: 'reference', of: 'sources', isLong: true, command: ['node', '.ci/reference.ts'] },
-  { name: 'bundlers', of: 'build', isLong: true, command: ['node', '.ci/check-bundlers.ts'] },
-  { name: 'built-all', of: 'build', isLong: true, command: ['node', '.ci/test-built.ts', 'everywhere'] },
+  {
+    name: 'slow',
+    of: 'sources',
+    isForRelease: true,
+    command: ['pnpm', 'exec', 'vitest', 'run', '--mode', 'release'],
+  },
+  { name: 's3', of: 'sources', isForRelease: true, command: ['node', '.ci/test-s3.ts'] },
+  { name: 'smoke-all', of: 'build', isForRelease: true, command: ['node', '.ci/smoke.ts', 'everywhere'] },
+  {
+    name: 'runtimes',
+    of: 'sources',
+    isForRelease: true,
+    command: ['node', '.ci/check-install.ts', 'everywhere'],
+  },
+  { name: 'reference', of: 'sources', isForRelease: true, command: ['node', '.ci/reference.ts'] },
+  { name: 'bundlers', of: 'build', isForRelease: true, command: ['node', '.ci/check-bundlers.ts'] },
+  {
+    name: 'built-all',
+    of: 'build',
+    isForRelease: true,
+    command: ['node', '.ci/test-built.ts', 'everywhere'],
+  },
 ];
 
 const { values, positionals: wanted } = parseArgs({
-  options: { long: { type: 'boolean', default: false } },
+  options: { release: { type: 'boolean', default: false } },
   allowPositionals: true,
 });
 const names = [build, ...gates].map(({ name }) => name);
 const unknown = wanted.filter((name) => !names.includes(name));
 if (unknown.length > 0) throw new RangeError(`expected ${names.join(', ')}, got ${unknown.join(', ')}`);
 
-const chosen = gates.filter(({ name, isLong = false }) =>
-  wanted.length === 0 ? isLong === values.long : wanted.includes(name),
+const chosen = gates.filter(({ name, isForRelease = false }) =>
+  wanted.length === 0 ? isForRelease === values.release : wanted.includes(name),
 );
 const needsBuild = wanted.includes(build.name) || chosen.some((gate) => gate.of === 'build');
-// Long ones have the machine to themselves; of the others some wait for the disk most of the time.
-const lanes = chosen.length === 1 || chosen.some(({ isLong }) => isLong) ? 1 : availableParallelism() + 1;
+// Those for a release have the machine to themselves; of the others some wait for the disk most of the time.
+const lanes =
+  chosen.length === 1 || chosen.some(({ isForRelease }) => isForRelease) ? 1 : availableParallelism() + 1;
 const verdicts: EndedProgram[] = [
   ...(needsBuild ? await runSideBySide([build], 1) : []),
   ...(needsBuild && chosen.length > 1 ? await runSideBySide([tools], 1) : []),
@@ -64,8 +83,10 @@ const verdicts: EndedProgram[] = [
 ];
 
 console.log('\n=== gates');
-for (const { name, passed, seconds } of verdicts) {
-  console.log(`${passed ? 'passed' : 'FAILED'}  ${name.padEnd(11)}  ${seconds.toFixed(1)} s`);
+for (const { name, passed, seconds, cpuSeconds } of verdicts) {
+  console.log(
+    `${passed ? 'passed' : 'FAILED'}  ${name.padEnd(11)}  ${seconds.toFixed(1).padStart(6)} s, ${cpuSeconds.toFixed(1).padStart(6)} CPU s`,
+  );
 }
 const failed = verdicts.filter(({ passed }) => !passed).length;
 console.log(`${verdicts.length - failed} passed, ${failed} failed`);

@@ -4,6 +4,7 @@
  */
 
 import { spawn } from 'node:child_process';
+import { cpuSecondsOfChildren } from './cpu-time.ts';
 import { root } from './run-command.ts';
 
 export interface Program {
@@ -16,7 +17,11 @@ export interface EndedProgram {
   readonly name: string;
   readonly passed: boolean;
   readonly seconds: number;
+  readonly cpuSeconds: number;
 }
+
+/** The CPU time of the programs that have ended so far. The system adds that of one more at the moment when it ends. */
+let cpuSecondsCounted = 0;
 
 /** Starts them in their order, `lanes` at a time, in the root of the repository, and waits for all. */
 export async function runSideBySide(
@@ -53,8 +58,13 @@ function run(
   const child = spawn(program, words, { cwd: root, env: environment, stdio: ['ignore', 'pipe', 'pipe'] });
   const { promise, resolve } = Promise.withResolvers<EndedProgram>();
   for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', print);
+  let cpuSeconds = 0;
+  child.on('exit', () => {
+    cpuSeconds = cpuSecondsOfChildren() - cpuSecondsCounted;
+    cpuSecondsCounted += cpuSeconds;
+  });
   const end = (passed: boolean): void =>
-    resolve({ name, passed, seconds: (performance.now() - start) / 1000 });
+    resolve({ name, passed, seconds: (performance.now() - start) / 1000, cpuSeconds });
   child.on('error', (error) => {
     print(`${error.message}\n`);
     end(false);

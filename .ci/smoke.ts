@@ -1,6 +1,7 @@
 /**
  * Gate: the packages work for somebody who has never seen this repository. Installs the packed tarballs with plain
- * npm in an empty project, once on every supported Node, uses them by their names, and lets other tools load them.
+ * npm in an empty project, on the oldest and the newest supported Node, uses them by their names, and lets other
+ * tools load them. With the argument `everywhere` it does so on each supported Node.
  */
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -20,7 +21,9 @@ await runScript(() => {
   try {
     const tarballs = packAll(folder);
     const { packed } = tarballs;
-    const projects = nodeRuntimes().map((runtime) => {
+    const all = nodeRuntimes();
+    const runtimes = process.argv[2] === 'everywhere' ? all : [all[0]!, all.at(-1)!];
+    const projects = runtimes.map((runtime) => {
       const project = installPacked(tarballs, join(folder, runtime.version), runtime);
       usePackages(project, runtime, packed);
       useBinary(project, runtime, packed);
@@ -35,7 +38,7 @@ await runScript(() => {
     );
     checkTypes(projects[0]!, [LEVEL], ['--types', 'node', '--typeRoots', join(root, 'node_modules/@types')]);
     console.log('The published types hold for a strict consumer without @types/node');
-    useLoaders(projects[0]!, names, nodeRuntimes()[0]!);
+    useLoaders(projects[0]!, names, all[0]!);
     console.log(
       'Bundled by esbuild, required by Jest, and refused in one sentence by a Node that is too old',
     );

@@ -1,43 +1,53 @@
 /**
- * Gate: the tests of the packages hold for what is built, on Node 22. `src` is what everyone works on; this is the proof
- * that `dist` does the same. So it runs the tests that reach a package by its name, and leaves out the sweeps over very many cases. With the
- * argument `everywhere` it runs all tests on every supported Node, also those of parts that only `src` has by themselves.
+ * Gate: what is built does what its sources do. Runs the tests of what bundling can break on `dist`, on Node 22: entry points, classes
+ * of errors across packages, the code of worker threads, the files of the console, and the programs. With the argument
+ * `everywhere` it runs all tests on every supported Node.
  */
-import { globSync, readFileSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { globSync } from 'node:fs';
 
 import { nodeRuntimes } from './node-runtimes.ts';
-import { runCommand, runScript } from './run-command.ts';
+import { root, runCommand, runScript } from './run-command.ts';
 
-/** Threads and processes that tests start take what is published as well. */
-const environment = { ...process.env, NODE_OPTIONS: '--conditions=built' };
+/** Below `packages` and `apps`. Each has to match a file. */
+const BREAKABLE = [
+  'htkvctl/test/scenarios/*',
+  'htkv-server/test/scenarios/*',
+  'adapters/test/keyv/htkv-keyv',
+  'adapters/test/level/htkv-level',
+  'adapters/test/unstorage/htkv-driver',
+  'auth/test/scenarios/worker-threads',
+  'client/test/connection',
+  'crypto/test/hash-threads',
+  'engine/test/lifetime/ends-by-itself',
+  'engine/test/scenarios/bad-input',
+  'engine/test/store/engine-is-a-store',
+  'engine/test/threads/durable-in-every-thread',
+  'namespaces/test/rkvs/faults',
+  'server/test/console/console.isolated',
+  'server/test/threads/threads',
+  'sharding/test/threads/threads',
+  'tiering/test/s3/s3-objects',
+];
 
-/** Whether a file imports a source by its path, or through others: then what it tests is not what is built. */
-function reachesSources(path: string): boolean {
-  if (/\/src\//.test(path)) return true;
-  const known = reaching.get(path);
-  if (known !== undefined) return known;
-  // Files that import each other are looked at once.
-  reaching.set(path, false);
-  const imports = [...readFileSync(path, 'utf8').matchAll(/from '(\.[^']+)'/g)];
-  const reaches = imports.some(([, name]) => reachesSources(resolve(dirname(path), name!)));
-  reaching.set(path, reaches);
-  return reaches;
-}
-const reaching = new Map<string, boolean>();
+/** Threads and processes that tests start take what is published as well. Counts are not what this gate is about. */
+const environment = { ...process.env, NODE_OPTIONS: '--conditions=built', HTKV_SCALE: '0.1' };
 
-function testsByName(): string[] {
-  const tests = globSync('{packages,apps}/*/test/**/*.test.ts', { exclude: ['**/node_modules/**'] });
-  return tests.filter((path) => !/\.(?:long|sweep)\.test/.test(path) && !reachesSources(resolve(path)));
+function filesOf(pattern: string): string[] {
+  const files = globSync(`{packages,apps}/${pattern}.test.ts`, { cwd: root });
+  if (files.length === 0) throw new Error(`expected a test file for ${pattern}`);
+  return files;
 }
 
 await runScript(() => {
   // The tests are TypeScript, which the very oldest does not run.
-  const [first, ...newer] = nodeRuntimes().slice(1);
+  const runtimes = nodeRuntimes().slice(1);
   const isEverywhere = process.argv[2] === 'everywhere';
-  const options = ['--mode=built', '--reporter=dot', ...(isEverywhere ? [] : testsByName())];
-  for (const { version, path } of isEverywhere ? [first!, ...newer] : [first!]) {
+  const options = ['--mode=built', '--reporter=dot', ...(isEverywhere ? [] : BREAKABLE.flatMap(filesOf))];
+  for (const { version, path } of isEverywhere ? runtimes : runtimes.slice(0, 1)) {
     console.log(`Node ${version}`);
-    runCommand(path, ['node_modules/vitest/vitest.mjs', 'run', ...options], { environment, show: true });
+    runCommand(path, ['node_modules/vitest/vitest.mjs', 'run', ...options], {
+      environment: isEverywhere ? { ...environment, HTKV_SCALE: '1' } : environment,
+      show: true,
+    });
   }
 });

@@ -88,7 +88,6 @@ test.for(pages)('the shell lines of $path work', ({ blocks }) => {
         CI: '1',
       },
       encoding: 'utf8',
-      timeout: 240_000,
     });
   try {
     for (const { text } of blocks.filter(({ kind }) => kind === 'syntax')) {

@@ -13,7 +13,7 @@ concurrency:
 
 jobs:
   long:
-    name: Everything that takes long
+    name: Simulations, sweeps and planted faults
     runs-on: ubuntu-latest
     timeout-minutes: 180
     permissions:
@@ -26,7 +26,23 @@ jobs:
         with:
           node-version: 24
           package-manager-cache: false
-      - run: npx -y pnpm@12 test:long
+      - run: npx -y pnpm@12 test:long 170
+
+  release-gates:
+    name: Every runtime, bundlers, a real server of S3
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: 24
+          package-manager-cache: false
+      - run: npx -y pnpm@12 test:release
 
   benchmarks:
     name: Benchmarks

@@ -153,7 +153,7 @@ describe.for(codecs)('$name', ({ sample, roundTrip }) => {
         for (const { at, byte } of changes) bytes[at] = byte;
         verdicts[verdict(bytes)] += 1;
       }),
-      { seed: SEED, numRuns: scaled(5_000) },
+      { seed: SEED, numRuns: 5_000 },
     );
     expect(verdicts.corrupt).toBeGreaterThan(100);
     expect(verdicts.record).toBeGreaterThan(10);

@@ -2,7 +2,7 @@
  * Proves that replicas decide alike whatever each of them has forgotten: three engines whose deletions are as old as the
  * commands say, with clocks years apart, each compacted, swept, opened again and killed at moments of its own, answer every
  * command as the state machine in memory does, which forgets nothing and knows the grace; and end with the same entries.
- * `HTKV_REPLICATION_RUNS` says how many lists of commands, `HTKV_REPLICATION_SEED` which.
+ * `HTKV_REPLICATION_SEED` chooses other lists of commands.
  */
 import { scaled } from '@htkv/development/trials';
 import type { SingleNodeEngine, StoreConfig } from '@htkv/engine';

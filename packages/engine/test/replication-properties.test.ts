@@ -2,8 +2,8 @@
  * Proves that the order of the commands decides everything: whatever the commands, two engines and a third that is
  * filled from a snapshot somewhere on the way end in the same state, which is also that of the state machine in memory.
  * The commands come from a log that knows no engine (`replicated-log.ts`); in between, the second engine is opened
- * again, or loses its power after everything was acknowledged. `HTKV_REPLICATION_RUNS` says how many lists of commands,
- * `HTKV_REPLICATION_SEED` which.
+ * again, or loses its power after everything was acknowledged. `HTKV_REPLICATION_SEED` chooses other
+ * lists of commands.
  */
 
 import { scaled } from '@htkv/development/trials';

@@ -1,7 +1,6 @@
 /** Proves that a token allows what its scopes say and nothing else, and nothing at all once it is revoked. */
 import { systemTime } from '@htkv/development/real-time';
-import { AuthService } from '@htkv/auth';
-import { AesGcmEncryptor, Argon2SecretHasher } from '@htkv/crypto';
+import { createArgon2AesGcmAuth, type AuthService } from '@htkv/auth';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 
 import { request, type Answer } from '../request.ts';
@@ -13,12 +12,11 @@ let userId: string;
 /** How far the clock of `auth` is ahead. */
 let aheadMs = 0;
 beforeAll(async () => {
-  const options = { clock: () => systemTime() + aheadMs };
-  const encryptor = new AesGcmEncryptor(new Uint8Array(32));
+  const options = { now: () => systemTime() + aheadMs };
   server = await served(
     {},
     {},
-    (engine) => (auth = new AuthService(engine, new Argon2SecretHasher(), encryptor, options)),
+    (engine) => (auth = createArgon2AesGcmAuth(engine, new Uint8Array(32), options)),
   );
   ({ userId } = await auth.createUser('ada', 'a long password'));
   await server.engine.putMany([

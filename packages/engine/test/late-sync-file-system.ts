@@ -93,7 +93,7 @@ export class LateSyncFileSystem implements FileSystem {
   }
 
   #begin(call: () => void): Promise<void> {
-    const notBefore = this.#now() + this.nextStallMs;
+    const notBefore = this.#now() + this.nextStallMs + this.#random.pick([0, 0, 0, 3, 40]);
     this.nextStallMs = 0;
     const sync: LateSync = { call, notBefore, result: Promise.withResolvers<void>() };
     this.#running.push(sync);

@@ -2,7 +2,7 @@
 import { agree } from '../model-state.ts';
 import { checkSnapshot } from './checks.ts';
 import { SYSTEM, type Life } from './life.ts';
-import { writeSteps } from './writes.ts';
+import { newEntry, write, writeSteps } from './writes.ts';
 
 const MINUTE_MS = 60_000;
 const DAY_MS = 86_400_000;
@@ -28,6 +28,27 @@ async function maintain(life: Life, call: Promise<unknown>): Promise<void> {
   else life.leaveRunning(call);
 }
 
+/** Stalls the commit thread inside of a job, fills every frame with other pages, and lets the thread wake up. */
+async function overwriteDuringStall(life: Life): Promise<void> {
+  const { machine, engine, profile } = life;
+  const { thread } = machine;
+  if (thread?.isUp !== true || profile.hasSmallDevice || thread.nextStallMs > 0) return;
+  thread.nextStallMs = 7000;
+  await write(life, [['hot:0', newEntry(life)]]);
+  life.track(engine.flush(), 'disk');
+  for (let turns = 0; turns < 10 && thread.nextStallMs > 0; turns += 1) await machine.turn();
+  const bytes = Math.min(profile.config.maxSegmentSize, 30_000);
+  for (let left = Math.min(1.3 * 2 ** 20, 10 * profile.config.maxSegmentSize); left > 0; left -= bytes) {
+    await write(life, [['large:0', newEntry(life, Infinity, bytes)]]);
+  }
+  await machine.runFor(7000);
+  await verify(life);
+}
+
+async function verify({ engine, machine }: Life): Promise<void> {
+  agree((await machine.runUntil(engine.verify())).findings, []);
+}
+
 export const eventSteps: Readonly<Record<string, (life: Life) => unknown>> = {
   'some turns of the event loop': async ({ machine, random }) => {
     for (let turns = random.between(1, 12); turns > 0; turns -= 1) {
@@ -42,6 +63,9 @@ export const eventSteps: Readonly<Record<string, (life: Life) => unknown>> = {
       life.track(life.engine.flush(), 'disk');
       await awaitPending(life);
       if (!life.hasCrashed) life.followRollbacks();
+      // An acknowledgement that came too early only shows if nothing is synced after it.
+      if (life.random.chance(0.04)) life.crashIn(0);
+      if (life.random.chance(0.1)) life.machine.thread?.die();
     }
   },
   flush: (life) => life.track(life.engine.flush(), 'disk'),
@@ -51,7 +75,7 @@ export const eventSteps: Readonly<Record<string, (life: Life) => unknown>> = {
   'the program computes': ({ machine, random }) => machine.compute(random.between(5, 80)),
   compact: (life) => maintain(life, life.engine.runCompactionNow({ whole: life.random.chance(0.15) })),
   checkpoint: (life) => maintain(life, life.engine.checkpoint()),
-  verify: async ({ engine, machine }) => agree((await machine.runUntil(engine.verify())).findings, []),
+  verify,
   'take a snapshot': takeSnapshot,
   'read a snapshot': (life) =>
     life.snapshots.length > 0 && checkSnapshot(life, life.random.pick(life.snapshots)),
@@ -69,6 +93,7 @@ export const eventSteps: Readonly<Record<string, (life: Life) => unknown>> = {
     thread.nextStallMs = life.random.pick(STALLS_MS);
     life.mayBePoisoned ||= thread.nextStallMs > MINUTE_MS;
   },
+  'the log in memory is written over during a stall': overwriteDuringStall,
   'the commit thread dies': ({ machine }) => machine.thread?.die(),
   'a message is lost': ({ machine: { thread } }) => thread && (thread.losesMessage = true),
   'a sync stalls': ({ machine, random }) => (machine.syncs!.nextStallMs = random.pick(STALLS_MS)),

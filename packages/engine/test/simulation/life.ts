@@ -8,6 +8,7 @@ import { errorCode } from '@htkv/state';
 import { MemoryFileSystem, type FileCallKind, type SeededRandom } from '@htkv/storage/testing';
 
 import { continuations, SimulatedMachine } from '../simulated-machine.ts';
+import { missingAfterRemovals } from './files-in-use.ts';
 import { Ledger, type Acknowledged, type Write } from './ledger.ts';
 import { profileOf, type Profile } from './profile.ts';
 
@@ -49,6 +50,8 @@ export class Life {
   #crash: Crash | undefined;
   #rollbacksSeen = 0;
   #serial = 0;
+  /** Whether the last call that changed the disk removed a file. */
+  #hasRemoved = false;
 
   constructor(random: SeededRandom, met: Map<string, number>) {
     this.random = random;
@@ -209,6 +212,7 @@ export class Life {
     this.discard();
     this.machine = this.#newMachine(disk, now);
     this.#crash = undefined;
+    this.#hasRemoved = false;
     this.snapshots = [];
     this.pending = [];
     this.mayBePoisoned = false;
@@ -249,6 +253,9 @@ export class Life {
     if (isChange && this.machine.disk.lockCount === 0)
       this.violation ??= `${kind} of ${path} without the lock`;
     if (!isChange && kind !== 'sync' && kind !== 'syncDirectory') return;
+    if (this.#hasRemoved && kind !== 'remove')
+      this.violation ??= missingAfterRemovals(this.machine, this.random);
+    this.#hasRemoved = kind === 'remove';
     this.#callsToCrash -= 1;
     if (this.#callsToCrash === 0) this.#takeImage();
   }

@@ -47,11 +47,10 @@ test.for(SEEDS)('a stall while the ring is written over damages nothing, seed %i
 
 test('a thread that may be alive and never responds ends writing, and keeps the directory until it has', async () => {
   const { machine, engine } = await started(1);
-  const stalled = engine.put('key', 'value');
-  const rejected = expect(stalled).rejects.toMatchObject({ code: 'ENGINE_COMMIT_UNKNOWN' });
+  const stalled = engine.put('key', 'value').catch((error: unknown) => error);
   await stallInJob(machine, 600_000);
   expect(() => engine.closeSync()).toThrow(expect.objectContaining({ code: 'ENGINE_COMMIT_UNKNOWN' }));
-  await rejected;
+  expect(await stalled).toMatchObject({ code: 'ENGINE_COMMIT_UNKNOWN' });
   expect(() => machine.open(CONFIG)).toThrow(expect.objectContaining({ code: 'STORAGE_LOCKED' }));
   await machine.runFor(600_000);
   await machine.settle();

@@ -15,7 +15,7 @@ import { profileOf, type Profile } from './profile.ts';
 /** Keys of the ledger that begin with this are system keys; it sorts after all others. */
 export const SYSTEM = '~';
 
-const CHANGING_CALLS: readonly FileCallKind[] = ['create', 'write', 'truncate', 'remove'];
+const CHANGING_CALLS: ReadonlySet<FileCallKind> = new Set(['create', 'write', 'truncate', 'remove']);
 
 interface Crash {
   readonly disk: MemoryFileSystem;
@@ -249,7 +249,7 @@ export class Life {
   }
 
   #beforeCall(kind: FileCallKind, path: string): void {
-    const isChange = CHANGING_CALLS.includes(kind);
+    const isChange = CHANGING_CALLS.has(kind);
     if (isChange && this.machine.disk.lockCount === 0)
       this.violation ??= `${kind} of ${path} without the lock`;
     if (!isChange && kind !== 'sync' && kind !== 'syncDirectory') return;

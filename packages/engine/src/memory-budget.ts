@@ -1,24 +1,49 @@
-/** The default of `memoryBudget`: a share of the process's memory limit, which leaves memory for the program. */
+/**
+ * The defaults of `memoryBudget` and `orderMemoryBudget`, from one sum: the process's memory limit, less what the program,
+ * Node and the hash index need, is divided between the pages of the log and the ordered index.
+ */
 import { addressSpaceLeft, memoryLimit } from '@htkv/storage/internal';
 
 const MEBIBYTE = 1024 * 1024;
+export const ORDER_BUDGET_MIN: number = 16 * MEBIBYTE;
+/** The ordered index takes up to so many times its budget: the rest is for changes until it is saved. */
+export const ORDER_SPACE = 2;
 const BUDGET_MAX = 256 * MEBIBYTE;
-const SHARE_OF_MEMORY = 1 / 4;
-/**
- * Smaller than the share of memory, because Node reserves some hundred MiB of address space for the commit
- * thread.
- */
+
+/** The program, and its garbage, of which V8 allows more the more memory there is. */
+const PROGRAM_SHARE = 1 / 4;
+/** Six million keys for each 512 MiB, while their table grows or is recovered. */
+const INDEX_SHARE = 3 / 16;
+/** Node, the commit thread, and buffers that wait for the garbage collector. */
+const RUNTIME_BYTES = 160 * MEBIBYTE;
+/** Pages that hold the largest batch. Only where that is more than the second share of all memory are there fewer. */
+const BATCH_BYTES = 66 * MEBIBYTE;
+const PAGES_SHARE_MAX = 1 / 4;
+/** Small, because Node reserves some hundred MiB of address space for the commit thread. */
 const SHARE_OF_ADDRESS_SPACE = 1 / 8;
 
-/**
- * The budget for a process that may use `memory` bytes, and `addressSpace` more bytes of address space. Whole
- * mebibytes.
- */
-export function memoryBudgetFor(memory: number, addressSpace: number): number {
-  const budget = Math.min(BUDGET_MAX, memory * SHARE_OF_MEMORY, addressSpace * SHARE_OF_ADDRESS_SPACE);
-  return Math.max(1, Math.floor(budget / MEBIBYTE)) * MEBIBYTE;
+/** Whole mebibytes. */
+export interface MemoryBudgets {
+  readonly memoryBudget: number;
+  readonly orderMemoryBudget: number;
 }
 
-export function defaultMemoryBudget(): number {
-  return memoryBudgetFor(memoryLimit(), addressSpaceLeft());
+/** The budgets for a process that may use `memory` bytes, and `addressSpace` more bytes of address space. */
+export function budgetsFor(memory: number, addressSpace: number): MemoryBudgets {
+  const left = memory * (1 - PROGRAM_SHARE - INDEX_SHARE) - RUNTIME_BYTES;
+  const most = Math.min(BUDGET_MAX, addressSpace * SHARE_OF_ADDRESS_SPACE);
+  const pages = Math.min(most, memory * PAGES_SHARE_MAX, Math.max(BATCH_BYTES, left / 2));
+  const order = Math.min(most, (left - pages) / ORDER_SPACE);
+  return {
+    memoryBudget: Math.max(MEBIBYTE, wholeMebibytes(pages)),
+    orderMemoryBudget: Math.max(ORDER_BUDGET_MIN, wholeMebibytes(order)),
+  };
+}
+
+export function defaultBudgets(): MemoryBudgets {
+  return budgetsFor(memoryLimit(), addressSpaceLeft());
+}
+
+function wholeMebibytes(bytes: number): number {
+  return Math.floor(bytes / MEBIBYTE) * MEBIBYTE;
 }

@@ -5,6 +5,7 @@ import { attachStore, openStore, type LogStore } from '@htkv/storage';
 
 import type { EngineHandle } from './engine-handle.ts';
 import type { Environment } from './environment.ts';
+import { ORDER_SPACE } from './memory-budget.ts';
 import type { CheckedConfig } from './store-config.ts';
 
 /**
@@ -12,8 +13,6 @@ import type { CheckedConfig } from './store-config.ts';
  * Memory is taken as the index grows.
  */
 const INDEX_BYTES_MAX = 1024 * 1024 * 1024 + 2048;
-/** The ordered index gets address space of so many times its budget: the rest is for changes until it is saved. */
-const ORDER_SPACE = 2;
 
 /** Opens or creates the store in `config.dataDir`. Throws what opening throws. */
 export function openEngineStore(config: CheckedConfig, environment: Environment): LogStore {

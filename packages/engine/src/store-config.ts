@@ -8,7 +8,7 @@ import { SEGMENT_SIZE_MAX, SEGMENT_SIZE_MIN } from '@htkv/storage';
 
 import { checkKnownOptions, shown } from './input/known-options.ts';
 import { checkDurability } from './input/write-options.ts';
-import { defaultMemoryBudget } from './memory-budget.ts';
+import { defaultBudgets, ORDER_BUDGET_MIN } from './memory-budget.ts';
 
 export interface StoreConfig {
   /** Directory of the store; created with mode 0700. `.hightower` unless given. */
@@ -17,8 +17,7 @@ export interface StoreConfig {
   readonly maxSegmentSize?: number | undefined;
   /**
    * Bytes for resident pages of the log, from 1 MiB, of which up to 2,047 MiB are used; the index comes on top.
-   * Unless given 256 MiB, or a quarter of the
-   * memory that the process may take, if that is less.
+   * 256 MiB unless given, and less if the process may take less than 1.2 GiB.
    */
   readonly memoryBudget?: number | undefined;
   /**
@@ -103,7 +102,7 @@ export interface StoreConfig {
   /**
    * Memory for the ordered index in bytes, 16 MiB to 1 GiB. Keys that do not fit stay in the file beside the last checkpoint,
    * and ranges read them from there. What has changed since that checkpoint may take as much again, and a new one is made
-   * when it is needed. As `memoryBudget` unless given.
+   * when it is needed. 256 MiB unless given, and less if the process may take less than 2 GiB.
    */
   readonly orderMemoryBudget?: number | undefined;
   /**
@@ -131,7 +130,6 @@ export interface StoreConfig {
 }
 
 const BALLAST_BYTES_MAX = 1024 * 1024 * 1024;
-const ORDER_BUDGET_MIN = 16 * 1024 * 1024;
 
 /** A checked configuration with a value for every option. */
 export type CheckedConfig = {
@@ -146,7 +144,7 @@ export const DEFAULT_CONFIG: CheckedConfig = Object.freeze({
   maxSegmentSize: SEGMENT_SIZE_MAX,
   /** Computed from this process's limits at each access. */
   get memoryBudget(): number {
-    return defaultMemoryBudget();
+    return defaultBudgets().memoryBudget;
   },
   durability: 'disk',
   fsyncIntervalMs: 25,
@@ -163,7 +161,7 @@ export const DEFAULT_CONFIG: CheckedConfig = Object.freeze({
   scrubBytesPerSecond: 8 * 1024 * 1024,
   indexMemoryBudget: undefined,
   get orderMemoryBudget(): number {
-    return Math.max(ORDER_BUDGET_MIN, defaultMemoryBudget());
+    return defaultBudgets().orderMemoryBudget;
   },
   ballastBytes: BALLAST_BYTES_MAX,
   expirySweepIntervalMs: 60_000,

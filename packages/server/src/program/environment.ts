@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { createSecureContext, type SecureContextOptions } from 'node:tls';
 
-import { CodedError, type StoreConfig } from '@htkv/engine';
+import { CodedError, DEFAULT_CONFIG, type StoreConfig } from '@htkv/engine';
 
 import type { TierSettings } from '../open-tier.ts';
 import type { LogLevel, ServerOptions } from '../server-options.ts';
@@ -57,7 +57,8 @@ export function settingsOf(environment: Environment): Settings {
     threads: numberOf(env, 'HTTP_THREADS', 1, THREADS_MAX) ?? 1,
     store: {
       dataDir: env['DATA_DIR'] ?? './data',
-      memoryBudget: (numberOf(env, 'MEMORY_MAX_SIZE_MB', 1, 1024 * 1024) ?? 256) * MIB,
+      memoryBudget:
+        (numberOf(env, 'MEMORY_MAX_SIZE_MB', 1, 1024 * 1024) ?? DEFAULT_CONFIG.memoryBudget / MIB) * MIB,
     },
     server: {
       host: env['HTTP_HOST'],

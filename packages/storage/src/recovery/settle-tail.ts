@@ -42,7 +42,8 @@ function rewrittenRecords({ bytes, records }: UnprovenGroup): RewrittenRecord[] 
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   return records.map((offset) => {
     const head = decodeRecordHead(view, offset)!;
-    const key = recordKey(bytes, offset, head);
+    // A copy: the index keeps the key of its last lookup, which would keep the whole segment in memory.
+    const key = recordKey(bytes, offset, head).slice();
     if (head.separated) return { head, key, value: recordPointer(view, offset, head) };
     return { head, key, value: head.type === RecordType.set ? recordValue(bytes, offset, head) : undefined };
   });

@@ -27,6 +27,8 @@ export function openEngineStore(config: CheckedConfig, environment: Environment)
     compaction: {
       garbageRatio: config.compactionGarbageRatio,
       tombstoneGraceMs: config.tombstoneGraceMs,
+      historyMs: config.historyMs,
+      historyBytes: config.historyBytes,
     },
     allocate: (bytes) => new SharedArrayBuffer(bytes),
     startCommitRunner: config.workerThreads > 0 ? environment.startCommitThread : undefined,

@@ -56,6 +56,17 @@ export interface StoreConfig {
    */
   readonly tombstoneGraceBy?: 'clock' | 'commands' | undefined;
   /**
+   * Milliseconds for which background compaction leaves changes in the log, so that `watch({ since })` can resume;
+   * 0 for none. `runCompactionNow()` ignores it, and it yields when the device, the segments or the index are nearly
+   * full. 300,000 unless given.
+   */
+  readonly historyMs?: number | undefined;
+  /**
+   * Only changes within the newest so many bytes of the log are kept for `historyMs`; the store may be that much larger.
+   * 16 times `maxSegmentSize` unless given.
+   */
+  readonly historyBytes?: number | undefined;
+  /**
    * Takes a checkpoint after each compaction pass that has removed segments. An older checkpoint may point into
    * them, and the next opening would read the whole log. True unless given.
    */
@@ -129,6 +140,8 @@ export interface StoreConfig {
   readonly errorIfExists?: boolean | undefined;
 }
 
+/** Segments of history unless `historyBytes` is given. */
+const HISTORY_SEGMENTS = 16;
 const BALLAST_BYTES_MAX = 1024 * 1024 * 1024;
 
 /** A checked configuration with a value for every option. */
@@ -154,6 +167,8 @@ export const DEFAULT_CONFIG: CheckedConfig = Object.freeze({
   compactionGarbageRatio: 0.5,
   tombstoneGraceMs: 300_000,
   tombstoneGraceBy: 'clock',
+  historyMs: 300_000,
+  historyBytes: HISTORY_SEGMENTS * SEGMENT_SIZE_MAX,
   emitSnapshotAfterCompaction: true,
   sparseIndexEvery: 128,
   bloomFalsePositiveRate: 0.01,
@@ -209,6 +224,8 @@ export function checkConfig(config: StoreConfig = {}): CheckedConfig {
   checkInteger('compactionIntervalMs', checked.compactionIntervalMs, 0, 2 ** 31 - 1);
   checkNumber('compactionGarbageRatio', checked.compactionGarbageRatio, 0.1, 0.9);
   checkInteger('tombstoneGraceMs', checked.tombstoneGraceMs, 0, Number.MAX_SAFE_INTEGER);
+  checkInteger('historyMs', checked.historyMs, 0, Number.MAX_SAFE_INTEGER);
+  checkInteger('historyBytes', checked.historyBytes, 0, Number.MAX_SAFE_INTEGER);
   checkInteger('sparseIndexEvery', checked.sparseIndexEvery, 8, 4096);
   checkInteger('scrubIntervalMs', checked.scrubIntervalMs, 0, 2 ** 31 - 1);
   checkInteger('scrubBytesPerSecond', checked.scrubBytesPerSecond, 64 * 1024, 1024 * 1024 * 1024);
@@ -240,7 +257,8 @@ export function checkConfig(config: StoreConfig = {}): CheckedConfig {
   if (checked.readOnly && checked.errorIfExists) {
     throw new ArgumentTypeError('expected readOnly without errorIfExists, got both: nothing could be opened');
   }
-  return Object.freeze(checked);
+  const historyBytes = config.historyBytes ?? HISTORY_SEGMENTS * checked.maxSegmentSize;
+  return Object.freeze({ ...checked, historyBytes });
 }
 
 function checkNumber(option: string, value: unknown, least: number, most: number): void {

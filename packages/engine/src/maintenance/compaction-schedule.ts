@@ -128,6 +128,11 @@ export class CompactionSchedule {
     this.#makingRoom.start(0);
   }
 
+  /** Compacts for a store that is short of segments or of cells of the index, whatever the interval. */
+  makeRoom(): void {
+    this.#makingRoom.start(0);
+  }
+
   close(): void {
     this.#isClosed = true;
   }

@@ -74,6 +74,7 @@ export class Maintenance {
     this.#isCold = config.indexMemoryBudget !== undefined;
     this.#isOrdered = config.ordered;
     if (config.tombstoneGraceBy === 'commands') store.compactor.noteCommandTime(0);
+    store.compactor.followClock(() => clock.now());
     this.#store = store;
     const tasks = new BackgroundTasks(store, environment);
     this.tasks = tasks;

@@ -1,6 +1,7 @@
 /**
  * Handles a full device: keeps a reserve file (the ballast), and when writes are refused for lack of space,
- * compacts and retries until they succeed. Every thread whose write has met a full device does so.
+ * compacts and retries until they succeed. Every thread whose write has met a full device does so. A store that is short
+ * of segments or of cells of the index is compacted too.
  */
 import type { LogStore } from '@htkv/storage';
 
@@ -53,6 +54,8 @@ export class SpaceWatch {
   #check(): Rest {
     this.afterFailure();
     this.grow();
+    const store = this.#store;
+    if (store.withLock(() => store.compactor.isAtLimit)) this.#compaction.makeRoom();
     return CHECK_MS;
   }
 

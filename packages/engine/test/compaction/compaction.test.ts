@@ -8,7 +8,7 @@ import type { SingleNodeEngine, StoreConfig } from '@htkv/engine';
 
 import { SimulatedMachine } from '../simulated-machine.ts';
 
-const SMALL: StoreConfig = { maxSegmentSize: 4096, memoryBudget: 2 ** 20 };
+const SMALL: StoreConfig = { maxSegmentSize: 4096, memoryBudget: 2 ** 20, historyMs: 0 };
 const VALUE = new Uint8Array(1000).fill(7);
 
 /** Writes the same few keys over and over, in batches. */
@@ -90,7 +90,7 @@ test('writes go on between the steps of a pass, and the newest ones stay', async
 
 test('room is made between writes, so that none has to make it itself', async () => {
   const machine = new SimulatedMachine();
-  const engine = machine.open({ maxSegmentSize: 2 ** 20, memoryBudget: 2 ** 22 });
+  const engine = machine.open({ maxSegmentSize: 2 ** 20, memoryBudget: 2 ** 22, historyMs: 0 });
   const removed = (): number => engine.stats().compaction.segmentsRemoved;
   for (let write = 0; write < 10_000; write += 1) {
     const before = removed();
@@ -224,6 +224,8 @@ test.for([
   { compactionGarbageRatio: 0 },
   { compactionGarbageRatio: 1 },
   { tombstoneGraceMs: -1 },
+  { historyMs: -1 },
+  { historyBytes: 0.5 },
 ] as StoreConfig[])('%o is refused', (config) => {
   expect(() => new SimulatedMachine().open(config)).toThrow(RangeError);
 });

@@ -167,14 +167,15 @@ describe('what a snapshot shows', () => {
     expect(engine.stats().sweep.keysSwept).toBe(100);
   });
 
-  test('stays where it is taken between two slices', () => {
+  test('is no obstacle if it is taken after the entries have expired', () => {
     const machine = new SimulatedMachine();
     const engine = machine.open(CONFIG);
     fill(engine);
     machine.advance(MINUTE);
     const view = engine.snapshot();
-    machine.advance(10);
     expect(engine.stats().sweep.keysSwept).toBe(64);
+    machine.advance(10);
+    expect(engine.stats().sweep.keysSwept).toBe(100);
     expect(view.count()).toBe(100);
   });
 });

@@ -11,7 +11,12 @@ import { resultOf } from '../result-of.ts';
 import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
 
 const SEGMENT_BYTES = 256 * 1024;
-const CONFIG: StoreConfig = { maxSegmentSize: SEGMENT_BYTES, memoryBudget: 2 ** 20, ballastBytes: 0 };
+const CONFIG: StoreConfig = {
+  maxSegmentSize: SEGMENT_BYTES,
+  memoryBudget: 2 ** 20,
+  ballastBytes: 0,
+  historyMs: 0,
+};
 const VALUE_BYTES = 50_000;
 
 function valueOf(number: number): Uint8Array {

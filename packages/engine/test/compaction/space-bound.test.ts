@@ -25,6 +25,7 @@ class MeasuredStore {
     memoryBudget: 2 ** 20,
     compactionIntervalMs: 0,
     tombstoneGraceMs: 0,
+    historyMs: 0,
     emitSnapshotAfterCompaction: false,
     ballastBytes: 0,
   });

@@ -18,8 +18,8 @@ beforeEach(() => {
 const name = (index: number): string => `key ${String(index).padStart(5, '0')}`;
 
 /** `stride` is the distance between the keys of two writes in a row. */
-function load(stride: number): SingleNodeEngine {
-  const engine = machine.open({ memoryBudget: 2 ** 20, maxSegmentSize: 2 ** 20 });
+function load(stride: number, historyMs = 0): SingleNodeEngine {
+  const engine = machine.open({ memoryBudget: 2 ** 20, maxSegmentSize: 2 ** 20, historyMs });
   for (let index = 0; index < KEYS; index += 1) engine.putSync(name((index * stride) % KEYS), VALUE);
   return engine;
 }
@@ -35,8 +35,8 @@ function readRanges(engine: SingleNodeEngine, count: number): number {
 }
 
 /** Lets a regular pass run to its end, and returns the number of segments that were removed so far. */
-async function compact(engine: SingleNodeEngine): Promise<number> {
-  machine.advance(INTERVAL_MS);
+async function compact(engine: SingleNodeEngine, dueInMs = INTERVAL_MS): Promise<number> {
+  machine.advance(dueInMs);
   for (let pauses = 0; pauses < 500; pauses += 1) {
     await machine.settle();
     machine.advance(1);
@@ -65,12 +65,21 @@ test('a log whose keys ascend is left as it is, with its history', async () => {
   await engine.close();
 });
 
+test('sorting waits for history', async () => {
+  const engine = load(1_013, 1.5 * INTERVAL_MS);
+  readRanges(engine, 30);
+  expect(await compact(engine)).toBe(0);
+  expect(await compact(engine)).toBeGreaterThan(4);
+  await engine.close();
+});
+
 test('an open snapshot keeps one sorted segment on disk twice, not all', async () => {
   const engine = load(1_013);
   readRanges(engine, 30);
+  machine.advance(INTERVAL_MS - 1);
   using snapshot = engine.snapshot();
   engine.putSync('later', 'write');
-  await compact(engine);
+  await compact(engine, 1);
   expect(engine.stats().segments.filter(({ isCondemned }) => isCondemned)).toHaveLength(1);
   expect(snapshot.count()).toBe(KEYS);
 });

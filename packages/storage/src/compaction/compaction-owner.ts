@@ -1,7 +1,4 @@
-/**
- * What compaction and the expiry sweep need of the store: locked sections, and which older states are still
- * read.
- */
+/** What compaction and the expiry sweep need of the store. */
 export interface CompactionOwner {
   /**
    * Runs a step under the writer lock, with the store ready to be written to; a failure is handled like that
@@ -10,9 +7,4 @@ export interface CompactionOwner {
   withLock<Result>(step: () => Result): Result;
   /** As `Catalog.publishSoon`, in a step of {@link withLock}. */
   publishSoon(): Promise<void>;
-  /**
-   * The lowest place in the commit order at which a reader still sees the store; infinite without such
-   * readers.
-   */
-  keptFrom(): number;
 }

@@ -48,9 +48,16 @@ export class PassState implements CompactionPass {
   /** Sizes of the segments that were removed. */
   readonly removed: number[] = [];
   hasSealed = false;
+  /** Whether the snapshots that were open at the first step let the pass copy; undefined until then. */
+  mayCopy: boolean | undefined;
+  /** The survey that is under way, and the bytes of all that the pass began. */
+  survey: Steps<void> | undefined;
+  surveyedBytes = 0;
+  /** Whether the active segment was surveyed: it keeps growing, and once is enough. */
+  hasSurveyedActive = false;
   /** Those of manifests. */
   readonly syncs: StepSyncs = new StepSyncs();
-  /** Later segments are left to the next pass. */
+  /** Later segments are left to the next pass, so a pass never copies its own copies and always ends. */
   lastSegmentId: number = Infinity;
   evacuation: SegmentEvacuation | undefined;
   /** Removes obsolete separate values. This comes first, since nothing has to be copied for it. */

@@ -1,25 +1,35 @@
 /**
- * Decides which segment to compact next, which deletes may be removed, and when writers have to wait for
- * compaction. `compactor.ts` carries it out.
+ * Decides which segments are worth compacting, and when writers have to wait for compaction. `compaction-planner.ts`
+ * gathers the figures, and `compactor.ts` carries it out.
  */
-import { SegmentState } from '../format/manifest.ts';
-import { RECORD_HEADER_BYTES, RecordType, type RecordHead } from '../format/record.ts';
-import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
+import type { SegmentGarbage } from './segment-garbage.ts';
 
 export interface CompactionOptions {
   /** Share of a segment's bytes that has to be garbage before the segment is compacted: 0 to 1. */
   readonly garbageRatio: number;
   /** How long deletes are kept, so that an older write that arrives late does not undo them; milliseconds. */
   readonly tombstoneGraceMs: number;
+  /** How long passes that are not forced leave writes in the log for its readers; milliseconds. 0 unless given. */
+  readonly historyMs?: number | undefined;
+  /** How many of the newest bytes of the log that applies to. 0 unless given. */
+  readonly historyBytes?: number | undefined;
 }
 
-/** A segment as the policy sees it. Sizes are in bytes. */
-export interface CompactableSegment {
-  readonly segmentId: number;
-  readonly state: SegmentState;
-  readonly bytes: number;
-  readonly garbageBytes: number;
-  readonly deleteCount: number;
+/** What a pass asks in return for its copies. */
+export interface Terms {
+  /** The least share of what it rewrites that has to be freed. */
+  readonly ratio: number;
+  /** The bytes of copies that a tombstone pays for with its cell of the index, times `ratio`. */
+  readonly cellWorth: number;
+}
+
+/** The state of the store that the terms depend on. */
+export interface Pressure {
+  readonly isDeviceFull: boolean;
+  readonly isShortOfSlots: boolean;
+  readonly logBytes: number;
+  /** Keys that the index can still take. */
+  readonly freeCells: number;
 }
 
 /** Maximum number of bytes per step: about a millisecond of work. */
@@ -34,6 +44,10 @@ const FULL_DEVICE_STEP_BYTES = 16 * 1024;
 const FORCED_RATIO = 0.05;
 /** On a full device every byte counts, as long as it is more than emptying a segment costs. */
 const FULL_DEVICE_RATIO = 0.02;
+/** Short of slots: less than the share of them that only deletes can take, so that those always free a segment. */
+const FEW_SLOTS_RATIO = 0.01;
+/** Memory is dearer than disk: in the background, a cell of the index counts as so many bytes of garbage. */
+const CELL_BYTES = 192;
 /**
  * Writers wait for compaction if the log exceeds this multiple of the live data plus this number of segments.
  * Another segment may fill up before the next check.
@@ -44,26 +58,58 @@ const SPACE_SEGMENTS = 2;
 const ENDING_BYTES_PER_RECORD = 8;
 const FOOTER_BYTES = 128;
 
+export function termsOf({ garbageRatio }: CompactionOptions, isForced: boolean, pressure: Pressure): Terms {
+  let ratio = isForced ? FORCED_RATIO : garbageRatio;
+  if (pressure.isDeviceFull) ratio = FULL_DEVICE_RATIO;
+  if (pressure.isShortOfSlots) ratio = FEW_SLOTS_RATIO;
+  const usual = ratio === garbageRatio ? (1 - ratio) * CELL_BYTES : 0;
+  // Tombstones that hold as many cells as are free pay for the whole log.
+  return { ratio, cellWorth: Math.max(usual, (ratio * pressure.logBytes) / Math.max(1, pressure.freeCells)) };
+}
+
+/** Whether a segment has enough garbage to be compacted by itself. */
+export function isWorthEmptying(segment: SegmentGarbage, { ratio }: Terms): boolean {
+  return garbageShare(segment) >= ratio;
+}
+
 /**
- * The segment with the largest share of garbage; undefined if none has enough. `segments` is the log in
- * order. With `forgetsDeletes`, deletes in the oldest segment count as garbage, since the log has nothing
- * older that they could hide. Greedy, as in LFS (Rosenblum and Ousterhout, 1992). O(segments).
+ * The segment with the largest share of garbage; undefined if none has enough. Greedy, as in LFS (Rosenblum and
+ * Ousterhout, 1992). O(segments).
  */
-export function chooseVictim<Segment extends CompactableSegment>(
+export function chooseVictim<Segment extends SegmentGarbage>(
   segments: readonly Segment[],
-  leastRatio: number,
-  forgetsDeletes: boolean,
+  terms: Terms,
 ): Segment | undefined {
   let victim: Segment | undefined;
-  let highest = 0;
-  segments.forEach((segment, index) => {
-    if (segment.state === SegmentState.active) return;
-    const ratio = garbageShare(segment, index === 0 && forgetsDeletes);
-    if (ratio < leastRatio || ratio <= highest) return;
-    victim = segment;
-    highest = ratio;
-  });
-  return victim;
+  for (const segment of segments) {
+    if (victim === undefined || garbageShare(segment) > garbageShare(victim)) victim = segment;
+  }
+  return victim !== undefined && isWorthEmptying(victim, terms) ? victim : undefined;
+}
+
+/**
+ * Tombstones are dropped only from the oldest segment, so lasting data before them has to move to the end of the log.
+ * Returns the run of `oldest`, the first segments of the log, whose tombstones pay best for its copies; none if they pay
+ * for no run. Each tombstone pays once, which bounds write amplification. O(segments).
+ */
+export function chooseOldest<Segment extends SegmentGarbage>(
+  oldest: readonly Segment[],
+  terms: Terms,
+): readonly Segment[] {
+  const { ratio, cellWorth } = terms;
+  let balance = 0;
+  let best = 0;
+  let length = 0;
+  for (const [index, segment] of oldest.entries()) {
+    const { garbageBytes, tombstoneBytes, tombstones, liveBytes } = segment;
+    balance += (1 - ratio) * tombstoneBytes + cellWorth * tombstones;
+    // A segment that is compacted in any case costs nothing, and its garbage pays for no other.
+    if (!isWorthEmptying(segment, terms)) balance += (1 - ratio) * garbageBytes - ratio * liveBytes;
+    if (tombstones === 0 || balance < best) continue;
+    best = balance;
+    length = index + 1;
+  }
+  return oldest.slice(0, length);
 }
 
 /** Bytes of a segment that a step reads, and may copy. */
@@ -72,66 +118,25 @@ export function stepBytesOf(maxSegmentSize: number, isDeviceFull: boolean): numb
   return Math.min(STEP_BYTES, Math.max(FULL_DEVICE_STEP_BYTES, maxSegmentSize * FULL_DEVICE_STEP_SHARE));
 }
 
-/** The lowest share of garbage for which a pass compacts a segment. */
-export function leastRatioOf(options: CompactionOptions, isForced: boolean, isDeviceFull: boolean): number {
-  if (isDeviceFull) return FULL_DEVICE_RATIO;
-  return isForced ? FORCED_RATIO : options.garbageRatio;
-}
-
 /**
- * By how many bytes the log exceeds its limit; negative if there is room left. Above 0, the next write waits
- * for compaction. `parts` are the segments of the log and the separate values. `otherBytes` is the rest:
- * obsolete segments, and the footers and sections of sealed ones.
+ * By how many bytes the log and the separate values exceed their limit; negative if there is room left. Above 0, the
+ * next write waits for compaction. `historyBytes` is what readers of the log may be kept.
  */
 export function bytesOverBound(
-  parts: readonly Pick<CompactableSegment, 'bytes' | 'garbageBytes'>[],
-  otherBytes: number,
+  totalBytes: number,
+  liveBytes: number,
   segmentBytesMax: number,
+  historyBytes: number,
 ): number {
-  let total = otherBytes;
-  let live = 0;
-  for (const { bytes, garbageBytes } of parts) {
-    total += bytes;
-    live += bytes - garbageBytes;
-  }
-  return total - (SPACE_FACTOR * live + SPACE_SEGMENTS * segmentBytesMax);
-}
-
-/** What decides which records may be removed. */
-export interface Forgetting {
-  /** Milliseconds since the epoch. */
-  readonly now: number;
-  readonly tombstoneGraceMs: number;
-  /** Whether the log has nothing older than this segment. */
-  readonly isOldest: boolean;
-  /** The lowest place in the commit order at which a reader still sees the store. */
-  readonly keptFrom: number;
-}
-
-/** Whether the record's value can never be read again, although a delete may still be needed in its place. */
-export function isPastGrace(
-  { expiresAt }: RecordHead,
-  { now, tombstoneGraceMs, keptFrom }: Forgetting,
-): boolean {
-  return expiresAt !== undefined && expiresAt + tombstoneGraceMs <= now && keptFrom === Infinity;
-}
-
-/**
- * When a record that no reader sees is old enough to be removed; undefined for a set that does not expire.
- */
-export function forgettableAt(head: RecordHead, tombstoneGraceMs: number): number | undefined {
-  if (head.type === RecordType.delete) return head.timestamp + tombstoneGraceMs;
-  return head.expiresAt === undefined ? undefined : head.expiresAt + tombstoneGraceMs;
-}
-
-/** Share of a segment that is garbage; including its deletes if `forgetsDeletes`. */
-export function garbageShare(segment: CompactableSegment, forgetsDeletes: boolean): number {
-  const tombstones = forgetsDeletes ? segment.deleteCount * RECORD_HEADER_BYTES : 0;
-  const body = segment.bytes - SEGMENT_HEADER_BYTES;
-  return body <= 0 ? 1 : (segment.garbageBytes + tombstones) / body;
+  return totalBytes - (SPACE_FACTOR * liveBytes + SPACE_SEGMENTS * segmentBytesMax + historyBytes);
 }
 
 /** Approximate size of sections and footer of a sealed segment. */
 export function endingBytesOf(recordCount: number): number {
   return recordCount * ENDING_BYTES_PER_RECORD + FOOTER_BYTES;
+}
+
+function garbageShare({ garbageBytes, tombstoneBytes, liveBytes }: SegmentGarbage): number {
+  const body = garbageBytes + tombstoneBytes + liveBytes;
+  return body === 0 ? 1 : garbageBytes / body;
 }

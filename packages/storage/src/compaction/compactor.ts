@@ -16,9 +16,8 @@ import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
 import { storeFileName } from '../format/file-names.ts';
 import { SLOT_BYTES, UNIT_BYTES } from '../format/geometry.ts';
-import { SegmentState } from '../format/manifest.ts';
 import { removeQuietly, removeSoon } from '../fs/checked-io.ts';
-import { addressOf, slotOf } from '../format/address.ts';
+import { addressOf } from '../format/address.ts';
 import type { HybridLog } from '../log/hybrid-log.ts';
 import type { Segment } from '../segment/segment.ts';
 import type { StoreParts } from '../store-parts.ts';
@@ -26,51 +25,32 @@ import { ValueSweep } from './value-sweep.ts';
 import type { RecordWriter } from '../log/record-writer.ts';
 import type { CompactionOwner } from './compaction-owner.ts';
 import { PassState, type CompactionPass, type PassExtent } from './compaction-pass.ts';
-import {
-  bytesOverBound,
-  chooseVictim,
-  endingBytesOf,
-  garbageShare,
-  leastRatioOf,
-  stepBytesOf,
-  type CompactableSegment,
-  type CompactionOptions,
-} from './compaction-policy.ts';
+import { CompactionPlanner } from './compaction-planner.ts';
+import { stepBytesOf, type CompactionOptions } from './compaction-policy.ts';
 import { ExpirySweep } from './expiry-sweep.ts';
-import { payForSorting, readsFromDisk, unsortedSegment } from './key-order.ts';
+import { payForSorting, readsFromDisk } from './key-order.ts';
+import { LogLedger } from './log-ledger.ts';
 import { SegmentEvacuation } from './segment-evacuation.ts';
 import { beginFeatures, endFeatures } from './whole-pass.ts';
 
-/** How often expired records are counted, which reads every expiry time. */
-const EXPIRED_INTERVAL_MS = 10_000;
-
-interface Candidate extends CompactableSegment {
-  readonly segment: Segment;
-}
+/** The urgency at a limit other than the size of the log: a pass is wanted, and may rest between its steps. */
+const URGENCY_AT_LIMIT = 1 / 8;
 
 export class Compactor {
   readonly #parts: StoreParts;
   readonly #log: HybridLog;
   readonly #writer: RecordWriter;
   readonly #control: ControlBlock;
-  readonly #options: CompactionOptions;
+  readonly #ledger: LogLedger;
+  readonly #planner: CompactionPlanner;
   readonly #owner: CompactionOwner;
   readonly #values: ValueSweep;
-  /** Segments that cannot be emptied, because some of their data cannot be read. */
-  readonly #damaged = new Set<number>();
   /** Values to be removed together with an obsolete segment, by segment id. */
   readonly #unneededValues = new Map<number, readonly number[]>();
-  /** Approximate bytes of long expired records, by slot, and the time for which they were counted. */
-  #expiredBytes = new Map<number, number>();
-  #expiredCountedAt = -Infinity;
-  /**
-   * The time by which the age of deletes is measured, if it is not the clock's; milliseconds since the epoch.
-   */
-  #commandTime: number | undefined;
   /** Whether the log was near its size limit at the last check. */
   isWanted = false;
-  /** Before this time, none of the deletes seen is old enough to be removed. */
-  #noneRemovableBefore = 0;
+  /** By how much the log exceeded its limit after the last {@link relieve}, if history is not allowed for. */
+  #excessBytes: number;
 
   constructor(
     parts: StoreParts,
@@ -83,9 +63,11 @@ export class Compactor {
     this.#log = log;
     this.#writer = writer;
     this.#control = parts.control.block;
-    this.#options = options;
+    this.#ledger = new LogLedger(parts, options);
+    this.#planner = new CompactionPlanner(parts, this.#ledger, options);
     this.#owner = owner;
-    this.#values = new ValueSweep(parts, log, () => owner.keptFrom());
+    this.#excessBytes = options.historyMs === 0 ? 0 : (options.historyBytes ?? 0);
+    this.#values = new ValueSweep(parts, log, () => this.#ledger.history);
   }
 
   /**
@@ -93,41 +75,33 @@ export class Compactor {
    * must be called from the start.
    */
   noteCommandTime(time: number): void {
-    if (this.#commandTime === undefined || time > this.#commandTime) this.#commandTime = time;
+    this.#ledger.noteCommandTime(time);
+  }
+
+  /** Lets time pass by `clock` too, so that deletes and history grow old while nothing is written. */
+  followClock(clock: () => number): void {
+    this.#ledger.clock = clock;
   }
 
   /** Whether a pass would do anything. The caller holds the writer lock. O(segments). */
   get isDue(): boolean {
-    if (this.#parts.clock.highWater >= this.#expiredCountedAt + EXPIRED_INTERVAL_MS) this.#countExpired();
-    const hasFree = this.#obsolete.some((segment) => this.#isFree(segment));
-    if (hasFree || this.#values.isDue || this.#victim(false, new Set()) !== undefined) return true;
+    this.#ledger.countExpiredIfDue();
     return (
-      unsortedSegment(this.#parts, new PassState(this, false, { sorts: true }), this.#damaged) !== undefined
+      this.#hasFree ||
+      this.#values.isDue ||
+      this.#planner.hasWork(new PassState(this, false, { sorts: true }))
     );
-  }
-
-  /** Bytes by which the log exceeds its limit; negative if there is room left. O(segments). */
-  get #bytesOver(): number {
-    let otherBytes = 0;
-    for (const segment of this.#parts.segments.inOrder) {
-      if (segment.isCondemned) otherBytes += segment.bytes;
-      if (segment.state === SegmentState.sealed) otherBytes += endingBytesOf(segment.recordCount);
-    }
-    const values = {
-      bytes: this.#control.get(Field.valueBytes),
-      garbageBytes: this.#control.get(Field.valueGarbageBytes),
-    };
-    return bytesOverBound([...this.#candidates(), values], otherBytes, this.#parts.identity.maxSegmentSize);
   }
 
   /** Whether a forced pass would free any space. The caller holds the writer lock. O(segments). */
   get canFree(): boolean {
-    if (this.#values.canFree) return true;
-    const { active } = this.#parts.segments;
-    const least = leastRatioOf(this.#options, true, this.#parts.space.isOut);
-    if (active !== undefined && garbageShare(this.#candidate(active), false) >= least) return true;
-    const hasFree = this.#obsolete.some((segment) => this.#isFree(segment));
-    return hasFree || this.#victim(true, new Set()) !== undefined;
+    this.#ledger.countExpiredIfDue();
+    return this.#hasFree || this.#values.canFree || this.#planner.hasWork(new PassState(this, true, {}));
+  }
+
+  /** Whether writes are refused, or soon will be, for lack of slots or of cells. The caller holds the writer lock. */
+  get isAtLimit(): boolean {
+    return this.#ledger.isShortOfSlots || this.#ledger.isShortOfCells;
   }
 
   /** Begins a pass. A forced one also seals the active segment, and compacts segments with little garbage. */
@@ -143,9 +117,8 @@ export class Compactor {
     const sweep = new ExpirySweep(
       this.#parts,
       { control: this.#control, log: this.#log, writer: this.#writer },
-      this.#options,
       this.#owner,
-      this.#commandTime ?? now,
+      () => this.#ledger.horizonAt(now),
     );
     return sweep.isDone ? undefined : sweep;
   }
@@ -155,25 +128,29 @@ export class Compactor {
    * if it is reached. The caller holds the writer lock. O(segments).
    */
   get urgency(): number {
-    return 1 + this.#bytesOver / this.#parts.identity.maxSegmentSize;
+    const urgency = 1 + this.#ledger.bytesOver / this.#parts.identity.maxSegmentSize;
+    return this.isAtLimit ? Math.max(urgency, URGENCY_AT_LIMIT) : urgency;
   }
 
   /**
    * Compacts until the log is within its limit, as far as that is possible now, and notes whether more should
-   * be done soon. The caller holds the writer lock.
+   * be done soon. What an earlier call had to leave, for a snapshot or as history, is worked off a segment at a time,
+   * so that no write pays for all of it. The caller holds the writer lock.
    */
   relieve(): void {
+    const ledger = this.#ledger;
+    if (ledger.areExpiredOverdue) ledger.countExpiredIfDue();
     this.isWanted = this.urgency > 0;
+    const goal = Math.max(0, this.#excessBytes - ledger.historyBytes - this.#parts.identity.maxSegmentSize);
     const pass = this.begin(false);
-    while (this.#bytesOver > 0 && pass.step());
+    while (ledger.bytesOver > goal && pass.step());
+    this.#excessBytes = ledger.bytesOver + ledger.historyBytes;
   }
 
   /** The least space needed to empty one of the segments. The caller holds the writer lock. O(segments). */
   get roomToEmptyOne(): number {
     const { space } = this.#parts;
-    return Math.min(
-      ...this.#candidates().map(({ bytes, garbageBytes }) => space.toEmpty(bytes - garbageBytes)),
-    );
+    return Math.min(...this.#ledger.accounts().map(({ copiedBytes }) => space.toEmpty(copiedBytes)));
   }
 
   /** One step of a pass: continues the current evacuation, or selects the next segment. */
@@ -182,8 +159,8 @@ export class Compactor {
       this.#removeObsolete(pass);
       if (pass.syncs.isRunning || this.#sweepValues(pass)) return true;
       if (pass.evacuation !== undefined) this.#empty(pass, pass.evacuation);
-      else if (pass.isForced && !pass.hasSealed) this.#sealActive(pass);
-      else return this.#next(pass);
+      else if (pass.survey === undefined) return this.#next(pass);
+      else if (pass.survey.next().done === true) pass.survey = undefined;
       return true;
     });
   }
@@ -191,6 +168,10 @@ export class Compactor {
   /** Obsolete segments that are still kept. */
   get #obsolete(): readonly Segment[] {
     return this.#parts.segments.inOrder.filter((segment) => segment.isCondemned);
+  }
+
+  get #hasFree(): boolean {
+    return this.#obsolete.some((segment) => this.#isFree(segment));
   }
 
   /** For {@link CompactionReport}. */
@@ -207,27 +188,31 @@ export class Compactor {
     return done !== true || value > 0;
   }
 
-  #sealActive(pass: PassState): void {
-    this.#countExpired();
-    const { active, inLog } = this.#parts.segments;
-    if (active !== undefined) {
-      const removesDeletes = active === inLog[0] && this.#removesDeletes;
-      const ratio = garbageShare(this.#candidate(active), removesDeletes);
-      const leastRatio = leastRatioOf(this.#options, true, this.#parts.space.isOut);
-      if (pass.extent.isWhole || ratio >= leastRatio) this.#log.seal(false);
-    }
-    if (pass.extent.isWhole) beginFeatures(this.#control);
-    pass.hasSealed = true;
-    pass.lastSegmentId = this.#parts.segments.last?.segmentId ?? 0;
+  /** Begins what the planner chooses; false if the pass is complete. */
+  #next(pass: PassState): boolean {
+    if (!pass.hasSealed && pass.isForced && pass.surveyedBytes === 0) this.#ledger.countExpired();
+    const move = pass.hasSealed ? this.#planner.nextMove(pass) : this.#planner.firstMove(pass);
+    if (move?.kind === 'survey') {
+      pass.survey = this.#ledger.survey(move.segment);
+      pass.surveyedBytes += move.segment.bytes;
+      pass.hasSurveyedActive ||= move.segment === this.#parts.segments.active;
+    } else if (!pass.hasSealed) {
+      if (move !== undefined) this.#log.seal(false);
+      if (pass.extent.isWhole) beginFeatures(this.#control);
+      pass.hasSealed = true;
+      pass.lastSegmentId = this.#parts.segments.last?.segmentId ?? 0;
+      return pass.isForced || this.#next(pass);
+    } else if (move !== undefined) {
+      if (move.kind === 'sort') payForSorting(this.#parts, move.segment);
+      this.#beginEmptying(pass, move.segment);
+    } else if (pass.extent.isWhole) endFeatures(this.#parts, this.#log, pass.lastSegmentId);
+    return move !== undefined;
   }
 
-  #next(pass: PassState): boolean {
-    const best = pass.extent.isWhole ? undefined : this.#victim(pass.isForced, pass.visited);
-    const victim = best ?? unsortedSegment(this.#parts, pass, this.#damaged);
-    if (victim === undefined && pass.extent.isWhole) endFeatures(this.#parts, this.#log, pass.lastSegmentId);
-    if (victim === undefined || victim.segmentId > pass.lastSegmentId) return false;
+  #beginEmptying(pass: PassState, victim: Segment): void {
     pass.visited.add(victim.segmentId);
-    if (best === undefined) payForSorting(this.#parts, victim);
+    // Snapshots that other threads take from now on must not read at an earlier time.
+    this.#parts.clock.note(this.#ledger.time);
     pass.evacuation = new SegmentEvacuation(victim, {
       control: this.#control,
       index: this.#parts.index,
@@ -237,7 +222,6 @@ export class Compactor {
       segmentBytesMax: this.#parts.identity.maxSegmentSize,
       inKeyOrder: readsFromDisk(this.#parts),
     });
-    return true;
   }
 
   #empty(pass: PassState, evacuation: SegmentEvacuation): void {
@@ -249,23 +233,18 @@ export class Compactor {
     }
     const wasDone = evacuation.isDone;
     try {
-      const { space, identity } = this.#parts;
-      evacuation.step(stepBytesOf(identity.maxSegmentSize, space.isOut), {
-        now: this.#now,
-        tombstoneGraceMs: this.#options.tombstoneGraceMs,
-        isOldest: this.#parts.segments.inLog[0] === segment,
-        keptFrom: this.#owner.keptFrom(),
-      });
+      const { space, identity, segments } = this.#parts;
+      const bytes = stepBytesOf(identity.maxSegmentSize, space.isOut);
+      evacuation.step(bytes, this.#ledger.horizonAt(), segments.inLog[0] === segment);
     } catch (error) {
       if (!(error instanceof CodedError) || error.details['path'] !== segment.path) throw error;
-      this.#damaged.add(segment.segmentId);
+      this.#planner.damaged.add(segment.segmentId);
       pass.damages.push(error);
       pass.finish(evacuation);
       return;
     }
     // The copies have to be durable next. The caller may let the commit thread do that before the next step.
     if (!wasDone || !evacuation.isDone) return;
-    this.#noneRemovableBefore = Math.max(this.#noneRemovableBefore, evacuation.forgettableAt);
     this.#condemn(pass, evacuation);
     pass.finish(evacuation);
     this.#removeObsolete(pass);
@@ -288,9 +267,8 @@ export class Compactor {
   }
 
   /** Records that the writes of a segment leave the log; the copies do not count as writes. */
-  #noteHistory({ firstSequence, lastSequence }: Segment): void {
-    // A segment that holds nothing but copies has no writes of its own.
-    if (lastSequence < firstSequence) return;
+  #noteHistory({ writeCount, lastSequence }: Segment): void {
+    if (writeCount <= 0) return;
     const before = this.#control.get(Field.compactedSequence);
     this.#control.set(Field.compactedSequence, Math.max(before, lastSequence));
   }
@@ -312,7 +290,7 @@ export class Compactor {
   }
 
   #isFree(segment: Segment): boolean {
-    return this.#owner.keptFrom() >= segment.emptiedAt;
+    return this.#parts.pins.lowest() >= segment.emptiedAt;
   }
 
   #remove(segment: Segment): void {
@@ -322,7 +300,6 @@ export class Compactor {
     this.#control.stage(Field.bytesRemoved, this.#control.get(Field.bytesRemoved) + segment.bytes);
     this.#control.publish();
     segments.remove(segment);
-    this.#expiredBytes.delete(segment.slot);
     const path = fileSystem.join(identity.directory, storeFileName('segment', segment.segmentId));
     // On a full device, the space is needed at once.
     if (this.#control.get(Field.noSpaceSince) === 0) removeSoon(fileSystem, path);
@@ -330,66 +307,5 @@ export class Compactor {
     for (const valueId of this.#unneededValues.get(segment.segmentId) ?? [])
       values.discard(valueId, valueId + 1);
     this.#unneededValues.delete(segment.segmentId);
-  }
-
-  #victim(isForced: boolean, visited: ReadonlySet<number>): Segment | undefined {
-    const candidates = this.#candidates();
-    const { space } = this.#parts;
-    // On a full device, the copies have to fit before the segment is removed.
-    const room = space.isOut ? space.available : Infinity;
-    const open = candidates.filter(
-      ({ segmentId, bytes, garbageBytes }) =>
-        !visited.has(segmentId) &&
-        !this.#damaged.has(segmentId) &&
-        space.toEmpty(bytes - garbageBytes) <= room,
-    );
-    const isOldestOpen = open[0] !== undefined && open[0] === candidates[0];
-    const leastRatio = leastRatioOf(this.#options, isForced, space.isOut);
-    return chooseVictim(open, leastRatio, this.#removesDeletes && isOldestOpen)?.segment;
-  }
-
-  #candidates(): readonly Candidate[] {
-    return this.#parts.segments.inLog.map((segment) => this.#candidate(segment));
-  }
-
-  #candidate(segment: Segment): Candidate {
-    const { segmentId, state, bytes, deleteCount } = segment;
-    const counted = this.#parts.control.garbage[segment.slot]! * UNIT_BYTES;
-    // Both numbers may be estimates; their sum is limited to the size of the segment.
-    const garbageBytes = Math.min(bytes, counted + (this.#expiredBytes.get(segment.slot) ?? 0));
-    return { segment, segmentId, state, bytes, garbageBytes, deleteCount };
-  }
-
-  /** Estimates how much of each segment are long expired records. O(keys with an expiry time). */
-  #countExpired(): void {
-    this.#expiredCountedAt = this.#parts.clock.highWater;
-    try {
-      this.#expiredBytes = this.#expiredBySlot();
-    } catch (error) {
-      // A check of the store reports damaged records; until then, the old estimate is kept.
-      if (!(error instanceof CodedError)) throw error;
-    }
-  }
-
-  #expiredBySlot(): Map<number, number> {
-    const { index, segments } = this.#parts;
-    const bytes = new Map<number, number>();
-    for (const address of index.expiredBefore(this.#now - this.#options.tombstoneGraceMs)) {
-      const slot = slotOf(address);
-      const segment = segments.at(slot);
-      const average = segment.recordCount === 0 ? 0 : segment.bytes / segment.recordCount;
-      bytes.set(slot, (bytes.get(slot) ?? 0) + average);
-    }
-    return bytes;
-  }
-
-  /** The time by which the age of deletes and expired records is measured. */
-  get #now(): number {
-    return this.#commandTime ?? this.#parts.clock.highWater;
-  }
-
-  /** Whether some deletes may be old enough to be removed. */
-  get #removesDeletes(): boolean {
-    return this.#now >= this.#noneRemovableBefore;
   }
 }

@@ -3,8 +3,7 @@
  * of them it appends a delete, as compaction does for those that it finds; the old record is garbage from
  * then on, and is removed when its segment is compacted.
  *
- * The conditions are those of compaction: the expiry time and the period for which deletes are kept have
- * passed, and no snapshot is open. The delete has the version and sequence of the entry, and the expiry time
+ * The conditions are those of `retention.ts`. The delete has the version and sequence of the entry, and the expiry time
  * as its timestamp. So it does not count as a change, and readers cannot tell it from the expired entry.
  */
 import { CodedError } from '@htkv/base';
@@ -14,8 +13,8 @@ import { slotOf } from '../format/address.ts';
 import type { StoreParts } from '../store-parts.ts';
 import type { RecordHead } from '../format/record.ts';
 import type { CompactionOwner } from './compaction-owner.ts';
-import type { CompactionOptions } from './compaction-policy.ts';
 import { replaceExpired, type Rewriting } from './replace-expired.ts';
+import { endingOf, fateOf, type Horizon } from './retention.ts';
 
 /** Maximum number of entries per sweep, which limits its memory; the next one continues. */
 const KEYS_PER_SWEEP = 65_536;
@@ -24,8 +23,8 @@ export class ExpirySweep {
   readonly #parts: StoreParts;
   readonly #rewriting: Rewriting;
   readonly #owner: CompactionOwner;
-  /** Entries that expired up to this time are swept; milliseconds since the epoch. */
-  readonly #expiredBy: number;
+  /** Asked at each step, since snapshots come and go. */
+  readonly #horizon: () => Horizon;
   readonly #addresses: number[] = [];
   /** Segment ids by slot when the addresses were collected, since a slot can be reused. */
   readonly #segmentIds = new Map<number, number>();
@@ -33,23 +32,14 @@ export class ExpirySweep {
   #next = 0;
   #keysSwept = 0;
 
-  /**
-   * Finds the entries to sweep at time `now`. The caller holds the writer lock. O(keys with an expiry time).
-   */
-  constructor(
-    parts: StoreParts,
-    rewriting: Rewriting,
-    options: CompactionOptions,
-    owner: CompactionOwner,
-    now: number,
-  ) {
+  /** Finds the entries to sweep. The caller holds the writer lock. O(keys with an expiry time). */
+  constructor(parts: StoreParts, rewriting: Rewriting, owner: CompactionOwner, horizon: () => Horizon) {
     this.#parts = parts;
     this.#rewriting = rewriting;
     this.#owner = owner;
-    this.#expiredBy = now - options.tombstoneGraceMs;
+    this.#horizon = horizon;
     this.#rollbacks = parts.control.block.get(Field.rollbacks);
-    if (this.#isBlocked) return;
-    for (const address of parts.index.expiredBefore(this.#expiredBy)) {
+    for (const address of parts.index.expiredBefore(horizon().expiredBy)) {
       this.#addresses.push(address);
       const slot = slotOf(address);
       if (!this.#segmentIds.has(slot)) this.#segmentIds.set(slot, parts.segments.at(slot).segmentId);
@@ -71,37 +61,36 @@ export class ExpirySweep {
   step(keys: number): void {
     this.#owner.withLock(() => {
       const { control } = this.#parts;
-      if (this.#isBlocked || control.block.get(Field.rollbacks) !== this.#rollbacks) {
+      if (control.block.get(Field.rollbacks) !== this.#rollbacks) {
         this.#next = this.#addresses.length;
         return;
       }
       const end = Math.min(this.#addresses.length, this.#next + keys);
-      for (; this.#next < end; this.#next += 1) this.#sweep(this.#addresses[this.#next]!);
+      const horizon = this.#horizon();
+      for (; this.#next < end; this.#next += 1) this.#sweep(this.#addresses[this.#next]!, horizon);
     });
   }
 
-  /** Open snapshots have their own time, at which these entries may not have expired yet. */
-  get #isBlocked(): boolean {
-    return this.#owner.keptFrom() !== Infinity;
-  }
-
-  #sweep(address: number): void {
+  #sweep(address: number, horizon: Horizon): void {
     const { segments } = this.#parts;
     const slot = slotOf(address);
     if (segments.find(slot)?.segmentId !== this.#segmentIds.get(slot)) return;
-    const found = this.#findExpired(address);
+    const found = this.#findExpired(address, horizon);
     if (found === undefined) return;
     replaceExpired(this.#rewriting, address, found.head, found.key);
     this.#keysSwept += 1;
   }
 
   /** The record at `address` and its key, if it is still the newest of that key and has expired. */
-  #findExpired(address: number): { readonly head: RecordHead; readonly key: Uint8Array } | undefined {
+  #findExpired(
+    address: number,
+    horizon: Horizon,
+  ): { readonly head: RecordHead; readonly key: Uint8Array } | undefined {
     const { reader, index } = this.#parts;
     try {
       reader.open(address);
       const head = reader.head();
-      if (head.expiresAt === undefined || head.expiresAt > this.#expiredBy) return undefined;
+      if (head.expiresAt === undefined || fateOf(endingOf(head), horizon) === 'keep') return undefined;
       const key = reader.copyKey();
       // Looking up a key that the index has evicted puts it back.
       const isCold = index.cold !== undefined && !index.isNewest(head.keyHash, address);

@@ -3,7 +3,6 @@
  * record once more. A forced pass sorts all segments; any other pass sorts one only after ranges have wasted about as much on
  * scattered reads as that costs. So a log whose keys ascend, or whose ranges are rare, is left as it is.
  */
-import { SegmentState } from '../format/manifest.ts';
 import type { Segment } from '../segment/segment.ts';
 import type { StoreParts } from '../store-parts.ts';
 import { Field } from '../threads/store-fields.ts';
@@ -26,32 +25,24 @@ export function readsFromDisk({ index, ring, segments, space }: LogParts): boole
 }
 
 /**
- * A segment that has to be put in order although it has no garbage, or any for a pass that takes all. `damaged` has the ids of
- * segments that cannot be read. O(segments).
+ * A segment that has to be put in order although it has no garbage, or any for a pass that takes all. `open` has the segments
+ * that the pass may empty. O(segments).
  */
 export function unsortedSegment(
   parts: LogParts,
-  { isForced, extent: { sorts, isWhole }, visited, lastSegmentId }: PassState,
-  damaged: ReadonlySet<number>,
+  { isForced, extent: { sorts, isWhole } }: PassState,
+  open: readonly Segment[],
 ): Segment | undefined {
   if (!isWhole && (!sorts || !readsFromDisk(parts))) return undefined;
   // While a snapshot keeps emptied segments, each sorted one would stay on disk twice.
   if (!isForced && parts.segments.inOrder.some(({ isCondemned }) => isCondemned)) return undefined;
   const scatteredReads = parts.control.block.get(Field.scatteredReads);
   const isWorthIt = (segment: Segment): boolean => {
-    const writes = segment.lastSequence - segment.firstSequence + 1;
+    const writes = segment.writeCount;
     if (isForced) return isWhole === true || writes > 0;
     return writes >= segment.recordCount * WRITES_SHARE && costOf(segment) <= scatteredReads;
   };
-  return parts.segments.inLog.find(
-    (segment) =>
-      segment.state !== SegmentState.active &&
-      segment.segmentId <= lastSegmentId &&
-      isWorthIt(segment) &&
-      !visited.has(segment.segmentId) &&
-      !damaged.has(segment.segmentId) &&
-      parts.space.hasRoomFor(2 * segment.bytes),
-  );
+  return open.find((segment) => isWorthIt(segment) && parts.space.hasRoomFor(2 * segment.bytes));
 }
 
 /** Subtracts the cost of sorting a segment from the scattered reads. */

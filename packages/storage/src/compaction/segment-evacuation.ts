@@ -27,11 +27,11 @@ import { LiveMarks } from '../index/walk/live-marks.ts';
 import { RecordGroup } from '../index/walk/record-group.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 import type { Segment } from '../segment/segment.ts';
-import { forgettableAt, isPastGrace, type Forgetting } from './compaction-policy.ts';
 import { EvacuatedPage } from './evacuated-page.ts';
 import { RecordCopier, type CopyCounts } from './record-copier.ts';
 import { SortedRecords } from './sorted-records.ts';
 import { replaceExpired, type Rewriting } from './replace-expired.ts';
+import { endingOf, fateOf, type Horizon } from './retention.ts';
 import { noteFeatures } from './whole-pass.ts';
 
 /** What was done so far. */
@@ -63,8 +63,6 @@ export class SegmentEvacuation {
   readonly counts: EvacuationCounts = { recordsRelocated: 0, bytesRelocated: 0, keysDropped: 0 };
   /** Ids of the separate values that are not referenced once the segment is removed. */
   readonly unneededValues: number[] = [];
-  /** When the last of the deletes that were kept is old enough to be removed. */
-  forgettableAt = 0;
   readonly #parts: EvacuationParts;
   /** The page that contains `#offset`. */
   readonly #page: EvacuatedPage;
@@ -113,9 +111,9 @@ export class SegmentEvacuation {
   /**
    * Processes up to `bytes` more of the segment, or as many records as fit one step. Throws `STORAGE_CORRUPT`
    * or `STORAGE_IO` if a live record cannot be read, and what appending throws; records that were not copied
-   * stay in the segment.
+   * stay in the segment. `isOldest` tells whether the log has no older segment.
    */
-  step(bytes: number, forgetting: Forgetting): void {
+  step(bytes: number, horizon: Horizon, isOldest: boolean): void {
     const rollbacks = this.#parts.control.get(Field.rollbacks);
     if (rollbacks !== this.#rollbacksSeen) {
       this.#rollbacksSeen = rollbacks;
@@ -148,7 +146,7 @@ export class SegmentEvacuation {
           : group.takeMarked(this.#page, marks, this.#offset, end);
       if (groupEnd < 0) throw this.#page.contradiction(~groupEnd - this.#page.shift);
       if (this.#isReturning) this.#returnGroup();
-      else this.#processGroup(forgetting);
+      else this.#processGroup(horizon, isOldest);
       // Updated last, so that records of a failed step are processed again.
       this.#seen += group.count;
       this.#offset = groupEnd;
@@ -245,7 +243,7 @@ export class SegmentEvacuation {
   }
 
   /** Copies or removes the records of the group that are the newest of their keys. */
-  #processGroup(forgetting: Forgetting): void {
+  #processGroup(horizon: Horizon, isOldest: boolean): void {
     const { froms, hashes, addresses, newest, count } = this.#group;
     const { words, view } = this.#page.image;
     const copier = this.#copier;
@@ -262,14 +260,14 @@ export class SegmentEvacuation {
       this.#requireSound(from);
       const flags = head >>> FLAGS_SHIFT;
       const isLasting = ((head >>> 16) & 0xff) === RecordType.set && (flags & RecordFlag.expires) === 0;
-      if (!isLasting && this.#drops(record, forgetting)) continue;
+      if (!isLasting && isOldest && this.#drops(record, horizon)) continue;
       if ((flags & ~this.#flags) !== 0) noteFeatures(this.#parts.control, (this.#flags |= flags));
       const isInline = (flags & RecordFlag.separated) === 0;
       if (isLasting && isInline && this.#sorted !== undefined) {
         this.#sorted.add(this.#page.image, from, hashes[record]!, addresses[record]!);
       } else if (isLasting) {
         copier.add(from, (head & 0xffff) << UNIT_LOG2, hashes[record]!, addresses[record]!);
-      } else this.#processExpiring(record, forgetting);
+      } else this.#processExpiring(record, horizon);
     }
     copier.copyAdded(this.#page);
   }
@@ -293,11 +291,12 @@ export class SegmentEvacuation {
   }
 
   /** Drops a delete, or a record with an expiry time, that is the newest of its key; false if it has to stay. */
-  #drops(record: number, forgetting: Forgetting): boolean {
+  #drops(record: number, horizon: Horizon): boolean {
     const { index, control } = this.#parts;
     const from = this.#group.froms[record]!;
     const head = this.#head(from);
-    if (!this.#isRemovable(head, forgetting)) return false;
+    // A separate value may be removed before the segment is, and recovery would miss it, so a delete takes its place.
+    if (head.separated || fateOf(endingOf(head), horizon) !== 'drop') return false;
     if (control.get(Field.droppingKeys) === 0) control.set(Field.droppingKeys, 1);
     // First: if this thread dies in between, ranges must not list a key that no record will ever remove.
     index.ordered.remove(this.#key(from, head), head.system);
@@ -307,12 +306,12 @@ export class SegmentEvacuation {
   }
 
   /** Copies such a record, or a delete in the place of one that has expired. */
-  #processExpiring(record: number, forgetting: Forgetting): void {
+  #processExpiring(record: number, horizon: Horizon): void {
     const from = this.#group.froms[record]!;
     const head = this.#head(from);
     const bytes = itemBytes(this.#page.image.view, from);
     const address = this.#group.addresses[record]! >>> 0;
-    if (isPastGrace(head, forgetting)) {
+    if (head.expiresAt !== undefined && fateOf(endingOf(head), horizon) !== 'keep') {
       replaceExpired(this.#parts, address, head, this.#key(from, head));
       if (head.separated) this.#noteValue(from, head);
       this.counts.recordsRelocated += 1;
@@ -342,23 +341,6 @@ export class SegmentEvacuation {
       this.#marks ?? (this.#marksBesides ??= new LiveMarks(this.#parts.index.table, this.segment));
     while (!marks.isComplete) marks.advance();
     return marks;
-  }
-
-  /**
-   * Whether the record can be removed without a trace: no reader, no older write that arrives late and no
-   * recovery depends on it.
-   */
-  #isRemovable(head: RecordHead, { now, tombstoneGraceMs, isOldest, keptFrom }: Forgetting): boolean {
-    // Its value may be removed before the segment is, and recovery would miss it, so a delete takes its place.
-    if (head.separated) return false;
-    const due = forgettableAt(head, tombstoneGraceMs);
-    if (due === undefined) return false;
-    if (due > now) {
-      if (head.type === RecordType.delete) this.forgettableAt = Math.max(this.forgettableAt, due);
-      return false;
-    }
-    // Open snapshots have their own time, at which the record may not have expired yet.
-    return isOldest && (head.type === RecordType.delete ? keptFrom >= head.sequence : keptFrom === Infinity);
   }
 
   /**

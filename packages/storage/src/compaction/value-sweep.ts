@@ -7,7 +7,7 @@
  * that: a record whose file is missing is then known to be replaced, not half written.
  *
  * Readers that follow the log also read replaced values. So the newest ones are kept, up to the size of a
- * segment, unless the space is needed. When one is removed, the history up to its write is given up, as with
+ * segment and beyond that as history (`history.ts`), unless the space is needed. When one is removed, the history up to its write is given up, as with
  * a segment.
  */
 import { CodedError } from '@htkv/base';
@@ -19,6 +19,7 @@ import type { HybridLog } from '../log/hybrid-log.ts';
 import type { Steps } from '../segment/steps.ts';
 import type { StoreParts } from '../store-parts.ts';
 import { writesOfValues } from '../check/writes-of-values.ts';
+import type { History } from './history.ts';
 
 /** Files whose headers are read per step; about a millisecond of work. */
 const HEADERS_PER_STEP = 32;
@@ -33,22 +34,23 @@ interface Unneeded {
   readonly sequence: number;
   /** Place of the commit order at which that was established. */
   readonly since: number;
+  /** When that was, in milliseconds since the epoch; the write is older. */
+  readonly foundAt: number;
 }
 
 export class ValueSweep {
   readonly #parts: StoreParts;
   readonly #log: HybridLog;
-  readonly #keptFrom: () => number;
-  /** For values kept for snapshots, by id: the place at which they were found to be unneeded. */
-  #knownSince: ReadonlyMap<number, number> = new Map();
+  readonly #history: () => History;
+  /** The values that the last sweep of this thread has kept for readers, oldest first. */
+  #kept: readonly Unneeded[] = [];
   /** The writes of values whose files do not name them, from the log. */
   #writes: ReadonlyMap<number, ValueWrite> | undefined;
 
-  /** `keptFrom` returns the lowest place in the commit order at which a reader still sees the store. */
-  constructor(parts: StoreParts, log: HybridLog, keptFrom: () => number) {
+  constructor(parts: StoreParts, log: HybridLog, history: () => History) {
     this.#parts = parts;
     this.#log = log;
-    this.#keptFrom = keptFrom;
+    this.#history = history;
   }
 
   /**
@@ -58,16 +60,26 @@ export class ValueSweep {
   get isDue(): boolean {
     const { block } = this.#parts.control;
     if (block.get(Field.areValuesCounted) === 0) return this.#parts.leave === undefined && this.#hasValues;
-    const grown = block.get(Field.valueGarbageBytes) - block.get(Field.valueGarbageLeft);
     const { maxSegmentSize } = this.#parts.identity;
-    return grown >= Math.max(SEGMENT_SHARE * maxSegmentSize, VALUES_SHARE * block.get(Field.valueBytes));
+    return (
+      this.#bytesToGain(false) >=
+      Math.max(SEGMENT_SHARE * maxSegmentSize, VALUES_SHARE * block.get(Field.valueBytes))
+    );
   }
 
   /** Whether removing all unneeded values might free any space. */
   get canFree(): boolean {
     const { block } = this.#parts.control;
     if (block.get(Field.areValuesCounted) === 0) return this.#hasValues;
-    return block.get(Field.valueGarbageBytes) > 0 && this.#keptFrom() === Infinity;
+    if (block.get(Field.valueGarbageBytes) <= 0) return false;
+    return this.#parts.pins.count === 0 || this.#bytesToGain(true) > 0;
+  }
+
+  /** The garbage that no sweep has seen yet, and what the last one has kept for readers that no longer need it. */
+  #bytesToGain(isForced: boolean): number {
+    const { block } = this.#parts.control;
+    const grown = block.get(Field.valueGarbageBytes) - block.get(Field.valueGarbageLeft);
+    return this.#removable(this.#kept, isForced).reduce((sum, { valueBytes }) => sum + valueBytes, grown);
   }
 
   /**
@@ -81,7 +93,9 @@ export class ValueSweep {
     const rollbacks = block.get(Field.rollbacks);
     const bytesBefore = block.get(Field.valueBytes);
     const garbageBefore = block.get(Field.valueGarbageBytes);
+    const known = new Map(this.#kept.map((value) => [value.valueId, value]));
     const unneeded: Unneeded[] = [];
+    const { now } = this.#history();
     let bytes = 0;
     for (const [index, valueId] of this.#valueIds().entries()) {
       if (index % HEADERS_PER_STEP === HEADERS_PER_STEP - 1) yield;
@@ -90,8 +104,8 @@ export class ValueSweep {
       bytes += header.valueBytes;
       const write = header.write ?? (yield* this.#writeOf(valueId));
       if (write === undefined || this.#isNeeded(header, write)) continue;
-      const since = this.#knownSince.get(valueId) ?? block.get(Field.lastSequence);
-      unneeded.push({ valueId, valueBytes: header.valueBytes, sequence: write.sequence, since });
+      const { since = block.get(Field.lastSequence), foundAt = now } = known.get(valueId) ?? {};
+      unneeded.push({ valueId, valueBytes: header.valueBytes, sequence: write.sequence, since, foundAt });
     }
     const removable = this.#removable(unneeded, isForced);
     if (removable.length > 0) {
@@ -109,7 +123,8 @@ export class ValueSweep {
       freed += valueBytes;
       yield;
     }
-    this.#knownSince = new Map(unneeded.map(({ valueId, since }) => [valueId, since]));
+    const removed = new Set(removable);
+    this.#kept = unneeded.filter((value) => !removed.has(value));
     const garbage = unneeded.reduce((sum, { valueBytes }) => sum + valueBytes, 0) - freed;
     block.stage(Field.valueBytes, bytes - freed + block.get(Field.valueBytes) - bytesBefore);
     block.stage(Field.valueGarbageBytes, garbage + block.get(Field.valueGarbageBytes) - garbageBefore);
@@ -158,18 +173,24 @@ export class ValueSweep {
 
   /** The values that no snapshot shows; without `isForced`, the newest ones are kept. */
   #removable(unneeded: readonly Unneeded[], isForced: boolean): readonly Unneeded[] {
-    const keptFrom = this.#keptFrom();
+    if (unneeded.length === 0) return unneeded;
+    const keptFrom = this.#parts.pins.lowest();
+    const history = this.#history();
     let keptBytes = 0;
     return unneeded
       .toReversed()
-      .filter(({ valueBytes, since }) => {
+      .filter(({ valueBytes, sequence, since, foundAt }) => {
         keptBytes += valueBytes;
-        return since <= keptFrom && (isForced || keptBytes > this.#parts.identity.maxSegmentSize);
+        const isHistory =
+          sequence >= history.fromSequence && foundAt > history.since && keptBytes <= history.bytesLeft;
+        return (
+          since <= keptFrom && (isForced || (!isHistory && keptBytes > this.#parts.identity.maxSegmentSize))
+        );
       })
       .toReversed();
   }
 
-  /** Has the next manifest, which proves that everything is durable, tell from where on the log has all its values. */
+  /** Advances `compactedSequence` past the removed values. */
   #noteHistory(removable: readonly Unneeded[]): void {
     const { control } = this.#parts;
     const history = removable.reduce((last, { sequence }) => Math.max(last, sequence), 0);

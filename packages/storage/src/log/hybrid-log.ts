@@ -115,6 +115,7 @@ export class HybridLog {
     if (
       this.#segments.active !== undefined &&
       end > this.#segmentBytesMax &&
+      (end > SLOT_BYTES || !this.#segments.isOutOfSlots) &&
       this.tail > SEGMENT_HEADER_BYTES
     ) {
       this.seal();

@@ -215,7 +215,8 @@ export class Catalog {
       predecessorBytes: predecessor?.bytes ?? 0,
       predecessorChain: predecessor?.chain ?? 0,
       firstSequence,
-      createdAt: now(),
+      // The store's clock, which measures the age of history; a caller may not have used it.
+      createdAt: this.#options.clockHighWater() || now(),
     };
   }
 

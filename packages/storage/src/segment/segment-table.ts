@@ -11,6 +11,21 @@ import type { SegmentHeader } from '../format/segment-header.ts';
 import type { Files } from '../fs/file-system.ts';
 import { Segment } from './segment.ts';
 
+/**
+ * The last free slots are kept for what leads out of a full log. Writes of new keys are refused with fewer free slots
+ * than `newKeys`, and overwrites with fewer than `overwrites`. A delete compacts first with fewer than `compaction`, and
+ * the background compacts whatever it can with fewer than `background`.
+ */
+export const SlotReserve = { background: 40, newKeys: 32, overwrites: 16, compaction: 4 } as const;
+
+export function segmentsFull(segments: number): CodedError {
+  return new CodedError(
+    'STORAGE_FULL',
+    `the store has ${segments} of the ${SLOT_COUNT} segments that it can address, which leaves no room for this write`,
+    { details: { segments } },
+  );
+}
+
 export class SegmentTable {
   readonly #fileSystem: Files;
   readonly #directory: string;
@@ -127,6 +142,15 @@ export class SegmentTable {
     return this.#find(slot);
   }
 
+  get freeSlots(): number {
+    return SLOT_COUNT - this.inOrder.length;
+  }
+
+  /** Whether only the last slots are free: the active segment then grows as long as its slot allows. */
+  get isOutOfSlots(): boolean {
+    return this.freeSlots <= SlotReserve.compaction;
+  }
+
   /** A free slot. Throws `STORAGE_FULL` if there is none. */
   freeSlot(): number {
     const taken = new Set(this.inOrder.map((segment) => segment.slot));
@@ -136,13 +160,7 @@ export class SegmentTable {
       this.#slotHint = slot + 1;
       return slot;
     }
-    throw new CodedError(
-      'STORAGE_FULL',
-      `the store has ${SLOT_COUNT} segments, which is the most it can address`,
-      {
-        details: { segments: SLOT_COUNT },
-      },
-    );
+    throw segmentsFull(SLOT_COUNT);
   }
 
   close(): void {

@@ -30,6 +30,7 @@ const Field = {
   /** See {@link Segment.condemn}; both are 0 while the segment is part of the log. */
   emptiedAt: 10,
   goneWithGeneration: 11,
+  createdAt: 12,
 } as const;
 
 /** Figures of a segment, of one moment. */
@@ -58,6 +59,8 @@ export class Segment {
   /** Seed of the segment's checksums. */
   readonly seed: number;
   readonly firstSequence: number;
+  /** By the store's clock, in milliseconds since the epoch. The writes of earlier segments are older. */
+  readonly createdAt: number;
   readonly path: string;
   readonly #fileSystem: Files;
   readonly #block: ControlBlock;
@@ -73,6 +76,7 @@ export class Segment {
     this.segmentId = block.get(Field.segmentId);
     this.seed = block.get(Field.seed);
     this.firstSequence = block.get(Field.firstSequence);
+    this.createdAt = block.get(Field.createdAt);
     this.path = fileSystem.join(directory, storeFileName('segment', this.segmentId));
   }
 
@@ -93,6 +97,7 @@ export class Segment {
     block.stage(Field.deleteCount, 0);
     block.stage(Field.emptiedAt, 0);
     block.stage(Field.goneWithGeneration, 0);
+    block.stage(Field.createdAt, header.createdAt);
     block.publish();
   }
 
@@ -120,6 +125,11 @@ export class Segment {
 
   get lastSequence(): number {
     return this.#block.get(Field.lastSequence);
+  }
+
+  /** Writes that were first appended to this segment; copies do not count. */
+  get writeCount(): number {
+    return this.lastSequence - this.firstSequence + 1;
   }
 
   get recordCount(): number {

@@ -139,6 +139,11 @@ export class StoreSpace {
     return this.#held + (this.#free ?? 0);
   }
 
+  /** Free bytes beyond what the ballast still has to grow by; infinite if the device does not tell. O(segments). */
+  get spareBytes(): number {
+    return this.isOut ? 0 : (this.#free ?? Infinity) - Math.max(0, this.#wanted - this.#held);
+  }
+
   /** Whether `bytes` fit beside the ballast, as far as the device tells. */
   hasRoomFor(bytes: number): boolean {
     return !this.isOut && (this.#free ?? Infinity) >= bytes;

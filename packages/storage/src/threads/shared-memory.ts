@@ -76,7 +76,7 @@ const SEGMENT_FLIPS_BYTES = SLOTS_BYTES + (THREAD_SLOTS + 1) * THREAD_SLOT_WORDS
 const SEGMENT_BLOCKS_BYTES = SEGMENT_FLIPS_BYTES + SLOT_COUNT * 4;
 
 /** Fields of a segment's control block; see `segment/segment.ts`. */
-export const SEGMENT_FIELDS = 12;
+export const SEGMENT_FIELDS = 13;
 export const JOB_NUMBERS = 24;
 /** Room for the description of why writing has ended. */
 export const POISON_TEXT_BYTES: number = SLOTS_BYTES - POISON_BYTES;

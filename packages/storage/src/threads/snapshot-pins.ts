@@ -49,14 +49,19 @@ export class SnapshotPins {
     return count;
   }
 
-  /** The oldest snapshot of all threads; undefined if none is open. */
+  /**
+   * The lowest sequence and the earliest time of all open snapshots; undefined if none is open. They are those of two
+   * snapshots if the clocks of their threads differ.
+   */
   get oldest(): OldestSnapshot | undefined {
     let oldest: OldestSnapshot | undefined;
     for (let slot = 0; slot < THREAD_SLOTS; slot += 1) {
       const at = slot * PIN_NUMBERS;
-      const sequence = this.#numbers[at + SEQUENCE]!;
-      if (this.#numbers[at + COUNT] === 0 || (oldest !== undefined && oldest.sequence <= sequence)) continue;
-      oldest = { sequence, takenAt: this.#numbers[at + TAKEN_AT]! };
+      if (this.#numbers[at + COUNT] === 0) continue;
+      oldest = {
+        sequence: Math.min(this.#numbers[at + SEQUENCE]!, oldest?.sequence ?? Infinity),
+        takenAt: Math.min(this.#numbers[at + TAKEN_AT]!, oldest?.takenAt ?? Infinity),
+      };
     }
     return oldest;
   }

@@ -15,6 +15,7 @@ import type { StoreSession } from '../threads/store-session.ts';
 import type { StoreParts } from '../store-parts.ts';
 import type { RecordWrite, WriteDraft } from '../stored-record.ts';
 import { beginWriting, reopenLast } from '../log/continue-log.ts';
+import { segmentsFull, SlotReserve } from '../segment/segment-table.ts';
 import type { ValueSyncer } from '../segment/value-files.ts';
 import { RecordWriter } from '../log/record-writer.ts';
 import type { FailureSettler } from './settle-failure.ts';
@@ -165,7 +166,9 @@ export class LockedWrites {
     const isAnnounced = (features & ~this.#control.get(Field.features)) === 0;
     if (!isAnnounced || !writer.hasRoomFor(writes.length - first, bytes)) {
       const rest = first === 0 ? writes : writes.slice(first);
-      this.#requireRoom(rest, freesRoom);
+      const isFreeing = freesRoom || rest.every(isFreeingWrite);
+      this.#requireRoom(rest, isFreeing);
+      this.#requireSlots(rest, isFreeing);
       if (!isAnnounced) this.#announce(features);
       this.#makeRoom(rest);
     }
@@ -195,11 +198,37 @@ export class LockedWrites {
   }
 
   /** Throws `STORAGE_NO_SPACE` if the device is full, unless the writes free more than they take. */
-  #requireRoom(writes: readonly WriteDraft[], freesRoom: boolean): void {
+  #requireRoom(writes: readonly WriteDraft[], isFreeing: boolean): void {
     const { space } = this.#parts;
     space.lookAhead(this.#position, this.#log.openBytes);
-    const isFreeing = freesRoom || writes.every(isFreeingWrite);
     space.require(writes, (bytes) => isFreeing && this.#canSpare(bytes));
+  }
+
+  /** Compacts if the writes may not take the slots that are free, and throws `STORAGE_FULL` if that frees too few. */
+  #requireSlots(writes: readonly WriteDraft[], isFreeing: boolean): void {
+    const { segments } = this.#parts;
+    if (segments.freeSlots >= SlotReserve.newKeys) return;
+    let reserve: number = SlotReserve.compaction;
+    if (!isFreeing) reserve = this.#countNewKeys(writes) > 0 ? SlotReserve.newKeys : SlotReserve.overwrites;
+    const pass = this.#compactor().begin(false);
+    while (segments.freeSlots < reserve && pass.step());
+    if (segments.freeSlots < reserve && !isFreeing) throw segmentsFull(segments.inOrder.length);
+  }
+
+  /** Throws `STORAGE_FULL` unless the index has a cell for each key that needs one. */
+  #requireCells(writes: readonly WriteDraft[]): void {
+    const { index } = this.#parts;
+    if (index.hasRoomFor(writes.length)) return;
+    const count = this.#countNewKeys(writes);
+    if (count > 0 && !index.hasRoomFor(count)) throw indexHasNoRoom(index.keys);
+  }
+
+  /** The writes that add a key to the index, or more. Throws what reading throws. */
+  #countNewKeys(writes: readonly WriteDraft[]): number {
+    const { index } = this.#parts;
+    const isStored = (write: WriteDraft): boolean =>
+      write.type === 'set' || write.version !== undefined || write.ifVersion !== undefined;
+    return writes.filter((write) => isStored(write) && index.find(write.key, write.system) === 0).length;
   }
 
   /**
@@ -207,14 +236,13 @@ export class LockedWrites {
    * write has to do it after the log has grown by a quarter of a segment, or garbage by an eighth.
    */
   #makeRoom(writes: readonly WriteDraft[]): void {
-    const { index } = this.#parts;
     if (this.#hasChanged()) this.#compactor().relieve();
+    this.#requireCells(writes);
     const isFirst = this.#isClean;
     // A failure to open the file changes nothing.
     if (isFirst) reopenLast(this.#parts);
     try {
       if (isFirst) beginWriting(this.#parts, this.#log, this.#parts.startCommitRunner !== undefined);
-      if (!index.hasRoomFor(writes.length)) throw indexHasNoRoom(index.keys);
       this.#log.reserve(writes.map((write) => this.writer.bytesOf(write)));
       this.#noteReady();
     } catch (error) {
@@ -282,6 +310,7 @@ export class LockedWrites {
   #noteReady(): void {
     const control = this.#control;
     if (control.get(Field.noSpaceSince) !== 0 || control.get(Field.filling) !== FillingState.none) return;
+    if (this.#parts.segments.freeSlots < SlotReserve.newKeys) return;
     // The next write has to check the size of the log.
     if (this.#quarters !== this.#quarterSeen) return;
     const { maxSegmentSize } = this.#parts.identity;

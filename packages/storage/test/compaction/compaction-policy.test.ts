@@ -3,65 +3,67 @@ import { expect, test } from 'vitest';
 
 import {
   bytesOverBound,
+  chooseOldest,
   chooseVictim,
-  forgettableAt,
-  type CompactableSegment,
+  termsOf,
+  type Pressure,
 } from '../../src/compaction/compaction-policy.ts';
-import { SegmentState } from '../../src/format/manifest.ts';
-import { RecordType, type RecordHead } from '../../src/format/record.ts';
+import { fateOf, horizonAt } from '../../src/compaction/retention.ts';
+import type { SegmentGarbage } from '../../src/compaction/segment-garbage.ts';
 
-function segment(
-  segmentId: number,
-  garbageBytes: number,
-  more: Partial<CompactableSegment> = {},
-): CompactableSegment {
-  return { segmentId, garbageBytes, state: SegmentState.sealed, bytes: 1128, deleteCount: 0, ...more };
+const OPTIONS = { garbageRatio: 0.5, tombstoneGraceMs: 0 };
+const AT_EASE: Pressure = { isDeviceFull: false, isShortOfSlots: false, logBytes: 1e6, freeCells: 1e6 };
+const TERMS = termsOf(OPTIONS, false, AT_EASE);
+
+function segment(liveBytes: number, garbageBytes: number, tombstones = 0): SegmentGarbage {
+  return { liveBytes, garbageBytes, tombstones, tombstoneBytes: 64 * tombstones };
 }
 
-const head: RecordHead = {
-  type: RecordType.set,
-  keyBytes: 1,
-  valueBytes: 1,
-  keyHash: 1,
-  previous: 0,
-  sequence: 1,
-  version: 1,
-  timestamp: 1000,
-  expiresAt: undefined,
-  separated: false,
-};
-
 test('the segment with the largest share of garbage is the next one', () => {
-  const segments = [segment(1, 500), segment(2, 800), segment(3, 700)];
-  expect(chooseVictim(segments, 0.5, false)?.segmentId).toBe(2);
+  const segments = [segment(500, 500), segment(200, 800), segment(300, 700)];
+  expect(chooseVictim(segments, TERMS)).toBe(segments[1]);
 });
 
-test('what has less garbage than asked for is left alone, and so is what is written to', () => {
-  const segments = [segment(1, 499), segment(2, 1000, { state: SegmentState.active })];
-  expect(chooseVictim(segments, 0.5, false)).toBeUndefined();
-});
-
-test('deletions are garbage in the oldest segment, and only if they may be forgotten', () => {
-  const deletes = { deleteCount: 20 };
-  expect(chooseVictim([segment(1, 0, deletes), segment(2, 0, deletes)], 0.5, true)?.segmentId).toBe(1);
-  expect(chooseVictim([segment(1, 0), segment(2, 0, deletes)], 0.5, true)).toBeUndefined();
-  expect(chooseVictim([segment(1, 0, deletes)], 0.5, false)).toBeUndefined();
+test('what has less garbage than asked for is left alone, whatever tombstones it has', () => {
+  expect(chooseVictim([segment(501, 499), segment(0, 0, 20)], TERMS)).toBeUndefined();
 });
 
 test('a segment without records is all garbage', () => {
-  expect(chooseVictim([segment(1, 0, { bytes: 128 })], 0.9, false)?.segmentId).toBe(1);
+  expect(chooseVictim([segment(0, 0)], { ...TERMS, ratio: 0.9 })).toBeDefined();
 });
 
-test('the log may be twice what is live and two segments more, besides the one that fills up', () => {
-  const live = segment(1, 0, { bytes: 1000 });
-  const dead = (bytes: number): CompactableSegment => segment(2, bytes, { bytes });
-  expect(bytesOverBound([live, dead(1200)], 0, 100)).toBe(0);
-  expect(bytesOverBound([live, dead(1201)], 0, 100)).toBe(1);
-  expect(bytesOverBound([live, dead(1200)], 1, 100)).toBe(1);
+test('lasting data moves on once the tombstones after it pay for that, with their bytes and 192 more', () => {
+  const lasting = segment(2560, 0);
+  expect(chooseOldest([lasting, segment(0, 0, 9)], TERMS)).toHaveLength(0);
+  expect(chooseOldest([lasting, segment(0, 0, 10)], TERMS)).toHaveLength(2);
+  expect(chooseOldest([lasting, segment(0, 0, 10), lasting, segment(0, 0, 9)], TERMS)).toHaveLength(2);
 });
 
-test('a deletion is remembered for the grace, an entry that has expired from its expiry time on, others for ever', () => {
-  expect(forgettableAt({ ...head, type: RecordType.delete }, 500)).toBe(1500);
-  expect(forgettableAt({ ...head, expiresAt: 3000 }, 500)).toBe(3500);
-  expect(forgettableAt(head, 500)).toBeUndefined();
+test('garbage that is freed in any case moves no lasting data', () => {
+  expect(chooseOldest([segment(2560, 0), segment(0, 1e6, 1)], TERMS)).toHaveLength(0);
+});
+
+test('tombstones that hold as many cells as the index has free move the whole log', () => {
+  const log = [segment(1e6, 0), segment(0, 0, 10)];
+  expect(chooseOldest(log, termsOf(OPTIONS, false, { ...AT_EASE, freeCells: 11 }))).toHaveLength(0);
+  expect(chooseOldest(log, termsOf(OPTIONS, false, { ...AT_EASE, freeCells: 10 }))).toHaveLength(2);
+});
+
+test('the log may be twice what is live, its history and two segments more, besides the one that fills up', () => {
+  expect(bytesOverBound(2200, 1000, 100, 0)).toBe(0);
+  expect(bytesOverBound(2251, 1000, 100, 50)).toBe(1);
+});
+
+test.for([
+  { now: 1499, tombstone: 'keep', entry: 'keep' },
+  { now: 1500, tombstone: 'drop', entry: 'drop' },
+  { now: 9000, snapshot: { sequence: 7, takenAt: 999 }, tombstone: 'keep', entry: 'keep' },
+  { now: 9000, snapshot: { sequence: 7, takenAt: 1000 }, tombstone: 'keep', entry: 'replace' },
+  { now: 9000, snapshot: { sequence: 7, takenAt: 1500 }, tombstone: 'drop', entry: 'drop' },
+  { now: 9000, snapshot: { sequence: 6, takenAt: 1500 }, tombstone: 'keep', entry: 'replace' },
+])('write 7, which ended at 1000 with a grace of 500: %j', ({ now, snapshot, tombstone, entry }) => {
+  const fates = [true, false].map((isTombstone) =>
+    fateOf({ isTombstone, endsAt: 1000, sequence: 7 }, horizonAt(now, 500, snapshot)),
+  );
+  expect(fates).toEqual([tombstone, entry]);
 });

@@ -114,6 +114,11 @@ export class HashIndex {
     return this.#words[USED]! - this.#words[DROPPED]!;
   }
 
+  /** Keys that the largest table could take besides those that the index has. */
+  get freeCells(): number {
+    return Math.max(0, Math.ceil(this.#rebuild.keysMax) - 1 - this.#countKeys());
+  }
+
   /** Whether `count` more keys are certain to fit. */
   hasRoomFor(count: number): boolean {
     const keys = this.#countKeys() + count;

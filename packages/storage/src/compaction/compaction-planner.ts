@@ -1,0 +1,182 @@
+/**
+ * Chooses the next move of a compaction pass. No segment is emptied on an estimate: it is surveyed first, and then judged
+ * by the rule that its evacuation follows. Callers hold the writer lock. O(segments) for each move.
+ */
+import { SLOT_BYTES } from '../format/geometry.ts';
+import { SegmentState } from '../format/manifest.ts';
+import type { Segment } from '../segment/segment.ts';
+import type { StoreParts } from '../store-parts.ts';
+import { Field } from '../threads/store-fields.ts';
+import type { PassState } from './compaction-pass.ts';
+import {
+  chooseOldest,
+  chooseVictim,
+  isWorthEmptying,
+  termsOf,
+  type CompactionOptions,
+  type Terms,
+} from './compaction-policy.ts';
+import { holdsHistory } from './history.ts';
+import { unsortedSegment } from './key-order.ts';
+import type { LogLedger, SegmentAccount } from './log-ledger.ts';
+import { countedGarbage, mayHideGarbage } from './segment-garbage.ts';
+
+export interface Move {
+  /** `sort` empties a segment for the order of its records, not for its garbage. */
+  readonly kind: 'survey' | 'seal' | 'empty' | 'sort';
+  readonly segment: Segment;
+}
+
+/** A snapshot that is older is not expected to end soon; milliseconds. */
+const BRIEF_SNAPSHOT_MS = 60_000;
+/** What a background pass reads of segments that are not likely to be worth emptying. */
+const IDLE_SURVEY_BYTES = 64 * 1024 * 1024;
+
+export class CompactionPlanner {
+  /** Ids of the segments that cannot be emptied, because some of their data cannot be read. */
+  readonly damaged: Set<number> = new Set<number>();
+  readonly #parts: StoreParts;
+  readonly #ledger: LogLedger;
+  readonly #options: CompactionOptions;
+
+  constructor(parts: StoreParts, ledger: LogLedger, options: CompactionOptions) {
+    this.#parts = parts;
+    this.#ledger = ledger;
+    this.#options = options;
+  }
+
+  /** Whether a pass that has not begun would make a move. */
+  hasWork(pass: PassState): boolean {
+    return (this.firstMove(pass) ?? this.nextMove(pass)) !== undefined;
+  }
+
+  /**
+   * Decides about the active segment, before any copy is appended to it. A forced pass may seal it, and so may any pass
+   * if the index is short of cells: no writes may come that would fill it.
+   */
+  firstMove(pass: PassState): Move | undefined {
+    const { active, isOutOfSlots } = this.#parts.segments;
+    if (active === undefined || isOutOfSlots || !(pass.isForced || this.#ledger.isShortOfCells))
+      return undefined;
+    if (!this.#mayCopy(pass)) return undefined;
+    const seal: Move = { kind: 'seal', segment: active };
+    if (pass.extent.isWhole) return seal;
+    const terms = this.#termsOf(pass);
+    const accounts = this.#ledger.accounts(pass.hasSurveyedActive ? 'once' : 'exact');
+    const own = accounts.at(-1)!;
+    if (isWorthEmptying(countedGarbage(own.counts), terms)) return seal;
+    const oldest = chooseOldest(leading(accounts, this.#openTo(pass)), terms);
+    if (isWorthEmptying(own, terms)) return surveyOf([own]) ?? seal;
+    return oldest.at(-1) === own ? (surveyOf(oldest) ?? seal) : undefined;
+  }
+
+  /** Undefined if the pass is complete. */
+  nextMove(pass: PassState): Move | undefined {
+    if (!this.#mayCopy(pass)) return undefined;
+    const closed = this.#ledger.accounts().filter(({ segment }) => segment.state !== SegmentState.active);
+    const isOpen = this.#openTo(pass);
+    const open = closed.filter(isOpen);
+    const terms = this.#termsOf(pass);
+    const forGarbage = pass.extent.isWhole
+      ? undefined
+      : this.#forGarbage(leading(closed, isOpen), open, terms);
+    if (forGarbage !== undefined) return forGarbage;
+    const segments = open.map(({ segment }) => segment);
+    const unsorted = unsortedSegment(this.#parts, pass, segments);
+    if (unsorted !== undefined) return { kind: 'sort', segment: unsorted };
+    return pass.extent.isWhole ? undefined : this.#idleSurvey(pass, closed, terms);
+  }
+
+  #forGarbage(
+    oldest: readonly SegmentAccount[],
+    open: readonly SegmentAccount[],
+    terms: Terms,
+  ): Move | undefined {
+    const run = chooseOldest(oldest, terms);
+    if (run.length > 0) return surveyOf(run) ?? { kind: 'empty', segment: run[0]!.segment };
+    const victim = chooseVictim(
+      this.#ledger.isShortOfSlots ? open.map((each) => this.#asSlot(each)) : open,
+      terms,
+    );
+    if (victim === undefined) return undefined;
+    return (
+      (victim.counts.expired > 0 ? surveyOf([victim]) : undefined) ?? {
+        kind: 'empty',
+        segment: victim.segment,
+      }
+    );
+  }
+
+  /** A short segment, as a crash or a full device leaves it, frees a whole slot. */
+  #asSlot(account: SegmentAccount): SegmentAccount {
+    const { maxSegmentSize } = this.#parts.identity;
+    if (2 * account.copiedBytes > maxSegmentSize) return account;
+    return { ...account, garbageBytes: Math.max(account.garbageBytes, maxSegmentSize - account.copiedBytes) };
+  }
+
+  /** Estimates can be too low, so every segment that may hide garbage is surveyed in time. */
+  #idleSurvey(pass: PassState, closed: readonly SegmentAccount[], terms: Terms): Move | undefined {
+    if (!pass.isForced && pass.surveyedBytes >= IDLE_SURVEY_BYTES) return undefined;
+    const found = closed.find(({ segment, counts, isSurveyed, isEstimate }) => {
+      if (isSurveyed || segment.segmentId > pass.lastSegmentId) return false;
+      if (isEstimate) return true;
+      const isKnown = isWorthEmptying(countedGarbage(counts), terms);
+      return !isKnown && mayHideGarbage(counts, terms.ratio, this.#parts.ring.pageBytes);
+    });
+    return found === undefined ? undefined : { kind: 'survey', segment: found.segment };
+  }
+
+  #termsOf(pass: PassState): Terms {
+    return termsOf(this.#options, pass.isForced, this.#ledger.pressure);
+  }
+
+  /** Tells the segments that the pass may empty. */
+  #openTo(pass: PassState): (account: SegmentAccount) => boolean {
+    const { space, segments, control } = this.#parts;
+    const history = pass.isForced ? undefined : this.#ledger.history;
+    // The copies have to fit before the segment is removed.
+    const onDevice = space.isOut ? space.available : Infinity;
+    const inActive = segments.active === undefined ? 0 : SLOT_BYTES - control.block.get(Field.tail);
+    const inSlots = segments.freeSlots * SLOT_BYTES + inActive;
+    return ({ segment, copiedBytes, liveBytes, tombstoneBytes }) =>
+      segment.segmentId <= pass.lastSegmentId &&
+      !pass.visited.has(segment.segmentId) &&
+      !this.damaged.has(segment.segmentId) &&
+      (history === undefined || !holdsHistory(segment, history)) &&
+      (onDevice === Infinity || space.toEmpty(copiedBytes) <= onDevice) &&
+      liveBytes + tombstoneBytes <= inSlots;
+  }
+
+  /**
+   * An emptied segment stays until the snapshots that were open then have ended, so until then its copies only add to the
+   * log. A background pass therefore waits for the segments of the last one, and for a snapshot that has lasted long as far
+   * as the bound of the log allows. Where the device or the slots are full, one segment waits at most.
+   */
+  #mayCopy(pass: PassState): boolean {
+    const { pins, segments, space, control } = this.#parts;
+    const ledger = this.#ledger;
+    const { oldest } = pins;
+    if (oldest === undefined || oldest.sequence >= control.block.get(Field.lastSequence)) return true;
+    const isWaiting = segments.inOrder.some(({ emptiedAt }) => emptiedAt > oldest.sequence);
+    if (space.isOut || ledger.isShortOfSlots) return !isWaiting;
+    const isBrief = ledger.time - oldest.takenAt < BRIEF_SNAPSHOT_MS;
+    pass.mayCopy ??=
+      pass.isForced || (!isWaiting && (isBrief || ledger.isShortOfCells || ledger.bytesOver > 0));
+    return pass.mayCopy;
+  }
+}
+
+/** The accounts before the first that is not open. */
+function leading(
+  accounts: readonly SegmentAccount[],
+  isOpen: (account: SegmentAccount) => boolean,
+): readonly SegmentAccount[] {
+  const end = accounts.findIndex((account) => !isOpen(account));
+  return end < 0 ? accounts : accounts.slice(0, end);
+}
+
+/** The survey that is still missing to judge these segments. */
+function surveyOf(accounts: readonly SegmentAccount[]): Move | undefined {
+  const found = accounts.find(({ isEstimate }) => isEstimate);
+  return found === undefined ? undefined : { kind: 'survey', segment: found.segment };
+}

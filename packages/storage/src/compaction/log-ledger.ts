@@ -1,0 +1,219 @@
+/**
+ * The accounts that compaction decides by: the time, what each segment would free, how much history the store can afford,
+ * and how close it is to its limits. Surveys and counts of expired entries are this thread's own. Callers hold the writer
+ * lock.
+ */
+import { CodedError } from '@htkv/base';
+
+import { slotOf } from '../format/address.ts';
+import { UNIT_BYTES } from '../format/geometry.ts';
+import { SegmentState } from '../format/manifest.ts';
+import { SlotReserve } from '../segment/segment-table.ts';
+import type { Segment } from '../segment/segment.ts';
+import type { Steps } from '../segment/steps.ts';
+import type { StoreParts } from '../store-parts.ts';
+import { Field } from '../threads/store-fields.ts';
+import { bytesOverBound, endingBytesOf, type CompactionOptions, type Pressure } from './compaction-policy.ts';
+import { historyOf, type History } from './history.ts';
+import { horizonAt, type Horizon } from './retention.ts';
+import {
+  countedGarbage,
+  estimatedGarbage,
+  surveyedGarbage,
+  type SegmentCounts,
+  type SegmentGarbage,
+} from './segment-garbage.ts';
+import { surveySegment, type SegmentSurvey } from './segment-survey.ts';
+
+export interface SegmentAccount extends SegmentGarbage {
+  readonly segment: Segment;
+  readonly counts: SegmentCounts;
+  /** What emptying the segment copies at most. */
+  readonly copiedBytes: number;
+  readonly isSurveyed: boolean;
+  /** Whether it has tombstones or expired entries that only a survey can judge. */
+  readonly isEstimate: boolean;
+}
+
+/** How often expired entries are counted, which reads every expiry time. */
+const EXPIRED_INTERVAL_MS = 10_000;
+/** A write counts them itself if no background task has while so many segments were begun. */
+const EXPIRED_INTERVAL_SEGMENTS = 2;
+/** The index is short of cells if fewer are free than this share of its keys. */
+const FEW_CELLS_SHARE = 1 / 64;
+/** History leaves so many segments of the device free, for the writes and copies until the next check. */
+const SEGMENTS_SPARED = 3;
+
+export class LogLedger {
+  /** See `Compactor.followClock`. */
+  clock: (() => number) | undefined;
+  readonly #parts: StoreParts;
+  readonly #options: CompactionOptions;
+  readonly #surveys = new WeakMap<Segment, SegmentSurvey>();
+  /** The first segment that was begun after this thread came. */
+  readonly #firstNewId: number;
+  /** Expired entries by segment, and the time and the next segment id when they were counted. */
+  #expired: ReadonlyMap<Segment, number> = new Map();
+  #expiredCountedAt = -Infinity;
+  #expiredCountedBefore: number;
+  /** The time by which the age of deletes is measured, if it is not the clock's. */
+  #commandTime: number | undefined;
+
+  constructor(parts: StoreParts, options: CompactionOptions) {
+    this.#parts = parts;
+    this.#options = options;
+    this.#firstNewId = parts.control.block.peek(Field.nextSegmentId);
+    this.#expiredCountedBefore = this.#firstNewId;
+  }
+
+  /** The store's time, in milliseconds since the epoch. */
+  get time(): number {
+    return Math.max(this.#parts.clock.highWater, this.clock?.() ?? 0);
+  }
+
+  noteCommandTime(time: number): void {
+    if (this.#commandTime === undefined || time > this.#commandTime) this.#commandTime = time;
+  }
+
+  horizonAt(now: number = this.time): Horizon {
+    return horizonAt(this.#commandTime ?? now, this.#options.tombstoneGraceMs, this.#parts.pins.oldest);
+  }
+
+  get isShortOfSlots(): boolean {
+    return this.#parts.segments.freeSlots < SlotReserve.background;
+  }
+
+  get isShortOfCells(): boolean {
+    const { table } = this.#parts.index;
+    return table.freeCells < table.cellsWithKeys * FEW_CELLS_SHARE;
+  }
+
+  /** O(segments). */
+  get pressure(): Pressure {
+    const { space, segments, index } = this.#parts;
+    return {
+      isDeviceFull: space.isOut,
+      isShortOfSlots: this.isShortOfSlots,
+      logBytes: segments.inOrder.reduce((sum, { bytes }) => sum + bytes, 0),
+      freeCells: index.table.freeCells,
+    };
+  }
+
+  /** O(segments). */
+  get history(): History {
+    return historyOf(this.#parts.segments.inLog, {
+      now: this.time,
+      historyMs: this.#options.historyMs ?? 0,
+      bytesMax: this.#historyBytesMax,
+      compactedSequence: this.#parts.control.block.get(Field.compactedSequence),
+    });
+  }
+
+  /** What history adds to the limit of the log at present. O(segments). */
+  get historyBytes(): number {
+    const { bytes, bytesLeft } = this.history;
+    return bytes + Math.min(bytesLeft, this.#parts.control.block.get(Field.valueGarbageBytes));
+  }
+
+  /** Bytes by which the log exceeds its limit; negative if there is room left. O(segments). */
+  get bytesOver(): number {
+    const { segments, control, identity } = this.#parts;
+    let total = control.block.get(Field.valueBytes);
+    let live = total - control.block.get(Field.valueGarbageBytes);
+    for (const { bytes, state, recordCount } of segments.inOrder) {
+      total += bytes + (state === SegmentState.sealed ? endingBytesOf(recordCount) : 0);
+    }
+    for (const { liveBytes } of this.accounts()) live += liveBytes;
+    return bytesOverBound(total, live, identity.maxSegmentSize, this.historyBytes);
+  }
+
+  /**
+   * The segments of the log, in order. Tombstones in the active one count as live unless `active` is given: `exact` asks
+   * for a survey of all of it, `once` is content with one of a part. O(segments).
+   */
+  accounts(active?: 'exact' | 'once'): SegmentAccount[] {
+    const horizon = this.horizonAt();
+    return this.#parts.segments.inLog.map((segment) => {
+      const counts = this.#countsOf(segment);
+      const isActive = segment.state === SegmentState.active;
+      const survey = this.#surveys.get(segment);
+      const isSurveyed =
+        survey?.bytes === counts.bytes || (survey !== undefined && isActive && active === 'once');
+      const isJudged = !isActive || active !== undefined;
+      const isEstimate = isJudged && !isSurveyed && counts.tombstonesMax + counts.expired > 0;
+      let garbage = countedGarbage(counts);
+      // Generous estimates of all that a store is opened with would have its first write read the log.
+      if (isEstimate) garbage = estimatedGarbage(counts, segment.segmentId >= this.#firstNewId);
+      else if (isJudged && isSurveyed) garbage = surveyedGarbage(counts, survey, horizon);
+      const { garbageBytes, tombstoneBytes, tombstones, liveBytes } = garbage;
+      const copiedBytes = counts.bytes - garbageBytes;
+      return {
+        garbageBytes,
+        tombstoneBytes,
+        tombstones,
+        liveBytes,
+        segment,
+        counts,
+        copiedBytes,
+        isSurveyed,
+        isEstimate,
+      };
+    });
+  }
+
+  *survey(segment: Segment): Steps<void> {
+    // After a restart, the time of commands is 0 until the first one comes.
+    const endedBy = (this.#commandTime || this.time) - this.#options.tombstoneGraceMs;
+    const survey = segment.isPresent ? yield* surveySegment(segment, this.#parts, endedBy) : undefined;
+    if (survey !== undefined) this.#surveys.set(segment, survey);
+  }
+
+  /** Whether no background task counts expired entries. */
+  get areExpiredOverdue(): boolean {
+    const nextSegmentId = this.#parts.control.block.get(Field.nextSegmentId);
+    return nextSegmentId >= this.#expiredCountedBefore + EXPIRED_INTERVAL_SEGMENTS;
+  }
+
+  countExpiredIfDue(): void {
+    if (Math.abs(this.time - this.#expiredCountedAt) >= EXPIRED_INTERVAL_MS) this.countExpired();
+  }
+
+  /** O(keys with an expiry time). */
+  countExpired(): void {
+    const { index, segments, control } = this.#parts;
+    this.#expiredCountedAt = this.time;
+    this.#expiredCountedBefore = control.block.get(Field.nextSegmentId);
+    const expired = new Map<Segment, number>();
+    try {
+      for (const address of index.expiredBefore(this.horizonAt().expiredBy)) {
+        const segment = segments.at(slotOf(address));
+        expired.set(segment, (expired.get(segment) ?? 0) + 1);
+      }
+      this.#expired = expired;
+    } catch (error) {
+      // A check of the store reports damaged records; until then, the old counts are kept.
+      if (!(error instanceof CodedError)) throw error;
+    }
+  }
+
+  /** The bytes that history may take: it yields as the device, the slots or the index fill up. */
+  get #historyBytesMax(): number {
+    const { historyMs = 0, historyBytes = 0 } = this.#options;
+    if (historyMs === 0 || historyBytes === 0 || this.isShortOfCells) return 0;
+    const { space, segments, identity } = this.#parts;
+    const onDevice = space.spareBytes - SEGMENTS_SPARED * identity.maxSegmentSize;
+    const inSlots = (segments.freeSlots - SlotReserve.background) * identity.maxSegmentSize;
+    return Math.max(0, Math.min(historyBytes, onDevice, inSlots));
+  }
+
+  #countsOf(segment: Segment): SegmentCounts {
+    const { block, garbage } = this.#parts.control;
+    return {
+      bytes: segment.bytes,
+      recordCount: segment.recordCount,
+      replacedBytes: garbage[segment.slot]! * UNIT_BYTES,
+      tombstonesMax: Math.min(segment.deleteCount, block.get(Field.deletedKeys)),
+      expired: this.#expired.get(segment) ?? 0,
+    };
+  }
+}

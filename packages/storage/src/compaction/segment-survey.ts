@@ -1,0 +1,109 @@
+/**
+ * Reads a segment once to learn what the garbage counters cannot know: how large its tombstones and expiring entries
+ * are, when they end, and how much of it is trailers and padding. A survey only guides compaction, so it verifies nothing.
+ */
+import { CodedError } from '@htkv/base';
+
+import {
+  decodeRecordHead,
+  isPlainSet,
+  itemBytes,
+  recordBytes as bytesOfRecord,
+  type RecordHead,
+} from '../format/record.ts';
+import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
+import { RecordGroup } from '../index/walk/record-group.ts';
+import type { Segment } from '../segment/segment.ts';
+import type { Steps } from '../segment/steps.ts';
+import type { StoreParts } from '../store-parts.ts';
+import { EvacuatedPage } from './evacuated-page.ts';
+import { endingOf, type Ending } from './retention.ts';
+
+/** Records of one kind that end at about the same time. They count as removable when the last of them is. */
+export interface Cohort extends Ending {
+  readonly count: number;
+  /** Separate values included. */
+  readonly bytes: number;
+  /** Their size as tombstones. */
+  readonly tombstoneBytes: number;
+}
+
+export interface SegmentSurvey {
+  /** Length of the segment when it was read. */
+  readonly bytes: number;
+  /** The part of it that is records. */
+  readonly recordBytes: number;
+  /** The records among them that end, and were the newest of their keys. */
+  readonly cohorts: readonly Cohort[];
+}
+
+type GrowingCohort = { -readonly [Name in keyof Cohort]: Cohort[Name] };
+
+/** About a millisecond of work. */
+const STEP_BYTES = 512 * 1024;
+/** With so many cohorts for each doubling of the time to wait, none waits a tenth longer than it has to. */
+const COHORTS_PER_DOUBLING = 8;
+
+/**
+ * Each step needs the writer lock. Records that ended up to `endedBy` share one cohort. What cannot be read is left out:
+ * emptying the segment reports it.
+ */
+export function* surveySegment(
+  segment: Segment,
+  { index, ring, identity }: Pick<StoreParts, 'index' | 'ring' | 'identity'>,
+  endedBy: number,
+): Steps<SegmentSurvey | undefined> {
+  const group = new RecordGroup(index.table);
+  const page = new EvacuatedPage(segment, ring, identity.maxSegmentSize);
+  const cohorts = new Map<number, GrowingCohort>();
+  const { bytes } = segment;
+  let unread = bytes - SEGMENT_HEADER_BYTES;
+  let recordBytes = 0;
+  for (let pauseAt = unread - STEP_BYTES; unread > 0;) {
+    if (unread <= pauseAt) {
+      yield;
+      if (!segment.isPresent) return undefined;
+      pauseAt = unread - STEP_BYTES;
+    }
+    const end = takeGroup(group, page, bytes - unread, bytes);
+    if (end < 0) break;
+    unread = bytes - end;
+    const { words, view } = page.image;
+    for (let record = 0; record < group.count; record += 1) {
+      const from = group.froms[record]!;
+      recordBytes += itemBytes(view, from);
+      const head = isPlainSet(words[from >>> 2]!) ? undefined : decodeRecordHead(view, from);
+      if (head === undefined) continue;
+      // The index may have evicted the key. A replaced record then counts twice, which only makes a pass come early.
+      const isLive = index.cold !== undefined || index.isNewest(head.keyHash, group.addresses[record]! >>> 0);
+      if (isLive) enrol(cohorts, head, itemBytes(view, from), endedBy);
+    }
+  }
+  return { bytes, recordBytes: recordBytes + unread, cohorts: [...cohorts.values()] };
+}
+
+/** As {@link RecordGroup.take}; negative too if the page cannot be read. */
+function takeGroup(group: RecordGroup, page: EvacuatedPage, offset: number, end: number): number {
+  try {
+    page.load(offset);
+  } catch (error) {
+    if (error instanceof CodedError) return -1;
+    throw error;
+  }
+  return group.take(page, offset, end);
+}
+
+function enrol(cohorts: Map<number, GrowingCohort>, head: RecordHead, bytes: number, endedBy: number): void {
+  const ending = endingOf(head);
+  if (ending.endsAt === Infinity) return;
+  const wait = Math.ceil(COHORTS_PER_DOUBLING * Math.log2(1 + Math.max(0, ending.endsAt - endedBy)));
+  const name = 2 * wait + (ending.isTombstone ? 1 : 0);
+  let cohort = cohorts.get(name);
+  if (cohort === undefined)
+    cohorts.set(name, (cohort = { ...ending, count: 0, bytes: 0, tombstoneBytes: 0 }));
+  cohort.endsAt = Math.max(cohort.endsAt, ending.endsAt);
+  cohort.sequence = Math.max(cohort.sequence, ending.sequence);
+  cohort.count += 1;
+  cohort.bytes += bytes + (head.separated ? head.valueBytes : 0);
+  cohort.tombstoneBytes += bytesOfRecord(head.keyBytes, 0, false, false);
+}

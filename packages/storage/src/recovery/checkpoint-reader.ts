@@ -107,7 +107,7 @@ function readSegments(file: File, header: CheckpointHeader): CheckpointSegment[]
 
 /**
  * Checks that the checkpoint was made of the log that the manifest names: everything before its begin is
- * unchanged, and the log is durable up to its end. Segments may have been removed since if no cell points
+ * unchanged, and the log is durable up to its end. Segments before its begin may have been removed since if no cell points
  * into them and all keys have a cell.
  */
 function requireSameLog(
@@ -132,8 +132,9 @@ function requireSameLog(
     if (entry.segmentId === end.segmentId && end.bytes > entry.bytes) throw refuse('a longer log');
   }
   // A partial checkpoint lacks the cells of some keys, so it does not tell in which segments their records
-  // are.
-  for (const { segmentId } of isPartial === 1 ? segments : [begin, end]) {
+  // are. Outdated cells are brought up to date along chains of records, which a missing segment would break.
+  const needed = segments.filter(({ segmentId }) => isPartial === 1 || segmentId > begin.segmentId);
+  for (const { segmentId } of [begin, ...needed, end]) {
     if (!manifest.segments.some((entry) => entry.segmentId === segmentId)) throw refuse('a segment is gone');
   }
 }

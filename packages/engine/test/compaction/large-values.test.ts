@@ -63,6 +63,8 @@ test('deleted ones go, and so do those that a process has left behind, closed or
   for (const ends of ['close', 'kill'] as const) {
     const first = new SimulatedMachine({ isManual: true });
     const engine = first.open({ ...CONFIG, maxSegmentSize: 2 ** 22 });
+    // So that the segment, which would take the values along, is not worth compacting.
+    engine.putSync('lasting', new Uint8Array(10_000));
     for (let key = 0; key < 15; key += 1) engine.putSync(`${key}`, valueOf(key), { durability: 'disk' });
     for (let key = 1; key < 15; key += 1) engine.deleteSync(`${key}`, { durability: 'disk' });
     if (ends === 'close') await engine.close();

@@ -66,6 +66,13 @@ function withoutDeletions(found: string): string {
   return found.replaceAll(/: deleted .*/g, ': nothing');
 }
 
+/** What {@link readAll} has found, where an entry that has expired is as good as a deletion of the same version. */
+function sweptAtNow(found: string): string {
+  return found.replaceAll(/: set (\d+ \d+) (\d+) .*/g, (line, versions: string, expiresAt: string) =>
+    Number(expiresAt) <= NOW ? `: deleted ${versions} undefined 0 0` : line,
+  );
+}
+
 /** As above, in a snapshot: or that writes which it shows were rolled back. */
 function readSnapshot(snapshot: StoreSnapshot): string {
   try {
@@ -302,7 +309,7 @@ export class RepairTrial {
   snapshotEverywhere(): boolean {
     // A deletion may be forgotten although a snapshot shows it: it cannot be told which snapshots read values.
     const lasting = (found: string): string =>
-      this.#script.isForgetful === true ? withoutDeletions(found) : found;
+      this.#script.isForgetful === true ? withoutDeletions(sweptAtNow(found)) : sweptAtNow(found);
     const shared = this.#template.copy();
     const witness = shared.join().store;
     const isChosen = chooseSome(`snapshots, ${this.#script.name}`, 3);

@@ -1,5 +1,6 @@
 /** What happens in a life besides writes: time, maintenance, snapshots, restarts, crashes, stalls and a full device. */
 import { agree } from '../model-state.ts';
+import { rest } from './bounds.ts';
 import { checkSnapshot } from './checks.ts';
 import { SYSTEM, type Life } from './life.ts';
 import { newEntry, write, writeSteps } from './writes.ts';
@@ -18,6 +19,7 @@ function takeSnapshot(life: Life): void {
   const { engine, ledger, snapshots } = life;
   const keys = ledger.keys().filter((key) => !key.startsWith(SYSTEM));
   snapshots.push({ view: engine.snapshot(), entries: keys.map((key) => [key, ledger.get(key)]) });
+  life.wasHeldBack = true;
   // The oldest ends only after a newer one has begun, as with overlapping transactions.
   if (snapshots.length > SNAPSHOTS_MAX) snapshots.shift()!.view[Symbol.dispose]();
 }
@@ -71,6 +73,7 @@ export const eventSteps: Readonly<Record<string, (life: Life) => unknown>> = {
   flush: (life) => life.track(life.engine.flush(), 'disk'),
   'seconds pass': ({ machine, random }) => machine.runFor(random.between(100, 3000)),
   'minutes pass': ({ machine, random }) => machine.runFor(random.between(1, 7) * MINUTE_MS),
+  'nothing happens for a while': rest,
   'the clock jumps by days': ({ machine, random }) => machine.advance(random.between(1, 60) * DAY_MS),
   'the program computes': ({ machine, random }) => machine.compute(random.between(5, 80)),
   compact: (life) => maintain(life, life.engine.runCompactionNow({ whole: life.random.chance(0.15) })),
@@ -97,8 +100,11 @@ export const eventSteps: Readonly<Record<string, (life: Life) => unknown>> = {
   'the commit thread dies': ({ machine }) => machine.thread?.die(),
   'a message is lost': ({ machine: { thread } }) => thread && (thread.losesMessage = true),
   'a sync stalls': ({ machine, random }) => (machine.syncs!.nextStallMs = random.pick(STALLS_MS)),
-  'other programs use the device': ({ machine: { disk }, random, profile }) => {
+  'other programs use the device': (life) => {
+    const { machine, random, profile } = life;
+    const { disk } = machine;
     if (!profile.hasSmallDevice) return;
+    life.wasHeldBack = true;
     disk.capacity = random.chance(0.3) ? Infinity : disk.usedBytes + random.pick([0, 2000, 50_000, 300_000]);
   },
 };

@@ -51,6 +51,11 @@ export class Ledger {
     return keys.sort();
   }
 
+  /** The entries that are present, in no order. */
+  entries(): Change[] {
+    return [...this.#entries].filter(([key]) => this.get(key) !== undefined);
+  }
+
   add(changes: readonly Change[]): Write {
     this.lastId += 1;
     const write = { id: this.lastId, changes, undo: this.#apply(changes), isLost: false };

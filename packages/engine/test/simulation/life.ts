@@ -10,7 +10,7 @@ import { MemoryFileSystem, type FileCallKind, type SeededRandom } from '@htkv/st
 import { continuations, SimulatedMachine } from '../simulated-machine.ts';
 import { missingAfterRemovals } from './files-in-use.ts';
 import { Ledger, type Acknowledged, type Write } from './ledger.ts';
-import { profileOf, type Profile } from './profile.ts';
+import type { Profile } from './profile.ts';
 
 /** Keys of the ledger that begin with this are system keys; it sorts after all others. */
 export const SYSTEM = '~';
@@ -44,6 +44,9 @@ export class Life {
   stepsWithoutRange = 0;
   /** Whether a job of this process may have stalled for so long that writing has ended. */
   mayBePoisoned = false;
+  /** Whether a snapshot or a limit may have held compaction back since the last rest. */
+  wasHeldBack = false;
+  largestWriteBytes = 0;
   /** The first thing that went wrong where nothing could be thrown. */
   violation: string | undefined;
   #callsToCrash = Infinity;
@@ -53,10 +56,10 @@ export class Life {
   /** Whether the last call that changed the disk removed a file. */
   #hasRemoved = false;
 
-  constructor(random: SeededRandom, met: Map<string, number>) {
+  constructor(random: SeededRandom, profile: Profile, met: Map<string, number>) {
     this.random = random;
     this.met = met;
-    this.profile = profileOf(random);
+    this.profile = profile;
     this.machine = this.#newMachine(new MemoryFileSystem(512), 1_700_000_000_000);
   }
 
@@ -145,10 +148,12 @@ export class Life {
     const code = errorCode(error) ?? '';
     const isExpected =
       (code === 'STORAGE_NO_SPACE' && this.profile.hasSmallDevice) ||
-      (code === 'STORAGE_FULL' && this.profile.storeLimits?.indexBytesMax !== undefined) ||
+      (code === 'STORAGE_FULL' &&
+        (this.profile.storeLimits?.indexBytesMax !== undefined || this.profile.fillsSegments)) ||
       (['ENGINE_POISONED', 'ENGINE_COMMIT_UNKNOWN'].includes(code) && this.mayBePoisoned) ||
       (code === 'ENGINE_COMMIT_UNKNOWN' && this.profile.hasSmallDevice);
     if (!isExpected) throw error;
+    this.wasHeldBack = true;
     this.count(code);
   }
 

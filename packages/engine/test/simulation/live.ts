@@ -1,23 +1,27 @@
 /** Runs one life: steps that its seed chooses, and the checks after each. */
 import { SeededRandom } from '@htkv/storage/testing';
 
+import { checkLogBound, rest } from './bounds.ts';
 import { checkContents, checkHealth, checkImage } from './checks.ts';
 import { awaitPending, eventSteps } from './events.ts';
 import { Life } from './life.ts';
-import { writeSteps } from './writes.ts';
+import { profileOf } from './profile.ts';
+import { clear, fillSegments, newEntry, write, writeSteps } from './writes.ts';
 
 const STEPS = 120;
 const steps = { ...writeSteps, ...eventSteps };
 
 /** Adds what happened to `met`. What it throws names the last steps. */
-export async function live(seed: string, met: Map<string, number>): Promise<void> {
-  const life = new Life(new SeededRandom(seed), met);
+export async function live(seed: string, met: Map<string, number>, fillsSegments = false): Promise<void> {
+  const random = new SeededRandom(seed);
+  const life = new Life(random, profileOf(random, fillsSegments), met);
   life.onImage = (floor) => checkImage(life, floor);
   const choices = weightedSteps(life.random);
   const taken: string[] = [];
   try {
     await life.open();
-    while (taken.length < STEPS) {
+    if (fillsSegments) await fill(life, taken);
+    while (taken.length < (fillsSegments ? STEPS / 3 : STEPS)) {
       const name = life.random.pick(choices);
       taken.push(name);
       await steps[name]!(life);
@@ -25,12 +29,40 @@ export async function live(seed: string, met: Map<string, number>): Promise<void
     }
     await awaitPending(life);
     await afterStep(life, taken);
+    await checkWayOut(life, taken);
   } catch (error) {
     const context = `step ${taken.length} of ${JSON.stringify(life.profile)}, after ${taken.slice(-12).join(', ')}`;
     throw new Error(`${String(error)}; in ${context}`, { cause: error });
   } finally {
     life.discard();
   }
+}
+
+async function fill(life: Life, taken: string[]): Promise<void> {
+  life.crashIn(Infinity);
+  await afterStep(life, taken);
+  life.crashIn(Infinity);
+  await fillSegments(life);
+  await afterStep(life, taken);
+}
+
+function clearMost(life: Life): void {
+  for (const prefix of ['job', 'session', 'ho', 'account:2', 'account:3', 'account:4', 'account:5'])
+    clear(life, prefix);
+}
+
+/** Whatever limit the store is at: once most keys are deleted it shrinks, and takes new ones, all by itself. */
+async function checkWayOut(life: Life, taken: string[]): Promise<void> {
+  life.machine.disk.capacity = Infinity;
+  for (const step of [() => clearMost(life), () => rest(life)]) {
+    life.crashIn(Infinity);
+    taken.push('(the way out)');
+    await step();
+    await afterStep(life, taken);
+  }
+  const refusal = await write(life, [['new', newEntry(life)]]);
+  if (refusal !== undefined && !life.mayBePoisoned)
+    throw new Error(`expected a new key to fit, got ${refusal}`);
 }
 
 /** Each life leaves some steps out and favours others, which reaches states that an even mix never does. */
@@ -57,6 +89,7 @@ async function afterStep(life: Life, taken: string[]): Promise<void> {
   life.followRollbacks();
   checkHealth(life);
   checkContents(life, isOpenedAgain || life.random.chance(0.05));
+  checkLogBound(life);
   life.stepsWithoutRange -= 1;
   if (!life.hasCrashed) life.ledger.trim();
 }

@@ -11,23 +11,26 @@ export interface Profile {
   readonly batchMax: number;
   /** Whether other programs fill the device at times. */
   readonly hasSmallDevice: boolean;
+  /** Whether the life begins by filling the store to its limit of segments. */
+  readonly fillsSegments: boolean;
 }
 
 const KIB = 1024;
 
-export function profileOf(random: SeededRandom): Profile {
+export function profileOf(random: SeededRandom, fillsSegments: boolean): Profile {
   // Eight frames, and each segment has pages of its own: the ninth segment evicts the first.
   const config = {
     memoryBudget: 1024 * KIB,
-    maxSegmentSize: random.pick([4, 4, 4, 16, 16, 64, 256]) * KIB,
+    maxSegmentSize: (fillsSegments ? 4 : random.pick([4, 4, 4, 16, 16, 64, 256])) * KIB,
     workerThreads: random.chance(0.9) ? 1 : 0,
     fsyncIntervalMs: random.pick([25, 25, 25, 0, 2000]),
     tombstoneGraceMs: random.pick([undefined, undefined, 1000, 0]),
+    historyMs: random.pick([undefined, undefined, 2000, 0]),
     compactionGarbageRatio: random.pick([undefined, undefined, 0.1, 0.9]),
     emitSnapshotAfterCompaction: random.chance(0.7),
   };
   const storeLimits = {
-    ...(random.chance(0.25) && { indexBytesMax: random.pick([8, 16]) * KIB }),
+    ...(random.chance(0.25) && !fillsSegments && { indexBytesMax: random.pick([8, 16]) * KIB }),
     ...(random.chance(0.6) && { orderedBytesMax: random.pick([128, 256]) * KIB }),
   };
   return {
@@ -37,5 +40,6 @@ export function profileOf(random: SeededRandom): Profile {
     valueBytes: random.pick([10, 100, 100, 1000]),
     batchMax: random.pick([5, 30, 30, 150]),
     hasSmallDevice: random.chance(0.25),
+    fillsSegments,
   };
 }

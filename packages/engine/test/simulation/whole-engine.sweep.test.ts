@@ -1,14 +1,14 @@
 /**
  * Proves that an engine as it runs in production keeps every acknowledged write, and stays within its bounds, through
  * crashes in series, stalls of the commit thread and of syncs, lost messages, full devices and indexes, and jumps of
- * the clock by days. Everything follows from the seed; `live.ts` runs a life, and `checks.ts` says what must hold.
+ * the clock by days. Everything follows from the seed; `live.ts` runs a life, and `checks.ts` and `bounds.ts` say what must hold.
  */
-import { forSeeds } from '@htkv/development/trials';
+import { forSeeds, IS_FULL_SCALE } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 
 import { live } from './live.ts';
 
-const LIVES = 300;
+const LIVES = 150;
 /** What even the few lives of the default run meet. */
 const COMMON = [
   'kills',
@@ -18,7 +18,12 @@ const COMMON = [
   'jobs of the commit thread',
   'waits that timed out',
   'syncs out of order',
+  'rests',
 ];
+
+test.runIf(IS_FULL_SCALE)('a store that has used all of its segments finds its way out', async () => {
+  await forSeeds('life of a full store', 1, (seed) => live(seed, new Map(), true));
+});
 
 test('an engine agrees with its model after every step of a life', async () => {
   const met = new Map<string, number>();

@@ -3,6 +3,7 @@ import type { SingleInput } from '@htkv/engine';
 import { errorCode } from '@htkv/state';
 
 import { continuations } from '../simulated-machine.ts';
+import { recordBytes, sum } from './bounds.ts';
 import type { Change, Stored, Write } from './ledger.ts';
 import { SYSTEM, type Life } from './life.ts';
 
@@ -38,6 +39,7 @@ export async function write(life: Life, changes: readonly Change[]): Promise<str
   if (changes.length === 0) return undefined;
   const commands = changes.map(commandOf);
   const made = ledger.add(changes);
+  noteBytes(life, [...changes, ...made.undo]);
   const store = changes[0]![0].startsWith(SYSTEM) ? engine.system('simulated') : undefined;
   const durability = random.pick(['memory', 'memory', 'memory', 'os', 'disk', 'disk'] as const);
   const [first] = commands as [SingleInput];
@@ -66,14 +68,29 @@ export async function write(life: Life, changes: readonly Change[]): Promise<str
   }
 }
 
+function noteBytes(life: Life, changes: readonly Change[]): void {
+  life.largestWriteBytes = Math.max(life.largestWriteBytes, sum(changes, recordBytes));
+}
+
+/** Writes lasting data until all segments are used. */
+export async function fillSegments(life: Life): Promise<void> {
+  while (!life.hasCrashed) {
+    const code = await write(life, [[`hoard:${life.next()}`, newEntry(life, Infinity, 3000)]]);
+    if (code === 'STORAGE_FULL') return life.count('stores with all segments');
+  }
+}
+
 function refused(life: Life, made: Write, error: unknown): string | undefined {
   life.expectRefusal(error);
   const code = errorCode(error);
   if (life.hasCrashed) return code;
   if (code === 'ENGINE_COMMIT_UNKNOWN') life.rewind();
   else life.ledger.refuse(made);
-  if (code === 'STORAGE_FULL' && made.undo.every(([key]) => life.ledger.get(key) !== undefined)) {
-    throw new Error('expected a full index to take writes of the keys that it has', { cause: error });
+  // A full index takes every write that adds no key, and a full log every delete.
+  const needsNoSpace = ([key, entry]: Change): boolean =>
+    life.ledger.get(key) !== undefined && (entry === undefined || !life.profile.fillsSegments);
+  if (code === 'STORAGE_FULL' && made.changes.every(needsNoSpace)) {
+    throw new Error('expected a full store to take the writes that lead out of that', { cause: error });
   }
   return code;
 }
@@ -84,12 +101,20 @@ function commandOf([key, entry]: Change): SingleInput {
   return { type: 'set', key, value, expiresAt: expiresAt === Infinity ? undefined : expiresAt };
 }
 
-/** Deletes all keys with a prefix, in their order and not atomically. Returns whether that succeeded. */
-export async function clear(life: Life, prefix: string): Promise<boolean> {
-  for (const key of life.ledger.keys(prefix)) life.ledger.add([[key, undefined]]);
-  const isCleared = await life.attempt(() => life.engine.clearSync({ prefix }));
-  if (!isCleared && !life.hasCrashed) life.rewind();
-  return isCleared;
+/** Deletes all keys with a prefix, in their order and not atomically. */
+export function clear(life: Life, prefix: string): void {
+  const deletes = life.ledger.keys(prefix).map((key) => life.ledger.add([[key, undefined]]));
+  noteBytes(
+    life,
+    deletes.flatMap(({ changes, undo }) => [...changes, ...undo]),
+  );
+  try {
+    life.engine.clearSync({ prefix });
+  } catch (error) {
+    if (errorCode(error) === 'STORAGE_FULL') throw error;
+    life.expectRefusal(error);
+    if (!life.hasCrashed) life.rewind();
+  }
 }
 
 export const writeSteps: Readonly<Record<string, (life: Life) => Promise<unknown>>> = {
@@ -148,5 +173,6 @@ export const writeSteps: Readonly<Record<string, (life: Life) => Promise<unknown
     const entry = newEntry(life, life.random.pick([5000, Infinity]), life.random.pick([30_000, 40_000]));
     return write(life, [[`large:${life.random.below(3)}`, entry]]);
   },
-  'clear a prefix': (life) => clear(life, life.random.pick(['job', 'job', 'session', 'hot', 'account:1'])),
+  'clear a prefix': async (life) =>
+    clear(life, life.random.pick(['job', 'job', 'session', 'hot', 'account:1', 'hoard:1'])),
 };

@@ -1,10 +1,12 @@
 import { spawnSync } from 'node:child_process';
+import { globSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 
 import { CpuTimeReporter } from './.ci/cpu-time-reporter.ts';
+import { reachesSources } from './.ci/reaches-sources.ts';
 
 /** Tests that replace modules by others, or measure the memory of their process. */
 const ALONE = '{packages,apps}/*/test/**/*.isolated.test.ts';
@@ -18,12 +20,15 @@ const TIDY = ['benchmarks/test/**/*.test.ts', '.ci/tidy/**/*.test.ts'];
  */
 const COUNT_BUFFERS_AS_HEAP = '--external-memory-accounted-in-global-limit';
 
-/** Each group has processes of its own, which load its sources once and take file after file. So none of them grows large. */
+/** Puts `dist` behind the names of the packages. */
+const BUILT = '--conditions=built';
+
+/** Each group has processes of its own, which load its code once and take file after file. So none of them grows large. */
 const GROUPS = {
-  storage: 'packages/{base,replication,state,storage}',
-  engine: 'packages/{adapters,engine,namespaces,sharding}',
-  cli: 'packages/cli',
-  above: '{packages,apps}/!(base|replication|state|storage|adapters|engine|namespaces|sharding|cli)',
+  storage: /^packages\/(base|replication|state|storage)\//,
+  engine: /^packages\/(adapters|engine|namespaces|sharding)\//,
+  cli: /^(packages\/cli|apps)\//,
+  above: /^/,
 };
 
 /** The kinds of files that a mode runs instead of the usual ones. */
@@ -32,32 +37,26 @@ const KINDS: Readonly<Record<string, string>> = { long: '{long,sweep}.test.ts', 
 /**
  * One run covers every package and every app. `HTKV_SCALE` says how much the simulations try; see `.ci/development/trials.ts`.
  *
+ * `--mode all`      runs on `dist` the tests that import no source by its path; `.ci/run-tests.ts` builds it first.
  * `--mode tidy`     runs the tests of the repository itself and of the benchmarks instead.
  * `--mode long`     runs the files named `*.long.test.ts` and `*.sweep.test.ts`; `.ci/run-long.ts` gives each its time.
  * `--mode release`  runs those named `*.release.test.ts`, one after the other: they take minutes, or need a quiet machine.
- * `--mode built`    runs the packages' tests with `dist` behind the names of the packages, so that what is published is what
+ * `--mode built`    runs all tests with `dist` behind the names of the packages, so that what is published is what
  *                   was tested. `.ci/test-built.ts` does so, and in the threads that tests start.
  */
 export default defineConfig(({ mode }) => {
   const kind = KINDS[mode];
-  const exclude = [
-    '**/node_modules/**',
-    ...(kind === undefined ? ['**/*.{long,release}.test.ts', ALONE] : []),
-  ];
-  const shared = (name: string, include: string[]): TestProjectInlineConfiguration => ({
-    extends: true,
-    test: {
-      name,
-      include,
-      exclude,
-      isolate: false,
-      setupFiles: ['.ci/free-memory.ts'],
-      // Node's own loader: that of Vite turns each use of an import into a call of a getter.
-      experimental: { viteModuleRunner: false, nodeLoader: false },
-    },
-  });
-  const groups = Object.entries(GROUPS).map(([name, folders]) =>
-    shared(name, [`${folders}/test/**/*.${kind ?? 'test.ts'}`]),
+  const files = globSync(`{packages,apps}/*/test/**/*.${kind ?? 'test.ts'}`, { cwd: import.meta.dirname })
+    .map((path) => path.replaceAll('\\', '/'))
+    .filter((path) => kind !== undefined || !/\.(long|release|isolated)\.test\.ts$/.test(path));
+  const groups = Array.from(
+    Map.groupBy(files, (path) => {
+      const [group] = Object.entries(GROUPS).find(([, pattern]) => pattern.test(path))!;
+      // Storage starts few threads, and half of its tests look inside.
+      if (mode !== 'all' || group === 'storage') return group;
+      return reachesSources(join(import.meta.dirname, path)) ? 'sources' : `${group}, built`;
+    }),
+    ([name, include]) => shared(name, include, name.endsWith('built')),
   );
   const isolated = {
     extends: true,
@@ -81,11 +80,26 @@ export default defineConfig(({ mode }) => {
       expect: { poll: { timeout: timeoutMs, interval: 5 } },
       // Only the verbose one tells of a failed test before its file has ended.
       reporters: [new CpuTimeReporter(), mode === 'long' ? 'verbose' : 'default'],
-      setupFiles: ['.ci/measure-file.ts'],
-      projects: mode === 'tidy' ? [shared('tidy', TIDY)] : [...groups, isolated],
+      setupFiles: ['.ci/measure-file.ts', '.ci/compare-bytes.ts'],
+      projects: mode === 'tidy' ? [shared('tidy', TIDY, false)] : [...groups, isolated],
     },
   };
 });
+
+function shared(name: string, include: string[], isBuilt: boolean): TestProjectInlineConfiguration {
+  return {
+    extends: true,
+    test: {
+      name,
+      include,
+      isolate: false,
+      setupFiles: ['.ci/free-memory.ts'],
+      // Node's own loader: that of Vite turns each use of an import into a call of a getter.
+      experimental: { viteModuleRunner: false, nodeLoader: false },
+      ...(isBuilt && { execArgv: [BUILT], env: { NODE_OPTIONS: BUILT, MODE: 'built' } }),
+    },
+  };
+}
 
 function hasOption(option: string): boolean {
   return spawnSync(process.execPath, ['--v8-options'], { encoding: 'utf8' }).stdout.includes(`${option} `);

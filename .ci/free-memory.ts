@@ -3,6 +3,7 @@
  * until V8 collects, for which it sees no reason. Linux starts no process from one whose address space is too large.
  */
 import { readFileSync } from 'node:fs';
+import { flushCompileCache } from 'node:module';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { afterAll } from 'vitest';
@@ -14,6 +15,8 @@ const collect = runInNewContext('gc') as () => void;
 setFlagsFromString('--no-expose-gc');
 
 afterAll(async () => {
+  // Vitest kills this process, which would write the cache at its exit.
+  flushCompileCache();
   if (process.platform !== 'linux') return;
   const addressSpace = /^VmSize:\s+(\d+)/m.exec(readFileSync('/proc/self/status', 'utf8'))?.[1];
   if (Number(addressSpace) <= KIB_MAX) return;

@@ -72,6 +72,6 @@ test('commands with bytes changed and appended', () => {
     { seed: SEED, numRuns: scaled(20_000) },
   );
   // Both verdicts have to occur often, or this proves nothing.
-  expect(verdicts.command).toBeGreaterThan(500);
-  expect(verdicts.malformed).toBeGreaterThan(500);
+  expect(verdicts.command).toBeGreaterThan(scaled(500));
+  expect(verdicts.malformed).toBeGreaterThan(scaled(500));
 });

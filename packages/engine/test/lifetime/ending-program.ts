@@ -10,10 +10,13 @@ import { SingleNodeEngine, type EngineHandle } from '@htkv/engine';
 
 const [ending = '', dataDir = ''] = argv.slice(2);
 
+/** The task that asks, and the standard streams, which hold no process while nothing is written. */
+const IDLE = ['Immediate', 'PipeWrap', 'TTYWrap'];
+
 /** Prints what the event loop waits for, once all that the program has begun is done. */
 function last(): void {
   setImmediate(() =>
-    writeSync(1, JSON.stringify(getActiveResourcesInfo().filter((kind) => kind !== 'Immediate'))),
+    writeSync(1, JSON.stringify(getActiveResourcesInfo().filter((kind) => !IDLE.includes(kind)))),
   );
 }
 

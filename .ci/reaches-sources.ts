@@ -1,0 +1,12 @@
+/** Tells the tests that use packages by their names alone, and so can run on what is built, from the others. */
+import { readFileSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
+
+/** Whether the file at the absolute `path` imports a source by its path, itself or through others. */
+export function reachesSources(path: string, seen: Set<string> = new Set()): boolean {
+  if (/[/\\](?:packages|apps)[/\\][^/\\]+[/\\]src[/\\]/.test(path)) return true;
+  if (seen.has(path)) return false;
+  seen.add(path);
+  const imports = [...readFileSync(path, 'utf8').matchAll(/^[^'\n]*from '(\.[^']+)';$/gm)];
+  return imports.some(([, name]) => reachesSources(resolve(dirname(path), name!), seen));
+}

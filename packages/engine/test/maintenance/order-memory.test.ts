@@ -2,6 +2,7 @@
  * Proves that the keys in order take no more memory than `orderMemoryBudget` allows: an engine takes a checkpoint when
  * they would, and ranges go on with the file beside it.
  */
+import type { SingleNodeEngine } from '@htkv/engine';
 import { SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
@@ -34,4 +35,30 @@ test('more keys than the memory for them holds stay in order', async () => {
   expect(keys.length * KEY_BYTES).toBeGreaterThan(2 * BUDGET);
   expect(bytesMost).toBeLessThanOrEqual(2 * BUDGET);
   expect(engine.count()).toBe(keys.length);
+});
+
+test('after a synchronous import of more than twice that memory, ranges, checkpoints and closing all work', async () => {
+  const machine = new SimulatedMachine({ isManual: true, storeLimits: { orderedBytesMax: 2 ** 18 } });
+  const random = new SeededRandom('order full');
+  const imported = (): SingleNodeEngine => {
+    const engine = machine.open();
+    for (let count = 0; count < 3000; count += 1) engine.putSync(random.bytes(200), '');
+    return engine;
+  };
+  const countAwaiting = async (engine: SingleNodeEngine): Promise<number> => {
+    let count = 0;
+    for await (const _ of engine.keys()) count += 1;
+    return count;
+  };
+  const first = imported();
+  expect(first.count()).toBe(3000);
+  expect((await machine.runUntil(first.checkpoint())).keys).toBe(3000);
+  first.closeSync();
+  imported().closeSync();
+  expect(machine.open({ readOnly: true }).count()).toBe(6000);
+  const last = imported();
+  await machine.runFor(100);
+  expect([await countAwaiting(last), last.stats().background.failures]).toEqual([9000, 0]);
+  expect(last.stats().orderedBytes).toBeLessThanOrEqual(2 ** 18);
+  last.closeSync();
 });

@@ -102,7 +102,7 @@ test.for([
     const deleteMany = (engine: SingleNodeEngine): void => {
       for (let key = 0; key < 1500; key += 1) engine.putSync(`key ${key}`, '');
       for (let key = 0; key < 1500; key += 1) engine.deleteSync(`key ${key}`);
-      engine.putSync('key 7', 'back');
+      for (const key of ['key 7', 'token']) engine.putSync(key, 'back');
     };
     const before = await afterWrongClock(deleteMany, config);
     await before.machine.runUntil(before.engine.resetClock());
@@ -117,6 +117,20 @@ test.for([
     expect([engine.getString('key 7'), engine.count()]).toEqual(['back', 3]);
   },
 );
+
+test('segments from the future do not keep their garbage as history', async () => {
+  const overwrite = (engine: SingleNodeEngine): void => {
+    for (let count = 0; count < 600; count += 1) engine.putSync('any', 'overwritten');
+  };
+  const { machine, engine } = await afterWrongClock(overwrite, {
+    maxSegmentSize: 4096,
+    compactionIntervalMs: 1000,
+  });
+  expect(engine.stats().segments.length).toBeGreaterThan(10);
+  await machine.runUntil(engine.resetClock());
+  await machine.runFor(3000);
+  expect(engine.stats().segments.length).toBeLessThan(4);
+});
 
 test('a read-only engine shows the difference, and refuses the reset', async () => {
   const { machine, engine } = await afterWrongClock(() => undefined);

@@ -34,7 +34,8 @@ export function historyOf(
     if (bytesLeft === 0) break;
     fromSequence = Math.max(firstSequence, compactedSequence + 1);
     bytesLeft = Math.max(0, bytesLeft - bytes);
-    if (createdAt <= since) break;
+    // A time in the future is from before a reset of the clock, and would keep the older segments until it has come.
+    if (createdAt <= since || createdAt > now) break;
   }
   return { now, since, fromSequence, bytes: bytesMax - bytesLeft, bytesLeft };
 }

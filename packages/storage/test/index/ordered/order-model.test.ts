@@ -53,6 +53,10 @@ class OrderTrial {
     this.#reopen();
   }
 
+  get orderedBytes(): number {
+    return this.#store.stats().orderedBytes;
+  }
+
   step(): void {
     const roll = this.#random.below(100);
     if (roll < 40) this.#write();
@@ -60,8 +64,8 @@ class OrderTrial {
     else if (roll < 68) this.#store.advanceOrder(this.#random.chance(0.3));
     else if (roll < 80) this.#continueCheckpoint();
     else if (roll < 84) this.#rollBack();
-    else if (roll < 92) this.#check(this.#store);
-    else if (roll < 94) this.#check(this.#open(this.#memory.killed(), true));
+    else if (roll < 92) expectAgreement(this.#store, this.#keys);
+    else if (roll < 94) expectAgreement(this.#open(this.#memory.killed(), true), this.#keys);
     else this.#stop();
   }
 
@@ -113,7 +117,7 @@ class OrderTrial {
     try {
       this.#store.commit(true);
     } catch (error) {
-      expect(errorCode(error)).toBe('STORAGE_NO_SPACE');
+      if (errorCode(error) !== 'STORAGE_NO_SPACE') throw error;
     }
   }
 
@@ -126,19 +130,16 @@ class OrderTrial {
     }
     this.#reopen();
   }
+}
 
-  #check(store: LogStore): void {
-    for (const system of [undefined, true] as const) {
-      const heads = this.#keys.map((key) => (system ? store.system : store).head(key));
-      const known = this.#keys.filter((_, index) => heads[index] !== undefined);
-      const live = this.#keys.filter((_, index) => heads[index]?.deleted === false);
-      expect(listed(store, system, Infinity)).toBe(joined(live));
-      expect(listed(store, system, 0)).toBe(joined(known));
-      expect(store.liveKeys(0, system)).toBe(live.length);
-    }
-    if (store === this.#store) {
-      expect(store.stats().orderedBytes).toBeLessThanOrEqual(this.#shape.options.orderedBytesMax ?? Infinity);
-    }
+function expectAgreement(store: LogStore, keys: readonly Uint8Array[]): void {
+  for (const system of [undefined, true] as const) {
+    const heads = keys.map((key) => (system ? store.system : store).head(key));
+    const known = keys.filter((_, index) => heads[index] !== undefined);
+    const live = keys.filter((_, index) => heads[index]?.deleted === false);
+    expect(listed(store, system, Infinity)).toBe(joined(live));
+    expect(listed(store, system, 0)).toBe(joined(known));
+    expect(store.liveKeys(0, system)).toBe(live.length);
   }
 }
 
@@ -158,5 +159,8 @@ function joined(keys: readonly Uint8Array[]): string {
 
 test.for(Object.entries(SHAPES))('ranges agree with point reads: %s', ([name, shape]) => {
   const trial = new OrderTrial(shape, new SeededRandom(name));
-  for (let step = 0; step < shape.steps; step += 1) trial.step();
+  for (let step = 0; step < shape.steps; step += 1) {
+    trial.step();
+    expect(trial.orderedBytes).toBeLessThanOrEqual(shape.options.orderedBytesMax ?? Infinity);
+  }
 });

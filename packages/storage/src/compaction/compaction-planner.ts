@@ -4,6 +4,7 @@
  */
 import { SLOT_BYTES } from '../format/geometry.ts';
 import { SegmentState } from '../format/manifest.ts';
+import { ENDING_BYTES } from '../log/batch-limit.ts';
 import type { Segment } from '../segment/segment.ts';
 import type { StoreParts } from '../store-parts.ts';
 import { Field } from '../threads/store-fields.ts';
@@ -107,10 +108,10 @@ export class CompactionPlanner {
     );
   }
 
-  /** A short segment, as a crash or a full device leaves it, frees a whole slot. */
+  /** A short segment, as a crash or a full device leaves it, frees a whole slot if two such fit in one. */
   #asSlot(account: SegmentAccount): SegmentAccount {
     const { maxSegmentSize } = this.#parts.identity;
-    if (2 * account.copiedBytes > maxSegmentSize) return account;
+    if (2 * (account.copiedBytes + ENDING_BYTES) > maxSegmentSize) return account;
     return { ...account, garbageBytes: Math.max(account.garbageBytes, maxSegmentSize - account.copiedBytes) };
   }
 

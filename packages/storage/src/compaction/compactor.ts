@@ -140,11 +140,14 @@ export class Compactor {
   relieve(): void {
     const ledger = this.#ledger;
     if (ledger.areExpiredOverdue) ledger.countExpiredIfDue();
-    this.isWanted = this.urgency > 0;
-    const goal = Math.max(0, this.#excessBytes - ledger.historyBytes - this.#parts.identity.maxSegmentSize);
+    const { maxSegmentSize } = this.#parts.identity;
+    const { historyBytes } = ledger;
+    let over = ledger.bytesOver;
+    this.isWanted = over > -maxSegmentSize || this.isAtLimit;
+    const goal = Math.max(0, this.#excessBytes - historyBytes - maxSegmentSize);
     const pass = this.begin(false);
-    while (ledger.bytesOver > goal && pass.step());
-    this.#excessBytes = ledger.bytesOver + ledger.historyBytes;
+    while (over > goal && pass.step()) over = ledger.bytesOver;
+    this.#excessBytes = over + historyBytes;
   }
 
   /** The least space needed to empty one of the segments. The caller holds the writer lock. O(segments). */

@@ -151,10 +151,7 @@ export class ValueSweep {
     return this.#writes.get(valueId);
   }
 
-  /**
-   * Whether the newest record of a key points to the value, or might: keys that the index has evicted are not
-   * looked up.
-   */
+  /** Whether the newest record of a key points to the value, or might. */
   #isNeeded({ valueId }: ValueHeader, { keyHash }: ValueWrite): boolean {
     const { index, reader } = this.#parts;
     const matches = (address: number): boolean => {
@@ -162,8 +159,7 @@ export class ValueSweep {
       return reader.isSeparated && reader.pointer(reader.head()).valueId === valueId;
     };
     try {
-      if (index.table.find(keyHash | 0, { matches }) !== 0) return true;
-      return index.cold?.mayHold(keyHash | 0, index.cold.version) === true;
+      return index.hasNewest(keyHash, matches);
     } catch (error) {
       // Kept if in doubt; a check of the store reports what cannot be read.
       if (error instanceof CodedError) return true;

@@ -44,6 +44,7 @@ import { storeExists, storeIncomplete, storeMissing, type StoreOptions } from '.
 import type { StoreParts } from '../store-parts.ts';
 import type { AssembledParts } from '../store-parts.ts';
 import { assembleParts } from './assemble-parts.ts';
+import { freeSlots } from './free-slots.ts';
 
 /**
  * Opens or creates the store of a directory. Throws `STORAGE_NOT_FOUND`, `STORAGE_EXISTS`, `STORAGE_LOCKED`,
@@ -156,9 +157,16 @@ function openScanned(
       startCommitRunner: commitRunnerStart(options, parts),
     } satisfies StoreParts);
     if (lock === undefined) return store;
+    const { unproven } = recovered;
+    const taken = store.withLock(() => freeSlots(parts, unproven));
+    if (taken !== undefined) {
+      store.withLock(() => settleTail(store.rewriter, parts, unproven, taken));
+      parts.segments.close();
+      releaseMemory(parts);
+      return openScanned(options, scanDirectory(fileSystem, directory) ?? scan, lock);
+    }
     if (manifest === undefined) parts.catalog.publish(false);
     else if (!isClean) {
-      const { unproven } = recovered;
       orphans.push(...store.withLock(() => settleTail(store.rewriter, parts, unproven)));
     } else if (scan.manifests.length > 1 && !republish(parts.catalog)) orphans.length = 0;
     removeOrphans(fileSystem, directory, orphans);

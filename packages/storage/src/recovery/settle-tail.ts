@@ -13,6 +13,12 @@ import type { SegmentTable } from '../segment/segment-table.ts';
 import type { UnprovenGroup } from './recover-segments.ts';
 import type { RewrittenRecord, TailRewriter } from './tail-rewriter.ts';
 
+/** Live records of segments that have left the table, and the sequence that their copies follow. */
+export interface TakenRecords {
+  readonly records: readonly RewrittenRecord[];
+  readonly sequence: number;
+}
+
 /**
  * Makes everything recovered durable. Returns the names of files that the new manifest no longer needs.
  * Throws what writing throws; the directory then still has all its files, and another open can start again.
@@ -21,8 +27,10 @@ export function settleTail(
   rewriter: TailRewriter,
   { segments, ring }: { readonly segments: SegmentTable; readonly ring: PageRing },
   unproven: readonly UnprovenGroup[],
+  taken?: TakenRecords,
 ): string[] {
   const unneeded = endLastSegment(segments, ring);
+  if (taken !== undefined) rewriter.rewrite(taken.records, taken.sequence);
   for (const group of unproven) rewriter.rewrite(rewrittenRecords(group), group.firstSequence);
   rewriter.finish();
   return unneeded;
@@ -39,12 +47,15 @@ function endLastSegment(segments: SegmentTable, ring: PageRing): string[] {
 }
 
 function rewrittenRecords({ bytes, records }: UnprovenGroup): RewrittenRecord[] {
+  return records.map((offset) => rewrittenRecord(bytes, offset));
+}
+
+/** The valid record at `offset`; its value is borrowed from `bytes`. */
+export function rewrittenRecord(bytes: Uint8Array, offset: number): RewrittenRecord {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  return records.map((offset) => {
-    const head = decodeRecordHead(view, offset)!;
-    // A copy: the index keeps the key of its last lookup, which would keep the whole segment in memory.
-    const key = recordKey(bytes, offset, head).slice();
-    if (head.separated) return { head, key, value: recordPointer(view, offset, head) };
-    return { head, key, value: head.type === RecordType.set ? recordValue(bytes, offset, head) : undefined };
-  });
+  const head = decodeRecordHead(view, offset)!;
+  // A copy: the index keeps the key of its last lookup, which would keep the whole segment in memory.
+  const key = recordKey(bytes, offset, head).slice();
+  if (head.separated) return { head, key, value: recordPointer(view, offset, head) };
+  return { head, key, value: head.type === RecordType.set ? recordValue(bytes, offset, head) : undefined };
 }

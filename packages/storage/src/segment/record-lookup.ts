@@ -26,14 +26,20 @@ export class RecordLookup {
 
   /** As `SegmentLookup.find`; `isOf` tells whether a record has the key. */
   find(keyHash: number, _key: Uint8Array, isOf: (address: number) => boolean): number {
+    let newest = 0;
+    for (const address of this.addressesOf(keyHash)) if (address > newest && isOf(address)) newest = address;
+    return newest;
+  }
+
+  /** As `SegmentLookup.addressesOf`. */
+  addressesOf(keyHash: number): number[] {
     const { hashes, units, count } = this.#entries;
     const hash = keyHash >>> 0;
-    let newest = 0;
+    const addresses: number[] = [];
     for (let entry = this.#firstOf(hash); entry < count && hashes[entry] === hash; entry += 1) {
-      const address = addressOf(this.#slot, units[entry]! << UNIT_LOG2);
-      if (address > newest && isOf(address)) newest = address;
+      addresses.push(addressOf(this.#slot, units[entry]! << UNIT_LOG2));
     }
-    return newest;
+    return addresses;
   }
 
   /** The first entry whose hash is at least `hash`. */

@@ -41,7 +41,7 @@ import {
   sparseLevelBytes,
   type SparseLevel,
 } from '../format/sparse-index.ts';
-import { addressOf } from '../format/address.ts';
+import { addressOf, offsetOf } from '../format/address.ts';
 
 /** Size of the first read of a record; most records need no second one. */
 const FIRST_READ_BYTES = 512;
@@ -120,17 +120,25 @@ export class SegmentLookup {
    * the key's hash, with the seed in the segment's header. Throws `STORAGE_CORRUPT` or `STORAGE_IO`.
    */
   find(keyHash: number, key: Uint8Array): number {
-    const hash = keyHash >>> 0;
-    if (!this.#bloom.mayHold(hash)) return 0;
-    const level = this.#level;
     let newest = 0;
+    for (const address of this.addressesOf(keyHash)) {
+      if (address > newest && this.#holds(offsetOf(address), keyHash >>> 0, key)) newest = address;
+    }
+    return newest;
+  }
+
+  /** Addresses of the records that the index has for a hash, among them the newest of each key. Throws as {@link find}. */
+  addressesOf(keyHash: number): number[] {
+    const hash = keyHash >>> 0;
+    const addresses: number[] = [];
+    if (!this.#bloom.mayHold(hash)) return addresses;
+    const level = this.#level;
     for (let block = level.lastBlockFor(hash); block >= 0; block -= 1) {
-      for (const offset of offsetsIn(this.#readBlock(block), hash)) {
-        if (offset > newest && this.#holds(offset, hash, key)) newest = offset;
-      }
+      for (const offset of offsetsIn(this.#readBlock(block), hash))
+        addresses.push(addressOf(this.#slot, offset));
       if (!level.reachesBefore(block, hash)) break;
     }
-    return newest === 0 ? 0 : addressOf(this.#slot, newest);
+    return addresses;
   }
 
   #readBlock(block: number): Uint8Array {

@@ -42,6 +42,8 @@ const ColdState = { present: 0, missing: 1, returning: 2, held: 3 } as const;
 /** Two words per cell, in two tables: the current one and the one it is rebuilt into. */
 const BYTES_PER_CELL = 16;
 
+type IsInIndex = (key: Uint8Array, system: true | undefined) => boolean;
+
 export interface ColdParts {
   readonly segments: SegmentTable;
   readonly ring: PageRing;
@@ -126,6 +128,23 @@ export class ColdKeys implements CellKeeper {
     return this.#resolveBefore(this.#searched.length, keyHash, key);
   }
 
+  /**
+   * Whether `matches` is true for the newest record of a key with that hash that is missing in the table.
+   * Puts no key back. The caller holds the writer lock. Throws as reading does.
+   */
+  hasNewest(keyHash: number, matches: (address: number) => boolean, isInIndex: IsInIndex): boolean {
+    this.#updateSearched(this.version);
+    const { reader } = this.#parts;
+    const addresses = this.#searched.flatMap((asked) => this.#footers.addressesOf(asked, keyHash));
+    return addresses.some((address) => {
+      if (!matches(address)) return false;
+      reader.open(address);
+      const { system } = reader;
+      const key = reader.copyKey();
+      return !isInIndex(key, system) && this.resolve(keyHash, key) === address;
+    });
+  }
+
   /** As {@link resolve}, in the first `count` of the segments only. */
   #resolveBefore(count: number, keyHash: number, key: Uint8Array): number {
     for (let index = 0; index < count; index += 1) {
@@ -140,9 +159,7 @@ export class ColdKeys implements CellKeeper {
    * a key. The caller holds the writer lock throughout. Throws if a segment cannot be read. O(records of the
    * segments), each with a few reads.
    */
-  *addresses(
-    isInIndex: (key: Uint8Array, system: true | undefined) => boolean,
-  ): Generator<number, void, undefined> {
+  *addresses(isInIndex: IsInIndex): Generator<number, void, undefined> {
     this.#updateSearched(this.version);
     const { reader } = this.#parts;
     for (const [index, { segment }] of this.#searched.entries()) {

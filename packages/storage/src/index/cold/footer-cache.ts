@@ -75,6 +75,11 @@ export class FooterCache {
     return address;
   }
 
+  /** Addresses of the records with a hash that a segment's footer has. The caller holds the writer lock. Throws as {@link find}. */
+  addressesOf(asked: AskedSegment, keyHash: number): number[] {
+    return (asked.footer ?? this.#keep(asked, this.#load(asked.segment))).addressesOf(keyHash);
+  }
+
   #find(
     asked: AskedSegment,
     footer: Footer,

@@ -1,0 +1,88 @@
+/** Proves how long, and how much of, the log stays for watchers that resume, and what ends that sooner. */
+import type { SingleNodeEngine, StoreConfig } from '@htkv/engine';
+import { expect, test } from 'vitest';
+
+import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
+import { comeToRest } from './at-rest.ts';
+
+const SEGMENT_BYTES = 64 * 1024;
+const CONFIG: StoreConfig = { maxSegmentSize: SEGMENT_BYTES, memoryBudget: 2 ** 20 };
+/** Records of 4 KiB. */
+const VALUE = new Uint8Array(4096 - 64);
+
+/** Writes nothing but garbage, about so many segments of it. */
+function churn(engine: SingleNodeEngine, segments: number): void {
+  for (let write = 0; write < 15 * segments; write += 1) engine.putSync('key', VALUE, { durability: 'disk' });
+}
+
+test.for(['stays open', 'is closed', 'is killed'])(
+  'changes stay for five minutes if the engine %s',
+  async (how) => {
+    let machine = new SimulatedMachine({ isManual: true });
+    // The engine's clock counts, not the system's.
+    const config = { ...CONFIG, clock: () => machine.now + 1e10 };
+    let engine = machine.open(config);
+    churn(engine, 10);
+    await machine.runFor(200_000);
+    if (how === 'is closed') await machine.runUntil(engine.close());
+    if (how === 'is killed') machine = machine.afterKill();
+    if (how !== 'stays open') engine = machine.open(config);
+    churn(engine, 1);
+    await machine.runFor(99_000);
+    expect(engine.commitLog.oldestSequence).toBe(1);
+    await machine.runFor(62_000);
+    expect(engine.commitLog.oldestSequence).toBeGreaterThan(15 * 8);
+    expect(engine.commitLog.oldestSequence).toBeLessThanOrEqual(15 * 10 + 1);
+  },
+);
+
+test('those in the newest historyBytes stay, and the log is within its bound', () => {
+  const historyBytes = 5 * SEGMENT_BYTES;
+  const engine = new SimulatedMachine({ isManual: true }).open({ ...CONFIG, historyBytes });
+  churn(engine, 5);
+  for (let round = 0; round < 20; round += 1) {
+    churn(engine, 1);
+    expect(engine.latestSequence() - engine.commitLog.oldestSequence).toBeGreaterThanOrEqual(5 * 15);
+    expect(engine.stats().logBytes).toBeLessThanOrEqual(historyBytes + 3 * SEGMENT_BYTES);
+  }
+});
+
+test('no single write pays for all the history that has grown old', () => {
+  const machine = new SimulatedMachine({ isManual: true });
+  const engine = machine.open({ ...CONFIG, compactionIntervalMs: 0 });
+  churn(engine, 15);
+  machine.now += 600_000;
+  for (let write = 0; write < 75; write += 1) {
+    const before = engine.stats().compaction.segmentsRemoved;
+    engine.putSync('key', VALUE);
+    expect(engine.stats().compaction.segmentsRemoved - before).toBeLessThanOrEqual(3);
+  }
+  expect(engine.stats().segments.length).toBeLessThanOrEqual(8);
+});
+
+test('a pass that is asked for ignores it', async () => {
+  const machine = new SimulatedMachine({ isManual: true });
+  const engine = machine.open(CONFIG);
+  churn(engine, 5);
+  await machine.runUntil(engine.runCompactionNow());
+  expect(engine.stats().logBytes).toBeLessThan(SEGMENT_BYTES);
+});
+
+test('it yields before the device is full, so no write is refused', () => {
+  const machine = new SimulatedMachine({ isManual: true });
+  const engine = machine.open(CONFIG);
+  machine.disk.capacity = 10 * SEGMENT_BYTES;
+  churn(engine, 30);
+  expect(engine.stats()).toMatchObject({ readOnlyReason: undefined, rollbacks: 0 });
+});
+
+test('replaced values that have files of their own stay as long', async () => {
+  const machine = new SimulatedMachine({ isManual: true });
+  const engine = machine.open(CONFIG);
+  const files = (): number => machine.disk.list(DIRECTORY).filter((name) => name.startsWith('value')).length;
+  for (let write = 0; write < 15; write += 1) engine.putSync('document', new Uint8Array(50_000));
+  await machine.runFor(299_000);
+  expect([files(), engine.commitLog.oldestSequence]).toEqual([15, 1]);
+  await comeToRest(machine);
+  expect(files()).toBe(2);
+});

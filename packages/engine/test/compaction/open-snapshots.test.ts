@@ -1,0 +1,88 @@
+/** Proves that compaction copies nothing for space that an open snapshot keeps, and frees that space afterwards. */
+import type { KvSnapshot, SingleNodeEngine, StoreConfig } from '@htkv/engine';
+import { expect, test } from 'vitest';
+
+import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
+import { comeToRest } from './at-rest.ts';
+
+const CONFIG: StoreConfig = {
+  maxSegmentSize: 4096,
+  memoryBudget: 2 ** 20,
+  historyMs: 0,
+  tombstoneGraceMs: 1000,
+};
+const KEYS = Array.from({ length: 500 }, (_, key) => `job ${key}`);
+
+/** A snapshot that shows keys which have ended since. */
+function snapshotBefore(end: 'deleted' | 'expired', engine: SingleNodeEngine): KvSnapshot {
+  for (const key of KEYS) engine.putSync(key, 'payload', end === 'expired' ? { ttl: 1000 } : {});
+  const snapshot = engine.snapshot();
+  if (end === 'deleted') for (const key of KEYS) engine.deleteSync(key);
+  return snapshot;
+}
+
+test.for(['deleted', 'expired'] as const)(
+  'keys that were %s since it was taken are not copied',
+  async (end) => {
+    const machine = new SimulatedMachine({ isManual: true });
+    const engine = machine.open(CONFIG);
+    const snapshot = snapshotBefore(end, engine);
+    await machine.runUntil(engine.runCompactionNow());
+    const { bytesRelocated } = engine.stats().compaction;
+    for (let round = 0; round < 3; round += 1) {
+      engine.putSync(`heartbeat ${round}`, '');
+      await comeToRest(machine);
+      await machine.runUntil(engine.runCompactionNow());
+    }
+    expect(engine.stats().compaction.bytesRelocated).toBe(bytesRelocated);
+    expect(snapshot.count()).toBe(KEYS.length);
+    snapshot[Symbol.dispose]();
+    await comeToRest(machine);
+    expect(engine.stats().logBytes).toBeLessThan(2 * 4096);
+  },
+);
+
+test('beside one that lasts, the background copies nothing for garbage that it has to keep', async () => {
+  const machine = new SimulatedMachine({ isManual: true });
+  const engine = machine.open(CONFIG);
+  for (const key of KEYS) engine.putSync(key, 'first');
+  using snapshot = engine.snapshot();
+  await comeToRest(machine);
+  const overwrite = (): void => KEYS.forEach((key, index) => index % 3 === 0 || engine.putSync(key, 'later'));
+  overwrite();
+  await comeToRest(machine);
+  expect(engine.stats().compaction.bytesRelocated).toBe(0);
+  // Beyond the bound one pass is made, in case that snapshots overlap, and no more.
+  for (let round = 0; round < 3; round += 1) overwrite();
+  const emptied = (): number => engine.stats().segments.filter(({ isCondemned }) => isCondemned).length;
+  const before = emptied();
+  expect(before).toBeGreaterThan(0);
+  KEYS.forEach((key, index) => index % 5 === 0 || engine.putSync(key, 'last'));
+  await comeToRest(machine);
+  expect([emptied(), snapshot.count()]).toEqual([before, KEYS.length]);
+});
+
+test('entries are swept although some snapshot is always open', async () => {
+  const machine = new SimulatedMachine({ isManual: true });
+  const engine = machine.open({ ...CONFIG, compactionIntervalMs: 0 });
+  let snapshot = snapshotBefore('expired', engine);
+  for (let round = 0; round < 2; round += 1) {
+    expect(engine.stats().sweep.keysSwept).toBe(0);
+    const next = engine.snapshot();
+    snapshot[Symbol.dispose]();
+    snapshot = next;
+    await comeToRest(machine);
+  }
+  expect([engine.stats().sweep.keysSwept, snapshot.count()]).toEqual([KEYS.length, 0]);
+});
+
+test('replaced values go when it ends, although nothing more is written', async () => {
+  const machine = new SimulatedMachine({ isManual: true });
+  const engine = machine.open({ ...CONFIG, maxSegmentSize: 2 ** 16 });
+  const snapshot = engine.snapshot();
+  for (let write = 0; write < 20; write += 1) engine.putSync('document', new Uint8Array(50_000));
+  await comeToRest(machine);
+  snapshot[Symbol.dispose]();
+  await comeToRest(machine);
+  expect(machine.disk.list(DIRECTORY).filter((name) => name.startsWith('value'))).toHaveLength(2);
+});

@@ -1,0 +1,88 @@
+/**
+ * Frees a slot of a store that is opened with none: recovery needs one for the end of the log, and deletes and compaction
+ * need one to begin with. The live records of the two emptiest segments are read into memory, and both leave the table.
+ * The caller rewrites the records as it does unproven ones, so one manifest swaps the two segments for the new one.
+ */
+import { CodedError } from '@htkv/base';
+
+import { EvacuatedPage } from '../compaction/evacuated-page.ts';
+import { addressOf } from '../format/address.ts';
+import { SLOT_BYTES, UNIT_BYTES } from '../format/geometry.ts';
+import { decodeRecordHead, itemBytes, recordKey } from '../format/record.ts';
+import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
+import { RecordGroup } from '../index/walk/record-group.ts';
+import type { UnprovenGroup } from '../recovery/recover-segments.ts';
+import { rewrittenRecord, type TakenRecords } from '../recovery/settle-tail.ts';
+import type { RewrittenRecord } from '../recovery/tail-rewriter.ts';
+import type { Segment } from '../segment/segment.ts';
+import { roomToEmpty } from '../space/room-policy.ts';
+import type { AssembledParts } from '../store-parts.ts';
+import { Field } from '../threads/store-fields.ts';
+
+/**
+ * Undefined, with nothing changed, if a slot is free or none can be gained. Otherwise the index in memory is only good
+ * for rewriting the records, and the store has to be opened again afterwards. The caller holds the writer lock.
+ */
+export function freeSlots(
+  parts: AssembledParts,
+  unproven: readonly UnprovenGroup[],
+): TakenRecords | undefined {
+  const { segments, index, ring, control } = parts;
+  if (segments.freeSlots > 0) return undefined;
+  const { lastSequence: sequence } = segments.last!;
+  const victims = chooseSegments(parts, unproven.length > 0);
+  let records: RewrittenRecord[];
+  try {
+    records = victims.flatMap((segment) => liveRecordsOf(segment, parts));
+  } catch (error) {
+    // A check of the store reports the damage.
+    if (error instanceof CodedError) return undefined;
+    throw error;
+  }
+  if (victims.length === 0) return undefined;
+  for (const { key, head } of records) index.drop(index.find(key, head.system), head);
+  for (const segment of victims) {
+    ring.forget(addressOf(segment.slot, UNIT_BYTES), SLOT_BYTES / ring.pageBytes);
+    segments.remove(segment);
+  }
+  index.cold?.repair();
+  control.block.set(Field.compactedSequence, Math.max(sequence, control.block.get(Field.compactedSequence)));
+  return { records, sequence };
+}
+
+/** Two segments that fit in one; else the last one, if its slot is needed for its own unproven records. */
+function chooseSegments({ segments, control, space }: AssembledParts, hasUnproven: boolean): Segment[] {
+  const liveBytesOf = ({ bytes, slot }: Segment): number =>
+    Math.max(0, bytes - control.garbage[slot]! * UNIT_BYTES);
+  const emptiest = segments.inOrder
+    .toSorted((one, other) => liveBytesOf(one) - liveBytesOf(other))
+    .slice(0, 2);
+  const bytes = roomToEmpty(emptiest.reduce((sum, segment) => sum + liveBytesOf(segment), 0));
+  if (bytes <= SLOT_BYTES && space.hasRoomFor(bytes)) return emptiest;
+  return hasUnproven ? [segments.last!] : [];
+}
+
+/** The records that are the newest of their keys, as copies. Throws `STORAGE_CORRUPT` or `STORAGE_IO`. */
+function liveRecordsOf(segment: Segment, { index, ring, identity }: AssembledParts): RewrittenRecord[] {
+  const page = new EvacuatedPage(segment, ring, identity.maxSegmentSize);
+  const group = new RecordGroup(index.table);
+  const records: RewrittenRecord[] = [];
+  let seen = 0;
+  for (let offset = SEGMENT_HEADER_BYTES; offset < segment.bytes; seen += group.count) {
+    page.load(offset);
+    offset = group.take(page, offset, segment.bytes);
+    if (offset < 0) throw page.contradiction(~offset - page.shift);
+    const { bytes, view } = page.image;
+    for (let record = 0; record < group.count; record += 1) {
+      const from = group.froms[record]!;
+      const head = decodeRecordHead(view, from);
+      const length = itemBytes(view, from);
+      if (head === undefined || !page.isSound(from, length)) throw page.damage(from, 'another checksum');
+      if (index.find(recordKey(bytes, from, head), head.system) !== group.addresses[record]! >>> 0) continue;
+      const copy = rewrittenRecord(bytes.slice(from, from + length), 0);
+      records.push({ ...copy, head: { ...head, relocated: true, continued: undefined } });
+    }
+  }
+  if (seen !== segment.recordCount) throw page.damage(page.at, 'fewer records than were written');
+  return records;
+}

@@ -17,8 +17,8 @@ import { SharedEngine } from './shared-engine.ts';
 let shared: SharedEngine;
 
 beforeAll(async () => {
-  // Whatever waits for the interval waits longer than its test may take.
-  shared = await SharedEngine.start(2, { fsyncIntervalMs: 3_600_000 });
+  // Twenty rounds of puts that each waited for this interval would take longer than a test may.
+  shared = await SharedEngine.start(2, { fsyncIntervalMs: 60_000 });
 });
 
 afterAll(() => shared.end());

@@ -73,12 +73,14 @@ async function whileHeld(step: () => void): Promise<void> {
     });
   }, gate);
   while (Atomics.load(gate, 0) === 0) Atomics.wait(gate, 0, 0, 10);
-  const waiting = vi.spyOn(Atomics, 'wait').mockReturnValue('timed-out');
+  // No spy, which would keep each of some ten thousand calls.
+  const { wait } = Atomics as { wait: unknown };
+  Object.assign(Atomics, { wait: () => 'timed-out' });
   try {
     expect(resultOfSync(() => engine.putSync('other', 'value'))).toBe('STORAGE_BUSY');
     step();
   } finally {
-    waiting.mockRestore();
+    Object.assign(Atomics, { wait });
     Atomics.store(gate, 1, 1);
     Atomics.notify(gate, 1);
   }
@@ -115,7 +117,7 @@ test('figures of the store are read without the lock', async () => {
   expect(engine.stats()).toMatchObject({ lastSequence: 2, size: 1 });
 });
 
-test('an assertion that fails while it is looked whether compaction is due ends the process', async () => {
+test('an assertion that fails while it is looked whether compaction is due ends writing, and not the process', async () => {
   const atomics: { exchange: (this: void, words: Int32Array, index: number, value: number) => number } =
     Atomics;
   const { exchange } = atomics;
@@ -125,9 +127,12 @@ test('an assertion that fails while it is looked whether compaction is due ends 
   });
   fire(456);
   vi.restoreAllMocks();
-  await expect.poll(() => uncaught).toHaveLength(1);
-  expect(uncaught).toMatchObject([{ code: 'INVARIANT_VIOLATED' }]);
-  expect(engine.stats().background.lastFailure).toMatchObject({ task: 'compaction' });
+  await expect
+    .poll(() => engine.stats().background.lastFailure)
+    .toMatchObject({ task: 'compaction', code: 'INVARIANT_VIOLATED' });
+  expect(resultOfSync(() => engine.putSync('key', 'other'))).toBe('ENGINE_POISONED');
+  await new Promise((resolve) => setImmediate(resolve));
+  expect(uncaught).toEqual([]);
 });
 
 test('a write that is not awaited and that cannot be made durable in time is made so later', async () => {

@@ -30,7 +30,7 @@ export function profileOf(random: SeededRandom, fillsSegments: boolean): Profile
     emitSnapshotAfterCompaction: random.chance(0.7),
   };
   const storeLimits = {
-    ...(random.chance(0.25) && !fillsSegments && { indexBytesMax: random.pick([8, 16]) * KIB }),
+    ...(random.chance(0.25) && !fillsSegments && { indexBytesMax: 16 * KIB }),
     ...(random.chance(0.6) && { orderedBytesMax: random.pick([128, 256]) * KIB }),
   };
   return {

@@ -157,7 +157,8 @@ export class IndexLoader {
 
   #grow(): void {
     const capacity = 2 * (this.mask + 1);
-    if (!this.#fits(capacity)) throw indexFull();
+    // One size beyond the limit: keys that a full index had dropped come back if a crash has kept their segment.
+    if (!this.#fits(capacity / 2)) throw indexFull();
     this.#resize(capacity);
   }
 

@@ -77,7 +77,7 @@ export class TableRebuild {
     return this.#space.largestLog2;
   }
 
-  /** Number of keys that the largest table may hold. */
+  /** Number of keys from which on no more are accepted. */
   get keysMax(): number {
     return this.#keysMax;
   }
@@ -95,7 +95,7 @@ export class TableRebuild {
   /** See {@link TableSpace.share}. */
   share(allocate: Allocate, bytesMax: number): void {
     this.#space.share(allocate, bytesMax);
-    this.#keysMax = 2 ** this.#space.largestLog2 * this.#loadFactor;
+    this.#keysMax = Math.min(this.#keysMax, 2 ** this.#space.largestLog2 * this.#loadFactor);
   }
 
   /**
@@ -132,14 +132,15 @@ export class TableRebuild {
     const words = this.#words;
     if (words[USED]! < (1 << capacityLog2Of(words[CURRENT]!)) * this.#loadFactor) return;
     const keys = this.#countKeys();
-    if (keys > this.keysMax) throw indexFull();
+    if (keys > (this.#space.isGrowing ? 2 : 1) * this.keysMax) throw indexFull();
     this.#begin(keys);
   }
 
   /** Begins to rebuild the table into one for `keys` keys. */
   #begin(keys: number): void {
     const capacityLog2 = capacityLog2Of(this.#words[CURRENT]!);
-    const { largestLog2 } = this.#space;
+    // Only recovery adds keys beyond the limit; see `IndexLoader`.
+    const largestLog2 = this.#space.largestLog2 + (keys > this.#keysMax ? 1 : 0);
     this.#space.prepare(nextCapacityLog2(capacityLog2, keys, this.#loadFactor, largestLog2, this.#keeper));
   }
 

@@ -24,8 +24,8 @@ export class ClockReset {
     this.#parts = parts;
   }
 
-  /** Resolves with the milliseconds that the time went back. `forgetTime` drops the timestamp that writes have cached. */
-  async run(forgetTime: () => void): Promise<number> {
+  /** Resolves with the milliseconds that the time went back. */
+  async run(): Promise<number> {
     const { store, committer, clock, environment, config, sweeper } = this.#parts;
     store.requireWritable();
     store.filling.requireNone();
@@ -35,7 +35,6 @@ export class ClockReset {
     const { aheadMs } = clock;
     await take(() => {
       sweeper.abandon();
-      forgetTime();
       store.time.reset(clock.read());
       return true;
     });

@@ -5,7 +5,7 @@
 import type { SingleNodeEngine, StoreConfig } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
-import { continuations, SimulatedMachine } from '../simulated-machine.ts';
+import { SimulatedMachine } from '../simulated-machine.ts';
 
 const HOUR = 3_600_000;
 const YEAR = 365 * 24 * HOUR;
@@ -67,13 +67,8 @@ test('after the reset the time again never goes back by itself', async () => {
 test('a write within the same millisecond has the right time, and an older snapshot does not undo the reset', async () => {
   const { machine, engine } = await afterWrongClock(() => undefined);
   using snapshot = engine.snapshot();
-  for (let key = 0; key < 1000; key += 1) {
-    engine.putSync(`key ${key}`, '');
-    engine.deleteSync(`key ${key}`);
-  }
+  for (const value of ['slow path', 'fast path']) engine.putSync('any', value);
   const reset = engine.resetClock();
-  // Restamping has opened a commit group by then, which the fast path of writes needs.
-  await continuations();
   engine.putSync('any', 'after');
   expect(engine.getEntry('any')?.timestamp).toBe(machine.now);
   await machine.runUntil(reset);

@@ -200,6 +200,20 @@ test.for(['removed', 'damaged', 'cut off', 'of another checkpoint'] as const)(
   },
 );
 
+test('a key that is set again while its leaf is not loaded is saved once', () => {
+  const fileSystem = new MemoryFileSystem();
+  const first = open(fileSystem);
+  first.apply([set('a'), set('b'), set('c')]);
+  listed(first);
+  saveCheckpoint(first);
+  first.close();
+  const second = open(fileSystem);
+  second.apply([remove('b'), set('b', 10)]);
+  while (!second.advanceOrder());
+  saveCheckpoint(second);
+  expect(listed(open(fileSystem.killed()))[0]).toEqual(['a', 'b', 'c']);
+});
+
 /** Replaces the saved keys by `names`, in a file that is valid otherwise, without the feature bit for exact keys. */
 function saveAsEarlierVersion(fileSystem: MemoryFileSystem, names: readonly string[]): void {
   const path = orderFile(fileSystem)!;

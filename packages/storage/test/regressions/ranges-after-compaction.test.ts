@@ -8,10 +8,12 @@ import { EVERYTHING } from '../index/ordered/key-tree/tree-trial.ts';
 import { SharedStoreTemplate } from '../threads/shared-store.ts';
 import { openTrialStore } from '../trial-store.ts';
 
-const OPTIONS = { memoryBudget: 2 ** 23, compaction: { garbageRatio: 0.9, tombstoneGraceMs: 0 } };
-
 function open(fileSystem: MemoryFileSystem): LogStore {
-  return openTrialStore({ ...OPTIONS, fileSystem });
+  return openTrialStore({
+    fileSystem,
+    maxSegmentSize: 2 ** 16,
+    compaction: { garbageRatio: 0.5, tombstoneGraceMs: 0 },
+  });
 }
 
 /** Records of 64 bytes each, for every `step`-th of 300 keys. */
@@ -41,12 +43,14 @@ test('keys that are dropped before the first range are not listed from the saved
   write(first, 'delete', 'old');
   first.close();
   const store = open(fileSystem);
+  expect(store.report.checkpointKeys).toBe(600);
   compact(store, true, true);
   expect([store.stats().compaction.keysDropped, listed(store)]).toEqual([300, 300]);
 });
 
 test('a key that is set again is listed, though a copy of another key has the address of its tombstone by now', () => {
-  const shared = new SharedStoreTemplate(OPTIONS, (opener) => {
+  const options = { memoryBudget: 2 ** 23, compaction: { garbageRatio: 0.9, tombstoneGraceMs: 1 } };
+  const shared = new SharedStoreTemplate(options, (opener) => {
     write(opener, 'delete', 'back');
     write(opener, 'set', 'stay');
     write(opener, 'set', 'stay', 3);

@@ -2,6 +2,7 @@
  * Decides how much space a store reserves, and how long its segments may be on a small device. Sizes are in
  * bytes.
  */
+import { manifestEntryLayout } from '../format/manifest.ts';
 
 /** Overhead of copying records: padding, and what follows the groups of a segment. */
 const COPY_SHARE = 1 / 16;
@@ -11,10 +12,12 @@ const COPY_SHARE = 1 / 16;
  */
 const FILES_BLOCKS = 16;
 const FILES_BYTES_MAX = 64 * 1024;
+/** Manifests are allowed for in steps of so many segments, so that the ballast rarely grows. */
+const MANIFEST_SEGMENTS_STEP = 32;
 
 /** Share of the log reserved for deletes: enough for so many of them that emptying segments pays off. */
 const DELETIONS_SHARE = 1 / 32;
-export const DELETIONS_BYTES_MAX: number = 64 * 1024 * 1024;
+const DELETIONS_BYTES_MAX = 64 * 1024 * 1024;
 
 /** Initial size of the ballast, which is created when the store is opened. */
 export const BALLAST_FIRST_BYTES: number = 128 * 1024;
@@ -26,6 +29,11 @@ const SEGMENT_BYTES_MIN = 64 * 1024;
 /** Space for the files that come and go with a few writes, on a device with the given block size. */
 export function roomForFiles(maxSegmentSize: number, blockBytes: number): number {
   return Math.min(FILES_BYTES_MAX, maxSegmentSize + FILES_BLOCKS * blockBytes);
+}
+
+/** Space for two more manifests of so many segments, beyond what {@link roomForFiles} has for short ones. */
+export function roomForManifests(segments: number): number {
+  return 2 * manifestEntryLayout.totalBytes * (segments - (segments % MANIFEST_SEGMENTS_STEP));
 }
 
 /** Space needed to empty a segment with `liveBytes` of live records; `filesBytes` is the share for files. */
@@ -53,7 +61,7 @@ export function ballastFor(segments: readonly { readonly bytes: number }[], maxS
     longest = Math.max(longest, bytes);
   }
   const rounded = Math.min(maxSegmentSize, 2 ** Math.ceil(Math.log2(longest)));
-  return roomToEmpty(rounded) + roomForDeletions(logBytes);
+  return roomToEmpty(rounded) + roomForManifests(segments.length) + roomForDeletions(logBytes);
 }
 
 /**

@@ -28,8 +28,8 @@ import { Ballast, BALLAST_SLICE_BYTES } from './ballast.ts';
 import {
   BALLAST_FIRST_BYTES,
   ballastFor,
-  DELETIONS_BYTES_MAX,
   roomForFiles,
+  roomForManifests,
   roomToEmpty,
 } from './room-policy.ts';
 import type { SpaceStats } from './space-stats.ts';
@@ -85,7 +85,7 @@ export class StoreSpace {
     this.#surroundings = surroundings;
     this.#control = control;
     this.#ballast = new Ballast(fileSystem, directory);
-    this.#limit = Math.min(ballastBytes, roomToEmpty(maxSegmentSize) + DELETIONS_BYTES_MAX);
+    this.#limit = ballastBytes;
   }
 
   /** Whether writes are refused because the device is full. Any thread may read it at any time. */
@@ -121,12 +121,12 @@ export class StoreSpace {
 
   /** Space for the files that come and go with a few writes. */
   get roomForFiles(): number {
-    const { fileSystem, directory, maxSegmentSize } = this.#surroundings;
+    const { fileSystem, directory, maxSegmentSize, segments } = this.#surroundings;
     this.#roomForFiles ??= roomForFiles(
       maxSegmentSize,
       fileSystem.room?.(directory)?.blockBytes ?? BLOCK_BYTES,
     );
-    return this.#roomForFiles;
+    return this.#roomForFiles + roomForManifests(segments.inOrder.length);
   }
 
   /** Space needed to empty a segment with `liveBytes` of live records. */

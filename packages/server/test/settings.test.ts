@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { runServer } from '@htkv/server';
 import { expect, test } from 'vitest';
 
+import { settingsOf } from '../src/program/environment.ts';
 import { freshDirectory } from './fresh-directory.ts';
 
 interface Running {
@@ -44,6 +45,8 @@ test.for([
   ['HTTP_PORT', '-1'],
   ['MEMORY_MAX_SIZE_MB', '0'],
   ['MEMORY_MAX_SIZE_MB', '1.5'],
+  ['WATCH_HISTORY_SECONDS', '-1'],
+  ['WATCH_HISTORY_MB', 'all'],
   ['DISK_MAX_SIZE_GB', 'many'],
   ['MAX_BODY_MB', '257'],
   ['LOG_LEVEL', 'loud'],
@@ -120,6 +123,11 @@ test('settings of TieredKV without a meaning here are named, and stop nothing', 
   );
   expect(program.stderr).toContain('S3_BUCKET');
   expect(program.stderr).not.toContain('S3_ENDPOINT');
+});
+
+test('the history for watches is set in seconds and mebibytes', () => {
+  const { store } = settingsOf({ WATCH_HISTORY_SECONDS: '60', WATCH_HISTORY_MB: '2' });
+  expect(store).toMatchObject({ historyMs: 60_000, historyBytes: 2 ** 21 });
 });
 
 test('a store that is open elsewhere is left alone', async () => {

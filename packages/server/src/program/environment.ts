@@ -59,6 +59,8 @@ export function settingsOf(environment: Environment): Settings {
       dataDir: env['DATA_DIR'] ?? './data',
       memoryBudget:
         (numberOf(env, 'MEMORY_MAX_SIZE_MB', 1, 1024 * 1024) ?? DEFAULT_CONFIG.memoryBudget / MIB) * MIB,
+      historyMs: scaled(numberOf(env, 'WATCH_HISTORY_SECONDS', 0, 1_000_000_000), 1000),
+      historyBytes: scaled(numberOf(env, 'WATCH_HISTORY_MB', 0, 1024 * 1024), MIB),
     },
     server: {
       host: env['HTTP_HOST'],

@@ -8,7 +8,7 @@ import type { KvSnapshot, SingleNodeEngine, StoreConfig } from '@htkv/engine';
 import { SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
-import { SimulatedMachine } from '../simulated-machine.ts';
+import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
 import { comeToRest } from './at-rest.ts';
 
 const SEGMENT_BYTES = 16 * 1024;
@@ -16,12 +16,14 @@ const MINUTE = 60_000;
 const GRACE_MS = MINUTE;
 const ROUNDS = 24;
 const TRAILER_BYTES = 64;
+/** Key and value. */
+const LASTING_BYTES = 8 + 100;
 
 class Service {
   machine: SimulatedMachine = new SimulatedMachine({ isManual: true });
   engine: SingleNodeEngine;
   readonly lasting: string[] = [];
-  lastingBytes = 0;
+  readonly #deleted: string[] = [];
   /** What callers have written, and what the tombstones among it may cost in copies. */
   writtenBytes = 0;
   paidBytes = 0;
@@ -55,8 +57,12 @@ class Service {
     for (const key of this.#newKeys(count, 8)) {
       this.engine.putSync(key, new Uint8Array(100));
       this.lasting.push(key);
-      this.lastingBytes += this.#noteRecord(8 + 100);
+      this.#noteRecord(LASTING_BYTES);
     }
+  }
+
+  get lastingBytes(): number {
+    return this.lasting.length * (48 + LASTING_BYTES + 4);
   }
 
   async round(): Promise<void> {
@@ -64,6 +70,11 @@ class Service {
     const count = this.#keyBytes > 100 ? 10 : 60;
     const options = { durability: this.#isBatched ? 'memory' : 'disk' } as const;
     this.keep(2);
+    // Its value stays behind in a segment that is not worth compacting.
+    const [old] = this.lasting.splice(random.below(this.lasting.length), 1);
+    this.engine.deleteSync(old!, options);
+    this.#deleted.push(old!);
+    this.paidBytes += this.#noteRecord(8) + 192;
     for (const key of this.#newKeys(count, this.#keyBytes)) {
       const isSession = random.chance(0.5);
       this.engine.putSync(key, '', isSession ? { ...options, ttl: MINUTE } : options);
@@ -89,7 +100,12 @@ class Service {
     this.relocatedBytes += this.engine.stats().compaction.bytesRelocated;
     if (this.#random.chance(0.5)) await this.machine.runUntil(this.engine.close());
     else this.machine = this.machine.afterPowerLoss({ random: this.#random, keep: 'random' });
+    // A checkpoint would hide what the log brings back.
+    const { disk } = this.machine;
+    const checkpoints = disk.list(DIRECTORY).filter((name) => name.startsWith('checkpoint'));
+    if (this.#random.chance(0.5)) for (const name of checkpoints) disk.remove(`${DIRECTORY}/${name}`);
     this.engine = this.machine.open(this.#config);
+    expect(this.#deleted.filter((key) => this.engine.has(key))).toEqual([]);
   }
 
   #newKeys(count: number, bytes: number): string[] {

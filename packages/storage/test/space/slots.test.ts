@@ -75,11 +75,14 @@ test('without a free slot, a store takes deletes, and then overwrites and new ke
 test('new keys leave the reserve alone, whatever path they take', () => {
   const store = openOn({ fileSystem: copyOf(allSlots) });
   store.apply(Array.from({ length: 80 }, (_, key) => remove(`key ${key}`, KEYS + 1)));
+  let keys = 0;
   expect(() => {
-    for (let key = 0; key < 10_000; key += 1) store.apply([set(`new ${key}`, KEYS + 2, 100)]);
+    for (; keys < 10_000; keys += 1) store.apply([set(`new ${keys}`, KEYS + 2, 100)]);
   }).toThrow(FULL);
   expect(freeSlotsOf(store)).toBe(SlotReserve.newKeys - 1);
-  expect(store.stats().segments.at(-1)!.records).toBeLessThanOrEqual(1);
+  // A write that is accepted would open the fast path.
+  store.apply([set(`new ${keys - 1}`, KEYS + 3, 10)]);
+  expect(() => store.apply([set('one more', KEYS + 4, 10)])).toThrow(FULL);
 });
 
 test('larger segments free slots without any garbage', () => {

@@ -6,7 +6,7 @@
 import { forSeeds } from '@htkv/development/trials';
 import type { KvSnapshot, SingleNodeEngine, StoreConfig } from '@htkv/engine';
 import { SeededRandom } from '@htkv/storage/testing';
-import { expect, test } from 'vitest';
+import { assert, expect, test } from 'vitest';
 
 import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
 import { comeToRest } from './at-rest.ts';
@@ -105,7 +105,10 @@ class Service {
     const checkpoints = disk.list(DIRECTORY).filter((name) => name.startsWith('checkpoint'));
     if (this.#random.chance(0.5)) for (const name of checkpoints) disk.remove(`${DIRECTORY}/${name}`);
     this.engine = this.machine.open(this.#config);
-    expect(this.#deleted.filter((key) => this.engine.has(key))).toEqual([]);
+    assert.isEmpty(
+      this.#deleted.filter((key) => this.engine.has(key)),
+      'deleted keys that came back',
+    );
   }
 
   #newKeys(count: number, bytes: number): string[] {

@@ -81,7 +81,7 @@ export class StoreSpace {
   #isCompacting = false;
 
   constructor(surroundings: SpaceSurroundings) {
-    const { fileSystem, directory, control, ballastBytes, maxSegmentSize } = surroundings;
+    const { fileSystem, directory, control, ballastBytes } = surroundings;
     this.#surroundings = surroundings;
     this.#control = control;
     this.#ballast = new Ballast(fileSystem, directory);

@@ -5,7 +5,7 @@
 import { utf8 } from '@htkv/base';
 import type { LogStore } from '@htkv/storage';
 import { FaultyFileSystem, MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
-import { beforeAll, expect, test } from 'vitest';
+import { assert, beforeAll, expect, test } from 'vitest';
 
 import { SLOT_COUNT } from '../../src/format/geometry.ts';
 import { SlotReserve } from '../../src/segment/segment-table.ts';
@@ -27,7 +27,7 @@ beforeAll(() => {
   try {
     const store = openOn({ fileSystem: allSlots });
     for (let key = 0; key < KEYS; key += 1) store.apply([set(`key ${key}`, key + 1, VALUE_BYTES)]);
-    expect(() => store.apply([set('new', KEYS + 1, VALUE_BYTES)])).toThrow(FULL);
+    assert.throws(() => store.apply([set('new', KEYS + 1, VALUE_BYTES)]), '1024 segments');
     store.close();
   } finally {
     Object.assign(SlotReserve, reserve);

@@ -172,6 +172,7 @@ test('every call of a closed engine says ENGINE_CLOSED', async () => {
     installSnapshot: () => engine.installSnapshot([]),
     verify: () => engine.verify(),
     checkpoint: () => engine.checkpoint(),
+    resetClock: () => engine.resetClock(),
     runCompactionNow: () => engine.runCompactionNow(),
   };
   for (const [name, call] of Object.entries(throwing)) expect(resultOfSync(call), name).toBe('ENGINE_CLOSED');

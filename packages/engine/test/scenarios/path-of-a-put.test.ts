@@ -1,4 +1,7 @@
-/** Proves that the path of a put stays short enough to read, by counting what runs. */
+/**
+ * Proves that the shortest path of a write stays short enough to read, by counting what runs. The commit that follows, and what the
+ * first write of a millisecond does, are not counted.
+ */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,7 +11,7 @@ import { expect, onTestFinished, test } from 'vitest';
 
 const program = fileURLToPath(new URL('./path-of-a-put.ts', import.meta.url));
 
-test('a warm putSync runs at most 80 functions in 25 files', () => {
+test('a warm putSync that commits nothing, while the clock stands still, runs at most 80 functions in 25 files', () => {
   const dataDir = mkdtempSync(join(tmpdir(), 'htkv-path-'));
   onTestFinished(() => rmSync(dataDir, { recursive: true }));
   // From the sources, also where the other tests run built packages.

@@ -2,6 +2,7 @@
  * Proves that a crash before any call of the file system, while a checkpoint is written and while a store recovers from
  * one, leaves a store with everything that was acknowledged: with each choice of what was not synced, after a kill, and
  * after a kill and a power failure.
+ * Below full scale only some calls are taken; `ScriptedRun` says which, also of the calls of a recovery.
  */
 import { IS_FULL_SCALE, sweep } from '@htkv/development/trials';
 import { expect, test } from 'vitest';

@@ -2,6 +2,7 @@
  * Proves that a crash before any call of the file system, while segments are emptied and removed, while a checkpoint is
  * taken beside that, leaves a store with everything that was acknowledged and
  * nothing that was deleted: with each choice of what was not synced, after a kill, and after a kill and a power failure.
+ * Below full scale only some calls are taken; `ScriptedRun` says which, also of the calls of a recovery.
  */
 import { IS_FULL_SCALE } from '@htkv/development/trials';
 import { expect, test } from 'vitest';

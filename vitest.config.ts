@@ -39,7 +39,7 @@ const KINDS: Readonly<Record<string, string>> = { long: '{long,sweep}.test.ts', 
  *
  * `--mode all`      runs on `dist` the tests that import no source by its path; `.ci/run-tests.ts` builds it first.
  * `--mode tidy`     runs the tests of the repository itself and of the benchmarks instead.
- * `--mode long`     runs the files named `*.long.test.ts` and `*.sweep.test.ts`; `.ci/run-long.ts` gives each its time.
+ * `--mode long`     runs the files named `*.long.test.ts` and `*.sweep.test.ts` in the same way; `.ci/run-long.ts` gives each its time.
  * `--mode release`  runs those named `*.release.test.ts`, one after the other: they take minutes, or need a quiet machine.
  * `--mode built`    runs all tests with `dist` behind the names of the packages, so that what is published is what
  *                   was tested. `.ci/test-built.ts` does so, and in the threads that tests start.
@@ -53,7 +53,7 @@ export default defineConfig(({ mode }) => {
     Map.groupBy(files, (path) => {
       const [group] = Object.entries(GROUPS).find(([, pattern]) => pattern.test(path))!;
       // Storage starts few threads, and half of its tests look inside.
-      if (mode !== 'all' || group === 'storage') return group;
+      if (!['all', 'long'].includes(mode) || group === 'storage') return group;
       return reachesSources(join(import.meta.dirname, path)) ? 'sources' : `${group}, built`;
     }),
     ([name, include]) => shared(name, include, name.endsWith('built')),

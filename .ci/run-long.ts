@@ -46,6 +46,7 @@ const seed =
 const interrupted = new AbortController();
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => interrupted.abort());
 
+runCommand('pnpm', ['build']);
 const verdicts: Verdict[] = [];
 const plantedSaid = filters.length === 0 ? await plantFaults() : '';
 await runFiles();

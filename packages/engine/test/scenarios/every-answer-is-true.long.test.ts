@@ -2,7 +2,7 @@
  * As `every-answer-is-true.test.ts`, with many more workloads.
  */
 
-import { forSeeds } from '@htkv/development/trials';
+import { forSeeds, sweep } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 
 import { sweepFaults } from '../fault-sweep.ts';
@@ -13,8 +13,10 @@ const kinds = ['ENOSPC', 'EIO'].flatMap((code) =>
   ),
 );
 
-test.for(kinds)('with a fault at every call to the disk: %j', async (kind) => {
-  await forSeeds('faults', 60, async (seed) => {
-    expect(await sweepFaults({ ...kind, seed })).toBeGreaterThan(20);
-  });
+test.for(kinds)('with a fault at one call to the disk after another: %j', async (kind) => {
+  await forSeeds('faults', 60, (seed) =>
+    sweep(async () => {
+      expect(await sweepFaults({ ...kind, seed })).toBeGreaterThan(20);
+    }),
+  );
 });

@@ -156,8 +156,9 @@ export class Compactor {
     return Math.min(...this.#ledger.accounts().map(({ copiedBytes }) => space.toEmpty(copiedBytes)));
   }
 
-  /** One step of a pass: continues the current evacuation, or selects the next segment. */
-  advance(pass: PassState): boolean {
+  /** One step of a pass: continues the current evacuation, or selects the next segment. The type hides its state as internal. */
+  advance(pass: object): boolean {
+    assert(pass instanceof PassState, 'a pass comes from begin');
     return this.#owner.withLock(() => {
       this.#removeObsolete(pass);
       if (pass.syncs.isRunning || this.#sweepValues(pass)) return true;

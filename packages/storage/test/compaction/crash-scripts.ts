@@ -69,6 +69,22 @@ export const shortScripts: readonly CompactionScript[] = [
     },
   },
   {
+    name: 'lasting data moves on, so that the deletions after it are forgotten',
+    depth: 0,
+    removed: 2,
+    run: (run) => {
+      run.open();
+      run.apply([4, 10], [5, 10], [6, 10], [7, 10]);
+      run.commit(true);
+      run.apply([8, 1500], [9, 1700]);
+      run.apply([10, 1300]);
+      run.apply(4, 5, 6, 7);
+      run.commit(true);
+      run.noteTime(300_100);
+      run.compact(WHOLE);
+    },
+  },
+  {
     name: 'a checkpoint and a pass take turns',
     depth: 0,
     removed: 2,

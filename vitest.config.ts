@@ -11,14 +11,20 @@ import { reachesSources } from './.ci/reaches-sources.ts';
 /** Tests that replace modules by others, or measure the memory of their process. */
 const ALONE = '{packages,apps}/*/test/**/*.isolated.test.ts';
 
-/** Tests of the benchmarks, and of what holds for the repository as a whole. */
-const TIDY = ['benchmarks/test/**/*.test.ts', '.ci/tidy/**/*.test.ts'];
+/** Modes that run something else than the tests of packages and apps. */
+const OTHERS: Readonly<Record<string, string>> = {
+  tidy: '.ci/tidy/**/*.test.ts',
+  benchmarks: 'benchmarks/test/**/*.test.ts',
+};
 
 /**
  * Without it, V8 collects the whole heap for every 64 MB of buffers, which is every few stores: opening one takes four times as
  * long. Not every version of Node has the option.
  */
 const COUNT_BUFFERS_AS_HEAP = '--external-memory-accounted-in-global-limit';
+
+/** Node 22 does not know `await using`. */
+const RUNS_TESTS_ITSELF = Number.parseInt(process.versions.node, 10) >= 24;
 
 /** Puts `dist` behind the names of the packages. */
 const BUILT = '--conditions=built';
@@ -38,7 +44,7 @@ const KINDS: Readonly<Record<string, string>> = { long: '{long,sweep}.test.ts', 
  * One run covers every package and every app. `HTKV_SCALE` says how much the simulations try; see `.ci/development/trials.ts`.
  *
  * `--mode all`      runs on `dist` the tests that import no source by its path; `.ci/run-tests.ts` builds it first.
- * `--mode tidy`     runs the tests of the repository itself and of the benchmarks instead.
+ * `--mode tidy`     runs the tests of the repository itself instead, and `--mode benchmarks` those of the benchmarks.
  * `--mode long`     runs the files named `*.long.test.ts` and `*.sweep.test.ts` in the same way; `.ci/run-long.ts` gives each its time.
  * `--mode release`  runs those named `*.release.test.ts`, one after the other: they take minutes, or need a quiet machine.
  * `--mode built`    runs all tests with `dist` behind the names of the packages, so that what is published is what
@@ -54,7 +60,7 @@ export default defineConfig(({ mode }) => {
       const [group] = Object.entries(GROUPS).find(([, pattern]) => pattern.test(path))!;
       // Storage starts few threads, and half of its tests look inside.
       if (!['all', 'long'].includes(mode) || group === 'storage') return group;
-      return reachesSources(join(import.meta.dirname, path)) ? 'sources' : `${group}, built`;
+      return reachesSources(join(import.meta.dirname, path)) ? group : `${group}, built`;
     }),
     ([name, include]) => shared(name, include, name.endsWith('built')),
   );
@@ -81,7 +87,7 @@ export default defineConfig(({ mode }) => {
       // Only the verbose one tells of a failed test before its file has ended.
       reporters: [new CpuTimeReporter(), mode === 'long' ? 'verbose' : 'default'],
       setupFiles: ['.ci/measure-file.ts', '.ci/compare-bytes.ts'],
-      projects: mode === 'tidy' ? [shared('tidy', TIDY, false)] : [...groups, isolated],
+      projects: mode in OTHERS ? [shared(mode, [OTHERS[mode]!], false)] : [...groups, isolated],
     },
   };
 });
@@ -95,7 +101,7 @@ function shared(name: string, include: string[], isBuilt: boolean): TestProjectI
       isolate: false,
       setupFiles: ['.ci/free-memory.ts'],
       // Node's own loader: that of Vite turns each use of an import into a call of a getter.
-      experimental: { viteModuleRunner: false, nodeLoader: false },
+      ...(RUNS_TESTS_ITSELF && { experimental: { viteModuleRunner: false, nodeLoader: false } }),
       ...(isBuilt && { execArgv: [BUILT], env: { NODE_OPTIONS: BUILT, MODE: 'built' } }),
     },
   };

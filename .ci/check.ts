@@ -43,8 +43,13 @@ const gates: readonly Gate[] = [
     isForRelease: true,
     command: ['pnpm', 'exec', 'vitest', 'run', '--mode', 'release'],
   },
+  {
+    name: 'benchmarks',
+    of: 'build',
+    isForRelease: true,
+    command: ['pnpm', 'exec', 'vitest', 'run', '--mode', 'benchmarks'],
+  },
   { name: 's3', of: 'sources', isForRelease: true, command: ['node', '.ci/test-s3.ts'] },
-  { name: 'smoke-all', of: 'build', isForRelease: true, command: ['node', '.ci/smoke.ts', 'everywhere'] },
   {
     name: 'runtimes',
     of: 'sources',

@@ -4,11 +4,23 @@
  */
 import { spawnSync } from 'node:child_process';
 
+import { dearTests } from './dear-tests.ts';
 import { root, runCommand, runScript } from './run-command.ts';
+
+/** The arguments of vitest for all tests, after a build. */
+function prepareAll(): string[] {
+  runCommand('pnpm', ['build']);
+  const isFullScale = Number(process.env['HTKV_SCALE']) >= 1;
+  const left = isFullScale ? [] : dearTests();
+  if (!isFullScale)
+    console.log(
+      `A part of each simulation, and without ${left.length} dear files. HTKV_SCALE=1 runs everything.`,
+    );
+  return ['--mode=all', ...left.map((path) => `--exclude=${path}`)];
+}
 
 await runScript(() => {
   const words = process.argv.slice(2);
-  if (words.length === 0) runCommand('pnpm', ['build']);
-  const vitest = ['node_modules/vitest/vitest.mjs', 'run', ...(words.length === 0 ? ['--mode=all'] : words)];
+  const vitest = ['node_modules/vitest/vitest.mjs', 'run', ...(words.length === 0 ? prepareAll() : words)];
   process.exitCode = spawnSync(process.execPath, vitest, { cwd: root, stdio: 'inherit' }).status ?? 1;
 });

@@ -1,7 +1,6 @@
 /**
  * Gate: the packages work for somebody who has never seen this repository. Installs the packed tarballs with plain
- * npm in an empty project, on the oldest and the newest supported Node, uses them by their names, and lets other
- * tools load them. With the argument `everywhere` it does so on each supported Node.
+ * npm in an empty project, uses them by their names on every supported Node, and lets other tools load them.
  */
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -21,24 +20,23 @@ await runScript(() => {
   try {
     const tarballs = packAll(folder);
     const { packed } = tarballs;
-    const all = nodeRuntimes();
-    const runtimes = process.argv[2] === 'everywhere' ? all : [all[0]!, all.at(-1)!];
-    const projects = runtimes.map((runtime) => {
-      const project = installPacked(tarballs, join(folder, runtime.version), runtime);
+    const runtimes = nodeRuntimes();
+    const project = installPacked(tarballs, join(folder, 'project'), runtimes[0]!);
+    for (const runtime of runtimes) {
       usePackages(project, runtime, packed);
       useBinary(project, runtime, packed);
-      console.log(`Node ${runtime.version}: installed, imported, stored, read back and encrypted`);
-      return project;
-    });
+      for (const store of ['store', 'shell-store']) rmSync(join(project, store), { recursive: true });
+      console.log(`Node ${runtime.version}: imported, stored, read back and encrypted`);
+    }
     const names = entryPoints(packed);
     checkTypes(
-      projects[0]!,
+      project,
       names.filter((name) => name !== LEVEL),
       ['--types', ''],
     );
-    checkTypes(projects[0]!, [LEVEL], ['--types', 'node', '--typeRoots', join(root, 'node_modules/@types')]);
+    checkTypes(project, [LEVEL], ['--types', 'node', '--typeRoots', join(root, 'node_modules/@types')]);
     console.log('The published types hold for a strict consumer without @types/node');
-    useLoaders(projects[0]!, names, all[0]!);
+    useLoaders(project, names, runtimes[0]!);
     console.log(
       'Bundled by esbuild, required by Jest, and refused in one sentence by a Node that is too old',
     );

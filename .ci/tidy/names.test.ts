@@ -16,7 +16,7 @@ function objection(path: string): string | undefined {
     .map((part) =>
       part
         .replace(/^\./, '')
-        .replace(/(\.(test|long|sweep|fuzz|model|crash|fault|bench|config|isolated))*\.ts$/, ''),
+        .replace(/(\.(test|long|release|sweep|fuzz|model|crash|fault|bench|config|isolated))*\.ts$/, ''),
     );
   for (const part of parts) {
     if (drawers.test(part)) return `${path}: "${part}" says nothing about what is inside`;
@@ -34,7 +34,8 @@ function besidesReexports(text: string): string {
 }
 
 test('TypeScript files and their folders have names of their own, in kebab-case', () => {
-  const paths = listFiles((path) => path.endsWith('.ts'));
+  // The checks of a release are never changed.
+  const paths = listFiles((path) => path.endsWith('.ts') && !path.startsWith('.ci/released/5900646/lib/'));
   expect(paths.length).toBeGreaterThan(10);
   expect(paths.flatMap((path) => objection(path) ?? [])).toEqual([]);
 });

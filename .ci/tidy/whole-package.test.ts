@@ -39,7 +39,7 @@ test('the root has what making the package takes, and everything else is in `.ci
   const development = parseJson(read('.ci/development/package.json')) as Manifest;
   const hoisted = /^publicHoistPattern:\n((?: {2}- .+\n)+)/m.exec(read('pnpm-workspace.yaml'))?.[1] ?? '';
   expect(Array.from(hoisted.matchAll(/- '?([^'\n]+)/g), ([, name]) => name)).toEqual(
-    Object.keys(development.devDependencies ?? {}),
+    [development.name, ...Object.keys(development.devDependencies ?? {})].toSorted(),
   );
 });
 

@@ -5,7 +5,7 @@
  * next flush or by close, and no call waits for ever.
  */
 
-import { someNumbers, sweep } from '@htkv/development/trials';
+import { someNumbers } from '@htkv/development/trials';
 import type { SingleNodeEngine } from '@htkv/engine';
 import { SeededRandom } from '@htkv/storage/testing';
 import { expect } from 'vitest';

@@ -11,12 +11,12 @@ import { SingleNodeEngine, type EngineHandle } from '@htkv/engine';
 const [ending = '', dataDir = ''] = argv.slice(2);
 
 /** The task that asks, and the standard streams, which hold no process while nothing is written. */
-const IDLE = ['Immediate', 'PipeWrap', 'TTYWrap'];
+const IDLE = new Set(['Immediate', 'PipeWrap', 'TTYWrap']);
 
 /** Prints what the event loop waits for, once all that the program has begun is done. */
 function last(): void {
   setImmediate(() =>
-    writeSync(1, JSON.stringify(getActiveResourcesInfo().filter((kind) => !IDLE.includes(kind)))),
+    writeSync(1, JSON.stringify(getActiveResourcesInfo().filter((kind) => !IDLE.has(kind)))),
   );
 }
 

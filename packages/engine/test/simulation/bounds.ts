@@ -10,7 +10,7 @@ const INLINE_BYTES_MAX = 32 * 1024;
 const UNPADDED_BYTES_MAX = 8 * 1024;
 
 /** What a record takes in the log, with its share of a trailer. */
-export function recordBytes([key, entry]: Change): number {
+function recordBytes([key, entry]: Change): number {
   const keyBytes = key.length + (key.startsWith(SYSTEM) ? 16 : 0);
   const valueBytes = entry?.value.length ?? 0;
   const bytes = 48 + keyBytes + 8 + (valueBytes > INLINE_BYTES_MAX ? 16 : valueBytes) + 8 + 16;
@@ -22,7 +22,7 @@ function fileBytes([, entry]: Change): number {
   return bytes > INLINE_BYTES_MAX ? bytes : 0;
 }
 
-export function sum<Item>(items: readonly Item[], bytesOf: (item: Item) => number): number {
+function sum<Item>(items: readonly Item[], bytesOf: (item: Item) => number): number {
   return items.reduce((total, item) => total + bytesOf(item), 0);
 }
 
@@ -38,14 +38,23 @@ function segmentBytes({ profile, largestWriteBytes }: Life): number {
 export function checkLogBound(life: Life): void {
   if (life.wasHeldBack) return;
   const { maxSegmentSize, compactionGarbageRatio: ratio = 0.5, historyMs } = life.profile.config;
-  const { segments, logBytes } = life.engine.stats();
-  const live = sum(segments, ({ bytes, garbageBytes, isCondemned }) =>
-    isCondemned ? 0 : bytes - garbageBytes,
-  );
-  const values = sum(life.ledger.entries(), fileBytes);
+  const { logBytes, indexedKeys } = life.engine.stats();
+  // Deleted and expired keys count until the next rest, which covers their grace and the time until a pass.
+  const live =
+    sum(life.ledger.entries(), (entry) => recordBytes(entry) + fileBytes(entry)) + life.passingBytes;
   const history = historyMs === 0 ? 0 : 16 * maxSegmentSize;
-  const slack = 4 * segmentBytes(life) + 2 * life.largestWriteBytes;
-  expectAtMost('the log', logBytes, Math.max(2, 1 / (1 - ratio)) * (live + values) + history + slack);
+  const slack = 3 * segmentBytes(life) + 2 * life.largestWriteBytes;
+  const bound = Math.max(2, 1 / (1 - ratio)) * live + history + slack;
+  expectAtMost('the log', logBytes, bound);
+  expectAtMost('the index', indexedKeys, bound / 48);
+}
+
+/** Records what a write adds to the figures that the bounds are made of. */
+export function noteWrite(life: Life, changes: readonly Change[], replaced: readonly Change[]): void {
+  const bytesOf = (change: Change): number => recordBytes(change) + fileBytes(change);
+  life.largestWriteBytes = Math.max(life.largestWriteBytes, sum([...changes, ...replaced], bytesOf));
+  const passing = changes.filter(([, entry]) => entry === undefined || entry.expiresAt < Infinity);
+  life.passingBytes += sum(passing, bytesOf);
 }
 
 /** Leaves the engine alone with its maintenance, and checks the bounds that follow from the model alone. */
@@ -77,5 +86,8 @@ export async function rest(life: Life): Promise<void> {
   expectAtMost('the checkpoint files at rest', count('checkpoint'), 5);
   life.ledger.acknowledge(life.ledger.lastId, 'disk');
   life.wasHeldBack = false;
+  life.passingBytes = sum(entries, (entry) =>
+    entry[1]!.expiresAt < Infinity ? recordBytes(entry) + fileBytes(entry) : 0,
+  );
   life.count('rests');
 }

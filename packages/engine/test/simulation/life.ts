@@ -46,7 +46,9 @@ export class Life {
   mayBePoisoned = false;
   /** Whether a snapshot or a limit may have held compaction back since the last rest. */
   wasHeldBack = false;
+  /** The most that one call has written and replaced, and what the deletes and expiring entries since the last rest take. */
   largestWriteBytes = 0;
+  passingBytes = 0;
   /** The first thing that went wrong where nothing could be thrown. */
   violation: string | undefined;
   #callsToCrash = Infinity;

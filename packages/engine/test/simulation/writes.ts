@@ -3,7 +3,7 @@ import type { SingleInput } from '@htkv/engine';
 import { errorCode } from '@htkv/state';
 
 import { continuations } from '../simulated-machine.ts';
-import { recordBytes, sum } from './bounds.ts';
+import { noteWrite } from './bounds.ts';
 import type { Change, Stored, Write } from './ledger.ts';
 import { SYSTEM, type Life } from './life.ts';
 
@@ -39,7 +39,7 @@ export async function write(life: Life, changes: readonly Change[]): Promise<str
   if (changes.length === 0) return undefined;
   const commands = changes.map(commandOf);
   const made = ledger.add(changes);
-  noteBytes(life, [...changes, ...made.undo]);
+  noteWrite(life, changes, made.undo);
   const store = changes[0]![0].startsWith(SYSTEM) ? engine.system('simulated') : undefined;
   const durability = random.pick(['memory', 'memory', 'memory', 'os', 'disk', 'disk'] as const);
   const [first] = commands as [SingleInput];
@@ -66,10 +66,6 @@ export async function write(life: Life, changes: readonly Change[]): Promise<str
   } catch (error) {
     return refused(life, made, error);
   }
-}
-
-function noteBytes(life: Life, changes: readonly Change[]): void {
-  life.largestWriteBytes = Math.max(life.largestWriteBytes, sum(changes, recordBytes));
 }
 
 /** Writes lasting data until all segments are used. */
@@ -104,9 +100,10 @@ function commandOf([key, entry]: Change): SingleInput {
 /** Deletes all keys with a prefix, in their order and not atomically. */
 export function clear(life: Life, prefix: string): void {
   const deletes = life.ledger.keys(prefix).map((key) => life.ledger.add([[key, undefined]]));
-  noteBytes(
+  noteWrite(
     life,
-    deletes.flatMap(({ changes, undo }) => [...changes, ...undo]),
+    deletes.flatMap(({ changes }) => changes),
+    deletes.flatMap(({ undo }) => undo),
   );
   try {
     life.engine.clearSync({ prefix });

@@ -54,7 +54,7 @@ function clearMost(life: Life): void {
 /** Whatever limit the store is at: once most keys are deleted it shrinks, and takes new ones, all by itself. */
 async function checkWayOut(life: Life, taken: string[]): Promise<void> {
   life.machine.disk.capacity = Infinity;
-  for (const step of [() => clearMost(life), () => rest(life)]) {
+  for (const step of [async () => clearMost(life), () => rest(life)]) {
     life.crashIn(Infinity);
     taken.push('(the way out)');
     await step();

@@ -44,7 +44,8 @@ requireDeclared(
     entryFileNames: '[name].js',
     chunkFileNames: '[name]-[hash].js',
     banner: ({ isEntry }) => (isEntry ? check : ''),
-    // The sources are published too.
+    // The sources are published too, and they and the types have the documentation.
+    comments: { legal: true, annotation: true, jsdoc: false },
     sourcemap: !isBinary,
     sourcemapExcludeSources: true,
     // Names stay, so that stack traces can be read; what Node need not read at every command goes.

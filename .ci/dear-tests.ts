@@ -23,17 +23,18 @@ const PATTERNS = [
   'tiering/test/kills/kills.sweep',
   // A suite of stores once more.
   'adapters/test/level/abstract-level',
+  'engine/test/store/parts-are-stores',
   'server/test/http-store',
   'tiering/test/{store-suite,stores-below}',
   // Much data, or very many cases.
   'auth/test/regressions/right-password-always-succeeds',
-  'cli/test/transfer/forms-of-files',
-  'engine/test/{atomic/clear,full-device/blocks,full-device/values-move-away}',
+  'cli/test/{commands/transfer,transfer/forms-of-files}',
+  'engine/test/{atomic/clear,full-device/blocks,full-device/other-limits-too,full-device/values-move-away}',
   'engine/test/maintenance/{order-memory,sorting}',
-  'server/test/routes/transfers',
+  'server/test/routes/{tieredkv-faults,transfers}',
   'sharding/test/{crash/torn-while-moving,scenarios/resize}',
-  'storage/test/{cold/model,fs/memory-crash}',
-  'storage/test/index/ordered/{order-follower,order-loader,ordered-index}',
+  'storage/test/{cold/model,fs/memory-crash,recovery/saved-order,space/slots}',
+  'storage/test/index/ordered/{key-tree/key-tree,order-follower,order-loader,ordered-index}',
   'storage/test/schedule/{batch-seqlock,control-block,hash-index,table-reuse}',
 ];
 

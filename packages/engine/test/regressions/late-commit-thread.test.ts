@@ -21,11 +21,20 @@ async function started(seed: number): Promise<{ machine: SimulatedMachine; engin
 }
 
 /** Runs until the commit thread has claimed the job of a write, and leaves it there for `stallMs`. */
-async function stallInJob(machine: SimulatedMachine, stallMs: number): Promise<void> {
+async function stallInJob(
+  machine: SimulatedMachine,
+  engine: SingleNodeEngine,
+  stallMs: number,
+): Promise<void> {
   const thread = machine.thread!;
   thread.nextStallMs = stallMs;
   thread.stallsOnlyInJobs = true;
-  while (thread.nextStallMs > 0) await machine.turn();
+  for (let turns = 1; thread.nextStallMs > 0; turns += 1) {
+    await machine.turn();
+    machine.advance(1);
+    // The write may wait for a timer, or have been committed without the thread.
+    if (turns % 20 === 0) void engine.put('warm', 'up');
+  }
 }
 
 function valueOf(index: number): string {
@@ -35,7 +44,7 @@ function valueOf(index: number): string {
 test.for(SEEDS)('a stall while the ring is written over damages nothing, seed %i', async (seed) => {
   const { machine, engine } = await started(seed);
   const first = engine.put('key:0', valueOf(0));
-  await stallInJob(machine, 6000);
+  await stallInJob(machine, engine, 6000);
   for (let index = 1; index < 200; index += 1) engine.putSync(`key:${index}`, valueOf(index));
   await machine.runUntil(Promise.all([first, engine.flush()]));
   await machine.runFor(10_000);
@@ -48,7 +57,7 @@ test.for(SEEDS)('a stall while the ring is written over damages nothing, seed %i
 test('a thread that may be alive and never responds ends writing, and keeps the directory until it has', async () => {
   const { machine, engine } = await started(1);
   const stalled = engine.put('key', 'value').catch((error: unknown) => error);
-  await stallInJob(machine, 600_000);
+  await stallInJob(machine, engine, 600_000);
   expect(() => engine.closeSync()).toThrow(expect.objectContaining({ code: 'ENGINE_COMMIT_UNKNOWN' }));
   expect(await stalled).toMatchObject({ code: 'ENGINE_COMMIT_UNKNOWN' });
   expect(() => machine.open(CONFIG)).toThrow(expect.objectContaining({ code: 'STORAGE_LOCKED' }));

@@ -77,6 +77,18 @@ test('no call waits for the disk, and what was written is durable once its sync 
   store.close();
 });
 
+test('a group that is written while a sync runs is not durable by that sync', async () => {
+  const { disk, store } = trial();
+  store.commit(false);
+  disk.land();
+  await turn();
+  expect([store.progress.writtenSequence, store.progress.durableSequence, store.progress.isDirty]).toEqual([
+    4,
+    3,
+    true,
+  ]);
+});
+
 test('there is one at a time, and none for a caller that stays away from its event loop', async () => {
   const { disk, store, settled } = trial();
   const begin = (returns: boolean): unknown =>

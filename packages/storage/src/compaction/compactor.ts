@@ -139,7 +139,7 @@ export class Compactor {
    */
   relieve(): void {
     const ledger = this.#ledger;
-    if (ledger.areExpiredOverdue) ledger.countExpiredIfDue();
+    ledger.countExpiredIfOverdue();
     const { maxSegmentSize } = this.#parts.identity;
     const { historyBytes } = ledger;
     let over = ledger.bytesOver;

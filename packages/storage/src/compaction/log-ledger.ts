@@ -168,10 +168,24 @@ export class LogLedger {
     if (survey !== undefined) this.#surveys.set(segment, survey);
   }
 
-  /** Whether no background task counts expired entries. */
-  get areExpiredOverdue(): boolean {
-    const nextSegmentId = this.#parts.control.block.get(Field.nextSegmentId);
-    return nextSegmentId >= this.#expiredCountedBefore + EXPIRED_INTERVAL_SEGMENTS;
+  /**
+   * For a write: counts expired entries if no background task does. Expiry times that are still unknown after opening
+   * are read a segment's worth at a time, so that no write reads the whole log.
+   */
+  countExpiredIfOverdue(): void {
+    const { control, index, identity, ring } = this.#parts;
+    if (control.block.get(Field.nextSegmentId) < this.#expiredCountedBefore + EXPIRED_INTERVAL_SEGMENTS)
+      return;
+    try {
+      for (let bytes = 0; index.counts.learnExpiryTimes(); bytes += ring.pageBytes) {
+        if (bytes + ring.pageBytes >= identity.maxSegmentSize) return;
+      }
+    } catch (error) {
+      // As in `countExpired`.
+      if (!(error instanceof CodedError)) throw error;
+      return;
+    }
+    this.countExpiredIfDue();
   }
 
   countExpiredIfDue(): void {

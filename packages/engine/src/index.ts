@@ -43,6 +43,7 @@ export type { CommitOptions, RangeContent } from './input/commit-options.ts';
 export type { Commit, Position } from './store/commit.ts';
 export { BaseStore } from './store/base-store.ts';
 export type { KvStore, StoreSupport, StoreWatch } from './store/kv-store.ts';
+export type { EngineView } from './store/part-of-engine.ts';
 export { prefixed } from './store/prefixed.ts';
 export type { Awaitable, StoreRange } from './store/store-range.ts';
 export type { StoreTransaction } from './store/store-transaction.ts';

@@ -4,6 +4,7 @@ import { ArgumentTypeError, CodedError } from '@htkv/state';
 import type { BytesLike } from '../input/key-bytes.ts';
 import { shown } from '../input/known-options.ts';
 import { decodeText } from '../input/value-text.ts';
+import { jsonText } from './json-text.ts';
 import { decodeTuple, encodeTuple, type Tuple, type TuplePart } from './tuple.ts';
 
 /** `In` is what is written, `Out` what is read. For keys, the order of the bytes is the order of the keys. */
@@ -56,14 +57,7 @@ function encodeText(text: string): string {
 }
 
 function encodeJson(value: unknown): string {
-  let text: string | undefined;
-  try {
-    text = JSON.stringify(value) as string | undefined;
-  } catch (error) {
-    throw new ArgumentTypeError('expected a value that JSON can say', { cause: error });
-  }
-  if (text !== undefined) return text;
-  throw new ArgumentTypeError(`expected a value that JSON can say, got ${typeof value}`);
+  return jsonText(value, true);
 }
 
 function decodeJson(bytes: Uint8Array): unknown {

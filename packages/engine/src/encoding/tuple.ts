@@ -12,7 +12,7 @@
  */
 import { ArgumentRangeError, ArgumentTypeError, CodedError } from '@htkv/state';
 
-import { keyTextBytes } from '../input/key-bytes.ts';
+import { textBytes } from '../input/key-bytes.ts';
 import { kindOf } from '../input/known-options.ts';
 
 export type TuplePart = string | number | bigint | Date | Uint8Array;
@@ -31,7 +31,7 @@ export function encodeTuple(tuple: Tuple): Uint8Array {
   if (!Array.isArray(tuple))
     throw new ArgumentTypeError(`expected a key to be an array, got ${kindOf(tuple)}`);
   const bytes: number[] = [];
-  for (const part of tuple as Tuple) addPart(bytes, part);
+  for (let index = 0; index < tuple.length; index += 1) addPart(bytes, (tuple as Tuple)[index]!, index);
   return Uint8Array.from(bytes);
 }
 
@@ -46,17 +46,19 @@ export function decodeTuple(key: Uint8Array): TuplePart[] {
   return parts;
 }
 
-function addPart(bytes: number[], part: TuplePart): void {
-  if (typeof part === 'string') addEscaped(bytes, PartType.text, keyTextBytes(part, 'a part of a key'));
-  else if (typeof part === 'number') addNumber(bytes, PartType.number, part);
-  else if (typeof part === 'bigint') addBigint(bytes, part);
+function addPart(bytes: number[], part: TuplePart, index: number): void {
+  const refuse = (expected: string, actual: string): never => {
+    throw new ArgumentTypeError(`expected part ${index} of a tuple to be ${expected}, got ${actual}`);
+  };
+  if (typeof part === 'string') {
+    if (!part.isWellFormed()) refuse('well-formed text', 'half of a surrogate pair');
+    addEscaped(bytes, PartType.text, textBytes(part));
+  } else if (typeof part === 'number' || part instanceof Date) {
+    if (Number.isNaN(Number(part))) refuse('a number or a valid Date', 'NaN');
+    addNumber(bytes, typeof part === 'number' ? PartType.number : PartType.date, Number(part));
+  } else if (typeof part === 'bigint') addBigint(bytes, part);
   else if (part instanceof Uint8Array) addEscaped(bytes, PartType.bytes, part);
-  else if (part instanceof Date) addNumber(bytes, PartType.date, part.getTime());
-  else {
-    throw new ArgumentTypeError(
-      `expected a part of a key to be a string, number, bigint, Date or Uint8Array, got ${kindOf(part)}`,
-    );
-  }
+  else refuse('a string, number, bigint, Date or Uint8Array', kindOf(part));
 }
 
 function partAt(key: Uint8Array, at: number): [part: TuplePart, end: number] {
@@ -80,7 +82,6 @@ function partAt(key: Uint8Array, at: number): [part: TuplePart, end: number] {
 }
 
 function addNumber(bytes: number[], type: number, value: number): void {
-  if (Number.isNaN(value)) throw new ArgumentRangeError('expected a part of a key to be a number, got NaN');
   const view = new DataView(new ArrayBuffer(8));
   // There is one zero.
   view.setFloat64(0, value === 0 ? 0 : value);

@@ -65,7 +65,7 @@ function encoded(input: unknown): unknown {
   const hasText = typeof key === 'string' || typeof value === 'string';
   if (!hasText && typeof system !== 'string') return input;
   const copy: Record<string, unknown> = { ...input };
-  if (typeof key === 'string') copy['key'] = keyTextBytes(key, 'key');
+  if (typeof key === 'string') copy['key'] = keyTextBytes(key);
   if (typeof value === 'string') copy['value'] = textBytes(value);
   if (typeof system !== 'string') return copy;
   return { ...copy, key: systemKey(system, keyBytes(copy['key'] as BytesLike)), system: true };

@@ -9,6 +9,7 @@ import {
 } from '@htkv/state';
 
 import { kindOf, shown } from './known-options.ts';
+import { warnOnce } from './warn-once.ts';
 
 /**
  * Up to this length, encoding ASCII in a loop is faster than `TextEncoder`: 36 against 288 ns for 16
@@ -21,7 +22,7 @@ export type BytesLike = Uint8Array | string;
 
 /** Throws a `TypeError` or `RangeError` (`VALIDATION_TYPE`, `VALIDATION_RANGE`) for anything that is not a key. */
 export function keyBytes(key: BytesLike, name = 'key'): Uint8Array {
-  const bytes = typeof key === 'string' ? keyTextBytes(key, name) : key;
+  const bytes = typeof key === 'string' ? keyTextBytes(key) : key;
   checkKey(bytes, name);
   return bytes;
 }
@@ -51,14 +52,19 @@ export function checkTarget(target: unknown, offset: unknown): asserts target is
 }
 
 /**
- * UTF-8 bytes of a key given as text. Throws a `RangeError` for an unpaired surrogate, as in text that was cut
- * inside an emoji: all of them encode to the same bytes, so two keys would become one.
+ * UTF-8 bytes of a key given as text. Warns of an unpaired surrogate, as in text that was cut inside an emoji: all
+ * of them encode to the same bytes, so two keys become one.
  */
-export function keyTextBytes(text: string, name = 'key'): Uint8Array {
+export function keyTextBytes(text: string): Uint8Array {
   const bytes = textBytes(text);
   // Text of equal length in UTF-8 is ASCII.
-  if (bytes.length === text.length || text.isWellFormed()) return bytes;
-  throw new ArgumentRangeError(`expected ${name} to be well-formed text, got half of a surrogate pair`);
+  if (bytes.length !== text.length && !text.isWellFormed()) {
+    warnOnce(
+      'HTKV_ILL_FORMED_KEY',
+      'a key has half of a surrogate pair, which stands for U+FFFD; such keys can collide',
+    );
+  }
+  return bytes;
 }
 
 /** UTF-8 bytes of `text`; an unpaired surrogate becomes U+FFFD, as in `TextEncoder`. */

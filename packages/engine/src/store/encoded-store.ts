@@ -1,13 +1,19 @@
 /** A store with the keys and values of the program instead of bytes. */
-import { ArgumentTypeError, type ApplyOutcome, type Entry } from '@htkv/state';
+import { ArgumentTypeError, copyBytes, type ApplyOutcome, type Entry } from '@htkv/state';
 
 import type { ExpiryOptions } from '../input/atomic-options.ts';
+import { keyBytes } from '../input/key-bytes.ts';
 import { checkKnownOptions, kindOf } from '../input/known-options.ts';
 import { checkIterable, type EntryInput } from '../input/many-input.ts';
-import type { DeleteOptions, DurabilityOption, PutOptions } from '../input/write-options.ts';
+import {
+  checkSubmitOptions,
+  type DeleteOptions,
+  type DurabilityOption,
+  type PutOptions,
+} from '../input/write-options.ts';
 import { RANGE_NAMES, type RangeOptions } from '../range/range.ts';
 import type { RangeReader } from '../range/range-reader.ts';
-import { checkFunction } from '../snapshot/read-with.ts';
+import { checkFunction, isPromise } from '../snapshot/read-with.ts';
 import { checkStore } from './check-store.ts';
 import type { KvStore } from './kv-store.ts';
 import { MappedRange, mappedReader, whenThere } from './mapped-range.ts';
@@ -16,6 +22,7 @@ import type { StoreTransaction } from './store-transaction.ts';
 import type { SyncStore } from './sync-store.ts';
 import type { TransactionOptions, TransactionPutOptions } from '../transaction/kv-transaction.ts';
 import { encodingOf, type Encoding, type Encodings } from '../encoding/encoding.ts';
+import { EntryCodec } from '../encoding/entry-codec.ts';
 
 type EncodingName = keyof Encodings;
 type Given<Name> = Name extends EncodingName ? Encodings[Name] : Name;
@@ -82,50 +89,50 @@ export class EncodedStore<Store extends KvStore | SyncStore, Key, KeyRead, Value
   /** The store below, for everything that this class does not have. */
   readonly store: Store;
   readonly #store: KvStore;
-  readonly #key: Encoding<Key, KeyRead>;
-  readonly #value: Encoding<Value, ValueRead>;
+  readonly #codec: EntryCodec<Key, KeyRead, Value, ValueRead>;
 
   constructor(store: Store, key: Encoding<Key, KeyRead>, value: Encoding<Value, ValueRead>) {
     this.store = store;
     this.#store = store;
-    this.#key = key;
-    this.#value = value;
+    this.#codec = new EntryCodec(key, value);
   }
 
   get(key: Key): Read<Store, ValueRead | undefined> {
-    return whenThere(this.#store.get(this.#key.encode(key)), (value) => this.#decoded(value)) as never;
+    return whenThere(this.#store.get(this.#codec.key(key)), (value) => this.#decoded(value)) as never;
   }
 
   getEntry(key: Key): Read<Store, EncodedEntry<ValueRead> | undefined> {
-    const found = this.#store.getEntry(this.#key.encode(key));
+    const found = this.#store.getEntry(this.#codec.key(key));
     return whenThere(
       found,
-      (entry) => entry && { ...entry, value: this.#value.decode(entry.value) },
+      (entry) => entry && { ...entry, value: this.#codec.decodeValue(entry.value) },
     ) as never;
   }
 
   getMany(keys: Iterable<Key>): Read<Store, (ValueRead | undefined)[]> {
-    const found = this.#store.getMany(eachOf(keys, 'keys', (key) => this.#key.encode(key)));
+    const found = this.#store.getMany(eachOf(keys, 'keys', (key) => this.#codec.key(key)));
     return whenThere(found, (values) => values.map((value) => this.#decoded(value))) as never;
   }
 
   has(key: Key): Read<Store, boolean> {
-    return this.#store.has(this.#key.encode(key)) as never;
+    return this.#store.has(this.#codec.key(key)) as never;
   }
 
   entries(range?: EncodedRange<Key>): ReadRange<Store, [key: KeyRead, value: ValueRead]> {
     return this.#mapped(this.#store.entries(this.#range(range)), ([key, value]) => [
-      this.#key.decode(key),
-      this.#value.decode(value),
+      this.#codec.decodeKey(key),
+      this.#codec.decodeValue(value, key),
     ]);
   }
 
   keys(range?: EncodedRange<Key>): ReadRange<Store, KeyRead> {
-    return this.#mapped(this.#store.keys(this.#range(range)), (key) => this.#key.decode(key));
+    return this.#mapped(this.#store.keys(this.#range(range)), (key) => this.#codec.decodeKey(key));
   }
 
   values(range?: EncodedRange<Key>): ReadRange<Store, ValueRead> {
-    return this.#mapped(this.#store.values(this.#range(range)), (value) => this.#value.decode(value));
+    return this.#mapped(this.#store.entries(this.#range(range)), ([key, value]) =>
+      this.#codec.decodeValue(value, key),
+    );
   }
 
   count(range?: EncodedRange<Key>): Read<Store, number> {
@@ -133,7 +140,7 @@ export class EncodedStore<Store extends KvStore | SyncStore, Key, KeyRead, Value
   }
 
   async put(key: Key, value: Value, options?: PutOptions): Promise<ApplyOutcome> {
-    return this.#store.put(this.#key.encode(key), this.#value.encode(value), options);
+    return this.#store.put(this.#codec.keyToWrite(key), this.#codec.valueToWrite(value), options);
   }
 
   async putMany(
@@ -146,25 +153,36 @@ export class EncodedStore<Store extends KvStore | SyncStore, Key, KeyRead, Value
           `expected each entry to be an array of key and value, got ${kindOf(entry)}`,
         );
       }
-      return [this.#key.encode(entry[0]), this.#value.encode(entry[1]), entry[2]];
+      return [this.#codec.keyToWrite(entry[0]), this.#codec.valueToWrite(entry[1]), entry[2]];
     };
     return this.#store.putMany(eachOf(entries, 'entries', encode), options);
   }
 
   async delete(key: Key, options?: DeleteOptions): Promise<ApplyOutcome> {
-    return this.#store.delete(this.#key.encode(key), options);
+    return this.#store.delete(this.#codec.key(key), options);
   }
 
   /** Replaces the value of a present key by what `change` makes of it, atomically; `change` may be called more than once. */
   async update(key: Key, change: (value: ValueRead) => Value, options?: ExpiryOptions): Promise<ValueRead> {
     checkFunction(change, 'the change');
-    const update = ({ value }: Entry) => this.#value.encode(change(this.#value.decode(value)));
-    return this.#value.decode(await this.#store.update(this.#key.encode(key), update, options));
+    const update = ({ value }: Entry) => this.#codec.valueToWrite(change(this.#codec.decodeValue(value)));
+    return this.#codec.decodeValue(await this.#store.update(this.#codec.key(key), update, options));
   }
 
-  /** Deletes a key and returns the value that it had: of several concurrent callers, one gets it. */
+  /** Deletes a key and returns the value that it had: of several concurrent callers, one gets it. A value that cannot be decoded stays. */
   async consume(key: Key, options?: DurabilityOption): Promise<ValueRead | undefined> {
-    return this.#decoded((await this.#store.consume(this.#key.encode(key), options))?.value);
+    if (options !== undefined) checkSubmitOptions(options);
+    // A copy, since an encoding may reuse its buffer.
+    const bytes = copyBytes(keyBytes(this.#codec.key(key)));
+    for (;;) {
+      const found = this.#store.getEntry(bytes);
+      // On an engine the key is gone when this call returns, as with its own `consume`.
+      const entry = isPromise(found) ? await found : found;
+      if (entry === undefined) return undefined;
+      const value = this.#codec.decodeValue(entry.value);
+      if ((await this.#store.delete(bytes, { ...options, ifVersion: entry.version })) !== 'conflict')
+        return value;
+    }
   }
 
   async clear(range?: EncodedRange<Key>, options?: DurabilityOption): Promise<number> {
@@ -182,14 +200,15 @@ export class EncodedStore<Store extends KvStore | SyncStore, Key, KeyRead, Value
 
   #transaction(inner: StoreTransaction): EncodedTransaction<Key, Value, ValueRead> {
     return {
-      get: async (key) => this.#decoded(await inner.get(this.#key.encode(key))),
-      put: (key, value, options) => inner.put(this.#key.encode(key), this.#value.encode(value), options),
-      delete: (key) => inner.delete(this.#key.encode(key)),
+      get: async (key) => this.#decoded(await inner.get(this.#codec.key(key))),
+      put: (key, value, options) =>
+        inner.put(this.#codec.keyToWrite(key), this.#codec.valueToWrite(value), options),
+      delete: (key) => inner.delete(this.#codec.key(key)),
     };
   }
 
   #decoded(value: Uint8Array | undefined): ValueRead | undefined {
-    return value === undefined ? undefined : this.#value.decode(value);
+    return value === undefined ? undefined : this.#codec.decodeValue(value);
   }
 
   #range(range: EncodedRange<Key> = {}): RangeOptions {
@@ -197,7 +216,8 @@ export class EncodedStore<Store extends KvStore | SyncStore, Key, KeyRead, Value
     const bounds: Record<string, unknown> = { ...range };
     for (const name of ['gt', 'gte', 'lt', 'lte', 'prefix'] as const) {
       const key = range[name];
-      if (key !== undefined) bounds[name] = this.#key.encode(key);
+      if (key !== undefined)
+        bounds[name] = name === 'prefix' ? this.#codec.prefix(key) : this.#codec.key(key);
     }
     return bounds;
   }

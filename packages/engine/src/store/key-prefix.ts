@@ -1,9 +1,11 @@
 /** Adds the prefix of a part of a store to everything that its callers pass. Wrong arguments are left for the store to refuse. */
 import { copyBytes, joinBytes, splitSystemKey, systemPrefix } from '@htkv/state';
 
-import type { ConditionInput, SingleInput } from '../input/command-input.ts';
+import { unsupported } from '../failure.ts';
+import type { CommandInput, ConditionInput, SingleInput } from '../input/command-input.ts';
 import { bytesFrom, keyBytes, type BytesLike } from '../input/key-bytes.ts';
 import { checkKnownOptions } from '../input/known-options.ts';
+import type { EntryInput } from '../input/many-input.ts';
 import { RANGE_NAMES, type RangeOptions } from '../range/range.ts';
 import type { ChangeFilter } from '../watch/change.ts';
 import type { CommitOptions, RangeContent } from '../input/commit-options.ts';
@@ -55,6 +57,26 @@ export class KeyPrefix {
     const { key } = options;
     if (key === undefined) return { ...options, ...this.#bounds(options) };
     return { ...options, key: this.add(key) };
+  }
+
+  command(command: CommandInput): CommandInput {
+    if (command?.type !== 'batch') return this.commands([command])[0]!;
+    const { commands, conditions, ranges } = command;
+    // Their digests are those of the store's keys.
+    if (ranges !== undefined) throw unsupported('range conditions of submitted commands; use commit');
+    return {
+      ...command,
+      commands: this.commands(commands),
+      ...(conditions === undefined ? {} : { conditions: this.conditions(conditions) }),
+    };
+  }
+
+  /** Runs with the iteration, so that the store copies what a generator reuses. */
+  *entries(entries: Iterable<EntryInput>): Generator<EntryInput> {
+    for (const entry of entries) {
+      if (!Array.isArray(entry)) yield entry;
+      else yield [this.add(entry[0]), ...entry.slice(1)] as unknown as EntryInput;
+    }
   }
 
   commands<Command extends SingleInput>(commands: readonly Command[]): readonly Command[] {

@@ -1,6 +1,7 @@
 /** A range with each item converted as it is read. */
 import { isPromise } from '../snapshot/read-with.ts';
 import type { RangeReader } from '../range/range-reader.ts';
+import type { KeyPrefix } from './key-prefix.ts';
 import type { Awaitable, StoreRange } from './store-range.ts';
 
 export class MappedRange<Source, Item> implements StoreRange<Item> {
@@ -27,6 +28,19 @@ export function mappedReader<Source, Item>(
   convert: (item: Source) => Item,
 ): RangeReader<Item> {
   return source.mapped?.(convert) ?? new MappedRangeReader(source, convert);
+}
+
+/** Pairs of a range, with the prefix taken off their keys. */
+export function strippedReader<Rest>(
+  range: RangeReader<[key: Uint8Array, rest: Rest]>,
+  prefix: KeyPrefix,
+): RangeReader<[key: Uint8Array, rest: Rest]> {
+  return range.behind?.(prefix.bytes) ?? mappedReader(range, ([key, rest]) => [prefix.strip(key), rest]);
+}
+
+/** Keys of a range, with the prefix taken off. */
+export function strippedKeys(keys: RangeReader<Uint8Array>, prefix: KeyPrefix): RangeReader<Uint8Array> {
+  return keys.behind?.(prefix.bytes) ?? mappedReader(keys, (key) => prefix.strip(key));
 }
 
 class MappedRangeReader<Source, Item> implements RangeReader<Item> {

@@ -5,7 +5,6 @@
 import type { ApplyOutcome, Entry } from '@htkv/state';
 
 import type { ExpiryOptions, ValueChange } from '../input/atomic-options.ts';
-import { unsupported } from '../failure.ts';
 import type { BatchInput, CommandInput, SingleInput } from '../input/command-input.ts';
 import type { BytesLike } from '../input/key-bytes.ts';
 import { allKeyBytes, type EntryInput } from '../input/many-input.ts';
@@ -110,7 +109,7 @@ export class PartOfStore implements KvStore {
   }
 
   async putMany(entries: Iterable<EntryInput>, options?: ExpiryOptions): Promise<readonly ApplyOutcome[]> {
-    return this.#store.putMany(this.#added(entries), options);
+    return this.#store.putMany(this.#keys.entries(entries), options);
   }
 
   submit(command: SingleInput, options?: DurabilityOption): Promise<ApplyOutcome>;
@@ -120,18 +119,7 @@ export class PartOfStore implements KvStore {
     command: CommandInput,
     options?: DurabilityOption,
   ): Promise<ApplyOutcome | readonly ApplyOutcome[]> {
-    if (command?.type !== 'batch') return this.#store.submit(this.#keys.commands([command])[0]!, options);
-    const { commands, conditions, ranges } = command;
-    // Their digests are those of the store's keys.
-    if (ranges !== undefined) throw unsupported('range conditions of submitted commands; use commit');
-    return this.#store.submit(
-      {
-        ...command,
-        commands: this.#keys.commands(commands),
-        ...(conditions === undefined ? {} : { conditions: this.#keys.conditions(conditions) }),
-      },
-      options,
-    );
+    return this.#store.submit(this.#keys.command(command), options);
   }
 
   async submitBatch(
@@ -178,13 +166,5 @@ export class PartOfStore implements KvStore {
     range: StoreRange<[key: Uint8Array, rest: Rest]>,
   ): StoreRange<[key: Uint8Array, rest: Rest]> {
     return new MappedRange(range, ([key, rest]) => [this.#keys.strip(key), rest]);
-  }
-
-  /** Runs with the iteration, so that the store copies what a generator reuses. */
-  *#added(entries: Iterable<EntryInput>): Generator<EntryInput> {
-    for (const entry of entries) {
-      if (!Array.isArray(entry)) yield entry;
-      else yield [this.#keys.add(entry[0]), ...entry.slice(1)] as unknown as EntryInput;
-    }
   }
 }

@@ -9,7 +9,7 @@ import { allKeyBytes } from '../input/many-input.ts';
 import type { RangeReader } from '../range/range-reader.ts';
 import type { RangeOptions } from '../range/range.ts';
 import type { KeyPrefix } from './key-prefix.ts';
-import { mappedReader } from './mapped-range.ts';
+import { strippedKeys, strippedReader } from './mapped-range.ts';
 import { PartOfStore } from './part-of-store.ts';
 import type { SyncStore } from './sync-store.ts';
 
@@ -84,12 +84,11 @@ export class PartOfSyncStore extends PartOfStore implements SyncStore {
   }
 
   override entries(range?: RangeOptions): RangeReader<[key: Uint8Array, value: Uint8Array]> {
-    return this.#strippedReader(this.#store.entries(this.#keys.range(range)));
+    return strippedReader(this.#store.entries(this.#keys.range(range)), this.#keys);
   }
 
   override keys(range?: RangeOptions): RangeReader<Uint8Array> {
-    const keys = this.#store.keys(this.#keys.range(range));
-    return keys.behind?.(this.#keys.bytes) ?? mappedReader(keys, (key) => this.#keys.strip(key));
+    return strippedKeys(this.#store.keys(this.#keys.range(range)), this.#keys);
   }
 
   override values(range?: RangeOptions): RangeReader<Uint8Array> {
@@ -97,23 +96,15 @@ export class PartOfSyncStore extends PartOfStore implements SyncStore {
   }
 
   override versions(range?: RangeOptions): RangeReader<[key: Uint8Array, version: number]> {
-    return this.#strippedReader(this.#store.versions(this.#keys.range(range)));
+    return strippedReader(this.#store.versions(this.#keys.range(range)), this.#keys);
   }
 
   override fullEntries(range?: RangeOptions): RangeReader<[key: Uint8Array, entry: Entry]> {
-    return this.#strippedReader(this.#store.fullEntries(this.#keys.range(range)));
+    return strippedReader(this.#store.fullEntries(this.#keys.range(range)), this.#keys);
   }
 
   override count(range?: RangeOptions): number {
     return this.#store.count(this.#keys.range(range));
-  }
-
-  #strippedReader<Rest>(
-    range: RangeReader<[key: Uint8Array, rest: Rest]>,
-  ): RangeReader<[key: Uint8Array, rest: Rest]> {
-    return (
-      range.behind?.(this.#keys.bytes) ?? mappedReader(range, ([key, rest]) => [this.#keys.strip(key), rest])
-    );
   }
 
   /** As {@link #joined}, for several keys. */

@@ -77,6 +77,5 @@ export const readChecks: Record<string, StoreCheck> = {
     await failsWith('VALIDATION_TYPE', () => store.getEntry(undefined as never));
     await failsWith('VALIDATION_TYPE', () => store.getMany(5 as never));
     await failsWith('VALIDATION_RANGE', () => store.get(new Uint8Array(65_536)));
-    await failsWith('VALIDATION_RANGE', () => store.get('half of a pair \ud83d'));
   },
 };

@@ -6,10 +6,12 @@ import { transactionEnded } from '../failure.ts';
 import { commandFrom, type SingleInput } from '../input/command-input.ts';
 import { keyBytes, valueBytes, type BytesLike } from '../input/key-bytes.ts';
 import { checkKnownOptions } from '../input/known-options.ts';
+import { checkReleasedOptions } from '../input/released-options.ts';
 import type { TransactionPutOptions } from './kv-transaction.ts';
 import { OwnWrites } from './own-writes.ts';
 
 const NO_OPTIONS: TransactionPutOptions = Object.freeze({});
+const DELETE_RULES = { known: ['system'] };
 
 /** A command whose key belongs to the transaction. */
 export type CopiedInput = SingleInput & { readonly key: Uint8Array };
@@ -42,8 +44,9 @@ export abstract class WritingTransaction {
 
   delete(key: BytesLike, options: Pick<TransactionPutOptions, 'system'> = NO_OPTIONS): void {
     this.requireOpen();
-    checkKnownOptions(options, ['system'], 'options');
-    const { system } = options;
+    checkReleasedOptions(options, 'delete of a transaction', DELETE_RULES);
+    // `forEach` passes an index here, and any value may have been passed before there were options.
+    const system = (options as TransactionPutOptions | null)?.system;
     if (system === undefined) this.#write(keyBytes(key), undefined, undefined);
     else this.#writeSystem({ type: 'delete', key: copyBytes(keyBytes(key)), system });
   }

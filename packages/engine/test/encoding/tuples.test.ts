@@ -85,13 +85,21 @@ test('numbers count, and extremes have their place', () => {
 });
 
 test('what is no tuple is refused', () => {
-  const untyped: readonly unknown[] = ['user', [undefined], [null], [{}], [['user']], [true]];
+  const untyped: readonly unknown[] = [
+    'user',
+    [undefined],
+    [null],
+    [{}],
+    [['user']],
+    [true],
+    [Number.NaN],
+    [new Date(Number.NaN)],
+    ['\ud83d'],
+  ];
   for (const given of untyped) {
     expect(errorOf(() => encodings.tuple.encode(given as Tuple))).toMatchObject({ code: 'VALIDATION_TYPE' });
   }
-  for (const given of [[Number.NaN], [new Date(Number.NaN)], [2n ** 1_016n], ['\ud83d']]) {
-    expect(errorOf(() => encodings.tuple.encode(given))).toMatchObject({ code: 'VALIDATION_RANGE' });
-  }
+  expect(errorOf(() => encodings.tuple.encode([2n ** 1_016n]))).toMatchObject({ code: 'VALIDATION_RANGE' });
 });
 
 test('any bytes are a tuple, or no tuple by name', () => {

@@ -1,0 +1,83 @@
+/** The two encodings of an encoded store, with the checks that hold for every encoding, a program's own too. */
+import { ArgumentTypeError, errorCode } from '@htkv/state';
+
+import type { BytesLike } from '../input/key-bytes.ts';
+import { isPromise } from '../snapshot/read-with.ts';
+import { encodings, type Encoding } from './encoding.ts';
+import { jsonText } from './json-text.ts';
+
+export class EntryCodec<Key, KeyRead, Value, ValueRead> {
+  readonly #key: Encoding<Key, KeyRead>;
+  readonly #value: Encoding<Value, ValueRead>;
+  readonly #hasJsonKeys: boolean;
+
+  constructor(key: Encoding<Key, KeyRead>, value: Encoding<Value, ValueRead>) {
+    this.#key = key;
+    this.#value = value;
+    this.#hasJsonKeys = key.encode === encodings.json.encode;
+  }
+
+  /** A key to look for. As in tuples, `0` and `-0` are one key. */
+  key(key: Key): BytesLike {
+    return this.#hasJsonKeys ? jsonText(key, false) : this.#key.encode(key);
+  }
+
+  /** The bytes that all keys with this prefix begin with. */
+  prefix(prefix: Key): BytesLike {
+    if (!this.#hasJsonKeys) return this.#key.encode(prefix);
+    if (typeof prefix === 'object' && prefix !== null) {
+      throw new ArgumentTypeError(
+        "expected the prefix of 'json' keys to be text; keys with parts are a 'tuple'",
+      );
+    }
+    const text = jsonText(prefix, false);
+    // Longer keys have no quote there.
+    return typeof prefix === 'string' ? text.slice(0, -1) : text;
+  }
+
+  /** Throws a `TypeError` for a key that would not come back as it is. */
+  keyToWrite(key: Key): BytesLike {
+    refusePromise(key, 'key');
+    return whole(this.key(key), this.#key, 'key');
+  }
+
+  /** Throws a `TypeError` for a value that would not come back as it is. */
+  valueToWrite(value: Value): BytesLike {
+    refusePromise(value, 'value');
+    return whole(this.#value.encode(value), this.#value, 'value');
+  }
+
+  decodeKey(key: Uint8Array): KeyRead {
+    return decodedAt(key, this.#key, key);
+  }
+
+  /** In a range, `key` is that of the entry. */
+  decodeValue(value: Uint8Array, key?: Uint8Array): ValueRead {
+    return key === undefined ? this.#value.decode(value) : decodedAt(key, this.#value, value);
+  }
+}
+
+function refusePromise(given: unknown, name: string): void {
+  if (!isPromise(given)) return;
+  // The caller gets this error in place of its rejection.
+  if (given instanceof Promise) given.catch(() => undefined);
+  throw new ArgumentTypeError(`expected the ${name} to be no promise: await it first`);
+}
+
+/** UTF-8 has no bytes for half of a surrogate pair. `'bytes'` takes text as the store below does. */
+function whole(bytes: BytesLike, encoding: unknown, name: string): BytesLike {
+  if (typeof bytes !== 'string' || encoding === encodings.bytes || bytes.isWellFormed()) return bytes;
+  throw new ArgumentTypeError(`expected the ${name} to be well-formed text, got half of a surrogate pair`);
+}
+
+/** Adds `key` to `ENGINE_NOT_DECODABLE`. It is not enumerable, so that a logged error does not show it. */
+function decodedAt<Out>(key: Uint8Array, encoding: Encoding<never, Out>, bytes: Uint8Array): Out {
+  try {
+    return encoding.decode(bytes);
+  } catch (error) {
+    if (errorCode(error) === 'ENGINE_NOT_DECODABLE') {
+      Object.defineProperty(error, 'key', { value: key, configurable: true });
+    }
+    throw error;
+  }
+}

@@ -1,0 +1,110 @@
+/**
+ * JSON text that gives back what it was made of. `JSON.stringify` alone turns a promise or a `Map` into `{}` and `NaN`
+ * into `null`. Its known conversions stay: `toJSON` is called, as for a `Date`, and an `undefined` member is left out.
+ */
+import { ArgumentTypeError, errorCode } from '@htkv/state';
+
+import { isPromise } from '../snapshot/read-with.ts';
+
+/** Throws a `TypeError` that names the first member which would not come back. `keepsSign` keeps that of `-0`. */
+export function jsonText(value: unknown, keepsSign: boolean): string {
+  const check = new JsonCheck();
+  try {
+    check.visit(value, '');
+    return check.hasNegativeZero && keepsSign
+      ? JSON.stringify(value, withNegativeZero)
+      : JSON.stringify(value);
+  } catch (error) {
+    if (errorCode(error) === 'VALIDATION_TYPE') throw error;
+    throw new ArgumentTypeError('expected a value that JSON can say', { cause: error });
+  }
+}
+
+function withNegativeZero(_name: string, member: unknown): unknown {
+  const { rawJSON } = JSON as { rawJSON?: (text: string) => unknown };
+  return Object.is(member, -0) && rawJSON !== undefined ? rawJSON('-0') : member;
+}
+
+class JsonCheck {
+  hasNegativeZero = false;
+  /** The objects around the present member, and the names that lead to it. */
+  readonly #parents: object[] = [];
+  readonly #path: (string | number)[] = [];
+
+  visit(given: unknown, name: string | number): void {
+    const value = this.#converted(given, name);
+    if (value === null || typeof value === 'string' || typeof value === 'boolean') return;
+    if (typeof value === 'number') {
+      if (!Number.isFinite(value)) this.#refuse(String(value));
+      this.hasNegativeZero ||= Object.is(value, -0);
+      return;
+    }
+    if (typeof value !== 'object')
+      return this.#refuse(value === undefined ? 'undefined' : `a ${typeof value}`);
+    if (this.#parents.includes(value)) this.#refuse('an object that contains itself');
+    this.#parents.push(value);
+    if (Array.isArray(value)) this.#visitItems(value);
+    else this.#visitMembers(value);
+    this.#parents.pop();
+  }
+
+  /** What JSON takes in place of an object with `toJSON`. */
+  #converted(value: unknown, name: string | number): unknown {
+    if ((typeof value !== 'object' && typeof value !== 'bigint') || value === null) return value;
+    const { toJSON } = value as { toJSON?: unknown };
+    if (typeof toJSON !== 'function') return value;
+    if (ArrayBuffer.isView(value)) this.#refuse('bytes');
+    const converted: unknown = toJSON.call(value, String(name));
+    if (converted === null && tagOf(value) === 'Date') this.#refuse('an invalid Date');
+    return converted;
+  }
+
+  #visitItems(items: readonly unknown[]): void {
+    for (let index = 0; index < items.length; index += 1) this.#visitAt(index, items[index]);
+    if (Object.keys(items).length > items.length) this.#refuse('an array with named members');
+  }
+
+  #visitMembers(object: object): void {
+    if (isPromise(object)) this.#refuse('a promise');
+    const names = Object.keys(object);
+    const prototype: unknown = Object.getPrototypeOf(object);
+    if (prototype !== Object.prototype && prototype !== null) {
+      if (ArrayBuffer.isView(object)) this.#refuse('bytes');
+      const tag = tagOf(object);
+      if (tag !== 'Object') this.#refuse(`an instance of ${tag}`);
+      // Plain objects of another realm have a prototype too, but none above it.
+      const isInstance = Object.getPrototypeOf(prototype) !== null;
+      if (isInstance && names.length === 0) this.#refuse('an instance of a class without public fields');
+    }
+    for (const symbol of Object.getOwnPropertySymbols(object)) {
+      if (Object.prototype.propertyIsEnumerable.call(object, symbol))
+        this.#refuse('a member named by a symbol');
+    }
+    for (const name of names) {
+      const member = (object as Record<string, unknown>)[name];
+      if (member !== undefined) this.#visitAt(name, member);
+    }
+  }
+
+  #visitAt(name: string | number, member: unknown): void {
+    if (typeof member === 'string') return;
+    this.#path.push(name);
+    this.visit(member, name);
+    this.#path.pop();
+  }
+
+  #refuse(what: string): never {
+    const path = this.#path.map(stepOf).join('').replace(/^\./, '');
+    throw new ArgumentTypeError(`expected a value that JSON can say, got ${what}${path && ` at ${path}`}`);
+  }
+}
+
+function tagOf(value: unknown): string {
+  return Object.prototype.toString.call(value).slice('[object '.length, -1);
+}
+
+function stepOf(name: string | number): string {
+  return typeof name === 'string' && /^[A-Za-z_$][\w$]*$/.test(name)
+    ? `.${name}`
+    : `[${JSON.stringify(name)}]`;
+}

@@ -1,0 +1,41 @@
+/**
+ * Checks the options of calls that were released without a check. Programs that pass an unknown option run today and
+ * have to keep running, so they get a warning; new calls use `checkKnownOptions`, which refuses it.
+ */
+import { ArgumentTypeError } from '@htkv/state';
+
+import { warnOnce } from './warn-once.ts';
+
+export interface OptionRules {
+  /** The options that the call honours. */
+  readonly known?: readonly string[];
+  /** Those that would change the result and cannot be honoured, each with what to do instead. */
+  readonly refused?: Readonly<Record<string, string>>;
+}
+
+/** Options of the engine's calls that select keys or decide whether and how long a write counts. */
+const CHANGING_RESULTS: ReadonlySet<string> = new Set([
+  ...['ttl', 'expiresAt', 'ifAbsent', 'ifPresent', 'ifVersion'],
+  ...['prefix', 'gt', 'gte', 'lt', 'lte', 'limit', 'reverse'],
+]);
+
+/**
+ * Throws a `TypeError` for an option that is refused, or that changes results elsewhere and is not known here. Any other
+ * unknown one gives a process warning, `HTKV_UNKNOWN_OPTION`, once for each call and name. What is no plain object, such
+ * as the index that `forEach` passes, holds no options; nor does a member that is `undefined`.
+ */
+export function checkReleasedOptions(options: unknown, call: string, rules: OptionRules = {}): void {
+  if (typeof options !== 'object' || options === null) return;
+  if (Object.prototype.toString.call(options) !== '[object Object]') return;
+  const { known = [], refused = {} } = rules;
+  for (const [name, value] of Object.entries(options)) {
+    if (value === undefined || known.includes(name)) continue;
+    const shown = JSON.stringify(name);
+    if (Object.hasOwn(refused, name) || CHANGING_RESULTS.has(name)) {
+      const advice = Object.hasOwn(refused, name) ? `: ${refused[name]}` : '';
+      throw new ArgumentTypeError(`expected no option ${shown}, which ${call} cannot honour${advice}`);
+    }
+    const choice = known.length === 0 ? 'it has no options' : `it knows ${known.join(', ')}`;
+    warnOnce('HTKV_UNKNOWN_OPTION', `${call} ignores the option ${shown}; ${choice}`);
+  }
+}

@@ -26,6 +26,8 @@ interface ImportWords extends JsonOption {
   readonly from?: SourceForm;
   readonly format?: 'jsonl' | 'cbor';
   readonly charset?: string;
+  readonly key?: string;
+  readonly value?: string;
   readonly jsonValues?: boolean;
   readonly existing: Existing;
   readonly dryRun?: boolean;
@@ -36,6 +38,7 @@ interface ImportWords extends JsonOption {
 
 const EXAMPLE = `htkvctl import --data-dir ./kv-data entries.jsonl
 htkvctl import --data-dir ./kv-data --dry-run table.csv
+htkvctl import --data-dir ./kv-data --key id customers.json
 etcdctl get --prefix '' -w json | htkvctl import --data-dir ./kv-data
 htkvctl import --data-dir ./kv-data --resume import.state entries.jsonl.gz`;
 
@@ -49,13 +52,19 @@ export const addImport: CommandDefinition = (program, context) => {
         'Ctrl-C it is told how many, to go on with --skip.',
     )
     .argument('[file]', "standard input, also as '-', unless given")
-    .addOption(new Option('--from <form>', 'the form, where it is not recognised').choices(SOURCE_FORMS))
+    .addOption(
+      new Option('--from <form>', 'the form of the file, in place of the one that is recognised').choices(
+        SOURCE_FORMS,
+      ),
+    )
     .addOption(
       new Option('-f, --format <format>', 'as --from, for what export writes')
         .choices(['jsonl', 'cbor'])
         .conflicts('from'),
     )
     .option('--charset <name>', 'encoding of the text, as windows-1252; UTF-8 and UTF-16 are recognised')
+    .option('--key <name>', 'the member or column that is the key; the whole record is its value')
+    .option('--value <name>', 'the member or column that is the value')
     .option('--json-values', 'take values that are no text, such as numbers and objects, as JSON')
     .addOption(
       new Option('--existing <choice>', 'what to do where a key is there already')
@@ -90,6 +99,8 @@ export const addImport: CommandDefinition = (program, context) => {
         path,
         form: words.from ?? (words.format === 'jsonl' ? undefined : words.format),
         charset: words.charset,
+        key: words.key,
+        value: words.value,
         keepsJson: words.jsonValues === true,
         keepsVersions: words.keepVersions === true,
         existing: words.existing,
@@ -98,7 +109,12 @@ export const addImport: CommandDefinition = (program, context) => {
       };
       const notes = new ImportNotes();
       const run = words.dryRun === true ? dryRun : runImport;
-      const result = await interruptible(context.io, (signal) => run(context, request, notes, signal));
+      const result = await interruptible(context.io, (signal) =>
+        run(context, request, notes, signal),
+      ).finally(
+        // Also before an error, which a wrong guess may have caused.
+        () => (notes.reading === undefined ? undefined : say(context, notes.reading)),
+      );
       await print(context, words, result);
       for (const line of notes.lines) await say(context, line);
     });

@@ -13,22 +13,15 @@ import { malformedInput } from '../failure.ts';
 import type { WrittenEntry } from './begun-file.ts';
 import { arrayHeadOf, type ArrayHead } from './cbor-array.ts';
 import { placed, type EntryParser } from './entry-parser.ts';
-import type { ImportNotes } from './import-notes.ts';
+import { ImportNotes } from './import-notes.ts';
 import { EntryFault } from './entry-fault.ts';
-import { entryFrom, type TransferEntry } from './transfer-entry.ts';
+import { RecordEntries, type FileRecord, type RecordOptions } from './record-entries.ts';
+import { isObject, type TransferEntry } from './transfer-entry.ts';
 
 /** Plain maps and byte strings, which any CBOR tool reads. */
 const FORM = { useRecords: false, mapsAsObjects: true, variableMapSize: true, tagUint8Array: false } as const;
 /** Maximum length of an entry: key, value and the field names. */
 const ENTRY_BYTES_MAX = VALUE_BYTES_MAX + 256 * 1024;
-const MEMBERS: ReadonlySet<string> = new Set([
-  'key',
-  'value',
-  'encoding',
-  'version',
-  'timestamp',
-  'expiresAt',
-]);
 /** How an entry begins: a map of four or five members, the first of which is `key`. */
 const ENTRY_STARTS = ['\u00a4ckey', '\u00a5ckey'];
 const ENTRY_START_BYTES = 5;
@@ -44,7 +37,9 @@ export function encodeCborEntry({ key, value, version, timestamp, expiresAt }: T
 }
 
 export class CborEntries implements EntryParser {
-  readonly #notes: ImportNotes | undefined;
+  readonly #records: RecordEntries;
+  /** The first value, if it may be a map of keys and values, which it only is if nothing follows. */
+  #map: FileRecord | undefined;
   #pieces: Uint8Array[] = [];
   #bytes = 0;
   #worthTrying = 1;
@@ -56,8 +51,8 @@ export class CborEntries implements EntryParser {
   /** Offset of the end of the last complete entry. */
   #end = 0;
 
-  constructor(notes?: ImportNotes) {
-    this.#notes = notes;
+  constructor(options: RecordOptions = { keepsVersions: true }, notes: ImportNotes = new ImportNotes()) {
+    this.#records = new RecordEntries(options, notes, 'member');
   }
 
   /** Offset in bytes of the end of the last complete entry. */
@@ -82,13 +77,26 @@ export class CborEntries implements EntryParser {
   }
 
   end(entries: TransferEntry[]): void {
-    if (this.finish(entries).length > 0) throw malformedInput(`byte ${this.#end}`, 'a whole entry of CBOR');
+    if (this.#rest(entries).length > 0) throw malformedInput(`byte ${this.#end}`, 'a whole entry of CBOR');
     const isWhole = this.#array?.count === undefined ? this.#isStopped : this.#count === this.#array.count;
     if (this.#array !== undefined && !isWhole) throw malformedInput(`byte ${this.#end}`, 'the whole array');
+    const map = this.#map;
+    if (map === undefined) return;
+    const members = placed(
+      () => 'entry 1',
+      () => this.#records.entriesOfMap(map),
+    );
+    for (const entry of members) entries.push(entry);
   }
 
   /** As {@link end}, but returns the bytes of an incomplete last entry. */
   finish(entries: TransferEntry[]): Uint8Array {
+    const rest = this.#rest(entries);
+    if (this.#map !== undefined) throw malformedInput('entry 1', 'an object with key and value');
+    return rest;
+  }
+
+  #rest(entries: TransferEntry[]): Uint8Array {
     if (this.#bytes > 0) this.#decode(entries);
     return Buffer.concat(this.#pieces);
   }
@@ -113,21 +121,22 @@ export class CborEntries implements EntryParser {
   }
 
   #entriesOf(value: unknown): readonly TransferEntry[] {
-    if (typeof value !== 'object' || value === null || Array.isArray(value) || this.#isStopped) {
-      throw new EntryFault('an object with key and value');
+    if (!isObject(value) || this.#isStopped) throw new EntryFault('an object with key and value');
+    // The library gives an empty object for a stop code.
+    if (this.#array !== undefined && this.#array.count === undefined && Object.keys(value).length === 0) {
+      this.#isStopped = true;
+      return [];
     }
-    if (!('key' in value) && !('value' in value)) {
-      const members = Object.entries(value);
-      // The library gives an empty object for a stop code.
-      if (members.length === 0)
-        this.#isStopped = this.#array !== undefined && this.#array.count === undefined;
-      return members.map(([key, each]: [string, unknown]) => entryFrom({ key, value: each }));
+    const record: FileRecord = {
+      members: value,
+      whole: () => new Uint8Array(encoder.encode(value)),
+      jsonOf: (name) => (typeof value[name] === 'number' ? String(value[name]) : undefined),
+    };
+    if (this.#count > 1 || this.#array !== undefined || !this.#records.isMap(value)) {
+      return [this.#records.entryOf(this.#map ?? record)];
     }
-    for (const name in value) {
-      if (!MEMBERS.has(name))
-        this.#notes?.add(`entries without their member ${name}, which has no meaning here`);
-    }
-    return [entryFrom({ ...value })];
+    this.#map = record;
+    return [];
   }
 }
 

@@ -1,31 +1,25 @@
 /**
- * Entries in rows of CSV, with any separator. The first row with the names `key` and `value` is the header; what is above
- * it, such as a title, is left out.
+ * Entries in rows of CSV, with any separator. The first row that names the columns of key and value is the header; what is
+ * above it, such as a title, is left out and counted.
  */
-import Papa from 'papaparse';
-
 import { VALUE_BYTES_MAX } from '@htkv/engine';
 
 import { malformedInput } from '../failure.ts';
+import { rowsOf, type Dialect } from './csv-cells.ts';
 import { textOfCell } from './csv-rows.ts';
+import { EntryFault } from './entry-fault.ts';
 import { placed, type EntryParser } from './entry-parser.ts';
 import type { ImportNotes } from './import-notes.ts';
-import { EntryFault } from './entry-fault.ts';
-import { entryFrom, requireNoMeaning, type TransferEntry } from './transfer-entry.ts';
+import { RecordEntries, type RecordOptions } from './record-entries.ts';
+import type { Members, TransferEntry } from './transfer-entry.ts';
 
-interface Header {
-  readonly separator: string;
-  /** Whether the header has a blank behind each separator: then it is no part of the cells. */
-  readonly hasBlanks: boolean;
+interface Header extends Dialect {
+  /** As the file has them, without blanks around them. */
+  readonly titles: readonly string[];
+  /** The titles, with those of key, value and the attributes of an entry in their usual spelling. */
   readonly names: readonly string[];
   /** Rows up to the header. */
   readonly rows: number;
-}
-
-interface ParsedRows {
-  readonly data: readonly (readonly string[])[];
-  readonly errors: readonly { readonly row?: number }[];
-  readonly meta: { readonly cursor: number };
 }
 
 const SEPARATORS = [',', ';', '\t', '|'];
@@ -39,31 +33,37 @@ const NOTHING = /^\s*(?:`{3})?\s*$/;
 const DIGITS = /^\d{1,16}$/;
 
 /** The header of a file that begins with `text`. */
-export function findHeader(text: string): Header | undefined {
-  for (const separator of SEPARATORS) {
-    const { data } = rowsOf(plainRows(text, separator, false), separator, false);
-    const index = data.slice(0, HEADER_ROWS_MAX).findIndex((row) => {
-      const names = new Set(row.map(nameOf));
-      return names.has('key') && names.has('value');
-    });
-    const header = data[index];
-    if (header === undefined) continue;
-    const hasBlanks = header.slice(1).every((cell) => cell.startsWith(' '));
-    return { separator, hasBlanks, names: header.map(nameOf), rows: index + 1 };
-  }
-  return undefined;
+export function findHeader(text: string, options: RecordOptions): Header | undefined {
+  const key = options.key ?? 'key';
+  const withValue = headerWith(text, [key, options.value ?? 'value']);
+  return withValue ?? (options.value === undefined ? headerWith(text, [key]) : undefined);
+}
+
+/** For a table in which {@link findHeader} finds nothing. */
+export function withoutHeader({ key, value }: RecordOptions): Error {
+  const named = [key, value].filter((name) => name !== undefined).join(' and ');
+  return named === ''
+    ? malformedInput(
+        'row 1, found others or none: begin the table with the line key,value, or name the column of keys with --key',
+        'the names of its columns',
+      )
+    : malformedInput('row 1', `a header with ${named} among its names`);
 }
 
 export class CsvEntries implements EntryParser {
+  readonly #options: RecordOptions;
   readonly #notes: ImportNotes;
+  readonly #records: RecordEntries;
   readonly #decoder = new TextDecoder('utf-8', { fatal: true });
   #header: Header | undefined;
   #text = '';
   #worthTrying = 1;
   #row = 0;
 
-  constructor(notes: ImportNotes) {
+  constructor(options: RecordOptions, notes: ImportNotes) {
+    this.#options = options;
     this.#notes = notes;
+    this.#records = new RecordEntries(options, notes, 'column');
   }
 
   push(chunk: Uint8Array, entries: TransferEntry[]): void {
@@ -93,77 +93,84 @@ export class CsvEntries implements EntryParser {
   }
 
   #parse(entries: TransferEntry[], isPart: boolean): void {
-    const header = (this.#header ??= findHeader(this.#text));
-    if (header === undefined) throw malformedInput('row 1', 'a header with the names key and value');
-    const text = plainRows(this.#text, header.separator, header.hasBlanks);
-    const { data, errors, meta } = rowsOf(text, header.separator, isPart);
-    const firstFault = errors[0]?.row ?? Number.POSITIVE_INFINITY;
-    for (const [index, cells] of data.entries()) {
+    const header = (this.#header ??= findHeader(this.#text, this.#options));
+    if (header === undefined) throw withoutHeader(this.#options);
+    const { rows, end, isMalformed } = rowsOf(this.#text, header, isPart);
+    const place = (): string => `row ${this.#row}`;
+    for (const cells of rows) {
       this.#row += 1;
-      const place = (): string => `row ${this.#row}`;
-      if (index >= firstFault)
-        throw malformedInput(place(), 'every quote to be closed, and doubled within a text,');
-      if (this.#row <= header.rows || cells.every((cell) => NOTHING.test(cell))) continue;
-      entries.push(placed(place, () => this.#entryOf(cells, header.names)));
+      if (this.#row === header.rows || (cells.length === 1 && cells[0]!.trim() === '')) continue;
+      if (this.#row < header.rows) this.#notes.add('rows above the header left out');
+      else if (cells.every((cell) => NOTHING.test(cell))) this.#notes.add('rows without content left out');
+      else entries.push(placed(place, () => this.#entryOf(cells, header)));
     }
-    this.#text = isPart ? text.slice(meta.cursor) : '';
+    if (isMalformed) {
+      throw malformedInput(`row ${this.#row + 1}`, 'every quote to be closed, and doubled within a text,');
+    }
+    this.#text = this.#text.slice(end);
   }
 
-  #entryOf(cells: readonly string[], names: readonly string[]): TransferEntry {
+  #entryOf(cells: readonly string[], { titles, names }: Header): TransferEntry {
     if (cells.slice(names.length).some((cell) => cell !== '')) {
       throw new EntryFault('as many cells as the header has', 'more: text with a separator needs quotes');
     }
-    const members: Record<string, string | undefined> = {};
-    for (const [index, name] of names.entries()) {
-      const cell = cells[index];
-      const member = NAMES.get(name.replaceAll(/[\s_-]/g, ''));
-      if (member !== undefined) members[member] = cell;
-      else if (name !== '') {
-        if (cell !== undefined && !NOTHING.test(cell)) requireNoMeaning(name, [...NAMES.values()]);
-        this.#notes.add(`entries without their column ${name}, which has no meaning here`);
-      }
-    }
-    return entryFrom(withTypes(members));
+    const members = membersOf(names, cells);
+    // Only `export` fills this column, and writes apostrophes before formulas.
+    const isOwn = (members['encoding'] ?? '') !== '';
+    const entry = this.#records.entryOf({
+      members: typed(members, isOwn, this.#options),
+      whole: () => JSON.stringify(membersOf(titles, cells)),
+      jsonOf: () => undefined,
+    });
+    if (entry.key.length === 0 && !isOwn) throw new EntryFault('a key', 'an empty cell');
+    return entry;
   }
 }
 
+function headerWith(text: string, wanted: readonly string[]): Header | undefined {
+  for (const separator of SEPARATORS) {
+    const rows = rowsOf(text, { separator, hasBlanks: true }, false).rows.slice(0, HEADER_ROWS_MAX);
+    const index = rows.findIndex((row) => {
+      const names = new Set(row.map((cell) => cell.trim().toLowerCase()));
+      return row.length > 1 && wanted.every((name) => names.has(name.toLowerCase()));
+    });
+    if (index === -1) continue;
+    const padded = rowsOf(text, { separator, hasBlanks: false }, false).rows[index] ?? [];
+    const hasBlanks = padded.slice(1).every((cell) => cell.startsWith(' '));
+    const titles = rows[index]!.map((cell) => cell.trim());
+    const names = titles.map(
+      (title) =>
+        wanted.find((name) => name.toLowerCase() === title.toLowerCase()) ??
+        NAMES.get(title.toLowerCase().replaceAll(/[\s_-]/g, '')) ??
+        title,
+    );
+    return { separator, hasBlanks, titles: distinct(titles), names: distinct(names), rows: index + 1 };
+  }
+  return undefined;
+}
+
+/** Of columns with one name the last keeps it; the others, and those without a name, get their number. */
+function distinct(names: readonly string[]): string[] {
+  return names.map((name, index) =>
+    name !== '' && names.lastIndexOf(name) === index ? name : `${name}#${index + 1}`,
+  );
+}
+
+/** Without the empty cells of columns that have no name, which spreadsheets add. */
+function membersOf(names: readonly string[], cells: readonly string[]): Readonly<Record<string, string>> {
+  const pairs = cells.slice(0, names.length).map((cell, index) => [names[index]!, cell] as const);
+  return Object.fromEntries(pairs.filter(([name, cell]) => cell !== '' || !/^#\d+$/.test(name)));
+}
+
 /** Turns the text of cells into what the members of an entry are. */
-function withTypes(members: Readonly<Record<string, string | undefined>>): Readonly<Record<string, unknown>> {
-  const { key, value, encoding, ...numbers } = members;
-  // Only `export` writes this column, and apostrophes before formulas.
-  const isOwn = encoding !== undefined && encoding !== '';
-  if (key === '' && !isOwn) throw new EntryFault('a key', 'an empty cell');
-  const textOf = (cell: string | undefined): string | undefined =>
-    isOwn && cell !== undefined ? textOfCell(cell) : cell;
-  const typed = Object.entries(numbers).map(([name, cell]) => {
-    const text = cell?.trim() ?? '';
-    if (text === '') return [name, undefined];
-    return [name, DIGITS.test(text) ? Number(text) : text];
-  });
-  const own = isOwn ? { encoding } : {};
-  return { key: textOf(key), value: textOf(value), ...own, ...Object.fromEntries(typed) };
-}
-
-function nameOf(cell: string): string {
-  return cell.trim().toLowerCase();
-}
-
-/** With `isPart`, the last row is left out, because more of it may follow. */
-function rowsOf(text: string, separator: string, isPart: boolean): ParsedRows {
-  const parser = new Papa.Parser({ delimiter: separator, newline: '\n' });
-  return parser.parse(text, 0, isPart) as ParsedRows;
-}
-
-/**
- * Ends every row with a line feed, as the parser needs it, and with `hasBlanks` leaves out blanks behind separators. Within
- * quotes, also in a text that is cut, nothing changes.
- */
-function plainRows(text: string, separator: string, hasBlanks: boolean): string {
-  const pattern = hasBlanks
-    ? /(?<=^|["\n\r ,;|])"[^"]*(?:"|$)|\r\n?|[,;|] +/g
-    : /(?<=^|["\n\r\t ,;|])"[^"]*(?:"|$)|\r\n?/g;
-  return text.replaceAll(pattern, (found) => {
-    if (found.startsWith('\r')) return '\n';
-    return found.startsWith(separator) ? separator : found;
-  });
+function typed(cells: Readonly<Record<string, string>>, isOwn: boolean, options: RecordOptions): Members {
+  const members: Record<string, unknown> = { ...cells };
+  for (const name of ['version', 'timestamp', 'expiresAt']) {
+    const text = cells[name]?.trim();
+    if (text === undefined || name === options.key || name === options.value) continue;
+    members[name] = text === '' ? undefined : DIGITS.test(text) ? Number(text) : text;
+  }
+  if (!isOwn) return 'encoding' in cells ? { ...members, encoding: undefined } : members;
+  for (const name of ['key', 'value']) if (name in cells) members[name] = textOfCell(cells[name]!);
+  return members;
 }

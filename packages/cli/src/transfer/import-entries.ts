@@ -37,6 +37,8 @@ export interface ImportCount {
   readonly stale: number;
   /** Entries whose keys were in the store, and were left as they were. */
   readonly kept: number;
+  /** Entries that the reader of the file has marked as not to be written. */
+  readonly leftOut: number;
 }
 
 export async function importEntries(
@@ -75,7 +77,7 @@ export async function importEntries(
   if (read < skip && !signal.aborted) onSkipped?.(read);
   // Also imports the last, incomplete batch, after an interruption too.
   await commit();
-  return { done, stale: batch.stale, kept: batch.kept };
+  return { done, stale: batch.stale, kept: batch.kept, leftOut: batch.leftOut };
 }
 
 class ImportBatch {
@@ -85,6 +87,7 @@ class ImportBatch {
   entries: TransferEntry[] = [];
   stale = 0;
   kept = 0;
+  leftOut = 0;
   #bytes = 0;
   #bytesMax: number = BATCH_BYTES[0];
   #entriesMax: number = BATCH_ENTRIES[0];
@@ -104,7 +107,10 @@ class ImportBatch {
 
   /** Resolves when the batch is on disk. Rejects with `CLI_CONDITION`, and nothing changed, if no key may be there. */
   async commit(): Promise<void> {
-    const commands = this.entries.map((entry) => this.#commandFor(entry));
+    const commands = this.entries
+      .filter(({ isLeftOut }) => isLeftOut !== true)
+      .map((entry) => this.#commandFor(entry));
+    this.leftOut += this.entries.length - commands.length;
     const outcomes = await this.#store.submitBatch(commands, { durability: 'disk', atomic: this.#atomic });
     for (const outcome of outcomes) {
       if (outcome === 'ignoredStale') this.stale += 1;

@@ -5,7 +5,20 @@ import { counted } from '../counted.ts';
 const KINDS_MAX = 20;
 const OTHERS = 'times something else';
 
+/** In the name of a member or column by which its writer may have meant to change the entry. */
+const TELLING = /expir|ttl|base64|encod|compress|delete/i;
+/** The form in which a member has a meaning. */
+const FORM_OF_MEMBER: ReadonlyMap<string, string> = new Map([
+  ['flags', 'consul'],
+  ['Flags', 'consul'],
+  ['mod_revision', 'etcd'],
+  ['base64', 'cloudflare'],
+  ['expiration', 'cloudflare'],
+  ['expiration_ttl', 'cloudflare'],
+]);
+
 export class ImportNotes {
+  #reading: string | undefined;
   readonly #counts = new Map<string, number>();
 
   /** `what` reads well behind a number, as in `12 entries with the unknown member flags`. */
@@ -14,6 +27,29 @@ export class ImportNotes {
     if (count !== undefined) this.#counts.set(what, count + 1);
     else if (this.#counts.size < KINDS_MAX) this.#counts.set(what, 1);
     else this.#counts.set(OTHERS, (this.#counts.get(OTHERS) ?? 0) + 1);
+  }
+
+  /** Counts an entry of which a member or column is dropped. `isOwnForm` unless the file is read as another store's. */
+  addUnused(noun: 'member' | 'column', name: string, isOwnForm = true): void {
+    const form = isOwnForm && noun === 'member' ? FORM_OF_MEMBER.get(name) : undefined;
+    const advice = isOwnForm && TELLING.test(name) ? '; only expiresAt and encoding change an entry' : '';
+    const hint = form === undefined ? advice : `; it has one with --from ${form}`;
+    this.add(`entries without their ${noun} ${name}, which has no meaning here${hint}`);
+  }
+
+  /** Says that the file was taken for the output of another store. */
+  recognise(form: string): void {
+    this.readAs(`${form}; --from names another form`);
+  }
+
+  /** Says how the file is understood, where that was decided by its content. */
+  readAs(what: string): void {
+    this.#reading = `read as ${what}`;
+  }
+
+  /** The line for {@link readAs}. */
+  get reading(): string | undefined {
+    return this.#reading;
   }
 
   clear(): void {

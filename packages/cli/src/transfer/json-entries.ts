@@ -1,53 +1,37 @@
 /**
- * Entries as JSON: as `export` writes them, as people write them, and as other stores do. A store is recognised by the
- * members that only its entries have.
+ * Entries as JSON: as `export` writes them, as people write them, and as other stores do. A file has one form. From the first
+ * entry that may be another store's, some are held back to decide it.
  */
 import { Buffer, isUtf8 } from 'node:buffer';
 
 import { malformedInput } from '../failure.ts';
+import { EntryFault } from './entry-fault.ts';
 import { placed, type EntryParser } from './entry-parser.ts';
+import {
+  foreignEntry,
+  foreignFormOf,
+  hasShapeOf,
+  isEtcdAnswer,
+  isMemberOf,
+  mayBeForeign,
+  type ForeignForm,
+} from './foreign-json.ts';
 import type { ImportNotes } from './import-notes.ts';
 import { JsonValues } from './json-values.ts';
-import { EntryFault } from './entry-fault.ts';
-import { bytesOf, checkedEntry, entryFrom, requireNoMeaning, type TransferEntry } from './transfer-entry.ts';
+import { RecordEntries, type FileRecord, type RecordOptions } from './record-entries.ts';
+import { isObject, type Members, type TransferEntry } from './transfer-entry.ts';
 
-/** Whose entries they are; `json` is the form of this program. */
-export type JsonForm = 'json' | 'etcd' | 'consul' | 'cloudflare';
+/** Whose entries they are; `json` is the form of this store. */
+export type JsonForm = 'json' | ForeignForm;
 
-type Members = Readonly<Record<string, unknown>>;
-
-export interface JsonOptions {
+export interface JsonOptions extends RecordOptions {
   /** As recognised unless given. */
   readonly form?: JsonForm | undefined;
-  /** Takes a value that is no text as its JSON. */
-  readonly keepsJson: boolean;
 }
 
-const OWN: ReadonlySet<string> = new Set([
-  'key',
-  'value',
-  'encoding',
-  'version',
-  'timestamp',
-  'expiresAt',
-  'expires_at',
-]);
-/** What other stores have beside key and value, without a meaning here. */
-const KNOWN: Readonly<Record<JsonForm, ReadonlySet<string>>> = {
-  json: OWN,
-  etcd: new Set(['key', 'value', 'create_revision', 'mod_revision', 'version']),
-  consul: new Set([
-    'key',
-    'value',
-    'flags',
-    'lockindex',
-    'createindex',
-    'modifyindex',
-    'namespace',
-    'partition',
-  ]),
-  cloudflare: new Set(['key', 'value', 'base64', 'expiration', 'expiration_ttl']),
-};
+/** So many entries, or characters of them, decide the form. */
+const HELD_ENTRIES = 100;
+const HELD_CHARACTERS = 1024 * 1024;
 /** A text, or a comma behind the last member, which people leave there. */
 const STRING_OR_LAST_COMMA = /("(?:[^"\\]|\\.)*")|,(?=\s*[}\]])/g;
 /** What other languages write for a value, and JSON does not have. */
@@ -57,19 +41,29 @@ const NO_JSON = /\b(?:NaN|Infinity|None|True|False|undefined)\b/;
 const { rawJSON: rawJson } = JSON as unknown as { readonly rawJSON: (text: string) => object };
 
 export class JsonEntries implements EntryParser {
-  readonly #options: JsonOptions;
   readonly #notes: ImportNotes;
-  readonly #now = Date.now();
+  readonly #records: RecordEntries;
   readonly #values: JsonValues;
+  readonly #now = Date.now();
+  readonly #isGuessed: boolean;
+  #form: JsonForm | undefined;
   #entries: TransferEntry[] = [];
   #count = 0;
-  /** The first value, if it may be an object of keys and values: that it is only if nothing follows. */
-  #map: { readonly members: Members; readonly line: number } | undefined;
+  #held: JsonRecord[] = [];
+  #heldCharacters = 0;
+  #isArray = false;
+  /** The first value, if it may be an object of keys and values, which it only is if nothing follows. */
+  #map: JsonRecord | undefined;
 
   constructor(options: JsonOptions, notes: ImportNotes) {
-    this.#options = options;
     this.#notes = notes;
-    this.#values = new JsonValues((bytes, line) => this.#take(bytes, line));
+    this.#form = options.form ?? ((options.key ?? options.value) === undefined ? undefined : 'json');
+    this.#isGuessed = this.#form === undefined;
+    this.#records = new RecordEntries(options, notes, 'member');
+    this.#values = new JsonValues(
+      (bytes, line, isInArray) => this.#take(this.#parsed(bytes, line), isInArray),
+      () => notes.add('lines left out as comments'),
+    );
   }
 
   push(chunk: Uint8Array, entries: TransferEntry[]): void {
@@ -80,56 +74,84 @@ export class JsonEntries implements EntryParser {
   end(entries: TransferEntry[]): void {
     this.#entries = entries;
     this.#values.end();
-    if (this.#map === undefined) return;
-    const { members, line } = this.#map;
-    for (const [key, value] of Object.entries(members)) this.#add({ key, value }, line);
+    if (this.#held.length > 0) this.#decide();
+    const map = this.#map;
+    if (map === undefined) return;
+    for (const entry of placed(map.place, () => this.#records.entriesOfMap(map))) entries.push(entry);
   }
 
-  #take(bytes: Buffer, line: number): void {
-    const value = this.#parsed(bytes, line);
+  #take(record: JsonRecord, isInArray: boolean): void {
+    const { members } = record;
     this.#count += 1;
-    if (this.#map !== undefined) this.#add(this.#map.members, this.#map.line);
-    if (this.#count === 1 && isMap(value)) {
-      this.#map = { members: value, line };
-      return;
-    }
-    // The answer of `etcdctl get -w json`. It has no `kvs` if nothing was found.
-    if (isObject(value) && isObject(value['header'])) {
-      const { kvs = [] } = value;
-      if (!Array.isArray(kvs)) throw malformedInput(`line ${line}`, 'kvs to be an array');
-      for (const each of kvs) this.#add(each, line);
-    } else this.#add(value, line);
+    if (this.#map !== undefined) this.#add(this.#map);
+    if (this.#isEtcdAnswer(members)) this.#takeAnswer(record);
+    else if (
+      this.#count === 1 &&
+      !isInArray &&
+      (this.#form ?? 'json') === 'json' &&
+      this.#records.isMap(members)
+    ) {
+      this.#map = record;
+    } else if (this.#form === undefined && (this.#held.length > 0 || mayBeForeign(members))) {
+      this.#isArray = isInArray;
+      this.#held.push(record);
+      this.#heldCharacters += record.text.length;
+      if (this.#held.length === HELD_ENTRIES || this.#heldCharacters >= HELD_CHARACTERS) this.#decide();
+    } else this.#add(record);
   }
 
-  #add(value: unknown, line: number): void {
-    const place = (): string => `line ${line}`;
-    this.#entries.push(placed(place, () => this.#entryOf(value)));
+  #isEtcdAnswer(members: Members): boolean {
+    if (this.#form === 'etcd') return !('key' in members) && ('header' in members || 'kvs' in members);
+    return this.#form === undefined && this.#count === 1 && isEtcdAnswer(members);
   }
 
-  #entryOf(value: unknown): TransferEntry {
-    if (!isObject(value)) throw new EntryFault('an object with key and value');
-    const form = this.#options.form ?? formOf(value);
-    this.#noteUnknown(value, form);
-    if (form === 'json') return entryFrom(value);
-    if (form === 'cloudflare') return checkedEntry(cloudflareEntry(value, this.#now));
-    // An empty value is left out, or null.
-    const key = value['key'] ?? value['Key'];
-    const content = value['value'] ?? value['Value'] ?? '';
-    return checkedEntry({
-      key: bytesOf(key, form === 'etcd' ? 'base64' : 'utf8', 'key'),
-      value: bytesOf(content, 'base64', 'value'),
-    });
-  }
-
-  #noteUnknown(members: Members, form: JsonForm): void {
-    for (const name in members) {
-      if (KNOWN[form].has(form === 'consul' ? name.toLowerCase() : name)) continue;
-      if (members[name] !== false && members[name] !== null) requireNoMeaning(name, [...KNOWN[form]]);
-      this.#notes.add(`entries without their member ${name}, which has no meaning here`);
+  #takeAnswer({ members: { kvs = [], more }, line }: JsonRecord): void {
+    if (!Array.isArray(kvs)) throw malformedInput(`line ${line}`, 'kvs to be an array');
+    if (this.#form === undefined) this.#notes.recognise('etcd');
+    this.#form = 'etcd';
+    if (more === true)
+      this.#notes.add('answers of etcd with only a part of its keys, as --limit leaves them');
+    for (const each of kvs) {
+      const { members, place } = new JsonRecord(each, '', line);
+      this.#entries.push(placed(place, () => this.#foreignEntry('etcd', members)));
     }
   }
 
-  #parsed(bytes: Buffer, line: number): unknown {
+  #decide(): void {
+    const held = this.#held.splice(0);
+    const evidence = { isArray: this.#isArray, hasPlainEntries: this.#count > held.length, now: this.#now };
+    const form = foreignFormOf(
+      held.map(({ members }) => members),
+      evidence,
+    );
+    if (form !== undefined) this.#notes.recognise(form);
+    this.#form = form ?? 'json';
+    for (const record of held) this.#add(record);
+  }
+
+  #add(record: JsonRecord): void {
+    this.#entries.push(placed(record.place, () => this.#entryOf(record)));
+  }
+
+  #entryOf(record: JsonRecord): TransferEntry {
+    const form = this.#form ?? 'json';
+    if (form === 'json') return this.#records.entryOf(record);
+    if (!this.#isGuessed) return this.#foreignEntry(form, record.members);
+    if (hasShapeOf(form, record.members))
+      return this.#records.guessed(this.#foreignEntry(form, record.members));
+    throw new EntryFault(
+      `an entry of ${form}, as those before,`,
+      `another: choose with --from ${form} or --from json`,
+    );
+  }
+
+  #foreignEntry(form: ForeignForm, members: Members): TransferEntry {
+    for (const name in members) if (!isMemberOf(form, name)) this.#notes.addUnused('member', name, false);
+    this.#records.noteCutText(members['key'] ?? members['Key'], members['value']);
+    return foreignEntry(form, members, this.#now);
+  }
+
+  #parsed(bytes: Buffer, line: number): JsonRecord {
     if (!isUtf8(bytes)) {
       throw malformedInput(
         `line ${line}`,
@@ -137,8 +159,9 @@ export class JsonEntries implements EntryParser {
       );
     }
     const text = bytes.toString('utf8');
+    let value: unknown;
     try {
-      return this.#valueOf(text);
+      value = JSON.parse(text);
     } catch (error) {
       const without = text.replaceAll(STRING_OR_LAST_COMMA, '$1');
       if (without !== text) return this.#parsed(Buffer.from(without, 'utf8'), line);
@@ -153,57 +176,37 @@ export class JsonEntries implements EntryParser {
         'a line of JSON in UTF-8',
       );
     }
-  }
-
-  #valueOf(text: string): unknown {
-    const value: unknown = JSON.parse(text);
-    return this.#options.keepsJson && isObject(value) ? withJsonValues(value, text) : value;
+    return new JsonRecord(value, text, line);
   }
 }
 
-function isObject(value: unknown): value is Members {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
+class JsonRecord implements FileRecord {
+  readonly members: Members;
+  readonly text: string;
+  readonly line: number;
+  #exact: Members | undefined;
 
-/** Whether an object has keys of a store as its members, and not an entry. */
-function isMap(value: unknown): value is Members {
-  if (!isObject(value)) return false;
-  return !['key', 'Key', 'value', 'header'].some((name) => name in value);
-}
-
-function formOf(members: Members): JsonForm {
-  if ('mod_revision' in members || 'create_revision' in members) return 'etcd';
-  if ('flags' in members || 'Flags' in members) return 'consul';
-  if ('expiration' in members || 'expiration_ttl' in members || typeof members['base64'] === 'boolean') {
-    return 'cloudflare';
+  /** Throws `CLI_INPUT` unless `value` is an object. */
+  constructor(value: unknown, text: string, line: number) {
+    if (!isObject(value)) throw malformedInput(`line ${line}`, 'an object with key and value');
+    this.members = value;
+    this.text = text;
+    this.line = line;
   }
-  return 'json';
-}
 
-/** Cloudflare has times in seconds, and at least 60 of them. */
-function cloudflareEntry(members: Members, now: number): TransferEntry {
-  const { key, value, base64, expiration, expiration_ttl: ttl } = members;
-  const seconds = (member: unknown, name: string): number | undefined => {
-    if (member === undefined || member === null) return undefined;
-    const count = typeof member === 'string' && /^\d+$/.test(member) ? Number(member) : member;
-    if (typeof count === 'number' && Number.isSafeInteger(count) && count > 0) return count * 1000;
-    throw new EntryFault(`${name} to be a whole number of seconds`);
-  };
-  const length = seconds(ttl, 'expiration_ttl');
-  return {
-    key: bytesOf(key, 'utf8', 'key'),
-    value: bytesOf(value, base64 === true ? 'base64' : 'utf8', 'value'),
-    // That of the length of time if there are both, as at Cloudflare.
-    expiresAt: length === undefined ? seconds(expiration, 'expiration') : now + length,
-  };
-}
+  readonly place = (): string => `line ${this.line}`;
 
-/** The entry, or the object of keys and values, in `text`, with values that are no text as their JSON. */
-function withJsonValues(members: Members, text: string): Members {
-  const exact = JSON.parse(text, keepNumber) as Members;
-  const names = isMap(members) ? Object.keys(members) : ['value'];
-  const others = names.filter((name) => name in members && typeof members[name] !== 'string');
-  return { ...members, ...Object.fromEntries(others.map((name) => [name, JSON.stringify(exact[name])])) };
+  whole(): string {
+    return JSON.stringify(this.#exactMembers());
+  }
+
+  jsonOf(name: string): string {
+    return JSON.stringify(this.#exactMembers()[name]);
+  }
+
+  #exactMembers(): Members {
+    return (this.#exact ??= JSON.parse(this.text, keepNumber) as Members);
+  }
 }
 
 /** Keeps each number as it is written: large ones and many fractions would be changed. */

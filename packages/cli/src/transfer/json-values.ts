@@ -9,7 +9,7 @@ import { VALUE_BYTES_MAX } from '@htkv/engine';
 import { malformedInput } from '../failure.ts';
 
 /** Called with the bytes of a value, borrowed for the call, and the number of the line on which it begins. */
-export type OnValue = (bytes: Buffer, line: number) => void;
+export type OnValue = (bytes: Buffer, line: number, isInArray: boolean) => void;
 
 const [LINE_FEED, RETURN, QUOTE, BACKSLASH, COMMA] = [0x0a, 0x0d, 0x22, 0x5c, 0x2c];
 const [ARRAY_START, ARRAY_END, OBJECT_START, OBJECT_END] = [0x5b, 0x5d, 0x7b, 0x7d];
@@ -28,6 +28,7 @@ const BYTES_MAX = 2 * VALUE_BYTES_MAX + 1024 * 1024;
 
 export class JsonValues {
   readonly #onValue: OnValue;
+  readonly #onComment: () => void;
   #state = BETWEEN;
   #depth = 0;
   #isInString = false;
@@ -41,8 +42,9 @@ export class JsonValues {
   #pieces: Uint8Array[] = [];
   #bytes = 0;
 
-  constructor(onValue: OnValue) {
+  constructor(onValue: OnValue, onComment: () => void) {
     this.#onValue = onValue;
+    this.#onComment = onComment;
   }
 
   /** Throws `CLI_INPUT`, and what `onValue` throws. */
@@ -105,6 +107,7 @@ export class JsonValues {
     if (byte <= 0x20 || byte === COMMA) return false;
     if (byte === HASH || byte === SLASH || byte === FENCE) {
       this.#state = COMMENT;
+      this.#onComment();
       return false;
     }
     if (byte === ARRAY_START && !this.#isInArray) {
@@ -135,7 +138,7 @@ export class JsonValues {
         : Buffer.concat([...this.#pieces, last]);
     this.#pieces = [];
     this.#bytes = 0;
-    this.#onValue(bytes, this.#startLine);
+    this.#onValue(bytes, this.#startLine, this.#isInArray);
   }
 
   #refusal(): Error {

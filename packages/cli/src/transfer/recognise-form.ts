@@ -2,6 +2,8 @@
 import { Buffer } from 'node:buffer';
 
 import { malformedInput } from '../failure.ts';
+import { findHeader, withoutHeader } from './csv-entries.ts';
+import type { RecordOptions } from './record-entries.ts';
 
 export const SOURCE_FORMS = [
   'json',
@@ -60,7 +62,7 @@ const FORMS: readonly (readonly [form: SourceForm, start: RegExp])[] = [
 ];
 
 /** Throws `CLI_INPUT` for a file of another kind. JSON if nothing is recognised: its reader names the line. */
-export async function recogniseForm(head: Uint8Array): Promise<SourceForm> {
+export function recogniseForm(head: Uint8Array, options: RecordOptions): SourceForm {
   const start = Buffer.from(head.buffer, head.byteOffset, head.byteLength).toString('latin1');
   const form = FORMS.find(([, pattern]) => pattern.test(start))?.[0];
   if (form !== undefined) return form;
@@ -68,14 +70,7 @@ export async function recogniseForm(head: Uint8Array): Promise<SourceForm> {
     typeof expected === 'string' ? start.startsWith(expected) : expected.test(start),
   );
   if (other !== undefined) throw malformedInput(`the first byte, found ${other[1]}`, 'entries');
-  // Only now, because the library is loaded for it.
-  const { findHeader } = await import('./csv-entries.ts');
-  if (findHeader(start) !== undefined) return 'csv';
-  if (TABLE.test(start)) {
-    throw malformedInput(
-      'row 1, found others or none: begin the table with the line key,value',
-      'the names of its columns',
-    );
-  }
+  if (findHeader(new TextDecoder().decode(head), options) !== undefined) return 'csv';
+  if (TABLE.test(start)) throw withoutHeader(options);
   return 'json';
 }

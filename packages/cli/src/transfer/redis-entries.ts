@@ -34,7 +34,11 @@ export class RedisEntries implements EntryParser {
     this.#lines = new Lines((line, number) =>
       placed(
         () => `line ${number}`,
-        () => this.#texts.run(wordsOf(line.toString('latin1'))),
+        () => {
+          const text = line.toString('latin1');
+          if (text.trimStart().startsWith('#')) notes.add('lines left out as comments');
+          this.#texts.run(wordsOf(text));
+        },
       ),
     );
   }

@@ -23,6 +23,8 @@ export interface ImportRequest {
   readonly path: string | undefined;
   readonly form: SourceForm | undefined;
   readonly charset: string | undefined;
+  readonly key: string | undefined;
+  readonly value: string | undefined;
   readonly keepsJson: boolean;
   readonly keepsVersions: boolean;
   readonly existing: Existing;
@@ -93,8 +95,8 @@ export const runImport: Run = async (context, request, notes, signal) => {
     isDone = !signal.aborted;
     if (resume !== undefined && isDone) removeResumeFile(resume);
     const skipped = Math.min(skip, count.done);
-    const { stale, kept } = count;
-    return { entries: count.done - skipped - kept, skipped, stale, existing: kept };
+    const { stale, kept, leftOut } = count;
+    return { entries: count.done - skipped - kept - leftOut, skipped, stale, existing: kept };
   } finally {
     await progress.end();
     if (!isDone && done > 0) {
@@ -109,16 +111,20 @@ export const dryRun: Run = async (context, request, notes, signal) => {
   const progress = progressOf(context);
   const countAll = async (store?: KvStore): Promise<ImportResult> => {
     let read = 0;
+    let entries = 0;
     let existing = 0;
     for await (const some of noted(source.entries, notes)) {
       if (signal.aborted) break;
-      const keys = some.slice(Math.max(0, request.skip - read)).map(({ key }) => key);
+      const keys = some
+        .slice(Math.max(0, request.skip - read))
+        .flatMap(({ key, isLeftOut }) => (isLeftOut === true ? [] : [key]));
+      entries += keys.length;
       read += some.length;
       for (const isThere of (await store?.hasMany(keys)) ?? []) if (isThere) existing += 1;
       await progress.at(source.doneBytes(), source.totalBytes, `${read} entries read`);
     }
     const skipped = Math.min(request.skip, read);
-    return { entries: read - skipped, skipped, stale: 0, existing };
+    return { entries, skipped, stale: 0, existing };
   };
   try {
     return await readPlace(request.place, countAll);
@@ -137,7 +143,8 @@ async function* noted(
 ): AsyncGenerator<readonly TransferEntry[], void, undefined> {
   const now = Date.now();
   for await (const entries of source) {
-    for (const { key, value, expiresAt } of entries) {
+    for (const { key, value, expiresAt, isLeftOut } of entries) {
+      if (isLeftOut === true) continue;
       if (expiresAt !== undefined && expiresAt <= now) notes.add('entries had expired already');
       if (isForeignAuthRecord(key, value)) {
         notes.add('entries below auth/, where users and API keys are kept, and no record of these');

@@ -21,31 +21,41 @@ export interface TransferEntry {
   readonly expiresAt?: number | undefined;
   /** The value lies in object storage, and `value` says where. */
   readonly outside?: true | undefined;
+  /** The entry is not written. It keeps its position, so that a resumed import skips the same entries. */
+  readonly isLeftOut?: true | undefined;
 }
+
+export type Members = Readonly<Record<string, unknown>>;
 
 const ENCODINGS: ReadonlySet<unknown> = new Set(['utf8', 'hex', 'base64']);
 /** Earlier times in milliseconds are in the first years of the epoch: the number is probably in seconds. */
 const SECONDS_MAX = 100_000_000_000;
 
-/** In the name of a member or column that changes what the entry is. */
-const TELLING = /expir|ttl|base64|encod|compress|delete/i;
-
-/** Throws {@link EntryFault} if what has this name, which is none of those `known`, would change the entry. */
-export function requireNoMeaning(name: string, known: readonly string[]): void {
-  if (TELLING.test(name)) throw new EntryFault(known.join(', '), `${name}, which would be lost`);
+export function isObject(value: unknown): value is Members {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** The entry of an object in the form that `export` writes. Throws {@link EntryFault}. */
-export function entryFrom(members: Readonly<Record<string, unknown>>): TransferEntry {
-  const { encoding = 'utf8' } = members;
+export function entryFrom(members: Members): TransferEntry {
+  const encoding = members['encoding'] ?? 'utf8';
   if (!ENCODINGS.has(encoding)) throw new EntryFault("encoding to be 'utf8', 'hex' or 'base64'");
+  const { version, timestamp } = stampsOf(members);
   return checkedEntry({
     key: bytesOf(members['key'], encoding as ByteEncoding, 'key'),
     value: bytesOf(members['value'], encoding as ByteEncoding, 'value'),
-    version: optionalCount(members['version'], 'version', 1),
-    timestamp: optionalCount(members['timestamp'], 'timestamp'),
-    expiresAt: expiryOf(members['expiresAt'] ?? members['expires_at']),
+    version,
+    timestamp,
+    expiresAt: expiryOf(members['expiresAt']),
   });
+}
+
+/** Throws {@link EntryFault}. */
+export function stampsOf({ version, timestamp }: Members): Pick<TransferEntry, 'version' | 'timestamp'> {
+  const date = typeof timestamp === 'string' ? momentOf(isoDate(timestamp)) : undefined;
+  return {
+    version: optionalCount(version, 'version', 1),
+    timestamp: optionalCount(date ?? timestamp, 'timestamp'),
+  };
 }
 
 /** Throws {@link EntryFault} for a key or a value that no store takes. */
@@ -65,12 +75,7 @@ export function bytesOf(member: unknown, encoding: ByteEncoding, name: string): 
     throw new EntryFault(`${name} to be there`, `${kindOf(member)} and no text${hint}`);
   }
   // The file was decoded as UTF-8, so U+FFFD is an ordinary character here.
-  if (encoding === 'utf8') {
-    // An escape in JSON can be an unpaired surrogate. All of them have the same UTF-8, so different keys would become
-    // equal.
-    if (!member.isWellFormed()) throw new EntryFault(`${name} as well-formed text`);
-    return Buffer.from(member, 'utf8');
-  }
+  if (encoding === 'utf8') return Buffer.from(member, 'utf8');
   try {
     return decodeText(member, encoding, name);
   } catch {
@@ -93,7 +98,8 @@ function optionalCount(member: unknown, name: string, least = 0): number | undef
   throw new EntryFault(`${name} to be a whole number${least === 0 ? '' : ` from ${least}`}`);
 }
 
-function expiryOf(member: unknown): number | undefined {
+/** Throws {@link EntryFault}. */
+export function expiryOf(member: unknown): number | undefined {
   if (member instanceof Date) return member.getTime();
   const expected = 'expiresAt to be milliseconds since 1970';
   const text = typeof member === 'string' ? momentOf(isoDate(member)) : undefined;

@@ -135,14 +135,6 @@ test.for<{ line: string; says: RegExp }>([
   { line: '{"key":"zz","value":"x","encoding":"hex"}', says: /expected key as hex digits at line 2/ },
   { line: '{"key":"a","value":"x","encoding":"rot13"}', says: /expected encoding to be/ },
   {
-    line: String.raw`{"key":"\ud800","value":"x"}`,
-    says: /expected key as well-formed text at line 2/,
-  },
-  {
-    line: String.raw`{"key":"a","value":"\udc00"}`,
-    says: /expected value as well-formed text at line 2/,
-  },
-  {
     line: '{"key":"a","value":"x","version":0}',
     says: /expected version to be a whole number from 1 at line 2/,
   },
@@ -153,7 +145,7 @@ test.for<{ line: string; says: RegExp }>([
 ])('$line is told by its place, and what came before it is in', async ({ line, says }) => {
   const target = join(freshDirectory(), 'target');
   const stdin = [`{"key":"first","value":"1"}\n${line}\n{"key":"third","value":"3"}\n`];
-  const { code, stdout, stderr } = await runCommand(['import', '-d', target], { stdin });
+  const { code, stdout, stderr } = await runCommand(['import', '-d', target, '--keep-versions'], { stdin });
   expect({ code, stdout }).toEqual({ code: 1, stdout: '' });
   expect(stderr).toMatch(says);
   expect(stderr).toMatch(/ \(CLI_INPUT\)\n$/);

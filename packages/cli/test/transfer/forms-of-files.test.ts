@@ -103,7 +103,9 @@ test.for<[form: string, content: Uint8Array | string]>([
   ['ldb scan --hex, saved with blanks', '0x61 ==> 0x31 \r\n0x62 ==> 0x7A776569 \r\n  \r\n'],
   ['ldb scan --hex', '0x61 ==> 0x31\n0x62 ==> 0x7A776569\n'],
 ])('%s', async ([, content]) => {
-  expect(await importOf(content)).toMatchObject({ code: 0, stderr: '2 entries imported\n', entries: TWO });
+  const { code, stderr, entries } = await importOf(content);
+  expect({ code, entries }).toEqual({ code: 0, entries: TWO });
+  expect(stderr).toMatch(/^(?:read as .*\n)?2 entries imported\n(?:\d+ .* left out.*\n)*$/);
 });
 
 test.for<[kind: RegExp, content: Uint8Array | string]>([
@@ -114,11 +116,10 @@ test.for<[kind: RegExp, content: Uint8Array | string]>([
   [/found a ZIP archive/, 'PK\u0003\u0004'],
   [/found SQL/, 'PRAGMA foreign_keys=OFF;\nBEGIN TRANSACTION;\n'],
   [/begin the table with the line key,value/, '"user:1","Anna"\n"user:2","Bob"\n'],
-  [/begin the table with the line key,value/, 'key;name\na;1\n'],
+  [/begin the table with the line key,value/, 'id;name\na;1\n'],
   [/expected expiresAt .* or a date/, 'key,value,expiresAt\na,1,31/31/2100\n'],
   [/row 2, found one whose day and month can be swapped/, 'key,value,expiresAt\na,1,01/02/2100\n'],
   [/expected a time with its zone/, 'key,value,expiresAt\na,1,2100-01-31 12:00:00\n'],
-  [/row 2, found ttl, which would be lost/, 'key,value,ttl\na,1,60\n'],
   [/expected a line of JSON in UTF-8 at line 1, character 12 of the entry/, '{"key":"a" "value":"1"}\n'],
   [/line 1, found NaN/, '{"key":"a","value":"1","expiresAt":NaN}\n'],
   [/line 2, found blanks behind lines/, 'VERSION=3\nformat=print \nHEADER=END \n a \n 1 \nDATA=END \n'],
@@ -131,7 +132,6 @@ test.for<[kind: RegExp, content: Uint8Array | string]>([
     '{"key":"a","value":"1","expiresAt":1924992000}',
   ],
   [/expected expiresAt .* found 0: leave it out/, '{"key":"a","value":"1","expiresAt":0}'],
-  [/found ttl, which would be lost/, '{"key":"a","value":"1","ttl":60}'],
   [/at line 1, found no form that is known/, 'a = 1\n'],
   [/--charset/, Buffer.from('{"key":"a","value":"Zoë"}', 'latin1')],
   [/expected the end of the array/, '[{"key":"a","value":"1"}'],
@@ -158,7 +158,9 @@ test.for<[kind: RegExp, content: Uint8Array | string]>([
 test('what has no meaning here is counted, and what would change an entry is understood', async () => {
   const cloudflare = `[{"key":"a","value":"aGk=","base64":true,"expiration_ttl":600,"metadata":{"x":1}}]`;
   const { stderr, entries } = await importOf(cloudflare);
-  expect(stderr).toBe('1 entry imported\n1 entry without their member metadata, which has no meaning here\n');
+  expect(stderr).toContain(
+    '1 entry imported\n1 entry without their member metadata, which has no meaning here\n',
+  );
   expect(entries).toBe('a\thi\n');
   expect((await importOf('{"key":"a","value":"1","_id":7}\n')).stderr).toMatch(
     /^1 entry without their member _id/m,
@@ -169,7 +171,7 @@ test('what has no meaning here is counted, and what would change an entry is und
   const redis = await importOf(
     'SET a 1 EX 600\nSET b 2\nEXPIREAT b 4102444800\nHSET h f v\nRPUSH l 1 2\nDEL l\n',
   );
-  expect(redis.stderr).toBe('2 entries imported\n1 key not imported, with a hash as the value\n');
+  expect(redis.stderr).toContain('2 entries imported\n1 key not imported, with a hash as the value\n');
   const expired = await importOf('{"key":"a","value":"1","expiresAt":1600000000000}\n');
   expect(expired).toMatchObject({
     stderr: '1 entry imported\n1 entry had expired already\n',

@@ -22,7 +22,7 @@ test('the entries of a LevelDB directory are imported, and nothing in it changes
   const dataDir = join(parent, 'store');
   expect(await runCommand(['import', '-d', dataDir, directory])).toMatchObject({
     code: 0,
-    stderr: '2 entries imported\n',
+    stderr: 'read as a directory of LevelDB\n2 entries imported\n',
   });
   expect((await runCommand(['list', '-d', dataDir])).stdout).toBe('a\t2\nb\tzwei\n');
   expect(contents(directory)).toEqual(before);

@@ -1,0 +1,51 @@
+/**
+ * Cuts CSV into rows and cells. Only a quote at the start of a cell opens a quoted one (RFC 4180); anywhere else it is text,
+ * such as an inch mark. Rows may end in CRLF, LF or CR, mixed in one file.
+ */
+
+export interface Dialect {
+  readonly separator: string;
+  /** Whether blanks after a separator are padding. */
+  readonly hasBlanks: boolean;
+}
+
+export interface Rows {
+  readonly rows: readonly (readonly string[])[];
+  /** The offset at which these rows end. */
+  readonly end: number;
+  /** Whether the next row has a quote that is not closed, or text after one. */
+  readonly isMalformed: boolean;
+}
+
+/** The complete rows of `text`. With `isPart`, more text follows, so the last row is complete only with its line end. */
+export function rowsOf(text: string, { separator, hasBlanks }: Dialect, isPart: boolean): Rows {
+  const cellEnd = new RegExp(`[${separator}\\r\\n]|$`, 'g');
+  const rows: string[][] = [];
+  let cells: string[] = [];
+  let end = 0;
+  for (let offset = 0; offset < text.length || cells.length > 0;) {
+    if (hasBlanks && cells.length > 0) while (text[offset] === ' ') offset += 1;
+    const isQuoted = text[offset] === '"';
+    const quote = isQuoted ? closingQuote(text, offset + 1) : offset;
+    if (quote === -1) return { rows, end, isMalformed: !isPart };
+    cellEnd.lastIndex = quote;
+    const stop = cellEnd.exec(text)!.index;
+    // A carriage return may be the first half of a line end.
+    if (isPart && stop >= text.length - Number(text[stop] === '\r')) break;
+    if (isQuoted && text.slice(quote + 1, stop).trim() !== '') return { rows, end, isMalformed: true };
+    cells.push(isQuoted ? text.slice(offset + 1, quote).replaceAll('""', '"') : text.slice(offset, stop));
+    offset = stop + (text.startsWith('\r\n', stop) ? 2 : 1);
+    if (text[stop] === separator) continue;
+    rows.push(cells);
+    cells = [];
+    end = offset;
+  }
+  return { rows, end, isMalformed: false };
+}
+
+/** The offset of the first quote from `start` on that is not doubled; -1 if there is none. */
+function closingQuote(text: string, start: number): number {
+  let quote = text.indexOf('"', start);
+  while (quote !== -1 && text[quote + 1] === '"') quote = text.indexOf('"', quote + 2);
+  return quote;
+}

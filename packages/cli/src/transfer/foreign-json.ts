@@ -1,0 +1,174 @@
+/**
+ * The JSON of etcd, Consul and Cloudflare KV. A file is only taken for one of them if its entries have that system's whole
+ * shape: no member that it does not write, and each member of its type. A program's own entries may well have a member
+ * `flags` or `expiration`, and many words are valid base64.
+ */
+import { Buffer, isUtf8 } from 'node:buffer';
+
+import { EntryFault } from './entry-fault.ts';
+import { bytesOf, checkedEntry, isObject, type Members, type TransferEntry } from './transfer-entry.ts';
+
+export type ForeignForm = 'etcd' | 'consul' | 'cloudflare';
+
+/** Where the entries that decide the form were found. */
+export interface Evidence {
+  /** As elements of an array, and not in lines, which have always been entries of this store's own form. */
+  readonly isArray: boolean;
+  /** Entries with nothing but key and value came first. */
+  readonly hasPlainEntries: boolean;
+  /** Milliseconds since the epoch. */
+  readonly now: number;
+}
+
+type Shape = Readonly<Record<string, (member: unknown) => boolean>>;
+
+const isText = (member: unknown): boolean => typeof member === 'string';
+/** The HTTP gateway of etcd writes its numbers as text. */
+const isCount = (member: unknown): boolean =>
+  typeof member === 'string' ? /^\d+$/.test(member) : Number.isInteger(member) && Number(member) >= 0;
+const isBase64 = (member: unknown): boolean =>
+  typeof member === 'string' && Buffer.from(member, 'base64').toString('base64') === member;
+const orNull = (test: Shape[string]) => (member: unknown) => member === null || test(member);
+/** Seconds since 1970, between the years 2001 and 5138. A smaller number is more likely a duration. */
+const isUnixTime = (member: unknown): boolean => isCount(member) && /^\d{10,11}$/.test(String(member));
+
+const ETCD_HEADER: Shape = { cluster_id: isCount, member_id: isCount, revision: isCount, raft_term: isCount };
+const ETCD_ANSWER: Shape = {
+  header: (header) => isObject(header) && 'revision' in header && fits(header, ETCD_HEADER),
+  kvs: Array.isArray,
+  count: isCount,
+  more: (more) => typeof more === 'boolean',
+};
+const ETCD: Shape = {
+  key: isBase64,
+  value: isBase64,
+  create_revision: isCount,
+  mod_revision: isCount,
+  version: isCount,
+  lease: (lease) => typeof lease === 'number' || isText(lease),
+};
+const CONSUL_EXPORT: Shape = {
+  key: isText,
+  flags: isCount,
+  value: orNull(isBase64),
+  namespace: isText,
+  partition: isText,
+};
+const CONSUL_ANSWER: Shape = {
+  Key: isText,
+  Flags: isCount,
+  Value: orNull(isBase64),
+  LockIndex: isCount,
+  CreateIndex: isCount,
+  ModifyIndex: isCount,
+  Session: isText,
+  Namespace: isText,
+  Partition: isText,
+};
+const CLOUDFLARE: Shape = {
+  key: isText,
+  value: isText,
+  base64: (base64) => typeof base64 === 'boolean',
+  expiration: orNull(isUnixTime),
+  expiration_ttl: orNull((ttl) => isCount(ttl) && Number(ttl) > 0),
+  metadata: () => true,
+};
+
+/** Members that the form has and an import drops. */
+const LOST: ReadonlySet<string> = new Set(['lease', 'metadata', 'Session']);
+
+/** Whether an entry has a member by which one of the forms could be recognised. */
+export function mayBeForeign(members: Members): boolean {
+  return hasRevision(members) || hasFlags(members) || hasCloudflareMember(members);
+}
+
+/** The form that all of the first `entries` of a file have, if they leave no doubt. */
+export function foreignFormOf(entries: readonly Members[], evidence: Evidence): ForeignForm | undefined {
+  const allAre = (form: ForeignForm): boolean => entries.every((entry) => hasShapeOf(form, entry));
+  if (allAre('cloudflare')) {
+    const hasEffect = ({ base64, expiration, expiration_ttl: ttl }: Members): boolean =>
+      base64 === true || isCount(ttl) || Number(expiration) * 1000 > evidence.now;
+    return evidence.isArray || entries.some(hasEffect) ? 'cloudflare' : undefined;
+  }
+  if (evidence.hasPlainEntries) return undefined;
+  if (allAre('etcd')) return 'etcd';
+  return allAre('consul') && isConsul(entries, evidence.isArray) ? 'consul' : undefined;
+}
+
+export function hasShapeOf(form: ForeignForm, members: Members): boolean {
+  if (form === 'cloudflare') return 'key' in members && 'value' in members && fits(members, CLOUDFLARE);
+  if (form === 'etcd') return 'key' in members && hasRevision(members) && fits(members, ETCD);
+  return hasFlags(members) && fits(members, 'Key' in members ? CONSUL_ANSWER : CONSUL_EXPORT);
+}
+
+/** Whether it is what `etcdctl get -w json` prints, which has no `kvs` if nothing was found. */
+export function isEtcdAnswer(members: Members): boolean {
+  return 'header' in members && fits(members, ETCD_ANSWER);
+}
+
+/** Whether an import of `form` uses the member, or loses nothing without it. */
+export function isMemberOf(form: ForeignForm, name: string): boolean {
+  const shapes = { etcd: [ETCD], consul: [CONSUL_EXPORT, CONSUL_ANSWER], cloudflare: [CLOUDFLARE] }[form];
+  return !LOST.has(name) && shapes.some((shape) => Object.hasOwn(shape, name));
+}
+
+/** Throws {@link EntryFault}. */
+export function foreignEntry(form: ForeignForm, members: Members, now: number): TransferEntry {
+  if (form === 'cloudflare') return checkedEntry(cloudflareEntry(members, now));
+  return checkedEntry({
+    key: bytesOf(members['key'] ?? members['Key'], form === 'etcd' ? 'base64' : 'utf8', 'key'),
+    // An empty value is absent, or null.
+    value: bytesOf(encodedValue(members), 'base64', 'value'),
+  });
+}
+
+function fits(members: Members, shape: Shape): boolean {
+  return Object.entries(members).every(
+    ([name, member]) => Object.hasOwn(shape, name) && shape[name]!(member),
+  );
+}
+
+function hasRevision(members: Members): boolean {
+  return 'mod_revision' in members || 'create_revision' in members;
+}
+
+function hasFlags(members: Members): boolean {
+  return 'flags' in members || 'Flags' in members;
+}
+
+function hasCloudflareMember(members: Members): boolean {
+  return 'expiration' in members || 'expiration_ttl' in members || 'base64' in members;
+}
+
+function encodedValue(members: Members): unknown {
+  return members['value'] ?? members['Value'] ?? '';
+}
+
+/** Key, flags and value are too common to decide alone: Consul's order of them, or the values, must confirm it. */
+function isConsul(entries: readonly Members[], isArray: boolean): boolean {
+  if (entries.some((entry) => 'LockIndex' in entry || 'ModifyIndex' in entry)) return true;
+  const isInOrder = entries.every((entry) => /^key,flags\b/i.test(Object.keys(entry).join()));
+  const values = entries.map((entry) => String(encodedValue(entry)));
+  const isEncoded =
+    values.some((value) => value.endsWith('=')) ||
+    values.every((value) => isUtf8(Buffer.from(value, 'base64')));
+  return isArray ? isInOrder || isEncoded : isInOrder && isEncoded;
+}
+
+function cloudflareEntry(members: Members, now: number): TransferEntry {
+  const { key, value, base64, expiration, expiration_ttl: ttl } = members;
+  const durationMs = millisecondsOf(ttl, 'expiration_ttl');
+  return {
+    key: bytesOf(key, 'utf8', 'key'),
+    value: bytesOf(value, base64 === true ? 'base64' : 'utf8', 'value'),
+    // The duration wins if there are both, as at Cloudflare.
+    expiresAt: durationMs === undefined ? millisecondsOf(expiration, 'expiration') : now + durationMs,
+  };
+}
+
+function millisecondsOf(seconds: unknown, name: string): number | undefined {
+  if (seconds === undefined || seconds === null) return undefined;
+  const milliseconds = isCount(seconds) ? Number(seconds) * 1000 : 0;
+  if (Number.isSafeInteger(milliseconds) && milliseconds > 0) return milliseconds;
+  throw new EntryFault(`${name} to be a whole number of seconds`);
+}

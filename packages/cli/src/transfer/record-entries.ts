@@ -1,0 +1,171 @@
+/**
+ * Makes entries of the objects of JSON and CBOR and the rows of CSV. One with a key and a value is an entry. Any other
+ * record, such as a row of a table, becomes the value of the member that is its key. The first one decides for the file.
+ */
+import { EntryFault } from './entry-fault.ts';
+import type { ImportNotes } from './import-notes.ts';
+import {
+  bytesOf,
+  checkedEntry,
+  entryFrom,
+  expiryOf,
+  stampsOf,
+  type Members,
+  type TransferEntry,
+} from './transfer-entry.ts';
+
+export interface RecordOptions {
+  /** The member or column that has the key; `key` unless given. */
+  readonly key?: string | undefined;
+  /** The one that has the value. */
+  readonly value?: string | undefined;
+  /** Takes a value that is no text as its JSON. */
+  readonly keepsJson?: boolean;
+  /** Whether versions and timestamps are used, so that invalid ones must be refused. */
+  readonly keepsVersions?: boolean;
+}
+
+export interface FileRecord {
+  readonly members: Members;
+  /** All of the record as one value. */
+  whole(): Uint8Array | string;
+  /** A member as JSON, with numbers as the file has them. */
+  jsonOf(name: string): string | undefined;
+}
+
+/** What an entry may have beside its key and its value. */
+const ATTRIBUTES: ReadonlySet<string> = new Set(['encoding', 'version', 'timestamp', 'expiresAt']);
+
+export class RecordEntries {
+  readonly #options: RecordOptions;
+  readonly #notes: ImportNotes;
+  readonly #noun: 'member' | 'column';
+  readonly #now = Date.now();
+  #isWhole: boolean | undefined;
+
+  constructor(options: RecordOptions, notes: ImportNotes, noun: 'member' | 'column') {
+    this.#options = options;
+    this.#notes = notes;
+    this.#noun = noun;
+  }
+
+  /** Whether the members of an object that is alone in its file are keys with their values. */
+  isMap(members: Members): boolean {
+    const { key, value } = this.#options;
+    return (
+      key === undefined && value === undefined && !['key', 'Key', 'value'].some((name) => name in members)
+    );
+  }
+
+  /** The entries of an object for which {@link isMap} holds. Throws {@link EntryFault}. */
+  entriesOfMap(record: FileRecord): TransferEntry[] {
+    this.#notes.readAs('one object, whose members are keys with their values');
+    return Object.keys(record.members).map((key) =>
+      this.#entryFrom({ key, value: this.#valueOf(record, key) }),
+    );
+  }
+
+  /** Throws {@link EntryFault}. */
+  entryOf(record: FileRecord): TransferEntry {
+    const { members } = record;
+    const keyName = nameIn(members, this.#options.key ?? 'key');
+    if (keyName === undefined) throw this.#withoutKey();
+    const valueName = nameIn(members, this.#options.value ?? 'value');
+    this.#isWhole ??= this.#isRecord(members, keyName, valueName);
+    const isPlain = this.#options.key === undefined && !this.#isWhole;
+    const key = isPlain || typeof members[keyName] !== 'number' ? members[keyName] : record.jsonOf(keyName);
+    if (this.#isWhole) {
+      this.noteCutText(key);
+      return checkedEntry({
+        key: bytesOf(key, 'utf8', 'key'),
+        value: bytesOf(record.whole(), 'utf8', 'value'),
+      });
+    }
+    if (valueName === undefined) throw new EntryFault(`${this.#options.value ?? 'value'} to be there`);
+    const { encoding, expiresAt } = members;
+    const entry = this.#entryFrom({ key, value: this.#valueOf(record, valueName), encoding, expiresAt });
+    const otherExpiry = entry.expiresAt === undefined ? readable(expiryOf, members['expires_at']) : undefined;
+    for (const name in members) {
+      const isUsed = name === keyName || name === valueName || ATTRIBUTES.has(name);
+      if (!isUsed && (name !== 'expires_at' || otherExpiry === undefined))
+        this.#notes.addUnused(this.#noun, name);
+    }
+    const stamps = this.#stampsOf(members);
+    const stamped = { ...entry, version: stamps?.version, timestamp: stamps?.timestamp };
+    return otherExpiry === undefined ? stamped : this.guessed({ ...stamped, expiresAt: otherExpiry });
+  }
+
+  /** An entry whose expiry time rests on a guess. If it has passed, the entry must not remove what the store has. */
+  guessed(entry: TransferEntry): TransferEntry {
+    if (entry.expiresAt === undefined || entry.expiresAt > this.#now) return entry;
+    this.#notes.add('entries not imported: the time of expiry in the file has passed');
+    return { ...entry, isLeftOut: true };
+  }
+
+  #isRecord(members: Members, keyName: string, valueName: string | undefined): boolean {
+    const { key, value } = this.#options;
+    const others = Object.keys(members).filter((name) => name !== keyName && name !== valueName);
+    // Without --key, `encoding` marks the output of another command that has left the values out.
+    const hasNoValue =
+      valueName === undefined && !('encoding' in members) && others.some((name) => !ATTRIBUTES.has(name));
+    const isRecord =
+      value === undefined && (key === undefined ? hasNoValue : valueName === undefined || others.length > 0);
+    if (isRecord) this.#notes.readAs(`records, each of which is the value of its ${this.#noun} ${keyName}`);
+    return isRecord;
+  }
+
+  #valueOf(record: FileRecord, name: string): unknown {
+    const value = record.members[name];
+    return this.#options.keepsJson === true && typeof value !== 'string'
+      ? (record.jsonOf(name) ?? value)
+      : value;
+  }
+
+  #entryFrom(members: Members): TransferEntry {
+    this.noteCutText(members['key'], members['value']);
+    return entryFrom(members);
+  }
+
+  /** Counts an entry whose key or value has an unpaired surrogate. */
+  noteCutText(key: unknown, value?: unknown): void {
+    if (isCut(key) || isCut(value))
+      this.#notes.add('entries with half of an emoji, which is stored as U+FFFD');
+  }
+
+  #stampsOf(members: Members): Partial<TransferEntry> | undefined {
+    if (this.#options.keepsVersions === true) return stampsOf(members);
+    const stamps = readable(stampsOf, members);
+    if (stamps !== undefined) return stamps;
+    for (const name of ['version', 'timestamp']) if (name in members) this.#notes.addUnused(this.#noun, name);
+    return undefined;
+  }
+
+  #withoutKey(): EntryFault {
+    const { key } = this.#options;
+    if (key !== undefined) return new EntryFault(`the ${this.#noun} ${key}`);
+    return new EntryFault(
+      'key to be there',
+      `a record without: name the ${this.#noun} that is the key with --key`,
+    );
+  }
+}
+
+/** The name of the member that is `wanted`, whichever letters are capitals. */
+function nameIn(members: Members, wanted: string): string | undefined {
+  if (Object.hasOwn(members, wanted)) return wanted;
+  return Object.keys(members).find((name) => name.toLowerCase() === wanted.toLowerCase());
+}
+
+function isCut(text: unknown): boolean {
+  return typeof text === 'string' && !text.isWellFormed();
+}
+
+/** What `read` returns; `undefined` if it refuses `input`. */
+function readable<Input, Result>(read: (input: Input) => Result, input: Input): Result | undefined {
+  try {
+    return read(input);
+  } catch (error) {
+    if (error instanceof EntryFault) return undefined;
+    throw error;
+  }
+}

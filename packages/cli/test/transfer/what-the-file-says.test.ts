@@ -1,0 +1,140 @@
+/**
+ * Proves that an import stores what the file says: no member of a program's own entries changes them, whatever its name; a
+ * dump of another store is named; what is left out is counted; and any table comes back cell for cell.
+ */
+import { Buffer } from 'node:buffer';
+import { join } from 'node:path';
+
+import { forSeeds, numberOf, someOf } from '@htkv/development/trials';
+import { expect, test } from 'vitest';
+
+import { rowsOf } from '../../src/transfer/csv-cells.ts';
+import { runCommand } from '../captured-io.ts';
+import { freshDirectory, storeOf } from '../fresh-directory.ts';
+
+interface Imported {
+  readonly code: number;
+  readonly stderr: string;
+  /** As `list` shows them. */
+  readonly entries: string;
+}
+
+async function importOf(content: Uint8Array | string, ...words: string[]): Promise<Imported> {
+  const dataDir = join(freshDirectory(), 'store');
+  const { code, stderr } = await runCommand(['import', '-d', dataDir, ...words], { stdin: [content] });
+  return { code, stderr, entries: (await runCommand(['list', '-d', dataDir])).stdout };
+}
+
+/** Every name that means something to another store, or sounds as if it did. */
+const NAMES =
+  `header kvs count more flags Flags LockIndex create_revision mod_revision lease base64 expiration
+  expiration_ttl expires_at metadata ttl deleted compressed timestamp Key Value`.split(/\s+/);
+const CONTENTS = [0, 3600, 'text', false, null, { revision: 1 }, []];
+
+test('no single member of a line changes the entry, unless the line is one of another store', async () => {
+  for (const name of someOf('members', NAMES)) {
+    for (const content of CONTENTS) {
+      const line = JSON.stringify({ key: 'a', value: 'true', [name]: content });
+      const dryRun = ['import', '-d', join(freshDirectory(), 'none'), '--dry-run'];
+      const { stderr } = await runCommand(dryRun, { stdin: [line] });
+      const isCloudflare = name === 'expiration_ttl' && content === 3600;
+      const isStamp = name === 'timestamp' && (content === null || typeof content === 'number');
+      const note = isStamp ? '$' : `1 entry without their member ${name}, `;
+      expect(stderr, line).toMatch(
+        isCloudflare ? /^read as cloudflare/ : new RegExp(`^1 entry to import\n${note}`),
+      );
+    }
+  }
+});
+
+test.for<[content: string, words: string[], entries: string, said: RegExp]>([
+  ['{"key":"a","value":"1","expiration":3600}', [], 'a\t1\n', /member expiration, .*--from cloudflare/],
+  ['{"key":"a","value":"1","expiration":1600000000}', [], 'a\t1\n', /member expiration/],
+  ['{"key":"a","value":"1","ttl":3600}', [], 'a\t1\n', /member ttl, .*only expiresAt/],
+  ['{"key":"a","value":"MQ==","flags":0}', [], 'a\tMQ==\n', /member flags, .*--from consul/],
+  ['{"key":"a","flags":0,"value":"true"}', [], 'a\ttrue\n', /member flags/],
+  ['[{"key":"a","value":"true","flags":0}]', [], 'a\ttrue\n', /member flags/],
+  [
+    '[{"key":"a","flags":0,"value":"MQ=="},{"key":"b","flags":0,"value":"?"}]',
+    [],
+    'a\tMQ==\nb\t?\n',
+    /flags/,
+  ],
+  ['[{"key":"a","flags":0,"value":"MQ=="}]', [], 'a\t1\n', /^read as consul/],
+  ['[{"key":"a","flags":0,"value":"MQ=="}]', ['--from', 'json'], 'a\tMQ==\n', /^1 entry imported/],
+  ['{"header":{"revision":1}}', [], '', /^read as etcd.*\n0 entries/],
+  ['{"header":{"revision":1},"kvs":[],"more":true}', [], '', /only a part of its keys/],
+  ['{"header":{"revision":1}}', ['--from', 'json', '--json-values'], 'header\t{"revision":1}\n', /1 entry/],
+  ['{"header":{"title":"S"},"b":"2"}', ['--json-values'], 'b\t2\nheader\t{"title":"S"}\n', /one object/],
+  ['{"key":"a","value":"1","encoding":null}', [], 'a\t1\n', /^1 entry imported\n$/],
+  ['{"key":"a\\ud83d","value":"\\ud83d"}', [], 'a\uFFFD\t\uFFFD\n', /1 entry with half of an emoji/],
+  ['# one\n{"key":"a","value":"1"}\n// two', [], 'a\t1\n', /2 lines left out as comments/],
+  ['# one\nSET a 1\n', [], 'a\t1\n', /^read as redis[^]*1 line left out as comments/],
+  ['[{"Key":"a","Value":"1"}]', [], 'a\t1\n', /^1 entry imported\n$/],
+  ['[{"id":7,"n":1.50}]', ['--key', 'id'], '7\t{"id":7,"n":1.50}\n', /^read as records/],
+  ['[{"id":"1","name":"Ada","x":1}]', ['--key', 'id', '--value', 'name'], '1\tAda\n', /member x/],
+  ['[{"key":"a","name":"Ada"}]', [], 'a\t{"key":"a","name":"Ada"}\n', /^read as records/],
+  ['ID;Name;\n1;Ada;\n', ['--key', 'id'], '1\t{"ID":"1","Name":"Ada"}\n', /^read as records/],
+  ['id,value\n1,Ada\n', ['--key', 'id'], '1\tAda\n', /^1 entry imported\n$/],
+  ['key,value,timestamp,ttl\na,1,2024-05-01 10:00,60\n', [], 'a\t1\n', /column ttl[^]*column timestamp/],
+  ['Title,\nkey,value,\na,1,x\n,,\n', [], 'a\t1\n', /1 row above[^]*column #3[^]*1 row without content/],
+  ['key,value\r\ntv,27 " screen\r\nb,2\r\n', [], 'b\t2\ntv\t27 " screen\n', /^2 entries imported\n$/],
+])('%j with %j', async ([content, words, entries, said]) => {
+  const imported = await importOf(content, ...words);
+  expect(imported).toMatchObject({ code: 0, entries });
+  expect(imported.stderr).toMatch(said);
+});
+
+test.for<[content: Uint8Array | string, words: string[], said: RegExp]>([
+  ['[{"id":"1","name":"Ada"}]', [], /with --key/],
+  ['{"id":"1"}\n{"id":"2"}\n', [], /with --key/],
+  [Buffer.from('81a16269646131', 'hex'), [], /with --key/],
+  ['id,name\n1,Ada\n', [], /with --key/],
+  ['id,name\n1,Ada\n', ['--key', 'number'], /a header with number/],
+  ['{"key":"a","encoding":"utf8"}', [], /value to be there/],
+  ['{"key":"a","value":"1"}\n{"key":"b","name":"2"}', [], /value to be there at line 2/],
+  ['{"key":"a","value":"1","version":0}', ['--keep-versions'], /version to be a whole number/],
+  ['SET a 1\n', ['--key', 'id'], /not for the form redis/],
+  [
+    `${'{"key":"a","flags":0,"value":"MQ=="}\n'.repeat(100)}{"key":"b","value":"text"}`,
+    [],
+    /^read as consul[^]*line 101/,
+  ],
+])('refusal %#', async ([content, words, said]) => {
+  const { code, stderr, entries } = await importOf(content, ...words);
+  expect({ isRefused: code !== 0, entries }).toEqual({ isRefused: true, entries: '' });
+  expect(stderr).toMatch(said);
+});
+
+test('an entry that a guess would expire is not imported, and removes nothing', async () => {
+  const dataDir = await storeOf([['a', 'mine']]);
+  const stdin = ['[{"key":"a","value":"1","expiration":1600000000},{"key":"b","value":"2"}]'];
+  for (const words of [['--dry-run'], []]) {
+    const { stdout, stderr } = await runCommand(['import', '-d', dataDir, '--json', ...words], { stdin });
+    expect(JSON.parse(stdout)).toMatchObject({ entries: 1 });
+    expect(stderr).toMatch(/^read as cloudflare.*\n1 entry not imported: .* has passed\n$/);
+  }
+  expect((await runCommand(['list', '-d', dataDir])).stdout).toBe('a\tmine\nb\t2\n');
+});
+
+test('any table comes back cell for cell, with any line ends, wherever its text is cut', async () => {
+  const pieces = ['a', ' ', '"', ',', ';', '\r', '\n', '\r\n', ''];
+  await forSeeds('tables', 2000, (seed) => {
+    let state = numberOf(seed);
+    const below = (count: number): number =>
+      ((state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0) >>> 8) % count;
+    const cell = (): string => Array.from({ length: below(5) }, () => pieces[below(pieces.length)]).join('');
+    const table = Array.from({ length: 1 + below(4) }, () => [cell(), cell(), cell()]);
+    const written = (text: string): string =>
+      /^"|[,\r\n]/.test(text) || below(4) === 0 ? `"${text.replaceAll('"', '""')}"` : text;
+    const text = table.map((row) => row.map(written).join() + ['\n', '\r\n', '\r'][below(3)]!).join('');
+    const dialect = { separator: ',', hasBlanks: false };
+    const first = rowsOf(text.slice(0, below(text.length + 1)), dialect, true);
+    const rest = rowsOf(text.slice(first.end), dialect, false);
+    expect([first.isMalformed, rest.isMalformed, ...first.rows, ...rest.rows]).toEqual([
+      false,
+      false,
+      ...table,
+    ]);
+  });
+});

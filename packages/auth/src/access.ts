@@ -10,11 +10,14 @@
  * In the place of `read` may stand `write`, which allows reading too, or `admin`, which allows everything. The name of a
  * namespace is written as `encodeURIComponent` does. Other scopes mean nothing here.
  *
- * Keys below `auth/` hold the users and API keys themselves. No scope allows any access to them.
+ * The keys of `AUTH_RANGES` hold the users and API keys themselves. No scope allows any access to them, and a range that includes
+ * some must be answered without them.
  */
 import { Buffer } from 'node:buffer';
 
 import type { BytesLike, RangeOptions } from '@htkv/engine';
+
+import { AUTH_RANGES } from './record-ranges.ts';
 
 /** What a request does. Each role includes the ones before it. */
 export type Role = 'read' | 'write' | 'admin';
@@ -43,10 +46,10 @@ interface Span {
   readonly end: string | undefined;
 }
 
-/** The beginning of the keys that hold users and API keys. A range that includes them is answered without them. */
+/** What all keys of {@link AUTH_RANGES} begin with. */
 export const AUTH_PREFIX = 'auth/';
 
-const AUTH_SPAN = spanWith(AUTH_PREFIX);
+const AUTH_SPANS: readonly Span[] = AUTH_RANGES.map(({ gte, lt }) => ({ start: gte, end: lt }));
 
 const ROLES: readonly string[] = ['read', 'write', 'admin'] satisfies readonly Role[];
 const SCOPE = /^(read|write|admin)(?:@([^:]*))?(?::(.*))?$/s;
@@ -54,7 +57,7 @@ const SCOPE = /^(read|write|admin)(?:@([^:]*))?(?::(.*))?$/s;
 /** Whether one of `scopes` allows all of `access`. */
 export function isAllowed(scopes: readonly string[], access: Access): boolean {
   const span = spanOf(access);
-  if (span !== undefined && access.namespace === undefined && isWithin(span, AUTH_SPAN)) return false;
+  if (span !== undefined && access.namespace === undefined && isReserved(span)) return false;
   return scopes.some((scope) => covers(scope, access, span));
 }
 
@@ -62,6 +65,10 @@ export function isAllowed(scopes: readonly string[], access: Access): boolean {
 export function scopeOf({ role, namespace, prefix }: Grant): string {
   const place = namespace === undefined ? '' : `@${encodeURIComponent(namespace)}`;
   return prefix === undefined ? `${role}${place}` : `${role}${place}:${prefix}`;
+}
+
+function isReserved(span: Span): boolean {
+  return span.start.startsWith(AUTH_PREFIX) && AUTH_SPANS.some((reserved) => isWithin(span, reserved));
 }
 
 function covers(scope: string, { role, namespace }: Access, span: Span | undefined): boolean {

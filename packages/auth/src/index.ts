@@ -11,6 +11,7 @@ export { AuthService } from './auth-service.ts';
 export type { AuthStore } from './auth-store.ts';
 export type { AuthEvent, AuthEventType } from './event.ts';
 export type { RandomBytes } from './identifier.ts';
+export { parseMasterKey } from './master-key-text.ts';
 export { METADATA_BYTES_MAX } from './metadata.ts';
 export type {
   ChangePasswordOptions,
@@ -21,6 +22,8 @@ export type {
 } from './password.ts';
 export type { IsKnownBadPassword, PasswordPolicy } from './password-policy.ts';
 export { PASSWORD_BYTES_MAX } from './password.ts';
+export type { AuthRange } from './record-ranges.ts';
+export { AUTH_RANGES } from './record-ranges.ts';
 export type { RewrapFailure, RewrapOptions, RewrapReport } from './rewrap.ts';
 export { readUsers } from './user-lookup.ts';
 export type { UserRecord } from './user-record.ts';

@@ -91,14 +91,23 @@ test('a scope allows the range that it names and every part of it, more scopes n
   );
 });
 
-test('no scope allows a key below auth/, by itself, in a range or with any bounds', () => {
+test('no scope allows a record of a user or an API key, by itself, in a range or with any bounds', () => {
   const all = ['admin', 'admin:', 'write:auth/', 'read:auth/user/'];
   for (const wanted of ROLES) {
-    for (const key of ['auth/', 'auth/secret', 'auth/user/usr-0123456789abcdef', 'auth/\xff'])
+    for (const key of ['auth/user/', 'auth/secret', 'auth/user/usr-0123456789abcdef', 'auth/apikey/\xff'])
       expect(isAllowed(all, { role: wanted, key })).toBe(false);
-    for (const range of [{ prefix: AUTH_PREFIX }, { prefix: 'auth/user/' }, { gte: 'auth/', lt: 'auth0' }])
+    for (const range of [{ prefix: `${AUTH_PREFIX}user/` }, { gte: 'auth/secret', lte: 'auth/secret' }])
       expect(isAllowed(all, { role: wanted, range })).toBe(false);
-    for (const key of ['auth', 'auth0', 'authors/1', 'x/auth/'])
+    for (const key of [
+      'auth',
+      'auth/',
+      'auth/session/1',
+      'auth/secrets',
+      'auth/user',
+      'auth0',
+      'authors/1',
+      'x/auth/',
+    ])
       expect(isAllowed(all, { role: wanted, key })).toBe(true);
     // A range around them is answered without them.
     expect(isAllowed(all, { role: wanted, range: {} })).toBe(true);

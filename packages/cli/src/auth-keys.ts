@@ -1,7 +1,19 @@
 /** The part of the key space in which `@htkv/auth` keeps users and API keys. */
 import { Buffer } from 'node:buffer';
 
-export const AUTH_PREFIX = 'auth/';
+import type { AuthRange } from '@htkv/auth';
+
+/** A copy of `AUTH_RANGES` of that package, which a test compares: loading the package would delay every `list`. */
+export const AUTH_RANGES: readonly AuthRange[] = [
+  { gte: 'auth/apikey/', lt: 'auth/apikey0' },
+  { gte: 'auth/apikey_by_user/', lt: 'auth/apikey_by_user0' },
+  { gte: 'auth/apikey_metadata/', lt: 'auth/apikey_metadata0' },
+  { gte: 'auth/attempts/', lt: 'auth/attempts0' },
+  { gte: 'auth/secret', lt: 'auth/secret\0' },
+  { gte: 'auth/user/', lt: 'auth/user0' },
+  { gte: 'auth/user_by_name/', lt: 'auth/user_by_name0' },
+  { gte: 'auth/user_metadata/', lt: 'auth/user_metadata0' },
+];
 
 const RECORD_KEY = /^auth\/(?:user|apikey)\//;
 const CBOR_MAP = 5;

@@ -1,11 +1,11 @@
 /**
- * Ranges without the records of users and API keys, below `auth/`, which are no entries of the user's own. Commands that
+ * Ranges without the records of users and API keys, which are no entries of the user's own. Commands that
  * show entries leave them out and say how many there are.
  */
 import { Option } from 'commander';
 import type { KvStore, RangeOptions, StoreRange } from '@htkv/engine';
 
-import { AUTH_PREFIX } from './auth-keys.ts';
+import { AUTH_RANGES } from './auth-keys.ts';
 import type { CommandContext } from './command-context.ts';
 import { needsDirectory } from './failure.ts';
 import { say } from './say.ts';
@@ -15,11 +15,8 @@ export interface AllOption {
   readonly all?: boolean;
 }
 
-/** The first key behind all that begin with the prefix. */
-const AUTH_END = 'auth0';
-
 export function allOption(): Option {
-  return new Option('-a, --all', 'also the records of users and API keys, below auth/');
+  return new Option('-a, --all', 'also the records of users and API keys');
 }
 
 /** Whether a command leaves nothing out. A server keeps the records of users and API keys to itself, whatever is asked. */
@@ -30,7 +27,7 @@ export function showsAll(place: StorePlace, { all = false }: AllOption): boolean
 }
 
 /**
- * Calls `use` with each item that `read` gives for `range`, without what lies below `auth/` unless `isAll`, and awaits it
+ * Calls `use` with each item that `read` gives for `range`, without the records of users and API keys unless `isAll`, and awaits it
  * where it returns a promise.
  */
 export async function forEachVisible<Item>(
@@ -65,9 +62,10 @@ function isIterable<Item>(items: StoreRange<Item>): items is StoreRange<Item> & 
 
 /** The number of keys that {@link forEachVisible} leaves out of `range`. */
 export async function hiddenIn(store: KvStore, range: RangeOptions): Promise<number> {
-  const gte = latest(range.gte ?? AUTH_PREFIX, AUTH_PREFIX);
-  const lt = earliest(range.lt ?? AUTH_END, AUTH_END);
-  return store.count({ ...range, gte, lt, limit: undefined });
+  let hidden = 0;
+  for (const { gte, lt } of AUTH_RANGES)
+    hidden += await store.count({ ...narrowed(range, gte, lt), limit: undefined });
+  return hidden;
 }
 
 /** Says how many were left out, behind the output. */
@@ -78,9 +76,18 @@ export async function sayHidden(context: CommandContext, hidden: number): Promis
 }
 
 function partsOf(range: RangeOptions): readonly RangeOptions[] {
-  const before = { ...range, lt: earliest(range.lt ?? AUTH_PREFIX, AUTH_PREFIX) };
-  const behind = { ...range, gte: latest(range.gte ?? AUTH_END, AUTH_END) };
-  return range.reverse === true ? [behind, before] : [before, behind];
+  const parts = [undefined, ...AUTH_RANGES].map((before, index) =>
+    narrowed(range, before?.lt, AUTH_RANGES[index]?.gte),
+  );
+  return range.reverse === true ? parts.toReversed() : parts;
+}
+
+function narrowed(range: RangeOptions, gte: string | undefined, lt: string | undefined): RangeOptions {
+  return {
+    ...range,
+    gte: gte === undefined ? range.gte : latest(range.gte ?? gte, gte),
+    lt: lt === undefined ? range.lt : earliest(range.lt ?? lt, lt),
+  };
 }
 
 type Bound = NonNullable<RangeOptions['lt']>;

@@ -2,6 +2,7 @@
  * The routes for which it matters who asks: counted, limited, traced, and permitted. What a request may do with data is judged by
  * key and range, in {@link UserData}; what concerns the store as a whole takes a role.
  */
+import { AUTH_RANGES } from '@htkv/auth';
 import type { FastifyRequest } from 'fastify';
 
 import type { AccessControl } from './access/access-control.ts';
@@ -44,7 +45,7 @@ const DATA_ROUTES = [
 ] as const;
 
 /** Records of users and API keys. */
-const HIDDEN = new HiddenKeys(['auth/']);
+const HIDDEN = new HiddenKeys(AUTH_RANGES);
 const NOTHING_HIDDEN = new HiddenKeys([]);
 const DISK_BYTES_MAX = 50 * 1024 ** 3;
 

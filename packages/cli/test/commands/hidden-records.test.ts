@@ -1,6 +1,8 @@
 /** Proves that lists and counts are of the user's own entries, and say what they leave out; exports carry everything. */
+import * as auth from '@htkv/auth';
 import { expect, test } from 'vitest';
 
+import { AUTH_RANGES } from '../../src/auth-keys.ts';
 import { runCommand } from '../captured-io.ts';
 import { storeOf } from '../fresh-directory.ts';
 
@@ -37,4 +39,25 @@ test('an export has all of them', async () => {
     lines: ENTRIES.length,
     stderr: '',
   });
+});
+
+test("a program's own keys below auth/ are shown, however close to a record they are", async () => {
+  expect(AUTH_RANGES).toEqual(auth.AUTH_RANGES);
+  const own = [
+    'auth/',
+    'auth/secret/1',
+    'auth/secrets',
+    'auth/session/1',
+    'auth/user',
+    'auth/user0',
+    'auth/users/1',
+  ];
+  const dataDir = await storeOf(
+    [...own, ...AUTH_RANGES.map(({ gte }) => gte)].map((key) => [key, '1'] as const),
+  );
+  const printed = async (...words: string[]): Promise<string[]> =>
+    (await runCommand([...words, '-d', dataDir, '--prefix', 'auth/'])).stdout.trimEnd().split('\n');
+  expect(await printed('keys')).toEqual(own);
+  expect(await printed('keys', '--reverse')).toEqual(own.toReversed());
+  expect(await printed('count')).toEqual([String(own.length)]);
 });

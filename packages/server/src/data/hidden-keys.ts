@@ -1,45 +1,58 @@
 /** Leaves hidden keys out of ranges, such as those of users and API keys. */
 import { Buffer } from 'node:buffer';
 
+import type { AuthRange } from '@htkv/auth';
 import type { RangeOptions } from '@htkv/engine';
 
-export class HiddenKeys {
-  readonly #prefixes: readonly Uint8Array[];
+interface Gap {
+  readonly gte: Uint8Array;
+  readonly lt: Uint8Array;
+}
 
-  /** `prefixes` are not empty, end in a byte below 0xff, and none is the beginning of another. */
-  constructor(prefixes: readonly string[]) {
-    this.#prefixes = prefixes
-      .map((prefix) => Buffer.from(prefix))
-      .toSorted((left, right) => Buffer.compare(left, right));
+export class HiddenKeys {
+  readonly #gaps: readonly Gap[];
+
+  /** `ranges` are in key order, and do not overlap. */
+  constructor(ranges: readonly AuthRange[]) {
+    this.#gaps = ranges.map(({ gte, lt }) => ({ gte: Buffer.from(gte), lt: Buffer.from(lt) }));
   }
 
   has(key: Uint8Array): boolean {
-    return this.#prefixes.some(
-      (prefix) => key.length >= prefix.length && Buffer.compare(key.subarray(0, prefix.length), prefix) === 0,
-    );
+    // Most keys come after all gaps.
+    const last = this.#gaps.at(-1);
+    if (last === undefined || Buffer.compare(key, last.lt) >= 0) return false;
+    const gap = this.#gaps.find(({ lt }) => Buffer.compare(key, lt) < 0)!;
+    return Buffer.compare(key, gap.gte) >= 0;
   }
 
-  /** The parts of `range` between the hidden prefixes, in key order; some may be empty. */
+  /** The parts of `range` between the hidden keys, in key order; some may be empty. */
   partsOf(range: RangeOptions): RangeOptions[] {
-    const begins = [undefined, ...this.#prefixes.map(keyBehind)];
-    return begins.map((begin, index) => ({
+    const gaps = this.#gapsIn(range);
+    return [undefined, ...gaps].map((before, index) => ({
       ...range,
-      gte: greater(range.gte, begin),
-      lt: lesser(range.lt, this.#prefixes[index]),
+      gte: greater(range.gte, before?.lt),
+      lt: lesser(range.lt, gaps[index]?.gte),
     }));
   }
 
-  /** The index of the part that has `key`. */
-  partOf(key: Uint8Array): number {
-    return this.#prefixes.filter((prefix) => Buffer.compare(prefix, key) <= 0).length;
+  /** A function that returns the index in {@link partsOf} of the part that has a key. */
+  partFinder(range: RangeOptions): (key: Uint8Array) => number {
+    const gaps = this.#gapsIn(range);
+    return (key) => gaps.filter(({ gte }) => Buffer.compare(gte, key) <= 0).length;
   }
-}
 
-/** The first key behind all that begin with `prefix`. */
-function keyBehind(prefix: Uint8Array): Uint8Array {
-  const end = new Uint8Array(prefix);
-  end[end.length - 1]! += 1;
-  return end;
+  /** Without gaps that certainly lie outside of `range`, since each part costs a read. */
+  #gapsIn({ prefix = '', gt, gte, lt, lte }: RangeOptions): readonly Gap[] {
+    const start = Buffer.from(prefix);
+    const lower = [start, gt, gte].flatMap((bound) => (bound === undefined ? [] : [Buffer.from(bound)]));
+    const upper = [lt, lte].flatMap((bound) => (bound === undefined ? [] : [Buffer.from(bound)]));
+    return this.#gaps.filter(
+      (gap) =>
+        lower.every((bound) => Buffer.compare(bound, gap.lt) < 0) &&
+        upper.every((bound) => Buffer.compare(gap.gte, bound) <= 0) &&
+        Buffer.compare(gap.gte.subarray(0, start.length), start) <= 0,
+    );
+  }
 }
 
 function lesser(given: RangeOptions['lt'], bound: Uint8Array | undefined): RangeOptions['lt'] {

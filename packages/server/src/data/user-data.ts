@@ -266,9 +266,10 @@ export class UserData {
   #visibleContent(range: RangeContent): RangeContent[] {
     this.#requireRange('read', range);
     const { versions, ...bounds } = range;
+    const partOf = this.#hidden.partFinder(bounds);
     return this.#hidden.partsOf(bounds).map((part, index) => ({
       ...part,
-      versions: versions.filter(([key]) => this.#hidden.partOf(bytesOf(key)) === index),
+      versions: versions.filter(([key]) => partOf(bytesOf(key)) === index),
     }));
   }
 

@@ -36,7 +36,7 @@ test.for([
     expiresAt: systemTime() + 100_000,
   });
   await source.engine.put('long', 'x'.repeat(1_500_000));
-  await source.engine.put('auth/x', 'hidden');
+  await source.engine.put('auth/user/x', 'hidden');
   const exported = await bytesOf(`${source.url}/export?format=${format}`);
   for (const size of [1000, 64 * 1024, exported.length]) {
     await using target = await served();
@@ -46,7 +46,7 @@ test.for([
       type,
     );
     expect(answer.json).toEqual({ imported: 3002 });
-    expect(target.engine.has('auth/x')).toBe(false);
+    expect(target.engine.has('auth/user/x')).toBe(false);
     expect(target.engine.getEntry('long')).toEqual(source.engine.getEntry('long'));
     expect(await bytesOf(`${target.url}/export?format=${format}`)).toEqual(exported);
   }
@@ -76,7 +76,7 @@ test('what is wrong is told with its place, and what came before is kept', async
   expect((await send('cbor', new Uint8Array([0xa1, 0x61]))).status).toBe(400);
   expect((await send('cbor', new Uint8Array([1, 2, 3]))).status).toBe(400);
   expect((await send('xml', '')).status).toBe(400);
-  expect((await send('jsonl', '{"key":"auth/x","value":"x"}')).status).toBe(403);
+  expect((await send('jsonl', '{"key":"auth/user/x","value":"x"}')).status).toBe(403);
   expect((await send('jsonl', '')).json).toEqual({ imported: 0 });
 });
 

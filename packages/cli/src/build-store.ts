@@ -28,10 +28,35 @@ export function requireEmptyTarget(target: string): void {
  * Builds the store in the directory `target` with `fill`. An aborted signal ends in `CLI_INTERRUPTED`. The event loop
  * does not run after the last check of the signal, so no caller reports an interruption although the store exists.
  */
-export async function buildStore<Result>(
+export function buildStore<Result>(
   target: string,
   signal: AbortSignal,
   fill: (engine: SingleNodeEngine) => Promise<Result>,
+): Promise<Result> {
+  return buildDirectory(target, (directory) => fillStore(directory, signal, fill));
+}
+
+/** Creates a store in `directory`, fills it, closes it and checks it. */
+export async function fillStore<Result>(
+  directory: string,
+  signal: AbortSignal,
+  fill: (engine: SingleNodeEngine) => Promise<Result>,
+): Promise<Result> {
+  const engine = await SingleNodeEngine.open({ dataDir: directory });
+  let result: Result;
+  try {
+    result = await fill(engine);
+  } finally {
+    await engine.close();
+  }
+  await requireSound(directory, signal);
+  return result;
+}
+
+/** Runs `build` in a new directory, which becomes `target` if it succeeds. */
+export async function buildDirectory<Result>(
+  target: string,
+  build: (directory: string) => Promise<Result>,
 ): Promise<Result> {
   requireEmptyTarget(target);
   const place = resolve(target);
@@ -44,14 +69,7 @@ export async function buildStore<Result>(
     throw outputFailure(error);
   }
   try {
-    const engine = await SingleNodeEngine.open({ dataDir: directory });
-    let result: Result;
-    try {
-      result = await fill(engine);
-    } finally {
-      await engine.close();
-    }
-    await requireSound(directory, signal);
+    const result = await build(directory);
     moveIntoPlace(directory, place, parent);
     return result;
   } catch (error) {
@@ -79,6 +97,7 @@ function moveIntoPlace(directory: string, place: string, parent: string): void {
     } catch (error) {
       if (errorCode(error) !== 'ENOENT') throw error;
     }
+    syncDirectory(directory);
     renameSync(directory, place);
     syncDirectory(parent);
   } catch (error) {

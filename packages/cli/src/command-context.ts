@@ -12,6 +12,7 @@ import type { ExitCode } from './exit-codes.ts';
 import { usage } from './failure.ts';
 import type { Io } from './io.ts';
 import type { Output } from './output.ts';
+import { requireOneStore } from './store-folder.ts';
 import { serverPlace, type StorePlace } from './store-place.ts';
 
 export interface CommandContext {
@@ -94,7 +95,16 @@ export function encodingOf(options: EncodingOptions): ByteEncoding {
 }
 
 /** The directory of the store for `command`. `argument` is the one among its arguments, for commands that take it. */
-export function dataDirOf(command: Command, { io, config }: CommandContext, argument?: string): string {
+export function dataDirOf(command: Command, context: CommandContext, argument?: string): string {
+  return requireOneStore(directoryOrFolderOf(command, context, argument));
+}
+
+/** As {@link dataDirOf}, for a command that also takes a folder of stores. */
+export function directoryOrFolderOf(
+  command: Command,
+  { io, config }: CommandContext,
+  argument?: string,
+): string {
   const option = command.opts<{ dataDir?: string }>().dataDir;
   let globalOption: string | undefined;
   for (let parent = command.parent; parent !== null; parent = parent.parent) {
@@ -105,11 +115,17 @@ export function dataDirOf(command: Command, { io, config }: CommandContext, argu
 
 /** The store for `command`: behind the server of `--url`, else in the directory of {@link dataDirOf}. */
 export function storePlaceOf(command: Command, context: CommandContext, argument?: string): StorePlace {
+  const place = placeOrFolderOf(command, context, argument);
+  return typeof place === 'string' ? requireOneStore(place) : place;
+}
+
+/** As {@link storePlaceOf}, for a command that also takes a folder of stores. */
+export function placeOrFolderOf(command: Command, context: CommandContext, argument?: string): StorePlace {
   const url = serverOption(command, 'url');
   const token = serverOption(command, 'token');
   if (url === undefined) {
     if (token !== undefined) throw usage('expected --url with --token');
-    return dataDirOf(command, context, argument);
+    return directoryOrFolderOf(command, context, argument);
   }
   if (argument !== undefined || command.optsWithGlobals()['dataDir'] !== undefined) {
     throw usage('expected a data directory or --url, got both');

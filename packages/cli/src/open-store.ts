@@ -4,7 +4,7 @@
  */
 import { CodedError, SingleNodeEngine, type StoreConfig } from '@htkv/engine';
 
-/** How often a command starts again because a service has removed a file that it was attempt. */
+/** How often a command starts again because a service has removed a file that it was reading. */
 const ATTEMPTS_MAX = 10;
 
 /**
@@ -17,11 +17,12 @@ const ATTEMPTS_MAX = 10;
 export async function readStore<Result>(
   dataDir: string,
   use: (engine: SingleNodeEngine) => Result | Promise<Result>,
+  memoryBudget?: number,
 ): Promise<Result> {
   for (let attempt = 1; ; attempt += 1) {
     let isOpen = false;
     try {
-      return await withEngine({ dataDir, readOnly: true, createIfMissing: false }, (engine) => {
+      return await withEngine({ dataDir, readOnly: true, createIfMissing: false, memoryBudget }, (engine) => {
         isOpen = true;
         return use(engine);
       });

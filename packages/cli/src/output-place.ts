@@ -21,7 +21,8 @@ export function requireOutsideStores(path: string, dataDir?: string): void {
   }
 }
 
-function hasStore(directory: string): boolean {
+/** Whether the directory has files of a store. */
+export function hasStore(directory: string): boolean {
   try {
     return readdirSync(directory).some((name) => STORE_FILE.test(name));
   } catch {

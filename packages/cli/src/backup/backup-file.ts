@@ -11,8 +11,11 @@ import { CodedError, errorCode, restoreSnapshot } from '@htkv/engine';
 import { inputFailure } from '../failure.ts';
 
 export const BACKUP_START = 'htkv-backup 1\n';
+/** Of the backup of a folder of stores; as long as the other. */
+export const FOLDER_START = 'htkv-stores 1\n';
 const SNAPSHOT_START = 'HTKVSNAP';
 
+const LATER_START = /^htkv-(?:backup|stores) [2-9]\n$/;
 const END_FORM = /^\nhtkv-backup-end (\d{16}) ([0-9a-f]{64})\n$/;
 const END_BYTES = endStart(0).length + 65;
 
@@ -35,6 +38,8 @@ export function backupEnd(entries: number, digest: Hash): string {
 export interface VerifiedFile {
   readonly entries: number;
   readonly bytes: number;
+  /** Only of a folder: how many stores it has. */
+  readonly stores?: number;
   /** How many of the entries have only the place of their value, which lies in object storage. */
   readonly valuesOutside?: number | undefined;
 }
@@ -46,7 +51,12 @@ export interface VerifiedBackup extends VerifiedFile {
 
 /** Whether the file is a backup, or the beginning of one. */
 export function beginsBackup(path: string): boolean {
-  return BACKUP_START.startsWith(startOf(path, BACKUP_START.length));
+  const start = startOf(path, BACKUP_START.length);
+  return BACKUP_START.startsWith(start) || FOLDER_START.startsWith(start);
+}
+
+export function isFolderBackup(path: string): boolean {
+  return existsSync(path) && startOf(path, FOLDER_START.length) === FOLDER_START;
 }
 
 /** Whether the file is a portable snapshot, which a server writes. */
@@ -86,6 +96,7 @@ export async function verifySnapshot(
 export async function verifyBackup(
   path: string,
   onBytes: (done: number, total: number) => Promise<void>,
+  header: string = BACKUP_START,
 ): Promise<VerifiedBackup> {
   try {
     const bytes = statSync(path).size;
@@ -93,7 +104,8 @@ export async function verifyBackup(
     if (bodyEnd < BACKUP_START.length) throw notWhole(path);
     const start = await textOf(path, 0, BACKUP_START.length);
     const said = END_FORM.exec(await textOf(path, bodyEnd, bytes));
-    if (start !== BACKUP_START || said === null) throw notWhole(path);
+    if (start !== header && LATER_START.test(start)) throw laterFormat(path, start.trim());
+    if (start !== header || said === null) throw notWhole(path);
     const digest = backupDigest();
     let done = 0;
     for await (const chunk of createReadStream(path, { end: bodyEnd - 1 })) {
@@ -124,7 +136,17 @@ async function textOf(path: string, start: number, end: number): Promise<string>
   return text;
 }
 
-function notWhole(path: string): CodedError {
+function laterFormat(path: string, format: string): CodedError {
+  return new CodedError(
+    'CLI_BACKUP_DAMAGED',
+    `${path} is damaged, or in the format ${format} of a later version`,
+    {
+      details: { path },
+    },
+  );
+}
+
+export function notWhole(path: string): CodedError {
   return new CodedError('CLI_BACKUP_DAMAGED', `${path} is no backup, or not whole, or was changed`, {
     details: { path },
   });

@@ -12,14 +12,17 @@ import {
   backupEnd,
   beginsBackup,
   beginsSnapshot,
+  isFolderBackup,
   verifyBackup,
   verifySnapshot,
   type VerifiedFile,
 } from '../backup/backup-file.ts';
+import { folderBackup, verifyFolderBackup } from '../backup/folder-backup.ts';
+import { readFolder } from '../backup/folder-moment.ts';
 import {
   addAnyStoreCommand,
   jsonOption,
-  storePlaceOf,
+  placeOrFolderOf,
   type CommandContext,
   type CommandDefinition,
   type JsonOption,
@@ -34,6 +37,7 @@ import { readableBytes } from '../plain-table.ts';
 import { progressOf } from '../progress.ts';
 import { say } from '../say.ts';
 import { askServer } from '../server-admin.ts';
+import { folderAt } from '../store-folder.ts';
 import type { ServerPlace, StorePlace } from '../store-place.ts';
 import { TargetFile } from '../transfer/target-file.ts';
 
@@ -50,20 +54,19 @@ export const addBackup: CommandDefinition = (program, context) => {
     .description(
       'Write all entries, with versions and times, to FILE, as they are at the moment the command opens the store; a ' +
         'service may go on writing. FILE appears when it is complete, on disk, and was read back and verified. Of values in ' +
-        'object storage it has the places: keep what lies there for as long as the backup.',
+        'object storage it has the places: keep what lies there for as long as the backup. A folder of namespaces or shards is ' +
+        'saved whole, at a moment when nothing writes to it.',
     )
     .argument('<file>', "a new file, or '-' for standard output, which is not read back")
     .addOption(jsonOption('{"entries":7,"bytes":640}'))
     .action(async (name: string, words: JsonOption, command: Command) => {
-      const place = storePlaceOf(command, context);
+      const place = placeOrFolderOf(command, context);
       if (name === STANDARD_STREAM) {
         if (words.json === true)
           throw usage('expected a file with --json, for standard output has the backup');
         const { stdout } = context;
-        const entries = await interruptible<number | undefined>(context.io, (signal) =>
-          typeof place === 'string'
-            ? readStore(place, (engine) => writeBackup(context, engine, stdout, signal))
-            : copyBackup(place, stdout, signal),
+        const entries = await interruptible(context.io, (signal) =>
+          save(context, place, signal, (write) => write(stdout)),
         );
         await stdout.flush();
         const written = entries === undefined ? 'the backup is' : counted(entries, 'entries');
@@ -76,11 +79,12 @@ export const addBackup: CommandDefinition = (program, context) => {
       const written = await interruptible(context.io, (signal) => backupToFile(context, place, file, signal));
       if (words.json === true) await context.stdout.writeJson(written);
       else {
-        const { entries, bytes, valuesOutside = 0 } = written;
+        const { entries, bytes, stores, valuesOutside = 0 } = written;
+        const folder = stores === undefined ? '' : ` of ${counted(stores, 'stores')}`;
         const rest = valuesOutside === 0 ? '' : `; ${valuesOutside} of the values stay in object storage`;
         await say(
           context,
-          `${counted(entries, 'entries')}, ${readableBytes(bytes)}, verified, in ${file}${rest}`,
+          `${counted(entries, 'entries')}${folder}, ${readableBytes(bytes)}, verified, in ${file}${rest}`,
         );
       }
     });
@@ -95,24 +99,52 @@ async function backupToFile(
 ): Promise<VerifiedFile> {
   const partial = `${file}.partial`;
   try {
-    const writeWhole = async (write: (target: BackupTarget) => Promise<unknown>): Promise<void> => {
+    await save(context, place, signal, async (write) => {
       removePartial(partial);
       const target = TargetFile.create(partial);
       try {
-        await write(target);
+        const entries = await write(target);
         target.sync();
+        return entries;
       } finally {
         target.close();
       }
-    };
-    await (typeof place === 'string'
-      ? readStore(place, (engine) => writeWhole((target) => writeBackup(context, engine, target, signal)))
-      : writeWhole((target) => copyBackup(place, target, signal)));
+    });
     const verified = await verify(context, partial, signal);
     moveIntoPlace(partial, file);
     return verified;
   } finally {
     removePartial(partial);
+  }
+}
+
+/** Writes a backup to a target, and returns the number of entries if it is known. */
+type Write = (target: BackupTarget) => Promise<number | undefined>;
+
+/** Opens what `place` has, and calls `withTarget`, again if a store must be opened again. */
+async function save(
+  context: CommandContext,
+  place: StorePlace,
+  signal: AbortSignal,
+  withTarget: (write: Write) => Promise<number | undefined>,
+): Promise<number | undefined> {
+  if (typeof place !== 'string') return withTarget((target) => copyBackup(place, target, signal));
+  const folder = folderAt(place);
+  if (folder === undefined) {
+    return readStore(place, (engine) => withTarget((target) => writeBackup(context, engine, target, signal)));
+  }
+  for (const name of folder.others) await say(context, `${name} is no store of the folder, and is left out`);
+  return readFolder(folder, (engines) => withTarget((target) => copy(folderBackup(engines), target, signal)));
+}
+
+async function copy(
+  pieces: AsyncIterable<Uint8Array | string>,
+  target: BackupTarget,
+  signal: AbortSignal,
+): Promise<undefined> {
+  for await (const piece of pieces) {
+    if (signal.aborted) throw interrupted();
+    await target.write(piece);
   }
 }
 
@@ -124,10 +156,7 @@ function removePartial(path: string): void {
 /** What a server sends is a portable snapshot. */
 async function copyBackup(place: ServerPlace, target: BackupTarget, signal: AbortSignal): Promise<undefined> {
   const { body } = await askServer(place, 'GET', 'backup');
-  for await (const chunk of body!) {
-    if (signal.aborted) throw interrupted();
-    await target.write(chunk);
-  }
+  return copy(body!, target, signal);
 }
 
 /** Returns the number of entries. */
@@ -170,11 +199,7 @@ async function writeSnapshot(
   target: BackupTarget,
   signal: AbortSignal,
 ): Promise<number> {
-  const snapshot = await engine.takeSnapshot();
-  for await (const chunk of snapshot) {
-    if (signal.aborted) throw interrupted();
-    await target.write(chunk);
-  }
+  await copy(await engine.takeSnapshot(), target, signal);
   return engine.size;
 }
 
@@ -185,6 +210,7 @@ async function verify(context: CommandContext, path: string, signal: AbortSignal
     await progress.at(done, total, 'verified');
   };
   try {
+    if (isFolderBackup(path)) return await verifyFolderBackup(path, onBytes);
     if (beginsSnapshot(path)) return await verifySnapshot(path, onBytes);
     const { entries, bytes } = await verifyBackup(path, onBytes);
     return { entries, bytes };

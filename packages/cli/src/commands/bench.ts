@@ -9,7 +9,7 @@ import { SingleNodeEngine } from '@htkv/engine';
 import type { LatencySummary } from '../bench/latencies.ts';
 import {
   addStoreCommand,
-  dataDirOf,
+  directoryOrFolderOf,
   jsonOption,
   type CommandContext,
   type CommandDefinition,
@@ -49,7 +49,7 @@ export const addBench: CommandDefinition = (program, context) => {
     .option('--value-bytes <count>', 'bytes of a value', positiveNumber, 100)
     .addOption(jsonOption('one line of JSON for each measurement'))
     .action(async (directory: string | undefined, words: BenchWords, command: Command) => {
-      const parent = dataDirOf(command, context, directory);
+      const parent = directoryOrFolderOf(command, context, directory);
       requireDirectory(parent);
       const answers = await interruptible(context.io, (signal) => runBench(context, parent, words, signal));
       await print(context, words, answers);

@@ -3,11 +3,11 @@
  * Changes nothing.
  */
 import type { Command } from 'commander';
-import type { CheckFinding, CheckTotals } from '@htkv/engine';
+import type { CheckFinding, CheckStep, CheckTotals } from '@htkv/engine';
 
 import {
   addStoreCommand,
-  dataDirOf,
+  directoryOrFolderOf,
   jsonOption,
   type CommandContext,
   type CommandDefinition,
@@ -19,6 +19,7 @@ import { grouped, readableBytes } from '../plain-table.ts';
 import { jsonLine, withoutControls } from '../printable.ts';
 import { progressOf } from '../progress.ts';
 import { say } from '../say.ts';
+import { folderAt, type StoreFolder } from '../store-folder.ts';
 
 const EXAMPLE = `htkvctl check ./kv-data
 htkvctl check --json ./kv-data | jq 'select(.severity == "damage")'`;
@@ -32,10 +33,10 @@ export const addCheck: CommandDefinition = (program, context) => {
         'that moment. A note, such as a write that a crash cut short, concerns nothing that was acknowledged. Exit ' +
         'code 5 if there is damage.',
     )
-    .argument('[dir]', 'directory of the store, in place of --data-dir')
+    .argument('[dir]', 'directory of the store, or folder of namespaces or shards, in place of --data-dir')
     .addOption(jsonOption('one line of JSON for each finding, and one with the totals at the end'))
     .action(async (directory: string | undefined, words: JsonOption, command: Command) => {
-      const dataDir = dataDirOf(command, context, directory);
+      const dataDir = directoryOrFolderOf(command, context, directory);
       const damages = await interruptible(context.io, (signal) => runCheck(context, dataDir, words, signal));
       if (damages > 0) throw damageFound(damages);
     });
@@ -52,7 +53,8 @@ async function runCheck(
   const progress = progressOf(context);
   const counts = { damage: 0, note: 0 };
   try {
-    const steps = checkFiles(dataDir);
+    const folder = folderAt(dataDir);
+    const steps = folder === undefined ? checkFiles(dataDir) : checkFolder(folder, checkFiles);
     for (let step = steps.next(); !signal.aborted; step = steps.next()) {
       if (step.done === true) {
         await progress.end();
@@ -72,6 +74,28 @@ async function runCheck(
     await progress.end();
   }
   return counts.damage;
+}
+
+type CheckSteps = Generator<CheckStep, CheckTotals, undefined>;
+
+function* checkFolder(
+  { path, stores, missing }: StoreFolder,
+  check: (dataDir: string) => CheckSteps,
+): CheckSteps {
+  const findings = missing.map((each): CheckFinding => ({
+    severity: 'damage',
+    path: each,
+    offset: 0,
+    expected: 'a store',
+    actual: 'none',
+  }));
+  yield { path, doneBytes: 0, totalBytes: 1, findings };
+  const sum = { stores: stores.length, files: 0, bytes: 0, groups: 0, records: 0, values: 0 };
+  for (const store of stores) {
+    const totals = yield* check(store);
+    for (const name of ['files', 'bytes', 'groups', 'records', 'values'] as const) sum[name] += totals[name];
+  }
+  return sum;
 }
 
 function line({ style }: CommandContext, { severity, path, offset, expected, actual }: CheckFinding): string {

@@ -18,6 +18,7 @@ import {
 import { targetTaken, usage } from '../failure.ts';
 import { pathOf, STANDARD_STREAM } from '../file-argument.ts';
 import { interruptible } from '../interruption.ts';
+import { countNamespaces } from '../namespace-count.ts';
 import { requireOutsideStores } from '../output-place.ts';
 import { progressOf } from '../progress.ts';
 import { addBoundOptions, rangeBehind, rangeOf, type RangeWords } from '../range-options.ts';
@@ -59,7 +60,8 @@ export const addExport: CommandDefinition = (program, context) => {
     .description(
       'Write entries in the order of their keys, as import takes them: each with version and times, but for CSV, which is ' +
         'for spreadsheets. Works beside a service that writes meanwhile; each entry is as it was when its turn came. Values ' +
-        'that lie in object storage are read from there, by the variables that the command tier takes.',
+        'that lie in object storage are read from there, by the variables that the command tier takes. Namespaces are left ' +
+        'out; backup has them.',
     )
     .addOption(exportFormatOption())
     .option(
@@ -198,6 +200,7 @@ async function writeAll(
   const progress = progressOf(context);
   let lastKey: Uint8Array | undefined;
   let written = 0;
+  let namespaces: number;
   try {
     const write = async (store: ReadEntries, total: number | undefined): Promise<void> => {
       const target = openTarget();
@@ -210,12 +213,14 @@ async function writeAll(
         await progress.at(written, total, `${written} entries`);
       }
     };
-    await readPlace(place, (store) => {
+    namespaces = await readPlace(place, async (store) => {
       const total = range.prefix === undefined ? knownSize(store) : undefined;
-      return withValues(context, store, words, (all) => write(all, total));
+      await withValues(context, store, words, (all) => write(all, total));
+      return countNamespaces(place, store);
     });
   } finally {
     await progress.end();
   }
+  if (namespaces > 0) await say(context, counted(namespaces, 'namespaces left out; backup saves those, too'));
   return written;
 }

@@ -3,8 +3,9 @@ import { createReadStream, mkdtempSync, rmSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 
 import { counted } from '../counted.ts';
-import { beginsSnapshot, verifyBackup } from '../backup/backup-file.ts';
-import { buildStore, requireEmptyTarget } from '../build-store.ts';
+import { beginsSnapshot, isFolderBackup, verifyBackup } from '../backup/backup-file.ts';
+import { readFolderBackup } from '../backup/folder-backup.ts';
+import { buildDirectory, buildStore, fillStore, requireEmptyTarget } from '../build-store.ts';
 import {
   addCommand,
   jsonOption,
@@ -29,7 +30,7 @@ export const addRestore: CommandDefinition = (program, context) => {
   addCommand(program, 'restore', EXAMPLE)
     .summary('make a store from a backup')
     .description(
-      'Make a new store in DIR from a backup. The backup is verified first, the new store is checked, and DIR appears ' +
+      'Make a new store, or folder of namespaces or shards, in DIR from a backup. The backup is verified first, the new store is checked, and DIR appears ' +
         'when it is complete. A directory that is not empty is refused.',
     )
     .argument('<file>', "what backup or a server has written; '-' is standard input")
@@ -86,6 +87,7 @@ async function restore(
   target: string,
   signal: AbortSignal,
 ): Promise<number> {
+  if (isFolderBackup(file)) return restoreFolder(context, file, target, signal);
   if (beginsSnapshot(file)) {
     const { entries, valuesOutside = 0 } = await buildStore(target, signal, (engine) =>
       engine.installSnapshot(createReadStream(file)),
@@ -116,4 +118,30 @@ async function restore(
   } finally {
     await progress.end();
   }
+}
+
+/** The folder appears with all of its stores, or not at all. */
+async function restoreFolder(
+  context: CommandContext,
+  file: string,
+  target: string,
+  signal: AbortSignal,
+): Promise<number> {
+  const progress = progressOf(context);
+  const onBytes = async (done: number, total: number): Promise<void> => {
+    if (signal.aborted) throw interrupted();
+    await progress.at(done, total, 'of the backup read');
+  };
+  const {
+    entries,
+    stores = 0,
+    valuesOutside = 0,
+  } = await buildDirectory(target, (directory) =>
+    readFolderBackup(file, onBytes, (snapshot, index) =>
+      fillStore(join(directory, String(index)), signal, (engine) => engine.installSnapshot(snapshot)),
+    ).finally(() => progress.end()),
+  );
+  await say(context, `a folder of ${counted(stores, 'stores')}`);
+  if (valuesOutside > 0) await say(context, `${valuesOutside} of the values are in object storage`);
+  return entries;
 }

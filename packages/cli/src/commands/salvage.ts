@@ -14,6 +14,7 @@ import { interruptible } from '../interruption.ts';
 import { jsonLine, withoutControls } from '../printable.ts';
 import { progressOf } from '../progress.ts';
 import { say } from '../say.ts';
+import { requireOneStore } from '../store-folder.ts';
 
 interface SalvageCount {
   readonly writes: number;
@@ -38,7 +39,7 @@ export const addSalvage: CommandDefinition = (program, context) => {
     .argument('<dst>', 'directory that is empty or not there yet')
     .addOption(jsonOption('one line of JSON for each loss, and one with the totals at the end'))
     .action(async (sourceName: string, targetName: string, words: JsonOption) => {
-      const source = pathOf(sourceName, context.io.env);
+      const source = requireOneStore(pathOf(sourceName, context.io.env));
       const target = pathOf(targetName, context.io.env);
       const count = await interruptible(context.io, (signal) =>
         buildStore(target, signal, (engine) => salvageInto(context, engine, source, words, signal)),

@@ -8,7 +8,7 @@ import type { ServerStats } from '@htkv/client';
 import {
   addAnyStoreCommand,
   jsonOption,
-  storePlaceOf,
+  placeOrFolderOf,
   type CommandContext,
   type CommandDefinition,
   type JsonOption,
@@ -17,6 +17,7 @@ import { readStore } from '../open-store.ts';
 import { whileRead } from '../pipe-reader.ts';
 import { factsOf, grouped, readableBytes } from '../plain-table.ts';
 import { positiveNumber } from '../range-options.ts';
+import { folderAt, requireComplete } from '../store-folder.ts';
 import { withServer, type StorePlace } from '../store-place.ts';
 import { intervalOption, millisecondsOf, type Duration } from '../time-argument.ts';
 
@@ -54,13 +55,13 @@ export const addStats: CommandDefinition = (program, context) => {
       'Print the figures of a store, as its log says at the moment. With --watch again and again until Ctrl-C, with ' +
         'what changed since; each time the log is read anew, so a large store wants a longer interval.',
     )
-    .argument('[dir]', 'directory of the store, in place of --data-dir')
+    .argument('[dir]', 'directory of the store, or folder of namespaces or shards, in place of --data-dir')
     .option('-w, --watch', 'print them again and again')
     .addOption(intervalOption('time between two readings'))
     .option('--count <count>', 'end after so many readings', positiveNumber)
     .addOption(jsonOption('one line of JSON for each reading'))
     .action(async (directory: string | undefined, words: StatsWords, command: Command) => {
-      const place = storePlaceOf(command, context, directory);
+      const place = placeOrFolderOf(command, context, directory);
       if (words.watch !== true) {
         await print(context, words, await take(place), undefined);
         return;
@@ -91,15 +92,36 @@ async function watch(
 }
 
 async function take(place: StorePlace): Promise<Reading> {
-  return typeof place === 'string'
-    ? ofDirectory(await readStore(place, (engine) => engine.stats()))
-    : ofServer(await withServer(place, (store) => store.stats()));
+  if (typeof place !== 'string') return ofServer(await withServer(place, (store) => store.stats()));
+  const folder = folderAt(place);
+  if (folder !== undefined) requireComplete(folder);
+  const all: EngineStats[] = [];
+  for (const store of folder?.stores ?? [place]) all.push(await readStore(store, (engine) => engine.stats()));
+  const reading = ofStores(all);
+  if (folder === undefined) return reading;
+  const stores: Fact = ['stores in the folder', grouped(all.length)];
+  return {
+    ...reading,
+    members: { ...reading.members, stores: all.length },
+    facts: [stores, ...reading.facts],
+  };
 }
 
-function ofDirectory(stats: EngineStats): Reading {
-  const { size, indexedKeys, logBytes, indexBytes, lastSequence, latestVersion, recovery, segments } = stats;
-  const { clockAheadMs = 0 } = stats;
-  const records = segments.reduce((sum, segment) => sum + segment.records, 0);
+/** The figures of one store, or the totals of those of a folder. */
+function ofStores(all: readonly EngineStats[]): Reading {
+  const sum = (figure: (stats: EngineStats) => number): number =>
+    all.reduce((total, stats) => total + figure(stats), 0);
+  const size = sum((stats) => stats.size);
+  const indexedKeys = sum((stats) => stats.indexedKeys);
+  const logBytes = sum((stats) => stats.logBytes);
+  const indexBytes = sum((stats) => stats.indexBytes);
+  const lastSequence = sum((stats) => stats.lastSequence);
+  const tornBytes = sum((stats) => stats.recovery.tornBytes);
+  const latestVersion = Math.max(...all.map((stats) => stats.latestVersion));
+  const clockAheadMs = Math.max(...all.map((stats) => stats.clockAheadMs ?? 0));
+  const isClean = all.every((stats) => stats.recovery.clean);
+  const segments = all.flatMap((stats) => stats.segments);
+  const records = segments.reduce((total, segment) => total + segment.records, 0);
   const members = {
     keys: size,
     deletedKeys: indexedKeys - size,
@@ -109,8 +131,8 @@ function ofDirectory(stats: EngineStats): Reading {
     indexBytes,
     lastSequence,
     latestVersion,
-    isClean: recovery.clean,
-    tornBytes: recovery.tornBytes,
+    isClean,
+    tornBytes,
     clockAheadMs,
   };
   const facts: Fact[] = [
@@ -122,8 +144,8 @@ function ofDirectory(stats: EngineStats): Reading {
     ['index in memory', readableBytes(indexBytes)],
     ['last sequence', grouped(lastSequence)],
     ['highest version', grouped(latestVersion)],
-    ['state', recovery.clean ? 'closed in good order' : 'open, or not closed in good order'],
-    ['dropped at the end', readableBytes(recovery.tornBytes)],
+    ['state', isClean ? 'closed in good order' : 'open, or not closed in good order'],
+    ['dropped at the end', readableBytes(tornBytes)],
   ];
   if (clockAheadMs > 0)
     facts.push(['time ahead of the clock', `${grouped(clockAheadMs)} ms; see reset-clock`]);

@@ -21,6 +21,7 @@ export type SourceForm = (typeof SOURCE_FORMS)[number];
 /** What a file is that begins like this, and what to do with it. */
 const OTHERS: readonly (readonly [start: string | RegExp, what: string])[] = [
   ['htkv-backup 1\n', 'a backup: htkvctl restore makes a store of it'],
+  ['htkv-stores 1\n', 'a backup: htkvctl restore makes a folder of it'],
   ['HTKVSNAP', 'a backup: htkvctl restore makes a store of it'],
   [
     'SQLite format 3\0',

@@ -39,13 +39,27 @@ export function scanDirectory(fileSystem: FileSystem, directory: string): Direct
     else if (parsed.kind === 'checkpoint') checkpoints.add(parsed.id);
     else if (parsed.kind === 'ballast') hasBallast = true;
     else if (parsed.kind === 'foreign') {
+      const path = fileSystem.join(directory, name);
       throw foreignFile(
-        fileSystem.join(directory, name),
-        'no store writes files of that name; move it, or choose another directory',
+        path,
+        hasStoreFiles(fileSystem, path) || /^\d+$/.test(name)
+          ? 'it may be one of several stores that are only valid together; leave it there, and open them as the program that made them does, or choose another directory'
+          : 'no store writes files of that name; move it, or choose another directory',
       );
     }
   }
   return { manifests, segments, values, checkpoints, hasBallast };
+}
+
+function hasStoreFiles(fileSystem: FileSystem, path: string): boolean {
+  try {
+    return fileSystem
+      .list(path)
+      .some((name) => ['manifest', 'segment'].includes(parseStoreFileName(name).kind));
+  } catch {
+    // No directory, or one that cannot be read: the caller refuses it either way.
+    return false;
+  }
 }
 
 /** Whether the directory has no files of a store. */

@@ -1,0 +1,87 @@
+/**
+ * The backup of a folder of stores: a header line, the portable snapshot of each store in frames, and the last line of every
+ * backup, here with the number of stores. A frame is its length in 4 bytes and that many bytes; an empty one ends a store.
+ */
+import { Buffer } from 'node:buffer';
+import { open } from 'node:fs/promises';
+
+import { restoreSnapshot, type SingleNodeEngine } from '@htkv/engine';
+
+import {
+  backupDigest,
+  backupEnd,
+  FOLDER_START,
+  notWhole,
+  verifyBackup,
+  type VerifiedFile,
+} from './backup-file.ts';
+
+type OnBytes = (done: number, total: number) => Promise<void>;
+type Summary = Pick<VerifiedFile, 'entries' | 'valuesOutside'>;
+
+const LENGTH_BYTES = 4;
+
+/** The bytes of the backup, each piece owned by the caller. */
+export async function* folderBackup(
+  engines: readonly SingleNodeEngine[],
+): AsyncGenerator<Uint8Array | string, void, undefined> {
+  const digest = backupDigest().update(FOLDER_START);
+  const frameOf = (bytes: Uint8Array): Uint8Array => {
+    const frame = Buffer.concat([Buffer.alloc(LENGTH_BYTES), bytes]);
+    frame.writeUInt32LE(bytes.length);
+    digest.update(frame);
+    return frame;
+  };
+  yield FOLDER_START;
+  for (const engine of engines) {
+    for await (const chunk of await engine.takeSnapshot()) if (chunk.length > 0) yield frameOf(chunk);
+    yield frameOf(new Uint8Array(0));
+  }
+  yield backupEnd(engines.length, digest);
+}
+
+/**
+ * Verifies the digest of the file, then calls `use` with the snapshot of each store, which it must read to its end. Returns the
+ * totals. Rejects with `CLI_BACKUP_DAMAGED`, and as `use` does.
+ */
+export async function readFolderBackup(
+  path: string,
+  onBytes: OnBytes,
+  use: (snapshot: AsyncIterable<Uint8Array>, index: number) => Promise<Summary>,
+): Promise<VerifiedFile> {
+  const { entries: stores, bytes } = await verifyBackup(path, onBytes, FOLDER_START);
+  const file = await open(path);
+  let offset = FOLDER_START.length;
+  const next = async (length: number): Promise<Buffer> => {
+    if (offset + length > bytes) throw notWhole(path);
+    const { buffer, bytesRead } = await file.read(Buffer.alloc(length), 0, length, offset);
+    if (bytesRead !== length) throw notWhole(path);
+    offset += length;
+    await onBytes(offset, bytes);
+    return buffer;
+  };
+  const snapshot = async function* (): AsyncGenerator<Uint8Array, void, undefined> {
+    for (;;) {
+      const length = (await next(LENGTH_BYTES)).readUInt32LE();
+      if (length === 0) return;
+      yield await next(length);
+    }
+  };
+  let entries = 0;
+  let valuesOutside = 0;
+  try {
+    for (let index = 0; index < stores; index += 1) {
+      const summary = await use(snapshot(), index);
+      entries += summary.entries;
+      valuesOutside += summary.valuesOutside ?? 0;
+    }
+  } finally {
+    await file.close();
+  }
+  return { entries, bytes, stores, valuesOutside: valuesOutside === 0 ? undefined : valuesOutside };
+}
+
+/** Reads every snapshot of the file, and verifies it. */
+export function verifyFolderBackup(path: string, onBytes: OnBytes): Promise<VerifiedFile> {
+  return readFolderBackup(path, onBytes, (snapshot) => restoreSnapshot(snapshot, { put: () => undefined }));
+}

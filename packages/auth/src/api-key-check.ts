@@ -18,7 +18,7 @@ import { isDue } from './coarse-time.ts';
 import type { HashingKeys } from './hashing-keys.ts';
 import { parseToken, type ParsedToken } from './identifier.ts';
 import { apiKeyKey, secretKey } from './key-space.ts';
-import { apiKeyMetadata, apiKeyWrites, ownedKeyWrite } from './record-writes.ts';
+import { apiKeyMetadata, apiKeyWrite, ownedKeyWrite } from './record-writes.ts';
 import type { ServiceParts } from './service-parts.ts';
 
 /** A token that was right, with the version of the record that said so. */
@@ -119,7 +119,7 @@ export class ApiKeyCheck {
           const key = entry === undefined ? undefined : decodeApiKey(entry.value, keyId);
           const isStillDue = key !== undefined && isDue(key.lastUsed, now, options.lastUsedIntervalMs);
           if (entry === undefined || !isStillDue) return { writes: [], result: undefined };
-          const writes = [...apiKeyWrites({ ...key, lastUsed: now }, { ifVersion: entry.version })];
+          const writes = [apiKeyWrite({ ...key, lastUsed: now }, { ifVersion: entry.version })];
           // Entries of earlier versions have no expiry time in the store; all entries of a key expire together.
           if (entry.expiresAt === undefined && key.expiresAt !== undefined) writes.push(ownedKeyWrite(key));
           return { writes, result: undefined };

@@ -41,10 +41,11 @@ export interface CheckedApiKeyOptions {
 
 const encoder = new TextEncoder();
 
-export function checkApiKeyOptions(options: ApiKeyOptions, now: number): CheckedApiKeyOptions {
+export function checkApiKeyOptions(options: ApiKeyOptions): CheckedApiKeyOptions {
   checkNames(options, ['scopes', 'expiresAt'], 'options');
   const { expiresAt } = options;
-  if (expiresAt !== undefined) checkExpiry(expiresAt, now);
+  // A time in the past makes a key that has expired.
+  if (expiresAt !== undefined) checkWhole(expiresAt, 'expiresAt');
   return { scopes: checkScopes(options.scopes ?? []), expiresAt };
 }
 

@@ -1,5 +1,5 @@
 /** Creates, changes, rotates, lists and revokes API keys. */
-import { errorCode } from '@htkv/engine';
+import { errorCode, type Entry } from '@htkv/engine';
 
 import { isExpired } from './api-key-check.ts';
 import {
@@ -20,12 +20,12 @@ import {
 } from './api-key-record.ts';
 import { change, type PlannedChange } from './change.ts';
 import { momentAfter } from './coarse-time.ts';
-import { apiKeyExpired, apiKeyNotFound, userNotFound } from './failure.ts';
+import { apiKeyNotFound, userNotFound, warnOfExpiredKey } from './failure.ts';
 import { isKeyId, isUserId, newKeyId, newToken } from './identifier.ts';
 import { apiKeyKey, apiKeyMetadataKey, apiKeyRecordName, userKey } from './key-space.ts';
 import { metadataBytes, sealMetadata } from './metadata.ts';
 import { ownedKeyIds, ownerOf, revocation } from './owned-keys.ts';
-import { apiKeyMetadata, apiKeyWrites, ownedKeyWrite } from './record-writes.ts';
+import { apiKeyMetadata, apiKeyWrite, apiKeyWrites, ownedKeyWrite } from './record-writes.ts';
 import type { ServiceParts } from './service-parts.ts';
 
 /** A key as callers get it, and its token, which is only returned here. */
@@ -46,7 +46,7 @@ export class ApiKeys {
   ): Promise<IssuedApiKey> {
     const { store, encryptor, options: service, secret, tell } = this.#parts;
     checkLabel(label);
-    const { scopes, expiresAt } = checkApiKeyOptions(options, service.now());
+    const { scopes, expiresAt } = checkApiKeyOptions(options);
     const plain = metadataBytes(metadata);
     if (!isUserId(userId)) throw userNotFound();
     const keys = await secret.keys();
@@ -74,6 +74,7 @@ export class ApiKeys {
       ];
       return { writes, result: [apiKeyRecord(key, key.metadata), token] };
     });
+    if (isExpired(expiresAt, service.now())) warnOfExpiredKey();
     tell('apiKeyCreated', { userId, keyId: issued[0].keyId });
     return issued;
   }
@@ -83,11 +84,14 @@ export class ApiKeys {
     const { store, encryptor, options: service } = this.#parts;
     const { metadata, ...fields } = checkApiKeyChanges(changes, service.now());
     const envelope = sealMetadata(encryptor, apiKeyRecordName(keyId), metadataBytes(metadata));
-    const record = await this.#change(keyId, (key, version) => {
+    const record = await this.#change(keyId, (key, { version }) => {
       const before = apiKeyMetadata(store, key);
       const next = { ...key, ...fields, metadata: metadata === undefined ? before : envelope };
       // All entries of the key, because they share its expiry time.
-      const writes = [...apiKeyWrites(next, { ifVersion: version }), ownedKeyWrite(next)];
+      const condition = { ifVersion: version };
+      const staysInside = metadata === undefined && key.metadata !== undefined;
+      const record = staysInside ? [apiKeyWrite(next, condition)] : apiKeyWrites(next, condition);
+      const writes = [...record, ownedKeyWrite(next)];
       if (next.metadata === undefined) writes.push({ type: 'delete', key: apiKeyMetadataKey(keyId) });
       return { writes, result: apiKeyRecord(next, next.metadata) };
     });
@@ -100,16 +104,17 @@ export class ApiKeys {
     const overlapMs = checkRotateOptions(options, service.rotationOverlapMs);
     if (!isKeyId(keyId)) throw apiKeyNotFound();
     const keys = await secret.keys();
-    const issued = await this.#change<IssuedApiKey>(keyId, (key, version) => {
-      if (isExpired(key.expiresAt, service.now())) throw apiKeyExpired();
+    const issued = await this.#change<IssuedApiKey>(keyId, (key, { version, expiresAt }) => {
       const token = newToken(keyId, service.randomBytes);
       const validUntil = momentAfter(service.now(), overlapMs);
       const secrets: StoredSecret[] = [{ mac: keys.tokenMac(token) }];
       const [newest] = key.secrets;
       if (newest !== undefined && overlapMs > 0) secrets.push({ mac: newest.mac, validUntil });
-      const writes = apiKeyWrites({ ...key, secrets }, { ifVersion: version });
+      // A key of the first version has no expiry time in the store, and gets none here: it may have ended long ago.
+      const writes = [{ ...apiKeyWrite({ ...key, secrets }, { ifVersion: version }), expiresAt }];
       return { writes, result: [apiKeyRecord(key, apiKeyMetadata(store, key)), token] };
     });
+    if (isExpired(issued[0].expiresAt, service.now())) warnOfExpiredKey();
     this.#parts.tell('apiKeyRotated', { userId: issued[0].ownerId, keyId });
     return issued;
   }
@@ -167,13 +172,13 @@ export class ApiKeys {
   /** Changes a key that exists; rejects with `AUTH_API_KEY_NOT_FOUND` otherwise. */
   #change<Result>(
     keyId: string,
-    plan: (key: StoredApiKey, version: number) => PlannedChange<Result>,
+    plan: (key: StoredApiKey, entry: Entry) => PlannedChange<Result>,
   ): Promise<Result> {
     const { store } = this.#parts;
     return change(store, () => {
       const entry = isKeyId(keyId) ? store.getEntry(apiKeyKey(keyId)) : undefined;
       if (entry === undefined) throw apiKeyNotFound();
-      return plan(decodeApiKey(entry.value, keyId), entry.version);
+      return plan(decodeApiKey(entry.value, keyId), entry);
     });
   }
 }

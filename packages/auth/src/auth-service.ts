@@ -236,7 +236,7 @@ export class AuthService {
 
   /**
    * Issues a new token for a key. The previous one stays valid for the overlap, any older one is invalid at once.
-   * Rejects with `AUTH_API_KEY_NOT_FOUND` or `AUTH_API_KEY_EXPIRED`.
+   * An expired key stays expired. Rejects with `AUTH_API_KEY_NOT_FOUND`.
    */
   async rotateApiKey(keyId: string, options: RotateOptions = NO_OPTIONS): Promise<IssuedApiKey> {
     checkId(keyId, 'keyId');

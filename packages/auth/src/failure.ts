@@ -25,9 +25,11 @@ export function apiKeyNotFound(): CodedError {
   return new CodedError('AUTH_API_KEY_NOT_FOUND', 'expected the id of an API key, got one that no key has');
 }
 
-/** The API key has ended, so a new token for it would be refused. Nothing was written. */
-export function apiKeyExpired(): CodedError {
-  return new CodedError('AUTH_API_KEY_EXPIRED', 'expected an API key that is valid, got one that has ended');
+/** A token was issued for an API key that has ended, and will be refused. */
+export function warnOfExpiredKey(): void {
+  const message =
+    'a token was issued for an API key that has expired; expiresAt is in milliseconds since the epoch';
+  process.emitWarning(message, { code: 'AUTH_API_KEY_EXPIRED' });
 }
 
 /** The policy or the check for known-bad passwords refused the password. Nothing was written. */

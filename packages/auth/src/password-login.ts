@@ -14,7 +14,7 @@ import { userKey } from './key-space.ts';
 import { ownedKeyIds, revocation } from './owned-keys.ts';
 import { newPasswordBytes, passwordBytes, type CheckedChangeOptions, type Password } from './password.ts';
 import { requireGoodPassword } from './password-policy.ts';
-import { userWrites } from './record-writes.ts';
+import { userWrite } from './record-writes.ts';
 import type { ServiceParts } from './service-parts.ts';
 import { userByName, userIdOf } from './user-lookup.ts';
 import { decodeUser, type StoredUser } from './user-record.ts';
@@ -129,7 +129,7 @@ export class PasswordLogin {
         user !== undefined &&
         isDue(user.lastLogin, now, options.lastLoginIntervalMs)
       ) {
-        writes.push(...userWrites({ ...user, lastLogin: now }, { ifVersion: entry.version }));
+        writes.push(userWrite({ ...user, lastLogin: now }, { ifVersion: entry.version }));
       }
       return { writes, result: undefined };
     };
@@ -156,7 +156,7 @@ export class PasswordLogin {
         return { writes: [], result: false };
       const next: StoredUser = { ...current, passwordHash, passwordForm: options.passwordForm };
       const writes = [
-        ...userWrites(next, { ifVersion: entry.version }),
+        userWrite(next, { ifVersion: entry.version }),
         ...(revokes ? ownedKeyIds(store, userId).flatMap((keyId) => revocation(userId, keyId)) : []),
       ];
       return { writes, result: true };

@@ -1,5 +1,6 @@
 /**
- * The writes that make or replace a record. Metadata that a record still holds itself moves to an entry of its own.
+ * The writes that make or replace a record. New metadata has an entry of its own. Metadata that a record of the first
+ * version holds itself stays there, where that version finds it, until it is replaced.
  *
  * API keys have an expiry time in the store too, a month after their own, when the store drops them.
  */
@@ -17,23 +18,33 @@ export type Condition = Pick<SetCommand, 'ifVersion' | 'ifAbsent'>;
 /** For how long an API key that has ended is still listed. */
 const ENDED_KEY_KEPT_MS = 30 * 86_400_000;
 
+/** Replaces the record and leaves the metadata where it is: `user.metadata` is what the record itself holds. */
+export function userWrite(user: StoredUser, condition: Condition): SingleInput {
+  return { type: 'set', key: userKey(user.userId), value: encodeUser(user), ...condition };
+}
+
+/** Writes the record, and its new metadata to an entry of its own. */
 export function userWrites(user: StoredUser, condition: Condition): readonly SingleInput[] {
-  const value = encodeUser({ ...user, metadata: undefined });
-  const record: SingleInput = { type: 'set', key: userKey(user.userId), value, ...condition };
+  const record = userWrite({ ...user, metadata: undefined }, condition);
   const { metadata } = user;
   return metadata === undefined
     ? [record]
     : [record, { type: 'set', key: userMetadataKey(user.userId), value: metadata }];
 }
 
+/** Replaces the record and leaves the metadata where it is: `key.metadata` is what the record itself holds. */
+export function apiKeyWrite(key: StoredApiKey, condition: Condition): SingleInput {
+  const value = encodeApiKey(key);
+  return { type: 'set', key: apiKeyKey(key.keyId), value, expiresAt: droppedAt(key), ...condition };
+}
+
+/** Writes the record, and its new metadata to an entry of its own. */
 export function apiKeyWrites(key: StoredApiKey, condition: Condition): readonly SingleInput[] {
   const { keyId, metadata } = key;
-  const expiresAt = droppedAt(key);
-  const value = encodeApiKey({ ...key, metadata: undefined });
-  const record: SingleInput = { type: 'set', key: apiKeyKey(keyId), value, expiresAt, ...condition };
+  const record = apiKeyWrite({ ...key, metadata: undefined }, condition);
   return metadata === undefined
     ? [record]
-    : [record, { type: 'set', key: apiKeyMetadataKey(keyId), value: metadata, expiresAt }];
+    : [record, { type: 'set', key: apiKeyMetadataKey(keyId), value: metadata, expiresAt: droppedAt(key) }];
 }
 
 /** The entry by which the key is found among those of its owner. */
@@ -52,6 +63,7 @@ export function apiKeyMetadata(store: AuthStore, key: StoredApiKey): Uint8Array 
   return key.metadata ?? store.get(apiKeyMetadataKey(key.keyId));
 }
 
-function droppedAt({ expiresAt }: StoredApiKey): number | undefined {
-  return expiresAt === undefined ? undefined : momentAfter(expiresAt, ENDED_KEY_KEPT_MS);
+/** A key that was created with a time in the past is listed for as long as one that ended then. */
+function droppedAt({ expiresAt, createdAt }: StoredApiKey): number | undefined {
+  return expiresAt === undefined ? undefined : momentAfter(Math.max(expiresAt, createdAt), ENDED_KEY_KEPT_MS);
 }

@@ -18,7 +18,7 @@ import {
   userRecordName,
 } from './key-space.ts';
 import { metadataContext } from './metadata.ts';
-import { apiKeyWrites, userWrites } from './record-writes.ts';
+import { apiKeyWrite, userWrite } from './record-writes.ts';
 import { replaceLostSecret } from './lost-secret.ts';
 import type { ServiceParts } from './service-parts.ts';
 import { decodeUser } from './user-record.ts';
@@ -63,7 +63,7 @@ interface Kind {
 
 interface Inside {
   readonly metadata: Uint8Array | undefined;
-  readonly writes: (metadata: Uint8Array | undefined, version: number) => ReturnType<typeof userWrites>;
+  readonly writes: (metadata: Uint8Array | undefined, version: number) => ReturnType<typeof userWrite>[];
 }
 
 const KINDS: readonly Kind[] = [
@@ -75,7 +75,7 @@ const KINDS: readonly Kind[] = [
       const user = decodeUser(bytes, id);
       return {
         metadata: user.metadata,
-        writes: (metadata, ifVersion) => userWrites({ ...user, metadata }, { ifVersion }),
+        writes: (metadata, ifVersion) => [userWrite({ ...user, metadata }, { ifVersion })],
       };
     },
   },
@@ -87,7 +87,7 @@ const KINDS: readonly Kind[] = [
       const key = decodeApiKey(bytes, id);
       return {
         metadata: key.metadata,
-        writes: (metadata, ifVersion) => apiKeyWrites({ ...key, metadata }, { ifVersion }),
+        writes: (metadata, ifVersion) => [apiKeyWrite({ ...key, metadata }, { ifVersion })],
       };
     },
   },

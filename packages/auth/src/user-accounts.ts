@@ -15,7 +15,7 @@ import { metadataBytes, sealMetadata } from './metadata.ts';
 import { ownedKeyIds, revocation } from './owned-keys.ts';
 import { requireGoodPassword } from './password-policy.ts';
 import { newPasswordBytes, type Password } from './password.ts';
-import { userMetadata, userWrites, type Condition } from './record-writes.ts';
+import { userMetadata, userWrite, userWrites, type Condition } from './record-writes.ts';
 import type { ServiceParts } from './service-parts.ts';
 import { allUsers, userById, userByName } from './user-lookup.ts';
 import { decodeUser, userRecord, type StoredUser, type UserRecord } from './user-record.ts';
@@ -154,7 +154,7 @@ export class UserAccounts {
       const current = decodeUser(entry.value, userId);
       const next: StoredUser = { ...current, passwordHash, passwordForm: options.passwordForm };
       const writes: readonly SingleInput[] = [
-        ...userWrites(next, { ifVersion: entry.version }),
+        userWrite(next, { ifVersion: entry.version }),
         ...(nameTag === undefined ? [] : throttle.forgetAll(nameTag)),
         ...(revokes ? ownedKeyIds(store, userId).flatMap((keyId) => revocation(userId, keyId)) : []),
       ];

@@ -1,6 +1,6 @@
 /** The names of the namespaces, each with its settings and the id of its keys. */
 import type { KvStore } from '@htkv/engine';
-import { CodedError } from '@htkv/state';
+import { firstForm, CodedError } from '@htkv/state';
 
 import type { NamespaceConfig } from './namespace-config.ts';
 import type { NamespaceStats } from './totals.ts';
@@ -44,6 +44,7 @@ export class Catalog {
 }
 
 function entryOf(value: Uint8Array): CatalogEntry {
+  firstForm(value, 'the settings of a namespace');
   try {
     return JSON.parse(text.decode(value)) as CatalogEntry;
   } catch (error) {

@@ -1,6 +1,6 @@
 /** Opens the shards of a store: finds out how many there are, and completes what a crash has interrupted. */
 import type { Awaitable, KvStore } from '@htkv/engine';
-import { ArgumentTypeError } from '@htkv/state';
+import { firstForm, ArgumentTypeError } from '@htkv/state';
 
 import { completeBatches, completeRecord, type BatchTurn } from './commit/complete-batches.ts';
 import { recordCorrupt, shardMissing, wrongShard } from './failure.ts';
@@ -121,7 +121,10 @@ export async function forgetBatches(
 async function readNumbers(first: Shard): Promise<Layout | undefined> {
   const record = await first.records.get(LAYOUT);
   if (record === undefined) return undefined;
-  const [from = 0, to = from, serial = 0] = text.decode(record).split(' ').map(Number);
+  const [from = 0, to = from, serial = 0] = text
+    .decode(firstForm(record, 'the layout of shards'))
+    .split(' ')
+    .map(Number);
   const isCount = (count: number): boolean => Number.isInteger(count) && count >= 1 && count <= SHARDS_MAX;
   if (!isCount(from) || !isCount(to)) throw recordCorrupt('the number of shards');
   return Layout.of(from, to, serial);
@@ -167,7 +170,7 @@ interface ShardRecord {
 
 function readPlace(record: Uint8Array | undefined): ShardRecord | undefined {
   if (record === undefined) return undefined;
-  const [store, index, claims] = text.decode(record).split(' ');
+  const [store, index, claims] = text.decode(firstForm(record, 'the identity of a shard')).split(' ');
   if (store === undefined || index === undefined) throw recordCorrupt('the place of a shard');
   return { store, index: Number(index), claims: claims?.split(',') ?? [] };
 }

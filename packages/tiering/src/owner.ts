@@ -4,7 +4,7 @@
  * reads there.
  */
 import { randomUUID } from 'node:crypto';
-import { errorCode } from '@htkv/state';
+import { firstForm, errorCode } from '@htkv/state';
 
 import { tieringFailure } from './failure.ts';
 import { enginesOf } from './holders.ts';
@@ -50,7 +50,8 @@ async function nameOf({ store, records }: TierParts): Promise<string> {
 
 async function ownerOf({ objects }: TierParts, signal: AbortSignal): Promise<string | undefined> {
   try {
-    return new TextDecoder().decode(await objects.read(MARKER, 0, NAME_BYTES_MAX, signal));
+    const name = await objects.read(MARKER, 0, NAME_BYTES_MAX, signal);
+    return new TextDecoder().decode(firstForm(name, 'the owner of a prefix'));
   } catch (error) {
     if (errorCode(error) === 'TIERING_OBJECT_MISSING') return undefined;
     throw error;

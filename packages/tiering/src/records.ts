@@ -9,6 +9,7 @@
  * where the store keeps room for deletions, since values have to move for it to have room again.
  */
 import type { BytesLike, KvStore, SingleInput } from '@htkv/engine';
+import { firstForm } from '@htkv/state';
 
 import { tieringFailure } from './failure.ts';
 import { enginesOf } from './holders.ts';
@@ -75,7 +76,7 @@ export class Records {
   /** The name under which this store owns its part of a bucket, as {@link setOwner} has it. */
   async owner(): Promise<string | undefined> {
     const name = await this.#store.get(OWNER);
-    return name === undefined ? undefined : text.decode(name);
+    return name === undefined ? undefined : text.decode(firstForm(name, 'the owner of a cold tier'));
   }
 
   async setOwner(name: string): Promise<void> {
@@ -93,6 +94,7 @@ async function write(store: KvStore, ...commands: SingleInput[]): Promise<void> 
 }
 
 function recordFrom(value: Uint8Array): ObjectRecord {
+  firstForm(value, 'the record of a cold object');
   try {
     return JSON.parse(text.decode(value)) as ObjectRecord;
   } catch (error) {

@@ -3,7 +3,7 @@
  * with an overlap, listed, revoked; and checked without a write for each use.
  */
 
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 
 import { rejection } from '../rejection.ts';
 import { TrialAuth } from '../trial-auth.ts';
@@ -167,21 +167,27 @@ test('a use that is noted late does not bring a revoked key back', async () => {
   expect(await service.authenticateApiKey(token)).toBeUndefined();
 });
 
-test('an expiry time that has passed makes no key, and an ended key gets no useless token', async () => {
+test('a token for a key that has expired is issued with a warning, and refused', async () => {
   const trial = new TrialAuth();
   const { service } = trial;
   const { userId } = await service.createUser('captain', 'secret');
-  for (const expiresAt of [1, trial.now - 1, trial.now])
-    expect(await rejection(service.createApiKey(userId, 'ci', { expiresAt }))).toMatchObject({
-      code: 'VALIDATION_RANGE',
-    });
+  const warnings = vi.spyOn(process, 'emitWarning').mockReturnValue(undefined);
+  for (const expiresAt of [1, trial.now - 1, trial.now]) {
+    const [, token] = await service.createApiKey(userId, 'ci', { expiresAt });
+    expect(await service.authenticateApiKey(token)).toBeUndefined();
+  }
+  expect(await service.listApiKeys(userId)).toHaveLength(3);
+  const [{ keyId }] = await service.createApiKey(userId, 'ci', { expiresAt: trial.now + 1_000 });
   const seconds = Math.floor(trial.now / 1_000) + 3_600;
-  expect((await rejection(service.createApiKey(userId, 'ci', { expiresAt: seconds }))).message).toContain(
+  expect((await rejection(service.updateApiKey(keyId, { expiresAt: seconds }))).message).toContain(
     'looks like seconds',
   );
-  const [{ keyId }] = await service.createApiKey(userId, 'ci', { expiresAt: trial.now + 1_000 });
   trial.now += 1_000;
-  expect(await rejection(service.rotateApiKey(keyId))).toMatchObject({ code: 'AUTH_API_KEY_EXPIRED' });
+  expect(await service.authenticateApiKey((await service.rotateApiKey(keyId))[1])).toBeUndefined();
+  expect(warnings.mock.calls.map(([, options]) => options)).toEqual(
+    Array.from({ length: 4 }, () => ({ code: 'AUTH_API_KEY_EXPIRED' })),
+  );
+  warnings.mockRestore();
   await service.updateApiKey(keyId, { expiresAt: 'never' });
   const [, token] = await service.rotateApiKey(keyId);
   expect(await service.authenticateApiKey(token)).toMatchObject({ keyId });

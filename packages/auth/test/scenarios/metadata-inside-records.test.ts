@@ -1,6 +1,6 @@
 /**
  * Proves that records which hold their metadata themselves, as the first version wrote them, are read like others, and
- * give it to an entry of its own when they are written again.
+ * keep it, where that version finds it, until it is replaced.
  */
 import { AuthService } from '@htkv/auth';
 import { AesGcmEncryptor } from '@htkv/crypto';
@@ -46,8 +46,8 @@ async function expectMetadata(service: AuthService, userId: string): Promise<voi
   expect(text(await service.decryptApiKeyMetadata(key!))).toBe('of the key');
 }
 
-test('a login and a use of a token move it, and lose nothing', async () => {
-  const { trial, userId, token } = await trialOfFirstVersion();
+test('no call moves it but one that replaces it', async () => {
+  const { trial, userId, keyId, token } = await trialOfFirstVersion();
   const { service } = trial;
   await expectMetadata(service, userId);
   expect(trial.keys().join()).not.toContain('metadata');
@@ -55,6 +55,13 @@ test('a login and a use of a token move it, and lose nothing', async () => {
   const used = await service.authenticateApiKey(token);
   expect(new TextDecoder().decode(await service.decryptApiKeyMetadata(used!))).toBe('of the key');
   await service.settled();
+  await service.resetPassword(userId, 'another secret');
+  await service.rotateApiKey(keyId);
+  await service.updateApiKey(keyId, { label: 'deploy' });
+  expect(trial.keys().join()).not.toContain('metadata');
+  await expectMetadata(service, userId);
+  await service.setUserMetadata(userId, 'of ada');
+  await service.updateApiKey(keyId, { metadata: 'of the key' });
   expect(trial.keys().filter((key) => key.includes('metadata'))).toHaveLength(2);
   expect(decodeUser(trial.engine.get(`auth/user/${userId}`)!).metadata).toBeUndefined();
   await expectMetadata(service, userId);
@@ -67,4 +74,5 @@ test('it comes under another master key', async () => {
   const both = open(new AesGcmEncryptor({ writing: masterKey(8), reading: [masterKey(7)] }));
   expect(await both.rewrapMetadata()).toMatchObject({ examined: 3, rewrapped: 3, failures: [] });
   await expectMetadata(open(new AesGcmEncryptor(masterKey(8))), userId);
+  expect(trial.keys().join()).not.toContain('metadata');
 });

@@ -23,7 +23,7 @@ export type { StoreTransaction } from './store-transaction.ts';
 export type { SyncStore } from './sync-store.ts';
 
 export type { ApplyOutcome, Entry } from '@htkv/state';
-export { CodedError, errorCode } from '@htkv/state';
+export { CodedError, errorCode, firstForm } from '@htkv/state';
 
 // What stores that are made of others check their arguments with.
 export { commandFrom } from '../input/command-input.ts';

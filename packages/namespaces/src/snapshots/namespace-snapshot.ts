@@ -8,6 +8,7 @@
  * ```
  */
 import {
+  firstForm,
   errorCode,
   restoreSnapshot,
   serializeSnapshot,
@@ -92,6 +93,7 @@ export async function decodeNamespaces(
 }
 
 function headerOf(value: Uint8Array, path: string): SavedNamespace {
+  firstForm(value, 'the settings of a saved namespace');
   try {
     const { name, config } = JSON.parse(new TextDecoder().decode(value)) as SavedNamespace;
     if (typeof name === 'string' && typeof config === 'object') return { name, config };

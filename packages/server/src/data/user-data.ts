@@ -20,6 +20,7 @@ import type {
 } from '@htkv/engine';
 import { errorCode } from '@htkv/engine';
 import type { ColdHead } from '@htkv/tiering';
+import { firstForm } from '@htkv/engine/store';
 
 import { HttpFailure } from '../http-failure.ts';
 import type { ServedStore } from '../served-store.ts';
@@ -203,7 +204,8 @@ export class UserData {
   /** The media type of a value that was read. */
   async typeOf(key: Uint8Array, { version }: Pick<Entry, 'version'>): Promise<string | undefined> {
     const record = canHaveType(key) ? await this.#types?.getEntry(key) : undefined;
-    return record?.version === version + 1 ? new TextDecoder().decode(record.value) : undefined;
+    if (record?.version !== version + 1) return undefined;
+    return new TextDecoder().decode(firstForm(record.value, 'the media type of a value'));
   }
 
   watch(options: WatchOptions<Position>): StoreWatch {

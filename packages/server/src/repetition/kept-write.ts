@@ -1,5 +1,6 @@
 /** What the server keeps of a write with an `Idempotency-Key`, as JSON. */
 import type { Commit } from '@htkv/engine';
+import { firstForm } from '@htkv/engine/store';
 
 export interface KeptWrite {
   /** A digest of method, URL, conditions and body. */
@@ -13,7 +14,9 @@ export interface KeptWrite {
 }
 
 export function decodeKeptWrite(bytes: Uint8Array): KeptWrite {
-  const kept = JSON.parse(new TextDecoder().decode(bytes)) as KeptWrite;
+  const kept = JSON.parse(
+    new TextDecoder().decode(firstForm(bytes, 'the kept answer to a request')),
+  ) as KeptWrite;
   if (kept.commit === undefined) return kept;
   // JSON has made `null` of the versions that were not written.
   const versions = kept.commit.versions.map((version) => version ?? undefined);

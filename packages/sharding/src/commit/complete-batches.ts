@@ -4,6 +4,7 @@
  */
 import type { SingleInput } from '@htkv/engine';
 import type { DeleteCommand, SetCommand, SingleCommand } from '@htkv/state';
+import { firstForm } from '@htkv/state';
 
 import type { LayoutBoard } from '../placement/layout-board.ts';
 import {
@@ -130,7 +131,10 @@ export function* completeIfNeeded(board: LayoutBoard, shards: readonly Shard[]):
 
 function* completeOf({ records }: Shard): Steps<BatchTurn> {
   const bytes = yield* wait(records.get(COMPLETE_RUN));
-  const [run = 0, turn = Number.POSITIVE_INFINITY] = text.decode(bytes).split(' ').map(Number);
+  const [run = 0, turn = Number.POSITIVE_INFINITY] = text
+    .decode(bytes && firstForm(bytes, 'the last complete batch'))
+    .split(' ')
+    .map(Number);
   return { run, turn };
 }
 

@@ -12,7 +12,7 @@
  */
 import { Buffer } from 'node:buffer';
 
-import { decodeCommand, encodeCommand, type SingleCommand } from '@htkv/state';
+import { firstForm, decodeCommand, encodeCommand, type SingleCommand } from '@htkv/state';
 
 import { recordCorrupt } from '../failure.ts';
 import { Layout } from '../placement/layout.ts';
@@ -79,8 +79,9 @@ export function encodeBatchRecord(
   return bytes;
 }
 
-/** Throws `SHARDING_RECORD_CORRUPT`. The parts are views of `bytes`. */
+/** Throws `SHARDING_RECORD_CORRUPT` or `STATE_RECORD_UNSUPPORTED`. The parts are views of `bytes`. */
 export function decodeBatchRecord(bytes: Uint8Array): BatchRecord {
+  firstForm(bytes, 'the record of a batch');
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   if (bytes.length < HEAD_BYTES) throw recordCorrupt('the record of a batch');
   const parts = new Map<number, Uint8Array>();

@@ -32,6 +32,7 @@ await runScript(async () => {
     ...SECOND_RELEASE.map((script) => [`5900646/${script}`]),
     ...dealt.map((names) => ['golden/check.mjs', ...names]),
     ['golden/check.mjs', 'files', 'vectors', 'lock'],
+    ['behaviours/check.mjs'],
     ['api/program.mjs'],
     ['api/types.mjs'],
     ['api/diff-surface.mjs'],

@@ -139,3 +139,22 @@ test('records of the server are in no answer, and go', async () => {
     expect(expiresAt - timestamp).toBeLessThanOrEqual(600_000);
   }
 });
+
+test('records of the server in a later form are refused by name', async () => {
+  const laterForm = Uint8Array.of(0xff, 0x48, 0x54, 0x4b, 0x56, 2);
+  await using own = await served();
+  const headers = { 'idempotency-key': 'once', 'content-type': 'image/png' };
+  const put = (): Promise<Answer> =>
+    request(`${own.url}/values/photo`, { method: 'PUT', headers, body: 'png' });
+  await put();
+  const [answers, types] = [own.engine.system('http/answer'), own.engine.system('http/type')];
+  const { version } = types.getEntry('photo')!;
+  await answers.put(answers.keys().toArray()[0]!, laterForm);
+  await own.engine.submitBatch([
+    { type: 'set', key: 'photo', value: 'png', version: version + 100 },
+    { type: 'set', key: 'photo', value: laterForm, version: version + 101, system: 'http/type' },
+  ]);
+  for (const answer of [await put(), await request(`${own.url}/values/photo`)]) {
+    expect([answer.status, answer.text]).toEqual([500, expect.stringContaining('STATE_RECORD_UNSUPPORTED')]);
+  }
+});

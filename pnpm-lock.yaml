@@ -51,9 +51,6 @@ catalogs:
     '@types/node':
       specifier: 24.13.6
       version: 24.13.6
-    '@types/papaparse':
-      specifier: 5.5.3
-      version: 5.5.3
     '@types/tape':
       specifier: 5.8.1
       version: 5.8.1
@@ -114,9 +111,6 @@ catalogs:
     oxlint-tsgolint:
       specifier: 7.0.2007
       version: 7.0.2007
-    papaparse:
-      specifier: 5.7.2
-      version: 5.7.2
     playwright-core:
       specifier: 1.66.1
       version: 1.66.1
@@ -209,9 +203,6 @@ importers:
       fastify:
         specifier: 5.12.10
         version: 5.12.10
-      papaparse:
-        specifier: 5.7.2
-        version: 5.7.2
       rolldown:
         specifier: 1.2.19
         version: 1.2.19
@@ -236,9 +227,6 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 24.13.6
-      '@types/papaparse':
-        specifier: 'catalog:'
-        version: 5.5.3
       classic-level:
         specifier: 'catalog:'
         version: 3.0.0
@@ -339,9 +327,6 @@ importers:
       commander:
         specifier: 'catalog:'
         version: 15.1.0
-      papaparse:
-        specifier: 'catalog:'
-        version: 5.7.2
     devDependencies:
       '@htkv/cli':
         specifier: workspace:^
@@ -468,7 +453,7 @@ importers:
         specifier: workspace:^
         version: link:../auth
       '@htkv/client':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../client
       '@htkv/engine':
         specifier: workspace:^
@@ -485,9 +470,6 @@ importers:
       commander:
         specifier: 'catalog:'
         version: 15.1.0
-      papaparse:
-        specifier: 'catalog:'
-        version: 5.7.2
 
   packages/client:
     dependencies:
@@ -552,6 +534,9 @@ importers:
       '@htkv/auth':
         specifier: workspace:^
         version: link:../auth
+      '@htkv/client':
+        specifier: workspace:*
+        version: link:../client
       '@htkv/engine':
         specifier: workspace:^
         version: link:../engine
@@ -580,9 +565,6 @@ importers:
         specifier: 'catalog:'
         version: 1.4.7
     devDependencies:
-      '@htkv/client':
-        specifier: workspace:^
-        version: link:../client
       '@sparticuz/chromium':
         specifier: 'catalog:'
         version: 147.0.0(bare-buffer@3.7.4)(debug@4.4.3(supports-color@7.2.0))
@@ -1511,9 +1493,6 @@ packages:
 
   '@types/node@24.13.6':
     resolution: {integrity: sha512-SGrw/h3KPFshy3OE6ZL53LMBG5vGQQ8/gIpiqz/kRZhPJ7HgwCEs8LBuNtWLa8dvGZVpSF7+Bf+c11HUrCb/yg==}
-
-  '@types/papaparse@5.5.3':
-    resolution: {integrity: sha512-sIPjMQNgLRk4ZaZHRDv89N9h3017DEVqSLqwjbkvh5Jdv+hgotdaT2U/wRSDbNCqWKOFm8pPWYPBJe3UaxV2mQ==}
 
   '@types/tape@5.8.1':
     resolution: {integrity: sha512-vRjK+E1c+I4WRDSXcYfgepPjz2Knh+gulU3359LrR9H2KM8AyiMbNmX7W5aMlw7JFoXMpVOhq3bEIm78qakGbQ==}
@@ -2712,9 +2691,6 @@ packages:
 
   pako@1.0.11:
     resolution: {integrity: sha512-4hLB8Py4zZce5s4yd9XzopqwVv/yGNhV1Bl8NTmCq1763HeK2+EwVTv+leGeL13Dnh2wfbqowVPXCIO0z4taYw==}
-
-  papaparse@5.7.2:
-    resolution: {integrity: sha512-yRPSoKeuvndaxIyK7YYBQ0ZA9OvF7DkDIH4PYB5Ro7lUi3nB8hQhqELHlJ1DwyrTa25jORyhyiG0OsN1RbBdhA==}
 
   parse5-htmlparser2-tree-adapter@6.0.1:
     resolution: {integrity: sha512-qPuWvbLgvDGilKc5BoicRovlT4MtYT6JfJyBOMDsKoiT+GiuP5qyrPCnR9HcPECIJJmZh5jRndyNThnhhb/vlA==}
@@ -4109,10 +4085,6 @@ snapshots:
     dependencies:
       undici-types: 7.18.2
 
-  '@types/papaparse@5.5.3':
-    dependencies:
-      '@types/node': 24.13.6
-
   '@types/tape@5.8.1':
     dependencies:
       '@ljharb/through': 2.3.14
@@ -5404,8 +5376,6 @@ snapshots:
   package-manager-detector@1.9.0: {}
 
   pako@1.0.11: {}
-
-  papaparse@5.7.2: {}
 
   parse5-htmlparser2-tree-adapter@6.0.1:
     dependencies:

@@ -12,7 +12,6 @@ publicHoistPattern:
   - '@htkv/development'
   - '@seriousme/openapi-schema-validator'
   - '@types/node'
-  - '@types/papaparse'
   - classic-level
   - fast-check
   - node
@@ -42,7 +41,6 @@ catalog:
   '@sparticuz/chromium': 147.0.0
   '@types/autocannon': 7.12.7
   '@types/node': 24.13.6
-  '@types/papaparse': 5.5.3
   '@types/tape': 5.8.1
   abstract-level: 3.1.1
   ajv: 8.20.0
@@ -63,7 +61,6 @@ catalog:
   oxfmt: 0.78.0
   oxlint: 1.94.0
   oxlint-tsgolint: 7.0.2007
-  papaparse: 5.7.2
   playwright-core: 1.66.1
   publint: 0.3.25
   redis: 6.4.0

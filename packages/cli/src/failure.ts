@@ -111,6 +111,8 @@ export function outputFailure(cause: unknown): CodedError {
 
 /** The code that an error is reported with; unexpected errors have one, too. */
 export function reportedCode(error: unknown): string {
+  // By name, so that the reader of files is only loaded by the commands that use it.
+  if (error instanceof Error && error.name === 'MalformedFile') return 'CLI_INPUT';
   return errorCode(error) ?? 'CLI_UNEXPECTED';
 }
 

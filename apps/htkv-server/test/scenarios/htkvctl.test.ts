@@ -4,12 +4,15 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Writable } from 'node:stream';
+import { gzipSync } from 'node:zlib';
 
 import { createArgon2AesGcmAuth, type AuthService } from '@htkv/auth';
 import { run } from '@htkv/cli';
 import { SingleNodeEngine } from '@htkv/engine';
 import { serveStore } from '@htkv/server';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+
+import { addressOf, freshDirectory, start } from '../program.ts';
 
 interface Completed {
   readonly code: number;
@@ -28,7 +31,7 @@ class Captured extends Writable {
 
 async function htkvctl(
   words: readonly string[],
-  { env = {}, stdin = '' }: { env?: Record<string, string>; stdin?: string } = {},
+  { env = {}, stdin = '' }: { env?: Record<string, string>; stdin?: Uint8Array | string } = {},
 ): Promise<Completed> {
   const [stdout, stderr] = [new Captured(), new Captured()];
   const code = await run(words, { env, stdin: [Buffer.from(stdin)], stdout, stderr }, '1.2.3');
@@ -211,5 +214,57 @@ test('the token comes from the command line or the environment, and is never sho
     expect(code).toBe(1);
     expect(stderr).toMatch(/^error: [^\n]+ \(SERVER_TOKEN\)\n$/);
     expect(stderr).not.toContain(wrong);
+  }
+});
+
+test('POST /import and htkvctl import make the same entries of a file, and refuse the same files', async () => {
+  await using server = await served();
+  const files: [content: Buffer | string, options?: Record<string, string>][] = [
+    ['{"key":"a","value":"true","flags":0}\n\uFEFF{"key":"b\\ud83d","value":"2","ttl":3600}'],
+    [Buffer.from('\uFEFF[{"Key":"a","Value":"1"}]', 'utf16le')],
+    [gzipSync('key;value\r\na;27 " screen\r\n')],
+    [Buffer.from('id,name\n1,Zoë\n', 'latin1'), { key: 'id', value: 'name', charset: 'windows-1252' }],
+    [Buffer.from('a2636b657961616576616c75656131', 'hex')],
+    ['[{"key":"a","flags":0,"value":"MQ=="}]'],
+    ['[{"key":"a","value":"1","expiration":1600000000},{"key":"b","value":"2"}]'],
+    ['SET a 1\nAPPEND a 2\nAPPEND a 3\nAPPEND a 456\nINCR a\n'],
+    ['[{"id":"1"}]'],
+    ['SET a x\nINCR a\n'],
+    [gzipSync('{"key":"a","value":"1"}').subarray(0, 20)],
+  ];
+  const listed: string[] = [];
+  const listAndClear = async (): Promise<string> => {
+    const { stdout } = await htkvctl(['list', '--url', server.url]);
+    await server.engine.clear({ gte: '' });
+    return stdout;
+  };
+  for (const [stdin, options = {}] of files) {
+    const words = Object.entries(options).flatMap(([name, value]) => [`--${name}`, value]);
+    const { code } = await htkvctl(['import', '--url', server.url, ...words], { stdin });
+    const expected = { status: code === 0 ? 200 : 400, entries: await listAndClear() };
+    const query = new URLSearchParams(options).toString();
+    const answer = await fetch(`${server.url}/import?${query}`, {
+      method: 'POST',
+      body: new Uint8Array(Buffer.from(stdin)),
+    });
+    expect(await answer.text()).not.toContain('--');
+    expect({ status: answer.status, entries: await listAndClear() }).toEqual(expected);
+    listed.push(expected.entries);
+  }
+  expect(listed.slice(-5)).toEqual(['b\t2\n', 'a\t123457\n', '', '', '']);
+});
+
+test('an export says that it leaves namespaces out, of a server and of its directory', async () => {
+  const dataDir = join(freshDirectory(), 'store');
+  const url = await addressOf(start([], { DATA_DIR: dataDir }));
+  const creation = { method: 'PUT', headers: { 'content-type': 'application/json' }, body: '{}' };
+  expect((await fetch(`${url}/ns/shop`, creation)).ok).toBe(true);
+  for (const place of [
+    ['--url', url],
+    ['-d', dataDir],
+  ]) {
+    expect(await htkvctl(['export', ...place])).toEqual(
+      done('', '1 namespace left out; backup saves those, too\n'),
+    );
   }
 });

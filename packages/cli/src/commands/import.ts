@@ -1,6 +1,8 @@
 /** `import`: puts the entries of a file, of any size and of many forms, into a store. */
 import { Option, type Command } from 'commander';
 
+import { ImportNotes, SOURCE_FORMS, type SourceForm } from '@htkv/client/internal';
+
 import { counted } from '../counted.ts';
 import {
   addAnyStoreCommand,
@@ -18,8 +20,6 @@ import { wholeNumber } from '../range-options.ts';
 import { say } from '../say.ts';
 import { directoryOf } from '../store-place.ts';
 import type { Existing } from '../transfer/import-entries.ts';
-import { ImportNotes } from '../transfer/import-notes.ts';
-import { SOURCE_FORMS, type SourceForm } from '../transfer/recognise-form.ts';
 import { dryRun, runImport, type ImportRequest, type ImportResult } from '../transfer/run-import.ts';
 
 interface ImportWords extends JsonOption {
@@ -116,7 +116,7 @@ export const addImport: CommandDefinition = (program, context) => {
         () => (notes.reading === undefined ? undefined : say(context, notes.reading)),
       );
       await print(context, words, result);
-      for (const line of notes.lines) await say(context, line);
+      for (const [what, count] of notes.counts) await say(context, counted(count, what));
     });
 };
 

@@ -2,6 +2,8 @@
 import { createReadStream, mkdtempSync, rmSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 
+import { CborEntries, entriesOf } from '@htkv/client/internal';
+
 import { counted } from '../counted.ts';
 import { beginsSnapshot, isFolderBackup, verifyBackup } from '../backup/backup-file.ts';
 import { readFolderBackup } from '../backup/folder-backup.ts';
@@ -20,7 +22,6 @@ import { interruptible, untilAborted } from '../interruption.ts';
 import type { InputStream } from '../io.ts';
 import { progressOf } from '../progress.ts';
 import { say } from '../say.ts';
-import { entriesOf } from '../transfer/entry-parser.ts';
 import { importEntries } from '../transfer/import-entries.ts';
 import { TargetFile } from '../transfer/target-file.ts';
 
@@ -95,7 +96,7 @@ async function restore(
     if (valuesOutside > 0) await say(context, `${valuesOutside} of the values are in object storage`);
     return entries;
   }
-  const { CborEntries } = await import('../transfer/cbor-sequence.ts');
+  const { cborCodec } = await import('../transfer/cbor-sequence.ts');
   const progress = progressOf(context);
   try {
     const backup = await verifyBackup(file, async (done, total) => {
@@ -104,7 +105,7 @@ async function restore(
     });
     await progress.end();
     return await buildStore(target, signal, async (engine) => {
-      const { done } = await importEntries(engine, entriesOf(backup.body(), new CborEntries()), {
+      const { done } = await importEntries(engine, entriesOf(backup.body(), new CborEntries(cborCodec)), {
         skip: 0,
         keepsVersions: true,
         signal,

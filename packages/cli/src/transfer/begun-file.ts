@@ -4,11 +4,11 @@
  */
 import { createReadStream } from 'node:fs';
 
+import type { TransferEntry } from '@htkv/client/internal';
 import { CodedError, errorCode, type RangeOptions } from '@htkv/engine';
 
-import { inputFailure, targetTaken } from '../failure.ts';
+import { inputFailure, reportedCode, targetTaken } from '../failure.ts';
 import { isWithin } from '../range-options.ts';
-import type { TransferEntry } from './transfer-entry.ts';
 
 /** The complete part of a file that an earlier export has begun. */
 export interface BegunFile {
@@ -56,7 +56,7 @@ export async function readBegunFile(
       begun = { entries: entries + 1, bytes: end, lastKey: entry.key.slice(), last };
     }
   } catch (error) {
-    if (errorCode(error) === 'CLI_INPUT') throw targetTaken(path, 'a file that an export has begun');
+    if (reportedCode(error) === 'CLI_INPUT') throw targetTaken(path, 'a file that an export has begun');
     if (error instanceof CodedError) throw error;
     if (errorCode(error) !== 'ENOENT') throw inputFailure(`cannot read ${path}`, error);
   }

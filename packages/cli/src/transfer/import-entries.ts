@@ -2,11 +2,11 @@
  * Imports entries in batches. Each batch is on disk before the next one begins, so the store always has the first
  * entries of the file, and their number is known.
  */
+import type { TransferEntry } from '@htkv/client/internal';
 import type { BatchOptions, KvStore, SingleInput } from '@htkv/engine';
 
 import { keyTaken } from '../failure.ts';
 import type { EntryDigest } from './entry-digest.ts';
-import type { TransferEntry } from './transfer-entry.ts';
 
 /** Batches grow from the first size to the last one: little is lost early, and a large file needs few syncs. A server takes no more entries. */
 const BATCH_ENTRIES = [2048, 10_000] as const;

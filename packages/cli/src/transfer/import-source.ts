@@ -4,26 +4,26 @@
  */
 import { statSync } from 'node:fs';
 
+import {
+  decoderOf,
+  readEntryFile,
+  type CborCodec,
+  type EntryFileOptions,
+  type TransferEntry,
+} from '@htkv/client/internal';
+
 import { usage } from '../failure.ts';
 import type { InputStream } from '../io.ts';
-import { entriesOf, type EntryParser } from './entry-parser.ts';
-import type { ImportNotes } from './import-notes.ts';
-import { recogniseForm, type SourceForm } from './recognise-form.ts';
-import type { RecordOptions } from './record-entries.ts';
 import { openSourceFile } from './source-file.ts';
-import type { TransferEntry } from './transfer-entry.ts';
 
 /** Names a server in place of a file. */
 function isRedisUrl(text: string): boolean {
   return /^rediss?:\/\//.test(text);
 }
 
-export interface SourceOptions extends RecordOptions {
-  /** As recognised unless given. */
-  readonly form: SourceForm | undefined;
+export interface SourceOptions extends Omit<EntryFileOptions, 'decoder' | 'loadCbor'> {
   readonly charset: string | undefined;
   readonly signal: AbortSignal;
-  readonly notes: ImportNotes;
 }
 
 export interface ImportSource {
@@ -53,24 +53,13 @@ export async function openImportSource(
     options.notes.readAs('a directory of LevelDB');
     return { entries: levelEntries(path), totalBytes: undefined, doneBytes: () => 0 };
   }
-  const source = await openSourceFile(path, stdin, options.charset, options.signal);
-  const parser = await parserOf(options.form ?? recogniseForm(source.head, options), options);
-  return { ...source, entries: entriesOf(source.chunks, parser) };
-}
-
-async function parserOf(found: SourceForm, options: SourceOptions): Promise<EntryParser> {
-  const { form, notes } = options;
-  if (found === 'cbor') return new (await import('./cbor-sequence.ts')).CborEntries(options, notes);
-  if (found === 'csv') return new (await import('./csv-entries.ts')).CsvEntries(options, notes);
-  if (found !== 'json') {
-    requireNoChoice(options, `the form ${found}`);
-    if (form === undefined) notes.recognise(found);
+  const decoder = options.charset === undefined ? undefined : decoderOf(options.charset);
+  if (options.charset !== undefined && decoder === undefined) {
+    throw usage('expected --charset to name an encoding, as utf-8, utf-16le, windows-1252 or shift_jis');
   }
-  if (found === 'redis') return new (await import('./redis-entries.ts')).RedisEntries(notes);
-  if (found === 'mdb') return new (await import('./dump-entries.ts')).MdbDumpEntries();
-  if (found === 'ldb') return new (await import('./dump-entries.ts')).LdbScanEntries();
-  const { JsonEntries } = await import('./json-entries.ts');
-  return new JsonEntries({ ...options, form: form === undefined ? undefined : found }, notes);
+  const source = openSourceFile(path, stdin, options.signal);
+  const loadCbor = async (): Promise<CborCodec> => (await import('./cbor-sequence.ts')).cborCodec;
+  return { ...source, entries: readEntryFile(source.chunks, { ...options, decoder, loadCbor }) };
 }
 
 /** Throws `CLI_USAGE` if the options choose members of a source that has none. */

@@ -1,14 +1,13 @@
 /** The JSON lines of an export, in the form that `list --json` prints, with version and times. */
 import { Buffer } from 'node:buffer';
 
+import { entryFrom, placed, type TransferEntry } from '@htkv/client/internal';
 import { decodePlace } from '@htkv/tiering';
 
 import { malformedInput } from '../failure.ts';
 import { jsonEntry } from '../json-entry.ts';
 import { jsonLine } from '../printable.ts';
 import type { WrittenEntry } from './begun-file.ts';
-import { placed } from './entry-parser.ts';
-import { entryFrom, type TransferEntry } from './transfer-entry.ts';
 
 const LINE_FEED = 0x0a;
 /** What comes before each text of a line. */

@@ -5,9 +5,10 @@
 import { copyFileSync, linkSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 
+import { checkedEntry, type TransferEntry } from '@htkv/client/internal';
+
 import { inputFailure } from '../failure.ts';
 import { loadOptional } from './optional-package.ts';
-import { checkedEntry, type TransferEntry } from './transfer-entry.ts';
 
 /** The part of the package that is used. */
 interface Level {

@@ -1,10 +1,10 @@
 /** Entries of a running Redis or Valkey, with the package `redis`, which is used if it is installed. It is only read. */
 import { Buffer } from 'node:buffer';
 
+import { checkedEntry, type ImportNotes, type TransferEntry } from '@htkv/client/internal';
+
 import { inputFailure } from '../failure.ts';
-import type { ImportNotes } from './import-notes.ts';
 import { loadOptional } from './optional-package.ts';
-import { checkedEntry, type TransferEntry } from './transfer-entry.ts';
 
 /** The part of the package that is used. */
 interface RedisPackage {

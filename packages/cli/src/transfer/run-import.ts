@@ -1,6 +1,7 @@
 /** Runs an import from its source to the store, or only counts what it would do. */
 import { Buffer } from 'node:buffer';
 
+import type { ImportNotes, SourceForm, TransferEntry } from '@htkv/client/internal';
 import { errorCode, type KvStore } from '@htkv/engine';
 
 import { isForeignAuthRecord } from '../auth-keys.ts';
@@ -11,11 +12,8 @@ import { say } from '../say.ts';
 import { changePlace, directoryOf, readPlace, type StorePlace } from '../store-place.ts';
 import { EntryDigest } from './entry-digest.ts';
 import { importEntries, type Existing } from './import-entries.ts';
-import type { ImportNotes } from './import-notes.ts';
 import { openImportSource } from './import-source.ts';
-import type { SourceForm } from './recognise-form.ts';
 import { readResumeFile, removeResumeFile, writeResumeFile, type ImportState } from './resume-file.ts';
-import type { TransferEntry } from './transfer-entry.ts';
 
 export interface ImportRequest {
   readonly place: StorePlace;

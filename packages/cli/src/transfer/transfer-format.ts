@@ -1,8 +1,9 @@
 /** The file formats in which entries are exported, and how one is chosen. */
 import { Option } from 'commander';
 
+import type { TransferEntry } from '@htkv/client/internal';
+
 import type { ReadWritten } from './begun-file.ts';
-import type { TransferEntry } from './transfer-entry.ts';
 
 export type ExportFormat = 'jsonl' | 'json' | 'csv' | 'cbor';
 

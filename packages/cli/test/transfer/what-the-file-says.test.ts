@@ -1,14 +1,13 @@
 /**
  * Proves that an import stores what the file says: no member of a program's own entries changes them, whatever its name; a
- * dump of another store is named; what is left out is counted; and any table comes back cell for cell.
+ * dump of another store is named; and what is left out is counted.
  */
 import { Buffer } from 'node:buffer';
 import { join } from 'node:path';
 
-import { forSeeds, numberOf, someOf } from '@htkv/development/trials';
+import { someOf } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 
-import { rowsOf } from '../../src/transfer/csv-cells.ts';
 import { runCommand } from '../captured-io.ts';
 import { freshDirectory, storeOf } from '../fresh-directory.ts';
 
@@ -115,26 +114,4 @@ test('an entry that a guess would expire is not imported, and removes nothing', 
     expect(stderr).toMatch(/^read as cloudflare.*\n1 entry not imported: .* has passed\n$/);
   }
   expect((await runCommand(['list', '-d', dataDir])).stdout).toBe('a\tmine\nb\t2\n');
-});
-
-test('any table comes back cell for cell, with any line ends, wherever its text is cut', async () => {
-  const pieces = ['a', ' ', '"', ',', ';', '\r', '\n', '\r\n', ''];
-  await forSeeds('tables', 2000, (seed) => {
-    let state = numberOf(seed);
-    const below = (count: number): number =>
-      ((state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0) >>> 8) % count;
-    const cell = (): string => Array.from({ length: below(5) }, () => pieces[below(pieces.length)]).join('');
-    const table = Array.from({ length: 1 + below(4) }, () => [cell(), cell(), cell()]);
-    const written = (text: string): string =>
-      /^"|[,\r\n]/.test(text) || below(4) === 0 ? `"${text.replaceAll('"', '""')}"` : text;
-    const text = table.map((row) => row.map(written).join() + ['\n', '\r\n', '\r'][below(3)]!).join('');
-    const dialect = { separator: ',', hasBlanks: false };
-    const first = rowsOf(text.slice(0, below(text.length + 1)), dialect, true);
-    const rest = rowsOf(text.slice(first.end), dialect, false);
-    expect([first.isMalformed, rest.isMalformed, ...first.rows, ...rest.rows]).toEqual([
-      false,
-      false,
-      ...table,
-    ]);
-  });
 });

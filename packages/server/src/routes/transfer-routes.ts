@@ -1,13 +1,14 @@
 /** `/export`, `/import` and `/admin/backup`: many entries as a stream of any length. */
 import { Readable } from 'node:stream';
 
+import { ImportNotes, SOURCE_FORMS, type SourceForm } from '@htkv/client/internal';
 import { Type } from 'typebox';
 
 import { HeldMemory } from '../access/held-memory.ts';
 import { notSupported } from '../http-failure.ts';
 import type { HttpServer } from '../schema-types.ts';
 import type { ServerContext } from '../server-context.ts';
-import { readEntries } from '../transfer/entry-reader.ts';
+import { linesOf, readEntries } from '../transfer/entry-reader.ts';
 import { MEDIA_TYPES, writtenEntries, type TransferFormat } from '../transfer/entry-writer.ts';
 import { importEntries } from '../transfer/import-entries.ts';
 import { FailureSchema, rangeOf, rangeQuery } from './route-schemas.ts';
@@ -21,13 +22,29 @@ const Format = Type.Optional(
 );
 const ImportQuery = Type.Object(
   {
-    format: Format,
+    format: Type.Optional(
+      Type.Unsafe<SourceForm | 'jsonl'>({
+        type: 'string',
+        enum: ['jsonl', ...SOURCE_FORMS],
+        description: 'Recognised unless given, as by `htkvctl import`.',
+      }),
+    ),
+    key: Type.Optional(Type.String({ description: 'The member or column that is the key of a record.' })),
+    value: Type.Optional(Type.String({ description: 'The member or column that is the value.' })),
+    charset: Type.Optional(Type.String({ description: 'Of a text that is neither UTF-8 nor UTF-16.' })),
+    jsonValues: Type.Optional(Type.Boolean({ description: 'Takes values that are no text as their JSON.' })),
     keepVersions: Type.Optional(
       Type.Boolean({ description: 'With the versions and times that are sent; newer entries stay.' }),
     ),
   },
   { additionalProperties: false },
 );
+const Imported = Type.Object({
+  imported: Type.Integer(),
+  notes: Type.Optional(
+    Type.Array(Type.String(), { description: 'How the body was read, and what was left out.' }),
+  ),
+});
 const stream = Type.Unsafe<Readable>({});
 const Entries = {
   description: 'The entries, one after the other.',
@@ -72,20 +89,29 @@ export function addTransferRoutes(server: HttpServer, { dataFor, memory }: Serve
       description: 'They are on disk in their order. An error says how many are.',
       querystring: ImportQuery,
       body: Entries,
-      response: { 200: Type.Object({ imported: Type.Integer() }), '4xx': FailureSchema },
+      response: { 200: Imported, '4xx': FailureSchema },
     },
     handler: async (request, reply) => {
-      const { format = 'jsonl', keepVersions = false } = request.query;
-      const body = request.raw.iterator({ destroyOnReturn: false }) as AsyncIterable<Uint8Array>;
-      const entries = readEntries(body, format, new HeldMemory(memory, reply.raw));
+      const { keepVersions = false } = request.query;
+      const notes = new ImportNotes();
+      const chunks: AsyncIterator<Uint8Array> = request.raw.iterator({ destroyOnReturn: false });
+      // Without `return`, so that the rest can be drained wherever the reader has stopped.
+      const body = { [Symbol.asyncIterator]: () => ({ next: () => chunks.next() }) };
+      const entries = readEntries(body, request.query, new HeldMemory(memory, reply.raw), notes);
       try {
-        return { imported: await importEntries(dataFor(request), entries, keepVersions) };
+        const imported = await importEntries(dataFor(request), entries, keepVersions);
+        const lines = linesOf(notes);
+        return lines.length === 0 ? { imported } : { imported, notes: lines };
       } finally {
         // Most clients send all of a body before they read the answer, an error too.
-        request.raw.resume();
+        drain(chunks).catch(() => request.raw.destroy());
       }
     },
   });
+}
+
+async function drain(chunks: AsyncIterator<Uint8Array>): Promise<void> {
+  while ((await chunks.next()).done !== true);
 }
 
 export function addBackupRoute(server: HttpServer, { store }: ServerContext): void {

@@ -2,10 +2,10 @@
  * Puts entries in batches, each of which is on disk before the next one begins: what is imported is always the beginning of what
  * was sent.
  */
+import type { TransferEntry } from '@htkv/client/internal';
 import { CodedError } from '@htkv/engine';
 
 import type { KeyCommand, UserData } from '../data/user-data.ts';
-import type { ReadEntry } from './entry-reader.ts';
 
 const BATCH_ENTRIES = 4096;
 const BATCH_BYTES = 1024 * 1024;
@@ -13,7 +13,7 @@ const BATCH_BYTES = 1024 * 1024;
 /** Returns the number of entries. An error says how many are on disk. */
 export async function importEntries(
   data: UserData,
-  entries: AsyncIterable<ReadEntry>,
+  entries: AsyncIterable<readonly TransferEntry[]>,
   keepsVersions: boolean,
 ): Promise<number> {
   let batch: KeyCommand[] = [];
@@ -26,10 +26,13 @@ export async function importEntries(
     bytes = 0;
   };
   try {
-    for await (const { version, timestamp, ...entry } of entries) {
-      batch.push({ type: 'set', ...entry, ...(keepsVersions ? { version, timestamp } : {}) });
-      bytes += entry.key.length + entry.value.length;
-      if (batch.length === BATCH_ENTRIES || bytes >= BATCH_BYTES) await commit();
+    for await (const some of entries) {
+      for (const { key, value, expiresAt, version, timestamp, isLeftOut } of some) {
+        if (isLeftOut === true) continue;
+        batch.push({ type: 'set', key, value, expiresAt, ...(keepsVersions ? { version, timestamp } : {}) });
+        bytes += key.length + value.length;
+        if (batch.length === BATCH_ENTRIES || bytes >= BATCH_BYTES) await commit();
+      }
     }
     await commit();
     return imported;

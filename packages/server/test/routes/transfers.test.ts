@@ -1,5 +1,8 @@
 /** Proves that entries leave and come back as they were, in both formats and in any pieces, and that a backup is the whole store. */
+import { once } from 'node:events';
+import { Agent, request as httpRequest, type IncomingMessage } from 'node:http';
 import { Readable } from 'node:stream';
+import { gzipSync } from 'node:zlib';
 
 import { systemTime } from '@htkv/development/real-time';
 import { createArgon2AesGcmAuth } from '@htkv/auth';
@@ -60,12 +63,12 @@ test('what is wrong is told with its place, and what came before is kept', async
   const good = Array.from({ length: 5000 }, (_, index) => line(index)).join('');
   const half = await send('jsonl', `${good}{"key":"y"}\n`);
   expect(half).toMatchObject({ status: 400, json: { code: 'SERVER_REQUEST_INVALID' } });
-  expect((half.json as { error: string }).error).toMatch(/^entry 5001: .+; 4096 entries are imported$/);
+  expect((half.json as { error: string }).error).toMatch(/ at line 5001; 4096 entries are imported$/);
   expect(server.engine.size).toBe(4096);
 
   for (const body of [
     '{',
-    '[]',
+    '[1]',
     '{"key":1,"value":"x"}',
     '{"key":"a","value":"x","encoding":"hex"}',
     'null',
@@ -98,7 +101,9 @@ test('a backup is the store of one moment, with its users', async () => {
 test('other members of a line are no part of its write', async () => {
   await using server = await served();
   const body = '{"key":"a","value":"1","system":"http/type"}\n{"key":"b","value":"2","type":"user","id":7}\n';
-  expect((await request(`${server.url}/import`, { method: 'POST', body })).json).toEqual({ imported: 2 });
+  expect((await request(`${server.url}/import`, { method: 'POST', body })).json).toMatchObject({
+    imported: 2,
+  });
   expect([server.engine.getString('a'), server.engine.getString('b')]).toEqual(['1', '2']);
   expect(server.engine.system('http/type').has('a')).toBe(false);
 });
@@ -107,4 +112,26 @@ test('lines as Windows saves them are read', async () => {
   await using server = await served();
   const body = '\uFEFF{"key":"a","value":"1"}\r\n\r\n{"key":"b","value":"2"}';
   expect((await request(`${server.url}/import`, { method: 'POST', body })).json).toEqual({ imported: 2 });
+});
+
+test('a long body is taken to its end after an error in its first line', async () => {
+  await using server = await served();
+  const body = `no json\n${'{"key":"a","value":"1"}\n'.repeat(500_000)}`;
+  for (const bytes of [Buffer.from(body), gzipSync(body, { level: 0 })]) {
+    const sent = httpRequest(`${server.url}/import`, {
+      method: 'POST',
+      agent: new Agent({ keepAlive: true }),
+    });
+    const answered = once(sent, 'response') as Promise<[IncomingMessage]>;
+    await new Promise<void>((resolve) => sent.end(bytes, resolve));
+    expect((await answered)[0].statusCode).toBe(400);
+    sent.destroy();
+  }
+});
+
+test('what a compressed body unpacks to counts as its memory', async () => {
+  await using server = await served({ limits: { memoryBytes: 2 ** 20, bodyBytes: 2 ** 19 } });
+  const body = gzipSync(`{"key":"a","value":"${'x'.repeat(2 ** 23)}"}`);
+  const answer = await request(`${server.url}/import`, { method: 'POST', body });
+  expect(answer.json).toMatchObject({ code: 'SERVER_BUSY' });
 });

@@ -4,10 +4,9 @@
  */
 import { Buffer } from 'node:buffer';
 
-import { malformedInput } from '../failure.ts';
 import { placed, type EntryParser } from './entry-parser.ts';
 import { Lines } from './lines.ts';
-import { EntryFault } from './entry-fault.ts';
+import { EntryFault, malformedInput } from './entry-fault.ts';
 import { bytesOf, checkedEntry, type TransferEntry } from './transfer-entry.ts';
 
 /** A dump of which each line is judged by itself. */

@@ -4,10 +4,8 @@
  */
 import { VALUE_BYTES_MAX } from '@htkv/engine';
 
-import { malformedInput } from '../failure.ts';
-import { rowsOf, type Dialect } from './csv-cells.ts';
-import { textOfCell } from './csv-rows.ts';
-import { EntryFault } from './entry-fault.ts';
+import { rowsOf, textOfCell, type Dialect } from './csv-cells.ts';
+import { EntryFault, malformedInput } from './entry-fault.ts';
 import { placed, type EntryParser } from './entry-parser.ts';
 import type { ImportNotes } from './import-notes.ts';
 import { RecordEntries, type RecordOptions } from './record-entries.ts';
@@ -151,8 +149,9 @@ function headerWith(text: string, wanted: readonly string[]): Header | undefined
 
 /** Of columns with one name the last keeps it; the others, and those without a name, get their number. */
 function distinct(names: readonly string[]): string[] {
+  const last = new Map(names.map((name, index) => [name, index]));
   return names.map((name, index) =>
-    name !== '' && names.lastIndexOf(name) === index ? name : `${name}#${index + 1}`,
+    name !== '' && last.get(name) === index ? name : `${name}#${index + 1}`,
   );
 }
 

@@ -6,10 +6,8 @@ import { Buffer } from 'node:buffer';
 
 import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from '@htkv/engine';
 
-import { decodeText, type ByteEncoding } from '../byte-encoding.ts';
-import { momentOf } from '../time-argument.ts';
 import { EntryFault } from './entry-fault.ts';
-import { isoDate } from './written-date.ts';
+import { momentOf } from './written-date.ts';
 
 export interface TransferEntry {
   readonly key: Uint8Array;
@@ -26,6 +24,8 @@ export interface TransferEntry {
 }
 
 export type Members = Readonly<Record<string, unknown>>;
+
+type ByteEncoding = 'utf8' | 'hex' | 'base64';
 
 const ENCODINGS: ReadonlySet<unknown> = new Set(['utf8', 'hex', 'base64']);
 /** Earlier times in milliseconds are in the first years of the epoch: the number is probably in seconds. */
@@ -51,7 +51,7 @@ export function entryFrom(members: Members): TransferEntry {
 
 /** Throws {@link EntryFault}. */
 export function stampsOf({ version, timestamp }: Members): Pick<TransferEntry, 'version' | 'timestamp'> {
-  const date = typeof timestamp === 'string' ? momentOf(isoDate(timestamp)) : undefined;
+  const date = typeof timestamp === 'string' ? momentOf(timestamp) : undefined;
   return {
     version: optionalCount(version, 'version', 1),
     timestamp: optionalCount(date ?? timestamp, 'timestamp'),
@@ -76,11 +76,24 @@ export function bytesOf(member: unknown, encoding: ByteEncoding, name: string): 
   }
   // The file was decoded as UTF-8, so U+FFFD is an ordinary character here.
   if (encoding === 'utf8') return Buffer.from(member, 'utf8');
-  try {
-    return decodeText(member, encoding, name);
-  } catch {
+  // `Buffer` skips what it cannot decode, which would give another key. Tools break long lines.
+  const encoded = member.replaceAll(/\s/g, '');
+  if (!(encoding === 'hex' ? isHex(encoded) : isBase64(encoded)))
     throw new EntryFault(`${name} as ${encoding} digits`);
-  }
+  return Buffer.from(encoded, encoding);
+}
+
+function isHex(text: string): boolean {
+  return text.length % 2 === 0 && !/[^\da-f]/i.test(text);
+}
+
+/** In either alphabet, with or without padding. */
+function isBase64(text: string): boolean {
+  const padding = text.endsWith('==') ? 2 : Number(text.endsWith('='));
+  const rest = (text.length - padding) % 4;
+  return (
+    (rest > 1 || (rest === 0 && padding === 0)) && !/[^\w+/-]/.test(text.slice(0, text.length - padding))
+  );
 }
 
 /** What a value of JSON or CBOR is, for messages. */
@@ -102,7 +115,7 @@ function optionalCount(member: unknown, name: string, least = 0): number | undef
 export function expiryOf(member: unknown): number | undefined {
   if (member instanceof Date) return member.getTime();
   const expected = 'expiresAt to be milliseconds since 1970';
-  const text = typeof member === 'string' ? momentOf(isoDate(member)) : undefined;
+  const text = typeof member === 'string' ? momentOf(member) : undefined;
   if (typeof member === 'string' && text === undefined) {
     throw new EntryFault(`${expected}, or a date as 2027-01-31 or 2027-01-31T12:00:00Z`);
   }

@@ -17,6 +17,10 @@ export interface Rows {
   readonly isMalformed: boolean;
 }
 
+/** Any number of apostrophes before a formula, so that those of the text itself are kept. */
+const FORMULA = /^'*[=+\-@\t\r]/;
+const NUMBER = /^[+-]?\d+(?:\.\d+)?$/;
+
 /** The complete rows of `text`. With `isPart`, more text follows, so the last row is complete only with its line end. */
 export function rowsOf(text: string, { separator, hasBlanks }: Dialect, isPart: boolean): Rows {
   const cellEnd = new RegExp(`[${separator}\\r\\n]|$`, 'g');
@@ -41,6 +45,17 @@ export function rowsOf(text: string, { separator, hasBlanks }: Dialect, isPart: 
     end = offset;
   }
   return { rows, end, isMalformed: false };
+}
+
+/** The cell for a text, with an apostrophe before what a spreadsheet would take for a formula. */
+export function cellOf(text: string): string {
+  const shown = FORMULA.test(text) && !NUMBER.test(text) ? `'${text}` : text;
+  return /[",\r\n]|^\s|\s$/.test(shown) ? `"${shown.replaceAll('"', '""')}"` : shown;
+}
+
+/** The text that {@link cellOf} has put into a cell. */
+export function textOfCell(cell: string): string {
+  return cell.startsWith("'") && FORMULA.test(cell) ? cell.slice(1) : cell;
 }
 
 /** The offset of the first quote from `start` on that is not doubled; -1 if there is none. */

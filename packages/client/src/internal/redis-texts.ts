@@ -92,14 +92,14 @@ export class RedisTexts {
         for (let index = 0; index < words.length; index += 2) this.#put(words[index], words[index + 1]);
         return true;
       case 'APPEND':
-        this.#update(key, (text) => Buffer.concat([text, value ?? Buffer.alloc(0)]));
+        this.#update(key, (text) => appended(text, value ?? Buffer.alloc(0)));
         return true;
       case 'INCR':
       case 'DECR':
       case 'INCRBY':
       case 'DECRBY': {
         const step = BigInt(name.endsWith('BY') ? numberOf(value) : 1) * (name.startsWith('D') ? -1n : 1n);
-        this.#update(key, (text) => Buffer.from(String(BigInt(text.toString('latin1') || '0') + step)));
+        this.#update(key, (text) => Buffer.from(String(integerOf(text) + step)));
         return true;
       }
       case 'PERSIST':
@@ -192,4 +192,26 @@ function numberOf(word: Buffer | undefined): number {
   const count = Number(word?.toString('latin1') || Number.NaN);
   if (Number.isSafeInteger(count)) return count;
   throw new EntryFault('a whole number');
+}
+
+/** Buffers that {@link appended} has allocated with spare capacity, so that many appends take linear time. */
+const growing = new WeakSet<ArrayBufferLike>();
+
+function appended(text: Buffer, more: Buffer): Buffer {
+  const length = text.length + more.length;
+  let whole: Buffer = Buffer.from(text.buffer);
+  if (!growing.has(text.buffer) || length > whole.length) {
+    whole = Buffer.alloc(2 * length);
+    growing.add(whole.buffer);
+    text.copy(whole);
+  }
+  more.copy(whole, text.length);
+  return whole.subarray(0, length);
+}
+
+/** Redis counts in 64 bits. */
+function integerOf(text: Buffer): bigint {
+  const written = text.toString('latin1', 0, 21) || '0';
+  if (!/^-?\d{1,19}$/.test(written)) throw new EntryFault('a whole number as the value that is counted');
+  return BigInt(written);
 }

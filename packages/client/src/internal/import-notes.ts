@@ -1,5 +1,4 @@
 /** What an import has understood only in part, counted, to be told at its end. */
-import { counted } from '../counted.ts';
 
 /** So many different notes are kept: member names may come from data. */
 const KINDS_MAX = 20;
@@ -56,7 +55,8 @@ export class ImportNotes {
     this.#counts.clear();
   }
 
-  get lines(): readonly string[] {
-    return Array.from(this.#counts, ([what, count]) => counted(count, what));
+  /** How often each note was added. */
+  get counts(): ReadonlyMap<string, number> {
+    return this.#counts;
   }
 }

@@ -3,9 +3,9 @@ import { EntryFault } from './entry-fault.ts';
 import { type TransferEntry } from './transfer-entry.ts';
 
 export interface EntryParser {
-  /** Adds the entries that `chunk`, borrowed for the call, completes to `entries`. Throws `CLI_INPUT`. */
+  /** Adds the entries that `chunk`, borrowed for the call, completes to `entries`. Throws `MalformedFile`. */
   push(chunk: Uint8Array, entries: TransferEntry[]): void;
-  /** Adds what is left at the end of the file. Throws `CLI_INPUT` if it ends within an entry. */
+  /** Adds what is left at the end of the file. Throws `MalformedFile` if it ends within an entry. */
   end(entries: TransferEntry[]): void;
 }
 
@@ -13,8 +13,12 @@ export interface EntryParser {
 export async function* entriesOf(
   chunks: AsyncIterable<Uint8Array>,
   parser: EntryParser,
+  onBytes?: (bytes: number) => void,
 ): AsyncGenerator<readonly TransferEntry[], void, undefined> {
-  for await (const chunk of chunks) yield* attempt((entries) => parser.push(chunk, entries));
+  for await (const chunk of chunks) {
+    onBytes?.(chunk.length);
+    yield* attempt((entries) => parser.push(chunk, entries));
+  }
   yield* attempt((entries) => parser.end(entries));
 }
 
@@ -31,7 +35,7 @@ function* attempt(
   yield entries;
 }
 
-/** Runs `convert`; a fault becomes a `CLI_INPUT` that says where it is. */
+/** Runs `convert`; a fault becomes a `MalformedFile` that says where it is. */
 export function placed<Result>(place: () => string, convert: () => Result): Result {
   try {
     return convert();

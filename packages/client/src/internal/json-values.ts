@@ -6,7 +6,7 @@ import { Buffer } from 'node:buffer';
 
 import { VALUE_BYTES_MAX } from '@htkv/engine';
 
-import { malformedInput } from '../failure.ts';
+import { malformedInput } from './entry-fault.ts';
 
 /** Called with the bytes of a value, borrowed for the call, and the number of the line on which it begins. */
 export type OnValue = (bytes: Buffer, line: number, isInArray: boolean) => void;
@@ -14,6 +14,8 @@ export type OnValue = (bytes: Buffer, line: number, isInArray: boolean) => void;
 const [LINE_FEED, RETURN, QUOTE, BACKSLASH, COMMA] = [0x0a, 0x0d, 0x22, 0x5c, 0x2c];
 const [ARRAY_START, ARRAY_END, OBJECT_START, OBJECT_END] = [0x5b, 0x5d, 0x7b, 0x7d];
 const [HASH, SLASH, FENCE] = [0x23, 0x2f, 0x60];
+/** Also between values, where files were joined. */
+const BYTE_ORDER_MARK = [0xef, 0xbb, 0xbf];
 
 /** What the scanner is in. */
 const BETWEEN = 0;
@@ -47,7 +49,7 @@ export class JsonValues {
     this.#onComment = onComment;
   }
 
-  /** Throws `CLI_INPUT`, and what `onValue` throws. */
+  /** Throws `MalformedFile`, and what `onValue` throws. */
   push(chunk: Uint8Array): void {
     let start = 0;
     for (let index = 0; index < chunk.length; index += 1) {
@@ -73,7 +75,7 @@ export class JsonValues {
     }
     if (this.#state !== NESTED && this.#state !== WORD) return;
     // The caller may use the chunk again.
-    this.#pieces.push(chunk.slice(start));
+    this.#pieces.push(new Uint8Array(chunk.subarray(start)));
     this.#bytes += chunk.length - start;
     if (this.#bytes > BYTES_MAX) throw malformedInput(`line ${this.#startLine}`, 'a value of JSON that ends');
   }
@@ -104,7 +106,7 @@ export class JsonValues {
 
   /** Whether a value begins with `byte`, which comes between values. */
   #begins(byte: number): boolean {
-    if (byte <= 0x20 || byte === COMMA) return false;
+    if (byte <= 0x20 || byte === COMMA || (byte >= 0x80 && BYTE_ORDER_MARK.includes(byte))) return false;
     if (byte === HASH || byte === SLASH || byte === FENCE) {
       this.#state = COMMENT;
       this.#onComment();

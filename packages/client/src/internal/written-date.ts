@@ -7,8 +7,19 @@ const TIME = /^(\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(?:(Z|UTC|GMT)|([+-]\d\d):?(\d\d
 const MIDNIGHT = /^00:00(?::00(?:\.0+)?)?$/;
 const MONTHS = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'];
 
-/** Returns what is no such date as it is. Throws {@link EntryFault} for one that can be read in two ways. */
-export function isoDate(text: string): string {
+const ISO = /^(\d{4}-\d\d-\d\d)(?:T\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:\d\d))?$/;
+
+/** Milliseconds since the epoch; `undefined` if `text` is no date. Throws {@link EntryFault} for one that can be read in two ways. */
+export function momentOf(text: string): number | undefined {
+  if (/^\d{12,15}$/.test(text)) return Number(text);
+  const [iso = '', day = ''] = ISO.exec(isoDate(text)) ?? [];
+  const milliseconds = Date.parse(iso);
+  // `Date.parse` takes February 30 for March 2.
+  return milliseconds >= 0 && new Date(day).toISOString().startsWith(day) ? milliseconds : undefined;
+}
+
+/** Returns what is no date as it is. */
+function isoDate(text: string): string {
   const [, first, second, third, time] = DATE.exec(text.trim()) ?? [];
   if (first === undefined || second === undefined || third === undefined) return text;
   const parts = first.length === 4 ? [third, second, first] : dayFirst(first, second, text).concat(third);

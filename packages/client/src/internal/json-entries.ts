@@ -4,8 +4,7 @@
  */
 import { Buffer, isUtf8 } from 'node:buffer';
 
-import { malformedInput } from '../failure.ts';
-import { EntryFault } from './entry-fault.ts';
+import { EntryFault, malformedInput } from './entry-fault.ts';
 import { placed, type EntryParser } from './entry-parser.ts';
 import {
   foreignEntry,
@@ -33,7 +32,7 @@ export interface JsonOptions extends RecordOptions {
 const HELD_ENTRIES = 100;
 const HELD_CHARACTERS = 1024 * 1024;
 /** A text, or a comma behind the last member, which people leave there. */
-const STRING_OR_LAST_COMMA = /("(?:[^"\\]|\\.)*")|,(?=\s*[}\]])/g;
+const STRING_OR_LAST_COMMA = /("[^"\\]*(?:\\.[^"\\]*)*"?)|,(?=\s*[}\]])/g;
 /** What other languages write for a value, and JSON does not have. */
 const NO_JSON = /\b(?:NaN|Infinity|None|True|False|undefined)\b/;
 
@@ -151,7 +150,7 @@ export class JsonEntries implements EntryParser {
     return foreignEntry(form, members, this.#now);
   }
 
-  #parsed(bytes: Buffer, line: number): JsonRecord {
+  #parsed(bytes: Buffer, line: number, isRepaired = false): JsonRecord {
     if (!isUtf8(bytes)) {
       throw malformedInput(
         `line ${line}`,
@@ -164,7 +163,7 @@ export class JsonEntries implements EntryParser {
       value = JSON.parse(text);
     } catch (error) {
       const without = text.replaceAll(STRING_OR_LAST_COMMA, '$1');
-      if (without !== text) return this.#parsed(Buffer.from(without, 'utf8'), line);
+      if (without !== text && !isRepaired) return this.#parsed(Buffer.from(without, 'utf8'), line, true);
       // The rest of the parser's message may contain a part of the line.
       const offset = /position (\d+)/.exec(String(error))?.[1];
       const place = `line ${line}${offset === undefined ? '' : `, character ${Number(offset) + 1} of the entry`}`;
@@ -186,7 +185,7 @@ class JsonRecord implements FileRecord {
   readonly line: number;
   #exact: Members | undefined;
 
-  /** Throws `CLI_INPUT` unless `value` is an object. */
+  /** Throws `MalformedFile` unless `value` is an object. */
   constructor(value: unknown, text: string, line: number) {
     if (!isObject(value)) throw malformedInput(`line ${line}`, 'an object with key and value');
     this.members = value;

@@ -5,12 +5,11 @@
  */
 import { Buffer } from 'node:buffer';
 
-import { malformedInput } from '../failure.ts';
 import { placed, type EntryParser } from './entry-parser.ts';
 import type { ImportNotes } from './import-notes.ts';
 import { Lines } from './lines.ts';
 import { RedisTexts } from './redis-texts.ts';
-import { EntryFault } from './entry-fault.ts';
+import { EntryFault, malformedInput } from './entry-fault.ts';
 import { type TransferEntry } from './transfer-entry.ts';
 
 const STAR = 0x2a;

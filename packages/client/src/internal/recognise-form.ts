@@ -1,7 +1,7 @@
 /** Recognises the form of a file by its first bytes. What cannot be imported is refused with a way to what can. */
 import { Buffer } from 'node:buffer';
 
-import { malformedInput } from '../failure.ts';
+import { malformedInput } from './entry-fault.ts';
 import { findHeader, withoutHeader } from './csv-entries.ts';
 import type { RecordOptions } from './record-entries.ts';
 
@@ -44,6 +44,8 @@ const OTHERS: readonly (readonly [start: string | RegExp, what: string])[] = [
   [/^[^\n]* ==> /, 'a dump of ldb that does not say where keys end: dump it with --hex'],
 ];
 
+/** The pattern backtracks, so it only sees this much. */
+const TABLE_BYTES = 2048;
 /** Two lines with a separator each. */
 const TABLE = /^[^\r\n{}]*[,;\t][^\r\n]*[\r\n]+[^\r\n{}]*[,;\t]/;
 
@@ -62,7 +64,7 @@ const FORMS: readonly (readonly [form: SourceForm, start: RegExp])[] = [
   ],
 ];
 
-/** Throws `CLI_INPUT` for a file of another kind. JSON if nothing is recognised: its reader names the line. */
+/** Throws `MalformedFile` for a file of another kind. JSON if nothing is recognised: its reader names the line. */
 export function recogniseForm(head: Uint8Array, options: RecordOptions): SourceForm {
   const start = Buffer.from(head.buffer, head.byteOffset, head.byteLength).toString('latin1');
   const form = FORMS.find(([, pattern]) => pattern.test(start))?.[0];
@@ -72,6 +74,6 @@ export function recogniseForm(head: Uint8Array, options: RecordOptions): SourceF
   );
   if (other !== undefined) throw malformedInput(`the first byte, found ${other[1]}`, 'entries');
   if (findHeader(new TextDecoder().decode(head), options) !== undefined) return 'csv';
-  if (TABLE.test(start)) throw withoutHeader(options);
+  if (TABLE.test(start.slice(0, TABLE_BYTES))) throw withoutHeader(options);
   return 'json';
 }

@@ -1,0 +1,165 @@
+/**
+ * Reads entries from a sequence of CBOR maps (RFC 8742), an array of them, or a map of keys and values. The caller's library
+ * decodes complete entries. This file decides how many bytes to buffer before the next attempt, so that a large value in small
+ * chunks is not decoded again for each of them.
+ */
+import { Buffer } from 'node:buffer';
+
+import { VALUE_BYTES_MAX } from '@htkv/engine';
+
+import { arrayHeadOf, type ArrayHead } from './cbor-array.ts';
+import { placed, type EntryParser } from './entry-parser.ts';
+import { ImportNotes } from './import-notes.ts';
+import { EntryFault, malformedInput } from './entry-fault.ts';
+import { RecordEntries, type FileRecord, type RecordOptions } from './record-entries.ts';
+import { isObject, type TransferEntry } from './transfer-entry.ts';
+
+/** The calls of `cbor-x`, which this package does not depend on. Maps are objects. */
+export interface CborCodec {
+  decodeMultiple(bytes: Uint8Array): readonly unknown[] | undefined | void;
+  encode(value: unknown): Uint8Array;
+}
+
+/** Maximum length of an entry: key, value and the field names. */
+const ENTRY_BYTES_MAX = VALUE_BYTES_MAX + 256 * 1024;
+
+export class CborEntries implements EntryParser {
+  readonly #codec: CborCodec;
+  readonly #records: RecordEntries;
+  /** The first value, if it may be a map of keys and values, which it only is if nothing follows. */
+  #map: FileRecord | undefined;
+  #pieces: Uint8Array[] = [];
+  #bytes = 0;
+  #worthTrying = 1;
+  #count = 0;
+  /** The array that the entries are in. */
+  #array: ArrayHead | undefined;
+  #hasBegun = false;
+  #isStopped = false;
+  /** Offset of the end of the last complete entry. */
+  #end = 0;
+
+  constructor(
+    codec: CborCodec,
+    options: RecordOptions = { keepsVersions: true },
+    notes: ImportNotes = new ImportNotes(),
+  ) {
+    this.#codec = codec;
+    this.#records = new RecordEntries(options, notes, 'member');
+  }
+
+  /** Offset in bytes of the end of the last complete entry. */
+  get completeBytes(): number {
+    return this.#end;
+  }
+
+  push(chunk: Uint8Array, entries: TransferEntry[]): void {
+    let rest = chunk;
+    if (!this.#hasBegun) {
+      this.#hasBegun = true;
+      this.#array = arrayHeadOf(chunk);
+      this.#end = this.#array?.bytes ?? 0;
+      rest = chunk.subarray(this.#end);
+    }
+    this.#pieces.push(rest);
+    this.#bytes += rest.length;
+    if (this.#bytes < this.#worthTrying) return;
+    this.#decode(entries);
+    this.#worthTrying = this.#bytes * 2;
+    if (this.#bytes > ENTRY_BYTES_MAX) throw malformedInput(`byte ${this.#end}`, 'an entry of CBOR');
+  }
+
+  end(entries: TransferEntry[]): void {
+    if (this.#rest(entries).length > 0) throw malformedInput(`byte ${this.#end}`, 'a whole entry of CBOR');
+    const isWhole = this.#array?.count === undefined ? this.#isStopped : this.#count === this.#array.count;
+    if (this.#array !== undefined && !isWhole) throw malformedInput(`byte ${this.#end}`, 'the whole array');
+    const map = this.#map;
+    if (map === undefined) return;
+    const members = placed(
+      () => 'entry 1',
+      () => this.#records.entriesOfMap(map),
+    );
+    for (const entry of members) entries.push(entry);
+  }
+
+  /** As {@link end}, but returns the bytes of an incomplete last entry. */
+  finish(entries: TransferEntry[]): Uint8Array {
+    const rest = this.#rest(entries);
+    if (this.#map !== undefined) throw malformedInput('entry 1', 'an object with key and value');
+    return rest;
+  }
+
+  #rest(entries: TransferEntry[]): Uint8Array {
+    if (this.#bytes > 0) this.#decode(entries);
+    return Buffer.concat(this.#pieces);
+  }
+
+  /** Decodes the complete entries of what has been collected, and keeps the rest. */
+  #decode(entries: TransferEntry[]): void {
+    const bytes = Buffer.concat(this.#pieces, this.#bytes);
+    const { values, used } = decodeWhole(this.#codec, bytes, this.#end);
+    for (const value of values) {
+      this.#count += 1;
+      entries.push(
+        ...placed(
+          () => `entry ${this.#count}`,
+          () => this.#entriesOf(value),
+        ),
+      );
+    }
+    this.#end += used;
+    const rest = bytes.subarray(used);
+    this.#pieces = rest.length === 0 ? [] : [rest];
+    this.#bytes = rest.length;
+  }
+
+  #entriesOf(value: unknown): readonly TransferEntry[] {
+    if (!isObject(value) || this.#isStopped) throw new EntryFault('an object with key and value');
+    // The library gives an empty object for a stop code.
+    if (this.#array !== undefined && this.#array.count === undefined && Object.keys(value).length === 0) {
+      this.#isStopped = true;
+      return [];
+    }
+    const record: FileRecord = {
+      members: value,
+      whole: () => new Uint8Array(this.#codec.encode(value)),
+      jsonOf: (name) => (typeof value[name] === 'number' ? String(value[name]) : undefined),
+    };
+    if (this.#count > 1 || this.#array !== undefined || !this.#records.isMap(value)) {
+      return [this.#records.entryOf(this.#map ?? record)];
+    }
+    this.#map = record;
+    return [];
+  }
+}
+
+/** The complete entries in `bytes`, and how many bytes they take. */
+function decodeWhole(
+  decoder: CborCodec,
+  bytes: Uint8Array,
+  start: number,
+): { readonly values: readonly unknown[]; readonly used: number } {
+  try {
+    return { values: decoder.decodeMultiple(bytes) ?? [], used: bytes.length };
+  } catch (error) {
+    const { values, lastPosition, isIncomplete } = partlyDecoded(error);
+    if (isIncomplete) return { values, used: lastPosition };
+    const hint = String(error).includes('Indefinite length') ? ', with each text in one piece,' : '';
+    throw malformedInput(`byte ${start + lastPosition}`, `an entry of CBOR${hint}`);
+  }
+}
+
+/** The part of a sequence that the library has decoded before an error. */
+function partlyDecoded(error: unknown): {
+  readonly values: readonly unknown[];
+  readonly lastPosition: number;
+  readonly isIncomplete: boolean;
+} {
+  const said: Readonly<Record<string, unknown>> = typeof error === 'object' ? { ...error } : {};
+  const { values, lastPosition, incomplete } = said;
+  return {
+    values: Array.isArray(values) ? values : [],
+    lastPosition: typeof lastPosition === 'number' ? lastPosition : 0,
+    isIncomplete: incomplete === true,
+  };
+}

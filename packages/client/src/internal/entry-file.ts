@@ -1,0 +1,62 @@
+/** Reads the entries of a file in any known form, as they arrive. */
+import { TextDecoder } from 'node:util';
+
+import { CborEntries, type CborCodec } from './cbor-entries.ts';
+import { CsvEntries } from './csv-entries.ts';
+import { LdbScanEntries, MdbDumpEntries } from './dump-entries.ts';
+import { MalformedFile } from './entry-fault.ts';
+import { entriesOf, type EntryParser } from './entry-parser.ts';
+import { fileBytesOf } from './file-bytes.ts';
+import type { ImportNotes } from './import-notes.ts';
+import { JsonEntries } from './json-entries.ts';
+import { recogniseForm, type SourceForm } from './recognise-form.ts';
+import type { RecordOptions } from './record-entries.ts';
+import { RedisEntries } from './redis-entries.ts';
+import type { TransferEntry } from './transfer-entry.ts';
+
+export interface EntryFileOptions extends RecordOptions {
+  /** As recognised unless given. */
+  readonly form: SourceForm | undefined;
+  /** Of a text that is neither UTF-8 nor UTF-16; see {@link decoderOf}. */
+  readonly decoder: TextDecoder | undefined;
+  readonly notes: ImportNotes;
+  /** Called only for a file of CBOR. */
+  readonly loadCbor: () => CborCodec | Promise<CborCodec>;
+  /** Gets the length of each chunk, unpacked, before it is parsed. May throw. */
+  readonly onBytes?: (bytes: number) => void;
+}
+
+/** The entries in the order of the file, some at a time. Throws {@link MalformedFile}, and what `bytes` throws. */
+export async function* readEntryFile(
+  bytes: AsyncIterable<Uint8Array>,
+  options: EntryFileOptions,
+): AsyncGenerator<readonly TransferEntry[], void, undefined> {
+  const { head, chunks } = await fileBytesOf(bytes, options.decoder);
+  const parser = await parserOf(options.form ?? recogniseForm(head, options), options);
+  yield* entriesOf(chunks, parser, options.onBytes);
+}
+
+/** The decoder of an encoding such as `windows-1252`; `undefined` if there is none of that name. */
+export function decoderOf(charset: string): TextDecoder | undefined {
+  try {
+    return new TextDecoder(charset, { fatal: true });
+  } catch {
+    return undefined;
+  }
+}
+
+async function parserOf(found: SourceForm, options: EntryFileOptions): Promise<EntryParser> {
+  const { form, key, value, notes } = options;
+  if (found === 'cbor') return new CborEntries(await options.loadCbor(), options, notes);
+  if (found === 'csv') return new CsvEntries(options, notes);
+  if (found !== 'json') {
+    if ((key ?? value) !== undefined) {
+      throw new MalformedFile(`--key and --value are for JSON, CSV and CBOR, not for the form ${found}`);
+    }
+    if (form === undefined) notes.recognise(found);
+  }
+  if (found === 'redis') return new RedisEntries(notes);
+  if (found === 'mdb') return new MdbDumpEntries();
+  if (found === 'ldb') return new LdbScanEntries();
+  return new JsonEntries({ ...options, form: form === undefined ? undefined : found }, notes);
+}

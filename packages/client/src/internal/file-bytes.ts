@@ -1,0 +1,120 @@
+/**
+ * The bytes of a file to import as its format has them: unpacked if it is compressed, and text as UTF-8 without a
+ * byte-order mark, whatever program has saved it.
+ */
+import { Buffer } from 'node:buffer';
+import { Readable } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
+import { TextDecoder } from 'node:util';
+import { createGunzip } from 'node:zlib';
+
+import { errorCode } from '@htkv/engine';
+
+import { MalformedFile } from './entry-fault.ts';
+
+export interface FileBytes {
+  /** Some of the first bytes. */
+  readonly head: Uint8Array;
+  /** All bytes, the head included. */
+  readonly chunks: Chunks;
+}
+
+type Chunks = AsyncIterable<Uint8Array>;
+
+/** Enough to recognise a format, also behind a few lines of title. */
+const HEAD_BYTES = 16 * 1024;
+const UTF8_MARK = [0xef, 0xbb, 0xbf];
+
+/** `decoder` is that of a text which is neither UTF-8 nor UTF-16. Throws {@link MalformedFile}, and what `raw` throws. */
+export async function fileBytesOf(raw: Chunks, decoder: TextDecoder | undefined): Promise<FileBytes> {
+  const packed = await peek(raw);
+  const isGzip = packed.head[0] === 0x1f && packed.head[1] === 0x8b;
+  const plain = isGzip ? await peek(unpacked(packed.chunks)) : packed;
+  const encoding = decoder ?? utf16DecoderOf(plain.head);
+  const text = encoding === undefined ? plain : await peek(decoded(plain.chunks, encoding));
+  return withoutMark(text);
+}
+
+/** Reads the first bytes, which `chunks` of the result has again. */
+async function peek(chunks: Chunks): Promise<{ readonly head: Uint8Array; readonly chunks: Chunks }> {
+  const iterator = chunks[Symbol.asyncIterator]();
+  const first: Uint8Array[] = [];
+  let bytes = 0;
+  let isDone = false;
+  while (bytes < HEAD_BYTES && !isDone) {
+    const next = await iterator.next();
+    isDone = next.done === true;
+    if (next.done === true) break;
+    first.push(next.value);
+    bytes += next.value.length;
+  }
+  const head = Buffer.concat(first, bytes);
+  return { head, chunks: behind(head, isDone ? undefined : iterator) };
+}
+
+async function* behind(
+  head: Uint8Array,
+  rest: AsyncIterator<Uint8Array> | undefined,
+): AsyncGenerator<Uint8Array, void, undefined> {
+  if (head.length > 0) yield head;
+  if (rest === undefined) return;
+  yield* { [Symbol.asyncIterator]: () => rest };
+}
+
+async function* unpacked(chunks: Chunks): AsyncGenerator<Uint8Array, void, undefined> {
+  const gunzip = createGunzip();
+  // The loop gets the error from the stream.
+  const done = pipeline(Readable.from(chunks), gunzip).catch(() => undefined);
+  try {
+    yield* gunzip as AsyncIterable<Uint8Array>;
+  } catch (error) {
+    const code = errorCode(error);
+    throw code?.startsWith('Z_') === true
+      ? new MalformedFile(`expected a whole file of gzip (${code})`)
+      : error;
+  }
+  await done;
+}
+
+async function* decoded(chunks: Chunks, decoder: TextDecoder): AsyncGenerator<Uint8Array, void, undefined> {
+  const utf8Of = (chunk?: Uint8Array): Uint8Array => {
+    try {
+      return Buffer.from(decoder.decode(chunk, { stream: chunk !== undefined }), 'utf8');
+    } catch {
+      throw new MalformedFile(
+        `expected text in ${decoder.encoding}, or the name of its encoding with --charset`,
+      );
+    }
+  };
+  for await (const chunk of chunks) yield utf8Of(chunk);
+  yield utf8Of();
+}
+
+/** For UTF-16 as PowerShell and Notepad save it, and without the mark also where every other byte is 0. */
+function utf16DecoderOf(head: Uint8Array): TextDecoder | undefined {
+  const [first, second, third, fourth] = head;
+  const isLittle = first !== 0 && second === 0 && third !== 0 && fourth === 0;
+  const isBig = first === 0 && second !== 0 && third === 0 && fourth !== 0;
+  const unmarked = isLittle ? 'utf-16le' : isBig ? 'utf-16be' : undefined;
+  const marked =
+    first === 0xff && second === 0xfe
+      ? 'utf-16le'
+      : first === 0xfe && second === 0xff
+        ? 'utf-16be'
+        : undefined;
+  const encoding = marked ?? (head.length < 4 ? undefined : unmarked);
+  return encoding === undefined ? undefined : new TextDecoder(encoding, { fatal: true });
+}
+
+function withoutMark({ head, chunks }: FileBytes): FileBytes {
+  if (!UTF8_MARK.every((byte, index) => head[index] === byte)) return { head, chunks };
+  return { head: head.subarray(UTF8_MARK.length), chunks: withoutFirst(chunks, UTF8_MARK.length) };
+}
+
+async function* withoutFirst(chunks: Chunks, bytes: number): AsyncGenerator<Uint8Array, void, undefined> {
+  let left = bytes;
+  for await (const chunk of chunks) {
+    yield chunk.subarray(left);
+    left = 0;
+  }
+}

@@ -11,6 +11,8 @@ export interface OptionRules {
   readonly known?: readonly string[];
   /** Those that would change the result and cannot be honoured, each with what to do instead. */
   readonly refused?: Readonly<Record<string, string>>;
+  /** Those that only give a warning, although they change results elsewhere: a layer above may have honoured them. */
+  readonly tolerated?: readonly string[];
 }
 
 /** Options of the engine's calls that select keys or decide whether and how long a write counts. */
@@ -27,11 +29,11 @@ const CHANGING_RESULTS: ReadonlySet<string> = new Set([
 export function checkReleasedOptions(options: unknown, call: string, rules: OptionRules = {}): void {
   if (typeof options !== 'object' || options === null) return;
   if (Object.prototype.toString.call(options) !== '[object Object]') return;
-  const { known = [], refused = {} } = rules;
+  const { known = [], refused = {}, tolerated = [] } = rules;
   for (const [name, value] of Object.entries(options)) {
     if (value === undefined || known.includes(name)) continue;
     const shown = JSON.stringify(name);
-    if (Object.hasOwn(refused, name) || CHANGING_RESULTS.has(name)) {
+    if (Object.hasOwn(refused, name) || (CHANGING_RESULTS.has(name) && !tolerated.includes(name))) {
       const advice = Object.hasOwn(refused, name) ? `: ${refused[name]}` : '';
       throw new ArgumentTypeError(`expected no option ${shown}, which ${call} cannot honour${advice}`);
     }

@@ -129,6 +129,9 @@ async function exportToFile(
     const written = await writeAll(context, place, rest, encoder, openFile, words, signal);
     openFile().write(encoder.end ?? '');
     openFile().sync();
+    if (words.format === undefined && /\.json(?:\.gz)?$/i.test(path)) {
+      await say(context, 'the file has a line of JSON for each entry; --format json writes one array');
+    }
     const total = written + (begun?.entries ?? 0);
     if (words.json === true && !signal.aborted) {
       await context.stdout.writeJson({ entries: total });

@@ -19,7 +19,7 @@ export interface EntryEncoder {
 }
 
 export function exportFormatOption(): Option {
-  const words = 'JSON lines, an array of JSON, CSV or CBOR; as the name of the file ends, else jsonl';
+  const words = 'JSON lines, an array of JSON, CSV or CBOR; csv or cbor if the file is named so, else jsonl';
   return new Option('-f, --format <format>', words).choices(['jsonl', 'json', 'csv', 'cbor']);
 }
 

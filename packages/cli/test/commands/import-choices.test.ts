@@ -1,5 +1,5 @@
 /** Proves that an import can be tried first, and that what is there already is replaced, kept or protected as asked for. */
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { expect, test } from 'vitest';
@@ -114,4 +114,11 @@ test('an export as an array is JSON, also without entries', async () => {
     const { stdout } = await runCommand(['export', '-d', await storeOf(entries), '-f', 'json']);
     expect(JSON.parse(stdout)).toMatchObject(entries.map(([key, value]) => ({ key, value })));
   }
+});
+
+test('a file named .json has lines, and the export says how to get an array', async () => {
+  const file = join(freshDirectory(), 'all.json');
+  const { stderr } = await runCommand(['export', '-d', await storeOf([['a', '1']]), '--output', file]);
+  expect(stderr).toMatch(/--format json writes one array/);
+  expect(readFileSync(file, 'utf8')).toMatch(/^\{"key":"a".*\}\n$/);
 });

@@ -53,12 +53,6 @@ test.for<[content: string, words: string[], entries: string, said: RegExp]>([
   ['{"key":"a","value":"MQ==","flags":0}', [], 'a\tMQ==\n', /member flags, .*--from consul/],
   ['{"key":"a","flags":0,"value":"true"}', [], 'a\ttrue\n', /member flags/],
   ['[{"key":"a","value":"true","flags":0}]', [], 'a\ttrue\n', /member flags/],
-  [
-    '[{"key":"a","flags":0,"value":"MQ=="},{"key":"b","flags":0,"value":"?"}]',
-    [],
-    'a\tMQ==\nb\t?\n',
-    /flags/,
-  ],
   ['[{"key":"a","flags":0,"value":"MQ=="}]', [], 'a\t1\n', /^read as consul/],
   ['[{"key":"a","flags":0,"value":"MQ=="}]', ['--from', 'json'], 'a\tMQ==\n', /^1 entry imported/],
   ['{"header":{"revision":1}}', [], '', /^read as etcd.*\n0 entries/],
@@ -93,6 +87,12 @@ test.for<[content: Uint8Array | string, words: string[], said: RegExp]>([
   ['{"key":"a","encoding":"utf8"}', [], /value to be there/],
   ['{"key":"a","value":"1"}\n{"key":"b","name":"2"}', [], /value to be there at line 2/],
   ['{"key":"a","value":"1","version":0}', ['--keep-versions'], /version to be a whole number/],
+  [
+    '[{"key":"a","flags":0,"value":"MQ=="},{"key":"b","flags":0,"value":"?"}]',
+    [],
+    /--from consul or --from json/,
+  ],
+  ['[{"key":"a","value":"MQ==","base64":true,"expiration":"N/A"}]', [], /--from cloudflare or --from json/],
   ['SET a 1\n', ['--key', 'id'], /not for the form redis/],
   [
     `${'{"key":"a","flags":0,"value":"MQ=="}\n'.repeat(100)}{"key":"b","value":"text"}`,

@@ -95,6 +95,20 @@ export function foreignFormOf(entries: readonly Members[], evidence: Evidence): 
   return allAre('consul') && isConsul(entries, evidence.isArray) ? 'consul' : undefined;
 }
 
+/**
+ * For entries that have no form in common: the form that one of them has by itself. In an array that may be a dump that was
+ * edited, whose values would be stored undecoded.
+ */
+export function partialFormOf(entries: readonly Members[], evidence: Evidence): ForeignForm | undefined {
+  if (!evidence.isArray) return undefined;
+  if (entries.some(({ base64 }) => base64 === true)) return 'cloudflare';
+  const alone = { ...evidence, hasPlainEntries: false };
+  return entries
+    .filter(mayBeForeign)
+    .map((entry) => foreignFormOf([entry], alone))
+    .find((form) => form !== undefined);
+}
+
 export function hasShapeOf(form: ForeignForm, members: Members): boolean {
   if (form === 'cloudflare') return 'key' in members && 'value' in members && fits(members, CLOUDFLARE);
   if (form === 'etcd') return 'key' in members && hasRevision(members) && fits(members, ETCD);

@@ -13,6 +13,7 @@ import {
   isEtcdAnswer,
   isMemberOf,
   mayBeForeign,
+  partialFormOf,
   type ForeignForm,
 } from './foreign-json.ts';
 import type { ImportNotes } from './import-notes.ts';
@@ -119,10 +120,13 @@ export class JsonEntries implements EntryParser {
   #decide(): void {
     const held = this.#held.splice(0);
     const evidence = { isArray: this.#isArray, hasPlainEntries: this.#count > held.length, now: this.#now };
-    const form = foreignFormOf(
-      held.map(({ members }) => members),
-      evidence,
-    );
+    const entries = held.map(({ members }) => members);
+    const form = foreignFormOf(entries, evidence);
+    const partial = form === undefined ? partialFormOf(entries, evidence) : undefined;
+    if (partial !== undefined) {
+      const found = `some that are like those of ${partial}: choose with --from ${partial} or --from json`;
+      throw new EntryFault('entries of one form', found).at(`line ${held[0]!.line} or later`);
+    }
     if (form !== undefined) this.#notes.recognise(form);
     this.#form = form ?? 'json';
     for (const record of held) this.#add(record);

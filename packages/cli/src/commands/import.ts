@@ -109,12 +109,13 @@ export const addImport: CommandDefinition = (program, context) => {
       };
       const notes = new ImportNotes();
       const run = words.dryRun === true ? dryRun : runImport;
-      const result = await interruptible(context.io, (signal) =>
-        run(context, request, notes, signal),
-      ).finally(
+      let result: ImportResult;
+      try {
+        result = await interruptible(context.io, (signal) => run(context, request, notes, signal));
+      } finally {
         // Also before an error, which a wrong guess may have caused.
-        () => (notes.reading === undefined ? undefined : say(context, notes.reading)),
-      );
+        if (notes.reading !== undefined) await say(context, notes.reading);
+      }
       await print(context, words, result);
       for (const [what, count] of notes.counts) await say(context, counted(count, what));
     });

@@ -5,7 +5,7 @@ import { dirname, join, resolve } from 'node:path';
 import { CborEntries, entriesOf } from '@htkv/client/internal';
 
 import { counted } from '../counted.ts';
-import { beginsSnapshot, isFolderBackup, verifyBackup } from '../backup/backup-file.ts';
+import { beginsSnapshot, isFolderBackup, verifyBackup, type VerifiedFile } from '../backup/backup-file.ts';
 import { readFolderBackup } from '../backup/folder-backup.ts';
 import { buildDirectory, buildStore, fillStore, requireEmptyTarget } from '../build-store.ts';
 import {
@@ -133,15 +133,17 @@ async function restoreFolder(
     if (signal.aborted) throw interrupted();
     await progress.at(done, total, 'of the backup read');
   };
-  const {
-    entries,
-    stores = 0,
-    valuesOutside = 0,
-  } = await buildDirectory(target, (directory) =>
-    readFolderBackup(file, onBytes, (snapshot, index) =>
-      fillStore(join(directory, String(index)), signal, (engine) => engine.installSnapshot(snapshot)),
-    ).finally(() => progress.end()),
-  );
+  let restored: VerifiedFile;
+  try {
+    restored = await buildDirectory(target, (directory) =>
+      readFolderBackup(file, onBytes, (snapshot, index) =>
+        fillStore(join(directory, String(index)), signal, (engine) => engine.installSnapshot(snapshot)),
+      ),
+    );
+  } finally {
+    await progress.end();
+  }
+  const { entries, stores = 0, valuesOutside = 0 } = restored;
   await say(context, `a folder of ${counted(stores, 'stores')}`);
   if (valuesOutside > 0) await say(context, `${valuesOutside} of the values are in object storage`);
   return entries;

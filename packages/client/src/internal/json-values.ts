@@ -15,7 +15,7 @@ const [LINE_FEED, RETURN, QUOTE, BACKSLASH, COMMA] = [0x0a, 0x0d, 0x22, 0x5c, 0x
 const [ARRAY_START, ARRAY_END, OBJECT_START, OBJECT_END] = [0x5b, 0x5d, 0x7b, 0x7d];
 const [HASH, SLASH, FENCE] = [0x23, 0x2f, 0x60];
 /** Also between values, where files were joined. */
-const BYTE_ORDER_MARK = [0xef, 0xbb, 0xbf];
+const BYTE_ORDER_MARK: ReadonlySet<number> = new Set([0xef, 0xbb, 0xbf]);
 
 /** What the scanner is in. */
 const BETWEEN = 0;
@@ -106,7 +106,7 @@ export class JsonValues {
 
   /** Whether a value begins with `byte`, which comes between values. */
   #begins(byte: number): boolean {
-    if (byte <= 0x20 || byte === COMMA || (byte >= 0x80 && BYTE_ORDER_MARK.includes(byte))) return false;
+    if (byte <= 0x20 || byte === COMMA || (byte >= 0x80 && BYTE_ORDER_MARK.has(byte))) return false;
     if (byte === HASH || byte === SLASH || byte === FENCE) {
       this.#state = COMMENT;
       this.#onComment();

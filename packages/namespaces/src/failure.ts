@@ -19,6 +19,16 @@ export function namespaceNotFound(name: string): CodedError {
   return new CodedError('NAMESPACES_NOT_FOUND', `expected a namespace ${JSON.stringify(name)}, found none`);
 }
 
+/** The file is sound, and nothing was loaded. `name` is undefined if the caller has not chosen among several. */
+export function namespaceNotSaved(name: string | undefined, path: string, count: number): CodedError {
+  const expected = name === undefined ? 'one namespace' : `a namespace ${JSON.stringify(name)}`;
+  return new CodedError(
+    'NAMESPACES_NOT_FOUND',
+    `expected ${expected} among the ${count} of ${path}: name one of them with the option from, or use loadAll`,
+    { details: { path } },
+  );
+}
+
 export function namespaceExists(name: string): CodedError {
   return new CodedError('NAMESPACES_EXISTS', `the namespace ${JSON.stringify(name)} already exists`);
 }

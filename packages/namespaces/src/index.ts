@@ -1,5 +1,6 @@
 export type { AutosaveState } from './autosave/autosave-tasks.ts';
 export type { BatchError, BatchMode, BatchOperation, BatchResult } from './batch/batch-result.ts';
+export type { LoadOptions, SetOptions } from './call-options.ts';
 export type { NamespaceConfig } from './namespace-config.ts';
 export { Namespace } from './namespace.ts';
 export type { EngineOptions } from './room/engine-folder.ts';

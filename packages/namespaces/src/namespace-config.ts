@@ -1,5 +1,5 @@
-/** The settings of a namespace. */
-import { checkKnownOptions } from '@htkv/engine/store';
+/** The name and the settings of a namespace. */
+import { checkKnownOptions, keyBytes } from '@htkv/engine/store';
 import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
 
 export interface NamespaceConfig {
@@ -12,6 +12,14 @@ export interface NamespaceConfig {
 }
 
 const SHARDS_MAX = 256;
+
+/** Throws a `TypeError` or `RangeError`. */
+export function checkName(name: unknown): void {
+  if (typeof name !== 'string') throw new ArgumentTypeError(`expected a name, got ${typeof name}`);
+  // Two such names would share one record of the catalog, and the keys of one of them would be removed.
+  if (!name.isWellFormed()) throw new ArgumentRangeError('expected a name without half of a surrogate pair');
+  keyBytes(name, 'a name');
+}
 
 /** Completes and checks settings. 0 shards are one, as they were in RKVS. Throws a `TypeError` or `RangeError`. */
 export function checkNamespaceConfig(

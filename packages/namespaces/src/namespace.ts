@@ -2,7 +2,7 @@
  * Keys and values of their own, with limits. Each call is atomic, and what it has written is on disk when it resolves. All calls
  * reject with `NAMESPACES_NOT_FOUND` once the namespace was deleted.
  */
-import type { BytesLike, KvStore } from '@htkv/engine';
+import type { BytesLike, KvStore, RangeOptions } from '@htkv/engine';
 import { keyBytes, valueBytes } from '@htkv/engine/store';
 import type { ShardedStore } from '@htkv/sharding';
 import { ArgumentRangeError, errorCode } from '@htkv/state';
@@ -16,6 +16,7 @@ import {
 } from './batch/batch-result.ts';
 import { entriesOf, keysOf } from './batch/batch-input.ts';
 import { countNewKeys, planWrites, type Item, type Plan } from './batch/planned-writes.ts';
+import { checkListOptions, checkNoOptions, checkSetOptions, type SetOptions } from './call-options.ts';
 import { notSharded } from './failure.ts';
 import { LimitedStore } from './limited-store.ts';
 import { checkCount, checkNamespaceConfig, type NamespaceConfig } from './namespace-config.ts';
@@ -29,6 +30,7 @@ export interface NamespaceSurroundings {
   readonly totals: Totals;
   /** Whether the store has further shards. */
   readonly isSharded: boolean;
+  /** Rejects as `requireOpen` throws. */
   saveConfig(config: NamespaceConfig): Promise<void>;
   /** Throws unless the namespace exists and the storage is open. */
   requireOpen(): void;
@@ -39,6 +41,8 @@ export class Namespace {
   readonly #surroundings: NamespaceSurroundings;
   readonly #store: ShardedStore;
   readonly #totals: Totals;
+  /** One for all callers: it holds the locks by which changes of one key take turns. */
+  readonly #limited: LimitedStore;
   #config: NamespaceConfig;
   /** Settles when the last change of the settings has ended. */
   #changing: Promise<unknown> = Promise.resolve();
@@ -50,6 +54,12 @@ export class Namespace {
     this.#store = store;
     this.#config = config;
     this.#totals = totals;
+    this.#limited = new LimitedStore({
+      store,
+      totals,
+      limits: () => this.#config,
+      requireOpen: () => this.#surroundings.requireOpen(),
+    });
   }
 
   /**
@@ -57,58 +67,62 @@ export class Namespace {
    * time is refused with `NAMESPACES_NO_EXPIRY`.
    */
   get store(): KvStore {
-    return new LimitedStore({
-      store: this.#store,
-      totals: this.#totals,
-      limits: () => this.#config,
-      requireOpen: () => this.#surroundings.requireOpen(),
-    });
+    return this.#limited;
   }
 
+  /** A copy; {@link updateConfig} changes the settings. */
   get config(): NamespaceConfig {
-    return this.#config;
+    return { ...this.#config };
   }
 
   /** The number of keys, and the bytes of all values. Counted at the first call after a crash, else O(1). */
   async stats(): Promise<NamespaceStats> {
+    checkNoOptions(arguments[0], 'stats');
     this.#surroundings.requireOpen();
-    return this.#totals.read();
+    return { ...(await this.#totals.read()) };
   }
 
   /** The number of keys in each shard. O(keys). While keys move, one may be counted twice or not at all. */
   async shardKeyCounts(): Promise<number[]> {
+    checkNoOptions(arguments[0], 'shardKeyCounts');
     this.#surroundings.requireOpen();
     return Promise.all(this.#store.shards.map(async (shard) => shard.count()));
   }
 
-  /** Returns the value before. Rejects with `NAMESPACES_VALUE_TOO_LARGE` or `NAMESPACES_FULL`. */
-  async set(key: BytesLike, value: BytesLike): Promise<Uint8Array | undefined> {
-    return this.#writeOne(key, valueBytes(value), false);
+  /** Returns the value before, which with `ifAbsent` stays. Rejects with `NAMESPACES_VALUE_TOO_LARGE` or `NAMESPACES_FULL`. */
+  async set(key: BytesLike, value: BytesLike, options?: SetOptions): Promise<Uint8Array | undefined> {
+    const ifAbsent = checkSetOptions(options);
+    return this.#writeOne({ ...itemOf(key, valueBytes(value), false), ifAbsent });
   }
 
   async get(key: BytesLike): Promise<Uint8Array | undefined> {
+    checkNoOptions(arguments[1], 'get');
     this.#surroundings.requireOpen();
     return this.#store.get(key);
   }
 
   /** Replaces a value, and returns the one before. Rejects with `NAMESPACES_KEY_ABSENT`, and as {@link set}. */
   async update(key: BytesLike, value: BytesLike): Promise<Uint8Array> {
-    return (await this.#writeOne(key, valueBytes(value), true))!;
+    checkNoOptions(arguments[2], 'update');
+    return (await this.#writeOne(itemOf(key, valueBytes(value), true)))!;
   }
 
   async exists(key: BytesLike): Promise<boolean> {
+    checkNoOptions(arguments[1], 'exists');
     this.#surroundings.requireOpen();
     return this.#store.has(key);
   }
 
   /** Deletes a key and returns its value. Of several calls at the same time, one gets it. */
   async consume(key: BytesLike): Promise<Uint8Array | undefined> {
-    return this.#writeOne(key, undefined, false);
+    checkNoOptions(arguments[1], 'consume');
+    return this.#writeOne(itemOf(key, undefined, false));
   }
 
   /** Returns whether the key was there. */
   async delete(key: BytesLike): Promise<boolean> {
-    return (await this.#writeOne(key, undefined, false)) !== undefined;
+    checkNoOptions(arguments[1], 'delete');
+    return (await this.#writeOne(itemOf(key, undefined, false))) !== undefined;
   }
 
   /** The result has the values before. */
@@ -116,12 +130,14 @@ export class Namespace {
     entries: Iterable<readonly [key: BytesLike, value: BytesLike]>,
     mode: BatchMode,
   ): Promise<BatchResult> {
+    checkNoOptions(arguments[2], 'setMultiple');
     const items = entriesOf(entries).map(([key, value]) => itemOf(key, value, false));
     return this.#writeAll(items, mode, 'set');
   }
 
   /** All values are of the same moment. */
   async getMultiple(keys: Iterable<BytesLike>, mode: BatchMode): Promise<BatchResult> {
+    checkNoOptions(arguments[2], 'getMultiple');
     this.#surroundings.requireOpen();
     checkMode(mode);
     const given = keysOf(keys);
@@ -136,18 +152,20 @@ export class Namespace {
 
   /** The result has the values before. A key that is named twice is missing the second time. */
   async deleteMultiple(keys: Iterable<BytesLike>, mode: BatchMode): Promise<BatchResult> {
+    checkNoOptions(arguments[2], 'deleteMultiple');
     return this.#writeAll(removalsOf(keys), mode, 'delete');
   }
 
   /** As {@link deleteMultiple}. */
   async consumeMultiple(keys: Iterable<BytesLike>, mode: BatchMode): Promise<BatchResult> {
+    checkNoOptions(arguments[2], 'consumeMultiple');
     return this.#writeAll(removalsOf(keys), mode, 'consume');
   }
 
-  /** All keys, in the order of their bytes. */
-  async listKeys(): Promise<Uint8Array[]> {
+  /** All keys, or those of a range, in the order of their bytes. */
+  async listKeys(range?: RangeOptions): Promise<Uint8Array[]> {
     this.#surroundings.requireOpen();
-    return this.#store.keys().toArray();
+    return this.#store.keys(checkListOptions(range)).toArray();
   }
 
   /**
@@ -155,6 +173,7 @@ export class Namespace {
    * with `NAMESPACES_NOT_SHARDED`.
    */
   async resizeShards(shardCount: number): Promise<void> {
+    checkNoOptions(arguments[1], 'resizeShards');
     checkCount(shardCount, 'shardCount');
     const { shardCount: current } = this.#config;
     if (shardCount <= current) {
@@ -166,34 +185,51 @@ export class Namespace {
   }
 
   async setMaxKeys(maxKeys: number): Promise<void> {
+    checkNoOptions(arguments[1], 'setMaxKeys');
     checkCount(maxKeys, 'maxKeys');
     await this.updateConfig({ maxKeys });
   }
 
   async setMaxValueSize(maxValueSize: number): Promise<void> {
+    checkNoOptions(arguments[1], 'setMaxValueSize');
     checkCount(maxValueSize, 'maxValueSize');
     await this.updateConfig({ maxValueSize });
   }
 
   /**
-   * Changes the settings that are given. Rejects with a `RangeError` for fewer keys than there are, and with `NAMESPACES_CLOSED` if the
-   * storage is closed before keys have moved to their new shards; that goes on when it is opened again.
+   * Changes the settings that are given, all or none. Rejects with a `RangeError` for fewer keys than there are. If keys have
+   * begun to move to their new shards when it fails, as with `NAMESPACES_CLOSED`, the change stands, and the next opening ends it.
    */
   async updateConfig(changes: Partial<NamespaceConfig>): Promise<void> {
+    checkNoOptions(arguments[1], 'updateConfig');
     this.#surroundings.requireOpen();
-    const { shardCount } = checkNamespaceConfig(changes, this.#config);
-    if (changes.shardCount !== undefined) await this.#resize(shardCount);
-    // Resizing takes long, so it does not delay other changes.
+    const before = this.#config;
+    const { shardCount } = checkNamespaceConfig(changes, before);
+    if (!this.#surroundings.isSharded && shardCount !== 1) throw notSharded();
+    const given = { ...changes };
+    // Limits come first: they can be refused and taken back, and a resize cannot.
+    await this.#changeInTurn(given);
+    if (given.shardCount === undefined || !this.#surroundings.isSharded) return;
+    try {
+      // Resizing takes long, so it does not delay other changes.
+      await this.#store.resize(shardCount);
+    } catch (error) {
+      const undone = Object.entries(before).filter(([name]) => Reflect.get(given, name) !== undefined);
+      const hasBegun = this.#store.shardCount === shardCount;
+      // The caller needs the error of the resize, not that of a storage that is closed by now.
+      await this.#changeInTurn(hasBegun ? {} : Object.fromEntries(undone)).catch(() => undefined);
+      throw error;
+    }
+    await this.#changeInTurn({});
+  }
+
+  #changeInTurn(changes: Partial<NamespaceConfig>): Promise<void> {
     const changing = this.#changing.then(() => this.#change(changes));
     this.#changing = changing.catch(() => undefined);
-    await changing;
+    return changing;
   }
 
-  async #resize(shardCount: number): Promise<void> {
-    if (this.#surroundings.isSharded) await this.#store.resize(shardCount);
-    else if (shardCount !== 1) throw notSharded();
-  }
-
+  /** Saves the limits, with the number of shards that the store has now. */
   async #change(changes: Partial<NamespaceConfig>): Promise<void> {
     const before = this.#config;
     const next = { ...checkNamespaceConfig(changes, before), shardCount: this.#store.shardCount };
@@ -207,8 +243,6 @@ export class Namespace {
           `expected maxKeys to be at least the number of keys, ${keyCount}, got ${maxKeys}`,
         );
       }
-      // A namespace that was deleted in the meantime would be there again.
-      this.#surroundings.requireOpen();
       await this.#surroundings.saveConfig(next);
     } catch (error) {
       this.#config = { ...before, shardCount: next.shardCount };
@@ -216,12 +250,8 @@ export class Namespace {
     }
   }
 
-  async #writeOne(
-    key: BytesLike,
-    value: Uint8Array | undefined,
-    needsKey: boolean,
-  ): Promise<Uint8Array | undefined> {
-    const { rows, failed } = await this.#write([itemOf(key, value, needsKey)], 'allOrNothing');
+  async #writeOne(item: Item): Promise<Uint8Array | undefined> {
+    const { rows, failed } = await this.#write([item], 'allOrNothing');
     if (failed[0] !== undefined) throw failed[0].error;
     return rows[0]![1];
   }

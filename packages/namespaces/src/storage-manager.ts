@@ -2,31 +2,29 @@
  * Namespaces, each with its own keys, limits and snapshots, over a folder of engines or over one open store. What a call has
  * written is on disk when it resolves; snapshots are for copying, and for going back.
  */
-import { keyBytes } from '@htkv/engine/store';
 import type { ShardedStore } from '@htkv/sharding';
-import { ArgumentTypeError, errorCode } from '@htkv/state';
 
-import { AutosaveTasks, type AutosaveState } from './autosave/autosave-tasks.ts';
+import type { AutosaveState } from './autosave/autosave-tasks.ts';
+import { Autosaves } from './autosave/autosaves.ts';
+import { checkLoadOptions, checkNoOptions, type LoadOptions } from './call-options.ts';
 import { Catalog, type CatalogEntry } from './catalog.ts';
 import {
-  autosaveExists,
   autosaveNotFound,
   namespaceExists,
   namespaceNotFound,
   noSnapshotDir,
   notSharded,
-  snapshotDamaged,
   storageClosed,
   tooManyNamespaces,
 } from './failure.ts';
-import { checkNamespaceConfig, type NamespaceConfig } from './namespace-config.ts';
+import { checkName, checkNamespaceConfig, type NamespaceConfig } from './namespace-config.ts';
 import { Namespace } from './namespace.ts';
 import { EngineFolder } from './room/engine-folder.ts';
 import { OpenStore } from './room/open-store.ts';
 import type { Room } from './room/room.ts';
-import { fileNameOf, matcherOf } from './snapshots/file-pattern.ts';
 import { loadNamespaces } from './snapshots/load-namespaces.ts';
 import { encodeNamespaces, type SavedNamespace } from './snapshots/namespace-snapshot.ts';
+import { checkSaved, chooseOne, type ChosenNames } from './snapshots/saved-choice.ts';
 import { showNamespaces } from './snapshots/show-namespaces.ts';
 import { SnapshotFiles } from './snapshots/snapshot-files.ts';
 import {
@@ -38,10 +36,6 @@ import {
 import { Totals, type NamespaceStats } from './totals.ts';
 
 const DEFAULT_SHARDS = 4;
-
-/** The name of the task that saves all namespaces; those of namespaces have a prefix. */
-const MANAGER_TASK = 'manager';
-const NAMESPACE_TASK = 'namespace ';
 
 interface OpenNamespace {
   entry: CatalogEntry;
@@ -56,9 +50,8 @@ export class StorageManager {
   readonly #files: SnapshotFiles;
   readonly #options: StorageOptions;
   readonly #namespaces = new Map<string, OpenNamespace>();
-  readonly #autosaves = new Map<string, NamespaceAutosave>();
-  readonly #tasks = new AutosaveTasks();
-  /** Calls that change the list of namespaces run one after the other. */
+  readonly #autosaves: Autosaves;
+  /** Calls that write the catalog run one after the other. */
   #turn: Promise<unknown> = Promise.resolve();
   readonly #saving = new Set<Promise<void>>();
   #isClosed = false;
@@ -69,7 +62,7 @@ export class StorageManager {
     this.#catalog = new Catalog(room.catalog);
     this.#files = new SnapshotFiles(options.snapshotDir);
     this.#options = options;
-    for (const each of options.namespaceAutosave ?? []) this.#autosaves.set(each.namespaceName, each);
+    this.#autosaves = new Autosaves(this, this.#files, options);
   }
 
   static async open(options: StorageOptions): Promise<StorageManager> {
@@ -90,6 +83,7 @@ export class StorageManager {
 
   /** Rejects with `NAMESPACES_EXISTS` or `NAMESPACES_TOO_MANY`. */
   async createNamespace(name: string, config: Partial<NamespaceConfig> = {}): Promise<Namespace> {
+    checkNoOptions(arguments[2], 'createNamespace');
     checkName(name);
     const checked = checkNamespaceConfig(config, this.#defaults);
     if (!this.#room.isSharded && checked.shardCount !== 1) throw notSharded();
@@ -99,35 +93,38 @@ export class StorageManager {
       const store = await this.#room.open(entry.id, checked.shardCount);
       await this.#catalog.write([[name, entry]]);
       const handle = this.#add(name, { ...entry, stats: { keyCount: 0, totalSize: 0 } }, store);
-      await this.#startAutosaveOf(name);
+      await this.#autosaves.restart(name);
       return handle;
     });
   }
 
   /** Throws `NAMESPACES_NOT_FOUND`. */
   namespace(name: string): Namespace {
+    checkNoOptions(arguments[1], 'namespace');
     return this.#required(name).handle;
   }
 
   listNamespaces(): string[] {
+    checkNoOptions(arguments[0], 'listNamespaces');
     this.#requireOpen();
     return [...this.#namespaces.keys()].toSorted();
   }
 
   /** Deletes a namespace with all its keys, and ends its autosave. Rejects with `NAMESPACES_NOT_FOUND`. */
   async deleteNamespace(name: string): Promise<void> {
+    checkNoOptions(arguments[1], 'deleteNamespace');
     await this.#serially(async () => {
-      const { entry, store } = this.#required(name);
-      await this.#tasks.stop(NAMESPACE_TASK + name);
+      const deleted = this.#required(name);
+      await this.#autosaves.stop(name);
       this.#namespaces.delete(name);
       await this.#catalog.delete(name);
-      await store.close();
-      await this.#room.clear(entry.id);
+      await this.#discard(deleted);
     });
   }
 
   /** By name, what `stats` of the namespace returns. */
   async stats(): Promise<Record<string, NamespaceStats>> {
+    checkNoOptions(arguments[0], 'stats');
     const all = this.listNamespaces().map(
       async (name) => [name, await this.namespace(name).stats()] as const,
     );
@@ -136,62 +133,57 @@ export class StorageManager {
 
   /** Saves all namespaces, as they are at one moment, into a file of `snapshotDir`. */
   async saveAll(filename: string): Promise<void> {
+    checkNoOptions(arguments[1], 'saveAll');
     await this.#save(filename, this.listNamespaces());
   }
 
   async saveNamespace(name: string, filename: string): Promise<void> {
+    checkNoOptions(arguments[2], 'saveNamespace');
     await this.#save(filename, [name]);
   }
 
   /**
-   * Makes a namespace from a file that has one, and resolves with its name, which is the saved one unless given. Rejects with
-   * `NAMESPACES_SNAPSHOT_NOT_FOUND`, `NAMESPACES_SNAPSHOT_DAMAGED`, and as {@link createNamespace}; then there is none.
+   * Makes a namespace from one of a file, and resolves with its name, which is the saved one unless given. Rejects with
+   * `NAMESPACES_SNAPSHOT_NOT_FOUND`, `NAMESPACES_SNAPSHOT_DAMAGED`, `NAMESPACES_NOT_FOUND` if the file lacks it, and as
+   * {@link createNamespace}; then nothing has changed. The object of a namespace that was replaced is as that of a deleted one.
    */
-  async loadNamespace(filename: string, name?: string): Promise<string> {
+  async loadNamespace(filename: string, name?: string, options?: LoadOptions): Promise<string> {
     if (name !== undefined) checkName(name);
-    const names = await this.#loadFile(filename, (saved) => {
-      if (saved.length !== 1) {
-        throw snapshotDamaged(this.#files.pathOf(filename), `${saved.length} namespaces; loadAll takes them`);
-      }
-      return saved.map((each) => ({ ...each, name: name ?? each.name }));
-    });
+    const load = checkLoadOptions(options);
+    const names = await this.#loadFile(
+      filename,
+      (saved, path) => chooseOne(saved, name, load, path),
+      load.replace,
+    );
     return names[0]!;
   }
 
   /** Makes all namespaces of a file, or none, and resolves with their names. Rejects as {@link loadNamespace}. */
   async loadAll(filename: string): Promise<string[]> {
-    return this.#loadFile(filename, (saved) => saved);
+    checkNoOptions(arguments[1], 'loadAll');
+    return this.#loadFile(filename, (saved) => saved.map(({ name }) => name));
   }
 
-  /** Saves a namespace regularly from now on, instead of how it was saved before. */
+  /** Saves a namespace regularly until the storage is closed, instead of how it was saved before. */
   async addNamespaceAutosaveTask(autosave: NamespaceAutosave): Promise<void> {
     checkNamespaceAutosave(autosave);
     const { namespaceName } = autosave;
     this.#required(namespaceName);
     if (this.#options.snapshotDir === undefined) throw noSnapshotDir();
-    this.#autosaves.set(namespaceName, autosave);
-    await this.#startAutosaveOf(namespaceName);
+    this.#autosaves.configure(autosave);
+    await this.#autosaves.restart(namespaceName);
   }
 
   /** Rejects with `NAMESPACES_AUTOSAVE_EXISTS`, or `NAMESPACES_AUTOSAVE_NOT_FOUND` if none is configured. */
   async startNamespaceAutosaveTask(name: string): Promise<void> {
     this.#required(name);
-    if (this.#tasks.has(NAMESPACE_TASK + name)) throw autosaveExists(name);
-    if (!this.#autosaves.has(name)) throw autosaveNotFound(name);
-    await this.#startAutosaveOf(name);
+    await this.#autosaves.start(name);
   }
 
   /** Starts every configured task that does not run, for the namespaces that there are. */
   async startMissingAutosaveTasks(): Promise<void> {
     this.#requireOpen();
-    const { managerAutosave } = this.#options;
-    if (managerAutosave !== undefined && !this.#tasks.has(MANAGER_TASK)) {
-      const { filename, intervalMs } = managerAutosave;
-      await this.#tasks.start(MANAGER_TASK, intervalMs, () => this.saveAll(filename));
-    }
-    for (const name of this.#namespaces.keys()) {
-      if (!this.#tasks.has(NAMESPACE_TASK + name)) await this.#startAutosaveOf(name);
-    }
+    await this.#autosaves.startMissing(this.#namespaces.keys());
   }
 
   /** What runs, with the time of the last snapshot and why the last attempt failed. */
@@ -199,21 +191,16 @@ export class StorageManager {
     manager: AutosaveState | undefined;
     namespaces: Record<string, AutosaveState>;
   } {
-    this.#requireOpen();
-    const running = this.listNamespaces().flatMap((name) => {
-      const state = this.#tasks.stateOf(NAMESPACE_TASK + name);
-      return state === undefined ? [] : [[name, state] as const];
-    });
-    return { manager: this.#tasks.stateOf(MANAGER_TASK), namespaces: Object.fromEntries(running) };
+    return this.#autosaves.running(this.listNamespaces());
   }
 
   /** Rejects with `NAMESPACES_AUTOSAVE_NOT_FOUND` if it does not run. */
   async stopNamespaceAutosave(name: string): Promise<void> {
-    if (!(await this.#tasks.stop(NAMESPACE_TASK + name))) throw autosaveNotFound(name);
+    if (!(await this.#autosaves.stop(name))) throw autosaveNotFound(name);
   }
 
   async stopManagerAutosave(): Promise<void> {
-    await this.#tasks.stop(MANAGER_TASK);
+    await this.#autosaves.stopManager();
   }
 
   /** Ends all tasks, and closes the engines of `dataDir`. Every call resolves when that is done. */
@@ -224,7 +211,7 @@ export class StorageManager {
 
   async #close(): Promise<void> {
     this.#isClosed = true;
-    await this.#tasks.stopAll();
+    await this.#autosaves.stopAll();
     await Promise.allSettled([this.#turn, ...this.#saving]);
     try {
       const closing = Array.from(this.#namespaces, async ([name, { entry, totals }]) => {
@@ -266,23 +253,24 @@ export class StorageManager {
   #add(name: string, { id, config: saved, stats }: CatalogEntry, store: ShardedStore): Namespace {
     // After a crash while it was resized, a store has another number of shards than was saved.
     const config = { ...saved, shardCount: store.shardCount };
-    const isThere = (): boolean => this.#namespaces.get(name)?.store === store;
+    const requireOpen = (): void => {
+      if (this.#required(name).store !== store) throw namespaceNotFound(name);
+    };
     const totals = new Totals(store, stats);
     const handle = new Namespace(name, {
       store,
       config,
       totals,
       isSharded: this.#room.isSharded,
-      saveConfig: async (changed: NamespaceConfig) => {
-        const entry = { id, config: changed };
-        await this.#catalog.write([[name, entry]]);
-        const open = this.#namespaces.get(name);
-        if (open !== undefined) open.entry = entry;
-      },
-      requireOpen: () => {
-        this.#requireOpen();
-        if (!isThere()) throw namespaceNotFound(name);
-      },
+      // In turn with deleting and replacing: a late write would give the name back to keys that are gone.
+      saveConfig: (changed: NamespaceConfig) =>
+        this.#serially(async () => {
+          requireOpen();
+          const entry = { id, config: changed };
+          await this.#catalog.write([[name, entry]]);
+          this.#namespaces.get(name)!.entry = entry;
+        }),
+      requireOpen,
     });
     this.#namespaces.set(name, { entry: { id, config }, store, totals, handle });
     return handle;
@@ -310,36 +298,38 @@ export class StorageManager {
 
   async #loadFile(
     filename: string,
-    rename: (saved: readonly SavedNamespace[]) => readonly SavedNamespace[],
+    choose: (saved: readonly SavedNamespace[], path: string) => ChosenNames,
+    replace = false,
   ): Promise<string[]> {
     return this.#serially(async () => {
       const path = this.#files.pathOf(filename);
       const loaded = await loadNamespaces(this.#room, this.#files.read(filename), path, (saved) => {
-        const named = rename(saved);
-        this.#requireRoomFor(named.map(({ name }) => name));
-        return named.map(({ name, config }) => {
-          const checked = checkSaved(config, this.#defaults, path);
+        const names = choose(saved, path);
+        const chosen = names.filter((name) => name !== undefined);
+        this.#requireRoomFor(chosen.filter((name) => !replace || !this.#namespaces.has(name)));
+        return names.map((name, number) => {
+          if (name === undefined) return undefined;
+          const checked = checkSaved(saved[number]!.config, this.#defaults, path);
           const shardCount = this.#room.isSharded ? checked.shardCount : 1;
           return { name, config: { ...checked, shardCount }, id: crypto.randomUUID() };
         });
       });
+      // This one commit moves a name from the old keys to the new. After a crash, opening removes those without a name.
       await this.#catalog.write(loaded.map(({ name, entry: { id, config } }) => [name, { id, config }]));
       for (const { name, entry, store } of loaded) {
+        const replaced = this.#namespaces.get(name);
         this.#add(name, entry, store);
-        await this.#startAutosaveOf(name);
+        if (replaced === undefined) await this.#autosaves.restart(name);
+        // The load has succeeded, and the next opening removes what stays here.
+        else await this.#discard(replaced).catch(() => undefined);
       }
       return loaded.map(({ name }) => name);
     });
   }
 
-  async #startAutosaveOf(name: string): Promise<void> {
-    const autosave = this.#autosaves.get(name);
-    if (autosave === undefined) return;
-    const { intervalMs, filenamePattern, keep = 0 } = autosave;
-    await this.#tasks.start(NAMESPACE_TASK + name, intervalMs, async () => {
-      await this.saveNamespace(name, fileNameOf(filenamePattern, name, Date.now()));
-      await this.#files.keepNewest(matcherOf(filenamePattern, name), keep);
-    });
+  async #discard({ entry, store }: OpenNamespace): Promise<void> {
+    await store.close();
+    await this.#room.clear(entry.id);
   }
 
   async #serially<Result>(call: () => Promise<Result>): Promise<Result> {
@@ -358,7 +348,7 @@ export class StorageManager {
     const { maxNamespaces = 0 } = this.#options;
     const taken = names.find((name, index) => this.#namespaces.has(name) || names.indexOf(name) !== index);
     if (taken !== undefined) throw namespaceExists(taken);
-    if (maxNamespaces > 0 && this.#namespaces.size + names.length > maxNamespaces) {
+    if (maxNamespaces > 0 && names.length > 0 && this.#namespaces.size + names.length > maxNamespaces) {
       throw tooManyNamespaces(maxNamespaces);
     }
   }
@@ -373,19 +363,5 @@ export class StorageManager {
   /** Throws `NAMESPACES_CLOSED`. */
   #requireOpen(): void {
     if (this.#isClosed) throw storageClosed();
-  }
-}
-
-function checkName(name: unknown): void {
-  if (typeof name !== 'string') throw new ArgumentTypeError(`expected a name, got ${typeof name}`);
-  keyBytes(name, 'a name');
-}
-
-/** The settings of a file are checked like those of a caller. */
-function checkSaved(config: NamespaceConfig, defaults: NamespaceConfig, path: string): NamespaceConfig {
-  try {
-    return checkNamespaceConfig(config, defaults);
-  } catch (error) {
-    throw snapshotDamaged(path, `settings with ${errorCode(error)}`, error);
   }
 }

@@ -1,5 +1,5 @@
 /** The options of a storage. */
-import { checkKnownOptions } from '@htkv/engine/store';
+import { checkKnownOptions, checkReleasedOptions } from '@htkv/engine/store';
 import type { KvStore } from '@htkv/engine';
 import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
 
@@ -72,6 +72,11 @@ export function checkStorageOptions(options: StorageOptions): void {
   if (engine !== undefined && store !== undefined) {
     throw new ArgumentTypeError('expected engine with a dataDir, got it with a store');
   }
+  // The engines check their other options; each has a folder of its own in the `dataDir` of the storage.
+  checkReleasedOptions(
+    { dataDir: (engine as StorageOptions | undefined)?.dataDir },
+    'the engine of a storage',
+  );
   for (const [name, path] of Object.entries({ dataDir, snapshotDir })) {
     if (path !== undefined && typeof path !== 'string')
       throw new ArgumentTypeError(`expected ${name} to be a path, got ${typeof path}`);

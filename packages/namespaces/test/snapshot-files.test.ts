@@ -60,3 +60,25 @@ test('names from patterns are plain, in the order of time, and found again', asy
     'ns_apple_1970-01-01T00-00-00-000Z.snapshot',
   ]);
 });
+
+test('a pattern finds its own files and no others, whatever characters it and the name have', () => {
+  for (const character of [
+    ...Array.from({ length: 128 }, (_, code) => String.fromCodePoint(code)),
+    'ü',
+    '😀',
+  ]) {
+    const [pattern, name] = [`{ns}${character}{ts}`, `a${character}b`];
+    const matches = matcherOf(pattern, name);
+    expect(matches(fileNameOf(pattern, name, 0)), name).toBe(true);
+    expect(matches(fileNameOf(pattern, 'aéb', 0)), name).toBe(false);
+    expect(matches(fileNameOf('{ns}é{ts}', name, 0)), name).toBe(false);
+  }
+});
+
+test('files are pruned even if their names end as those of unfinished ones do', async () => {
+  const directory = freshDirectory();
+  for (const time of [1, 2])
+    writeFileSync(`${directory}/${fileNameOf('{ts}{ns}', 'a.unfinished', time)}`, '');
+  await new SnapshotFiles(directory).keepNewest(matcherOf('{ts}{ns}', 'a.unfinished'), 1);
+  expect(readdirSync(directory)).toHaveLength(1);
+});

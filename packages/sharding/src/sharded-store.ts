@@ -65,6 +65,8 @@ export class ShardedStore extends ShardedReads {
   readonly #open: OpenShard | undefined;
   readonly #isOpener: boolean;
   readonly #transactions: SubmittedWrites;
+  /** One for each name: it holds the locks by which changes of one key take turns. */
+  readonly #systems = new Map<string, KvStore>();
   #handles: ShardedHandles | undefined;
   /** Settles when the last resize has ended. */
   #resizing: Promise<void> = Promise.resolve();
@@ -153,7 +155,10 @@ export class ShardedStore extends ShardedReads {
   override system(name: string): KvStore {
     // What is wrong with the name is told at once.
     systemPrefix(name);
-    return new ShardedSystem(this.#group, this, name, () => this.requireOpen());
+    const system =
+      this.#systems.get(name) ?? new ShardedSystem(this.#group, this, name, () => this.requireOpen());
+    this.#systems.set(name, system);
+    return system;
   }
 
   /** Whether the shards are engines, which {@link snapshot} needs. */

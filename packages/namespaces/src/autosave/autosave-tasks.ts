@@ -26,7 +26,8 @@ export class AutosaveTasks {
   }
 
   stateOf(name: string): AutosaveState | undefined {
-    return this.#tasks.get(name)?.state;
+    const task = this.#tasks.get(name);
+    return task && { ...task.state };
   }
 
   /** Starts a task in place of one with the same name. It does not keep the process alive. */

@@ -14,6 +14,8 @@ export interface Item {
   readonly value: Uint8Array | undefined;
   /** Whether the key has to be there. */
   readonly needsKey: boolean;
+  /** Whether a value that is there stays. */
+  readonly ifAbsent?: boolean;
 }
 
 export interface FailedItem {
@@ -57,9 +59,13 @@ export function planWrites(
   const failed: FailedItem[] = [];
   const after = new Map<string, { readonly bytes: Uint8Array; readonly value: Uint8Array | undefined }>();
   let left = room;
-  for (const [index, { key, bytes, value, needsKey }] of items.entries()) {
+  for (const [index, { key, bytes, value, needsKey, ifAbsent }] of items.entries()) {
     const name = keyText(bytes);
     const before = after.has(name) ? after.get(name)!.value : current.get(name)?.value;
+    if (ifAbsent === true && before !== undefined) {
+      rows.push([key, before]);
+      continue;
+    }
     const isNew = before === undefined && value !== undefined && !after.has(name);
     const error = reasonAgainst(value, needsKey && before === undefined, isNew && left === 0, limits);
     if (error !== undefined) {

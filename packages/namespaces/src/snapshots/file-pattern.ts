@@ -8,10 +8,13 @@ export function fileNameOf(pattern: string, namespace: string, now: number): str
 /** Whether a file was made from a pattern. */
 export function matcherOf(pattern: string, namespace: string): (name: string) => boolean {
   const parts = pattern.replaceAll('{ns}', () => plainName(namespace)).split('{ts}');
-  const escaped = parts.map((part) => part.replaceAll(/[^\w]/gu, String.raw`\$&`));
+  const escaped = parts.map((part) => part.replaceAll(SYNTAX, String.raw`\$&`));
   const matching = new RegExp(`^${escaped.join(TIME)}$`, 'u');
   return (name) => matching.test(name);
 }
+
+/** The flag `u` forbids a backslash before any other character. */
+const SYNTAX = /[$()*+.?[\\\]^{|}]/g;
 
 const TIME = String.raw`\d{4}-\d\d-\d\dT\d\d-\d\d-\d\d-\d{3}Z`;
 

@@ -25,49 +25,56 @@ const BATCH_KEYS = 512;
 const BATCH_BYTES = 1_048_576;
 
 /**
- * `accept` checks the namespaces of the file before any of it is written, and gives each its name, settings and a new id. If it
- * fails, nothing is left.
+ * `accept` checks the namespaces of the file before any of it is written, and gives each its name, settings and a new id, or
+ * undefined to leave it out. The whole file is checked in any case. If it fails, nothing is left.
  */
 export async function loadNamespaces(
   room: Room,
   chunks: AsyncIterable<Uint8Array>,
   path: string,
-  accept: (saved: readonly SavedNamespace[]) => readonly (SavedNamespace & { readonly id: string })[],
+  accept: (
+    saved: readonly SavedNamespace[],
+  ) => readonly ((SavedNamespace & { readonly id: string }) | undefined)[],
 ): Promise<LoadedNamespace[]> {
-  const drafts: Draft[] = [];
+  /** By the number of the namespace in the file. */
+  const drafts = new Map<number, Draft>();
   let batch: [key: Uint8Array, value: Uint8Array][] = [];
   let [batchOf, bytes] = [0, 0];
   const flush = async (): Promise<void> => {
-    if (batch.length > 0) await drafts[batchOf]!.store.putMany(batch, { durability: 'memory' });
+    if (batch.length > 0) await drafts.get(batchOf)!.store.putMany(batch, { durability: 'memory' });
     [batch, bytes] = [[], 0];
   };
   try {
     await decodeNamespaces(chunks, path, {
       async begin(saved) {
-        for (const { name, config, id } of accept(saved)) {
+        for (const [number, accepted] of accept(saved).entries()) {
+          if (accepted === undefined) continue;
+          const { name, config, id } = accepted;
           const store = await room.open(id, config.shardCount);
-          drafts.push({ name, id, config, store, keyCount: 0, totalSize: 0 });
+          drafts.set(number, { name, id, config, store, keyCount: 0, totalSize: 0 });
         }
       },
       async put(number, key, value) {
+        const draft = drafts.get(number);
+        if (draft === undefined) return;
         if (number !== batchOf || batch.length >= BATCH_KEYS || bytes >= BATCH_BYTES) await flush();
         batchOf = number;
         batch.push([key, value]);
         bytes += value.length;
-        drafts[number]!.keyCount += 1;
-        drafts[number]!.totalSize += value.length;
+        draft.keyCount += 1;
+        draft.totalSize += value.length;
       },
     });
     await flush();
-    for (const { store } of drafts) await store.flush();
+    for (const { store } of drafts.values()) await store.flush();
   } catch (error) {
-    for (const { id, store } of drafts) {
+    for (const { id, store } of drafts.values()) {
       await store.close();
       await room.clear(id);
     }
     throw error;
   }
-  return drafts.map(({ name, id, config, store, keyCount, totalSize }) => {
+  return Array.from(drafts.values(), ({ name, id, config, store, keyCount, totalSize }) => {
     return { name, entry: { id, config, stats: { keyCount, totalSize } }, store };
   });
 }

@@ -80,9 +80,7 @@ export class SnapshotFiles {
   /** Removes the oldest files whose names match, by their names, until `count` are left; 0 keeps all. */
   async keepNewest(matches: (name: string) => boolean, count: number): Promise<void> {
     if (count === 0) return;
-    const names = (await readdir(this.#required)).filter(
-      (name) => !name.endsWith(UNFINISHED) && matches(name),
-    );
+    const names = (await readdir(this.#required)).filter((name) => matches(name));
     for (const name of names.toSorted().slice(0, -count))
       await rm(join(this.#required, name), { force: true });
   }

@@ -1,0 +1,66 @@
+/** The options of the calls of a namespace and of its storage. */
+import { checkReleasedOptions, type RangeOptions } from '@htkv/engine/store';
+import { ArgumentTypeError } from '@htkv/state';
+
+export interface SetOptions {
+  /** Leaves a value that is there as it is. */
+  readonly ifAbsent?: boolean | undefined;
+}
+
+export interface LoadOptions {
+  /** Which namespace of the file to load. */
+  readonly from?: string | undefined;
+  /** Replaces a namespace of the same name, once the whole file is checked and on disk. */
+  readonly replace?: boolean | undefined;
+}
+
+const NO_EXPIRY = 'keys of a namespace do not expire';
+const ON_THE_STORE = 'use namespace.store';
+
+const REFUSED = {
+  ttl: NO_EXPIRY,
+  expiresAt: NO_EXPIRY,
+  ifAbsent: 'set has it',
+  ifPresent: ON_THE_STORE,
+  ifVersion: ON_THE_STORE,
+  version: ON_THE_STORE,
+  from: 'loadNamespace has it',
+  replace: 'loadNamespace has it',
+};
+
+const RANGE_NAMES = ['prefix', 'gt', 'gte', 'lt', 'lte', 'reverse', 'limit', 'signal'] as const;
+
+/**
+ * For a call that has no options, and is given some all the same. Such calls pass an item of `arguments`: a declared
+ * parameter would keep `keys.map(namespace.get, namespace)` from compiling.
+ */
+export function checkNoOptions(options: unknown, call: string): void {
+  if (options !== undefined) checkReleasedOptions(options, call, { refused: REFUSED });
+}
+
+/** Returns `ifAbsent`. */
+export function checkSetOptions(options: SetOptions | undefined): boolean {
+  if (options === undefined) return false;
+  checkReleasedOptions(options, 'set', { known: ['ifAbsent'], refused: REFUSED });
+  return checkFlag(options?.ifAbsent, 'ifAbsent');
+}
+
+/** Returns the options that a store knows, and leaves their values for the store to check. */
+export function checkListOptions(range: RangeOptions | undefined): RangeOptions {
+  checkReleasedOptions(range, 'listKeys', { known: RANGE_NAMES });
+  return Object.fromEntries(RANGE_NAMES.map((name) => [name, range?.[name]]));
+}
+
+export function checkLoadOptions(options: LoadOptions | undefined): LoadOptions {
+  checkReleasedOptions(options, 'loadNamespace', { known: ['from', 'replace'] });
+  const from: unknown = options?.from;
+  if (from !== undefined && typeof from !== 'string') {
+    throw new ArgumentTypeError(`expected from to be a name, got ${typeof from}`);
+  }
+  return { from, replace: checkFlag(options?.replace, 'replace') };
+}
+
+function checkFlag(flag: unknown, name: string): boolean {
+  if (flag === undefined || typeof flag === 'boolean') return flag === true;
+  throw new ArgumentTypeError(`expected ${name} to be a boolean, got ${typeof flag}`);
+}

@@ -2,10 +2,23 @@
  * A store as the storage of Keyv. Keyv puts its namespace in front of each key, and an expiry time into each value. The store
  * gets the expiry time as well, so expired entries are removed without being read.
  */
-import type { DurabilityOption, KvStore, SingleInput } from '@htkv/engine/store';
+import {
+  checkReleasedOptions,
+  prefixed,
+  type BytesLike,
+  type DurabilityOption,
+  type KvStore,
+  type SingleInput,
+} from '@htkv/engine/store';
 
 import { argumentTypeError } from '../argument-type-error.ts';
 import { decodeText } from '../decode-text.ts';
+import { givenKey, prefixOf, storedKey } from './stored-key.ts';
+
+export interface HtkvKeyvOptions extends DurabilityOption {
+  /** The adapter has only the keys behind `<namespace>:`, whatever namespace Keyv has. */
+  readonly namespace?: string | undefined;
+}
 
 /** What Keyv passes to `setMany`. */
 export interface KeyvItem {
@@ -15,6 +28,11 @@ export interface KeyvItem {
   readonly ttl?: number | undefined;
 }
 
+const OPTION_RULES = {
+  known: ['durability', 'namespace'],
+  refused: { ttl: 'pass it to Keyv', prefix: 'use namespace', base: 'use namespace' },
+};
+
 export class HtkvKeyv {
   /** Set by Keyv 5. It is no property before that, because Keyv 6 would no longer put a namespace in front of keys. */
   declare namespace?: string | undefined;
@@ -23,78 +41,138 @@ export class HtkvKeyv {
   readonly #store: KvStore;
   readonly #durability: DurabilityOption;
   readonly #listeners: ((error: unknown) => void)[] = [];
+  /** Of other instances of Keyv 5 that share this object. */
+  readonly #otherPrefixes = new Set<string>();
+  #isInKeyv6 = false;
 
   /** `store` stays open when Keyv disconnects. */
-  constructor(store: KvStore, options: DurabilityOption = {}) {
+  constructor(store: KvStore, options: HtkvKeyvOptions = {}) {
     if (typeof store?.commit !== 'function') throw argumentTypeError('expected a store');
-    this.#store = store;
-    this.#durability = options;
+    checkReleasedOptions(options, 'HtkvKeyv', OPTION_RULES);
+    const { durability, namespace = '' } = options ?? {};
+    if (typeof namespace !== 'string')
+      throw argumentTypeError(`expected namespace to be text, got ${typeof namespace}`);
+    this.#store = namespace === '' ? store : prefixed(store, prefixOf(namespace));
+    this.#durability = { durability };
+  }
+
+  /** Internal. Keyv 6 reads it when it takes a store, which is the only sign of its version that a store gets. */
+  get capabilities(): undefined {
+    this.#isInKeyv6 = true;
+    return undefined;
   }
 
   /** There is one event: `error`, when `get` fails. Keyv 5 would only treat it as a missing key. */
   on(event: string, listener: (error: unknown) => void): this {
+    // Keyv 5 calls this just before it sets its namespace.
+    if (Object.hasOwn(this, 'namespace')) this.#otherPrefixes.add(prefixOf(this.namespace));
     if (event === 'error') this.#listeners.push(listener);
     return this;
   }
 
+  get(key: string): Promise<string | undefined>;
+  /** As the types of Keyv 5 have it. */
+  get<Value>(key: string): Promise<Value | undefined>;
   async get(key: string): Promise<string | undefined> {
     try {
-      return textOf(await this.#store.get(key));
+      const stored = this.#storedKey(key);
+      return stored === key ? textOf(await this.#store.get(key)) : (await this.getMany([key]))[0];
     } catch (error) {
       for (const listener of this.#listeners) listener(error);
       throw error;
     }
   }
 
+  getMany(keys: readonly string[]): Promise<(string | undefined)[]>;
+  /** As the types of Keyv 5 have it. */
+  getMany<Value>(keys: string[]): Promise<(Value | undefined)[]>;
   async getMany(keys: readonly string[]): Promise<(string | undefined)[]> {
-    const values = await this.#store.getMany(keys);
-    return values.map(textOf);
+    const places = keys.map((key) => this.#placesOf(key));
+    const values = await this.#store.getMany(places.flat());
+    return byKey(places, values).map(([value, earlier]) => textOf(value ?? earlier));
   }
 
   async has(key: string): Promise<boolean> {
-    return this.#store.has(key);
+    return this.#storedKey(key) === key ? this.#store.has(key) : (await this.hasMany([key]))[0]!;
   }
 
   async hasMany(keys: readonly string[]): Promise<boolean[]> {
-    return this.#store.hasMany(keys);
+    const places = keys.map((key) => this.#placesOf(key));
+    return byKey(places, await this.#store.hasMany(places.flat())).map((found) => found.includes(true));
   }
 
   async set(key: string, value: string, ttl?: number): Promise<boolean> {
+    if (this.#storedKey(key) !== key) return (await this.setMany([{ key, value, ttl }]))[0]!;
     await this.#store.put(key, serialized(value), { ...this.#durability, ttl: wholeTtl(ttl) });
     return true;
   }
 
   /** Writes them as one atomic unit. */
-  async setMany(items: readonly KeyvItem[]): Promise<boolean[]> {
+  setMany(items: readonly KeyvItem[]): Promise<boolean[]>;
+  /** As the types of Keyv 5 have it, although Keyv 5 returns the results. */
+  setMany(items: KeyvItem[]): Promise<void>;
+  async setMany(items: readonly KeyvItem[]): Promise<boolean[] | void> {
     const entries = items.map(
-      ({ key, value, ttl }) => [key, serialized(value), { ttl: wholeTtl(ttl) }] as const,
+      ({ key, value, ttl }) => [this.#storedKey(key), serialized(value), { ttl: wholeTtl(ttl) }] as const,
     );
     await this.#store.putMany(entries, this.#durability);
+    // A value under the bare key would show again when the new one expires.
+    const bare = items.flatMap(({ key }) => this.#placesOf(key).slice(1));
+    if (bare.length > 0 && (await this.#store.hasMany(bare)).includes(true)) {
+      const deletes = bare.map((key): SingleInput => ({ type: 'delete', key, ifPresent: true }));
+      await this.#store.commit(deletes, this.#durability);
+    }
     return items.map(() => true);
   }
 
   /** Whether the key was present. */
   async delete(key: string): Promise<boolean> {
-    return this.deleteMany([key]);
+    return (await this.#delete([key]))[0]!;
   }
 
-  /** Deletes them as one atomic unit; whether all of them were present. */
+  /** Deletes them as one atomic unit; whether all of them were present. Keyv 6 gets an answer for each key instead. */
   async deleteMany(keys: readonly string[]): Promise<boolean> {
-    const commands = keys.map((key): SingleInput => ({ type: 'delete', key }));
-    const { existed } = await this.#store.commit(commands, this.#durability);
-    return existed.every(Boolean);
+    const existed = await this.#delete(keys);
+    return this.#isInKeyv6 ? (existed as never) : existed.every(Boolean);
   }
 
   /** Deletes everything in the namespace; without one, everything in the store. */
   async clear(): Promise<void> {
-    await this.#store.clear(rangeOf(this.namespace), this.#durability);
+    await this.#store.clear({ prefix: prefixOf(this.namespace) }, this.#durability);
   }
 
   async *iterator(namespace?: string): AsyncGenerator<[key: string, value: string], void> {
-    for await (const [key, value] of this.#store.entries(rangeOf(namespace))) {
-      yield [decodeText(key), decodeText(value)];
+    for await (const [key, value] of this.#store.entries({ prefix: prefixOf(namespace) })) {
+      yield [givenKey(key), decodeText(value)];
     }
   }
+
+  #storedKey(key: string): BytesLike {
+    // What is no text is for the store to judge.
+    if (typeof key !== 'string') return key;
+    for (const prefix of this.#otherPrefixes) if (key.startsWith(prefix)) return key;
+    return storedKey(key, this.namespace);
+  }
+
+  /** The stored key, and where that differs, the bare key, under which earlier versions have stored the value. */
+  #placesOf(key: string): BytesLike[] {
+    const stored = this.#storedKey(key);
+    return stored === key || key === '' ? [stored] : [stored, key];
+  }
+
+  /** Whether each key was present. */
+  async #delete(keys: readonly string[]): Promise<boolean[]> {
+    const places = keys.map((key) => this.#placesOf(key));
+    const commands = places.flat().map((key): SingleInput => ({ type: 'delete', key }));
+    const { existed } = await this.#store.commit(commands, this.#durability);
+    return byKey(places, existed).map((found) => found.includes(true));
+  }
+}
+
+/** Groups the results for `places.flat()` as `places` is grouped. */
+function byKey<Result>(places: readonly BytesLike[][], results: readonly Result[]): Result[][] {
+  let end = 0;
+  return places.map(({ length }) => results.slice(end, (end += length)));
 }
 
 function textOf(value: Uint8Array | undefined): string | undefined {
@@ -109,9 +187,4 @@ function serialized(value: unknown): string {
 /** Undefined for a value that never expires. */
 function wholeTtl(ttl: number | undefined): number | undefined {
   return ttl === undefined || ttl === Number.POSITIVE_INFINITY ? undefined : Math.max(0, Math.ceil(ttl));
-}
-
-/** Keyv 5 separates the namespace from the key by one colon, Keyv 6 by two. */
-function rangeOf(namespace: string | undefined): { readonly prefix?: string } {
-  return namespace === undefined ? {} : { prefix: `${namespace}:` };
 }

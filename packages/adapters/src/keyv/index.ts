@@ -1,2 +1,2 @@
-export type { KeyvItem } from './htkv-keyv.ts';
+export type { HtkvKeyvOptions, KeyvItem } from './htkv-keyv.ts';
 export { HtkvKeyv } from './htkv-keyv.ts';

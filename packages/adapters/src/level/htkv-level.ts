@@ -12,6 +12,7 @@ import { argumentTypeError } from '../argument-type-error.ts';
 import { batchCommands, type Operation } from './level-batch.ts';
 import { ENCODINGS, inFormat, type Format } from './level-format.ts';
 import { LevelIterator, type IteratorOptions, type Reads } from './level-iterator.ts';
+import { checkCallOptions, checkDatabaseOptions } from './level-options.ts';
 import { storeRange, type LevelRange } from './level-range.ts';
 import { LevelSnapshot, type SnapshotOptions } from './level-snapshot.ts';
 import { openEngine, type OpenOptions } from './open-engine.ts';
@@ -43,6 +44,7 @@ export class HtkvLevel<Key = string, Value = string> extends SyncedLevelBase<Key
     if (!isPath && typeof source?.commit !== 'function') {
       throw argumentTypeError('expected a store, or the path of a directory');
     }
+    checkDatabaseOptions(options, isPath);
     const { durability, ...others } = options;
     const snapshots = isPath || hasSnapshots(source);
     const manifest = {
@@ -60,6 +62,7 @@ export class HtkvLevel<Key = string, Value = string> extends SyncedLevelBase<Key
   }
 
   async _open(options: OpenOptions): Promise<void> {
+    checkDatabaseOptions(options, typeof this.#source === 'string');
     this.#store = typeof this.#source === 'string' ? await openEngine(this.#source, options) : this.#source;
   }
 
@@ -87,23 +90,29 @@ export class HtkvLevel<Key = string, Value = string> extends SyncedLevelBase<Key
     return this.#reads(options).has(key);
   }
 
-  async _hasMany(keys: BytesLike[], { snapshot }: ReadOptions): Promise<boolean[]> {
+  async _hasMany(keys: BytesLike[], options: ReadOptions): Promise<boolean[]> {
+    checkCallOptions(options, 'read');
+    const { snapshot } = options;
     return snapshot === undefined ? this.#store.hasMany(keys) : keys.map((key) => snapshot.view.has(key));
   }
 
   async _put(key: BytesLike, value: BytesLike, options: SyncOption): Promise<void> {
+    checkCallOptions(options, 'write');
     await this.#store.put(key, value, this.#durabilityOf(options));
   }
 
   async _del(key: BytesLike, options: SyncOption): Promise<void> {
+    checkCallOptions(options, 'write');
     await this.#store.delete(key, this.#durabilityOf(options));
   }
 
   async _batch(operations: readonly Operation[], options: SyncOption): Promise<void> {
+    checkCallOptions(options, 'write');
     await this.#store.submitBatch(batchCommands(operations), this.#durabilityOf(options));
   }
 
   async _clear(options: LevelRange & SyncOption & Pick<ReadOptions, 'snapshot'>): Promise<void> {
+    checkCallOptions(options, 'clear');
     const range = storeRange(options);
     const durability = this.#durabilityOf(options);
     if (options.snapshot === undefined) {
@@ -122,8 +131,9 @@ export class HtkvLevel<Key = string, Value = string> extends SyncedLevelBase<Key
 
   /** It reads from a snapshot of its own, as long as the store has any. */
   _iterator(options: IteratorOptions & ReadOptions): LevelIterator<this, Key, Value> {
+    checkCallOptions(options, 'iterator');
     if (options.snapshot !== undefined || !hasSnapshots(this.#store)) {
-      return new LevelIterator(this, options, this.#reads(options), () => {});
+      return new LevelIterator(this, options, options.snapshot?.view ?? this.#store, () => {});
     }
     const view = this.#store.snapshot();
     return new LevelIterator(this, options, view, () => view[Symbol.dispose]());
@@ -134,8 +144,9 @@ export class HtkvLevel<Key = string, Value = string> extends SyncedLevelBase<Key
     throw new CodedError('LEVEL_NOT_SUPPORTED', 'expected an engine: this store has no snapshots');
   }
 
-  #reads({ snapshot }: Pick<ReadOptions, 'snapshot'>): Reads {
-    return snapshot === undefined ? this.#store : snapshot.view;
+  #reads(options: ReadOptions): Reads {
+    checkCallOptions(options, 'read');
+    return options.snapshot?.view ?? this.#store;
   }
 
   #durabilityOf({ sync }: SyncOption): DurabilityOption {
@@ -143,7 +154,7 @@ export class HtkvLevel<Key = string, Value = string> extends SyncedLevelBase<Key
   }
 }
 
-/** An engine has snapshots, and a part of one has none. Shards have them if they are engines. */
+/** An engine and its parts have snapshots. Shards have them if they are engines. */
 function hasSnapshots(store: KvStore & { readonly hasSnapshots?: boolean }): store is KvStore & KvEngine {
   return 'snapshot' in store && store.hasSnapshots !== false;
 }

@@ -1,23 +1,18 @@
 /**
  * A store as a driver of unstorage. A key is `a:b:c` in the store too, without the place where the driver is mounted.
  */
-import type { DurabilityOption, KvStore } from '@htkv/engine/store';
+import type { Awaitable, KvStore, StoreWatch } from '@htkv/engine/store';
 
 import { argumentTypeError } from '../argument-type-error.ts';
 import { decodeText } from '../decode-text.ts';
-
-export interface DriverOptions extends DurabilityOption {
-  /** It stays open when the storage is disposed. */
-  readonly store: KvStore;
-  /** Seconds until an item expires, unless it is set with another `ttl`. */
-  readonly ttl?: number | undefined;
-}
-
-/** The options of single calls, as callers of unstorage pass them. */
-export interface ItemOptions {
-  /** Seconds. */
-  readonly ttl?: number;
-}
+import {
+  checkCallOptions,
+  checkDriverOptions,
+  type DirectoryDriverOptions,
+  type DriverOptions,
+  type ItemOptions,
+} from './driver-options.ts';
+import { givenStore, storeInDirectory, type StoreSource } from './store-source.ts';
 
 export interface DriverItem {
   readonly key: string;
@@ -56,48 +51,89 @@ export interface HtkvDriver {
   clear(base?: string): Promise<void>;
   /** Absent if the store cannot be watched. */
   watch?(watcher: DriverWatcher): () => Promise<void>;
+  /** Ends the watches, and closes the engine of a `dataDir`. */
+  dispose?(): Promise<void>;
 }
 
-export function htkvDriver(options: DriverOptions): HtkvDriver {
-  const { store, durability } = options;
-  if (typeof store?.commit !== 'function') throw argumentTypeError('expected the option store to be a store');
+/** A driver that opens its own engine. */
+export interface DirectoryDriver extends Omit<HtkvDriver, 'options' | 'getInstance'> {
+  readonly options: DirectoryDriverOptions;
+  /** Opens the engine. With a `base`, resolves with that part of it. */
+  getInstance(): Promise<KvStore>;
+}
+
+/** Throws a `TypeError`. */
+export function htkvDriver(options: DirectoryDriverOptions): DirectoryDriver;
+export function htkvDriver(options: DriverOptions): HtkvDriver;
+export function htkvDriver(options: DriverOptions | DirectoryDriverOptions): HtkvDriver | DirectoryDriver {
+  const prefix = checkDriverOptions(options);
+  const { store } = options as Partial<DriverOptions>;
+  if (store !== undefined) {
+    const calls = driverCalls(givenStore(store, prefix), options, store.supports.watch);
+    return { ...calls, options: options as DriverOptions, getInstance: () => store };
+  }
+  const own = options as DirectoryDriverOptions;
+  const source = storeInDirectory(own.dataDir, prefix);
+  return {
+    ...driverCalls(source, own, true),
+    options: own,
+    getInstance: () => source.use((opened) => opened),
+  };
+}
+
+function driverCalls(
+  source: StoreSource,
+  options: DriverOptions | DirectoryDriverOptions,
+  canWatch: boolean,
+): Omit<HtkvDriver, 'options' | 'getInstance'> {
+  const { durability } = options;
+  const watches = new Set<() => Promise<void>>();
+
+  const use = async <Result>(
+    callOptions: unknown,
+    call: (store: KvStore) => Awaitable<Result>,
+  ): Promise<Result> => {
+    checkCallOptions(callOptions);
+    return source.use(call);
+  };
 
   /** In milliseconds; as in other drivers, 0 is none. */
   const ttlOf = ({ ttl = options.ttl }: ItemOptions = {}): number | undefined =>
     (ttl ?? 0) === 0 || ttl === Number.POSITIVE_INFINITY ? undefined : Math.ceil(ttl! * 1000);
 
   const put = async (key: string, value: string | Uint8Array, itemOptions?: ItemOptions): Promise<void> => {
-    await store.put(key, value, { durability, ttl: ttlOf(itemOptions) });
+    await use(itemOptions, (store) => store.put(key, value, { durability, ttl: ttlOf(itemOptions) }));
   };
 
   return {
     name: 'htkv',
     flags: { maxDepth: true, ttl: true },
-    options,
-    getInstance: () => store,
 
-    hasItem: async (key) => store.has(key),
-    getItem: async (key) => textOf(await store.get(key)),
-    async getItems(items) {
-      const values = await store.getMany(items.map(({ key }) => key));
+    hasItem: (key, callOptions?: object) => use(callOptions, (store) => store.has(key)),
+    getItem: async (key, callOptions?: object) => textOf(await use(callOptions, (store) => store.get(key))),
+    async getItems(items, commonOptions?: object) {
+      for (const item of items) checkCallOptions((item as DriverItem).options);
+      const values = await use(commonOptions, (store) => store.getMany(items.map(({ key }) => key)));
       return items.map(({ key }, index) => ({ key, value: textOf(values[index]) }));
     },
-    getItemRaw: async (key) => (await store.get(key)) ?? null,
+    getItemRaw: async (key, callOptions?: object) =>
+      (await use(callOptions, (store) => store.get(key))) ?? null,
 
     setItem: put,
     async setItems(items, commonOptions) {
-      const entries = items.map(
-        ({ key, value, options: own }) => [key, value, { ttl: ttlOf({ ...commonOptions, ...own }) }] as const,
-      );
-      await store.putMany(entries, { durability });
+      const entries = items.map(({ key, value, options: own }) => {
+        checkCallOptions(own);
+        return [key, value, { ttl: ttlOf({ ...commonOptions, ...own }) }] as const;
+      });
+      await use(commonOptions, (store) => store.putMany(entries, { durability }));
     },
     setItemRaw: async (key, value, itemOptions) => put(key, rawBytes(value), itemOptions),
-    async removeItem(key) {
-      await store.delete(key, { durability });
+    async removeItem(key, callOptions?: object) {
+      await use(callOptions, (store) => store.delete(key, { durability }));
     },
 
-    async getMeta(key) {
-      const entry = await store.getEntry(key);
+    async getMeta(key, callOptions?: object) {
+      const entry = await use(callOptions, (store) => store.getEntry(key));
       if (entry === undefined) return null;
       const { timestamp, expiresAt, value } = entry;
       return {
@@ -106,34 +142,50 @@ export function htkvDriver(options: DriverOptions): HtkvDriver {
         ...(expiresAt === undefined ? {} : { ttl: Math.ceil((expiresAt - Date.now()) / 1000) }),
       };
     },
-    async getKeys(base = '', { maxDepth = Number.POSITIVE_INFINITY } = {}) {
-      const keys: string[] = [];
-      for await (const key of store.keys({ prefix: base })) {
-        const text = decodeText(key);
-        if (text.split(':').length - 1 <= maxDepth) keys.push(text);
-      }
-      return keys;
+    getKeys: (base = '', callOptions = {}) =>
+      use(callOptions, (store) => keysOf(store, base, callOptions.maxDepth)),
+    async clear(base = '', callOptions?: object) {
+      await use(callOptions, (store) => store.clear({ prefix: base }, { durability }));
     },
-    async clear(base = '') {
-      await store.clear({ prefix: base }, { durability });
+    ...(canWatch ? { watch: (watcher: DriverWatcher) => watch(source, watcher, watches) } : {}),
+    async dispose() {
+      await Promise.all(Array.from(watches, (end) => end()));
+      await source.release();
     },
-    ...(store.supports.watch ? { watch: (watcher: DriverWatcher) => watch(store, watcher) } : {}),
   };
 }
 
+async function keysOf(store: KvStore, base: string, maxDepth = Number.POSITIVE_INFINITY): Promise<string[]> {
+  const keys: string[] = [];
+  for await (const key of store.keys({ prefix: base })) {
+    const text = decodeText(key);
+    if (text.split(':').length - 1 <= maxDepth) keys.push(text);
+  }
+  return keys;
+}
+
 /**
- * Reports the changes of all writers, each when it is on disk. unstorage has no call that an error could be reported by, so one
- * that ends the watch is an unhandled rejection.
+ * Reports the changes of all writers, each when it is on disk, and is in `watches` until it is ended. unstorage has no call that
+ * an error could be reported by, so one that ends the watch is an unhandled rejection.
  */
-function watch(store: KvStore, watcher: DriverWatcher): () => Promise<void> {
-  const changes = store.watch();
-  const report = async (): Promise<void> => {
-    for await (const { type, key } of changes) watcher(type === 'set' ? 'update' : 'remove', decodeText(key));
+function watch(
+  source: StoreSource,
+  watcher: DriverWatcher,
+  watches: Set<() => Promise<void>>,
+): () => Promise<void> {
+  let changes: StoreWatch | undefined;
+  const end = async (): Promise<void> => {
+    watches.delete(end);
+    await changes?.return();
   };
-  void report();
-  return async () => {
-    await changes.return();
+  const report = async (all: StoreWatch): Promise<void> => {
+    for await (const { type, key } of all) watcher(type === 'set' ? 'update' : 'remove', decodeText(key));
   };
+  watches.add(end);
+  source.whenOpen((store) => {
+    if (watches.has(end)) void report((changes = store.watch()));
+  });
+  return end;
 }
 
 function textOf(value: Uint8Array | undefined): string | null {

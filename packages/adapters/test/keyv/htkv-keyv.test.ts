@@ -19,6 +19,9 @@ interface Cache {
   setMany(entries: { key: string; value: unknown; ttl?: number }[]): Promise<unknown>;
   has(key: string): Promise<boolean>;
   delete(key: string): Promise<boolean>;
+  hasMany(keys: string[]): Promise<boolean[]>;
+  deleteMany(keys: string[]): Promise<unknown>;
+  iterator?: (namespace: undefined) => AsyncIterable<unknown>;
   clear(): Promise<void>;
   disconnect(): Promise<void>;
 }
@@ -85,4 +88,73 @@ test('what is no store, and values that Keyv has not serialized, are refused', a
   await expect(cache.set('key', { value: 1 } as never)).rejects.toMatchObject({ code: 'VALIDATION_TYPE' });
   await expect(cache.setMany([{ key: 'a', value: 'a' }, { key: 'b' } as never])).rejects.toThrow('undefined');
   expect(engine.size).toBe(0);
+});
+
+const KEYS = ['a', 'b', 'a:b', 'ü'];
+
+/** The calls that both versions have; each answers as its version does. */
+const CALLS: ((cache: Cache, key: string, other: string) => Promise<unknown>)[] = [
+  (cache, key, other) => cache.set(key, other),
+  (cache, key, other) => cache.setMany([key, other].map((each) => ({ key: each, value: key }))),
+  (cache, key) => cache.get(key),
+  (cache, key, other) => cache.getMany([key, other]),
+  (cache, key) => cache.has(key),
+  (cache, key, other) => cache.hasMany([key, other]),
+  (cache, key) => cache.delete(key),
+  (cache, key, other) => cache.deleteMany([key, other]),
+  async (cache, key, other) => (key === other ? cache.clear() : undefined),
+  async (cache) => {
+    const entries = new Set<unknown>();
+    for await (const entry of cache.iterator!(undefined)) entries.add(entry);
+    return entries;
+  },
+];
+
+test.for([
+  ['Keyv 5', (namespace, store) => (store ? new Keyv5(store, { namespace }) : new Keyv5({ namespace }))],
+  [
+    'Keyv 5 without prefixes',
+    (namespace, store) => new Keyv5({ store: store ?? new Map(), namespace, useKeyPrefix: false }),
+  ],
+  ['Keyv 6', (namespace, store) => (store ? new Keyv6(store, { namespace }) : new Keyv6({ namespace }))],
+] satisfies [string, (namespace: string, store?: HtkvKeyv) => Cache][])(
+  '%s answers as with stores of its own, one for each namespace',
+  async ([, open]) => {
+    const pairs = ['one', 'two'].map(
+      (each) => [open(each, new HtkvKeyv(engine)), open(each, undefined)] as const,
+    );
+    for (let step = 1, state = 1; step <= 600; step += 1) {
+      const pick = <Item>(items: readonly Item[]): Item => {
+        state = (state * 48_271) % 2_147_483_647;
+        return items[state % items.length]!;
+      };
+      const [[ours, own], call, key, other] = [pick(pairs), pick(CALLS), pick(KEYS), pick(KEYS)];
+      expect(await call(ours, key, other), `${String(call)}: ${key}, ${other}`).toEqual(
+        await call(own, key, other),
+      );
+    }
+  },
+);
+
+test('a value that was stored without a prefix is read, replaced and deleted', async () => {
+  const cache = new Keyv5({ store: new HtkvKeyv(engine), useKeyPrefix: false });
+  engine.putManySync(['a', 'b'].map((key) => [key, '{"value":"earlier"}'] as const));
+  expect([await cache.get('a'), await cache.has('a')]).toEqual(['earlier', true]);
+  await cache.set('a', 'later');
+  expect([await cache.get('a'), await cache.delete('b'), engine.size]).toEqual(['later', true, 1]);
+});
+
+test('instances of Keyv 5 that share one adapter keep their keys where they were', async () => {
+  const store = new HtkvKeyv(engine);
+  for (const cache of ['a', 'b'].map((namespace) => new Keyv5({ store, namespace }))) await cache.set('k', 1);
+  expect([engine.has('a:k'), engine.has('b:k')]).toEqual([true, true]);
+});
+
+test.for([5, 6])('the option namespace keeps clear of Keyv %i from other keys', async (version) => {
+  engine.putSync('keyv:other', '1');
+  const store = new HtkvKeyv(engine, { namespace: 'pages' });
+  const cache: Cache = version === 5 ? new Keyv5(store) : new Keyv6(store);
+  expect([await cache.set('a', 1), await cache.get('a')]).toEqual([true, 1]);
+  await cache.clear();
+  expect([await cache.has('a'), engine.size]).toEqual([false, 1]);
 });

@@ -47,7 +47,7 @@ test('`supports` tells what the store can do', () => {
   });
   expect(supported).toEqual([
     [true, true, true],
-    [false, false, true],
+    [true, true, true],
     [false, false, false],
   ]);
 });

@@ -1,8 +1,9 @@
 /** Proves that the driver does what the documentation of unstorage says, through a storage that has it mounted. */
 import { systemTime } from '@htkv/development/real-time';
-import { htkvDriver } from '@htkv/adapters/unstorage';
+import byDefault, { htkvDriver } from '@htkv/adapters/unstorage';
+import { SingleNodeEngine } from '@htkv/engine';
 import { createStorage, prefixStorage, restoreSnapshot, snapshot, type StorageValue } from 'unstorage';
-import { afterAll, beforeEach, expect, test } from 'vitest';
+import { afterAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 
 import { freshDirectory, smallEngine } from '../fresh-engine.ts';
 
@@ -133,4 +134,66 @@ test('disposing leaves the store open, and what is no store is refused', async (
   await createStorage({ driver: htkvDriver({ store: engine }) }).dispose();
   expect(engine.size).toBe(0);
   expect(() => htkvDriver({ store: new Map() as never })).toThrow('expected the option store to be a store');
+});
+
+test.for(['app:cache', 'app/cache/'])('with the base %j, no call reaches another key', async (base) => {
+  engine.putManySync(['a', 'app:cache', 'app:caches:a'].map((key) => [key, '1'] as const));
+  const cache = createStorage({ driver: htkvDriver({ store: engine, base }) });
+  expect(await cache.hasItem('a')).toBe(false);
+  await cache.setItem('a', 2);
+  expect([await cache.getKeys('', { maxDepth: 0 }), engine.getString('app:cache:a')]).toEqual([['a'], '2']);
+  await cache.clear();
+  expect(engine.size).toBe(3);
+});
+
+test('disposing ends the watches', async () => {
+  const watch = vi.spyOn(engine, 'watch');
+  onTestFinished(() => watch.mockRestore());
+  const disposed = createStorage({ driver: htkvDriver({ store: engine }) });
+  await disposed.watch(() => {});
+  const end = vi.spyOn(watch.mock.results[0]!.value as AsyncGenerator, 'return');
+  await disposed.dispose();
+  expect(end).toHaveBeenCalledOnce();
+});
+
+const dataDir = freshDirectory();
+
+test('mounts as Nitro makes them share a directory, and hold it from their first use until they are disposed', async () => {
+  const warn = vi.spyOn(process, 'emitWarning');
+  onTestFinished(() => warn.mockRestore());
+  const root = createStorage();
+  for (const base of ['db', 'cache']) {
+    const configured = { driver: 'hightower-kv/adapters/unstorage', dataDir, base };
+    root.mount(base, byDefault(configured));
+  }
+  const heard = Promise.withResolvers<string>();
+  await root.watch((_, key) => heard.resolve(key));
+
+  const holder = smallEngine(dataDir);
+  await expect(root.getItem('db:a')).rejects.toMatchObject({ code: 'STORAGE_LOCKED' });
+  await holder.close();
+
+  await Promise.all([root.setItem('db:a', 1), root.setItem('cache:a', 2, { ttl: 60 })]);
+  expect(await heard.promise).toBe('db:a');
+  await root.getMeta('cache:a', { nativeOnly: true });
+  await root.removeItem('cache:b', { removeMeta: true });
+  await root.unmount('cache');
+  expect(await root.getItem('db:a')).toBe(1);
+  await root.dispose();
+
+  await using after = await SingleNodeEngine.open({ dataDir, workerThreads: 0 });
+  expect([after.getString('db:a'), after.getString('cache:a')]).toEqual(['1', '2']);
+  expect(warn).not.toHaveBeenCalled();
+});
+
+test('options that protect data, and that the driver does not have, are refused', () => {
+  for (const options of [
+    { readOnly: true },
+    { noClear: true },
+    { prefix: 'a' },
+    { dataDir: 'a' },
+    { base: 1 },
+  ]) {
+    expect(() => htkvDriver({ store: engine, ...(options as object) })).toThrow(TypeError);
+  }
 });

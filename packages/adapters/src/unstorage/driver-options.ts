@@ -1,0 +1,62 @@
+/** The options of the driver, and of its calls. */
+import { checkReleasedOptions, type DurabilityOption, type KvStore } from '@htkv/engine/store';
+
+import { argumentTypeError } from '../argument-type-error.ts';
+
+interface CommonOptions extends DurabilityOption {
+  /** The driver has only the keys behind `<base>:`. */
+  readonly base?: string | undefined;
+  /** Seconds until an item expires, unless it is set with another `ttl`. */
+  readonly ttl?: number | undefined;
+}
+
+export interface DriverOptions extends CommonOptions {
+  /** It stays open when the storage is disposed. */
+  readonly store: KvStore;
+}
+
+/** Plain data, as the configuration of Nitro and Nuxt needs. */
+export interface DirectoryDriverOptions extends CommonOptions {
+  /** An engine is opened there at the first use, and closed when the storage is disposed. */
+  readonly dataDir: string;
+}
+
+/** The options of single calls, as callers of unstorage pass them. */
+export interface ItemOptions {
+  /** Seconds. */
+  readonly ttl?: number;
+}
+
+/** Nitro passes `driver`, the name by which it has found this one. */
+const DRIVER_NAMES = ['store', 'dataDir', 'base', 'ttl', 'durability', 'driver'];
+
+/** Options of the `fs` driver that protect data, and mean nothing while they are off. */
+const GUARDS = { readOnly: 'open the store with readOnly', noClear: 'use base to limit what clear deletes' };
+
+const REFUSED = { ...GUARDS, prefix: 'use base', namespace: 'use base' };
+
+/** unstorage hands the options of one of its calls to each call of the driver that it makes for it. */
+const CALL_RULES = { known: ['ttl', 'maxDepth', 'nativeOnly', 'removeMeta', 'removeMata'] };
+
+/** Returns what the keys of the driver begin with. Throws a `TypeError`. */
+export function checkDriverOptions(options: DriverOptions | DirectoryDriverOptions): string {
+  const { store, dataDir, base } = options as Partial<DriverOptions & DirectoryDriverOptions>;
+  const off = Object.keys(GUARDS).filter((name) => Reflect.get(options, name) === false);
+  checkReleasedOptions(options, 'htkvDriver', { known: [...DRIVER_NAMES, ...off], refused: REFUSED });
+  if (store !== undefined && dataDir !== undefined)
+    throw argumentTypeError('expected store or dataDir, got both');
+  if (typeof store?.commit !== 'function' && (typeof dataDir !== 'string' || dataDir === '')) {
+    throw argumentTypeError('expected the option store to be a store, or dataDir to be a path');
+  }
+  if (base !== undefined && typeof base !== 'string') {
+    throw argumentTypeError(`expected base to be text, got ${typeof base}`);
+  }
+  // As unstorage writes its keys.
+  const parts = (base ?? '').split(/[/:\\]/).filter((part) => part !== '');
+  return parts.map((part) => `${part}:`).join('');
+}
+
+/** Throws a `TypeError`. */
+export function checkCallOptions(options: unknown): void {
+  checkReleasedOptions(options, 'a call of htkvDriver', CALL_RULES);
+}

@@ -7,6 +7,7 @@ import {
   BaseStore,
   checkFollow,
   checkRange,
+  checkReleasedOptions,
   CodedError,
   commitCommand,
   keyBytes,
@@ -51,6 +52,13 @@ export interface ServerStats {
   readonly hitRate: number;
 }
 
+const USE_A_PART = 'use prefixed(store, prefix)';
+const OPTION_RULES = {
+  known: ['token', 'timeoutMs', 'fetch'],
+  refused: { prefix: USE_A_PART, base: USE_A_PART, namespace: USE_A_PART },
+};
+const WATCH_NAMES = ['since', 'signal', 'key', 'prefix', 'gt', 'gte', 'lt', 'lte'];
+
 const TIMEOUT_MS = 30_000;
 /** Longer keys make URLs that servers refuse. */
 const URL_KEY_BYTES_MAX = 4096;
@@ -80,6 +88,7 @@ export class HttpStore extends BaseStore {
   /** `url` is that of the server. Nothing is sent before the first call. Throws a `TypeError` for a wrong URL or token. */
   constructor(url: string | URL, options: HttpStoreOptions = {}) {
     super();
+    checkReleasedOptions(options, 'HttpStore', OPTION_RULES);
     const { token, timeoutMs = TIMEOUT_MS, fetch: send = fetch } = options;
     this.#connection = new Connection(url, { token, timeoutMs, fetch: send });
   }
@@ -147,7 +156,10 @@ export class HttpStore extends BaseStore {
   /** Reconnects by itself, and goes on where it was. */
   override watch(options: WatchOptions<Position> = {}): StoreWatch {
     const keys = checkFollow(options);
-    const { since, signal } = options;
+    const { since, signal, persistent } = options;
+    // `fetch` cannot let the process end while a response is open.
+    if (persistent === false)
+      checkReleasedOptions({ persistent }, 'watch of HttpStore', { known: WATCH_NAMES });
     const watch = new HttpWatch(this.#connection, { bounds: boundTexts(keys), since, signal });
     this.#beginning.add(watch.begun);
     void watch.begun.then(() => this.#beginning.delete(watch.begun));

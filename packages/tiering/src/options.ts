@@ -1,4 +1,5 @@
 /** The settings of a tier, with their defaults. */
+import { checkReleasedOptions } from '@htkv/engine/store';
 import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
 
 import type { ObjectStore } from './objects/object-store.ts';
@@ -71,6 +72,16 @@ const DEFAULTS: CheckedSettings = {
   readTimeoutMs: 10_000,
   writeTimeoutMs: 60_000,
 };
+
+const SETTING_NAMES = [...Object.keys(DEFAULTS), 'now', 'onStep'];
+const S3_NAMES = ['endpoint', 'region', 'bucket', 'credentials', 'prefix', 'conditionalWrites'];
+
+/** Warns of unknown options, which beside `objects` are also those of a bucket. */
+export function checkOptionNames(options: TieringOptions): void {
+  const known = [...SETTING_NAMES, ...('objects' in options ? ['objects'] : S3_NAMES)];
+  // The objects that a store has written so far have no prefix, and it has to go on reading them.
+  checkReleasedOptions(options, 'TieredStore.open', { known, tolerated: ['prefix'] });
+}
 
 /** Throws a `TypeError` or `RangeError` for a setting that is not as described. */
 export function checkSettings(options: TierSettings): CheckedSettings {

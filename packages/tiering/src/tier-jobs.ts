@@ -3,7 +3,7 @@
  * collection, and verification. The last error is kept for {@link TierStatus}; the next run tries again.
  */
 import { setTimeout } from 'node:timers/promises';
-import { errorCode, type SetCommand } from '@htkv/state';
+import { ArgumentTypeError, errorCode, type SetCommand } from '@htkv/state';
 
 import { collectGarbage, type GarbageReport } from './garbage.ts';
 import { heldPlaces, valuesOutside } from './held-values.ts';
@@ -60,6 +60,10 @@ export class TierJobs {
    */
   migrate(ageMs?: number): Promise<MoveReport> {
     return this.#next(async () => {
+      // Options in place of the age would compare as NaN.
+      if (typeof ageMs === 'object' && Number.isNaN(Number(ageMs))) {
+        throw new ArgumentTypeError('expected ageMs to be a number, got an object');
+      }
       await this.#claim();
       let moved = await migrate(this.#parts, ageMs ?? this.#parts.settings.migrationAgeMs);
       const age = await ageToFreeRoom(this.#parts);

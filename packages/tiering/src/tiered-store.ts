@@ -31,7 +31,7 @@ import { keysInOrder } from './held-values.ts';
 import { tierClosed } from './failure.ts';
 import { enginesOf, findHeld, heldRange, type Held } from './holders.ts';
 import { openS3 } from './objects/s3-objects.ts';
-import { checkSettings, type TieringOptions } from './options.ts';
+import { checkOptionNames, checkSettings, type TieringOptions } from './options.ts';
 import { decodePlace } from './place.ts';
 import { ReadAges } from './read-ages.ts';
 import { Records } from './records.ts';
@@ -80,6 +80,7 @@ export class TieredStore extends BaseStore {
     // Throws if it is another kind of store.
     enginesOf(store);
     const settings = checkSettings(options);
+    checkOptionNames(options);
     const objects = 'objects' in options ? options.objects : await openS3(options);
     const ended = new AbortController();
     const within = (milliseconds: number): AbortSignal =>

@@ -105,8 +105,12 @@ test('what is no URL of a server is refused, and a token that no header can have
 
 test('the package imports nothing of Node, so that browsers can load it', () => {
   const sources = join(import.meta.dirname, '../src');
-  const names = readdirSync(sources).flatMap((name) =>
-    [...readFileSync(join(sources, name), 'utf8').matchAll(/ from '([^.][^']*)'/g)].map(([, from]) => from),
+  // `internal` is an entry point of its own, for Node; an import of it would be among the names.
+  const files = readdirSync(sources).filter((name) => name !== 'internal');
+  const names = files.flatMap((name) =>
+    [...readFileSync(join(sources, name), 'utf8').matchAll(/ from '([^.][^']*|\.\/internal[^']*)'/g)].map(
+      ([, from]) => from,
+    ),
   );
   expect([...new Set(names)]).toEqual(['@htkv/engine/store']);
 });

@@ -85,6 +85,8 @@ async function make(input: Record<string, string>, format: ModuleFormat, ending:
     output: {
       dir: 'dist',
       format,
+      // A default export is the member `default`, beside the others.
+      exports: 'named',
       cleanDir: ending === 'js',
       entryFileNames: `[name].${ending}`,
       chunkFileNames: `shared/[name]-[hash].${ending}`,

@@ -34,6 +34,8 @@ export async function writeCommonJs(
   await bundle.write({
     dir: dist,
     format: 'cjs',
+    // A default export is the member `default`, beside the others.
+    exports: 'named',
     entryFileNames: '[name].cjs',
     chunkFileNames: '[name]-[hash].cjs',
     banner: ({ isEntry, moduleIds }) => `${licenceComment(moduleIds)}'use strict';\n${isEntry ? head : ''}`,

@@ -8,16 +8,16 @@ const USE_A_PART = 'pass prefixed(store, prefix), or use a sublevel';
 /** Hooks and plugins of Level take options of their own with a call, so one of them may have honoured these. */
 const OF_PLUGINS = ['ttl', 'expiresAt', 'ifAbsent', 'ifPresent', 'ifVersion', 'prefix', ...RANGE];
 
-/** `fillCache` and `highWaterMarkBytes` are hints to `classic-level`, which libraries pass by themselves. */
+/** `fillCache` and the high-water marks are hints to `classic-level`, which libraries pass by themselves. */
 const READ = [...ENCODINGS, 'snapshot', 'fillCache'];
 
 type Call = 'read' | 'write' | 'iterator' | 'clear';
 
 const RULES: Readonly<Record<Call, OptionRules>> = {
   read: { known: READ, tolerated: OF_PLUGINS },
-  write: { known: [...ENCODINGS, 'sync'], tolerated: OF_PLUGINS },
+  write: { known: [...ENCODINGS, 'sync', 'sublevel'], tolerated: OF_PLUGINS },
   iterator: {
-    known: [...READ, ...RANGE, 'keys', 'values', 'signal', 'highWaterMarkBytes'],
+    known: [...READ, ...RANGE, 'keys', 'values', 'signal', 'highWaterMark', 'highWaterMarkBytes'],
     tolerated: OF_PLUGINS,
   },
   // With a `prefix` it would delete everything.

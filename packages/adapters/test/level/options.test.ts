@@ -32,6 +32,7 @@ test('what abstract-level passes by itself gives no warning', async () => {
     .batch()
     .put('a', 'b', { sublevel: db.sublevel('other') })
     .write();
+  await db.batch([{ type: 'del', key: 'absent' }], { sublevel: db.sublevel('other') } as object);
   await using snapshot = db.snapshot();
   await sub.getMany([new Uint8Array([1])], { snapshot });
   await sub.keys({ limit: 1, signal: new AbortController().signal }).all();

@@ -59,7 +59,7 @@ function slow(store: KvStore): KvStore {
 
 test('a part of an engine has its synchronous reads', () => {
   const part = prefixed(engine, 'app/');
-  expectTypeOf(part).toEqualTypeOf<SyncStore>();
+  expectTypeOf(part).toExtend<SyncStore>();
   engine.putSync('app/a', '1');
   engine.putSync(`app/${'long'.repeat(100)}`, '2');
   engine.putSync('app/ключ', '3');

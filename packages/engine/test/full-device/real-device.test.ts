@@ -1,4 +1,8 @@
 /** Proves on a real file system of a few megabytes what `blocks.test.ts` proves on a simulated one. It takes root to mount it. */
+import { appendFileSync, cpSync } from 'node:fs';
+
+import { until } from '@htkv/development/real-time';
+import { SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
 import { fillAndEmpty, whyNotMounted, withDevice } from './real-device.ts';
@@ -16,3 +20,34 @@ test.skipIf(reason !== undefined).for([
   expect(result.entries * valueBytes).toBeGreaterThan(11 * 2 ** 20);
   expect(result.deleted).toBeLessThan(result.entries / 2);
 });
+
+/** As a log file does: takes every block that is free. */
+function fillDevice(directory: string): void {
+  expect(() => {
+    for (;;) appendFileSync(`${directory}/other`, new Uint8Array(2 ** 16));
+  }).toThrow('ENOSPC');
+}
+
+test.skipIf(reason !== undefined)(
+  'a store restarts and deletes while another program takes all space',
+  async () => {
+    await withDevice({ kind: 'tmpfs', megabytes: 32 }, async (directory) => {
+      const first = await SingleNodeEngine.open({ dataDir: `${directory}/first` });
+      await first.putMany(Array.from({ length: 4000 }, (_, index) => [`key ${index}`, 'v'.repeat(500)]));
+      // Proves the batch durable, so that recovery has little to write again.
+      await first.put('key 499', 'last');
+      await until(() => first.stats().space.ballastBytes >= first.stats().space.ballastBytesWanted);
+      // What a kill leaves, the lock's file included.
+      const dataDir = `${directory}/killed`;
+      cpSync(`${directory}/first`, dataDir, { recursive: true });
+      await first.close();
+      for (let restarts = 0; restarts < 3; restarts += 1) {
+        fillDevice(directory);
+        const engine = await SingleNodeEngine.open({ dataDir });
+        fillDevice(directory);
+        expect([await engine.delete(`key ${restarts}`), engine.size]).toEqual(['removed', 3999 - restarts]);
+        await engine.close();
+      }
+    });
+  },
+);

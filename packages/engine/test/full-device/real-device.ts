@@ -6,7 +6,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { jitter } from '@htkv/development/real-time';
+import { jitter, until } from '@htkv/development/real-time';
 import { errorCode, SingleNodeEngine, type StoreConfig } from '@htkv/engine';
 
 export interface RealDevice {
@@ -77,6 +77,9 @@ export interface Emptying {
   readonly expected: number;
 }
 
+/** Deleting so much has to be enough. */
+const DELETED_SHARE_MAX = 0.45;
+
 /** Puts with many in flight until there is no room, deletes `batch` entries at a time until writes are taken, closes and opens. */
 export async function fillAndEmpty(
   dataDir: string,
@@ -96,7 +99,7 @@ export async function fillAndEmpty(
   const order = keys.filter((key) => engine.has(key));
   const refused: (string | undefined)[] = [];
   let deleted = 0;
-  while (engine.stats().readOnlyReason !== undefined && deleted < order.length) {
+  while (engine.stats().readOnlyReason !== undefined && deleted < DELETED_SHARE_MAX * order.length) {
     const some = order.slice(deleted, deleted + batch);
     const answer = await engine.submitBatch(some.map((key) => ({ type: 'delete', key }))).catch(errorCode);
     if (!Array.isArray(answer)) refused.push(String(answer));
@@ -104,6 +107,8 @@ export async function fillAndEmpty(
     // Others have their turns, as in a service.
     if (deleted % 1000 < batch) await jitter(1);
   }
+  // How many deletes pass before the background has freed their space depends on the machine's load.
+  await until(() => engine.stats().readOnlyReason === undefined);
   const put = await engine.put('new', 'value').catch(errorCode);
   if (put !== 'applied') refused.push(String(put));
   await engine.close();

@@ -102,12 +102,30 @@ function openForWriting(options: StoreOptions): LogStore {
   if (!createIfMissing && (before === undefined || holdsNoStore(before))) throw storeMissing(directory);
   if (before === undefined) fileSystem.makeDirectory(directory);
   else refuseRemains(fileSystem, directory, before);
-  const lock = fileSystem.lock(directory);
+  const lock = takeLock(fileSystem, directory);
   try {
     return openLocked(options, lock);
   } catch (error) {
     lock.release();
     throw error;
+  }
+}
+
+/** Space for the files with which a lock is taken over. */
+const LOCK_BYTES = 16 * 1024;
+
+/** The lock has files too: on a full device it gets their space from the ballast, a little at a time. */
+function takeLock(fileSystem: FileSystem, directory: string): Lock {
+  const ballast = new Ballast(fileSystem, directory);
+  for (let bytes = LOCK_BYTES; ; bytes *= 4) {
+    try {
+      return fileSystem.lock(directory);
+    } catch (error) {
+      const held = isNoSpace(error) ? ballast.size() : 0;
+      if (held === 0) throw error;
+      ballast.cut(Math.max(0, held - bytes));
+      if (ballast.size() === held) throw error;
+    }
   }
 }
 
@@ -121,7 +139,9 @@ function openLocked(options: StoreOptions, lock: Lock): LogStore {
   } catch (error) {
     if (!scan.hasBallast || !(isNoSpace(error) || isNoSpaceFailure(error))) throw error;
     new Ballast(fileSystem, directory).cut(0);
-    return openScanned(options, scanDirectory(fileSystem, directory) ?? scan, lock);
+    const store = openScanned(options, scanDirectory(fileSystem, directory) ?? scan, lock);
+    store.space.retake();
+    return store;
   }
 }
 

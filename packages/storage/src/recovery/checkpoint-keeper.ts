@@ -104,11 +104,25 @@ export class CheckpointKeeper {
     try {
       if (run === undefined) catalog.publish(true);
       else run.publish(true);
+      if (space.isOut) space.retake();
     } catch (error) {
       // The ballast is there for operations that can succeed with its space.
+      if (!isNoSpaceFailure(error)) throw error;
+      this.#publishOnLoan();
+    }
+  }
+
+  /** Takes no more of the ballast than it has to: the next opening needs some too. */
+  #publishOnLoan(): void {
+    const { catalog, space } = this.#parts;
+    space.lend(space.roomForFiles);
+    try {
+      catalog.publish(true);
+    } catch (error) {
       if (!isNoSpaceFailure(error) || !space.release()) throw error;
       catalog.publish(true);
     }
+    space.retake();
   }
 
   /** A durable checkpoint that only the last manifest has yet to name. */

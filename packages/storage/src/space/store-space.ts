@@ -301,6 +301,11 @@ export class StoreSpace {
     }
   }
 
+  /** Extends the ballast by the space that a loan has left free, before another program takes it. Never throws. */
+  retake(): void {
+    if (this.isGrowing && this.#free) this.#extendTo(Math.min(this.#wanted, this.#held + this.#free));
+  }
+
   /** Removes the ballast; false if there was none. */
   release(): boolean {
     if (this.#held === 0) return false;

@@ -86,9 +86,11 @@ export class LockedWrites {
       this.requireWritable();
       const isFirst = this.#isClean;
       if (isFirst) reopenLast(this.#parts);
+      const { space } = this.#parts;
       try {
+        if (isFirst && space.isOut) space.lend(space.roomForFiles);
         if (isFirst) beginWriting(this.#parts, this.#log, false);
-        return this.#parts.space.isOut ? this.#runWithoutRoom(step) : step();
+        return space.isOut ? this.#runWithoutRoom(step) : step();
       } catch (error) {
         throw this.#failures.settle(error);
       }

@@ -90,8 +90,8 @@ export class ApiKeys {
       // All entries of the key, because they share its expiry time.
       const condition = { ifVersion: version };
       const staysInside = metadata === undefined && key.metadata !== undefined;
-      const record = staysInside ? [apiKeyWrite(next, condition)] : apiKeyWrites(next, condition);
-      const writes = [...record, ownedKeyWrite(next)];
+      const ofKey = staysInside ? [apiKeyWrite(next, condition)] : apiKeyWrites(next, condition);
+      const writes = [...ofKey, ownedKeyWrite(next)];
       if (next.metadata === undefined) writes.push({ type: 'delete', key: apiKeyMetadataKey(keyId) });
       return { writes, result: apiKeyRecord(next, next.metadata) };
     });

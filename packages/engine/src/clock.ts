@@ -2,6 +2,10 @@
  * The engine's clock. It never goes back by itself, not even over a restart, so an expired entry stays expired when the
  * machine's clock is set back.
  */
+import { ArgumentRangeError } from '@htkv/state';
+
+import { shown } from './input/known-options.ts';
+
 export class Clock {
   readonly #systemTime: () => number;
   readonly #noted: NotedTime;
@@ -25,7 +29,11 @@ export class Clock {
   /** The time of the system or the source, which may have gone back. */
   read(): number {
     this.#lastReading = this.#systemTime();
-    return this.#source === undefined ? this.#lastReading : this.#source();
+    if (this.#source === undefined) return this.#lastReading;
+    const time = this.#source();
+    // Time never goes back, so one wrong reading would stay.
+    if (time <= Number.MAX_SAFE_INTEGER) return time;
+    throw new ArgumentRangeError(`expected clock to return milliseconds since the epoch, got ${shown(time)}`);
   }
 
   /** By how many milliseconds {@link now} is ahead of {@link read}. It stands still for so long. */

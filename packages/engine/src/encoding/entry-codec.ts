@@ -1,5 +1,5 @@
 /** The two encodings of an encoded store, with the checks that hold for every encoding, a program's own too. */
-import { ArgumentTypeError, errorCode } from '@htkv/state';
+import { ArgumentTypeError, CodedError, errorCode } from '@htkv/state';
 
 import type { BytesLike } from '../input/key-bytes.ts';
 import { isPromise } from '../snapshot/read-with.ts';
@@ -51,10 +51,44 @@ export class EntryCodec<Key, KeyRead, Value, ValueRead> {
     return decodedAt(key, this.#key, key);
   }
 
+  /**
+   * A value that is about to be replaced or deleted. Throws `ENGINE_NOT_DECODABLE` also where reading would round: for
+   * bytes that are no UTF-8, and for integers in JSON that no number holds.
+   */
+  decodeExactly(value: Uint8Array): ValueRead {
+    const decoded = this.#value.decode(value);
+    if (this.#value.encode === encodings.text.encode) exactText(value);
+    else if (this.#value.encode === encodings.json.encode) requireExactIntegers(exactText(value));
+    return decoded;
+  }
+
   /** In a range, `key` is that of the entry. */
   decodeValue(value: Uint8Array, key?: Uint8Array): ValueRead {
     return key === undefined ? this.#value.decode(value) : decodedAt(key, this.#value, value);
   }
+}
+
+const strictDecoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
+
+function exactText(value: Uint8Array): string {
+  try {
+    return strictDecoder.decode(value);
+  } catch (cause) {
+    throw new CodedError('ENGINE_NOT_DECODABLE', 'expected the value to be UTF-8', { cause });
+  }
+}
+
+function requireExactIntegers(json: string): void {
+  if (!/\d{16}/.test(json)) return;
+  JSON.parse(json, (_name, member: unknown, context?: { readonly source?: string }) => {
+    const source = context?.source ?? '';
+    if (!/^-?\d{16,}$/.test(source) || [String(member), exactDigits(member)].includes(source)) return member;
+    throw new CodedError('ENGINE_NOT_DECODABLE', 'expected the integers of the value to fit a number');
+  });
+}
+
+function exactDigits(member: unknown): string {
+  return Number.isFinite(member) ? BigInt(member as number).toString() : '';
 }
 
 function refusePromise(given: unknown, name: string): void {

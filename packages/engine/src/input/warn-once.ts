@@ -12,5 +12,5 @@ export function warnOnce(code: string, message: string): void {
   // Browsers have no process.
   if (typeof process === 'object' && typeof process.emitWarning === 'function')
     process.emitWarning(message, { code });
-  else console.warn(`[${code}] ${message}`);
+  else globalThis.console.warn(`[${code}] ${message}`);
 }

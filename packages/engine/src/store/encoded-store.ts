@@ -165,7 +165,7 @@ export class EncodedStore<Store extends KvStore | SyncStore, Key, KeyRead, Value
   /** Replaces the value of a present key by what `change` makes of it, atomically; `change` may be called more than once. */
   async update(key: Key, change: (value: ValueRead) => Value, options?: ExpiryOptions): Promise<ValueRead> {
     checkFunction(change, 'the change');
-    const update = ({ value }: Entry) => this.#codec.valueToWrite(change(this.#codec.decodeValue(value)));
+    const update = ({ value }: Entry) => this.#codec.valueToWrite(change(this.#codec.decodeExactly(value)));
     return this.#codec.decodeValue(await this.#store.update(this.#codec.key(key), update, options));
   }
 
@@ -179,7 +179,7 @@ export class EncodedStore<Store extends KvStore | SyncStore, Key, KeyRead, Value
       // On an engine the key is gone when this call returns, as with its own `consume`.
       const entry = isPromise(found) ? await found : found;
       if (entry === undefined) return undefined;
-      const value = this.#codec.decodeValue(entry.value);
+      const value = this.#codec.decodeExactly(entry.value);
       if ((await this.#store.delete(bytes, { ...options, ifVersion: entry.version })) !== 'conflict')
         return value;
     }

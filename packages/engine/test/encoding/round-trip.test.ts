@@ -25,7 +25,7 @@ beforeEach(() => {
 afterEach(() => engine.closeSync());
 
 function storeWith(key: string, value: string | Encoding<unknown>, below: KvStore = engine): AnyStore {
-  return encoded(below, { key, value } as never) as unknown as AnyStore;
+  return encoded(below, { key, value } as never);
 }
 
 class Secret {
@@ -43,26 +43,23 @@ const leaf = fc.oneof(
   fc.bigInt(),
   fc.uint8Array({ maxLength: 3 }),
   fc.constantFrom<unknown>(
-    ...[
-      Promise.resolve(1),
-      new Map([[1, 2]]),
-      new Set([1]),
-      /a/,
-      new Error('e'),
-      new Secret(),
-      new ArrayBuffer(1),
-    ],
-    ...[
-      new Float32Array(1),
-      new WeakMap(),
-      Object(1),
-      Symbol('s'),
-      () => 1,
-      { [Symbol('s')]: 1 },
-      'a'.match(/a/),
-    ],
-    ...[[undefined], Array.from({ length: 2 }), new Date(Number.NaN), [1].values()],
+    Promise.resolve(1),
+    new Map([[1, 2]]),
+    new Set([1]),
+    /a/,
+    new Error('e'),
+    new Secret(),
   ),
+  fc.constantFrom<unknown>(
+    new ArrayBuffer(1),
+    new Float32Array(1),
+    new WeakMap(),
+    Object(1),
+    Symbol('s'),
+    () => 1,
+  ),
+  fc.constantFrom<unknown>({ [Symbol('s')]: 1 }, 'a'.match(/a/), [undefined], Array.from({ length: 2 })),
+  fc.constantFrom<unknown>(new Date(Number.NaN), [1].values()),
 );
 const { anything } = fc.letrec((tie) => ({
   anything: fc.oneof(
@@ -214,4 +211,19 @@ test("the prefix of 'json' keys is text", async () => {
   ]);
   expect(store.keys({ prefix: 'user:' }).toArray()).toEqual(['user:1']);
   expect(() => store.keys({ prefix: ['user:2'] })).toThrow(TypeError);
+});
+
+test.for([
+  ['text', Buffer.from('Müller', 'latin1')],
+  ['json', Buffer.from('"Müller"', 'latin1')],
+  ['json', Buffer.from('{"id":12345678901234567891}')],
+] as const)('update and consume leave a value that reading would round: %s %$', async ([encoding, bytes]) => {
+  const store = storeWith('text', encoding);
+  await engine.put('key', bytes);
+  await expect(store.update('key', (value) => value)).rejects.toMatchObject({ code: 'ENGINE_NOT_DECODABLE' });
+  await expect(store.consume('key')).rejects.toMatchObject({ code: 'ENGINE_NOT_DECODABLE' });
+  expect(engine.get('key')).toEqual(Uint8Array.from(bytes));
+  const exact = encoding === 'text' ? '\ufffd' : [2 ** 64, 0.123_456_789_012_345_67, '12345678901234567891'];
+  await store.put('key', exact);
+  expect(await store.consume('key')).toEqual(exact);
 });

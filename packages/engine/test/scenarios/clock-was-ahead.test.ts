@@ -134,3 +134,22 @@ test('a read-only engine shows the difference, and refuses the reset', async () 
   await expect(reader.resetClock()).rejects.toMatchObject({ code: 'STORAGE_READ_ONLY' });
   expect(reader.stats().clockAheadMs).toBe(YEAR);
 });
+
+test.for([Number.NaN, undefined, Infinity, 1.7e18])(
+  'one reading of %s is refused, and does not stay',
+  (wrong) => {
+    const machine = new SimulatedMachine();
+    const readings: unknown[] = [];
+    const engine = machine.open({
+      clock: () => (readings.length > 0 ? readings.pop() : machine.now) as number,
+    });
+    readings.push(wrong);
+    expect(() => engine.putSync('key', 'value', { ttl: 1000 })).toThrow(
+      'expected clock to return milliseconds',
+    );
+    engine.putSync('key', 'value', { ttl: 1000 });
+    machine.now += 1000;
+    expect(engine.has('key')).toBe(false);
+    engine.closeSync();
+  },
+);

@@ -223,7 +223,7 @@ test.for([
   await expect(store.update('key', (value) => value)).rejects.toMatchObject({ code: 'ENGINE_NOT_DECODABLE' });
   await expect(store.consume('key')).rejects.toMatchObject({ code: 'ENGINE_NOT_DECODABLE' });
   expect(engine.get('key')).toEqual(Uint8Array.from(bytes));
-  const exact = encoding === 'text' ? '\ufffd' : [2 ** 64, 0.123_456_789_012_345_67, '12345678901234567891'];
+  const exact = encoding === 'text' ? '\ufffd' : [2 ** 64, 1 / 3, '12345678901234567891'];
   await store.put('key', exact);
   expect(await store.consume('key')).toEqual(exact);
 });

@@ -115,3 +115,39 @@ test('an entry that a guess would expire is not imported, and removes nothing', 
   }
   expect((await runCommand(['list', '-d', dataDir])).stdout).toBe('a\tmine\nb\t2\n');
 });
+
+const [PAST, FUTURE] = [1_600_000_000, 9_000_000_000];
+const linesOf = (entries: readonly object[]): string =>
+  entries.map((each) => `${JSON.stringify(each)}\n`).join('');
+const repeated = (count: number, members: object): object[] =>
+  Array.from({ length: count }, (_, index) => ({ key: `k${index}`, value: '1', ...members }));
+
+test.for<[name: string, before: object[], stored: number]>([
+  ['nothing', [], 0],
+  ['a duration as expiration', repeated(1, { expiration: 3600 }), 0],
+  ['150 expired entries', repeated(150, { expiration: PAST }), 0],
+  ['150 entries that are not encoded', repeated(150, { base64: false, note: 'x' }), 150],
+  ['ordinary entries', [...repeated(1, { base64: false }), { key: '6f', value: '31', encoding: 'hex' }], 2],
+])(
+  'an entry of Cloudflare with other members is decoded and expires, behind %s',
+  async ([, before, stored]) => {
+    const entries = [...before, { key: 'z', value: 'aGk=', base64: true, expiration: FUTURE, note: 'x' }];
+    for (const content of [linesOf(entries), JSON.stringify(entries)]) {
+      const dataDir = join(freshDirectory(), 'store');
+      const { stderr } = await runCommand(['import', '-d', dataDir], { stdin: [content] });
+      expect(stderr).toMatch(/^read as cloudflare[^]*member note/);
+      const lines = (await runCommand(['export', '-d', dataDir])).stdout.trimEnd().split('\n');
+      expect(lines).toHaveLength(stored + 1);
+      expect(JSON.parse(lines.at(-1)!)).toMatchObject({ key: 'z', value: 'hi', expiresAt: FUTURE * 1000 });
+    }
+  },
+);
+
+test('a future expiration is refused once earlier ones were passed over', async () => {
+  const expired = repeated(2, { value: 'v'.repeat(600_000), expiration: PAST });
+  const { code, stderr } = await importOf(
+    linesOf([...expired, { key: 'z', value: '1', expiration: FUTURE }]),
+  );
+  expect(code).not.toBe(0);
+  expect(stderr).toMatch(/line 3.*--from cloudflare or --from json/);
+});

@@ -1,7 +1,8 @@
 /**
  * The JSON of etcd, Consul and Cloudflare KV. A file is only taken for one of them if its entries have that system's whole
  * shape: no member that it does not write, and each member of its type. A program's own entries may well have a member
- * `flags` or `expiration`, and many words are valid base64.
+ * `flags` or `expiration`, and many words are valid base64. The exception is an entry that needs Cloudflare's meaning to be
+ * stored correctly, which decides whatever else it has.
  */
 import { Buffer, isUtf8 } from 'node:buffer';
 
@@ -26,6 +27,7 @@ const isText = (member: unknown): boolean => typeof member === 'string';
 /** The HTTP gateway of etcd writes its numbers as text. */
 const isCount = (member: unknown): boolean =>
   typeof member === 'string' ? /^\d+$/.test(member) : Number.isInteger(member) && Number(member) >= 0;
+const isPositive = (member: unknown): boolean => isCount(member) && Number(member) > 0;
 const isBase64 = (member: unknown): boolean =>
   typeof member === 'string' && Buffer.from(member, 'base64').toString('base64') === member;
 const orNull = (test: Shape[string]) => (member: unknown) => member === null || test(member);
@@ -70,9 +72,17 @@ const CLOUDFLARE: Shape = {
   value: isText,
   base64: (base64) => typeof base64 === 'boolean',
   expiration: orNull(isUnixTime),
-  expiration_ttl: orNull((ttl) => isCount(ttl) && Number(ttl) > 0),
+  expiration_ttl: orNull(isPositive),
   metadata: () => true,
 };
+
+/** What an entry must have to be read as Cloudflare's once the form is known. */
+const CLOUDFLARE_EFFECTS: Shape = {
+  base64: orNull((base64) => typeof base64 === 'boolean'),
+  expiration: orNull(isPositive),
+  expiration_ttl: orNull(isPositive),
+};
+const OWN_EFFECTS = ['encoding', 'expiresAt', 'expires_at'] as const;
 
 /** Members that the form has and an import drops. */
 const LOST: ReadonlySet<string> = new Set(['lease', 'metadata', 'Session']);
@@ -82,14 +92,25 @@ export function mayBeForeign(members: Members): boolean {
   return hasRevision(members) || hasFlags(members) || hasCloudflareMember(members);
 }
 
-/** The form that all of the first `entries` of a file have, if they leave no doubt. */
+/** Whether the entry is Cloudflare's, and would keep an encoded value or lose a future expiry as an ordinary one. */
+export function needsCloudflare(members: Members, now: number): boolean {
+  const { base64, expiration, expiration_ttl: ttl } = members;
+  const hasEffect =
+    base64 === true || isCount(ttl) || (isUnixTime(expiration) && Number(expiration) * 1000 > now);
+  return hasEffect && hasShapeOf('cloudflare', members);
+}
+
+/** Whether it has a key, a value, and nothing of another store. */
+export function isOrdinary(members: Members): boolean {
+  return 'key' in members && 'value' in members && !mayBeForeign(members);
+}
+
+/** The form of a file that begins with `entries`, if they leave no doubt. */
 export function foreignFormOf(entries: readonly Members[], evidence: Evidence): ForeignForm | undefined {
   const allAre = (form: ForeignForm): boolean => entries.every((entry) => hasShapeOf(form, entry));
-  if (allAre('cloudflare')) {
-    const hasEffect = ({ base64, expiration, expiration_ttl: ttl }: Members): boolean =>
-      base64 === true || isCount(ttl) || Number(expiration) * 1000 > evidence.now;
-    return evidence.isArray || entries.some(hasEffect) ? 'cloudflare' : undefined;
-  }
+  if (entries.some((entry) => needsCloudflare(entry, evidence.now))) return 'cloudflare';
+  if (evidence.isArray && allAre('cloudflare') && entries.every((entry) => fits(entry, CLOUDFLARE)))
+    return 'cloudflare';
   if (evidence.hasPlainEntries) return undefined;
   if (allAre('etcd')) return 'etcd';
   return allAre('consul') && isConsul(entries, evidence.isArray) ? 'consul' : undefined;
@@ -110,7 +131,7 @@ export function partialFormOf(entries: readonly Members[], evidence: Evidence): 
 }
 
 export function hasShapeOf(form: ForeignForm, members: Members): boolean {
-  if (form === 'cloudflare') return 'key' in members && 'value' in members && fits(members, CLOUDFLARE);
+  if (form === 'cloudflare') return isReadableAsCloudflare(members);
   if (form === 'etcd') return 'key' in members && hasRevision(members) && fits(members, ETCD);
   return hasFlags(members) && fits(members, 'Key' in members ? CONSUL_ANSWER : CONSUL_EXPORT);
 }
@@ -140,6 +161,12 @@ function fits(members: Members, shape: Shape): boolean {
   return Object.entries(members).every(
     ([name, member]) => Object.hasOwn(shape, name) && shape[name]!(member),
   );
+}
+
+function isReadableAsCloudflare(members: Members): boolean {
+  if (!('key' in members && 'value' in members) || hasFlags(members) || hasRevision(members)) return false;
+  if (OWN_EFFECTS.some((name) => name in members)) return false;
+  return Object.entries(CLOUDFLARE_EFFECTS).every(([name, test]) => test(members[name] ?? null));
 }
 
 function hasRevision(members: Members): boolean {

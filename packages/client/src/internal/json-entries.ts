@@ -12,7 +12,9 @@ import {
   hasShapeOf,
   isEtcdAnswer,
   isMemberOf,
+  isOrdinary,
   mayBeForeign,
+  needsCloudflare,
   partialFormOf,
   type ForeignForm,
 } from './foreign-json.ts';
@@ -29,7 +31,7 @@ export interface JsonOptions extends RecordOptions {
   readonly form?: JsonForm | undefined;
 }
 
-/** So many entries, or characters of them, decide the form. */
+/** So many entries, or characters of them, decide the form. Times of expiry that have passed decide nothing, so only the characters limit them. */
 const HELD_ENTRIES = 100;
 const HELD_CHARACTERS = 1024 * 1024;
 /** A text, or a comma behind the last member, which people leave there. */
@@ -52,6 +54,8 @@ export class JsonEntries implements EntryParser {
   #held: JsonRecord[] = [];
   #heldCharacters = 0;
   #isArray = false;
+  /** An entry had the member `expiration`, whose meaning depends on the form. */
+  #hasExpiration = false;
   /** The first value, if it may be an object of keys and values, which it only is if nothing follows. */
   #map: JsonRecord | undefined;
 
@@ -96,7 +100,9 @@ export class JsonEntries implements EntryParser {
       this.#isArray = isInArray;
       this.#held.push(record);
       this.#heldCharacters += record.text.length;
-      if (this.#held.length === HELD_ENTRIES || this.#heldCharacters >= HELD_CHARACTERS) this.#decide();
+      this.#hasExpiration ||= hasExpiration(members);
+      const isEnough = this.#held.length === HELD_ENTRIES && !this.#hasExpiration;
+      if (isEnough || this.#heldCharacters >= HELD_CHARACTERS) this.#decide();
     } else this.#add(record);
   }
 
@@ -137,15 +143,37 @@ export class JsonEntries implements EntryParser {
   }
 
   #entryOf(record: JsonRecord): TransferEntry {
+    if (this.#isGuessed && this.#form === 'json') this.#reconsider(record.members);
     const form = this.#form ?? 'json';
     if (form === 'json') return this.#records.entryOf(record);
-    if (!this.#isGuessed) return this.#foreignEntry(form, record.members);
-    if (hasShapeOf(form, record.members))
-      return this.#records.guessed(this.#foreignEntry(form, record.members));
+    if (this.#isGuessed && form === 'cloudflare' && isOrdinary(record.members))
+      return this.#records.entryOf(record);
+    const members =
+      form === 'cloudflare'
+        ? { ...record.members, value: this.#records.memberOf(record, 'value') }
+        : record.members;
+    if (!this.#isGuessed) return this.#foreignEntry(form, members);
+    if (hasShapeOf(form, record.members)) return this.#records.guessed(this.#foreignEntry(form, members));
     throw new EntryFault(
-      `an entry of ${form}, as those before,`,
+      `an entry of ${form}, as others of the file,`,
       `another: choose with --from ${form} or --from json`,
     );
+  }
+
+  /** Changes to Cloudflare's form for a late entry that needs it, unless earlier entries would have been stored differently. */
+  #reconsider(members: Members): void {
+    if (!needsCloudflare(members, this.#now)) {
+      this.#hasExpiration ||= hasExpiration(members);
+      return;
+    }
+    if (this.#hasExpiration) {
+      throw new EntryFault(
+        'an ordinary entry, as those before, whose expiration was not used,',
+        'one of cloudflare: choose with --from cloudflare or --from json',
+      );
+    }
+    this.#form = 'cloudflare';
+    this.#notes.recognise('cloudflare');
   }
 
   #foreignEntry(form: ForeignForm, members: Members): TransferEntry {
@@ -181,6 +209,10 @@ export class JsonEntries implements EntryParser {
     }
     return new JsonRecord(value, text, line);
   }
+}
+
+function hasExpiration({ expiration }: Members): boolean {
+  return expiration !== undefined && expiration !== null;
 }
 
 class JsonRecord implements FileRecord {

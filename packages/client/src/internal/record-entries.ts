@@ -61,7 +61,7 @@ export class RecordEntries {
   entriesOfMap(record: FileRecord): TransferEntry[] {
     this.#notes.readAs('one object, whose members are keys with their values');
     return Object.keys(record.members).map((key) =>
-      this.#entryFrom({ key, value: this.#valueOf(record, key) }),
+      this.#entryFrom({ key, value: this.memberOf(record, key) }),
     );
   }
 
@@ -83,7 +83,7 @@ export class RecordEntries {
     }
     if (valueName === undefined) throw new EntryFault(`${this.#options.value ?? 'value'} to be there`);
     const { encoding, expiresAt } = members;
-    const entry = this.#entryFrom({ key, value: this.#valueOf(record, valueName), encoding, expiresAt });
+    const entry = this.#entryFrom({ key, value: this.memberOf(record, valueName), encoding, expiresAt });
     const otherExpiry = entry.expiresAt === undefined ? readable(expiryOf, members['expires_at']) : undefined;
     for (const name in members) {
       const isUsed = name === keyName || name === valueName || ATTRIBUTES.has(name);
@@ -114,7 +114,8 @@ export class RecordEntries {
     return isRecord;
   }
 
-  #valueOf(record: FileRecord, name: string): unknown {
+  /** The member `name`, as JSON if it is no text and the options ask for that. */
+  memberOf(record: FileRecord, name: string): unknown {
     const value = record.members[name];
     return this.#options.keepsJson === true && typeof value !== 'string'
       ? (record.jsonOf(name) ?? value)

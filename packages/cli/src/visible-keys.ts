@@ -75,7 +75,8 @@ export async function sayHidden(context: CommandContext, hidden: number): Promis
   await say(context, `${hidden} records of users and API keys are left out; --all has them`);
 }
 
-function partsOf(range: RangeOptions): readonly RangeOptions[] {
+/** The parts of `range` between the records of users and API keys. */
+export function partsOf(range: RangeOptions): readonly RangeOptions[] {
   const parts = [undefined, ...AUTH_RANGES].map((before, index) =>
     narrowed(range, before?.lt, AUTH_RANGES[index]?.gte),
   );

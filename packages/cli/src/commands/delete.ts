@@ -1,5 +1,6 @@
 /** `delete`: removes a key. Returns when the removal is on disk and the store is closed. */
 import type { Command } from 'commander';
+import type { KvStore, RangeOptions } from '@htkv/engine';
 
 import { counted } from '../counted.ts';
 import {
@@ -20,11 +21,11 @@ import { confirmOrRefuse } from '../prompts.ts';
 import { addBoundOptions, rangeOf, wholeNumber, type RangeWords } from '../range-options.ts';
 import { confirmDone, say } from '../say.ts';
 import { changePlace, directoryOf, readPlace, type StorePlace } from '../store-place.ts';
-import { hiddenIn } from '../visible-keys.ts';
+import { allOption, hiddenIn, partsOf, showsAll, type AllOption } from '../visible-keys.ts';
 
 const BOUNDS = ['prefix', 'gt', 'gte', 'lt', 'lte'] as const;
 
-interface DeleteOptions extends EncodingOptions, JsonOption, RangeWords {
+interface DeleteOptions extends AllOption, EncodingOptions, JsonOption, RangeWords {
   readonly yes?: boolean;
   readonly ignoreMissing?: boolean;
   readonly ifVersion?: number;
@@ -43,10 +44,12 @@ export const addDelete: CommandDefinition = (program, context) => {
     .usage('[options] <key> | --prefix <prefix>')
     .description(
       'Remove KEY, or all keys with a prefix or within bounds, when you have confirmed their number. Done when that is ' +
-        'on disk. Exit code 3 if there is no such key, 6 if it has another version than it must have; nothing is changed then.',
+        'on disk. Exit code 3 if there is no such key, 6 if it has another version than it must have; nothing is changed then. ' +
+        'Records of users and API keys stay if the range has other keys, unless --all is given.',
     )
     .argument('[key]', 'text, or digits with --hex or --base64')
     .option('-y, --yes', 'remove a range without asking')
+    .addOption(allOption())
     .option('--ignore-missing', 'a key that is not there is no failure')
     .option(
       '--if-version <version>',
@@ -61,6 +64,8 @@ export const addDelete: CommandDefinition = (program, context) => {
       if (keyText === undefined && !hasBounds) {
         throw usage("missing required argument 'key', or --prefix for all keys that begin with it");
       }
+      if (keyText !== undefined && options.all === true)
+        throw usage('expected a range of keys with --all, got KEY');
       const place = storePlaceOf(command, context);
       if (keyText === undefined) return deleteRange(context, place, options);
       const key = keyArgument(keyText, encodingOf(options));
@@ -83,17 +88,31 @@ async function deleteRange(
 ): Promise<void> {
   if (options.ifVersion !== undefined) throw usage('expected KEY with --if-version, got a range of keys');
   const range = rangeOf(options, encodingOf(options));
+  const isAll = showsAll(place, options);
   const found = await readPlace(place, async (store) => {
     const count = await store.count(range);
     return { count, hidden: directoryOf(place) === undefined ? 0 : await hiddenIn(store, range) };
   });
   if (found.count === 0 && options.ignoreMissing !== true) throw keyNotFound();
+  // A range that holds nothing but records of users and API keys can only mean these.
+  const spared = !isAll && found.hidden < found.count ? found.hidden : 0;
+  const records = found.hidden - spared;
   if (found.count > 0) {
-    const hidden = found.hidden === 0 ? '' : `, ${grouped(found.hidden)} of them of users and API keys`;
-    const question = `Delete ${counted(grouped(found.count), 'keys')}${hidden}? There is no way back.`;
+    const hidden = records === 0 ? '' : `, ${grouped(records)} of them of users and API keys`;
+    const question = `Delete ${counted(grouped(found.count - spared), 'keys')}${hidden}? There is no way back.`;
     await confirmOrRefuse(context, question, options.yes === true);
   }
-  const removed = found.count === 0 ? 0 : await changePlace(place, false, (store) => store.clear(range));
+  const parts = spared > 0 ? partsOf(range) : [range];
+  const removed = found.count === 0 ? 0 : await changePlace(place, false, (store) => clearAll(store, parts));
   if (options.json === true) await context.stdout.writeJson({ outcome: 'removed', count: removed });
   else await say(context, counted(removed, 'keys removed, on disk'));
+  if (spared > 0)
+    await say(context, `records of users and API keys that stay: ${spared}; --all removes them too`);
+  if (records > 0) await say(context, `records of users and API keys among the removed keys: ${records}`);
+}
+
+async function clearAll(store: KvStore, ranges: readonly RangeOptions[]): Promise<number> {
+  let removed = 0;
+  for (const range of ranges) removed += await store.clear(range);
+  return removed;
 }

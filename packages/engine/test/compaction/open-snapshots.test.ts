@@ -62,6 +62,27 @@ test('beside one that lasts, the background copies nothing for garbage that it h
   expect([emptied(), snapshot.count()]).toEqual([before, KEYS.length]);
 });
 
+test('writes do not outrun a slow pass, although one of its segments always waits for a snapshot', async () => {
+  const machine = new SimulatedMachine({ isManual: true });
+  const engine = machine.open({ ...CONFIG, compactionIntervalMs: 1 });
+  const [lifetime, writesPerRound] = [8, 50];
+  const open: KvSnapshot[] = [];
+  const write = (index: number): void => void engine.putSync(KEYS[index % KEYS.length]!, 'payload');
+  KEYS.forEach((_, index) => write(index));
+  const liveBytes = engine.stats().logBytes;
+  let peakBytes = 0;
+  for (let round = 0; round < 150; round += 1) {
+    for (let index = 0; index < writesPerRound; index += 1) write(round * writesPerRound + index);
+    open.push(engine.snapshot());
+    if (open.length === lifetime) open.shift()![Symbol.dispose]();
+    await machine.runFor(1);
+    peakBytes = Math.max(peakBytes, engine.stats().logBytes);
+  }
+  const lifetimeBytes = (lifetime * writesPerRound * liveBytes) / KEYS.length;
+  expect(peakBytes).toBeLessThan(3 * liveBytes + 3 * 4096 + 2 * lifetimeBytes);
+  expect(open[0]!.count()).toBe(KEYS.length);
+});
+
 test('entries are swept although some snapshot is always open', async () => {
   const machine = new SimulatedMachine({ isManual: true });
   const engine = machine.open({ ...CONFIG, compactionIntervalMs: 0 });

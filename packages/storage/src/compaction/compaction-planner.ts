@@ -73,8 +73,8 @@ export class CompactionPlanner {
 
   /** Undefined if the pass is complete. */
   nextMove(pass: PassState): Move | undefined {
-    if (!this.#mayCopy(pass)) return undefined;
-    const closed = this.#ledger.accounts().filter(({ segment }) => segment.state !== SegmentState.active);
+    if (!this.#mayCopy(pass)) return this.#catchUp(pass);
+    const closed = this.#closedAccounts();
     const isOpen = this.#openTo(pass);
     const open = closed.filter(isOpen);
     const terms = this.#termsOf(pass);
@@ -86,6 +86,24 @@ export class CompactionPlanner {
     const unsorted = unsortedSegment(this.#parts, pass, segments);
     if (unsorted !== undefined) return { kind: 'sort', segment: unsorted };
     return pass.extent.isWhole ? undefined : this.#idleSurvey(pass, closed, terms);
+  }
+
+  /**
+   * The move of a pass that may not copy, if the log is beyond its bound even so. A slow pass always has a segment that
+   * waits for a snapshot, and writes would outrun it for ever. Only segments from before the oldest snapshot are taken, so
+   * no copy is copied again while its original waits.
+   */
+  #catchUp(pass: PassState): Move | undefined {
+    const { pins, space } = this.#parts;
+    if (space.isOut || this.#ledger.isShortOfSlots || this.#ledger.bytesOver <= 0) return undefined;
+    const pinned = pins.lowest();
+    const older = this.#closedAccounts().filter(({ segment }) => segment.firstSequence <= pinned);
+    const isOpen = this.#openTo(pass);
+    return this.#forGarbage(leading(older, isOpen), older.filter(isOpen), this.#termsOf(pass));
+  }
+
+  #closedAccounts(): SegmentAccount[] {
+    return this.#ledger.accounts().filter(({ segment }) => segment.state !== SegmentState.active);
   }
 
   #forGarbage(

@@ -115,12 +115,17 @@ export class LogLedger {
     return bytes + Math.min(bytesLeft, this.#parts.control.block.get(Field.valueGarbageBytes));
   }
 
-  /** Bytes by which the log exceeds its limit; negative if there is room left. O(segments). */
+  /**
+   * Bytes by which the log exceeds its limit; negative if there is room left. Emptied segments that wait for a snapshot
+   * are left out: no further copy makes them go sooner. O(segments).
+   */
   get bytesOver(): number {
-    const { segments, control, identity } = this.#parts;
+    const { segments, control, identity, pins } = this.#parts;
+    const pinned = pins.lowest();
     let total = control.block.get(Field.valueBytes);
     let live = total - control.block.get(Field.valueGarbageBytes);
-    for (const { bytes, state, recordCount } of segments.inOrder) {
+    for (const { bytes, state, recordCount, emptiedAt } of segments.inOrder) {
+      if (emptiedAt > pinned) continue;
       total += bytes + (state === SegmentState.sealed ? endingBytesOf(recordCount) : 0);
     }
     for (const { liveBytes } of this.accounts()) live += liveBytes;

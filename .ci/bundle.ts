@@ -57,7 +57,8 @@ if (!isBinary) await writeCommonJs(directory, entries, check);
 
 /** The sources of what others import or run, by the names that they have in `dist`, without their ending. */
 function publishedEntries(): Record<string, string> {
-  const exported = Object.values(manifest.exports ?? {}).map((each) => each.default);
+  const byCondition = Object.values(manifest.imports ?? {}).flatMap((each) => Object.values(each));
+  const exported = [...Object.values(manifest.exports ?? {}), ...byCondition].map((each) => each.default);
   return Object.fromEntries(
     [...exported, ...Object.values(manifest.bin ?? {})].map((source) => [
       source.replace(/^\.\/src\/(.+)\.ts$/, '$1'),
@@ -79,7 +80,7 @@ function requireDeclared({ output }: RolldownOutput): void {
   const inside = new Set(output.map(({ fileName }) => fileName));
   const imported = output
     .flatMap((file) => (file.type === 'chunk' ? [...file.imports, ...file.dynamicImports] : []))
-    .filter((id) => !inside.has(id) && !isBuiltin(id))
+    .filter((id) => !inside.has(id) && !isBuiltin(id) && manifest.imports?.[id] === undefined)
     .map((id) => /^(?:@[^/]+\/)?[^/]+/.exec(id)![0]);
   const declared = Object.keys({ ...manifest.dependencies, ...manifest.peerDependencies }).toSorted();
   const found = [...new Set(imported)].toSorted();

@@ -36,6 +36,13 @@ const sources: Readonly<Record<string, string>> = Object.fromEntries(
   }),
 );
 
+/** The sources that `imports` of a package chooses from. */
+const byCondition: readonly string[] = readdirSync(packages).flatMap((folder) =>
+  Object.values(readManifest(join(packages, folder)).imports ?? {})
+    .flatMap((each) => Object.values(each))
+    .map((source) => join(packages, folder, source.default)),
+);
+
 const programs: Readonly<Record<string, string>> = Object.fromEntries(
   Object.keys(manifest.bin ?? {}).map((name) => [name, join(cwd(), `apps/${name}/src/bin.ts`)]),
 );
@@ -49,7 +56,8 @@ const isPrepared =
   (env['npm_package_resolved'] !== undefined && existsSync('dist'));
 
 if (env['npm_lifecycle_event'] !== 'prepare' || !isPrepared) {
-  const entries = Object.fromEntries(Object.values(sources).map((path) => [publishedName(path), path]));
+  const paths = [...Object.values(sources), ...byCondition];
+  const entries = Object.fromEntries(paths.map((path) => [publishedName(path), path]));
   await make({ ...entries, ...programs }, 'es', 'js');
   await make(entries, 'cjs', 'cjs');
   console.log('hightower-kv is in dist. To work on it, use pnpm: npx -y pnpm@12 start');
@@ -68,7 +76,8 @@ async function make(input: Record<string, string>, format: ModuleFormat, ending:
     input,
     platform: 'node',
     resolve: { alias: sources },
-    external: peers,
+    // The user's runtime or bundler resolves `imports`, by its own conditions.
+    external: [...peers, ...Object.keys(manifest.imports ?? {})],
     plugins: [
       filesInside(sources),
       lateNames,

@@ -49,7 +49,7 @@ export async function writeCommonJs(
 
 /** Whether `id` stays outside: a package that ours name, and that `require` gets as CommonJS. */
 function isRequired(id: string, importer: string): boolean {
-  if (id.startsWith('@htkv/')) return true;
+  if (id.startsWith('@htkv/') || id.startsWith('#')) return true;
   if (id.startsWith('.') || isAbsolute(id) || importer.includes('/node_modules/')) return false;
   const path = createRequire(importer).resolve(id);
   if (!path.endsWith('.js')) return path.endsWith('.cjs');

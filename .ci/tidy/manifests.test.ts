@@ -71,12 +71,17 @@ test.for(published.map((each) => [label(each), each] as const))(
 test.for(published.map((each) => [label(each), each] as const))(
   '%s publishes what it exports',
   ([directory, each]) => {
-    const { exports, bin, publishConfig, sideEffects } = each.manifest;
+    const { exports, imports, bin, publishConfig, sideEffects } = each.manifest;
     const sources = Object.values(exports ?? {}).map((each) => each.default);
     expect(mapValues(exports, (each) => each.built)).toEqual(
       mapValues(exports, (each) => built(each.default)),
     );
     expect(publishConfig?.exports ?? {}).toEqual(mapValues(exports, (each) => publishedAs(each.built)));
+    for (const target of Object.values(imports ?? {}).flatMap((each) => Object.values(each)))
+      expect(target.built).toBe(built(target.default));
+    expect(publishConfig?.imports ?? {}).toEqual(
+      mapValues(imports, (targets) => mapValues(targets, (target) => target.built)),
+    );
     // What older tools look at instead.
     const { '.': main, ...others } = publishConfig?.exports ?? {};
     expect(publishConfig?.main).toBe(main?.require);

@@ -92,6 +92,8 @@ export interface Manifest {
   readonly repository?: { readonly directory?: string };
   readonly files?: readonly string[];
   readonly bin?: Exports;
+  /** What the package imports under a name of its own, by condition. */
+  readonly imports?: Readonly<Record<string, Readonly<Record<string, SourceAndBuilt>>>>;
   readonly exports?: Readonly<Record<string, SourceAndBuilt>>;
   readonly publishConfig?: {
     readonly access?: string;
@@ -101,6 +103,7 @@ export interface Manifest {
     readonly types?: string;
     readonly typesVersions?: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>>;
     readonly exports?: Readonly<Record<string, Published>>;
+    readonly imports?: Readonly<Record<string, Exports>>;
     readonly executableFiles?: readonly string[];
   };
   readonly scripts?: Readonly<Record<string, string>>;

@@ -3,6 +3,10 @@
  * packages export, and npm, which installs the dependencies of the root alone, gets what is needed to make it.
  */
 
+import { isBuiltin } from 'node:module';
+import { join } from 'node:path';
+
+import { rolldown } from 'rolldown';
 import { expect, test } from 'vitest';
 import { isSource, listFiles, type Manifest, parseJson, read, workspacePackages } from './repository.ts';
 
@@ -23,6 +27,34 @@ test('`hightower-kv/x` is `@htkv/x`, and `hightower-kv` is the engine', () => {
   });
   expect(Object.keys(manifest.exports)).toEqual(['.', ...names.toSorted()]);
   expect(Object.values(manifest.exports)).toEqual(targets);
+});
+
+test('what a package imports by condition, the root imports by the same conditions', () => {
+  const inDist = published.flatMap(({ manifest: { name: owner, publishConfig } }) =>
+    Object.entries(publishConfig?.imports ?? {}).map(([name, targets]) => [
+      name,
+      Object.entries(targets).map(([when, path]) => [
+        when,
+        path.replace('dist', owner.replace('@htkv', 'dist')),
+      ]),
+    ]),
+  );
+  const own = Object.entries(manifest.imports ?? {}).map(([name, targets]) => [
+    name,
+    Object.entries(targets),
+  ]);
+  expect(own).toEqual(inDist);
+});
+
+test.for(['keyv', 'unstorage'])('the adapter for %s bundles for a browser', async (name) => {
+  const ofNode: string[] = [];
+  await using bundle = await rolldown({
+    input: join(import.meta.dirname, `../../packages/adapters/src/${name}/index.ts`),
+    platform: 'browser',
+    external: (id) => isBuiltin(id) && ofNode.push(id) > 0,
+  });
+  await bundle.generate();
+  expect(ofNode).toEqual([]);
 });
 
 test('the root has what making the package takes, and everything else is in `.ci/development`', () => {

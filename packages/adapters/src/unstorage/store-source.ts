@@ -4,6 +4,8 @@
  */
 import { prefixed, type Awaitable, type KvStore } from '@htkv/engine/store';
 
+import { canonicalPath } from './canonical-path.ts';
+
 export interface StoreSource {
   /** Calls reach the store in the order in which they are made. */
   use<Result>(call: (store: KvStore) => Awaitable<Result>): Promise<Result>;
@@ -19,7 +21,7 @@ interface Directory {
   opening: Promise<KvStore> | undefined;
 }
 
-/** Drivers with the same `dataDir` share an engine, since only one can hold the lock. */
+/** By canonical path. Drivers of one directory share an engine, since only one can hold the lock. */
 const directories = new Map<string, Directory>();
 /** Engines that still hold the lock of a directory that has no users any more. */
 const closing = new Map<string, Promise<unknown>>();
@@ -33,7 +35,8 @@ export function givenStore(whole: KvStore, prefix: string): StoreSource {
   };
 }
 
-export function storeInDirectory(dataDir: string, prefix: string): StoreSource {
+export function storeInDirectory(path: string, prefix: string): StoreSource {
+  const dataDir = canonicalPath(path);
   const join = (): Directory => {
     const directory = directories.get(dataDir) ?? {
       users: new Set(),
@@ -70,9 +73,9 @@ export function storeInDirectory(dataDir: string, prefix: string): StoreSource {
 async function open(dataDir: string, directory: Directory): Promise<KvStore> {
   try {
     await closing.get(dataDir);
-    // A driver over a store that is somewhere else needs no engine.
-    const { SingleNodeEngine } = await import('@htkv/engine');
-    const engine = await SingleNodeEngine.open({ dataDir });
+    // Bundlers follow `import()` too. For a target that is not Node, `imports` of the manifest leaves the engine out.
+    const { openDirectory } = await import('#htkv-open-directory');
+    const engine = await openDirectory(dataDir);
     directory.opened.resolve(engine);
     return engine;
   } catch (error) {

@@ -1,4 +1,7 @@
 /** Proves that the driver does what the documentation of unstorage says, through a storage that has it mounted. */
+import { symlinkSync } from 'node:fs';
+import { relative } from 'node:path';
+
 import { systemTime } from '@htkv/development/real-time';
 import byDefault, { htkvDriver } from '@htkv/adapters/unstorage';
 import { SingleNodeEngine } from '@htkv/engine';
@@ -184,6 +187,24 @@ test('mounts as Nitro makes them share a directory, and hold it from their first
   await using after = await SingleNodeEngine.open({ dataDir, workerThreads: 0 });
   expect([after.getString('db:a'), after.getString('cache:a')]).toEqual(['1', '2']);
   expect(warn).not.toHaveBeenCalled();
+});
+
+const parent = freshDirectory();
+
+test('drivers share a directory however they spell it, even before it exists', async () => {
+  symlinkSync(parent, `${parent}/link`);
+  const path = `${parent}/new/kv`;
+  const spellings = [
+    path,
+    `${path}/`,
+    relative('.', path),
+    `./${relative('.', path)}`,
+    `${parent}/link/new/kv`,
+  ];
+  const drivers = spellings.map((each) => htkvDriver({ dataDir: each }));
+  const engines = await Promise.all(drivers.map((driver) => driver.getInstance()));
+  for (const driver of drivers) await driver.dispose?.();
+  expect(new Set(engines).size).toBe(1);
 });
 
 test('options that protect data, and that the driver does not have, are refused', () => {

@@ -1,0 +1,7 @@
+/** `#htkv-open-directory` under the condition `node`: the only module of the driver that takes the engine. */
+import { SingleNodeEngine } from '@htkv/engine';
+import type { KvStore } from '@htkv/engine/store';
+
+export async function openDirectory(dataDir: string): Promise<KvStore> {
+  return SingleNodeEngine.open({ dataDir });
+}

@@ -172,23 +172,49 @@ test('each exported class has an object here, and each parameter is known to be 
   expect(unknown).toEqual([]);
 });
 
-test('each call that takes options refuses an unknown one, or warns of it', async () => {
-  const silent: string[] = [];
+/** Passes the option that `optionOf` names to each parameter for options, and yields the error, or ''. */
+async function* trials(
+  optionOf: (count: number) => string,
+): AsyncGenerator<{ place: string; option: string; error: string }> {
   let count = 0;
   for (const [name, declared, run] of publicCalls) {
     const hasMore = UNDECLARED.test(name) && !declared.some((each) => OPTIONS.test(each));
     const parameters = hasMore ? [...declared, 'options'] : declared;
     for (const tried of parameters.filter((each) => OPTIONS.test(each))) {
-      const option = `surprise${(count += 1)}x`;
+      const option = optionOf((count += 1));
       const args = parameters.map((each) =>
         each === tried ? { ...REQUIRED[name], [option]: true } : ARGUMENTS[each],
       );
-      const error = await (async () => run(...args))().then(() => '', String);
-      if (![error, ...warn.mock.calls.map(String)].some((message) => message.includes(option))) {
-        silent.push(`${name}: ${tried} ${error}`);
-      }
+      const attempt = async (): Promise<unknown> => {
+        const result = await run(...args);
+        // An iterator of Level looks at its options when it is read.
+        return name === 'HtkvLevel._iterator' ? (result as { all: Call }).all() : result;
+      };
+      const error = await attempt().then(() => '', String);
+      yield { place: `${name}: ${tried}`, option, error };
+    }
+  }
+  expect(count).toBeGreaterThan(100);
+}
+
+test('each call that takes options refuses an unknown one, or warns of it', async () => {
+  const silent: string[] = [];
+  for await (const { place, option, error } of trials((count) => `surprise${count}x`)) {
+    if (![error, ...warn.mock.calls.map(String)].some((message) => message.includes(option))) {
+      silent.push(`${place} ${error}`);
     }
   }
   expect(silent).toEqual([]);
-  expect(count).toBeGreaterThan(100);
+});
+
+test.for(['readOnly', 'keyPrefix'])('each call refuses %s, which none of them honours', async (option) => {
+  const accepted: string[] = [];
+  for await (const { place, error } of trials(() => option)) {
+    if (!error.includes(option)) accepted.push(`${place} ${error}`);
+  }
+  expect(accepted).toEqual([]);
+});
+
+test('the advice for a namespace of a server is its URL', () => {
+  expect(() => new HttpStore('https://kv.invalid', { namespace: 'app' } as object)).toThrow('/ns/<name>');
 });

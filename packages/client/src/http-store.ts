@@ -55,7 +55,8 @@ export interface ServerStats {
 const USE_A_PART = 'use prefixed(store, prefix)';
 const OPTION_RULES = {
   known: ['token', 'timeoutMs', 'fetch'],
-  refused: { prefix: USE_A_PART, base: USE_A_PART, namespace: USE_A_PART },
+  refused: { prefix: USE_A_PART, base: USE_A_PART, namespace: 'end the URL with /ns/<name>' },
+  insteadOfValue: 'pass { token } or { timeoutMs }',
 };
 const WATCH_NAMES = ['since', 'signal', 'key', 'prefix', 'gt', 'gte', 'lt', 'lte'];
 

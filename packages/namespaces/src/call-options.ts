@@ -38,21 +38,33 @@ export function checkNoOptions(options: unknown, call: string): void {
   if (options !== undefined) checkReleasedOptions(options, call, { refused: REFUSED });
 }
 
+/** `update` has no options either. A number behind its value is a time to live, and no index of `map`. */
+export function checkUpdateOptions(options: unknown): void {
+  if (options === undefined) return;
+  checkReleasedOptions(options, 'update', { refused: REFUSED, insteadOfValue: NO_EXPIRY });
+}
+
 /** Returns `ifAbsent`. */
 export function checkSetOptions(options: SetOptions | undefined): boolean {
   if (options === undefined) return false;
-  checkReleasedOptions(options, 'set', { known: ['ifAbsent'], refused: REFUSED });
+  checkReleasedOptions(options, 'set', { known: ['ifAbsent'], refused: REFUSED, insteadOfValue: NO_EXPIRY });
   return checkFlag(options?.ifAbsent, 'ifAbsent');
 }
 
 /** Returns the options that a store knows, and leaves their values for the store to check. */
 export function checkListOptions(range: RangeOptions | undefined): RangeOptions {
-  checkReleasedOptions(range, 'listKeys', { known: RANGE_NAMES });
+  checkReleasedOptions(range, 'listKeys', {
+    known: RANGE_NAMES,
+    insteadOfValue: 'pass { prefix } or { limit }',
+  });
   return Object.fromEntries(RANGE_NAMES.map((name) => [name, range?.[name]]));
 }
 
 export function checkLoadOptions(options: LoadOptions | undefined): LoadOptions {
-  checkReleasedOptions(options, 'loadNamespace', { known: ['from', 'replace'] });
+  checkReleasedOptions(options, 'loadNamespace', {
+    known: ['from', 'replace'],
+    insteadOfValue: 'pass { from }',
+  });
   const from: unknown = options?.from;
   if (from !== undefined && typeof from !== 'string') {
     throw new ArgumentTypeError(`expected from to be a name, got ${typeof from}`);

@@ -16,7 +16,13 @@ import {
 } from './batch/batch-result.ts';
 import { entriesOf, keysOf } from './batch/batch-input.ts';
 import { countNewKeys, planWrites, type Item, type Plan } from './batch/planned-writes.ts';
-import { checkListOptions, checkNoOptions, checkSetOptions, type SetOptions } from './call-options.ts';
+import {
+  checkListOptions,
+  checkNoOptions,
+  checkSetOptions,
+  checkUpdateOptions,
+  type SetOptions,
+} from './call-options.ts';
 import { notSharded } from './failure.ts';
 import { LimitedStore } from './limited-store.ts';
 import { checkCount, checkNamespaceConfig, type NamespaceConfig } from './namespace-config.ts';
@@ -103,7 +109,7 @@ export class Namespace {
 
   /** Replaces a value, and returns the one before. Rejects with `NAMESPACES_KEY_ABSENT`, and as {@link set}. */
   async update(key: BytesLike, value: BytesLike): Promise<Uint8Array> {
-    checkNoOptions(arguments[2], 'update');
+    checkUpdateOptions(arguments[2]);
     return (await this.#writeOne(itemOf(key, valueBytes(value), true)))!;
   }
 

@@ -1,7 +1,7 @@
 /** Proves that a namespace honours or refuses options, and does not share its state with callers. */
 import { writeFileSync } from 'node:fs';
 
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { freshDirectory } from './fresh-directory.ts';
 import { storageOf, text } from './storage-of.ts';
@@ -48,4 +48,19 @@ test('limits are taken back if the new shard cannot be opened', async () => {
 
 test('a name that would come back as another is refused', async () => {
   await expect((await storageOf()).createNamespace('😀'.slice(0, 1))).rejects.toThrow(RangeError);
+});
+
+test('a number or text in the place of options gives a warning, and the index of `map` none', async () => {
+  const app = await (await storageOf()).createNamespace('app', { shardCount: 1 });
+  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  await app.set('k', 'v', 60_000 as never);
+  await Reflect.apply(app.update.bind(app), undefined, ['k', 'v', 60_000]);
+  await app.listKeys('zz' as never);
+  await Promise.all(['k'].map(app.get.bind(app)));
+  expect(warn.mock.calls.map(([message]) => String(message).split(' in the place')[0])).toEqual([
+    'set ignores a number',
+    'update ignores a number',
+    'listKeys ignores a string',
+  ]);
 });

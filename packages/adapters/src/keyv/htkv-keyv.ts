@@ -31,6 +31,7 @@ export interface KeyvItem {
 const OPTION_RULES = {
   known: ['durability', 'namespace'],
   refused: { ttl: 'pass it to Keyv', prefix: 'use namespace', base: 'use namespace' },
+  insteadOfValue: 'pass { namespace }',
 };
 
 export class HtkvKeyv {

@@ -131,7 +131,6 @@ export class HtkvLevel<Key = string, Value = string> extends SyncedLevelBase<Key
 
   /** It reads from a snapshot of its own, as long as the store has any. */
   _iterator(options: IteratorOptions & ReadOptions): LevelIterator<this, Key, Value> {
-    checkCallOptions(options, 'iterator');
     if (options.snapshot !== undefined || !hasSnapshots(this.#store)) {
       return new LevelIterator(this, options, options.snapshot?.view ?? this.#store, () => {});
     }

@@ -1,9 +1,13 @@
 /** The operations of a batch of `abstract-level` as commands of a store. */
 import { keyBytes, type BytesLike, type SingleInput } from '@htkv/engine/store';
 
-export type Operation =
-  | { readonly type: 'put'; readonly key: BytesLike; readonly value: BytesLike }
-  | { readonly type: 'del'; readonly key: BytesLike };
+import { checkUnconditional, type Conditions } from './level-options.ts';
+
+export type Operation = Conditions &
+  (
+    | { readonly type: 'put'; readonly key: BytesLike; readonly value: BytesLike }
+    | { readonly type: 'del'; readonly key: BytesLike }
+  );
 
 /** For a longer value, a buffer of its own costs little beside encoding it. */
 const SHARED_CHARACTERS_MAX = 4096;
@@ -27,6 +31,7 @@ export function batchCommands(operations: readonly Operation[]): SingleInput[] {
     return shared.subarray(used - written, used);
   };
   return operations.map((each): SingleInput => {
+    checkUnconditional(each);
     const key = keyBytes(each.key);
     if (each.type === 'del') return { type: 'delete', key };
     return { type: 'set', key, value: isShared(each.value) ? encoded(each.value) : each.value };

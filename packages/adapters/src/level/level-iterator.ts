@@ -4,6 +4,7 @@ import type { BytesLike, KvStore, RangeOptions, StoreRange } from '@htkv/engine/
 import { AbstractIterator, type AbstractIteratorOptions } from 'abstract-level';
 
 import { inFormat, type Format } from './level-format.ts';
+import { checkCallOptions } from './level-options.ts';
 import { rangeBehind, rangeFrom, storeRange, type LevelRange } from './level-range.ts';
 
 /** What is read from: a store, or a snapshot of an engine. */
@@ -84,6 +85,8 @@ export class LevelIterator<Database, Key, Value> extends AbstractIterator<Databa
 
   /** Up to `size` items that follow those that were read. */
   async #read(size: number): Promise<Item[]> {
+    // Not in the constructor: an error there leaves `abstract-level` with half an iterator, which it cannot close.
+    checkCallOptions(this.#options, 'iterator');
     const range = this.#range;
     if (range === undefined) return [];
     if (this.#itemsOfTurn >= ITEMS_PER_TURN) {

@@ -6,7 +6,11 @@ const RANGE = ['gt', 'gte', 'lt', 'lte', 'limit', 'reverse'];
 const USE_A_PART = 'pass prefixed(store, prefix), or use a sublevel';
 
 /** Hooks and plugins of Level take options of their own with a call, so one of them may have honoured these. */
-const OF_PLUGINS = ['ttl', 'expiresAt', 'ifAbsent', 'ifPresent', 'ifVersion', 'prefix', ...RANGE];
+const OF_PLUGINS = ['ttl', 'expiresAt'];
+/** A range means nothing to a call that names its keys. Reads and writes tolerate the same, as `checkedLast` needs. */
+const BESIDE_KEYS = [...OF_PLUGINS, ...RANGE, 'start', 'end'];
+/** The bounds of earlier versions of Level. */
+const OLD_BOUNDS = { start: 'use gte, or lte in reverse', end: 'use lte, or gte in reverse' };
 
 /** `fillCache` and the high-water marks are hints to `classic-level`, which libraries pass by themselves. */
 const READ = [...ENCODINGS, 'snapshot', 'fillCache'];
@@ -14,14 +18,14 @@ const READ = [...ENCODINGS, 'snapshot', 'fillCache'];
 type Call = 'read' | 'write' | 'iterator' | 'clear';
 
 const RULES: Readonly<Record<Call, OptionRules>> = {
-  read: { known: READ, tolerated: OF_PLUGINS },
-  write: { known: [...ENCODINGS, 'sync', 'sublevel'], tolerated: OF_PLUGINS },
+  read: { known: READ, tolerated: BESIDE_KEYS },
+  write: { known: [...ENCODINGS, 'sync', 'sublevel'], tolerated: BESIDE_KEYS },
   iterator: {
     known: [...READ, ...RANGE, 'keys', 'values', 'signal', 'highWaterMark', 'highWaterMarkBytes'],
+    refused: OLD_BOUNDS,
     tolerated: OF_PLUGINS,
   },
-  // With a `prefix` it would delete everything.
-  clear: { known: [...ENCODINGS, ...RANGE, 'snapshot', 'sync'] },
+  clear: { known: [...ENCODINGS, ...RANGE, 'snapshot', 'sync'], refused: OLD_BOUNDS },
 };
 
 /** `abstract-level` passes one object to all calls that have no options, so these cost one comparison. */
@@ -32,6 +36,19 @@ export function checkCallOptions(options: object, call: Call): void {
   if (options === checkedLast) return;
   checkReleasedOptions(options, `${call} of HtkvLevel`, RULES[call]);
   checkedLast = options;
+}
+
+/** Members of an operation of a batch that programs for other stores set. */
+export interface Conditions {
+  readonly ifAbsent?: unknown;
+  readonly ifPresent?: unknown;
+  readonly ifVersion?: unknown;
+}
+
+/** Throws a `TypeError`. Other members are not looked at: batches are long, and plugins add their own. */
+export function checkUnconditional({ ifAbsent, ifPresent, ifVersion }: Conditions): void {
+  if (ifAbsent === undefined && ifPresent === undefined && ifVersion === undefined) return;
+  checkReleasedOptions({ ifAbsent, ifPresent, ifVersion }, 'a batch of HtkvLevel');
 }
 
 /** Of the constructor, and of `open`. Throws a `TypeError`. */

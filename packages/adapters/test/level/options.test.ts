@@ -55,3 +55,29 @@ test('a hook can have an option that the database only warns of; clear refuses a
   expect(() => new HtkvLevel(engine, { errorIfExists: true })).toThrow(TypeError);
   expect(engine.size).toBe(2);
 });
+
+test('conditions and selections that the database cannot honour are refused, and change nothing', async () => {
+  await using db = new HtkvLevel(engine);
+  await db.put('a', '1');
+  const calls = [
+    () => db.put('a', '2', { ifAbsent: true } as object),
+    () => db.del('a', { ifVersion: 1 } as object),
+    () => db.batch([{ type: 'del', key: 'a', ...({ ifVersion: 1 } as object) }]),
+    () =>
+      db
+        .batch()
+        .put('a', '2', { ifAbsent: true } as object)
+        .write(),
+    () => db.keys({ prefix: 'z' } as object).all(),
+    () => db.iterator({ start: 'z' } as object).all(),
+    () =>
+      db
+        .sublevel('opening')
+        .values({ prefix: 'z' } as object)
+        .all(),
+    () => db.clear({ start: 'x', end: 'y' } as object),
+    () => db.sublevel('sub').clear({ end: 'y' } as object),
+  ];
+  for (const call of calls) await expect(call(), String(call)).rejects.toThrow('cannot honour');
+  expect(await db.iterator().all()).toEqual([['a', '1']]);
+});

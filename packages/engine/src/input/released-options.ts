@@ -13,27 +13,36 @@ export interface OptionRules {
   readonly refused?: Readonly<Record<string, string>>;
   /** Those that only give a warning, although they change results elsewhere: a layer above may have honoured them. */
   readonly tolerated?: readonly string[];
+  /** Where a number or text in the place of the options is a likely mistake: what the warning of it advises. */
+  readonly insteadOfValue?: string;
 }
 
-/** Options of the engine's calls that select keys or decide whether and how long a write counts. */
-const CHANGING_RESULTS: ReadonlySet<string> = new Set([
-  ...['ttl', 'expiresAt', 'ifAbsent', 'ifPresent', 'ifVersion'],
-  ...['prefix', 'gt', 'gte', 'lt', 'lte', 'limit', 'reverse'],
-]);
+/** Options, ours and those of other stores, that select keys or decide whether and how long a write counts. */
+const CHANGING_RESULTS: ReadonlySet<string> = new Set(
+  [
+    ['ttl', 'expiresAt', 'ifAbsent', 'ifPresent', 'ifVersion', 'readOnly'],
+    ['prefix', 'keyPrefix', 'gt', 'gte', 'lt', 'lte', 'start', 'end', 'limit', 'reverse'],
+  ].flat(),
+);
 
 /**
- * Throws a `TypeError` for an option that is refused, or that changes results elsewhere and is not known here. Any other
- * unknown one gives a process warning, `HTKV_UNKNOWN_OPTION`, once for each call and name. What is no plain object, such
- * as the index that `forEach` passes, holds no options; nor does a member that is `undefined`.
+ * Throws a `TypeError` for an option that is refused, or that changes results elsewhere, is not known here and is not
+ * `false`. Any other unknown one gives a process warning, `HTKV_UNKNOWN_OPTION`, once for each call and name. What is no
+ * plain object, such as the index that `forEach` passes, holds no options; nor does a member that is `undefined`.
  */
 export function checkReleasedOptions(options: unknown, call: string, rules: OptionRules = {}): void {
+  if (rules.insteadOfValue !== undefined && (typeof options === 'number' || typeof options === 'string')) {
+    const ignored = `${call} ignores a ${typeof options} in the place of its options`;
+    warnOnce('HTKV_UNKNOWN_OPTION', `${ignored}; ${rules.insteadOfValue}`);
+  }
   if (typeof options !== 'object' || options === null) return;
   if (Object.prototype.toString.call(options) !== '[object Object]') return;
   const { known = [], refused = {}, tolerated = [] } = rules;
   for (const [name, value] of Object.entries(options)) {
     if (value === undefined || known.includes(name)) continue;
     const shown = JSON.stringify(name);
-    if (Object.hasOwn(refused, name) || (CHANGING_RESULTS.has(name) && !tolerated.includes(name))) {
+    const changesResults = value !== false && CHANGING_RESULTS.has(name) && !tolerated.includes(name);
+    if (changesResults || Object.hasOwn(refused, name)) {
       const advice = Object.hasOwn(refused, name) ? `: ${refused[name]}` : '';
       throw new ArgumentTypeError(`expected no option ${shown}, which ${call} cannot honour${advice}`);
     }

@@ -82,3 +82,14 @@ test('files are pruned even if their names end as those of unfinished ones do', 
   await new SnapshotFiles(directory).keepNewest(matcherOf('{ts}{ns}', 'a.unfinished'), 1);
   expect(readdirSync(directory)).toHaveLength(1);
 });
+
+test('names that are too long for a file are shortened, and stay apart', () => {
+  const files = new SnapshotFiles(freshDirectory());
+  const pattern = '{ns}_{ts}.bin';
+  for (const start of ['я'.repeat(35), '😀'.repeat(60), 'a'.repeat(171)]) {
+    const [own, other] = [`${start}1`, `${start}2`].map((name) => fileNameOf(pattern, name, 0));
+    expect(files.pathOf(own!)).toContain('==');
+    expect([own!, other!].map(matcherOf(pattern, `${start}1`))).toEqual([true, false]);
+  }
+  expect(fileNameOf(pattern, 'a'.repeat(171), 0)).toHaveLength(200);
+});

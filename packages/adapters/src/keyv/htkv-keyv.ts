@@ -13,6 +13,7 @@ import {
 
 import { argumentTypeError } from '../argument-type-error.ts';
 import { decodeText } from '../decode-text.ts';
+import { storeTtl } from '../store-ttl.ts';
 import { givenKey, prefixOf, storedKey } from './stored-key.ts';
 
 export interface HtkvKeyvOptions extends DurabilityOption {
@@ -187,5 +188,5 @@ function serialized(value: unknown): string {
 
 /** Undefined for a value that never expires. */
 function wholeTtl(ttl: number | undefined): number | undefined {
-  return ttl === undefined || ttl === Number.POSITIVE_INFINITY ? undefined : Math.max(0, Math.ceil(ttl));
+  return ttl === undefined ? undefined : storeTtl(Math.max(0, ttl));
 }

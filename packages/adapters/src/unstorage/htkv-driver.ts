@@ -5,6 +5,7 @@ import type { Awaitable, KvStore, StoreWatch } from '@htkv/engine/store';
 
 import { argumentTypeError } from '../argument-type-error.ts';
 import { decodeText } from '../decode-text.ts';
+import { storeTtl } from '../store-ttl.ts';
 import {
   checkCallOptions,
   checkDriverOptions,
@@ -99,7 +100,7 @@ function driverCalls(
 
   /** In milliseconds; as in other drivers, 0 is none. */
   const ttlOf = ({ ttl = options.ttl }: ItemOptions = {}): number | undefined =>
-    (ttl ?? 0) === 0 || ttl === Number.POSITIVE_INFINITY ? undefined : Math.ceil(ttl! * 1000);
+    (ttl ?? 0) === 0 ? undefined : storeTtl(ttl! * 1000);
 
   const put = async (key: string, value: string | Uint8Array, itemOptions?: ItemOptions): Promise<void> => {
     await use(itemOptions, (store) => store.put(key, value, { durability, ttl: ttlOf(itemOptions) }));

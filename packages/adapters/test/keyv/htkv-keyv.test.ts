@@ -158,3 +158,16 @@ test.for([5, 6])('the option namespace keeps clear of Keyv %i from other keys', 
   await cache.clear();
   expect([await cache.has('a'), engine.size]).toEqual([false, 1]);
 });
+
+test('a ttl that ends beyond the safe integers never ends', async () => {
+  const ttl = Number.MAX_SAFE_INTEGER;
+  const caches: Cache[] = [
+    new Keyv5({ store: new HtkvKeyv(engine) }),
+    new Keyv6({ store: new HtkvKeyv(engine) }),
+  ];
+  for (const [index, cache] of caches.entries()) {
+    await cache.set(`one${index}`, 1, ttl);
+    await cache.setMany([{ key: `many${index}`, value: 2, ttl }]);
+    expect(await cache.getMany([`one${index}`, `many${index}`])).toEqual([1, 2]);
+  }
+});

@@ -218,3 +218,8 @@ test('options that protect data, and that the driver does not have, are refused'
     expect(() => htkvDriver({ store: engine, ...(options as object) })).toThrow(TypeError);
   }
 });
+
+test('a ttl that ends beyond the safe integers never ends', async () => {
+  await storage.setItem('kept', 1, { ttl: Number.MAX_SAFE_INTEGER });
+  expect(await storage.getItem('kept')).toBe(1);
+});

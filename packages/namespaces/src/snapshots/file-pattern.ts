@@ -1,17 +1,33 @@
 /** Names of snapshot files that are made from a pattern: `{ns}` is the name of the namespace, `{ts}` the time. */
+import { createHash } from 'node:crypto';
+
+import { NAME_CHARACTERS_MAX } from './snapshot-files.ts';
 
 /** Characters that a file name may not have become `=` and the two digits of each byte. */
 export function fileNameOf(pattern: string, namespace: string, now: number): string {
-  return pattern.replaceAll('{ns}', () => plainName(namespace)).replaceAll('{ts}', () => timeName(now));
+  return withNamespace(pattern, namespace).replaceAll('{ts}', () => timeName(now));
 }
 
 /** Whether a file was made from a pattern. */
 export function matcherOf(pattern: string, namespace: string): (name: string) => boolean {
-  const parts = pattern.replaceAll('{ns}', () => plainName(namespace)).split('{ts}');
+  const parts = withNamespace(pattern, namespace).split('{ts}');
   const escaped = parts.map((part) => part.replaceAll(SYNTAX, String.raw`\$&`));
   const matching = new RegExp(`^${escaped.join(TIME)}$`, 'u');
   return (name) => matching.test(name);
 }
+
+/** A name that makes the file name too long is cut, and its hash follows behind `==`, which no plain name has. */
+function withNamespace(pattern: string, namespace: string): string {
+  const plain = plainName(namespace);
+  const whole = pattern.replaceAll('{ns}', () => plain);
+  if (whole.replaceAll('{ts}', timeName(0)).length <= NAME_CHARACTERS_MAX) return whole;
+  const hash = createHash('sha256').update(namespace).digest('hex').slice(0, HASH_DIGITS);
+  const start = plain.slice(0, KEPT_CHARACTERS).replace(/=[\da-f]?$/, '');
+  return pattern.replaceAll('{ns}', () => `${start}==${hash}`);
+}
+
+const KEPT_CHARACTERS = 30;
+const HASH_DIGITS = 32;
 
 /** The flag `u` forbids a backslash before any other character. */
 const SYNTAX = /[$()*+.?[\\\]^{|}]/g;

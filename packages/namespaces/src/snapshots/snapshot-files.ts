@@ -10,7 +10,7 @@ import { ArgumentRangeError, ArgumentTypeError, errorCode } from '@htkv/state';
 
 import { noSnapshotDir, saveFailed, snapshotNotFound } from '../failure.ts';
 
-const NAME_CHARACTERS_MAX = 200;
+export const NAME_CHARACTERS_MAX = 200;
 const UNFINISHED = '.unfinished';
 const UNFINISHED_NAME = /\.[\da-f-]{36}\.unfinished$/;
 const ABANDONED_MS = 3_600_000;

@@ -16,14 +16,21 @@
  */
 
 const encoder = new TextEncoder();
+const decoder = new TextDecoder();
 
-export const USER_PREFIX: Uint8Array = encoder.encode('auth/user/');
+// The prefixes include the beginning of an id: a key such as `auth/user/42` is a program's own.
+export const USER_PREFIX: Uint8Array = encoder.encode('auth/user/usr-');
 export const USER_NAME_PREFIX: Uint8Array = encoder.encode('auth/user_by_name/');
-export const API_KEY_PREFIX: Uint8Array = encoder.encode('auth/apikey/');
-export const API_KEY_METADATA_PREFIX: Uint8Array = encoder.encode('auth/apikey_metadata/');
-export const OWNED_KEYS_PREFIX: Uint8Array = encoder.encode('auth/apikey_by_user/');
+export const API_KEY_PREFIX: Uint8Array = encoder.encode('auth/apikey/key-');
+export const API_KEY_METADATA_PREFIX: Uint8Array = encoder.encode('auth/apikey_metadata/key-');
+export const OWNED_KEYS_PREFIX: Uint8Array = encoder.encode('auth/apikey_by_user/usr-');
 /** Text, because an encrypted field is bound to it. */
 export const SECRET_RECORD = 'auth/secret';
+
+/** What follows `auth/<kind>/` in the key of a record. */
+export function idIn(key: Uint8Array): string {
+  return decoder.decode(key).split('/').slice(2).join('/');
+}
 
 /** The record of a user, as text: what its encrypted fields are bound to. */
 export function userRecordName(userId: string): string {

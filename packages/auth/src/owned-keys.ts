@@ -4,7 +4,7 @@ import { errorCode, type SingleInput } from '@htkv/engine';
 import { decodeApiKey } from './api-key-record.ts';
 import type { AuthStore } from './auth-store.ts';
 import { isKeyId } from './identifier.ts';
-import { apiKeyKey, apiKeyMetadataKey, OWNED_KEYS_PREFIX, ownedKey, ownedPrefix } from './key-space.ts';
+import { apiKeyKey, apiKeyMetadataKey, idIn, OWNED_KEYS_PREFIX, ownedKey, ownedPrefix } from './key-space.ts';
 
 const decoder = new TextDecoder();
 
@@ -33,7 +33,7 @@ export function ownerOf(store: AuthStore, keyId: string, record: Uint8Array): st
   } catch (error) {
     if (errorCode(error) !== 'AUTH_RECORD_CORRUPT') throw error;
   }
-  const places = store.getPrefix(OWNED_KEYS_PREFIX).map(([key]) => decoder.decode(key));
+  const places = store.getPrefix(OWNED_KEYS_PREFIX).map(([key]) => idIn(key));
   const place = places.find((name) => name.endsWith(`/${keyId}`));
-  return place?.slice(OWNED_KEYS_PREFIX.length, -keyId.length - 1);
+  return place?.slice(0, -keyId.length - 1);
 }

@@ -9,18 +9,19 @@ export interface AuthRange {
 /** The ranges that hold the records of users and API keys, in key order. No scope allows access to them. */
 export const AUTH_RANGES: readonly AuthRange[] = Object.freeze(
   [
-    below('auth/apikey'),
-    below('auth/apikey_by_user'),
-    below('auth/apikey_metadata'),
-    below('auth/attempts'),
+    startingWith('auth/apikey/key-'),
+    startingWith('auth/apikey_by_user/usr-'),
+    startingWith('auth/apikey_metadata/key-'),
+    // Hexadecimal digits have no prefix in common.
+    startingWith('auth/attempts/'),
     { gte: 'auth/secret', lt: 'auth/secret\0' },
-    below('auth/user'),
-    below('auth/user_by_name'),
-    below('auth/user_metadata'),
+    startingWith('auth/user/usr-'),
+    startingWith('auth/user_by_name/'),
+    startingWith('auth/user_metadata/usr-'),
   ].map((range) => Object.freeze(range)),
 );
 
-/** `0` is the character after `/`. */
-function below(name: string): AuthRange {
-  return { gte: `${name}/`, lt: `${name}0` };
+function startingWith(prefix: string): AuthRange {
+  const next = String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1);
+  return { gte: prefix, lt: prefix.slice(0, -1) + next };
 }

@@ -13,6 +13,7 @@ import {
   API_KEY_PREFIX,
   apiKeyMetadataKey,
   apiKeyRecordName,
+  idIn,
   USER_PREFIX,
   userMetadataKey,
   userRecordName,
@@ -94,7 +95,6 @@ const KINDS: readonly Kind[] = [
 ];
 
 const LOST = new Set(['CRYPTO_KEY_UNKNOWN', 'CRYPTO_DECRYPT_FAILED', 'CRYPTO_ENVELOPE_MALFORMED']);
-const decoder = new TextDecoder();
 
 /**
  * Resolves when every record that can be is wrapped by the current key, and on disk. Rejects as the store does, and as
@@ -112,7 +112,7 @@ export async function rewrapAll(
   let examined = 1;
   for (const kind of KINDS) {
     for (const [key] of store.getPrefix(kind.prefix)) {
-      const id = decoder.decode(key.subarray(kind.prefix.length));
+      const id = idIn(key);
       examined += 1;
       try {
         counts[await rewrapApart(store, encryptor, kind, id, discardLost)] += 1;

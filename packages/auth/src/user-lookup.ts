@@ -2,7 +2,7 @@
 import type { AuthStore } from './auth-store.ts';
 import { recordCorrupt } from './failure.ts';
 import { isUserId } from './identifier.ts';
-import { USER_PREFIX, userKey, userNameKey } from './key-space.ts';
+import { idIn, USER_PREFIX, userKey, userNameKey } from './key-space.ts';
 import { decodeUser, type StoredUser, type UserRecord } from './user-record.ts';
 
 const decoder = new TextDecoder();
@@ -36,7 +36,7 @@ export function allUsers(
 ): StoredUser[] {
   return store.getPrefix(USER_PREFIX).flatMap(([key, bytes]) => {
     try {
-      return [decodeUser(bytes, decoder.decode(key.subarray(USER_PREFIX.length)))];
+      return [decodeUser(bytes, idIn(key))];
     } catch (error) {
       onDamaged(error);
       return [];

@@ -94,9 +94,14 @@ test('a scope allows the range that it names and every part of it, more scopes n
 test('no scope allows a record of a user or an API key, by itself, in a range or with any bounds', () => {
   const all = ['admin', 'admin:', 'write:auth/', 'read:auth/user/'];
   for (const wanted of ROLES) {
-    for (const key of ['auth/user/', 'auth/secret', 'auth/user/usr-0123456789abcdef', 'auth/apikey/\xff'])
+    for (const key of [
+      'auth/user/usr-',
+      'auth/secret',
+      'auth/user/usr-0123456789abcdef',
+      'auth/apikey/key-\xff',
+    ])
       expect(isAllowed(all, { role: wanted, key })).toBe(false);
-    for (const range of [{ prefix: `${AUTH_PREFIX}user/` }, { gte: 'auth/secret', lte: 'auth/secret' }])
+    for (const range of [{ prefix: `${AUTH_PREFIX}user/usr-` }, { gte: 'auth/secret', lte: 'auth/secret' }])
       expect(isAllowed(all, { role: wanted, range })).toBe(false);
     for (const key of [
       'auth',
@@ -104,6 +109,8 @@ test('no scope allows a record of a user or an API key, by itself, in a range or
       'auth/session/1',
       'auth/secrets',
       'auth/user',
+      'auth/user/42',
+      'auth/apikey/stripe',
       'auth0',
       'authors/1',
       'x/auth/',

@@ -145,7 +145,9 @@ async function* noted(
       if (isLeftOut === true) continue;
       if (expiresAt !== undefined && expiresAt <= now) notes.add('entries had expired already');
       if (isForeignAuthRecord(key, value)) {
-        notes.add('entries below auth/, where users and API keys are kept, and no record of these');
+        notes.add(
+          'entries with a key that is reserved for users and API keys, and a value of another kind: list hides such a key, and a server refuses it',
+        );
       }
     }
     yield entries;

@@ -6,7 +6,9 @@ import { AUTH_RANGES } from '../../src/auth-keys.ts';
 import { runCommand } from '../captured-io.ts';
 import { storeOf } from '../fresh-directory.ts';
 
-const ENTRIES = ['a', 'auth', 'auth/secret', 'auth/user/1', 'auth0', 'z'].map((key) => [key, '1'] as const);
+const ENTRIES = ['a', 'auth', 'auth/secret', 'auth/user/usr-1', 'auth0', 'z'].map(
+  (key) => [key, '1'] as const,
+);
 const TOLD = '2 records of users and API keys are left out; --all has them\n';
 
 test.for<[words: string[], keys: string[], stderr: string]>([
@@ -17,7 +19,7 @@ test.for<[words: string[], keys: string[], stderr: string]>([
   [['--gte', 'auth/t', '--lte', 'y'], ['auth0'], TOLD.replace('2', '1')],
   [['--prefix', 'auth/'], [], TOLD],
   [['--gt', 'auth0'], ['z'], ''],
-  [['--all'], ['a', 'auth', 'auth/secret', 'auth/user/1', 'auth0', 'z'], ''],
+  [['--all'], ['a', 'auth', 'auth/secret', 'auth/user/usr-1', 'auth0', 'z'], ''],
 ])('%j shows %j', async ([words, keys, stderr]) => {
   const dataDir = await storeOf(ENTRIES);
   const shown = keys.map((key) => `${key}\n`).join('');
@@ -45,10 +47,13 @@ test("a program's own keys below auth/ are shown, however close to a record they
   expect(AUTH_RANGES).toEqual(auth.AUTH_RANGES);
   const own = [
     'auth/',
+    'auth/apikey/stripe',
     'auth/secret/1',
     'auth/secrets',
     'auth/session/1',
     'auth/user',
+    'auth/user/42',
+    'auth/user/settings',
     'auth/user0',
     'auth/users/1',
   ];
@@ -59,5 +64,7 @@ test("a program's own keys below auth/ are shown, however close to a record they
     (await runCommand([...words, '-d', dataDir, '--prefix', 'auth/'])).stdout.trimEnd().split('\n');
   expect(await printed('keys')).toEqual(own);
   expect(await printed('keys', '--reverse')).toEqual(own.toReversed());
+  const users = await runCommand(['list-users', '-d', await storeOf([['auth/user/42', 'mine']])]);
+  expect(users).toMatchObject({ code: 0, stderr: 'no users found\n' });
   expect(await printed('count')).toEqual([String(own.length)]);
 });

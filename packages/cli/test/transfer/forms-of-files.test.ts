@@ -177,10 +177,8 @@ test('what has no meaning here is counted, and what would change an entry is und
     stderr: '1 entry imported\n1 entry had expired already\n',
     entries: '',
   });
-  const foreign = await importOf('{"key":"auth/user/42","value":"Anna"}\n');
-  expect(foreign.stderr).toMatch(
-    /^1 entry below auth\/, where users and API keys are kept, and no record of these$/m,
-  );
+  const foreign = await importOf('{"key":"auth/user/usr-42","value":"Anna"}\n');
+  expect(foreign.stderr).toMatch(/^1 entry with a key that is reserved for users and API keys/m);
 });
 
 test('expiry times of other stores are kept', async () => {

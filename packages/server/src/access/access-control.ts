@@ -39,7 +39,7 @@ export class AccessControl {
 
   async hasKeys(): Promise<boolean> {
     if (this.#hasKeys) return true;
-    const first = await this.#options.store.keys({ prefix: 'auth/apikey/', limit: 1 }).toArray();
+    const first = await this.#options.store.keys({ prefix: 'auth/apikey/key-', limit: 1 }).toArray();
     this.#hasKeys = first.length > 0;
     return this.#hasKeys;
   }

@@ -12,7 +12,7 @@ export async function createFirstKey(store: StoreConfig, masterKey: Uint8Array):
   try {
     const auth = createArgon2AesGcmAuth(engine, masterKey);
     await auth.check();
-    if (engine.count({ prefix: 'auth/user/', limit: 1 }) > 0) {
+    if (engine.count({ prefix: 'auth/user/usr-', limit: 1 }) > 0) {
       throw configFailure('the store has users already; `htkvctl apikey create` makes another key');
     }
     // The password is random and not kept: `htkvctl user passwd --reset` sets one.

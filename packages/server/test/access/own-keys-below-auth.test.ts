@@ -10,7 +10,18 @@ import { request, type Answer } from '../request.ts';
 import { served } from '../served.ts';
 
 const NEIGHBOURS = AUTH_RANGES.flatMap(({ gte, lt }) => [gte.slice(0, -1), lt, `${lt}x`]);
-const OWN = ['auth', 'auth/', 'auth/secret/1', 'auth/session/1', 'auth0', ...NEIGHBOURS].toSorted();
+const OWN = [
+  'auth',
+  'auth/',
+  'auth/secret/1',
+  'auth/session/1',
+  'auth/user/',
+  'auth/user/42',
+  'auth/user/zoe',
+  'auth/apikey/stripe',
+  'auth0',
+  ...NEIGHBOURS,
+].toSorted();
 
 test('no range, prefix or key reaches a record, and each reaches the keys around them', async () => {
   let auth!: AuthService;

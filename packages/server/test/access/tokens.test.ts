@@ -110,15 +110,15 @@ describe('no route shows or changes users and API keys, whatever the token', () 
     ['DELETE', `/kv/${key}`],
     ['POST', `/counters/${key}`],
     ['GET', `/watch?key=${key}`],
-    ['GET', `/watch?prefix=auth/user/`],
-    ['GET', `/entries?prefix=auth/user/`],
-    ['DELETE', `/entries?prefix=auth/user/`],
-    ['GET', `/count?prefix=auth/user/`],
-    ['GET', `/tree?prefix=auth/user/`],
+    ['GET', `/watch?prefix=auth/user/usr-`],
+    ['GET', `/entries?prefix=auth/user/usr-`],
+    ['DELETE', `/entries?prefix=auth/user/usr-`],
+    ['GET', `/count?prefix=auth/user/usr-`],
+    ['GET', `/tree?prefix=auth/user/usr-`],
     ['POST', `/batch`, batch],
     ['POST', `/batch`, { commands: [], conditions: [{ key: 'auth/secret' }] }],
     ['POST', `/read`, { keys: ['auth/secret'] }],
-    ['GET', `/export?prefix=auth/user/`],
+    ['GET', `/export?prefix=auth/user/usr-`],
     ['POST', `/import`, { key: 'auth/secret', value: '' }],
   ] as const;
   test.for(requests)('%s %s', async ([method, path, body]) => {
@@ -174,7 +174,9 @@ test('an open server lets everyone read and write, and do nothing else', async (
 
 test('what would not be safe does not start', async () => {
   await expect(served({ host: '192.0.2.1' })).rejects.toMatchObject({ code: 'SERVER_CONFIG' });
-  await expect(served({}, {}, undefined, (engine) => engine.put('auth/apikey/x', ''))).rejects.toMatchObject({
+  await expect(
+    served({}, {}, undefined, (engine) => engine.put('auth/apikey/key-x', '')),
+  ).rejects.toMatchObject({
     code: 'SERVER_CONFIG',
   });
 });

@@ -63,7 +63,7 @@ test('a key that no store takes refuses the batch', async () => {
 
 test('hidden keys are no part of a range, and no part of a batch', async () => {
   await server.engine.putMany([
-    ['auth/user/x', 'x'],
+    ['auth/user/usr-x', 'x'],
     ['auth0', ''],
   ]);
   const versions = [['auth0', server.engine.getEntry('auth0')!.version]];
@@ -72,10 +72,10 @@ test('hidden keys are no part of a range, and no part of a batch', async () => {
     applied: true,
   });
   const forbidden = { status: 403, json: { code: 'SERVER_FORBIDDEN' } };
-  expect(await batch({ commands: [{ type: 'delete', key: 'auth/user/x' }] })).toMatchObject(forbidden);
-  expect(await batch({ commands: [set], conditions: [{ key: 'auth/user/x' }] })).toMatchObject(forbidden);
-  expect(await sendJson(`${server.url}/read`, { keys: ['auth/user/x'] })).toMatchObject(forbidden);
-  expect(server.engine.has('auth/user/x')).toBe(true);
+  expect(await batch({ commands: [{ type: 'delete', key: 'auth/user/usr-x' }] })).toMatchObject(forbidden);
+  expect(await batch({ commands: [set], conditions: [{ key: 'auth/user/usr-x' }] })).toMatchObject(forbidden);
+  expect(await sendJson(`${server.url}/read`, { keys: ['auth/user/usr-x'] })).toMatchObject(forbidden);
+  expect(server.engine.has('auth/user/usr-x')).toBe(true);
 });
 
 test.for([

@@ -75,7 +75,7 @@ test('an entry is as htkvctl prints it', async () => {
 test('keys of users and API keys are in no range', async () => {
   expect(await allKeys('prefix=auth&limit=1')).toEqual(['auth', 'auth0']);
   expect(await allKeys('prefix=auth&limit=1&reverse=true')).toEqual(['auth0', 'auth']);
-  expect((await request(`${server.url}/entries?prefix=auth/user/`)).status).toBe(403);
+  expect((await request(`${server.url}/entries?prefix=auth/user/usr-`)).status).toBe(403);
   const count = async (query: string): Promise<unknown> =>
     (await request(`${server.url}/count?${query}`)).json;
   expect(await count('prefix=auth')).toEqual({ count: 2 });
@@ -101,7 +101,7 @@ test('a range is deleted, except for hidden keys, and never by accident', async 
   expect((await clear('')).status).toBe(400);
   expect((await clear('?prefix=a')).json).toEqual({ deleted: 3 });
   expect(server.engine.has('auth/secret')).toBe(true);
-  expect((await clear('?prefix=auth/user/')).status).toBe(403);
+  expect((await clear('?prefix=auth/user/usr-')).status).toBe(403);
 });
 
 test.for([

@@ -39,7 +39,7 @@ test.for([
     expiresAt: systemTime() + 100_000,
   });
   await source.engine.put('long', 'x'.repeat(1_500_000));
-  await source.engine.put('auth/user/x', 'hidden');
+  await source.engine.put('auth/user/usr-x', 'hidden');
   const exported = await bytesOf(`${source.url}/export?format=${format}`);
   for (const size of [1000, 64 * 1024, exported.length]) {
     await using target = await served();
@@ -49,7 +49,7 @@ test.for([
       type,
     );
     expect(answer.json).toEqual({ imported: 3002 });
-    expect(target.engine.has('auth/user/x')).toBe(false);
+    expect(target.engine.has('auth/user/usr-x')).toBe(false);
     expect(target.engine.getEntry('long')).toEqual(source.engine.getEntry('long'));
     expect(await bytesOf(`${target.url}/export?format=${format}`)).toEqual(exported);
   }
@@ -79,7 +79,7 @@ test('what is wrong is told with its place, and what came before is kept', async
   expect((await send('cbor', new Uint8Array([0xa1, 0x61]))).status).toBe(400);
   expect((await send('cbor', new Uint8Array([1, 2, 3]))).status).toBe(400);
   expect((await send('xml', '')).status).toBe(400);
-  expect((await send('jsonl', '{"key":"auth/user/x","value":"x"}')).status).toBe(403);
+  expect((await send('jsonl', '{"key":"auth/user/usr-x","value":"x"}')).status).toBe(403);
   expect((await send('jsonl', '')).json).toEqual({ imported: 0 });
 });
 

@@ -72,7 +72,7 @@ test('a watch tells new changes of its keys, and no hidden ones', async () => {
   void reading.then(() => (isRead = true));
   await until(async () => {
     await engine.putMany([
-      ['auth/user/x', 'hidden'],
+      ['auth/user/usr-x', 'hidden'],
       ['b', 'other'],
       ['a/2', 'new'],
     ]);

@@ -122,7 +122,7 @@ export const addImport: CommandDefinition = (program, context) => {
 };
 
 async function print(context: CommandContext, words: ImportWords, result: ImportResult): Promise<void> {
-  const { entries, skipped, stale, existing } = result;
+  const { entries, expired, skipped, stale, existing } = result;
   if (words.json === true) {
     await context.stdout.writeJson({ entries, skipped, stale, ...(existing === 0 ? {} : { existing }) });
     return;
@@ -133,6 +133,6 @@ async function print(context: CommandContext, words: ImportWords, result: Import
   const known = existing === 0 ? '' : `; ${existing} ${there}`;
   await say(
     context,
-    counted(entries, `entries ${words.dryRun === true ? 'to import' : 'imported'}${newer}${known}`),
+    counted(entries - expired, `entries ${words.dryRun === true ? 'to import' : 'imported'}${newer}${known}`),
   );
 }

@@ -39,6 +39,12 @@ export interface ImportCount {
   readonly kept: number;
   /** Entries that the reader of the file has marked as not to be written. */
   readonly leftOut: number;
+  /** Entries that were written, and had expired by then. */
+  readonly expired: number;
+}
+
+export function hasExpired({ expiresAt }: TransferEntry, now: number): boolean {
+  return expiresAt !== undefined && expiresAt <= now;
 }
 
 export async function importEntries(
@@ -77,7 +83,7 @@ export async function importEntries(
   if (read < skip && !signal.aborted) onSkipped?.(read);
   // Also imports the last, incomplete batch, after an interruption too.
   await commit();
-  return { done, stale: batch.stale, kept: batch.kept, leftOut: batch.leftOut };
+  return { done, stale: batch.stale, kept: batch.kept, leftOut: batch.leftOut, expired: batch.expired };
 }
 
 class ImportBatch {
@@ -88,6 +94,7 @@ class ImportBatch {
   stale = 0;
   kept = 0;
   leftOut = 0;
+  expired = 0;
   #bytes = 0;
   #bytesMax: number = BATCH_BYTES[0];
   #entriesMax: number = BATCH_ENTRIES[0];
@@ -107,14 +114,15 @@ class ImportBatch {
 
   /** Resolves when the batch is on disk. Rejects with `CLI_CONDITION`, and nothing changed, if no key may be there. */
   async commit(): Promise<void> {
-    const commands = this.entries
-      .filter(({ isLeftOut }) => isLeftOut !== true)
-      .map((entry) => this.#commandFor(entry));
+    const taken = this.entries.filter(({ isLeftOut }) => isLeftOut !== true);
+    const commands = taken.map((entry) => this.#commandFor(entry));
+    const now = Date.now();
     this.leftOut += this.entries.length - commands.length;
     const outcomes = await this.#store.submitBatch(commands, { durability: 'disk', atomic: this.#atomic });
-    for (const outcome of outcomes) {
+    for (const [index, outcome] of outcomes.entries()) {
       if (outcome === 'ignoredStale') this.stale += 1;
       else if (outcome === 'conflict') this.kept += 1;
+      else if (hasExpired(taken[index]!, now)) this.expired += 1;
     }
     if (this.#options.existing === 'fail' && this.kept > 0) throw keyTaken();
     this.#bytes = 0;

@@ -11,7 +11,7 @@ import { progressOf } from '../progress.ts';
 import { say } from '../say.ts';
 import { changePlace, directoryOf, readPlace, type StorePlace } from '../store-place.ts';
 import { EntryDigest } from './entry-digest.ts';
-import { importEntries, type Existing } from './import-entries.ts';
+import { hasExpired, importEntries, type Existing } from './import-entries.ts';
 import { openImportSource } from './import-source.ts';
 import { readResumeFile, removeResumeFile, writeResumeFile, type ImportState } from './resume-file.ts';
 
@@ -34,6 +34,8 @@ export interface ImportRequest {
 export interface ImportResult {
   /** Entries that were imported, or would be. */
   readonly entries: number;
+  /** Those among `entries` that had expired, so that the store does not have them. */
+  readonly expired: number;
   readonly skipped: number;
   /** Entries of which the store had a newer version. */
   readonly stale: number;
@@ -93,8 +95,8 @@ export const runImport: Run = async (context, request, notes, signal) => {
     isDone = !signal.aborted;
     if (resume !== undefined && isDone) removeResumeFile(resume);
     const skipped = Math.min(skip, count.done);
-    const { stale, kept, leftOut } = count;
-    return { entries: count.done - skipped - kept - leftOut, skipped, stale, existing: kept };
+    const { stale, kept, leftOut, expired } = count;
+    return { entries: count.done - skipped - kept - leftOut, expired, skipped, stale, existing: kept };
   } finally {
     await progress.end();
     if (!isDone && done > 0) {
@@ -110,19 +112,23 @@ export const dryRun: Run = async (context, request, notes, signal) => {
   const countAll = async (store?: KvStore): Promise<ImportResult> => {
     let read = 0;
     let entries = 0;
+    let expired = 0;
     let existing = 0;
     for await (const some of noted(source.entries, notes)) {
       if (signal.aborted) break;
-      const keys = some
+      const taken = some
         .slice(Math.max(0, request.skip - read))
-        .flatMap(({ key, isLeftOut }) => (isLeftOut === true ? [] : [key]));
+        .filter(({ isLeftOut }) => isLeftOut !== true);
+      const keys = taken.map(({ key }) => key);
+      const now = Date.now();
+      expired += taken.filter((entry) => hasExpired(entry, now)).length;
       entries += keys.length;
       read += some.length;
       for (const isThere of (await store?.hasMany(keys)) ?? []) if (isThere) existing += 1;
       await progress.at(source.doneBytes(), source.totalBytes, `${read} entries read`);
     }
     const skipped = Math.min(request.skip, read);
-    return { entries, skipped, stale: 0, existing };
+    return { entries, expired, skipped, stale: 0, existing };
   };
   try {
     return await readPlace(request.place, countAll);
@@ -134,16 +140,14 @@ export const dryRun: Run = async (context, request, notes, signal) => {
   }
 };
 
-/** Notes what an import leaves without effect, or puts where something else is expected. */
+/** Notes what an import puts where something else is expected. */
 async function* noted(
   source: AsyncIterable<readonly TransferEntry[]>,
   notes: ImportNotes,
 ): AsyncGenerator<readonly TransferEntry[], void, undefined> {
-  const now = Date.now();
   for await (const entries of source) {
-    for (const { key, value, expiresAt, isLeftOut } of entries) {
+    for (const { key, value, isLeftOut } of entries) {
       if (isLeftOut === true) continue;
-      if (expiresAt !== undefined && expiresAt <= now) notes.add('entries had expired already');
       if (isForeignAuthRecord(key, value)) {
         notes.add(
           'entries with a key that is reserved for users and API keys, and a value of another kind: list hides such a key, and a server refuses it',

@@ -174,7 +174,7 @@ test('what has no meaning here is counted, and what would change an entry is und
   expect(redis.stderr).toContain('2 entries imported\n1 key not imported, with a hash as the value\n');
   const expired = await importOf('{"key":"a","value":"1","expiresAt":1600000000000}\n');
   expect(expired).toMatchObject({
-    stderr: '1 entry imported\n1 entry had expired already\n',
+    stderr: '0 entries imported\n1 entry had expired already\n',
     entries: '',
   });
   const foreign = await importOf('{"key":"auth/user/usr-42","value":"Anna"}\n');

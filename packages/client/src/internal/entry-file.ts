@@ -9,6 +9,7 @@ import { entriesOf, type EntryParser } from './entry-parser.ts';
 import { fileBytesOf } from './file-bytes.ts';
 import type { ImportNotes } from './import-notes.ts';
 import { JsonEntries } from './json-entries.ts';
+import { RecentKeys } from './recent-keys.ts';
 import { recogniseForm, type SourceForm } from './recognise-form.ts';
 import type { RecordOptions } from './record-entries.ts';
 import { RedisEntries } from './redis-entries.ts';
@@ -33,7 +34,18 @@ export async function* readEntryFile(
 ): AsyncGenerator<readonly TransferEntry[], void, undefined> {
   const { head, chunks } = await fileBytesOf(bytes, options.decoder);
   const parser = await parserOf(options.form ?? recogniseForm(head, options), options);
-  yield* entriesOf(chunks, parser, options.onBytes);
+  const { notes } = options;
+  const keys = new RecentKeys();
+  const now = Date.now();
+  for await (const entries of entriesOf(chunks, parser, options.onBytes)) {
+    for (const { key, expiresAt, isLeftOut } of entries) {
+      if (isLeftOut === true) continue;
+      if (keys.repeats(key))
+        notes.add('entries with the same key as an earlier one; a key holds only one value');
+      if (expiresAt !== undefined && expiresAt <= now) notes.add('entries had expired already');
+    }
+    yield entries;
+  }
 }
 
 /** The decoder of an encoding such as `windows-1252`; `undefined` if there is none of that name. */

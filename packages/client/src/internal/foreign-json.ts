@@ -86,6 +86,9 @@ const OWN_EFFECTS = ['encoding', 'expiresAt', 'expires_at'] as const;
 
 /** Members that the form has and an import drops. */
 const LOST: ReadonlySet<string> = new Set(['lease', 'metadata', 'Session']);
+/** Members of Consul that an import drops, which loses nothing while they have their default. */
+const CONSUL_SETTING = /^(?:flags|namespace|partition)$/i;
+const CONSUL_DEFAULTS: ReadonlySet<unknown> = new Set([0, '0', '', 'default']);
 
 /** Whether an entry has a member by which one of the forms could be recognised. */
 export function mayBeForeign(members: Members): boolean {
@@ -142,7 +145,8 @@ export function isEtcdAnswer(members: Members): boolean {
 }
 
 /** Whether an import of `form` uses the member, or loses nothing without it. */
-export function isMemberOf(form: ForeignForm, name: string): boolean {
+export function isMemberOf(form: ForeignForm, name: string, member: unknown): boolean {
+  if (form === 'consul' && CONSUL_SETTING.test(name)) return CONSUL_DEFAULTS.has(member);
   const shapes = { etcd: [ETCD], consul: [CONSUL_EXPORT, CONSUL_ANSWER], cloudflare: [CLOUDFLARE] }[form];
   return !LOST.has(name) && shapes.some((shape) => Object.hasOwn(shape, name));
 }

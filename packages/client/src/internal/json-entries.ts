@@ -177,7 +177,8 @@ export class JsonEntries implements EntryParser {
   }
 
   #foreignEntry(form: ForeignForm, members: Members): TransferEntry {
-    for (const name in members) if (!isMemberOf(form, name)) this.#notes.addUnused('member', name, false);
+    for (const name in members)
+      if (!isMemberOf(form, name, members[name])) this.#notes.addUnused('member', name, false);
     this.#records.noteCutText(members['key'] ?? members['Key'], members['value']);
     return foreignEntry(form, members, this.#now);
   }

@@ -1,6 +1,6 @@
 /** A folder of stores named `0`, `1` and so on: the shards of one store, or those that hold namespaces. They are only valid together. */
 import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 
 import { CodedError } from '@htkv/engine';
 
@@ -30,6 +30,14 @@ export function folderAt(path: string): StoreFolder | undefined {
     missing: all.filter((name) => !numbers.includes(name)).map((name) => join(path, name)),
     others: names.filter((name) => !numbers.includes(name) && !name.startsWith('.')),
   };
+}
+
+/** A note for whoever copies the store in `path`, if that is one of several in a folder. */
+export function partNote(path: string): string | undefined {
+  const store = resolve(path);
+  const folder = NUMBER.test(basename(store)) ? folderAt(dirname(store)) : undefined;
+  if (folder === undefined || folder.stores.length < 2) return undefined;
+  return `this is only one of ${folder.stores.length} stores in ${folder.path}; if they are shards or hold namespaces, back up that folder`;
 }
 
 /** Returns `path`. Throws `STORAGE_FOREIGN_FILE` if it is a folder of stores. */

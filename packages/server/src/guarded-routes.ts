@@ -27,7 +27,7 @@ import { addUserRoutes } from './routes/user-routes.ts';
 import { addValueRoutes } from './routes/value-routes.ts';
 import { addWatchRoutes } from './routes/watch-routes.ts';
 import type { HttpServer } from './schema-types.ts';
-import { settleReads } from './served-store.ts';
+import { settleReads, type ServedStore } from './served-store.ts';
 import type { ServerContext } from './server-context.ts';
 import type { ServerOptions } from './server-options.ts';
 import { SharedCounts } from './observation/shared-counts.ts';
@@ -106,7 +106,12 @@ export async function addGuardedRoutes(
   }
   // Streams count the part that they hold, however long they are.
   for (const [prefix, each] of Object.entries(contexts)) {
-    await server.register(async (scope) => addTransferRoutes(scope as HttpServer, each), { prefix });
+    const leavesNamespacesOut = async (): Promise<boolean> =>
+      each === context && (await holdsNamespaces(store));
+    await server.register(
+      async (scope) => addTransferRoutes(scope as HttpServer, each, leavesNamespacesOut),
+      { prefix },
+    );
   }
   // In a scope of its own, because a hook of `server` would reach the routes above as well.
   await server.register(async (scope) => {
@@ -126,6 +131,12 @@ export async function addGuardedRoutes(
     addBackupRoute(scope, context);
     if (auth !== undefined) addUserRoutes(scope, auth);
   });
+}
+
+async function holdsNamespaces(store: ServedStore): Promise<boolean> {
+  return (
+    store.supports.systemKeys && (await store.system('namespaces').count({ prefix: 'names/', limit: 1 })) > 0
+  );
 }
 
 /** Each in a scope of its own, because content types are parsed in different ways. */

@@ -37,7 +37,7 @@ import { readableBytes } from '../plain-table.ts';
 import { progressOf } from '../progress.ts';
 import { say } from '../say.ts';
 import { askServer } from '../server-admin.ts';
-import { folderAt } from '../store-folder.ts';
+import { folderAt, partNote } from '../store-folder.ts';
 import type { ServerPlace, StorePlace } from '../store-place.ts';
 import { TargetFile } from '../transfer/target-file.ts';
 
@@ -131,6 +131,8 @@ async function save(
   if (typeof place !== 'string') return withTarget((target) => copyBackup(place, target, signal));
   const folder = folderAt(place);
   if (folder === undefined) {
+    const note = partNote(place);
+    if (note !== undefined) await say(context, note);
     return readStore(place, (engine) => withTarget((target) => writeBackup(context, engine, target, signal)));
   }
   for (const name of folder.others) await say(context, `${name} is no store of the folder, and is left out`);

@@ -23,6 +23,7 @@ import { requireOutsideStores } from '../output-place.ts';
 import { progressOf } from '../progress.ts';
 import { addBoundOptions, rangeBehind, rangeOf, type RangeWords } from '../range-options.ts';
 import { say } from '../say.ts';
+import { partNote } from '../store-folder.ts';
 import { directoryOf, knownSize, readPlace, type StorePlace } from '../store-place.ts';
 import { readBegunFile, type BegunFile } from '../transfer/begun-file.ts';
 import { TargetFile } from '../transfer/target-file.ts';
@@ -224,6 +225,8 @@ async function writeAll(
   } finally {
     await progress.end();
   }
+  const note = typeof place === 'string' ? partNote(place) : undefined;
+  if (note !== undefined) await say(context, note);
   if (namespaces > 0) await say(context, counted(namespaces, 'namespaces left out; backup saves those, too'));
   return written;
 }

@@ -3,6 +3,7 @@ import { createReadStream, mkdtempSync, rmSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 
 import { CborEntries, entriesOf } from '@htkv/client/internal';
+import type { SingleNodeEngine } from '@htkv/engine';
 
 import { counted } from '../counted.ts';
 import { beginsSnapshot, isFolderBackup, verifyBackup, type VerifiedFile } from '../backup/backup-file.ts';
@@ -26,6 +27,9 @@ import { importEntries } from '../transfer/import-entries.ts';
 import { TargetFile } from '../transfer/target-file.ts';
 
 const EXAMPLE = `htkvctl restore kv-2026-11-28.backup ./kv-restored`;
+
+const SAVED_NAMESPACES =
+  'the file is one of saveAll or saveNamespace: this store has its raw records, and no namespaces; loadAll of a StorageManager restores those';
 
 export const addRestore: CommandDefinition = (program, context) => {
   addCommand(program, 'restore', EXAMPLE)
@@ -90,9 +94,15 @@ async function restore(
 ): Promise<number> {
   if (isFolderBackup(file)) return restoreFolder(context, file, target, signal);
   if (beginsSnapshot(file)) {
-    const { entries, valuesOutside = 0 } = await buildStore(target, signal, (engine) =>
-      engine.installSnapshot(createReadStream(file)),
-    );
+    const {
+      entries,
+      valuesOutside = 0,
+      isOfNamespaces,
+    } = await buildStore(target, signal, async (engine) => ({
+      ...(await engine.installSnapshot(createReadStream(file))),
+      isOfNamespaces: holdsSavedNamespaces(engine),
+    }));
+    if (isOfNamespaces) await say(context, SAVED_NAMESPACES);
     if (valuesOutside > 0) await say(context, `${valuesOutside} of the values are in object storage`);
     return entries;
   }
@@ -119,6 +129,13 @@ async function restore(
   } finally {
     await progress.end();
   }
+}
+
+/** A file of `saveAll` is a portable snapshot too. Its first record, under three bytes of zero, names its first namespace. */
+function holdsSavedNamespaces(engine: SingleNodeEngine): boolean {
+  // A value in object storage cannot be read here, and such a file has none.
+  if (engine.stats().hasValuesOutside) return false;
+  return /^\{"name":".*","config":/s.test(new TextDecoder().decode(engine.get(new Uint8Array(3))));
 }
 
 /** The folder appears with all of its stores, or not at all. */

@@ -3,6 +3,7 @@
  * command says what the folder is, and changes nothing in it.
  */
 import { mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 
 import { SingleNodeEngine } from '@htkv/engine';
@@ -128,4 +129,25 @@ test('everything else says what the folder is, and never to move a store', async
   await expect(SingleNodeEngine.open({ dataDir: folder })).rejects.toThrow(/leave it there/);
   renameSync(join(folder, '0'), join(folder, 'shard-a'));
   await expect(SingleNodeEngine.open({ dataDir: folder })).rejects.toThrow(/leave it there/);
+});
+
+test('export and backup of one of its stores say that it is a part', async () => {
+  const store = join(await folderOf(2), '1');
+  for (const words of [['export'], ['backup', '-']]) {
+    const { code, stderr } = await runCommand([...words, '-d', store]);
+    expect({ code, stderr }).toEqual({ code: 0, stderr: expect.stringContaining('only one of 2 stores') });
+  }
+});
+
+test('restore names loadAll for a file of saved namespaces', async () => {
+  const parent = freshDirectory();
+  const file = join(parent, 'saved');
+  {
+    await using engine = await open(parent, 0);
+    engine.putSync(new Uint8Array(3), JSON.stringify({ name: 'shop', config: {} }));
+    using snapshot = await engine.takeSnapshot();
+    await writeFile(file, snapshot);
+  }
+  const { code, stderr } = await runCommand(['restore', file, join(parent, 'restored')]);
+  expect({ code, stderr }).toEqual({ code: 0, stderr: expect.stringContaining('loadAll') });
 });

@@ -63,6 +63,9 @@ export interface UserDataParts {
   readonly permission: Permission;
 }
 
+const RESERVED =
+  ': they are reserved for users and API keys, which only htkvctl with a directory, or a backup, moves';
+
 export class UserData {
   readonly #store: ServedStore;
   readonly #writer: Writer;
@@ -276,8 +279,8 @@ export class UserData {
   }
 
   #requireKey(access: Access, key: Uint8Array): void {
-    if (!this.#hidden.has(key) && this.#permission.key(access, key)) return;
-    throw forbidden(access);
+    if (this.#hidden.has(key)) throw forbidden(access, RESERVED);
+    if (!this.#permission.key(access, key)) throw forbidden(access);
   }
 
   #requireRange(access: Access, range: RangeOptions): void {
@@ -290,8 +293,8 @@ function ignoreCoded(error: unknown): void {
   if (errorCode(error) === undefined) throw error;
 }
 
-function forbidden(access: Access): HttpFailure {
-  return new HttpFailure(403, 'SERVER_FORBIDDEN', `not permitted to ${access} these keys`);
+function forbidden(access: Access, reason = ''): HttpFailure {
+  return new HttpFailure(403, 'SERVER_FORBIDDEN', `not permitted to ${access} these keys${reason}`);
 }
 
 function bytesOf(key: Uint8Array | string): Uint8Array {

@@ -55,7 +55,12 @@ const Snapshot = {
   content: { 'application/octet-stream': { schema: stream } },
 };
 
-export function addTransferRoutes(server: HttpServer, { dataFor, memory }: ServerContext): void {
+/** `leavesNamespacesOut` says whether the exported store holds namespaces, which no range reaches. */
+export function addTransferRoutes(
+  server: HttpServer,
+  { dataFor, memory }: ServerContext,
+  leavesNamespacesOut: () => Promise<boolean>,
+): void {
   // Read as it arrives, so that its length does not matter.
   server.removeAllContentTypeParsers();
   server.addContentTypeParser('*', (_request, body, done) => done(null, body));
@@ -66,7 +71,8 @@ export function addTransferRoutes(server: HttpServer, { dataFor, memory }: Serve
     schema: {
       tags: ['ranges'],
       summary: 'Read a range of any length',
-      description: 'Each entry is as it is when its turn comes.',
+      description:
+        'Each entry is as it is when its turn comes. Namespaces are left out, which the header `htkv-left-out` says.',
       querystring: rangeQuery({ format: Format }),
       response: { 200: Entries, '4xx': FailureSchema },
     },
@@ -74,6 +80,7 @@ export function addTransferRoutes(server: HttpServer, { dataFor, memory }: Serve
       const { format = 'jsonl', ...query } = request.query;
       const held = new HeldMemory(memory, reply.raw);
       const entries = dataFor(request).entries(rangeOf(query), (bytes) => held.hold(bytes));
+      if (await leavesNamespacesOut()) void reply.header('htkv-left-out', 'namespaces');
       return reply
         .type(MEDIA_TYPES[format])
         .send(Readable.from(writtenEntries(entries, format), { objectMode: false }));

@@ -117,3 +117,12 @@ test('a write to a namespace can be sent again, so the client works on one', asy
   await store.delete('k');
   expect((await add('third')).json).toEqual({ value: 1 });
 });
+
+test('an export says when it leaves namespaces out', async () => {
+  const { url } = await served();
+  const leftOut = async (path: string): Promise<string | null> =>
+    (await request(url + path)).headers.get('htkv-left-out');
+  expect(await leftOut('/export')).toBeNull();
+  await sendJson(`${url}/ns/shop`, {}, 'PUT');
+  expect([await leftOut('/export'), await leftOut('/ns/shop/export')]).toEqual(['namespaces', null]);
+});

@@ -79,7 +79,10 @@ test('what is wrong is told with its place, and what came before is kept', async
   expect((await send('cbor', new Uint8Array([0xa1, 0x61]))).status).toBe(400);
   expect((await send('cbor', new Uint8Array([1, 2, 3]))).status).toBe(400);
   expect((await send('xml', '')).status).toBe(400);
-  expect((await send('jsonl', '{"key":"auth/user/usr-x","value":"x"}')).status).toBe(403);
+  expect(await send('jsonl', '{"key":"auth/user/usr-x","value":"x"}')).toMatchObject({
+    status: 403,
+    text: expect.stringContaining('reserved for users and API keys'),
+  });
   expect((await send('jsonl', '')).json).toEqual({ imported: 0 });
 });
 

@@ -96,5 +96,5 @@ test('a client that sends a whole import before it reads hears what is wrong wit
   const body = `wrong\n${' '.repeat(30_000_000)}`;
   const socket = begin(server, 'POST /import', `Content-Length: ${body.length}\r\n`);
   expect(await new Promise((resolve) => socket.write(body, resolve))).toBeFalsy();
-  expect(String(await once(socket, 'data'))).toContain('entry 1: expected');
+  expect(String(await once(socket, 'data'))).toContain('expected a line of JSON in UTF-8 at line 1');
 });

@@ -9,8 +9,8 @@ const given = new Set<string>();
 export function warnOnce(code: string, message: string): void {
   if (given.has(message) || given.size >= WARNINGS_MAX) return;
   given.add(message);
-  // Browsers have no process.
-  if (typeof process === 'object' && typeof process.emitWarning === 'function')
-    process.emitWarning(message, { code });
-  else globalThis.console.warn(`[${code}] ${message}`);
+  // Browsers have only a console.
+  const { process: runtime, console: log } = globalThis as Partial<typeof globalThis>;
+  if (runtime?.emitWarning === undefined) log?.warn(`[${code}] ${message}`);
+  else runtime.emitWarning(message, { code });
 }

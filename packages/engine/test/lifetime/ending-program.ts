@@ -15,9 +15,12 @@ const IDLE = new Set(['Immediate', 'PipeWrap', 'TTYWrap']);
 
 /** Prints what the event loop waits for, once all that the program has begun is done. */
 function last(): void {
-  setImmediate(() =>
-    writeSync(1, JSON.stringify(getActiveResourcesInfo().filter((kind) => !IDLE.has(kind)))),
-  );
+  setImmediate(() => {
+    const resources = getActiveResourcesInfo().filter((kind) => !IDLE.has(kind));
+    // A call to the disk that is under way, such as the sync of the ballast, ends by itself.
+    if (resources.includes('FSReqCallback')) last();
+    else writeSync(1, JSON.stringify(resources));
+  });
 }
 
 /** The number of keys that another process finds. */

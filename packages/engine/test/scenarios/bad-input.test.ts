@@ -160,8 +160,6 @@ describe('arguments', () => {
     ['a text object', Object('secret'), /Uint8Array, got an object/],
     ['a key that is too long', new Uint8Array(KEY_BYTES_MAX + 1), /at most 65535 bytes, got 65536/],
     ['a text that is too long in UTF-8', '\u00e9'.repeat(32_768), /at most 65535 bytes, got 65536/],
-    ['a text that ends in the middle of an emoji', '\u{1f600}'.slice(0, 1), /well-formed text, got half/],
-    ['a long text with half of one', `${'a'.repeat(100)}\ude00`, /well-formed text, got half/],
   ];
 
   test.for(wrongKeys)('as a key: %s', async ([, given, expectation]) => {

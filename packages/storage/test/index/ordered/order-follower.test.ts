@@ -13,6 +13,9 @@ const EVERYTHING = { lower: undefined, lowerInclusive: true, upper: undefined, u
 /** Their deletes alone make a long part of the log. */
 const NAMES = Array.from({ length: 6000 }, (_, index) => `key ${(index * 7919) % 6000}`);
 
+/** Writes compact too; within the grace they drop nothing. */
+const GRACE_MS = 1000;
+
 function set(name: string, expiresAt?: number): RecordWrite {
   return { type: 'set', key: utf8(name), value: Uint8Array.of(1), version: 1, timestamp: 0, expiresAt };
 }
@@ -28,7 +31,7 @@ function open(): LogStore {
     memoryBudget: 2 ** 22,
     indexBytesMax: 2 ** 20,
     orderedBytesMax: 2 ** 22,
-    compaction: { garbageRatio: 0.1, tombstoneGraceMs: 0 },
+    compaction: { garbageRatio: 0.1, tombstoneGraceMs: GRACE_MS },
   });
 }
 
@@ -55,6 +58,7 @@ function deleteAll(store: LogStore): void {
 }
 
 function compact(store: LogStore): number {
+  store.noteTime(100 * GRACE_MS);
   const pass = store.compactor.begin(true);
   while (pass.step());
   return pass.report.keysDropped;

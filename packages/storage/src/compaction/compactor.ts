@@ -156,9 +156,8 @@ export class Compactor {
     return Math.min(...this.#ledger.accounts().map(({ copiedBytes }) => space.toEmpty(copiedBytes)));
   }
 
-  /** One step of a pass: continues the current evacuation, or selects the next segment. The type hides its state as internal. */
-  advance(pass: object): boolean {
-    assert(pass instanceof PassState, 'a pass comes from begin');
+  /** One step of a pass: continues the current evacuation, or selects the next segment. */
+  advance(pass: PassState): boolean {
     return this.#owner.withLock(() => {
       this.#removeObsolete(pass);
       if (pass.syncs.isRunning || this.#sweepValues(pass)) return true;
@@ -237,9 +236,9 @@ export class Compactor {
     }
     const wasDone = evacuation.isDone;
     try {
-      const { space, identity, segments } = this.#parts;
+      const { space, identity } = this.#parts;
       const bytes = stepBytesOf(identity.maxSegmentSize, space.isOut);
-      evacuation.step(bytes, this.#ledger.horizonAt(), segments.inLog[0] === segment);
+      evacuation.step(bytes, this.#ledger.forgettingIn(segment));
     } catch (error) {
       if (!(error instanceof CodedError) || error.details['path'] !== segment.path) throw error;
       this.#planner.damaged.add(segment.segmentId);

@@ -15,7 +15,7 @@ import type { StoreParts } from '../store-parts.ts';
 import { Field } from '../threads/store-fields.ts';
 import { bytesOverBound, endingBytesOf, type CompactionOptions, type Pressure } from './compaction-policy.ts';
 import { historyOf, type History } from './history.ts';
-import { horizonAt, type Horizon } from './retention.ts';
+import { horizonAt, type Forgetting, type Horizon } from './retention.ts';
 import {
   countedGarbage,
   estimatedGarbage,
@@ -77,6 +77,19 @@ export class LogLedger {
 
   horizonAt(now: number = this.time): Horizon {
     return horizonAt(this.#commandTime ?? now, this.#options.tombstoneGraceMs, this.#parts.pins.oldest);
+  }
+
+  /** The terms on which `segment` is evacuated now. */
+  forgettingIn(segment: Segment): Forgetting {
+    const { pins, segments } = this.#parts;
+    const { oldest } = pins;
+    return {
+      now: this.#commandTime ?? this.time,
+      tombstoneGraceMs: this.#options.tombstoneGraceMs,
+      isOldest: segments.inLog[0] === segment,
+      keptFrom: oldest?.sequence ?? Infinity,
+      readAt: oldest?.takenAt,
+    };
   }
 
   get isShortOfSlots(): boolean {

@@ -15,6 +15,18 @@ export interface Horizon {
   readonly keptFrom: number;
 }
 
+/** What a step of an evacuation derives its {@link Horizon} from. Programs reach this type through `Compactor`. */
+export interface Forgetting {
+  readonly now: number;
+  readonly tombstoneGraceMs: number;
+  /** Whether the log has no older segment. */
+  readonly isOldest: boolean;
+  /** The sequence of the oldest open snapshot; infinite without one. */
+  readonly keptFrom: number;
+  /** When that snapshot was taken; absent without one. */
+  readonly readAt?: number | undefined;
+}
+
 /** A tombstone or an entry with an expiry time; or the latest values of several. */
 export interface Ending {
   readonly isTombstone: boolean;

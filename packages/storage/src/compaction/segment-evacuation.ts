@@ -31,7 +31,7 @@ import { EvacuatedPage } from './evacuated-page.ts';
 import { RecordCopier, type CopyCounts } from './record-copier.ts';
 import { SortedRecords } from './sorted-records.ts';
 import { replaceExpired, type Rewriting } from './replace-expired.ts';
-import { endingOf, fateOf, type Horizon } from './retention.ts';
+import { endingOf, fateOf, horizonAt, type Forgetting, type Horizon } from './retention.ts';
 import { noteFeatures } from './whole-pass.ts';
 
 /** What was done so far. */
@@ -63,6 +63,8 @@ export class SegmentEvacuation {
   readonly counts: EvacuationCounts = { recordsRelocated: 0, bytesRelocated: 0, keysDropped: 0 };
   /** Ids of the separate values that are not referenced once the segment is removed. */
   readonly unneededValues: number[] = [];
+  /** When the grace period of the last tombstone that was copied ends. Part of a released type. */
+  forgettableAt = 0;
   readonly #parts: EvacuationParts;
   /** The page that contains `#offset`. */
   readonly #page: EvacuatedPage;
@@ -111,9 +113,11 @@ export class SegmentEvacuation {
   /**
    * Processes up to `bytes` more of the segment, or as many records as fit one step. Throws `STORAGE_CORRUPT`
    * or `STORAGE_IO` if a live record cannot be read, and what appending throws; records that were not copied
-   * stay in the segment. `isOldest` tells whether the log has no older segment.
+   * stay in the segment.
    */
-  step(bytes: number, horizon: Horizon, isOldest: boolean): void {
+  step(bytes: number, forgetting: Forgetting): void {
+    const { now, tombstoneGraceMs, keptFrom, readAt = Infinity } = forgetting;
+    const horizon = horizonAt(now, tombstoneGraceMs, { sequence: keptFrom, takenAt: readAt });
     const rollbacks = this.#parts.control.get(Field.rollbacks);
     if (rollbacks !== this.#rollbacksSeen) {
       this.#rollbacksSeen = rollbacks;
@@ -146,7 +150,7 @@ export class SegmentEvacuation {
           : group.takeMarked(this.#page, marks, this.#offset, end);
       if (groupEnd < 0) throw this.#page.contradiction(~groupEnd - this.#page.shift);
       if (this.#isReturning) this.#returnGroup();
-      else this.#processGroup(horizon, isOldest);
+      else this.#processGroup(horizon, forgetting);
       // Updated last, so that records of a failed step are processed again.
       this.#seen += group.count;
       this.#offset = groupEnd;
@@ -243,7 +247,7 @@ export class SegmentEvacuation {
   }
 
   /** Copies or removes the records of the group that are the newest of their keys. */
-  #processGroup(horizon: Horizon, isOldest: boolean): void {
+  #processGroup(horizon: Horizon, { isOldest, tombstoneGraceMs }: Forgetting): void {
     const { froms, hashes, addresses, newest, count } = this.#group;
     const { words, view } = this.#page.image;
     const copier = this.#copier;
@@ -267,7 +271,7 @@ export class SegmentEvacuation {
         this.#sorted.add(this.#page.image, from, hashes[record]!, addresses[record]!);
       } else if (isLasting) {
         copier.add(from, (head & 0xffff) << UNIT_LOG2, hashes[record]!, addresses[record]!);
-      } else this.#processExpiring(record, horizon);
+      } else this.#processExpiring(record, horizon, tombstoneGraceMs);
     }
     copier.copyAdded(this.#page);
   }
@@ -306,7 +310,7 @@ export class SegmentEvacuation {
   }
 
   /** Copies such a record, or a delete in the place of one that has expired. */
-  #processExpiring(record: number, horizon: Horizon): void {
+  #processExpiring(record: number, horizon: Horizon, graceMs: number): void {
     const from = this.#group.froms[record]!;
     const head = this.#head(from);
     const bytes = itemBytes(this.#page.image.view, from);
@@ -316,8 +320,10 @@ export class SegmentEvacuation {
       if (head.separated) this.#noteValue(from, head);
       this.counts.recordsRelocated += 1;
       this.counts.bytesRelocated += bytes;
-    } else if (head.expiresAt === undefined) this.#copier.add(from, bytes, head.keyHash, address);
-    else this.#copier.copyWith(this.#page, from, bytes, address, head);
+    } else if (head.expiresAt === undefined) {
+      this.forgettableAt = Math.max(this.forgettableAt, head.timestamp + graceMs);
+      this.#copier.add(from, bytes, head.keyHash, address);
+    } else this.#copier.copyWith(this.#page, from, bytes, address, head);
   }
 
   /**

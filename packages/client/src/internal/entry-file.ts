@@ -1,12 +1,10 @@
 /** Reads the entries of a file in any known form, as they arrive. */
-import { TextDecoder } from 'node:util';
-
 import { CborEntries, type CborCodec } from './cbor-entries.ts';
 import { CsvEntries } from './csv-entries.ts';
 import { LdbScanEntries, MdbDumpEntries } from './dump-entries.ts';
 import { MalformedFile } from './entry-fault.ts';
 import { entriesOf, type EntryParser } from './entry-parser.ts';
-import { fileBytesOf } from './file-bytes.ts';
+import { fileBytesOf, type Decoder } from './file-bytes.ts';
 import type { ImportNotes } from './import-notes.ts';
 import { JsonEntries } from './json-entries.ts';
 import { RecentKeys } from './recent-keys.ts';
@@ -19,7 +17,7 @@ export interface EntryFileOptions extends RecordOptions {
   /** As recognised unless given. */
   readonly form: SourceForm | undefined;
   /** Of a text that is neither UTF-8 nor UTF-16; see {@link decoderOf}. */
-  readonly decoder: TextDecoder | undefined;
+  readonly decoder: Decoder | undefined;
   readonly notes: ImportNotes;
   /** Called only for a file of CBOR. */
   readonly loadCbor: () => CborCodec | Promise<CborCodec>;
@@ -49,7 +47,7 @@ export async function* readEntryFile(
 }
 
 /** The decoder of an encoding such as `windows-1252`; `undefined` if there is none of that name. */
-export function decoderOf(charset: string): TextDecoder | undefined {
+export function decoderOf(charset: string): Decoder | undefined {
   try {
     return new TextDecoder(charset, { fatal: true });
   } catch {

@@ -5,7 +5,6 @@
 import { Buffer } from 'node:buffer';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { TextDecoder } from 'node:util';
 import { createGunzip } from 'node:zlib';
 
 import { errorCode } from '@htkv/engine';
@@ -19,6 +18,12 @@ export interface FileBytes {
   readonly chunks: Chunks;
 }
 
+/** What is used of a `TextDecoder`: its own type would make these declarations need those of Node. */
+export interface Decoder {
+  readonly encoding: string;
+  decode(bytes: Uint8Array | undefined, options: { stream: boolean }): string;
+}
+
 type Chunks = AsyncIterable<Uint8Array>;
 
 /** Enough to recognise a format, also behind a few lines of title. */
@@ -26,7 +31,7 @@ const HEAD_BYTES = 16 * 1024;
 const UTF8_MARK = [0xef, 0xbb, 0xbf];
 
 /** `decoder` is that of a text which is neither UTF-8 nor UTF-16. Throws {@link MalformedFile}, and what `raw` throws. */
-export async function fileBytesOf(raw: Chunks, decoder: TextDecoder | undefined): Promise<FileBytes> {
+export async function fileBytesOf(raw: Chunks, decoder: Decoder | undefined): Promise<FileBytes> {
   const packed = await peek(raw);
   const isGzip = packed.head[0] === 0x1f && packed.head[1] === 0x8b;
   const plain = isGzip ? await peek(unpacked(packed.chunks)) : packed;
@@ -76,7 +81,7 @@ async function* unpacked(chunks: Chunks): AsyncGenerator<Uint8Array, void, undef
   await done;
 }
 
-async function* decoded(chunks: Chunks, decoder: TextDecoder): AsyncGenerator<Uint8Array, void, undefined> {
+async function* decoded(chunks: Chunks, decoder: Decoder): AsyncGenerator<Uint8Array, void, undefined> {
   const utf8Of = (chunk?: Uint8Array): Uint8Array => {
     try {
       return Buffer.from(decoder.decode(chunk, { stream: chunk !== undefined }), 'utf8');
@@ -91,7 +96,7 @@ async function* decoded(chunks: Chunks, decoder: TextDecoder): AsyncGenerator<Ui
 }
 
 /** For UTF-16 as PowerShell and Notepad save it, and without the mark also where every other byte is 0. */
-function utf16DecoderOf(head: Uint8Array): TextDecoder | undefined {
+function utf16DecoderOf(head: Uint8Array): Decoder | undefined {
   const [first, second, third, fourth] = head;
   const isLittle = first !== 0 && second === 0 && third !== 0 && fourth === 0;
   const isBig = first === 0 && second !== 0 && third === 0 && fourth !== 0;

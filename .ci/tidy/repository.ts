@@ -21,12 +21,15 @@ const ignoredNames = new Set([
   '.vscode',
 ]);
 
+/** Output, and the file that each call of pnpm keeps in the root for a moment: gates run side by side. */
+const IGNORED = /\.(tgz|log|tsbuildinfo)$|^_tmp_/;
+
 /** Paths of all files of the repository, relative to its root, with `/` between the parts, in order. */
 export function listFiles(accept: (path: string) => boolean = () => true): string[] {
   const found: string[] = [];
   const visit = (directory: string): void => {
     for (const entry of readdirSync(join(root, directory), { withFileTypes: true })) {
-      if (ignoredNames.has(entry.name) || /\.(tgz|log|tsbuildinfo)$/.test(entry.name)) continue;
+      if (ignoredNames.has(entry.name) || IGNORED.test(entry.name)) continue;
       const path = directory === '' ? entry.name : `${directory}/${entry.name}`;
       if (entry.isDirectory()) visit(path);
       else if (entry.isFile() && accept(path)) found.push(path);

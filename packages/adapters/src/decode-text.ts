@@ -1,15 +1,31 @@
-/** A byte order mark is part of the text; invalid bytes become U+FFFD. */
-const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
-
-/**
- * Short bytes are decoded from here: V8 keeps a short array without a buffer of its own, and making one for the decoder takes
- * longer than everything else.
- */
-const scratch = new Uint8Array(4096);
+/** Reads values as UTF-8. A byte order mark is part of the text; invalid bytes become U+FFFD. */
+import { encodings, type Awaitable, type BytesLike, type KvStore, type SyncStore } from '@htkv/engine/store';
 
 export function decodeText(bytes: Uint8Array): string {
-  const { length } = bytes;
-  if (length > scratch.length) return decoder.decode(bytes);
-  scratch.set(bytes);
-  return decoder.decode(scratch.subarray(0, length));
+  return encodings.text.decode(bytes);
+}
+
+/** The value of `key`. An engine, a part of one and a snapshot decode it without a copy of its bytes. */
+export function getText(reads: Pick<KvStore, 'get'>, key: BytesLike): Awaitable<string | undefined> {
+  if (hasText(reads)) return reads.getString(key);
+  const found = reads.get(key);
+  return found === undefined || found instanceof Uint8Array
+    ? textOf(found)
+    : Promise.resolve(found).then(textOf);
+}
+
+/** As {@link getText}, for each of `keys`. */
+export async function getTexts(
+  reads: Pick<KvStore, 'getMany'>,
+  keys: readonly BytesLike[],
+): Promise<(string | undefined)[]> {
+  return hasText(reads) ? keys.map((key) => reads.getString(key)) : (await reads.getMany(keys)).map(textOf);
+}
+
+function hasText<Reads extends object>(reads: Reads): reads is Reads & Pick<SyncStore, 'getString'> {
+  return 'getString' in reads;
+}
+
+function textOf(value: Uint8Array | undefined): string | undefined {
+  return value && decodeText(value);
 }

@@ -7,10 +7,10 @@ import { entryOf, heldEntryOf, valueOf } from './entry-of.ts';
 import { engineClosed } from './failure.ts';
 import { checkTarget, keyBytes, type BytesLike } from './input/key-bytes.ts';
 import { allKeyBytes } from './input/many-input.ts';
-import { decodeText } from './input/value-text.ts';
-import { EntryRangeReader, type RangeSource, type ToItem } from './range/entry-range-reader.ts';
+import { TextScratch } from './input/text-scratch.ts';
+import { EntryRangeReader, type ToItem } from './range/entry-range-reader.ts';
 import type { RangeReader } from './range/range-reader.ts';
-import { rangeSourceOf } from './range/range-source.ts';
+import { rangeSourceOf, type RangeSource } from './range/range-source.ts';
 import { checkRange, type RangeOptions } from './range/range.ts';
 import { ReadMarks } from './read-marks.ts';
 
@@ -28,6 +28,7 @@ export abstract class ReadingEngine {
   readonly #source: RangeSource;
   /** Whether an expiry time has passed. If so, the time is saved, so that the entry stays expired. */
   readonly #hasExpired: (expiresAt: number) => boolean;
+  readonly #scratch = new TextScratch();
   #marks: ReadMarks | undefined;
   protected isClosed = false;
 
@@ -63,7 +64,7 @@ export abstract class ReadingEngine {
   get(key: BytesLike): Uint8Array | undefined {
     this.requireOpen();
     const { view } = this.#store;
-    const value = view.value(keyBytes(key), this.#hasExpired);
+    const value = view.value(this.#scratch.key(key), this.#hasExpired);
     if (this.#marks !== undefined) this.#marks.note(view.lastHash);
     return value;
   }
@@ -80,8 +81,11 @@ export abstract class ReadingEngine {
   }
 
   getString(key: BytesLike): string | undefined {
-    const value = this.get(key);
-    return value === undefined ? undefined : decodeText(value);
+    this.requireOpen();
+    const { view } = this.#store;
+    const text = view.text(this.#scratch.key(key), this.#hasExpired);
+    if (this.#marks !== undefined) this.#marks.note(view.lastHash);
+    return text;
   }
 
   getMany(keys: Iterable<BytesLike>): (Uint8Array | undefined)[] {
@@ -98,14 +102,14 @@ export abstract class ReadingEngine {
     this.requireOpen();
     checkTarget(target, offset);
     const { view } = this.#store;
-    const length = view.valueInto(keyBytes(key), this.#hasExpired, target, offset);
+    const length = view.valueInto(this.#scratch.key(key), this.#hasExpired, target, offset);
     this.#marks?.note(view.lastHash);
     return length < 0 ? undefined : length;
   }
 
   has(key: BytesLike): boolean {
     this.requireOpen();
-    return this.#source.liveHead(keyBytes(key)) !== undefined;
+    return this.#source.liveHead(this.#scratch.key(key)) !== undefined;
   }
 
   /** Whether each of `keys` is present, in their order; each is looked up at a moment of its own. */
@@ -116,7 +120,7 @@ export abstract class ReadingEngine {
 
   getEntry(key: BytesLike): Entry | undefined {
     this.requireOpen();
-    const found = this.#source.liveEntry(keyBytes(key));
+    const found = this.#source.liveEntry(this.#scratch.key(key));
     if (found === undefined) return undefined;
     const entry = entryOf(found, found.value);
     this.#marks?.note(this.#store.view.lastHash);

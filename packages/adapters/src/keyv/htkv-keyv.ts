@@ -12,7 +12,7 @@ import {
 } from '@htkv/engine/store';
 
 import { argumentTypeError } from '../argument-type-error.ts';
-import { decodeText } from '../decode-text.ts';
+import { decodeText, getText, getTexts } from '../decode-text.ts';
 import { storeTtl } from '../store-ttl.ts';
 import { givenKey, prefixOf, storedKey } from './stored-key.ts';
 
@@ -78,7 +78,7 @@ export class HtkvKeyv {
   async get(key: string): Promise<string | undefined> {
     try {
       const stored = this.#storedKey(key);
-      return stored === key ? textOf(await this.#store.get(key)) : (await this.getMany([key]))[0];
+      return stored === key ? await getText(this.#store, key) : (await this.getMany([key]))[0];
     } catch (error) {
       for (const listener of this.#listeners) listener(error);
       throw error;
@@ -90,8 +90,8 @@ export class HtkvKeyv {
   getMany<Value>(keys: string[]): Promise<(Value | undefined)[]>;
   async getMany(keys: readonly string[]): Promise<(string | undefined)[]> {
     const places = keys.map((key) => this.#placesOf(key));
-    const values = await this.#store.getMany(places.flat());
-    return byKey(places, values).map(([value, earlier]) => textOf(value ?? earlier));
+    const values = await getTexts(this.#store, places.flat());
+    return byKey(places, values).map(([value, earlier]) => value ?? earlier);
   }
 
   async has(key: string): Promise<boolean> {
@@ -175,10 +175,6 @@ export class HtkvKeyv {
 function byKey<Result>(places: readonly BytesLike[][], results: readonly Result[]): Result[][] {
   let end = 0;
   return places.map(({ length }) => results.slice(end, (end += length)));
-}
-
-function textOf(value: Uint8Array | undefined): string | undefined {
-  return value === undefined ? undefined : decodeText(value);
 }
 
 function serialized(value: unknown): string {

@@ -5,12 +5,19 @@
  * names begin with `_`.
  */
 import type { KvEngine } from '@htkv/engine';
-import { CodedError, type BytesLike, type DurabilityOption, type KvStore } from '@htkv/engine/store';
+import {
+  CodedError,
+  type Awaitable,
+  type BytesLike,
+  type DurabilityOption,
+  type KvStore,
+} from '@htkv/engine/store';
 import type { AbstractDatabaseOptions } from 'abstract-level';
 
 import { argumentTypeError } from '../argument-type-error.ts';
+import { getText, getTexts } from '../decode-text.ts';
 import { batchCommands, type Operation } from './level-batch.ts';
-import { ENCODINGS, inFormat, type Format } from './level-format.ts';
+import { ENCODINGS, type Format } from './level-format.ts';
 import { LevelIterator, type IteratorOptions, type Reads } from './level-iterator.ts';
 import { checkCallOptions, checkDatabaseOptions } from './level-options.ts';
 import { storeRange, type LevelRange } from './level-range.ts';
@@ -71,19 +78,17 @@ export class HtkvLevel<Key = string, Value = string> extends SyncedLevelBase<Key
   }
 
   async _get(key: BytesLike, options: ReadOptions): Promise<BytesLike | undefined> {
-    const value = await this.#reads(options).get(key);
-    return value === undefined ? undefined : inFormat(value, options.valueEncoding);
+    return this.#get(key, options);
   }
 
   /** Only called if the store has synchronous reads. */
   _getSync(key: BytesLike, options: ReadOptions): BytesLike | undefined {
-    const value = this.#reads(options).get(key) as Uint8Array | undefined;
-    return value === undefined ? undefined : inFormat(value, options.valueEncoding);
+    return this.#get(key, options) as BytesLike | undefined;
   }
 
   async _getMany(keys: BytesLike[], options: ReadOptions): Promise<(BytesLike | undefined)[]> {
-    const values = await this.#reads(options).getMany(keys);
-    return values.map((value) => (value === undefined ? undefined : inFormat(value, options.valueEncoding)));
+    const reads = this.#reads(options);
+    return options.valueEncoding === 'utf8' ? getTexts(reads, keys) : reads.getMany(keys);
   }
 
   async _has(key: BytesLike, options: ReadOptions): Promise<boolean> {
@@ -141,6 +146,11 @@ export class HtkvLevel<Key = string, Value = string> extends SyncedLevelBase<Key
   _snapshot(options: SnapshotOptions): LevelSnapshot {
     if (hasSnapshots(this.#store)) return new LevelSnapshot(this.#store, options);
     throw new CodedError('LEVEL_NOT_SUPPORTED', 'expected an engine: this store has no snapshots');
+  }
+
+  #get(key: BytesLike, options: ReadOptions): Awaitable<BytesLike | undefined> {
+    const reads = this.#reads(options);
+    return options.valueEncoding === 'utf8' ? getText(reads, key) : reads.get(key);
   }
 
   #reads(options: ReadOptions): Reads {

@@ -20,8 +20,7 @@ export interface IteratorOptions extends LevelRange {
 
 /** Undefined for what the options leave out. */
 type Item = [key: BytesLike | undefined, value: BytesLike | undefined];
-/** A key, or a key with its value. */
-type Found = Uint8Array | [key: Uint8Array, value: Uint8Array];
+type Pair = [key: Uint8Array, value: Uint8Array];
 
 /** Items that are read ahead; few at first, as many iterations are left early. */
 const ITEMS_PER_PAGE = 1000;
@@ -94,34 +93,23 @@ export class LevelIterator<Database, Key, Value> extends AbstractIterator<Databa
       await new Promise((resolve) => setImmediate(resolve));
     }
     const limited = { ...range, limit: Math.min(size, this.limit - this.count) };
-    const found = this.#options.values ? this.#reads.entries(limited) : this.#reads.keys(limited);
+    const { keys, keyEncoding } = this.#options;
     let last: Uint8Array | undefined;
-    const toItem = (each: Found): Item => {
-      last = each instanceof Uint8Array ? each : each[0];
-      return this.#item(each);
-    };
-    const items = await toArray(found, toItem, this.#options.valueEncoding === 'view');
+    const items = await this.#items(limited, (key, value) => {
+      last = key;
+      return [keys ? inFormat(key, keyEncoding) : undefined, value];
+    });
     this.#itemsOfTurn += items.length;
     // A copy of the key, for the caller owns the items.
     this.#range = items.length < limited.limit ? undefined : rangeBehind(range, last!.slice());
     return items;
   }
 
-  #item(found: Found): Item {
-    const { keys, keyEncoding, valueEncoding } = this.#options;
-    const [key, value] = found instanceof Uint8Array ? [found] : found;
-    return [
-      keys ? inFormat(key, keyEncoding) : undefined,
-      value === undefined ? undefined : inFormat(value, valueEncoding),
-    ];
+  async #items(range: RangeOptions, toItem: (key: Uint8Array, value?: BytesLike) => Item): Promise<Item[]> {
+    const { values, valueEncoding } = this.#options;
+    if (!values) return (await this.#reads.keys(range).toArray()).map((key) => toItem(key));
+    const entries: StoreRange<Pair> & Pick<RangeReader<Pair>, 'asText'> = this.#reads.entries(range);
+    if (valueEncoding === 'utf8' && entries.asText !== undefined) return entries.asText(toItem).toArray();
+    return (await entries.toArray()).map(([key, value]) => toItem(key, inFormat(value, valueEncoding)));
   }
-}
-
-/** Converts the items of a range while they are read, if it is one of an engine. */
-async function toArray(
-  range: StoreRange<Found> & Partial<Pick<RangeReader<Found>, 'mapped'>>,
-  convert: (found: Found) => Item,
-  keepsValues: boolean,
-): Promise<Item[]> {
-  return range.mapped?.(convert, keepsValues).toArray() ?? (await range.toArray()).map(convert);
 }

@@ -4,7 +4,7 @@
 import type { Awaitable, KvStore, StoreWatch } from '@htkv/engine/store';
 
 import { argumentTypeError } from '../argument-type-error.ts';
-import { decodeText } from '../decode-text.ts';
+import { decodeText, getText, getTexts } from '../decode-text.ts';
 import { storeTtl } from '../store-ttl.ts';
 import {
   checkCallOptions,
@@ -111,11 +111,17 @@ function driverCalls(
     flags: { maxDepth: true, ttl: true },
 
     hasItem: (key, callOptions?: object) => use(callOptions, (store) => store.has(key)),
-    getItem: async (key, callOptions?: object) => textOf(await use(callOptions, (store) => store.get(key))),
+    getItem: async (key, callOptions?: object) =>
+      (await use(callOptions, (store) => getText(store, key))) ?? null,
     async getItems(items, commonOptions?: object) {
       for (const item of items) checkCallOptions((item as DriverItem).options);
-      const values = await use(commonOptions, (store) => store.getMany(items.map(({ key }) => key)));
-      return items.map(({ key }, index) => ({ key, value: textOf(values[index]) }));
+      const values = await use(commonOptions, (store) =>
+        getTexts(
+          store,
+          items.map(({ key }) => key),
+        ),
+      );
+      return items.map(({ key }, index) => ({ key, value: values[index] ?? null }));
     },
     getItemRaw: async (key, callOptions?: object) =>
       (await use(callOptions, (store) => store.get(key))) ?? null,
@@ -187,10 +193,6 @@ function watch(
     if (watches.has(end)) void report((changes = store.watch()));
   });
   return end;
-}
-
-function textOf(value: Uint8Array | undefined): string | null {
-  return value === undefined ? null : decodeText(value);
 }
 
 function rawBytes(value: unknown): string | Uint8Array {

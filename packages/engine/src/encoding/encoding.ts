@@ -35,7 +35,7 @@ export const encodings: Encodings = Object.freeze({
 
 /** JSON with the type that the program gives it; nothing checks that the values are of that type. */
 export function json<Value = unknown>(): Encoding<Value> {
-  return { encode: encodeJson, decode: (bytes) => decodeJson(bytes) as Value };
+  return { encode: encodeJson, decode: decodeJson as (bytes: Uint8Array) => Value };
 }
 
 /** Throws a `TypeError` for anything but an encoding or the name of one. */
@@ -51,6 +51,12 @@ export function encodingOf(given: unknown, name: string): Encoding<unknown> {
   throw new ArgumentTypeError(`expected ${name} to be an encoding or one of ${names}, got ${shown(given)}`);
 }
 
+/** What `decode` does after it has made text of the bytes; undefined if it is not known to begin so. */
+export function textParserOf<Out>(encoding: Encoding<never, Out>): ((text: string) => Out) | undefined {
+  if (encoding.decode === decodeJson) return parseJson as (text: string) => Out;
+  return encoding.decode === decodeText ? (text) => text as Out : undefined;
+}
+
 function encodeText(text: string): string {
   if (typeof text === 'string') return text;
   throw new ArgumentTypeError(`expected text, got a ${typeof text}`);
@@ -61,8 +67,12 @@ function encodeJson(value: unknown): string {
 }
 
 function decodeJson(bytes: Uint8Array): unknown {
+  return parseJson(decodeText(bytes));
+}
+
+function parseJson(text: string): unknown {
   try {
-    return JSON.parse(decodeText(bytes));
+    return JSON.parse(text);
   } catch {
     // The error of the parser quotes the value.
     throw new CodedError('ENGINE_NOT_DECODABLE', 'expected the value to be JSON');

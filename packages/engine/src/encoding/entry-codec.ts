@@ -3,18 +3,21 @@ import { ArgumentTypeError, CodedError, errorCode } from '@htkv/state';
 
 import type { BytesLike } from '../input/key-bytes.ts';
 import { isPromise } from '../snapshot/read-with.ts';
-import { encodings, type Encoding } from './encoding.ts';
+import { encodings, textParserOf, type Encoding } from './encoding.ts';
 import { jsonText } from './json-text.ts';
 
 export class EntryCodec<Key, KeyRead, Value, ValueRead> {
   readonly #key: Encoding<Key, KeyRead>;
   readonly #value: Encoding<Value, ValueRead>;
   readonly #hasJsonKeys: boolean;
+  /** Makes a value of its text, for encodings whose bytes are UTF-8. A store makes text faster than bytes. */
+  readonly parseValue: ((text: string) => ValueRead) | undefined;
 
   constructor(key: Encoding<Key, KeyRead>, value: Encoding<Value, ValueRead>) {
     this.#key = key;
     this.#value = value;
     this.#hasJsonKeys = key.encode === encodings.json.encode;
+    this.parseValue = textParserOf(value);
   }
 
   /** A key to look for. As in tuples, `0` and `-0` are one key. */
@@ -48,23 +51,37 @@ export class EntryCodec<Key, KeyRead, Value, ValueRead> {
   }
 
   decodeKey(key: Uint8Array): KeyRead {
-    return decodedAt(key, this.#key, key);
+    try {
+      return this.#key.decode(key);
+    } catch (error) {
+      throw withKey(error, key);
+    }
   }
 
   /**
    * A value that is about to be replaced or deleted. Throws `ENGINE_NOT_DECODABLE` also where reading would round: for
    * bytes that are no UTF-8, and for integers in JSON that no number holds.
    */
-  decodeExactly(value: Uint8Array): ValueRead {
-    const decoded = this.#value.decode(value);
-    if (this.#value.encode === encodings.text.encode) exactText(value);
-    else if (this.#value.encode === encodings.json.encode) requireExactIntegers(exactText(value));
-    return decoded;
+  decodeExactly(value: Uint8Array, key?: Uint8Array): ValueRead {
+    const isJson = this.#value.encode === encodings.json.encode;
+    if (!isJson && this.#value.encode !== encodings.text.encode) return this.decodeValue(value, key);
+    try {
+      const text = exactText(value);
+      const decoded = this.decodeValue(this.parseValue === undefined ? value : text);
+      if (isJson) requireExactIntegers(text);
+      return decoded;
+    } catch (error) {
+      throw withKey(error, key);
+    }
   }
 
-  /** In a range, `key` is that of the entry. */
-  decodeValue(value: Uint8Array, key?: Uint8Array): ValueRead {
-    return key === undefined ? this.#value.decode(value) : decodedAt(key, this.#value, value);
+  /** In a range, `key` is that of the entry. Text is only for a codec with {@link parseValue}. */
+  decodeValue(value: BytesLike, key?: Uint8Array): ValueRead {
+    try {
+      return typeof value === 'string' ? this.parseValue!(value) : this.#value.decode(value);
+    } catch (error) {
+      throw withKey(error, key);
+    }
   }
 }
 
@@ -105,13 +122,7 @@ function whole(bytes: BytesLike, encoding: unknown, name: string): BytesLike {
 }
 
 /** Adds `key` to `ENGINE_NOT_DECODABLE`. It is not enumerable, so that a logged error does not show it. */
-function decodedAt<Out>(key: Uint8Array, encoding: Encoding<never, Out>, bytes: Uint8Array): Out {
-  try {
-    return encoding.decode(bytes);
-  } catch (error) {
-    if (errorCode(error) === 'ENGINE_NOT_DECODABLE') {
-      Object.defineProperty(error, 'key', { value: key, configurable: true });
-    }
-    throw error;
-  }
+function withKey(error: unknown, key: Uint8Array | undefined): unknown {
+  if (key === undefined || errorCode(error) !== 'ENGINE_NOT_DECODABLE') return error;
+  return Object.defineProperty(error, 'key', { value: key, configurable: true });
 }

@@ -23,8 +23,11 @@ const PartType = { number: 0x10, bigint: 0x20, date: 0x30, text: 0x40, bytes: 0x
 /** The byte of a `bigint` is this plus or minus the length of its magnitude. */
 const ZERO = 0x80;
 const BIGINT_BYTES_MAX = 0x7f;
+/** The longest text that is made from its codes, which are the arguments of one call. */
+const ARGUMENTS_MAX = 256;
 
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
+const NUMBER = new DataView(new ArrayBuffer(8));
 
 /** Throws a `TypeError` or `RangeError` for anything that is no tuple. */
 export function encodeTuple(tuple: Tuple): Uint8Array {
@@ -32,7 +35,7 @@ export function encodeTuple(tuple: Tuple): Uint8Array {
     throw new ArgumentTypeError(`expected a key to be an array, got ${kindOf(tuple)}`);
   const bytes: number[] = [];
   for (let index = 0; index < tuple.length; index += 1) addPart(bytes, (tuple as Tuple)[index]!, index);
-  return Uint8Array.from(bytes);
+  return new Uint8Array(bytes);
 }
 
 /** Throws `ENGINE_NOT_DECODABLE` for a key that is no tuple. */
@@ -52,7 +55,7 @@ function addPart(bytes: number[], part: TuplePart, index: number): void {
   };
   if (typeof part === 'string') {
     if (!part.isWellFormed()) refuse('well-formed text', 'half of a surrogate pair');
-    addEscaped(bytes, PartType.text, textBytes(part));
+    addText(bytes, part);
   } else if (typeof part === 'number' || part instanceof Date) {
     if (Number.isNaN(Number(part))) refuse('a number or a valid Date', 'NaN');
     addNumber(bytes, typeof part === 'number' ? PartType.number : PartType.date, Number(part));
@@ -73,8 +76,10 @@ function partAt(key: Uint8Array, at: number): [part: TuplePart, end: number] {
       const [bytes, end] = escapedAt(key, at + 1);
       return [textOf(bytes), end];
     }
-    case PartType.bytes:
-      return escapedAt(key, at + 1);
+    case PartType.bytes: {
+      const [bytes, end] = escapedAt(key, at + 1);
+      return [new Uint8Array(bytes), end];
+    }
     case undefined:
     default:
       throw notDecodable();
@@ -82,13 +87,12 @@ function partAt(key: Uint8Array, at: number): [part: TuplePart, end: number] {
 }
 
 function addNumber(bytes: number[], type: number, value: number): void {
-  const view = new DataView(new ArrayBuffer(8));
   // There is one zero.
-  view.setFloat64(0, value === 0 ? 0 : value);
+  NUMBER.setFloat64(0, value === 0 ? 0 : value);
   const isNegative = value < 0;
   bytes.push(type);
   for (let index = 0; index < 8; index += 1) {
-    const byte = view.getUint8(index);
+    const byte = NUMBER.getUint8(index);
     bytes.push(isNegative ? byte ^ 0xff : index === 0 ? byte | 0x80 : byte);
   }
 }
@@ -96,12 +100,11 @@ function addNumber(bytes: number[], type: number, value: number): void {
 function numberAt(key: Uint8Array, at: number): number {
   if (at + 8 > key.length) throw notDecodable();
   const isNegative = key[at]! < 0x80;
-  const view = new DataView(new ArrayBuffer(8));
   for (let index = 0; index < 8; index += 1) {
     const byte = key[at + index]!;
-    view.setUint8(index, isNegative ? byte ^ 0xff : index === 0 ? byte & 0x7f : byte);
+    NUMBER.setUint8(index, isNegative ? byte ^ 0xff : index === 0 ? byte & 0x7f : byte);
   }
-  return view.getFloat64(0);
+  return NUMBER.getFloat64(0);
 }
 
 function addBigint(bytes: number[], value: bigint): void {
@@ -134,6 +137,20 @@ function bigintAt(key: Uint8Array, at: number): [value: bigint, end: number] {
   return [isNegative ? -value : value, end];
 }
 
+function addText(bytes: number[], text: string): void {
+  const start = bytes.length;
+  bytes.push(PartType.text);
+  for (let index = 0; index < text.length; index += 1) {
+    const code = text.charCodeAt(index);
+    if (code <= 1 || code > 0x7f) {
+      bytes.length = start;
+      return addEscaped(bytes, PartType.text, textBytes(text));
+    }
+    bytes.push(code);
+  }
+  bytes.push(0);
+}
+
 function addEscaped(bytes: number[], type: number, part: Uint8Array): void {
   bytes.push(type);
   for (const byte of part) {
@@ -143,11 +160,11 @@ function addEscaped(bytes: number[], type: number, part: Uint8Array): void {
   bytes.push(0);
 }
 
-function escapedAt(key: Uint8Array, at: number): [part: Uint8Array, end: number] {
+function escapedAt(key: Uint8Array, at: number): [part: number[], end: number] {
   const bytes: number[] = [];
   for (let index = at; index < key.length; index += 1) {
     const byte = key[index]!;
-    if (byte === 0) return [Uint8Array.from(bytes), index + 1];
+    if (byte === 0) return [bytes, index + 1];
     if (byte > 1) {
       bytes.push(byte);
       continue;
@@ -160,9 +177,11 @@ function escapedAt(key: Uint8Array, at: number): [part: Uint8Array, end: number]
   throw notDecodable();
 }
 
-function textOf(bytes: Uint8Array): string {
+function textOf(bytes: readonly number[]): string {
+  if (bytes.length <= ARGUMENTS_MAX && bytes.every((byte) => byte <= 0x7f))
+    return String.fromCharCode(...bytes);
   try {
-    return decoder.decode(bytes);
+    return decoder.decode(new Uint8Array(bytes));
   } catch (error) {
     throw notDecodable(error);
   }

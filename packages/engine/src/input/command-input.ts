@@ -9,6 +9,7 @@ import {
   systemKey,
 } from '@htkv/state';
 
+import { pooledText } from './byte-pool.ts';
 import { keyBytes, keyTextBytes, textBytes, type BytesLike } from './key-bytes.ts';
 
 interface SpaceInput {
@@ -42,31 +43,39 @@ export type CommandInput = SingleInput | BatchInput;
 
 /** Converts a command to bytes and checks it. Throws a `TypeError` or `RangeError`. O(items). */
 export function commandFrom(input: CommandInput | CommitInput): Command {
-  const command = inBytes(input);
+  return checked(inBytes(input, (item) => encoded(item, textBytes)));
+}
+
+/** As {@link commandFrom}, for a command that is applied and not handed on: values that were text share buffers. */
+export function pooledCommand(input: CommandInput | CommitInput): Command {
+  return checked(inBytes(input, (item) => encoded(item, pooledText)));
+}
+
+function checked(command: unknown): Command {
   checkCommand(command);
   return command;
 }
 
 /** Encodes everything that is text; `checkCommand` checks the rest. */
-function inBytes(input: unknown): unknown {
+function inBytes(input: unknown, encode: (item: unknown) => unknown): unknown {
   if (typeof input !== 'object' || input === null) return input;
   const { commands, conditions } = input as Fields;
-  if (!Array.isArray(commands)) return encoded(input);
-  const batch = { ...input, commands: commands.map(encoded) };
-  return Array.isArray(conditions) ? { ...batch, conditions: conditions.map(encoded) } : batch;
+  if (!Array.isArray(commands)) return encode(input);
+  const batch = { ...input, commands: commands.map(encode) };
+  return Array.isArray(conditions) ? { ...batch, conditions: conditions.map(encode) } : batch;
 }
 
 type Fields = Readonly<Record<string, unknown>>;
 
 /** A command or a condition with bytes where it has text. */
-function encoded(input: unknown): unknown {
+function encoded(input: unknown, valueBytes: (text: string) => Uint8Array): unknown {
   if (typeof input !== 'object' || input === null) return input;
   const { key, value, system } = input as Fields;
   const hasText = typeof key === 'string' || typeof value === 'string';
   if (!hasText && typeof system !== 'string') return input;
   const copy: Record<string, unknown> = { ...input };
   if (typeof key === 'string') copy['key'] = keyTextBytes(key);
-  if (typeof value === 'string') copy['value'] = textBytes(value);
+  if (typeof value === 'string') copy['value'] = valueBytes(value);
   if (typeof system !== 'string') return copy;
   return { ...copy, key: systemKey(system, keyBytes(copy['key'] as BytesLike)), system: true };
 }

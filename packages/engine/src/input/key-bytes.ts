@@ -17,6 +17,12 @@ import { warnOnce } from './warn-once.ts';
  */
 const SHORT_CHARACTERS_MAX = 64;
 
+/** The most bytes that UTF-8 takes for a UTF-16 code unit. */
+export const BYTES_PER_CHARACTER = 3;
+
+const encoder = new TextEncoder();
+const SHORT_TEXT = new Uint8Array(BYTES_PER_CHARACTER * SHORT_CHARACTERS_MAX);
+
 /** Bytes, or text that stands for its UTF-8 bytes. Bytes are borrowed for the call. */
 export type BytesLike = Uint8Array | string;
 
@@ -74,7 +80,7 @@ export function textBytes(text: string): Uint8Array {
   const bytes = new Uint8Array(length);
   for (let index = 0; index < length; index += 1) {
     const code = text.charCodeAt(index);
-    if (code > 0x7f) return utf8(text);
+    if (code > 0x7f) return SHORT_TEXT.slice(0, encoder.encodeInto(text, SHORT_TEXT).written);
     bytes[index] = code;
   }
   return bytes;

@@ -2,11 +2,9 @@
 import { ArgumentTypeError, type SetCommand } from '@htkv/state';
 
 import { expiryOf, type ExpiryOptions } from './atomic-options.ts';
-import { keyBytes, valueBytes, type BytesLike } from './key-bytes.ts';
+import { pooledCopy, pooledValue } from './byte-pool.ts';
+import { keyBytes, type BytesLike } from './key-bytes.ts';
 import { checkKnownOptions, kindOf } from './known-options.ts';
-
-/** Size of the buffers that copies share, so that not each copy allocates. */
-const CHUNK_BYTES = 64 * 1024;
 
 /** An entry to put. One with an expiry time of its own has it instead of that of the call. */
 export type EntryInput = readonly [
@@ -18,9 +16,9 @@ export type EntryInput = readonly [
 /** The keys as bytes. Throws a `TypeError` or `RangeError`. */
 export function allKeyBytes(keys: Iterable<BytesLike>): Uint8Array[] {
   checkIterable(keys, 'keys');
-  const copies = copiesFor(keys);
+  const mayReuse = mayReuseBytes(keys);
   const all: Uint8Array[] = [];
-  for (const key of keys) all.push(own(copies, key, keyBytes(key)));
+  for (const key of keys) all.push(own(mayReuse, key, keyBytes(key)));
   return all;
 }
 
@@ -34,7 +32,7 @@ export function allSetCommands(
   now: () => number,
 ): SetCommand[] {
   checkIterable(entries, 'entries');
-  const copies = copiesFor(entries);
+  const mayReuse = mayReuseBytes(entries);
   const all: SetCommand[] = [];
   for (const entry of entries as Iterable<unknown>) {
     if (!isEntry(entry)) {
@@ -46,8 +44,8 @@ export function allSetCommands(
     const expiry = entry[2];
     all.push({
       type: 'set',
-      key: own(copies, key, keyBytes(key)),
-      value: own(copies, value, valueBytes(value)),
+      key: own(mayReuse, key, keyBytes(key)),
+      value: own(mayReuse, value, pooledValue(value)),
       expiresAt: expiry === undefined ? expiresAt : (ownExpiry(expiry, now) ?? expiresAt),
     });
   }
@@ -71,33 +69,12 @@ export function checkIterable(given: unknown, name: string): void {
   if (!isIterable) throw new ArgumentTypeError(`expected ${name} to be iterable, got ${kindOf(given)}`);
 }
 
-/**
- * Copies are needed for iterables that run code between two items, such as a generator that reuses its buffer.
- * Arrays and maps run none.
- */
-function copiesFor(given: Iterable<unknown>): Copies | undefined {
-  return Array.isArray(given) || given instanceof Map ? undefined : new Copies();
+/** Whether an iterable runs code between two items, such as a generator that reuses its buffer. Arrays and maps run none. */
+function mayReuseBytes(given: Iterable<unknown>): boolean {
+  return !Array.isArray(given) && !(given instanceof Map);
 }
 
 /** Copies `bytes` unless they cannot change: those made from text belong to this call. */
-function own(copies: Copies | undefined, given: BytesLike, bytes: Uint8Array): Uint8Array {
-  return copies === undefined || typeof given === 'string' ? bytes : copies.take(bytes);
-}
-
-class Copies {
-  #chunk = new Uint8Array();
-  #used = 0;
-
-  take(bytes: Uint8Array): Uint8Array {
-    const { length } = bytes;
-    if (this.#used + length > this.#chunk.length) {
-      if (length >= CHUNK_BYTES) return new Uint8Array(bytes);
-      this.#chunk = new Uint8Array(CHUNK_BYTES);
-      this.#used = 0;
-    }
-    const from = this.#used;
-    this.#used += length;
-    this.#chunk.set(bytes, from);
-    return new Uint8Array(this.#chunk.buffer, from, length);
-  }
+function own(mayReuse: boolean, given: BytesLike, bytes: Uint8Array): Uint8Array {
+  return mayReuse && typeof given !== 'string' ? pooledCopy(bytes) : bytes;
 }

@@ -6,9 +6,8 @@ import type { BatchCommand, SingleCommand } from '@htkv/state';
 
 import { expiryOf, type ExpiryOptions } from './atomic-options.ts';
 import type { Clock } from '../clock.ts';
-import { keyBytes, valueBytes, type BytesLike } from './key-bytes.ts';
 import { allSetCommands, type EntryInput } from './many-input.ts';
-import { commandFrom, type SingleInput } from './command-input.ts';
+import { pooledCommand, type SingleInput } from './command-input.ts';
 import {
   checkBatchOptions,
   checkDeleteOptions,
@@ -22,36 +21,33 @@ import {
 /** Stands for options that were not given, and needs no check. */
 export const NO_OPTIONS: PutOptions = Object.freeze({});
 
-/** A `ttl` counts from the clock's time now. Throws a `TypeError` or `RangeError`. */
+/** Key and value are checked already. A `ttl` counts from the clock's time now. Throws a `TypeError` or `RangeError`. */
 export function setCommand(
   clock: Pick<Clock, 'now'>,
-  key: BytesLike,
-  value: BytesLike,
+  key: Uint8Array,
+  value: Uint8Array,
   options: PutOptions,
 ): SingleCommand {
-  const keyInBytes = keyBytes(key);
-  const valueInBytes = valueBytes(value);
-  if (options === NO_OPTIONS) return { type: 'set', key: keyInBytes, value: valueInBytes };
+  if (options === NO_OPTIONS) return { type: 'set', key, value };
   checkPutOptions(options);
   const { ifVersion, ifAbsent, ifPresent, ttl } = options;
   const expiresAt = ttl === undefined ? options.expiresAt : expiryAfter(clock.now(), ttl);
-  return { type: 'set', key: keyInBytes, value: valueInBytes, ifVersion, ifAbsent, ifPresent, expiresAt };
+  return { type: 'set', key, value, ifVersion, ifAbsent, ifPresent, expiresAt };
 }
 
 /** Throws a `TypeError` or `RangeError`. */
-export function deleteCommand(key: BytesLike, options: DeleteOptions): SingleCommand {
-  const keyInBytes = keyBytes(key);
-  if (options === NO_OPTIONS) return { type: 'delete', key: keyInBytes };
+export function deleteCommand(key: Uint8Array, options: DeleteOptions): SingleCommand {
+  if (options === NO_OPTIONS) return { type: 'delete', key };
   checkDeleteOptions(options);
   const { ifVersion, ifPresent } = options;
-  return { type: 'delete', key: keyInBytes, ifVersion, ifPresent };
+  return { type: 'delete', key, ifVersion, ifPresent };
 }
 
 /** Throws a `TypeError` or `RangeError`. */
 export function batchCommand(commands: readonly SingleInput[], options: BatchOptions): BatchCommand {
   checkBatchOptions(options);
   const { atomic } = options;
-  return commandFrom({ type: 'batch', commands, atomic }) as BatchCommand;
+  return pooledCommand({ type: 'batch', commands, atomic }) as BatchCommand;
 }
 
 /** The batch that puts these entries. Throws a `TypeError` or `RangeError`. */

@@ -1,6 +1,8 @@
 /** Iterates over the items of groups of entries. A generator would take twice the time for each item. */
 import type { CollectedEntries } from '@htkv/storage';
 
+import type { EntryGroups } from './entry-groups.ts';
+
 /** Instead of an item: the entry is not there any more. */
 export const GONE: unique symbol = Symbol('gone');
 
@@ -11,21 +13,16 @@ type ItemAt<Item> = (entries: CollectedEntries, index: number) => Item | typeof 
 
 export class ItemIterator<Item> implements Iterator<Item, undefined> {
   declare readonly [Symbol.iterator]: () => this;
-  readonly #groups: Iterator<CollectedEntries, void>;
+  readonly #groups: EntryGroups;
   readonly #itemAt: ItemAt<Item>;
   readonly #signal: AbortSignal | undefined;
   #left: number;
-  /** The current group; undefined before the first and behind the last one. */
+  /** The current group; undefined before the first and after the last one. */
   #entries: CollectedEntries | undefined;
   #index = 0;
   #count = 0;
 
-  constructor(
-    groups: Iterator<CollectedEntries, void>,
-    itemAt: ItemAt<Item>,
-    limit: number,
-    signal: AbortSignal | undefined,
-  ) {
+  constructor(groups: EntryGroups, itemAt: ItemAt<Item>, limit: number, signal: AbortSignal | undefined) {
     this.#groups = groups;
     this.#itemAt = itemAt;
     this.#left = limit;
@@ -52,17 +49,16 @@ export class ItemIterator<Item> implements Iterator<Item, undefined> {
 
   #hasMore(): boolean {
     do {
-      const { done, value } = this.#groups.next();
-      if (done === true) return false;
-      this.#entries = value;
-      this.#count = value.count;
+      const entries = (this.#entries = this.#groups.next());
+      if (entries === undefined) return false;
+      this.#count = entries.count;
       this.#index = 0;
     } while (this.#count === 0);
     return true;
   }
 
   #end(): void {
-    this.#groups.return?.();
+    this.#groups.end();
     this.#index = this.#count;
   }
 }

@@ -11,8 +11,10 @@ export interface RangeReader<Item> extends Iterable<Item>, AsyncIterable<Item> {
   /** The same items with keys that lack `prefix`, with which all keys of the range begin. */
   behind?(prefix: Uint8Array): RangeReader<Item>;
   /**
-   * The same range with each item converted as it is read, if the reader can do that without another pass. If `convert` does not
-   * keep values, as where it makes text of them, they can share buffers.
+   * The same range with each item converted as it is read, if the reader can do that without another pass. `keepsValues: false`
+   * allows values to share buffers; {@link asText} is faster.
    */
   mapped?<Other>(convert: (item: Item) => Other, keepsValues?: boolean): RangeReader<Other>;
+  /** The entries of the same range with each value as UTF-8 text, if the reader can decode it without a copy of its bytes. */
+  asText?<Other>(convert: (key: Uint8Array, value: string) => Other): RangeReader<Other>;
 }

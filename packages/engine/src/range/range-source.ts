@@ -1,7 +1,27 @@
 /** The entries that ranges read: those of a store, without expired ones. */
-import type { KeyReads, StoredHead } from '@htkv/storage';
+import type {
+  CollectedEntries,
+  EntryParts,
+  KeyRange,
+  KeyReads,
+  StoredEntry,
+  StoredHead,
+} from '@htkv/storage';
 
-import type { RangeSource } from './entry-range-reader.ts';
+/** What an iteration reads from. */
+export interface RangeSource {
+  collect(range: KeyRange, reverse: boolean, limit: number, wanted: EntryParts): CollectedEntries;
+  /** Brings the ordered index closer to being complete, and returns whether it is. */
+  advanceOrder(): boolean;
+  /** Whether an expiry time has passed. */
+  readonly hasExpired: (expiresAt: number) => boolean;
+  /** Throws once nothing may be returned any more. */
+  requireOpen(): void;
+  /** The entry of the key if it is present now. */
+  liveEntry(key: Uint8Array): StoredEntry | undefined;
+  /** As {@link liveEntry}, with an empty value. */
+  liveHead(key: Uint8Array): StoredEntry | undefined;
+}
 
 /** Functions of the engine that the store does not have. */
 interface EngineState {

@@ -59,6 +59,8 @@ export const RANGE_NAMES: readonly string[] = [
   'signal',
 ];
 
+const ONE: RangeOptions = { limit: 1 };
+
 /** Throws a `TypeError` or `RangeError` for an invalid range. Bounds that exclude each other are valid. */
 export function checkRange(range: RangeOptions = {}): CheckedRange {
   checkKnownOptions(range, RANGE_NAMES, 'the range');
@@ -73,7 +75,7 @@ export function checkRange(range: RangeOptions = {}): CheckedRange {
   let lower = tighter(bound(range.gt, 'gt', false), bound(range.gte, 'gte', true), 1);
   let upper = tighter(bound(range.lt, 'lt', false), bound(range.lte, 'lte', true), -1);
   if (range.prefix !== undefined) {
-    const prefix = copyBytes(keyBytes(range.prefix, 'prefix'));
+    const prefix = ownKey(range.prefix, 'prefix');
     lower = tighter(lower, { key: prefix, inclusive: true }, 1);
     const end = prefixEnd(prefix);
     if (end !== undefined) upper = tighter(upper, { key: end, inclusive: false }, -1);
@@ -90,6 +92,14 @@ export function checkRange(range: RangeOptions = {}): CheckedRange {
     signal: range.signal,
     isEmpty: excludeEachOther(lower, upper),
   };
+}
+
+/** The same range with at most its first entry. What is no range, or no limit, is left for {@link checkRange} to refuse. */
+export function firstOf(range: RangeOptions = {}): RangeOptions {
+  if (typeof range !== 'object' || range === null || Array.isArray(range)) return range;
+  const { limit = Number.POSITIVE_INFINITY } = range;
+  const isLimit = limit === Number.POSITIVE_INFINITY || Number.isSafeInteger(limit);
+  return isLimit && limit > 1 ? Object.assign({}, range, ONE) : range;
 }
 
 /** The part of a checked range that follows `key` in the range's direction. */
@@ -114,7 +124,13 @@ export function boundsOf({ lower, lowerInclusive, upper, upperInclusive }: KeyRa
 }
 
 function bound(key: BytesLike | undefined, name: string, inclusive: boolean): Bound | undefined {
-  return key === undefined ? undefined : { key: copyBytes(keyBytes(key, name)), inclusive };
+  return key === undefined ? undefined : { key: ownKey(key, name), inclusive };
+}
+
+/** A range is read after its call has returned, so it cannot borrow its bounds. */
+function ownKey(key: BytesLike, name: string): Uint8Array {
+  const bytes = keyBytes(key, name);
+  return bytes === key ? copyBytes(bytes) : bytes;
 }
 
 /** The bound that leaves fewer keys: the greater of two lower ones (`side` 1), the lesser of two upper ones (-1). */

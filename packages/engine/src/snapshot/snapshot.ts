@@ -13,10 +13,10 @@ import { entryOf, valueOf } from '../entry-of.ts';
 import { snapshotDisposed } from '../failure.ts';
 import { checkTarget, keyBytes, type BytesLike } from '../input/key-bytes.ts';
 import { allKeyBytes } from '../input/many-input.ts';
-import { decodeText } from '../input/value-text.ts';
 import type { KvSnapshot } from '../kv-reader.ts';
-import { EntryRangeReader, type RangeSource, type ToItem } from '../range/entry-range-reader.ts';
+import { EntryRangeReader, type ToItem } from '../range/entry-range-reader.ts';
 import type { RangeReader } from '../range/range-reader.ts';
+import type { RangeSource } from '../range/range-source.ts';
 import { checkRange, type RangeOptions } from '../range/range.ts';
 
 const EMPTY = new Uint8Array();
@@ -96,8 +96,8 @@ export class Snapshot implements KvSnapshot {
   }
 
   getString(key: BytesLike): string | undefined {
-    const value = this.get(key);
-    return value === undefined ? undefined : decodeText(value);
+    this.#requireOpen();
+    return this.#shot.text(keyBytes(key), this.#hasExpired);
   }
 
   getMany(keys: Iterable<BytesLike>): (Uint8Array | undefined)[] {
@@ -106,6 +106,11 @@ export class Snapshot implements KvSnapshot {
 
   has(key: BytesLike): boolean {
     return this.#liveHead(keyBytes(key)) !== undefined;
+  }
+
+  /** The version of `key` if it is present; its value is not read. */
+  versionOf(key: Uint8Array): number | undefined {
+    return this.#liveHead(key)?.version;
   }
 
   getEntry(key: BytesLike): Entry | undefined {

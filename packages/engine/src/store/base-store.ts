@@ -10,7 +10,7 @@ import { countRemoved } from '../atomic/clear-steps.ts';
 import { checkIncrement } from '../atomic/counter.ts';
 import { tooManyConflicts, unsupported } from '../failure.ts';
 import { commandFrom, type BatchInput, type CommandInput, type SingleInput } from '../input/command-input.ts';
-import { keyBytes, type BytesLike } from '../input/key-bytes.ts';
+import { keyBytes, valueBytes, type BytesLike } from '../input/key-bytes.ts';
 import { allKeyBytes, type EntryInput } from '../input/many-input.ts';
 import {
   checkBatchOptions,
@@ -100,11 +100,14 @@ export abstract class BaseStore implements KvStore {
   }
 
   async put(key: BytesLike, value: BytesLike, options: PutOptions = {}): Promise<ApplyOutcome> {
-    return this.#outcomeOf(setCommand({ now: () => this.now() }, key, value, options), options);
+    return this.#outcomeOf(
+      setCommand({ now: () => this.now() }, keyBytes(key), valueBytes(value), options),
+      options,
+    );
   }
 
   async delete(key: BytesLike, options: DeleteOptions = {}): Promise<ApplyOutcome> {
-    return this.#outcomeOf(deleteCommand(key, options), options);
+    return this.#outcomeOf(deleteCommand(keyBytes(key), options), options);
   }
 
   async putMany(

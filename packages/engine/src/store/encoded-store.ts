@@ -2,7 +2,7 @@
 import { ArgumentTypeError, copyBytes, type ApplyOutcome, type Entry } from '@htkv/state';
 
 import type { ExpiryOptions } from '../input/atomic-options.ts';
-import { keyBytes } from '../input/key-bytes.ts';
+import { keyBytes, type BytesLike } from '../input/key-bytes.ts';
 import { checkKnownOptions, kindOf } from '../input/known-options.ts';
 import { checkIterable, type EntryInput } from '../input/many-input.ts';
 import {
@@ -11,7 +11,7 @@ import {
   type DurabilityOption,
   type PutOptions,
 } from '../input/write-options.ts';
-import { RANGE_NAMES, type RangeOptions } from '../range/range.ts';
+import { firstOf, RANGE_NAMES, type RangeOptions } from '../range/range.ts';
 import type { RangeReader } from '../range/range-reader.ts';
 import { checkFunction, isPromise } from '../snapshot/read-with.ts';
 import { checkStore } from './check-store.ts';
@@ -89,16 +89,18 @@ export class EncodedStore<Store extends KvStore | SyncStore, Key, KeyRead, Value
   /** The store below, for everything that this class does not have. */
   readonly store: Store;
   readonly #store: KvStore;
+  readonly #isSync: boolean;
   readonly #codec: EntryCodec<Key, KeyRead, Value, ValueRead>;
 
   constructor(store: Store, key: Encoding<Key, KeyRead>, value: Encoding<Value, ValueRead>) {
     this.store = store;
     this.#store = store;
+    this.#isSync = store.supports.synchronous;
     this.#codec = new EntryCodec(key, value);
   }
 
   get(key: Key): Read<Store, ValueRead | undefined> {
-    return whenThere(this.#store.get(this.#codec.key(key)), (value) => this.#decoded(value)) as never;
+    return this.#get(this.#store, key) as never;
   }
 
   getEntry(key: Key): Read<Store, EncodedEntry<ValueRead> | undefined> {
@@ -110,7 +112,9 @@ export class EncodedStore<Store extends KvStore | SyncStore, Key, KeyRead, Value
   }
 
   getMany(keys: Iterable<Key>): Read<Store, (ValueRead | undefined)[]> {
-    const found = this.#store.getMany(eachOf(keys, 'keys', (key) => this.#codec.key(key)));
+    const store = this.#store;
+    if (this.#readsText(store)) return [...eachOf(keys, 'keys', (key) => this.#get(store, key))] as never;
+    const found = store.getMany(eachOf(keys, 'keys', (key) => this.#codec.key(key)));
     return whenThere(found, (values) => values.map((value) => this.#decoded(value))) as never;
   }
 
@@ -119,10 +123,8 @@ export class EncodedStore<Store extends KvStore | SyncStore, Key, KeyRead, Value
   }
 
   entries(range?: EncodedRange<Key>): ReadRange<Store, [key: KeyRead, value: ValueRead]> {
-    return this.#mapped(this.#store.entries(this.#range(range)), ([key, value]) => [
-      this.#codec.decodeKey(key),
-      this.#codec.decodeValue(value, key),
-    ]);
+    const codec = this.#codec;
+    return this.#entries(range, (key, value) => [codec.decodeKey(key), codec.decodeValue(value, key)]);
   }
 
   keys(range?: EncodedRange<Key>): ReadRange<Store, KeyRead> {
@@ -130,9 +132,7 @@ export class EncodedStore<Store extends KvStore | SyncStore, Key, KeyRead, Value
   }
 
   values(range?: EncodedRange<Key>): ReadRange<Store, ValueRead> {
-    return this.#mapped(this.#store.entries(this.#range(range)), ([key, value]) =>
-      this.#codec.decodeValue(value, key),
-    );
+    return this.#entries(range, (key, value) => this.#codec.decodeValue(value, key));
   }
 
   count(range?: EncodedRange<Key>): Read<Store, number> {
@@ -185,6 +185,30 @@ export class EncodedStore<Store extends KvStore | SyncStore, Key, KeyRead, Value
     }
   }
 
+  /**
+   * As {@link consume}, for the first entry of a range, or with `reverse` the last; undefined if the range is empty. An entry
+   * that cannot be decoded stays, and the error has its `key`.
+   */
+  async consumeFirst(
+    range?: EncodedRange<Key>,
+    options?: DurabilityOption,
+  ): Promise<[key: KeyRead, value: ValueRead] | undefined> {
+    if (options !== undefined) checkSubmitOptions(options);
+    const entries = this.#store.fullEntries(firstOf(this.#range(range)));
+    for (;;) {
+      const found = entries.toArray();
+      const first = (isPromise(found) ? await found : found)[0];
+      if (first === undefined) return undefined;
+      const [key, { value, version }] = first;
+      const item: [KeyRead, ValueRead] = [
+        this.#codec.decodeKey(copyBytes(key)),
+        this.#codec.decodeExactly(value, key),
+      ];
+      const outcome = await this.#store.delete(key, { durability: options?.durability, ifVersion: version });
+      if (outcome !== 'conflict') return item;
+    }
+  }
+
   async clear(range?: EncodedRange<Key>, options?: DurabilityOption): Promise<number> {
     return this.#store.clear(this.#range(range), options);
   }
@@ -200,30 +224,53 @@ export class EncodedStore<Store extends KvStore | SyncStore, Key, KeyRead, Value
 
   #transaction(inner: StoreTransaction): EncodedTransaction<Key, Value, ValueRead> {
     return {
-      get: async (key) => this.#decoded(await inner.get(this.#codec.key(key))),
+      get: async (key) => this.#get(inner, key),
       put: (key, value, options) =>
         inner.put(this.#codec.keyToWrite(key), this.#codec.valueToWrite(value), options),
       delete: (key) => inner.delete(this.#codec.key(key)),
     };
   }
 
-  #decoded(value: Uint8Array | undefined): ValueRead | undefined {
+  #get(source: Pick<KvStore, 'get'>, key: Key): Awaitable<ValueRead | undefined> {
+    const bytes = this.#codec.key(key);
+    const found = this.#readsText(source) ? source.getString(bytes) : source.get(bytes);
+    return isPromise(found) ? found.then((value) => this.#decoded(value)) : this.#decoded(found);
+  }
+
+  /** Whether values are made of text, and `source` reads text. */
+  #readsText<Source extends object>(source: Source): source is Source & Pick<SyncStore, 'getString'> {
+    return this.#codec.parseValue !== undefined && this.#isSync && 'getString' in source;
+  }
+
+  #entries<Item>(
+    range: EncodedRange<Key> | undefined,
+    toItem: (key: Uint8Array, value: BytesLike) => Item,
+  ): ReadRange<Store, Item> {
+    const entries = this.#store.entries(this.#range(range));
+    const isText = this.#codec.parseValue !== undefined;
+    const texts = isText ? (entries as RangeReader<unknown>).asText?.(toItem) : undefined;
+    return (texts as never) ?? this.#mapped(entries, ([key, value]) => toItem(key, value));
+  }
+
+  #decoded(value: BytesLike | undefined): ValueRead | undefined {
     return value === undefined ? undefined : this.#codec.decodeValue(value);
   }
 
   #range(range: EncodedRange<Key> = {}): RangeOptions {
     checkKnownOptions(range, RANGE_NAMES, 'the range');
-    const bounds: Record<string, unknown> = { ...range };
-    for (const name of ['gt', 'gte', 'lt', 'lte', 'prefix'] as const) {
-      const key = range[name];
-      if (key !== undefined)
-        bounds[name] = name === 'prefix' ? this.#codec.prefix(key) : this.#codec.key(key);
-    }
+    const codec = this.#codec;
+    const { gt, gte, lt, lte, prefix } = range;
+    const bounds: { -readonly [Name in keyof RangeOptions]: RangeOptions[Name] } = { ...(range as object) };
+    if (gt !== undefined) bounds.gt = codec.key(gt);
+    if (gte !== undefined) bounds.gte = codec.key(gte);
+    if (lt !== undefined) bounds.lt = codec.key(lt);
+    if (lte !== undefined) bounds.lte = codec.key(lte);
+    if (prefix !== undefined) bounds.prefix = codec.prefix(prefix);
     return bounds;
   }
 
   #mapped<Source, Item>(range: StoreRange<Source>, convert: (item: Source) => Item): ReadRange<Store, Item> {
-    const mapped = this.#store.supports.synchronous
+    const mapped = this.#isSync
       ? mappedReader(range as RangeReader<Source>, convert)
       : new MappedRange(range, convert);
     return mapped as never;

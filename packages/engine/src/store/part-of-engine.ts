@@ -17,8 +17,14 @@ import type { SyncStore } from './sync-store.ts';
 type SyncWrite =
   `${'put' | 'delete' | 'putMany' | 'submit' | 'submitBatch' | 'increment' | 'update' | 'consume' | 'clear'}Sync`;
 
+type KeyEntry = [key: Uint8Array, entry: Entry];
+
 /** An engine, or a prefixed view of one. */
-export interface EngineView extends SyncStore, Pick<KvEngine, SyncWrite | 'snapshot'> {}
+export interface EngineView extends SyncStore, Pick<KvEngine, SyncWrite | 'snapshot'> {
+  /** Deletes the first entry of a range and returns it, atomically; see `SingleNodeEngine.consumeFirst`. */
+  consumeFirst(range?: RangeOptions, options?: DurabilityOption): Promise<KeyEntry | undefined>;
+  consumeFirstSync(range?: RangeOptions, options?: DurabilityOption): KeyEntry | undefined;
+}
 
 export class PartOfEngine extends PartOfSyncStore implements EngineView {
   readonly #engine: EngineView;
@@ -73,7 +79,19 @@ export class PartOfEngine extends PartOfSyncStore implements EngineView {
     return this.#engine.consumeSync(this.#keys.add(key), options);
   }
 
+  async consumeFirst(range?: RangeOptions, options?: DurabilityOption): Promise<KeyEntry | undefined> {
+    return this.#stripped(await this.#engine.consumeFirst(this.#keys.range(range), options));
+  }
+
+  consumeFirstSync(range?: RangeOptions, options?: DurabilityOption): KeyEntry | undefined {
+    return this.#stripped(this.#engine.consumeFirstSync(this.#keys.range(range), options));
+  }
+
   clearSync(range?: RangeOptions, options?: DurabilityOption): number {
     return this.#engine.clearSync(this.#keys.range(range), options);
+  }
+
+  #stripped(found: KeyEntry | undefined): KeyEntry | undefined {
+    return found && [this.#keys.strip(found[0]), found[1]];
   }
 }

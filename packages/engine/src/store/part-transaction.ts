@@ -1,10 +1,11 @@
 /** A transaction of a store, as the transaction of a part of it. */
 import type { BytesLike } from '../input/key-bytes.ts';
+import { decodeText } from '../input/value-text.ts';
 import type { RangeOptions } from '../range/range.ts';
-import type { TransactionPutOptions } from '../transaction/kv-transaction.ts';
+import type { KvTransaction, TransactionPutOptions } from '../transaction/kv-transaction.ts';
 import type { TransactionEntry } from '../transaction/transaction-entry.ts';
 import type { KeyPrefix } from './key-prefix.ts';
-import { MappedRange } from './mapped-range.ts';
+import { MappedRange, whenThere } from './mapped-range.ts';
 import type { Awaitable, StoreRange } from './store-range.ts';
 import type { StoreTransaction } from './store-transaction.ts';
 
@@ -23,6 +24,12 @@ export class PartTransaction implements StoreTransaction {
 
   get(key: BytesLike): Awaitable<Uint8Array | undefined> {
     return this.#transaction.get(this.#keys.add(key));
+  }
+
+  getString(key: BytesLike): Awaitable<string | undefined> {
+    const transaction = this.#transaction;
+    if ('getString' in transaction) return (transaction as KvTransaction).getString(this.#keys.add(key));
+    return whenThere(this.get(key), (value) => value && decodeText(value));
   }
 
   has(key: BytesLike): Awaitable<boolean> {

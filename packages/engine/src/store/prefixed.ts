@@ -24,7 +24,7 @@ export function prefixed(store: KvStore, prefix: BytesLike): KvStore {
 }
 
 function isEngine(store: SyncStore): store is EngineView {
-  return 'putSync' in store && 'snapshot' in store;
+  return 'consumeFirstSync' in store && 'snapshot' in store;
 }
 
 function isSync(store: KvStore): store is KvStore & SyncStore {

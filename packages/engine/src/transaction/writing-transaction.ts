@@ -3,6 +3,7 @@ import { copyBytes } from '@htkv/state';
 
 import { expiryOf } from '../input/atomic-options.ts';
 import { transactionEnded } from '../failure.ts';
+import { pooledCopy, pooledValue } from '../input/byte-pool.ts';
 import { commandFrom, type SingleInput } from '../input/command-input.ts';
 import { keyBytes, valueBytes, type BytesLike } from '../input/key-bytes.ts';
 import { checkKnownOptions } from '../input/known-options.ts';
@@ -37,7 +38,7 @@ export abstract class WritingTransaction {
     checkKnownOptions(options, ['expiresAt', 'ttl', 'system'], 'options');
     const { system, ...expiry } = options;
     const expiresAt = expiryOf(expiry, () => this.timestamp);
-    const kept = copyBytes(valueBytes(value));
+    const kept = typeof value === 'string' ? pooledValue(value) : pooledCopy(valueBytes(value));
     if (system === undefined) this.#write(keyBytes(key), kept, expiresAt);
     else this.#writeSystem({ type: 'set', key: copyBytes(keyBytes(key)), value: kept, expiresAt, system });
   }

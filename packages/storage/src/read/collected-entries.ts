@@ -31,18 +31,19 @@ export class CollectedEntries {
   omitted = 0;
   /** If values were requested; undefined for a separate value. */
   readonly values: (Uint8Array | undefined)[] = [];
+  /** Instead of {@link values}, if they were requested as text. */
+  readonly texts: (string | undefined)[] = [];
   /**
    * The last key that was examined, whether or not it has an entry, to continue from there. Undefined at the
    * end of the range.
    */
   lastKey: Uint8Array | undefined;
   count = 0;
-  readonly #most: number;
   /** Only if heads were requested, or an entry has an expiry time. */
-  #numbers: Float64Array | undefined;
+  #numbers: number[] | undefined;
   readonly #canChange: boolean;
   /** Hash and address of each entry that can change, if its record was looked up. */
-  #cells: Int32Array | undefined;
+  readonly #cells: number[] = [];
   readonly #table: HashIndex;
   readonly #control: ControlMemory;
   readonly #flips: number;
@@ -55,7 +56,6 @@ export class CollectedEntries {
    */
   constructor(keys: Uint8Array[], canChange: boolean, table: HashIndex, control: ControlMemory) {
     this.keys = keys;
-    this.#most = keys.length;
     this.#canChange = canChange;
     this.#table = table;
     this.#control = control;
@@ -65,38 +65,32 @@ export class CollectedEntries {
   }
 
   /** Adds an entry whose record is at `address` and has that key hash. */
-  add(key: Uint8Array, value: Uint8Array | undefined, hash: number, address: number): void {
+  add(key: Uint8Array, value: Uint8Array | string | undefined, hash: number, address: number): void {
     const index = this.count;
     this.count = index + 1;
-    if (this.#canChange) {
-      const cells = (this.#cells ??= new Int32Array(this.#most * 2));
-      cells[index * 2] = hash;
-      cells[index * 2 + 1] = address;
-    }
+    if (this.#canChange) this.#cells.push(hash, address | 0);
     this.keys[index] = key;
-    this.values.push(value);
+    if (typeof value === 'string') this.texts[index] = value;
+    else this.values[index] = value;
   }
 
   /** Completes the entries; with `isWhole`, every key has one. */
   end(isWhole = false): this {
     if (isWhole) this.count = this.keys.length;
-    else this.keys.length = this.count;
+    else if (this.keys.length > this.count) this.keys.length = this.count;
     return this;
   }
 
   /** Notes the numbers of the entry that is added next. */
   note(version: number, timestamp: number, expiry: number, valueBytes: number, outside: boolean): void {
-    const numbers = (this.#numbers ??= new Float64Array(this.#most * NUMBERS));
-    const at = this.count * NUMBERS;
-    numbers[at] = version;
-    numbers[at + 1] = timestamp;
-    numbers[at + 2] = expiry;
-    numbers[at + 3] = outside ? ~valueBytes : valueBytes;
+    const numbers = (this.#numbers ??= []);
+    while (numbers.length < this.count * NUMBERS) numbers.push(0);
+    numbers.push(version, timestamp, expiry, outside ? ~valueBytes : valueBytes);
   }
 
   /** Expiry time in milliseconds since the epoch; 0 for none. */
   expiresAt(index: number): number {
-    return this.#numbers === undefined ? 0 : this.#numbers[index * NUMBERS + 2]!;
+    return this.#numbers?.[index * NUMBERS + 2] ?? 0;
   }
 
   /** The same as {@link expiresAt}. */
@@ -127,6 +121,6 @@ export class CollectedEntries {
     if (block.peek(Field.rollbacks) !== this.#rollbacks) return false;
     if (block.peek(Field.segmentsVersion) !== this.#segmentsVersion) return false;
     const cells = this.#cells;
-    return cells !== undefined && this.#table.holds(cells[index * 2]!, cells[index * 2 + 1]!);
+    return cells.length > 0 && this.#table.holds(cells[index * 2]!, cells[index * 2 + 1]!);
   }
 }

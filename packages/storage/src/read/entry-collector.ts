@@ -17,6 +17,7 @@ import type { PageRing } from '../segment/page-ring.ts';
 import { CollectedEntries } from './collected-entries.ts';
 import { ExpiredRuns } from './expired-runs.ts';
 import { BY_ITSELF, GROUP, GroupLookup } from './group-lookup.ts';
+import { copiedText, copyForText } from './text-copy.ts';
 
 const { valueBytes, version: VERSION, timestamp: TIMESTAMP } = recordLayout.fields;
 const VALUE_BYTES = valueBytes.offset / 4;
@@ -25,7 +26,6 @@ const TIMESTAMP_WORD = TIMESTAMP.offset / 4;
 const HEADER = RECORD_HEADER_BYTES / 4;
 const NO_BYTES = new Uint8Array();
 
-const BUFFER_WORDS = 2 ** 13;
 /** A range that reads a file more often than once for so many keys has scattered records. */
 const KEYS_PER_READ = 4;
 
@@ -36,7 +36,9 @@ export interface EntryParts {
   readonly values: boolean;
   /** Version, timestamp and expiry time. */
   readonly heads?: boolean;
-  /** Values may share a buffer with others, which saves an allocation for each. */
+  /** Values come as text, in `CollectedEntries.texts`. */
+  readonly text?: boolean;
+  /** @deprecated Allows values to share a buffer, which they no longer do; use {@link text}. */
   readonly sharesBuffers?: boolean;
   /** Entries as they were at this place of the commit order, which a snapshot holds; as they are now by default. */
   readonly upTo?: number;
@@ -58,7 +60,7 @@ export class EntryCollector {
   readonly #expired: ExpiredRuns;
   #wantsValues = false;
   #wantsHeads = false;
-  #buffers: SharedBuffers | undefined;
+  #wantsText = false;
   #upTo = Number.POSITIVE_INFINITY;
   #system: true | undefined;
 
@@ -94,7 +96,7 @@ export class EntryCollector {
     const isNow = upTo === Number.POSITIVE_INFINITY;
     this.#wantsValues = values;
     this.#wantsHeads = heads;
-    this.#buffers = parts.sharesBuffers === true ? new SharedBuffers() : undefined;
+    this.#wantsText = parts.text === true;
     this.#upTo = upTo;
     this.#system = range.system;
     const { lower, omitted = 0 } = range;
@@ -102,7 +104,7 @@ export class EntryCollector {
     const keys = index.ordered.list(range, reverse, limit, upTo);
     const entries = new CollectedEntries(keys, isNow, index.table, control);
     entries.omitted = omitted;
-    if (keys.length === limit && limit > 0) entries.lastKey = joinBytes(prefix, keys.at(-1)!);
+    if (keys.length === limit && limit > 0) entries.lastKey = joinBytes(prefix, keys[limit - 1]!);
     if (isNow && !values && !heads && control.block.get(Field.keysWithDeadline) === 0) {
       // The keys say it all: no record is needed.
       return entries.end(true);
@@ -162,13 +164,12 @@ export class EntryCollector {
       const outside = (flags & RecordFlag.outside) !== 0;
       entries.note(version, timestamp, expiry, words[place + VALUE_BYTES]!, outside);
     }
-    let value: Uint8Array | undefined;
+    let value: Uint8Array | string | undefined;
     // What has no head would take a place for a value.
     const others = this.#wantsHeads ? RecordFlag.separated : RecordFlag.separated | RecordFlag.outside;
     if (this.#wantsValues && (flags & others) === 0) {
       const start = (place + HEADER) * 4 + (expires ? 8 : 0) + ((entries.omitted + key.length + 7) & ~7);
-      const length = words[place + VALUE_BYTES]!;
-      value = this.#buffers?.copy(words, start / 4, length) ?? bytes.slice(start, start + length);
+      value = this.#value(words, bytes, start, words[place + VALUE_BYTES]!);
     }
     entries.add(key, value, hashes[member]!, addresses[member]!);
   }
@@ -190,28 +191,17 @@ export class EntryCollector {
       entries.note(version, timestamp, expiresAt ?? 0, length, outside);
     }
     const isInline = !reader.isSeparated && (this.#wantsHeads || !reader.isOutside);
-    const value = this.#wantsValues && isInline ? reader.copyInlineValue() : undefined;
+    const { words, image, valueStart, valueLength } = reader;
+    const value =
+      this.#wantsValues && isInline ? this.#value(words, image, valueStart, valueLength) : undefined;
     entries.add(key, value, reader.keyHash, address);
   }
-}
 
-/** Allocates memory for many copies at once. */
-class SharedBuffers {
-  #words = new Int32Array();
-  #used = 0;
-
-  /** A copy of the `length` bytes from word `from` on. */
-  copy(words: Int32Array, from: number, length: number): Uint8Array {
-    const count = (length + 3) >>> 2;
-    if (this.#used + count > this.#words.length) {
-      this.#words = new Int32Array(Math.max(BUFFER_WORDS, count));
-      this.#used = 0;
-    }
-    const copy = this.#words;
-    const at = this.#used;
-    for (let index = 0; index < count; index += 1) copy[at + index] = words[from + index]!;
-    this.#used = at + count;
-    return new Uint8Array(copy.buffer, 4 * at, length);
+  /** The `length` bytes from `start` on, of a memory that `words` and `bytes` both show. */
+  #value(words: Int32Array, bytes: Uint8Array, start: number, length: number): Uint8Array | string {
+    if (!this.#wantsText) return bytes.slice(start, start + length);
+    copyForText(words, start >>> 2, length);
+    return copiedText();
   }
 }
 

@@ -21,9 +21,9 @@ const EXPIRES_BIT = RecordFlag.expires << 24;
 export const GROUP = 64;
 /** Room for the words of all keys of a group. */
 const KEY_WORDS = GROUP * 256;
-/** Offsets, in words, that are likely to be in a record's second and third cache line. */
-const SECOND_LINE = 64 / 4;
-const THIRD_LINE = 128 / 4;
+/** Words of a cache line, and how many lines of each record are prefetched. */
+const LINE_WORDS = 64 / 4;
+const LINES = 5;
 /** Instead of a record's position: the key is looked up by itself, or has no record. */
 export const BY_ITSELF = -1;
 export const NOWHERE = -2;
@@ -130,7 +130,8 @@ export class GroupLookup {
     for (let index = 0; index < count; index += 1) {
       const place = places[index]!;
       if (place < 0) continue;
-      prefetched ^= words[place]! ^ words[place + SECOND_LINE]! ^ words[Math.min(place + THIRD_LINE, last)]!;
+      for (let line = 0; line < LINES; line += 1)
+        prefetched ^= words[Math.min(place + line * LINE_WORDS, last)]!;
     }
     this.#prefetched[0] = prefetched;
   }

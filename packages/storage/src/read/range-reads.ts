@@ -51,12 +51,14 @@ export class RangeReads {
   #read<Result>(limit: number, read: () => Result): Result {
     const { ordered } = this.#parts.index;
     ordered.requireOrder();
-    const step = (): { readonly result: Result } | undefined =>
-      limit === 0 || ordered.advance(RECORDS_PER_STEP) ? { result: read() } : undefined;
-    for (;;) {
-      const done = this.#session.run(step);
-      if (done !== undefined) return done.result;
-      this.#session.yield();
+    const session = this.#session;
+    for (; ; session.yield()) {
+      session.enter();
+      try {
+        if (limit === 0 || ordered.advance(RECORDS_PER_STEP)) return read();
+      } finally {
+        session.leave();
+      }
     }
   }
 }

@@ -6,7 +6,7 @@
  * Pending records are skipped by following their `previous` links; so are records behind the requested place
  * of the commit order, when a snapshot reads.
  */
-import { valueOutside } from '@htkv/base';
+import { copyBytes, valueOutside } from '@htkv/base';
 
 import {
   isPlainSet,
@@ -23,6 +23,7 @@ import type { BatchSeqlock } from '../threads/batch-seqlock.ts';
 import type { StoreParts } from '../store-parts.ts';
 import { storedEntry, storedHead, type StoredEntry, type StoredValueHead } from '../stored-record.ts';
 import type { ValueFiles } from '../segment/value-files.ts';
+import { copiedText, copyForText, textOf } from './text-copy.ts';
 
 /** Result of a lookup; `again` if the record changed meanwhile. */
 const Look = { absent: 0, found: 1, again: 2 } as const;
@@ -95,8 +96,54 @@ export class RecordView {
     hasExpired: (expiresAt: number) => boolean,
     upTo: number = NEWEST,
   ): Uint8Array | undefined {
-    const plain = upTo === NEWEST ? this.#plainValue(key) : UNKNOWN;
-    if (plain !== UNKNOWN) return plain;
+    return this.#read(key, hasExpired, upTo, false) as Uint8Array | undefined;
+  }
+
+  /** As {@link value}, decoded as UTF-8. */
+  text(
+    key: Uint8Array,
+    hasExpired: (expiresAt: number) => boolean,
+    upTo: number = NEWEST,
+  ): string | undefined {
+    return this.#read(key, hasExpired, upTo, true) as string | undefined;
+  }
+
+  #read(
+    key: Uint8Array,
+    hasExpired: (expiresAt: number) => boolean,
+    upTo: number,
+    asText: boolean,
+  ): Uint8Array | string | undefined {
+    const plain = upTo === NEWEST ? this.#readPlain(key, asText) : UNKNOWN;
+    return plain === UNKNOWN ? this.#readAny(key, hasExpired, upTo, asText) : plain;
+  }
+
+  /** The fast path, for plain records in memory and keys without a record; else {@link UNKNOWN}. */
+  #readPlain(key: Uint8Array, asText: boolean): Uint8Array | string | undefined {
+    const { version } = this.#seqlock;
+    if ((version & 1) === 1) return UNKNOWN;
+    const word = this.#index.findDirectly(key, this.system);
+    if (word < 0) return word === DirectResult.absent && this.#isDirectValid(version) ? undefined : UNKNOWN;
+    const { words, bytes, pageBytes } = this.#ring;
+    const length = words[word + VALUE_BYTES_WORD]!;
+    // If the page was evicted meanwhile, this may be no length.
+    if (!isPlainSet(words[word]!) || length >>> 0 > pageBytes) return UNKNOWN;
+    const start = word * 4 + plainValueOffset(key.length);
+    if (asText) copyForText(words, start >>> 2, length);
+    const value = asText ? undefined : bytes.slice(start, start + length);
+    return this.#isDirectValid(version) ? (value ?? copiedText()) : UNKNOWN;
+  }
+
+  #isDirectValid(version: number): boolean {
+    return this.#seqlock.isAt(version) && this.#index.direct.isIntact;
+  }
+
+  #readAny(
+    key: Uint8Array,
+    hasExpired: (expiresAt: number) => boolean,
+    upTo: number,
+    asText: boolean,
+  ): Uint8Array | string | undefined {
     const reader = this.#reader;
     for (;;) {
       const version = this.#seqlock.version;
@@ -106,35 +153,19 @@ export class RecordView {
         continue;
       }
       const { expiresAt, isSeparated, isOutside } = reader;
-      const value = isSeparated ? undefined : reader.copyInlineValue();
+      if (isSeparated) {
+        if (!this.#isValid(look, version)) continue;
+        const value = this.#separatedValue(key, expiresAt, hasExpired, upTo);
+        return asText && value !== undefined ? textOf(value) : value;
+      }
+      if (asText) copyForText(reader.words, reader.valueStart >>> 2, reader.valueLength);
+      const bytes = asText ? undefined : reader.copyInlineValue();
       if (!this.#isValid(look, version)) continue;
+      const value = bytes ?? copiedText();
       if (expiresAt !== undefined && hasExpired(expiresAt)) return undefined;
       if (isOutside) throw valueOutside();
-      return isSeparated ? this.#separatedValue(key, hasExpired, upTo) : value;
+      return value;
     }
-  }
-
-  /**
-   * The fast path of {@link value}, for plain records in memory and keys without a record; else
-   * {@link UNKNOWN}.
-   */
-  #plainValue(key: Uint8Array): Uint8Array | undefined {
-    const { version } = this.#seqlock;
-    if ((version & 1) === 1) return UNKNOWN;
-    const word = this.#index.findDirectly(key, this.system);
-    const value = word < 0 ? undefined : this.#plainValueAt(word, key.length);
-    if (word === DirectResult.unknown || value === UNKNOWN) return UNKNOWN;
-    return this.#seqlock.isAt(version) && this.#index.direct.isIntact ? value : UNKNOWN;
-  }
-
-  #plainValueAt(word: number, keyBytes: number): Uint8Array {
-    const { words, bytes, pageBytes } = this.#ring;
-    if (!isPlainSet(words[word]!)) return UNKNOWN;
-    const length = words[word + VALUE_BYTES_WORD]!;
-    // The page was evicted meanwhile, so this is not a length.
-    if (length > pageBytes) return UNKNOWN;
-    const start = word * 4 + plainValueOffset(keyBytes);
-    return bytes.slice(start, start + length);
   }
 
   /**
@@ -159,9 +190,11 @@ export class RecordView {
       const isInline = !isAbsent && !isSeparated && !isOutside;
       const length = isInline ? reader.copyInlineValueInto(target, offset) : -1;
       if (!this.#isValid(look, version)) continue;
+      if (isSeparated)
+        return copyInto(this.#separatedValue(key, expiresAt, hasExpired, upTo), target, offset);
       if (isAbsent || (expiresAt !== undefined && hasExpired(expiresAt))) return -1;
       if (isOutside) throw valueOutside();
-      return isInline ? length : copyInto(this.#separatedValue(key, hasExpired, upTo), target, offset);
+      return length;
     }
   }
 
@@ -181,12 +214,16 @@ export class RecordView {
     }
   }
 
-  /** As {@link value}, for a key whose value was separate a moment ago, and may not be any more. */
+  /** As {@link value}, for a key whose value was separate a moment ago, with that expiry time, and may not be any more. */
   #separatedValue(
-    key: Uint8Array,
+    borrowed: Uint8Array,
+    expiresAt: number | undefined,
     hasExpired: (expiresAt: number) => boolean,
     upTo: number,
   ): Uint8Array | undefined {
+    // `hasExpired` may read another key, into the same memory.
+    const key = copyBytes(borrowed);
+    if (expiresAt !== undefined && hasExpired(expiresAt)) return undefined;
     const entry = this.entry(key, upTo);
     if (entry === undefined || entry.deleted) return undefined;
     if (entry.expiresAt !== undefined && hasExpired(entry.expiresAt)) return undefined;

@@ -73,6 +73,10 @@ export class StoreSnapshot {
     return this.#readIntact(() => this.#view.value(key, hasExpired, this.sequence));
   }
 
+  text(key: Uint8Array, hasExpired: (expiresAt: number) => boolean): string | undefined {
+    return this.#readIntact(() => this.#view.text(key, hasExpired, this.sequence));
+  }
+
   valueInto(
     key: Uint8Array,
     hasExpired: (expiresAt: number) => boolean,

@@ -228,16 +228,24 @@ export class LogReader implements KeyMatcher {
     return this.#bytes.slice(keyStart, keyStart + this.keyLength);
   }
 
+  /** Where the inline value begins in {@link image}. */
+  get valueStart(): number {
+    return inlineValueOffset(this.#view, this.#at);
+  }
+
+  get valueLength(): number {
+    return this.#view.getUint32(this.#at + valueBytes.offset, true);
+  }
+
   /** The inline value, owned by the caller; as {@link copyValue}, without a decoded header. */
   copyInlineValue(): Uint8Array {
-    const start = inlineValueOffset(this.#view, this.#at);
-    return this.#bytes.slice(start, start + this.#view.getUint32(this.#at + valueBytes.offset, true));
+    const { valueStart } = this;
+    return this.#bytes.slice(valueStart, valueStart + this.valueLength);
   }
 
   /** Copies the inline value to `offset` of `target` if it fits. Returns its length in either case. */
   copyInlineValueInto(target: Uint8Array, offset: number): number {
-    const start = inlineValueOffset(this.#view, this.#at);
-    const length = this.#view.getUint32(this.#at + valueBytes.offset, true);
+    const { valueStart: start, valueLength: length } = this;
     if (length <= target.length - offset) target.set(this.#bytes.subarray(start, start + length), offset);
     return length;
   }

@@ -1,0 +1,58 @@
+/**
+ * Bytes for commands, cut from chunks that many share: a view costs a fifth of an array outside of the JavaScript heap. No chunk is
+ * used twice, so they stay valid. They are not for results, which own their buffers.
+ */
+import { copyBytes } from '@htkv/state';
+
+import { BYTES_PER_CHARACTER, textBytes, valueBytes, type BytesLike } from './key-bytes.ts';
+
+const CHUNK_BYTES = 64 * 1024;
+/** Longer text and bytes get an array of their own, which costs little beside copying them. */
+const POOLED_LENGTH_MAX = 4096;
+/** V8 keeps an array of up to so many bytes on its heap, which is cheaper still. */
+const HEAP_BYTES_MAX = 64;
+
+const encoder = new TextEncoder();
+
+let chunk = new ArrayBuffer(0);
+let used = 0;
+
+/** As `valueBytes`. */
+export function pooledValue(value: BytesLike): Uint8Array {
+  return valueBytes(typeof value === 'string' ? pooledText(value) : value);
+}
+
+/** As `textBytes`. */
+export function pooledText(text: string): Uint8Array {
+  if (!isPooled(text.length)) return textBytes(text);
+  makeRoom(BYTES_PER_CHARACTER * text.length);
+  // Most text is ASCII, and then this view is the only one.
+  const bytes = new Uint8Array(chunk, used, text.length);
+  if (encoder.encodeInto(text, bytes).read === text.length) return taken(bytes);
+  const { written } = encoder.encodeInto(text, new Uint8Array(chunk, used));
+  return taken(new Uint8Array(chunk, used, written));
+}
+
+/** As `copyBytes`. */
+export function pooledCopy(bytes: Uint8Array): Uint8Array {
+  if (!isPooled(bytes.length)) return copyBytes(bytes);
+  makeRoom(bytes.length);
+  const copy = new Uint8Array(chunk, used, bytes.length);
+  copy.set(bytes);
+  return taken(copy);
+}
+
+function isPooled(length: number): boolean {
+  return length > HEAP_BYTES_MAX && length <= POOLED_LENGTH_MAX;
+}
+
+function makeRoom(bytes: number): void {
+  if (used + bytes <= chunk.byteLength) return;
+  chunk = new ArrayBuffer(CHUNK_BYTES);
+  used = 0;
+}
+
+function taken(bytes: Uint8Array): Uint8Array {
+  used += bytes.length;
+  return bytes;
+}

@@ -47,6 +47,10 @@ export class CommitTimers {
     });
   }
 
+  get isIntervalRunning(): boolean {
+    return this.#cancelInterval !== undefined;
+  }
+
   stopInterval(): void {
     this.#cancelInterval?.();
     this.#cancelInterval = undefined;

@@ -155,6 +155,11 @@ export class Committer {
     }
   }
 
+  /** Whether a timer will commit the writes that no caller waits for. */
+  get isTimed(): boolean {
+    return this.#timers.isIntervalRunning;
+  }
+
   /**
    * Bounds the undurable bytes that compaction has copied. Losing them loses no data, so they become durable
    * with the next write, or before the originals are removed. Throws what the commit throws.

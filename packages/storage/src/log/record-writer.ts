@@ -30,10 +30,11 @@ import {
 } from '../format/record.ts';
 import { IncompatibleFeature } from '../format/file-header.ts';
 import { DirectResult } from '../index/hash/direct-lookup.ts';
-import { countedRecord } from '../index/expiry/key-counts.ts';
 import type { KeyIndex } from '../index/key-index.ts';
 import { addressOf } from '../format/address.ts';
-import { placeBehind, stageRecords } from './log-tail.ts';
+import { placeBehind } from './log-tail.ts';
+import { stageRecord } from './stage-record.ts';
+import { WriteReadiness } from './write-readiness.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 import { beginBatch, endBatch } from '../threads/batch-marks.ts';
 import type { StoreParts } from '../store-parts.ts';
@@ -66,8 +67,6 @@ const CONTINUED = RecordFlag.continued << 24;
 const SYSTEM = RecordFlag.system << 24;
 const RELOCATED = RecordFlag.relocated << 24;
 const OUTSIDE = RecordFlag.outside << 24;
-/** Set for deletes, records with an expiry time and system keys, which are counted. */
-const COUNTED = DELETE | EXPIRES | SYSTEM;
 
 /**
  * Writes a value that is too large for the log to a file of its own; `sequence` is the place of its write.
@@ -81,11 +80,8 @@ export class RecordWriter {
   readonly #index: KeyIndex;
   readonly #writeValue: WriteValue;
   readonly #inlineBytesMax: number;
-  /**
-   * The `restVersion` of the control block at the last full check, and the limits up to which that check
-   * holds; see {@link ready}.
-   */
-  #readyAt = 0;
+  /** The last full check, and the limits up to which it holds; see {@link ready}. */
+  readonly #readiness: WriteReadiness;
   #tailMax = 0;
   #garbageMax = 0;
   /**
@@ -107,6 +103,7 @@ export class RecordWriter {
 
   constructor(parts: StoreParts, writeValue: WriteValue) {
     this.#control = parts.control.block;
+    this.#readiness = new WriteReadiness(this.#control);
     this.#parts = parts;
     this.#ring = parts.ring;
     this.#index = parts.index;
@@ -115,19 +112,18 @@ export class RecordWriter {
   }
 
   /**
-   * Records that everything a write depends on was checked. That holds until something other than records is
-   * written, the tail reaches `tailMax`, or this thread has created `garbageMax` bytes of garbage in all.
+   * Records that everything a write depends on was checked. That holds until something other than appends
+   * and commits changes the store, the tail reaches `tailMax`, or this thread has created `garbageMax` bytes of garbage in all.
    */
   ready(tailMax: number, garbageMax: number): void {
-    this.#readyAt = this.#control.restVersion;
+    this.#readiness.note();
     this.#tailMax = tailMax;
     this.#garbageMax = garbageMax;
   }
 
   /** Whether the check recorded by {@link ready} still holds. */
   get isReady(): boolean {
-    if (this.#control.restVersion !== this.#readyAt || this.#parts.poison.isSet) return false;
-    return this.#index.garbageMade < this.#garbageMax;
+    return this.#readiness.holds && !this.#parts.poison.isSet && this.#index.garbageMade < this.#garbageMax;
   }
 
   /** Whether `newKeys` keys and records of `bytes` in all can be added without another check. */
@@ -153,9 +149,9 @@ export class RecordWriter {
     if (write.type === 'set' && (write.value.length > this.#inlineBytesMax || write.move !== undefined)) {
       return false;
     }
-    const hasSystemKeys = (this.#control.get(Field.features) & IncompatibleFeature.systemKeys) !== 0;
-    if (write.system === true && !hasSystemKeys) return false;
-    return this.hasRoomFor(this.#previous === 0 ? 1 : 0, this.bytesOf(write));
+    if (write.system === true && !(this.#control.get(Field.features) & IncompatibleFeature.systemKeys))
+      return false;
+    return this.hasRoomFor(this.#previous === 0 ? 1 : 0, bytesOfWrite(write, false));
   }
 
   /** Length of a write's record in the log. */
@@ -166,11 +162,8 @@ export class RecordWriter {
   /** Begins a batch: readers skip its records until {@link end}. */
   begin(): void {
     const control = this.#control;
-    const { isReady } = this;
     this.#versionBefore = control.get(HIGHEST_VERSION);
     beginBatch(control, this.#parts.seqlock);
-    // Only the fields of the batch have changed, so the last check still holds.
-    if (isReady) this.#readyAt = control.restVersion;
     this.#isBatch = true;
     this.#last = -1;
   }
@@ -276,7 +269,8 @@ export class RecordWriter {
     const isSeparated = (kind & SEPARATED) !== 0;
     const bytes = recordBytes(lookup.bytes, valueBytes, expiresAt !== undefined, isSeparated);
     const slot = control.get(ACTIVE) - 1;
-    const tail = placeBehind(ring, slot, control.get(TAIL) | 0, bytes);
+    const end = control.get(TAIL) | 0;
+    const tail = bytes <= (-end & (ring.pageBytes - 1)) ? end : placeBehind(ring, slot, end, bytes);
     const address = addressOf(slot, tail);
     const at = ring.findWord(address);
     assert(at >= 0, 'a page that is being written is in memory');
@@ -305,17 +299,10 @@ export class RecordWriter {
     // The first word is written last: the record does not exist without it.
     words[at] = (bytes >>> UNIT_LOG2) | kind;
 
-    const isDelete = (kind & TYPE_MASK) === DELETE;
-    control.stageLeading();
-    stageRecords(control, tail, tail + bytes, 1, isDelete ? 1 : 0, place);
-    if (sequence > control.get(LAST_SEQUENCE)) control.stage(LAST_SEQUENCE, sequence);
-    if (version > control.get(HIGHEST_VERSION)) control.stage(HIGHEST_VERSION, version);
     const first = this.#first;
-    if (previous === 0 || ((kind | first) & COUNTED) !== 0) {
-      const { system } = lookup;
-      const wasDelete = (first & TYPE_MASK) === DELETE;
-      const replaced = previous === 0 ? undefined : countedRecord(wasDelete, this.#expiresAt(), system);
-      this.#index.counts.stage(address, countedRecord(isDelete, expiresAt, system), previous, replaced);
+    stageRecord(control, kind, first, tail, tail + bytes, sequence, place, version);
+    if (((kind | first) & EXPIRES) !== 0) {
+      this.#index.counts.stageExpiry(address, expiresAt, previous, this.#expiresAt(), lookup.system);
     }
     control.publish();
 
@@ -331,13 +318,10 @@ export class RecordWriter {
   /** Ends the batch, and makes its records visible. */
   end(): void {
     if (!this.#isBatch) return;
-    const control = this.#control;
     // The last write of a batch is not continued.
     if (this.#last >= 0) this.#ring.words[this.#last]! &= ~CONTINUED;
     this.#isBatch = false;
-    const { isReady } = this;
-    endBatch(control, this.#parts.seqlock);
-    if (isReady) this.#readyAt = control.restVersion;
+    endBatch(this.#control, this.#parts.seqlock);
     this.#countValues();
   }
 

@@ -98,8 +98,16 @@ export class ControlBlock {
     }
   }
 
-  /** Begins a transition that only changes leading fields, up to {@link publish}. */
-  stageLeading(): void {
+  /** Both copies; see {@link stageLeading}. */
+  get values(): Float64Array {
+    return this.#values;
+  }
+
+  /**
+   * Begins a transition that only changes leading fields, up to {@link publish}. Returns the index of {@link values} from
+   * which on they are staged, as copies of the published ones.
+   */
+  stageLeading(): number {
     assert(this.#stagedCount === 0, 'one transition at a time');
     // The other fields are equal in both copies, unless a thread died during a transition.
     if (this.#equalAt === -1) this.#equalise();
@@ -110,7 +118,7 @@ export class ControlBlock {
     const last = this.#leading - 1;
     for (let field = 0; field < last; field += 1) values[to + field] = values[from + field]!;
     values[to + last] = values[from + last]! + 1;
-    this.#leadingAt = to;
+    return (this.#leadingAt = to);
   }
 
   /** Adds a change to the current transition. {@link get} returns the old value until {@link publish}. */

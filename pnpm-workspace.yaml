@@ -39,24 +39,22 @@ catalog:
   '@prometheus-io/client': 0.16.1
   '@seriousme/openapi-schema-validator': 2.11.0
   '@sparticuz/chromium': 147.0.0
-  '@types/autocannon': 7.12.7
+  '@types/better-sqlite3': 9.6.0
   '@types/node': 24.13.6
   '@types/tape': 5.8.1
   abstract-level: 3.1.1
   ajv: 8.20.0
-  autocannon: 9.0.0
   bcryptjs: 3.0.3
+  better-sqlite3: 13.2.0
   cbor-x: 1.6.8
   classic-level: 3.0.0
   cli-table3: 0.6.5
   commander: 15.1.0
-  echarts: 6.1.0
   fast-check: 4.10.2
   fastify: 5.12.10
   keyv: 5.6.0
   keyv-6: npm:keyv@6.1.0
   lmdb: 3.5.6
-  mitata: 1.0.34
   node: 24.21.0
   oxfmt: 0.78.0
   oxlint: 1.94.0
@@ -97,5 +95,6 @@ allowBuilds:
   node: true
   cbor-extract: false
   lmdb: false
+  better-sqlite3: false
   classic-level: false
   msgpackr-extract: false

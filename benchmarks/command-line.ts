@@ -1,47 +1,70 @@
-/** The arguments of the benchmark: `[KEYS] [ROUNDS] [--only QUESTION] [--out DIRECTORY]`. */
+/** The arguments of the benchmark. */
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 
+import { STORES } from './stores/all.ts';
+import { SUITES } from './workloads/suites.ts';
+
 export interface Arguments {
-  readonly keys: number;
-  readonly rounds: number;
-  /** Names of questions; all of them unless given. */
+  readonly tables: readonly string[];
+  readonly stores: readonly string[];
+  /** Names of workloads; all if empty. */
   readonly only: readonly string[];
-  /** Where the report goes. */
+  /** In place of each table's own. */
+  readonly keys: number | undefined;
+  readonly rounds: number | undefined;
+  /** The results file. */
   readonly out: string;
 }
 
-const RESULTS = join(import.meta.dirname, 'results');
+export const TABLES: readonly string[] = [...Object.keys(SUITES), 'threads', 'server'];
+export const RESULTS_FILE: string = join(import.meta.dirname, 'results', 'results.json');
 
-const KEYS_MIN = 4096;
-const KEYS_MAX = 10_000_000;
+const KEYS_MIN = 1000;
+const KEYS_MAX = 50_000_000;
 const ROUNDS_MAX = 100;
 
-/** Throws a `RangeError` or `TypeError` that says what was expected. `questions` are the names that there are. */
-export function readArguments(given: readonly string[], questions: readonly string[]): Arguments {
+/** Throws a `RangeError` or `TypeError` that says what was expected. */
+export function readArguments(given: readonly string[]): Arguments {
+  const text = { type: 'string' } as const;
   const { values, positionals } = parseArgs({
     args: [...given],
-    options: { only: { type: 'string', multiple: true }, out: { type: 'string', default: RESULTS } },
+    options: { stores: text, only: text, keys: text, rounds: text, out: text },
     allowPositionals: true,
   });
-  const [keys = '300000', rounds = '5', ...more] = positionals;
-  if (more.length > 0) {
-    throw new RangeError(`expected at most a number of keys and one of rounds, got ${more[0]} as well`);
-  }
-  for (const name of values.only ?? []) {
-    if (questions.includes(name)) continue;
-    throw new RangeError(`expected --only with one of ${questions.join(', ')}, got ${name}`);
+  const tables = readNames('tables', positionals.length === 0 ? TABLES : positionals, TABLES);
+  const workloads = tables.flatMap((table) => SUITES[table]?.workloads.map(({ name }) => name) ?? []);
+  const stores = Object.keys(STORES);
+  if (values.keys !== undefined && tables.includes('server')) {
+    throw new RangeError('expected --keys with the names of tables other than server');
   }
   return {
-    keys: readNumber('keys', keys, KEYS_MIN, KEYS_MAX),
-    rounds: readNumber('rounds', rounds, 1, ROUNDS_MAX),
-    only: values.only ?? questions,
-    out: values.out,
+    tables,
+    stores: readNames('--stores', values.stores?.split(',') ?? stores, stores),
+    only: readNames('--only', values.only?.split(',') ?? [], [...new Set(workloads)]),
+    keys: readNumber('--keys', values.keys, KEYS_MIN, KEYS_MAX),
+    rounds: readNumber('--rounds', values.rounds, 1, ROUNDS_MAX),
+    out: values.out ?? RESULTS_FILE,
   };
 }
 
-function readNumber(what: string, given: string, least: number, most: number): number {
+/** In the order of `known`. */
+function readNames(what: string, given: readonly string[], known: readonly string[]): string[] {
+  const unknown = given.find((name) => !known.includes(name));
+  if (unknown === undefined) return known.filter((name) => given.includes(name));
+  throw new RangeError(
+    `expected ${what} from ${known.join(', ') || 'a table with workloads'}, got ${unknown}`,
+  );
+}
+
+function readNumber(
+  what: string,
+  given: string | undefined,
+  least: number,
+  most: number,
+): number | undefined {
+  if (given === undefined) return undefined;
   const number = Number(given);
   if (/^\d+$/.test(given) && number >= least && number <= most) return number;
-  throw new RangeError(`expected a number of ${what} from ${least} to ${most}, got ${given}`);
+  throw new RangeError(`expected ${what} from ${least} to ${most}, got ${given}`);
 }

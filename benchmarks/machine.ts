@@ -1,5 +1,6 @@
-/** The machine that is measured, in one line: rates of different ones do not compare. */
-import { statfsSync } from 'node:fs';
+/** What a run is measured on and against: rates of different machines do not compare. */
+import { spawnSync } from 'node:child_process';
+import { readFileSync, statfsSync } from 'node:fs';
 import { cpus } from 'node:os';
 
 /** Magic numbers of the file systems that stores usually lie on, as `statfs` gives them on Linux. */
@@ -19,4 +20,14 @@ export function describeMachine(directory: string): string {
   const { type } = statfsSync(directory);
   const fileSystem = FILE_SYSTEMS.get(type) ?? `file system 0x${type.toString(16)}`;
   return `${model}, ${cpus().length} cores, Node ${process.versions.node}, ${fileSystem}, ${process.platform}`;
+}
+
+export function peerVersions(): Record<string, string> {
+  const versions: Record<string, string> = {};
+  for (const name of ['lmdb', 'classic-level', 'better-sqlite3']) {
+    const manifest = readFileSync(new URL(`node_modules/${name}/package.json`, import.meta.url), 'utf8');
+    versions[name] = (JSON.parse(manifest) as { readonly version: string }).version;
+  }
+  const redis = /v=(\S+)/.exec(String(spawnSync('redis-server', ['--version']).stdout))?.[1];
+  return redis === undefined ? versions : { ...versions, Redis: redis };
 }

@@ -1,63 +1,65 @@
 /**
- * The benchmark: this store beside lmdb, classic-level and a `Map`, in one process, at the same durability. The
- * contestants take turns, round after round, and the table gives medians and ratios beside their targets. Rates of
- * different machines, or of one machine at different times, do not compare; the ratios of one run do.
- *
- * `pnpm bench [KEYS] [ROUNDS] [--only QUESTION] [--out DIRECTORY]`, 300,000 keys and 5 rounds unless given.
- * `docs/benchmarks.md` says what is asked and how. The directory gets the figures as JSON, and a report with pictures.
+ * The benchmark: `pnpm bench [TABLE...] [--stores A,B] [--only A,B] [--keys N] [--rounds N] [--out FILE]`. It prints each
+ * table and writes the results file. `docs/benchmarks.md` says what is measured and how.
  */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { loadavg, tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
 
-import { readArguments, type Arguments } from './command-line.ts';
-import { describeMachine } from './machine.ts';
-import { QUESTIONS } from './questions/all.ts';
-import { writeReport } from './report/results.ts';
-import { Stage } from './stage.ts';
-import { header, line, type Row } from './table.ts';
-import { KEY_BYTES, VALUE_BYTES } from './workload.ts';
+import { readArguments, TABLES, type Arguments } from './command-line.ts';
+import { describeMachine, peerVersions } from './machine.ts';
+import { sizeOf, tableOf } from './report/markdown.ts';
+import type { Results, Table } from './report/results.ts';
+import { measureServer, missingPrograms } from './server/measure.ts';
+import { STORES } from './stores/all.ts';
+import { measureThreads } from './threads.ts';
+import { compareStores } from './workloads/compare.ts';
+import { SUITES } from './workloads/suites.ts';
 
 try {
-  const names = QUESTIONS.map(({ name }) => name);
-  await run(readArguments(process.argv.slice(2), names));
+  await run(readArguments(process.argv.slice(2)));
 } catch (error) {
   const isUsage = error instanceof RangeError || error instanceof TypeError;
   console.error(isUsage ? error.message : error);
   process.exitCode = 1;
 }
 
-async function run({ keys, rounds, only, out }: Arguments): Promise<void> {
-  const directory = mkdtempSync(join(tmpdir(), 'htkv-bench-'));
-  const stage = new Stage(directory, keys, rounds);
-  const rows: Row[] = [];
-  try {
-    const machine = describeMachine(directory);
-    console.log(machine);
-    console.log(
-      `${keys} keys of ${KEY_BYTES} bytes, values of ${VALUE_BYTES}; medians of ${rounds} rounds, in turn`,
+async function run(given: Arguments): Promise<void> {
+  const missing = given.tables.includes('server') ? missingPrograms() : [];
+  if (missing.length > 0) {
+    throw new RangeError(
+      `the table server needs ${missing.join(', ')}: install that, or name the other tables`,
     );
-    console.log(`load before: ${load()}\n\n${header()}`);
-    const date = new Date().toISOString().slice(0, 10);
-    let report = '';
-    for (const question of QUESTIONS) {
-      if (!only.includes(question.name)) continue;
-      for (const row of await question.ask(stage)) {
-        rows.push(row);
-        console.log(line(row));
-      }
-      // After each question, so that a run which is interrupted leaves what it has measured.
-      report = writeReport(out, { machine, date, keys, rounds, rows });
+  }
+  const root = mkdtempSync(join(tmpdir(), 'htkv-bench-'));
+  const tables: Record<string, Table> = {};
+  const date = new Date().toISOString().slice(0, 10);
+  const about = { machine: describeMachine(root), date, versions: peerVersions() };
+  const hasAllRows = given.only.length === 0 && given.stores.length === Object.keys(STORES).length;
+  console.log(about.machine);
+  mkdirSync(dirname(given.out), { recursive: true });
+  try {
+    for (const name of given.tables) {
+      const start = performance.now();
+      const table = await measure(name, join(root, name), given);
+      const seconds = Math.round((performance.now() - start) / 1000);
+      console.log(`\n${name}: ${sizeOf(table)}, in ${seconds} s\n\n${tableOf(table)}`);
+      tables[name] = table;
+      const isComplete = hasAllRows && Object.keys(tables).length === TABLES.length;
+      const results: Results = { ...about, isComplete, tables };
+      // After each table, so that an interrupted run leaves what it has measured.
+      writeFileSync(given.out, `${JSON.stringify(results, undefined, 2)}\n`);
     }
-    console.log(`\nload after: ${load()}`);
-    await stage.close();
-    console.log(`report: ${report}`);
   } finally {
-    rmSync(directory, { recursive: true });
+    rmSync(root, { recursive: true });
   }
 }
 
-/** Processes that wanted a processor, on average over the last minute: what else the machine had to do. */
-function load(): string {
-  return loadavg()[0]!.toFixed(1);
+async function measure(name: string, directory: string, given: Arguments): Promise<Table> {
+  if (name === 'server') return measureServer(directory, given.rounds);
+  if (name === 'threads') return measureThreads(directory, given.keys, given.rounds);
+  const keys = given.keys ?? SUITES[name]!.keys;
+  const rounds = given.rounds ?? SUITES[name]!.rounds;
+  const rows = await compareStores({ suite: name, keys, only: given.only, directory }, given.stores, rounds);
+  return { keys, rounds, rows };
 }

@@ -1,34 +1,35 @@
-/**
- * Alternating rounds. Whatever else the machine does meanwhile disturbs all that take part alike, so what counts is
- * the ratio within each round, and of those the median.
- */
-import { median } from './statistics.ts';
+/** Alternating rounds, so that whatever else the machine does disturbs all contestants alike. */
 
-/** Figures of one contestant, round by round. */
-export type Figures = readonly number[];
-
-/**
- * Lets `measure` measure every one of `those` in each of `rounds` rounds, each round beginning with another one. A
- * round before the first warms up and does not count.
- */
-export async function alternate<One>(
+/** The results of each contestant, round by round. Each round starts with another one. */
+export async function alternate<Result>(
   rounds: number,
-  those: readonly One[],
-  measure: (one: One, round: number) => Promise<number> | number,
-): Promise<Figures[]> {
-  const figures: number[][] = those.map(() => []);
-  for (let round = 0; round <= rounds; round += 1) {
-    for (let turn = 0; turn < those.length; turn += 1) {
-      const index = (turn + round) % those.length;
-      globalThis.gc?.();
-      const figure = await measure(those[index]!, round);
-      if (round > 0) figures[index]!.push(figure);
+  names: readonly string[],
+  measure: (name: string) => Promise<Result> | Result,
+): Promise<Record<string, Result[]>> {
+  const results = Object.fromEntries(names.map((name): [string, Result[]] => [name, []]));
+  for (let round = 0; round < rounds; round += 1) {
+    for (let turn = 0; turn < names.length; turn += 1) {
+      const name = names[(turn + round) % names.length]!;
+      results[name]!.push(await measure(name));
     }
   }
-  return figures;
+  return results;
 }
 
-/** Median over the rounds of what `ours` was in terms of `theirs`. */
-export function ratio(ours: Figures, theirs: Figures): number {
-  return median(ours.map((figure, round) => figure / theirs[round]!));
+/** The median of one figure for each contestant, to four digits. */
+export function mediansOf<Result>(
+  results: Readonly<Record<string, readonly Result[]>>,
+  figureOf: (result: Result) => number,
+): Record<string, number> {
+  return Object.fromEntries(
+    Object.entries(results).map(([name, rounds]) => [
+      name,
+      Number(median(rounds.map(figureOf)).toPrecision(4)),
+    ]),
+  );
+}
+
+/** The middle value; of two middle ones the lower. */
+export function median(values: ArrayLike<number>): number {
+  return Float64Array.from(values).sort()[(values.length - 1) >> 1] ?? Number.NaN;
 }

@@ -1,42 +1,59 @@
-/** What a run leaves behind: its figures as JSON, and the report that is made of them. */
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+/** The results file of a run, and the ratios that follow from it. */
 
-import { page, type Results } from './page.ts';
-import { picture } from './picture.ts';
-import { header, line } from '../table.ts';
+/** Of rates more is better, of times and sizes less. */
+export type Unit = '/s' | 'ms' | 'MiB';
 
-/**
- * Writes `results.json`, `report.html`, the table as `measured.md` and a picture for each drawing into `directory`; returns the
- * path of the report.
- */
-export function writeReport(directory: string, results: Results): string {
-  mkdirSync(directory, { recursive: true });
-  writeFileSync(join(directory, 'results.json'), `${JSON.stringify(results, undefined, 2)}\n`);
-  writeFileSync(join(directory, 'measured.md'), tablePage(results));
-  for (const { drawn } of results.rows) {
-    if (drawn !== undefined) writeFileSync(join(directory, `${fileName(drawn.title)}.svg`), picture(drawn));
-  }
-  const path = join(directory, 'report.html');
-  writeFileSync(path, page(results));
-  return path;
+export interface Row {
+  readonly title: string;
+  readonly unit: Unit;
+  /** By contestant; the first is ours. */
+  readonly figures: Readonly<Record<string, number>>;
+  readonly isInMean?: boolean;
+  /** Processor time of all threads for one operation, by contestant. */
+  readonly cpuMicroseconds?: Readonly<Record<string, number>>;
+  /** Of what every store has read up to the end of this workload. */
+  readonly digest?: number;
 }
 
-/** The page `benchmarks/measured.md`. */
-function tablePage({ machine, date, keys, rounds, rows }: Results): string {
-  return `# Measured
-
-Written by \`npx -y pnpm@12 bench\`; [docs/benchmarks.md](../docs/benchmarks.md) says how each question is asked.
-
-${machine}; ${date}; ${keys} keys, ${rounds} ${rounds === 1 ? 'round' : 'rounds'}.
-
-${header()}
-${rows.map((row) => `${line(row)}\n`).join('')}`;
+export interface Table {
+  readonly keys: number;
+  readonly rounds: number;
+  readonly rows: readonly Row[];
+  /** Its rates are compared with each other contestant, not only with the best. */
+  readonly comparesEach?: boolean;
 }
 
-function fileName(title: string): string {
-  return title
-    .toLowerCase()
-    .replaceAll(/[^a-z0-9]+/g, '-')
-    .replaceAll(/^-|-$/g, '');
+export interface Results {
+  /** Processor, cores, Node and file system. */
+  readonly machine: string;
+  /** As `2026-01-31`. */
+  readonly date: string;
+  /** Of the peers. */
+  readonly versions: Readonly<Record<string, string>>;
+  /** Has every table, workload and store. */
+  readonly isComplete: boolean;
+  readonly tables: Readonly<Record<string, Table>>;
+}
+
+export interface Comparison {
+  /** The best of the other contestants. */
+  readonly peer: string;
+  /** Above 1 where ours is better. */
+  readonly ratio: number;
+}
+
+/** Undefined if the row has one contestant. */
+export function compare({ figures, unit }: Row): Comparison | undefined {
+  const [first, ...others] = Object.entries(figures);
+  const ours = first![1];
+  return others
+    .map(([peer, theirs]) => ({ peer, ratio: unit === '/s' ? ours / theirs : theirs / ours }))
+    .toSorted((one, other) => one.ratio - other.ratio)[0];
+}
+
+/** Of the ratios to the best peer; undefined if no row counts in it. */
+export function geometricMean({ rows }: Table): number | undefined {
+  const ratios = rows.flatMap((row) => (row.isInMean === true ? (compare(row)?.ratio ?? []) : []));
+  if (ratios.length === 0) return undefined;
+  return ratios.reduce((product, ratio) => product * ratio) ** (1 / ratios.length);
 }

@@ -1,100 +1,89 @@
 /**
- * Proves that the benchmark runs from start to end on a few keys, that every question fills its rows of the table, and
- * that wrong arguments are told. It says nothing about speed: whoever measures reads the numbers.
+ * Proves that every table runs on a few keys with all stores reading the same, that a store which reads something else is
+ * noticed, and that wrong arguments are refused. It says nothing about speed.
  */
 
 import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 
-import { readArguments } from '../command-line.ts';
-import { QUESTIONS } from '../questions/all.ts';
-import { picture } from '../report/picture.ts';
-import type { Results } from '../report/page.ts';
+import { readArguments, TABLES } from '../command-line.ts';
+import type { Results } from '../report/results.ts';
+import { missingPrograms } from '../server/measure.ts';
+import type { Data, Store } from '../stores/store.ts';
+import { rowsOf } from '../workloads/compare.ts';
+import { makeValues, seededRandom, zipfian } from '../workloads/data.ts';
+import { Driver } from '../workloads/driver.ts';
+import { SUITES } from '../workloads/suites.ts';
 
-const program = fileURLToPath(new URL('../main.ts', import.meta.url));
-const names = QUESTIONS.map(({ name }) => name);
-
-function run(...given: string[]): SpawnSyncReturns<string> {
-  return spawnSync(process.execPath, ['--expose-gc', program, ...given], { encoding: 'utf8' });
+function run(program: string, ...given: string[]): SpawnSyncReturns<string> {
+  return spawnSync(process.execPath, [join(import.meta.dirname, '..', program), ...given], {
+    encoding: 'utf8',
+  });
 }
 
-/** All questions together take minutes on a busy machine, so each run has a third of them. */
-const RUNS = [0, 1, 2].map((third) => ({ third, asked: names.filter((_, index) => index % 3 === third) }));
+test.for(TABLES)('the table %s has a figure of each contestant in each row', (name, { skip }) => {
+  if (name === 'server' && missingPrograms().length > 0) skip();
+  const directory = mkdtempSync(join(tmpdir(), 'htkv-results-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const out = join(directory, 'results.json');
+  const keys = name === 'server' ? [] : ['--keys', '2000'];
+  const { stdout, stderr, status } = run('main.ts', name, ...keys, '--rounds', '1', '--out', out);
+  expect({ stderr, status }).toEqual({ stderr: '', status: 0 });
 
-test.for(RUNS)(
-  'run $third prints a row for each of its questions, and leaves a report of all',
-  ({ asked }) => {
-    const out = mkdtempSync(join(tmpdir(), 'htkv-report-'));
-    onTestFinished(() => rmSync(out, { recursive: true }));
-    const { stdout, stderr, status } = run(
-      '5000',
-      '1',
-      '--out',
-      out,
-      ...asked.flatMap((name) => ['--only', name]),
+  const { rows } = (JSON.parse(readFileSync(out, 'utf8')) as Results).tables[name]!;
+  expect(rows.length).toBeGreaterThan(1);
+  for (const { title, figures } of rows) {
+    expect(stdout).toContain(`| ${title}`);
+    expect(Object.values(figures).filter((figure) => figure > 0)).toHaveLength(
+      { threads: 2, server: 3 }[name] ?? 4,
     );
-    expect(stderr).toBe('');
-    expect(status).toBe(0);
-    expect(stdout).toContain(`Node ${process.versions.node}`);
-    const rows = stdout.split('\n').filter((line) => /^\| (?!question|-)/.test(line));
-    expect(rows.length).toBeGreaterThanOrEqual(asked.length);
-    for (const row of rows) {
-      expect(row).toMatch(/^(\| [^|]+ ){3}\| [\d.]+ (x|us|ms|B|ns\/key) +\| [^|]+ \| [^|]+ \|$/);
-      expect(row).not.toContain('NaN');
-    }
-
-    const results = JSON.parse(readFileSync(join(out, 'results.json'), 'utf8')) as Results;
-    expect(results.rows).toHaveLength(rows.length);
-    expect(readFileSync(join(out, 'measured.md'), 'utf8')).toContain(`\n${rows.join('\n')}\n`);
-    const report = readFileSync(join(out, 'report.html'), 'utf8');
-    for (const { question } of results.rows) expect(report).toContain(question);
-    const pictures = readdirSync(out).filter((name) => name.endsWith('.svg'));
-    expect(pictures.includes('random-get.svg')).toBe(asked.includes('random-gets'));
-    expect(report.match(/<svg /g)).toHaveLength(pictures.length);
-  },
-);
-
-test('a picture has a bar for each store, its figures, and colours for light and dark pages', () => {
-  const bars = [
-    { name: 'htkv', value: 1_200_000 },
-    { name: 'a < b', value: 300_000 },
-  ];
-  const svg = picture({ kind: 'bars', title: 'random get', unit: '/s', bars });
-  for (const text of ['random get', 'htkv', '1.2 M/s', 'a &lt; b', '300 k/s']) expect(svg).toContain(text);
-  expect(svg).toContain('prefers-color-scheme:dark');
-  expect(svg).not.toMatch(/#0\d0\d0\d/);
+  }
+  expect(run('publish.ts', out).stderr).toContain('expected a run of applications, large');
 });
 
-describe('the arguments', () => {
-  test('are 300,000 keys, 5 rounds and every question unless given', () => {
-    expect(readArguments([], names)).toMatchObject({ keys: 300_000, rounds: 5, only: names });
-    expect(readArguments(['5000', '2', '--only', 'hot-gets', '--out', 'here'], names)).toEqual({
-      out: 'here',
-      keys: 5000,
-      rounds: 2,
-      only: ['hot-gets'],
-    });
-  });
+test('a store that loses one overwrite in a hundred ends the run', async () => {
+  const [load, , updates] = SUITES['applications']!.workloads;
+  const values = makeValues('text');
+  const runOf = async (isLost: (write: number) => boolean) => {
+    const map = new Map<Data, Data>();
+    let writes = 0;
+    const store: Partial<Store> = {
+      commit: async (work) => work(),
+      sync: async () => undefined,
+      get: (key) => map.get(key),
+      put: (key, value) => void (map.has(key) && isLost((writes += 1)) ? map : map.set(key, value)),
+    };
+    const driver = new Driver(store as Store, values, 0);
+    for (const workload of [load!, updates!]) await driver.run(workload, workload.operations(2000, 'text'));
+    return [[{ title: 'A', unit: '/s', figure: 1, digest: driver.digest }] as const];
+  };
+  const right = await runOf(() => false);
+  expect(rowsOf({ right, same: await runOf(() => false) })).toHaveLength(1);
+  const lossy = await runOf((write) => write % 100 === 0);
+  expect(() => rowsOf({ right, lossy })).toThrow('lossy and right read different data in "A"');
+});
 
-  test.for([
-    [['many'], 'expected a number of keys from 4096 to 10000000, got many'],
-    [['4095'], 'expected a number of keys from 4096 to 10000000, got 4095'],
-    [['5000', '0'], 'expected a number of rounds from 1 to 100, got 0'],
-    [['5000', '1', '2'], 'expected at most a number of keys and one of rounds, got 2 as well'],
-    [['--only', 'gets'], `expected --only with one of ${names.join(', ')}, got gets`],
-    [['--fast'], "Unknown option '--fast'"],
-  ] as const)('%j are refused', ([given, message]) => {
-    expect(() => readArguments(given, names)).toThrow(message);
-  });
+test('values are JSON of about 200 bytes, some not ASCII, and ranks follow Zipf', () => {
+  const values = makeValues('text').slice(0, 800) as string[];
+  expect(JSON.parse(values[0]!)).toHaveProperty('name');
+  expect(Math.abs(Buffer.byteLength(values.join('')) / values.length - 200)).toBeLessThan(10);
+  expect(values.filter((value) => Buffer.byteLength(value) > value.length)).toHaveLength(100);
 
-  test('that are wrong end the program with one line that says what was expected', () => {
-    const { stdout, stderr, status } = run('4095');
-    expect(stdout).toBe('');
-    expect(stderr).toBe('expected a number of keys from 4096 to 10000000, got 4095\n');
-    expect(status).toBe(1);
-  });
+  const ranks = Array.from({ length: 100_000 }, zipfian(1000, seededRandom(1)));
+  const share = (end: number): number => ranks.filter((rank) => rank < end).length / ranks.length;
+  expect([share(1), share(100), share(1000)]).toEqual([expect.closeTo(0.13, 2), expect.closeTo(0.69, 1), 1]);
+});
+
+test.for([
+  ['bytes --keys many', 'expected --keys from 1000 to 50000000, got many'],
+  ['--keys 5000', 'expected --keys with the names of tables other than server'],
+  ['--rounds 0', 'expected --rounds from 1 to 100, got 0'],
+  ['gets', 'expected tables from applications, large, bytes, threads, server, got gets'],
+  ['large --only a', 'expected --only from load, hot, uniform, scans, overwrites, got a'],
+  ['--stores htkv,redis', 'expected --stores from htkv, lmdb, classic-level, SQLite, got redis'],
+] as const)('the arguments %s are refused', ([given, message]) => {
+  expect(() => readArguments(given.split(' '))).toThrow(message);
 });

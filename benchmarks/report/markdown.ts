@@ -1,0 +1,80 @@
+/** Results as Markdown, for the terminal and the pages. */
+import { compare, geometricMean, type Row, type Table, type Unit } from './results.ts';
+
+/** The best figure of each row is bold. */
+export function tableOf(table: Table): string {
+  const names = Object.keys(table.rows[0]!.figures);
+  const rivals = table.comparesEach === true ? names.slice(1) : [];
+  const ratios = rivals.length > 0 ? rivals.map((name) => `to ${name}`) : ['to the best other'];
+  const hasCpu = table.rows.some((row) => row.cpuMicroseconds !== undefined);
+  const header = ['', ...names, ...ratios, ...(hasCpu ? ['CPU, us'] : [])];
+  const lines = [
+    header,
+    ...table.rows.map((row) => [...cellsOf(row, rivals), ...(hasCpu ? [cpuOf(row)] : [])]),
+  ];
+  const mean = geometricMean(table);
+  if (mean !== undefined) {
+    const cells = header.map(() => '');
+    lines.push(cells.with(0, '**geometric mean**').with(names.length + 1, `**${times(mean)}**`));
+  }
+  return aligned(lines);
+}
+
+/** A sentence that names each row in which another contestant is faster, and by how much. */
+export function lossesOf({ rows }: Table): string {
+  const losses = new Map<string, string[]>();
+  for (const row of rows) {
+    const best = compare(row);
+    if (row.unit === 'MiB' || best === undefined || best.ratio >= 1) continue;
+    losses.set(best.peer, [...(losses.get(best.peer) ?? []), `"${row.title}" (${times(1 / best.ratio)})`]);
+  }
+  const parts = [...losses].map(([peer, titles]) => `${peer} at ${titles.join(', ')}`);
+  return parts.length === 0 ? 'No other is faster in any row.' : `Faster: ${parts.join('; ')}.`;
+}
+
+export function sizeOf({ keys, rounds }: Table): string {
+  return `${keys.toLocaleString('en')} keys, ${rounds === 1 ? 'one round' : `medians of ${rounds} rounds`}`;
+}
+
+/** With three digits: 1.25 M/s, 340 k/s, 15.2 ms. */
+export function amount(figure: number, unit: Unit): string {
+  const rounded = Number(figure.toPrecision(3));
+  if (unit !== '/s') return `${rounded.toLocaleString('en')} ${unit}`;
+  if (rounded >= 1e6) return `${(rounded / 1e6).toPrecision(3)} M/s`;
+  return rounded >= 1e3 ? `${(rounded / 1e3).toPrecision(3)} k/s` : `${rounded} /s`;
+}
+
+export function times(ratio: number): string {
+  return `${ratio.toFixed(ratio < 10 ? 2 : 0)} x`;
+}
+
+function cellsOf(row: Row, rivals: readonly string[]): string[] {
+  const figures = Object.values(row.figures);
+  const best = row.unit === '/s' ? Math.max(...figures) : Math.min(...figures);
+  const cells = figures.map((figure) =>
+    figure === best ? `**${amount(figure, row.unit)}**` : amount(figure, row.unit),
+  );
+  const ratios =
+    rivals.length > 0 ? rivals.map((name) => figures[0]! / row.figures[name]!) : [compare(row)?.ratio];
+  return [row.title, ...cells, ...ratios.map((ratio) => (ratio === undefined ? '' : times(ratio)))];
+}
+
+/** Ours, and that of the best other. */
+function cpuOf(row: Row): string {
+  const { cpuMicroseconds } = row;
+  if (cpuMicroseconds === undefined) return '';
+  const names = [Object.keys(cpuMicroseconds)[0]!, compare(row)?.peer ?? []].flat();
+  return names.map((name) => cpuMicroseconds[name]!.toFixed(cpuMicroseconds[name]! < 10 ? 1 : 0)).join(' / ');
+}
+
+/** The first line is the header; all columns but the first are aligned to the right. */
+function aligned(lines: readonly (readonly string[])[]): string {
+  const widths = lines[0]!.map((_, column) => Math.max(...lines.map((cells) => cells[column]!.length)));
+  const rule = widths.map((width, column) => '-'.repeat(width - 1) + (column === 0 ? '-' : ':'));
+  const pad = (cell: string, column: number): string =>
+    column === 0 ? cell.padEnd(widths[0]!) : cell.padStart(widths[column]!);
+  return lines
+    .toSpliced(1, 0, rule)
+    .map((cells) => `| ${cells.map(pad).join(' | ')} |`)
+    .join('\n');
+}

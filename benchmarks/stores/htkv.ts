@@ -1,0 +1,34 @@
+/** This store, through its public API and with its defaults. */
+import { encoded, SingleNodeEngine } from '@htkv/engine';
+
+import type { Encoding, Store } from './store.ts';
+
+export async function open(dataDir: string, encoding: Encoding): Promise<Store> {
+  const engine = await SingleNodeEngine.open({ dataDir });
+  const texts = encoded(engine, { key: 'text', value: 'text' });
+  const borrowed = new Uint8Array(1024);
+  return {
+    // The engine commits by itself, every `fsyncIntervalMs`.
+    commit: async (work) => work(),
+    async sync() {
+      // New keys are put in order by the next range, which the peers have done by now.
+      engine.count({ limit: 1 });
+      await engine.flush();
+    },
+    get: encoding === 'text' ? (key) => engine.getString(key) : (key) => engine.get(key),
+    borrow: (key) => (engine.getInto(key, borrowed) === undefined ? undefined : borrowed),
+    put: (key, value) => void engine.putSync(key, value),
+    scan(from, limit, visit): undefined {
+      for (const [key, value] of texts.entries({ gte: from as string, limit })) visit(key, value);
+    },
+    takeFirst(from, end, visit): undefined {
+      for (const [key, value] of texts.entries({ gte: from, lt: end, limit: 1 })) {
+        visit(key, value);
+        engine.deleteSync(key);
+      }
+    },
+    writeBatch: (entries) => engine.putMany(entries),
+    writeEach: (entries) => Promise.all(entries.map(([key, value]) => engine.put(key, value))),
+    close: () => engine.close(),
+  };
+}

@@ -1,0 +1,50 @@
+/** Takes each store through a suite, in a process of its own, and checks that all have read the same. */
+import { execFileSync } from 'node:child_process';
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+
+import type { Row } from '../report/results.ts';
+import { alternate, mediansOf } from '../rounds.ts';
+import type { StoreRun, Task } from './run-store.ts';
+
+const PROGRAM = join(import.meta.dirname, 'run-store.ts');
+
+export async function compareStores(
+  task: Omit<Task, 'store'>,
+  stores: readonly string[],
+  rounds: number,
+): Promise<Row[]> {
+  return rowsOf(await alternate(rounds, stores, (store) => runStore({ ...task, store })));
+}
+
+/** The medians of the rounds. Throws if two runs of a workload have different digests. */
+export function rowsOf(runs: Readonly<Record<string, readonly StoreRun[]>>): Row[] {
+  const [firstStore, [firstRun]] = Object.entries(runs)[0]!;
+  return firstRun!.map(({ figure: _, cpuMicroseconds, ...row }, index) => {
+    for (const [store, rounds] of Object.entries(runs)) {
+      if (rounds.every((run) => run[index]!.digest === row.digest)) continue;
+      throw new Error(`${store} and ${firstStore} read different data in "${row.title}"`);
+    }
+    return {
+      ...row,
+      figures: mediansOf(runs, (run) => run[index]!.figure),
+      ...(cpuMicroseconds !== undefined && {
+        cpuMicroseconds: mediansOf(runs, (run) => run[index]!.cpuMicroseconds!),
+      }),
+    };
+  });
+}
+
+function runStore(task: Task): StoreRun {
+  // Options such as `--cpu-prof` are meant for the process that does the work.
+  const words = [...process.execArgv, '--expose-gc', PROGRAM, JSON.stringify(task)];
+  try {
+    const printed = execFileSync(process.execPath, words, {
+      encoding: 'utf8',
+      stdio: ['ignore', 'pipe', 'inherit'],
+    });
+    return JSON.parse(printed) as StoreRun;
+  } finally {
+    rmSync(task.directory, { recursive: true, force: true });
+  }
+}

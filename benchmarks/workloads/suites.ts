@@ -1,0 +1,158 @@
+/** The tables in which stores are compared, and their workloads in the order in which they run on one store. */
+import type { Access, Data, Encoding } from '../stores/store.ts';
+import { jobKeyOf, keyOf, scatter, seededRandom, zipfian, type Random } from './data.ts';
+
+export type Kind = 'get' | 'borrow' | 'put' | 'update' | 'scan' | 'scan50' | 'job';
+
+/** Made before the clock starts. Each operation has its own copy of its key, as if it came with a request. */
+export interface Operations {
+  readonly kinds: readonly Kind[];
+  readonly keys: readonly Data[];
+}
+
+export interface Workload {
+  /** For `--only`. */
+  readonly name: string;
+  readonly title: string;
+  readonly access: Access;
+  /** Of durable puts: how many wait for the disk together, and whether as one batch. */
+  readonly group?: { readonly size: number; readonly isBatch: boolean };
+  /** Later workloads depend on it, so it runs whatever `--only` says. */
+  readonly isRequired?: boolean;
+  /** Counts in the geometric mean of its table. */
+  readonly isInMean?: boolean;
+  operations(records: number, encoding: Encoding): Operations;
+}
+
+export interface Suite {
+  readonly encoding: Encoding;
+  readonly keys: number;
+  readonly rounds: number;
+  /** The first one fills a new store, which is then closed and opened again. */
+  readonly workloads: readonly Workload[];
+}
+
+/** Jobs that wait in the queue. */
+export const BACKLOG = 10_000;
+
+/** Makes the function that chooses the record of each operation. */
+type Distribution = (records: number, random: Random) => (index: number) => number;
+
+const inOrder: Distribution = () => (index) => index;
+const eachOnce: Distribution = (records) => (index) => scatter(index, records);
+const uniform: Distribution = (records, random) => () => Math.floor(random() * records);
+const hot: Distribution = (records, random) => () => scatter(Math.floor((random() * records) / 100), records);
+const skewed: Distribution = (records, random) => {
+  const rank = zipfian(records, random);
+  return () => scatter(rank(), records);
+};
+
+/** `perRecord` operations for each record: `kind`, but for a share of `other`. */
+function mixOf(
+  seed: number,
+  perRecord: number,
+  distribution: Distribution,
+  kind: Kind,
+  [other, share]: readonly [Kind, number] = [kind, 0],
+): Workload['operations'] {
+  return (records, encoding) => {
+    const random = seededRandom(seed);
+    const choose = distribution(records, random);
+    const kinds = Array.from({ length: Math.ceil(records * perRecord) }, () =>
+      random() < share ? other : kind,
+    );
+    return { kinds, keys: kinds.map((_, index) => keyOf(choose(index), encoding)) };
+  };
+}
+
+/** YCSB D: 5 % inserts, and gets that prefer the newest records. */
+function latest(records: number, encoding: Encoding): Operations {
+  const random = seededRandom(14);
+  const age = zipfian(records, random);
+  const kinds = Array.from({ length: records }, (): Kind => (random() < 0.05 ? 'put' : 'get'));
+  let newest = records - 1;
+  return {
+    kinds,
+    keys: kinds.map((kind) => keyOf(kind === 'put' ? (newest += 1) : newest - age(), encoding)),
+  };
+}
+
+/** YCSB E: 5 % inserts, of other records than D's, and scans of 1 to 100 entries. */
+function shortScans(records: number, encoding: Encoding): Operations {
+  const { kinds, keys } = mixOf(15, 1 / 20, skewed, 'scan', ['put', 0.05])(records, encoding);
+  return {
+    kinds,
+    keys: keys.map((key, index) => (kinds[index] === 'put' ? keyOf(2 * records + index, encoding) : key)),
+  };
+}
+
+/** After the backlog is added, each operation adds a job and takes the oldest one. */
+function queue(records: number): Operations {
+  const length = BACKLOG + Math.ceil(records / 5);
+  const kinds = Array.from({ length }, (_, job): Kind => (job < BACKLOG ? 'put' : 'job'));
+  return { kinds, keys: kinds.map((_, job) => jobKeyOf(job)) };
+}
+
+function workload(
+  name: string,
+  title: string,
+  access: Access,
+  operations: Workload['operations'],
+  more: Partial<Workload> = {},
+): Workload {
+  return { name, title, access, operations, ...more };
+}
+
+const LOAD = workload('load', 'load', 'plain', mixOf(2, 1, inOrder, 'put'), { isRequired: true });
+const IN_MEAN = { isInMean: true };
+
+export const SUITES: Readonly<Record<string, Suite>> = {
+  applications: {
+    encoding: 'text',
+    keys: 500_000,
+    rounds: 3,
+    workloads: [
+      { ...LOAD, ...IN_MEAN },
+      workload('first', 'first get of each key', 'plain', mixOf(3, 1, eachOnce, 'get'), { isRequired: true }),
+      workload('a', 'A: 50 % updates', 'skewed', mixOf(11, 1, skewed, 'get', ['put', 0.5]), IN_MEAN),
+      workload('b', 'B: 5 % updates', 'skewed', mixOf(12, 1, skewed, 'get', ['put', 0.05]), IN_MEAN),
+      workload('c', 'C: only gets', 'skewed', mixOf(13, 1, skewed, 'get'), IN_MEAN),
+      workload('d', 'D: newest keys', 'skewed', latest, IN_MEAN),
+      workload('e', 'E: short scans', 'ranges', shortScans, IN_MEAN),
+      workload('f', 'F: read-modify-write', 'skewed', mixOf(16, 1, skewed, 'get', ['update', 0.5]), IN_MEAN),
+      workload('queue', 'queue', 'ranges', queue, IN_MEAN),
+    ],
+  },
+  large: {
+    encoding: 'text',
+    keys: 5_000_000,
+    rounds: 1,
+    workloads: [
+      LOAD,
+      workload('hot', 'gets of a hot 1 % of the keys', 'skewed', mixOf(21, 1 / 5, hot, 'get')),
+      workload('uniform', 'uniform gets', 'plain', mixOf(22, 1 / 10, uniform, 'get')),
+      workload('scans', 'scans of 50', 'plain', mixOf(23, 1 / 500, uniform, 'scan50')),
+      workload('overwrites', 'overwrites', 'plain', mixOf(24, 1 / 25, uniform, 'put')),
+    ],
+  },
+  bytes: {
+    encoding: 'bytes',
+    keys: 300_000,
+    rounds: 3,
+    workloads: [
+      LOAD,
+      workload('overwrites', 'overwrites', 'plain', mixOf(31, 1, eachOnce, 'put'), { isRequired: true }),
+      workload('gets', 'gets', 'plain', mixOf(32, 1, uniform, 'get')),
+      workload('borrowed', 'gets into a reused buffer', 'plain', mixOf(33, 1, uniform, 'borrow')),
+      workload('single', 'durable puts, one at a time', 'durable', mixOf(34, 1 / 500, uniform, 'put'), {
+        group: { size: 1, isBatch: false },
+      }),
+      workload('concurrent', 'durable puts, 1,000 in flight', 'durable', mixOf(35, 1 / 10, uniform, 'put'), {
+        group: { size: 1000, isBatch: false },
+      }),
+      workload('batches', 'durable puts, batches of 1,000', 'durable', mixOf(36, 1 / 10, uniform, 'put'), {
+        group: { size: 1000, isBatch: true },
+      }),
+    ],
+  },
+};

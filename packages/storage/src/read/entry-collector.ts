@@ -100,7 +100,7 @@ export class EntryCollector {
     this.#upTo = upTo;
     this.#system = range.system;
     const { lower, omitted = 0 } = range;
-    const prefix = omitted === 0 ? NO_BYTES : lower!.subarray(0, omitted);
+    const prefix = omitted === 0 ? NO_BYTES : lower!.slice(0, omitted);
     const keys = index.ordered.list(range, reverse, limit, upTo);
     const entries = new CollectedEntries(keys, isNow, index.table, control);
     entries.omitted = omitted;

@@ -39,8 +39,8 @@ export type { PortableSnapshot } from './portable-snapshot/portable-snapshots.ts
 export { SingleNodeEngine } from './single-node-engine.ts';
 export { DEFAULT_CONFIG } from './store-config.ts';
 export type { CheckedConfig, StoreConfig } from './store-config.ts';
-export type { CommitOptions, RangeContent } from './input/commit-options.ts';
-export type { Commit, Position } from './store/commit.ts';
+export type { CommitOptions, RangeContent, Receipt } from './input/commit-options.ts';
+export type { Commit, Position } from './commit.ts';
 export { BaseStore } from './store/base-store.ts';
 export type { KvStore, StoreSupport, StoreWatch } from './store/kv-store.ts';
 export type { EngineView } from './store/part-of-engine.ts';

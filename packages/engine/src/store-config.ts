@@ -132,6 +132,11 @@ export interface StoreConfig {
    * `ENGINE_FOLLOWER`. False unless given.
    */
   readonly follower?: boolean | undefined;
+  /**
+   * Keeps every key writable after a caller has used up the versions: a write without a version then gets an unused lower one,
+   * where it would throw `STATE_VERSION_EXHAUSTED`. Replicas that compare versions ignore such writes. False unless given.
+   */
+  readonly wrapVersions?: boolean | undefined;
   /** Opens without the lock, also while another process writes, and refuses writes. False unless given. */
   readonly readOnly?: boolean | undefined;
   /** True unless given. */
@@ -184,6 +189,7 @@ export const DEFAULT_CONFIG: CheckedConfig = Object.freeze({
   ordered: true,
   clock: undefined,
   follower: false,
+  wrapVersions: false,
   readOnly: false,
   createIfMissing: true,
   errorIfExists: false,
@@ -194,6 +200,7 @@ const BOOLEANS = [
   'emitSnapshotAfterCompaction',
   'ordered',
   'follower',
+  'wrapVersions',
   'readOnly',
   'createIfMissing',
   'errorIfExists',

@@ -62,7 +62,8 @@ export class LimitedStore extends BaseStore {
   async commit(given: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
     const { totals, limits } = this.#parts;
     const store = this.#store;
-    const { commands, conditions = [] } = commitCommand(given, options);
+    const { receipt: _receipt, ...others } = options;
+    const { commands, conditions = [] } = commitCommand(given, others);
     if ([...commands, ...conditions].some((each) => each.system !== undefined)) throw systemKeysRefused();
     this.#checkValues(commands);
     const keys = commands.map(({ key }) => key);

@@ -2,7 +2,7 @@
  * Keys and values of their own, with limits. Each call is atomic, and what it has written is on disk when it resolves. All calls
  * reject with `NAMESPACES_NOT_FOUND` once the namespace was deleted.
  */
-import type { BytesLike, KvStore, RangeOptions } from '@htkv/engine';
+import type { BytesLike, Entry, KvStore, RangeOptions } from '@htkv/engine';
 import { keyBytes, valueBytes } from '@htkv/engine/store';
 import type { ShardedStore } from '@htkv/sharding';
 import { ArgumentRangeError, errorCode } from '@htkv/state';
@@ -74,6 +74,12 @@ export class Namespace {
    */
   get store(): KvStore {
     return this.#limited;
+  }
+
+  /** The receipt that a commit of {@link store} has left. Receipts do not count against the limits, so let them expire. */
+  async getReceipt(system: string, key: BytesLike): Promise<Entry | undefined> {
+    this.#surroundings.requireOpen();
+    return this.#store.system(system).getEntry(key);
   }
 
   /** A copy; {@link updateConfig} changes the settings. */

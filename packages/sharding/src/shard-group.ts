@@ -2,11 +2,12 @@
  * The shards of a store with everything that their threads share: where keys lie, running writes, and batches over several
  * shards. The calls of a store are built on it.
  */
-import type { Awaitable, Commit, Durability, KvStore } from '@htkv/engine';
+import type { Awaitable, Commit, CommitOptions, Durability, KvStore, SingleInput } from '@htkv/engine';
 
 import type { PartWriting } from './commit/apply-parts.ts';
 import { commitAcross, type BatchResult, type ShardedBatch } from './commit/commit-across.ts';
 import { completeIfNeeded } from './commit/complete-batches.ts';
+import { notSupported } from './failure.ts';
 import { keyHash } from './placement/key-hash.ts';
 import type { Layout } from './placement/layout.ts';
 import { findIn, placeHash, type PlacedKey } from './placement/placed-key.ts';
@@ -176,6 +177,29 @@ export class ShardGroup implements WatchedShards {
     const isBlind = conditions.length === 0 && ranges.length === 0;
     if (commit.applied) await this.#settled(isBlind ? lowestOf(written) : concerned, durability);
     return commit;
+  }
+
+  /** A commit with a receipt, which only a store of one shard takes: no other knows the result before it writes. */
+  async commitWithReceipt(commands: readonly SingleInput[], options: CommitOptions): Promise<Commit> {
+    const writer = this.#enter(0);
+    const leave = (): void => this.board.leave(writer);
+    if (writer.layout.width > 1) {
+      leave();
+      throw notSupported('expected one shard for a commit with a receipt');
+    }
+    const shard = this.shards.at(0);
+    const before = this.positions;
+    const own = (commit: Commit): Commit => ({
+      ...commit,
+      sequence: textBehind(before, [[0, commit.sequence]]),
+    });
+    const receipt = {
+      ...options.receipt!,
+      describe: (commit: Commit) => options.receipt!.describe(own(commit)),
+    };
+    return own(
+      await this.shards.write(shard, () => shard.store.commit(commands, { ...options, receipt }), leave),
+    );
   }
 
   /** Runs steps while nothing else writes to these shards, and no batch in them is incomplete. */

@@ -149,6 +149,7 @@ export class ShardedStore extends ShardedReads {
       watchOrder: 'key',
       synchronous: false,
       systemKeys: true,
+      receipts: this.shardCount === 1 && all[0]!.receipts === true,
     };
   }
 
@@ -238,6 +239,7 @@ export class ShardedStore extends ShardedReads {
 
   async commit(commands: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
     this.requireOpen();
+    if (options?.receipt !== undefined) return this.#group.commitWithReceipt(commands, options);
     return this.#group.commit(commitCommand(commands, options), options.durability);
   }
 

@@ -33,7 +33,7 @@ export class ShardedSystem extends ShardedReads {
   }
 
   get supports(): StoreSupport {
-    return { ...this.#store.supports, watch: false, systemKeys: false };
+    return { ...this.#store.supports, watch: false, systemKeys: false, receipts: false };
   }
 
   async commit(commands: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {

@@ -1,6 +1,7 @@
 /** What `commit` takes beside its commands. */
 import type { Atomicity } from '@htkv/state';
 
+import type { Commit } from '../commit.ts';
 import type { ConditionInput } from './command-input.ts';
 import type { BytesLike } from './key-bytes.ts';
 import type { DurabilityOption } from './write-options.ts';
@@ -16,6 +17,19 @@ export interface RangeContent {
   readonly versions: readonly (readonly [key: BytesLike, version: number])[];
 }
 
+/** A system key that records the result of a commit, in the same atomic unit. */
+export interface Receipt {
+  /** The name that `KvStore.system` takes. */
+  readonly system: string;
+  readonly key: BytesLike;
+  readonly expiresAt?: number | undefined;
+  /**
+   * The value, as text. Called with the longest possible result first, to reserve space, and then under the writer lock with the
+   * real one; that text is padded with spaces. Must not use the store.
+   */
+  readonly describe: (commit: Commit) => string;
+}
+
 export interface CommitOptions extends DurabilityOption {
   /** `'perItem'` unless given. */
   readonly atomic?: Atomicity | undefined;
@@ -28,4 +42,9 @@ export interface CommitOptions extends DurabilityOption {
    * kept for them.
    */
   readonly freesRoom?: boolean | undefined;
+  /**
+   * Written if and only if the commit is applied; if the key is present, nothing is applied. So a commit that is repeated takes
+   * effect once. Only in a store with `supports.receipts`.
+   */
+  readonly receipt?: Receipt | undefined;
 }

@@ -27,7 +27,7 @@ import { runTransaction, type Applied, type Attempted } from '../transaction/run
 import type { WatchOptions } from '../watch/change.ts';
 import { deleteCommand, putBatch, setCommand } from '../input/write-commands.ts';
 import type { CommitOptions } from '../input/commit-options.ts';
-import type { Commit, Position } from './commit.ts';
+import type { Commit, Position } from '../commit.ts';
 import type { KvStore, StoreSupport, StoreWatch } from './kv-store.ts';
 import { MappedRange, whenThere } from './mapped-range.ts';
 import { OptimisticTransaction, type OptimisticCommand } from './optimistic-transaction.ts';

@@ -13,7 +13,7 @@ export type { Change, ChangeFilter, ChangeStream, WatchOptions } from '../watch/
 export type { BatchInput, CommandInput, ConditionInput, SingleInput } from '../input/command-input.ts';
 export type { BatchOptions, DeleteOptions, DurabilityOption, PutOptions } from '../input/write-options.ts';
 export type { CommitOptions, RangeContent } from '../input/commit-options.ts';
-export type { Commit, Position } from './commit.ts';
+export type { Commit, Position } from '../commit.ts';
 export { BaseStore } from './base-store.ts';
 export type { KvStore, StoreSupport, StoreWatch } from './kv-store.ts';
 export type { EngineView } from './part-of-engine.ts';

@@ -88,9 +88,10 @@ export class KeyPrefix {
   }
 
   commitOptions(options: CommitOptions): CommitOptions {
-    const { conditions, ranges } = options;
+    const { conditions, ranges, receipt } = options;
     return {
       ...options,
+      ...(receipt === undefined ? {} : { receipt: this.#added(receipt) }),
       ...(conditions === undefined ? {} : { conditions: this.conditions(conditions) }),
       ...(ranges === undefined ? {} : { ranges: eachOf(ranges, (range) => this.#content(range)) }),
     };

@@ -17,7 +17,7 @@ import type { Change, ChangeStream, WatchOptions } from '../watch/change.ts';
 import type { BatchInput, CommandInput, SingleInput } from '../input/command-input.ts';
 import type { BatchOptions, DeleteOptions, DurabilityOption, PutOptions } from '../input/write-options.ts';
 import type { CommitOptions } from '../input/commit-options.ts';
-import type { Commit, Position } from './commit.ts';
+import type { Commit, Position } from '../commit.ts';
 import type { Awaitable, StoreRange } from './store-range.ts';
 import type { StoreTransaction } from './store-transaction.ts';
 
@@ -34,6 +34,8 @@ export interface StoreSupport {
   readonly synchronous: boolean;
   /** It has {@link KvStore.system}. */
   readonly systemKeys: boolean;
+  /** Its `commit` takes a `receipt`. */
+  readonly receipts?: boolean | undefined;
 }
 
 /** As the stream of an engine's watch, with positions of any store. */

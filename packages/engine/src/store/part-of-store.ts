@@ -14,7 +14,7 @@ import { checkFunction } from '../snapshot/read-with.ts';
 import type { TransactionOptions } from '../transaction/kv-transaction.ts';
 import type { WatchOptions } from '../watch/change.ts';
 import type { CommitOptions } from '../input/commit-options.ts';
-import type { Commit, Position } from './commit.ts';
+import type { Commit, Position } from '../commit.ts';
 import type { KeyPrefix } from './key-prefix.ts';
 import type { KvStore, StoreSupport, StoreWatch } from './kv-store.ts';
 import { MappedRange } from './mapped-range.ts';

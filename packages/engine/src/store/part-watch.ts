@@ -1,6 +1,6 @@
 /** A watch of a store, as the watch of a part of it. */
 import type { Change } from '../watch/change.ts';
-import type { Position } from './commit.ts';
+import type { Position } from '../commit.ts';
 import type { KeyPrefix } from './key-prefix.ts';
 import type { StoreWatch } from './kv-store.ts';
 

@@ -6,7 +6,7 @@ import type { CommitOptions } from '../input/commit-options.ts';
 import type { RangeOptions } from '../range/range.ts';
 import type { SingleNodeEngine } from '../single-node-engine.ts';
 import { BaseStore } from '../store/base-store.ts';
-import type { Commit } from '../store/commit.ts';
+import type { Commit } from '../commit.ts';
 import type { KvStore, StoreSupport, StoreWatch } from '../store/kv-store.ts';
 import type { StoreRange } from '../store/store-range.ts';
 

@@ -1,13 +1,24 @@
 /** What a commit tells beyond the outcomes of its commands; filled in under the writer lock, command by command. */
 import { changesState, isPresent, type ApplyOutcome, type EntryHead } from '@htkv/state';
 
-import type { Commit } from '../store/commit.ts';
+import type { Commit } from '../commit.ts';
+import type { ReceiptRecord } from './receipt-record.ts';
 
 export class CommitReport {
+  readonly receipt: ReceiptRecord | undefined;
   readonly #existed: boolean[] = [];
   #versions: (number | undefined)[] = [];
   #applied = true;
   #sequence = 0;
+
+  constructor(receipt: ReceiptRecord | undefined) {
+    this.receipt = receipt;
+  }
+
+  /** Fills in the receipt, which will have `sequence`; false if there is none to write. */
+  fillReceipt(outcomes: readonly ApplyOutcome[], sequence: number): boolean {
+    return this.receipt!.fill({ ...this.result(outcomes), sequence });
+  }
 
   /**
    * The next command was decided: `head` is the record that its key had at time `now`, and `version` is that of the

@@ -162,6 +162,11 @@ describe('a snapshot', () => {
     const lost = resultOf(engine.takeSnapshot());
     await machine.settle();
     expect(await lost).toBe('STORAGE_NO_SPACE');
+
+    // The loss does not concern a later snapshot.
+    const copy = new SimulatedMachine().open();
+    await machine.runUntil(engine.takeSnapshot().then((later) => copy.installSnapshot(later)));
+    expect([copy.has('k'), copy.has('lost')]).toEqual([true, false]);
   });
 
   test('comes from an engine that only reads as well', async () => {

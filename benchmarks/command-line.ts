@@ -35,9 +35,6 @@ export function readArguments(given: readonly string[]): Arguments {
   const tables = readNames('tables', positionals.length === 0 ? TABLES : positionals, TABLES);
   const workloads = tables.flatMap((table) => SUITES[table]?.workloads.map(({ name }) => name) ?? []);
   const stores = Object.keys(STORES);
-  if (values.keys !== undefined && tables.includes('server')) {
-    throw new RangeError('expected --keys with the names of tables other than server');
-  }
   return {
     tables,
     stores: readNames('--stores', values.stores?.split(',') ?? stores, stores),

@@ -56,7 +56,7 @@ async function run(given: Arguments): Promise<void> {
 }
 
 async function measure(name: string, directory: string, given: Arguments): Promise<Table> {
-  if (name === 'server') return measureServer(directory, given.rounds);
+  if (name === 'server') return measureServer(directory, given.keys, given.rounds);
   if (name === 'threads') return measureThreads(directory, given.keys, given.rounds);
   const keys = given.keys ?? SUITES[name]!.keys;
   const rounds = given.rounds ?? SUITES[name]!.rounds;

@@ -29,7 +29,9 @@ export function lossesOf({ rows }: Table): string {
     losses.set(best.peer, [...(losses.get(best.peer) ?? []), `"${row.title}" (${times(1 / best.ratio)})`]);
   }
   const parts = [...losses].map(([peer, titles]) => `${peer} at ${titles.join(', ')}`);
-  return parts.length === 0 ? 'No other is faster in any row.' : `Faster: ${parts.join('; ')}.`;
+  return parts.length === 0
+    ? 'No other is faster in any row.'
+    : `Where others are faster: ${parts.join('; ')}.`;
 }
 
 export function sizeOf({ keys, rounds }: Table): string {

@@ -46,7 +46,7 @@ function summaryOf({ machine, tables }: Results): string {
     `the geometric mean of a load, YCSB A to F and a queue (${machine}).`,
     `Durable puts run at ${durable('one at a time')} one at a time, and at ${durable('in flight')} with 1,000 in flight.\n`,
     `* **${keys(applications!)} keys.** ${lossesOf(applications!)}`,
-    `* **${keys(large!)} keys**, more than it keeps in memory. ${lossesOf(large!)}`,
+    `* **${keys(large!)} keys.** ${lossesOf(large!)}`,
     `* **Byte keys, and durable puts.** ${lossesOf(bytes!)}`,
   ].join('\n');
 }

@@ -13,15 +13,13 @@ import { sendRequests, type Requests } from './wrk.ts';
 const VALUE = 'v'.repeat(100);
 const CONNECTIONS = 64;
 const SECONDS = 2;
-/** Their requests are prepared by `wrk`, and written one by one beforehand. */
-const KEYS = 1000;
 
 /** The programs that this table needs and that are not on the path. */
 export function missingPrograms(): string[] {
   return ['wrk', 'redis-server', 'redis-benchmark'].filter((name) => spawnSync(name, ['--version']).error);
 }
 
-export async function measureServer(directory: string, rounds = 3): Promise<Table> {
+export async function measureServer(directory: string, keys = 1000, rounds = 3): Promise<Table> {
   mkdirSync(directory);
   await using htkv = await startServer('htkv', join(directory, 'store'));
   await using bare = await startServer('bare');
@@ -34,7 +32,7 @@ export async function measureServer(directory: string, rounds = 3): Promise<Tabl
     'bare node:http': (requests) => sendRequests({ ...requests, url: bare.url }, script),
     Redis: redis.send,
   };
-  for (let key = 1; key <= KEYS; key += 1) {
+  for (let key = 1; key <= keys; key += 1) {
     const put = { method: 'PUT', body: VALUE, headers: { authorization: `Bearer ${token}` } };
     for (const { url } of [htkv, bare]) await (await fetch(`${url}/values/key:${key}`, put)).arrayBuffer();
   }
@@ -42,7 +40,7 @@ export async function measureServer(directory: string, rounds = 3): Promise<Tabl
   const rows: Row[] = [];
   const names = Object.keys(contestants);
   for (const method of ['PUT', 'GET'] as const) {
-    const requests = { token, method, value: VALUE, keys: KEYS, connections: CONNECTIONS, seconds: SECONDS };
+    const requests = { token, method, value: VALUE, keys, connections: CONNECTIONS, seconds: SECONDS };
     // Warms up.
     await alternate(1, names, (name) => contestants[name]!({ ...requests, seconds: 1 }));
     const rates = await alternate(rounds, names, (name) => contestants[name]!(requests));
@@ -52,7 +50,7 @@ export async function measureServer(directory: string, rounds = 3): Promise<Tabl
       figures: mediansOf(rates, Number),
     });
   }
-  return { keys: KEYS, rounds, rows, comparesEach: true };
+  return { keys, rounds, rows, comparesEach: true };
 }
 
 async function startServer(...words: string[]): Promise<Address & AsyncDisposable> {

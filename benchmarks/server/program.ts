@@ -30,7 +30,10 @@ async function serveHtkv(): Promise<void> {
 async function serveBare(): Promise<void> {
   const values = new Map<string | undefined, Buffer>();
   await using server = createServer((request, response) => {
-    if (request.method === 'GET') return void response.end(values.get(request.url));
+    if (request.method === 'GET') {
+      response.end(values.get(request.url));
+      return;
+    }
     const chunks: Buffer[] = [];
     request.on('data', (chunk: Buffer) => chunks.push(chunk));
     request.on('end', () => {

@@ -18,12 +18,10 @@ export async function open(directory: string, encoding: Encoding): Promise<Store
     valueEncoding: format,
     cacheSize: CACHE_BYTES,
     writeBufferSize: WRITE_BUFFER_BYTES,
-    compression: !process.env.NC,
   });
   await database.open();
   let batch = database.batch();
   let writing: Promise<void> | undefined;
-  let isSkewed = false;
   const uncommitted = new Uncommitted();
   let lastPut: readonly [Data, Data] | undefined;
   let lastTaken: Data | undefined;
@@ -42,9 +40,7 @@ export async function open(directory: string, encoding: Encoding): Promise<Store
   }
 
   return {
-    prepare(access) {
-      isSkewed = access === 'skewed';
-    },
+    prepare: async (access) => uncommitted.reset(access),
     async commit(work) {
       await work();
       await startWriting();
@@ -55,11 +51,11 @@ export async function open(directory: string, encoding: Encoding): Promise<Store
       await write(true);
       lastPut = undefined;
     },
-    get: (key) => (isSkewed ? uncommitted.get(key) : undefined) ?? database.getSync(key),
+    get: (key) => uncommitted.get(key) ?? database.getSync(key),
     put(key, value) {
       batch.put(key, value);
       lastPut = [key, value];
-      if (isSkewed) uncommitted.set(key, value);
+      uncommitted.set(key, value);
     },
     async scan(gte, limit, visit) {
       await write();

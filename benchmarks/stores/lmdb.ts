@@ -1,25 +1,25 @@
 /**
- * lmdb-js. Plain puts go to its writer thread, and only the last one is awaited. Skewed gets use its cache, which also
- * shows them the puts that are not committed yet. Ranges see those only inside `transaction()`.
+ * lmdb-js. Plain puts go to its writer thread, and only the last one is awaited; ranges see them only inside
+ * `transaction()`. Its cache and its writable map are each used for the workloads that they speed up.
  */
-import { open as openEnvironment } from 'lmdb';
+import { open as openEnvironment, type RootDatabase } from 'lmdb';
 
 import type { Access, Data, Encoding, Store } from './store.ts';
 import { Uncommitted } from './uncommitted.ts';
 
+const CACHE = { cacheSize: 1_000_000, validated: false };
+
 export async function open(path: string, encoding: Encoding): Promise<Store> {
   const isText = encoding === 'text';
-  const root = openEnvironment({ path, noMemInit: true, useWritemap: !!process.env.WM });
   const options = isText
     ? ({ name: 'data', encoding: 'string' } as const)
     : ({ name: 'data', encoding: 'binary', keyEncoding: 'binary' } as const);
-  const plain = root.openDB<Data, Data>(options);
-  const cached = root.openDB<Data, Data>({
-    ...options,
-    cache: process.env.CS ? { cacheSize: +process.env.CS } : !process.env.NOC,
-  });
+  let useWritemap = true;
+  const openRoot = (): RootDatabase => openEnvironment({ path, noMemInit: true, useWritemap });
+  let root = openRoot();
+  let database = root.openDB<Data, Data>(options);
+  // The cache is not enough: it can evict a string whose put is not committed, and a get then returns the old one.
   const uncommitted = new Uncommitted();
-  let database = plain;
   let access: Access = 'plain';
   let lastWrite: Promise<unknown> | undefined;
 
@@ -30,23 +30,28 @@ export async function open(path: string, encoding: Encoding): Promise<Store> {
   }
 
   return {
-    prepare(next) {
+    async prepare(next) {
+      uncommitted.reset(next);
+      if (next === access) return;
       access = next;
-      if (process.env.TX && access === 'skewed') access = 'ranges';
-      database = access === 'skewed' ? cached : plain;
+      // A writable map makes large commits cheaper, and small ones dearer.
+      if (useWritemap === (access === 'ranges' || access === 'durable')) {
+        await root.close();
+        useWritemap = !useWritemap;
+        root = openRoot();
+      }
+      database = root.openDB<Data, Data>({ ...options, cache: access === 'mostlyGets' && CACHE });
     },
     async commit(work) {
       await (access === 'ranges' ? database.transaction(work) : work());
       uncommitted.forgetAfter(lastWrite);
     },
     sync: () => flushed(lastWrite),
-    get: isText
-      ? (key) => (access === 'skewed' ? uncommitted.get(key) : undefined) ?? database.get(key)
-      : (key) => database.getBinary(key),
+    get: isText ? (key) => uncommitted.get(key) ?? database.get(key) : (key) => database.getBinary(key),
     borrow: (key) => database.getBinaryFast(key),
     put(key, value) {
       lastWrite = database.put(key, value);
-      if (access === 'skewed') uncommitted.set(key, value);
+      uncommitted.set(key, value);
     },
     scan(start, limit, visit): undefined {
       for (const { key, value } of database.getRange({ start, limit })) visit(key, value);

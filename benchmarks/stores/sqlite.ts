@@ -1,6 +1,6 @@
 /**
  * SQLite in better-sqlite3: a write-ahead log, a table without row ids, prepared statements, a large cache, mapped reads,
- * an exclusive lock, and one transaction for all operations of a commit interval.
+ * an exclusive lock, and one transaction for all operations of a commit interval, or for all writes of a load.
  */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -19,8 +19,8 @@ export async function open(directory: string, encoding: Encoding): Promise<Store
     pragma locking_mode = exclusive;
     pragma journal_mode = wal;
     pragma cache_size = ${CACHE_BYTES / PAGE_BYTES};
-    pragma wal_autocheckpoint = ${process.env.CP ?? CACHE_BYTES / PAGE_BYTES};
-    pragma mmap_size = ${process.env.MM ?? 2 ** 31};
+    pragma wal_autocheckpoint = ${CACHE_BYTES / PAGE_BYTES};
+    pragma mmap_size = ${2 ** 31};
     create table if not exists data (key ${type} primary key, value ${type}) without rowid;
   `);
   const select = <Row>(sql: string): Database.Statement<unknown[], Row> => database.prepare(`select ${sql}`);
@@ -35,16 +35,23 @@ export async function open(directory: string, encoding: Encoding): Promise<Store
   const putAll = database.transaction((entries: readonly Entry[]) => {
     for (const [key, value] of entries) put.run(key, value);
   });
+  let isBulk = false;
 
   return {
-    prepare: (access) => void database.pragma(`synchronous = ${access === 'durable' ? 'full' : 'normal'}`),
-    async commit(work) {
-      database.exec('begin');
-      await work();
-      database.exec('commit');
+    async prepare(access) {
+      isBulk = access === 'plain';
+      database.pragma(`synchronous = ${access === 'durable' ? 'full' : 'normal'}`);
     },
-    // With `synchronous = normal`, only a checkpoint syncs the log.
-    sync: async () => void database.pragma('wal_checkpoint(passive)'),
+    async commit(work) {
+      if (!database.inTransaction) database.exec('begin');
+      await work();
+      if (!isBulk) database.exec('commit');
+    },
+    async sync() {
+      if (database.inTransaction) database.exec('commit');
+      // With `synchronous = normal`, only a checkpoint syncs the log.
+      database.pragma('wal_checkpoint(passive)');
+    },
     get: (key) => get.get(key),
     put: (key, value) => void put.run(key, value),
     scan(from, limit, visit): undefined {

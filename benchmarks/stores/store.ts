@@ -8,12 +8,12 @@ export type Encoding = 'text' | 'bytes';
 /**
  * What a workload does, so that a store can take its fastest way:
  *
- * - `plain`: only writes, or only reads that a cache of objects would not help
- * - `skewed`: gets of popular keys, which have to see the writes before them
+ * - `plain`: only writes, or only reads
+ * - `mostlyGets`, `getsAndPuts`: gets of popular keys, which have to see the few or the many puts before them
  * - `ranges`: ranges, which have to see the writes before them
  * - `durable`: writes that wait for the disk
  */
-export type Access = 'plain' | 'skewed' | 'ranges' | 'durable';
+export type Access = 'plain' | 'mostlyGets' | 'getsAndPuts' | 'ranges' | 'durable';
 
 export type Entry = readonly [key: Data, value: Data];
 
@@ -21,7 +21,8 @@ export type Visit = (key: Data, value: Data) => void;
 
 /** A call that returns a promise is awaited before the next one. */
 export interface Store {
-  prepare?(access: Access): void;
+  /** Called before each workload, off the clock. */
+  prepare?(access: Access): Promise<void>;
   /** Runs `work`, which calls the store for one commit interval, and commits its writes or starts to. */
   commit(work: () => Promise<void> | undefined): Promise<void>;
   /** Resolves when every write is on disk, and its key is in order. */

@@ -29,8 +29,7 @@ test.for(TABLES)('the table %s has a figure of each contestant in each row', (na
   const directory = mkdtempSync(join(tmpdir(), 'htkv-results-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const out = join(directory, 'results.json');
-  const keys = name === 'server' ? [] : ['--keys', '2000'];
-  const { stdout, stderr, status } = run('main.ts', name, ...keys, '--rounds', '1', '--out', out);
+  const { stdout, stderr, status } = run('main.ts', name, '--keys', '2000', '--rounds', '1', '--out', out);
   expect({ stderr, status }).toEqual({ stderr: '', status: 0 });
 
   const { rows } = (JSON.parse(readFileSync(out, 'utf8')) as Results).tables[name]!;
@@ -79,7 +78,6 @@ test('values are JSON of about 200 bytes, some not ASCII, and ranks follow Zipf'
 
 test.for([
   ['bytes --keys many', 'expected --keys from 1000 to 50000000, got many'],
-  ['--keys 5000', 'expected --keys with the names of tables other than server'],
   ['--rounds 0', 'expected --rounds from 1 to 100, got 0'],
   ['gets', 'expected tables from applications, large, bytes, threads, server, got gets'],
   ['large --only a', 'expected --only from load, hot, uniform, scans, overwrites, got a'],

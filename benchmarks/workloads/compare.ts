@@ -20,17 +20,18 @@ export async function compareStores(
 /** The medians of the rounds. Throws if two runs of a workload have different digests. */
 export function rowsOf(runs: Readonly<Record<string, readonly StoreRun[]>>): Row[] {
   const [firstStore, [firstRun]] = Object.entries(runs)[0]!;
-  return firstRun!.map(({ figure: _, cpuMicroseconds, ...row }, index) => {
+  return firstRun!.map((first, index) => {
     for (const [store, rounds] of Object.entries(runs)) {
-      if (rounds.every((run) => run[index]!.digest === row.digest)) continue;
-      throw new Error(`${store} and ${firstStore} read different data in "${row.title}"`);
+      if (rounds.every((run) => run[index]!.digest === first.digest)) continue;
+      throw new Error(`${store} and ${firstStore} read different data in "${first.title}"`);
     }
+    const { figure, cpuMicroseconds, ...row } = first;
+    const medians = (of: 'figure' | 'cpuMicroseconds'): Row['figures'] =>
+      mediansOf(runs, (run) => run[index]![of]!);
     return {
       ...row,
-      figures: mediansOf(runs, (run) => run[index]!.figure),
-      ...(cpuMicroseconds !== undefined && {
-        cpuMicroseconds: mediansOf(runs, (run) => run[index]!.cpuMicroseconds!),
-      }),
+      figures: medians('figure'),
+      ...(cpuMicroseconds !== undefined && { cpuMicroseconds: medians('cpuMicroseconds') }),
     };
   });
 }

@@ -25,8 +25,7 @@ export class Driver {
   }
 
   /** Resolves when all writes are on disk. */
-  async run({ access, group }: Workload, operations: Operations): Promise<void> {
-    this.#store.prepare?.(access);
+  async run({ group }: Workload, operations: Operations): Promise<void> {
     await (group === undefined ? this.#runInIntervals(operations) : this.#runDurably(operations, group));
     await this.#store.sync();
   }
@@ -62,14 +61,18 @@ export class Driver {
     const store = this.#store;
     switch (kind) {
       case 'get':
-        return this.#note(store.get(key));
+        this.#note(store.get(key));
+        break;
       case 'borrow':
-        return this.#note(store.borrow === undefined ? store.get(key) : store.borrow(key));
+        this.#note(store.borrow === undefined ? store.get(key) : store.borrow(key));
+        break;
       case 'put':
-        return void store.put(key, this.#nextValue());
+        store.put(key, this.#nextValue());
+        break;
       case 'update':
         this.#note(store.get(key));
-        return void store.put(key, this.#values[this.digest & (VALUE_COUNT - 1)]!);
+        store.put(key, this.#values[this.digest & (VALUE_COUNT - 1)]!);
+        break;
       case 'scan':
         return store.scan(key, 1 + (index % SCAN_LENGTH_MAX), this.#visit);
       case 'scan50':
@@ -78,6 +81,7 @@ export class Driver {
         store.put(key, this.#nextValue());
         return store.takeFirst('job:', 'job;', this.#visit);
     }
+    return undefined;
   }
 
   #nextValue(): Data {
@@ -91,7 +95,7 @@ export class Driver {
   };
 
   /** Reading all of a value would cost more than some gets. This takes its length, its id, and one character that varies. */
-  #note(data: Data | undefined): undefined {
+  #note(data: Data | undefined): void {
     if (data === undefined) throw new Error('a key that was written is missing');
     const varying = this.digest >>> 8;
     const sample =

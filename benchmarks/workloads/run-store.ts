@@ -60,6 +60,7 @@ console.log(JSON.stringify(run));
 
 async function measure(workload: Workload, by: Driver, finish?: () => Promise<void>): Promise<Measurement> {
   const operations = workload.operations(keys, encoding);
+  await store.prepare?.(workload.access);
   // The garbage of making them is not the store's.
   globalThis.gc?.();
   const cpuStart = process.cpuUsage();

@@ -1,0 +1,36 @@
+/** Proves that the pages and charts show the published results file, and that a row which a peer wins is named. */
+
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+
+import { lossesOf, tableOf } from '../report/markdown.ts';
+import { publishedFiles } from '../report/pages.ts';
+import type { Results, Table } from '../report/results.ts';
+
+const read = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
+
+test('the pages and charts are those of published.json', () => {
+  const files = publishedFiles(JSON.parse(read('benchmarks/published.json')) as Results, read);
+  for (const [path, text] of Object.entries(files)) expect(read(path)).toBe(text);
+});
+
+test('ratios are to the best peer of each row, and losses are named', () => {
+  const table: Table = {
+    keys: 1000,
+    rounds: 1,
+    rows: [
+      { title: 'gets', unit: '/s', figures: { ours: 8e6, one: 1e6, other: 5e5 }, isInMean: true },
+      { title: 'scans', unit: '/s', figures: { ours: 1000, one: 1500, other: 2000 }, isInMean: true },
+      { title: 'opening', unit: 'ms', figures: { ours: 10, one: 1, other: 20 } },
+    ],
+  };
+  expect(tableOf(table).replaceAll(/ +/g, ' ').split('\n').slice(2)).toEqual([
+    '| gets | **8.00 M/s** | 1.00 M/s | 500 k/s | 8.00 x |',
+    '| scans | 1.00 k/s | 1.50 k/s | **2.00 k/s** | 0.50 x |',
+    '| opening | 10 ms | **1 ms** | 20 ms | 0.10 x |',
+    '| **geometric mean** | | | | **2.00 x** |',
+  ]);
+  expect(lossesOf(table)).toBe(
+    'Where others are faster: other at "scans" (2.00 x); one at "opening" (10 x).',
+  );
+});

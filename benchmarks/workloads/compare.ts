@@ -25,7 +25,7 @@ export function rowsOf(runs: Readonly<Record<string, readonly StoreRun[]>>): Row
       if (rounds.every((run) => run[index]!.digest === first.digest)) continue;
       throw new Error(`${store} and ${firstStore} read different data in "${first.title}"`);
     }
-    const { figure, cpuMicroseconds, ...row } = first;
+    const { figure: _, cpuMicroseconds, ...row } = first;
     const medians = (of: 'figure' | 'cpuMicroseconds'): Row['figures'] =>
       mediansOf(runs, (run) => run[index]![of]!);
     return {

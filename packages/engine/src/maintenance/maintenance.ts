@@ -22,6 +22,12 @@ const REST_MS = 1;
 /** Bytes that one step of the cache preload reads: about a millisecond of work. */
 const PRELOAD_BYTES = 512 * 1024;
 /**
+ * A step reads more for each read that went to a file since the last one: as much as takes about the same time. So a busy
+ * program, which leaves few turns for steps, does not go on paying for such reads.
+ */
+const PRELOAD_BYTES_PER_READ = 1024;
+const PRELOAD_BYTES_MAX = 8 * 1024 * 1024;
+/**
  * How often the thread that opened the store takes over what other threads have written, while it writes
  * nothing itself. If it fell far behind, it would have to look at every key to catch up.
  */
@@ -79,7 +85,13 @@ export class Maintenance {
     const tasks = new BackgroundTasks(store, environment);
     this.tasks = tasks;
     const preload = store.preload();
-    this.#preloading = tasks.add('cache preload', () => (preload.step(PRELOAD_BYTES) ? REST_MS : undefined));
+    let readsSeen = store.view.coldReads;
+    this.#preloading = tasks.add('cache preload', () => {
+      const reads = store.view.coldReads - readsSeen;
+      readsSeen += reads;
+      const bytes = Math.min(PRELOAD_BYTES + reads * PRELOAD_BYTES_PER_READ, PRELOAD_BYTES_MAX);
+      return preload.step(bytes) ? REST_MS : undefined;
+    });
     this.#sealing = tasks.add('sealing', async () => {
       const hasMore = !store.space.isOut && (await store.sealing.stepSoon());
       return hasMore ? REST_MS : undefined;

@@ -17,6 +17,7 @@ import type { PageRing } from '../segment/page-ring.ts';
 import { CollectedEntries } from './collected-entries.ts';
 import { ExpiredRuns } from './expired-runs.ts';
 import { BY_ITSELF, GROUP, GroupLookup } from './group-lookup.ts';
+import { RangeHeads } from './range-heads.ts';
 import { copiedText, copyForText } from './text-copy.ts';
 
 const { valueBytes, version: VERSION, timestamp: TIMESTAMP } = recordLayout.fields;
@@ -58,6 +59,7 @@ export class EntryCollector {
   readonly #parts: Parts;
   readonly #lookup: GroupLookup;
   readonly #expired: ExpiredRuns;
+  readonly #heads: RangeHeads;
   #wantsValues = false;
   #wantsHeads = false;
   #wantsText = false;
@@ -68,6 +70,17 @@ export class EntryCollector {
     this.#parts = parts;
     this.#lookup = new GroupLookup(parts.ring, parts.index);
     this.#expired = new ExpiredRuns(parts.walk, parts.control.block);
+    this.#heads = new RangeHeads({
+      walk: parts.walk,
+      control: parts.control.block,
+      ordered: parts.index.ordered,
+    });
+  }
+
+  /** Whether {@link collect} has the keys although the ordered index may be behind the log. */
+  hasKeys(range: KeyRange, reverse: boolean, limit: number, query: EntryQuery): boolean {
+    const isNow = typeof query === 'boolean' || query.upTo === undefined;
+    return isNow && this.#heads.has(range, reverse, limit);
   }
 
   /**
@@ -101,7 +114,9 @@ export class EntryCollector {
     this.#system = range.system;
     const { lower, omitted = 0 } = range;
     const prefix = omitted === 0 ? NO_BYTES : lower!.slice(0, omitted);
-    const keys = index.ordered.list(range, reverse, limit, upTo);
+    const keys = isNow
+      ? this.#heads.list(range, reverse, limit)
+      : index.ordered.list(range, reverse, limit, upTo);
     const entries = new CollectedEntries(keys, isNow, index.table, control);
     entries.omitted = omitted;
     if (keys.length === limit && limit > 0) entries.lastKey = joinBytes(prefix, keys[limit - 1]!);

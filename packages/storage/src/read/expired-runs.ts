@@ -5,11 +5,17 @@
  * A run is a range in which this thread has found only expired entries. Before it is used again, the log since then is checked
  * for a write into it. The caller holds the writer lock.
  */
-import { CodedError, compareBytes, copyBytes, joinBytes } from '@htkv/base';
+import { CodedError, compareBytes, joinBytes } from '@htkv/base';
 
 import type { LogImage } from '../format/page-walk.ts';
 import { decodeRecordHead, recordKey, RecordType } from '../format/record.ts';
-import { isEmptyRange, rangeBehind, rangeUpTo, type KeyRange } from '../index/ordered/key-tree/key-range.ts';
+import {
+  copyOfRange,
+  isEmptyRange,
+  rangeBehind,
+  rangeUpTo,
+  type KeyRange,
+} from '../index/ordered/key-tree/key-range.ts';
 import type { LogPlace, LogWalk } from '../index/walk/log-walk.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
@@ -68,7 +74,7 @@ export class ExpiredRuns {
     this.#makeRoom(known);
     this.#runs.add({
       reverse,
-      keys: rangeUpTo(known?.keys ?? copyOf(range), last, reverse),
+      keys: rangeUpTo(known?.keys ?? copyOfRange(range), last, reverse),
       last,
       count: count + (known?.count ?? 0),
       expiredAt,
@@ -136,13 +142,4 @@ function startsIn(range: KeyRange, { keys, last, reverse }: Run): boolean {
 
 function startOf(range: KeyRange, reverse: boolean): [key: Uint8Array | undefined, isInclusive: boolean] {
   return reverse ? [range.upper, range.upperInclusive] : [range.lower, range.lowerInclusive];
-}
-
-/** The bounds of a query are borrowed. */
-function copyOf(range: KeyRange): KeyRange {
-  return {
-    ...range,
-    lower: range.lower && copyBytes(range.lower),
-    upper: range.upper && copyBytes(range.upper),
-  };
 }

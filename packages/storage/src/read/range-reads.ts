@@ -25,7 +25,9 @@ export class RangeReads {
    * `since` of the commit order; 0 for all that the store still has a record of. Throws as {@link entries}.
    */
   keys(range: KeyRange, reverse: boolean, limit: number, since: number): readonly Uint8Array[] {
-    return this.#read(limit, () => this.#parts.index.ordered.list(range, reverse, limit, since));
+    return this.#read(() =>
+      this.#isComplete(limit) ? this.#parts.index.ordered.list(range, reverse, limit, since) : undefined,
+    );
   }
 
   /**
@@ -33,7 +35,12 @@ export class RangeReads {
    * Throws `STORAGE_NOT_ORDERED`, `STORAGE_ORDER_FULL`, `STORAGE_CORRUPT`, `STORAGE_IO`, `STORAGE_BUSY`.
    */
   entries(range: KeyRange, reverse: boolean, limit: number, query: EntryQuery): CollectedEntries {
-    return this.#read(limit, () => this.#parts.entries.collect(range, reverse, limit, query));
+    const { entries } = this.#parts;
+    return this.#read(() =>
+      entries.hasKeys(range, reverse, limit, query) || this.#isComplete(limit)
+        ? entries.collect(range, reverse, limit, query)
+        : undefined,
+    );
   }
 
   /**
@@ -47,18 +54,18 @@ export class RangeReads {
     return this.#session.run(() => ordered.advance(RECORDS_PER_STEP) && (!settles || ordered.settle()));
   }
 
-  /** Runs `read` in the same locked section as the last step. */
-  #read<Result>(limit: number, read: () => Result): Result {
-    const { ordered } = this.#parts.index;
-    ordered.requireOrder();
-    const session = this.#session;
-    for (; ; session.yield()) {
-      session.enter();
-      try {
-        if (limit === 0 || ordered.advance(RECORDS_PER_STEP)) return read();
-      } finally {
-        session.leave();
-      }
+  /** Takes a step towards the end of the log, and returns whether `limit` keys can be listed now. */
+  #isComplete(limit: number): boolean {
+    return limit === 0 || this.#parts.index.ordered.advance(RECORDS_PER_STEP);
+  }
+
+  /** Repeats `step`, each time under the writer lock, until it has a result. */
+  #read<Result>(step: () => Result | undefined): Result {
+    this.#parts.index.ordered.requireOrder();
+    for (;;) {
+      const result = this.#session.run(step);
+      if (result !== undefined) return result;
+      this.#session.yield();
     }
   }
 }

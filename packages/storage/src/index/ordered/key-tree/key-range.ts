@@ -1,5 +1,5 @@
 /** A range of keys; an `undefined` bound is open. */
-import { compareBytes } from '@htkv/base';
+import { compareBytes, copyBytes } from '@htkv/base';
 
 export interface KeyRange {
   readonly lower: Uint8Array | undefined;
@@ -31,6 +31,18 @@ export function rangeUpTo(range: KeyRange, key: Uint8Array, reverse: boolean): K
   return reverse
     ? { ...range, lower: key, lowerInclusive: true }
     : { ...range, upper: key, upperInclusive: true };
+}
+
+/** For code that keeps a range: the bounds of a query are borrowed. */
+export function copyOfRange(range: KeyRange): KeyRange {
+  const { lower, lowerInclusive, upper, upperInclusive, system } = range;
+  return {
+    lower: lower && copyBytes(lower),
+    lowerInclusive,
+    upper: upper && copyBytes(upper),
+    upperInclusive,
+    system,
+  };
 }
 
 /** Whether no key can lie between the bounds. */

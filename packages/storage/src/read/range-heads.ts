@@ -1,0 +1,207 @@
+/**
+ * The first keys of ranges that this thread reads again and again, as the consumer of a queue does. Each head follows the log
+ * by itself, so the ordered index can follow later and in bulk, at a fraction of the cost for each key.
+ *
+ * Heads are private to a thread, so its death leaves nothing to repair. The caller holds the writer lock.
+ */
+import { CodedError, equalBytes } from '@htkv/base';
+
+import type { LogImage } from '../format/page-walk.ts';
+import { RECORD_HEADER_BYTES, RecordFlag, recordLayout, RecordType } from '../format/record.ts';
+import { compareKeys } from '../index/ordered/key-tree/compare-keys.ts';
+import { copyOfRange, type KeyRange } from '../index/ordered/key-tree/key-range.ts';
+import type { OrderedIndex } from '../index/ordered/ordered-index.ts';
+import type { LogPlace, LogWalk, VisitRecord } from '../index/walk/log-walk.ts';
+import type { ControlBlock } from '../threads/control-block.ts';
+import { Field } from '../threads/store-fields.ts';
+
+/** Only reads of so few keys get a head. */
+const LIMIT_MAX = 16;
+/** The oldest head makes room for a new one. */
+const HEADS_MAX = 8;
+/** A head holds about so many keys at most, and so many bytes of them. */
+const KEYS_MAX = 4096;
+const BYTES_MAX = 256 * 1024;
+/** Following more records takes longer than listing the keys again. */
+const RECORDS_MAX = 1024;
+/** The keys are listed again after so many writes, which bounds what the ordered index then has to follow. */
+const WRITES_MAX = 4 * KEYS_MAX;
+
+const KEY_BYTES = recordLayout.fields.keyBytes.offset;
+const TYPE = recordLayout.fields.type.offset;
+const FLAGS = recordLayout.fields.flags.offset;
+
+interface HeadParts {
+  readonly walk: LogWalk;
+  readonly control: ControlBlock;
+  readonly ordered: OrderedIndex;
+}
+
+export class RangeHeads {
+  readonly #parts: HeadParts;
+  readonly #heads: RangeHead[] = [];
+
+  constructor(parts: HeadParts) {
+    this.#parts = parts;
+  }
+
+  /** Whether {@link list} has the keys without the ordered index. */
+  has(range: KeyRange, reverse: boolean, limit: number): boolean {
+    return limit <= LIMIT_MAX && this.#find(range, reverse)?.has(limit) === true;
+  }
+
+  /** As `OrderedIndex.list`, for the keys that exist now. */
+  list(range: KeyRange, reverse: boolean, limit: number): Uint8Array[] {
+    const isShort = limit > 0 && limit <= LIMIT_MAX;
+    const head = isShort ? this.#find(range, reverse) : undefined;
+    if (head !== undefined) return head.list(limit, range.omitted);
+    if (isShort && this.#heads.push(new RangeHead(this.#parts, range, reverse)) > HEADS_MAX)
+      this.#heads.shift();
+    return this.#parts.ordered.list(range, reverse, limit, Number.POSITIVE_INFINITY);
+  }
+
+  #find(range: KeyRange, reverse: boolean): RangeHead | undefined {
+    for (const head of this.#heads) if (head.isOf(range, reverse)) return head;
+    return undefined;
+  }
+}
+
+class RangeHead {
+  readonly #parts: HeadParts;
+  readonly #range: KeyRange;
+  readonly #reverse: boolean;
+  /** All keys of the range up to `#last`, or all if that is undefined. The first one stands at the end, where taking it is cheap. */
+  #keys: Uint8Array[] = [];
+  #last: Uint8Array | undefined;
+  /** Keys that were removed since they were listed, and bytes of those that were listed or added. */
+  #removed = 0;
+  #bytes = 0;
+  /** The end of the log that the keys reflect; undefined while they are not known. */
+  #followed: LogPlace | undefined;
+  #keyChanges = 0;
+  #unlogged = 0;
+  #listedAt = 0;
+  readonly #visit: VisitRecord = (image, from) => this.#apply(image, from);
+
+  constructor(parts: HeadParts, range: KeyRange, reverse: boolean) {
+    this.#parts = parts;
+    this.#range = copyOfRange(range);
+    this.#reverse = reverse;
+  }
+
+  isOf({ lower, lowerInclusive, upper, upperInclusive, system }: KeyRange, reverse: boolean): boolean {
+    const own = this.#range;
+    if (reverse !== this.#reverse || system !== own.system) return false;
+    if (lowerInclusive !== own.lowerInclusive || upperInclusive !== own.upperInclusive) return false;
+    return isSameBound(lower, own.lower) && isSameBound(upper, own.upper);
+  }
+
+  has(limit: number): boolean {
+    return this.#follow() && (this.#last === undefined || this.#keys.length >= limit);
+  }
+
+  list(limit: number, omitted = 0): Uint8Array[] {
+    if (!this.has(limit)) this.#fill(limit);
+    const keys = this.#keys;
+    const first: Uint8Array[] = [];
+    for (let index = keys.length - 1; index >= 0 && first.length < limit; index -= 1) {
+      first.push(keys[index]!.slice(omitted));
+    }
+    return first;
+  }
+
+  /** Lists twice as many keys as were taken of the last ones. */
+  #fill(limit: number): void {
+    const { ordered, walk, control } = this.#parts;
+    const most = Math.max(limit, Math.min(2 * this.#removed, this.#keysThatFit));
+    this.#followed = undefined;
+    const keys = ordered.list(this.#range, this.#reverse, most, Number.POSITIVE_INFINITY);
+    this.#last = keys[most - 1];
+    this.#keys = keys.reverse();
+    this.#removed = 0;
+    this.#bytes = keys.reduce((bytes, key) => bytes + key.length, 0);
+    this.#followed = walk.end;
+    this.#keyChanges = control.get(Field.keyChanges);
+    this.#unlogged = unloggedChanges(control);
+    this.#listedAt = control.get(Field.lastSequence);
+  }
+
+  /** By the average length of the keys so far. */
+  get #keysThatFit(): number {
+    const count = this.#keys.length + this.#removed;
+    return Math.min(KEYS_MAX, Math.floor((BYTES_MAX * count) / (this.#bytes + 1)));
+  }
+
+  /** Brings the keys up to date; false if they have to be listed again. */
+  #follow(): boolean {
+    const { walk, control } = this.#parts;
+    const followed = this.#followed;
+    if (followed === undefined || this.#unlogged !== unloggedChanges(control)) return false;
+    const keyChanges = control.get(Field.keyChanges);
+    if (keyChanges === this.#keyChanges) return true;
+    this.#followed = undefined;
+    if (control.get(Field.lastSequence) - this.#listedAt > WRITES_MAX) return false;
+    try {
+      const reached = walk.visit(followed, RECORDS_MAX, this.#visit);
+      if (reached === undefined || !walk.isEnd(reached) || this.#bytes > 2 * BYTES_MAX) return false;
+      this.#followed = reached;
+    } catch (error) {
+      // Listing the keys reports damage.
+      if (error instanceof CodedError) return false;
+      throw error;
+    }
+    this.#keyChanges = keyChanges;
+    return true;
+  }
+
+  /** Adds or removes the key of a record that is its newest. */
+  #apply({ bytes, view }: LogImage, at: number): void {
+    const flags = bytes[at + FLAGS]!;
+    if (((flags & RecordFlag.system) !== 0) !== (this.#range.system === true)) return;
+    const from = at + RECORD_HEADER_BYTES + ((flags & RecordFlag.expires) === 0 ? 0 : 8);
+    const length = view.getUint16(at + KEY_BYTES, true);
+    const isDelete = bytes[at + TYPE] === RecordType.delete;
+    if (!isDelete && !this.#covers(bytes, from, length)) return;
+    const keys = this.#keys;
+    const sign = this.#reverse ? -1 : 1;
+    // Most deletes are of the first key, so the search begins there.
+    let [low, high] = [0, keys.length];
+    for (let index = high - 1; low < high; index = (low + high) >>> 1) {
+      const order = sign * compare(bytes, from, length, keys[index]!);
+      if (order === 0) return isDelete ? this.#remove(index) : undefined;
+      if (order > 0) high = index;
+      else low = index + 1;
+    }
+    if (isDelete) return;
+    keys.splice(low, 0, bytes.slice(from, from + length));
+    this.#bytes += length;
+  }
+
+  #remove(index: number): void {
+    if (index === this.#keys.length - 1) this.#keys.pop();
+    else this.#keys.splice(index, 1);
+    this.#removed += 1;
+  }
+
+  /** Whether a key lies in the range, and not after the last key that is known. */
+  #covers(bytes: Uint8Array, from: number, length: number): boolean {
+    const { lower, lowerInclusive, upper, upperInclusive } = this.#range;
+    const last = this.#last;
+    if (last !== undefined && compare(bytes, from, length, last) * (this.#reverse ? -1 : 1) > 0) return false;
+    if (lower !== undefined && compare(bytes, from, length, lower) < (lowerInclusive ? 0 : 1)) return false;
+    return upper === undefined || compare(bytes, from, length, upper) <= (upperInclusive ? 0 : -1);
+  }
+}
+
+/** Grows with each change of keys that no record shows: a rollback, or a key whose delete compaction has dropped. */
+function unloggedChanges(control: ControlBlock): number {
+  return control.get(Field.rollbacks) + control.get(Field.keysDropped);
+}
+
+function compare(bytes: Uint8Array, from: number, length: number, key: Uint8Array): number {
+  return compareKeys(bytes, from, length, key, 0, key.length);
+}
+
+function isSameBound(one: Uint8Array | undefined, other: Uint8Array | undefined): boolean {
+  return one === undefined || other === undefined ? one === other : equalBytes(one, other);
+}

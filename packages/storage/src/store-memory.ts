@@ -1,5 +1,5 @@
 /**
- * The memory of a store. Log pages and control memory have their final size from the start. The hash index
+ * The memory of a store. Log pages, read cache and control memory have their final size from the start. The hash index
  * and the ordered index start small and grow with their content, as long as only one thread has the store
  * open. Before others attach, both get all the memory that they can ever use (`open/store-sharing.ts`).
  * Unused reserved memory only takes address space: the system allocates a page when it is first touched.
@@ -19,6 +19,8 @@ import { arrayOver } from './threads/shared-arrays.ts';
 export interface StoreMemory {
   /** Frames for pages of the log. */
   ring: ArrayBuffer | SharedArrayBuffer;
+  /** Records that were read from files. The ring leaves as much of its own memory unused. */
+  readCache?: ArrayBuffer | SharedArrayBuffer;
   /** For each page of the address space, the frame that holds it. */
   pageTable: Int32Array;
   /** The state words of the hash index. */
@@ -48,6 +50,8 @@ const WORD_BYTES = Int32Array.BYTES_PER_ELEMENT;
  * paths. A larger budget is left to the system's cache of files.
  */
 const RING_BYTES_MAX = 2 ** 31 - 2 ** PAGE_LOG2_MAX;
+/** The read cache's share of the memory budget: at least one of {@link PAGES_MIN} frames. */
+const READ_CACHE_SHARE = 1 / 8;
 /** Initial size of each of the two tables of the hash index: enough for fifty thousand keys. */
 const TABLE_BYTES_FIRST = 2 ** 19;
 /** Initial size of the ordered index. */
@@ -67,6 +71,7 @@ export function planMemory(
   const orderedBytes = Math.max(TREE_BYTES_MIN, Math.min(orderedBytesMax, ORDERED_BYTES_FIRST));
   return {
     ring: give(frames * 2 ** pageLog2),
+    readCache: give(Math.floor(frames * READ_CACHE_SHARE) * 2 ** pageLog2),
     pageTable: arrayOver(give(pages * WORD_BYTES)),
     index: arrayOver(give(INDEX_WORDS * WORD_BYTES)),
     indexTables: { first: give(tableBytes), second: give(tableBytes) },
@@ -77,6 +82,15 @@ export function planMemory(
 
 /** Throws `STORAGE_NOT_SHARED` for memory handed over by another version of the store. */
 export function tablesOf({ indexTables }: StoreMemory): IndexTables {
-  if (indexTables !== undefined) return indexTables;
+  return ofThisVersion(indexTables);
+}
+
+/** Throws as {@link tablesOf} does. */
+export function readCacheOf({ readCache }: StoreMemory): ArrayBuffer | SharedArrayBuffer {
+  return ofThisVersion(readCache);
+}
+
+function ofThisVersion<Part>(part: Part | undefined): Part {
+  if (part !== undefined) return part;
   throw notShared('expected a store that the same version of this package has opened');
 }

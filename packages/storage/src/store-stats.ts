@@ -7,6 +7,7 @@ import { IncompatibleFeature } from './format/file-header.ts';
 import { UNIT_BYTES } from './format/geometry.ts';
 import { STATE_NAMES } from './check/store-survey.ts';
 import type { KeyIndex } from './index/key-index.ts';
+import type { ReadCacheStats } from './index/reader/read-cache.ts';
 import type { BackgroundCommit, CommitThreadStats } from './commit/background-commit.ts';
 import type { RecoveryReport } from './recovery/recovery-report.ts';
 import type { OldestSnapshot } from './threads/snapshot-pins.ts';
@@ -71,8 +72,10 @@ export interface StoreStats {
   readonly coldIndex: ColdIndexStats | undefined;
   /** The ordered index; 0 before it is built. */
   readonly orderedBytes: number;
-  /** Pages of the log in memory, limited by `memoryBudget`. */
+  /** Pages of the log in memory, which share `memoryBudget` with the read cache. */
   readonly residentBytes: number;
+  /** Records whose pages have left memory, and that were read since. */
+  readonly readCache: ReadCacheStats;
   /** Appended and not yet written to a file. */
   readonly openGroupBytes: number;
   readonly logBytes: number;
@@ -147,6 +150,7 @@ export function statsOf(
     coldIndex: coldIndexStats(index, fields[Field.keys]!),
     orderedBytes: index.orderedBytes,
     residentBytes: ring.touchedBytes,
+    readCache: reader.cache.stats,
     openGroupBytes,
     logBytes,
     valueBytes: fields[Field.valueBytes]!,

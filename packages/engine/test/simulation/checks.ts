@@ -57,7 +57,8 @@ export function checkSnapshot(life: Life, { view, entries }: KeptSnapshot): void
 
 /** No background task has failed, and nothing has gone wrong in a callback. */
 export function checkHealth(life: Life): void {
-  const { background, readOnlyReason, scrub } = life.engine.stats();
+  const { background, readOnlyReason, scrub, readCache } = life.engine.stats();
+  if (readCache.hits > 0) life.count('steps after hits of the read cache');
   if (life.violation !== undefined) throw new Error(life.violation);
   if (life.mayBePoisoned) return;
   agree([background.lastFailure, readOnlyReason === 'poisoned'], [undefined, false]);

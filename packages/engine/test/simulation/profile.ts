@@ -18,7 +18,7 @@ export interface Profile {
 const KIB = 1024;
 
 export function profileOf(random: SeededRandom, fillsSegments: boolean): Profile {
-  // Eight frames, and each segment has pages of its own: the ninth segment evicts the first.
+  // Seven frames and a read cache, and each segment has pages of its own: the eighth segment evicts the first.
   const config = {
     memoryBudget: 1024 * KIB,
     maxSegmentSize: (fillsSegments ? 4 : random.pick([4, 4, 4, 16, 16, 64, 256])) * KIB,

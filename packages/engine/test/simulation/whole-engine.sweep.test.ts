@@ -19,6 +19,7 @@ const COMMON = [
   'waits that timed out',
   'syncs out of order',
   'rests',
+  'steps after hits of the read cache',
 ];
 
 test.runIf(IS_FULL_SCALE)('a store that has used all of its segments finds its way out', async () => {

@@ -21,7 +21,7 @@ const WRITES_SHARE = 1 / 4;
 export function readsFromDisk({ index, ring, segments, space }: LogParts): boolean {
   if (space.isOut) return false;
   const logBytes = segments.inLog.reduce((bytes, segment) => bytes + segment.bytes, 0);
-  return index.ordered.isRead && logBytes > ring.bytes.length;
+  return index.ordered.isRead && logBytes > ring.frames * ring.pageBytes;
 }
 
 /**

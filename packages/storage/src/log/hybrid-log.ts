@@ -22,7 +22,7 @@ import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import type { Segment } from '../segment/segment.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
 import { addressOf, offsetOf, slotOf } from '../format/address.ts';
-import { ENDING_BYTES, requireBatchFits } from './batch-limit.ts';
+import { ENDING_BYTES, framesForBatch } from './batch-limit.ts';
 import { stageEmptyGroup } from './group-fields.ts';
 import { groupEnd, type ClosedGroup } from './group-writer.ts';
 import { CommitGroups, type GroupOwner, type GroupParts } from './commit-groups.ts';
@@ -109,7 +109,18 @@ export class HybridLog {
    * nothing appended.
    */
   reserve(sizes: readonly number[]): void {
-    requireBatchFits(sizes, this.#ring);
+    const frames = framesForBatch(sizes, this.#ring);
+    if (this.#tryReserve(sizes)) return;
+    // The page of the tail stays until it is full, and so do pages that were preloaded after it; and some frames are
+    // lent. Once the segment has ended, every page can be evicted.
+    if (this.tail > SEGMENT_HEADER_BYTES) this.seal();
+    this.#ring.clear(frames);
+    const isReserved = this.#tryReserve(sizes);
+    assert(isReserved, 'a batch fits an empty ring');
+  }
+
+  /** As {@link reserve}; false if too few frames can be freed. */
+  #tryReserve(sizes: readonly number[]): boolean {
     const { pageBytes } = this.#ring;
     const end = endBehind(this.tail, sizes, pageBytes) + ENDING_BYTES;
     if (
@@ -121,7 +132,8 @@ export class HybridLog {
       this.seal();
     }
     if (this.#segments.active === undefined) this.#activate(this.#owner.createSegment());
-    this.#enterThrough(offsetBehind(endBehind(this.tail, sizes, pageBytes), COMMIT_TRAILER_BYTES, pageBytes));
+    const trailer = offsetBehind(endBehind(this.tail, sizes, pageBytes), COMMIT_TRAILER_BYTES, pageBytes);
+    return this.#enterThrough(trailer);
   }
 
   /** As {@link reserve} for a single record. */
@@ -246,7 +258,8 @@ export class HybridLog {
     const { pageBytes } = this.#ring;
     // The thread may have begun the segment without loading its page, or finished a group without recording
     // that.
-    if (this.tail % pageBytes !== 0) this.#enterThrough(this.tail);
+    const isLoaded = this.tail % pageBytes === 0 || this.#enterThrough(this.tail);
+    assert(isLoaded, 'the page of the tail has a frame');
     const group = this.groups.closed;
     // Cuts off a footer that it had begun to write; it lies behind all groups, the closed one included.
     const end = group === undefined ? segment.bytes : groupEnd(group);
@@ -268,25 +281,28 @@ export class HybridLog {
     control.publish();
   }
 
-  /** Loads the pages from the tail up to `offset` of the active segment. */
-  #enterThrough(offset: number): void {
+  /** Loads the pages from the tail up to `offset` of the active segment; false if a page finds no frame. */
+  #enterThrough(offset: number): boolean {
     const segment = this.#segments.active;
     assert(segment !== undefined, 'pages are of the active segment');
     const { pageBytes } = this.#ring;
     for (let page = this.tail - (this.tail % pageBytes); page <= offset; page += pageBytes) {
-      this.#enter(addressOf(segment.slot, Math.max(page, UNIT_BYTES)));
+      if (!this.#enter(addressOf(segment.slot, Math.max(page, UNIT_BYTES)))) return false;
     }
+    return true;
   }
 
   /** Loads a page. If all frames are taken, evicts old pages, after writing the open group if necessary. */
-  #enter(address: number): void {
-    if (this.#ring.find(address) >= 0) return;
+  #enter(address: number): boolean {
+    if (this.#ring.find(address) >= 0) return true;
     if (this.#ring.freeFrames === 0) this.#evict();
     if (this.#ring.freeFrames === 0) {
       this.commit(false);
       this.#evict();
     }
+    if (this.#ring.freeFrames === 0) return false;
     this.#ring.enter(address);
+    return true;
   }
 
   #evict(): void {

@@ -18,11 +18,12 @@ import { OrderFiles } from '../recovery/order-files.ts';
 import { LookupKey } from '../index/hash/lookup-key.ts';
 import { CommitJobCell } from '../commit/commit-job.ts';
 import { LogReader } from '../index/reader/log-reader.ts';
+import { ReadCache } from '../index/reader/read-cache.ts';
 import { LogWalk } from '../index/walk/log-walk.ts';
 import { PageRing } from '../segment/page-ring.ts';
 import { Catalog } from '../segment/catalog.ts';
 import { capacityLog2Max, indexMemory } from '../index/hash/index-memory.ts';
-import { tablesOf, type MemoryGrowth, type StoreMemory } from '../store-memory.ts';
+import { readCacheOf, tablesOf, type MemoryGrowth, type StoreMemory } from '../store-memory.ts';
 import { wholeArray } from '../threads/shared-arrays.ts';
 import { EntryCollector } from '../read/entry-collector.ts';
 import { SegmentTable } from '../segment/segment-table.ts';
@@ -64,12 +65,13 @@ export function assembleParts(
   const segments = new SegmentTable(fileSystem, directory, control);
   const ring = new PageRing(memory.ring, wholeArray(memory.pageTable), pageLog2, control);
   const lookup = new LookupKey(keyHashSeed);
-  const reader = new LogReader(segments, ring, lookup);
+  const cache = new ReadCache(readCacheOf(memory));
+  const reader = new LogReader(segments, ring, lookup, cache);
   const cold = coldKeysOf(identity, {
     segments,
     ring,
     control,
-    reader: new LogReader(segments, ring, lookup),
+    reader: new LogReader(segments, ring, lookup, cache),
   });
   const countKeys = cold === undefined ? (): number => control.block.get(Field.keys) : undefined;
   const cells = indexMemory(wholeArray(memory.index), tablesOf(memory));

@@ -24,7 +24,7 @@ import { NO_KEYS } from '../index/expiry/key-counts.ts';
 import { LogStore } from '../log-store.ts';
 import { scanFinishedManifests, scanManifests, type ManifestScan } from '../segment/manifest-files.ts';
 import { leftMemory } from '../threads/left-memory.ts';
-import { planMemory } from '../store-memory.ts';
+import { planMemory, readCacheOf } from '../store-memory.ts';
 import { releaseMemory } from './release-memory.ts';
 import { NO_ARRAY } from '../threads/shared-arrays.ts';
 import {
@@ -250,6 +250,7 @@ function preparedParts(
   leftMemory.collectIfOver();
   const memory = planMemory(options, pageLog2, options.memoryBudget);
   const parts = assembleParts(identity, memory, options, scan.manifests, options);
+  parts.ring.lend(readCacheOf(memory).byteLength);
   const { block } = parts.control;
   const newestGeneration = Math.max(0, ...scan.manifests);
   const nextValueId = nextId(manifest?.nextValueId, scan.values);

@@ -6,6 +6,9 @@
  * which they were loaded. A page is evicted only once it is written, and its frame is zeroed before its next
  * use, so bytes that were never written read as zero.
  *
+ * The last frames are lent to the read cache: they are never touched, so the system gives them no memory, and ring and
+ * cache together stay within the memory budget. Only a batch that needs all frames takes them back.
+ *
  * One thread at a time loads and evicts pages. Readers take no lock; they validate an eviction counter (as
  * with a seqlock): note {@link evictions}, look up the frame, copy what they need, and ask {@link isAt}
  * whether the page stayed. An evicted page's table entry is cleared before its frame is touched. The entry
@@ -29,7 +32,8 @@ export class PageRing {
   words: Int32Array;
   view: DataView;
   readonly pageBytes: number;
-  readonly frames: number;
+  /** All frames, lent ones included. */
+  readonly framesMax: number;
   readonly #pageWords: number;
   readonly #unitsLog2: number;
   readonly #unitsMask: number;
@@ -52,7 +56,7 @@ export class PageRing {
     this.#unitsMask = (1 << this.#unitsLog2) - 1;
     this.pageBytes = 1 << pageLog2;
     this.#pageWords = this.pageBytes >>> 2;
-    this.frames = ring.byteLength / this.pageBytes;
+    this.framesMax = ring.byteLength / this.pageBytes;
     this.bytes = new Uint8Array(ring);
     this.words = new Int32Array(ring);
     this.view = new DataView(ring);
@@ -68,6 +72,23 @@ export class PageRing {
     this.words = new Int32Array(nothing);
     this.view = new DataView(nothing);
     this.#table = new Int32Array(nothing);
+  }
+
+  /** Frames that can hold pages. */
+  get frames(): number {
+    return this.framesMax - this.#counts[Word.framesLent]!;
+  }
+
+  /** Leaves the last `bytes` of the ring unused. The ring is empty, as its length decides which frame a page has. */
+  lend(bytes: number): void {
+    assert(this.freeFrames === this.frames, 'only an empty ring changes its length');
+    Atomics.store(this.#counts, Word.framesLent, bytes / this.pageBytes);
+  }
+
+  /** Evicts all pages, which are written, and takes back the lent frames if there are fewer than `wanted` without. */
+  clear(wanted: number): void {
+    this.evict(this.frames, () => true);
+    if (wanted > this.frames) this.lend(0);
   }
 
   /** Bytes of memory that frames have used so far. */

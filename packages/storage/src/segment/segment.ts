@@ -210,6 +210,11 @@ export class Segment {
     return Segment.idIn(this.#block) === this.segmentId;
   }
 
+  /** Whether the record at `offset` belongs to a committed group. Any thread may call it at any time. */
+  isCommitted(offset: number): boolean {
+    return offset < this.#block.peek(Field.bytes) && this.isPresent;
+  }
+
   /** Frees the slot. */
   forget(): void {
     this.#block.drop();

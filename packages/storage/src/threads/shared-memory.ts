@@ -35,6 +35,8 @@ export const Word = {
   pagesEntered: 48,
   pagesLeft: 49,
   framesTouched: 50,
+  /** Frames that the ring leaves unused, since the read cache has their share of the memory budget. */
+  framesLent: 51,
   /** 1 once writing has ended for good; see `threads/poison.ts`. */
   poison: 64,
   /** The commit mailbox, 40 words; see `commit/commit-job.ts`. */

@@ -10,6 +10,7 @@ import { ControlMemory, controlBytes } from '../../src/threads/shared-memory.ts'
 import { RecordType } from '../../src/format/record.ts';
 import { LookupKey } from '../../src/index/hash/lookup-key.ts';
 import { LogReader } from '../../src/index/reader/log-reader.ts';
+import { ReadCache } from '../../src/index/reader/read-cache.ts';
 import { PageRing } from '../../src/segment/page-ring.ts';
 import { SegmentTable } from '../../src/segment/segment-table.ts';
 import { encodeRecord } from '../format/encode-record.ts';
@@ -41,7 +42,12 @@ test('a record behind the first 4 GiB of memory holds its key', () => {
     separated: false,
   };
   encodeRecord(ring.bytes, ring.view, ring.at(address), head, key, new Uint8Array());
-  const reader = new LogReader(new SegmentTable(new MemoryFileSystem(), '/', control), ring, lookup);
+  const reader = new LogReader(
+    new SegmentTable(new MemoryFileSystem(), '/', control),
+    ring,
+    lookup,
+    new ReadCache(new ArrayBuffer(4096)),
+  );
   expect(reader.matches(address)).toBe(true);
   expect(ring.findWord(address) * 4).toBe(ring.at(address));
 });

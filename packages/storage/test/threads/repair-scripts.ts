@@ -239,6 +239,17 @@ export const repairScripts: readonly RepairScript[] = [
     prepare: fillPages,
     act: ({ store }) => void store.apply([set('new', 50, 30_000), set('a', 51)]),
   },
+  {
+    name: 'takes back the frames of the read cache for a batch',
+    pagesAfter: 9,
+    options: { maxSegmentSize: 2 ** 22 },
+    prepare: (store) => {
+      fillPages(store);
+      store.apply([set('most of a page', 50, 30_000), set('a', 51, 30_000), set('b', 52, 30_000)]);
+    },
+    act: ({ store }) =>
+      void store.apply(Array.from({ length: 24 }, (_, index) => set(`new ${index}`, 60 + index, 32_000))),
+  },
   // With the second growth, before 128, the region that was left is cleared and used again.
   ...[-2, 0, 1, 30, 62, 63, 64, 126, 127].map((inserted): RepairScript => ({
     name: `adds keys ${inserted} insertions into the growth of the index`,

@@ -10,7 +10,7 @@ import { assembleParts } from '../../src/open/assemble-parts.ts';
 import type { AssembledParts } from '../../src/store-parts.ts';
 import { LogStore } from '../../src/log-store.ts';
 import { scanManifests } from '../../src/segment/manifest-files.ts';
-import { tablesOf, type StoreMemory } from '../../src/store-memory.ts';
+import { readCacheOf, tablesOf, type StoreMemory } from '../../src/store-memory.ts';
 import { arrayOver } from '../../src/threads/shared-arrays.ts';
 import { scanDirectory } from '../../src/recovery/directory-scan.ts';
 import { ControlMemory } from '../../src/threads/shared-memory.ts';
@@ -52,7 +52,16 @@ export class SharedStore {
   get buffers(): readonly ArrayBufferLike[] {
     const { ring, pageTable, index, ordered, control } = this.memory;
     const { first, second } = tablesOf(this.memory);
-    return [ring, pageTable.buffer, index.buffer, first, second, ordered.buffer, control];
+    return [
+      ring,
+      readCacheOf(this.memory),
+      pageTable.buffer,
+      index.buffer,
+      first,
+      second,
+      ordered.buffer,
+      control,
+    ];
   }
 
   join(options: JoinOptions = {}): Joined {
@@ -169,9 +178,10 @@ export class SharedStoreTemplate {
     for (const [index, buffer] of this.#buffers.entries()) {
       new Uint8Array(this.#copies[index]!).set(new Uint8Array(buffer));
     }
-    const [ring, pageTable, words, first, second, ordered, control] = this.#copies;
+    const [ring, readCache, pageTable, words, first, second, ordered, control] = this.#copies;
     const memory = {
       ring: ring!,
+      readCache: readCache!,
       pageTable: arrayOver(pageTable!),
       index: arrayOver(words!),
       indexTables: { first: first!, second: second! },

@@ -1,12 +1,14 @@
 /**
- * Reads records from the files of segments, each verified by its checksum. Where records that lie close to each other
- * are read one after the other, as by a range over records in key order, it reads ahead.
+ * Reads records whose pages are not in memory: from the read cache, else from the files of segments, each verified by
+ * its checksum. Where adjacent records are read one after the other, as by a range over records in key order, it reads
+ * ahead.
  */
 import { corrupt, wrapFailure } from '../../failure.ts';
 import { newImage, type LogImage } from '../../format/page-walk.ts';
 import { checkRecord, isRecordHead, itemBytes, RECORD_HEADER_BYTES } from '../../format/record.ts';
 import type { PageRing } from '../../segment/page-ring.ts';
 import type { Segment } from '../../segment/segment.ts';
+import type { ReadCache } from './read-cache.ts';
 
 /** Size of the first read of a record; most records need no second one. */
 const FIRST_READ_BYTES = 512;
@@ -35,6 +37,7 @@ export class ColdReader {
   at = 0;
   /** Reads of files. */
   reads = 0;
+  readonly #cache: ReadCache;
   readonly #pageBytes: number;
   readonly #windowsMax: number;
   /** For one record at a time. */
@@ -43,7 +46,8 @@ export class ColdReader {
   /** The window that is used for another place next. */
   #oldest = 0;
 
-  constructor({ pageBytes, frames }: Pick<PageRing, 'pageBytes' | 'frames'>) {
+  constructor({ pageBytes, frames }: Pick<PageRing, 'pageBytes' | 'frames'>, cache: ReadCache) {
+    this.#cache = cache;
     this.#pageBytes = pageBytes;
     const windows = Math.floor((frames * pageBytes * WINDOWS_SHARE) / AHEAD_BYTES);
     this.#windowsMax = Math.min(WINDOWS_MAX, Math.max(WINDOWS_MIN, windows));
@@ -51,7 +55,18 @@ export class ColdReader {
 
   /** Moves to the record at `offset` of a segment. Throws `STORAGE_CORRUPT` and `STORAGE_IO`. */
   read(segment: Segment, offset: number): void {
-    if (this.#isAhead(segment, offset)) return;
+    const cache = this.#cache;
+    if (cache.read(segment, offset)) {
+      this.image = cache.image;
+      this.at = 0;
+      return;
+    }
+    if (!this.#isAhead(segment, offset)) this.#readAlone(segment, offset);
+    // A reader without the lock may follow a stale address to a record that is rolled back and overwritten later.
+    if (segment.isCommitted(offset)) cache.add(segment, offset, this.image.words, this.at >>> 2);
+  }
+
+  #readAlone(segment: Segment, offset: number): void {
     const pageEnd = offset - (offset % this.#pageBytes) + this.#pageBytes;
     const damaged = (actual: string): Error =>
       corrupt(segment.path, offset, 'a record that matches its checksum', actual);

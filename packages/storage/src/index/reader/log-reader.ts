@@ -1,7 +1,7 @@
 /**
- * Reads records by address: from the page in memory, else from the file, verified by checksum. The reader is
- * a cursor: after `open`, and after a `matches` that returned true, it stands on a record whose fields can be
- * read.
+ * Reads records by address: from the page in memory, else from the read cache or the file, verified by checksum.
+ * The reader is a cursor: after `open`, and after a `matches` that returned true, it stands on a record whose
+ * fields can be read.
  *
  * Another thread may evict the page meanwhile, so callers check `isIntact` after reading. A thread that holds
  * the writer lock need not.
@@ -25,6 +25,7 @@ import {
   type ValuePointer,
 } from '../../format/record.ts';
 import { ColdReader } from './cold-reader.ts';
+import type { ReadCache } from './read-cache.ts';
 import type { KeyMatcher } from '../hash/hash-index.ts';
 import { countedRecord, type CountedRecord } from '../expiry/key-counts.ts';
 import type { LookupKey } from '../hash/lookup-key.ts';
@@ -35,6 +36,7 @@ import type { PageRing } from '../../segment/page-ring.ts';
 const { keyBytes, keyHash, previous, sequence, valueBytes } = recordLayout.fields;
 
 export class LogReader implements KeyMatcher {
+  readonly cache: ReadCache;
   readonly #segments: SegmentTable;
   readonly #ring: PageRing;
   readonly #lookup: LookupKey;
@@ -53,11 +55,12 @@ export class LogReader implements KeyMatcher {
   /** Reads of separate values. */
   valueReads = 0;
 
-  constructor(segments: SegmentTable, ring: PageRing, lookup: LookupKey) {
+  constructor(segments: SegmentTable, ring: PageRing, lookup: LookupKey, cache: ReadCache) {
+    this.cache = cache;
     this.#segments = segments;
     this.#ring = ring;
     this.#lookup = lookup;
-    this.#cold = new ColdReader(ring);
+    this.#cold = new ColdReader(ring, cache);
     this.#bytes = ring.bytes;
     this.#words = ring.words;
     this.#view = ring.view;
@@ -104,7 +107,8 @@ export class LogReader implements KeyMatcher {
   /** Drops references to the memory that the cursor stands in, after the ring has dropped its own. */
   release(): void {
     this.stand(0, 0, 0);
-    this.#cold = new ColdReader(this.#ring);
+    this.cache.release();
+    this.#cold = new ColdReader(this.#ring, this.cache);
   }
 
   /** Whether everything read since {@link open} belongs to the record. */

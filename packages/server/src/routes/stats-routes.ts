@@ -35,7 +35,8 @@ export function addStatsRoutes(server: HttpServer, context: ServerContext): void
     handler: async () => {
       const stats = store.stats?.();
       if (stats === undefined) throw notSupported('statistics');
-      const { size, residentBytes, logBytes } = stats;
+      const { size, logBytes } = stats;
+      const residentBytes = stats.residentBytes + stats.readCache.bytes;
       const residentShare = logBytes === 0 ? 0 : Math.min(1, residentBytes / logBytes);
       return {
         memory_entries: Math.round(size * residentShare),

@@ -75,7 +75,7 @@ export class ReadCache {
 
   constructor(memory: ArrayBuffer | SharedArrayBuffer) {
     this.#words = new Int32Array(memory);
-    this.#counters = new BigInt64Array(memory, 0, 2);
+    this.#counters = new BigInt64Array(memory);
     const { length } = this.#words;
     this.#buckets = Math.floor((length * TABLE_SHARE) / BUCKET_WORDS);
     const start = TABLE + this.#buckets * BUCKET_WORDS;
@@ -118,7 +118,7 @@ export class ReadCache {
   /** Drops its memory after the store was closed; no record is read any more. */
   release(): void {
     this.#words = this.#words.slice(0, TABLE);
-    this.#counters = this.#counters.slice();
+    this.#counters = this.#counters.slice(0, 2);
     this.image = newImage(0);
   }
 

@@ -119,6 +119,7 @@ test('the tier is the one that was read', async () => {
   expect(rate).toBe(0.5);
   expect(stats['disk_entries']).toBe(5000);
   expect(stats['memory_entries']).toBeLessThan(2000);
+  expect((await request(`${small.url}/kv/key%200`)).json).toMatchObject({ tier: 'memory', value });
 });
 
 test.for([

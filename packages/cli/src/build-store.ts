@@ -11,6 +11,11 @@ import { makeDirectory, syncDirectory } from './directories.ts';
 import { damageFound, inputFailure, interrupted, outputFailure, targetTaken } from './failure.ts';
 import { requireOutsideStores } from './output-place.ts';
 
+export interface NewStore {
+  readonly dataDir: string;
+  readonly maxLogSize?: number | undefined;
+}
+
 /** Throws `CLI_TARGET_TAKEN` unless `target` is missing or an empty directory, and outside other stores. */
 export function requireEmptyTarget(target: string): void {
   requireOutsideStores(target);
@@ -25,31 +30,31 @@ export function requireEmptyTarget(target: string): void {
 }
 
 /**
- * Builds the store in the directory `target` with `fill`. An aborted signal ends in `CLI_INTERRUPTED`. The event loop
+ * Builds the store with `fill`. An aborted signal ends in `CLI_INTERRUPTED`. The event loop
  * does not run after the last check of the signal, so no caller reports an interruption although the store exists.
  */
 export function buildStore<Result>(
-  target: string,
+  { dataDir: target, maxLogSize }: NewStore,
   signal: AbortSignal,
   fill: (engine: SingleNodeEngine) => Promise<Result>,
 ): Promise<Result> {
-  return buildDirectory(target, (directory) => fillStore(directory, signal, fill));
+  return buildDirectory(target, (directory) => fillStore({ dataDir: directory, maxLogSize }, signal, fill));
 }
 
-/** Creates a store in `directory`, fills it, closes it and checks it. */
+/** Creates a store, fills it, closes it and checks it. */
 export async function fillStore<Result>(
-  directory: string,
+  store: NewStore,
   signal: AbortSignal,
   fill: (engine: SingleNodeEngine) => Promise<Result>,
 ): Promise<Result> {
-  const engine = await SingleNodeEngine.open({ dataDir: directory });
+  const engine = await SingleNodeEngine.open(store);
   let result: Result;
   try {
     result = await fill(engine);
   } finally {
     await engine.close();
   }
-  await requireSound(directory, signal);
+  await requireSound(store.dataDir, signal);
   return result;
 }
 

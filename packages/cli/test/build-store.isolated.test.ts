@@ -24,7 +24,9 @@ test('an interruption between two files of the check is heard', async () => {
     return yield* actual(directory);
   });
   const parent = freshDirectory();
-  const built = buildStore(join(parent, 'store'), controller.signal, (engine) => engine.put('a', '1'));
+  const built = buildStore({ dataDir: join(parent, 'store') }, controller.signal, (engine) =>
+    engine.put('a', '1'),
+  );
   await expect(built).rejects.toMatchObject({ code: 'CLI_INTERRUPTED' });
   expect(readdirSync(parent)).toEqual([]);
 });

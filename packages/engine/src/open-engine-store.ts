@@ -8,11 +8,8 @@ import type { Environment } from './environment.ts';
 import { ORDER_SPACE } from './memory-budget.ts';
 import type { CheckedConfig } from './store-config.ts';
 
-/**
- * Address space reserved for the index: two tables of 512 MiB, each enough for 47 million keys, and a header.
- * Memory is taken as the index grows.
- */
-const INDEX_BYTES_MAX = 1024 * 1024 * 1024 + 2048;
+/** Limit of the index: two tables of 4 GiB, each enough for 429 million keys, and a header. Memory is taken as it grows. */
+const INDEX_BYTES_MAX = 8 * 1024 * 1024 * 1024 + 2048;
 
 /** Opens or creates the store in `config.dataDir`. Throws what opening throws. */
 export function openEngineStore(config: CheckedConfig, environment: Environment): LogStore {

@@ -16,6 +16,11 @@ export interface StoreConfig {
   /** Bytes, 4 KiB to 64 MiB: a segment is sealed when the next record does not fit. 64 MiB unless given. */
   readonly maxSegmentSize?: number | undefined;
   /**
+   * Bytes that the log must be able to have, garbage included: up to 16,384 segments, 1 TiB. Every store can have 1,024,
+   * 64 GiB. A new store is made large enough, and an existing one that is too small is refused.
+   */
+  readonly maxLogSize?: number | undefined;
+  /**
    * Bytes for resident pages of the log, from 1 MiB, of which up to 2,047 MiB are used; the index comes on top.
    * 256 MiB unless given, and less if the process may take less than 1.2 GiB.
    */
@@ -147,11 +152,13 @@ export interface StoreConfig {
 
 /** Segments of history unless `historyBytes` is given. */
 const HISTORY_SEGMENTS = 16;
+/** Of a store with the coarsest alignment of the format. */
+const SEGMENTS_MAX = 16_384;
 const BALLAST_BYTES_MAX = 1024 * 1024 * 1024;
 
 /** A checked configuration with a value for every option. */
-export type CheckedConfig = {
-  readonly [Option in keyof StoreConfig]-?: Option extends 'indexMemoryBudget' | 'clock'
+export type CheckedConfig = Pick<StoreConfig, 'maxLogSize'> & {
+  readonly [Option in keyof Omit<StoreConfig, 'maxLogSize'>]-?: Option extends 'indexMemoryBudget' | 'clock'
     ? StoreConfig[Option]
     : Exclude<StoreConfig[Option], undefined>;
 };
@@ -160,6 +167,7 @@ export type CheckedConfig = {
 export const DEFAULT_CONFIG: CheckedConfig = Object.freeze({
   dataDir: '.hightower',
   maxSegmentSize: SEGMENT_SIZE_MAX,
+  maxLogSize: undefined,
   /** Computed from this process's limits at each access. */
   get memoryBudget(): number {
     return defaultBudgets().memoryBudget;
@@ -224,6 +232,9 @@ export function checkConfig(config: StoreConfig = {}): CheckedConfig {
     );
   }
   checkInteger('maxSegmentSize', checked.maxSegmentSize, SEGMENT_SIZE_MIN, SEGMENT_SIZE_MAX);
+  if (checked.maxLogSize !== undefined) {
+    checkInteger('maxLogSize', checked.maxLogSize, 1, SEGMENTS_MAX * checked.maxSegmentSize);
+  }
   checkInteger('memoryBudget', checked.memoryBudget, 1024 * 1024, Number.MAX_SAFE_INTEGER);
   checkInteger('fsyncIntervalMs', checked.fsyncIntervalMs, 0, 60_000);
   checkInteger('workerThreads', checked.workerThreads, 0, 1);

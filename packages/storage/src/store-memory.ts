@@ -4,9 +4,10 @@
  * open. Before others attach, both get all the memory that they can ever use (`open/store-sharing.ts`).
  * Unused reserved memory only takes address space: the system allocates a page when it is first touched.
  */
-import { controlBytes } from './threads/shared-memory.ts';
+import { newControlMemory } from './threads/shared-memory.ts';
+import { AddressSpace } from './format/address.ts';
 import { notShared } from './failure.ts';
-import { PAGE_LOG2_MAX, PAGES_MIN, UNIT_LOG2 } from './format/geometry.ts';
+import { PAGE_LOG2_MAX, PAGES_MIN } from './format/geometry.ts';
 import { capacityLog2Max, INDEX_WORDS, wordsOfTable, type IndexTables } from './index/hash/index-memory.ts';
 import { TREE_BYTES_MIN } from './index/ordered/key-tree/tree-nodes.ts';
 import { allocateOrRefuse, type Allocate } from './threads/allocate.ts';
@@ -62,10 +63,11 @@ export function planMemory(
   { allocate, indexBytesMax, orderedBytesMax }: MemoryGrowth,
   pageLog2: number,
   ringBytes: number,
+  addresses: AddressSpace = new AddressSpace(),
 ): StoreMemory {
   const give = (bytes: number): ArrayBuffer | SharedArrayBuffer => allocateOrRefuse(allocate, bytes);
   const frames = Math.max(PAGES_MIN, Math.floor(Math.min(ringBytes, RING_BYTES_MAX) / 2 ** pageLog2));
-  const pages = 2 ** (32 - (pageLog2 - UNIT_LOG2));
+  const pages = 2 ** (32 - (pageLog2 - addresses.alignmentLog2));
   const tableBytesMax = wordsOfTable(capacityLog2Max(indexBytesMax / WORD_BYTES)) * WORD_BYTES;
   const tableBytes = Math.min(tableBytesMax, TABLE_BYTES_FIRST);
   const orderedBytes = Math.max(TREE_BYTES_MIN, Math.min(orderedBytesMax, ORDERED_BYTES_FIRST));
@@ -76,7 +78,7 @@ export function planMemory(
     index: arrayOver(give(INDEX_WORDS * WORD_BYTES)),
     indexTables: { first: give(tableBytes), second: give(tableBytes) },
     ordered: arrayOver(give(orderedBytesMax === 0 ? 0 : orderedBytes)),
-    control: give(controlBytes(frames)),
+    control: newControlMemory(give, frames, addresses),
   };
 }
 

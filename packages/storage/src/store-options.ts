@@ -14,6 +14,8 @@ export interface StoreOptions {
   readonly directory: string;
   /** Size at which a segment is sealed: 4 KiB to 64 MiB. A larger batch gets a longer segment of its own. */
   readonly maxSegmentSize: number;
+  /** Bytes that the log must be able to have: up to 16,384 times `maxSegmentSize`. Every store has 1,024 times that. */
+  readonly maxLogSize?: number | undefined;
   /** Memory for pages of the log; at least eight pages are kept. */
   readonly memoryBudget: number;
   /** Share of used cells at which the hash table is rebuilt, and enlarged if necessary: 0.1 to 0.9. */

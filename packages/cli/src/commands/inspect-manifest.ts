@@ -11,7 +11,8 @@ import {
   type JsonOption,
 } from '../command-context.ts';
 import { noManifest } from '../failure.ts';
-import { factsOf, grouped, readableTime, tableOf } from '../plain-table.ts';
+import { logSizeFor } from '../log-size.ts';
+import { factsOf, grouped, readableBytes, readableTime, tableOf } from '../plain-table.ts';
 import { withoutControls } from '../printable.ts';
 
 const EXAMPLE = `htkvctl inspect manifest ./kv-data`;
@@ -46,6 +47,7 @@ export function describeInspectManifest(inspect: Command, context: CommandContex
           clean,
           storeId,
           pageBytes: 2 ** pageLog2,
+          maxLogSize: logSizeFor(manifest),
           keyHashSeed,
           nextSegmentId,
           nextValueId,
@@ -64,6 +66,7 @@ export function describeInspectManifest(inspect: Command, context: CommandContex
         ['closed in good order', clean ? 'yes' : 'no, or open now'],
         ['store id', storeId],
         ['page', `${grouped(2 ** pageLog2)} bytes`],
+        ['largest log', readableBytes(logSizeFor(manifest))],
         ['next segment', grouped(nextSegmentId)],
         ['next value file', grouped(nextValueId)],
         ['highest version', grouped(highestVersion)],

@@ -1,5 +1,5 @@
 /** `restore`: creates a new store from a backup, which is verified first. */
-import { createReadStream, mkdtempSync, rmSync } from 'node:fs';
+import { createReadStream, mkdtempSync, rmSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 
 import { CborEntries, entriesOf } from '@htkv/client/internal';
@@ -8,7 +8,7 @@ import type { SingleNodeEngine } from '@htkv/engine';
 import { counted } from '../counted.ts';
 import { beginsSnapshot, isFolderBackup, verifyBackup, type VerifiedFile } from '../backup/backup-file.ts';
 import { readFolderBackup } from '../backup/folder-backup.ts';
-import { buildDirectory, buildStore, fillStore, requireEmptyTarget } from '../build-store.ts';
+import { buildDirectory, buildStore, fillStore, requireEmptyTarget, type NewStore } from '../build-store.ts';
 import {
   addCommand,
   jsonOption,
@@ -21,6 +21,7 @@ import { damageFound, interrupted, outputFailure } from '../failure.ts';
 import { pathOf, STANDARD_STREAM } from '../file-argument.ts';
 import { interruptible, untilAborted } from '../interruption.ts';
 import type { InputStream } from '../io.ts';
+import { logSizeOf, logSizeOption, type LogSizeOption } from '../log-size.ts';
 import { progressOf } from '../progress.ts';
 import { say } from '../say.ts';
 import { importEntries } from '../transfer/import-entries.ts';
@@ -40,17 +41,18 @@ export const addRestore: CommandDefinition = (program, context) => {
     )
     .argument('<file>', "what backup or a server has written; '-' is standard input")
     .argument('<dir>', 'directory that is empty or not there yet')
+    .addOption(logSizeOption('64, or twice the size of the backup if that is more'))
     .addOption(jsonOption('{"entries":7}'))
-    .action(async (name: string, directory: string, words: JsonOption) => {
+    .action(async (name: string, directory: string, words: JsonOption & LogSizeOption) => {
       const { env, stdin } = context.io;
       const target = pathOf(directory, env);
       requireEmptyTarget(target);
       const entries = await interruptible(context.io, (signal) =>
         name === STANDARD_STREAM
           ? withFileOf(stdin, dirname(resolve(target)), signal, (file) =>
-              restore(context, file, target, signal),
+              restore(context, file, target, words, signal),
             )
-          : restore(context, pathOf(name, env), target, signal),
+          : restore(context, pathOf(name, env), target, words, signal),
       );
       if (words.json === true) await context.stdout.writeJson({ entries });
       else await say(context, counted(entries, `entries in ${target}, checked, on disk`));
@@ -89,10 +91,14 @@ async function withFileOf<Result>(
 async function restore(
   context: CommandContext,
   file: string,
-  target: string,
+  dataDir: string,
+  words: LogSizeOption,
   signal: AbortSignal,
 ): Promise<number> {
-  if (isFolderBackup(file)) return restoreFolder(context, file, target, signal);
+  if (isFolderBackup(file))
+    return restoreFolder(context, file, { dataDir, maxLogSize: logSizeOf(words) }, signal);
+  // Records take more space in a log than in a backup.
+  const target = { dataDir, maxLogSize: logSizeOf(words, 2 * statSync(file).size) };
   if (beginsSnapshot(file)) {
     const {
       entries,
@@ -142,7 +148,7 @@ function holdsSavedNamespaces(engine: SingleNodeEngine): boolean {
 async function restoreFolder(
   context: CommandContext,
   file: string,
-  target: string,
+  { dataDir: target, maxLogSize }: NewStore,
   signal: AbortSignal,
 ): Promise<number> {
   const progress = progressOf(context);
@@ -154,7 +160,9 @@ async function restoreFolder(
   try {
     restored = await buildDirectory(target, (directory) =>
       readFolderBackup(file, onBytes, (snapshot, index) =>
-        fillStore(join(directory, String(index)), signal, (engine) => engine.installSnapshot(snapshot)),
+        fillStore({ dataDir: join(directory, String(index)), maxLogSize }, signal, (engine) =>
+          engine.installSnapshot(snapshot),
+        ),
       ),
     );
   } finally {

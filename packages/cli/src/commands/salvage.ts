@@ -11,6 +11,7 @@ import {
 } from '../command-context.ts';
 import { pathOf } from '../file-argument.ts';
 import { interruptible } from '../interruption.ts';
+import { logSizeFor, logSizeOf, logSizeOption, type LogSizeOption } from '../log-size.ts';
 import { jsonLine, withoutControls } from '../printable.ts';
 import { progressOf } from '../progress.ts';
 import { say } from '../say.ts';
@@ -37,10 +38,12 @@ export const addSalvage: CommandDefinition = (program, context) => {
     )
     .argument('<src>', 'directory of the damaged store')
     .argument('<dst>', 'directory that is empty or not there yet')
+    .addOption(logSizeOption('that of SRC'))
     .addOption(jsonOption('one line of JSON for each loss, and one with the totals at the end'))
-    .action(async (sourceName: string, targetName: string, words: JsonOption) => {
+    .action(async (sourceName: string, targetName: string, words: JsonOption & LogSizeOption) => {
       const source = requireOneStore(pathOf(sourceName, context.io.env));
-      const target = pathOf(targetName, context.io.env);
+      const maxLogSize = logSizeOf(words, await logSizeIn(source));
+      const target = { dataDir: pathOf(targetName, context.io.env), maxLogSize };
       const count = await interruptible(context.io, (signal) =>
         buildStore(target, signal, (engine) => salvageInto(context, engine, source, words, signal)),
       );
@@ -51,6 +54,15 @@ export const addSalvage: CommandDefinition = (program, context) => {
       }
     });
 };
+
+/** By the manifest, or if that is lost by the size of the segments. */
+async function logSizeIn(directory: string): Promise<number> {
+  const { surveyFiles } = await import('@htkv/engine');
+  const { manifest, files } = surveyFiles(directory);
+  return manifest === undefined
+    ? files.reduce((sum, { kind, bytes }) => sum + (kind === 'segment' ? bytes : 0), 0)
+    : logSizeFor(manifest);
+}
 
 async function salvageInto(
   context: CommandContext,

@@ -10,10 +10,11 @@ const INLINE_BYTES_MAX = 32 * 1024;
 const UNPADDED_BYTES_MAX = 8 * 1024;
 
 /** What a record takes in the log, with its share of a trailer. */
-function recordBytes([key, entry]: Change): number {
+function recordBytes({ profile }: Life, [key, entry]: Change): number {
   const keyBytes = key.length + (key.startsWith(SYSTEM) ? 16 : 0);
   const valueBytes = entry?.value.length ?? 0;
-  const bytes = 48 + keyBytes + 8 + (valueBytes > INLINE_BYTES_MAX ? 16 : valueBytes) + 8 + 16;
+  const bytes =
+    48 + keyBytes + 8 + (valueBytes > INLINE_BYTES_MAX ? 16 : valueBytes) + 8 + profile.alignmentBytes;
   return 64 + (bytes > UNPADDED_BYTES_MAX ? (bytes * 4) / 3 : bytes);
 }
 
@@ -41,7 +42,7 @@ export function checkLogBound(life: Life): void {
   const { logBytes, indexedKeys } = life.engine.stats();
   // Deleted and expired keys count until the next rest, which covers their grace and the time until a pass.
   const live =
-    sum(life.ledger.entries(), (entry) => recordBytes(entry) + fileBytes(entry)) + life.passingBytes;
+    sum(life.ledger.entries(), (entry) => recordBytes(life, entry) + fileBytes(entry)) + life.passingBytes;
   const history = historyMs === 0 ? 0 : 16 * maxSegmentSize;
   const slack = 3 * segmentBytes(life) + 2 * life.largestWriteBytes;
   const bound = Math.max(2, 1 / (1 - ratio)) * live + history + slack;
@@ -51,7 +52,7 @@ export function checkLogBound(life: Life): void {
 
 /** Records what a write adds to the figures that the bounds are made of. */
 export function noteWrite(life: Life, changes: readonly Change[], replaced: readonly Change[]): void {
-  const bytesOf = (change: Change): number => recordBytes(change) + fileBytes(change);
+  const bytesOf = (change: Change): number => recordBytes(life, change) + fileBytes(change);
   life.largestWriteBytes = Math.max(life.largestWriteBytes, sum([...changes, ...replaced], bytesOf));
   const passing = changes.filter(([, entry]) => entry === undefined || entry.expiresAt < Infinity);
   life.passingBytes += sum(passing, bytesOf);
@@ -71,7 +72,7 @@ export async function rest(life: Life): Promise<void> {
   if (life.hasCrashed || readOnlyReason === 'poisoned') return;
   if (readOnlyReason !== undefined) throw new Error(`expected writes to have resumed, got ${readOnlyReason}`);
   const { compactionGarbageRatio: ratio = 0.5 } = profile.config;
-  const [live, segment] = [sum(entries, recordBytes), segmentBytes(life)];
+  const [live, segment] = [sum(entries, (entry) => recordBytes(life, entry)), segmentBytes(life)];
   expectAtMost('the log at rest', logBytes, live / (1 - ratio) + 2 * segment + 128 * segments.length);
   const forgettable = ((ratio / (1 - ratio)) * live) / 240 + (2 * segment) / 48;
   expectAtMost('the index at rest', indexedKeys, entries.length + forgettable);
@@ -87,7 +88,7 @@ export async function rest(life: Life): Promise<void> {
   life.ledger.acknowledge(life.ledger.lastId, 'disk');
   life.wasHeldBack = false;
   life.passingBytes = sum(entries, (entry) =>
-    entry[1]!.expiresAt < Infinity ? recordBytes(entry) + fileBytes(entry) : 0,
+    entry[1]!.expiresAt < Infinity ? recordBytes(life, entry) + fileBytes(entry) : 0,
   );
   life.count('rests');
 }

@@ -9,6 +9,8 @@ export interface Profile {
   readonly keyBytes: number;
   readonly valueBytes: number;
   readonly batchMax: number;
+  /** Of records, which follows from `maxLogSize`. */
+  readonly alignmentBytes: number;
   /** Whether other programs fill the device at times. */
   readonly hasSmallDevice: boolean;
   /** Whether the life begins by filling the store to its limit of segments. */
@@ -29,12 +31,14 @@ export function profileOf(random: SeededRandom, fillsSegments: boolean): Profile
     compactionGarbageRatio: random.pick([undefined, undefined, 0.1, 0.9]),
     emitSnapshotAfterCompaction: random.chance(0.7),
   };
+  const alignmentBytes = fillsSegments ? 16 : random.pick([16, 16, 16, 32, 256]);
   const storeLimits = {
     ...(random.chance(0.25) && !fillsSegments && { indexBytesMax: 16 * KIB }),
     ...(random.chance(0.6) && { orderedBytesMax: random.pick([128, 256]) * KIB }),
   };
   return {
-    config,
+    config: { ...config, maxLogSize: 64 * alignmentBytes * config.maxSegmentSize },
+    alignmentBytes,
     storeLimits,
     keyBytes: random.pick([0, 0, 40, 300, 1500]),
     valueBytes: random.pick([10, 100, 100, 1000]),

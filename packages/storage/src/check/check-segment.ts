@@ -4,9 +4,8 @@
  */
 import { equalBytes } from '@htkv/base';
 
-import { addressOf } from '../format/address.ts';
 import { storeFileName } from '../format/file-names.ts';
-import { UNIT_BYTES } from '../format/geometry.ts';
+import type { AddressSpace } from '../format/address.ts';
 import { SegmentState, type ManifestEntry } from '../format/manifest.ts';
 import { recordPointer, type ValuePointer } from '../format/record.ts';
 import {
@@ -30,6 +29,7 @@ import { PageCheck, type CheckedRecord } from './page-check.ts';
 export type SegmentExtentSeen = Pick<ManifestEntry, 'segmentId' | 'slot' | 'state' | 'bytes' | 'chain'>;
 
 export interface SegmentCheckPlace extends CheckPlace {
+  readonly addresses: AddressSpace;
   readonly pageBytes: number;
   readonly onRecord: (record: CheckedRecord) => void;
 }
@@ -47,10 +47,11 @@ export interface SeparatedValueSeen {
 export function separatedValueOf(
   { head, offset, view, at }: CheckedRecord,
   slot: number,
+  addresses: AddressSpace,
 ): SeparatedValueSeen | undefined {
   if (!head.separated) return undefined;
   const { valueBytes, keyHash, sequence } = head;
-  const address = addressOf(slot, offset);
+  const address = addresses.addressOf(slot, offset);
   return { pointer: recordPointer(view, at, head), valueBytes, keyHash, sequence, address };
 }
 
@@ -74,7 +75,9 @@ export function* checkSegment(
   const file = CheckedFile.open(place.fileSystem, path, (damage) => {
     // Without the file, none of its records can be read.
     const isAll = damage.offset === 0 && damage.expected === 'a file';
-    place.found(isAll ? { ...damage, ...addressesOf(seen, SEGMENT_HEADER_BYTES, seen.bytes) } : damage);
+    place.found(
+      isAll ? { ...damage, ...addressesOf(place, seen, SEGMENT_HEADER_BYTES, seen.bytes) } : damage,
+    );
   });
   if (file === undefined) return 0;
   try {
@@ -87,7 +90,7 @@ export function* checkSegment(
       file,
       new PageCheck(seed, chainStart(header!), {
         onBadRun: ({ offset, end, expected, actual }) =>
-          place.found({ path, offset, expected, actual, ...addressesOf(seen, offset, end) }),
+          place.found({ path, offset, expected, actual, ...addressesOf(place, seen, offset, end) }),
         onRecord: place.onRecord,
       }),
     );
@@ -157,12 +160,14 @@ function* checkEnding(
   yield SEGMENT_FOOTER_BYTES;
 }
 
+/** The addresses of the records that begin between two offsets. */
 function addressesOf(
+  { addresses }: SegmentCheckPlace,
   { slot }: SegmentExtentSeen,
   offset: number,
   end: number,
 ): { from: number; end: number } {
   if (end <= offset) return { from: 0, end: 0 };
-  const from = addressOf(slot, offset);
-  return { from, end: from + (end - offset) / UNIT_BYTES };
+  const from = addresses.addressAround(slot, offset - 1) + 1;
+  return { from, end: addresses.addressAround(slot, end - 1) + 1 };
 }

@@ -6,6 +6,7 @@
 import { CodedError } from '@htkv/base';
 
 import { storeFileName } from '../format/file-names.ts';
+import { AddressSpace } from '../format/address.ts';
 import { SegmentState, type ManifestEntry } from '../format/manifest.ts';
 import { recordKey } from '../format/record.ts';
 import { chainStart } from '../format/segment-header.ts';
@@ -93,7 +94,8 @@ export function* checkStore(
 
   const { storeId } = manifest.identity;
   const place = { fileSystem, directory, storeId, found: reportAs('damage') };
-  const log = new LogCheck({ ...place, pageBytes: 2 ** manifest.pageLog2 }, totals);
+  const addresses = new AddressSpace(manifest.alignmentLog2);
+  const log = new LogCheck({ ...place, addresses, pageBytes: 2 ** manifest.pageLog2 }, totals);
   for (const entry of manifest.segments) {
     const isOpen = entry.state === SegmentState.active && !manifest.clean;
     const seen = isOpen ? extentOfOpen(entry, fileSystem, directory, reportAs('note')) : entry;
@@ -142,7 +144,7 @@ class LogCheck {
     this.#totals.records += 1;
     const key = recordKey(bytes, at, head);
     this.missing.replace(key, head.system);
-    const value = separatedValueOf(record, slot);
+    const value = separatedValueOf(record, slot, this.#place.addresses);
     if (value === undefined) return;
     this.values.add(value.pointer.valueId);
     this.#totals.values = this.values.size;

@@ -89,12 +89,13 @@ export class StoreCheck {
 
   *#checkSegment(seen: SegmentExtentSeen): Generator<VerifyProgress, void, undefined> {
     const found: Damage[] = [];
+    const { addresses, pageBytes } = this.#parts.ring;
     let values: SeparatedValueSeen[] = [];
     const onRecord = (record: CheckedRecord): void => {
-      const value = separatedValueOf(record, seen.slot);
+      const value = separatedValueOf(record, seen.slot, addresses);
       if (value !== undefined) values.push(value);
     };
-    const place = { ...this.#place(found), pageBytes: this.#parts.ring.pageBytes, onRecord };
+    const place = { ...this.#place(found), addresses, pageBytes, onRecord };
     for (const progress of this.#counted(checkSegment(place, seen))) {
       yield progress;
       const met = values;

@@ -26,6 +26,7 @@ export function* writesOfValues({
     fileSystem,
     directory,
     storeId,
+    addresses: ring.addresses,
     pageBytes: ring.pageBytes,
     found: () => undefined,
     onRecord,

@@ -24,7 +24,6 @@ import { VALUE_HEADER_BYTES } from '../format/value-header.ts';
 import { openFile, readFile, syncFile, writeFile } from '../fs/checked-io.ts';
 import type { File, Files } from '../fs/file-system.ts';
 import { systemError } from '../fs/system-error.ts';
-import { addressOf } from '../format/address.ts';
 import { pieces, type ClosedGroup } from '../log/group-writer.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 import { ValueSync } from '../segment/value-sync.ts';
@@ -62,7 +61,7 @@ export function syncValues(place: ValuePlace, group: ClosedGroup): void {
 function* unsyncedValues(ring: PageRing, group: ClosedGroup): Generator<UnsyncedValue, void, undefined> {
   const { view, words } = ring;
   for (const { offset, bytes } of pieces(ring.pageBytes, group.start, group.trailerOffset)) {
-    const start = ring.at(addressOf(group.slot, offset));
+    const start = ring.atOffset(group.slot, offset);
     for (const walk = new PageWalk(view, start, start + bytes); walk.nextRecord();) {
       if ((walk.flags & RecordFlag.separated) === 0) continue;
       const { at } = walk;

@@ -15,9 +15,7 @@ import { assert, CodedError } from '@htkv/base';
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
 import { storeFileName } from '../format/file-names.ts';
-import { SLOT_BYTES, UNIT_BYTES } from '../format/geometry.ts';
 import { removeQuietly, removeSoon } from '../fs/checked-io.ts';
-import { addressOf } from '../format/address.ts';
 import type { HybridLog } from '../log/hybrid-log.ts';
 import type { Segment } from '../segment/segment.ts';
 import type { StoreParts } from '../store-parts.ts';
@@ -298,7 +296,7 @@ export class Compactor {
 
   #remove(segment: Segment): void {
     const { ring, segments, fileSystem, identity, values } = this.#parts;
-    ring.forget(addressOf(segment.slot, UNIT_BYTES), SLOT_BYTES / ring.pageBytes);
+    ring.forgetSlot(segment.slot);
     this.#control.stage(Field.segmentsRemoved, this.#control.get(Field.segmentsRemoved) + 1);
     this.#control.stage(Field.bytesRemoved, this.#control.get(Field.bytesRemoved) + segment.bytes);
     this.#control.publish();

@@ -7,9 +7,7 @@ import { assert } from '@htkv/base';
 
 import { corrupt, wrapFailure } from '../failure.ts';
 import { newImage, type LogImage } from '../format/page-walk.ts';
-import { UNIT_BYTES } from '../format/geometry.ts';
 import { checkRecord } from '../format/record.ts';
-import { addressOf } from '../format/address.ts';
 import type { PageImage } from '../index/walk/record-group.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 import type { Segment } from '../segment/segment.ts';
@@ -53,7 +51,7 @@ export class EvacuatedPage implements PageImage {
     if (start === this.start && this.image !== this.#ring) return;
     const wanted = Math.min(pageBytes, this.#segment.bytes - start);
     assert(wanted > 0, 'there is more of the segment');
-    const found = this.#ring.find(addressOf(this.#segment.slot, Math.max(start, UNIT_BYTES)));
+    const found = this.#ring.findOffset(this.#segment.slot, start);
     const frame = found - (found % pageBytes);
     this.#isFromMemory = found >= 0;
     if (found >= 0 && this.#isReadInPlace && this.#ring.freeFrames >= SPARE_FRAMES) {
@@ -79,9 +77,8 @@ export class EvacuatedPage implements PageImage {
   /** Asserts that the image still holds the page: reserving room for copies must not evict it. */
   requirePresent(): void {
     if (this.image !== this.#ring) return;
-    const first = Math.max(this.start, UNIT_BYTES);
-    const found = this.#ring.find(addressOf(this.#segment.slot, first));
-    assert(found === this.at + first - this.start, 'a page that is copied from stays in memory');
+    const found = this.#ring.findOffset(this.#segment.slot, this.start);
+    assert(found === this.at, 'a page that is copied from stays in memory');
   }
 
   /** Byte `from` of the image is byte `from + shift` of the segment. */

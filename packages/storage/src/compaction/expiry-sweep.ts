@@ -9,7 +9,6 @@
 import { CodedError } from '@htkv/base';
 
 import { Field } from '../threads/store-fields.ts';
-import { slotOf } from '../format/address.ts';
 import type { StoreParts } from '../store-parts.ts';
 import type { RecordHead } from '../format/record.ts';
 import type { CompactionOwner } from './compaction-owner.ts';
@@ -41,7 +40,7 @@ export class ExpirySweep {
     this.#rollbacks = parts.control.block.get(Field.rollbacks);
     for (const address of parts.index.expiredBefore(horizon().expiredBy)) {
       this.#addresses.push(address);
-      const slot = slotOf(address);
+      const slot = parts.segments.addresses.slotOf(address);
       if (!this.#segmentIds.has(slot)) this.#segmentIds.set(slot, parts.segments.at(slot).segmentId);
       if (this.#addresses.length === KEYS_PER_SWEEP) break;
     }
@@ -73,7 +72,7 @@ export class ExpirySweep {
 
   #sweep(address: number, horizon: Horizon): void {
     const { segments } = this.#parts;
-    const slot = slotOf(address);
+    const slot = segments.addresses.slotOf(address);
     if (segments.find(slot)?.segmentId !== this.#segmentIds.get(slot)) return;
     const found = this.#findExpired(address, horizon);
     if (found === undefined) return;

@@ -49,7 +49,7 @@ export function* restampTombstones(parts: StoreParts, owner: RestampOwner): Step
 
 function* restampSegment(segment: Segment, parts: StoreParts, owner: RestampOwner): Steps<void> {
   const { index, ring, identity, clock } = parts;
-  const group = new RecordGroup(index.table);
+  const group = new RecordGroup(index.table, ring.addresses);
   const page = new EvacuatedPage(segment, ring, identity.maxSegmentSize);
   const { bytes } = segment;
   const isInLog = (): boolean => segment.isPresent && !segment.isCondemned;

@@ -5,7 +5,6 @@
  */
 import { CodedError } from '@htkv/base';
 
-import { slotOf } from '../format/address.ts';
 import { UNIT_BYTES } from '../format/geometry.ts';
 import { SegmentState } from '../format/manifest.ts';
 import { SlotReserve } from '../segment/segment-table.ts';
@@ -218,7 +217,7 @@ export class LogLedger {
     const expired = new Map<Segment, number>();
     try {
       for (const address of index.expiredBefore(this.horizonAt().expiredBy)) {
-        const segment = segments.at(slotOf(address));
+        const segment = segments.at(segments.addresses.slotOf(address));
         expired.set(segment, (expired.get(segment) ?? 0) + 1);
       }
       this.#expired = expired;

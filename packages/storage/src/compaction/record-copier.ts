@@ -12,19 +12,24 @@ import { Field } from '../threads/store-fields.ts';
 import { COMMIT_TRAILER_BYTES } from '../format/commit-trailer.ts';
 import { UNIT_LOG2 } from '../format/geometry.ts';
 import type { LogImage } from '../format/page-walk.ts';
-import { addressOf, offsetOf } from '../format/address.ts';
-import { copiedChecksum, RecordFlag, recordLayout, RecordType, type RecordHead } from '../format/record.ts';
+import {
+  copiedChecksum,
+  encodePad,
+  RecordFlag,
+  recordLayout,
+  RecordType,
+  type RecordHead,
+} from '../format/record.ts';
 import { countedRecord } from '../index/expiry/key-counts.ts';
 import type { KeyIndex } from '../index/key-index.ts';
 import { ENDING_BYTES } from '../log/batch-limit.ts';
 import type { HybridLog } from '../log/hybrid-log.ts';
-import { offsetBehind, placeBehind, stageRecords } from '../log/log-tail.ts';
+import { offsetBehind, placeRecords, stageRecords } from '../log/log-tail.ts';
 import { copyWords } from '../segment/copy-words.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 
 const PREVIOUS_WORD = recordLayout.fields.previous.offset / 4;
 const CHECKSUM_WORD = recordLayout.fields.checksum.offset / 4;
-const WORDS_OF_UNIT_LOG2 = UNIT_LOG2 - 2;
 const FLAGS_SHIFT = 24;
 const RELOCATED = RecordFlag.relocated << FLAGS_SHIFT;
 const CONTINUED = RecordFlag.continued << FLAGS_SHIFT;
@@ -118,17 +123,19 @@ export class RecordCopier {
    */
   #reserve(first: number): number {
     const { log, ring, segmentBytesMax } = this.#parts;
-    const { pageBytes } = ring;
+    const { pageBytes, addresses } = ring;
     const lengths = this.#lengths;
     let bytes = lengths[first]!;
     log.reserveOne(bytes);
-    const start = offsetBehind(log.tail, bytes, pageBytes);
+    const start = offsetBehind(addresses.aligned(log.tail), bytes, pageBytes);
     const bytesMax = Math.min(
       pageBytes - (start % pageBytes) - COMMIT_TRAILER_BYTES,
       segmentBytesMax - ENDING_BYTES - start,
     );
     let end = first + 1;
-    for (; end < this.#count && bytes + lengths[end]! < bytesMax; end += 1) bytes += lengths[end]!;
+    for (; end < this.#count && addresses.aligned(bytes) + lengths[end]! < bytesMax; end += 1) {
+      bytes = addresses.aligned(bytes) + lengths[end]!;
+    }
     if (end > first + 1) log.reserveOne(bytes);
     return end;
   }
@@ -138,7 +145,8 @@ export class RecordCopier {
     const { control, index, log, ring, counts } = this.#parts;
     const [lengths, addresses] = [this.#lengths, this.#addresses];
     let bytes = 0;
-    for (let record = first; record < end; record += 1) bytes += lengths[record]!;
+    for (let record = first; record < end; record += 1)
+      bytes = ring.addresses.aligned(bytes) + lengths[record]!;
     page.requirePresent();
     const isBatch = end - first > 1;
     if (isBatch) {
@@ -147,7 +155,7 @@ export class RecordCopier {
       control.stage(Field.batchLastSequence, control.get(Field.lastSequence));
     }
     const { slot, seed } = log.active;
-    const start = addressOf(slot, placeBehind(ring, slot, log.tail, bytes));
+    const start = ring.addresses.addressOf(slot, placeRecords(ring, slot, log.tail, bytes));
     this.#copyRuns(page.image.words, ring.at(start) >>> 2, first, end);
     this.#stageCopies(start, seed, first, end);
     if (head !== undefined) {
@@ -160,23 +168,27 @@ export class RecordCopier {
     for (let record = first; record < end; record += 1) {
       const length = lengths[record]!;
       index.move(this.#hashes[record]!, addresses[record]! >>> 0, copy, length);
-      copy += length >>> UNIT_LOG2;
+      copy += ring.addresses.aligned(length) >>> ring.addresses.alignmentLog2;
     }
     if (isBatch) control.set(Field.batch, 0);
     counts.recordsRelocated += end - first;
     counts.bytesRelocated += bytes;
   }
 
-  /** Copies the bytes of the records to word `at` of the log's memory, adjacent ones as one block. */
+  /** Copies the bytes of the records to word `at` of the log's memory, adjacent ones as one block, and pads the gaps. */
   #copyRuns(image: Int32Array, at: number, first: number, end: number): void {
     const [froms, lengths] = [this.#froms, this.#lengths];
+    const { words, view, addresses } = this.#parts.ring;
     let word = at;
     for (let index = first; index < end;) {
       const from = froms[index]! >>> 2;
       let behind = from;
       for (; index < end && froms[index]! >>> 2 === behind; index += 1) behind += lengths[index]! >>> 2;
-      copyWords(image, from, this.#parts.ring.words, word, behind - from);
-      word += behind - from;
+      copyWords(image, from, words, word, behind - from);
+      const runEnd = (word + behind - from) * 4;
+      const next = addresses.aligned(runEnd);
+      if (next > runEnd && index < end) encodePad(view, runEnd, next - runEnd);
+      word = next >>> 2;
     }
   }
 
@@ -186,10 +198,10 @@ export class RecordCopier {
    */
   #stageCopies(start: number, seed: number, first: number, end: number): void {
     const { control, ring } = this.#parts;
-    const { words } = ring;
+    const { words, addresses } = ring;
     const at = ring.at(start) >>> 2;
     const seeds = this.#parts.seed ^ seed;
-    const firstUnit = unitOf(start);
+    const offset = addresses.offsetOf(start);
     let word = at;
     let lastWord = at;
     let deletes = 0;
@@ -198,7 +210,7 @@ export class RecordCopier {
       const bytes = (head & 0xffff) << UNIT_LOG2;
       const address = this.#addresses[index]!;
       const marked = (head | RELOCATED) & ~CONTINUED;
-      const units = unitOf(address) ^ (firstUnit + ((word - at) >>> WORDS_OF_UNIT_LOG2));
+      const units = (addresses.offsetOf(address) ^ (offset + (word - at) * 4)) >>> UNIT_LOG2;
       const previous = words[word + PREVIOUS_WORD]! ^ address;
       words[word] = marked;
       words[word + PREVIOUS_WORD] = address;
@@ -211,15 +223,10 @@ export class RecordCopier {
       );
       if (((head >>> 16) & 0xff) === RecordType.delete) deletes += 1;
       lastWord = word;
-      word += bytes >>> 2;
+      word += addresses.aligned(bytes) >>> 2;
     }
-    const offset = offsetOf(start);
     const last = offset + (lastWord - at) * 4;
     const place = control.get(Field.lastSequence);
-    stageRecords(control, last, offset + (word - at) * 4, end - first, deletes, place);
+    stageRecords(control, last, last + this.#lengths[end - 1]!, end - first, deletes, place);
   }
-}
-
-function unitOf(address: number): number {
-  return offsetOf(address) >>> UNIT_LOG2;
 }

@@ -91,7 +91,7 @@ export class SegmentEvacuation {
   constructor(segment: Segment, parts: EvacuationParts) {
     this.segment = segment;
     this.#parts = parts;
-    this.#group = new RecordGroup(parts.index.table);
+    this.#group = new RecordGroup(parts.index.table, parts.ring.addresses);
     this.#page = new EvacuatedPage(segment, parts.ring, parts.segmentBytesMax);
     this.#copier = new RecordCopier(
       { ...parts, seed: segment.seed, counts: this.counts },
@@ -168,7 +168,9 @@ export class SegmentEvacuation {
     this.#seen = 0;
     this.#marks = undefined;
     this.#marksBesides = undefined;
-    this.#sorted = this.#parts.inKeyOrder ? SortedRecords.of(this.segment) : undefined;
+    this.#sorted = this.#parts.inKeyOrder
+      ? SortedRecords.of(this.segment, this.#parts.ring.addresses)
+      : undefined;
   }
 
   /**
@@ -194,7 +196,7 @@ export class SegmentEvacuation {
       const isBegun = this.#offset > SEGMENT_HEADER_BYTES;
       const hasValues = control.get(Field.nextValueId) > FIRST_ID;
       if (isBegun || hasValues || !LiveMarks.areWorthIt(index.table, this.segment)) return true;
-      this.#marks = new LiveMarks(index.table, this.segment);
+      this.#marks = new LiveMarks(index.table, this.#parts.ring.addresses, this.segment);
     }
     return this.#marks.isComplete || this.#marks.advance();
   }
@@ -344,7 +346,12 @@ export class SegmentEvacuation {
   /** The live records according to the index alone. O(index), the first time. */
   #allMarks(): LiveMarks {
     const marks =
-      this.#marks ?? (this.#marksBesides ??= new LiveMarks(this.#parts.index.table, this.segment));
+      this.#marks ??
+      (this.#marksBesides ??= new LiveMarks(
+        this.#parts.index.table,
+        this.#parts.ring.addresses,
+        this.segment,
+      ));
     while (!marks.isComplete) marks.advance();
     return marks;
   }

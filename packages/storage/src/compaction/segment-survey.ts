@@ -11,6 +11,7 @@ import {
   recordBytes as bytesOfRecord,
   type RecordHead,
 } from '../format/record.ts';
+import type { AddressSpace } from '../format/address.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import { RecordGroup } from '../index/walk/record-group.ts';
 import type { Segment } from '../segment/segment.ts';
@@ -53,7 +54,7 @@ export function* surveySegment(
   { index, ring, identity }: Pick<StoreParts, 'index' | 'ring' | 'identity'>,
   endedBy: number,
 ): Steps<SegmentSurvey | undefined> {
-  const group = new RecordGroup(index.table);
+  const group = new RecordGroup(index.table, ring.addresses);
   const page = new EvacuatedPage(segment, ring, identity.maxSegmentSize);
   const cohorts = new Map<number, GrowingCohort>();
   const { bytes } = segment;
@@ -71,12 +72,13 @@ export function* surveySegment(
     const { words, view } = page.image;
     for (let record = 0; record < group.count; record += 1) {
       const from = group.froms[record]!;
-      recordBytes += itemBytes(view, from);
+      const length = ring.addresses.aligned(itemBytes(view, from));
+      recordBytes += length;
       const head = isPlainSet(words[from >>> 2]!) ? undefined : decodeRecordHead(view, from);
       if (head === undefined) continue;
       // The index may have evicted the key. A replaced record then counts twice, which only makes a pass come early.
       const isLive = index.cold !== undefined || index.isNewest(head.keyHash, group.addresses[record]! >>> 0);
-      if (isLive) enrol(cohorts, head, itemBytes(view, from), endedBy);
+      if (isLive) enrol(cohorts, head, length, endedBy, ring.addresses);
     }
   }
   return { bytes, recordBytes: recordBytes + unread, cohorts: [...cohorts.values()] };
@@ -93,7 +95,13 @@ function takeGroup(group: RecordGroup, page: EvacuatedPage, offset: number, end:
   return group.take(page, offset, end);
 }
 
-function enrol(cohorts: Map<number, GrowingCohort>, head: RecordHead, bytes: number, endedBy: number): void {
+function enrol(
+  cohorts: Map<number, GrowingCohort>,
+  head: RecordHead,
+  bytes: number,
+  endedBy: number,
+  addresses: AddressSpace,
+): void {
   const ending = endingOf(head);
   if (ending.endsAt === Infinity) return;
   const wait = Math.ceil(COHORTS_PER_DOUBLING * Math.log2(1 + Math.max(0, ending.endsAt - endedBy)));
@@ -105,5 +113,5 @@ function enrol(cohorts: Map<number, GrowingCohort>, head: RecordHead, bytes: num
   cohort.sequence = Math.max(cohort.sequence, ending.sequence);
   cohort.count += 1;
   cohort.bytes += bytes + (head.separated ? head.valueBytes : 0);
-  cohort.tombstoneBytes += bytesOfRecord(head.keyBytes, 0, false, false);
+  cohort.tombstoneBytes += addresses.aligned(bytesOfRecord(head.keyBytes, 0, false, false));
 }

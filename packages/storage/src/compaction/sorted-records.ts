@@ -6,7 +6,7 @@
  * long.
  */
 import { newImage, type LogImage } from '../format/page-walk.ts';
-import { offsetOf } from '../format/address.ts';
+import type { AddressSpace } from '../format/address.ts';
 import { itemBytes, RECORD_HEADER_BYTES, recordLayout } from '../format/record.ts';
 import { KeyRuns } from '../index/ordered/key-runs.ts';
 import type { RecordGroup } from '../index/walk/record-group.ts';
@@ -19,19 +19,21 @@ const KEY_BYTES = recordLayout.fields.keyBytes.offset;
 export class SortedRecords implements CopySource {
   /** Each record is where it is in the segment. */
   readonly image: LogImage;
+  readonly #addresses: AddressSpace;
   readonly #keys = new KeyRuns();
 
   /** For the records of a segment; undefined if the system has no memory for them. */
-  static of({ bytes }: Segment): SortedRecords | undefined {
+  static of({ bytes }: Segment, addresses: AddressSpace): SortedRecords | undefined {
     try {
-      return new SortedRecords(bytes);
+      return new SortedRecords(bytes, addresses);
     } catch (error) {
       if (error instanceof RangeError) return undefined;
       throw error;
     }
   }
 
-  private constructor(bytes: number) {
+  private constructor(bytes: number, addresses: AddressSpace) {
+    this.#addresses = addresses;
     this.image = newImage(bytes);
   }
 
@@ -48,7 +50,7 @@ export class SortedRecords implements CopySource {
   /** Copies the record at `address`, which begins at byte `from` of `source` and has no expiry time. */
   add({ words, view }: LogImage, from: number, hash: number, address: number): void {
     const { image } = this;
-    const at = offsetOf(address);
+    const at = this.#addresses.offsetOf(address);
     // A step that failed is repeated.
     if (image.words[at >>> 2] !== 0) return;
     copyWords(words, from >>> 2, image.words, at >>> 2, itemBytes(view, from) >>> 2);
@@ -80,7 +82,7 @@ export class SortedRecords implements CopySource {
     group.count = 0;
     for (let run = keys.current; run !== undefined && group.count < group.froms.length; run = keys.current) {
       const address = run.words[run.at + 1]!;
-      group.froms[group.count] = offsetOf(address);
+      group.froms[group.count] = this.#addresses.offsetOf(address);
       group.hashes[group.count] = run.words[run.at]!;
       group.addresses[group.count] = address;
       group.count += 1;

@@ -23,7 +23,6 @@ import { COMMIT_TRAILER_BYTES, commitTrailerLayout, decodeCommitTrailer } from '
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import type { KeyIndex } from '../index/key-index.ts';
 import type { KeyRange } from '../index/ordered/key-tree/key-range.ts';
-import { addressOf } from '../format/address.ts';
 import type { ValueFiles } from '../segment/value-files.ts';
 import { LogCursor, type CursorParts, type CursorPlace, type LogSlice } from './log-cursor.ts';
 import {
@@ -242,7 +241,7 @@ export class ChangeReader {
       return this.#parts.values.read(recordPointer(view, at, head), head.valueBytes);
     } catch (error) {
       const { segment, offset } = slice;
-      const address = addressOf(segment.slot, offset + at);
+      const address = this.#parts.ring.addresses.addressOf(segment.slot, offset + at);
       this.#parts.withLock(() => {
         this.#requireHistory();
         // The record may have been copied, and its value file removed once the copy was replaced.

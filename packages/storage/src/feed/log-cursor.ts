@@ -10,7 +10,6 @@ import type { ControlBlock } from '../threads/control-block.ts';
 import { corrupt, wrapFailure } from '../failure.ts';
 import { itemBytes } from '../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
-import { addressOf } from '../format/address.ts';
 import type { LogPlace } from '../index/walk/log-walk.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 import type { Segment } from '../segment/segment.ts';
@@ -128,7 +127,7 @@ export class LogCursor {
     const { ring, image } = this.#parts;
     const pageEnd = offset - (offset % ring.pageBytes) + ring.pageBytes;
     const bytesMax = Math.min(pageEnd, end) - offset;
-    const at = ring.find(addressOf(segment.slot, offset));
+    const at = ring.findOffset(segment.slot, offset);
     if (at < 0) return { segment, offset, bytes: Math.min(bytesMax, SLICE_BYTES), bytesMax, isCold: true };
     const bytes = Math.min(bytesMax, Math.max(SLICE_BYTES, itemBytes(ring.view, at)));
     image.set(ring.bytes.subarray(at, at + bytes), 0);

@@ -6,7 +6,7 @@
  */
 import { crc32 } from '../checksum/crc32.ts';
 import { decodeHeader, encodeHeader, FileKind, type FileIdentity, type Reading } from './file-header.ts';
-import { SLOT_COUNT } from './geometry.ts';
+import { SLOT_COUNT_MAX } from './geometry.ts';
 import { defineLayout, LayoutView, type Layout } from './layout.ts';
 
 const HEADER = {
@@ -178,7 +178,7 @@ export function decodeCheckpointHeader(
   const { fileBytes: stated, beginSegmentId, beginBytes, beginChain, ...rest } = reading.header;
   const { beginLastSequence, beginRecords, beginDeletes, endSegmentId, endBytes, endChain, ...own } = rest;
   const expected = checkpointBytes(own.cellCount, own.segmentCount);
-  if (stated !== expected || fileBytes !== expected || own.segmentCount > SLOT_COUNT) {
+  if (stated !== expected || fileBytes !== expected || own.segmentCount > SLOT_COUNT_MAX) {
     return { kind: 'damaged', expected: `a checkpoint of ${expected} bytes`, actual: `${fileBytes} bytes` };
   }
   const begin: CheckpointBegin = {

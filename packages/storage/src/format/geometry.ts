@@ -1,19 +1,21 @@
 /**
- * The units of measurement of the log. A unit is the alignment of records. No record crosses the end of a
+ * The units of measurement of the log. Items are measured in units. No record crosses the end of a
  * page, so that a page in memory is the image of the same page in the file. A slot is one segment's share of
  * the 32-bit address space.
  */
 import { assert } from '@htkv/base';
 
 export const UNIT_LOG2 = 4;
-/** Bytes in a unit. Every record begins at a multiple of it. */
+/** Bytes in a unit. Every item of the log begins at a multiple of it. */
 export const UNIT_BYTES: number = 1 << UNIT_LOG2;
 
 export const SLOT_LOG2 = 26;
 /** Address space per segment, and so its maximum length. */
 export const SLOT_BYTES: number = 1 << SLOT_LOG2;
-/** Segments that can exist at the same time: 32-bit addresses of units, divided into slots. */
-export const SLOT_COUNT: number = 1 << (32 - (SLOT_LOG2 - UNIT_LOG2));
+/** Records are aligned to a unit, or in a store for a longer log to up to 256 bytes; see `address.ts`. */
+export const ALIGNMENT_LOG2_MAX = 8;
+/** Slots of a store with that alignment. */
+export const SLOT_COUNT_MAX: number = 1 << (32 - (SLOT_LOG2 - ALIGNMENT_LOG2_MAX));
 
 export const PAGE_LOG2_MIN = 17;
 export const PAGE_LOG2_MAX = 20;

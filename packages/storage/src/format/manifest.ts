@@ -14,7 +14,7 @@ import {
   type FileIdentity,
   type Reading,
 } from './file-header.ts';
-import { PAGE_LOG2_MAX, PAGE_LOG2_MIN, SLOT_LOG2, UNIT_LOG2 } from './geometry.ts';
+import { ALIGNMENT_LOG2_MAX, PAGE_LOG2_MAX, PAGE_LOG2_MIN, SLOT_LOG2, UNIT_LOG2 } from './geometry.ts';
 import { defineLayout, LayoutView, type Layout } from './layout.ts';
 
 const HEADER = {
@@ -22,7 +22,7 @@ const HEADER = {
   generation: 8,
   fileBytes: 4,
   keyHashSeed: 4,
-  unitLog2: 1,
+  alignmentLog2: 1,
   pageLog2: 1,
   slotLog2: 1,
   flags: 1,
@@ -87,6 +87,8 @@ export interface Manifest {
   readonly identity: FileIdentity;
   readonly generation: number;
   readonly keyHashSeed: number;
+  /** Records begin at multiples of 2 to this power. */
+  readonly alignmentLog2: number;
   readonly pageLog2: number;
   /** The store was closed properly: the log ends exactly where the entries say. */
   readonly clean: boolean;
@@ -120,7 +122,6 @@ export function encodeManifest(manifest: Manifest): Uint8Array {
   const numbers = {
     ...manifest,
     fileBytes,
-    unitLog2: UNIT_LOG2,
     slotLog2: SLOT_LOG2,
     flags: (clean ? ManifestFlag.clean : 0) | (incomplete ? ManifestFlag.incomplete : 0),
     segmentCount: segments.length,
@@ -152,15 +153,7 @@ export function decodeManifest(bytes: Uint8Array): ManifestReading {
   if (reading.kind === 'damaged') return reading;
   const { identity, readOnlyFeatures } = reading;
   const view = new LayoutView(manifestLayout, bytes);
-  const {
-    fileBytes: stated,
-    segmentCount,
-    entriesChecksum,
-    flags,
-    unitLog2,
-    slotLog2,
-    ...numbers
-  } = view.numbers;
+  const { fileBytes: stated, segmentCount, entriesChecksum, flags, slotLog2, ...numbers } = view.numbers;
   const fileBytes = MANIFEST_HEADER_BYTES + segmentCount * ENTRY_BYTES + 4;
   if (stated !== fileBytes || bytes.length !== fileBytes) {
     return { kind: 'damaged', expected: `a manifest of ${fileBytes} bytes`, actual: `${bytes.length} bytes` };
@@ -173,7 +166,7 @@ export function decodeManifest(bytes: Uint8Array): ManifestReading {
   if (entriesChecksum !== 0 && entriesChecksum !== checksumOfEntries(bytes)) {
     return { kind: 'damaged', expected: 'the entries that the header was written with', actual: 'others' };
   }
-  refuseGeometry(unitLog2, numbers.pageLog2, slotLog2);
+  refuseGeometry(numbers.alignmentLog2, numbers.pageLog2, slotLog2);
   const segments = Array.from({ length: segmentCount }, (_, index) => entryView(bytes, index).numbers);
   const manifest: Manifest = {
     ...numbers,
@@ -187,13 +180,14 @@ export function decodeManifest(bytes: Uint8Array): ManifestReading {
 }
 
 /** Addresses are only valid in the geometry in which they were made. */
-function refuseGeometry(unitLog2: number, pageLog2: number, slotLog2: number): void {
+function refuseGeometry(alignmentLog2: number, pageLog2: number, slotLog2: number): void {
   if (
-    unitLog2 === UNIT_LOG2 &&
+    alignmentLog2 >= UNIT_LOG2 &&
+    alignmentLog2 <= ALIGNMENT_LOG2_MAX &&
     slotLog2 === SLOT_LOG2 &&
     pageLog2 >= PAGE_LOG2_MIN &&
     pageLog2 <= PAGE_LOG2_MAX
   )
     return;
-  throw formatUnsupported(`${FORMAT_MAJOR}, geometry ${unitLog2}/${pageLog2}/${slotLog2}`, 0);
+  throw formatUnsupported(`${FORMAT_MAJOR}, geometry ${alignmentLog2}/${pageLog2}/${slotLog2}`, 0);
 }

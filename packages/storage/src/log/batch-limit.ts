@@ -21,7 +21,7 @@ const SPARE_FRAMES = 2;
  * one batch.
  */
 export function framesForBatch(sizes: readonly number[], ring: PageRing): number {
-  const bytes = endBehind(SEGMENT_HEADER_BYTES, sizes, ring.pageBytes) + ENDING_BYTES;
+  const bytes = endBehind(SEGMENT_HEADER_BYTES, sizes, ring) + ENDING_BYTES;
   const limit = Math.min(SLOT_BYTES, (ring.framesMax - SPARE_FRAMES) * ring.pageBytes);
   if (bytes <= limit) return Math.ceil(bytes / ring.pageBytes) + SPARE_FRAMES;
   throw new CodedError(

@@ -9,10 +9,9 @@ import { Field } from '../threads/store-fields.ts';
 import { COMMIT_TRAILER_BYTES } from '../format/commit-trailer.ts';
 import { encodePad } from '../format/record.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
-import { addressOf } from '../format/address.ts';
 import { closedGroupOf, stageClosing } from './group-fields.ts';
 import { groupEnd, type ClosedGroup } from './group-writer.ts';
-import { placeBehind } from './log-tail.ts';
+import { placeTrailer } from './log-tail.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 
 export interface GroupParts {
@@ -63,14 +62,9 @@ export class CommitGroups {
     const control = this.#control;
     if (segment === undefined || control.get(Field.groupRecords) === 0) return undefined;
     assert(control.get(Field.closedTrailer) === 0, 'one group is written at a time');
-    const trailerOffset = placeBehind(
-      this.#ring,
-      segment.slot,
-      control.get(Field.tail),
-      COMMIT_TRAILER_BYTES,
-    );
+    const trailerOffset = placeTrailer(this.#ring, segment.slot, control.get(Field.tail));
     // A reader that walks the log before the trailer is written finds padding of the same size.
-    const trailerAt = this.#ring.at(addressOf(segment.slot, trailerOffset));
+    const trailerAt = this.#ring.atOffset(segment.slot, trailerOffset);
     encodePad(this.#ring.view, trailerAt, COMMIT_TRAILER_BYTES);
     stageClosing(control, segment, trailerOffset);
     control.publish();

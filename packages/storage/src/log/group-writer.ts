@@ -9,7 +9,6 @@ import { COMMIT_TRAILER_BYTES, encodeCommitTrailer } from '../format/commit-trai
 import { isSealedCopy, sealRecord } from '../format/record.ts';
 import { writeFile } from '../fs/checked-io.ts';
 import type { File } from '../fs/file-system.ts';
-import { addressOf } from '../format/address.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 
 /** A group that accepts no more records; plain data. Offsets are bytes from the start of the segment. */
@@ -53,18 +52,18 @@ export function writeGroup(ring: PageRing, file: File, group: ClosedGroup): numb
   const { slot, start, trailerOffset } = group;
   let chain = group.previousChain;
   for (const piece of pieces(ring.pageBytes, start, trailerOffset)) {
-    const at = ring.at(addressOf(slot, piece.offset));
+    const at = ring.atOffset(slot, piece.offset);
     sealRecords(ring, group.seed, at, piece.bytes, piece.offset);
     chain = crc32(ring.bytes.subarray(at, at + piece.bytes), chain);
   }
   encodeCommitTrailer(
     ring.bytes,
-    ring.at(addressOf(slot, trailerOffset)),
+    ring.atOffset(slot, trailerOffset),
     { ...group, groupStart: start, groupBytes: trailerOffset - start, chain },
     group.seed,
   );
   for (const piece of pieces(ring.pageBytes, start, groupEnd(group))) {
-    const at = ring.at(addressOf(slot, piece.offset));
+    const at = ring.atOffset(slot, piece.offset);
     writeFile(file, ring.bytes.subarray(at, at + piece.bytes), piece.offset);
   }
   return chain;

@@ -14,14 +14,13 @@ import { assert } from '@htkv/base';
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
 import { COMMIT_TRAILER_BYTES } from '../format/commit-trailer.ts';
-import { SLOT_BYTES, UNIT_BYTES } from '../format/geometry.ts';
+import { SLOT_BYTES } from '../format/geometry.ts';
 import { SegmentState } from '../format/manifest.ts';
 import { itemType, RecordType } from '../format/record.ts';
 import { syncFile } from '../fs/checked-io.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import type { Segment } from '../segment/segment.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
-import { addressOf, offsetOf, slotOf } from '../format/address.ts';
 import { ENDING_BYTES, framesForBatch } from './batch-limit.ts';
 import { stageEmptyGroup } from './group-fields.ts';
 import { groupEnd, type ClosedGroup } from './group-writer.ts';
@@ -92,7 +91,7 @@ export class HybridLog {
 
   /** Whether a segment can be continued: its last page is in memory, or the next record begins a new page. */
   canContinue({ slot, bytes }: Segment): boolean {
-    return bytes % this.#ring.pageBytes === 0 || this.#ring.find(addressOf(slot, bytes)) >= 0;
+    return bytes % this.#ring.pageBytes === 0 || this.#ring.findOffset(slot, bytes) >= 0;
   }
 
   /** Continues a segment for which {@link canContinue} is true and whose bytes are all durable. */
@@ -122,7 +121,7 @@ export class HybridLog {
   /** As {@link reserve}; false if too few frames can be freed. */
   #tryReserve(sizes: readonly number[]): boolean {
     const { pageBytes } = this.#ring;
-    const end = endBehind(this.tail, sizes, pageBytes) + ENDING_BYTES;
+    const end = endBehind(this.tail, sizes, this.#ring) + ENDING_BYTES;
     if (
       this.#segments.active !== undefined &&
       end > this.#segmentBytesMax &&
@@ -132,19 +131,20 @@ export class HybridLog {
       this.seal();
     }
     if (this.#segments.active === undefined) this.#activate(this.#owner.createSegment());
-    const trailer = offsetBehind(endBehind(this.tail, sizes, pageBytes), COMMIT_TRAILER_BYTES, pageBytes);
+    const trailer = offsetBehind(endBehind(this.tail, sizes, this.#ring), COMMIT_TRAILER_BYTES, pageBytes);
     return this.#enterThrough(trailer);
   }
 
   /** As {@link reserve} for a single record. */
   reserveOne(bytes: number): void {
     const { tail } = this;
-    const { pageBytes } = this.#ring;
+    const { pageBytes, addresses } = this.#ring;
+    const needed = addresses.aligned(tail) - tail + bytes;
     const left = pageBytes - (tail % pageBytes);
     // Most records fit the page that is in memory, together with their trailer.
     if (
-      bytes + COMMIT_TRAILER_BYTES < left &&
-      tail + bytes + ENDING_BYTES <= this.#segmentBytesMax &&
+      needed + COMMIT_TRAILER_BYTES < left &&
+      tail + needed + ENDING_BYTES <= this.#segmentBytesMax &&
       tail % pageBytes !== 0 &&
       this.#control.get(Field.active) !== 0
     ) {
@@ -266,8 +266,7 @@ export class HybridLog {
     if (segment.writableFile.size() > end) segment.writableFile.truncate(end);
     if (group !== undefined && segment.bytes >= groupEnd(group)) this.groups.finish(group, segment.chain);
     for (let offset = this.tail; offset < SLOT_BYTES; offset += pageBytes - (offset % pageBytes)) {
-      const address = addressOf(segment.slot, offset);
-      if (this.#ring.find(address) < 0) break;
+      if (this.#ring.findOffset(segment.slot, offset) < 0) break;
       zeroBetween(this.#ring, segment.slot, offset, offset + pageBytes - (offset % pageBytes));
     }
   }
@@ -287,7 +286,7 @@ export class HybridLog {
     assert(segment !== undefined, 'pages are of the active segment');
     const { pageBytes } = this.#ring;
     for (let page = this.tail - (this.tail % pageBytes); page <= offset; page += pageBytes) {
-      if (!this.#enter(addressOf(segment.slot, Math.max(page, UNIT_BYTES)))) return false;
+      if (!this.#enter(this.#ring.addresses.addressAround(segment.slot, page))) return false;
     }
     return true;
   }
@@ -308,8 +307,8 @@ export class HybridLog {
   #evict(): void {
     const { active } = this.#segments;
     this.#ring.evict(1, (pageAddress) => {
-      if (active === undefined || slotOf(pageAddress) !== active.slot) return true;
-      return offsetOf(pageAddress) + this.#ring.pageBytes <= active.bytes;
+      if (active === undefined || this.#ring.addresses.slotOf(pageAddress) !== active.slot) return true;
+      return this.#ring.addresses.offsetOf(pageAddress) + this.#ring.pageBytes <= active.bytes;
     });
   }
 }

@@ -6,12 +6,10 @@
  * Checksums are not checked again for records in memory, so a page that fails its check stays on disk, and a
  * read of a damaged record reports it. Pages are read without the writer lock and loaded with it.
  */
-import { UNIT_BYTES } from '../format/geometry.ts';
 import { readBack } from '../segment/read-back.ts';
 import type { Segment } from '../segment/segment.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
 import { isPageSound } from '../segment/sound-page.ts';
-import { addressOf } from '../format/address.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 
 interface PreloadParts {
@@ -68,7 +66,7 @@ export class LogPreload {
       const firstKept = Math.max(0, -before);
       before += durableBytes;
       for (let start = firstKept - (firstKept % pageBytes); start < durableBytes; start += pageBytes) {
-        const isThere = ring.find(pageAddress(segment, start)) >= 0;
+        const isThere = ring.find(ring.addresses.addressAround(segment.slot, start)) >= 0;
         if (!isThere) left.push({ segment, start, end: Math.min(durableBytes, start + pageBytes) });
       }
     }
@@ -86,12 +84,8 @@ export class LogPreload {
     // Frames are reused in order, so some stay free: the next writes must not have to evict these pages
     // first.
     if (ring.freeFrames <= Math.max(2, ring.frames >>> 3)) return false;
-    const address = pageAddress(segment, start);
+    const address = ring.addresses.addressAround(segment.slot, start);
     if (segment.isPresent && !segment.isCondemned && ring.find(address) < 0) ring.fill(address, image);
     return true;
   }
-}
-
-function pageAddress({ slot }: Segment, start: number): number {
-  return addressOf(slot, Math.max(start, UNIT_BYTES));
 }

@@ -1,12 +1,13 @@
 /**
  * The tail of the log: where the next items go, and how it moves behind them. Items lie one behind the other,
- * but one that would cross the end of a page starts on the next, behind padding. Offsets and lengths are bytes.
+ * but padding comes first if an item would cross the end of a page, or a record would not be aligned. Offsets and
+ * lengths are bytes.
  */
 import { assert } from '@htkv/base';
 
 import { SLOT_BYTES } from '../format/geometry.ts';
+import { COMMIT_TRAILER_BYTES } from '../format/commit-trailer.ts';
 import { encodePad } from '../format/record.ts';
-import { addressOf } from '../format/address.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
@@ -20,18 +21,31 @@ export function offsetBehind(offset: number, bytes: number, pageBytes: number): 
   return bytes > left ? offset + left : offset;
 }
 
-/** Where items of the given sizes end that follow `offset`, in this order. */
-export function endBehind(offset: number, sizes: readonly number[], pageBytes: number): number {
+/** Where records of the given sizes end that follow `offset`, in this order. */
+export function endBehind(
+  offset: number,
+  sizes: readonly number[],
+  { pageBytes, addresses }: Pick<PageRing, 'pageBytes' | 'addresses'>,
+): number {
   let end = offset;
-  for (const bytes of sizes) end = offsetBehind(end, bytes, pageBytes) + bytes;
+  for (const bytes of sizes) end = offsetBehind(addresses.aligned(end), bytes, pageBytes) + bytes;
   return end;
 }
 
-/** Where `bytes` go behind `end`, the tail of the log. Writes the padding if they start on the next page. */
-export function placeBehind(ring: PageRing, slot: number, end: number, bytes: number): number {
-  const offset = offsetBehind(end, bytes, ring.pageBytes);
+/** Where `bytes` of records go after `end`, the tail of the log. Writes the padding before them. */
+export function placeRecords(ring: PageRing, slot: number, end: number, bytes: number): number {
+  return padBefore(ring, slot, end, ring.addresses.aligned(end), bytes);
+}
+
+/** As {@link placeRecords}, for a commit trailer, which has no address and so needs no alignment. */
+export function placeTrailer(ring: PageRing, slot: number, end: number): number {
+  return padBefore(ring, slot, end, end, COMMIT_TRAILER_BYTES);
+}
+
+function padBefore(ring: PageRing, slot: number, end: number, earliest: number, bytes: number): number {
+  const offset = offsetBehind(earliest, bytes, ring.pageBytes);
   assert(offset + bytes <= SLOT_BYTES, 'a segment fits its slot');
-  if (offset !== end) encodePad(ring.view, ring.at(addressOf(slot, end)), offset - end);
+  if (offset !== end) encodePad(ring.view, ring.atOffset(slot, end), offset - end);
   return offset;
 }
 

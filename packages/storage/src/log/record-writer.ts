@@ -31,8 +31,7 @@ import {
 import { IncompatibleFeature } from '../format/file-header.ts';
 import { DirectResult } from '../index/hash/direct-lookup.ts';
 import type { KeyIndex } from '../index/key-index.ts';
-import { addressOf } from '../format/address.ts';
-import { placeBehind } from './log-tail.ts';
+import { placeRecords } from './log-tail.ts';
 import { stageRecord } from './stage-record.ts';
 import { WriteReadiness } from './write-readiness.ts';
 import type { PageRing } from '../segment/page-ring.ts';
@@ -128,8 +127,8 @@ export class RecordWriter {
 
   /** Whether `newKeys` keys and records of `bytes` in all can be added without another check. */
   hasRoomFor(newKeys: number, bytes: number): boolean {
-    const tail = this.#control.get(TAIL) | 0;
-    const { pageBytes } = this.#ring;
+    const { pageBytes, addresses } = this.#ring;
+    const tail = addresses.aligned(this.#control.get(TAIL));
     const inPage = tail & (pageBytes - 1);
     if (inPage === 0 || inPage + bytes + COMMIT_TRAILER_BYTES >= pageBytes) return false;
     if (tail + bytes > this.#tailMax || !this.isReady) return false;
@@ -154,9 +153,10 @@ export class RecordWriter {
     return this.hasRoomFor(this.#previous === 0 ? 1 : 0, bytesOfWrite(write, false));
   }
 
-  /** Length of a write's record in the log. */
+  /** Space that a write's record takes in the log. */
   bytesOf(write: WriteDraft): number {
-    return bytesOfWrite(write, write.type === 'set' && write.value.length > this.#inlineBytesMax);
+    const isSeparated = write.type === 'set' && write.value.length > this.#inlineBytesMax;
+    return this.#ring.addresses.aligned(bytesOfWrite(write, isSeparated));
   }
 
   /** Begins a batch: readers skip its records until {@link end}. */
@@ -270,8 +270,9 @@ export class RecordWriter {
     const bytes = recordBytes(lookup.bytes, valueBytes, expiresAt !== undefined, isSeparated);
     const slot = control.get(ACTIVE) - 1;
     const end = control.get(TAIL) | 0;
-    const tail = bytes <= (-end & (ring.pageBytes - 1)) ? end : placeBehind(ring, slot, end, bytes);
-    const address = addressOf(slot, tail);
+    const isFitting = bytes <= (-end & (ring.pageBytes - 1)) && ring.addresses.aligned(end) === end;
+    const tail = isFitting ? end : placeRecords(ring, slot, end, bytes);
+    const address = ring.addresses.addressAround(slot, tail);
     const at = ring.findWord(address);
     assert(at >= 0, 'a page that is being written is in memory');
 

@@ -6,7 +6,6 @@
 import { CodedError } from '@htkv/base';
 
 import { EvacuatedPage } from '../compaction/evacuated-page.ts';
-import { addressOf } from '../format/address.ts';
 import { SLOT_BYTES, UNIT_BYTES } from '../format/geometry.ts';
 import { decodeRecordHead, itemBytes, recordKey } from '../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
@@ -42,7 +41,7 @@ export function freeSlots(
   if (victims.length === 0) return undefined;
   for (const { key, head } of records) index.drop(index.find(key, head.system), head);
   for (const segment of victims) {
-    ring.forget(addressOf(segment.slot, UNIT_BYTES), SLOT_BYTES / ring.pageBytes);
+    ring.forgetSlot(segment.slot);
     segments.remove(segment);
   }
   index.cold?.repair();
@@ -65,7 +64,7 @@ function chooseSegments({ segments, control, space }: AssembledParts, hasUnprove
 /** The records that are the newest of their keys, as copies. Throws `STORAGE_CORRUPT` or `STORAGE_IO`. */
 function liveRecordsOf(segment: Segment, { index, ring, identity }: AssembledParts): RewrittenRecord[] {
   const page = new EvacuatedPage(segment, ring, identity.maxSegmentSize);
-  const group = new RecordGroup(index.table);
+  const group = new RecordGroup(index.table, ring.addresses);
   const records: RewrittenRecord[] = [];
   let seen = 0;
   for (let offset = SEGMENT_HEADER_BYTES; offset < segment.bytes; seen += group.count) {

@@ -44,12 +44,13 @@ import { storeExists, storeIncomplete, storeMissing, type StoreOptions } from '.
 import type { StoreParts } from '../store-parts.ts';
 import type { AssembledParts } from '../store-parts.ts';
 import { assembleParts } from './assemble-parts.ts';
+import { chooseAddresses } from './choose-addresses.ts';
 import { freeSlots } from './free-slots.ts';
 
 /**
  * Opens or creates the store of a directory. Throws `STORAGE_NOT_FOUND`, `STORAGE_EXISTS`, `STORAGE_LOCKED`,
  * `STORAGE_FOREIGN_FILE`, `STORAGE_INCOMPLETE`, `STORAGE_CORRUPT`, `STORAGE_FORMAT_UNSUPPORTED`,
- * `STORAGE_NO_SPACE` or `STORAGE_IO`, and then releases what it had acquired. O(log).
+ * `STORAGE_TOO_SMALL`, `STORAGE_NO_SPACE` or `STORAGE_IO`, and then releases what it had acquired. O(log).
  */
 export function openStore(options: StoreOptions): LogStore {
   try {
@@ -216,7 +217,7 @@ function republish(catalog: AssembledParts['catalog']): boolean {
 /**
  * Creates memory and parts, with the numbers that recovery starts from. Without a manifest, a new store gets
  * its identity here. New ids are above those of all files in the directory, whether or not they are in use:
- * an id is never reused. Throws `STORAGE_NO_MEMORY`.
+ * an id is never reused. Throws `STORAGE_NO_MEMORY` or `STORAGE_TOO_SMALL`.
  */
 function preparedParts(
   options: StoreOptions,
@@ -248,7 +249,7 @@ function preparedParts(
     ballastBytes,
   };
   leftMemory.collectIfOver();
-  const memory = planMemory(options, pageLog2, options.memoryBudget);
+  const memory = planMemory(options, pageLog2, options.memoryBudget, chooseAddresses(options, manifest));
   const parts = assembleParts(identity, memory, options, scan.manifests, options);
   parts.ring.lend(readCacheOf(memory).byteLength);
   const { block } = parts.control;

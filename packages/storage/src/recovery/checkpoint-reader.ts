@@ -5,6 +5,7 @@
 import { equalBytes } from '@htkv/base';
 
 import { corrupt, wrapFailure } from '../failure.ts';
+import { AddressSpace } from '../format/address.ts';
 import {
   checkCheckpointBlock,
   checkpointBlocks,
@@ -20,14 +21,10 @@ import {
   type CheckpointSegment,
 } from '../format/checkpoint.ts';
 import { storeFileName } from '../format/file-names.ts';
-import { SLOT_COUNT, SLOT_LOG2, UNIT_LOG2 } from '../format/geometry.ts';
 import type { Manifest, ManifestEntry } from '../format/manifest.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import type { File, FileSystem } from '../fs/file-system.ts';
 import type { IndexBuilder } from './index-builder.ts';
-
-const UNITS_LOG2 = SLOT_LOG2 - UNIT_LOG2;
-const UNITS_MASK = (1 << UNITS_LOG2) - 1;
 
 export interface CheckpointSource {
   readonly fileSystem: FileSystem;
@@ -148,18 +145,22 @@ function isUnchanged(segment: CheckpointSegment, entry: ManifestEntry): boolean 
   );
 }
 
-/** For each slot, the first unit behind those that cells may point at. */
-function limitsOf(segments: readonly CheckpointSegment[], manifest: Manifest): Int32Array {
+/** Where cells may point: into each slot, up to its length in bytes. */
+interface Limits {
+  readonly addresses: AddressSpace;
+  readonly bytesBySlot: Int32Array;
+}
+
+function limitsOf(segments: readonly CheckpointSegment[], manifest: Manifest): Limits {
   const present = new Set(manifest.segments.map(({ segmentId }) => segmentId));
-  const limits = new Int32Array(SLOT_COUNT);
-  for (const { segmentId, slot, bytes } of segments) {
-    if (present.has(segmentId)) limits[slot] = bytes >>> UNIT_LOG2;
-  }
-  return limits;
+  const addresses = new AddressSpace(manifest.alignmentLog2);
+  const bytesBySlot = new Int32Array(addresses.slotCount);
+  for (const { segmentId, slot, bytes } of segments) if (present.has(segmentId)) bytesBySlot[slot] = bytes;
+  return { addresses, bytesBySlot };
 }
 
 /** Reads one block at a time, and verifies it before use. */
-function readCells(file: File, header: CheckpointHeader, limits: Int32Array, index: IndexBuilder): void {
+function readCells(file: File, header: CheckpointHeader, limits: Limits, index: IndexBuilder): void {
   const seed = checkpointSeed(header.identity, header.checkpointId);
   const cellsMax = Math.min(header.cellCount, CHECKPOINT_BLOCK_CELLS);
   const buffer = new Uint8Array(cellsMax * CHECKPOINT_CELL_BYTES + CHECKPOINT_BLOCK_END_BYTES);
@@ -175,21 +176,19 @@ function readCells(file: File, header: CheckpointHeader, limits: Int32Array, ind
   }
 }
 
-const FIRST_UNIT = SEGMENT_HEADER_BYTES >>> UNIT_LOG2;
-
-function addCells(words: Int32Array, cells: number, limits: Int32Array, index: IndexBuilder): boolean {
+function addCells(words: Int32Array, cells: number, limits: Limits, index: IndexBuilder): boolean {
   if (!areInLog(words, cells, limits)) return false;
   index.addCells(words, cells);
   return true;
 }
 
-/** Whether all cells have a key, and point between the first unit of their segment and its limit. */
-function areInLog(words: Int32Array, cells: number, limits: Int32Array): boolean {
+/** Whether all cells have a key, and point between the header of their segment and its limit. */
+function areInLog(words: Int32Array, cells: number, { addresses, bytesBySlot }: Limits): boolean {
   for (let word = 0; word < cells * 2; word += 2) {
     const hash = words[word]!;
     const address = words[word + 1]!;
-    const unit = address & UNITS_MASK;
-    const isInLog = unit >= FIRST_UNIT && unit < limits[address >>> UNITS_LOG2]!;
+    const offset = addresses.offsetOf(address);
+    const isInLog = offset >= SEGMENT_HEADER_BYTES && offset < bytesBySlot[addresses.slotOf(address)]!;
     if (!isInLog || hash === 0 || hash === -1) return false;
   }
   return true;

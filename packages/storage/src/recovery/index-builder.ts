@@ -14,7 +14,7 @@
 import { assert } from '@htkv/base';
 
 import type { LogImage } from '../format/page-walk.ts';
-import { SLOT_LOG2, UNIT_BYTES, UNIT_LOG2 } from '../format/geometry.ts';
+import { UNIT_BYTES } from '../format/geometry.ts';
 import {
   decodeRecordHead,
   getUint64,
@@ -23,13 +23,11 @@ import {
   recordKey,
   RecordType,
 } from '../format/record.ts';
-import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import { ExpiryTimes, keptExpiry } from '../index/expiry/expiry-times.ts';
 import { Mark, type IndexLoader } from '../index/hash/index-loader.ts';
 import type { RecoveredCounts } from '../index/expiry/key-counts.ts';
 import type { LookupKey } from '../index/hash/lookup-key.ts';
 import type { AssembledParts } from '../store-parts.ts';
-import { addressOf, slotOf } from '../format/address.ts';
 import type { LogReader } from '../index/reader/log-reader.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
 
@@ -45,7 +43,6 @@ const PREVIOUS = 5;
 /** Instead of a cell's word: there is no cell. */
 const NOWHERE = -1;
 const WORD = 2 ** 32;
-const UNITS_MASK = (1 << (SLOT_LOG2 - UNIT_LOG2)) - 1;
 /** Part of a record's first word. */
 const UNITS_OF_RECORD = 0xffff;
 /** Number of records prefetched at a time. */
@@ -144,7 +141,7 @@ export class IndexBuilder {
   take(slot: number, image: LogImage, offsets: readonly number[]): void {
     const { words } = image;
     const loader = this.#loader;
-    const slotBits = addressOf(slot, SEGMENT_HEADER_BYTES) & ~UNITS_MASK;
+    const { addresses } = this.#segments;
     for (let index = 0; index < offsets.length; index += 1) {
       if (index % GROUP === 0) this.#lookAhead(words, offsets, index);
       // The loader replaces its table when that has to grow.
@@ -152,7 +149,7 @@ export class IndexBuilder {
       const offset = offsets[index]!;
       const at = offset >>> 2;
       const hash = words[at + HASH]!;
-      const address = slotBits | (offset >>> UNIT_LOG2);
+      const address = addresses.addressOf(slot, offset) | 0;
       let word = loader.start(hash);
       while (cells[word] !== 0 && cells[word] !== hash) word = loader.after(word);
       const isNew = cells[word] === 0 && words[at + PREVIOUS] === 0 && markOf(words[at]!) === 0;
@@ -225,7 +222,7 @@ export class IndexBuilder {
       const at = offset >>> 2;
       const hash = words[at + HASH]!;
       const previous = words[at + PREVIOUS]!;
-      const address = addressOf(slot, offset) | 0;
+      const address = this.#segments.addresses.addressOf(slot, offset) | 0;
       const mark = markOf(words[at]!);
       let cell = NOWHERE;
       for (let word = loader.start(hash); cells[word] !== 0; word = loader.after(word)) {
@@ -247,7 +244,8 @@ export class IndexBuilder {
    */
   #takeFromOutside(address: number): void {
     this.#outside! -= 1;
-    this.#garbage[slotOf(address)]! += this.#averageUnits(slotOf(address));
+    const slot = this.#segments.addresses.slotOf(address);
+    this.#garbage[slot]! += this.#averageUnits(slot);
     if (this.#deletedKeys + this.#systemKeys === 0) return;
     this.#reader.open(address);
     const { isDelete, system } = this.#reader.counted;
@@ -284,8 +282,10 @@ export class IndexBuilder {
 
   /** Counts the record of a cell as garbage. If the cell came from a checkpoint, its length is estimated. */
   #countGarbage(cell: number): void {
-    const slot = slotOf(this.#loader.cells[cell + 1]! >>> 0);
-    this.#garbage[slot]! += this.#loader.unitsAt(cell) || this.#averageUnits(slot);
+    const slot = this.#segments.addresses.slotOf(this.#loader.cells[cell + 1]! >>> 0);
+    this.#garbage[slot]! +=
+      this.#segments.addresses.aligned(this.#loader.unitsAt(cell) * UNIT_BYTES) / UNIT_BYTES ||
+      this.#averageUnits(slot);
   }
 
   #averageUnits(slot: number): number {

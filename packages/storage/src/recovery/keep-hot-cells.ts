@@ -4,11 +4,10 @@
  * through the footers of their segments.
  */
 import { Field } from '../threads/store-fields.ts';
-import type { ControlBlock } from '../threads/control-block.ts';
-import { SLOT_COUNT } from '../format/geometry.ts';
+import type { AddressSpace } from '../format/address.ts';
+import type { ControlMemory } from '../threads/shared-memory.ts';
 import type { ColdKeys } from '../index/cold/cold-keys.ts';
 import { Mark, type IndexLoader } from '../index/hash/index-loader.ts';
-import { slotOf } from '../format/address.ts';
 
 const NONE: ReadonlySet<number> = new Set();
 
@@ -18,15 +17,18 @@ export function keepHotCells(
   kept: IndexLoader,
   loadFactor: number,
   cold: ColdKeys,
-  control: ControlBlock,
+  { block: control, addresses }: ControlMemory,
 ): void {
   const most = 2 ** cold.capacityLog2Goal * loadFactor;
   const leaving =
-    recovered.used < most ? NONE : cold.leavingSlots(recovered.used, most / 2, keysBySlot(recovered));
+    recovered.used < most
+      ? NONE
+      : cold.leavingSlots(recovered.used, most / 2, keysBySlot(recovered, addresses));
   const hasExpiryTimes = control.get(Field.keysWithDeadline) > 0;
   kept.expect(Math.min(recovered.used, Math.floor(most / 2)));
   for (const { hash, address, mark } of cellsOf(recovered)) {
-    const isStaying = !leaving.has(slotOf(address)) || (hasExpiryTimes && mayHaveExpiry(cold, address, mark));
+    const isStaying =
+      !leaving.has(addresses.slotOf(address)) || (hasExpiryTimes && mayHaveExpiry(cold, address, mark));
     if (isStaying) kept.insert(hash, address | 0, 0, 0);
   }
 }
@@ -35,9 +37,9 @@ function mayHaveExpiry(cold: ColdKeys, address: number, mark: number): boolean {
   return (mark & Mark.isUnknown) === 0 ? (mark & Mark.hasExpiry) !== 0 : !cold.isLeaving(address);
 }
 
-function keysBySlot(loader: IndexLoader): Int32Array {
-  const counts = new Int32Array(SLOT_COUNT);
-  for (const { address } of cellsOf(loader)) counts[slotOf(address)]! += 1;
+function keysBySlot(loader: IndexLoader, addresses: AddressSpace): Int32Array {
+  const counts = new Int32Array(addresses.slotCount);
+  for (const { address } of cellsOf(loader)) counts[addresses.slotOf(address)]! += 1;
   return counts;
 }
 

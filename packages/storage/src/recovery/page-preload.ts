@@ -5,10 +5,8 @@
  * its damaged records are lost, and the log continues in a new segment. The other pages are loaded later
  * (`log/log-preload.ts`).
  */
-import { UNIT_BYTES } from '../format/geometry.ts';
 import { SegmentState, type ManifestEntry } from '../format/manifest.ts';
 import { wrapFailure } from '../failure.ts';
-import { addressOf } from '../format/address.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 import type { Segment } from '../segment/segment.ts';
 import { isPageSound } from '../segment/sound-page.ts';
@@ -43,7 +41,7 @@ export class PagePreload {
       const page = start >= from ? bytes.subarray(start, end) : this.#readPage(segment, start, end);
       if (page === undefined) continue;
       this.#ring.evict(1, () => true);
-      this.#ring.fill(addressOf(segment.slot, Math.max(start, UNIT_BYTES)), page);
+      this.#ring.fill(this.#ring.addresses.addressAround(segment.slot, start), page);
     }
   }
 

@@ -75,7 +75,7 @@ export function recoverIndex(source: RecoverySource): RecoveredIndex {
   const { block } = parts.control;
   if (cold !== undefined && found.isPartial) cold.expectMissing(found.checkpointEnd!.segmentId);
   const kept = cold === undefined ? loader : newLoader();
-  if (cold !== undefined) keepHotCells(loader, kept, identity.indexLoadFactor, cold, block);
+  if (cold !== undefined) keepHotCells(loader, kept, identity.indexLoadFactor, cold, parts.control);
   table.take(kept);
   const { lastSequence, highestVersion } = found.recovered;
   block.stage(Field.lastSequence, lastSequence);

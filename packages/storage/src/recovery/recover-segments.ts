@@ -17,7 +17,6 @@ import { decodeRecordHead, RecordFlag, recordPointer, type ValuePointer } from '
 import { SEGMENT_FOOTER_BYTES } from '../format/segment-footer.ts';
 import { chainStart, decodeSegmentHeader, SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import type { File, FileSystem } from '../fs/file-system.ts';
-import { addressOf } from '../format/address.ts';
 import { scanGroups, type CommittedGroup, type ScanEnd } from '../segment/group-scanner.ts';
 import { judgeEnding, judgeFooter } from '../segment/segment-ending.ts';
 import type { Segment } from '../segment/segment.ts';
@@ -122,7 +121,10 @@ export function recoverSegments(options: RecoverOptions): RecoveredSegments {
       }
       for (const value of values) {
         if (!hasValueFile(options, value)) {
-          missingValues.push({ ...value, address: addressOf(segment.slot, value.offset) });
+          missingValues.push({
+            ...value,
+            address: options.table.addresses.addressOf(segment.slot, value.offset),
+          });
         }
         valueIds.add(value.pointer.valueId);
       }

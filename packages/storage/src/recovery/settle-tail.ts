@@ -4,10 +4,8 @@
  * page cache may contain bytes that never reached the disk, so nothing is ever appended behind them.
  */
 import { storeFileName } from '../format/file-names.ts';
-import { SLOT_BYTES, UNIT_BYTES } from '../format/geometry.ts';
 import { SegmentState } from '../format/manifest.ts';
 import { decodeRecordHead, recordKey, recordPointer, RecordType, recordValue } from '../format/record.ts';
-import { addressOf } from '../format/address.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
 import type { UnprovenGroup } from './recover-segments.ts';
@@ -41,7 +39,7 @@ function endLastSegment(segments: SegmentTable, ring: PageRing): string[] {
   if (last?.state !== SegmentState.active) return [];
   last.end(SegmentState.cut);
   if (last.recordCount > 0) return [];
-  ring.forget(addressOf(last.slot, UNIT_BYTES), SLOT_BYTES / ring.pageBytes);
+  ring.forgetSlot(last.slot);
   segments.removeLast();
   return [storeFileName('segment', last.segmentId)];
 }

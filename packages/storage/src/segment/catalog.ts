@@ -134,6 +134,7 @@ export class Catalog {
       identity: this.#newIdentity(),
       generation,
       keyHashSeed,
+      alignmentLog2: segments.addresses.alignmentLog2,
       pageLog2,
       clean,
       segments: segments.inLog.map((segment) => segment.entry()),

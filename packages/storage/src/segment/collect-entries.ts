@@ -11,7 +11,6 @@ import { UNIT_LOG2 } from '../format/geometry.ts';
 import { checkRecord, recordLayout } from '../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import type { IndexEntries } from '../format/sparse-index.ts';
-import { addressOf, offsetOf, slotOf } from '../format/address.ts';
 import type { PageRing } from './page-ring.ts';
 import { readBack } from './read-back.ts';
 import type { Segment } from './segment.ts';
@@ -60,7 +59,7 @@ class NewestRecords {
   /** Adds the records between two offsets of one page; false if they are not as written. */
   visitPage(start: number, end: number): boolean {
     const first = Math.max(start, SEGMENT_HEADER_BYTES);
-    const at = this.#ring.find(addressOf(this.#segment.slot, first));
+    const at = this.#ring.findOffset(this.#segment.slot, first);
     if (at >= 0) return this.#visit(this.#ring.view, at - first, first, end, undefined);
     const page = this.#readBack(start, end);
     if (page === undefined) return false;
@@ -83,7 +82,8 @@ class NewestRecords {
       this.#units[this.#count] = offset >>> UNIT_LOG2;
       this.#count += 1;
       const previous = view.getUint32(at + PREVIOUS, true);
-      if (previous !== 0 && slotOf(previous) === slot) this.#replace(offsetOf(previous), offset);
+      if (previous !== 0 && this.#ring.addresses.slotOf(previous) === slot)
+        this.#replace(this.#ring.addresses.offsetOf(previous), offset);
     }
     return walk.isComplete;
   }

@@ -16,7 +16,8 @@
  */
 import { assert } from '@htkv/base';
 
-import { UNIT_LOG2 } from '../format/geometry.ts';
+import { SLOT_BYTES } from '../format/geometry.ts';
+import type { AddressSpace } from '../format/address.ts';
 import { loadAcquire, fence } from '../threads/memory-order.ts';
 import { Word, type ControlMemory } from '../threads/shared-memory.ts';
 
@@ -31,12 +32,14 @@ export class PageRing {
   bytes: Uint8Array;
   words: Int32Array;
   view: DataView;
+  readonly addresses: AddressSpace;
   readonly pageBytes: number;
   /** All frames, lent ones included. */
   readonly framesMax: number;
   readonly #pageWords: number;
-  readonly #unitsLog2: number;
-  readonly #unitsMask: number;
+  readonly #alignmentLog2: number;
+  readonly #pageShift: number;
+  readonly #inPageMask: number;
   /** For each page number 0, or one more than the frame that holds it. */
   #table: Int32Array;
   /** Page number by frame. */
@@ -50,10 +53,12 @@ export class PageRing {
     ring: ArrayBuffer | SharedArrayBuffer,
     table: Int32Array,
     pageLog2: number,
-    control: Pick<ControlMemory, 'words' | 'pageOrder'>,
+    control: Pick<ControlMemory, 'words' | 'pageOrder' | 'addresses'>,
   ) {
-    this.#unitsLog2 = pageLog2 - UNIT_LOG2;
-    this.#unitsMask = (1 << this.#unitsLog2) - 1;
+    this.addresses = control.addresses;
+    this.#alignmentLog2 = control.addresses.alignmentLog2;
+    this.#pageShift = pageLog2 - this.#alignmentLog2;
+    this.#inPageMask = (1 << this.#pageShift) - 1;
     this.pageBytes = 1 << pageLog2;
     this.#pageWords = this.pageBytes >>> 2;
     this.framesMax = ring.byteLength / this.pageBytes;
@@ -101,18 +106,24 @@ export class PageRing {
     return this.frames - ((this.#counts[Word.pagesEntered]! - this.#counts[Word.pagesLeft]!) | 0);
   }
 
-  /** Byte offset in the ring of the unit at `address`, or -1 if its page is not in memory. */
+  /** Byte offset in the ring of the record at `address`, or -1 if its page is not in memory. */
   find(address: number): number {
-    const frame = this.#table[address >>> this.#unitsLog2]!;
+    const frame = this.#table[address >>> this.#pageShift]!;
     if (frame === 0) return -1;
-    return (frame - 1) * this.pageBytes + ((address & this.#unitsMask) << UNIT_LOG2);
+    return (frame - 1) * this.pageBytes + ((address & this.#inPageMask) << this.#alignmentLog2);
+  }
+
+  /** As {@link find}, for any byte of the segment in `slot`: only records have addresses. */
+  findOffset(slot: number, offset: number): number {
+    const frame = this.#table[this.addresses.addressAround(slot, offset) >>> this.#pageShift]!;
+    return frame === 0 ? -1 : (frame - 1) * this.pageBytes + (offset & (this.pageBytes - 1));
   }
 
   /** As {@link find}, in words. */
   findWord(address: number): number {
-    const frame = this.#table[address >>> this.#unitsLog2]!;
+    const frame = this.#table[address >>> this.#pageShift]!;
     if (frame === 0) return -1;
-    return (frame - 1) * this.#pageWords + ((address & this.#unitsMask) << (UNIT_LOG2 - 2));
+    return (frame - 1) * this.#pageWords + ((address & this.#inPageMask) << (this.#alignmentLog2 - 2));
   }
 
   /** Pages ever evicted, modulo 2^32; an acquire load, so all later reads come after it. */
@@ -121,15 +132,15 @@ export class PageRing {
   }
 
   /**
-   * Whether the unit at `address` has been at byte `at` since {@link evictions} returned the given count, so
+   * Whether the record at `address` has been at byte `at` since {@link evictions} returned the given count, so
    * that everything read there until now is valid. May be false although it is valid, since any eviction
    * changes the count.
    */
   isAt(address: number, at: number, evictions: number): boolean {
     fence();
     if (Atomics.load(this.#counts, Word.pagesLeft) !== evictions) return false;
-    const frame = Atomics.load(this.#table, address >>> this.#unitsLog2);
-    return (frame - 1) * this.pageBytes + ((address & this.#unitsMask) << UNIT_LOG2) === at;
+    const frame = Atomics.load(this.#table, address >>> this.#pageShift);
+    return (frame - 1) * this.pageBytes + ((address & this.#inPageMask) << this.#alignmentLog2) === at;
   }
 
   /** As {@link find}, for a page that is being written and therefore in memory. */
@@ -137,6 +148,13 @@ export class PageRing {
     const offset = this.find(address);
     assert(offset >= 0, 'a page that is being written is in memory');
     return offset;
+  }
+
+  /** As {@link findOffset}, for a page that is being written. */
+  atOffset(slot: number, offset: number): number {
+    const at = this.findOffset(slot, offset);
+    assert(at >= 0, 'a page that is being written is in memory');
+    return at;
   }
 
   /**
@@ -149,7 +167,7 @@ export class PageRing {
   /** Loads the page of `address` with `bytes` at its start. The caller has made sure of a free frame. */
   fill(address: number, bytes: Uint8Array): void {
     const isThere = this.find(address) >= 0;
-    if (isThere) this.bytes.set(bytes, this.at(address & ~this.#unitsMask));
+    if (isThere) this.bytes.set(bytes, this.at(address & ~this.#inPageMask));
     else this.#enter(address, bytes);
   }
 
@@ -158,7 +176,7 @@ export class PageRing {
    * part of the log. Their frames become free in the usual order.
    */
   forget(address: number, count: number): void {
-    const first = address >>> this.#unitsLog2;
+    const first = address >>> this.#pageShift;
     for (let page = first; page < first + count; page += 1) {
       const frame = this.#table[page]! - 1;
       if (frame < 0) continue;
@@ -167,13 +185,18 @@ export class PageRing {
     }
   }
 
+  /** As {@link forget}, for all pages of the segment in `slot`. */
+  forgetSlot(slot: number): void {
+    this.forget(this.addresses.addressAround(slot, 0), SLOT_BYTES / this.pageBytes);
+  }
+
   /** Evicts the oldest pages until `wanted` frames are free, or until `isWritten` returns false for one. */
   evict(wanted: number, isWritten: (pageAddress: number) => boolean): void {
     while (this.freeFrames < wanted && this.freeFrames < this.frames) {
       const left = this.#counts[Word.pagesLeft]!;
       const page = this.#order[(left >>> 0) % this.frames]!;
       if (page !== FORGOTTEN) {
-        if (!isWritten((page << this.#unitsLog2) >>> 0)) return;
+        if (!isWritten((page << this.#pageShift) >>> 0)) return;
         Atomics.store(this.#table, page, 0);
       }
       Atomics.store(this.#counts, Word.pagesLeft, (left + 1) | 0);
@@ -206,7 +229,7 @@ export class PageRing {
   }
 
   #enter(address: number, bytes: Uint8Array | undefined): void {
-    const page = address >>> this.#unitsLog2;
+    const page = address >>> this.#pageShift;
     if (this.#table[page] !== 0) return;
     assert(this.freeFrames > 0, 'a page enters a free frame');
     const entered = this.#counts[Word.pagesEntered]!;

@@ -2,16 +2,18 @@
  * Finds keys in a sealed segment whose footer is damaged, by hashes and positions collected from the records.
  */
 import { UNIT_LOG2 } from '../format/geometry.ts';
+import type { AddressSpace } from '../format/address.ts';
 import type { IndexEntries } from '../format/sparse-index.ts';
-import { addressOf } from '../format/address.ts';
 import { sortedByHash } from './sort-entries.ts';
 import { finished } from './steps.ts';
 
 export class RecordLookup {
+  readonly #addresses: AddressSpace;
   readonly #slot: number;
   readonly #entries: IndexEntries;
 
-  constructor(slot: number, entries: IndexEntries) {
+  constructor(addresses: AddressSpace, slot: number, entries: IndexEntries) {
+    this.#addresses = addresses;
     this.#slot = slot;
     this.#entries = finished(sortedByHash(entries));
   }
@@ -37,7 +39,7 @@ export class RecordLookup {
     const hash = keyHash >>> 0;
     const addresses: number[] = [];
     for (let entry = this.#firstOf(hash); entry < count && hashes[entry] === hash; entry += 1) {
-      addresses.push(addressOf(this.#slot, units[entry]! << UNIT_LOG2));
+      addresses.push(this.#addresses.addressOf(this.#slot, units[entry]! << UNIT_LOG2));
     }
     return addresses;
   }

@@ -9,6 +9,7 @@
 import { equalBytes } from '@htkv/base';
 
 import { crc32 } from '../checksum/crc32.ts';
+import type { AddressSpace } from '../format/address.ts';
 import { corrupt, wrapFailure } from '../failure.ts';
 import { decodeBloomFilter, type BloomFilter } from '../format/bloom-filter.ts';
 import {
@@ -41,7 +42,6 @@ import {
   sparseLevelBytes,
   type SparseLevel,
 } from '../format/sparse-index.ts';
-import { addressOf, offsetOf } from '../format/address.ts';
 
 /** Size of the first read of a record; most records need no second one. */
 const FIRST_READ_BYTES = 512;
@@ -57,6 +57,7 @@ export interface RangedReads {
 
 export class SegmentLookup {
   readonly #source: RangedReads;
+  readonly #addresses: AddressSpace;
   readonly #slot: number;
   readonly #seed: number;
   readonly #bodyBytes: number;
@@ -69,11 +70,13 @@ export class SegmentLookup {
 
   private constructor(
     source: RangedReads,
+    addresses: AddressSpace,
     place: { readonly header: SegmentHeader; readonly seed: number; readonly bodyBytes: number },
     bloom: BloomFilter,
     index: { readonly level: SparseLevel; readonly offset: number },
   ) {
     this.#source = source;
+    this.#addresses = addresses;
     this.#slot = place.header.slot;
     this.#seed = place.seed;
     this.#bodyBytes = place.bodyBytes;
@@ -87,7 +90,7 @@ export class SegmentLookup {
    * Opens a sealed segment; `undefined` if it has no sections. The result keeps using `source`. Throws
    * `STORAGE_CORRUPT`, `STORAGE_IO` or `STORAGE_FORMAT_UNSUPPORTED`.
    */
-  static open(source: RangedReads): SegmentLookup | undefined {
+  static open(source: RangedReads, addresses: AddressSpace): SegmentLookup | undefined {
     const { path } = source;
     const reading = decodeSegmentHeader(readExactly(source, 0, SEGMENT_HEADER_BYTES));
     if (reading.kind === 'damaged') throw corrupt(path, 0, reading.expected, reading.actual);
@@ -100,7 +103,7 @@ export class SegmentLookup {
     const bloom = readBloomFilter(source, bloomPlace, seed);
     const level = readSparseLevel(source, indexPlace, seed);
     const place = { header, seed, bodyBytes: footer.bodyBytes };
-    return new SegmentLookup(source, place, bloom, { level, offset: indexPlace.offset });
+    return new SegmentLookup(source, addresses, place, bloom, { level, offset: indexPlace.offset });
   }
 
   /** Bytes kept in memory. */
@@ -122,7 +125,8 @@ export class SegmentLookup {
   find(keyHash: number, key: Uint8Array): number {
     let newest = 0;
     for (const address of this.addressesOf(keyHash)) {
-      if (address > newest && this.#holds(offsetOf(address), keyHash >>> 0, key)) newest = address;
+      if (address > newest && this.#holds(this.#addresses.offsetOf(address), keyHash >>> 0, key))
+        newest = address;
     }
     return newest;
   }
@@ -135,7 +139,7 @@ export class SegmentLookup {
     const level = this.#level;
     for (let block = level.lastBlockFor(hash); block >= 0; block -= 1) {
       for (const offset of offsetsIn(this.#readBlock(block), hash))
-        addresses.push(addressOf(this.#slot, offset));
+        addresses.push(this.#addresses.addressOf(this.#slot, offset));
       if (!level.reachesBefore(block, hash)) break;
     }
     return addresses;

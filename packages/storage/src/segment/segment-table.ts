@@ -5,8 +5,9 @@
 import { assert, CodedError } from '@htkv/base';
 
 import type { ControlMemory } from '../threads/shared-memory.ts';
+import { SLOT_COUNT_MAX } from '../format/geometry.ts';
+import type { AddressSpace } from '../format/address.ts';
 import { Field } from '../threads/store-fields.ts';
-import { SLOT_COUNT } from '../format/geometry.ts';
 import type { SegmentHeader } from '../format/segment-header.ts';
 import type { Files } from '../fs/file-system.ts';
 import { Segment } from './segment.ts';
@@ -18,15 +19,22 @@ import { Segment } from './segment.ts';
  */
 export const SlotReserve = { background: 40, newKeys: 32, overwrites: 16, compaction: 4 } as const;
 
-export function segmentsFull(segments: number): CodedError {
+export const HOW_TO_ENLARGE =
+  'to move to a larger store, run htkvctl backup, and then htkvctl restore with --max-log-gb of up to 1024';
+
+export function segmentsFull({ inOrder, addresses: { slotCount } }: SegmentTable): CodedError {
+  const segments = inOrder.length;
+  const remedy =
+    slotCount < SLOT_COUNT_MAX ? HOW_TO_ENLARGE : 'no store has more, so divide the keys among shards';
   return new CodedError(
     'STORAGE_FULL',
-    `the store has ${segments} of the ${SLOT_COUNT} segments that it can address, which leaves no room for this write`,
+    `the store has ${segments} of the ${slotCount} segments that it can address, which leaves no room for this write; ${remedy}`,
     { details: { segments } },
   );
 }
 
 export class SegmentTable {
+  readonly addresses: AddressSpace;
   readonly #fileSystem: Files;
   readonly #directory: string;
   readonly #control: ControlMemory;
@@ -37,6 +45,7 @@ export class SegmentTable {
   #slotHint = 0;
 
   constructor(fileSystem: Files, directory: string, control: ControlMemory) {
+    this.addresses = control.addresses;
     this.#fileSystem = fileSystem;
     this.#directory = directory;
     this.#control = control;
@@ -65,7 +74,7 @@ export class SegmentTable {
   /** O(slots). */
   #scan(): Segment[] {
     const found: Segment[] = [];
-    for (let slot = 0; slot < SLOT_COUNT; slot += 1) {
+    for (let slot = 0; slot < this.addresses.slotCount; slot += 1) {
       const segment = this.find(slot);
       if (segment !== undefined) found.push(segment);
     }
@@ -143,7 +152,7 @@ export class SegmentTable {
   }
 
   get freeSlots(): number {
-    return SLOT_COUNT - this.inOrder.length;
+    return this.addresses.slotCount - this.inOrder.length;
   }
 
   /** Whether only the last slots are free: the active segment then grows as long as its slot allows. */
@@ -154,13 +163,13 @@ export class SegmentTable {
   /** A free slot. Throws `STORAGE_FULL` if there is none. */
   freeSlot(): number {
     const taken = new Set(this.inOrder.map((segment) => segment.slot));
-    for (let tried = 0; tried < SLOT_COUNT; tried += 1) {
-      const slot = (this.#slotHint + tried) % SLOT_COUNT;
+    for (let tried = 0; tried < this.addresses.slotCount; tried += 1) {
+      const slot = (this.#slotHint + tried) % this.addresses.slotCount;
       if (taken.has(slot)) continue;
       this.#slotHint = slot + 1;
       return slot;
     }
-    throw segmentsFull(SLOT_COUNT);
+    throw segmentsFull(this);
   }
 
   close(): void {

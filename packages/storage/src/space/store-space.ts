@@ -23,7 +23,7 @@ import { isNoSpace, noRoomYet } from '../failure.ts';
 import type { FileSystem } from '../fs/file-system.ts';
 import type { SegmentFigures } from '../segment/segment.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
-import { bytesOfWrite, type WriteDraft } from '../stored-record.ts';
+import { bytesOfWrites, type WriteDraft } from '../stored-record.ts';
 import { Ballast, BALLAST_SLICE_BYTES } from './ballast.ts';
 import {
   BALLAST_FIRST_BYTES,
@@ -252,7 +252,7 @@ export class StoreSpace {
       bytes <= this.available && writes.every(({ type }) => type === 'delete'),
   ): void {
     if (!this.isOut || this.regain() === 'whole') return;
-    const bytes = writes.reduce((sum, write) => sum + bytesOfWrite(write, false), this.roomForFiles);
+    const bytes = this.roomForFiles + bytesOfWrites(writes, this.#surroundings.segments.addresses);
     if (!canSpare(bytes)) throw noRoomYet(this.#surroundings.directory);
     this.lend(bytes);
   }

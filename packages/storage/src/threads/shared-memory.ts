@@ -4,16 +4,18 @@
  *
  * ```
  * bytes 0        1 Ki            ...                              4 Ki
- *       | words  | control block | seqlock, clock, job, poison | thread slots | segment counts |
+ *       | words  | control block | seqlock, clock, job, poison | thread slots | snapshot pins |
  *
- *   ... | segment blocks | garbage by slot | snapshot pins | cold segments | changes of expiry times |
+ *   ... | changes of expiry times | by slot: segment blocks | their counts | garbage | cold states |
  *
  *   ... | page numbers by frame |
  * ```
  *
  * Words that one thread changes while others poll them are 64 bytes apart, so that no two share a cache line.
  */
-import { SLOT_COUNT } from '../format/geometry.ts';
+import { AddressSpace } from '../format/address.ts';
+import { UNIT_LOG2 } from '../format/geometry.ts';
+import type { Allocate } from './allocate.ts';
 import { ControlBlock } from './control-block.ts';
 import { RECORD_FIELDS, STORE_FIELDS } from './store-fields.ts';
 
@@ -59,6 +61,8 @@ export const Word = {
   coldVersion: 160,
   /** Counts resets of the store's time twice; see `threads/shared-clock.ts`. */
   clockResets: 176,
+  /** Log2 of the units to which records are aligned. It never changes, and determines the number of slots. */
+  alignment: 177,
 } as const;
 
 /** Maximum number of threads that can have the store open at the same time. */
@@ -74,8 +78,6 @@ const CLOCK_BYTES = SEQLOCK_BYTES + 64;
 const JOB_BYTES = CLOCK_BYTES + 64;
 const POISON_BYTES = 2560;
 const SLOTS_BYTES = 4096;
-const SEGMENT_FLIPS_BYTES = SLOTS_BYTES + (THREAD_SLOTS + 1) * THREAD_SLOT_WORDS * 4;
-const SEGMENT_BLOCKS_BYTES = SEGMENT_FLIPS_BYTES + SLOT_COUNT * 4;
 
 /** Fields of a segment's control block; see `segment/segment.ts`. */
 export const SEGMENT_FIELDS = 13;
@@ -83,24 +85,39 @@ export const JOB_NUMBERS = 24;
 /** Room for the description of why writing has ended. */
 export const POISON_TEXT_BYTES: number = SLOTS_BYTES - POISON_BYTES;
 
-const GARBAGE_BYTES = SEGMENT_BLOCKS_BYTES + SLOT_COUNT * 2 * SEGMENT_FIELDS * 8;
-const PINS_BYTES = GARBAGE_BYTES + SLOT_COUNT * 4;
+const PINS_BYTES = SLOTS_BYTES + (THREAD_SLOTS + 1) * THREAD_SLOT_WORDS * 4;
 /** Numbers per thread that describe its open snapshots; see `threads/snapshot-pins.ts`. */
 export const PIN_NUMBERS = 3;
-const COLD_BYTES: number = PINS_BYTES + THREAD_SLOTS * PIN_NUMBERS * 8;
 /** Number of changes of expiry times that are kept; see `index/expiry/expiry-changes.ts`. */
 export const EXPIRY_CHANGES = 65_536;
-const EXPIRY_BYTES: number = COLD_BYTES + SLOT_COUNT * 4;
-const PAGE_ORDER_BYTES: number = EXPIRY_BYTES + EXPIRY_CHANGES * 16;
+const EXPIRY_BYTES: number = PINS_BYTES + THREAD_SLOTS * PIN_NUMBERS * 8;
+const SEGMENT_BLOCKS_BYTES: number = EXPIRY_BYTES + EXPIRY_CHANGES * 16;
+const SEGMENT_BLOCK_BYTES = 2 * SEGMENT_FIELDS * 8;
+/** Arrays with a word for each slot. */
+const SLOT_ARRAYS = 3;
 
 /** Size of the control memory of a store with `frames` frames. */
-export function controlBytes(frames: number): number {
-  return PAGE_ORDER_BYTES + Math.ceil(frames / 2) * 8;
+export function controlBytes(frames: number, { slotCount }: AddressSpace = new AddressSpace()): number {
+  return (
+    SEGMENT_BLOCKS_BYTES + slotCount * (SEGMENT_BLOCK_BYTES + SLOT_ARRAYS * 4) + Math.ceil(frames / 2) * 8
+  );
+}
+
+/** Control memory that holds its address space, so that every thread finds it there. */
+export function newControlMemory(
+  allocate: Allocate,
+  frames: number,
+  addresses: AddressSpace,
+): ArrayBuffer | SharedArrayBuffer {
+  const buffer = allocate(controlBytes(frames, addresses));
+  new Int32Array(buffer)[Word.alignment] = addresses.alignmentLog2 - UNIT_LOG2;
+  return buffer;
 }
 
 export class ControlMemory {
   readonly buffer: ArrayBuffer | SharedArrayBuffer;
   readonly words: Int32Array;
+  readonly addresses: AddressSpace;
   readonly block: ControlBlock;
   /** First sequence of the pending records. */
   readonly publicationFirst: Float64Array;
@@ -127,6 +144,10 @@ export class ControlMemory {
   constructor(buffer: ArrayBuffer | SharedArrayBuffer, frames: number) {
     this.buffer = buffer;
     this.words = new Int32Array(buffer, 0, BLOCK_BYTES / 4);
+    this.addresses = new AddressSpace(UNIT_LOG2 + this.words[Word.alignment]!);
+    const { slotCount } = this.addresses;
+    const arrayAt = (index: number): number =>
+      SEGMENT_BLOCKS_BYTES + slotCount * (SEGMENT_BLOCK_BYTES + index * 4);
     this.block = new ControlBlock(
       new Float64Array(buffer, BLOCK_BYTES, 2 * STORE_FIELDS),
       this.words,
@@ -139,19 +160,19 @@ export class ControlMemory {
     this.job = new Float64Array(buffer, JOB_BYTES, JOB_NUMBERS);
     this.poisonText = new Uint8Array(buffer, POISON_BYTES, POISON_TEXT_BYTES);
     this.threadSlots = new Int32Array(buffer, SLOTS_BYTES, (THREAD_SLOTS + 1) * THREAD_SLOT_WORDS);
-    this.#segmentFlips = new Int32Array(buffer, SEGMENT_FLIPS_BYTES, SLOT_COUNT);
-    this.garbage = new Int32Array(buffer, GARBAGE_BYTES, SLOT_COUNT);
+    this.#segmentFlips = new Int32Array(buffer, arrayAt(0), slotCount);
+    this.garbage = new Int32Array(buffer, arrayAt(1), slotCount);
     this.pins = new Float64Array(buffer, PINS_BYTES, THREAD_SLOTS * PIN_NUMBERS);
-    this.coldStates = new Int32Array(buffer, COLD_BYTES, SLOT_COUNT);
+    this.coldStates = new Int32Array(buffer, arrayAt(2), slotCount);
     this.deadlineChanges = new Float64Array(buffer, EXPIRY_BYTES, EXPIRY_CHANGES * 2);
-    this.pageOrder = new Int32Array(buffer, PAGE_ORDER_BYTES, frames);
+    this.pageOrder = new Int32Array(buffer, arrayAt(SLOT_ARRAYS), frames);
   }
 
   /** The control block of the segment in `slot`. */
   segmentBlock(slot: number): ControlBlock {
     const values = new Float64Array(
       this.buffer,
-      SEGMENT_BLOCKS_BYTES + slot * 2 * SEGMENT_FIELDS * 8,
+      SEGMENT_BLOCKS_BYTES + slot * SEGMENT_BLOCK_BYTES,
       2 * SEGMENT_FIELDS,
     );
     return new ControlBlock(values, this.#segmentFlips, slot);

@@ -214,7 +214,7 @@ export class LockedWrites {
     if (!isFreeing) reserve = this.#countNewKeys(writes) > 0 ? SlotReserve.newKeys : SlotReserve.overwrites;
     const pass = this.#compactor().begin(false);
     while (segments.freeSlots < reserve && pass.step());
-    if (segments.freeSlots < reserve && !isFreeing) throw segmentsFull(segments.inOrder.length);
+    if (segments.freeSlots < reserve && !isFreeing) throw segmentsFull(segments);
   }
 
   /** Throws `STORAGE_FULL` unless the index has a cell for each key that needs one. */

@@ -3,7 +3,6 @@
  * record first, and then updates the index.
  */
 import { Field } from '../threads/store-fields.ts';
-import { addressOf } from '../format/address.ts';
 import type { HybridLog } from '../log/hybrid-log.ts';
 import type { StoreParts } from '../store-parts.ts';
 
@@ -42,5 +41,5 @@ function completeLast({ control, index, segments }: StoreParts, log: HybridLog):
   const { active } = segments;
   if (active === undefined || lastRecord === 0) return;
   if (lastRecord < active.bytes || lastRecord >= log.tail) return;
-  index.ensure(addressOf(active.slot, lastRecord));
+  index.ensure(segments.addresses.addressOf(active.slot, lastRecord));
 }

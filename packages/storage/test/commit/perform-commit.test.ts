@@ -16,11 +16,11 @@ import { ControlMemory, controlBytes } from '../../src/threads/shared-memory.ts'
 import { recordBytes, RecordType } from '../../src/format/record.ts';
 import { performCommit, type PerformedCommit } from '../../src/commit/perform-commit.ts';
 import type { CommitJob } from '../../src/commit/commit-job.ts';
-import { addressOf } from '../../src/format/address.ts';
 import type { ClosedGroup } from '../../src/log/group-writer.ts';
 import { PageRing } from '../../src/segment/page-ring.ts';
 import { scanGroups, type CommittedGroup } from '../../src/segment/group-scanner.ts';
 import { encodeRecord } from '../format/encode-record.ts';
+import { ADDRESSES } from '../default-addresses.ts';
 
 const DIRECTORY = '/data';
 const PATH = '/data/segment-0000000000000009';
@@ -41,7 +41,7 @@ beforeEach(() => {
   memory.syncDirectory(DIRECTORY);
   const control = new ControlMemory(new ArrayBuffer(controlBytes(2)), 2);
   ring = new PageRing(new ArrayBuffer(2 * 2 ** PAGE_LOG2), new Int32Array(2 ** 19), PAGE_LOG2, control);
-  ring.enter(addressOf(SLOT, START));
+  ring.enter(ADDRESSES.addressOf(SLOT, START));
   let offset = START;
   for (let sequence = 1; sequence <= 2; sequence += 1) {
     const head = {
@@ -56,7 +56,7 @@ beforeEach(() => {
       expiresAt: undefined,
       separated: false,
     };
-    const at = ring.at(addressOf(SLOT, offset));
+    const at = ring.at(ADDRESSES.addressOf(SLOT, offset));
     encodeRecord(ring.bytes, ring.view, at, head, Uint8Array.of(sequence), Uint8Array.of(1, 2, 3));
     offset += recordBytes(1, 3, false, false);
   }

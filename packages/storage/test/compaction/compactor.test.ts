@@ -8,9 +8,9 @@ import type { CompactionReport, LogStore } from '@htkv/storage';
 import { FaultyFileSystem, MemoryFileSystem } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
-import { SLOT_COUNT } from '../../src/format/geometry.ts';
 import { set, remove } from '../threads/repair-scripts.ts';
 import { DIRECTORY, openTrialStore, TRIAL_COMPACTION, withTrialStore } from '../trial-store.ts';
+import { ADDRESSES } from '../default-addresses.ts';
 
 function compact(store: LogStore, isForced = true): CompactionReport {
   const pass = store.compactor.begin(isForced);
@@ -69,13 +69,13 @@ test('a second pass finds nothing to do, and says so', () => {
 
 test('a store that is written over and over takes many more segments than it has slots', () => {
   withTrialStore({ fileSystem: new MemoryFileSystem() }, (store) => {
-    for (let version = 1; version <= 2 * (SLOT_COUNT + 100); version += 1) {
+    for (let version = 1; version <= 2 * (ADDRESSES.slotCount + 100); version += 1) {
       store.apply([set(`key ${version % 3}`, version, 1800)]);
     }
     const { segments, compaction } = store.stats();
-    expect(compaction.segmentsRemoved).toBeGreaterThan(SLOT_COUNT);
+    expect(compaction.segmentsRemoved).toBeGreaterThan(ADDRESSES.slotCount);
     expect(segments.length).toBeLessThan(14);
-    const last = 2 * (SLOT_COUNT + 100);
+    const last = 2 * (ADDRESSES.slotCount + 100);
     expect(valueOf(store, 'key 0')).toBe(`${last - (last % 3)} x 1800`);
   });
 });

@@ -4,26 +4,26 @@ import { expect, test } from 'vitest';
 
 import type { RecordCopier } from '../../src/compaction/record-copier.ts';
 import { SortedRecords } from '../../src/compaction/sorted-records.ts';
-import { addressOf } from '../../src/format/address.ts';
 import { UNIT_BYTES } from '../../src/format/geometry.ts';
 import { RECORD_HEADER_BYTES, recordLayout } from '../../src/format/record.ts';
 import type { HashIndex } from '../../src/index/hash/hash-index.ts';
 import { RecordGroup } from '../../src/index/walk/record-group.ts';
 import type { Segment } from '../../src/segment/segment.ts';
+import { ADDRESSES } from '../default-addresses.ts';
 
 test('records are taken in key order, each once', () => {
   const buffer = new ArrayBuffer(4096);
   const page = { bytes: new Uint8Array(buffer), words: new Int32Array(buffer), view: new DataView(buffer) };
   const length = RECORD_HEADER_BYTES + UNIT_BYTES;
   const names = ['c', 'a', 'b'];
-  const sorted = SortedRecords.of({ bytes: 4096 } as Segment)!;
+  const sorted = SortedRecords.of({ bytes: 4096 } as Segment, ADDRESSES)!;
   const addAll = (): void => {
     for (const [index, name] of names.entries()) {
       const from = UNIT_BYTES * 4 + index * length;
       page.view.setUint16(from, length / UNIT_BYTES, true);
       page.view.setUint16(from + recordLayout.fields.keyBytes.offset, 1, true);
       page.bytes.set(utf8(name), from + RECORD_HEADER_BYTES);
-      sorted.add(page, from, index, addressOf(3, from));
+      sorted.add(page, from, index, ADDRESSES.addressOf(3, from));
     }
   };
   addAll();
@@ -36,7 +36,7 @@ test('records are taken in key order, each once', () => {
     copyAdded: () => undefined,
   };
   const everyRecordIsNewest = { holdAll: () => undefined } as unknown as HashIndex;
-  sorted.copyNext(new RecordGroup(everyRecordIsNewest), copier as RecordCopier);
+  sorted.copyNext(new RecordGroup(everyRecordIsNewest, ADDRESSES), copier as RecordCopier);
   expect(taken).toEqual(['a', 'b', 'c']);
   expect(sorted.isEmpty).toBe(true);
 });

@@ -62,9 +62,11 @@ function simulateSeed(seed: string, tally: SimulationTally): void {
   const random = new SeededRandom(seed);
   const isForgetful = random.chance(0.3);
   const history = new WriteHistory(seed, isForgetful);
+  // With more than 1,024 slots, records are aligned to more than a unit.
+  const slots = random.pick([1024, 1024, 1024, 1024, 2048, 4096]);
   let memory = new MemoryFileSystem();
   for (let life = 0; life < lives; life += 1) {
-    const options = { ...randomOptions(random), ...(isForgetful ? { compaction: FORGETFUL } : {}) };
+    const options = { ...randomOptions(random, slots), ...(isForgetful ? { compaction: FORGETFUL } : {}) };
     const end = liveOnce(memory, history, {
       random,
       options,
@@ -144,9 +146,11 @@ function randomCrash(random: SeededRandom): CrashOptions {
   return { random, keep: random.pick(['none', 'all', 'random', 'random', 'prefix']) };
 }
 
-function randomOptions(random: SeededRandom): Partial<StoreOptions> {
+function randomOptions(random: SeededRandom, slots = 1024): Partial<StoreOptions> {
+  const maxSegmentSize = random.pick([4096, 4096, 8192, 65_536, 2 ** 20]);
   return {
-    maxSegmentSize: random.pick([4096, 4096, 8192, 65_536, 2 ** 20]),
+    maxSegmentSize,
+    maxLogSize: slots * maxSegmentSize,
     memoryBudget: random.pick([1, 2 ** 21]),
     indexLoadFactor: random.pick([0.1, 0.7]),
     recordsSealedAtOnce: random.pick([0, 10, Infinity]),

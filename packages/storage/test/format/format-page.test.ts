@@ -98,7 +98,8 @@ test('the constants of the geometry are those of the code', () => {
     PAGE_LOG2_MIN: geometry.PAGE_LOG2_MIN,
     PAGE_LOG2_MAX: geometry.PAGE_LOG2_MAX,
     SLOT_BYTES: geometry.SLOT_BYTES,
-    SLOT_COUNT: geometry.SLOT_COUNT,
+    ALIGNMENT_LOG2_MAX: geometry.ALIGNMENT_LOG2_MAX,
+    SLOT_COUNT_MAX: geometry.SLOT_COUNT_MAX,
   });
   expect(geometry.inlineValueBytesMax(geometry.PAGE_LOG2_MIN)).toBe(2 ** geometry.PAGE_LOG2_MIN / 4);
 });

@@ -5,6 +5,7 @@
 import { expect, test } from 'vitest';
 
 import {
+  ALIGNMENT_LOG2_MAX,
   alignToUnit,
   inlineValueBytesMax,
   PAGE_LOG2_MAX,
@@ -12,7 +13,7 @@ import {
   PAGES_MIN,
   pageLog2For,
   SLOT_BYTES,
-  SLOT_COUNT,
+  SLOT_COUNT_MAX,
   UNIT_BYTES,
 } from '../../src/format/geometry.ts';
 import { recordBytes } from '../../src/format/record.ts';
@@ -38,8 +39,8 @@ test('the longest record fits every page, and its size in units fits 16 bits', (
   }
 });
 
-test('slots of units fill 32 bits', () => {
-  expect((SLOT_BYTES / UNIT_BYTES) * SLOT_COUNT).toBe(2 ** 32);
+test('slots of aligned offsets fill 32 bits', () => {
+  expect((SLOT_BYTES / 2 ** ALIGNMENT_LOG2_MAX) * SLOT_COUNT_MAX).toBe(2 ** 32);
 });
 
 test('sizes are rounded up to whole units', () => {

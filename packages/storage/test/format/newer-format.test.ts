@@ -129,7 +129,7 @@ test('unknown read-only-compatible features let a store be read and not written'
   expect(memory.lockCount).toBe(0);
 });
 
-test.for(['unitLog2', 'pageLog2', 'slotLog2'] as const)('another %s is refused', (field) => {
+test.for(['alignmentLog2', 'pageLog2', 'slotLog2'] as const)('another %s is refused', (field) => {
   patchManifest((view) => view.set(field, 27));
   expect(errorCode(failureOf(true))).toBe('STORAGE_FORMAT_UNSUPPORTED');
 });

@@ -98,6 +98,7 @@ const manifest: Manifest = {
   identity,
   generation: most,
   keyHashSeed: most32,
+  alignmentLog2: 4,
   pageLog2: 20,
   clean: true,
   incomplete: true,
@@ -310,6 +311,6 @@ test('a checkpoint counts only if its file is as long as it says', () => {
   expect(decodeCheckpointHeader(bytes, length).kind).toBe('ok');
   expect(decodeCheckpointHeader(bytes, length - 1).kind).toBe('damaged');
   expect(decodeCheckpointHeader(bytes, length + 1).kind).toBe('damaged');
-  const crowded = encodeCheckpointHeader({ ...checkpoint, segmentCount: 1025 });
-  expect(decodeCheckpointHeader(crowded, checkpointBytes(2 ** 32, 1025)).kind).toBe('damaged');
+  const crowded = encodeCheckpointHeader({ ...checkpoint, segmentCount: 16_385 });
+  expect(decodeCheckpointHeader(crowded, checkpointBytes(2 ** 32, 16_385)).kind).toBe('damaged');
 });

@@ -14,6 +14,7 @@ function manifestOf(generation: number, segmentId: number): Uint8Array {
     identity: { storeId: new Uint8Array(16), salt: new Uint8Array(16).fill(generation) },
     generation,
     keyHashSeed: 1,
+    alignmentLog2: 4,
     pageLog2: 17,
     clean: false,
     incomplete: false,

@@ -12,6 +12,7 @@ import { sortedByHash } from '../../src/segment/sort-entries.ts';
 import { finished } from '../../src/segment/steps.ts';
 import { SegmentLookup } from '../../src/segment/segment-lookup.ts';
 import { DIRECTORY, openTrialStore } from '../trial-store.ts';
+import { ADDRESSES } from '../default-addresses.ts';
 
 const PATH = `${DIRECTORY}/segment-0000000000000001`;
 const options = { maxSegmentSize: 2 ** 22 };
@@ -61,7 +62,9 @@ test.for([
   const footer = footerOf(bytes);
   expect(footer?.sections).toEqual([]);
   expect(bytes.length).toBe(footer!.bodyBytes + 128);
-  expect(SegmentLookup.open({ path: PATH, size: () => bytes.length, read: readFrom(bytes) })).toBeUndefined();
+  expect(
+    SegmentLookup.open({ path: PATH, size: () => bytes.length, read: readFrom(bytes) }, ADDRESSES),
+  ).toBeUndefined();
 });
 
 function readFrom(bytes: Uint8Array): (target: Uint8Array, offset: number) => number {

@@ -11,9 +11,9 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { decodeSegmentHeader } from '../../src/format/segment-header.ts';
 import { decodeRecordHead, recordKey } from '../../src/format/record.ts';
 import { LookupKey } from '../../src/index/hash/lookup-key.ts';
-import { offsetOf, slotOf } from '../../src/format/address.ts';
 import { SegmentLookup, type RangedReads } from '../../src/segment/segment-lookup.ts';
 import { DIRECTORY, openTrialStore, type TrialOptions } from '../trial-store.ts';
+import { ADDRESSES } from '../default-addresses.ts';
 
 const PATH = `${DIRECTORY}/segment-0000000000000001`;
 
@@ -98,13 +98,13 @@ describe.for([
 
   test('every key is found at its newest record, with two reads', () => {
     const source = new CountedReads(bytes);
-    const lookup = SegmentLookup.open(source)!;
+    const lookup = SegmentLookup.open(source, ADDRESSES)!;
     expect(newest.size).toBe(700);
     let reads = 0;
     for (const [name, offset] of newest) {
       source.reads = 0;
       const address = lookup.find(hashOf(utf8(name)), utf8(name));
-      expect([slotOf(address), offsetOf(address)], name).toEqual([0, offset]);
+      expect([ADDRESSES.slotOf(address), ADDRESSES.offsetOf(address)], name).toEqual([0, offset]);
       reads += source.reads;
     }
     // A record of 900 bytes takes one more, and so may an entry that looks like the one that is wanted.
@@ -113,7 +113,7 @@ describe.for([
 
   test('an absent key is not found, mostly without a read', () => {
     const source = new CountedReads(bytes);
-    const lookup = SegmentLookup.open(source)!;
+    const lookup = SegmentLookup.open(source, ADDRESSES)!;
     source.reads = 0;
     for (let index = 0; index < 2000; index += 1) {
       const key = utf8(`absent ${index}`);
@@ -128,7 +128,7 @@ test('a filter keeps the rate that it was asked for', () => {
     const bytes = sealedSegment(5000, { bloomFalsePositiveRate: rate, maxSegmentSize: 2 ** 20 });
     const hashOf = hashing(bytes);
     const source = new CountedReads(bytes);
-    const lookup = SegmentLookup.open(source)!;
+    const lookup = SegmentLookup.open(source, ADDRESSES)!;
     const probes = 30_000;
     let positives = 0;
     for (let index = 0; index < probes; index += 1) {
@@ -145,7 +145,7 @@ test('a filter keeps the rate that it was asked for', () => {
 
 test('opening reads header, footer, filter and sparse level, and nothing else', () => {
   const source = new CountedReads(sealedSegment(700));
-  SegmentLookup.open(source);
+  SegmentLookup.open(source, ADDRESSES);
   expect(source.reads).toBe(5);
 });
 
@@ -162,9 +162,9 @@ test('damage is an error that names the place, and never another answer', () =>
         const damaged = bytes.slice();
         damaged[offset]! ^= 1 << bit;
         try {
-          const lookup = SegmentLookup.open(new CountedReads(damaged))!;
+          const lookup = SegmentLookup.open(new CountedReads(damaged), ADDRESSES)!;
           for (const [name, place] of newest) {
-            expect(offsetOf(lookup.find(hashOf(utf8(name)), utf8(name))), name).toBe(place);
+            expect(ADDRESSES.offsetOf(lookup.find(hashOf(utf8(name)), utf8(name))), name).toBe(place);
           }
           expect(lookup.find(hashOf(utf8('absent')), utf8('absent'))).toBe(0);
           outcomes.right += 1;
@@ -186,7 +186,7 @@ test('a file that lost its end is refused', () => {
   for (let length = 0; length < bytes.length; length += 1) {
     let code: unknown;
     try {
-      SegmentLookup.open(new CountedReads(bytes.subarray(0, length)));
+      SegmentLookup.open(new CountedReads(bytes.subarray(0, length)), ADDRESSES);
     } catch (error) {
       code = (error as CodedError).code;
     }

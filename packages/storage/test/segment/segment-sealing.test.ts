@@ -16,6 +16,7 @@ import { ScriptedRun } from '../crash/scripted-run.ts';
 import { LateSyncs } from '../fs/late-syncs.ts';
 import { set } from '../threads/repair-scripts.ts';
 import { openTrialStore, TRIAL_COMPACTION, type TrialOptions } from '../trial-store.ts';
+import { ADDRESSES } from '../default-addresses.ts';
 
 const PAGES = 2 ** 20;
 
@@ -78,7 +79,7 @@ test('a segment of many keys is sealed in many steps, and each key is found in i
   const reading = decodeSegmentHeader(header);
   if (reading.kind === 'damaged') throw new Error('expected a whole header');
   const wanted = new LookupKey(reading.header.keyHashSeed);
-  const lookup = SegmentLookup.open(file)!;
+  const lookup = SegmentLookup.open(file, ADDRESSES)!;
   for (let key = 0; key < keys; key += 7) {
     const name = utf8(`key ${key}`);
     wanted.load(name, undefined);

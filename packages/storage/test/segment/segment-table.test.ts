@@ -7,10 +7,10 @@ import { MemoryFileSystem } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
 import { ControlMemory, controlBytes } from '../../src/threads/shared-memory.ts';
-import { SLOT_COUNT } from '../../src/format/geometry.ts';
 import { SegmentState } from '../../src/format/manifest.ts';
 import type { SegmentHeader } from '../../src/format/segment-header.ts';
 import { SegmentTable } from '../../src/segment/segment-table.ts';
+import { ADDRESSES } from '../default-addresses.ts';
 
 /** The table of one more thread over `memory`. */
 function newTable(memory: ArrayBuffer = new ArrayBuffer(controlBytes(1))): SegmentTable {
@@ -47,13 +47,13 @@ test('every slot is given once, and then none', () => {
   const table = newTable();
   table.add(headerOf(1, 5), 0);
   const given = new Set<number>([5]);
-  for (let id = 2; id <= SLOT_COUNT; id += 1) {
+  for (let id = 2; id <= ADDRESSES.slotCount; id += 1) {
     const slot = table.freeSlot();
     expect(given.has(slot)).toBe(false);
     given.add(slot);
     table.add(headerOf(id, slot), 0);
   }
-  expect(given.size).toBe(SLOT_COUNT);
+  expect(given.size).toBe(ADDRESSES.slotCount);
   let failure: unknown;
   try {
     table.freeSlot();

@@ -7,14 +7,14 @@ import type { LogStore } from '@htkv/storage';
 import { FaultyFileSystem, MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { assert, beforeAll, expect, test } from 'vitest';
 
-import { SLOT_COUNT } from '../../src/format/geometry.ts';
 import { SlotReserve } from '../../src/segment/segment-table.ts';
 import { remove, set } from '../threads/repair-scripts.ts';
 import { openTrialStore, type TrialOptions } from '../trial-store.ts';
+import { ADDRESSES } from '../default-addresses.ts';
 
 /** Two records fill a segment. */
 const VALUE_BYTES = 1500;
-const KEYS = 2 * SLOT_COUNT;
+const KEYS = 2 * ADDRESSES.slotCount;
 const FULL = expect.objectContaining({ code: 'STORAGE_FULL' }) as Error;
 
 /** A store with 1,024 segments and no garbage, closed. */
@@ -43,7 +43,7 @@ function copyOf(disk: MemoryFileSystem, keep: 'all' | 'none' = 'all'): MemoryFil
 }
 
 function freeSlotsOf(store: LogStore): number {
-  return SLOT_COUNT - store.stats().segments.length;
+  return ADDRESSES.slotCount - store.stats().segments.length;
 }
 
 /** The keys of {@link allSlots} that have lost their values. */

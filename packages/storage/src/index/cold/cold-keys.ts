@@ -23,9 +23,8 @@ import { CodedError, equalBytes } from '@htkv/base';
 import { fence } from '../../threads/memory-order.ts';
 import { Word, type ControlMemory } from '../../threads/shared-memory.ts';
 import { Field } from '../../threads/store-fields.ts';
-import { SLOT_COUNT, UNIT_LOG2 } from '../../format/geometry.ts';
+import { UNIT_LOG2 } from '../../format/geometry.ts';
 import { SegmentState } from '../../format/manifest.ts';
-import { addressOf, slotOf } from '../../format/address.ts';
 import type { LogReader } from '../reader/log-reader.ts';
 import type { PageRing } from '../../segment/page-ring.ts';
 import type { Segment } from '../../segment/segment.ts';
@@ -165,7 +164,7 @@ export class ColdKeys implements CellKeeper {
     for (const [index, { segment }] of this.#searched.entries()) {
       const { units, count } = this.#footers.entriesOf(segment);
       for (let entry = 0; entry < count; entry += 1) {
-        const address = addressOf(segment.slot, units[entry]! << UNIT_LOG2);
+        const address = this.#parts.ring.addresses.addressOf(segment.slot, units[entry]! << UNIT_LOG2);
         reader.open(address);
         const { keyHash, system } = reader;
         const key = reader.copyKey();
@@ -225,7 +224,7 @@ export class ColdKeys implements CellKeeper {
   }
 
   isLeaving(address: number): boolean {
-    if (!this.isMissingIn(slotOf(address))) return false;
+    if (!this.isMissingIn(this.#parts.ring.addresses.slotOf(address))) return false;
     if (this.#parts.control.block.get(Field.keysWithDeadline) === 0) return true;
     const { reader } = this.#parts;
     try {
@@ -288,7 +287,7 @@ export class ColdKeys implements CellKeeper {
   #updateSearched(version: number): void {
     if (this.#searchedAt === version) return;
     const found: Segment[] = [];
-    for (let slot = 0; slot < SLOT_COUNT; slot += 1) {
+    for (let slot = 0; slot < this.#states.length; slot += 1) {
       if (!isSearched(this.#states[slot]!)) continue;
       const segment = this.#parts.segments.find(slot);
       if (segment !== undefined) found.push(segment);

@@ -55,7 +55,7 @@ export class FooterCache {
   /** Whether the segment's footer can be used to find keys. The caller holds the writer lock. */
   canFind(segment: Segment): boolean {
     try {
-      return SegmentLookup.open(sourceOf(segment)) !== undefined;
+      return SegmentLookup.open(sourceOf(segment), this.#ring.addresses) !== undefined;
     } catch (error) {
       if (!(error instanceof CodedError)) throw error;
       return false;
@@ -134,12 +134,15 @@ export class FooterCache {
 
   #load(segment: Segment): Footer {
     try {
-      const footer = SegmentLookup.open(sourceOf(segment));
+      const footer = SegmentLookup.open(sourceOf(segment), this.#ring.addresses);
       if (footer !== undefined) return footer;
     } catch (error) {
       if (!isDamage(error)) throw error;
     }
-    return this.#ofRecords(segment) ?? new RecordLookup(segment.slot, entriesOf(segment, this.#ring));
+    return (
+      this.#ofRecords(segment) ??
+      new RecordLookup(this.#ring.addresses, segment.slot, entriesOf(segment, this.#ring))
+    );
   }
 
   /** A lookup built from the records; undefined if one of them is damaged. O(segment), the first time. */
@@ -147,7 +150,7 @@ export class FooterCache {
     if (this.#damaged.has(segment.segmentId)) return undefined;
     const entries = finished(collectEntries(segment, this.#ring));
     if (entries === undefined) this.#damaged.add(segment.segmentId);
-    return entries === undefined ? undefined : new RecordLookup(segment.slot, entries);
+    return entries === undefined ? undefined : new RecordLookup(this.#ring.addresses, segment.slot, entries);
   }
 }
 

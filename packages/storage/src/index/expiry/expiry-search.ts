@@ -7,7 +7,6 @@ import type { ControlBlock } from '../../threads/control-block.ts';
 import { PageWalk } from '../../format/page-walk.ts';
 import { getUint64, RECORD_HEADER_BYTES, RecordFlag, recordLayout, RecordType } from '../../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../../format/segment-header.ts';
-import { addressOf } from '../../format/address.ts';
 import { endOf } from '../walk/log-walk.ts';
 import type { PageRing } from '../../segment/page-ring.ts';
 import { readBack } from '../../segment/read-back.ts';
@@ -52,7 +51,7 @@ export class ExpirySearch {
     const { segment, start, end } = part;
     // The live records of a removed segment were copied since, and those changes were noted.
     if (!segment.isPresent || segment.isCondemned) return true;
-    const at = this.#log.ring.find(addressOf(segment.slot, start));
+    const at = this.#log.ring.findOffset(segment.slot, start);
     if (at >= 0) this.#visit(this.#log.ring.view, at - start, part);
     else {
       const page = this.#read(part);
@@ -82,7 +81,7 @@ export class ExpirySearch {
       const { at, type, flags } = walk;
       if (type !== RecordType.set || (flags & RecordFlag.expires) === 0) continue;
       if (walk.bytes <= RECORD_HEADER_BYTES) return;
-      const address = addressOf(segment.slot, at - shift);
+      const address = this.#log.ring.addresses.addressOf(segment.slot, at - shift);
       if (!table.holds(view.getInt32(at + KEY_HASH, true), address)) continue;
       const system = (flags & RecordFlag.system) === 0 ? undefined : true;
       this.found.set(address, keptExpiry(getUint64(view, at + RECORD_HEADER_BYTES), system));

@@ -1,6 +1,6 @@
 /**
  * Expiry times in milliseconds since the epoch, by record address. They are split into one small hash table
- * per mebibyte of the log, so that none takes long to grow. An entry takes 12 to 20 bytes; in a `Map` it
+ * per 65,536 addresses, so that none takes long to grow. An entry takes 12 to 20 bytes; in a `Map` it
  * takes 67, and a `Map` is copied as a whole when it grows and holds at most 2^24.
  *
  * Those of system keys are kept as negative numbers, so that users' keys can be counted alone.
@@ -10,7 +10,7 @@ export function keptExpiry(expiry: number, system: true | undefined): number {
   return system === true ? -1 - expiry : expiry;
 }
 
-/** A mebibyte in units of 16 bytes. */
+/** A mebibyte of the log, with the default alignment. */
 const PART_LOG2 = 16;
 const UNIT_MASK = 2 ** PART_LOG2 - 1;
 

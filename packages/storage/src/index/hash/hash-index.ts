@@ -12,6 +12,7 @@
 import { assert } from '@htkv/base';
 
 import type { Allocate } from '../../threads/allocate.ts';
+import type { AddressSpace } from '../../format/address.ts';
 import type { CellKeeper } from './cell-keeper.ts';
 import { CellWriter } from './cell-writer.ts';
 import type { IndexLoader } from './index-loader.ts';
@@ -310,7 +311,12 @@ export class HashIndex {
   }
 
   /** See {@link markIn}. */
-  markCells(from: number, most: number, marks: readonly (Int32Array | undefined)[]): number {
-    return markIn(this.#memory, this.onlyTable, from, most, marks);
+  markCells(
+    from: number,
+    most: number,
+    marks: readonly (Int32Array | undefined)[],
+    addresses: AddressSpace,
+  ): number {
+    return markIn(this.#memory, this.onlyTable, from, most, marks, addresses);
   }
 }

@@ -1,6 +1,6 @@
 /** Markers that a cell can hold instead of a hash or an address, and functions that scan tables. */
 import { UNIT_LOG2 } from '../../format/geometry.ts';
-import { offsetOf, slotOf } from '../../format/address.ts';
+import type { AddressSpace } from '../../format/address.ts';
 import { capacityLog2Of, cellsOf, IndexWord, wordsOfTable, type IndexMemory } from './index-memory.ts';
 
 /** Instead of a hash: the cell was never used. */
@@ -62,6 +62,7 @@ export function markIn(
   from: number,
   most: number,
   marks: readonly (Int32Array | undefined)[],
+  addresses: AddressSpace,
 ): number {
   const count = Math.min((1 << capacityLog2Of(table)) - from, most);
   const cells = cellsOf(memory, table);
@@ -70,9 +71,9 @@ export function markIn(
   for (let word = start; word < end; word += 2) {
     const address = cells[word]!;
     if (address === PENDING || address === MOVED) continue;
-    const bits = marks[slotOf(address)];
+    const bits = marks[addresses.slotOf(address)];
     if (bits === undefined) continue;
-    const unit = offsetOf(address) >>> UNIT_LOG2;
+    const unit = addresses.offsetOf(address) >>> UNIT_LOG2;
     bits[unit >>> 5]! |= 1 << (unit & 31);
   }
   return count;

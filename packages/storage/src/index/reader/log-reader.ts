@@ -30,7 +30,6 @@ import type { KeyMatcher } from '../hash/hash-index.ts';
 import { countedRecord, type CountedRecord } from '../expiry/key-counts.ts';
 import type { LookupKey } from '../hash/lookup-key.ts';
 import type { SegmentTable } from '../../segment/segment-table.ts';
-import { offsetOf, slotOf } from '../../format/address.ts';
 import type { PageRing } from '../../segment/page-ring.ts';
 
 const { keyBytes, keyHash, previous, sequence, valueBytes } = recordLayout.fields;
@@ -269,8 +268,8 @@ export class LogReader implements KeyMatcher {
   }
 
   #openCold(address: number): void {
-    const offset = offsetOf(address);
-    const segment = this.#segments.find(slotOf(address));
+    const offset = this.#ring.addresses.offsetOf(address);
+    const segment = this.#segments.find(this.#ring.addresses.slotOf(address));
     this.#isGone = segment === undefined;
     if (segment === undefined) return;
     try {

@@ -7,7 +7,8 @@
  */
 import { assert } from '@htkv/base';
 
-import { SLOT_COUNT, UNIT_LOG2 } from '../../format/geometry.ts';
+import { UNIT_LOG2 } from '../../format/geometry.ts';
+import type { AddressSpace } from '../../format/address.ts';
 import type { Segment } from '../../segment/segment.ts';
 import type { HashIndex } from '../hash/hash-index.ts';
 
@@ -26,16 +27,21 @@ export class LiveMarks {
   readonly bytes: number;
   readonly #marks: Int32Array;
 
-  constructor(table: HashIndex, segment: Segment, scan: MarkScan = new MarkScan(table)) {
+  constructor(
+    table: HashIndex,
+    addresses: AddressSpace,
+    segment: Segment,
+    scan: MarkScan = new MarkScan(table, addresses),
+  ) {
     this.#scan = scan;
     this.bytes = segment.bytes;
     this.#marks = scan.add(segment);
   }
 
   /** Marks of several segments, which take one scan together. */
-  static of(table: HashIndex, segments: readonly Segment[]): LiveMarks[] {
-    const scan = new MarkScan(table);
-    return segments.map((segment) => new LiveMarks(table, segment, scan));
+  static of(table: HashIndex, addresses: AddressSpace, segments: readonly Segment[]): LiveMarks[] {
+    const scan = new MarkScan(table, addresses);
+    return segments.map((segment) => new LiveMarks(table, addresses, segment, scan));
   }
 
   /** Whether scanning the whole index is faster than looking up each record of the segment. */
@@ -72,15 +78,18 @@ export class LiveMarks {
 /** Sets the marks of some segments. */
 class MarkScan {
   readonly #table: HashIndex;
+  readonly #addresses: AddressSpace;
   /** For each slot with a segment, one bit per unit of it. */
-  readonly #marks: (Int32Array | undefined)[] = Array.from({ length: SLOT_COUNT });
+  readonly #marks: (Int32Array | undefined)[];
   /** Next cell to scan, and the number of rebuilds of the table when the scan began; -1 before that. */
   #from = 0;
   #rebuilds = -1;
   isComplete = false;
 
-  constructor(table: HashIndex) {
+  constructor(table: HashIndex, addresses: AddressSpace) {
     this.#table = table;
+    this.#addresses = addresses;
+    this.#marks = Array.from({ length: addresses.slotCount });
   }
 
   /** Before the scan begins. */
@@ -104,7 +113,7 @@ class MarkScan {
       this.#from = 0;
       for (const marks of this.#marks) marks?.fill(0);
     }
-    this.#from += table.markCells(this.#from, CELLS_PER_STEP, this.#marks);
+    this.#from += table.markCells(this.#from, CELLS_PER_STEP, this.#marks, this.#addresses);
     this.isComplete = this.#from === table.cellCount;
     return this.isComplete;
   }

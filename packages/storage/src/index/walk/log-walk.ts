@@ -17,7 +17,6 @@ import { LiveMarks } from './live-marks.ts';
 import { RecordGroup } from './record-group.ts';
 import type { Segment } from '../../segment/segment.ts';
 import type { SegmentTable } from '../../segment/segment-table.ts';
-import { addressOf } from '../../format/address.ts';
 import type { PageRing } from '../../segment/page-ring.ts';
 
 /** A place in the log: bytes from the start of a segment. */
@@ -55,7 +54,7 @@ export class LogWalk {
 
   constructor(log: WalkedLog) {
     this.#log = log;
-    this.#group = new RecordGroup(log.table);
+    this.#group = new RecordGroup(log.table, log.ring.addresses);
     this.#image = log.ring;
   }
 
@@ -128,14 +127,14 @@ export class LogWalk {
   }
 
   #isInMemory(segment: Segment, offset: number): boolean {
-    return this.#log.ring.find(addressOf(segment.slot, offset)) >= 0;
+    return this.#log.ring.findOffset(segment.slot, offset) >= 0;
   }
 
   /** Takes the next records of a page in memory. Returns the offset behind them, negative if it was not written. */
   #takeGroup({ slot }: Segment, start: number, end: number): number {
     const { ring } = this.#log;
     this.#image = ring;
-    const at = ring.at(addressOf(slot, start));
+    const at = ring.atOffset(slot, start);
     const pageEnd = at - (at % ring.pageBytes) + ring.pageBytes;
     return this.#group.take({ image: ring, slot, shift: start - at, end: pageEnd }, start, end);
   }
@@ -177,7 +176,7 @@ export class LogWalk {
     const marked = segments.inOrder
       .filter(({ segmentId, isCondemned }) => segmentId >= segment.segmentId && !isCondemned)
       .slice(0, SEGMENTS_MARKED);
-    const marks = LiveMarks.of(table, marked);
+    const marks = LiveMarks.of(table, this.#log.ring.addresses, marked);
     this.#marks = new Map(marked.map(({ segmentId }, index) => [segmentId, marks[index]!]));
     return marks[0]!;
   }

@@ -3,9 +3,9 @@
  * compaction and the ordered index walk over the log.
  */
 import { PageWalk, type LogImage } from '../../format/page-walk.ts';
+import type { AddressSpace } from '../../format/address.ts';
 import { UNIT_BYTES } from '../../format/geometry.ts';
 import { recordLayout } from '../../format/record.ts';
-import { addressOf } from '../../format/address.ts';
 import type { HashIndex } from '../hash/hash-index.ts';
 import type { LiveMarks } from './live-marks.ts';
 
@@ -31,8 +31,10 @@ export class RecordGroup {
   readonly newest: Int32Array = new Int32Array(GROUP);
   count = 0;
   readonly #table: HashIndex;
+  readonly #addressSpace: AddressSpace;
 
-  constructor(table: HashIndex) {
+  constructor(table: HashIndex, addressSpace: AddressSpace) {
+    this.#addressSpace = addressSpace;
     this.#table = table;
   }
 
@@ -87,7 +89,7 @@ export class RecordGroup {
     const hash = image.words[(at >>> 2) + HASH_WORD]!;
     this.froms[this.count] = at;
     this.hashes[this.count] = hash;
-    this.addresses[this.count] = addressOf(slot, at + shift);
+    this.addresses[this.count] = this.#addressSpace.addressOf(slot, at + shift);
     this.count += 1;
   }
 }

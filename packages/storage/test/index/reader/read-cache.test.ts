@@ -9,7 +9,6 @@ import type { LogStore, RecordWrite } from '@htkv/storage';
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
-import { offsetOf, slotOf } from '../../../src/format/address.ts';
 import { ColdReader } from '../../../src/index/reader/cold-reader.ts';
 import { readCacheOf } from '../../../src/store-memory.ts';
 import { DyingThread } from '../../threads/dying-thread.ts';
@@ -138,7 +137,10 @@ test('an address in a reused slot gives the new record', () => {
 test('a record beyond the committed part of its segment is not cached', () => {
   const { index, segments, ring, reader } = template.copy().parts();
   const address = index.find(keyOf(7), undefined);
-  const [segment, offset] = [segments.at(slotOf(address)), offsetOf(address) + 256];
+  const [segment, offset] = [
+    segments.at(segments.addresses.slotOf(address)),
+    segments.addresses.offsetOf(address) + 256,
+  ];
   const { chain, lastSequence, recordCount, deleteCount } = segment;
   segment.extend({ bytes: offset, chain, lastSequence, recordCount, deleteCount });
   new ColdReader(ring, reader.cache).read(segment, offset);

@@ -7,10 +7,10 @@ import { UNIT_LOG2 } from '../../../src/format/geometry.ts';
 import { HashIndex } from '../../../src/index/hash/hash-index.ts';
 import { indexMemoryIn } from '../hash/index-memory-in.ts';
 import { LiveMarks } from '../../../src/index/walk/live-marks.ts';
-import { addressOf, offsetOf, slotOf } from '../../../src/format/address.ts';
 import type { Segment } from '../../../src/segment/segment.ts';
 import { set } from '../../threads/repair-scripts.ts';
 import { openTrialStore } from '../../trial-store.ts';
+import { ADDRESSES } from '../../default-addresses.ts';
 
 const SLOT = 3;
 const BYTES = 2 ** 20;
@@ -28,11 +28,15 @@ function indexOf(keys: number, random: SeededRandom, countKeys?: () => number): 
 function insert(table: HashIndex, random: SeededRandom): void {
   const slot = random.below(10) === 0 ? SLOT : random.below(1024);
   const unit = 1 + random.below((BYTES >> UNIT_LOG2) - 1);
-  table.insert(1 + random.below(2 ** 31), addressOf(slot, unit << UNIT_LOG2), { matches: () => false });
+  table.insert(1 + random.below(2 ** 31), ADDRESSES.addressOf(slot, unit << UNIT_LOG2), {
+    matches: () => false,
+  });
 }
 
 function liveOffsets(table: HashIndex): number[] {
-  const offsets = [...table.addresses()].filter((address) => slotOf(address) === SLOT).map(offsetOf);
+  const offsets = [...table.addresses()]
+    .filter((address) => ADDRESSES.slotOf(address) === SLOT)
+    .map((address) => ADDRESSES.offsetOf(address));
   return [...new Set(offsets)].toSorted((one, other) => one - other);
 }
 
@@ -48,7 +52,7 @@ test('every record that the index points at is marked, and no other', () => {
   const random = new SeededRandom('live marks');
   for (const keys of [0, 1, 700, 5000]) {
     const table = indexOf(keys, random);
-    const marks = new LiveMarks(table, segment);
+    const marks = new LiveMarks(table, ADDRESSES, segment);
     while (!marks.advance());
     expect(markedOffsets(marks)).toEqual(liveOffsets(table).filter((offset) => offset >= 128));
   }
@@ -62,7 +66,7 @@ test.for([
   let keys = 52_420;
   const table = indexOf(keys, random, () => keys);
   expect(table.cellCount).toBe(2 ** 19);
-  const marks = new LiveMarks(table, segment);
+  const marks = new LiveMarks(table, ADDRESSES, segment);
   expect(marks.advance()).toBe(false);
   keys = keysNow;
   for (let key = 0; key < 50; key += 1) insert(table, random);

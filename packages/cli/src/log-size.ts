@@ -1,0 +1,27 @@
+/** `--max-log-gb`: how long the log of a store that a command makes can become. */
+import { InvalidArgumentError, Option } from 'commander';
+
+export interface LogSizeOption {
+  readonly maxLogGb?: number;
+}
+
+const GIB = 2 ** 30;
+const LOG_GIB_MAX = 1024;
+
+export function logSizeOption(otherwise: string): Option {
+  const description = `GiB that the log of the new store can have, up to ${LOG_GIB_MAX}; unless given, ${otherwise}`;
+  return new Option('--max-log-gb <size>', description).argParser((text) => {
+    if (/^[1-9]\d*$/.test(text) && Number(text) <= LOG_GIB_MAX) return Number(text);
+    throw new InvalidArgumentError(`Expected a whole number from 1 to ${LOG_GIB_MAX}.`);
+  });
+}
+
+/** The `maxLogSize` for the flag, or without it for a log of `bytes`. */
+export function logSizeOf({ maxLogGb }: LogSizeOption, bytes = 0): number | undefined {
+  return Math.min(maxLogGb === undefined ? bytes : maxLogGb * GIB, LOG_GIB_MAX * GIB) || undefined;
+}
+
+/** What the 32-bit addresses of a store reach. */
+export function logSizeFor({ alignmentLog2 }: { readonly alignmentLog2: number }): number {
+  return 2 ** (32 + alignmentLog2);
+}

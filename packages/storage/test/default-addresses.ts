@@ -1,0 +1,4 @@
+/** The address space of a store that was made without `maxLogSize`. */
+import { AddressSpace } from '../src/format/address.ts';
+
+export const ADDRESSES: AddressSpace = new AddressSpace();

@@ -26,6 +26,15 @@ const PAUSE_MS_FIRST = 50;
 const PAUSE_MS_MAX = 2000;
 /** Random bytes that tell one write from all others. */
 const KEY_BYTES = 16;
+/** A server knows a write for ten minutes. Sent again later, it might be made twice. */
+const REPEATABLE_MS = 9 * 60 * 1000;
+/** What a server answers if it does not know itself whether a write was made. */
+const UNKNOWN_CODES = new Set([
+  'ENGINE_COMMIT_UNKNOWN',
+  'ENGINE_CLOSED',
+  'INTERNAL_ERROR',
+  'SERVER_ANSWER_LOST',
+]);
 
 export class Connection {
   /** Ends with a slash. */
@@ -73,7 +82,12 @@ export class Connection {
   /** Rejects with `CLIENT_COMMIT_UNKNOWN` if the server may have made the change and has never answered. */
   async change(path: string, body: unknown): Promise<unknown> {
     const headers = { 'idempotency-key': toBase64Url(crypto.getRandomValues(new Uint8Array(KEY_BYTES))) };
-    return jsonOf(await this.#retrying((signal) => this.#post(path, body, signal, headers), true));
+    const answer = await this.#retrying((signal) => this.#post(path, body, signal, headers), true);
+    try {
+      return jsonOf(answer);
+    } catch (error) {
+      throw commitUnknown(this.#url, error);
+    }
   }
 
   /** Waits for something that the server has to do. Rejects with `CLIENT_UNREACHABLE` when the time of a call is over. */
@@ -94,20 +108,23 @@ export class Connection {
   async #retrying(send: Send, isWrite: boolean): Promise<Answer> {
     const limit = AbortSignal.timeout(this.#options.timeoutMs);
     const signal = AbortSignal.any([limit, this.#closing.signal]);
+    const beganAt = Date.now();
     let mayBeMade = false;
+    if (this.isClosed) throw clientClosed();
     for (let pauseMs = PAUSE_MS_FIRST; ; pauseMs = Math.min(2 * pauseMs, PAUSE_MS_MAX)) {
-      if (this.isClosed) throw clientClosed();
       try {
         const response = await send(signal);
-        // The connection can break behind the head of an answer as well.
+        // The connection can break after the headers of a response as well.
         return { headers: response.headers, body: new Uint8Array(await response.arrayBuffer()) };
       } catch (error) {
-        const effect = effectOf(error);
-        if (effect === 'refused') throw error;
-        mayBeMade ||= isWrite && effect === 'unknown';
-        if (!signal.aborted) await pause(pauseMs, signal);
-        if (!limit.aborted) continue;
+        mayBeMade ||= isWrite && mayHaveWritten(error);
+        const isRetried = canRetry(error);
+        if (isRetried && !signal.aborted) await pause(pauseMs, signal);
+        const isTooLate = mayBeMade && Date.now() - beganAt > REPEATABLE_MS;
+        if (isRetried && !signal.aborted && !isTooLate) continue;
+        // The refusal of a later try says nothing about an earlier one.
         if (mayBeMade) throw commitUnknown(this.#url, error);
+        if (isRetried && this.isClosed) throw clientClosed();
         throw error instanceof CodedError ? error : unreachable(this.#url, error);
       }
     }
@@ -136,20 +153,21 @@ function jsonOf({ body }: Answer): unknown {
   }
 }
 
-/** Whether a read that has failed may succeed later. */
+/** Whether a request that has failed may succeed later. */
 export function canRetry(error: unknown): boolean {
-  return effectOf(error) !== 'refused';
+  if (!(error instanceof CodedError)) return true;
+  const status = error.details['status'];
+  return status === 429 || status === 502 || status === 503 || status === 504;
 }
 
-/** What a failed request has done: nothing so far; nothing, for good; or perhaps everything. */
-function effectOf(error: unknown): 'none' | 'refused' | 'unknown' {
+/** False only if it is certain that a failed request has changed nothing. */
+function mayHaveWritten(error: unknown): boolean {
   if (error instanceof CodedError) {
-    const status = error.details['status'];
-    if (status === 429 || status === 503) return 'none';
-    // A proxy has no answer.
-    return status === 502 || status === 504 ? 'unknown' : 'refused';
+    // A proxy may fail after it has handed the request on.
+    if (error.code === 'CLIENT_NO_STORE') return Number(error.details['status']) >= 500;
+    return error.code === 'CLIENT_CLOSED' || UNKNOWN_CODES.has(error.code);
   }
   const { cause } = error as { cause?: { code?: unknown } };
   const neverConnected = ['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN', 'UND_ERR_CONNECT_TIMEOUT'];
-  return neverConnected.includes(String(cause?.code)) ? 'none' : 'unknown';
+  return !neverConnected.includes(String(cause?.code));
 }

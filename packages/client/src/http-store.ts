@@ -178,7 +178,7 @@ export class HttpStore extends BaseStore {
     };
   }
 
-  /** Ends running calls with `CLIENT_CLOSED`, and watches without an error. The store on the server stays open. */
+  /** Ends running calls with `CLIENT_CLOSED`, writes that were sent with `CLIENT_COMMIT_UNKNOWN`, and watches without an error. The store on the server stays open. */
   override async close(): Promise<void> {
     this.#connection.close();
   }

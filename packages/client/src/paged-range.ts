@@ -5,6 +5,8 @@ import type { Connection } from './connection.ts';
 import { boundTexts, type JsonEntry } from './wire.ts';
 
 const PAGE_ENTRIES = 1000;
+/** Proxies refuse longer URLs. */
+const URL_CHARACTERS_MAX = 6000;
 
 interface Page {
   readonly entries: readonly JsonEntry[];
@@ -59,6 +61,14 @@ export class PagedRange<Item> implements StoreRange<Item> {
     const query = new URLSearchParams(this.#query);
     query.set('limit', String(limit));
     if (cursor !== undefined) query.set('cursor', cursor);
-    return (await this.#connection.ask(`entries?${query.toString()}`)) as Page;
+    const path = `entries?${query.toString()}`;
+    if (path.length <= URL_CHARACTERS_MAX) return (await this.#connection.ask(path)) as Page;
+    const body = {
+      ...Object.fromEntries(query),
+      limit,
+      reverse: query.has('reverse'),
+      values: !query.has('values'),
+    };
+    return (await this.#connection.ask('entries', body)) as Page;
   }
 }

@@ -37,6 +37,31 @@ test('a write that the server was too busy for is sent again', async () => {
   expect(requests).toBe(3);
 });
 
+const lose: RequestListener = (request) => request.socket.destroy();
+const fromProxy =
+  (status: number): RequestListener =>
+  (_request, response) =>
+    response.writeHead(status).end('<html>');
+test.for([
+  ['a proxy answers 503', [fromProxy(503), json({ error: '', code: 'SERVER_TOKEN' }, 401)]],
+  ['a proxy answers 500', [fromProxy(500)]],
+  ['the answer is lost, and the key revoked', [lose, json({ error: '', code: 'SERVER_TOKEN' }, 401)]],
+  [
+    'the store does not know',
+    [
+      json({ error: '', code: 'ENGINE_COMMIT_UNKNOWN' }, 503),
+      json({ error: '', code: 'STORAGE_READ_ONLY' }, 403),
+    ],
+  ],
+  ['the answer is no JSON', [fromProxy(200)]],
+] as const)('a write that may have been made is not called refused: %s', async ([, listeners]) => {
+  let requests = 0;
+  const url = await answering((request, response) => listeners[requests++]!(request, response));
+  await using store = new HttpStore(url);
+  await expect(store.put('k', 'v')).rejects.toMatchObject({ code: 'CLIENT_COMMIT_UNKNOWN' });
+  expect(requests).toBe(listeners.length);
+});
+
 test('a write whose answer is lost is sent again with the same key, so that it is made once', async () => {
   const keys: (string | undefined)[] = [];
   const url = await answering((request, response) => {

@@ -16,6 +16,6 @@ export function unusedConnections(server: HttpServer): ReadonlySet<Socket> {
     unused.add(socket);
     socket.once('close', () => unused.delete(socket));
   });
-  server.server.on('request', ({ socket }) => unused.delete(socket));
+  server.server.on('request', ({ socket }) => unused.size > 0 && unused.delete(socket));
   return unused;
 }

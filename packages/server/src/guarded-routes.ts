@@ -3,15 +3,21 @@
  * key and range, in {@link UserData}; what concerns the store as a whole takes a role.
  */
 import { AUTH_RANGES } from '@htkv/auth';
+import type { Namespace } from '@htkv/namespaces';
 import type { FastifyRequest } from 'fastify';
 
 import type { AccessControl } from './access/access-control.ts';
-import { limitMemory, limitRequests, type CheckedLimits } from './access/limits.ts';
+import { namespaceOf } from './access/exchange.ts';
+import type { CheckedLimits } from './access/limits.ts';
 import { Quota } from './access/quota.ts';
+import { RequestBodies } from './access/request-bodies.ts';
+import { RequestPermission } from './access/request-permission.ts';
+import { guardRoutes } from './access/route-guard.ts';
+import { DurableReads } from './data/durable-reads.ts';
 import { HiddenKeys } from './data/hidden-keys.ts';
 import { LoneWrites } from './data/lone-writes.ts';
-import { MEDIA_TYPES } from './data/own-records.ts';
-import { UserData } from './data/user-data.ts';
+import { MediaTypes } from './data/media-types.ts';
+import { UserData, type KeySpace } from './data/user-data.ts';
 import { traceRequests } from './observation/tracing.ts';
 import { RepeatableRequests } from './repetition/repeatable-requests.ts';
 import { addAdminRoutes } from './routes/admin-routes.ts';
@@ -27,7 +33,7 @@ import { addUserRoutes } from './routes/user-routes.ts';
 import { addValueRoutes } from './routes/value-routes.ts';
 import { addWatchRoutes } from './routes/watch-routes.ts';
 import type { HttpServer } from './schema-types.ts';
-import { settleReads, type ServedStore } from './served-store.ts';
+import type { ServedStore } from './served-store.ts';
 import type { ServerContext } from './server-context.ts';
 import type { ServerOptions } from './server-options.ts';
 import { SharedCounts } from './observation/shared-counts.ts';
@@ -57,80 +63,80 @@ export async function addGuardedRoutes(
   thread: ThreadPart,
 ): Promise<void> {
   const { store, auth, namespaces, version = '0.0.0', diskBytesMax = DISK_BYTES_MAX } = options;
-  const settle = (): Promise<void> => settleReads(store);
-  const { counts } = thread;
-  const repeatable = new RepeatableRequests(store, new LoneWrites(store, counts), thread.run);
-  const types = store.supports.systemKeys ? store.system(MEDIA_TYPES) : undefined;
+  const { counts, run } = thread;
+  const reads = new DurableReads(store);
+  const writer = new LoneWrites(store, counts);
+  const memory = new Quota(counts, 'bodyBytes', limits.memoryBytes);
+  const targetOf = (
+    request: FastifyRequest,
+  ): { readonly namespace?: Namespace; readonly writer: LoneWrites } => {
+    const name = namespaceOf(request);
+    if (name === undefined) return { writer };
+    const namespace = namespaces!.namespace(name);
+    return { namespace, writer: new LoneWrites(namespace.store, counts) };
+  };
+  const repeatable = new RepeatableRequests({ store, reads, run, targetOf });
+  const types = store.supports.systemKeys ? new MediaTypes(store) : undefined;
+  const keys: KeySpace = { store, types, reads, hidden: HIDDEN };
   const context: ServerContext = {
     store,
     thread,
     version,
     diskBytesMax,
-    repeatable,
+    access,
+    memory,
+    bodies: new RequestBodies(memory, limits.bodyBytes, access),
+    onStop: stopListeners(server),
     tiers: new TierCount(store, counts),
     watches: new Quota(counts, 'watches', limits.watches),
-    memory: new Quota(counts, 'bodyBytes', limits.memoryBytes),
-    dataFor: (request) => {
-      const permission = access.permissionOf(request);
-      const writer = repeatable.writerFor(request);
-      return new UserData({ store, writer, types, settle, hidden: HIDDEN, permission });
-    },
+    dataFor: (request) =>
+      new UserData(
+        keys,
+        repeatable.writerFor(request) ?? writer,
+        new RequestPermission(request.exchange, undefined, memory),
+      ),
   };
 
-  limitRequests(server, limits, counts);
-  server.addHook('onResponse', ({ method, routeOptions }, { statusCode, elapsedTime }, done) => {
-    thread.durations.observe(method, routeOptions.url ?? 'none', statusCode, elapsedTime);
-    done();
-  });
   traceRequests(server, version);
-  server.addHook('onRequest', (request) => access.identify(request));
+  guardRoutes(server, access, limits, thread);
   repeatable.heedIn(server);
-  const contexts: Record<string, ServerContext> = { '': context };
+  context.bodies.parseJsonIn(server);
+  await addDataRoutes(server, context, '', () => holdsNamespaces(store));
   if (namespaces !== undefined) {
-    addNamespaceRoutes(server, namespaces, access);
+    addNamespaceRoutes(server, namespaces);
     const dataFor = (request: FastifyRequest): UserData => {
-      const { namespace } = request.params as { readonly namespace: string };
-      const permission = access.permissionOf(request, namespace);
-      const { store: own } = namespaces.namespace(namespace);
-      return new UserData({
-        store: own,
-        writer: repeatable.writerFor(request, own),
-        types: undefined,
-        settle,
-        hidden: NOTHING_HIDDEN,
-        permission,
-      });
+      const target = targetOf(request);
+      return new UserData(
+        { store: target.namespace!.store, types: undefined, reads, hidden: NOTHING_HIDDEN },
+        repeatable.writerFor(request) ?? target.writer,
+        new RequestPermission(request.exchange, namespaceOf(request), memory),
+      );
     };
     // Their reads may go through several stores, so it is not known where the values were.
-    contexts['/ns/:namespace'] = { ...context, dataFor, tiers: new TierCount({}, new SharedCounts()) };
+    const tiers = new TierCount({}, new SharedCounts());
+    await addDataRoutes(server, { ...context, dataFor, tiers }, '/ns/:namespace', async () => false);
   }
-  // Streams count the part that they hold, however long they are.
-  for (const [prefix, each] of Object.entries(contexts)) {
-    const leavesNamespacesOut = async (): Promise<boolean> =>
-      each === context && (await holdsNamespaces(store));
-    await server.register(
-      async (scope) => addTransferRoutes(scope as HttpServer, each, leavesNamespacesOut),
-      { prefix },
-    );
-  }
-  // In a scope of its own, because a hook of `server` would reach the routes above as well.
-  await server.register(async (scope) => {
-    limitMemory(scope, context.memory, limits);
-    for (const [prefix, each] of Object.entries(contexts)) await addDataRoutes(scope, each, prefix);
-  });
 
   // The main thread answers the rest.
   if (thread.handOn !== undefined) return;
-  await server.register(async (scope) => {
-    scope.addHook('onRequest', async (request) => access.requireRole(request, 'read'));
-    addStatsRoutes(scope, context);
+  addStatsRoutes(server, context);
+  addAdminRoutes(server, context);
+  addBackupRoute(server, context);
+  if (auth !== undefined) addUserRoutes(server, auth, access);
+}
+
+function stopListeners(server: HttpServer): ServerContext['onStop'] {
+  const listeners = new Set<() => void>();
+  let isStopping = false;
+  server.addHook('preClose', async () => {
+    isStopping = true;
+    for (const end of listeners) end();
   });
-  await server.register(async (scope) => {
-    scope.addHook('onRequest', async (request) => access.requireRole(request, 'admin'));
-    addAdminRoutes(scope, context);
-    addBackupRoute(scope, context);
-    if (auth !== undefined) addUserRoutes(scope, auth);
-  });
+  return (end) => {
+    if (isStopping) end();
+    else listeners.add(end);
+    return () => listeners.delete(end);
+  };
 }
 
 async function holdsNamespaces(store: ServedStore): Promise<boolean> {
@@ -140,7 +146,16 @@ async function holdsNamespaces(store: ServedStore): Promise<boolean> {
 }
 
 /** Each in a scope of its own, because content types are parsed in different ways. */
-async function addDataRoutes(server: HttpServer, context: ServerContext, prefix: string): Promise<void> {
+async function addDataRoutes(
+  server: HttpServer,
+  context: ServerContext,
+  prefix: string,
+  leavesNamespacesOut: () => Promise<boolean>,
+): Promise<void> {
+  await server.register(
+    async (scope) => addTransferRoutes(scope as HttpServer, context, leavesNamespacesOut),
+    { prefix },
+  );
   for (const addRoutes of DATA_ROUTES) {
     await server.register(async (scope) => addRoutes(scope as HttpServer, context), { prefix });
   }

@@ -1,14 +1,13 @@
 /** Fastify as this server uses it: how it reads URLs, queries and JSON, how it answers errors, and what it logs. */
-import { isUtf8, type Buffer } from 'node:buffer';
+import { randomBytes } from 'node:crypto';
 import { createServer, STATUS_CODES, type RequestListener } from 'node:http';
 import { createServer as createSecureServer } from 'node:https';
 import type { Socket } from 'node:net';
 import type { SecureContextOptions } from 'node:tls';
-import { threadId } from 'node:worker_threads';
 
 import fastify, {
-  errorCodes,
   LogController,
+  type FastifyRequest,
   type FastifySchemaValidationError,
   type FastifyServerFactory,
 } from 'fastify';
@@ -27,6 +26,8 @@ const SILENCE_MS = 120_000;
 const IDLE_MS = 72_000;
 /** How long the head of a request may take to arrive. */
 const HEAD_MS = 60_000;
+
+export const METHODS: readonly string[] = ['GET', 'HEAD', 'PUT', 'POST', 'PATCH', 'DELETE'];
 
 /** The program that starts the server prints its address, so no line of the log repeats it. */
 class ServerLog extends LogController {
@@ -58,6 +59,8 @@ export function createHttpServer(
     frameworkErrors: (error, request, reply) => void sendFailure(error, request, reply),
     return503OnClosing: false,
     genReqId: requestIds(),
+    // A logger for each request would cost it microseconds; lines name their `reqId` themselves.
+    childLoggerFactory: (logger) => logger,
     schemaErrorFormatter: (errors, part) =>
       invalidRequest(errors.map((each) => problemOf(each, part)).join(', ')),
     rewriteUrl: (request) => protectKey(request.url ?? '/'),
@@ -67,30 +70,31 @@ export function createHttpServer(
   }) as unknown as HttpServer;
   server.setValidatorCompiler(compileCheck);
   server.setErrorHandler(sendFailure);
-  parseJsonStrictly(server);
-  void server.register(async (scope) => {
-    // No token and no limit is checked here, so no body is read.
-    scope.removeAllContentTypeParsers();
-    scope.setNotFoundHandler(() => {
-      throw new HttpFailure(
-        404,
-        'SERVER_ROUTE_NOT_FOUND',
-        'there is nothing at this path; see /openapi.json',
-      );
-    });
+  // Only routes that check the token and the limits read a body.
+  server.removeAllContentTypeParsers();
+  server.setNotFoundHandler((request) => {
+    throw noRouteFor(request, server);
   });
   refuseWhileStopping(server);
   if (logLevel === 'debug' || logLevel === 'trace') logRequests(server);
   return server;
 }
 
-/** Connections that were busy when the server began to stop may bring another request. */
+function noRouteFor({ url }: FastifyRequest, server: HttpServer): HttpFailure {
+  const allow = METHODS.filter((method) => server.findRoute({ method, url }) !== null).join(', ');
+  if (allow !== '')
+    return new HttpFailure(405, 'SERVER_METHOD', `expected one of the methods ${allow}`, { allow });
+  return new HttpFailure(404, 'SERVER_ROUTE_NOT_FOUND', 'there is nothing at this path; see /openapi.json');
+}
+
+/** Connections that were busy when the server began to stop may bring another request. Also names each response. */
 function refuseWhileStopping(server: HttpServer): void {
   let isStopping = false;
   server.addHook('preClose', async () => {
     isStopping = true;
   });
-  server.addHook('onRequest', (_request, _reply, done) => {
+  server.addHook('onRequest', (request, reply, done) => {
+    reply.header('x-request-id', request.id);
     done(
       isStopping
         ? new HttpFailure(503, 'SERVER_STOPPING', 'the server is about to stop', { 'retry-after': '1' })
@@ -110,37 +114,22 @@ function problemOf({ instancePath, message, params }: FastifySchemaValidationErr
 
 function logRequests(server: HttpServer): void {
   server.addHook('onResponse', (request, reply, done) => {
-    const { method, originalUrl: url, ip } = request;
+    const { method, ip, id: reqId } = request;
+    // Whatever its name is percent-encoded as, no token belongs in a log.
+    const url = request.originalUrl.replaceAll(/(key-[0-9a-f]{16})(?:\.|%2e)[0-9a-f]+/gi, '$1');
     request.log.debug(
-      { ip, method, url, status: reply.statusCode, milliseconds: reply.elapsedTime },
+      { reqId, ip, method, url, status: reply.statusCode, milliseconds: reply.elapsedTime },
       'request',
     );
     done();
   });
 }
 
-/** Names each request in the log; those of the main thread are `req-1`, `req-2`, those of another one `req-3-1`. */
+/** Names each request in the log and in its response, differently in each thread and after each start. */
 function requestIds(): () => string {
-  const prefix = threadId === 0 ? 'req' : `req-${threadId}`;
+  const prefix = `req-${randomBytes(4).toString('hex')}`;
   let last = 0;
   return () => `${prefix}-${(last += 1)}`;
-}
-
-/** Many clients name a type in every request, so an empty body of any type is no body. */
-function parseJsonStrictly(server: HttpServer): void {
-  server.removeAllContentTypeParsers();
-  const parse = server.getDefaultJsonParser('error', 'error');
-  server.addContentTypeParser('application/json', { parseAs: 'buffer' }, (request, body, done) => {
-    if (body.length === 0) done(null);
-    // Decoding would put U+FFFD in place of other bytes, and the original ones would be lost.
-    else if (isUtf8(body as Buffer)) void parse(request, body.toString(), done);
-    else done(invalidRequest('expected JSON in UTF-8'));
-  });
-  server.addContentTypeParser('*', ({ headers }, _body, done) => {
-    const isEmpty =
-      headers['transfer-encoding'] === undefined && Number(headers['content-length'] ?? 0) === 0;
-    done(isEmpty ? null : new errorCodes.FST_ERR_CTP_INVALID_MEDIA_TYPE());
-  });
 }
 
 /** Answers what is no request that a route could see. */

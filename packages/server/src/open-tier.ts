@@ -15,7 +15,6 @@ export async function openTier(engine: SingleNodeEngine, options: TieringOptions
   const store = await TieredStore.open(engine, options);
   const calls = {
     checkpoint: () => engine.checkpoint(),
-    commit: engine.commit.bind(engine),
     commitSync: engine.commitSync.bind(engine),
     durable: (sequence: number) => engine.durable(sequence),
     flush: () => engine.flush(),

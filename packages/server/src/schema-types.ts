@@ -11,6 +11,25 @@ import type {
 } from 'fastify';
 import type { Type } from 'typebox';
 
+import type { RequestHeader, ResponseHeader } from './wire/headers.ts';
+
+declare module 'fastify' {
+  /** The declaration of a route. Requests are checked against it, and `/openapi.json` is made of it. */
+  interface FastifySchema {
+    /** The headers that the route acts on. */
+    heeds?: readonly RequestHeader[];
+    /** Headers of its successful responses. */
+    sends?: readonly ResponseHeader[];
+    /**
+     * What is checked before a long body is read: that the caller may `read` or `write` some key. `commit` is `write`, or `read`
+     * for a moderate body, which may have only conditions. `admin` is always checked, and implied below `/admin/`.
+     */
+    needs?: 'read' | 'write' | 'commit' | 'admin';
+    /** The `body` may be left out. */
+    isBodyOptional?: boolean;
+  }
+}
+
 export interface SchemaTypes extends FastifyTypeProvider {
   readonly validator: this['schema'] extends Type.TSchema ? Type.Static<this['schema']> : unknown;
   readonly serializer: this['schema'] extends Type.TSchema ? Type.Static<this['schema']> : unknown;

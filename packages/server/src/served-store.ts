@@ -18,15 +18,4 @@ type EngineCalls = Pick<
   | 'takeSnapshot'
 >;
 
-const SETTLED = Promise.resolve();
-
 export type ServedStore = KvStore & Partial<EngineCalls> & Partial<Pick<TieredStore, 'coldHead' | 'tier'>>;
-
-/**
- * Resolves when everything that a read can have shown by now is on disk. Writes are visible before they are durable, and a
- * client must not act on what a crash can take back.
- */
-export function settleReads(store: ServedStore): Promise<void> {
-  if (store.latestSequence === undefined || store.durable === undefined) return SETTLED;
-  return store.durable(store.latestSequence());
-}

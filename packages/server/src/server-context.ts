@@ -1,9 +1,10 @@
 /** What the routes share. */
 import type { FastifyRequest } from 'fastify';
 
+import type { AccessControl } from './access/access-control.ts';
+import type { RequestBodies } from './access/request-bodies.ts';
 import type { Quota } from './access/quota.ts';
 import type { UserData } from './data/user-data.ts';
-import type { RepeatableRequests } from './repetition/repeatable-requests.ts';
 import type { ServedStore } from './served-store.ts';
 import type { ThreadPart } from './thread-part.ts';
 import type { TierCount } from './tier-count.ts';
@@ -12,7 +13,10 @@ export interface ServerContext {
   readonly store: ServedStore;
   readonly thread: ThreadPart;
   readonly tiers: TierCount;
-  readonly repeatable: RepeatableRequests;
+  readonly access: AccessControl;
+  readonly bodies: RequestBodies;
+  /** Calls `end` when the server begins to stop, which waits for every response. Returns what cancels that. */
+  readonly onStop: (end: () => void) => () => void;
   /** Clients that follow changes. */
   readonly watches: Quota;
   /** Bytes of bodies that are on their way in or out. */

@@ -35,6 +35,15 @@ const STATUS_OF_STORE: Readonly<Record<string, number>> = {
   STORAGE_ORDER_FULL: 507,
 };
 
+/** Instead of messages that may name files of this machine; those are in the log. */
+const PUBLIC_MESSAGES: Readonly<Record<string, string>> = {
+  STORAGE_NO_SPACE: 'the device of the store is full; the write was not made',
+  STORAGE_READ_ONLY: 'the store takes no writes',
+  STORAGE_BUSY: 'the store is busy; try again',
+  ENGINE_POISONED: 'the store takes no writes since one has failed; the log says more',
+  ENGINE_COMMIT_UNKNOWN: 'a write has failed, and may have been made or not; the log says more',
+};
+
 /** What Fastify refuses by itself. */
 const REFUSALS: Readonly<Record<number, string>> = {
   413: 'SERVER_BODY_TOO_LARGE',
@@ -56,7 +65,7 @@ export function answerTo(error: unknown): Answer {
   const code = errorCode(error) ?? 'INTERNAL_ERROR';
   const { message, statusCode = 500 } = error as FastifyError;
   const status = STATUS_OF_STORE[code];
-  if (status !== undefined) return { status, code, message };
+  if (status !== undefined) return { status, code, message: PUBLIC_MESSAGES[code] ?? message };
   if (statusCode >= 400 && statusCode < 500) {
     const told = statusCode === 415 ? 'expected the header Content-Type: application/json' : message;
     return { status: statusCode, code: REFUSALS[statusCode] ?? 'SERVER_REQUEST_INVALID', message: told };
@@ -68,9 +77,14 @@ export function answerTo(error: unknown): Answer {
 
 export function sendFailure(error: unknown, request: FastifyRequest, reply: FastifyReply): FastifyReply {
   const { status, code, message, headers = {} } = answerTo(error);
+  const reqId = request.id;
   // A server that is too busy has no time for a stack trace with each refusal.
-  if (code === 'SERVER_BUSY') request.log.warn(message);
-  else if (code === 'SERVER_STOPPING') request.log.debug(message);
-  else if (status >= 500) request.log.error({ err: error }, 'request failed');
-  return reply.code(status).headers(headers).type('application/json').send({ error: message, code });
+  if (code === 'SERVER_BUSY') request.log.warn({ reqId }, message);
+  else if (code === 'SERVER_STOPPING') request.log.debug({ reqId }, message);
+  else if (status >= 500) request.log.error({ reqId, err: error }, 'request failed');
+  return reply
+    .code(status)
+    .headers({ 'x-request-id': reqId, ...headers })
+    .type('application/json')
+    .send({ error: message, code });
 }

@@ -29,6 +29,11 @@ export interface ServerOptions {
   readonly namespaces?: StorageManager | undefined;
   /** Lets everyone read and write, without a token. False unless given. */
   readonly isOpen?: boolean | undefined;
+  /**
+   * Lets programs on this machine do everything without a token while the store has no API key, although it has had users or
+   * keys. False unless given.
+   */
+  readonly trustsLocal?: boolean | undefined;
   /** 127.0.0.1 unless given. Others need an API key in the store, or `isOpen`. */
   readonly host?: string | undefined;
   /** 8080 unless given; 0 takes a free one. */

@@ -12,7 +12,7 @@ import { unusedConnections } from './connections.ts';
 import { addConsoleRoutes } from './console/console-routes.ts';
 import { describeRoutes } from './description.ts';
 import { addGuardedRoutes } from './guarded-routes.ts';
-import { createHttpServer } from './http-server.ts';
+import { createHttpServer, METHODS } from './http-server.ts';
 import { addHealthRoutes } from './routes/health-routes.ts';
 import type { HttpServer } from './schema-types.ts';
 import type { KvServer, ServerOptions } from './server-options.ts';
@@ -23,6 +23,10 @@ export interface ThreadServer extends KvServer {
   readonly answer: RequestListener;
 }
 
+const LOCKED_OUT =
+  'the store has had users or API keys, so every request needs a token, and it has no key: ' +
+  'make one with htkvctl apikey create, or start with --trust-local';
+
 /** How long requests may still run when the server stops. */
 const STOP_MS = 10_000;
 
@@ -31,15 +35,15 @@ export async function startServer(options: ServerOptions, thread: ThreadPart): P
   const { store, auth, isOpen = false, origins = [], tls } = options;
   const { host = '127.0.0.1', port = 8080, version = '0.0.0' } = options;
   const limits: CheckedLimits = { ...DEFAULT_LIMITS, ...given(options.limits ?? {}) };
-  const access = new AccessControl({ store, auth, isOpen, origins });
-  await requireSafe(access, options, host);
+  const access = new AccessControl({ store, auth, isOpen, origins, counts: thread.counts });
+  const isLockedOut = await requireSafe(access, options, host, thread);
 
   const server = createHttpServer(options, limits, thread);
+  if (isLockedOut) server.log.warn(LOCKED_OUT);
   const unused = unusedConnections(server);
   await describeRoutes(server, version);
   if (origins.length > 0) {
-    const methods = ['GET', 'HEAD', 'PUT', 'POST', 'PATCH', 'DELETE'];
-    await server.register(cors, { origin: [...origins], methods, exposedHeaders: '*' });
+    await server.register(cors, { origin: [...origins], methods: [...METHODS], exposedHeaders: '*' });
   }
   await server.register(async (scope) => addHealthRoutes(scope as HttpServer, { store, version }));
   await server.register(async (scope) => addConsoleRoutes(scope as HttpServer));
@@ -61,19 +65,29 @@ export async function startServer(options: ServerOptions, thread: ThreadPart): P
   };
 }
 
-/** Throws unless only this machine can reach the server, or it checks who sends a request. */
+/**
+ * Throws unless only this machine can reach the server, or it checks who sends a request. Resolves with whether a token is needed
+ * although there is no key.
+ */
 async function requireSafe(
   access: AccessControl,
-  { auth, isOpen }: ServerOptions,
+  { auth, isOpen = false, trustsLocal = false }: ServerOptions,
   host: string,
-): Promise<void> {
+  { handOn }: ThreadPart,
+): Promise<boolean> {
   await auth?.check();
+  // The main thread has decided for all.
+  if (handOn !== undefined) return false;
   const hasKeys = await access.hasKeys();
-  if (hasKeys && auth === undefined && isOpen !== true) {
+  if (hasKeys && auth === undefined && !isOpen) {
     throw new CodedError('SERVER_CONFIG', 'the store has API keys, and checking them takes its master key');
   }
-  if (hasKeys || isOpen === true || isLoopback(host)) return;
-  throw new CodedError('SERVER_CONFIG', `the store has no API key, so it is not served on ${host}`);
+  if (!hasKeys && !isOpen && !isLoopback(host)) {
+    throw new CodedError('SERVER_CONFIG', `the store has no API key, so it is not served on ${host}`);
+  }
+  const isLockedOut = !hasKeys && !isOpen && !trustsLocal && (await access.hasSecret());
+  if (hasKeys || isLockedOut) access.close();
+  return isLockedOut;
 }
 
 /** Resolves when the running requests have been answered, or cut off after a while. */

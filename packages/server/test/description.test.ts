@@ -58,7 +58,7 @@ test('the description is valid OpenAPI 3.1, and has every route with its answers
       ).not.toContain('Default Response');
       expect(requestBody !== undefined, place).toBe(
         /^(put|patch)$/.test(method) ||
-          /^post (\/ns\/\{namespace\})?\/(batch|read|import|admin\/users)/.test(place),
+          /^post (\/ns\/\{namespace\})?\/(batch|read|import|entries|counters|admin\/users)/.test(place),
       );
       const named = Array.from(path.matchAll(/\{(\w+)\}/g), ([, name]) => name);
       expect(
@@ -67,9 +67,24 @@ test('the description is valid OpenAPI 3.1, and has every route with its answers
       ).toEqual(named);
     }
   }
+  const text = JSON.stringify(json);
+  const ids = text.match(/"operationId":"\w+"/g) ?? [];
+  expect([ids.length, text.includes('"items":[')]).toEqual([new Set(ids).size, false]);
+  expect(paths['/values/{key}']!['put']).toMatchObject({
+    operationId: 'putValue',
+    parameters: expect.arrayContaining([
+      expect.objectContaining({ in: 'header', name: 'If-Match' }),
+    ]) as unknown,
+    responses: {
+      201: { headers: { ETag: {} } },
+      503: { headers: { 'Retry-After': {} } },
+      507: { content: { 'application/json': { schema: { $ref: '#/components/schemas/Failure' } } } },
+    },
+  });
   const described = Object.entries(paths).flatMap(([path, operations]) =>
     Object.keys(operations).map((method) => `${method} ${path}`),
   );
+  expect(ids).toHaveLength(described.length);
   expect(described.toSorted()).toEqual(routesOfSources().toSorted());
 });
 

@@ -5,14 +5,13 @@
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 
-import { systemTime } from '@htkv/development/real-time';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { prefixed, type SingleNodeEngine } from '@htkv/engine';
+import { serveStore } from '@htkv/server';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 
-import { LoneWrites } from '../src/data/lone-writes.ts';
-import { SharedCounts } from '../src/observation/shared-counts.ts';
-import { MarkedStore, type Mark } from '../src/repetition/marked-store.ts';
 import { request, type Answer } from './request.ts';
 import { served, type Served } from './served.ts';
+import { send as sendTo, servedWithKeys } from './with-keys.ts';
 
 let server: Served;
 beforeAll(async () => {
@@ -65,14 +64,79 @@ test('and if they arrive in one packet', async () => {
   expect((await text(socket)).match(/\{.*?\}/g)).toEqual(['{"value":1}', '{"value":1}']);
 });
 
-test('another thread that got the same request writes nothing', async () => {
-  const mark: Mark = { key: 'mark', kept: { request: 'x' }, expiresAt: systemTime() + 60_000 };
-  const writes = new LoneWrites(server.engine, new SharedCounts());
-  const [first, second] = [mark, mark].map((each) => new MarkedStore(server.engine, writes, each));
-  expect(await first!.put('threads', 'one')).toBe('applied');
-  await expect(second!.put('threads', 'two')).rejects.toMatchObject({ code: 'SERVER_BUSY', statusCode: 503 });
-  expect(server.engine.getString('threads')).toBe('one');
-  await server.engine.system('http/answer').delete('mark');
+test('and if another thread gets the same request', async () => {
+  await using other = await serveStore({ store: server.engine, port: 0, logLevel: 'silent' });
+  const increment = (url: string): Promise<Answer> =>
+    sendTo(url, 'POST /counters/threads', undefined, { 'idempotency-key': 'threads' });
+  const answers = await Promise.all([server.url, other.url].map(increment));
+  for (const { json } of answers)
+    expect([{ value: 1 }, expect.objectContaining({ code: 'SERVER_BUSY' })]).toContainEqual(json);
+  expect([(await increment(other.url)).json, server.engine.getString('threads')]).toEqual([
+    { value: 1 },
+    '1',
+  ]);
+});
+
+test.for(['', '/ns/shop'])(
+  'a write and its record are one commit, and outlast a rotation of the token: %j',
+  async (base) => {
+    await using own = await servedWithKeys();
+    const { admin, auth, engine, url } = own;
+    await admin.send('PUT /ns/shop', {});
+    await admin.send(`PUT ${base}/values/r1`, 'x');
+    const [, token] = await auth.rotateApiKey(admin.keyId);
+    const commands = [
+      { type: 'set', key: 'a', value: '' },
+      { type: 'delete', key: 'b', ifVersion: 9 },
+    ];
+    const ranges = [{ prefix: 'none', versions: [] }];
+    for (const [line, body] of [
+      ['POST /counters/n'],
+      ['PUT /values/v', 'x'],
+      ['POST /batch', { commands, ranges }],
+      ['DELETE /entries?prefix=r'],
+      ['DELETE /entries?prefix=none'],
+    ] as const) {
+      const [full, headers] = [line.replace(' ', ` ${base}`), { 'idempotency-key': line }];
+      await auth.settled();
+      // Every commit, also of system keys, ends up here.
+      const writing = Object.getPrototypeOf(Object.getPrototypeOf(engine)) as SingleNodeEngine;
+      const spies = [vi.spyOn(writing, 'commit'), vi.spyOn(writing, 'commitSync')];
+      const first = await admin.send(full, body, headers);
+      expect(
+        spies.flatMap(({ mock }) => mock.calls.map(([, options]) => options?.receipt !== undefined)),
+        line,
+      ).toEqual([true]);
+      vi.restoreAllMocks();
+      const again = await sendTo(url, full, body, { ...headers, authorization: `Bearer ${token}` });
+      expect([again.status, again.text, again.headers.get('idempotency-replayed')]).toEqual([
+        first.status,
+        first.text,
+        'true',
+      ]);
+    }
+  },
+);
+
+test('a batch whose commands were all refused is judged again', async () => {
+  const commands = ['p', 'q'].map((key) => ({ type: 'set', key, value: '1', ifPresent: true }));
+  const batch = (): Promise<Answer> => send('refused', '/batch', 'POST', JSON.stringify({ commands }));
+  expect((await batch()).json).toMatchObject({ applied: false });
+  await server.engine.put('p', '0');
+  expect((await batch()).json).toMatchObject({ outcomes: ['applied', 'conflict'] });
+});
+
+test('a store without receipts writes once too', async () => {
+  const { engine } = server;
+  const store = Object.defineProperty(prefixed(engine, 'plain/'), 'supports', {
+    value: { ...engine.supports, receipts: false },
+  });
+  await using other = await serveStore({ store, port: 0, logLevel: 'silent' });
+  for (const _ of [1, 2]) {
+    expect((await sendTo(other.url, 'POST /counters/n', undefined, { 'idempotency-key': 'n' })).json).toEqual(
+      { value: 1 },
+    );
+  }
 });
 
 test('what was refused may succeed later', async () => {
@@ -116,7 +180,7 @@ test('a range that is deleted again keeps what was written since', async () => {
   expect(server.engine.getString('range 3')).toBe('c');
 });
 
-test('a write whose answer was lost in a crash is not made again', async () => {
+test('a write whose answer an earlier version lost in a crash is not made again', async () => {
   await send('crashed', '/counters/crashed');
   const answers = server.engine.system('http/answer');
   for (const [each, content] of answers.entries().toArray()) {

@@ -29,6 +29,8 @@ export type JsonForm = 'json' | ForeignForm;
 export interface JsonOptions extends RecordOptions {
   /** As recognised unless given. */
   readonly form?: JsonForm | undefined;
+  /** Bounds the memory of a parsed entry; no bound unless given. */
+  readonly valuesMax?: number | undefined;
 }
 
 /** So many entries, or characters of them, decide the form. Times of expiry that have passed decide nothing, so only the characters limit them. */
@@ -67,6 +69,7 @@ export class JsonEntries implements EntryParser {
     this.#values = new JsonValues(
       (bytes, line, isInArray) => this.#take(this.#parsed(bytes, line), isInArray),
       () => notes.add('lines left out as comments'),
+      options.valuesMax,
     );
   }
 

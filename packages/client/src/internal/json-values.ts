@@ -32,7 +32,10 @@ export class JsonValues {
   readonly #onValue: OnValue;
   readonly #onComment: () => void;
   #state = BETWEEN;
+  readonly #valuesMax: number;
   #depth = 0;
+  /** About how many values the present one contains. */
+  #values = 0;
   #isInString = false;
   #isEscaped = false;
   /** Whether the values are elements of an array. */
@@ -44,7 +47,9 @@ export class JsonValues {
   #pieces: Uint8Array[] = [];
   #bytes = 0;
 
-  constructor(onValue: OnValue, onComment: () => void) {
+  /** A value that contains more than `valuesMax` others is refused. */
+  constructor(onValue: OnValue, onComment: () => void, valuesMax: number = Infinity) {
+    this.#valuesMax = valuesMax;
     this.#onValue = onValue;
     this.#onComment = onComment;
   }
@@ -97,6 +102,7 @@ export class JsonValues {
       else if (byte === LINE_FEED) throw this.#refusal();
       return true;
     }
+    if (byte === COMMA || byte === OBJECT_START || byte === ARRAY_START) this.#values += 1;
     if (byte === QUOTE) this.#isInString = true;
     else if (byte === OBJECT_START || byte === ARRAY_START) this.#depth += 1;
     else if (byte === OBJECT_END || byte === ARRAY_END) this.#depth -= 1;
@@ -123,6 +129,7 @@ export class JsonValues {
     this.#startLine = this.#line;
     this.#state = byte === OBJECT_START || byte === ARRAY_START ? NESTED : WORD;
     this.#depth = 1;
+    this.#values = 0;
     return true;
   }
 
@@ -133,6 +140,9 @@ export class JsonValues {
   }
 
   #emit(last: Uint8Array): void {
+    if (this.#values > this.#valuesMax) {
+      throw malformedInput(`line ${this.#startLine}`, `an entry of at most ${this.#valuesMax} values`);
+    }
     this.#state = BETWEEN;
     const bytes =
       this.#pieces.length === 0

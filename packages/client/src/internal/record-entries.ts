@@ -23,6 +23,8 @@ export interface RecordOptions {
   readonly keepsJson?: boolean;
   /** Whether versions and timestamps are used, so that invalid ones must be refused. */
   readonly keepsVersions?: boolean;
+  /** Whether `contentType`, which a server exports, is used. */
+  readonly keepsTypes?: boolean;
 }
 
 export interface FileRecord {
@@ -35,6 +37,9 @@ export interface FileRecord {
 
 /** What an entry may have beside its key and its value. */
 const ATTRIBUTES: ReadonlySet<string> = new Set(['encoding', 'version', 'timestamp', 'expiresAt']);
+
+/** What a header can carry. */
+const MEDIA_TYPE = /^[\t\x20-\x7e\x80-\xff]{1,16384}$/;
 
 export class RecordEntries {
   readonly #options: RecordOptions;
@@ -85,13 +90,15 @@ export class RecordEntries {
     const { encoding, expiresAt } = members;
     const entry = this.#entryFrom({ key, value: this.memberOf(record, valueName), encoding, expiresAt });
     const otherExpiry = entry.expiresAt === undefined ? readable(expiryOf, members['expires_at']) : undefined;
+    const contentType = this.#typeOf(members);
     for (const name in members) {
-      const isUsed = name === keyName || name === valueName || ATTRIBUTES.has(name);
+      const isType = name === 'contentType' && contentType !== undefined;
+      const isUsed = name === keyName || name === valueName || ATTRIBUTES.has(name) || isType;
       if (!isUsed && (name !== 'expires_at' || otherExpiry === undefined))
         this.#notes.addUnused(this.#noun, name);
     }
     const stamps = this.#stampsOf(members);
-    const stamped = { ...entry, version: stamps?.version, timestamp: stamps?.timestamp };
+    const stamped = { ...entry, version: stamps?.version, timestamp: stamps?.timestamp, contentType };
     return otherExpiry === undefined ? stamped : this.guessed({ ...stamped, expiresAt: otherExpiry });
   }
 
@@ -131,6 +138,11 @@ export class RecordEntries {
   noteCutText(key: unknown, value?: unknown): void {
     if (isCut(key) || isCut(value))
       this.#notes.add('entries with half of an emoji, which is stored as U+FFFD');
+  }
+
+  #typeOf({ contentType }: Members): string | undefined {
+    const isKept = this.#options.keepsTypes === true && typeof contentType === 'string';
+    return isKept && MEDIA_TYPE.test(contentType) ? contentType : undefined;
   }
 
   #stampsOf(members: Members): Partial<TransferEntry> | undefined {

@@ -17,6 +17,8 @@ export interface TransferEntry {
   readonly timestamp?: number | undefined;
   /** Milliseconds since the epoch from which on the entry has expired. */
   readonly expiresAt?: number | undefined;
+  /** The media type of the value, which a server keeps. */
+  readonly contentType?: string | undefined;
   /** The value lies in object storage, and `value` says where. */
   readonly outside?: true | undefined;
   /** The entry is not written. It keeps its position, so that a resumed import skips the same entries. */

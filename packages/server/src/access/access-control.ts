@@ -1,14 +1,15 @@
 /**
- * Decides what a request may do, as the scopes that an API key would have. Without a token there are three cases: the store has
- * no API keys yet, and this machine may do everything; the server was opened to everyone, who may read and write; or a token is
- * needed.
+ * Finds out who sends a request, and notices when a long request loses its permission. Without a token there are three cases: the
+ * store has never had API keys, and this machine may do everything; the server was opened to everyone, who may read and write; or a
+ * token is needed.
  */
-import { isAllowed, type AuthService, type Role } from '@htkv/auth';
+import type { AuthService } from '@htkv/auth';
 import type { FastifyRequest } from 'fastify';
 
-import type { Permission } from '../data/user-data.ts';
 import { HttpFailure } from '../http-failure.ts';
+import type { SharedCounts } from '../observation/shared-counts.ts';
 import type { ServedStore } from '../served-store.ts';
+import { Caller, tokenNeeded, unauthenticated } from './caller.ts';
 import { isLocal, isOwnPage } from './request-source.ts';
 
 export interface AccessOptions {
@@ -17,88 +18,112 @@ export interface AccessOptions {
   readonly isOpen: boolean;
   /** Of pages of other sites that may send requests. */
   readonly origins: readonly string[];
+  readonly counts: SharedCounts;
 }
 
-type Scopes = readonly string[];
+/** A request that lasts. */
+export interface LongRequest {
+  /** Throws unless the present caller of the request may continue. */
+  readonly check: () => void;
+  /** Ends the request. Called once. */
+  readonly fail: (error: unknown) => void;
+}
 
-/** Where a request has its scopes. A `WeakMap` would cost each one microseconds. */
-const SCOPES: unique symbol = Symbol('scopes');
-type Identified = FastifyRequest & { [SCOPES]?: Scopes };
+const THIS_MACHINE = new Caller(['admin']);
+const EVERYONE = new Caller(['write']);
 
-const EVERYTHING: Scopes = ['admin'];
-const ALL_DATA: Scopes = ['write'];
+/** How often the tokens of long requests are checked. */
+const RECHECK_MS = 400;
 
 export class AccessControl {
   readonly #options: AccessOptions;
-  /** Stays true, so that revoking the last key opens nothing. */
-  #hasKeys = false;
+  readonly #followed = new Map<FastifyRequest, LongRequest>();
+  #timer: NodeJS.Timeout | undefined;
+  #isClosed = false;
 
   constructor(options: AccessOptions) {
     this.#options = options;
   }
 
   async hasKeys(): Promise<boolean> {
-    if (this.#hasKeys) return true;
     const first = await this.#options.store.keys({ prefix: 'auth/apikey/key-', limit: 1 }).toArray();
-    this.#hasKeys = first.length > 0;
-    return this.#hasKeys;
+    return first.length > 0;
   }
 
-  /** As {@link hasKeys}, for each request: the secret of a store is made before its first key, and found faster. */
-  async #hasFirstKey(): Promise<boolean> {
-    return this.#hasKeys || ((await this.#options.store.has('auth/secret')) && this.hasKeys());
+  /** Whether a user was ever made. The secret is all that stays of revoked keys and deleted users. */
+  async hasSecret(): Promise<boolean> {
+    return this.#options.store.has('auth/secret');
   }
 
-  /** Finds out who sends a request. Throws `SERVER_TOKEN` or `SERVER_FOREIGN_REQUEST`. */
-  async identify(request: Identified): Promise<void> {
-    const { authorization } = request.headers;
-    const scopes =
-      authorization === undefined ? await this.#withoutToken(request) : await this.#ofToken(authorization);
-    request[SCOPES] = scopes;
+  /** From now on every thread asks for a token, so that revoking the last key opens nothing. */
+  close(): void {
+    if (!this.#isClosed) this.#options.counts.add('closed', 1);
+    this.#isClosed = true;
   }
 
-  /** Throws unless an identified request may do what concerns the store, or a namespace, as a whole. */
-  requireRole(request: FastifyRequest, role: Role, namespace?: string): void {
-    const scopes = this.#scopesOf(request);
-    if (isAllowed(scopes, { role, namespace })) return;
-    if (scopes === ALL_DATA) throw tokenNeeded();
-    throw new HttpFailure(403, 'SERVER_FORBIDDEN', `expected an API key with the scope ${role}`);
-  }
-
-  /** What an identified request may do with the keys of a namespace, or with those outside of them. */
-  permissionOf(request: FastifyRequest, namespace?: string): Permission {
-    const scopes = this.#scopesOf(request);
-    return {
-      key: (role, key) => isAllowed(scopes, { role, namespace, key }),
-      range: (role, range) => isAllowed(scopes, { role, namespace, range }),
-    };
-  }
-
-  #scopesOf(request: Identified): Scopes {
-    return request[SCOPES] ?? [];
-  }
-
-  async #ofToken(authorization: string): Promise<Scopes> {
+  /** Sets the caller of a request, or checks it again. Throws `SERVER_TOKEN` or `SERVER_FOREIGN_REQUEST`. */
+  async identify(request: FastifyRequest): Promise<void> {
+    const { exchange } = request;
+    const { authorization } = exchange;
+    if (authorization === undefined) {
+      exchange.caller = await this.#withoutToken(request);
+      return;
+    }
     const token = /^Bearer +(\S+)$/i.exec(authorization)?.[1];
     const record = token === undefined ? undefined : await this.#options.auth?.authenticateApiKey(token);
-    if (record !== undefined) return record.scopes;
-    throw unauthenticated('the token is not valid', 'error="invalid_token"');
+    if (record === undefined) throw unauthenticated('the token is not valid', 'error="invalid_token"');
+    this.close();
+    exchange.caller = new Caller(record.scopes, record.keyId);
   }
 
-  async #withoutToken({ headers, host }: FastifyRequest): Promise<Scopes> {
-    const { isOpen, origins } = this.#options;
-    if (!isOpen && (await this.#hasFirstKey())) throw tokenNeeded();
-    if (isOwnPage(headers.origin, host, origins) && (isOpen || isLocal(headers)))
-      return isOpen ? ALL_DATA : EVERYTHING;
-    const reason = 'without a token, pages of other sites and other names of this machine are refused';
+  /** Until the request ends, checks its token again and again, also while it is idle or its client does not read. */
+  follow(request: FastifyRequest, long: LongRequest): void {
+    this.#followed.set(request, long);
+    this.#timer ??= setInterval(() => void this.#recheckAll(), RECHECK_MS).unref();
+    request.exchange.onEnd(() => {
+      this.#followed.delete(request);
+      if (this.#followed.size > 0) return;
+      clearInterval(this.#timer);
+      this.#timer = undefined;
+    });
+  }
+
+  /** Checks the token of a long request now, before it shows or writes more. `check` is as in {@link LongRequest}. */
+  async recheck(request: FastifyRequest, check?: () => void): Promise<void> {
+    try {
+      await this.identify(request);
+      check?.();
+    } catch (error) {
+      request.exchange.hasLostPermission = true;
+      throw error;
+    }
+  }
+
+  async #recheckAll(): Promise<void> {
+    for (const [request, { check, fail }] of this.#followed) {
+      try {
+        await this.recheck(request, check);
+      } catch (error) {
+        if (this.#followed.delete(request)) fail(error);
+      }
+    }
+  }
+
+  async #withoutToken(request: FastifyRequest): Promise<Caller> {
+    const { isOpen, origins, counts } = this.#options;
+    if (!isOpen) {
+      // The secret is made before the first key, and found faster.
+      if (counts.sum('closed') > 0 || ((await this.hasSecret()) && (await this.hasKeys()))) {
+        this.close();
+        throw tokenNeeded();
+      }
+    }
+    if (isOwnPage(request.headers.origin, request.host, origins)) {
+      if (isOpen) return EVERYONE;
+      if (isLocal(request.raw, origins)) return THIS_MACHINE;
+    }
+    const reason =
+      'without a token, proxies, pages of other sites and other names of this machine are refused';
     throw new HttpFailure(403, 'SERVER_FOREIGN_REQUEST', reason);
   }
-}
-
-function tokenNeeded(): HttpFailure {
-  return unauthenticated('expected the header "Authorization: Bearer TOKEN"');
-}
-
-function unauthenticated(message: string, detail = ''): HttpFailure {
-  return new HttpFailure(401, 'SERVER_TOKEN', message, { 'www-authenticate': `Bearer ${detail}`.trim() });
 }

@@ -5,12 +5,12 @@ import type { HeldCount, SharedCounts } from '../observation/shared-counts.ts';
 export class Quota {
   readonly #counts: SharedCounts;
   readonly #name: HeldCount;
-  readonly #most: number;
+  readonly most: number;
 
   constructor(counts: SharedCounts, name: HeldCount, most: number) {
     this.#counts = counts;
     this.#name = name;
-    this.#most = most;
+    this.most = most;
   }
 
   /** Returns what gives the amount back, once. Throws `SERVER_BUSY` if there is not as much left. */
@@ -19,7 +19,7 @@ export class Quota {
     const name = this.#name;
     // Taken first and given back if it was too much: threads that look at the same time cannot both get the last place.
     counts.add(name, amount);
-    if (counts.sum(name) > this.#most) {
+    if (counts.sum(name) > this.most) {
       counts.add(name, -amount);
       const what = name === 'bodyBytes' ? 'large requests' : name;
       throw new HttpFailure(503, 'SERVER_BUSY', `the server has too many ${what}; try again`, {

@@ -1,14 +1,32 @@
 /**
- * Tells requests of programs on this machine from those of web pages that its user visits. A page of another site is told by its
- * `Origin`, or, if the name of its site was made to resolve to this machine (DNS rebinding), by the `Host` that it asks for.
+ * Tells requests of programs on this machine from those that a proxy forwards, and from those of web pages that its user visits. A
+ * page of another site shows in `Origin` or `Sec-Fetch-Site`, or, if the name of its site was made to resolve to this machine (DNS
+ * rebinding), in the `Host` that it asks for.
  */
-import type { IncomingHttpHeaders } from 'node:http';
+import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
 
 const LOOPBACK = /^(?:localhost|(?:[a-z0-9-]+\.)+localhost|127(?:\.\d{1,3}){3}|\[::1\])$/i;
+const PROXY_HEADER = /^(?:forwarded|via|x-real-ip|x-forwarded-.*|(?:cf-connecting|true-client|x-client)-ip)$/;
 
-/** Whether the request asks for this machine by a name that always means it. */
-export function isLocal({ host }: IncomingHttpHeaders): boolean {
-  return host !== undefined && isLoopback(host.replace(/:\d+$/, ''));
+/** Whether the request comes straight from this machine, and asks for it by a name that always means it. */
+export function isLocal(request: IncomingMessage, origins: readonly string[]): boolean {
+  const { headers, socket } = request;
+  const address = socket.remoteAddress?.replace(/^::ffff:/, '') ?? '';
+  if (!isLoopback(address) || !isLoopback(headers.host?.replace(/:\d+$/, '') ?? '')) return false;
+  return !isForwarded(request) && !isCrossSite(headers, origins);
+}
+
+function isForwarded({ headers, httpVersion }: IncomingMessage): boolean {
+  // A bare `proxy_pass` of nginx adds no header, but speaks like this.
+  if (httpVersion === '1.0' && headers.connection === 'close') return true;
+  return Object.keys(headers).some((name) => PROXY_HEADER.test(name));
+}
+
+/** `<script>` and `<img>` send no `Origin`. */
+function isCrossSite(headers: IncomingHttpHeaders, origins: readonly string[]): boolean {
+  const site = headers['sec-fetch-site'];
+  if (site === undefined || site === 'same-origin' || site === 'none') return false;
+  return !origins.includes(headers.origin ?? URL.parse(headers.referer ?? '')?.origin ?? '');
 }
 
 export function isLoopback(host: string): boolean {

@@ -5,18 +5,12 @@
  */
 import { setImmediate } from 'node:timers/promises';
 
-import type {
-  Commit,
-  CommitOptions,
-  DurabilityOption,
-  FollowUp,
-  KvStore,
-  SingleNodeEngine,
-  SingleInput,
-} from '@htkv/engine';
+import type { Commit, CommitOptions, SingleInput } from '@htkv/engine';
 
 import type { SharedCounts } from '../observation/shared-counts.ts';
 import type { ServedStore } from '../served-store.ts';
+import { addToCounter } from './counter-write.ts';
+import type { CounterChange, RangeDeletion, Writer } from './writer.ts';
 
 /** Longer writes take the disk longer. */
 const VALUE_BYTES_MAX = 64 * 1024;
@@ -29,9 +23,6 @@ const SLOW_MS = 2;
 const WEIGHT = 1 / 8;
 const PAUSE_MS = 1000;
 
-/** The writes that requests make. */
-export type Writer = Pick<KvStore, 'commit' | 'increment'>;
-
 export class LoneWrites implements Writer {
   readonly #store: ServedStore;
   readonly #counts: SharedCounts;
@@ -43,22 +34,34 @@ export class LoneWrites implements Writer {
     this.#counts = counts;
   }
 
-  /** As `commit` of an engine. Other stores do not call `followUp`. */
-  async commit(
-    commands: readonly SingleInput[],
-    options: CommitOptions = {},
-    followUp?: FollowUp,
-  ): Promise<Commit> {
+  commit(commands: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
+    return this.#isAlone(commands, options)
+      ? this.#commitAlone(commands, options)
+      : this.#store.commit(commands, options);
+  }
+
+  async increment(change: CounterChange): Promise<number> {
+    const { key, by, durability, expiresAt, condition } = change;
+    if (expiresAt === undefined && condition === undefined)
+      return this.#store.increment(key, by, { durability });
+    return addToCounter(this.#store, (commands, options) => this.commit(commands, options), change);
+  }
+
+  async clear({ parts, prepare, durability }: RangeDeletion): Promise<number> {
+    await prepare();
+    let removed = 0;
+    for (const part of parts) removed += await this.#store.clear(part, { durability });
+    return removed;
+  }
+
+  async #commitAlone(commands: readonly SingleInput[], options: CommitOptions): Promise<Commit> {
     const store = this.#store;
-    const inGroup = (): Promise<Commit> =>
-      (store as Pick<SingleNodeEngine, 'commit'>).commit(commands, options, followUp);
-    if (!this.#isAlone(commands, options)) return inGroup();
     // Other requests that have arrived are read first. If each were alone, each would have a sync of its own.
     await setImmediate();
-    if (!this.#isAlone(commands, options)) return inGroup();
+    if (!this.#isAlone(commands, options)) return store.commit(commands, options);
     const beganAt = performance.now();
     try {
-      return store.commitSync!(commands, { ...options, durability: 'disk' }, followUp);
+      return store.commitSync!(commands, { ...options, durability: 'disk' });
     } finally {
       const endedAt = performance.now();
       const isSlow = endedAt - beganAt > SLOW_MS;
@@ -67,14 +70,10 @@ export class LoneWrites implements Writer {
     }
   }
 
-  async increment(key: Uint8Array | string, by: number, options: DurabilityOption): Promise<number> {
-    return this.#store.increment(key, by, options);
-  }
-
   #isAlone(commands: readonly SingleInput[], { durability = 'disk' }: CommitOptions): boolean {
-    if (this.#store.commitSync === undefined) return false;
+    if (this.#store.commitSync === undefined || this.#counts.sum('requests') !== 1) return false;
     const isShort = commands.every((each) => each.type === 'delete' || each.value.length <= VALUE_BYTES_MAX);
     const isOne = commands.length <= 2 && isShort && durability === 'disk';
-    return isOne && performance.now() >= this.#notBefore && this.#counts.sum('requests') === 1;
+    return isOne && performance.now() >= this.#notBefore;
   }
 }

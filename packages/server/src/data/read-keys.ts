@@ -8,8 +8,12 @@ const VALUES_BYTES_MAX = 64 * 1024 * 1024;
 /** Reads that wait at a time, for a bucket for example. */
 const READS_AT_ONCE = 16;
 
-/** Throws `SERVER_BODY_TOO_LARGE`. */
-export async function readKeys(store: KvStore, keys: readonly Uint8Array[]): Promise<(Entry | undefined)[]> {
+/** `hold` counts the bytes that were read, and may throw. Throws `SERVER_BODY_TOO_LARGE`. */
+export async function readKeys(
+  store: KvStore,
+  keys: readonly Uint8Array[],
+  hold: (bytes: number) => void,
+): Promise<(Entry | undefined)[]> {
   const entries: (Entry | undefined)[] = keys.map(() => undefined);
   const unread = keys.entries();
   let bytes = 0;
@@ -21,6 +25,7 @@ export async function readKeys(store: KvStore, keys: readonly Uint8Array[]): Pro
       const entry = read instanceof Promise ? await read : read;
       entries[index] = entry;
       bytes += entry?.value.length ?? 0;
+      if (bytes <= VALUES_BYTES_MAX || keys.length === 1) hold(bytes);
     }
   };
   await Promise.all(Array.from({ length: READS_AT_ONCE }, readOn));

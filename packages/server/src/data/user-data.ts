@@ -5,39 +5,54 @@
 import { Buffer } from 'node:buffer';
 
 import type {
+  Awaitable,
   Change,
   Commit,
   CommitOptions,
   DurabilityOption,
   Entry,
-  KvStore,
   Position,
   RangeContent,
   RangeOptions,
-  SingleInput,
   StoreWatch,
   WatchOptions,
 } from '@htkv/engine';
 import { errorCode } from '@htkv/engine';
 import type { ColdHead } from '@htkv/tiering';
-import { firstForm } from '@htkv/engine/store';
 
 import { HttpFailure } from '../http-failure.ts';
 import type { ServedStore } from '../served-store.ts';
+import type { DurableReads } from './durable-reads.ts';
+import { checkStamps } from './given-stamps.ts';
 import type { HiddenKeys } from './hidden-keys.ts';
-import type { Writer } from './lone-writes.ts';
-import { canHaveType, MEDIA_TYPES } from './own-records.ts';
+import type { KeyCommand, MediaTypes } from './media-types.ts';
 import { readKeys } from './read-keys.ts';
+import type { CounterChange, Writer } from './writer.ts';
 
 export type Access = 'read' | 'write';
-/** Whether the request may read or change a key, or every key of a range. */
-export interface Permission {
-  key(access: Access, key: Uint8Array): boolean;
-  range(access: Access, range: RangeOptions): boolean;
+
+/** The keys of the store, or those of a namespace. */
+export interface KeySpace {
+  readonly store: ServedStore;
+  /** Undefined if its values can have none. */
+  readonly types: MediaTypes | undefined;
+  readonly reads: DurableReads;
+  readonly hidden: HiddenKeys;
 }
 
-/** A command whose key is bytes. */
-export type KeyCommand = SingleInput & { readonly key: Uint8Array };
+/** What one request may do, and take. */
+export interface Permission {
+  /** Whether it may read or change a key, or every key of a range. */
+  key(access: Access, key: Uint8Array): boolean;
+  range(access: Access, range: RangeOptions): boolean;
+  isAdmin(): boolean;
+  /** Counts the bytes that it has read, instead of those before. Throws `SERVER_BUSY`. */
+  hold(bytes: number): void;
+}
+
+export interface TypedEntry extends Entry {
+  readonly contentType?: string | undefined;
+}
 
 export interface PageOptions {
   readonly limit: number;
@@ -51,67 +66,70 @@ export interface Page<Item> {
   readonly next: Uint8Array | undefined;
 }
 
-export interface UserDataParts {
-  readonly store: ServedStore;
-  /** Writes to the store. */
-  readonly writer: Writer;
-  /** Has the media types of the values, if the store can have any. */
-  readonly types: KvStore | undefined;
-  /** Resolves when everything that a read can have shown is on disk. */
-  readonly settle: () => Promise<void>;
-  readonly hidden: HiddenKeys;
-  readonly permission: Permission;
-}
-
 const RESERVED =
   ': they are reserved for users and API keys, which only htkvctl with a directory, or a backup, moves';
 
 export class UserData {
   readonly #store: ServedStore;
-  readonly #writer: Writer;
-  readonly #types: KvStore | undefined;
-  readonly #settle: () => Promise<void>;
+  readonly #types: MediaTypes | undefined;
+  readonly #reads: DurableReads;
   readonly #hidden: HiddenKeys;
+  readonly #writer: Writer;
   readonly #permission: Permission;
 
-  constructor({ store, writer, types, settle, hidden, permission }: UserDataParts) {
+  constructor({ store, types, reads, hidden }: KeySpace, writer: Writer, permission: Permission) {
     this.#store = store;
-    this.#writer = writer;
     this.#types = types;
-    this.#settle = settle;
+    this.#reads = reads;
     this.#hidden = hidden;
+    this.#writer = writer;
     this.#permission = permission;
   }
 
-  async getEntry(key: Uint8Array): Promise<Entry | undefined> {
-    this.#requireKey('read', key);
-    const entry = await this.#store.getEntry(key);
-    await this.#settle();
-    return entry;
+  /** A watch from here on misses no change that a later read does not show. Undefined where there is no such position. */
+  get sequence(): number | undefined {
+    return this.#store.latestSequence?.();
+  }
+
+  /** Throws `SERVER_FORBIDDEN`. */
+  requireKey(access: Access, key: Uint8Array): void {
+    if (this.#hidden.has(key)) throw forbidden(access, RESERVED);
+    if (!this.#permission.key(access, key)) throw forbidden(access);
+  }
+
+  /** Throws `SERVER_FORBIDDEN`. */
+  requireRange(access: Access, range: RangeOptions): void {
+    if (!this.#permission.range(access, range)) throw forbidden(access);
+  }
+
+  getEntry(key: Uint8Array): Promise<Entry | undefined> {
+    this.requireKey('read', key);
+    return this.#reads.read(() => {
+      const read = this.#store.getEntry(key);
+      return read instanceof Promise ? read.then((entry) => this.#held(entry)) : this.#held(read);
+    });
+  }
+
+  /** Says how many of the bytes that were read are still kept. Throws `SERVER_BUSY`. */
+  hold(bytes: number): void {
+    this.#permission.hold(bytes);
   }
 
   /** The entry without its value, if that lies in object storage. */
   async coldHead(key: Uint8Array): Promise<ColdHead | undefined> {
-    this.#requireKey('read', key);
-    const head = this.#store.coldHead?.(key);
-    if (head !== undefined) await this.#settle();
-    return head;
+    this.requireKey('read', key);
+    return this.#store.coldHead && this.#reads.read(() => this.#store.coldHead!(key));
   }
 
-  /** Reads no value, wherever it lies. */
-  async has(key: Uint8Array): Promise<boolean> {
-    this.#requireKey('read', key);
-    const isThere = await this.#store.has(key);
-    await this.#settle();
-    return isThere;
+  /** The version of a key. Reads no value from object storage. */
+  async version(key: Uint8Array): Promise<number | undefined> {
+    return ((await this.coldHead(key)) ?? (await this.getEntry(key)))?.version;
   }
 
   /** Throws `SERVER_BODY_TOO_LARGE` if the values are too long for one answer. */
-  async getEntries(keys: readonly Uint8Array[]): Promise<(Entry | undefined)[]> {
-    for (const key of keys) this.#requireKey('read', key);
-    const entries = await readKeys(this.#store, keys);
-    await this.#settle();
-    return entries;
+  getEntries(keys: readonly Uint8Array[]): Promise<(Entry | undefined)[]> {
+    for (const key of keys) this.requireKey('read', key);
+    return this.#reads.read(() => readKeys(this.#store, keys, (bytes) => this.#permission.hold(bytes)));
   }
 
   /** Entries with their values. */
@@ -130,91 +148,101 @@ export class UserData {
     );
   }
 
-  /** All entries of a range, each once it is on disk. `hold` is told how many bytes wait in memory, and may throw. */
+  /** All entries of a range with their media types, each once it is on disk. `beforePage` may end them by throwing. */
   async *entries(
     range: RangeOptions,
-    hold: (bytes: number) => void,
-  ): AsyncGenerator<readonly [Uint8Array, Entry], void, undefined> {
+    beforePage: () => Promise<void>,
+  ): AsyncGenerator<readonly [Uint8Array, TypedEntry], void, undefined> {
     for (let rest = range; ;) {
+      await beforePage();
       const { items, next } = await this.page(rest, { limit: 1000, bytesMax: 1024 * 1024 });
-      hold(items.reduce((sum, [key, { value }]) => sum + key.length + value.length, 0));
-      yield* items;
+      for (const [key, entry] of items) {
+        const contentType = await this.typeOf(key, entry);
+        yield [key, contentType === undefined ? entry : { ...entry, contentType }];
+      }
       if (next === undefined) return;
       rest = { ...range, gt: next };
     }
   }
 
-  async count(range: RangeOptions): Promise<number> {
-    this.#requireRange('read', range);
-    let count = 0;
-    for (const part of this.#hidden.partsOf(range)) count += await this.#store.count(part);
-    await this.#settle();
-    return count;
+  count(range: RangeOptions): Promise<number> {
+    this.requireRange('read', range);
+    return this.#reads.read(async () => {
+      let count = 0;
+      for (const part of this.#hidden.partsOf(range)) count += await this.#store.count(part);
+      return count;
+    });
   }
 
-  async clear(range: RangeOptions, options: DurabilityOption): Promise<number> {
-    this.#requireRange('write', range);
-    let removed = 0;
-    for (const part of this.#hidden.partsOf(range)) {
-      // Types first: afterwards they might be those of new values.
-      await this.#types?.clear(part, { durability: 'memory' });
-      removed += await this.#store.clear(part, options);
+  clear(range: RangeOptions, { durability }: DurabilityOption): Promise<number> {
+    this.requireRange('write', range);
+    const parts = this.#hidden.partsOf(range);
+    // Types first: afterwards they might be those of new values.
+    const prepare = async (): Promise<void> => {
+      for (const part of parts) await this.#types?.clear(part);
+    };
+    return this.#writer.clear({ parts, prepare, durability });
+  }
+
+  increment(change: CounterChange): Promise<number> {
+    this.requireKey('write', change.key);
+    return this.#writer.increment(change);
+  }
+
+  /** `types` are the media types of the commands' values, where they have any. */
+  async commit(
+    commands: readonly KeyCommand[],
+    options: CommitOptions = {},
+    types?: readonly (string | undefined)[],
+  ): Promise<Commit> {
+    const isAdmin = this.#permission.isAdmin();
+    for (const command of commands) {
+      this.requireKey('write', command.key);
+      checkStamps(command, isAdmin);
     }
-    return removed;
-  }
-
-  async increment(key: Uint8Array, by: number, options: DurabilityOption): Promise<number> {
-    this.#requireKey('write', key);
-    return this.#writer.increment(key, by, options);
-  }
-
-  async commit(commands: readonly KeyCommand[], options: CommitOptions = {}): Promise<Commit> {
-    for (const { key } of commands) this.#requireKey('write', key);
     const { conditions = [], ranges = [] } = options;
-    for (const { key } of conditions) this.#requireKey('read', bytesOf(key));
+    for (const { key } of conditions) this.requireKey('read', bytesOf(key));
     const commit = await this.#writer.commit(commands, {
       ...options,
       conditions,
       ranges: ranges.flatMap((range) => this.#visibleContent(range)),
     });
-    if (commit.outcomes.includes('removed')) await this.#removeTypes(commands, commit).catch(ignoreCoded);
+    if (types !== undefined) await this.#types?.add(commands, types, commit);
+    if (commit.outcomes.includes('removed')) await this.#types?.remove(commands, commit).catch(ignoreCoded);
     return commit;
   }
 
-  /**
-   * Commits one command, and with it the media type of the value. The record of the type comes directly behind, so it has the
-   * next version: that tells whether it is about the value that is there.
-   */
-  async commitTyped(
-    command: KeyCommand,
-    type: string | undefined,
-    options: DurabilityOption,
-  ): Promise<Commit> {
-    this.#requireKey('write', command.key);
-    const { key } = command;
-    const hasType = this.#types !== undefined && canHaveType(key);
-    if (!hasType || (type === undefined && command.type === 'set'))
-      return this.#writer.commit([command], options);
-    const system = MEDIA_TYPES;
-    const expiresAt = command.type === 'set' ? command.expiresAt : undefined;
-    const record: SingleInput =
-      type === undefined
-        ? { type: 'delete', key, system }
-        : { type: 'set', key, value: type, expiresAt, system };
-    return this.#writer.commit([command, record], { ...options, atomic: 'allOrNothing' });
+  /** Commits one command that gives no version or timestamp, and with it the media type of the value. */
+  commitOne(command: KeyCommand, type: string | undefined, options: DurabilityOption): Promise<Commit> {
+    this.requireKey('write', command.key);
+    const record = this.#types?.recordFor(command, type);
+    if (record === undefined) return this.#writer.commit([command], options);
+    return this.#writer.commit([command, record], { durability: options.durability, atomic: 'allOrNothing' });
+  }
+
+  get hasTypes(): boolean {
+    return this.#types !== undefined;
   }
 
   /** The media type of a value that was read. */
-  async typeOf(key: Uint8Array, { version }: Pick<Entry, 'version'>): Promise<string | undefined> {
-    const record = canHaveType(key) ? await this.#types?.getEntry(key) : undefined;
-    if (record?.version !== version + 1) return undefined;
-    return new TextDecoder().decode(firstForm(record.value, 'the media type of a value'));
+  typeOf(key: Uint8Array, { version }: Pick<Entry, 'version'>): Awaitable<string | undefined> {
+    return this.#types?.of(key, version);
+  }
+
+  /** Throws `SERVER_FORBIDDEN` unless the request may see what such a watch shows. */
+  requireWatch({
+    key,
+    since: _since,
+    signal: _signal,
+    persistent: _persistent,
+    ...range
+  }: WatchOptions<Position>): void {
+    if (key === undefined) this.requireRange('read', range);
+    else this.requireKey('read', bytesOf(key));
   }
 
   watch(options: WatchOptions<Position>): StoreWatch {
-    const { key, since: _since, signal: _signal, persistent: _persistent, ...range } = options;
-    if (key === undefined) this.#requireRange('read', range);
-    else this.#requireKey('read', bytesOf(key));
+    this.requireWatch(options);
     return this.#store.watch(options);
   }
 
@@ -223,68 +251,49 @@ export class UserData {
     return changes.filter(({ key }) => !this.#hidden.has(key));
   }
 
-  async #page<Item extends readonly [Uint8Array, unknown]>(
+  #held(entry: Entry | undefined): Entry | undefined {
+    if (entry !== undefined) this.#permission.hold(entry.value.length);
+    return entry;
+  }
+
+  #page<Item extends readonly [Uint8Array, unknown]>(
     range: RangeOptions,
     { limit, bytesMax }: PageOptions,
     read: (part: RangeOptions) => AsyncIterable<Item>,
     sizeOf: (item: Item) => number,
   ): Promise<Page<Item>> {
-    this.#requireRange('read', range);
+    this.requireRange('read', range);
     const parts = this.#hidden.partsOf(range);
     if (range.reverse === true) parts.reverse();
-    const items: Item[] = [];
-    let bytes = 0;
-    let isFull = false;
-    for (const part of parts) {
-      // One more than the page has tells whether there is another page.
-      for await (const item of read({ ...part, limit: limit - items.length + 1 })) {
-        bytes += item[0].length + sizeOf(item);
-        isFull = items.length === limit || (items.length > 0 && bytes > bytesMax);
+    return this.#reads.read(async () => {
+      const items: Item[] = [];
+      let bytes = 0;
+      let isFull = false;
+      for (const part of parts) {
+        // One more than the page has tells whether there is another page.
+        for await (const item of read({ ...part, limit: limit - items.length + 1 })) {
+          const itemBytes = item[0].length + sizeOf(item);
+          isFull = items.length === limit || (items.length > 0 && bytes + itemBytes > bytesMax);
+          if (isFull) break;
+          items.push(item);
+          bytes += itemBytes;
+        }
         if (isFull) break;
-        items.push(item);
       }
-      if (isFull) break;
-    }
-    await this.#settle();
-    return { items, next: isFull ? items.at(-1)?.[0] : undefined };
-  }
-
-  /**
-   * Removes the media types of keys that a commit has deleted; it is only known afterwards which those are. A type that stays, after
-   * a crash or on a full device, names a version that is gone, and so only takes space.
-   */
-  async #removeTypes(commands: readonly KeyCommand[], { outcomes, versions }: Commit): Promise<void> {
-    const types = this.#types;
-    if (types === undefined) return;
-    const deletes: SingleInput[] = [];
-    for (const [index, { key }] of commands.entries()) {
-      const record =
-        outcomes[index] === 'removed' && canHaveType(key) ? await types.getEntry(key) : undefined;
-      // A later record is that of a new value.
-      if (record === undefined || record.version > (versions[index] ?? 0)) continue;
-      deletes.push({ type: 'delete', key, ifVersion: record.version });
-    }
-    if (deletes.length > 0) await types.commit(deletes, { durability: 'memory' });
+      this.#permission.hold(bytes);
+      return { items, next: isFull ? items.at(-1)?.[0] : undefined };
+    });
   }
 
   /** `versions` are those that a reader was shown, so hidden keys are no part of the condition. */
   #visibleContent(range: RangeContent): RangeContent[] {
-    this.#requireRange('read', range);
+    this.requireRange('read', range);
     const { versions, ...bounds } = range;
     const partOf = this.#hidden.partFinder(bounds);
     return this.#hidden.partsOf(bounds).map((part, index) => ({
       ...part,
       versions: versions.filter(([key]) => partOf(bytesOf(key)) === index),
     }));
-  }
-
-  #requireKey(access: Access, key: Uint8Array): void {
-    if (this.#hidden.has(key)) throw forbidden(access, RESERVED);
-    if (!this.#permission.key(access, key)) throw forbidden(access);
-  }
-
-  #requireRange(access: Access, range: RangeOptions): void {
-    if (!this.#permission.range(access, range)) throw forbidden(access);
   }
 }
 

@@ -7,10 +7,13 @@
 const HELD = ['connections', 'requests', 'watches', 'bodyBytes'] as const;
 /** Values that were read, by where they were. */
 const READS = ['memory', 'disk', 'object'] as const;
-const NAMES = [...HELD, ...READS];
+const NAMES: readonly Name[] = [...HELD, ...READS, 'closed'];
 
 export type HeldCount = (typeof HELD)[number];
 export type Tier = (typeof READS)[number];
+
+/** `closed` is above 0 once any thread knows that the store has had API keys. */
+type Name = HeldCount | Tier | 'closed';
 
 export class SharedCounts {
   readonly memory: SharedArrayBuffer;
@@ -28,12 +31,12 @@ export class SharedCounts {
     return new SharedArrayBuffer(threads * NAMES.length * BigInt64Array.BYTES_PER_ELEMENT);
   }
 
-  add(name: HeldCount | Tier, amount: number): void {
+  add(name: Name, amount: number): void {
     Atomics.add(this.#cells, this.#firstCell + NAMES.indexOf(name), BigInt(amount));
   }
 
   /** Of all threads. */
-  sum(name: HeldCount | Tier): number {
+  sum(name: Name): number {
     let sum = 0n;
     for (let cell = NAMES.indexOf(name); cell < this.#cells.length; cell += NAMES.length) {
       sum += Atomics.load(this.#cells, cell);

@@ -30,6 +30,7 @@ export interface Surroundings {
 
 const OPTIONS = {
   open: { type: 'boolean' },
+  'trust-local': { type: 'boolean' },
   'master-key-file': { type: 'string' },
   help: { type: 'boolean', short: 'h' },
   version: { type: 'boolean', short: 'V' },
@@ -41,6 +42,7 @@ const HELP = `Usage: htkv-server [options]        serve the store in DATA_DIR ov
 Options:
   --master-key-file FILE  the master key, which encrypts what is secret about users; else HTKV_MASTER_KEY
   --open                  let everyone read and write without an API key
+  --trust-local           while there is no API key, let this machine do everything, though there have been users
   -h, --help              print this
   -V, --version           print the version
 
@@ -96,7 +98,7 @@ export async function runServer(
     }
     const isOpen = values.open === true;
     await serve(
-      { ...settings, server: { ...settings.server, isOpen, version } },
+      { ...settings, server: { ...settings.server, isOpen, trustsLocal: values['trust-local'], version } },
       masterKey,
       surroundings,
       program,
@@ -120,7 +122,7 @@ async function serve(
   const stopped = new Promise<void>((resolve) => {
     for (const signal of ['SIGINT', 'SIGTERM'] as const) surroundings.once(signal, resolve);
   });
-  const engine = await SingleNodeEngine.open(store);
+  const engine = await SingleNodeEngine.open({ ...store, wrapVersions: true });
   try {
     const auth = masterKey === undefined ? undefined : createArgon2AesGcmAuth(engine, masterKey);
     const served: ServedStore = tier === undefined ? engine : await openTier(engine, tier);

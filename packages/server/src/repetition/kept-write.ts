@@ -5,12 +5,21 @@ import { firstForm } from '@htkv/engine/store';
 export interface KeptWrite {
   /** A digest of method, URL, conditions and body. */
   readonly request: string;
-  /** The run of the server that has made the write. */
+  /** The run of the server that has made the write; only in a store without receipts. */
   readonly run?: string;
-  /** Missing between the write and the record of its result. */
+  /** In a store without receipts, missing between the write and the record of its result. */
   readonly commit?: Commit;
   /** The value of a counter after the write, or the number of keys that were deleted. */
   readonly sum?: number | undefined;
+}
+
+/** Where and for how long a write is kept. */
+export interface Mark {
+  /** Among the answers that the server keeps. */
+  readonly key: string;
+  readonly kept: KeptWrite;
+  /** In milliseconds since the epoch. */
+  readonly expiresAt: number;
 }
 
 export function decodeKeptWrite(bytes: Uint8Array): KeptWrite {

@@ -1,37 +1,30 @@
 /**
- * Writes once where the mark of a request cannot be in the same commit: to a namespace, or in several steps. The mark is durable
- * before the write begins, and the result takes its place afterwards. After a crash in between, the request is not made again.
+ * Writes once in a store without receipts, such as one of several shards. A mark is durable before the write begins, and the result
+ * replaces it afterwards. After a crash in between, the request is not made again.
  */
 import type { DurabilityOption, KvStore } from '@htkv/engine';
 
-import type { Writer } from '../data/lone-writes.ts';
+import type { Writer } from '../data/writer.ts';
 import { answeredElsewhere } from '../http-failure.ts';
 import { answerTo } from '../server-failure.ts';
-import type { KeptWrite } from './kept-write.ts';
-import type { Mark } from './marked-store.ts';
+import type { KeptWrite, Mark } from './kept-write.ts';
 
 /** `answers` are those that the server keeps. */
 export function writerBehindMark(writer: Writer, answers: KvStore, mark: Mark): Writer {
+  const count = (write: () => Promise<number>, { durability }: DurabilityOption): Promise<number> =>
+    writeOnce({ answers, mark, durability }, write, (sum) => ({ sum }));
   return {
     commit: (commands, options) =>
-      writeOnce(
-        { answers, mark, durability: options?.durability },
-        async () => writer.commit(commands, options),
-        (commit) => (commit.applied ? { commit } : undefined),
-      ),
-    increment: (counter, by, options) =>
-      countBehindMark(async () => writer.increment(counter, by, options), answers, mark, options),
+      commands.length === 0
+        ? writer.commit(commands, options)
+        : writeOnce(
+            { answers, mark, durability: options.durability },
+            () => writer.commit(commands, options),
+            (commit) => (commit.applied ? { commit } : undefined),
+          ),
+    increment: (change) => count(() => writer.increment(change), change),
+    clear: (deletion) => count(() => writer.clear(deletion), deletion),
   };
-}
-
-/** For a write whose result is a number. */
-export function countBehindMark(
-  write: () => Promise<number>,
-  answers: KvStore,
-  mark: Mark,
-  { durability }: DurabilityOption = {},
-): Promise<number> {
-  return writeOnce({ answers, mark, durability }, write, (sum) => ({ sum }));
 }
 
 async function writeOnce<Result>(

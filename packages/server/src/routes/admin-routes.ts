@@ -7,21 +7,30 @@ import type { ServerContext } from '../server-context.ts';
 import { answerTo } from '../server-failure.ts';
 import { FailureSchema, NoBody } from './route-schemas.ts';
 
-const MigrateAnswer = Type.Object({ migrated: Type.Integer(), message: Type.String() });
-const CompactAnswer = Type.Object({
-  segmentsRemoved: Type.Integer(),
-  segmentsRetained: Type.Integer({ description: 'Kept for readers of an older state.' }),
-  bytesReclaimed: Type.Integer(),
-  recordsRelocated: Type.Integer(),
-  bytesRelocated: Type.Integer(),
-  keysDropped: Type.Integer({ description: 'Deleted or expired keys that were forgotten.' }),
-  damages: Type.Array(FailureSchema, { description: 'Places that cannot be read, and stay as they are.' }),
-});
-const CheckpointAnswer = Type.Object({
-  checkpointId: Type.Integer(),
-  keys: Type.Integer(),
-  bytes: Type.Integer(),
-});
+const MigrateAnswer = Type.Object(
+  { migrated: Type.Integer(), message: Type.String() },
+  { title: 'Migration' },
+);
+const CompactAnswer = Type.Object(
+  {
+    segmentsRemoved: Type.Integer(),
+    segmentsRetained: Type.Integer({ description: 'Kept for readers of an older state.' }),
+    bytesReclaimed: Type.Integer(),
+    recordsRelocated: Type.Integer(),
+    bytesRelocated: Type.Integer(),
+    keysDropped: Type.Integer({ description: 'Deleted or expired keys that were forgotten.' }),
+    damages: Type.Array(FailureSchema, { description: 'Places that cannot be read, and stay as they are.' }),
+  },
+  { title: 'Compaction' },
+);
+const CheckpointAnswer = Type.Object(
+  {
+    checkpointId: Type.Integer(),
+    keys: Type.Integer(),
+    bytes: Type.Integer(),
+  },
+  { title: 'Checkpoint' },
+);
 const tags = ['admin'];
 
 export function addAdminRoutes(server: HttpServer, { store }: ServerContext): void {
@@ -29,6 +38,7 @@ export function addAdminRoutes(server: HttpServer, { store }: ServerContext): vo
     method: 'POST',
     url: '/admin/flush',
     schema: {
+      operationId: 'flush',
       tags,
       summary: 'Wait until everything that was written is on disk',
       response: { 200: NoBody, '5xx': FailureSchema },
@@ -43,6 +53,7 @@ export function addAdminRoutes(server: HttpServer, { store }: ServerContext): vo
     method: 'POST',
     url: '/admin/migrate',
     schema: {
+      operationId: 'migrate',
       tags,
       summary: 'Move cold entries to object storage',
       response: { 200: MigrateAnswer, '5xx': FailureSchema },
@@ -57,6 +68,7 @@ export function addAdminRoutes(server: HttpServer, { store }: ServerContext): vo
     method: 'POST',
     url: '/admin/compact',
     schema: {
+      operationId: 'compact',
       tags,
       summary: 'Free the space of what was replaced or deleted',
       response: { 200: CompactAnswer, '5xx': FailureSchema },
@@ -71,6 +83,7 @@ export function addAdminRoutes(server: HttpServer, { store }: ServerContext): vo
     method: 'POST',
     url: '/admin/checkpoint',
     schema: {
+      operationId: 'checkpoint',
       tags,
       summary: 'Save the index, so that the next start is short',
       response: { 200: CheckpointAnswer, '5xx': FailureSchema },

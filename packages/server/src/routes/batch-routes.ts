@@ -2,13 +2,15 @@
 import type { RangeContent } from '@htkv/engine';
 import { Type } from 'typebox';
 
-import type { KeyCommand } from '../data/user-data.ts';
+import type { KeyCommand } from '../data/media-types.ts';
 import { invalidRequest } from '../http-failure.ts';
 import type { HttpServer } from '../schema-types.ts';
 import type { ServerContext } from '../server-context.ts';
 import { bytesOfText, EncodingSchema } from '../wire/byte-text.ts';
-import { jsonEntry, JsonEntrySchema } from '../wire/json-entry.ts';
-import { DurabilitySchema, FailureSchema } from './route-schemas.ts';
+import { expiryOf } from '../wire/expiry.ts';
+import { entryPieces, JsonEntrySchema } from '../wire/json-entry.ts';
+import { listPieces } from '../wire/json-pieces.ts';
+import { DurabilitySchema, FailureSchema, sendPieces } from './route-schemas.ts';
 
 const COMMANDS_MAX = 10_000;
 
@@ -32,9 +34,12 @@ const SetSchema = Type.Object(
     expiresAt: Type.Optional(Time),
     ttl: Type.Optional(Type.Number({ minimum: 0, description: 'Seconds until the value is gone.' })),
   },
-  strict,
+  { title: 'SetCommand', ...strict },
 );
-const DeleteSchema = Type.Object({ type: Type.Literal('delete'), ...common }, strict);
+const DeleteSchema = Type.Object(
+  { type: Type.Literal('delete'), ...common },
+  { title: 'DeleteCommand', ...strict },
+);
 type JsonCommand = Type.Static<typeof SetSchema> | Type.Static<typeof DeleteSchema>;
 const CommandSchema = Type.Unsafe<JsonCommand>({
   type: 'object',
@@ -53,23 +58,25 @@ const RangeSchema = Type.Object(
     encoding: Type.Optional(EncodingSchema),
     versions: Type.Array(Type.Tuple([Type.String(), Version])),
   },
-  strict,
+  { title: 'RangeCondition', ...strict },
 );
 const BatchBody = Type.Object(
   {
     commands: Type.Array(CommandSchema, { maxItems: COMMANDS_MAX }),
     atomic: Type.Optional(
       Type.Unsafe<'perItem' | 'allOrNothing'>({
+        title: 'Atomicity',
         type: 'string',
         enum: ['perItem', 'allOrNothing'],
-        description: '`perItem` unless given. With `allOrNothing`, one refused command refuses all.',
+        description:
+          'With `allOrNothing`, one refused command refuses all. Unless given `perItem`: the others are applied.',
       }),
     ),
     conditions: Type.Optional(
       Type.Array(
         Type.Object(
           { key: Type.String(), encoding: Type.Optional(EncodingSchema), version: Type.Optional(Version) },
-          strict,
+          { title: 'KeyCondition', ...strict },
         ),
         { description: 'Versions that keys must have; without one, the key must be absent.' },
       ),
@@ -79,29 +86,36 @@ const BatchBody = Type.Object(
     ),
     durability: Type.Optional(DurabilitySchema),
   },
-  strict,
+  { title: 'Batch', ...strict },
 );
-const BatchAnswer = Type.Object({
-  applied: Type.Boolean({ description: 'False if nothing was changed.' }),
-  outcomes: Type.Array(Type.String()),
-  existed: Type.Array(Type.Boolean(), { description: 'Whether each key was there before.' }),
-  versions: Type.Array(Type.Union([Version, Type.Null()]), {
-    description: 'The versions that were written.',
-  }),
-  sequence: Type.Union([Type.Integer(), Type.String()], { description: '`since` for `/watch`.' }),
-});
+const BatchQuery = Type.Object({ durability: Type.Optional(DurabilitySchema) }, strict);
+const BatchAnswer = Type.Object(
+  {
+    applied: Type.Boolean({ description: 'False if nothing was changed.' }),
+    outcomes: Type.Array(Type.String()),
+    existed: Type.Array(Type.Boolean(), { description: 'Whether each key was there before.' }),
+    versions: Type.Array(Type.Union([Version, Type.Null()]), {
+      description: 'The versions that were written.',
+    }),
+    sequence: Type.Union([Type.Integer(), Type.String()], { description: '`since` for `/watch`.' }),
+  },
+  { title: 'BatchResult' },
+);
 const ReadBody = Type.Object(
   {
     keys: Type.Array(Type.String(), { maxItems: COMMANDS_MAX }),
     encoding: Type.Optional(EncodingSchema),
   },
-  strict,
+  { title: 'Keys', ...strict },
 );
-const ReadAnswer = Type.Object({
-  entries: Type.Array(Type.Union([JsonEntrySchema, Type.Null()]), {
-    description: '`null` for an absent key.',
-  }),
-});
+const ReadAnswer = Type.Object(
+  {
+    entries: Type.Array(Type.Union([JsonEntrySchema, Type.Null()]), {
+      description: '`null` for an absent key.',
+    }),
+  },
+  { title: 'FoundEntries' },
+);
 const tags = ['batches'];
 
 export function addBatchRoutes(server: HttpServer, { dataFor }: ServerContext): void {
@@ -109,15 +123,29 @@ export function addBatchRoutes(server: HttpServer, { dataFor }: ServerContext): 
     method: 'POST',
     url: '/batch',
     schema: {
+      operationId: 'commit',
       tags,
       summary: 'Apply sets and deletes as one atomic unit',
+      needs: 'commit',
+      heeds: ['Idempotency-Key'],
+      querystring: BatchQuery,
       body: BatchBody,
       response: { 200: BatchAnswer, '4xx': FailureSchema },
     },
     handler: async (request) => {
-      const { commands, conditions = [], ranges = [], ...options } = request.body;
+      const {
+        commands,
+        conditions = [],
+        ranges = [],
+        atomic,
+        durability = request.query.durability,
+      } = request.body;
+      if (durability !== (request.query.durability ?? durability)) {
+        throw invalidRequest('expected the same durability in the query and in the body');
+      }
       const { versions, ...result } = await dataFor(request).commit(commands.map(commandOf), {
-        ...options,
+        atomic,
+        durability,
         conditions: conditions.map(({ key, encoding, version }) => ({
           key: bytesOfText(key, encoding),
           version,
@@ -138,20 +166,23 @@ export function addBatchRoutes(server: HttpServer, { dataFor }: ServerContext): 
     method: 'POST',
     url: '/read',
     schema: {
+      operationId: 'getEntries',
       tags,
       summary: 'Get the entries of several keys',
+      needs: 'read',
       body: ReadBody,
       response: { 200: ReadAnswer, '4xx': FailureSchema },
     },
-    handler: async (request) => {
+    handler: async (request, reply) => {
       const { encoding } = request.body;
       const keys = request.body.keys.map((key) => bytesOfText(key, encoding));
       const entries = await dataFor(request).getEntries(keys);
-      return {
-        entries: entries.map((entry, index) =>
-          entry === undefined ? null : jsonEntry(keys[index]!, entry, encoding),
+      return sendPieces(
+        reply,
+        listPieces('entries', entries, (entry, index) =>
+          entry === undefined ? ['null'] : entryPieces(keys[index]!, entry, encoding),
         ),
-      };
+      );
     },
   });
 }
@@ -161,10 +192,7 @@ function commandOf(command: JsonCommand): KeyCommand {
   const { encoding, ...rest } = command;
   if (rest.type === 'delete') return { ...rest, key };
   const { ttl, ...set } = rest;
-  if (ttl !== undefined && set.expiresAt !== undefined) {
-    throw invalidRequest('expected ttl or expiresAt of a command, got both');
-  }
-  const expiresAt = ttl === undefined ? set.expiresAt : Date.now() + Math.ceil(ttl * 1000);
+  const expiresAt = expiryOf(ttl, set.expiresAt, 'expiresAt');
   return { ...set, key, value: bytesOfText(set.value, encoding, 'value'), expiresAt };
 }
 

@@ -1,36 +1,54 @@
 /** `/counters/<key>`: numbers that several clients add to. */
 import { Type } from 'typebox';
 
+import { invalidRequest } from '../http-failure.ts';
 import type { HttpServer } from '../schema-types.ts';
 import type { ServerContext } from '../server-context.ts';
 import { EncodingSchema } from '../wire/byte-text.ts';
+import { writeCondition } from '../wire/entity-tag.ts';
+import { expiryOf } from '../wire/expiry.ts';
+import { KEY_WRITE_HEADERS } from '../wire/headers.ts';
 import { keyOf } from '../wire/path-key.ts';
-import { DurabilitySchema, FailureSchema } from './route-schemas.ts';
+import { DurabilitySchema, EXPIRY, FailureSchema } from './route-schemas.ts';
 
+const strict = { additionalProperties: false };
+const By = Type.Optional(Type.Integer({ description: '1 unless given.' }));
 const CounterQuery = Type.Object(
-  {
-    by: Type.Optional(Type.Integer({ description: '1 unless given.' })),
-    encoding: Type.Optional(EncodingSchema),
-    durability: Type.Optional(DurabilitySchema),
-  },
-  { additionalProperties: false },
+  { by: By, encoding: Type.Optional(EncodingSchema), durability: Type.Optional(DurabilitySchema), ...EXPIRY },
+  strict,
 );
+const CounterBody = Type.Object({ by: By }, { title: 'Increment', ...strict });
+const CounterAnswer = Type.Object({ value: Type.Integer() }, { title: 'Counter' });
 
 export function addCounterRoutes(server: HttpServer, { dataFor }: ServerContext): void {
   server.route({
     method: 'POST',
     url: '/counters/*',
     schema: {
+      operationId: 'increment',
       tags: ['values'],
       summary: 'Add to a counter',
-      description: 'A counter is a whole number in decimal digits; an absent one is 0.',
+      description:
+        'A counter is a whole number in decimal digits; an absent one is 0. Its expiry time stays unless one is given.',
+      needs: 'write',
+      heeds: KEY_WRITE_HEADERS,
       querystring: CounterQuery,
-      response: { 200: Type.Object({ value: Type.Integer() }), '4xx': FailureSchema },
+      body: CounterBody,
+      isBodyOptional: true,
+      response: { 200: CounterAnswer, '4xx': FailureSchema },
     },
     handler: async (request) => {
-      const { by = 1, encoding, durability } = request.query;
-      const key = keyOf(request, encoding);
-      return { value: await dataFor(request).increment(key, by, { durability }) };
+      const { query, body } = request;
+      if (query.by !== undefined && body.by !== undefined)
+        throw invalidRequest('expected by in the query or in the body, got both');
+      const value = await dataFor(request).increment({
+        key: keyOf(request, query.encoding),
+        by: query.by ?? body.by ?? 1,
+        expiresAt: expiryOf(query.ttl, query.expires, 'expires'),
+        condition: writeCondition(request.headers),
+        durability: query.durability,
+      });
+      return { value };
     },
   });
 }

@@ -6,7 +6,7 @@ import type { HttpServer } from '../schema-types.ts';
 import type { ServerContext } from '../server-context.ts';
 import { FailureSchema } from './route-schemas.ts';
 
-const HealthAnswer = Type.Object({ status: Type.String(), version: Type.String() });
+const HealthAnswer = Type.Object({ status: Type.String(), version: Type.String() }, { title: 'Health' });
 const tags = ['status'];
 
 export function addHealthRoutes(
@@ -16,15 +16,21 @@ export function addHealthRoutes(
   server.route({
     method: 'GET',
     url: '/health/live',
-    schema: { tags, summary: 'Whether the process answers', response: { 200: HealthAnswer } },
+    schema: {
+      operationId: 'isLive',
+      tags,
+      summary: 'Whether the process answers',
+      response: { 200: HealthAnswer },
+    },
     handler: async () => ({ status: 'healthy', version }),
   });
 
-  for (const path of ['/health', '/health/ready']) {
+  for (const [operationId, path] of Object.entries({ isHealthy: '/health', isReady: '/health/ready' })) {
     server.route({
       method: 'GET',
       url: path,
       schema: {
+        operationId,
         tags,
         summary: 'Whether the store takes reads and writes',
         response: { 200: HealthAnswer, 503: FailureSchema },

@@ -3,48 +3,72 @@ import { isUtf8 } from 'node:buffer';
 
 import { Type } from 'typebox';
 
-import { HttpFailure, keyNotFound } from '../http-failure.ts';
+import { conditionFailed, HttpFailure, invalidRequest, keyNotFound } from '../http-failure.ts';
 import type { HttpServer } from '../schema-types.ts';
 import type { ServerContext } from '../server-context.ts';
 import { bytesOfText, textOfBytes } from '../wire/byte-text.ts';
+import { judgeRead, tagOf, writeCondition } from '../wire/entity-tag.ts';
+import { expiryOf } from '../wire/expiry.ts';
+import { KEY_WRITE_HEADERS } from '../wire/headers.ts';
+import { objectPieces } from '../wire/json-pieces.ts';
 import { keyOf } from '../wire/path-key.ts';
-import { FailureSchema, NoBody } from './route-schemas.ts';
+import { DurabilitySchema, EXPIRY, FailureSchema, NoBody, sendPieces } from './route-schemas.ts';
 
-const ValueBody = Type.Object({
-  value: Type.String(),
-  ttl: Type.Optional(
-    Type.Unsafe<number | null>({
-      type: ['integer', 'null'],
-      minimum: 0,
-      description: 'Seconds until the value is gone.',
-    }),
-  ),
-});
-const ValueAnswer = Type.Object({
-  key: Type.String(),
-  value: Type.String(),
-  tier: Type.String({ description: 'Where the value was read from: `memory`, `disk` or `object`.' }),
-});
-const DeletedAnswer = Type.Object({ key: Type.String(), deleted: Type.Boolean() });
+/** TieredKV ignores unknown members, and so does this route, except those that would change the write on other routes. */
+const MISPLACED = /^(?:if(?:Version|Absent|Present)|expires|encoding|durability)$/;
+
+const strict = { additionalProperties: false };
+const DeleteQuery = Type.Object({ durability: Type.Optional(DurabilitySchema) }, strict);
+const PutQuery = Type.Object({ durability: Type.Optional(DurabilitySchema), ...EXPIRY }, strict);
+const ValueBody = Type.Object(
+  {
+    value: Type.String(),
+    ttl: Type.Optional(
+      Type.Unsafe<number | null>({
+        type: ['integer', 'null'],
+        minimum: 0,
+        description: 'Seconds until the value is gone.',
+      }),
+    ),
+    expiresAt: EXPIRY.expires,
+  },
+  { title: 'NewText' },
+);
+const ValueAnswer = Type.Object(
+  {
+    key: Type.String(),
+    value: Type.String(),
+    tier: Type.String({ description: 'Where the value was read from: `memory`, `disk` or `object`.' }),
+  },
+  { title: 'Text' },
+);
+const DeletedAnswer = Type.Object({ key: Type.String(), deleted: Type.Boolean() }, { title: 'DeletedText' });
 const tags = ['TieredKV'];
+const conditionalRead = { tags, heeds: ['If-Match', 'If-None-Match'], sends: ['ETag'] } as const;
 
 export function addKvRoutes(server: HttpServer, { dataFor, tiers }: ServerContext): void {
   server.route({
     method: 'GET',
     url: '/kv/*',
     schema: {
-      tags,
+      operationId: 'getText',
       summary: 'Get a text value',
-      response: { 200: ValueAnswer, '4xx': FailureSchema },
+      ...conditionalRead,
+      response: { 200: ValueAnswer, 304: NoBody, '4xx': FailureSchema },
     },
     exposeHeadRoute: false,
-    handler: async (request) => {
+    handler: async (request, reply) => {
       const bytes = keyOf(request);
       const key = textOfBytes(bytes, 'utf8');
       const { found, tier } = await tiers.read(() => dataFor(request).getEntry(bytes));
+      const verdict = judgeRead(request.headers, found?.version);
+      if (verdict === 'failed') throw conditionFailed();
       if (found === undefined) throw keyNotFound(key);
-      if (isUtf8(found.value)) return { key, value: textOfBytes(found.value, 'utf8'), tier };
-      throw new HttpFailure(406, 'SERVER_NOT_TEXT', `the value is no text; it is at /values/`);
+      if (!isUtf8(found.value))
+        throw new HttpFailure(406, 'SERVER_NOT_TEXT', `the value is no text; it is at /values/`);
+      reply.header('etag', tagOf(found.version));
+      if (verdict === 'notModified') return reply.code(304).send(undefined);
+      return sendPieces(reply, objectPieces(key, found.value, 'utf8', { tier }));
     },
   });
 
@@ -52,27 +76,59 @@ export function addKvRoutes(server: HttpServer, { dataFor, tiers }: ServerContex
     method: 'HEAD',
     url: '/kv/*',
     config: { swagger: { exposeHeadRoute: true } },
-    schema: { tags, summary: 'Whether there is a value', response: { 200: NoBody, '4xx': NoBody } },
-    handler: async (request, reply) =>
-      reply.code((await dataFor(request).has(keyOf(request))) ? 200 : 404).send(undefined),
+    schema: {
+      operationId: 'hasText',
+      summary: 'Whether there is a value',
+      ...conditionalRead,
+      response: { 200: NoBody, 304: NoBody, '4xx': NoBody },
+    },
+    handler: async (request, reply) => {
+      const version = await dataFor(request).version(keyOf(request));
+      const verdict = judgeRead(request.headers, version);
+      if (verdict === 'failed') throw conditionFailed();
+      if (version === undefined) return reply.code(404).send(undefined);
+      return reply
+        .code(verdict === 'value' ? 200 : 304)
+        .header('etag', tagOf(version))
+        .send(undefined);
+    },
   });
 
   server.route({
     method: 'PUT',
     url: '/kv/*',
     schema: {
+      operationId: 'putText',
       tags,
       summary: 'Store a text value',
+      needs: 'write',
+      heeds: KEY_WRITE_HEADERS,
+      sends: ['ETag'],
+      querystring: PutQuery,
       body: ValueBody,
       response: { 201: NoBody, '4xx': FailureSchema },
     },
     handler: async (request, reply) => {
-      const key = keyOf(request);
-      const { ttl } = request.body;
-      const value = bytesOfText(request.body.value, 'utf8', 'value');
-      const expiresAt = typeof ttl === 'number' ? Date.now() + ttl * 1000 : undefined;
-      await dataFor(request).commit([{ type: 'set', key, value, expiresAt }]);
-      return reply.code(201).send(undefined);
+      const { query, body } = request;
+      const misplaced = Object.keys(body).find((name) => MISPLACED.test(name));
+      if (misplaced !== undefined)
+        throw invalidRequest(`the body has no member ${misplaced}; see /openapi.json`);
+      const inQuery = expiryOf(query.ttl, query.expires, 'expires');
+      const inBody = expiryOf(body.ttl ?? undefined, body.expiresAt, 'expiresAt');
+      if (inQuery !== undefined && inBody !== undefined)
+        throw invalidRequest('expected an expiry in the query or in the body, got both');
+      const set = {
+        key: keyOf(request),
+        value: bytesOfText(body.value, 'utf8', 'value'),
+        expiresAt: inQuery ?? inBody,
+      };
+      const { outcomes, versions } = await dataFor(request).commitOne(
+        { type: 'set', ...set, ...writeCondition(request.headers) },
+        undefined,
+        { durability: query.durability },
+      );
+      if (outcomes[0] === 'conflict') throw conditionFailed();
+      return reply.code(201).header('etag', tagOf(versions[0]!)).send(undefined);
     },
   });
 
@@ -80,13 +136,19 @@ export function addKvRoutes(server: HttpServer, { dataFor, tiers }: ServerContex
     method: 'DELETE',
     url: '/kv/*',
     schema: {
+      operationId: 'deleteText',
       tags,
       summary: 'Delete a value',
+      needs: 'write',
+      heeds: ['If-Match', 'Idempotency-Key'],
+      querystring: DeleteQuery,
       response: { 200: DeletedAnswer, '4xx': FailureSchema },
     },
     handler: async (request) => {
       const key = keyOf(request);
-      const { existed } = await dataFor(request).commitTyped({ type: 'delete', key }, undefined, {});
+      const command = { type: 'delete', key, ...writeCondition(request.headers) } as const;
+      const { outcomes, existed } = await dataFor(request).commitOne(command, undefined, request.query);
+      if (outcomes[0] === 'conflict') throw conditionFailed();
       return { key: textOfBytes(key, 'utf8'), deleted: existed[0] === true };
     },
   });

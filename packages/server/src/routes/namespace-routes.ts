@@ -2,7 +2,6 @@
 import type { StorageManager } from '@htkv/namespaces';
 import { Type } from 'typebox';
 
-import type { AccessControl } from '../access/access-control.ts';
 import { SMALL_BYTES } from '../access/held-memory.ts';
 import type { HttpServer } from '../schema-types.ts';
 import { FailureSchema, NoBody } from './route-schemas.ts';
@@ -11,28 +10,38 @@ const limits = {
   maxKeys: Type.Integer({ minimum: 0, description: '0 is no limit.' }),
   maxValueSize: Type.Integer({ minimum: 0, description: 'In bytes; 0 is no limit.' }),
 };
-const LimitsBody = Type.Partial(Type.Object(limits, { additionalProperties: false }));
-const NamespaceAnswer = Type.Object({
-  name: Type.String(),
-  ...limits,
-  keyCount: Type.Integer(),
-  totalSize: Type.Integer({ description: 'Of all values, in bytes.' }),
-});
+const LimitsBody = Type.Object(
+  { maxKeys: Type.Optional(limits.maxKeys), maxValueSize: Type.Optional(limits.maxValueSize) },
+  { title: 'NamespaceLimits', additionalProperties: false },
+);
+const NamespaceAnswer = Type.Object(
+  {
+    name: Type.String(),
+    ...limits,
+    keyCount: Type.Integer(),
+    totalSize: Type.Integer({ description: 'Of all values, in bytes.' }),
+  },
+  { title: 'Namespace' },
+);
 const Params = Type.Object({ namespace: Type.String() });
 const tags = ['namespaces'];
 const failures = { '4xx': FailureSchema };
 
-export function addNamespaceRoutes(server: HttpServer, storage: StorageManager, access: AccessControl): void {
+export function addNamespaceRoutes(server: HttpServer, storage: StorageManager): void {
   server.route({
     method: 'GET',
     url: '/ns',
     schema: {
+      operationId: 'listNamespaces',
       tags,
       summary: 'List the namespaces',
-      response: { 200: Type.Object({ namespaces: Type.Array(Type.String()) }), ...failures },
+      response: {
+        200: Type.Object({ namespaces: Type.Array(Type.String()) }, { title: 'Namespaces' }),
+        ...failures,
+      },
     },
     handler: async (request) => {
-      access.requireRole(request, 'read');
+      request.exchange.caller.requireRole('read');
       return { namespaces: storage.listNamespaces() };
     },
   });
@@ -41,6 +50,7 @@ export function addNamespaceRoutes(server: HttpServer, storage: StorageManager, 
     method: 'GET',
     url: '/ns/:namespace',
     schema: {
+      operationId: 'getNamespace',
       tags,
       summary: 'Get the limits of a namespace, and how much it has',
       params: Params,
@@ -48,7 +58,7 @@ export function addNamespaceRoutes(server: HttpServer, storage: StorageManager, 
     },
     handler: async (request) => {
       const { namespace: name } = request.params;
-      access.requireRole(request, 'read', name);
+      request.exchange.caller.requireRole('read', name);
       const namespace = storage.namespace(name);
       const { maxKeys, maxValueSize } = namespace.config;
       return { name, maxKeys, maxValueSize, ...(await namespace.stats()) };
@@ -60,15 +70,16 @@ export function addNamespaceRoutes(server: HttpServer, storage: StorageManager, 
     url: '/ns/:namespace',
     bodyLimit: SMALL_BYTES,
     schema: {
+      operationId: 'putNamespace',
       tags,
       summary: 'Make a namespace, or change its limits',
+      needs: 'admin',
       params: Params,
       body: LimitsBody,
       response: { 201: NoBody, 204: NoBody, ...failures },
     },
     handler: async (request, reply) => {
       const { namespace: name } = request.params;
-      access.requireRole(request, 'admin', name);
       const isNew = !storage.listNamespaces().includes(name);
       if (isNew) await storage.createNamespace(name, { ...request.body, shardCount: 1 });
       else await storage.namespace(name).updateConfig(request.body);
@@ -81,14 +92,15 @@ export function addNamespaceRoutes(server: HttpServer, storage: StorageManager, 
     url: '/ns/:namespace',
     bodyLimit: SMALL_BYTES,
     schema: {
+      operationId: 'deleteNamespace',
       tags,
       summary: 'Delete a namespace with all its keys',
+      needs: 'admin',
       params: Params,
       response: { 204: NoBody, ...failures },
     },
     handler: async (request, reply) => {
       const { namespace: name } = request.params;
-      access.requireRole(request, 'admin', name);
       await storage.deleteNamespace(name);
       return reply.code(204).send(undefined);
     },

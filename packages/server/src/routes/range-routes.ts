@@ -1,13 +1,21 @@
 /** `/entries` and `/count`: what has a prefix, or lies between two keys. */
-import { Buffer } from 'node:buffer';
-
 import { Type } from 'typebox';
 
+import type { UserData } from '../data/user-data.ts';
 import { invalidRequest } from '../http-failure.ts';
 import type { HttpServer } from '../schema-types.ts';
 import type { ServerContext } from '../server-context.ts';
-import { JsonEntrySchema, jsonEntry, jsonKey } from '../wire/json-entry.ts';
-import { DurabilitySchema, FailureSchema, rangeOf, rangeQuery } from './route-schemas.ts';
+import { cursorOf, keyOfCursor } from '../wire/cursor.ts';
+import { entryPieces, JsonEntrySchema, keyPieces } from '../wire/json-entry.ts';
+import { listPieces } from '../wire/json-pieces.ts';
+import {
+  DurabilitySchema,
+  FailureSchema,
+  rangeOf,
+  rangeQuery,
+  sendPieces,
+  SequenceSchema,
+} from './route-schemas.ts';
 
 const PAGE_ENTRIES = 100;
 const PAGE_ENTRIES_MAX = 10_000;
@@ -22,57 +30,69 @@ const PageQuery = rangeQuery({
   values: Type.Optional(Type.Boolean({ description: '`false` leaves them out, and is faster.' })),
   cursor: Type.Optional(Type.String({ description: 'That of the page before.' })),
 });
-const PageAnswer = Type.Object({
-  entries: Type.Array(JsonEntrySchema),
-  cursor: Type.Optional(Type.String({ description: 'For the next page; absent at the end.' })),
-});
+const PageAnswer = Type.Object(
+  {
+    entries: Type.Array(JsonEntrySchema),
+    cursor: Type.Optional(Type.String({ description: 'For the next page; absent at the end.' })),
+    sequence: SequenceSchema,
+  },
+  { title: 'Page' },
+);
+const PageBody = Type.Unsafe<Type.Static<typeof PageQuery>>({ ...PageQuery, title: 'PageRequest' });
+const CountAnswer = Type.Object({ count: Type.Integer() }, { title: 'Count' });
+const DeletedAnswer = Type.Object({ deleted: Type.Integer() }, { title: 'DeletedRange' });
 const ClearQuery = rangeQuery({ durability: Type.Optional(DurabilitySchema) });
 const tags = ['ranges'];
 
-export function addRangeRoutes(server: HttpServer, { dataFor, repeatable }: ServerContext): void {
+export function addRangeRoutes(server: HttpServer, { dataFor }: ServerContext): void {
   server.route({
     method: 'GET',
     url: '/entries',
     schema: {
+      operationId: 'listEntries',
       tags,
       summary: 'Read a range in key order, page by page',
-      description: 'A cursor is a place among the keys, so it stays valid whatever is written.',
+      description:
+        'A cursor is a key, so it stays valid whatever is written. Watch from the `sequence` of the first page.',
       querystring: PageQuery,
       response: { 200: PageAnswer, '4xx': FailureSchema },
     },
-    handler: async (request) => {
-      const { limit = PAGE_ENTRIES, reverse = false, values = true, cursor, ...query } = request.query;
-      const behind = cursor === undefined ? {} : { [reverse ? 'lt' : 'gt']: keyOfCursor(cursor) };
-      const range = { ...rangeOf(query), reverse, ...behind };
-      const size = { limit, bytesMax: PAGE_BYTES };
-      const data = dataFor(request);
-      const { encoding } = query;
-      if (!values) {
-        const { items, next } = await data.keyPage(range, size);
-        return { entries: items.map(([key, version]) => jsonKey(key, version, encoding)), ...cursorTo(next) };
-      }
-      const { items, next } = await data.page(range, size);
-      return { entries: items.map(([key, entry]) => jsonEntry(key, entry, encoding)), ...cursorTo(next) };
+    handler: async (request, reply) => sendPieces(reply, await pageOf(dataFor(request), request.query, true)),
+  });
+
+  server.route({
+    method: 'POST',
+    url: '/entries',
+    schema: {
+      operationId: 'queryEntries',
+      tags,
+      summary: 'Read a page of a range whose bounds or cursor are too long for a URL',
+      needs: 'read',
+      querystring: Type.Object({}, { additionalProperties: false }),
+      body: PageBody,
+      response: { 200: PageAnswer, '4xx': FailureSchema },
     },
+    handler: async (request, reply) => sendPieces(reply, await pageOf(dataFor(request), request.body, false)),
   });
 
   server.route({
     method: 'DELETE',
     url: '/entries',
     schema: {
+      operationId: 'deleteRange',
       tags,
       summary: 'Delete a range',
+      needs: 'write',
+      heeds: ['Idempotency-Key'],
       querystring: ClearQuery,
-      response: { 200: Type.Object({ deleted: Type.Integer() }), '4xx': FailureSchema },
+      response: { 200: DeletedAnswer, '4xx': FailureSchema },
     },
     handler: async (request) => {
       const { durability, ...query } = request.query;
       const range = rangeOf(query);
       if (Object.keys(range).length === 0)
         throw invalidRequest('expected a prefix or a bound; prefix= is every key');
-      const data = dataFor(request);
-      const clear = (): Promise<number> => data.clear(range, { durability });
-      return { deleted: await repeatable.count(request, clear, { durability }) };
+      return { deleted: await dataFor(request).clear(range, { durability }) };
     },
   });
 
@@ -80,21 +100,50 @@ export function addRangeRoutes(server: HttpServer, { dataFor, repeatable }: Serv
     method: 'GET',
     url: '/count',
     schema: {
+      operationId: 'countKeys',
       tags,
       summary: 'Count the keys of a range',
+      sends: ['Htkv-Sequence'],
       querystring: rangeQuery({}),
-      response: { 200: Type.Object({ count: Type.Integer() }), '4xx': FailureSchema },
+      response: { 200: CountAnswer, '4xx': FailureSchema },
     },
-    handler: async (request) => ({ count: await dataFor(request).count(rangeOf(request.query)) }),
+    handler: async (request, reply) => {
+      const data = dataFor(request);
+      if (data.sequence !== undefined) void reply.header('htkv-sequence', data.sequence);
+      return { count: await data.count(rangeOf(request.query)) };
+    },
   });
 }
 
-/** A cursor is the last key of a page, in the form that `htkvctl` has. */
-function cursorTo(key: Uint8Array | undefined): { cursor?: string } {
-  return key === undefined ? {} : { cursor: `k${Buffer.from(key).toString('base64url')}` };
-}
-
-function keyOfCursor(cursor: string): Uint8Array {
-  if (/^k[A-Za-z0-9_-]*$/.test(cursor)) return Buffer.from(cursor.slice(1), 'base64url');
-  throw invalidRequest('expected the cursor of a page');
+async function pageOf(
+  data: UserData,
+  asked: Type.Static<typeof PageQuery>,
+  isForUrl: boolean,
+): Promise<Iterable<string>> {
+  const { limit = PAGE_ENTRIES, reverse = false, values = true, cursor, ...query } = asked;
+  const { encoding } = query;
+  const { sequence } = data;
+  const bounds = rangeOf(query);
+  const size = { limit, bytesMax: PAGE_BYTES };
+  // A cursor is the last key of the page before.
+  const last =
+    cursor === undefined
+      ? undefined
+      : await keyOfCursor('k', cursor, bounds, (part) => data.keyPage(part, size));
+  const range = { ...bounds, reverse, ...(last === undefined ? {} : { [reverse ? 'lt' : 'gt']: last }) };
+  const othersOf = (next: Uint8Array | undefined): object => ({
+    cursor: cursorOf('k', next, isForUrl),
+    sequence,
+  });
+  if (!values) {
+    const { items, next } = await data.keyPage(range, size);
+    return listPieces(
+      'entries',
+      items,
+      ([key, version]) => keyPieces(key, version, encoding),
+      othersOf(next),
+    );
+  }
+  const { items, next } = await data.page(range, size);
+  return listPieces('entries', items, ([key, entry]) => entryPieces(key, entry, encoding), othersOf(next));
 }

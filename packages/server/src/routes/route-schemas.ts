@@ -1,8 +1,10 @@
-/** Schemas that several routes have. */
+/** What several routes have in common. */
 import type { RangeOptions } from '@htkv/engine';
+import type { FastifyReply } from 'fastify';
 import { Type } from 'typebox';
 
 import { bytesOfQuery, EncodingSchema, type ByteEncoding } from '../wire/byte-text.ts';
+import { bodyOf } from '../wire/json-pieces.ts';
 
 export interface Failure {
   readonly error: string;
@@ -14,7 +16,7 @@ export const FailureSchema: Type.TUnsafe<Failure> = Type.Unsafe<Failure>(
       error: Type.String({ description: 'For people; it may change.' }),
       code: Type.String({ description: 'For programs; it stays.' }),
     },
-    { description: 'The request was refused, or failed.' },
+    { title: 'Failure', description: 'The request was refused, or failed.' },
   ),
 );
 
@@ -26,10 +28,32 @@ export const NoBody: Type.TUnsafe<undefined> = Type.Unsafe<undefined>({
 
 export type Durability = 'memory' | 'os' | 'disk';
 export const DurabilitySchema: Type.TUnsafe<Durability> = Type.Unsafe<Durability>({
+  title: 'Durability',
   type: 'string',
   enum: ['memory', 'os', 'disk'],
   description: 'When a write is answered: once it is on disk unless given.',
 });
+
+/** The parameters by which a write says when its value is gone. */
+export const EXPIRY: {
+  readonly ttl: Type.TOptional<Type.TNumber>;
+  readonly expires: Type.TOptional<Type.TInteger>;
+} = {
+  ttl: Type.Optional(Type.Number({ minimum: 0, description: 'Seconds until the value is gone.' })),
+  expires: Type.Optional(
+    Type.Integer({ minimum: 0, description: 'When the value is gone, in milliseconds since the epoch.' }),
+  ),
+};
+
+export const SequenceSchema: Type.TOptional<Type.TInteger> = Type.Optional(
+  Type.Integer({ description: '`since` for `/watch`: no later change is missed. Absent in a namespace.' }),
+);
+
+/** Sends JSON that is encoded as the client reads it. */
+export function sendPieces<Reply extends FastifyReply>(reply: Reply, pieces: Iterable<string>): Reply {
+  void (reply as FastifyReply).type('application/json; charset=utf-8').send(bodyOf(pieces));
+  return reply;
+}
 
 export interface RangeQuery {
   readonly prefix?: string;

@@ -7,17 +7,20 @@ import type { HttpServer } from '../schema-types.ts';
 import type { ServerContext } from '../server-context.ts';
 import { FailureSchema } from './route-schemas.ts';
 
-const StatsAnswer = Type.Object({
-  memory_entries: Type.Integer({
-    description: 'Entries whose values are in memory, estimated from the bytes.',
-  }),
-  memory_size_bytes: Type.Integer(),
-  memory_hit_rate: Type.Number({ description: 'Share of the reads that needed no file.' }),
-  disk_entries: Type.Integer(),
-  disk_size_bytes: Type.Integer(),
-  disk_usage_percent: Type.Number({ description: 'Of `DISK_MAX_SIZE_GB`.' }),
-  migrations_completed: Type.Integer(),
-});
+const StatsAnswer = Type.Object(
+  {
+    memory_entries: Type.Integer({
+      description: 'Entries whose values are in memory, estimated from the bytes.',
+    }),
+    memory_size_bytes: Type.Integer(),
+    memory_hit_rate: Type.Number({ description: 'Share of the reads that needed no file.' }),
+    disk_entries: Type.Integer(),
+    disk_size_bytes: Type.Integer(),
+    disk_usage_percent: Type.Number({ description: 'Of `DISK_MAX_SIZE_GB`.' }),
+    migrations_completed: Type.Integer(),
+  },
+  { title: 'Stats' },
+);
 const MetricsText = {
   description: 'In the text format of Prometheus.',
   content: { 'text/plain': { schema: Type.String() } },
@@ -31,8 +34,14 @@ export function addStatsRoutes(server: HttpServer, context: ServerContext): void
   server.route({
     method: 'GET',
     url: '/stats',
-    schema: { tags, summary: 'Statistics', response: { 200: StatsAnswer, '5xx': FailureSchema } },
-    handler: async () => {
+    schema: {
+      operationId: 'getStats',
+      tags,
+      summary: 'Statistics',
+      response: { 200: StatsAnswer, '5xx': FailureSchema },
+    },
+    handler: async ({ exchange }) => {
+      exchange.caller.requireRole('read');
       const stats = store.stats?.();
       if (stats === undefined) throw notSupported('statistics');
       const { size, logBytes } = stats;
@@ -53,7 +62,16 @@ export function addStatsRoutes(server: HttpServer, context: ServerContext): void
   server.route({
     method: 'GET',
     url: '/metrics',
-    schema: { tags, summary: 'Figures for Prometheus', response: { 200: MetricsText } },
-    handler: async (_request, reply) => reply.type(metrics.contentType).send(await metrics.text()),
+    schema: {
+      operationId: 'getMetrics',
+      tags,
+      summary: 'Figures for Prometheus',
+      description: 'Needs the scope `metrics` or `read`.',
+      response: { 200: MetricsText },
+    },
+    handler: async ({ exchange: { caller } }, reply) => {
+      if (!caller.scopes.includes('metrics')) caller.requireRole('read');
+      return reply.type(metrics.contentType).send(await metrics.text());
+    },
   });
 }

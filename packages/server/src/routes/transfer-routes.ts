@@ -2,19 +2,26 @@
 import { Readable } from 'node:stream';
 
 import { ImportNotes, SOURCE_FORMS, type SourceForm } from '@htkv/client/internal';
+import type { FastifyReply } from 'fastify';
 import { Type } from 'typebox';
 
 import { HeldMemory } from '../access/held-memory.ts';
-import { notSupported } from '../http-failure.ts';
+import { encodingRefused } from '../access/declared-parts.ts';
+import { namespaceOf } from '../access/exchange.ts';
+import { JSON_VALUE_BYTES } from '../access/request-bodies.ts';
+import { invalidRequest, notSupported } from '../http-failure.ts';
 import type { HttpServer } from '../schema-types.ts';
 import type { ServerContext } from '../server-context.ts';
 import { linesOf, readEntries } from '../transfer/entry-reader.ts';
 import { MEDIA_TYPES, writtenEntries, type TransferFormat } from '../transfer/entry-writer.ts';
 import { importEntries } from '../transfer/import-entries.ts';
-import { FailureSchema, rangeOf, rangeQuery } from './route-schemas.ts';
+import { writeCondition } from '../wire/entity-tag.ts';
+import { expiryOf } from '../wire/expiry.ts';
+import { EXPIRY, FailureSchema, rangeOf, rangeQuery } from './route-schemas.ts';
 
 const Format = Type.Optional(
   Type.Unsafe<TransferFormat>({
+    title: 'ExportFormat',
     type: 'string',
     enum: ['jsonl', 'cbor'],
     description: 'Lines of JSON unless given, or a sequence of CBOR maps: the formats of `htkvctl export`.',
@@ -24,6 +31,7 @@ const ImportQuery = Type.Object(
   {
     format: Type.Optional(
       Type.Unsafe<SourceForm | 'jsonl'>({
+        title: 'ImportFormat',
         type: 'string',
         enum: ['jsonl', ...SOURCE_FORMS],
         description: 'Recognised unless given, as by `htkvctl import`.',
@@ -36,15 +44,19 @@ const ImportQuery = Type.Object(
     keepVersions: Type.Optional(
       Type.Boolean({ description: 'With the versions and times that are sent; newer entries stay.' }),
     ),
+    ...EXPIRY,
   },
   { additionalProperties: false },
 );
-const Imported = Type.Object({
-  imported: Type.Integer(),
-  notes: Type.Optional(
-    Type.Array(Type.String(), { description: 'How the body was read, and what was left out.' }),
-  ),
-});
+const Imported = Type.Object(
+  {
+    imported: Type.Integer(),
+    notes: Type.Optional(
+      Type.Array(Type.String(), { description: 'How the body was read, and what was left out.' }),
+    ),
+  },
+  { title: 'Imported' },
+);
 const stream = Type.Unsafe<Readable>({});
 const Entries = {
   description: 'The entries, one after the other.',
@@ -58,7 +70,7 @@ const Snapshot = {
 /** `leavesNamespacesOut` says whether the exported store holds namespaces, which no range reaches. */
 export function addTransferRoutes(
   server: HttpServer,
-  { dataFor, memory }: ServerContext,
+  { dataFor, memory, access }: ServerContext,
   leavesNamespacesOut: () => Promise<boolean>,
 ): void {
   // Read as it arrives, so that its length does not matter.
@@ -69,21 +81,28 @@ export function addTransferRoutes(
     method: 'GET',
     url: '/export',
     schema: {
+      operationId: 'exportEntries',
       tags: ['ranges'],
       summary: 'Read a range of any length',
       description:
         'Each entry is as it is when its turn comes. Namespaces are left out, which the header `htkv-left-out` says.',
+      sends: ['Htkv-Sequence', 'Htkv-Left-Out'],
       querystring: rangeQuery({ format: Format }),
       response: { 200: Entries, '4xx': FailureSchema },
     },
     handler: async (request, reply) => {
       const { format = 'jsonl', ...query } = request.query;
-      const held = new HeldMemory(memory, reply.raw);
-      const entries = dataFor(request).entries(rangeOf(query), (bytes) => held.hold(bytes));
+      const range = rangeOf(query);
+      const data = dataFor(request);
+      const check = (): void => data.requireRange('read', range);
+      check();
+      if (data.sequence !== undefined) void reply.header('htkv-sequence', data.sequence);
       if (await leavesNamespacesOut()) void reply.header('htkv-left-out', 'namespaces');
-      return reply
-        .type(MEDIA_TYPES[format])
-        .send(Readable.from(writtenEntries(entries, format), { objectMode: false }));
+      void reply.type(MEDIA_TYPES[format]);
+      // Fastify would read all of a stream that it does not send.
+      if (request.method === 'HEAD') return reply.send(Readable.from([]));
+      const entries = data.entries(range, () => access.recheck(request, check));
+      return sendWhilePermitted(reply, writtenEntries(entries, format), access, check);
     },
   });
 
@@ -91,53 +110,115 @@ export function addTransferRoutes(
     method: 'POST',
     url: '/import',
     schema: {
+      operationId: 'importEntries',
       tags: ['ranges'],
       summary: 'Store any number of entries',
-      description: 'They are on disk in their order. An error says how many are.',
+      description:
+        'They are on disk in their order. An error says how many are. `If-None-Match: *` leaves out keys that exist, `If-Match: *` those that do not. `ttl` and `expires` are for entries without `expiresAt`.',
+      needs: 'write',
+      heeds: ['If-Match', 'If-None-Match', 'Content-Encoding'],
       querystring: ImportQuery,
       body: Entries,
       response: { 200: Imported, '4xx': FailureSchema },
     },
     handler: async (request, reply) => {
-      const { keepVersions = false } = request.query;
+      const { keepVersions: keepsVersions = false, ttl, expires } = request.query;
+      const { exchange, headers } = request;
+      // The reader knows gzip by its first bytes.
+      if (!/^(?:identity|(?:x-)?gzip)$/i.test(headers['content-encoding'] ?? 'identity'))
+        throw encodingRefused('gzip');
+      const condition = writeCondition(headers);
+      if (condition?.ifVersion !== undefined) throw invalidRequest('expected If-Match of an import to be *');
+      const expiresAt = expiryOf(ttl, expires, 'expires');
+      const data = dataFor(request);
       const notes = new ImportNotes();
       const chunks: AsyncIterator<Uint8Array> = request.raw.iterator({ destroyOnReturn: false });
-      // Without `return`, so that the rest can be drained wherever the reader has stopped.
-      const body = { [Symbol.asyncIterator]: () => ({ next: () => chunks.next() }) };
-      const entries = readEntries(body, request.query, new HeldMemory(memory, reply.raw), notes);
+      // Its next keys are not known, so it ends if the caller may write any key less.
+      const prefixes = exchange.caller.prefixesFor('write', namespaceOf(request));
+      const check = (): void => prefixes.forEach((prefix) => data.requireRange('write', { prefix }));
+      const { body, fail } = interruptible(chunks);
+      access.follow(request, { check, fail });
+      const held = new HeldMemory(memory, exchange);
+      const room = { held, valuesMax: Math.floor(memory.most / JSON_VALUE_BYTES), keepsTypes: data.hasTypes };
       try {
-        const imported = await importEntries(dataFor(request), entries, keepVersions);
+        const imported = await importEntries(data, readEntries(body, request.query, room, notes), {
+          keepsVersions,
+          expiresAt,
+          condition,
+          notes,
+          recheck: () => access.recheck(request, check),
+        });
         const lines = linesOf(notes);
         return lines.length === 0 ? { imported } : { imported, notes: lines };
       } finally {
-        // Most clients send all of a body before they read the answer, an error too.
+        // Most clients send all of a body before they read the answer, an error too. One without permission is not waited for.
+        if (exchange.hasLostPermission) void reply.header('connection', 'close');
         drain(chunks).catch(() => request.raw.destroy());
       }
     },
   });
 }
 
+/** A body that `fail` ends with an error, also while it waits for its client. It has no `return`, so the rest can be drained. */
+function interruptible(chunks: AsyncIterator<Uint8Array>): {
+  readonly body: AsyncIterable<Uint8Array>;
+  readonly fail: (error: unknown) => void;
+} {
+  let failure: unknown;
+  let interrupt: ((error: unknown) => void) | undefined;
+  const next = (): Promise<IteratorResult<Uint8Array>> =>
+    new Promise((resolve, reject) => {
+      interrupt = reject;
+      if (failure === undefined) chunks.next().then(resolve, reject);
+      else interrupt(failure);
+    });
+  return {
+    body: { [Symbol.asyncIterator]: () => ({ next }) },
+    fail: (error) => {
+      failure = error;
+      interrupt?.(error);
+    },
+  };
+}
+
+/** Breaks the response off if `check` throws, since its status is sent by then. */
+function sendWhilePermitted<Reply extends FastifyReply>(
+  reply: Reply,
+  chunks: AsyncIterable<Uint8Array>,
+  access: ServerContext['access'],
+  check: () => void,
+): Reply {
+  const { request, raw } = reply;
+  const body = Readable.from(chunks, { objectMode: false });
+  request.exchange.onEnd(() => body.destroy());
+  access.follow(request, { check, fail: () => raw.destroy() });
+  void (reply as FastifyReply).send(body);
+  return reply;
+}
+
 async function drain(chunks: AsyncIterator<Uint8Array>): Promise<void> {
   while ((await chunks.next()).done !== true);
 }
 
-export function addBackupRoute(server: HttpServer, { store }: ServerContext): void {
+export function addBackupRoute(server: HttpServer, { store, access }: ServerContext): void {
   server.route({
     method: 'GET',
     url: '/admin/backup',
     schema: {
+      operationId: 'backUp',
       tags: ['admin'],
       summary: 'Back up the whole store while it is in use',
       description: 'A snapshot of one moment, with users and API keys.',
       response: { 200: Snapshot, '5xx': FailureSchema },
     },
     exposeHeadRoute: false,
-    handler: async (_request, reply) => {
+    handler: async ({ exchange }, reply) => {
       const snapshot = await store.takeSnapshot?.();
       if (snapshot === undefined) throw notSupported('snapshots');
       // Until then it keeps the space of what is replaced meanwhile.
-      reply.raw.once('close', () => snapshot[Symbol.dispose]());
-      return reply.type('application/octet-stream').send(Readable.from(snapshot, { objectMode: false }));
+      exchange.onEnd(() => snapshot[Symbol.dispose]());
+      const check = (): void => exchange.caller.requireRole('admin');
+      return sendWhilePermitted(reply.type('application/octet-stream'), snapshot, access, check);
     },
   });
 }

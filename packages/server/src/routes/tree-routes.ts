@@ -3,15 +3,17 @@ import { Buffer } from 'node:buffer';
 
 import { Type } from 'typebox';
 
-import { readTree } from '../data/folders.ts';
-import { invalidRequest } from '../http-failure.ts';
+import { readTree, type TreeItem } from '../data/folders.ts';
 import type { HttpServer } from '../schema-types.ts';
 import type { ServerContext } from '../server-context.ts';
 import { bytesOfQuery, encodingFor, EncodingSchema, textOfBytes } from '../wire/byte-text.ts';
-import { FailureSchema } from './route-schemas.ts';
+import { cursorOf, keyOfCursor } from '../wire/cursor.ts';
+import { jsonLine, listPieces } from '../wire/json-pieces.ts';
+import { FailureSchema, sendPieces, SequenceSchema } from './route-schemas.ts';
 
 const ITEMS = 100;
 const ITEMS_MAX = 1000;
+const CURSOR_SEARCH = { limit: 64, bytesMax: Infinity };
 
 const TreeQuery = Type.Object(
   {
@@ -28,22 +30,30 @@ const TreeQuery = Type.Object(
   },
   { additionalProperties: false },
 );
-const TreeAnswer = Type.Object({
-  items: Type.Array(
-    Type.Object({
-      key: Type.String({ description: 'Of a folder what all its keys begin with.' }),
-      encoding: EncodingSchema,
-      version: Type.Optional(Type.Integer({ description: 'Absent for a folder.' })),
-    }),
-  ),
-  cursor: Type.Optional(Type.String({ description: 'For the next page; absent at the end.' })),
-});
+const TreeAnswer = Type.Object(
+  {
+    items: Type.Array(
+      Type.Object(
+        {
+          key: Type.String({ description: 'Of a folder what all its keys begin with.' }),
+          encoding: EncodingSchema,
+          version: Type.Optional(Type.Integer({ description: 'Absent for a folder.' })),
+        },
+        { title: 'TreeItem' },
+      ),
+    ),
+    cursor: Type.Optional(Type.String({ description: 'For the next page; absent at the end.' })),
+    sequence: SequenceSchema,
+  },
+  { title: 'Tree' },
+);
 
 export function addTreeRoutes(server: HttpServer, { dataFor }: ServerContext): void {
   server.route({
     method: 'GET',
     url: '/tree',
     schema: {
+      operationId: 'listTree',
       tags: ['ranges'],
       summary: 'List the folders and keys below a prefix',
       description:
@@ -51,31 +61,26 @@ export function addTreeRoutes(server: HttpServer, { dataFor }: ServerContext): v
       querystring: TreeQuery,
       response: { 200: TreeAnswer, '4xx': FailureSchema },
     },
-    handler: async (request) => {
-      const { prefix = '', separators = ':/', limit = ITEMS, cursor, encoding } = request.query;
+    handler: async (request, reply) => {
+      const { separators = ':/', limit = ITEMS, cursor, encoding } = request.query;
+      const prefix = bytesOfQuery(request.query.prefix ?? '', encoding, 'prefix');
       const data = dataFor(request);
-      const { items, next } = await readTree((range, options) => data.keyPage(range, options), {
-        prefix: bytesOfQuery(prefix, encoding, 'prefix'),
-        separators: Buffer.from(separators),
-        limit,
-        from: cursor === undefined ? undefined : placeOf(cursor),
-      });
-      return {
-        items: items.map(({ key, version }) => {
-          const written = encodingFor(encoding, key);
-          return {
-            key: textOfBytes(key, written),
-            encoding: written,
-            ...(version === undefined ? {} : { version }),
-          };
-        }),
-        ...(next === undefined ? {} : { cursor: `t${Buffer.from(next).toString('base64url')}` }),
+      const { sequence } = data;
+      const from =
+        cursor === undefined
+          ? undefined
+          : await keyOfCursor('t', cursor, { prefix }, (part) => data.keyPage(part, CURSOR_SEARCH));
+      const query = { prefix, separators: Buffer.from(separators), limit, from };
+      const { items, next } = await readTree((range, options) => data.keyPage(range, options), query);
+      data.hold(items.reduce((sum, { key }) => sum + key.length, 0));
+      const piecesOf = ({ key, version }: TreeItem): string[] => {
+        const written = encodingFor(encoding, key);
+        return [jsonLine({ key: textOfBytes(key, written), encoding: written, version })];
       };
+      return sendPieces(
+        reply,
+        listPieces('items', items, piecesOf, { cursor: cursorOf('t', next, true), sequence }),
+      );
     },
   });
-}
-
-function placeOf(cursor: string): Uint8Array {
-  if (/^t[A-Za-z0-9_-]+$/.test(cursor)) return Buffer.from(cursor.slice(1), 'base64url');
-  throw invalidRequest('expected the cursor of a page');
 }

@@ -2,19 +2,24 @@
 import type { ApiKeyRecord, AuthService, IssuedApiKey, UserRecord } from '@htkv/auth';
 import { Type } from 'typebox';
 
+import type { AccessControl } from '../access/access-control.ts';
 import { HttpFailure } from '../http-failure.ts';
 import type { HttpServer } from '../schema-types.ts';
+import { checkedTime } from '../wire/expiry.ts';
 import { FailureSchema, NoBody } from './route-schemas.ts';
 
 const strict = { additionalProperties: false };
 const Time = Type.Integer({ minimum: 0, description: 'In milliseconds since the epoch.' });
 
-const UserAnswer = Type.Object({
-  userId: Type.String(),
-  username: Type.String(),
-  createdAt: Time,
-  lastLogin: Type.Optional(Time),
-});
+const UserAnswer = Type.Object(
+  {
+    userId: Type.String(),
+    username: Type.String(),
+    createdAt: Time,
+    lastLogin: Type.Optional(Time),
+  },
+  { title: 'User' },
+);
 const key = {
   keyId: Type.String(),
   ownerId: Type.String(),
@@ -24,20 +29,26 @@ const key = {
   expiresAt: Type.Optional(Time),
   lastUsed: Type.Optional(Time),
 };
-const KeyAnswer = Type.Object(key);
-const IssuedAnswer = Type.Object({
-  ...key,
-  token: Type.String({ description: 'It is stored nowhere, and not shown again.' }),
-});
+const KeyAnswer = Type.Object(key, { title: 'ApiKey' });
+const IssuedAnswer = Type.Object(
+  {
+    ...key,
+    token: Type.String({ description: 'It is stored nowhere, and not shown again.' }),
+  },
+  { title: 'IssuedApiKey' },
+);
 const UserParams = Type.Object({ userId: Type.String() });
 const KeyParams = Type.Object({ keyId: Type.String() });
-const UserBody = Type.Object({ username: Type.String(), password: Type.String() }, strict);
+const UserBody = Type.Object(
+  { username: Type.String(), password: Type.String() },
+  { title: 'NewUser', ...strict },
+);
 const PasswordBody = Type.Object(
   {
     password: Type.String(),
     revokeApiKeys: Type.Optional(Type.Boolean({ description: 'Ends all API keys of the user, too.' })),
   },
-  strict,
+  { title: 'NewPassword', ...strict },
 );
 const UsersQuery = Type.Object(
   { name: Type.Optional(Type.String({ description: 'Only the user with this id or name.' })) },
@@ -60,30 +71,31 @@ const KeyChanges = Type.Object(
     scopes: Type.Optional(Type.Array(Type.String())),
     expiresAt: Type.Optional(Type.Union([Time, Type.Null()], { description: '`null` for never.' })),
   },
-  strict,
+  { title: 'ApiKeyChanges', ...strict },
 );
 const KeyBody = Type.Object(
   {
     label: Type.Optional(Type.String()),
     scopes: Type.Array(Type.String(), {
-      description: '`read`, `write` or `admin`, or these for some keys only.',
+      description: '`read`, `write` or `admin`, these for some keys only, or `metrics`.',
     }),
     expiresAt: Type.Optional(Time),
   },
-  strict,
+  { title: 'NewApiKey', ...strict },
 );
 const tags = ['users'];
 const failures = { '4xx': FailureSchema };
 
-export function addUserRoutes(server: HttpServer, auth: AuthService): void {
+export function addUserRoutes(server: HttpServer, auth: AuthService, access: AccessControl): void {
   server.route({
     method: 'GET',
     url: '/admin/users',
     schema: {
+      operationId: 'listUsers',
       tags,
       summary: 'List the users',
       querystring: UsersQuery,
-      response: { 200: Type.Object({ users: Type.Array(UserAnswer) }), ...failures },
+      response: { 200: Type.Object({ users: Type.Array(UserAnswer) }, { title: 'Users' }), ...failures },
     },
     handler: async ({ query: { name } }) => {
       if (name === undefined) return { users: (await auth.listUsers()).map(shownUser) };
@@ -95,15 +107,25 @@ export function addUserRoutes(server: HttpServer, auth: AuthService): void {
   server.route({
     method: 'POST',
     url: '/admin/users',
-    schema: { tags, summary: 'Make a user', body: UserBody, response: { 201: UserAnswer, ...failures } },
-    handler: async ({ body: { username, password } }, reply) =>
-      reply.code(201).send(shownUser(await auth.createUser(username, password))),
+    schema: {
+      operationId: 'createUser',
+      tags,
+      summary: 'Make a user',
+      body: UserBody,
+      response: { 201: UserAnswer, ...failures },
+    },
+    handler: async ({ body: { username, password }, exchange }, reply) => {
+      const user = await auth.createUser(username, password);
+      exchange.details = { userId: user.userId, username };
+      return reply.code(201).send(shownUser(user));
+    },
   });
 
   server.route({
     method: 'DELETE',
     url: '/admin/users/:userId',
     schema: {
+      operationId: 'deleteUser',
       tags,
       summary: 'Delete a user with all API keys',
       params: UserParams,
@@ -119,6 +141,7 @@ export function addUserRoutes(server: HttpServer, auth: AuthService): void {
     method: 'PUT',
     url: '/admin/users/:userId/password',
     schema: {
+      operationId: 'setPassword',
       tags,
       summary: 'Give a user another password',
       params: UserParams,
@@ -136,10 +159,11 @@ export function addUserRoutes(server: HttpServer, auth: AuthService): void {
     method: 'GET',
     url: '/admin/users/:userId/keys',
     schema: {
+      operationId: 'listApiKeys',
       tags,
       summary: 'List the API keys of a user',
       params: UserParams,
-      response: { 200: Type.Object({ keys: Type.Array(KeyAnswer) }), ...failures },
+      response: { 200: Type.Object({ keys: Type.Array(KeyAnswer) }, { title: 'ApiKeys' }), ...failures },
     },
     handler: async ({ params }) => ({ keys: (await auth.listApiKeys(params.userId)).map(shownKey) }),
   });
@@ -148,24 +172,31 @@ export function addUserRoutes(server: HttpServer, auth: AuthService): void {
     method: 'POST',
     url: '/admin/users/:userId/keys',
     schema: {
+      operationId: 'createApiKey',
       tags,
       summary: 'Make an API key',
       params: UserParams,
       body: KeyBody,
       response: { 201: IssuedAnswer, ...failures },
     },
-    handler: async ({ params, body: { label, ...options } }, reply) =>
-      reply.code(201).send(shownIssued(await auth.createApiKey(params.userId, label, options))),
+    handler: async ({ params, body: { label, ...options }, exchange }, reply) => {
+      checkedTime(options.expiresAt, 'expiresAt');
+      const issued = await auth.createApiKey(params.userId, label, options);
+      access.close();
+      exchange.details = { keyId: issued[0].keyId, ...options };
+      return reply.code(201).send(shownIssued(issued));
+    },
   });
 
   server.route({
     method: 'DELETE',
     url: '/admin/users/:userId/keys',
     schema: {
+      operationId: 'revokeApiKeys',
       tags,
       summary: 'Revoke all API keys of a user',
       params: UserParams,
-      response: { 200: Type.Object({ revoked: Type.Integer() }), ...failures },
+      response: { 200: Type.Object({ revoked: Type.Integer() }, { title: 'RevokedApiKeys' }), ...failures },
     },
     handler: async ({ params }) => ({ revoked: await auth.revokeApiKeys(params.userId) }),
   });
@@ -174,6 +205,7 @@ export function addUserRoutes(server: HttpServer, auth: AuthService): void {
     method: 'PATCH',
     url: '/admin/keys/:keyId',
     schema: {
+      operationId: 'updateApiKey',
       tags,
       summary: 'Change what an API key may do, until when, or its label',
       description: 'What is not given stays, and so does the token.',
@@ -181,19 +213,19 @@ export function addUserRoutes(server: HttpServer, auth: AuthService): void {
       body: KeyChanges,
       response: { 200: KeyAnswer, ...failures },
     },
-    handler: async ({ params, body: { expiresAt, ...changes } }) =>
-      shownKey(
-        await auth.updateApiKey(params.keyId, {
-          ...changes,
-          expiresAt: expiresAt === null ? 'never' : expiresAt,
-        }),
-      ),
+    handler: async ({ params, body, exchange }) => {
+      const expiresAt = body.expiresAt === null ? 'never' : checkedTime(body.expiresAt, 'expiresAt');
+      const changed = await auth.updateApiKey(params.keyId, { ...body, expiresAt });
+      exchange.details = { scopes: body.scopes, expiresAt };
+      return shownKey(changed);
+    },
   });
 
   server.route({
     method: 'POST',
     url: '/admin/keys/:keyId/rotate',
     schema: {
+      operationId: 'rotateApiKey',
       tags,
       summary: 'Issue another token for an API key',
       params: KeyParams,
@@ -206,7 +238,13 @@ export function addUserRoutes(server: HttpServer, auth: AuthService): void {
   server.route({
     method: 'DELETE',
     url: '/admin/keys/:keyId',
-    schema: { tags, summary: 'Revoke an API key', params: KeyParams, response: { 204: NoBody, ...failures } },
+    schema: {
+      operationId: 'revokeApiKey',
+      tags,
+      summary: 'Revoke an API key',
+      params: KeyParams,
+      response: { 204: NoBody, ...failures },
+    },
     handler: async ({ params }, reply) => {
       if (!(await auth.revokeApiKey(params.keyId))) throw absent('API key');
       return reply.code(204).send(undefined);

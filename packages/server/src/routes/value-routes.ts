@@ -7,17 +7,33 @@ import type { ColdHead } from '@htkv/tiering';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
 
-import type { KeyCommand, UserData } from '../data/user-data.ts';
-import { conditionFailed, invalidRequest, keyNotFound } from '../http-failure.ts';
+import type { UserData } from '../data/user-data.ts';
+import { conditionFailed, keyNotFound } from '../http-failure.ts';
 import type { HttpServer } from '../schema-types.ts';
 import type { ServerContext } from '../server-context.ts';
 import { partOf } from '../wire/byte-range.ts';
 import { EncodingSchema } from '../wire/byte-text.ts';
 import { judgeRead, tagOf, writeCondition } from '../wire/entity-tag.ts';
+import { expiryOf } from '../wire/expiry.ts';
+import { KEY_WRITE_HEADERS } from '../wire/headers.ts';
 import { keyOf, pathKey } from '../wire/path-key.ts';
-import { DurabilitySchema, FailureSchema, NoBody, type Durability } from './route-schemas.ts';
+import { awaitChange } from './blocking-read.ts';
+import { DurabilitySchema, EXPIRY, FailureSchema, NoBody } from './route-schemas.ts';
 
-const ReadQuery = Type.Object({ encoding: Type.Optional(EncodingSchema) }, { additionalProperties: false });
+const ReadQuery = Type.Object(
+  {
+    encoding: Type.Optional(EncodingSchema),
+    wait: Type.Optional(
+      Type.Number({
+        minimum: 0,
+        maximum: 600,
+        description:
+          'Seconds to wait until the value no longer matches `If-None-Match`; without that header, until it exists.',
+      }),
+    ),
+  },
+  { additionalProperties: false },
+);
 const DeleteQuery = Type.Object(
   { encoding: Type.Optional(EncodingSchema), durability: Type.Optional(DurabilitySchema) },
   { additionalProperties: false },
@@ -26,10 +42,7 @@ const PutQuery = Type.Object(
   {
     encoding: Type.Optional(EncodingSchema),
     durability: Type.Optional(DurabilitySchema),
-    ttl: Type.Optional(Type.Number({ minimum: 0, description: 'Seconds until the value is gone.' })),
-    expires: Type.Optional(
-      Type.Integer({ minimum: 0, description: 'When the value is gone, in milliseconds since the epoch.' }),
-    ),
+    ...EXPIRY,
   },
   { additionalProperties: false },
 );
@@ -40,24 +53,29 @@ const Bytes = {
 };
 const tags = ['values'];
 
-export function addValueRoutes(server: HttpServer, { dataFor, tiers }: ServerContext): void {
+export function addValueRoutes(server: HttpServer, context: ServerContext): void {
+  const { dataFor, tiers, bodies } = context;
   // Whatever its type is, a value is stored as it comes.
-  server.removeAllContentTypeParsers();
-  server.addContentTypeParser('*', { parseAs: 'buffer' }, (_request, body, done) => done(null, body));
+  bodies.keepBytesIn(server);
 
   server.route({
     method: 'GET',
     url: '/values/*',
     schema: {
+      operationId: 'getValue',
       tags,
       summary: 'Get the bytes of a value',
       description:
         'The entity tag is the version; `If-Match` and `If-None-Match` are conditions. `Range` asks for a part.',
+      heeds: ['If-Match', 'If-None-Match', 'Range', 'If-Range'],
+      sends: ['ETag', 'Htkv-Timestamp', 'Htkv-Expires-At', 'Content-Range'],
       querystring: ReadQuery,
       response: { 200: Bytes, 206: Bytes, 304: NoBody, '4xx': FailureSchema },
     },
     handler: async (request, reply) => {
-      const key = keyOf(request, request.query.encoding);
+      const { encoding, wait } = request.query;
+      const key = keyOf(request, encoding);
+      if (wait !== undefined) await awaitChange(request, key, wait, context);
       const data = dataFor(request);
       const { headers, method } = request;
       const mayNeedNoValue = method === 'HEAD' || 'if-none-match' in headers || 'if-match' in headers;
@@ -84,36 +102,36 @@ export function addValueRoutes(server: HttpServer, { dataFor, tiers }: ServerCon
     method: 'PUT',
     url: '/values/*',
     schema: {
+      operationId: 'putValue',
       tags,
       summary: 'Store the body as a value',
       description:
         'Answers 201 for a new key and 204 for one that was there, with the version as entity tag.',
+      needs: 'write',
+      heeds: KEY_WRITE_HEADERS,
+      sends: ['ETag'],
       querystring: PutQuery,
       body: Bytes,
       response: { 201: NoBody, 204: NoBody, '4xx': FailureSchema },
     },
     handler: async (request, reply) => {
       const { encoding, durability, ttl, expires } = request.query;
-      if (ttl !== undefined && expires !== undefined)
-        throw invalidRequest('expected ttl or expires, got both');
-      // An upload that is resumed would put its last part in the place of the value.
-      if (request.headers['content-range'] !== undefined)
-        throw invalidRequest('expected a whole value, got Content-Range');
-      const expiresAt = ttl === undefined ? expires : Date.now() + Math.ceil(ttl * 1000);
-      const { existed, version } = await commitOne(
-        dataFor(request),
+      const { outcomes, existed, versions } = await dataFor(request).commitOne(
         {
           type: 'set',
           key: keyOf(request, encoding),
           value: (request.body as Uint8Array | undefined) ?? new Uint8Array(),
-          expiresAt,
+          expiresAt: expiryOf(ttl, expires, 'expires'),
           ...writeCondition(request.headers),
         },
         typeOf(request.headers),
-        durability,
+        { durability },
       );
-      if (version !== undefined) reply.header('etag', tagOf(version));
-      return reply.code(existed ? 204 : 201).send(undefined);
+      if (outcomes[0] === 'conflict') throw conditionFailed();
+      return reply
+        .code(existed[0] === true ? 204 : 201)
+        .header('etag', tagOf(versions[0]!))
+        .send(undefined);
     },
   });
 
@@ -121,23 +139,21 @@ export function addValueRoutes(server: HttpServer, { dataFor, tiers }: ServerCon
     method: 'DELETE',
     url: '/values/*',
     schema: {
+      operationId: 'deleteValue',
       tags,
       summary: 'Delete a value',
+      needs: 'write',
+      heeds: ['If-Match', 'Idempotency-Key'],
       querystring: DeleteQuery,
       response: { 204: NoBody, '4xx': FailureSchema },
     },
     handler: async (request, reply) => {
       const { encoding, durability } = request.query;
       const key = keyOf(request, encoding);
-      const { ifAbsent, ...condition } = writeCondition(request.headers);
-      if (ifAbsent === true) throw invalidRequest('expected If-Match, got If-None-Match');
-      const { existed } = await commitOne(
-        dataFor(request),
-        { type: 'delete', key, ...condition },
-        undefined,
-        durability,
-      );
-      if (!existed) throw keyNotFound(pathKey(request));
+      const command = { type: 'delete', key, ...writeCondition(request.headers) } as const;
+      const { outcomes, existed } = await dataFor(request).commitOne(command, undefined, { durability });
+      if (outcomes[0] === 'conflict') throw conditionFailed();
+      if (existed[0] !== true) throw keyNotFound(pathKey(request));
       return reply.code(204).send(undefined);
     },
   });
@@ -172,18 +188,6 @@ function describe(
     'accept-ranges': 'bytes',
   });
   if (expiresAt !== undefined) reply.header('htkv-expires-at', expiresAt);
-}
-
-/** Throws `SERVER_CONDITION` if the command was refused. */
-async function commitOne(
-  data: UserData,
-  command: KeyCommand,
-  type: string | undefined,
-  durability: Durability | undefined,
-): Promise<{ existed: boolean; version: number | undefined }> {
-  const { outcomes, existed, versions } = await data.commitTyped(command, type, { durability });
-  if (outcomes[0] === 'conflict') throw conditionFailed();
-  return { existed: existed[0] === true, version: versions[0] };
 }
 
 /** `curl -d` says that a body is a form, which no value is. */

@@ -1,10 +1,8 @@
 /** `/watch`: changes as server-sent events, each once and in order, over reconnects too. */
-import { finished } from 'node:stream';
-
 import type { Position } from '@htkv/engine';
 import { Type } from 'typebox';
 
-import { HeldMemory } from '../access/held-memory.ts';
+import { HttpFailure } from '../http-failure.ts';
 import type { HttpServer } from '../schema-types.ts';
 import type { ServerContext } from '../server-context.ts';
 import { ChangeEvents } from '../wire/change-events.ts';
@@ -18,6 +16,9 @@ const WatchQuery = rangeQuery({
       description: 'The `sequence` behind which to begin; now unless given. `Last-Event-ID` goes first.',
     }),
   ),
+  access_token: Type.Optional(
+    Type.String({ description: 'For `EventSource`, which cannot send a header. Proxies may log it.' }),
+  ),
 });
 
 const Events = {
@@ -25,49 +26,57 @@ const Events = {
   content: { 'text/event-stream': { schema: Type.Unsafe<ChangeEvents>({ type: 'string' }) } },
 };
 
-export function addWatchRoutes(server: HttpServer, { dataFor, watches, memory }: ServerContext): void {
-  const running = new Set<ChangeEvents>();
-  // A server that stops waits for the end of every answer.
-  server.addHook('preClose', async () => {
-    for (const events of running) events.stop();
-  });
-
+export function addWatchRoutes(
+  server: HttpServer,
+  { dataFor, watches, memory, access, onStop }: ServerContext,
+): void {
   server.route({
     method: 'GET',
     url: '/watch',
     schema: {
+      operationId: 'watch',
       tags: ['changes'],
       summary: 'Follow changes',
       description:
         'Events `set` and `delete`, whose data is an entry. The id of an event is its place in the commit order.',
+      heeds: ['Last-Event-ID'],
       querystring: WatchQuery,
       response: { 200: Events, '4xx': FailureSchema },
     },
     exposeHeadRoute: false,
     handler: async (request, reply) => {
       const { key, since, encoding, ...query } = request.query;
+      const { exchange } = request;
       const data = dataFor(request);
-      const { raw } = reply;
-      finished(raw, watches.take());
-      const held = new HeldMemory(memory, raw);
+      exchange.onEnd(watches.take());
       const position = positionOf(request.headers['last-event-id']?.toString() ?? since);
-      const watch = data.watch({
-        ...(key === undefined
-          ? rangeOf({ ...query, encoding })
-          : { key: bytesOfQuery(key, encoding, 'key') }),
-        ...(position === undefined ? {} : { since: position }),
-      });
-      const events = await ChangeEvents.open(watch, {
-        encoding,
-        visible: (changes) => data.visible(changes),
-        hold: (bytes) => held.hold(bytes + raw.writableLength),
-      });
-      raw.on('drain', () => events.readableLength === 0 && held.hold(0));
-      running.add(events);
-      events.once('close', () => running.delete(events));
+      const filter =
+        key === undefined ? rangeOf({ ...query, encoding }) : { key: bytesOfQuery(key, encoding, 'key') };
+      const check = (): void => data.requireWatch(filter);
+      const events = await ChangeEvents.open(
+        data.watch({ ...filter, ...(position === undefined ? {} : { since: position }) }),
+        {
+          encoding,
+          visible: (changes) => data.visible(changes),
+          recheck: () => access.recheck(request, check),
+          hold: (bytes) => {
+            // Asking again would never help.
+            if (bytes > memory.most)
+              throw new HttpFailure(
+                413,
+                'SERVER_BODY_TOO_LARGE',
+                'the next changes are larger than MAX_BODIES_MB',
+              );
+            data.hold(bytes);
+          },
+        },
+      );
+      access.follow(request, { check, fail: (error) => events.fail(error) });
+      exchange.onEnd(onStop(() => events.stop()));
+      exchange.onEnd(() => events.destroy());
       return reply
         .headers({
-          'content-type': 'text/event-stream',
+          'content-type': 'text/event-stream; charset=utf-8',
           'cache-control': 'no-store',
           'x-accel-buffering': 'no',
         })

@@ -29,13 +29,15 @@ export async function takeHandedOn(
   answer: RequestListener,
 ): Promise<Server> {
   const server = createServer({ requestTimeout: 0, keepAliveTimeout: 0 }, (request, response) => {
-    const [given, address] = request.headers[SENDER]?.toString().split(' ') ?? [];
+    const [given, address, version, connection] = request.headers[SENDER]?.toString().split(' ') ?? [];
     if (given !== secret) {
       request.destroy();
       return;
     }
     delete request.headers[SENDER];
-    // Which proxies are believed depends on the address.
+    // Which proxies are believed, and which requests are local, depends on how they came.
+    request.httpVersion = version!;
+    request.headers.connection = connection;
     Object.defineProperty(request.socket, 'remoteAddress', { value: address, configurable: true });
     answer(request, response);
   });
@@ -49,8 +51,8 @@ export function handOnTo({ socketPath, secret }: MainThread): NonNullable<Thread
   const agent = new Agent({ keepAlive: true });
   const answer: RequestListener = (request, response) => {
     const { method, url: path, socket } = request;
-    const { connection: _connection, expect: _expect, ...headers } = request.headers;
-    const sender = `${secret} ${socket.remoteAddress ?? ''}`;
+    const { connection = '', expect: _expect, ...headers } = request.headers;
+    const sender = `${secret} ${socket.remoteAddress ?? ''} ${request.httpVersion} ${connection}`;
     const further = sendRequest({
       agent,
       socketPath,

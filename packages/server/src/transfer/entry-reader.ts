@@ -22,6 +22,17 @@ export interface ImportParameters {
   readonly keepVersions?: boolean;
 }
 
+/** What the store and the server's memory allow. */
+export interface ImportRoom {
+  readonly held: HeldMemory;
+  /** Of JSON values in one entry. */
+  readonly valuesMax: number;
+  readonly keepsTypes: boolean;
+}
+
+/** An entry is also there joined, as text and as the bytes that this stands for. */
+const COPIES = 3;
+
 const FORM = { useRecords: false, mapsAsObjects: true, variableMapSize: true, tagUint8Array: false } as const;
 const [decoder, encoder] = [new Decoder(FORM), new Encoder(FORM)];
 const cbor: CborCodec = {
@@ -43,7 +54,7 @@ const PARAMETERS: Readonly<Record<string, string>> = {
 export async function* readEntries(
   body: AsyncIterable<Uint8Array>,
   { format, key, value, charset, jsonValues = false, keepVersions = false }: ImportParameters,
-  held: HeldMemory,
+  { held, valuesMax, keepsTypes }: ImportRoom,
   notes: ImportNotes,
 ): AsyncGenerator<readonly TransferEntry[], void, undefined> {
   const textDecoder = charset === undefined ? undefined : decoderOf(charset);
@@ -59,9 +70,11 @@ export async function* readEntries(
     decoder: textDecoder,
     keepsJson: jsonValues,
     keepsVersions: keepVersions,
+    keepsTypes,
+    valuesMax,
     notes,
     loadCbor: () => cbor,
-    onBytes: (bytes) => held.grow((bytesSinceEntry += bytes)),
+    onBytes: (bytes) => held.grow((bytesSinceEntry += bytes), COPIES * bytesSinceEntry),
   });
   try {
     for await (const entries of file) {

@@ -1,10 +1,10 @@
 /** Entries as `htkvctl export` writes them: lines of JSON, or a sequence of CBOR maps (RFC 8742). */
 import { Buffer } from 'node:buffer';
 
-import type { Entry } from '@htkv/engine';
 import { Encoder } from 'cbor-x';
 
-import { jsonEntry } from '../wire/json-entry.ts';
+import type { TypedEntry } from '../data/user-data.ts';
+import { entryPieces } from '../wire/json-entry.ts';
 
 export type TransferFormat = 'jsonl' | 'cbor';
 
@@ -18,31 +18,61 @@ const encoder = new Encoder({ useRecords: false, variableMapSize: true, tagUint8
 
 /** Written at a time, so that small entries do not take a packet each. */
 const PIECE_BYTES = 64 * 1024;
+const LINE_FEED = Buffer.from('\n');
+/** The first byte of a map, plus its size; that of a byte string whose length has 32 bits. */
+const [CBOR_MAP, CBOR_BYTES_32] = [0xa0, 0x5a];
 
 /** The bytes of `entries`, in pieces. */
 export async function* writtenEntries(
-  entries: AsyncIterable<readonly [key: Uint8Array, entry: Entry]>,
+  entries: AsyncIterable<readonly [key: Uint8Array, entry: TypedEntry]>,
   format: TransferFormat,
 ): AsyncGenerator<Uint8Array, void, undefined> {
   let pieces: Uint8Array[] = [];
   let bytes = 0;
   for await (const [key, entry] of entries) {
-    const piece = format === 'jsonl' ? jsonLine(key, entry) : cborMap(key, entry);
-    pieces.push(piece);
-    bytes += piece.length;
-    if (bytes < PIECE_BYTES) continue;
-    yield Buffer.concat(pieces, bytes);
-    pieces = [];
-    bytes = 0;
+    for (const piece of format === 'jsonl' ? linePieces(key, entry) : cborPieces(key, entry)) {
+      // A long value is not copied.
+      const isLong = piece.length >= PIECE_BYTES;
+      if (!isLong) {
+        pieces.push(piece);
+        bytes += piece.length;
+        if (bytes < PIECE_BYTES) continue;
+      }
+      if (bytes > 0) yield Buffer.concat(pieces, bytes);
+      pieces = [];
+      bytes = 0;
+      if (isLong) yield piece;
+    }
   }
   if (bytes > 0) yield Buffer.concat(pieces, bytes);
 }
 
-function jsonLine(key: Uint8Array, entry: Entry): Uint8Array {
-  return Buffer.from(`${JSON.stringify(jsonEntry(key, entry))}\n`);
+function* linePieces(key: Uint8Array, entry: TypedEntry): Generator<Uint8Array, void, undefined> {
+  for (const text of entryPieces(key, entry)) yield Buffer.from(text);
+  yield LINE_FEED;
 }
 
-function cborMap(key: Uint8Array, { value, version, timestamp, expiresAt }: Entry): Uint8Array {
-  const map = { key: Buffer.from(key), value: Buffer.from(value), version, timestamp };
-  return encoder.encode(expiresAt === undefined ? map : { ...map, expiresAt });
+function cborPieces(
+  key: Uint8Array,
+  { value, version, timestamp, expiresAt, contentType }: TypedEntry,
+): Uint8Array[] {
+  const rest = Object.entries({ version, timestamp, expiresAt, contentType }).filter(
+    ([, each]) => each !== undefined,
+  );
+  if (value.length < PIECE_BYTES) {
+    return [
+      encoder.encode({ key: Buffer.from(key), value: Buffer.from(value), ...Object.fromEntries(rest) }),
+    ];
+  }
+  // The encoder would copy the value, and keep a buffer of its size.
+  const header = Buffer.of(CBOR_BYTES_32, 0, 0, 0, 0);
+  header.writeUInt32BE(value.length, 1);
+  const encoded = (items: readonly unknown[]): Uint8Array[] => items.map((item) => encoder.encode(item));
+  return [
+    Buffer.of(CBOR_MAP + 2 + rest.length),
+    ...encoded(['key', Buffer.from(key), 'value']),
+    header,
+    value,
+    ...encoded(rest.flat()),
+  ];
 }

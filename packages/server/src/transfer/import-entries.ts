@@ -2,10 +2,25 @@
  * Puts entries in batches, each of which is on disk before the next one begins: what is imported is always the beginning of what
  * was sent.
  */
-import type { TransferEntry } from '@htkv/client/internal';
-import { CodedError } from '@htkv/engine';
+import type { ImportNotes, TransferEntry } from '@htkv/client/internal';
+import { errorCode } from '@htkv/engine';
 
-import type { KeyCommand, UserData } from '../data/user-data.ts';
+import type { KeyCommand } from '../data/media-types.ts';
+import type { UserData } from '../data/user-data.ts';
+import { HttpFailure } from '../http-failure.ts';
+import { answerTo } from '../server-failure.ts';
+import type { WriteCondition } from '../wire/entity-tag.ts';
+
+export interface ImportOptions {
+  readonly keepsVersions: boolean;
+  /** For entries without an expiry time of their own. */
+  readonly expiresAt: number | undefined;
+  /** Entries whose keys do not fulfil it are left out. */
+  readonly condition: WriteCondition | undefined;
+  readonly notes: ImportNotes;
+  /** Called before each batch; rejects if the client may no longer write. */
+  readonly recheck: () => Promise<void>;
+}
 
 const BATCH_ENTRIES = 4096;
 const BATCH_BYTES = 1024 * 1024;
@@ -14,22 +29,44 @@ const BATCH_BYTES = 1024 * 1024;
 export async function importEntries(
   data: UserData,
   entries: AsyncIterable<readonly TransferEntry[]>,
-  keepsVersions: boolean,
+  options: ImportOptions,
 ): Promise<number> {
+  const { keepsVersions, condition, notes } = options;
   let batch: KeyCommand[] = [];
+  let types: (string | undefined)[] = [];
   let bytes = 0;
   let imported = 0;
   const commit = async (): Promise<void> => {
-    if (batch.length > 0) await data.commit(batch);
-    imported += batch.length;
-    batch = [];
-    bytes = 0;
+    if (batch.length === 0) return;
+    await options.recheck();
+    const { outcomes } = await data.commit(batch, {}, types);
+    for (const outcome of outcomes) {
+      if (outcome === 'conflict') notes.add('entries left out: the condition does not hold for their key');
+      else imported += 1;
+    }
+    [batch, types, bytes] = [[], [], 0];
   };
   try {
     for await (const some of entries) {
-      for (const { key, value, expiresAt, version, timestamp, isLeftOut } of some) {
+      for (const {
+        key,
+        value,
+        expiresAt = options.expiresAt,
+        version,
+        timestamp,
+        contentType,
+        isLeftOut,
+      } of some) {
         if (isLeftOut === true) continue;
-        batch.push({ type: 'set', key, value, expiresAt, ...(keepsVersions ? { version, timestamp } : {}) });
+        batch.push({
+          type: 'set',
+          key,
+          value,
+          expiresAt,
+          ...condition,
+          ...(keepsVersions ? { version, timestamp } : {}),
+        });
+        types.push(contentType);
         bytes += key.length + value.length;
         if (batch.length === BATCH_ENTRIES || bytes >= BATCH_BYTES) await commit();
       }
@@ -37,7 +74,9 @@ export async function importEntries(
     await commit();
     return imported;
   } catch (error) {
-    if (error instanceof CodedError) error.message += `; ${imported} entries are imported`;
-    throw error;
+    if (errorCode(error) === undefined) throw error;
+    const { status, code, message, headers } = answerTo(error);
+    const failure = new HttpFailure(status, code, `${message}; ${imported} entries are imported`, headers);
+    throw Object.assign(failure, { cause: error });
   }
 }

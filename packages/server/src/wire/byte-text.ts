@@ -11,6 +11,7 @@ import { invalidRequest } from '../http-failure.ts';
 export type ByteEncoding = 'utf8' | 'base64' | 'hex';
 
 export const EncodingSchema: Type.TUnsafe<ByteEncoding> = Type.Unsafe<ByteEncoding>({
+  title: 'Encoding',
   type: 'string',
   enum: ['utf8', 'base64', 'hex'],
   description: 'How keys and values are written: `utf8` unless given. `base64` may be that for URLs.',

@@ -4,7 +4,9 @@ import { setTimeout as delay } from 'node:timers/promises';
 
 import type { Change, Position, StoreWatch } from '@htkv/engine';
 
+import { answerTo } from '../server-failure.ts';
 import { encodingFor, textOfBytes, type ByteEncoding } from './byte-text.ts';
+import { joined, jsonLine, objectPieces } from './json-pieces.ts';
 
 /** Proxies close connections that are silent for a minute or so. */
 const SILENCE_MS = 15_000;
@@ -13,7 +15,9 @@ export interface EventOptions {
   readonly encoding: ByteEncoding | undefined;
   /** The changes that may be shown. */
   readonly visible: (changes: readonly Change<Position>[]) => readonly Change<Position>[];
-  /** Is told the size of events before they wait for the client; throws if there is no memory for them. */
+  /** Called before changes are sent; rejects if the client may no longer see them. */
+  readonly recheck: () => Promise<void>;
+  /** Counts the bytes of the changes that wait for the client. Throws `SERVER_BUSY` if there is no memory for them now. */
   readonly hold: (bytes: number) => void;
 }
 
@@ -28,7 +32,10 @@ export class ChangeEvents extends Readable {
   readonly #batches: Batches;
   readonly #timer: NodeJS.Timeout;
   #next: ReturnType<Batches['next']> | undefined;
+  /** The rest of the text of the present changes. */
+  #pieces: Iterator<Uint8Array, void> | undefined;
   #isWaiting = false;
+  #hasEnded = false;
 
   /** Rejects as the watch does if it cannot begin, for example behind a change that compaction has removed. */
   static async open(watch: StoreWatch, options: EventOptions): Promise<ChangeEvents> {
@@ -49,7 +56,7 @@ export class ChangeEvents extends Readable {
     this.#options = options;
     this.#batches = watch.batches();
     this.#next = this.#batches.next();
-    this.#timer = setInterval(() => this.#isWaiting && this.push(this.#place), SILENCE_MS);
+    this.#timer = setInterval(() => this.#isIdle && this.push(this.#place), SILENCE_MS);
     // So that a client that loses its connection before the first event misses nothing.
     this.push(this.#place);
   }
@@ -59,47 +66,74 @@ export class ChangeEvents extends Readable {
     void this.#watch.return();
   }
 
+  /** Ends the events with `error` as the last one, or breaks off if the client is in the middle of others. */
+  fail(error: unknown): void {
+    if (this.#hasEnded) return;
+    if (!this.#isWaiting) {
+      this.destroy();
+      return;
+    }
+    this.#pushError(error);
+    this.#end();
+  }
+
   override _read(): void {
-    if (!this.#isWaiting) void this.#pushNext();
+    if (!this.#isWaiting) this.#pushPiece();
+  }
+
+  #pushPiece(): void {
+    const piece = this.#pieces?.next().value;
+    if (piece !== undefined) {
+      this.push(piece);
+      return;
+    }
+    this.#pieces = undefined;
+    void this.#pushNext();
   }
 
   override _destroy(error: Error | null, done: (error: Error | null) => void): void {
     clearInterval(this.#timer);
+    this.#hasEnded = true;
     this.stop();
     done(error);
   }
 
   async #pushNext(): Promise<void> {
+    const { recheck, visible, hold } = this.#options;
     this.#isWaiting = true;
     try {
+      hold(0);
       const { done, value } = await (this.#next ?? this.#batches.next());
-      this.#isWaiting = false;
       this.#next = undefined;
-      if (done === true) this.push(null);
-      else this.#pushEvents(value);
-    } catch (error) {
+      if (done === true) return this.#end();
+      this.#pieces = joined(this.#textOf(visible(value), this.#place));
+      hold(
+        value.reduce((sum, each) => sum + each.key.length + (each.type === 'set' ? each.value.length : 0), 0),
+      );
+      await recheck();
       this.#isWaiting = false;
-      const { code = 'INTERNAL_ERROR', message } = error as Error & { code?: string };
-      this.push(`event: error\ndata: ${JSON.stringify({ error: message, code })}\n\n`);
-      this.push(null);
+      if (!this.#hasEnded) this.#pushPiece();
+    } catch (error) {
+      // Without memory for now the answer just ends, and the client asks again.
+      if (answerTo(error).code !== 'SERVER_BUSY') this.#pushError(error);
+      this.#end();
     }
   }
 
-  /** Without memory for them the answer ends, and the client asks for them again. */
-  #pushEvents(changes: readonly Change<Position>[]): void {
-    // The watch keeps the changes until it is read again, and their text is at least as long.
-    const bytes = changes.reduce(
-      (sum, each) => sum + each.key.length + (each.type === 'set' ? each.value.length : 0),
-      0,
-    );
-    try {
-      this.#options.hold(2 * bytes);
-    } catch {
-      this.stop();
-      this.push(null);
-      return;
-    }
-    this.push(this.#eventsOf(changes) + this.#place);
+  #pushError(error: unknown): void {
+    const { code, message } = answerTo(error);
+    if (!this.#hasEnded) this.push(`event: error\ndata: ${jsonLine({ error: message, code })}\n\n`);
+  }
+
+  #end(): void {
+    if (!this.#hasEnded) this.push(null);
+    this.#hasEnded = true;
+    this.stop();
+  }
+
+  /** Whether all changes up to the position of the watch were sent. */
+  get #isIdle(): boolean {
+    return this.#isWaiting && this.#pieces === undefined && !this.#hasEnded;
   }
 
   /** An id without data makes no event, but is where the client begins when it connects again. */
@@ -107,25 +141,28 @@ export class ChangeEvents extends Readable {
     return `id: ${this.#watch.position}\n\n`;
   }
 
-  #eventsOf(changes: readonly Change<Position>[]): string {
-    const { visible, encoding } = this.#options;
-    return visible(changes)
-      .map((change) => eventOf(change, encoding))
-      .join('');
+  *#textOf(changes: readonly Change<Position>[], last: string): Generator<string, void, undefined> {
+    for (const change of changes) {
+      yield `id: ${change.sequence}\nevent: ${change.type}\ndata: `;
+      yield* dataOf(change, this.#options.encoding);
+      yield '\n\n';
+    }
+    yield last;
   }
 }
 
-function eventOf(change: Change<Position>, asked: ByteEncoding | undefined): string {
-  const { type, sequence, key, version, timestamp } = change;
-  const value = change.type === 'set' ? change.value : undefined;
-  const encoding = encodingFor(asked, key, ...(value === undefined ? [] : [value]));
-  const data = {
-    key: textOfBytes(key, encoding),
-    value: value === undefined ? undefined : textOfBytes(value, encoding),
+function dataOf(change: Change<Position>, asked: ByteEncoding | undefined): Iterable<string> {
+  const { key, version, timestamp } = change;
+  if (change.type === 'delete') {
+    const encoding = encodingFor(asked, key);
+    return [jsonLine({ key: textOfBytes(key, encoding), encoding, version, timestamp })];
+  }
+  const { value, expiresAt } = change;
+  const encoding = encodingFor(asked, key, value);
+  return objectPieces(textOfBytes(key, encoding), value, encoding, {
     encoding,
     version,
     timestamp,
-    expiresAt: change.type === 'set' ? change.expiresAt : undefined,
-  };
-  return `id: ${sequence}\nevent: ${type}\ndata: ${JSON.stringify(data)}\n\n`;
+    expiresAt,
+  });
 }

@@ -1,4 +1,7 @@
-/** Versions as entity tags, and the conditions that requests make with them (RFC 9110). */
+/**
+ * Versions as entity tags, and the conditions that requests make with them (RFC 9110). A proxy that compresses makes a tag weak; it
+ * still names exactly one version, so it counts everywhere but in `If-Range`, which is about bytes.
+ */
 import type { IncomingHttpHeaders } from 'node:http';
 
 import { conditionFailed, invalidRequest } from '../http-failure.ts';
@@ -29,8 +32,17 @@ export interface WriteCondition {
   readonly ifAbsent?: boolean;
 }
 
-/** Throws `SERVER_REQUEST_INVALID`, and `SERVER_CONDITION` for a tag that no version has. */
-export function writeCondition(headers: IncomingHttpHeaders): WriteCondition {
+/** Whether a key with this version, undefined if it is absent, fulfils a condition. */
+export function holds(
+  { ifVersion, ifPresent, ifAbsent }: WriteCondition,
+  version: number | undefined,
+): boolean {
+  if (ifVersion !== undefined) return version === ifVersion;
+  return version === undefined ? ifPresent !== true : ifAbsent !== true;
+}
+
+/** Undefined for none. Throws `SERVER_REQUEST_INVALID`, and `SERVER_CONDITION` for a tag that no version has. */
+export function writeCondition(headers: IncomingHttpHeaders): WriteCondition | undefined {
   const { 'if-match': required, 'if-none-match': known } = headers;
   if (required !== undefined && known !== undefined) {
     throw invalidRequest('expected If-Match or If-None-Match, got both');
@@ -39,7 +51,7 @@ export function writeCondition(headers: IncomingHttpHeaders): WriteCondition {
     if (known.trim() === '*') return { ifAbsent: true };
     throw invalidRequest('expected If-None-Match of a write to be *');
   }
-  if (required === undefined) return {};
+  if (required === undefined) return undefined;
   if (required.trim() === '*') return { ifPresent: true };
   const tags = tagsOf(required, 'If-Match');
   if (tags.length > 1)
@@ -56,5 +68,5 @@ function matches(header: string, version: number | undefined, name: string): boo
 
 function tagsOf(header: string, name: string): string[] {
   if (!TAG_LIST.test(header)) throw invalidRequest(`expected ${name} to be * or entity tags in quotes`);
-  return header.match(/(?:W\/)?"[^"]*"/g) ?? [];
+  return header.match(/"[^"]*"/g) ?? [];
 }

@@ -3,6 +3,7 @@ import type { Entry } from '@htkv/engine';
 import { Type } from 'typebox';
 
 import { encodingFor, EncodingSchema, textOfBytes, type ByteEncoding } from './byte-text.ts';
+import { jsonLine, objectPieces } from './json-pieces.ts';
 
 export interface JsonEntry {
   readonly key: string;
@@ -18,30 +19,44 @@ export interface JsonEntry {
 const Count = Type.Integer({ minimum: 0 });
 
 export const JsonEntrySchema: Type.TUnsafe<JsonEntry> = Type.Unsafe<JsonEntry>(
-  Type.Object({
-    key: Type.String(),
-    value: Type.Optional(Type.String({ description: 'Absent if only keys were asked for.' })),
-    encoding: EncodingSchema,
-    version: Count,
-    timestamp: Type.Optional(Type.Integer({ description: 'Of the write, in milliseconds since the epoch.' })),
-    expiresAt: Type.Optional(Count),
-  }),
+  Type.Object(
+    {
+      key: Type.String(),
+      value: Type.Optional(Type.String({ description: 'Absent if only keys were asked for.' })),
+      encoding: EncodingSchema,
+      version: Count,
+      timestamp: Type.Optional(
+        Type.Integer({ description: 'Of the write, in milliseconds since the epoch.' }),
+      ),
+      expiresAt: Type.Optional(Count),
+    },
+    { title: 'Entry' },
+  ),
 );
 
-export function jsonEntry(key: Uint8Array, entry: Entry, asked?: ByteEncoding): JsonEntry {
-  const { value, version, timestamp, expiresAt } = entry;
+/** `contentType` is written if the entry has one. */
+export function entryPieces(
+  key: Uint8Array,
+  {
+    value,
+    version,
+    timestamp,
+    expiresAt,
+    contentType,
+  }: Entry & { readonly contentType?: string | undefined },
+  asked?: ByteEncoding,
+): Iterable<string> {
   const encoding = encodingFor(asked, key, value);
-  return {
-    key: textOfBytes(key, encoding),
-    value: textOfBytes(value, encoding),
+  return objectPieces(textOfBytes(key, encoding), value, encoding, {
     encoding,
     version,
     timestamp,
-    ...(expiresAt === undefined ? {} : { expiresAt }),
-  };
+    expiresAt,
+    contentType,
+  });
 }
 
-export function jsonKey(key: Uint8Array, version: number, asked?: ByteEncoding): JsonEntry {
+export function keyPieces(key: Uint8Array, version: number, asked?: ByteEncoding): Iterable<string> {
   const encoding = encodingFor(asked, key);
-  return { key: textOfBytes(key, encoding), encoding, version };
+  return [jsonLine({ key: textOfBytes(key, encoding), encoding, version })];
 }

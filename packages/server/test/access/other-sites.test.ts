@@ -29,7 +29,7 @@ test('without any, no page of another site is told anything', async () => {
     headers: { origin: 'https://friend.example' },
   });
   expect(answer.headers.get('access-control-allow-origin')).toBeNull();
-  expect(answer.status).toBe(404);
+  expect(answer.status).toBe(405);
 });
 
 test('behind a trusted proxy, a page of the server has the name that the proxy has', async () => {

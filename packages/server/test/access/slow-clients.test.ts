@@ -2,6 +2,7 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 
+import { until } from '@htkv/development/real-time';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { DEFAULT_LIMITS } from '../../src/access/limits.ts';
@@ -67,8 +68,64 @@ test('long entries of imports, exports and watches are counted', async () => {
   expect(await request(`${server.url}/import`, { method: 'POST', body })).toMatchObject(busy);
   await server.engine.put('k', value);
   expect(await request(`${server.url}/export`)).toMatchObject(busy);
-  expect((await request(`${server.url}/watch?since=0`)).text).toBe('id: 0\n\n');
+  expect((await request(`${server.url}/watch?since=0`)).text).toMatch(
+    /^id: 0\n\nevent: error\n.*SERVER_BODY_TOO_LARGE/,
+  );
   expect(await putLarge(server)).toBe(201);
+});
+
+test('the places of pipelined requests are given back when their client leaves', async () => {
+  await using server = await served();
+  const inFlight = async (): Promise<string | undefined> =>
+    /_in_flight (\d+)/.exec((await request(`${server.url}/metrics`)).text)?.[1];
+  // The others are queued after the watch, which never ends.
+  const socket = begin(server, 'GET /watch');
+  socket.write(
+    'GET /watch HTTP/1.1\r\nHost: localhost\r\n\r\nGET /count HTTP/1.1\r\nHost: localhost\r\n\r\n',
+  );
+  await until(async () => (await inFlight()) === '4');
+  socket.destroy();
+  await until(async () => (await inFlight()) === '1');
+  expect((await request(`${server.url}/metrics`)).text).toContain('htkv_watches 0\n');
+});
+
+test('a value that is six times as long in JSON comes whole, from every route, within the memory of its bytes', async () => {
+  await using server = await served({ limits });
+  const value = `${'\0'.repeat(24_575)}€\u2028"`.repeat(16);
+  await server.engine.put('k', value);
+  const { url } = server;
+  expect((await request(`${url}/kv/k`)).json).toMatchObject({ key: 'k', value });
+  expect((await request(`${url}/entries`)).json).toMatchObject({ entries: [{ key: 'k', value }] });
+  const base64 = Buffer.from(value).toString('base64');
+  expect((await sendJson(`${url}/read`, { keys: ['aw', 'eA'], encoding: 'base64' })).json).toMatchObject({
+    entries: [{ value: base64 }, null],
+  });
+  for (const format of ['jsonl', 'cbor']) {
+    const body = await (await fetch(`${url}/export?format=${format}`)).arrayBuffer();
+    await using other = await served();
+    await request(`${other.url}/import`, { method: 'POST', body });
+    expect(other.engine.getString('k') === value).toBe(true);
+  }
+  let events = '';
+  for await (const text of (await fetch(`${url}/watch?since=0`)).body!.pipeThrough(new TextDecoderStream())) {
+    events += text;
+    if (events.endsWith('id: 1\n\n')) break;
+  }
+  // A dot matches no U+2028, as some readers of lines do not.
+  expect(JSON.parse(/^data: (.*)$/m.exec(events)![1]!)).toMatchObject({ value });
+});
+
+test('JSON of very many values is refused before it is parsed', async () => {
+  await using server = await served({ limits });
+  const many = `[${'{},'.repeat(30_000)}{}]`;
+  expect(await sendJson(`${server.url}/batch`, `{"commands":${many}}`)).toMatchObject({ status: 413 });
+  const imported = await request(`${server.url}/import`, {
+    method: 'POST',
+    body: `{"key":"k","value":"","x":${many}}`,
+  });
+  expect([imported.status, imported.text]).toEqual([400, expect.stringContaining('an entry of at most')]);
+  const commands = [{ type: 'set', key: 'k', value: `\\"${many}\\` }];
+  expect((await sendJson(`${server.url}/batch`, { commands })).status).toBe(200);
 });
 
 test('a short question cannot make the server read any amount', async () => {

@@ -112,6 +112,7 @@ describe('no route shows or changes users and API keys, whatever the token', () 
     ['GET', `/watch?key=${key}`],
     ['GET', `/watch?prefix=auth/user/usr-`],
     ['GET', `/entries?prefix=auth/user/usr-`],
+    ['POST', `/entries`, { prefix: 'auth/user/usr-' }],
     ['DELETE', `/entries?prefix=auth/user/usr-`],
     ['GET', `/count?prefix=auth/user/usr-`],
     ['GET', `/tree?prefix=auth/user/usr-`],

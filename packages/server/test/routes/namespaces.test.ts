@@ -67,7 +67,7 @@ test('a namespace is a store of its own', async () => {
   expect((await request(`${url}/ns/copy`, { method: 'DELETE' })).status).toBe(204);
 
   expect((await request(`${url}/count`)).json).toEqual({ count: 0 });
-  expect((await request(`${url}/entries`)).json).toEqual({ entries: [] });
+  expect((await request(`${url}/entries`)).json).toMatchObject({ entries: [] });
   expect(engine.size).toBe(0);
 
   expect((await sendJson(shop, { maxKeys: 0 }, 'PUT')).status).toBe(204);

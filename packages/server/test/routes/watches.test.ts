@@ -19,7 +19,7 @@ async function events(
 ): Promise<Event[]> {
   const controller = new AbortController();
   const response = await fetch(url, { headers, signal: controller.signal });
-  expect(response.headers.get('content-type')).toBe('text/event-stream');
+  expect(response.headers.get('content-type')).toBe('text/event-stream; charset=utf-8');
   const found: Event[] = [];
   let text = '';
   for await (const chunk of response.body!.pipeThrough(new TextDecoderStream())) {

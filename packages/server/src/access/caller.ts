@@ -1,0 +1,60 @@
+/** Who sends a request, and what their scopes allow. */
+import { isAllowed, type Role } from '@htkv/auth';
+import type { RangeOptions } from '@htkv/engine';
+
+import { HttpFailure } from '../http-failure.ts';
+
+const RANKS: Readonly<Record<Role, number>> = { read: 1, write: 2, admin: 3 };
+
+export class Caller {
+  /** Undefined without a token. */
+  readonly keyId: string | undefined;
+  readonly scopes: readonly string[];
+  /** Of the highest role that holds for the whole store; 0 for none. Spares most requests the parsing of scopes. */
+  readonly #rank: number;
+
+  constructor(scopes: readonly string[], keyId?: string) {
+    this.keyId = keyId;
+    this.scopes = scopes;
+    this.#rank = scopes.includes('admin')
+      ? 3
+      : scopes.includes('write')
+        ? 2
+        : Number(scopes.includes('read'));
+  }
+
+  /** Whether the role holds for a namespace as a whole, or without one for the store. */
+  hasRole(role: Role, namespace?: string): boolean {
+    return this.#rank >= RANKS[role] || isAllowed(this.scopes, { role, namespace });
+  }
+
+  /** Throws `SERVER_TOKEN` or `SERVER_FORBIDDEN` unless {@link hasRole}. */
+  requireRole(role: Role, namespace?: string): void {
+    if (this.hasRole(role, namespace)) return;
+    if (this.keyId === undefined) throw tokenNeeded();
+    throw new HttpFailure(403, 'SERVER_FORBIDDEN', `expected an API key with the scope ${role}`);
+  }
+
+  /** Does not know the keys that are hidden from everyone. */
+  mayUseKey(role: Role, namespace: string | undefined, key: Uint8Array): boolean {
+    return this.#rank >= RANKS[role] || isAllowed(this.scopes, { role, namespace, key });
+  }
+
+  mayUseRange(role: Role, namespace: string | undefined, range: RangeOptions): boolean {
+    return isAllowed(this.scopes, { role, namespace, range });
+  }
+
+  /** The prefixes of the keys for which the role holds, in a namespace or outside of namespaces; `''` is all keys. */
+  prefixesFor(role: Role, namespace: string | undefined): string[] {
+    const prefixes = this.scopes.map((scope) => /:(.*)/s.exec(scope)?.[1] ?? '');
+    return prefixes.filter((prefix) => this.mayUseRange(role, namespace, { prefix }));
+  }
+}
+
+export function tokenNeeded(): HttpFailure {
+  return unauthenticated('expected the header "Authorization: Bearer TOKEN"');
+}
+
+export function unauthenticated(message: string, detail = ''): HttpFailure {
+  return new HttpFailure(401, 'SERVER_TOKEN', message, { 'www-authenticate': `Bearer ${detail}`.trim() });
+}

@@ -1,0 +1,71 @@
+/** One request and its response, from the headers until the response is sent or the connection is gone. */
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { Socket } from 'node:net';
+
+import type { FastifyRequest } from 'fastify';
+
+import { Caller } from './caller.ts';
+
+declare module 'fastify' {
+  interface FastifyRequest {
+    /** Only in the routes that check who asks. */
+    exchange: Exchange;
+  }
+}
+
+const NOBODY = new Caller([]);
+
+/** Pipelined requests of each connection that wait for their turn. */
+const QUEUED = new WeakMap<Socket, Set<Exchange>>();
+
+export class Exchange {
+  readonly response: ServerResponse;
+  readonly beganAt: number = performance.now();
+  /** Replaced each time the token is checked again. */
+  caller: Caller = NOBODY;
+  /** The `Authorization` header, or what stands for it. */
+  authorization: string | undefined;
+  hasLostPermission = false;
+  /** What the audit log says about the request besides its route. */
+  details: object | undefined;
+  /** Undefined once it has ended. */
+  #cleanups: (() => void)[] | undefined = [];
+
+  constructor({ socket }: IncomingMessage, response: ServerResponse) {
+    this.response = response;
+    response.on('close', () => this.#end());
+    // Node 22 never closes a queued response whose connection is gone.
+    if (response.socket === null) this.#endWith(socket);
+  }
+
+  get hasEnded(): boolean {
+    return this.#cleanups === undefined;
+  }
+
+  /** Calls `cleanup` once, when the exchange ends; at once if it has. */
+  onEnd(cleanup: () => void): void {
+    if (this.#cleanups === undefined) cleanup();
+    else this.#cleanups.push(cleanup);
+  }
+
+  #end(): void {
+    const cleanups = this.#cleanups;
+    this.#cleanups = undefined;
+    if (cleanups !== undefined) for (const cleanup of cleanups) cleanup();
+  }
+
+  #endWith(socket: Socket): void {
+    const queued = QUEUED.get(socket) ?? new Set();
+    if (!QUEUED.has(socket)) {
+      QUEUED.set(socket, queued);
+      socket.once('close', () => queued.forEach((each) => each.#end()));
+    }
+    queued.add(this);
+    this.onEnd(() => queued.delete(this));
+  }
+}
+
+/** The namespace that the path of a request names. */
+export function namespaceOf({ params }: Pick<FastifyRequest, 'params'>): string | undefined {
+  return (params as { readonly namespace?: string }).namespace;
+}

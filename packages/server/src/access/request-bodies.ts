@@ -1,0 +1,127 @@
+/** Reads the bodies of requests, and counts the memory that they and their decoded forms take before it is allocated. */
+import { Buffer, isUtf8 } from 'node:buffer';
+import { callbackify } from 'node:util';
+
+import { errorCodes, type FastifyRequest } from 'fastify';
+
+import { HttpFailure, invalidRequest } from '../http-failure.ts';
+import type { HttpServer } from '../schema-types.ts';
+import { countJsonValues } from '../wire/json-size.ts';
+import type { AccessControl } from './access-control.ts';
+import { HeldMemory, SMALL_BYTES } from './held-memory.ts';
+import type { Quota } from './quota.ts';
+
+type Done = (error: Error | null, body?: Buffer) => void;
+
+/** A body of JSON is also there as text, as parsed strings and as the bytes that those stand for. */
+const JSON_COPIES = 3;
+/** The size of a parsed value apart from its text. */
+export const JSON_VALUE_BYTES = 64;
+/** Parsing more would keep the thread from other requests for seconds. */
+const JSON_VALUES_MAX = 2_000_000;
+/** If a body took longer to arrive, the token may have been revoked meanwhile. */
+const TOKEN_FRESH_MS = 1;
+
+export class RequestBodies {
+  readonly #memory: Quota;
+  readonly #bytesMax: number;
+  readonly #identify: (request: FastifyRequest, done: (error: Error | null) => void) => void;
+
+  constructor(memory: Quota, bytesMax: number, access: AccessControl) {
+    this.#memory = memory;
+    this.#bytesMax = bytesMax;
+    this.#identify = callbackify((request: FastifyRequest) => access.identify(request));
+  }
+
+  /** The routes of `server` take JSON. Many clients name a type in every request, so an empty body of any type is no body. */
+  parseJsonIn(server: HttpServer): void {
+    server.removeAllContentTypeParsers();
+    const parse = server.getDefaultJsonParser('error', 'error');
+    server.addContentTypeParser('application/json', (request, _stream, done) => {
+      const held = new HeldMemory(this.#memory, request.exchange);
+      this.#read(request, held, JSON_COPIES, (error, body) => {
+        if (body === undefined || body.length === 0) return done(error);
+        try {
+          this.#admitJson(body, held);
+        } catch (refusal) {
+          return done(refusal as Error);
+        }
+        return void parse(request, body.toString(), done);
+      });
+    });
+    server.addContentTypeParser('*', (request, _stream, done) => {
+      done(declaredBytes(request) === 0 ? null : new errorCodes.FST_ERR_CTP_INVALID_MEDIA_TYPE());
+    });
+  }
+
+  /** The routes of `server` take bodies of any type as they come. */
+  keepBytesIn(server: HttpServer): void {
+    server.removeAllContentTypeParsers();
+    server.addContentTypeParser('*', (request, _stream, done) => {
+      this.#read(request, new HeldMemory(this.#memory, request.exchange), 0, done);
+    });
+  }
+
+  #admitJson(body: Buffer, held: HeldMemory): void {
+    // Decoding would put U+FFFD in place of other bytes, and the original ones would be lost.
+    if (!isUtf8(body)) throw invalidRequest('expected JSON in UTF-8');
+    if (body.length <= SMALL_BYTES) return;
+    const most = Math.min(JSON_VALUES_MAX, Math.floor(this.#memory.most / JSON_VALUE_BYTES));
+    const values = countJsonValues(body, most);
+    if (values > most) throw tooLarge(`expected JSON of at most ${most} values`);
+    held.grow(body.length, JSON_COPIES * body.length + JSON_VALUE_BYTES * values);
+  }
+
+  #read(request: FastifyRequest, held: HeldMemory, copies: number, done: Done): void {
+    const { raw, exchange } = request;
+    const declared = declaredBytes(request);
+    const admit = (bytes: number, extraCopies: number): void => {
+      const most = bytes > SMALL_BYTES ? request.routeOptions.bodyLimit : this.#bytesMax;
+      if (bytes > most) throw tooLarge(`expected a body of at most ${most} bytes`);
+      held.grow(bytes, extraCopies * bytes);
+    };
+    const chunks: Buffer[] = [];
+    let whole: Buffer | undefined;
+    let bytes = 0;
+    const fail = (error: unknown): void => {
+      raw.off('data', onData).off('end', onEnd).off('error', onError);
+      done(error as Error);
+    };
+    const onError = (): void => fail(invalidRequest('the body was cut off'));
+    const onData = (chunk: Buffer): void => {
+      if (whole === undefined) chunks.push(chunk);
+      else whole.set(chunk, bytes);
+      bytes += chunk.length;
+      try {
+        // A body of unknown length is there twice while its chunks are joined.
+        if (declared === undefined) admit(bytes, Math.max(1, copies));
+      } catch (error) {
+        fail(error);
+      }
+    };
+    const onEnd = (): void => {
+      raw.off('error', onError);
+      const body = whole ?? (chunks.length === 1 ? chunks[0]! : Buffer.concat(chunks, bytes));
+      chunks.length = 0;
+      if (performance.now() - exchange.beganAt < TOKEN_FRESH_MS) done(null, body);
+      else this.#identify(request, (error) => (error === null ? done(null, body) : done(error)));
+    };
+    try {
+      if (declared !== undefined) admit(declared, copies);
+      if (declared !== undefined && declared > SMALL_BYTES) whole = Buffer.allocUnsafeSlow(declared);
+    } catch (error) {
+      done(error as Error);
+      return;
+    }
+    raw.on('data', onData).on('end', onEnd).on('error', onError);
+  }
+}
+
+/** The length of a body; undefined if it comes in chunks. */
+export function declaredBytes({ headers }: Pick<FastifyRequest, 'headers'>): number | undefined {
+  return headers['transfer-encoding'] === undefined ? Number(headers['content-length'] ?? 0) : undefined;
+}
+
+function tooLarge(message: string): HttpFailure {
+  return new HttpFailure(413, 'SERVER_BODY_TOO_LARGE', message);
+}

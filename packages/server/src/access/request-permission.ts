@@ -1,0 +1,37 @@
+/** What one request may do with the keys of the store or of a namespace, by its present caller, and the memory that its reads take. */
+import type { RangeOptions } from '@htkv/engine';
+
+import type { Access, Permission } from '../data/user-data.ts';
+import type { Exchange } from './exchange.ts';
+import { HeldMemory, SMALL_BYTES } from './held-memory.ts';
+import type { Quota } from './quota.ts';
+
+export class RequestPermission implements Permission {
+  readonly #exchange: Exchange;
+  readonly #namespace: string | undefined;
+  readonly #memory: Quota;
+  #held: HeldMemory | undefined;
+
+  constructor(exchange: Exchange, namespace: string | undefined, memory: Quota) {
+    this.#exchange = exchange;
+    this.#namespace = namespace;
+    this.#memory = memory;
+  }
+
+  key(access: Access, key: Uint8Array): boolean {
+    return this.#exchange.caller.mayUseKey(access, this.#namespace, key);
+  }
+
+  range(access: Access, range: RangeOptions): boolean {
+    return this.#exchange.caller.mayUseRange(access, this.#namespace, range);
+  }
+
+  isAdmin(): boolean {
+    return this.#exchange.caller.scopes.includes('admin');
+  }
+
+  hold(bytes: number): void {
+    if (bytes > SMALL_BYTES) this.#held ??= new HeldMemory(this.#memory, this.#exchange);
+    this.#held?.hold(bytes);
+  }
+}

@@ -1,0 +1,76 @@
+/**
+ * The media types of values, in system keys. The record of a type has the version after that of its value, which tells whether it
+ * is about the value that is there. A record that stays after a crash or on a full device only takes space.
+ */
+import type { Awaitable, Commit, Entry, KvStore, RangeOptions, SingleInput } from '@htkv/engine';
+import { firstForm } from '@htkv/engine/store';
+
+import { canHaveType, MEDIA_TYPES } from './own-records.ts';
+
+/** A command whose key is bytes. */
+export type KeyCommand = SingleInput & { readonly key: Uint8Array };
+
+const decoder = new TextDecoder();
+
+export class MediaTypes {
+  readonly #records: KvStore;
+
+  constructor(store: KvStore) {
+    this.#records = store.system(MEDIA_TYPES);
+  }
+
+  /** The type of the value that has `version`. */
+  of(key: Uint8Array, version: number): Awaitable<string | undefined> {
+    if (!canHaveType(key)) return undefined;
+    const record = this.#records.getEntry(key);
+    return record instanceof Promise
+      ? record.then((found) => typeIn(found, version))
+      : typeIn(record, version);
+  }
+
+  /** What has to follow `command` directly, in the same commit; undefined if nothing has. */
+  recordFor(command: KeyCommand, type: string | undefined): SingleInput | undefined {
+    const { key } = command;
+    if (!canHaveType(key)) return undefined;
+    if (command.type === 'delete') return { type: 'delete', key, system: MEDIA_TYPES };
+    if (type === undefined) return undefined;
+    return { type: 'set', key, value: type, expiresAt: command.expiresAt, system: MEDIA_TYPES };
+  }
+
+  /** Gives types to the values that a commit has written; it is only known afterwards which those are. */
+  async add(
+    commands: readonly KeyCommand[],
+    types: readonly (string | undefined)[],
+    { versions }: Commit,
+  ): Promise<void> {
+    const records = commands.flatMap((command, index): SingleInput[] => {
+      const [value, version, { key }] = [types[index], versions[index], command];
+      if (command.type !== 'set' || value === undefined || version === undefined || !canHaveType(key))
+        return [];
+      return [{ type: 'set', key, value, version: version + 1, expiresAt: command.expiresAt }];
+    });
+    if (records.length > 0) await this.#records.commit(records);
+  }
+
+  /** Removes the types of the keys that a commit has deleted. */
+  async remove(commands: readonly KeyCommand[], { outcomes, versions }: Commit): Promise<void> {
+    const deletes: SingleInput[] = [];
+    for (const [index, { key }] of commands.entries()) {
+      const record =
+        outcomes[index] === 'removed' && canHaveType(key) ? await this.#records.getEntry(key) : undefined;
+      // A later record is that of a new value.
+      if (record === undefined || record.version > (versions[index] ?? 0)) continue;
+      deletes.push({ type: 'delete', key, ifVersion: record.version });
+    }
+    if (deletes.length > 0) await this.#records.commit(deletes, { durability: 'memory' });
+  }
+
+  async clear(range: RangeOptions): Promise<void> {
+    await this.#records.clear(range, { durability: 'memory' });
+  }
+}
+
+function typeIn(record: Entry | undefined, version: number): string | undefined {
+  if (record?.version !== version + 1) return undefined;
+  return decoder.decode(firstForm(record.value, 'the media type of a value'));
+}

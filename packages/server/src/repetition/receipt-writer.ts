@@ -1,0 +1,86 @@
+/** Writes once: the result is stored as a receipt, in the same atomic unit as the write, which is refused if the receipt is there. */
+import type { Commit, CommitOptions, KvStore, SingleInput } from '@htkv/engine';
+
+import { addToCounter } from '../data/counter-write.ts';
+import { ANSWERS } from '../data/own-records.ts';
+import type { CounterChange, RangeDeletion, Writer } from '../data/writer.ts';
+import { answeredElsewhere } from '../http-failure.ts';
+import type { KeptWrite, Mark } from './kept-write.ts';
+
+/** Keys that one commit of a range deletes. */
+const KEYS_AT_ONCE = 1024;
+/** Room for the receipt of a range, whose length does not grow with its commit. */
+const RANGE_RECEIPT_CHARACTERS = 200;
+
+export interface ReceiptTarget {
+  readonly store: KvStore;
+  readonly writer: Writer;
+  readonly hasReceipt: (key: string) => Promise<boolean>;
+}
+
+export class ReceiptWriter implements Writer {
+  readonly #target: ReceiptTarget;
+  readonly #mark: Mark;
+
+  constructor(target: ReceiptTarget, mark: Mark) {
+    this.#target = target;
+    this.#mark = mark;
+  }
+
+  commit(commands: readonly SingleInput[], options: CommitOptions, sum?: number): Promise<Commit> {
+    // Conditions alone change nothing, and a caller who may only read must not take space.
+    if (commands.length === 0) return this.#target.writer.commit(commands, options);
+    return this.#commit(commands, options, (commit) => this.#textOf({ commit, sum }));
+  }
+
+  increment(change: CounterChange): Promise<number> {
+    return addToCounter(
+      this.#target.store,
+      (commands, options, sum) => this.commit(commands, options, sum),
+      change,
+    );
+  }
+
+  /** The receipt is part of the last commit. After a crash before that, the same request deletes the rest. */
+  async clear({ parts, prepare, durability }: RangeDeletion): Promise<number> {
+    const { store, writer } = this.#target;
+    await prepare();
+    let deletes: SingleInput[] = [];
+    let removed = 0;
+    const sumAfter = ({ existed }: Commit): number => removed + existed.filter(Boolean).length;
+    for (const part of parts) {
+      for await (const key of store.keys(part)) {
+        if (deletes.length === KEYS_AT_ONCE) {
+          removed = sumAfter(await writer.commit(deletes, { durability }));
+          deletes = [];
+        }
+        deletes.push({ type: 'delete', key });
+      }
+    }
+    const describe = (last: Commit): string => {
+      const commit = { ...last, outcomes: [], existed: [], versions: [] };
+      return this.#textOf({ commit, sum: sumAfter(last) }).padEnd(RANGE_RECEIPT_CHARACTERS);
+    };
+    return sumAfter(await this.#commit(deletes, { durability }, describe));
+  }
+
+  async #commit(
+    commands: readonly SingleInput[],
+    options: CommitOptions,
+    describe: (commit: Commit) => string,
+  ): Promise<Commit> {
+    const { writer, hasReceipt } = this.#target;
+    const { key, expiresAt } = this.#mark;
+    const commit = await writer.commit(commands, {
+      ...options,
+      freesRoom: commands.every(({ type }) => type === 'delete'),
+      receipt: { system: ANSWERS, key, expiresAt, describe },
+    });
+    if (!commit.applied && (await hasReceipt(key))) throw answeredElsewhere();
+    return commit;
+  }
+
+  #textOf(result: Partial<KeptWrite>): string {
+    return JSON.stringify({ request: this.#mark.kept.request, ...result });
+  }
+}

@@ -1,0 +1,67 @@
+/** `GET /values/<key>?wait=`: waits until a value is another one than the client has. */
+import { setTimeout as delay } from 'node:timers/promises';
+
+import type { FastifyRequest } from 'fastify';
+
+import type { UserData } from '../data/user-data.ts';
+import type { ServerContext } from '../server-context.ts';
+import { judgeRead } from '../wire/entity-tag.ts';
+
+/** The time that a client has for its response afterwards. */
+const SILENCE_MS = 120_000;
+
+/**
+ * Resolves when the value no longer matches `If-None-Match`, or without that header when it exists; at the latest after `seconds`,
+ * or when the server stops. Rejects if the caller loses the permission.
+ */
+export async function awaitChange(
+  request: FastifyRequest,
+  key: Uint8Array,
+  seconds: number,
+  { dataFor, access, watches, onStop }: ServerContext,
+): Promise<void> {
+  const { exchange, headers } = request;
+  const data = dataFor(request);
+  const over = new AbortController();
+  const end = (): void => over.abort();
+  // Before the first read, so that no change comes between the two.
+  await using watch = data.watch({ key });
+  exchange.onEnd(watches.take());
+  exchange.onEnd(end);
+  exchange.onEnd(onStop(end));
+  exchange.response.setTimeout(seconds * 1000 + SILENCE_MS);
+  access.follow(request, { check: () => data.requireKey('read', key), fail: end });
+  const endsAt = performance.now() + seconds * 1000;
+  let changed: Promise<unknown> | undefined;
+  while (!over.signal.aborted && performance.now() < endsAt) {
+    const head = await headOf(data, key);
+    const isKnown =
+      headers['if-none-match'] === undefined
+        ? head === undefined
+        : judgeRead(headers, head?.version) === 'notModified';
+    if (!isKnown) break;
+    changed ??= watch.next().then(({ done }) => {
+      changed = undefined;
+      return done === true && end();
+    });
+    // An expiry is no change in the log.
+    const leftMs = Math.min(endsAt - performance.now(), (head?.expiresAt ?? Infinity) - Date.now());
+    const round = new AbortController();
+    const signal = AbortSignal.any([round.signal, over.signal]);
+    await Promise.race([
+      changed,
+      delay(Math.max(1, leftMs), undefined, { signal }).catch(() => undefined),
+    ]).finally(() => round.abort());
+  }
+  await access.identify(request);
+}
+
+/** Keeps no value in memory while the request waits. */
+async function headOf(
+  data: UserData,
+  key: Uint8Array,
+): Promise<{ readonly version: number; readonly expiresAt: number | undefined } | undefined> {
+  const found = (await data.coldHead(key)) ?? (await data.getEntry(key));
+  data.hold(0);
+  return found && { version: found.version, expiresAt: found.expiresAt };
+}

@@ -1,0 +1,22 @@
+/** When a value is gone, as requests say it. */
+import { invalidRequest } from '../http-failure.ts';
+
+/** As milliseconds these are in the spring of 1970; as seconds they are 2001 to 2286. */
+const [SECONDS_MIN, SECONDS_MAX] = [1e9, 1e10];
+
+/** `ttl` is in seconds, and `time` in milliseconds since the epoch; `name` is that of `time`. Throws `SERVER_REQUEST_INVALID`. */
+export function expiryOf(
+  ttl: number | undefined,
+  time: number | undefined,
+  name: string,
+): number | undefined {
+  if (ttl === undefined) return checkedTime(time, name);
+  if (time !== undefined) throw invalidRequest(`expected ttl or ${name}, got both`);
+  return Date.now() + Math.ceil(ttl * 1000);
+}
+
+/** Refuses a time that can only be in seconds: it would expire at once. */
+export function checkedTime(time: number | undefined, name: string): number | undefined {
+  if (time === undefined || time < SECONDS_MIN || time > SECONDS_MAX) return time;
+  throw invalidRequest(`expected ${name} in milliseconds since the epoch, got what looks like seconds`);
+}

@@ -1,6 +1,6 @@
 /**
  * Keys and values as `abstract-level` passes them to a database: text for the encoding `utf8`, else bytes. The store takes both,
- * and returns bytes.
+ * and returns bytes unless it is asked for text.
  */
 import type { BytesLike } from '@htkv/engine/store';
 
@@ -11,6 +11,6 @@ export const ENCODINGS = { utf8: true, view: true } as const;
 
 export type Format = keyof typeof ENCODINGS;
 
-export function inFormat(bytes: Uint8Array, format: Format): BytesLike {
-  return format === 'utf8' ? decodeText(bytes) : bytes;
+export function inFormat(read: BytesLike, format: Format): BytesLike {
+  return format === 'utf8' && typeof read !== 'string' ? decodeText(read) : read;
 }

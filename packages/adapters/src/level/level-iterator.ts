@@ -94,7 +94,7 @@ export class LevelIterator<Database, Key, Value> extends AbstractIterator<Databa
     }
     const limited = { ...range, limit: Math.min(size, this.limit - this.count) };
     const { keys, keyEncoding } = this.#options;
-    let last: Uint8Array | undefined;
+    let last: BytesLike | undefined;
     const items = await this.#items(limited, (key, value) => {
       last = key;
       return [keys ? inFormat(key, keyEncoding) : undefined, value];
@@ -105,11 +105,12 @@ export class LevelIterator<Database, Key, Value> extends AbstractIterator<Databa
     return items;
   }
 
-  async #items(range: RangeOptions, toItem: (key: Uint8Array, value?: BytesLike) => Item): Promise<Item[]> {
-    const { values, valueEncoding } = this.#options;
+  async #items(range: RangeOptions, toItem: (key: BytesLike, value?: BytesLike) => Item): Promise<Item[]> {
+    const { values, keyEncoding, valueEncoding } = this.#options;
     if (!values) return (await this.#reads.keys(range).toArray()).map((key) => toItem(key));
     const entries: StoreRange<Pair> & Pick<RangeReader<Pair>, 'asText'> = this.#reads.entries(range);
-    if (valueEncoding === 'utf8' && entries.asText !== undefined) return entries.asText(toItem).toArray();
+    if (valueEncoding === 'utf8' && entries.asText !== undefined)
+      return entries.asText(toItem, keyEncoding === 'utf8').toArray();
     return (await entries.toArray()).map(([key, value]) => toItem(key, inFormat(value, valueEncoding)));
   }
 }

@@ -38,7 +38,7 @@ export function rangeFrom(range: RangeOptions, target: BytesLike): RangeOptions 
 }
 
 /** The part of `range` behind `key`, in the direction of the range. */
-export function rangeBehind(range: RangeOptions, key: Uint8Array): RangeOptions {
+export function rangeBehind(range: RangeOptions, key: BytesLike): RangeOptions {
   return range.reverse === true
     ? { ...range, lt: key, lte: undefined }
     : { ...range, gt: key, gte: undefined };

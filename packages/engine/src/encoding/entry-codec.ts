@@ -1,7 +1,7 @@
 /** The two encodings of an encoded store, with the checks that hold for every encoding, a program's own too. */
 import { ArgumentTypeError, CodedError, errorCode } from '@htkv/state';
 
-import type { BytesLike } from '../input/key-bytes.ts';
+import { keyBytes, type BytesLike } from '../input/key-bytes.ts';
 import { isPromise } from '../snapshot/read-with.ts';
 import { encodings, textParserOf, type Encoding } from './encoding.ts';
 import { jsonText } from './json-text.ts';
@@ -10,13 +10,15 @@ export class EntryCodec<Key, KeyRead, Value, ValueRead> {
   readonly #key: Encoding<Key, KeyRead>;
   readonly #value: Encoding<Value, ValueRead>;
   readonly #hasJsonKeys: boolean;
-  /** Makes a value of its text, for encodings whose bytes are UTF-8. A store makes text faster than bytes. */
+  /** Make a key and a value of their text, for encodings whose bytes are UTF-8. A store makes text faster than bytes. */
+  readonly parseKey: ((text: string) => KeyRead) | undefined;
   readonly parseValue: ((text: string) => ValueRead) | undefined;
 
   constructor(key: Encoding<Key, KeyRead>, value: Encoding<Value, ValueRead>) {
     this.#key = key;
     this.#value = value;
     this.#hasJsonKeys = key.encode === encodings.json.encode;
+    this.parseKey = textParserOf(key);
     this.parseValue = textParserOf(value);
   }
 
@@ -50,9 +52,10 @@ export class EntryCodec<Key, KeyRead, Value, ValueRead> {
     return whole(this.#value.encode(value), this.#value, 'value');
   }
 
-  decodeKey(key: Uint8Array): KeyRead {
+  /** Text is only for a codec with {@link parseKey}. */
+  decodeKey(key: BytesLike): KeyRead {
     try {
-      return this.#key.decode(key);
+      return typeof key === 'string' ? this.parseKey!(key) : this.#key.decode(key);
     } catch (error) {
       throw withKey(error, key);
     }
@@ -76,7 +79,7 @@ export class EntryCodec<Key, KeyRead, Value, ValueRead> {
   }
 
   /** In a range, `key` is that of the entry. Text is only for a codec with {@link parseValue}. */
-  decodeValue(value: BytesLike, key?: Uint8Array): ValueRead {
+  decodeValue(value: BytesLike, key?: BytesLike): ValueRead {
     try {
       return typeof value === 'string' ? this.parseValue!(value) : this.#value.decode(value);
     } catch (error) {
@@ -122,7 +125,7 @@ function whole(bytes: BytesLike, encoding: unknown, name: string): BytesLike {
 }
 
 /** Adds `key` to `ENGINE_NOT_DECODABLE`. It is not enumerable, so that a logged error does not show it. */
-function withKey(error: unknown, key: Uint8Array | undefined): unknown {
+function withKey(error: unknown, key: BytesLike | undefined): unknown {
   if (key === undefined || errorCode(error) !== 'ENGINE_NOT_DECODABLE') return error;
-  return Object.defineProperty(error, 'key', { value: key, configurable: true });
+  return Object.defineProperty(error, 'key', { value: keyBytes(key), configurable: true });
 }

@@ -20,10 +20,10 @@ export class EntryGroups {
 
   /** The first group has up to `first` keys. Keys lack their first `omitted` bytes. */
   constructor(source: RangeSource, range: CheckedRange, wanted: EntryParts, omitted: number, first: number) {
-    const { values, heads = false, text = false } = wanted;
+    const { values, heads = false, text = false, textKeys = false } = wanted;
     this.#source = source;
     this.#range = range;
-    this.#query = { values, heads, text, hasExpired: source.hasExpired };
+    this.#query = { values, heads, text, textKeys, hasExpired: source.hasExpired };
     this.#omitted = omitted;
     // An empty range reads nothing, but throws if the store has no ordered index.
     this.#most = range.isEmpty ? 0 : Math.min(first, range.limit);

@@ -8,6 +8,7 @@ import { joinBytes } from '@htkv/state';
 import type { CollectedEntries, EntryHead, EntryParts } from '@htkv/storage';
 
 import { valueOf } from '../entry-of.ts';
+import type { BytesLike } from '../input/key-bytes.ts';
 import { decodeText } from '../input/value-text.ts';
 import { EntryGroups, KEYS_PER_GROUP } from './entry-groups.ts';
 import { GONE, ItemIterator } from './item-iterator.ts';
@@ -18,9 +19,10 @@ import type { CheckedRange } from './range.ts';
 const KEYS_FIRST = 16;
 const KEYS_ONLY: EntryParts = { values: false };
 const TEXT_VALUES: EntryParts = { values: true, text: true };
+const TEXT_ENTRIES: EntryParts = { values: true, text: true, textKeys: true };
 
 /** Makes an item of an entry. It owns key and value; what it does not need of an entry is empty. */
-export type ToItem<Item, Value = Uint8Array> = (key: Uint8Array, value: Value, head: EntryHead) => Item;
+export type ToItem<Item> = (key: Uint8Array, value: Uint8Array, head: EntryHead) => Item;
 
 const NO_BYTES = new Uint8Array();
 const NO_HEAD: EntryHead = Object.freeze({ version: 0, timestamp: 0, expiresAt: undefined, valueBytes: 0 });
@@ -29,8 +31,8 @@ export class EntryRangeReader<Item> implements RangeReader<Item> {
   readonly #source: RangeSource;
   readonly #range: CheckedRange;
   readonly #wanted: EntryParts;
-  /** Gets each value as a string if `#wanted` has `text`. */
-  readonly #toItem: ToItem<Item, never>;
+  /** Gets strings where `#wanted` asks for text. */
+  readonly #toItem: (key: never, value: never, head: EntryHead) => Item;
   /** All keys of the range begin with it, and it is left out of those of items. */
   readonly #prefix: Uint8Array;
 
@@ -38,7 +40,7 @@ export class EntryRangeReader<Item> implements RangeReader<Item> {
     source: RangeSource,
     range: CheckedRange,
     wanted: EntryParts,
-    toItem: ToItem<Item> | ToItem<Item, string>,
+    toItem: ToItem<Item> | ((key: BytesLike, value: string) => Item),
     prefix: Uint8Array = NO_BYTES,
   ) {
     this.#source = source;
@@ -64,8 +66,17 @@ export class EntryRangeReader<Item> implements RangeReader<Item> {
     return new EntryRangeReader(this.#source, this.#range, this.#wanted, toOther, this.#prefix);
   }
 
-  asText<Other>(convert: (key: Uint8Array, value: string) => Other): EntryRangeReader<Other> {
-    return new EntryRangeReader(this.#source, this.#range, TEXT_VALUES, convert, this.#prefix);
+  asText<Other>(
+    convert: (key: BytesLike, value: string) => Other,
+    textKeys = false,
+  ): EntryRangeReader<Other> {
+    return new EntryRangeReader(
+      this.#source,
+      this.#range,
+      textKeys ? TEXT_ENTRIES : TEXT_VALUES,
+      convert,
+      this.#prefix,
+    );
   }
 
   [Symbol.iterator](): IterableIterator<Item, undefined> {
@@ -132,20 +143,25 @@ export class EntryRangeReader<Item> implements RangeReader<Item> {
   /** The item of a collected entry that has not changed since. */
   #freshItemAt(entries: CollectedEntries, index: number): Item | typeof GONE {
     if (this.#isExpiredAt(entries, index)) return GONE;
-    const { values, heads = false, text = false } = this.#wanted;
+    const { values, heads = false, text = false, textKeys = false } = this.#wanted;
     const value = text ? entries.texts[index] : values ? entries.values[index] : NO_BYTES;
     if (value === undefined) return this.#laterItem(entries, index);
-    return this.#toItem(entries.keys[index]!, value as never, heads ? entries.headAt(index) : NO_HEAD);
+    const key = (textKeys ? entries.keyTexts[index] : undefined) ?? entries.keys[index]!;
+    return this.#toItem(key as never, value as never, heads ? entries.headAt(index) : NO_HEAD);
   }
 
   /** The item of a key that has to be looked up again. */
   #laterItem(entries: CollectedEntries, index: number): Item | typeof GONE {
-    const key = entries.keys[index]!;
+    const key = entries.keyAt(index);
     const whole = entries.omitted === 0 ? key : joinBytes(this.#prefix, key);
     const { values, text = false } = this.#wanted;
     const entry = values ? this.#source.liveEntry(whole) : this.#source.liveHead(whole);
     if (entry === undefined) return GONE;
-    return this.#toItem(key, (text ? decodeText(valueOf(entry, entry.value)) : entry.value) as never, entry);
+    return this.#toItem(
+      key as never,
+      (text ? decodeText(valueOf(entry, entry.value)) : entry.value) as never,
+      entry,
+    );
   }
 
   #isExpiredAt(entries: CollectedEntries, index: number): boolean {

@@ -15,6 +15,12 @@ export interface RangeReader<Item> extends Iterable<Item>, AsyncIterable<Item> {
    * allows values to share buffers; {@link asText} is faster.
    */
   mapped?<Other>(convert: (item: Item) => Other, keepsValues?: boolean): RangeReader<Other>;
-  /** The entries of the same range with each value as UTF-8 text, if the reader can decode it without a copy of its bytes. */
-  asText?<Other>(convert: (key: Uint8Array, value: string) => Other): RangeReader<Other>;
+  /**
+   * The entries of the same range with each value as UTF-8 text, if the reader can decode it without an array. With `textKeys`, a
+   * key may come as text too; else it is bytes.
+   */
+  asText?<Other>(
+    convert: (key: Uint8Array | string, value: string) => Other,
+    textKeys?: boolean,
+  ): RangeReader<Other>;
 }

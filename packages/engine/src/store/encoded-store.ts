@@ -244,11 +244,11 @@ export class EncodedStore<Store extends KvStore | SyncStore, Key, KeyRead, Value
 
   #entries<Item>(
     range: EncodedRange<Key> | undefined,
-    toItem: (key: Uint8Array, value: BytesLike) => Item,
+    toItem: (key: BytesLike, value: BytesLike) => Item,
   ): ReadRange<Store, Item> {
     const entries = this.#store.entries(this.#range(range));
-    const isText = this.#codec.parseValue !== undefined;
-    const texts = isText ? (entries as RangeReader<unknown>).asText?.(toItem) : undefined;
+    const { parseKey, parseValue } = this.#codec;
+    const texts = parseValue && (entries as RangeReader<unknown>).asText?.(toItem, parseKey !== undefined);
     return (texts as never) ?? this.#mapped(entries, ([key, value]) => toItem(key, value));
   }
 

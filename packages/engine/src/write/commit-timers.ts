@@ -23,6 +23,8 @@ export class CommitTimers {
   #cancelInterval: (() => void) | undefined;
   #cancelRecheck: (() => void) | undefined;
   #isThreadStartScheduled = false;
+  /** Whether a timer will commit the undurable writes. */
+  isIntervalRunning = false;
   /** When the oldest undurable write was made. Only valid while the interval runs. */
   undurableSince = 0;
 
@@ -35,25 +37,22 @@ export class CommitTimers {
 
   /** Schedules a commit for when the oldest write, made at `since`, has been undurable for the interval. */
   startInterval(since: number): void {
-    this.#store.watchOpenGroup(this.#cancelInterval === undefined);
-    if (this.#cancelInterval !== undefined) return;
+    this.#store.watchOpenGroup(!this.isIntervalRunning);
+    if (this.isIntervalRunning) return;
+    this.isIntervalRunning = true;
     this.undurableSince = since;
     this.startThreadSoon();
     const waited = this.#environment.systemTime() - since;
     const delayMs = Math.min(this.#intervalMs, Math.max(0, this.#intervalMs - waited));
     this.#cancelInterval = this.#environment.later(delayMs, () => {
-      this.#cancelInterval = undefined;
+      this.isIntervalRunning = false;
       this.#events.onDue();
     });
   }
 
-  get isIntervalRunning(): boolean {
-    return this.#cancelInterval !== undefined;
-  }
-
   stopInterval(): void {
-    this.#cancelInterval?.();
-    this.#cancelInterval = undefined;
+    if (this.isIntervalRunning) this.#cancelInterval?.();
+    this.isIntervalRunning = false;
   }
 
   /** Starts the commit thread after the first write, unless the store is closed in the same turn of the event loop. */

@@ -37,7 +37,7 @@ export class Committer {
   /** The commit that runs in the background. Invariant: `#forDisk` and `#forOs` wait for younger writes. */
   #running: RunningCommit | undefined;
   #isScheduled = false;
-  readonly #timers: CommitTimers;
+  readonly timers: CommitTimers;
   /** Up to this sequence it is known whether a caller waits for a write. */
   #accountedSequence: number;
   /** The last write that no caller waits for. Invariant: at most `#accountedSequence`. */
@@ -60,7 +60,7 @@ export class Committer {
     this.#accountedSequence = store.progress.lastSequence;
     this.#writtenSeen = store.progress.writtenSequence;
     this.lost = new LostWrites(store.progress, environment.soon);
-    this.#timers = new CommitTimers(store, environment, fsyncIntervalMs, {
+    this.timers = new CommitTimers(store, environment, fsyncIntervalMs, {
       onDue: () => this.#commitForWaiters('disk'),
       running: () => this.#running,
       onUnknown: (error) => this.#rejectRunning(error),
@@ -142,8 +142,8 @@ export class Committer {
     // At the other levels `commitNow` waits for it, since its failure would roll this write back too.
     if (this.#running !== undefined && level === 'memory') this.#store.pollBackground();
     if (!this.#store.progress.isDirty) return;
-    this.#timers.startInterval(now);
-    const waited = now - this.#timers.undurableSince;
+    this.timers.startInterval(now);
+    const waited = now - this.timers.undurableSince;
     // If the clock was set back, commit now rather than wait until it has caught up.
     const isDue = waited >= this.#fsyncIntervalMs || waited < 0;
     if (level === 'os' || this.#isEnding) this.commitNow(isDue ? 'disk' : 'os');
@@ -153,11 +153,6 @@ export class Committer {
       // The commit thread is not up yet. Commit small groups often on this thread, about 3 ms each.
       this.#commitSoon('disk');
     }
-  }
-
-  /** Whether a timer will commit the writes that no caller waits for. */
-  get isTimed(): boolean {
-    return this.#timers.isIntervalRunning;
   }
 
   /**
@@ -211,7 +206,7 @@ export class Committer {
 
   /** Makes writes that a thread left undurable when it died durable within the interval, as this thread's own. */
   commitAbandoned(): void {
-    if (this.#store.progress.isDirty) this.#timers.startInterval(this.#environment.systemTime());
+    if (this.#store.progress.isDirty) this.timers.startInterval(this.#environment.systemTime());
   }
 
   /** Returns the failure that lost writes no caller waited for, once. */
@@ -224,7 +219,7 @@ export class Committer {
 
   /** Stops the timers. Invariant: no caller waits, because a commit settles all of them. */
   close(): void {
-    this.#timers.close();
+    this.timers.close();
   }
 
   /**
@@ -256,7 +251,7 @@ export class Committer {
       this.#forDisk = undefined;
       this.#forOs = undefined;
     }
-    this.#timers.watchRunning();
+    this.timers.watchRunning();
   }
 
   /** Takes over the result of a background commit. */
@@ -280,10 +275,10 @@ export class Committer {
     if (durableSequence < writtenSequence) {
       this.#unwatchedSequence = Math.max(this.#unwatchedSequence, writtenSequence);
     } else {
-      this.#timers.stopInterval();
+      this.timers.stopInterval();
     }
-    this.#timers.startInterval(
-      durableSequence < writtenSequence ? this.#timers.undurableSince : running.beganAt,
+    this.timers.startInterval(
+      durableSequence < writtenSequence ? this.timers.undurableSince : running.beganAt,
     );
     if (this.#forOs !== undefined || this.#forDisk !== undefined) this.#schedule();
   }
@@ -295,11 +290,11 @@ export class Committer {
     this.#writtenSeen = writtenSequence;
     this.#forOs = this.#settle(this.#forOs, 'os');
     this.#forDisk = this.#settle(this.#forDisk, 'disk');
-    if (!isDirty) this.#timers.stopInterval();
+    if (!isDirty) this.timers.stopInterval();
     if (durableSequence === writtenSequence || this.#store.poison !== undefined) return;
     // What is written still has to become durable, and no caller waits for that any more.
     this.#unwatchedSequence = Math.max(this.#unwatchedSequence, writtenSequence);
-    this.#timers.startInterval(this.#environment.systemTime());
+    this.timers.startInterval(this.#environment.systemTime());
   }
 
   /** Reports a failure that another thread met and that rolled back or poisoned this thread's writes. */
@@ -342,7 +337,7 @@ export class Committer {
     // Another thread holds the writer lock. Nothing was tried, so nothing is lost, and the commit is still due.
     this.#forOs = this.#settle(this.#forOs, 'os', failure);
     this.#forDisk = this.#settle(this.#forDisk, 'disk', failure);
-    this.#timers.startInterval(this.#environment.systemTime());
+    this.timers.startInterval(this.#environment.systemTime());
     return failure;
   }
 
@@ -361,7 +356,7 @@ export class Committer {
     const reported = isRollback && poison === undefined ? undefined : failure;
     this.#forOs = this.#settle(this.#forOs, 'os', reported);
     this.#forDisk = this.#settle(this.#forDisk, 'disk', reported);
-    if ((this.#forOs ?? this.#forDisk) === undefined) this.#timers.stopInterval();
+    if ((this.#forOs ?? this.#forDisk) === undefined) this.timers.stopInterval();
     else this.#schedule();
     this.onFailure?.();
   }
@@ -372,7 +367,7 @@ export class Committer {
     this.#environment.soon(() => {
       this.#isScheduled = false;
       if (this.#forOs !== undefined || this.#forDisk !== undefined) this.#commitForWaiters('os');
-      this.#timers.startThreadSoon();
+      this.timers.startThreadSoon();
     });
   }
 

@@ -2,9 +2,12 @@
  * Entries of a range that were read together. A reader that returns them one after the other asks before each
  * whether it has changed since.
  */
+import { utf8 } from '@htkv/base';
+
 import type { HashIndex } from '../index/hash/hash-index.ts';
 import { Word, type ControlMemory } from '../threads/shared-memory.ts';
 import { Field } from '../threads/store-fields.ts';
+import { keyTexts } from './key-texts.ts';
 
 /** What is known of an entry besides key and value. */
 export interface EntryHead {
@@ -24,9 +27,14 @@ export interface EntryHead {
  */
 const NUMBERS = 4;
 
+const NO_TEXTS: readonly (string | undefined)[] = [];
+
 /** Keys and values are owned by the caller. */
 export class CollectedEntries {
-  keys: Uint8Array[] = [];
+  /** Not valid where {@link keyTexts} has the key. */
+  keys: Uint8Array[];
+  /** If they were requested. */
+  keyTexts: readonly (string | undefined)[] = NO_TEXTS;
   /** How many of the first bytes the keys lack; see `KeyRange.omitted`. */
   omitted = 0;
   /** If values were requested; undefined for a separate value. */
@@ -42,6 +50,7 @@ export class CollectedEntries {
   /** Only if heads were requested, or an entry has an expiry time. */
   #numbers: number[] | undefined;
   readonly #canChange: boolean;
+  readonly #hasTextKeys: boolean;
   /** Hash and address of each entry that can change, if its record was looked up. */
   readonly #cells: number[] = [];
   readonly #table: HashIndex;
@@ -52,11 +61,18 @@ export class CollectedEntries {
 
   /**
    * For entries of some of these keys, in this order: the list is theirs, and the others leave it. Without `canChange`,
-   * they are of a snapshot.
+   * they are of a snapshot. With `hasTextKeys`, the keys may be borrowed until {@link end}.
    */
-  constructor(keys: Uint8Array[], canChange: boolean, table: HashIndex, control: ControlMemory) {
+  constructor(
+    keys: Uint8Array[],
+    canChange: boolean,
+    table: HashIndex,
+    control: ControlMemory,
+    hasTextKeys = false,
+  ) {
     this.keys = keys;
     this.#canChange = canChange;
+    this.#hasTextKeys = hasTextKeys;
     this.#table = table;
     this.#control = control;
     this.#flips = control.words[Word.flips]!;
@@ -78,6 +94,7 @@ export class CollectedEntries {
   end(isWhole = false): this {
     if (isWhole) this.count = this.keys.length;
     else if (this.keys.length > this.count) this.keys.length = this.count;
+    if (this.#hasTextKeys) this.keyTexts = keyTexts(this.keys);
     return this;
   }
 
@@ -86,6 +103,12 @@ export class CollectedEntries {
     const numbers = (this.#numbers ??= []);
     while (numbers.length < this.count * NUMBERS) numbers.push(0);
     numbers.push(version, timestamp, expiry, outside ? ~valueBytes : valueBytes);
+  }
+
+  /** The key at `index` as bytes, owned by the caller. */
+  keyAt(index: number): Uint8Array {
+    const text = this.keyTexts[index];
+    return text === undefined ? this.keys[index]! : utf8(text);
   }
 
   /** Expiry time in milliseconds since the epoch; 0 for none. */

@@ -39,6 +39,8 @@ export interface EntryParts {
   readonly heads?: boolean;
   /** Values come as text, in `CollectedEntries.texts`. */
   readonly text?: boolean;
+  /** Keys come as text if they are short and ASCII, in `CollectedEntries.keyTexts`. */
+  readonly textKeys?: boolean;
   /** @deprecated Allows values to share a buffer, which they no longer do; use {@link text}. */
   readonly sharesBuffers?: boolean;
   /** Entries as they were at this place of the commit order, which a snapshot holds; as they are now by default. */
@@ -91,20 +93,15 @@ export class EntryCollector {
     const parts: EntryParts = typeof query === 'boolean' ? { values: query } : query;
     const { hasExpired, upTo = Number.POSITIVE_INFINITY } = parts;
     const { block } = this.#parts.control;
-    if (
-      hasExpired === undefined ||
-      block.get(Field.keysWithDeadline) === 0 ||
-      upTo < block.get(Field.lastSequence)
-    ) {
-      return this.#collect(range, reverse, limit, parts);
-    }
+    const mayExpire = block.get(Field.keysWithDeadline) > 0 && upTo >= block.get(Field.lastSequence);
+    if (hasExpired === undefined || !mayExpire) return this.#collect(range, reverse, limit, parts);
     return this.#expired.collect(range, reverse, hasExpired, (rest) =>
       this.#collect(rest, reverse, limit, parts),
     );
   }
 
   #collect(range: KeyRange, reverse: boolean, limit: number, parts: EntryParts): CollectedEntries {
-    const { values, heads = false, upTo = Number.POSITIVE_INFINITY } = parts;
+    const { values, heads = false, textKeys = false, upTo = Number.POSITIVE_INFINITY } = parts;
     const { index, control, reader } = this.#parts;
     const isNow = upTo === Number.POSITIVE_INFINITY;
     this.#wantsValues = values;
@@ -115,9 +112,9 @@ export class EntryCollector {
     const { lower, omitted = 0 } = range;
     const prefix = omitted === 0 ? NO_BYTES : lower!.slice(0, omitted);
     const keys = isNow
-      ? this.#heads.list(range, reverse, limit)
-      : index.ordered.list(range, reverse, limit, upTo);
-    const entries = new CollectedEntries(keys, isNow, index.table, control);
+      ? this.#heads.list(range, reverse, limit, textKeys)
+      : index.ordered.list(range, reverse, limit, upTo, textKeys);
+    const entries = new CollectedEntries(keys, isNow, index.table, control, textKeys);
     entries.omitted = omitted;
     if (keys.length === limit && limit > 0) entries.lastKey = joinBytes(prefix, keys[limit - 1]!);
     if (isNow && !values && !heads && control.block.get(Field.keysWithDeadline) === 0) {

@@ -69,7 +69,7 @@ export class ExpiredRuns {
     if (count === 0) return entries;
     const last = joinBytes(
       range.lower?.subarray(0, entries.omitted) ?? new Uint8Array(),
-      entries.keys[count - 1]!,
+      entries.keyAt(count - 1),
     );
     this.#makeRoom(known);
     this.#runs.add({

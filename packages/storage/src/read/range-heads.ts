@@ -51,13 +51,13 @@ export class RangeHeads {
   }
 
   /** As `OrderedIndex.list`, for the keys that exist now. */
-  list(range: KeyRange, reverse: boolean, limit: number): Uint8Array[] {
+  list(range: KeyRange, reverse: boolean, limit: number, borrows: boolean): Uint8Array[] {
     const isShort = limit > 0 && limit <= LIMIT_MAX;
     const head = isShort ? this.#find(range, reverse) : undefined;
-    if (head !== undefined) return head.list(limit, range.omitted);
+    if (head !== undefined) return head.list(limit, range.omitted ?? 0, borrows);
     if (isShort && this.#heads.push(new RangeHead(this.#parts, range, reverse)) > HEADS_MAX)
       this.#heads.shift();
-    return this.#parts.ordered.list(range, reverse, limit, Number.POSITIVE_INFINITY);
+    return this.#parts.ordered.list(range, reverse, limit, Number.POSITIVE_INFINITY, borrows);
   }
 
   #find(range: KeyRange, reverse: boolean): RangeHead | undefined {
@@ -100,12 +100,12 @@ class RangeHead {
     return this.#follow() && (this.#last === undefined || this.#keys.length >= limit);
   }
 
-  list(limit: number, omitted = 0): Uint8Array[] {
+  list(limit: number, omitted: number, borrows: boolean): Uint8Array[] {
     if (!this.has(limit)) this.#fill(limit);
     const keys = this.#keys;
     const first: Uint8Array[] = [];
     for (let index = keys.length - 1; index >= 0 && first.length < limit; index -= 1) {
-      first.push(keys[index]!.slice(omitted));
+      first.push(borrows && omitted === 0 ? keys[index]! : keys[index]!.slice(omitted));
     }
     return first;
   }

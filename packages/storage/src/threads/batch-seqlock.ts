@@ -8,7 +8,7 @@
  */
 import { assert } from '@htkv/base';
 
-import { fence } from './memory-order.ts';
+import { fence, loadAcquire } from './memory-order.ts';
 import { Word, type ControlMemory } from './shared-memory.ts';
 
 export class BatchSeqlock {
@@ -22,7 +22,7 @@ export class BatchSeqlock {
 
   /** The version counter, to validate with {@link isAt}; odd while records are pending. */
   get version(): number {
-    return Atomics.load(this.#words, Word.seqlock);
+    return loadAcquire(this.#words, Word.seqlock);
   }
 
   /** Whether records are pending. */

@@ -60,6 +60,7 @@ export class OrderedIndex implements SavableOrder {
   readonly #follower: OrderFollower;
   readonly #overflow: OrderOverflow;
   readonly #recent: RecentDeletes;
+  readonly #lister: KeyLister;
   /** The sets of keys that are saved, in the order of their blocks. */
   readonly #sets: readonly KeySet[];
   /** The place from which the next opening would have to follow the log. Only the thread that opened the store knows it. */
@@ -73,7 +74,7 @@ export class OrderedIndex implements SavableOrder {
     this.#parts = parts;
     this.#nodes = new TreeNodes(memory, growsToBytes);
     const images = [new NodeImage(), new NodeImage()] as const;
-    const lister = new KeyLister(this.#nodes);
+    const lister = (this.#lister = new KeyLister(this.#nodes));
     this.#users = new KeySpace(this.#nodes, 0, images, lister);
     this.#system = new KeySpace(this.#nodes, KeySpace.trees, images, lister);
     this.#sets = [...this.#users.sets, ...this.#system.sets];
@@ -188,19 +189,19 @@ export class OrderedIndex implements SavableOrder {
   /**
    * Up to `limit` keys of the range, in order, owned by the caller: the live ones, and those that were deleted
    * behind place `since` of the commit order. `Infinity` is for the live ones only, 0 for all that the store has
-   * a record of. O(log keys + result), plus what {@link advance} has left. Throws `STORAGE_NOT_ORDERED` and as
-   * {@link advance} does.
+   * a record of. O(log keys + result), plus what {@link advance} has left. If the caller `borrows` them, they
+   * are valid until the next call. Throws `STORAGE_NOT_ORDERED` and as {@link advance} does.
    */
-  list(range: KeyRange, reverse: boolean, limit: number, since: number): Uint8Array[] {
+  list(range: KeyRange, reverse: boolean, limit: number, since: number, borrows = false): Uint8Array[] {
     this.requireOrder();
     if (limit === 0 || isEmptyRange(range)) return [];
     this.#nodes.words[IS_READ] = READ_LATELY;
     this.#loader.dropBlocks(this.#sets, false);
     for (;;) {
       while (!this.advance(Number.POSITIVE_INFINITY));
-      const keys = this.#withMemory(() =>
-        this.#space(range.system).list(range, reverse, limit, since, this.#progress.read()),
-      );
+      const list = (): Uint8Array[] =>
+        this.#space(range.system).list(range, reverse, limit, since, this.#progress.read());
+      const keys = this.#withMemory(borrows ? () => this.#lister.pool.lend(list) : list);
       if (keys !== undefined) return keys;
     }
   }

@@ -81,9 +81,7 @@ export class ColdReader {
   /** Whether the record was read ahead, or is now. If anything is wrong with it, it is read by itself. */
   #isAhead(segment: Segment, offset: number): boolean {
     const { segmentId } = segment;
-    const window = this.#windows.find(
-      (each) => each.segmentId === segmentId && Math.abs(offset - each.last) < NEAR_BYTES,
-    );
+    const window = this.#windowNear(segmentId, offset);
     if (window === undefined) {
       this.#begin(segmentId, offset);
       return false;
@@ -101,6 +99,16 @@ export class ColdReader {
       return false;
     }
     return this.#isInside(window, segment, offset);
+  }
+
+  #windowNear(segmentId: number, offset: number): Window | undefined {
+    const windows = this.#windows;
+    for (let index = 0; index < windows.length; index += 1) {
+      const window = windows[index]!;
+      // The distance first: it is rarely small, so the processor predicts this branch.
+      if (Math.abs(offset - window.last) < NEAR_BYTES && window.segmentId === segmentId) return window;
+    }
+    return undefined;
   }
 
   /** Notes where a record was read by itself: others may follow. */

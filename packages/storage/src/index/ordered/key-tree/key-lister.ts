@@ -1,6 +1,7 @@
 /** Lists the keys of a tree that lie in a range. The caller holds the writer lock. */
 import type { KeyRange } from './key-range.ts';
 import { EntryReader, EntrySearch } from './key-entries.ts';
+import { KeyPool } from './key-pool.ts';
 import type { KeyTree } from './key-tree.ts';
 import { NodeImage } from './node-image.ts';
 import { DEPTH_MAX, type TreeNodes } from './tree-nodes.ts';
@@ -17,6 +18,8 @@ export class KeyLister {
   readonly #search = new EntrySearch();
   readonly #reader = new EntryReader();
   readonly #leaf = new NodeImage();
+  /** Makes the keys of lists. */
+  readonly pool: KeyPool = new KeyPool();
 
   constructor(nodes: TreeNodes) {
     this.#nodes = nodes;
@@ -90,7 +93,7 @@ export class KeyLister {
     for (let index = 0; index < first; index += 1) reader.next();
     for (let index = first; index < end; index += 1) {
       reader.next();
-      keys.push(reader.key.slice(omitted, reader.length));
+      keys.push(this.pool.copy(reader.key, omitted, reader.length));
     }
   }
 

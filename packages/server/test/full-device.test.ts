@@ -1,0 +1,34 @@
+/** Proves that reads and backups go on after a full device has rolled a write back, and that the error names no file. */
+import { nodeEnvironment, SingleNodeEngine } from '@htkv/engine';
+import { serveStore } from '@htkv/server';
+import { expect, onTestFinished, test, vi } from 'vitest';
+
+import { freshDirectory } from './fresh-directory.ts';
+import { send } from './with-keys.ts';
+
+test('a write that finds no space is refused, and nothing else is', async () => {
+  const dataDir = freshDirectory();
+  const environment = nodeEnvironment();
+  const create = vi.spyOn(environment.fileSystem, 'create');
+  await using store = await SingleNodeEngine.open(
+    { dataDir, workerThreads: 0, memoryBudget: 2 ** 25 },
+    environment,
+  );
+  await using server = await serveStore({ store, port: 0, logLevel: 'silent' });
+  onTestFinished(() => void vi.restoreAllMocks());
+  const { url } = server;
+  await send(url, 'PUT /values/old', 'value');
+  const files = Object.getPrototypeOf(create.mock.results[0]!.value) as { write(): void };
+  vi.spyOn(files, 'write').mockImplementationOnce(() => {
+    throw Object.assign(new Error(`no space in ${dataDir}`), { code: 'ENOSPC' });
+  });
+
+  const refused = await send(url, 'PUT /values/new', 'value');
+  expect([refused.status, refused.text.includes(dataDir)]).toEqual([507, false]);
+  await expect(store.durable(store.latestSequence())).rejects.toMatchObject({ code: 'STORAGE_NO_SPACE' });
+  for (const path of ['/values/old', '/count', '/export', '/admin/backup']) {
+    expect((await send(url, `GET ${path}`)).status, path).toBe(200);
+  }
+  expect((await send(url, 'GET /values/new')).status).toBe(404);
+  expect((await send(url, 'DELETE /values/old', undefined, { 'idempotency-key': 'k' })).status).toBe(204);
+});

@@ -195,6 +195,8 @@ export class ChangeReader {
           this.#endGroup(slice, at);
         } else if (!walk.isFiller) {
           throw damaged(slice, at, `an item of type ${type}`);
+        } else if (slice.isCold && walk.isDamagedPad) {
+          throw damaged(slice, at, 'padding that is not empty');
         }
       }
     } catch (error) {

@@ -89,6 +89,17 @@ export class PageWalk {
     return type === SET || type === DELETE;
   }
 
+  /**
+   * Whether the item is padding with other bytes than zeros. Padding has no checksum, and one flipped bit can turn a record
+   * into it, or extend it over the next records.
+   */
+  get isDamagedPad(): boolean {
+    if (this.type !== PAD) return false;
+    const end = this.at + this.bytes;
+    for (let at = this.at + 4; at < end; at += 4) if (this.#view.getInt32(at, true) !== 0) return true;
+    return false;
+  }
+
   /** Whether the item only takes up space. */
   get isFiller(): boolean {
     const { type } = this;

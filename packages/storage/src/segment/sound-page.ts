@@ -4,9 +4,6 @@ import { decodeCommitTrailer } from '../format/commit-trailer.ts';
 import { checkRecord, isRecordHead, RecordType } from '../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 
-/** Length of an item's first word; the rest of padding is zero. */
-const FIRST_WORD_BYTES = 4;
-
 /** Whether all of `page` is as written; it starts at byte `start` of a segment with that seed. */
 export function isPageSound(page: Uint8Array, start: number, seed: number): boolean {
   const view = new DataView(page.buffer, page.byteOffset, page.byteLength);
@@ -24,8 +21,7 @@ function isItemSound(page: Uint8Array, view: DataView, item: PageWalk, start: nu
     case RecordType.commit:
       return decodeCommitTrailer(page, offset, start + offset, seed) !== undefined;
     case RecordType.pad:
-      // A single flipped bit can turn a record into padding, but its other bytes remain.
-      return page.subarray(offset + FIRST_WORD_BYTES, offset + length).every((byte) => byte === 0);
+      return !item.isDamagedPad;
     default:
       return false;
   }

@@ -177,29 +177,33 @@ test('a value in a file that compaction has removed, of a record that is left, i
 });
 
 describe('damage', () => {
-  test('of a file gives what comes before it, and then the error: never a wrong change, never a gap', () => {
-    const random = new SeededRandom('damage');
-    const memory = new MemoryFileSystem();
-    withTrialStore({ fileSystem: memory }, (store) => {
-      const writes = expected(fill(store, random, 500));
-      const { segments } = store.stats();
-      let damaged = 0;
-      for (let trial = 0; trial < 400; trial += 1) {
-        const segment = segments[random.below(8)]!;
-        const offset = 128 + random.below(segment.bytes - 128);
-        const mask = 1 << random.below(8);
-        memory.corrupt(segment.path, offset, mask);
-        const { changes, failure } = readBehind(store);
-        expect(changes).toEqual(writes.slice(0, changes.length));
-        if (failure === undefined) expect(changes.length).toBe(writes.length);
-        else expect(errorCode(failure)).toBe('STORAGE_CORRUPT');
-        if (failure !== undefined) damaged += 1;
-        memory.corrupt(segment.path, offset, mask);
-      }
-      expect(damaged).toBeGreaterThan(300);
-      expect(readBehind(store).changes).toEqual(writes);
-    });
-  });
+  // With 16,384 slots, padding precedes most records.
+  test.for([1024, 16_384])(
+    'of a file gives what comes before it, and then the error, never a gap: %i slots',
+    (slots) => {
+      const random = new SeededRandom('damage');
+      const memory = new MemoryFileSystem();
+      withTrialStore({ fileSystem: memory, maxLogSize: slots * 4096 }, (store) => {
+        const writes = expected(fill(store, random, 500));
+        const { segments } = store.stats();
+        let damaged = 0;
+        for (let trial = 0; trial < 400; trial += 1) {
+          const segment = segments[random.below(8)]!;
+          const offset = 128 + random.below(segment.bytes - 128);
+          const mask = 1 << random.below(8);
+          memory.corrupt(segment.path, offset, mask);
+          const { changes, failure } = readBehind(store);
+          expect(changes).toEqual(writes.slice(0, changes.length));
+          if (failure === undefined) expect(changes.length).toBe(writes.length);
+          else expect(errorCode(failure)).toBe('STORAGE_CORRUPT');
+          if (failure !== undefined) damaged += 1;
+          memory.corrupt(segment.path, offset, mask);
+        }
+        expect(damaged).toBeGreaterThan(300);
+        expect(readBehind(store).changes).toEqual(writes);
+      });
+    },
+  );
 });
 
 test('a reader that goes on from the place of another one has what that one has not passed, wherever it stood', () => {

@@ -81,7 +81,8 @@ export class ExpirySearch {
       const { at, type, flags } = walk;
       if (type !== RecordType.set || (flags & RecordFlag.expires) === 0) continue;
       if (walk.bytes <= RECORD_HEADER_BYTES) return;
-      const address = this.#log.ring.addresses.addressOf(segment.slot, at - shift);
+      // After a damaged length, `at` may not be aligned.
+      const address = this.#log.ring.addresses.addressAround(segment.slot, at - shift);
       if (!table.holds(view.getInt32(at + KEY_HASH, true), address)) continue;
       const system = (flags & RecordFlag.system) === 0 ? undefined : true;
       this.found.set(address, keptExpiry(getUint64(view, at + RECORD_HEADER_BYTES), system));

@@ -89,7 +89,8 @@ export class RecordGroup {
     const hash = image.words[(at >>> 2) + HASH_WORD]!;
     this.froms[this.count] = at;
     this.hashes[this.count] = hash;
-    this.addresses[this.count] = this.#addressSpace.addressOf(slot, at + shift);
+    // Not verified yet: after a damaged length, `at` may not be aligned.
+    this.addresses[this.count] = this.#addressSpace.addressAround(slot, at + shift);
     this.count += 1;
   }
 }

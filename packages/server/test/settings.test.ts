@@ -125,6 +125,21 @@ test('settings of TieredKV without a meaning here are named, and stop nothing', 
   expect(program.stderr).not.toContain('S3_ENDPOINT');
 });
 
+test('DISK_MAX_SIZE_GB sizes a new store, and an existing one that is smaller is served with a warning', async () => {
+  const DATA_DIR = join(freshDirectory(), 'data');
+  const warningsWith = async (DISK_MAX_SIZE_GB: string): Promise<string> => {
+    const program = start([], { DATA_DIR, DISK_MAX_SIZE_GB });
+    await expect.poll(() => program.stdout).toMatch(/ is served at /);
+    program.stop();
+    expect(await program.code).toBe(0);
+    return program.stderr;
+  };
+  expect(await warningsWith('50')).not.toContain('DISK_MAX_SIZE_GB');
+  expect(await warningsWith('5000')).toMatch(
+    /DISK_MAX_SIZE_GB.* made for a log of 137438953472 bytes.* --max-log-gb/,
+  );
+});
+
 test('the history for watches is set in seconds and mebibytes', () => {
   const { store } = settingsOf({ WATCH_HISTORY_SECONDS: '60', WATCH_HISTORY_MB: '2' });
   expect(store).toMatchObject({ historyMs: 60_000, historyBytes: 2 ** 21 });

@@ -111,3 +111,24 @@ test('the snapshot of a server is restored as well', async () => {
   expect(cut).toMatchObject({ code: 1, stderr: expect.stringContaining('STATE_MALFORMED_SNAPSHOT') });
   expect(readdirSync(directory)).toEqual(['kv.snapshot', 'restored']);
 });
+
+test('restore makes a store for a larger log, and salvage keeps that size', async () => {
+  const directory = freshDirectory();
+  const [small, file, large, saved] = ['small', 'kv.backup', 'large', 'saved'].map((name) =>
+    join(directory, name),
+  ) as [string, string, string, string];
+  await runCommand(['put', '-d', small, 'key', 'value']);
+  await runCommand(['backup', '-d', small, file]);
+  expect(await runCommand(['restore', '--max-log-gb', '1025', file, large])).toMatchObject({ code: 2 });
+  await runCommand(['restore', '--max-log-gb', '200', file, large]);
+  await runCommand(['salvage', large, saved]);
+  for (const [dataDir, gibibytes] of [
+    [small, 64],
+    [large, 256],
+    [saved, 256],
+  ] as const) {
+    const { stdout } = await runCommand(['inspect', 'manifest', '--json', dataDir]);
+    expect(JSON.parse(stdout)).toMatchObject({ maxLogSize: gibibytes * 2 ** 30 });
+    expect(await listed(dataDir)).toBe(await listed(small));
+  }
+});

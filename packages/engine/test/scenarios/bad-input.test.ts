@@ -44,6 +44,7 @@ describe('configuration', () => {
       { maxSegmentSize: 4095 },
       /maxSegmentSize .* between 4096 and 67108864, got 4095/,
     ],
+    ['a log above 1 TiB', { maxLogSize: 2 ** 40 + 1 }, /maxLogSize .* between 1 and 1099511627776, got/],
     [
       'a segment that is too large',
       { maxSegmentSize: 64 * 1024 * 1024 + 1 },

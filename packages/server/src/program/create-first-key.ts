@@ -2,13 +2,15 @@
 import { randomBytes } from 'node:crypto';
 
 import { createArgon2AesGcmAuth } from '@htkv/auth';
-import { SingleNodeEngine, type StoreConfig } from '@htkv/engine';
+import type { StoreConfig } from '@htkv/engine';
 
 import { configFailure } from './environment.ts';
+import { openEngine } from './open-engine.ts';
 
 /** Resolves with the token, which is stored nowhere. Rejects with `SERVER_CONFIG` if the store has users. */
 export async function createFirstKey(store: StoreConfig, masterKey: Uint8Array): Promise<string> {
-  const engine = await SingleNodeEngine.open(store);
+  // The server warns of a store that is too small when it starts.
+  const engine = await openEngine(store, () => undefined);
   try {
     const auth = createArgon2AesGcmAuth(engine, masterKey);
     await auth.check();

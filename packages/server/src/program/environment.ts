@@ -25,6 +25,7 @@ export interface Settings {
 
 const MIB = 1024 ** 2;
 const GIB = 1024 ** 3;
+const LOG_BYTES_MAX = 1024 * GIB;
 const HOUR_MS = 3_600_000;
 /** As many as can share an engine. */
 const THREADS_MAX = 64;
@@ -52,6 +53,7 @@ const OF_TIER = ['DISK_MIGRATION_AGE_HOURS', 'S3_BUCKET', 'S3_REGION', 'S3_ENDPO
 export function settingsOf(environment: Environment): Settings {
   const env = Object.fromEntries(Object.entries(environment).filter(([, value]) => value !== ''));
   const tier = tierOf(env);
+  const diskBytesMax = scaled(numberOf(env, 'DISK_MAX_SIZE_GB', 1, 1024 * 1024), GIB);
   return {
     tier,
     threads: numberOf(env, 'HTTP_THREADS', 1, THREADS_MAX) ?? 1,
@@ -59,6 +61,8 @@ export function settingsOf(environment: Environment): Settings {
       dataDir: env['DATA_DIR'] ?? './data',
       memoryBudget:
         (numberOf(env, 'MEMORY_MAX_SIZE_MB', 1, 1024 * 1024) ?? DEFAULT_CONFIG.memoryBudget / MIB) * MIB,
+      // Up to half of a log is garbage.
+      maxLogSize: diskBytesMax && Math.min(2 * diskBytesMax, LOG_BYTES_MAX),
       historyMs: scaled(numberOf(env, 'WATCH_HISTORY_SECONDS', 0, 1_000_000_000), 1000),
       historyBytes: scaled(numberOf(env, 'WATCH_HISTORY_MB', 0, 1024 * 1024), MIB),
     },
@@ -75,7 +79,7 @@ export function settingsOf(environment: Environment): Settings {
         bodyBytes: scaled(numberOf(env, 'MAX_BODY_MB', 1, 256), MIB),
         memoryBytes: scaled(numberOf(env, 'MAX_BODIES_MB', 1, 1024 * 1024), MIB),
       },
-      diskBytesMax: scaled(numberOf(env, 'DISK_MAX_SIZE_GB', 1, 1024 * 1024), GIB),
+      diskBytesMax,
       logLevel: levelOf(env),
     },
     warnings: [...Object.entries(WITHOUT_EFFECT), ...(tier === undefined ? OF_TIER : [])]

@@ -2,7 +2,7 @@
 import { parseArgs, type ParseArgsOptionsConfig } from 'node:util';
 
 import { createArgon2AesGcmAuth } from '@htkv/auth';
-import { errorCode, SingleNodeEngine } from '@htkv/engine';
+import { errorCode } from '@htkv/engine';
 import { StorageManager } from '@htkv/namespaces';
 
 import { openTier } from '../open-tier.ts';
@@ -11,6 +11,7 @@ import type { ServedStore } from '../served-store.ts';
 import { httpThreadData, runHttpThread } from '../threads/http-thread.ts';
 import { serveInThreads } from '../threads/serve-in-threads.ts';
 import { createFirstKey } from './create-first-key.ts';
+import { openEngine } from './open-engine.ts';
 import {
   BUCKET_VARIABLES,
   configFailure,
@@ -122,11 +123,11 @@ async function serve(
   const stopped = new Promise<void>((resolve) => {
     for (const signal of ['SIGINT', 'SIGTERM'] as const) surroundings.once(signal, resolve);
   });
-  const engine = await SingleNodeEngine.open({ ...store, wrapVersions: true });
+  const warn = (message: string): void => void surroundings.stderr.write(`warning: ${message}\n`);
+  const engine = await openEngine({ ...store, wrapVersions: true }, warn);
   try {
     const auth = masterKey === undefined ? undefined : createArgon2AesGcmAuth(engine, masterKey);
     const served: ServedStore = tier === undefined ? engine : await openTier(engine, tier);
-    const warn = (message: string): void => void surroundings.stderr.write(`warning: ${message}\n`);
     if (tier === undefined && engine.stats().hasValuesOutside) {
       warn(`values of this store lie in a bucket, and cannot be read without ${BUCKET_VARIABLES.join(', ')}`);
     }

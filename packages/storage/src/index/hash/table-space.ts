@@ -106,8 +106,7 @@ export class TableSpace {
 
   /** Bytes of memory that tables have ever used. */
   get bytes(): number {
-    const words = this.#words;
-    return (INDEX_WORDS + words[touched]! + words[touched + 1]!) * Int32Array.BYTES_PER_ELEMENT;
+    return (INDEX_WORDS + this.#touchedIn(0) + this.#touchedIn(1)) * Int32Array.BYTES_PER_ELEMENT;
   }
 
   get isPreparing(): boolean {
@@ -134,14 +133,14 @@ export class TableSpace {
     const table = words[prepared]!;
     const cells = cellsOf(this.#memory, table);
     const tableWords = wordsOfTable(capacityLog2Of(table));
-    const touchedWord = touched + placeOf(table);
+    const place = placeOf(table);
     const from = words[cleared]!;
-    const end = Math.min(tableWords, words[touchedWord]!);
+    const end = Math.min(tableWords, this.#touchedIn(place));
     const to = Math.min(end, from + WORDS_PER_CLEARING);
     cells.fill(0, from, to);
     words[cleared] = to;
     if (to < end) return;
-    words[touchedWord] = Math.max(words[touchedWord]!, tableWords);
+    words[touched + place] = Math.max(this.#touchedIn(place), tableWords);
     words[migrated] = 0;
     words[usedNext] = 0;
     Atomics.store(words, next, table);
@@ -171,8 +170,8 @@ export class TableSpace {
       Math.max(leastLog2, wantedLog2),
       leastLog2,
     );
-    first.set(this.#memory.first.subarray(0, Math.min(first.length, words[touched]!)));
-    second.set(this.#memory.second.subarray(0, Math.min(second.length, words[touched + 1]!)));
+    first.set(this.#memory.first.subarray(0, Math.min(first.length, this.#touchedIn(0))));
+    second.set(this.#memory.second.subarray(0, Math.min(second.length, this.#touchedIn(1))));
     this.#memory.first = first;
     this.#memory.second = second;
     this.#largestLog2 = capacityLog2;
@@ -199,6 +198,11 @@ export class TableSpace {
     } catch (error) {
       throw error instanceof RangeError ? indexFull(error) : error;
     }
+  }
+
+  /** Unsigned: the table that recovery makes for keys beyond the limit has 2^31 words. */
+  #touchedIn(place: 0 | 1): number {
+    return this.#words[touched + place]! >>> 0;
   }
 
   #cellsIn(place: 0 | 1): Int32Array {

@@ -14,6 +14,7 @@ import fastify, {
 
 import type { CheckedLimits } from './access/limits.ts';
 import { HttpFailure, invalidRequest } from './http-failure.ts';
+import { inBatches } from './request-batches.ts';
 import { compileCheck, type HttpServer } from './schema-types.ts';
 import { sendFailure } from './server-failure.ts';
 import type { ServerOptions } from './server-options.ts';
@@ -39,7 +40,8 @@ export function createHttpServer(
   { bodyBytes }: CheckedLimits,
   { handOn }: Pick<ThreadPart, 'handOn'>,
 ): HttpServer {
-  const serverFactory: FastifyServerFactory = (answer) => {
+  const serverFactory: FastifyServerFactory = (route) => {
+    const answer = inBatches(route);
     const listener: RequestListener = (request, response) =>
       (handOn?.isNeeded(request.url ?? '/') === true ? handOn.answer : answer)(request, response);
     // An import may take longer than Node lets a request last. Without that limit Node has none for the head either.

@@ -38,6 +38,7 @@ const RECHECK_MS = 400;
 export class AccessControl {
   readonly #options: AccessOptions;
   readonly #followed = new Map<FastifyRequest, LongRequest>();
+  readonly #checks = new Map<string, Promise<Caller>>();
   #timer: NodeJS.Timeout | undefined;
   #isClosed = false;
 
@@ -65,15 +66,9 @@ export class AccessControl {
   async identify(request: FastifyRequest): Promise<void> {
     const { exchange } = request;
     const { authorization } = exchange;
-    if (authorization === undefined) {
-      exchange.caller = await this.#withoutToken(request);
-      return;
-    }
-    const token = /^Bearer +(\S+)$/i.exec(authorization)?.[1];
-    const record = token === undefined ? undefined : await this.#options.auth?.authenticateApiKey(token);
-    if (record === undefined) throw unauthenticated('the token is not valid', 'error="invalid_token"');
-    this.close();
-    exchange.caller = new Caller(record.scopes, record.keyId);
+    exchange.caller = await (authorization === undefined
+      ? this.#withoutToken(request)
+      : this.#check(authorization));
   }
 
   /** Until the request ends, checks its token again and again, also while it is idle or its client does not read. */
@@ -100,13 +95,33 @@ export class AccessControl {
   }
 
   async #recheckAll(): Promise<void> {
-    for (const [request, { check, fail }] of this.#followed) {
+    // All at once, so that each token is checked once.
+    const checks = Array.from(this.#followed, async ([request, { check, fail }]) => {
       try {
         await this.recheck(request, check);
       } catch (error) {
         if (this.#followed.delete(request)) fail(error);
       }
-    }
+    });
+    await Promise.all(checks);
+  }
+
+  /** Joins a check of the same token that has begun in this run of synchronous code. */
+  #check(authorization: string): Promise<Caller> {
+    let checking = this.#checks.get(authorization);
+    if (checking !== undefined) return checking;
+    if (this.#checks.size === 0) queueMicrotask(() => this.#checks.clear());
+    checking = this.#ofToken(authorization);
+    this.#checks.set(authorization, checking);
+    return checking;
+  }
+
+  async #ofToken(authorization: string): Promise<Caller> {
+    const token = /^Bearer +(\S+)$/i.exec(authorization)?.[1];
+    const record = token === undefined ? undefined : await this.#options.auth?.authenticateApiKey(token);
+    if (record === undefined) throw unauthenticated('the token is not valid', 'error="invalid_token"');
+    this.close();
+    return new Caller(record.scopes, record.keyId);
   }
 
   async #withoutToken(request: FastifyRequest): Promise<Caller> {

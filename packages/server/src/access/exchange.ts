@@ -33,6 +33,7 @@ export class Exchange {
 
   constructor({ socket }: IncomingMessage, response: ServerResponse) {
     this.response = response;
+    if (socket.destroyed) this.#cleanups = undefined;
     response.on('close', () => this.#end());
     // Node 22 never closes a queued response whose connection is gone.
     if (response.socket === null) this.#endWith(socket);

@@ -19,8 +19,6 @@ const JSON_COPIES = 3;
 export const JSON_VALUE_BYTES = 64;
 /** Parsing more would keep the thread from other requests for seconds. */
 const JSON_VALUES_MAX = 2_000_000;
-/** If a body took longer to arrive, the token may have been revoked meanwhile. */
-const TOKEN_FRESH_MS = 1;
 
 export class RequestBodies {
   readonly #memory: Quota;
@@ -73,7 +71,7 @@ export class RequestBodies {
   }
 
   #read(request: FastifyRequest, held: HeldMemory, copies: number, done: Done): void {
-    const { raw, exchange } = request;
+    const { raw } = request;
     const declared = declaredBytes(request);
     const admit = (bytes: number, extraCopies: number): void => {
       const most = bytes > SMALL_BYTES ? request.routeOptions.bodyLimit : this.#bytesMax;
@@ -103,16 +101,20 @@ export class RequestBodies {
       raw.off('error', onError);
       const body = whole ?? (chunks.length === 1 ? chunks[0]! : Buffer.concat(chunks, bytes));
       chunks.length = 0;
-      if (performance.now() - exchange.beganAt < TOKEN_FRESH_MS) done(null, body);
-      else this.#identify(request, (error) => (error === null ? done(null, body) : done(error)));
+      // The token may have been revoked while the body arrived.
+      this.#identify(request, (error) => (error === null ? done(null, body) : done(error)));
     };
     try {
       if (declared !== undefined) admit(declared, copies);
-      if (declared !== undefined && declared > SMALL_BYTES) whole = Buffer.allocUnsafeSlow(declared);
     } catch (error) {
       done(error as Error);
       return;
     }
+    if (declared !== undefined && raw.complete) {
+      done(null, (raw.read() as Buffer | null) ?? Buffer.alloc(0));
+      return;
+    }
+    if (declared !== undefined && declared > SMALL_BYTES) whole = Buffer.allocUnsafeSlow(declared);
     raw.on('data', onData).on('end', onEnd).on('error', onError);
   }
 }

@@ -58,13 +58,19 @@ const Imported = Type.Object(
   { title: 'Imported' },
 );
 const stream = Type.Unsafe<Readable>({});
+/** For generated clients, which know neither of the other types. */
+const BYTES = 'application/octet-stream';
 const Entries = {
   description: 'The entries, one after the other.',
-  content: { [MEDIA_TYPES.jsonl]: { schema: stream }, [MEDIA_TYPES.cbor]: { schema: stream } },
+  content: {
+    [MEDIA_TYPES.jsonl]: { schema: stream },
+    [MEDIA_TYPES.cbor]: { schema: stream },
+    [BYTES]: { schema: stream },
+  },
 };
 const Snapshot = {
   description: 'The whole store, as `htkvctl restore` takes it.',
-  content: { 'application/octet-stream': { schema: stream } },
+  content: { [BYTES]: { schema: stream } },
 };
 
 /** `leavesNamespacesOut` says whether the exported store holds namespaces, which no range reaches. */
@@ -98,7 +104,7 @@ export function addTransferRoutes(
       check();
       if (data.sequence !== undefined) void reply.header('htkv-sequence', data.sequence);
       if (await leavesNamespacesOut()) void reply.header('htkv-left-out', 'namespaces');
-      void reply.type(MEDIA_TYPES[format]);
+      void reply.type(request.headers.accept === BYTES ? BYTES : MEDIA_TYPES[format]);
       // Fastify would read all of a stream that it does not send.
       if (request.method === 'HEAD') return reply.send(Readable.from([]));
       const entries = data.entries(range, () => access.recheck(request, check));
@@ -218,7 +224,7 @@ export function addBackupRoute(server: HttpServer, { store, access }: ServerCont
       // Until then it keeps the space of what is replaced meanwhile.
       exchange.onEnd(() => snapshot[Symbol.dispose]());
       const check = (): void => exchange.caller.requireRole('admin');
-      return sendWhilePermitted(reply.type('application/octet-stream'), snapshot, access, check);
+      return sendWhilePermitted(reply.type(BYTES), snapshot, access, check);
     },
   });
 }

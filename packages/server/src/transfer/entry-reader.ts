@@ -74,7 +74,11 @@ export async function* readEntries(
     valuesMax,
     notes,
     loadCbor: () => cbor,
-    onBytes: (bytes) => held.grow((bytesSinceEntry += bytes), COPIES * bytesSinceEntry),
+    onBytes: (bytes) => {
+      // One chunk is no more than the buffer of a socket; what counts is an entry that spans several.
+      held.grow(bytesSinceEntry, COPIES * bytesSinceEntry);
+      bytesSinceEntry += bytes;
+    },
   });
   try {
     for await (const entries of file) {

@@ -19,10 +19,10 @@ export async function open(dataDir: string, encoding: Encoding): Promise<Store> 
     borrow: (key) => (engine.getInto(key, borrowed) === undefined ? undefined : borrowed),
     put: (key, value) => void engine.putSync(key, value),
     scan(from, limit, visit): undefined {
-      for (const [key, value] of texts.entries({ gte: from as string, limit })) visit(key, value);
+      for (const [key, value] of texts.entries({ gte: from as string, limit }).toArray()) visit(key, value);
     },
     takeFirst(from, end, visit): undefined {
-      for (const [key, value] of texts.entries({ gte: from, lt: end, limit: 1 })) {
+      for (const [key, value] of texts.entries({ gte: from, lt: end, limit: 1 }).toArray()) {
         visit(key, value);
         engine.deleteSync(key);
       }

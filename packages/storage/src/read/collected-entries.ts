@@ -40,7 +40,7 @@ export class CollectedEntries {
   /** If values were requested; undefined for a separate value. */
   readonly values: (Uint8Array | undefined)[] = [];
   /** Instead of {@link values}, if they were requested as text. */
-  readonly texts: (string | undefined)[] = [];
+  readonly texts: (string | undefined)[];
   /**
    * The last key that was examined, whether or not it has an entry, to continue from there. Undefined at the
    * end of the range.
@@ -52,7 +52,7 @@ export class CollectedEntries {
   readonly #canChange: boolean;
   readonly #hasTextKeys: boolean;
   /** Hash and address of each entry that can change, if its record was looked up. */
-  readonly #cells: number[] = [];
+  readonly #cells: number[];
   readonly #table: HashIndex;
   readonly #control: ControlMemory;
   readonly #flips: number;
@@ -71,6 +71,8 @@ export class CollectedEntries {
     hasTextKeys = false,
   ) {
     this.keys = keys;
+    this.texts = withRoomFor(keys.length);
+    this.#cells = withRoomFor(canChange ? 2 * keys.length : 0);
     this.#canChange = canChange;
     this.#hasTextKeys = hasTextKeys;
     this.#table = table;
@@ -84,7 +86,10 @@ export class CollectedEntries {
   add(key: Uint8Array, value: Uint8Array | string | undefined, hash: number, address: number): void {
     const index = this.count;
     this.count = index + 1;
-    if (this.#canChange) this.#cells.push(hash, address | 0);
+    if (this.#canChange) {
+      this.#cells[2 * index] = hash;
+      this.#cells[2 * index + 1] = address | 0;
+    }
     this.keys[index] = key;
     if (typeof value === 'string') this.texts[index] = value;
     else this.values[index] = value;
@@ -144,6 +149,11 @@ export class CollectedEntries {
     if (block.peek(Field.rollbacks) !== this.#rollbacks) return false;
     if (block.peek(Field.segmentsVersion) !== this.#segmentsVersion) return false;
     const cells = this.#cells;
-    return cells.length > 0 && this.#table.holds(cells[index * 2]!, cells[index * 2 + 1]!);
+    return cells[index * 2] !== undefined && this.#table.holds(cells[index * 2]!, cells[index * 2 + 1]!);
   }
+}
+
+/** An array that does not have to grow while it is filled, which takes longer than filling it. */
+function withRoomFor<Item>(length: number): Item[] {
+  return new Array<Item>(length);
 }

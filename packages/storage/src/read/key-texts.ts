@@ -10,18 +10,18 @@ const RUN = Buffer.from(new ArrayBuffer(RUN_BYTES));
  * The text of each short key that is ASCII. The other keys, which may be borrowed, are replaced by copies.
  */
 export function keyTexts(keys: Uint8Array[]): (string | undefined)[] {
-  const texts: (string | undefined)[] = [];
-  while (texts.length < keys.length) {
-    const first = texts.length;
+  const texts = new Array<string | undefined>(keys.length);
+  for (let first = 0; first < keys.length;) {
     let end = first;
     let used = 0;
     for (; end < keys.length && isAdded(keys[end]!, used); end += 1) used += keys[end]!.length;
+    if (end === first) {
+      keys[first] = keys[first]!.slice();
+      first += 1;
+      continue;
+    }
     const run = RUN.toString(undefined, 0, used);
-    for (let index = first, at = 0; index < end; index += 1)
-      texts.push(run.slice(at, (at += keys[index]!.length)));
-    if (end > first) continue;
-    keys[first] = keys[first]!.slice();
-    texts.push(undefined);
+    for (let at = 0; first < end; first += 1) texts[first] = run.slice(at, (at += keys[first]!.length));
   }
   return texts;
 }

@@ -11,6 +11,17 @@ const INDEX_SHARE = 1 / 4;
 const ORDER_SHARE = 1 / 8;
 const PAGE_BYTES = 4096;
 
+const FURTHER_INDEX_BYTES_MIN = 2 ** 30;
+const FURTHER_INDEX_GROWTH = 8;
+
+/**
+ * The limit of an index that uses `usedBytes` and is shared beside another store. Linux merges adjacent pieces, so the
+ * full reserves of a dozen shards would make one that it refuses to fork.
+ */
+export function furtherIndexBytes(indexBytesMax: number, usedBytes: number): number {
+  return Math.min(indexBytesMax, Math.max(FURTHER_INDEX_BYTES_MIN, FURTHER_INDEX_GROWTH * usedBytes));
+}
+
 /** Address space for each of the two indexes, in bytes. */
 export function sharedReserve(
   { indexBytesMax, orderedBytesMax }: Pick<MemoryGrowth, 'indexBytesMax' | 'orderedBytesMax'>,

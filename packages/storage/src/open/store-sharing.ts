@@ -7,11 +7,14 @@ import { isMainThread } from 'node:worker_threads';
 import { notShared } from '../failure.ts';
 import { handleEvent, retryUntil } from '../threads/event-handler.ts';
 import { arrayOver } from '../threads/shared-arrays.ts';
-import { sharedReserve } from './shared-reserve.ts';
+import { furtherIndexBytes, sharedReserve } from './shared-reserve.ts';
 import type { StoreHandle } from '../store-options.ts';
 import type { StoreParts } from '../store-parts.ts';
 import { requireThreadMessages, watchThreads } from '../threads/registration.ts';
 import type { StoreSession } from '../threads/store-session.ts';
+
+/** The stores that this process shares now. */
+const sharing = new Set<StoreSharing>();
 
 export class StoreSharing {
   readonly #parts: StoreParts;
@@ -38,11 +41,16 @@ export class StoreSharing {
     requireThreadMessages();
     if (this.#stopWatching === undefined) {
       const { slots, index, poison } = this.#parts;
-      const { indexBytes, orderedBytes } = sharedReserve(growth);
+      const indexBytesMax =
+        sharing.size === 0
+          ? growth.indexBytesMax
+          : furtherIndexBytes(growth.indexBytesMax, index.table.bytes);
+      const { indexBytes, orderedBytes } = sharedReserve({ ...growth, indexBytesMax });
       memory.ordered = arrayOver(index.ordered.share(growth.allocate, orderedBytes));
       memory.indexTables = index.table.share(growth.allocate, indexBytes);
       const onGone = (): void => retryUntil(() => handleEvent(poison, () => this.#reap()));
       this.#stopWatching = watchThreads({ store: identity.name, slots, claims: false, onGone });
+      sharing.add(this);
       this.#session.share();
       startRunner();
     }
@@ -56,6 +64,7 @@ export class StoreSharing {
 
   /** Stops listening for threads that end. */
   stop(): void {
+    sharing.delete(this);
     this.#stopWatching?.();
     this.#stopWatching = undefined;
     this.#onGone = undefined;

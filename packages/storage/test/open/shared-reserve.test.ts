@@ -1,7 +1,7 @@
 /** Proves that threads find all that a store can ever take reserved, and on small machines a part that leaves room for others. */
 import { expect, test } from 'vitest';
 
-import { sharedReserve } from '../../src/open/shared-reserve.ts';
+import { furtherIndexBytes, sharedReserve } from '../../src/open/shared-reserve.ts';
 
 const GIBIBYTE = 2 ** 30;
 const most = { indexBytesMax: GIBIBYTE, orderedBytesMax: GIBIBYTE / 2 };
@@ -13,4 +13,11 @@ test('a large machine lends everything, a small one a quarter and an eighth of w
 
 test('a store without an order reserves nothing for it', () => {
   expect(sharedReserve({ ...most, orderedBytesMax: 0 }, GIBIBYTE).orderedBytes).toBe(0);
+});
+
+test('beside another shared store, an index gets a gibibyte, or eight times what it uses', () => {
+  const reserves = [1000, GIBIBYTE / 2, 2 * GIBIBYTE].map(
+    (used) => furtherIndexBytes(8 * GIBIBYTE, used) / GIBIBYTE,
+  );
+  expect(reserves).toEqual([1, 4, 8]);
 });

@@ -9,6 +9,7 @@ import type { ControlBlock } from '../../src/threads/control-block.ts';
 import type { HashIndex } from '../../src/index/hash/hash-index.ts';
 import type { PageRing } from '../../src/segment/page-ring.ts';
 import type { BatchSeqlock } from '../../src/threads/batch-seqlock.ts';
+import { ADDRESSES } from '../default-addresses.ts';
 import { alteredSource, type Change } from './altered-source.ts';
 import { loadSteppableText, type SteppableMethods } from './load-steppable.ts';
 import { OTHER_PROCESSOR, RecordedMemory, wrongRead } from './reorderings.ts';
@@ -35,6 +36,7 @@ async function pageLeaves(...changes: readonly Change[]): Promise<string | undef
   const loaded = await load({ 'segment/page-ring.ts': changes });
   const memory = new RecordedMemory();
   const control = {
+    addresses: ADDRESSES,
     words: memory.array('control', new Int32Array(64)),
     pageOrder: memory.array('order', new Int32Array(2)),
   };

@@ -24,7 +24,7 @@ export function withNamedSchemas(description: object): object {
 
 function inVersion31(part: Json): Json {
   const { items, additionalItems: _additional, 'x-body-optional': isBodyOptional, ...rest } = part;
-  if (Array.isArray(items)) return { ...rest, prefixItems: items, maxItems: items.length };
+  if (Array.isArray(items)) return { ...rest, prefixItems: items, unevaluatedItems: false };
   const converted: Json = items === undefined ? rest : { ...rest, items };
   if (isBodyOptional === true)
     converted['requestBody'] = { ...(part['requestBody'] as Json), required: false };

@@ -110,7 +110,10 @@ export class RepeatableRequests {
 }
 
 function bodyOf({ body }: FastifyRequest): string | Uint8Array {
-  return body instanceof Uint8Array ? body : (JSON.stringify(body) ?? '');
+  if (body instanceof Uint8Array) return body;
+  const text = JSON.stringify(body) ?? '';
+  // What an optional body that is left out becomes.
+  return text === '{}' ? '' : text;
 }
 
 function digestOf(parts: readonly (string | Uint8Array)[]): string {

@@ -25,7 +25,8 @@ export async function awaitChange(
   const over = new AbortController();
   const end = (): void => over.abort();
   // Before the first read, so that no change comes between the two.
-  await using watch = data.watch({ key });
+  const watch = data.watch({ key });
+  exchange.onEnd(() => void watch.return());
   exchange.onEnd(watches.take());
   exchange.onEnd(end);
   exchange.onEnd(onStop(end));

@@ -12,7 +12,7 @@ const limits = {
 };
 const LimitsBody = Type.Object(
   { maxKeys: Type.Optional(limits.maxKeys), maxValueSize: Type.Optional(limits.maxValueSize) },
-  { title: 'NamespaceLimits', additionalProperties: false },
+  { title: 'NamespaceLimits' },
 );
 const NamespaceAnswer = Type.Object(
   {
@@ -81,7 +81,7 @@ export function addNamespaceRoutes(server: HttpServer, storage: StorageManager):
     handler: async (request, reply) => {
       const { namespace: name } = request.params;
       const isNew = !storage.listNamespaces().includes(name);
-      if (isNew) await storage.createNamespace(name, { ...request.body, shardCount: 1 });
+      if (isNew) await storage.createNamespace(name, { shardCount: 1, ...request.body });
       else await storage.namespace(name).updateConfig(request.body);
       return reply.code(isNew ? 201 : 204).send(undefined);
     },

@@ -21,6 +21,8 @@ const IMPORT = ['POST /import', '{"key":"k","value":"5"}'] as const;
 test('each route that writes refuses the parameters, headers and bodies that it does not declare', async () => {
   await using server = await servedWithKeys();
   const { admin } = server;
+  for (const body of [{ shardCount: 2 }, { maxkeys: 1 }])
+    expect((await admin.send('PUT /ns/x', body)).status).toBe(400);
   await admin.send('PUT /ns/x', {});
   await server.auth.settled();
   const sequence = server.engine.latestSequence();

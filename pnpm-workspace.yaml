@@ -38,7 +38,7 @@ catalog:
   '@opentelemetry/api': 1.10.0
   '@prometheus-io/client': 0.16.1
   '@seriousme/openapi-schema-validator': 2.11.0
-  '@sparticuz/chromium': 147.0.0
+  '@speed-highlight/core': 2.2.3
   '@types/better-sqlite3': 9.6.0
   '@types/node': 24.13.6
   '@types/tape': 5.8.1

@@ -38,7 +38,11 @@ const GROUPS = {
 };
 
 /** The kinds of files that a mode runs instead of the usual ones. */
-const KINDS: Readonly<Record<string, string>> = { long: '{long,sweep}.test.ts', release: 'release.test.ts' };
+const KINDS: Readonly<Record<string, string>> = {
+  long: '{long,sweep}.test.ts',
+  release: 'release.test.ts',
+  browser: 'browser.test.ts',
+};
 
 /**
  * One run covers every package and every app. `HTKV_SCALE` says how much the simulations try; see `.ci/development/trials.ts`.
@@ -47,6 +51,7 @@ const KINDS: Readonly<Record<string, string>> = { long: '{long,sweep}.test.ts', 
  * `--mode tidy`     runs the tests of the repository itself instead, and `--mode benchmarks` those of the benchmarks.
  * `--mode long`     runs the files named `*.long.test.ts` and `*.sweep.test.ts` in the same way; `.ci/run-long.ts` gives each its time.
  * `--mode release`  runs those named `*.release.test.ts`, one after the other: they take minutes, or need a quiet machine.
+ * `--mode browser`  runs those named `*.browser.test.ts` on `dist`: they need Chromium.
  * `--mode built`    runs all tests with `dist` behind the names of the packages, so that what is published is what
  *                   was tested. `.ci/test-built.ts` does so, and in the threads that tests start.
  */
@@ -54,12 +59,12 @@ export default defineConfig(({ mode }) => {
   const kind = KINDS[mode];
   const files = globSync(`{packages,apps}/*/test/**/*.${kind ?? 'test.ts'}`, { cwd: import.meta.dirname })
     .map((path) => path.replaceAll('\\', '/'))
-    .filter((path) => kind !== undefined || !/\.(long|release|isolated)\.test\.ts$/.test(path));
+    .filter((path) => kind !== undefined || !/\.(long|release|browser|isolated)\.test\.ts$/.test(path));
   const groups = Array.from(
     Map.groupBy(files, (path) => {
       const [group] = Object.entries(GROUPS).find(([, pattern]) => pattern.test(path))!;
       // Storage starts few threads, and half of its tests look inside.
-      if (!['all', 'long'].includes(mode) || group === 'storage') return group;
+      if (!['all', 'long', 'browser'].includes(mode) || group === 'storage') return group;
       return reachesSources(join(import.meta.dirname, path)) ? group : `${group}, built`;
     }),
     ([name, include]) => shared(name, include, name.endsWith('built')),
@@ -69,7 +74,7 @@ export default defineConfig(({ mode }) => {
     test: { name: 'isolated', include: kind === undefined ? [ALONE] : [] },
   } as const;
   // What hangs is told from what is slow on a machine that is busy with other things. The long run has a clock of its own.
-  const timeoutMs = kind === undefined ? 600_000 : 24 * 3_600_000;
+  const timeoutMs = kind === undefined || mode === 'browser' ? 600_000 : 24 * 3_600_000;
   return {
     ssr: mode === 'built' ? { resolve: { conditions: ['built', 'node'] } } : {},
     test: {

@@ -30,6 +30,7 @@ const gates: readonly Gate[] = [
   { name: 'smoke', of: 'build', command: ['node', '.ci/smoke.ts'] },
   { name: 'packages', of: 'build', command: ['node', '.ci/check-packages.ts'] },
   { name: 'install', of: 'sources', command: ['node', '.ci/check-install.ts'] },
+  { name: 'browser', of: 'build', command: ['pnpm', 'exec', 'vitest', 'run', '--mode', 'browser'] },
   { name: 'tidy', of: 'sources', command: ['pnpm', 'exec', 'vitest', 'run', '--mode', 'tidy'] },
   { name: 'lint', of: 'sources', command: ['pnpm', 'lint'] },
   { name: 'types', of: 'sources', command: ['pnpm', 'types'] },

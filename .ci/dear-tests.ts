@@ -17,7 +17,7 @@ const PATTERNS = [
   'engine/test/threads/{portable-snapshots-in-threads,serialisable-transactions,snapshots-in-every-thread}',
   'htkv-server/test/scenarios/{htkvctl,sent-again}',
   'htkvctl/test/scenarios/{broken-output,cut-imports,interrupted,terminal,threads,trouble}',
-  'server/test/{console/console.isolated,threads/threads}',
+  'server/test/threads/threads',
   'sharding/test/{crash/killed,threads/threads}',
   'storage/test/fs/{containers,lock-interleaving}',
   'tiering/test/kills/kills.sweep',

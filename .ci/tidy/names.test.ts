@@ -16,7 +16,10 @@ function objection(path: string): string | undefined {
     .map((part) =>
       part
         .replace(/^\./, '')
-        .replace(/(\.(test|long|release|sweep|fuzz|model|crash|fault|bench|config|isolated))*\.ts$/, ''),
+        .replace(
+          /(\.(test|long|release|sweep|fuzz|model|crash|fault|bench|config|isolated|browser))*\.ts$/,
+          '',
+        ),
     );
   for (const part of parts) {
     if (drawers.test(part)) return `${path}: "${part}" says nothing about what is inside`;

@@ -13,6 +13,7 @@ import { Quota } from './access/quota.ts';
 import { RequestBodies } from './access/request-bodies.ts';
 import { RequestPermission } from './access/request-permission.ts';
 import { guardRoutes } from './access/route-guard.ts';
+import { addSessionRoute } from './console/session-route.ts';
 import { DurableReads } from './data/durable-reads.ts';
 import { HiddenKeys } from './data/hidden-keys.ts';
 import { LoneWrites } from './data/lone-writes.ts';
@@ -120,6 +121,7 @@ export async function addGuardedRoutes(
   // The main thread answers the rest.
   if (thread.handOn !== undefined) return;
   addStatsRoutes(server, context);
+  addSessionRoute(server, namespaces);
   addAdminRoutes(server, context);
   addBackupRoute(server, context);
   if (auth !== undefined) addUserRoutes(server, auth, access);

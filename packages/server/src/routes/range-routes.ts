@@ -39,6 +39,9 @@ const PageAnswer = Type.Object(
   { title: 'Page' },
 );
 const PageBody = Type.Unsafe<Type.Static<typeof PageQuery>>({ ...PageQuery, title: 'PageRequest' });
+const CountQuery = rangeQuery({
+  limit: Type.Optional(Type.Integer({ minimum: 1, description: 'Counting stops at this number.' })),
+});
 const CountAnswer = Type.Object({ count: Type.Integer() }, { title: 'Count' });
 const DeletedAnswer = Type.Object({ deleted: Type.Integer() }, { title: 'DeletedRange' });
 const ClearQuery = rangeQuery({ durability: Type.Optional(DurabilitySchema) });
@@ -104,13 +107,16 @@ export function addRangeRoutes(server: HttpServer, { dataFor }: ServerContext): 
       tags,
       summary: 'Count the keys of a range',
       sends: ['Htkv-Sequence'],
-      querystring: rangeQuery({}),
+      querystring: CountQuery,
       response: { 200: CountAnswer, '4xx': FailureSchema },
     },
     handler: async (request, reply) => {
       const data = dataFor(request);
       if (data.sequence !== undefined) void reply.header('htkv-sequence', data.sequence);
-      return { count: await data.count(rangeOf(request.query)) };
+      const { limit, ...query } = request.query;
+      const count = await data.count({ ...rangeOf(query), ...(limit === undefined ? {} : { limit }) });
+      // The limit holds for each part between hidden keys.
+      return { count: Math.min(count, limit ?? count) };
     },
   });
 }

@@ -16,6 +16,7 @@ const WatchQuery = rangeQuery({
       description: 'The `sequence` behind which to begin; now unless given. `Last-Event-ID` goes first.',
     }),
   ),
+  values: Type.Optional(Type.Boolean({ description: '`false` leaves them out.' })),
   access_token: Type.Optional(
     Type.String({ description: 'For `EventSource`, which cannot send a header. Proxies may log it.' }),
   ),
@@ -45,7 +46,7 @@ export function addWatchRoutes(
     },
     exposeHeadRoute: false,
     handler: async (request, reply) => {
-      const { key, since, encoding, ...query } = request.query;
+      const { key, since, encoding, values = true, ...query } = request.query;
       const { exchange } = request;
       const data = dataFor(request);
       exchange.onEnd(watches.take());
@@ -57,6 +58,7 @@ export function addWatchRoutes(
         data.watch({ ...filter, ...(position === undefined ? {} : { since: position }) }),
         {
           encoding,
+          hasValues: values,
           visible: (changes) => data.visible(changes),
           recheck: () => access.recheck(request, check),
           hold: (bytes) => {

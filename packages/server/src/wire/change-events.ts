@@ -13,6 +13,7 @@ const SILENCE_MS = 15_000;
 
 export interface EventOptions {
   readonly encoding: ByteEncoding | undefined;
+  readonly hasValues: boolean;
   /** The changes that may be shown. */
   readonly visible: (changes: readonly Change<Position>[]) => readonly Change<Position>[];
   /** Called before changes are sent; rejects if the client may no longer see them. */
@@ -144,20 +145,21 @@ export class ChangeEvents extends Readable {
   *#textOf(changes: readonly Change<Position>[], last: string): Generator<string, void, undefined> {
     for (const change of changes) {
       yield `id: ${change.sequence}\nevent: ${change.type}\ndata: `;
-      yield* dataOf(change, this.#options.encoding);
+      yield* dataOf(change, this.#options);
       yield '\n\n';
     }
     yield last;
   }
 }
 
-function dataOf(change: Change<Position>, asked: ByteEncoding | undefined): Iterable<string> {
+function dataOf(change: Change<Position>, { encoding: asked, hasValues }: EventOptions): Iterable<string> {
   const { key, version, timestamp } = change;
-  if (change.type === 'delete') {
+  const expiresAt = change.type === 'set' ? change.expiresAt : undefined;
+  if (change.type === 'delete' || !hasValues) {
     const encoding = encodingFor(asked, key);
-    return [jsonLine({ key: textOfBytes(key, encoding), encoding, version, timestamp })];
+    return [jsonLine({ key: textOfBytes(key, encoding), encoding, version, timestamp, expiresAt })];
   }
-  const { value, expiresAt } = change;
+  const { value } = change;
   const encoding = encodingFor(asked, key, value);
   return objectPieces(textOfBytes(key, encoding), value, encoding, {
     encoding,

@@ -15,6 +15,9 @@ test.for([
   ['{"a":1,"b":[true]}', 'json'],
   ['{ "a": 12345678901234567890 }', 'json'],
   ['{"a":12345678901234567890}', 'json'],
+  ['{\n  "a": 1\n}', 'json'],
+  ['{\r\n\t"a": 1\r\n}\r\n', 'json'],
+  ['{"b":1.0,"b":"\\u0041 , {","1":[]}', 'json'],
   ['one\r\ntwo\r\n', 'text'],
   ['one\ntwo\r\n', 'hex'],
   ['\uFEFFwith a mark', 'text'],
@@ -30,6 +33,9 @@ test('so does every value', () => {
   const values = fc.oneof(
     fc.uint8Array(),
     fc.json().map((text) => Buffer.from(text)),
+    fc
+      .tuple(fc.jsonValue(), fc.nat(4))
+      .map(([json, indent]) => Buffer.from(JSON.stringify(json, undefined, indent))),
     fc.string({ unit: 'grapheme' }).map((text) => Buffer.from(text)),
   );
   fc.assert(
@@ -39,9 +45,19 @@ test('so does every value', () => {
   );
 });
 
+test('compact JSON is shown as JavaScript would indent it', () => {
+  fc.assert(
+    fc.property(fc.jsonValue({ maxDepth: 5 }), (json) => {
+      expect(written(Buffer.from(JSON.stringify(json)), 'json')).toBe(JSON.stringify(json, undefined, 2));
+    }),
+  );
+});
+
 test('a key shows what cannot be seen', () => {
   const shown = (text: string): string => shownKey(Buffer.from(text).toString('hex'));
   expect(shown('a\nb')).toBe('a\\u{a}b');
   expect(shown('admin\u202Egnp')).toBe('admin\\u{202e}gnp');
+  expect(shown(' a b  c /d ')).toBe('␣a b␣␣c␣/d␣');
+  expect(shown('a\u00A0b␣\\u{a}')).toBe('a\\u{a0}b\\u{2423}\\u{5c}u{a}');
   expect(shownKey('ff00')).toBe('0xff00');
 });

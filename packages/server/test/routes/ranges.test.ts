@@ -128,3 +128,11 @@ test('a refusal names the parameter', async () => {
   const { json: unknown } = await request(`${server.url}/entries?unknown=1`);
   expect(unknown).toMatchObject({ error: 'there is no parameter unknown' });
 });
+
+test('a count stops at its limit, also across the records of users', async () => {
+  await using server = await served();
+  await server.engine.putMany(['a', 'aa', 'b', 'c'].map((key) => [key, '']));
+  const count = async (limit: number): Promise<unknown> =>
+    (await request(`${server.url}/count?limit=${limit}`)).json;
+  expect([await count(3), await count(5)]).toEqual([{ count: 3 }, { count: 4 }]);
+});

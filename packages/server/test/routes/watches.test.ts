@@ -106,3 +106,16 @@ test('a server that stops ends its watches', async () => {
   await server[Symbol.asyncDispose]();
   expect((await reading).length).toBeGreaterThan(0);
 });
+
+test('values=false leaves the values out', async () => {
+  await using server = await served();
+  await server.engine.put('a', 'one');
+  const found = await events(`${server.url}/watch?since=0&values=false`, (all) => changes(all).length > 0);
+  expect(changes(found)).toEqual([
+    {
+      id: '1',
+      event: 'set',
+      data: { key: 'a', encoding: 'utf8', version: 1, timestamp: expect.any(Number) },
+    },
+  ]);
+});

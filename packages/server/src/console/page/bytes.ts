@@ -1,4 +1,5 @@
 /** Keys and values are bytes. The page names keys by hexadecimal digits, and shows them as text where they are text. */
+import { compacted, indented, isCompact, isJson } from './json-text.ts';
 
 export type Format = 'text' | 'json' | 'hex';
 
@@ -32,21 +33,29 @@ export function wholeCharacters(bytes: Uint8Array<ArrayBuffer>): Uint8Array<Arra
   return bytes.subarray(0, Math.max(0, last));
 }
 
-/** A key for people: its text, with what cannot be seen written as escapes, or its digits. */
+/** Characters that show nothing or look like a space, and those that would be mistaken for the marks of {@link shownKey}. */
+const UNSEEN = /(?! )[\p{Cc}\p{Cf}\p{Z}\u115F\u1160\u2800\u3164\uFFA0␣]|\\(?=u\{)/gu;
+/** A space is only visible as a single one between two words. */
+const UNSEEN_SPACE = /(?<![^ /:]) | (?![^ /:])/g;
+
+/** A key for people: its text, with `␣` and escapes for what cannot be seen, or its hexadecimal digits. */
 export function shownKey(hex: string): string {
   const text = textOf(bytesOfHex(hex));
   if (text === undefined) return `0x${hex}`;
-  return text.replaceAll(
-    /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu,
-    (character) => `\\u{${character.codePointAt(0)!.toString(16)}}`,
-  );
+  return text
+    .replaceAll(UNSEEN, (character) => `\\u{${character.codePointAt(0)!.toString(16)}}`)
+    .replaceAll(UNSEEN_SPACE, '␣');
+}
+
+export function hexOfText(text: string): string {
+  return hexOf(bytesOfText(text));
 }
 
 /** The format in which a value is best read. */
 export function formatOf(bytes: Uint8Array): Format {
   const text = textOf(bytes);
   if (text === undefined || text.includes('\0') || lineEndOf(text) === undefined) return 'hex';
-  return /^\s*[[{]/.test(text) && compacted(text) !== undefined ? 'json' : 'text';
+  return /^\s*[[{]/.test(text) && isJson(text) ? 'json' : 'text';
 }
 
 /** The value as it is edited. Throws a `RangeError` if the format cannot show it. */
@@ -57,19 +66,20 @@ export function written(bytes: Uint8Array, format: Format): string {
   if (lineEndOf(text) === undefined) {
     throw new RangeError('This text has line ends of several kinds, which a field would make equal.');
   }
-  // What is written in another way stays as it is: numbers may have more digits than JavaScript keeps.
-  return format === 'json' && compacted(text) === text ? indented(text) : text;
+  return format === 'json' && isCompact(text) ? indented(text) : text;
 }
 
 /**
- * The bytes of what was edited. `before` is the text that the value had, whose line ends a field does not keep. Throws a
- * `RangeError` or `SyntaxError` that says what is wrong.
+ * The bytes of what was edited. `before` is the text that the value had, whose line ends and compact form are kept.
+ * Throws a `RangeError` or `SyntaxError` that says what is wrong.
  */
 export function read(text: string, format: Format, before = ''): Uint8Array<ArrayBuffer> {
   if (format === 'hex') return bytesOfHex(text);
-  if (format === 'text') return bytesOfText(text.replaceAll('\n', lineEndOf(before) ?? '\n'));
-  const compact = JSON.stringify(JSON.parse(text));
-  return bytesOfText(indented(compact) === text ? compact : text);
+  if (format === 'json') {
+    JSON.parse(text);
+    if (isCompact(before)) return bytesOfText(compacted(text));
+  }
+  return bytesOfText(text.replaceAll('\n', lineEndOf(before) ?? '\n'));
 }
 
 /** The line end that a text has everywhere; undefined if there are several kinds. */
@@ -80,17 +90,4 @@ function lineEndOf(text: string): string | undefined {
 
 function inPairs(digits: string): string {
   return digits.replaceAll(/(..)(?=.)/g, '$1 ');
-}
-
-/** JSON without spaces; undefined if the text is no JSON. */
-function compacted(text: string): string | undefined {
-  try {
-    return JSON.stringify(JSON.parse(text));
-  } catch {
-    return undefined;
-  }
-}
-
-function indented(compact: string): string {
-  return JSON.stringify(JSON.parse(compact), undefined, 2);
 }

@@ -1,128 +1,133 @@
-/** The console: keys and their values, changes, figures, users. The part of the URL behind # names what is shown. */
-import { bytesOfText, hexOf, shownKey } from './bytes.ts';
+/** The console. The fragment of the URL names what is shown: a tab, or `keys/KEY/NAMESPACE` with a hexadecimal key. */
 import { changeView } from './change-view.ts';
-import { button, element, labelled, notify } from './elements.ts';
-import { entryView, newEntryView, type EntryEvents } from './entry-view.ts';
-import { KeyTree } from './key-tree.ts';
-import { ask, ServerFailure, setToken } from './server.ts';
+import { discardDrafts, hasDrafts } from './drafts.ts';
+import { button, element, isConfirmed, notices, notify } from './elements.ts';
+import { KeySpace } from './key-space.ts';
+import { KeyView } from './key-view.ts';
+import { namespaceView } from './namespace-view.ts';
+import { askJson, hasStatus, hasToken, setToken, TOKEN_REFUSED, type Session } from './server.ts';
+import { signInView, TOKEN_NOT_VALID } from './sign-in-view.ts';
 import { statisticsView } from './statistics-view.ts';
 import { userView } from './user-view.ts';
 
-const TABS = { keys: 'Keys', changes: 'Changes', statistics: 'Statistics', users: 'Users' } as const;
-type Tab = keyof typeof TABS;
+interface Tab {
+  readonly name: string;
+  readonly isOffered: boolean;
+  readonly view: () => HTMLElement | Promise<HTMLElement>;
+}
 
+const nav = element('nav');
+const account = element('div', { className: 'account' });
 const main = element('main');
-/** Ends what the part that is shown does in the background. */
+/** Ends what the present view does in the background. */
 let shown = new AbortController();
 
 function start(): void {
-  const links = Object.entries(TABS).map(([tab, name]) => element('a', { href: `#${tab}` }, name));
-  document.body.replaceChildren(
-    element('header', {}, element('h1', {}, 'Hightower KV'), element('nav', {}, ...links)),
-    main,
-  );
+  const header = element('header', {}, element('h1', {}, 'Hightower KV'), nav, account);
+  document.body.replaceChildren(header, main, notices);
   addEventListener('hashchange', () => void show());
+  // Edits stay, so that they can be saved with another token.
+  addEventListener(TOKEN_REFUSED, () => showSignIn(TOKEN_NOT_VALID));
+  addEventListener('beforeunload', (event) => {
+    if (hasDrafts()) event.preventDefault();
+  });
   void show();
 }
 
-async function show(): Promise<void> {
+function leaveView(): AbortSignal {
   shown.abort();
   shown = new AbortController();
-  const [tab = 'keys', key] = location.hash.slice(1).split('/');
-  for (const link of document.querySelectorAll('nav a')) {
-    link.ariaCurrent = link.getAttribute('href') === `#${tab || 'keys'}` ? 'page' : 'false';
-  }
-  const views: Record<Tab, () => HTMLElement | Promise<HTMLElement>> = {
-    keys: () => keyView(key),
-    changes: () => changeView(open, shown.signal),
-    statistics: () => statisticsView(shown.signal),
-    users: userView,
-  };
+  document.querySelector('dialog')?.close();
+  return shown.signal;
+}
+
+async function show(): Promise<void> {
+  const signal = leaveView();
   try {
-    // Also tells whether a token is needed.
-    await ask('tree?limit=1');
-    main.replaceChildren(await (views[tab as Tab] ?? views.keys)());
+    const session = await askJson<Session>('console/session');
+    if (signal.aborted) return;
+    const tabs = tabsOf(session, signal).filter(({ isOffered }) => isOffered);
+    const chosen = tabs.find((tab) => linkTo(tab) === location.hash.split('/')[0]) ?? tabs[0]!;
+    nav.replaceChildren(
+      ...tabs.map((tab) =>
+        element('a', { href: linkTo(tab), ariaCurrent: tab === chosen ? 'page' : 'false' }, tab.name),
+      ),
+    );
+    showAccount(session);
+    const view = await chosen.view();
+    if (!signal.aborted) main.replaceChildren(view);
   } catch (error) {
-    const isToken = error instanceof ServerFailure && error.status === 401;
-    main.replaceChildren(isToken ? tokenForm() : element('p', { role: 'alert' }, (error as Error).message));
+    if (signal.aborted) return;
+    const { message } = error as Error;
+    if (hasStatus(error, 401)) showSignIn('');
+    else if (hasStatus(error, 403) && !hasToken()) showSignIn(message);
+    else main.replaceChildren(element('p', { role: 'alert' }, message));
   }
 }
 
-function open(key: string): void {
-  location.hash = `#keys/${key}`;
-}
-
-function tokenForm(): HTMLElement {
-  const token = element('input', { type: 'password', autocomplete: 'off', required: true });
-  const form = element(
-    'form',
-    { className: 'entry' },
-    labelled('API key', token),
-    element('div', { className: 'actions' }, element('button', { className: 'primary' }, 'Open')),
-  );
-  form.addEventListener('submit', (event) => {
-    event.preventDefault();
-    setToken(token.value.trim());
-    void show();
-  });
-  return form;
-}
-
-async function keyView(first: string | undefined): Promise<HTMLElement> {
-  const panel = element('section', { className: 'value', ariaLive: 'polite' });
-  const search = element('input', {
-    type: 'search',
-    placeholder: 'Keys that begin with…',
-    ariaLabel: 'Keys that begin with',
-    spellcheck: false,
-  });
-  const refresh = (): Promise<void> => tree.show(hexOf(bytesOfText(search.value)));
-  const select = async (key: string): Promise<void> => {
-    history.replaceState(undefined, '', `#keys/${key}`);
-    tree.mark(key);
-    panel.replaceChildren(await entryView(key, events));
-    // On a phone it is above the keys.
-    if (panel.getBoundingClientRect().top < 0) panel.scrollIntoView();
-  };
-  const events: EntryEvents = {
-    onSaved: async (key) => {
-      notify(`${shownKey(key)} is saved.`);
-      tree.reveal(key);
-      await refresh();
-      await select(key);
-      panel.querySelector('h2')?.focus();
+function tabsOf({ scopes, grants, hasNamespaces }: Session, signal: AbortSignal): Tab[] {
+  const spaces = grants.map((grant) => new KeySpace(grant));
+  const outside = spaces.find(({ namespace }) => namespace === undefined);
+  const isAdmin = scopes.includes('admin');
+  return [
+    { name: 'Keys', isOffered: true, view: () => keyView(spaces) },
+    { name: 'Changes', isOffered: outside !== undefined, view: () => changeView(outside!, signal) },
+    {
+      name: 'Namespaces',
+      isOffered: hasNamespaces && (isAdmin || spaces.some((space) => space !== outside)),
+      view: () => namespaceView(spaces, isAdmin, show),
     },
-    onDeleted: async () => {
-      panel.replaceChildren();
-      await refresh();
-      tree.root.querySelector<HTMLElement>('[tabindex="0"]')?.focus();
-    },
-  };
-  const tree = new KeyTree((key) => void select(key).catch(tell));
-  let typing = 0;
-  search.addEventListener('input', () => {
-    clearTimeout(typing);
-    typing = setTimeout(() => void refresh().catch(tell), 150);
-  });
-  if (first !== undefined) tree.reveal(first);
-  await refresh();
-  if (first !== undefined && first !== '') await select(first);
-  const create = (): void => panel.replaceChildren(newEntryView(search.value, events));
-  return element(
-    'div',
-    { className: 'keys' },
-    element(
-      'section',
-      {},
-      element('div', { className: 'row' }, search, button('New key', create)),
-      tree.root,
-    ),
-    panel,
-  );
+    { name: 'Statistics', isOffered: outside?.mayRead('') === true, view: () => statisticsView(signal) },
+    { name: 'Users', isOffered: isAdmin, view: userView },
+  ];
 }
 
-function tell(error: unknown): void {
-  notify((error as Error).message);
+function linkTo({ name }: Tab): string {
+  return `#${name.toLowerCase()}`;
+}
+
+async function keyView(spaces: readonly KeySpace[]): Promise<HTMLElement> {
+  const [, key = '', name] = location.hash.split('/');
+  const namespace = name === undefined ? undefined : decodeURIComponent(name);
+  const linked = spaces.find((each) => each.namespace === namespace);
+  const space = linked ?? spaces[0];
+  if (space === undefined) return element('p', {}, 'This API key may read no keys.');
+  if (linked === undefined && namespace !== undefined)
+    notify(`The namespace ${namespace} does not exist, or may not be read.`);
+  // A link may be older than the token.
+  const isShown = space === linked && /^(?:[0-9a-f]{2})+$/.test(key) && space.mayRead(key);
+  const view = new KeyView(space, spaces);
+  await view.show(isShown ? key : undefined);
+  return view.root;
+}
+
+function showAccount({ keyId, scopes }: Session): void {
+  // Without a token the store either has no API keys, or is open to everyone but administrators.
+  if (keyId === undefined)
+    account.replaceChildren(scopes.includes('admin') ? '' : button('Sign in', () => showSignIn('')));
+  else {
+    const allowed = element('span', { className: 'quiet', title: keyId }, scopes.join(', '));
+    account.replaceChildren(allowed, button('Sign out', signOut));
+  }
+}
+
+function showSignIn(problem: string): void {
+  leaveView();
+  setToken(undefined);
+  nav.replaceChildren();
+  account.replaceChildren();
+  main.replaceChildren(signInView(problem, () => void show()));
+}
+
+/** Leaves nothing of the store in the page. */
+async function signOut(): Promise<void> {
+  if (hasDrafts() && !(await isConfirmed('Sign out, and discard your edits?', 'Discard'))) return;
+  discardDrafts();
+  notices.replaceChildren();
+  history.replaceState(undefined, '', location.pathname);
+  setToken(undefined);
+  main.replaceChildren();
+  await show();
 }
 
 start();

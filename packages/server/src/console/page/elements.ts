@@ -3,6 +3,10 @@
 type Names = HTMLElementTagNameMap;
 type Properties<Name extends keyof Names> = Partial<Omit<Names[Name], 'style' | 'children' | 'dataset'>>;
 
+const NOTICE_MS = 5000;
+/** How long a browser may take to begin a download. */
+const DOWNLOAD_MS = 60_000;
+
 export function element<Name extends keyof Names>(
   name: Name,
   properties: Properties<Name> = {},
@@ -32,7 +36,7 @@ async function press(pressed: HTMLButtonElement, action: () => unknown): Promise
   try {
     await action();
   } catch (error) {
-    notify((error as Error).message);
+    report(error);
   } finally {
     pressed.ariaBusy = 'false';
     if (form !== null) form.inert = false;
@@ -46,26 +50,87 @@ export function labelled(text: string, field: HTMLElement): HTMLLabelElement {
   return element('label', {}, element('span', {}, text), field);
 }
 
-let notice: HTMLElement | undefined;
-const NOTICE_MS = 5000;
+/** A button that lets the user choose files. */
+export function fileButton(
+  text: string,
+  take: (files: readonly File[]) => Promise<void>,
+  { multiple }: { readonly multiple: boolean },
+): HTMLElement {
+  const input = element('input', { type: 'file', multiple, hidden: true });
+  const shown = button(text, () => input.click());
+  input.addEventListener('change', () => {
+    const files = [...(input.files ?? [])];
+    // Choosing the same file again is a change too.
+    input.value = '';
+    if (files.length > 0) void press(shown, () => take(files));
+  });
+  return element('span', {}, shown, input);
+}
 
-/** Shows a message at the edge of the page: for a while, or until it is closed if there is something to do about it. */
+export function download(name: string, content: Blob): void {
+  // Without its own type, a value cannot become a page of this origin.
+  const href = URL.createObjectURL(new Blob([content], { type: 'application/octet-stream' }));
+  element('a', { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_MS);
+}
+
+/** Resolves with whether the user has pressed `verb`. Enter and Escape cancel. */
+export function isConfirmed(question: string, verb: string): Promise<boolean> {
+  const cancel = element('button', { autofocus: true }, 'Cancel');
+  const confirm = element('button', { className: 'danger', value: 'yes' }, verb);
+  const dialog = element(
+    'dialog',
+    { ariaLabel: question },
+    element('p', {}, question),
+    element('form', { method: 'dialog', className: 'actions' }, cancel, confirm),
+  );
+  document.body.append(dialog);
+  dialog.showModal();
+  return new Promise((resolve) => {
+    dialog.addEventListener('close', () => {
+      dialog.remove();
+      resolve(dialog.returnValue === 'yes');
+    });
+  });
+}
+
+export const notices: HTMLElement = element('div', { className: 'notices', role: 'status' });
+
+/** Shows a message at the edge of the page: for a while, or with an action until it is closed or the action has succeeded. */
 export function notify(text: string, action?: { readonly name: string; readonly run: () => unknown }): void {
-  notice?.remove();
-  const shown = element('div', { className: 'notice', role: 'status' }, element('span', {}, text));
+  const shown = element('div', { className: 'notice' }, element('span', {}, text));
   if (action === undefined) setTimeout(() => shown.remove(), NOTICE_MS);
   else {
-    const run = (): unknown => {
+    const run = async (): Promise<void> => {
+      await action.run();
       shown.remove();
-      return action.run();
     };
     shown.append(button(action.name, run));
   }
   shown.append(button('×', () => shown.remove(), { ariaLabel: 'Close' }));
-  notice = shown;
-  document.body.append(shown);
+  notices.prepend(shown);
+}
+
+export function report(error: unknown): void {
+  if ((error as Error).name !== 'AbortError') notify((error as Error).message);
+}
+
+export function table(titles: readonly string[], rows: HTMLElement): HTMLElement {
+  const head = element('tr', {}, ...titles.map((title) => element('th', {}, title)));
+  return element('div', { className: 'scroll' }, element('table', {}, element('thead', {}, head), rows));
 }
 
 export function shownTime(time: number | undefined): string {
   return time === undefined ? '' : new Date(time).toLocaleString();
+}
+
+export function shownCount(keys: number): string {
+  return `${keys.toLocaleString()} ${keys === 1 ? 'key' : 'keys'}`;
+}
+
+export function shownBytes(bytes: number): string {
+  const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
+  const unit = Math.min(units.length - 1, Math.floor(Math.log2(Math.max(bytes, 1)) / 10));
+  const value = bytes / 2 ** (10 * unit);
+  return `${value >= 100 || unit === 0 ? value.toFixed(0) : value.toFixed(1)} ${units[unit]}`;
 }

@@ -1,162 +1,173 @@
-/** One entry: its value as text, JSON or digits. It is only replaced in the version that is shown. */
-import { bytesOfText, formatOf, hexOf, read, shownKey, textOf, written, type Format } from './bytes.ts';
-import { button, element, labelled, notify, shownTime } from './elements.ts';
-import { deleteEntry, readEntry, ServerFailure, writeEntry, type StoredEntry } from './server.ts';
+/** One entry, or the form for a new one. No version but the one that is shown is replaced or deleted without a question. */
+import { hexOfText, shownKey } from './bytes.ts';
+import { draftsOf, NEW_KEY } from './drafts.ts';
+import {
+  button,
+  download,
+  element,
+  fileButton,
+  isConfirmed,
+  labelled,
+  notify,
+  shownBytes,
+  shownTime,
+} from './elements.ts';
+import type { Content, KeySpace, StoredEntry } from './key-space.ts';
+import { TYPES, ValueEditor } from './value-editor.ts';
 
-export interface EntryEvents {
-  /** An entry was written, or is back. */
-  readonly onSaved: (key: string) => Promise<void>;
-  readonly onDeleted: (key: string) => Promise<void>;
+/** What the panel beside the tree works on, and how it reports to the view of both. */
+export interface PanelContext {
+  readonly space: KeySpace;
+  /** Reads the tree again, and shows a key, or the overview if none is given. */
+  readonly refresh: (key?: string) => Promise<void>;
+  readonly onDraft: () => void;
 }
 
-export async function entryView(key: string, events: EntryEvents): Promise<HTMLElement> {
-  const entry = await readEntry(key);
+export async function entryView(key: string, context: PanelContext): Promise<HTMLElement> {
+  const { space, refresh } = context;
+  const drafts = draftsOf(space.namespace);
+  const draft = drafts.get(key);
+  const entry = draft?.entry ?? (await space.readEntry(key));
   if (entry === undefined) return element('p', { className: 'quiet' }, `${shownKey(key)} is not there.`);
-  const { version, timestamp, size, type } = entry;
-  const isWhole = size === entry.bytes.length;
-  const editor = new ValueEditor(entry);
-  const save = async (): Promise<void> => {
-    await requireUnchanged(() => writeEntry(key, editor.content, version));
-    await events.onSaved(key);
+  const isWhole = entry.size === entry.bytes.length;
+  const mayWrite = space.mayWrite(key);
+  const isReadOnly = !isWhole || !mayWrite;
+  const editor = new ValueEditor(entry, draft, { isReadOnly, hasExpiry: space.namespace === undefined });
+  const store = async (content: Content): Promise<void> => {
+    if (!(await writeOrAsk(space, key, content, entry.version))) return;
+    drafts.delete(key);
+    notify(`${shownKey(key)} is saved.`);
+    await refresh(key);
   };
-  const remove = async (): Promise<void> => {
-    await requireUnchanged(() => deleteEntry(key, version));
-    await events.onDeleted(key);
-    const undo = async (): Promise<void> => {
-      await writeEntry(key, entry, undefined);
-      await events.onSaved(key);
-    };
-    notify(`${shownKey(key)} is deleted.`, isWhole ? { name: 'Undo', run: undo } : undefined);
+  const save = async (): Promise<void> =>
+    editor.isChanged ? store(editor.content) : notify('Nothing has changed.');
+  const upload = async ([file]: readonly File[]): Promise<void> => {
+    if (!(await isConfirmed(`Replace the value of ${shownKey(key)} with ${file!.name}?`, 'Replace'))) return;
+    await store({ ...contentOf(file!), expiresAt: entry.expiresAt });
   };
-  return element(
+  const saveFile = async (): Promise<void> =>
+    download(shownKey(key).split(/[/:]/).at(-1) || 'value', await space.readWholeValue(key));
+  const discard = discardButton(key, context);
+  const form = element(
     'form',
     { className: 'entry', onsubmit: () => false },
     element('h2', { tabIndex: -1 }, shownKey(key)),
-    element(
-      'p',
-      { className: 'quiet' },
-      [
-        `${size.toLocaleString()} bytes`,
-        ...(type === TYPES.hex ? [] : [type]),
-        `version ${version.replaceAll('"', '')}`,
-        `written ${shownTime(timestamp)}`,
-      ].join(', '),
-    ),
-    ...(isWhole ? [] : [element('p', {}, 'This is its beginning. It is too long to be changed here.')]),
-    ...editor.fields,
+    element('p', { className: 'quiet' }, summaryOf(entry)),
+    ...(isWhole ? [] : [element('p', {}, 'This is its beginning. Download it to see or change all of it.')]),
+    ...editor.elements,
     element(
       'div',
       { className: 'actions' },
-      button('Save', save, { className: 'primary', hidden: !isWhole }),
-      button('Delete', remove),
+      ...(isReadOnly ? [] : [button('Save', save, { className: 'primary' })]),
+      button('Download', saveFile),
+      ...(mayWrite
+        ? [
+            fileButton('Upload', upload, { multiple: false }),
+            button('Delete', () => remove(key, entry, context), { className: 'danger' }),
+          ]
+        : []),
+      discard,
     ),
   );
+  form.addEventListener('input', () => {
+    if (editor.isChanged) drafts.set(key, { ...editor.fields, entry, name: '' });
+    else drafts.delete(key);
+    discard.hidden = !drafts.has(key);
+    context.onDraft();
+  });
+  return form;
 }
 
-/** The form for a key that is not there yet. `prefix` is what its name begins with. */
-export function newEntryView(prefix: string, { onSaved }: EntryEvents): HTMLElement {
-  const name = element('input', { value: prefix, required: true, spellcheck: false });
-  const editor = new ValueEditor(undefined);
+/** The form for a key that does not exist yet. `prefix` is the text that its name begins with. */
+export function newEntryView(prefix: string, context: PanelContext): HTMLElement {
+  const { space } = context;
+  const drafts = draftsOf(space.namespace);
+  const draft = drafts.get(NEW_KEY);
+  const name = element('input', { value: draft?.name ?? prefix, spellcheck: false });
+  const hasExpiry = space.namespace === undefined;
+  const editor = new ValueEditor(undefined, draft, { isReadOnly: false, hasExpiry });
   const save = async (): Promise<void> => {
-    const key = hexOf(bytesOfText(name.value));
-    await requireUnchanged(() => writeEntry(key, editor.content, undefined));
-    await onSaved(key);
+    if (name.value === '') throw new RangeError('The key needs a name.');
+    const key = hexOfText(name.value);
+    if (!(await writeOrAsk(space, key, editor.content, undefined))) return;
+    drafts.delete(NEW_KEY);
+    notify(`${shownKey(key)} is saved.`);
+    await context.refresh(key);
   };
-  return element(
+  const discard = discardButton(NEW_KEY, context);
+  const form = element(
     'form',
     { className: 'entry', onsubmit: () => false },
     element('h2', {}, 'New key'),
     labelled('Key', name),
-    ...editor.fields,
-    element('div', { className: 'actions' }, button('Save', save, { className: 'primary' })),
+    ...editor.elements,
+    element('div', { className: 'actions' }, button('Save', save, { className: 'primary' }), discard),
   );
+  form.addEventListener('input', () => {
+    drafts.set(NEW_KEY, { ...editor.fields, entry: undefined, name: name.value });
+    discard.hidden = false;
+    context.onDraft();
+  });
+  return form;
 }
 
-/** What a new value is, by the format in which it was written. */
-const TYPES: Readonly<Record<Format, string>> = {
-  text: 'text/plain; charset=utf-8',
-  json: 'application/json',
-  hex: 'application/octet-stream',
-};
-
-class ValueEditor {
-  readonly fields: readonly HTMLElement[];
-  readonly #text: HTMLTextAreaElement;
-  readonly #expiry: HTMLInputElement;
-  readonly #before: Uint8Array<ArrayBuffer>;
-  readonly #type: string | undefined;
-  #format: Format;
-
-  constructor(entry: StoredEntry | undefined) {
-    const bytes = entry?.bytes ?? new Uint8Array();
-    this.#before = bytes;
-    this.#type = entry?.type;
-    this.#format = entry === undefined ? 'text' : formatOf(bytes);
-    this.#text = element('textarea', { value: written(bytes, this.#format), spellcheck: false, rows: 14 });
-    this.#expiry = element('input', {
-      type: 'datetime-local',
-      step: '1',
-      value: localTime(entry?.expiresAt),
-    });
-    const format = element(
-      'select',
-      {},
-      ...(['text', 'json', 'hex'] as const).map((each) => element('option', { value: each }, each)),
-    );
-    format.value = this.#format;
-    format.addEventListener('change', () => {
-      const wanted = format.value as Format;
-      try {
-        this.#text.value = written(this.#bytes, wanted);
-        this.#format = wanted;
-      } catch (error) {
-        format.value = this.#format;
-        notify((error as Error).message);
-      }
-    });
-    this.fields = [
-      labelled('Value', this.#text),
-      element(
-        'div',
-        { className: 'row' },
-        labelled('Shown as', format),
-        labelled('Expires (empty: never)', this.#expiry),
-      ),
-    ];
-  }
-
-  /** Throws if the text is none of its format. */
-  get content(): Pick<StoredEntry, 'bytes' | 'type' | 'expiresAt'> {
-    return {
-      bytes: this.#bytes,
-      type: this.#type ?? TYPES[this.#format],
-      expiresAt: this.#expiry.value === '' ? undefined : new Date(this.#expiry.value).getTime(),
-    };
-  }
-
-  get #bytes(): Uint8Array<ArrayBuffer> {
-    return read(this.#text.value, this.#format, textOf(this.#before));
-  }
+/** Writes if the key has `version`, or without one is absent; else only if the user agrees. Resolves with whether it has written. */
+export async function writeOrAsk(
+  space: KeySpace,
+  key: string,
+  content: Content,
+  version: string | undefined,
+): Promise<boolean> {
+  if (await space.writeIf(key, content, version)) return true;
+  const problem = version === undefined ? 'exists already' : 'has changed since it was shown';
+  if (!(await isConfirmed(`${shownKey(key)} ${problem}. Replace its value with yours?`, 'Replace')))
+    return false;
+  await space.write(key, content);
+  return true;
 }
 
-/** Says what a failed condition means here. */
-async function requireUnchanged(write: () => Promise<void>): Promise<void> {
-  try {
-    await write();
-  } catch (error) {
-    if (!(error instanceof ServerFailure && error.status === 412)) throw error;
-    throw new Error(
-      'Nothing was written: the key has changed since it was shown. Open it again to see its value.',
-      {
-        cause: error,
-      },
-    );
-  }
+export function contentOf(file: File): Content {
+  return { bytes: file, type: file.type || TYPES.hex, expiresAt: undefined };
 }
 
-/** As the field wants it: in local time, without a zone. */
-function localTime(time: number | undefined): string {
-  if (time === undefined) return '';
-  const local = new Date(time - new Date(time).getTimezoneOffset() * 60_000);
-  return local.toISOString().slice(0, 19);
+/** Offers Undo if the page holds all that would be lost, and otherwise asks first. */
+async function remove(key: string, entry: StoredEntry, { space, refresh }: PanelContext): Promise<void> {
+  const drafts = draftsOf(space.namespace);
+  const name = shownKey(key);
+  const isWhole = entry.size === entry.bytes.length;
+  if (!isWhole || drafts.has(key)) {
+    const question = isWhole
+      ? `Delete ${name}, and discard your edits?`
+      : `Delete ${name} for good? Its ${shownBytes(entry.size)} cannot be brought back.`;
+    if (!(await isConfirmed(question, 'Delete'))) return;
+  }
+  if (!(await space.deleteIf(key, entry.version))) {
+    throw new Error(`Nothing was deleted: ${name} has changed since it was shown.`);
+  }
+  drafts.delete(key);
+  const undo = async (): Promise<void> => {
+    if (!(await writeOrAsk(space, key, entry, undefined))) throw new Error('Nothing was written.');
+    await refresh(key);
+  };
+  notify(`${name} is deleted.`, isWhole ? { name: 'Undo', run: undo } : undefined);
+  await refresh();
+}
+
+function discardButton(key: string, { space, refresh }: PanelContext): HTMLElement {
+  const drafts = draftsOf(space.namespace);
+  const discard = async (): Promise<void> => {
+    if (!(await isConfirmed('Discard your edits?', 'Discard'))) return;
+    drafts.delete(key);
+    await refresh(key === NEW_KEY ? undefined : key);
+  };
+  return button('Discard edits', discard, { hidden: !drafts.has(key) });
+}
+
+function summaryOf({ size, type, version, timestamp }: StoredEntry): string {
+  return [
+    `${size.toLocaleString()} bytes`,
+    ...(type === TYPES.hex ? [] : [type]),
+    `version ${version.replaceAll('"', '')}`,
+    `written ${shownTime(timestamp)}`,
+  ].join(', ');
 }

@@ -4,49 +4,73 @@
  */
 import { shownKey } from './bytes.ts';
 import { button, element } from './elements.ts';
-import { readTree, type TreeItem } from './server.ts';
+import type { KeySpace, TreeItem } from './key-space.ts';
 
 /** What ends a folder, `/` and `:`, in hexadecimal digits as all keys here. */
 const SEPARATORS = new Set(['2f', '3a']);
 
+export interface TreeEvents {
+  readonly onKey: (key: string) => Promise<void>;
+  readonly onFolder: (prefix: string) => Promise<void>;
+}
+
 export class KeyTree {
   readonly root: HTMLElement = element('div', { className: 'tree', role: 'tree', ariaLabel: 'Keys' });
-  readonly #select: (key: string) => void;
+  readonly #space: KeySpace;
+  readonly #events: TreeEvents;
   /** The folders that are open, also after the tree is read again. */
   readonly #open = new Set<string>();
+  #marked: string | undefined;
+  /** Only the newest call of {@link show} changes the page. */
+  #shows = 0;
+  /** Counting takes longer than listing, so only folders in sight are counted, one after the other. */
+  readonly #inSight = new IntersectionObserver((entries) => this.#countFolders(entries));
+  #counting: Promise<void> = Promise.resolve();
 
-  constructor(select: (key: string) => void) {
-    this.#select = select;
+  constructor(space: KeySpace, events: TreeEvents) {
+    this.#space = space;
+    this.#events = events;
     this.root.addEventListener('keydown', (event) => this.#move(event));
     // One key of the keyboard leads into the tree and out of it, however many items it has.
     this.root.addEventListener('focusin', ({ target }) => this.#enterAt(target as HTMLElement));
   }
 
-  /** Shows what begins with `prefix`. */
+  /** Shows what begins with `prefix` and may be read. */
   async show(prefix: string): Promise<void> {
+    const turn = ++this.#shows;
     const list = element('div', { role: 'group' });
-    await this.#fill(list, prefix, foldersOf(prefix).at(-1) ?? '');
+    const above = foldersOf(prefix).at(-1) ?? '';
+    if (this.#space.mayRead(prefix)) await this.#fill(list, prefix, above);
+    else {
+      const allowed = this.#space.readable.filter((each) => each.startsWith(prefix));
+      if (allowed.length === 1) this.#open.add(allowed[0]!);
+      for (const each of allowed) list.append(await this.#folder(each, above));
+    }
+    if (turn !== this.#shows) return;
     if (list.childElementCount === 0) list.append(element('p', { className: 'quiet' }, 'No keys.'));
     this.root.replaceChildren(list);
+    this.mark(this.#marked);
     const first = this.root.querySelector('button');
     if (first !== null) this.#enterAt(first);
   }
 
   /** Opens the folders of a key when the tree is shown the next time. */
   reveal(key: string): void {
-    for (const folder of foldersOf(key)) this.#open.add(folder);
+    const allowed = this.#space.readable.filter((prefix) => key.startsWith(prefix));
+    for (const folder of [...allowed, ...foldersOf(key)]) this.#open.add(folder);
   }
 
-  mark(key: string): void {
+  mark(key: string | undefined): void {
+    this.#marked = key;
     for (const item of this.root.querySelectorAll<HTMLElement>('[data-key]')) {
       item.ariaSelected = String(item.dataset['key'] === key);
     }
   }
 
   async #fill(list: HTMLElement, prefix: string, above: string, cursor?: string): Promise<void> {
-    const { items, cursor: next } = await readTree(prefix, cursor);
+    const { items, cursor: next } = await this.#space.readTree(prefix, cursor);
     for (const item of items)
-      list.append(item.version === undefined ? await this.#folder(item, above) : this.#leaf(item, above));
+      list.append(item.version === undefined ? await this.#folder(item.key, above) : this.#leaf(item, above));
     if (next === undefined) return;
     const more = button('Show more', async () => {
       await this.#fill(list, prefix, above, next);
@@ -60,7 +84,7 @@ export class KeyTree {
   }
 
   #leaf({ key }: TreeItem, above: string): HTMLElement {
-    const item = button(nameBelow(key, above), () => this.#select(key), {
+    const item = button(nameBelow(key, above), () => this.#events.onKey(key), {
       role: 'treeitem',
       title: shownKey(key),
     });
@@ -68,10 +92,16 @@ export class KeyTree {
     return item;
   }
 
-  async #folder({ key }: TreeItem, above: string): Promise<HTMLElement> {
+  async #folder(key: string, above: string): Promise<HTMLElement> {
     const list = element('div', { role: 'group', hidden: true });
-    const name = button(nameBelow(key, above), () => toggle(), { role: 'treeitem', ariaExpanded: 'false' });
-    name.classList.add('folder');
+    const name = button('', () => Promise.all([toggle(), this.#events.onFolder(key)]), {
+      role: 'treeitem',
+      ariaExpanded: 'false',
+      className: 'folder',
+    });
+    name.append(element('span', {}, nameBelow(key, above)));
+    name.dataset['prefix'] = key;
+    this.#inSight.observe(name);
     const toggle = async (): Promise<void> => {
       const isOpen = name.ariaExpanded === 'true';
       if (!isOpen && list.childElementCount === 0) await this.#fill(list, key, key);
@@ -82,6 +112,19 @@ export class KeyTree {
     };
     if (this.#open.has(key)) await toggle();
     return element('div', { role: 'none' }, name, list);
+  }
+
+  #countFolders(entries: readonly IntersectionObserverEntry[]): void {
+    for (const { target } of entries.filter(({ isIntersecting }) => isIntersecting)) {
+      this.#inSight.unobserve(target);
+      this.#counting = this.#counting.then(() => this.#count(target as HTMLElement));
+    }
+  }
+
+  async #count(folder: HTMLElement): Promise<void> {
+    if (!folder.isConnected) return;
+    const count = await this.#space.shownCount(folder.dataset['prefix']!).catch(() => '?');
+    folder.append(element('span', { className: 'count' }, count));
   }
 
   #enterAt(item: HTMLElement): void {
@@ -119,5 +162,5 @@ function foldersOf(key: string): string[] {
 
 /** A key without the folder that it is in. Digits end at whole bytes, so they can be cut anywhere that a folder ends. */
 function nameBelow(key: string, above: string): string {
-  return shownKey(key.slice(above.length)) || '(the folder itself)';
+  return shownKey(key.slice(above.length)) || (key === '' ? '(the empty key)' : '(the folder itself)');
 }

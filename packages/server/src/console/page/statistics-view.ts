@@ -1,36 +1,63 @@
-/** Figures of the store, and how they change while the page is open. */
+/** Figures of requests and of the store, and how they change while the page is open. */
 import type Plot from 'uplot';
 
-import { element } from './elements.ts';
-import { askJson } from './server.ts';
+import { element, shownBytes } from './elements.ts';
+import {
+  requestsBetween,
+  requestTotalsOf,
+  type RequestFigures,
+  type RequestTotals,
+} from './request-figures.ts';
+import { ask, askJson } from './server.ts';
 
 /** The library is a script of its own. */
 declare const uPlot: typeof Plot;
 
-interface Figures {
+interface StoreFigures {
   readonly disk_entries: number;
   readonly disk_size_bytes: number;
   readonly memory_size_bytes: number;
   readonly memory_hit_rate: number;
 }
 
+/** Rates need two samples, so the first has none. */
+type Figures = StoreFigures & Partial<RequestFigures>;
+
 interface Plotted {
   readonly name: string;
-  readonly of: (figures: Figures) => number;
+  /** One value for each line; undefined leaves a gap. */
+  readonly of: (figures: Figures) => readonly (number | undefined)[];
+  /** The names of the lines, if there are two. */
+  readonly lines?: readonly [string, string];
   readonly shown: (value: number) => string;
-  /** Steps between the lines of the plot, where the library's do not suit. */
+  /** Steps between the lines of the grid, where the library's do not suit. */
   readonly steps?: number[];
 }
 
 const POWERS_OF_TWO = Array.from({ length: 50 }, (_, index) => 2 ** index);
+const COLOURS = ['--accent', '--second'] as const;
+const ROUNDED = new Intl.NumberFormat(undefined, { notation: 'compact', maximumSignificantDigits: 3 });
 
 const PLOTTED: readonly Plotted[] = [
-  { name: 'Keys', of: (each) => each.disk_entries, shown: (value) => value.toLocaleString() },
-  { name: 'On disk', of: (each) => each.disk_size_bytes, shown: shownBytes, steps: POWERS_OF_TWO },
-  { name: 'In memory', of: (each) => each.memory_size_bytes, shown: shownBytes, steps: POWERS_OF_TWO },
+  { name: 'Requests a second', of: (each) => [each.perSecond], shown: (value) => ROUNDED.format(value) },
+  {
+    name: 'Latency',
+    lines: ['median', '99th percentile'],
+    of: (each) => [each.medianMs, each.p99Ms],
+    shown: (value) => `${ROUNDED.format(value)} ms`,
+  },
+  {
+    name: 'Errors a second',
+    lines: ['refused (4xx but 404)', 'failed (5xx)'],
+    of: (each) => [each.refusedPerSecond, each.failedPerSecond],
+    shown: (value) => ROUNDED.format(value),
+  },
+  { name: 'Keys', of: (each) => [each.disk_entries], shown: (value) => value.toLocaleString() },
+  { name: 'On disk', of: (each) => [each.disk_size_bytes], shown: shownBytes, steps: POWERS_OF_TWO },
+  { name: 'In memory', of: (each) => [each.memory_size_bytes], shown: shownBytes, steps: POWERS_OF_TWO },
   {
     name: 'Reads from memory',
-    of: (each) => each.memory_hit_rate * 100,
+    of: (each) => [each.memory_hit_rate * 100],
     shown: (value) => `${value.toFixed(0)} %`,
   },
 ];
@@ -43,19 +70,25 @@ const BEFORE = 60;
 
 export function statisticsView(signal: AbortSignal): HTMLElement {
   const panels = PLOTTED.map((plotted) => new Panel(plotted));
+  let before: { readonly time: number; readonly totals: RequestTotals } | undefined;
   const update = async (): Promise<void> => {
-    const figures = await askJson<Figures>('stats');
-    for (const panel of panels) panel.add(Date.now() / 1000, figures);
+    const store = await askJson<StoreFigures>('stats');
+    const totals = requestTotalsOf(await (await ask('metrics', { signal })).text());
+    const time = Date.now() / 1000;
+    const requests = before && requestsBetween(before.totals, totals, time - before.time);
+    before = { time, totals };
+    for (const panel of panels) panel.add(time, { ...store, ...requests });
   };
   const state = element('p', { className: 'quiet', role: 'status' });
   const tick = async (): Promise<void> => {
+    if (signal.aborted) return;
     try {
       await update();
       state.textContent = '';
     } catch (error) {
       state.textContent = (error as Error).message;
     }
-    if (!signal.aborted) setTimeout(() => void tick(), INTERVAL_MS);
+    setTimeout(() => void tick(), INTERVAL_MS);
   };
   void tick();
   return element(
@@ -69,79 +102,78 @@ export function statisticsView(signal: AbortSignal): HTMLElement {
 class Panel {
   readonly root: HTMLElement;
   readonly #plotted: Plotted;
-  readonly #figure: HTMLElement = element('strong');
-  readonly #place: HTMLElement = element('div');
+  readonly #figure: HTMLElement = element('div', { className: 'figures' });
+  readonly #area: HTMLElement = element('div');
   readonly #times: number[] = [];
-  readonly #values: (number | null)[] = [];
+  readonly #lines: (number | null)[][];
   #plot: Plot | undefined;
 
   constructor(plotted: Plotted) {
     this.#plotted = plotted;
+    this.#lines = (plotted.lines ?? [plotted.name]).map(() => []);
     this.root = element(
       'div',
-      { className: 'panel' },
+      { className: 'panel', role: 'figure', ariaLabel: plotted.name },
       element('span', {}, plotted.name),
       this.#figure,
-      this.#place,
+      this.#area,
     );
   }
 
   add(time: number, figures: Figures): void {
-    const value = this.#plotted.of(figures);
-    this.#figure.textContent = this.#plotted.shown(value);
-    if (this.#times.length === 0) {
-      this.#times.push(time - BEFORE);
-      this.#values.push(null);
-    }
-    this.#times.push(time);
-    this.#values.push(value);
-    if (this.#times.length > POINTS_MAX) {
-      this.#times.shift();
-      this.#values.shift();
-    }
+    const { of, shown, lines } = this.#plotted;
+    const values = of(figures);
+    this.#figure.replaceChildren(
+      ...values.flatMap((value, index) => [
+        element('strong', {}, value === undefined ? '–' : shown(value)),
+        ...(lines === undefined ? [] : [element('span', { className: `line-${index}` }, lines[index]!)]),
+      ]),
+    );
+    if (this.#times.length === 0) this.#push(time - BEFORE, []);
+    this.#push(time, values);
     this.#plot ??= this.#draw();
-    this.#plot.setSize({ width: this.#place.clientWidth, height: HEIGHT });
-    this.#plot.setData([this.#times, this.#values]);
+    this.#plot.setSize({ width: this.#area.clientWidth, height: HEIGHT });
+    this.#plot.setData([this.#times, ...this.#lines]);
+  }
+
+  #push(time: number, values: readonly (number | undefined)[]): void {
+    this.#times.push(time);
+    for (const [index, line] of this.#lines.entries()) line.push(values[index] ?? null);
+    if (this.#times.length > POINTS_MAX) for (const each of [this.#times, ...this.#lines]) each.shift();
   }
 
   #draw(): Plot {
     const { shown, steps } = this.#plotted;
-    const style = getComputedStyle(document.documentElement);
-    const quiet = style.getPropertyValue('--quiet');
+    // Read at each drawing, since the system may switch between light and dark.
+    const colour = (name: string) => (): string => getComputedStyle(document.body).getPropertyValue(name);
     const axis = {
-      stroke: quiet,
-      grid: { stroke: style.getPropertyValue('--line'), width: 1 },
+      stroke: colour('--quiet'),
+      grid: { stroke: colour('--line'), width: 1 },
       ticks: { show: false },
     };
     const options: Plot.Options = {
-      width: this.#place.clientWidth,
+      width: this.#area.clientWidth,
       height: HEIGHT,
       legend: { show: false },
       cursor: { show: false },
-      scales: { y: { range: (_plot, least, most) => [Math.min(0, least), Math.max(most * 1.1, 1)] } },
+      scales: { y: { range: (_plot, _least, most) => [0, Math.max(most * 1.1, 1)] } },
       axes: [
         {
           ...axis,
+          size: 24,
           space: 80,
           values: (_plot, times) => times.map((time) => new Date(time * 1000).toLocaleTimeString()),
         },
         {
           ...axis,
-          size: 64,
-          space: 30,
+          size: 72,
+          space: 24,
           ...(steps === undefined ? {} : { incrs: steps }),
           values: (_plot, values) => values.map(shown),
         },
       ],
-      series: [{}, { stroke: style.getPropertyValue('--accent'), width: 2 }],
+      series: [{}, ...this.#lines.map((_, index) => ({ stroke: colour(COLOURS[index]!), width: 2 }))],
     };
-    return new uPlot(options, [this.#times, this.#values], this.#place);
+    return new uPlot(options, [this.#times, ...this.#lines], this.#area);
   }
-}
-
-function shownBytes(bytes: number): string {
-  const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
-  const unit = Math.min(units.length - 1, Math.floor(Math.log2(Math.max(bytes, 1)) / 10));
-  const value = bytes / 2 ** (10 * unit);
-  return `${value >= 100 || unit === 0 ? value.toFixed(0) : value.toFixed(1)} ${units[unit]}`;
 }

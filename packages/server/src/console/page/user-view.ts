@@ -1,5 +1,5 @@
 /** Users and their API keys, for administrators. */
-import { button, element, labelled, notify, shownTime } from './elements.ts';
+import { button, element, isConfirmed, labelled, notify, report, shownTime } from './elements.ts';
 import { askJson, ServerFailure } from './server.ts';
 
 interface User {
@@ -73,7 +73,7 @@ function userPart({ userId, username, lastLogin }: User, onChange: () => Promise
     });
   };
   const remove = async (): Promise<void> => {
-    if (!confirm(`Delete ${username} with all API keys?`)) return;
+    if (!(await isConfirmed(`Delete ${username} with all API keys?`, 'Delete'))) return;
     await askJson(path, 'DELETE');
     await onChange();
   };
@@ -92,7 +92,7 @@ function userPart({ userId, username, lastLogin }: User, onChange: () => Promise
     ),
   );
   details.addEventListener('toggle', () => {
-    if (details.open) show().catch((error: unknown) => notify((error as Error).message));
+    if (details.open) show().catch(report);
   });
   return details;
 }
@@ -102,6 +102,8 @@ function keyRow(
   onChange: () => Promise<void>,
 ): HTMLElement {
   const revoke = async (): Promise<void> => {
+    const question = `Revoke the API key ${label || keyId}? Programs that use it are refused at once.`;
+    if (!(await isConfirmed(question, 'Revoke'))) return;
     await askJson(`admin/keys/${keyId}`, 'DELETE');
     await onChange();
   };

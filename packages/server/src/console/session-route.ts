@@ -1,0 +1,32 @@
+/** `/console/session`: what the caller's token allows, so that the console offers only that. */
+import type { StorageManager } from '@htkv/namespaces';
+
+import type { HttpServer } from '../schema-types.ts';
+
+/** `server` has to identify callers. The response is the `Session` of the page. */
+export function addSessionRoute(server: HttpServer, namespaces: StorageManager | undefined): void {
+  server.route({
+    method: 'GET',
+    url: '/console/session',
+    schema: { hide: true },
+    handler: ({ exchange: { caller } }, reply) => {
+      const grants = [undefined, ...(namespaces?.listNamespaces() ?? [])].map((namespace) => ({
+        namespace,
+        read: outermost(caller.prefixesFor('read', namespace)),
+        write: outermost(caller.prefixesFor('write', namespace)),
+      }));
+      return reply.header('cache-control', 'no-store').send({
+        keyId: caller.keyId,
+        scopes: caller.scopes,
+        hasNamespaces: namespaces !== undefined,
+        grants: grants.filter(({ read }) => read.length > 0),
+      });
+    },
+  });
+}
+
+/** Sorted, and without the prefixes that another one includes. */
+function outermost(prefixes: readonly string[]): string[] {
+  const sorted = [...new Set(prefixes)].toSorted();
+  return sorted.filter((prefix) => !sorted.some((other) => other !== prefix && prefix.startsWith(other)));
+}

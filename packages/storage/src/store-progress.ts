@@ -108,6 +108,14 @@ export class StoreProgress {
     return !this.#isOpenToOthers() && !this.#log.hasOpenValues && this.#log.openBytes < QUICK_BYTES;
   }
 
+  /**
+   * Whether a durable commit should begin now: the write that ends a segment waits for all of it that is not durable. Only
+   * known while no other thread writes.
+   */
+  get isSegmentEnding(): boolean {
+    return !this.#isOpenToOthers() && this.#log.isEndingSoon;
+  }
+
   /** The highest version of any write so far. */
   get highestVersion(): number {
     return this.#get(Field.highestVersion);

@@ -146,13 +146,13 @@ export class Committer {
     const waited = now - this.timers.undurableSince;
     // If the clock was set back, commit now rather than wait until it has caught up.
     const isDue = waited >= this.#fsyncIntervalMs || waited < 0;
+    const { openGroupBytes, isSegmentEnding } = this.#store.progress;
     if (level === 'os' || this.#isEnding) this.commitNow(isDue ? 'disk' : 'os');
     else if (isDue) this.#commitSoon('disk');
-    else if (this.#store.progress.openGroupBytes > OPEN_BYTES_MAX) this.#commitSoon('os');
-    else if (this.#store.progress.openGroupBytes > BUSY_BYTES && !this.#store.expectCommits()) {
-      // The commit thread is not up yet. Commit small groups often on this thread, about 3 ms each.
-      this.#commitSoon('disk');
-    }
+    else if (openGroupBytes > BUSY_BYTES && isSegmentEnding) this.#commitSoon('disk');
+    else if (openGroupBytes > OPEN_BYTES_MAX) this.#commitSoon('os');
+    // The commit thread is not up yet. Commit small groups often on this thread, about 3 ms each.
+    else if (openGroupBytes > BUSY_BYTES && !this.#store.expectCommits()) this.#commitSoon('disk');
   }
 
   /**

@@ -77,6 +77,12 @@ export class HybridLog {
     return active !== undefined && this.tail > active.durableBytes;
   }
 
+  /** Whether the active segment has less room left than it has bytes that are not durable. */
+  get isEndingSoon(): boolean {
+    const { active } = this.#segments;
+    return active !== undefined && this.#segmentBytesMax - this.tail < this.tail - active.durableBytes;
+  }
+
   /** The segment in which room was reserved. */
   get active(): Segment {
     const { active } = this.#segments;

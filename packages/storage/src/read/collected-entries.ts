@@ -51,8 +51,9 @@ export class CollectedEntries {
   #numbers: number[] | undefined;
   readonly #canChange: boolean;
   readonly #hasTextKeys: boolean;
-  /** Hash and address of each entry that can change, if its record was looked up. */
-  readonly #cells: number[];
+  /** Key hash and address of each entry, both signed; 0 unless its record was looked up. */
+  readonly #hashes: number[];
+  readonly #addresses: number[];
   readonly #table: HashIndex;
   readonly #control: ControlMemory;
   readonly #flips: number;
@@ -71,8 +72,10 @@ export class CollectedEntries {
     hasTextKeys = false,
   ) {
     this.keys = keys;
-    this.texts = withRoomFor(keys.length);
-    this.#cells = withRoomFor(canChange ? 2 * keys.length : 0);
+    // With their final length, since growing them takes longer than filling them.
+    this.texts = keys.map(() => undefined);
+    this.#hashes = keys.map(() => 0);
+    this.#addresses = this.#hashes.slice();
     this.#canChange = canChange;
     this.#hasTextKeys = hasTextKeys;
     this.#table = table;
@@ -86,10 +89,8 @@ export class CollectedEntries {
   add(key: Uint8Array, value: Uint8Array | string | undefined, hash: number, address: number): void {
     const index = this.count;
     this.count = index + 1;
-    if (this.#canChange) {
-      this.#cells[2 * index] = hash;
-      this.#cells[2 * index + 1] = address | 0;
-    }
+    this.#hashes[index] = hash;
+    this.#addresses[index] = address | 0;
     this.keys[index] = key;
     if (typeof value === 'string') this.texts[index] = value;
     else this.values[index] = value;
@@ -148,12 +149,7 @@ export class CollectedEntries {
     // Records do not change, but their addresses can be reused after a rollback or a removed segment.
     if (block.peek(Field.rollbacks) !== this.#rollbacks) return false;
     if (block.peek(Field.segmentsVersion) !== this.#segmentsVersion) return false;
-    const cells = this.#cells;
-    return cells[index * 2] !== undefined && this.#table.holds(cells[index * 2]!, cells[index * 2 + 1]!);
+    const address = this.#addresses[index]!;
+    return address !== 0 && this.#table.holds(this.#hashes[index]!, address);
   }
-}
-
-/** An array that does not have to grow while it is filled, which takes longer than filling it. */
-function withRoomFor<Item>(length: number): Item[] {
-  return new Array<Item>(length);
 }

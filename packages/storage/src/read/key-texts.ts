@@ -10,7 +10,7 @@ const RUN = Buffer.from(new ArrayBuffer(RUN_BYTES));
  * The text of each short key that is ASCII. The other keys, which may be borrowed, are replaced by copies.
  */
 export function keyTexts(keys: Uint8Array[]): (string | undefined)[] {
-  const texts = new Array<string | undefined>(keys.length);
+  const texts = keys.map((): string | undefined => undefined);
   for (let first = 0; first < keys.length;) {
     let end = first;
     let used = 0;

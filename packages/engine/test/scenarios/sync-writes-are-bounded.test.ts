@@ -24,6 +24,15 @@ describe.for(['memory', 'os'] as const)('a write at level %s', (durability) => {
     expect(machine.timers).toBe(0);
   });
 
+  test('is durable in time after a commit of the same millisecond', () => {
+    const machine = new SimulatedMachine({ isManual: true });
+    const engine = machine.open({ fsyncIntervalMs: 40 });
+    for (const key of ['a', 'b']) engine.putSync(key, '1', { durability: 'disk' });
+    engine.putSync('c', '1', { durability });
+    machine.advance(40);
+    expect(durableKeys(machine)).toBe(3);
+  });
+
   test('takes part in one sync with its neighbours', () => {
     const machine = new SimulatedMachine({ isManual: true });
     const engine = machine.open({ fsyncIntervalMs: 40 });

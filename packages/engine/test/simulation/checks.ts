@@ -23,6 +23,9 @@ export function checkContents(life: Life, isWhole: boolean, engine: SingleNodeEn
     keys.map((key) => [key, ledger.get(key)]),
     isWhole,
   );
+  // The same short ranges after each step, which the engine answers from the keys that it keeps of them.
+  agree(texts(engine.keys({ limit: 3 })), keys.slice(0, 3));
+  agree(texts(engine.keys({ limit: 2, reverse: true })), keys.slice(-2).reverse());
   if (!isWhole) return;
   const system = engine.system('simulated');
   agree([texts(system.keys()), system.count()], [all.slice(keys.length), all.length - keys.length]);

@@ -53,3 +53,22 @@ test('each key is consumed once', async () => {
       .sort((left, right) => left - right),
   ).toEqual(Array.from({ length: TIMES }, (_, index) => index));
 });
+
+test('each job of a queue is taken once, while all threads add to it', async () => {
+  const got = await JoinedThread.runTogether(
+    shared.threads,
+    () => TIMES,
+    (engine, times) => {
+      const mine: number[] = [];
+      for (let time = 0; time < times; time += 1) {
+        const job = engine.incrementSync('jobs');
+        engine.putSync(`queue ${String(job).padStart(5, '0')}`, `${job}`);
+        const [, entry] = engine.consumeFirstSync({ prefix: 'queue ' })!;
+        mine.push(Number(new TextDecoder().decode(entry.value)));
+      }
+      return mine;
+    },
+  );
+  const all = got.flat().sort((left, right) => left - right);
+  expect(all).toEqual(Array.from({ length: THREADS * TIMES }, (_, index) => index + 1));
+});

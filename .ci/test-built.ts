@@ -15,7 +15,7 @@ const BREAKABLE = [
   'client/test/connection',
   'crypto/test/hash-threads',
   'engine/test/{lifetime/ends-by-itself,scenarios/bad-input,threads/durable-in-every-thread}',
-  'server/test/{console/console.isolated,threads/threads}',
+  'server/test/{console/address,threads/threads}',
   'sharding/test/threads/threads',
 ];
 

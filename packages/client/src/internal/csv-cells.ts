@@ -15,6 +15,8 @@ export interface Rows {
   readonly end: number;
   /** Whether the next row has a quote that is not closed, or text after one. */
   readonly isMalformed: boolean;
+  /** Whether the text has more than `cellsMax` cells. */
+  readonly isTooLong?: true;
 }
 
 /** Any number of apostrophes before a formula, so that those of the text itself are kept. */
@@ -22,12 +24,20 @@ const FORMULA = /^'*[=+\-@\t\r]/;
 const NUMBER = /^[+-]?\d+(?:\.\d+)?$/;
 
 /** The complete rows of `text`. With `isPart`, more text follows, so the last row is complete only with its line end. */
-export function rowsOf(text: string, { separator, hasBlanks }: Dialect, isPart: boolean): Rows {
+export function rowsOf(
+  text: string,
+  { separator, hasBlanks }: Dialect,
+  isPart: boolean,
+  cellsMax: number = Infinity,
+): Rows {
   const cellEnd = new RegExp(`[${separator}\\r\\n]|$`, 'g');
   const rows: string[][] = [];
   let cells: string[] = [];
   let end = 0;
+  let count = 0;
   for (let offset = 0; offset < text.length || cells.length > 0;) {
+    count += 1;
+    if (count > cellsMax) return { rows, end, isMalformed: false, isTooLong: true };
     if (hasBlanks && cells.length > 0) while (text[offset] === ' ') offset += 1;
     const isQuoted = text[offset] === '"';
     const quote = isQuoted ? closingQuote(text, offset + 1) : offset;

@@ -93,7 +93,8 @@ export class CsvEntries implements EntryParser {
   #parse(entries: TransferEntry[], isPart: boolean): void {
     const header = (this.#header ??= findHeader(this.#text, this.#options));
     if (header === undefined) throw withoutHeader(this.#options);
-    const { rows, end, isMalformed } = rowsOf(this.#text, header, isPart);
+    const { rows, end, isMalformed, isTooLong } = rowsOf(this.#text, header, isPart, this.#options.valuesMax);
+    if (isTooLong === true) throw malformedInput(`row ${this.#row + 1} or later`, 'fewer cells');
     const place = (): string => `row ${this.#row}`;
     for (const cells of rows) {
       this.#row += 1;

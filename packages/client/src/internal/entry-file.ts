@@ -19,8 +19,6 @@ export interface EntryFileOptions extends RecordOptions {
   /** Of a text that is neither UTF-8 nor UTF-16; see {@link decoderOf}. */
   readonly decoder: Decoder | undefined;
   readonly notes: ImportNotes;
-  /** How many values one entry of JSON may contain; any number unless given. */
-  readonly valuesMax?: number | undefined;
   /** Called only for a file of CBOR. */
   readonly loadCbor: () => CborCodec | Promise<CborCodec>;
   /** Gets the length of each chunk, unpacked, before it is parsed. May throw. */

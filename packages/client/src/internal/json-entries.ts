@@ -29,8 +29,6 @@ export type JsonForm = 'json' | ForeignForm;
 export interface JsonOptions extends RecordOptions {
   /** As recognised unless given. */
   readonly form?: JsonForm | undefined;
-  /** Bounds the memory of a parsed entry; no bound unless given. */
-  readonly valuesMax?: number | undefined;
 }
 
 /** So many entries, or characters of them, decide the form. Times of expiry that have passed decide nothing, so only the characters limit them. */

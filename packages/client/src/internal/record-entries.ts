@@ -25,6 +25,8 @@ export interface RecordOptions {
   readonly keepsVersions?: boolean;
   /** Whether `contentType`, which a server exports, is used. */
   readonly keepsTypes?: boolean;
+  /** How many values of JSON, or cells, may be parsed at a time, which bounds their memory. Any number unless given. */
+  readonly valuesMax?: number;
 }
 
 export interface FileRecord {

@@ -220,6 +220,10 @@ export class UserData {
     return this.#writer.commit([command, record], { durability: options.durability, atomic: 'allOrNothing' });
   }
 
+  get canWatch(): boolean {
+    return this.#store.supports.watch;
+  }
+
   get hasTypes(): boolean {
     return this.#types !== undefined;
   }

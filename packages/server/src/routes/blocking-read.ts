@@ -9,6 +9,8 @@ import { judgeRead } from '../wire/entity-tag.ts';
 
 /** The time that a client has for its response afterwards. */
 const SILENCE_MS = 120_000;
+/** How often the key is read where changes cannot be followed, as in a namespace. */
+const POLL_MS = 200;
 
 /**
  * Resolves when the value no longer matches `If-None-Match`, or without that header when it exists; at the latest after `seconds`,
@@ -22,11 +24,12 @@ export async function awaitChange(
 ): Promise<void> {
   const { exchange, headers } = request;
   const data = dataFor(request);
+  data.requireKey('read', key);
   const over = new AbortController();
   const end = (): void => over.abort();
   // Before the first read, so that no change comes between the two.
-  const watch = data.watch({ key });
-  exchange.onEnd(() => void watch.return());
+  const watch = data.canWatch ? data.watch({ key }) : undefined;
+  exchange.onEnd(() => void watch?.return());
   exchange.onEnd(watches.take());
   exchange.onEnd(end);
   exchange.onEnd(onStop(end));
@@ -41,7 +44,7 @@ export async function awaitChange(
         ? head === undefined
         : judgeRead(headers, head?.version) === 'notModified';
     if (!isKnown) break;
-    changed ??= watch.next().then(({ done }) => {
+    changed ??= (watch?.next() ?? delay(POLL_MS, { done: false })).then(({ done }) => {
       changed = undefined;
       return done === true && end();
     });
@@ -62,6 +65,10 @@ async function headOf(
   data: UserData,
   key: Uint8Array,
 ): Promise<{ readonly version: number; readonly expiresAt: number | undefined } | undefined> {
+  if (!data.canWatch) {
+    const [item] = (await data.keyPage({ gte: key, lte: key }, { limit: 1, bytesMax: 0 })).items;
+    return item && { version: item[1], expiresAt: undefined };
+  }
   const found = (await data.coldHead(key)) ?? (await data.getEntry(key));
   data.hold(0);
   return found && { version: found.version, expiresAt: found.expiresAt };

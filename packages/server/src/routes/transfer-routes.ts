@@ -8,7 +8,6 @@ import { Type } from 'typebox';
 import { HeldMemory } from '../access/held-memory.ts';
 import { encodingRefused } from '../access/declared-parts.ts';
 import { namespaceOf } from '../access/exchange.ts';
-import { JSON_VALUE_BYTES } from '../access/request-bodies.ts';
 import { invalidRequest, notSupported } from '../http-failure.ts';
 import type { HttpServer } from '../schema-types.ts';
 import type { ServerContext } from '../server-context.ts';
@@ -145,7 +144,7 @@ export function addTransferRoutes(
       const { body, fail } = interruptible(chunks);
       access.follow(request, { check, fail });
       const held = new HeldMemory(memory, exchange);
-      const room = { held, valuesMax: Math.floor(memory.most / JSON_VALUE_BYTES), keepsTypes: data.hasTypes };
+      const room = { held, memoryBytes: memory.most, keepsTypes: data.hasTypes };
       try {
         const imported = await importEntries(data, readEntries(body, request.query, room, notes), {
           keepsVersions,

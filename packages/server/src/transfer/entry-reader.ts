@@ -11,7 +11,9 @@ import {
 import { Decoder, Encoder } from 'cbor-x';
 
 import type { HeldMemory } from '../access/held-memory.ts';
+import { JSON_VALUE_BYTES } from '../access/request-bodies.ts';
 import { invalidRequest } from '../http-failure.ts';
+import { countCborValues } from './cbor-size.ts';
 
 export interface ImportParameters {
   readonly format?: SourceForm | 'jsonl';
@@ -25,8 +27,8 @@ export interface ImportParameters {
 /** What the store and the server's memory allow. */
 export interface ImportRoom {
   readonly held: HeldMemory;
-  /** Of JSON values in one entry. */
-  readonly valuesMax: number;
+  /** Of all bodies together. */
+  readonly memoryBytes: number;
   readonly keepsTypes: boolean;
 }
 
@@ -35,10 +37,17 @@ const COPIES = 3;
 
 const FORM = { useRecords: false, mapsAsObjects: true, variableMapSize: true, tagUint8Array: false } as const;
 const [decoder, encoder] = [new Decoder(FORM), new Encoder(FORM)];
-const cbor: CborCodec = {
-  decodeMultiple: (bytes) => decoder.decodeMultiple(bytes),
-  encode: (value) => encoder.encode(value),
-};
+
+/** What the parsers decode at a time can be a whole chunk of short entries, however little memory there is. */
+const VALUES_MIN = 500_000;
+
+function cborCodec(valuesMax: number): CborCodec {
+  const decodeMultiple: CborCodec['decodeMultiple'] = (bytes) => {
+    if (countCborValues(bytes, valuesMax) > valuesMax) throw new RangeError('too many values');
+    return decoder.decodeMultiple(bytes);
+  };
+  return { decodeMultiple, encode: (value) => encoder.encode(value) };
+}
 
 /** The parameter for each option that the reader's messages name. */
 const PARAMETERS: Readonly<Record<string, string>> = {
@@ -54,13 +63,14 @@ const PARAMETERS: Readonly<Record<string, string>> = {
 export async function* readEntries(
   body: AsyncIterable<Uint8Array>,
   { format, key, value, charset, jsonValues = false, keepVersions = false }: ImportParameters,
-  { held, valuesMax, keepsTypes }: ImportRoom,
+  { held, memoryBytes, keepsTypes }: ImportRoom,
   notes: ImportNotes,
 ): AsyncGenerator<readonly TransferEntry[], void, undefined> {
   const textDecoder = charset === undefined ? undefined : decoderOf(charset);
   if (charset !== undefined && textDecoder === undefined) {
     throw invalidRequest('expected charset to name an encoding, such as windows-1252');
   }
+  const valuesMax = Math.max(VALUES_MIN, Math.floor(memoryBytes / JSON_VALUE_BYTES));
   // The reader holds at most what came since its last entry, and the rest of the chunk that had it.
   let bytesSinceEntry = 0;
   const file = readEntryFile(body, {
@@ -73,7 +83,7 @@ export async function* readEntries(
     keepsTypes,
     valuesMax,
     notes,
-    loadCbor: () => cbor,
+    loadCbor: () => cborCodec(valuesMax),
     onBytes: (bytes) => {
       // One chunk is no more than the buffer of a socket; what counts is an entry that spans several.
       held.grow(bytesSinceEntry, COPIES * bytesSinceEntry);

@@ -36,7 +36,7 @@ test('a body that does not come loses its memory and its connection', async () =
   const slow = begin(server, 'PUT /values/slow', 'Content-Length: 400000\r\nExpect: 100-continue\r\n');
   await once(slow, 'data');
   const other = begin(server, 'PUT /values/x', 'Content-Length: 400000\r\n');
-  expect(String(await once(other, 'data'))).toMatch(/^HTTP\/1.1 503/);
+  expect(String(await once(other, 'data'))).toMatch(/^HTTP\/1.1 503[^]*Connection: keep-alive/);
   other.destroy();
   vi.advanceTimersByTime(125_000);
   vi.useRealTimers();
@@ -115,15 +115,21 @@ test('a value that is six times as long in JSON comes whole, from every route, w
   expect(JSON.parse(/^data: (.*)$/m.exec(events)![1]!)).toMatchObject({ value });
 });
 
-test('JSON of very many values is refused before it is parsed', async () => {
+test('a body of very many values is refused before it is parsed', async () => {
   await using server = await served({ limits });
   const many = `[${'{},'.repeat(30_000)}{}]`;
   expect(await sendJson(`${server.url}/batch`, `{"commands":${many}}`)).toMatchObject({ status: 413 });
-  const imported = await request(`${server.url}/import`, {
-    method: 'POST',
-    body: `{"key":"k","value":"","x":${many}}`,
-  });
-  expect([imported.status, imported.text]).toEqual([400, expect.stringContaining('an entry of at most')]);
+  await using roomy = await served({ limits: { memoryBytes: 2 ** 24 } });
+  for (const [format, body, error] of [
+    ['json', `{"key":"k","value":"","x":[${'0,'.repeat(600_000)}0]}`, 'an entry of at most'],
+    ['csv', `key,value\nk,v${','.repeat(600_000)}\n`, 'fewer cells'],
+    // A map whose first value is an array of 2^24 elements.
+    ['cbor', Buffer.from('a161789a01000000', 'hex'), 'expected an entry of CBOR'],
+  ] as const) {
+    expect((await request(`${roomy.url}/import?format=${format}`, { method: 'POST', body })).text).toContain(
+      error,
+    );
+  }
   const commands = [{ type: 'set', key: 'k', value: `\\"${many}\\` }];
   expect((await sendJson(`${server.url}/batch`, { commands })).status).toBe(200);
 });

@@ -196,3 +196,13 @@ test('a blocking read ends when its key appears, changes, expires or is deleted,
   await engine.put('k', 'brief', { ttl: 100 });
   expect((await send(url, 'GET /values/k?wait=600', undefined, { 'if-none-match': '*' })).status).toBe(404);
 });
+
+test('a blocking read works in a namespace, which has no watch', async () => {
+  await using server = await servedWithKeys();
+  const { admin } = server;
+  await admin.send('PUT /ns/shop', {});
+  const waiting = admin.send('GET /ns/shop/values/k?wait=600');
+  await until(async () => (await admin.send('GET /metrics')).text.includes('htkv_watches 1\n'));
+  await admin.send('PUT /ns/shop/values/k', 'there');
+  expect((await waiting).text).toBe('there');
+});

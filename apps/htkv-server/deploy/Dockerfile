@@ -2,17 +2,20 @@
 FROM node:24-alpine AS build
 WORKDIR /build
 COPY . .
-# Makes `dist`, which needs no other package.
+# Makes `dist`, which has everything inside except the S3 client of the cold tier.
 RUN npm install --no-package-lock
+RUN npm install --prefix /s3 --ignore-scripts \
+  "@aws-sdk/client-s3@$(sed -n "s|^  '@aws-sdk/client-s3': ||p" pnpm-workspace.yaml)"
 
 FROM node:24-alpine
 WORKDIR /app
-COPY --from=build /build/package.json ./
+COPY --from=build /s3/node_modules ./node_modules
+COPY --from=build /build/package.json /build/apps/htkv-server/deploy/health-check.ts ./
 COPY --from=build /build/dist ./dist
 RUN mkdir /data && chown node /data
 USER node
 VOLUME /data
 ENV DATA_DIR=/data HTTP_HOST=0.0.0.0
 EXPOSE 8080
-HEALTHCHECK --start-period=60s CMD wget -q -O /dev/null http://127.0.0.1:8080/health || exit 1
+HEALTHCHECK --start-period=60s CMD ["node", "health-check.ts"]
 ENTRYPOINT ["node", "dist/htkv-server.js"]

@@ -7,6 +7,8 @@ services:
       context: ../../..
       dockerfile: apps/htkv-server/deploy/Dockerfile
     command: --master-key-file /run/secrets/master_key
+    # For the cold tier; taken from the shell, if it has them.
+    environment: [S3_ENDPOINT, S3_BUCKET, S3_REGION, S3_PREFIX, AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY]
     ports: ['127.0.0.1:8080:8080']
     volumes: ['data:/data']
     secrets: [master_key]

@@ -19,3 +19,13 @@ export function unusedConnections(server: HttpServer): ReadonlySet<Socket> {
   server.server.on('request', ({ socket }) => unused.size > 0 && unused.delete(socket));
   return unused;
 }
+
+/** All sockets. Node's `closeAllConnections` misses those whose TLS handshake has not ended. */
+export function openSockets({ server }: HttpServer): ReadonlySet<Socket> {
+  const open = new Set<Socket>();
+  server.on('connection', (socket) => {
+    open.add(socket);
+    socket.once('close', () => open.delete(socket));
+  });
+  return open;
+}

@@ -39,7 +39,14 @@ export interface ServerOptions {
   /** 8080 unless given; 0 takes a free one. */
   readonly port?: number | undefined;
   /** Certificate and key in PEM: the server speaks HTTPS. */
-  readonly tls?: { readonly cert: string | Uint8Array; readonly key: string | Uint8Array } | undefined;
+  readonly tls?:
+    | {
+        readonly cert: string | Uint8Array;
+        readonly key: string | Uint8Array;
+        /** The paths that both were read from. They are read again every five seconds, and a new pair is used for new connections. */
+        readonly files?: { readonly cert: string; readonly key: string } | undefined;
+      }
+    | undefined;
   /** Addresses of proxies whose `X-Forwarded-*` headers are believed, as a list with commas. */
   readonly trustedProxies?: string | undefined;
   /** Other sites whose pages may send requests, such as `https://example.com`. */
@@ -56,6 +63,6 @@ export interface ServerOptions {
 export interface KvServer extends AsyncDisposable {
   /** Such as `http://127.0.0.1:8080`. */
   readonly url: string;
-  /** Takes no more requests, and resolves when the running ones have ended. Idempotent. */
+  /** Takes no more requests, and resolves when the running ones have ended, or are cut off after five seconds. Idempotent. */
   close(): Promise<void>;
 }

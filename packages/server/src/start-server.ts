@@ -8,7 +8,8 @@ import { CodedError } from '@htkv/engine';
 import { AccessControl } from './access/access-control.ts';
 import { DEFAULT_LIMITS, type CheckedLimits } from './access/limits.ts';
 import { isLoopback } from './access/request-source.ts';
-import { unusedConnections } from './connections.ts';
+import { reloadCertificate } from './certificate-files.ts';
+import { openSockets, unusedConnections } from './connections.ts';
 import { addConsoleRoutes } from './console/console-routes.ts';
 import { describeRoutes } from './description.ts';
 import { addGuardedRoutes } from './guarded-routes.ts';
@@ -27,8 +28,8 @@ const LOCKED_OUT =
   'the store has had users or API keys, so every request needs a token, and it has no key: ' +
   'make one with htkvctl apikey create, or start with --trust-local';
 
-/** How long requests may still run when the server stops. */
-const STOP_MS = 10_000;
+/** How long requests may still run when the server stops. `docker stop` kills after ten seconds, and the store has to close too. */
+const STOP_MS = 5000;
 
 /** As `serveStore`, perhaps beside other threads that serve the same store. */
 export async function startServer(options: ServerOptions, thread: ThreadPart): Promise<ThreadServer> {
@@ -41,6 +42,7 @@ export async function startServer(options: ServerOptions, thread: ThreadPart): P
   const server = createHttpServer(options, limits, thread);
   if (isLockedOut) server.log.warn(LOCKED_OUT);
   const unused = unusedConnections(server);
+  const open = openSockets(server);
   await describeRoutes(server, version);
   if (origins.length > 0) {
     await server.register(cors, { origin: [...origins], methods: [...METHODS], exposedHeaders: '*' });
@@ -52,8 +54,9 @@ export async function startServer(options: ServerOptions, thread: ThreadPart): P
   );
   const place = { host, port, reusePort: thread.sharesPort };
   await server.listen(place);
+  reloadCertificate(server, tls);
 
-  const close = (): Promise<void> => stop(server, unused);
+  const close = (): Promise<void> => stop(server, unused, open);
   const { address, family, port: taken } = server.server.address() as AddressInfo;
   const name = family === 'IPv6' ? `[${address}]` : address;
   const url = `${tls === undefined ? 'http' : 'https'}://${name}:${taken}`;
@@ -91,13 +94,19 @@ async function requireSafe(
 }
 
 /** Resolves when the running requests have been answered, or cut off after a while. */
-async function stop(server: HttpServer, unused: ReadonlySet<Socket>): Promise<void> {
+async function stop(
+  server: HttpServer,
+  unused: ReadonlySet<Socket>,
+  open: ReadonlySet<Socket>,
+): Promise<void> {
   // Connections that were busy when the server began to close stay open behind their answer.
   const idle = setInterval(() => {
     server.server.closeIdleConnections();
     for (const socket of unused) socket.destroy();
   }, 50);
-  const late = setTimeout(() => server.server.closeAllConnections(), STOP_MS);
+  const late = setTimeout(() => {
+    for (const socket of open) socket.destroy();
+  }, STOP_MS);
   try {
     await server.close();
   } finally {

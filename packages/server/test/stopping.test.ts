@@ -1,8 +1,11 @@
 /** Proves that a server which stops answers what has begun, and refuses what comes after that in the way of all refusals. */
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
+import { connect as connectSecurely } from 'node:tls';
 
+import { until } from '@htkv/development/real-time';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { served } from './served.ts';
@@ -46,4 +49,28 @@ test('a connection that has sent nothing, as browsers open some in advance, dela
   onTestFinished(() => void vi.useRealTimers());
   await server[Symbol.asyncDispose]();
   expect(await answer).toBe('');
+});
+
+test('a stalled request and a stalled handshake are cut off after five seconds', async () => {
+  const file = (name: string): Uint8Array =>
+    readFileSync(new URL(`fixtures/localhost.${name}`, import.meta.url));
+  const server = await served({ tls: { cert: file('crt'), key: file('key') } });
+  const address = { host: '127.0.0.1', port: Number(new URL(server.url).port) };
+  const handshake = connect(address);
+  await once(handshake, 'connect');
+  const upload = connectSecurely({ ...address, rejectUnauthorized: false });
+  upload.write(
+    'PUT /values/a HTTP/1.1\r\nHost: localhost\r\nExpect: 100-continue\r\nContent-Length: 5\r\n\r\n',
+  );
+  await once(upload, 'data');
+  const sockets = [handshake, upload].map((socket) => socket.on('error', () => undefined).resume());
+
+  vi.useFakeTimers({ toFake: ['setTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const stopped = server[Symbol.asyncDispose]();
+  vi.advanceTimersByTime(5000);
+  vi.useRealTimers();
+  await stopped;
+  await until(() => sockets.every((socket) => socket.closed));
+  expect(upload.bytesRead).toBe('HTTP/1.1 100 Continue\r\n\r\n'.length);
 });

@@ -158,7 +158,7 @@ function tlsOf(env: Environment): ServerOptions['tls'] {
   const tls = { cert: contentOf(cert, 'TLS_CERT_FILE'), key: contentOf(key, 'TLS_KEY_FILE') };
   try {
     createSecureContext(tls as SecureContextOptions);
-    return tls;
+    return { ...tls, files: { cert, key } };
   } catch (error) {
     const problem = (error as Error).message;
     throw configFailure(

@@ -17,7 +17,7 @@ export class CommitReport {
 
   /** Fills in the receipt, which will have `sequence`; false if there is none to write. */
   fillReceipt(outcomes: readonly ApplyOutcome[], sequence: number): boolean {
-    return this.receipt!.fill({ ...this.result(outcomes), sequence });
+    return this.receipt!.complete({ ...this.result(outcomes), sequence });
   }
 
   /**

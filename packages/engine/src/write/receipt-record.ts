@@ -34,7 +34,7 @@ export class ReceiptRecord {
   }
 
   /** Puts the result of the caller's commands into the value; false if they were not applied. */
-  fill(commit: Commit): boolean {
+  complete(commit: Commit): boolean {
     if (!commit.applied) return false;
     const { value } = this.command;
     const text = this.#describe(commit);

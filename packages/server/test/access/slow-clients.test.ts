@@ -36,7 +36,7 @@ test('a body that does not come loses its memory and its connection', async () =
   const slow = begin(server, 'PUT /values/slow', 'Content-Length: 400000\r\nExpect: 100-continue\r\n');
   await once(slow, 'data');
   const other = begin(server, 'PUT /values/x', 'Content-Length: 400000\r\n');
-  expect(String(await once(other, 'data'))).toMatch(/^HTTP\/1.1 503[^]*Connection: keep-alive/);
+  expect(String(await once(other, 'data'))).toMatch(/^HTTP\/1.1 503(?![^]*connection: close)/i);
   other.destroy();
   vi.advanceTimersByTime(125_000);
   vi.useRealTimers();

@@ -15,7 +15,7 @@ test.for([
   ['1.1', 'Sec-Fetch-Site: same-origin', 200],
   ['1.1', 'Sec-Fetch-Site: cross-site\r\nReferer: https://example.com/page', 200],
   ['1.1', 'Sec-Fetch-Site: cross-site', 403],
-  ['1.1', 'Sec-Fetch-Site: same-site\r\nReferer: http://localhost:3000/', 403],
+  ['1.1', 'Sec-Fetch-Site: same-site\r\nReferer: http://app.localhost/', 403],
   ['1.1', 'X-Forwarded-For: 127.0.0.1', 403],
   ['1.1', 'Forwarded: for=203.0.113.9', 403],
   ['1.1', 'Via: 1.1 proxy', 403],

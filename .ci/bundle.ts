@@ -6,7 +6,7 @@
  *
  *     node ../../.ci/bundle.ts     in the folder of the package, after `tsc -b`; `npx -y pnpm@12 build` does both for all
  */
-import { existsSync, globSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, globSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { isAbsolute, join } from 'node:path';
 import { cwd } from 'node:process';
@@ -53,7 +53,10 @@ requireDeclared(
   }),
 );
 await bundle.close();
-if (!isBinary) await writeCommonJs(directory, entries, check);
+if (!isBinary) {
+  await writeCommonJs(directory, entries, check);
+  leaveOutUnreachedTypes();
+}
 
 /** The sources of what others import or run, by the names that they have in `dist`, without their ending. */
 function publishedEntries(): Record<string, string> {
@@ -73,6 +76,17 @@ function removeTypesWithoutSource(): void {
     const source = join(directory, 'src', name.replace(/\.d\.ts(\.map)?$/, '.ts'));
     if (!existsSync(source)) rmSync(join(dist, name));
   }
+}
+
+/**
+ * Types that no entry point reaches, and that so have no CommonJS twin, are not published. They stay in `dist`, since `tsc -b`
+ * would not write them again.
+ */
+function leaveOutUnreachedTypes(): void {
+  const unreached = globSync('**/*.d.ts', { cwd: dist })
+    .filter((name) => !existsSync(join(dist, name.replace(/\.ts$/, '.cts'))))
+    .map((name) => `/${name.replaceAll('\\', '/')}`);
+  writeFileSync(join(dist, '.npmignore'), unreached.map((path) => `${path}\n${path}.map\n`).join(''));
 }
 
 /** What is imported from outside is what the manifest declares; a library may need more for its types. */

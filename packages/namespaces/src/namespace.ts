@@ -76,10 +76,11 @@ export class Namespace {
     return this.#limited;
   }
 
-  /** The receipt that a commit of {@link store} has left. Receipts do not count against the limits, so let them expire. */
-  async getReceipt(system: string, key: BytesLike): Promise<Entry | undefined> {
+  /** The receipt that a commit of {@link store} has left under the system `name`. Receipts do not count against the limits. */
+  async getReceipt(name: string, key: BytesLike): Promise<Entry | undefined> {
+    checkNoOptions(arguments[2], 'getReceipt');
     this.#surroundings.requireOpen();
-    return this.#store.system(system).getEntry(key);
+    return this.#store.system(name).getEntry(key);
   }
 
   /** A copy; {@link updateConfig} changes the settings. */

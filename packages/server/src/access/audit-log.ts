@@ -12,7 +12,8 @@ export class AuditLog {
   /** Called when a request has ended. */
   note(request: FastifyRequest, route: string, isAdministration: boolean): void {
     const { caller, details, response, hasLostPermission } = request.exchange;
-    const status = response.statusCode;
+    // A client may leave before its response, and what it asked for is done all the same.
+    const status = response.headersSent ? response.statusCode : null;
     const isRefused = status === 401 || status === 403 || hasLostPermission;
     if (!isRefused && !isAdministration) return;
     if (isRefused && !this.#admitsRefusal()) return;

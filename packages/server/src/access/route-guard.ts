@@ -1,7 +1,7 @@
 /** What comes before the body of each request is read: it is counted, its caller is identified, and its declaration is enforced. */
 import type { FastifyRequest, FastifySchema, onRequestAsyncHookHandler } from 'fastify';
 
-import { HttpFailure } from '../http-failure.ts';
+import { HttpFailure, invalidRequest } from '../http-failure.ts';
 import type { HttpServer } from '../schema-types.ts';
 import type { ThreadPart } from '../thread-part.ts';
 import { keyOf } from '../wire/path-key.ts';
@@ -44,6 +44,8 @@ export function guardRoutes(
           durations.observe(request.method, url, statusCode, performance.now() - exchange.beganAt);
         audit.note(request, url, isAdministration);
       });
+      // Its line of the audit log would not name the caller.
+      if (isAdministration && exchange.hasEnded) throw invalidRequest('the client has left');
       admit(exchange, request.raw.socket);
       await access.identify(request);
       if (needs === 'admin') exchange.caller.requireRole('admin', namespaceOf(request));

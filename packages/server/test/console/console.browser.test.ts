@@ -4,11 +4,11 @@
  */
 import { readFile } from 'node:fs/promises';
 
-import type { Browser, Locator, Page } from 'playwright-core';
+import type { Browser, Locator, Page, Route } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 
 import { served, type Served } from '../served.ts';
-import { servedWithKeys, type Key, type ServedWithKeys } from '../with-keys.ts';
+import { send, servedWithKeys, type Key, type ServedWithKeys } from '../with-keys.ts';
 import { launchBrowser, openConsole } from './browser.ts';
 
 type Entries = Readonly<Record<string, string>>;
@@ -141,6 +141,21 @@ test('edits outlast other keys and tabs, and replace a newer value only after a 
   expect(engine.getString('shared')).toBe('mine');
 });
 
+test('a slow value does not pull the user back from another tab', async () => {
+  const { page } = await opened({ slow: '1' });
+  const session = Promise.withResolvers<Route>();
+  const slow = Promise.withResolvers<Route>();
+  await item(page, 'slow').waitFor();
+  await page.route('**/values/*', slow.resolve);
+  await page.route('**/console/session', session.resolve);
+  await item(page, 'slow').click();
+  await page.getByRole('link', { name: 'Changes' }).click();
+  await (await slow.promise).continue();
+  await value(page).waitFor();
+  await (await session.promise).continue();
+  expect(await page.evaluate('location.hash')).toBe('#changes');
+});
+
 test('a long value is downloaded whole, replaced by a file, and deleted only after a question', async () => {
   const long = 'é'.repeat(300_000);
   const { engine, page } = await opened({ 'long.txt': long });
@@ -250,6 +265,23 @@ test('a namespace is made, used with a token of its own, and deleted', async () 
   await answer(page, 'Delete');
   await page.getByText('No namespaces').waitFor();
   expect((await admin.send('GET /ns')).json).toEqual({ namespaces: [] });
+});
+
+test('a token that is made stays in sight, and its key is revoked only after a question', async () => {
+  const { admin, url, page } = await openedWithKeys({});
+  await signIn(page, admin);
+  await page.getByRole('link', { name: 'Users' }).click();
+  await page.locator('summary').click();
+  await page.getByLabel('New API key').fill('reports');
+  await press(page, 'Make a key');
+  const token = (await page.getByText('not shown again').innerText()).split(' ').at(-1)!;
+  const status = async (): Promise<number> =>
+    (await send(url, 'GET /count', undefined, { authorization: `Bearer ${token}` })).status;
+  await page.getByRole('row', { name: 'reports' }).getByRole('button').click();
+  await page.getByRole('dialog').waitFor();
+  expect(await status()).toBe(200);
+  await answer(page, 'Revoke');
+  await expect.poll(status).toBe(401);
 });
 
 test('keys and values are text whatever they hold, spaces show, and the keyboard reaches every key', async () => {

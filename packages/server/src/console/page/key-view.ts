@@ -26,6 +26,8 @@ export class KeyView {
   #folder = '';
   /** Only the newest choice changes the panel, however slow earlier responses are. */
   #choices = 0;
+  /** The fragment of the URL as this view has left it. Another one means that the user is on the way elsewhere. */
+  #hash = location.hash;
 
   /** `spaces` are all that the token may read. */
   constructor(space: KeySpace, spaces: readonly KeySpace[]) {
@@ -67,7 +69,7 @@ export class KeyView {
   async #afterChange(key: string | undefined): Promise<void> {
     // Undo outlives the view in which the key was deleted.
     if (!this.root.isConnected) {
-      location.hash = this.#space.linkTo(key);
+      if (key !== undefined) location.hash = this.#space.linkTo(key);
       return;
     }
     await this.show(key);
@@ -98,7 +100,10 @@ export class KeyView {
     const choice = ++this.#choices;
     const shown = await view();
     if (choice !== this.#choices) return;
-    if (this.root.isConnected) history.replaceState(undefined, '', this.#space.linkTo(key));
+    if (this.root.isConnected && location.hash === this.#hash) {
+      history.replaceState(undefined, '', this.#space.linkTo(key));
+      this.#hash = location.hash;
+    }
     this.#tree.mark(key);
     this.#panel.replaceChildren(shown);
   }

@@ -44,7 +44,7 @@ test.for(TABLES)('the table %s has a figure of each contestant in each row', (na
 });
 
 test('a store that loses one overwrite in a hundred ends the run', async () => {
-  const [load, , updates] = SUITES['applications']!.workloads;
+  const workloads = SUITES['applications']!.workloads.filter(({ name }) => ['load', 'a'].includes(name));
   const values = makeValues('text');
   const runOf = async (isLost: (write: number) => boolean) => {
     const map = new Map<Data, Data>();
@@ -56,7 +56,7 @@ test('a store that loses one overwrite in a hundred ends the run', async () => {
       put: (key, value) => void (map.has(key) && isLost((writes += 1)) ? map : map.set(key, value)),
     };
     const driver = new Driver(store as Store, values, 0);
-    for (const workload of [load!, updates!]) await driver.run(workload, workload.operations(2000, 'text'));
+    for (const workload of workloads) await driver.run(workload, workload.operations(2000, 'text'));
     return [[{ title: 'A', unit: '/s', figure: 1, digest: driver.digest }] as const];
   };
   const right = await runOf(() => false);

@@ -116,6 +116,8 @@ export const SUITES: Readonly<Record<string, Suite>> = {
       workload('first', 'first get of each key', 'plain', mixOf(3, 1, eachOnce, 'get'), { isRequired: true }),
       // YCSB runs E on a store that was loaded and not updated since.
       workload('e', 'E: short scans', 'ranges', shortScans, IN_MEAN),
+      // After many overwrites, each of lmdb's commits would also save a long list of free pages.
+      workload('queue', 'queue', 'ranges', queue, IN_MEAN),
       workload('a', 'A: 50 % updates', 'getsAndPuts', mixOf(11, 1, skewed, 'get', ['put', 0.5]), IN_MEAN),
       workload('b', 'B: 5 % updates', 'mostlyGets', mixOf(12, 1, skewed, 'get', ['put', 0.05]), IN_MEAN),
       workload('c', 'C: only gets', 'mostlyGets', mixOf(13, 1, skewed, 'get'), IN_MEAN),
@@ -127,7 +129,6 @@ export const SUITES: Readonly<Record<string, Suite>> = {
         mixOf(16, 1, skewed, 'get', ['update', 0.5]),
         IN_MEAN,
       ),
-      workload('queue', 'queue', 'ranges', queue, IN_MEAN),
     ],
   },
   large: {

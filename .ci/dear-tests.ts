@@ -31,7 +31,7 @@ const PATTERNS = [
   'cli/test/{commands/transfer,transfer/forms-of-files}',
   'engine/test/{atomic/clear,full-device/blocks,full-device/other-limits-too,full-device/values-move-away}',
   'engine/test/maintenance/{order-memory,sorting}',
-  'server/test/routes/{tieredkv-faults,transfers}',
+  'server/test/{access/reach,routes/tieredkv-faults,routes/transfers}',
   'sharding/test/{crash/torn-while-moving,scenarios/resize}',
   'storage/test/{cold/model,fs/memory-crash,recovery/saved-order,space/slots}',
   'storage/test/index/ordered/{key-tree/key-tree,order-follower,order-loader,ordered-index}',

@@ -15,7 +15,7 @@ const BREAKABLE = [
   'client/test/connection',
   'crypto/test/hash-threads',
   'engine/test/{lifetime/ends-by-itself,scenarios/bad-input,threads/durable-in-every-thread}',
-  'server/test/{console/address,threads/threads}',
+  'server/test/{access/slow-clients,console/address,threads/threads}',
   'sharding/test/threads/threads',
 ];
 

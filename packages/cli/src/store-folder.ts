@@ -32,7 +32,7 @@ export function folderAt(path: string): StoreFolder | undefined {
   };
 }
 
-/** A note for whoever copies the store in `path`, if that is one of several in a folder. */
+/** A note for a user who copies the store in `path`, if that is one of several in a folder. */
 export function partNote(path: string): string | undefined {
   const store = resolve(path);
   const folder = NUMBER.test(basename(store)) ? folderAt(dirname(store)) : undefined;

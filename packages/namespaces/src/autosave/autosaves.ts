@@ -32,7 +32,7 @@ export class Autosaves {
     this.#ofNamespaces.set(autosave.namespaceName, autosave);
   }
 
-  /** Starts the task of a namespace anew, if one is configured. */
+  /** Restarts the task of a namespace, if one is configured. */
   async restart(name: string): Promise<void> {
     const autosave = this.#ofNamespaces.get(name);
     if (autosave === undefined) return;

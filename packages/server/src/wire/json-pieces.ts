@@ -12,7 +12,7 @@ const PIECE_CHARACTERS = 32 * 1024;
 /** JSON allows these in strings, but some readers of lines end a line at them. */
 const LINE_ENDS = /[\u0085\u2028\u2029]/g;
 
-/** JSON on one line, whoever reads it. */
+/** JSON on one line, also for readers that end lines at U+2028 and the like. */
 export function jsonLine(value: unknown): string {
   return JSON.stringify(value).replace(
     LINE_ENDS,

@@ -20,7 +20,7 @@ export class KeySpace {
   readonly sets: readonly [live: KeySet, deleted: KeySet];
   readonly #live: KeySet;
   readonly #deleted: KeySet;
-  /** The keys that were deleted lately. */
+  /** The keys that were deleted recently. */
   readonly #recent: KeyTree;
   readonly #lister: KeyLister;
 
@@ -60,7 +60,7 @@ export class KeySpace {
     while (!keys.isAtEnd) this.#live.insertSorted(keys);
   }
 
-  /** As {@link set} for deletes, for the current group of `keys`; they do not count as deleted lately. */
+  /** As {@link set} for deletes, for the current group of `keys`; they do not count as deleted recently. */
   deleteSorted(keys: NewestKeys): void {
     while (!keys.isAtEnd) this.#deleted.insertSorted(keys);
     keys.rewind();
@@ -69,7 +69,7 @@ export class KeySpace {
 
   /**
    * Puts a key into the set where it belongs, and removes it from the others after that. Returns whether there is one
-   * more that was deleted lately.
+   * more that was deleted recently.
    */
   set(key: Uint8Array, length: number, isDelete: boolean): boolean {
     if (isDelete) {
@@ -95,14 +95,14 @@ export class KeySpace {
     return true;
   }
 
-  /** {@link KeySet.visitLeaves} for the live keys, or for the deleted ones including those that were deleted lately. */
+  /** {@link KeySet.visitLeaves} for the live keys, or for the deleted ones including those that were deleted recently. */
   visitLeaves(areDeleted: boolean, after: Uint8Array | undefined, visit: VisitLeaf): boolean {
     return areDeleted
       ? this.#deleted.visitLeaves(after, visit, this.#recent)
       : this.#live.visitLeaves(after, visit);
   }
 
-  /** Moves the keys that were deleted lately to the others. */
+  /** Moves the keys that were deleted recently to the others. */
   settleRecent(): void {
     const keys = new KeyList(this.#lister.list(this.#recent, EVERY_KEY, false, Number.POSITIVE_INFINITY));
     while (!keys.isAtEnd) this.#deleted.insertSorted(keys);

@@ -7,7 +7,7 @@
  *
  * Deleted keys leave the tree of live keys. They are kept in two other trees until compaction has removed their
  * deletes: snapshots may still show them, and copies of the store's state contain deletes. The smaller tree has
- * those that were deleted lately, so that new snapshots need not pass all others; a bulk of deletes bypasses it.
+ * those that were deleted recently, so that new snapshots need not pass all others; a bulk of deletes bypasses it.
  *
  * All of it runs under the writer lock. Each change of a tree and each step of the progress takes effect by one
  * store, and repeating a step changes nothing, so a thread that dies leaves nothing to repair.
@@ -252,7 +252,7 @@ export class OrderedIndex implements SavableOrder {
     return isAtEnd;
   }
 
-  /** As {@link advance}, for a commit, and only if a range was read lately. Errors are left to the next query. */
+  /** As {@link advance}, for a commit, and only if a range was read recently. Errors are left to the next query. */
   follow(records: number): void {
     const { words } = this.#nodes;
     if (!this.#isBegun || words[IS_READ]! <= 1) return;

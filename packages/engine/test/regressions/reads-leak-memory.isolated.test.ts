@@ -23,7 +23,8 @@ test.for([
   );
   for (let index = 0; index < keys; index += 1) {
     engine.putSync(`${index}`, new Uint8Array(256));
-    engine.putSync('between', new Uint8Array(10_000));
+    // No garbage, so compaction does not bring the keys together.
+    engine.putSync(`between ${index}`, new Uint8Array(10_000));
   }
   for (let index = 0; index < 200; index += 1) engine.putSync('other', new Uint8Array(10_000));
   const read = (count: number): void => {

@@ -294,8 +294,9 @@ export const repairScripts: readonly RepairScript[] = [
     options: { maxSegmentSize: 2 ** 22 },
     prepare: fillPages,
     begin: ({ store }) => void store.apply([set('page 50', 50, 30_000)]),
+    // The last key is one that no reader has brought into the read cache.
     act: ({ store }) =>
-      void store.apply([set('new', 51), set('page 40', 52), remove('newer', 53), set('a', 54)]),
+      void store.apply([set('new', 51), set('page 40', 52), remove('newer', 53), set('page 13', 54)]),
     fault: { at: 1, kinds: ['read'], code: 'EIO', isSticky: true },
   },
   {

@@ -44,7 +44,7 @@ export async function measureThreads(dataDir: string, keys = 300_000, rounds = 3
   }
   for (const worker of workers) worker.postMessage('close');
   await Promise.all(workers.map((worker) => once(worker, 'exit')));
-  return { keys, rounds, rows };
+  return { keys, rounds, rows, comparesEach: true };
 }
 
 async function serve({ handle, keys, seed }: Start): Promise<void> {

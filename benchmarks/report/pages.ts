@@ -33,7 +33,9 @@ function passageOf(name: string, results: Results): string {
     return `${results.machine}; ${results.date}. Peers: ${versions.join(', ')}.`;
   }
   const table = results.tables[name]!;
-  return `${sizeOf(table)}:\n\n${tableOf(table)}\n\n${lossesOf(table)}`;
+  // The table of threads has no peer.
+  const losses = name === 'threads' ? '' : `\n\n${lossesOf(table)}`;
+  return `${sizeOf(table)}:\n\n${tableOf(table)}${losses}`;
 }
 
 function summaryOf({ machine, tables }: Results): string {

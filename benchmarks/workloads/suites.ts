@@ -129,6 +129,7 @@ export const SUITES: Readonly<Record<string, Suite>> = {
         mixOf(16, 1, skewed, 'get', ['update', 0.5]),
         IN_MEAN,
       ),
+      workload('late', 'short scans after all updates', 'ranges', mixOf(17, 1 / 50, skewed, 'scan')),
     ],
   },
   large: {

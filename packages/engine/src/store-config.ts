@@ -233,7 +233,12 @@ export function checkConfig(config: StoreConfig = {}): CheckedConfig {
   }
   checkInteger('maxSegmentSize', checked.maxSegmentSize, SEGMENT_SIZE_MIN, SEGMENT_SIZE_MAX);
   if (checked.maxLogSize !== undefined) {
-    checkInteger('maxLogSize', checked.maxLogSize, 1, SEGMENTS_MAX * checked.maxSegmentSize);
+    checkInteger(
+      'maxLogSize for this maxSegmentSize',
+      checked.maxLogSize,
+      1,
+      SEGMENTS_MAX * checked.maxSegmentSize,
+    );
   }
   checkInteger('memoryBudget', checked.memoryBudget, 1024 * 1024, Number.MAX_SAFE_INTEGER);
   checkInteger('fsyncIntervalMs', checked.fsyncIntervalMs, 0, 60_000);

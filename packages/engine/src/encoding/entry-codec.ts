@@ -1,5 +1,5 @@
 /** The two encodings of an encoded store, with the checks that hold for every encoding, a program's own too. */
-import { ArgumentTypeError, CodedError, errorCode } from '@htkv/state';
+import { ArgumentTypeError, CodedError, copyBytes, errorCode } from '@htkv/state';
 
 import { keyBytes, type BytesLike } from '../input/key-bytes.ts';
 import { isPromise } from '../snapshot/read-with.ts';
@@ -10,6 +10,7 @@ export class EntryCodec<Key, KeyRead, Value, ValueRead> {
   readonly #key: Encoding<Key, KeyRead>;
   readonly #value: Encoding<Value, ValueRead>;
   readonly #hasJsonKeys: boolean;
+  readonly #mayReuseKeys: boolean;
   /** Make a key and a value of their text, for encodings whose bytes are UTF-8. A store makes text faster than bytes. */
   readonly parseKey: ((text: string) => KeyRead) | undefined;
   readonly parseValue: ((text: string) => ValueRead) | undefined;
@@ -18,18 +19,19 @@ export class EntryCodec<Key, KeyRead, Value, ValueRead> {
     this.#key = key;
     this.#value = value;
     this.#hasJsonKeys = key.encode === encodings.json.encode;
+    this.#mayReuseKeys = !Object.values(encodings).includes(key);
     this.parseKey = textParserOf(key);
     this.parseValue = textParserOf(value);
   }
 
   /** A key to look for. As in tuples, `0` and `-0` are one key. */
   key(key: Key): BytesLike {
-    return this.#hasJsonKeys ? jsonText(key, false) : this.#key.encode(key);
+    return this.#hasJsonKeys ? jsonText(key, false) : this.#ownBytes(key);
   }
 
   /** The bytes that all keys with this prefix begin with. */
   prefix(prefix: Key): BytesLike {
-    if (!this.#hasJsonKeys) return this.#key.encode(prefix);
+    if (!this.#hasJsonKeys) return this.#ownBytes(prefix);
     if (typeof prefix === 'object' && prefix !== null) {
       throw new ArgumentTypeError(
         "expected the prefix of 'json' keys to be text; keys with parts are a 'tuple'",
@@ -61,6 +63,16 @@ export class EntryCodec<Key, KeyRead, Value, ValueRead> {
     }
   }
 
+  /** A key that is about to be deleted. Throws `ENGINE_NOT_DECODABLE` also for text that is no UTF-8. */
+  decodeKeyExactly(key: Uint8Array): KeyRead {
+    if (this.parseKey === undefined) return this.decodeKey(key);
+    try {
+      return this.parseKey(exactText(key, 'key'));
+    } catch (error) {
+      throw withKey(error, key);
+    }
+  }
+
   /**
    * A value that is about to be replaced or deleted. Throws `ENGINE_NOT_DECODABLE` also where reading would round: for
    * bytes that are no UTF-8, and for integers in JSON that no number holds.
@@ -69,7 +81,7 @@ export class EntryCodec<Key, KeyRead, Value, ValueRead> {
     const isJson = this.#value.encode === encodings.json.encode;
     if (!isJson && this.#value.encode !== encodings.text.encode) return this.decodeValue(value, key);
     try {
-      const text = exactText(value);
+      const text = exactText(value, 'value');
       const decoded = this.decodeValue(this.parseValue === undefined ? value : text);
       if (isJson) requireExactIntegers(text);
       return decoded;
@@ -86,15 +98,21 @@ export class EntryCodec<Key, KeyRead, Value, ValueRead> {
       throw withKey(error, key);
     }
   }
+
+  /** A program's encoding may reuse its buffer for the next key or for the value, which the same call needs too. */
+  #ownBytes(key: Key): BytesLike {
+    const bytes = this.#key.encode(key);
+    return this.#mayReuseKeys && bytes instanceof Uint8Array ? copyBytes(bytes) : bytes;
+  }
 }
 
 const strictDecoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
-function exactText(value: Uint8Array): string {
+function exactText(bytes: Uint8Array, name: string): string {
   try {
-    return strictDecoder.decode(value);
+    return strictDecoder.decode(bytes);
   } catch (cause) {
-    throw new CodedError('ENGINE_NOT_DECODABLE', 'expected the value to be UTF-8', { cause });
+    throw new CodedError('ENGINE_NOT_DECODABLE', `expected the ${name} to be UTF-8`, { cause });
   }
 }
 

@@ -48,22 +48,36 @@ interface Bound {
   readonly inclusive: boolean;
 }
 
-export const RANGE_NAMES: readonly string[] = [
-  'gt',
-  'gte',
-  'lt',
-  'lte',
-  'prefix',
-  'reverse',
-  'limit',
-  'signal',
-];
+const RANGE_NAMES: readonly string[] = ['gt', 'gte', 'lt', 'lte', 'prefix', 'reverse', 'limit', 'signal'];
 
+const BUILT_IN: ReadonlySet<string> = new Set([
+  'Promise',
+  'Map',
+  'Set',
+  'Date',
+  'RegExp',
+  'URLSearchParams',
+  'URL',
+  'ArrayBuffer',
+  'Uint8Array',
+]);
 const ONE: RangeOptions = { limit: 1 };
+
+/**
+ * Throws a `TypeError` unless `range` is an object with no other properties than those of a range. A promise, a `Map` and the
+ * like have none, and would mean every key.
+ */
+export function checkRangeNames(range: unknown): asserts range is object {
+  checkKnownOptions(range, RANGE_NAMES, 'the range');
+  if (Object.getPrototypeOf(range) === Object.prototype) return;
+  const tag = Object.prototype.toString.call(range).slice('[object '.length, -1);
+  if (!BUILT_IN.has(tag)) return;
+  throw new ArgumentTypeError(`expected the range to be an object with bounds, got an instance of ${tag}`);
+}
 
 /** Throws a `TypeError` or `RangeError` for an invalid range. Bounds that exclude each other are valid. */
 export function checkRange(range: RangeOptions = {}): CheckedRange {
-  checkKnownOptions(range, RANGE_NAMES, 'the range');
+  checkRangeNames(range);
   if (range.reverse !== undefined && typeof range.reverse !== 'boolean') {
     throw new ArgumentTypeError(`expected reverse to be a boolean, got ${shown(range.reverse)}`);
   }
@@ -94,9 +108,9 @@ export function checkRange(range: RangeOptions = {}): CheckedRange {
   };
 }
 
-/** The same range with at most its first entry. What is no range, or no limit, is left for {@link checkRange} to refuse. */
+/** The same range with at most its first entry. A wrong limit is left for {@link checkRange} to refuse. */
 export function firstOf(range: RangeOptions = {}): RangeOptions {
-  if (typeof range !== 'object' || range === null || Array.isArray(range)) return range;
+  checkRangeNames(range);
   const { limit = Number.POSITIVE_INFINITY } = range;
   const isLimit = limit === Number.POSITIVE_INFINITY || Number.isSafeInteger(limit);
   return isLimit && limit > 1 ? Object.assign({}, range, ONE) : range;

@@ -11,7 +11,7 @@ import {
   type DurabilityOption,
   type PutOptions,
 } from '../input/write-options.ts';
-import { firstOf, RANGE_NAMES, type RangeOptions } from '../range/range.ts';
+import { checkRangeNames, firstOf, type RangeOptions } from '../range/range.ts';
 import type { RangeReader } from '../range/range-reader.ts';
 import { checkFunction, isPromise } from '../snapshot/read-with.ts';
 import { checkStore } from './check-store.ts';
@@ -201,7 +201,7 @@ export class EncodedStore<Store extends KvStore | SyncStore, Key, KeyRead, Value
       if (first === undefined) return undefined;
       const [key, { value, version }] = first;
       const item: [KeyRead, ValueRead] = [
-        this.#codec.decodeKey(copyBytes(key)),
+        this.#codec.decodeKeyExactly(copyBytes(key)),
         this.#codec.decodeExactly(value, key),
       ];
       const outcome = await this.#store.delete(key, { durability: options?.durability, ifVersion: version });
@@ -257,7 +257,7 @@ export class EncodedStore<Store extends KvStore | SyncStore, Key, KeyRead, Value
   }
 
   #range(range: EncodedRange<Key> = {}): RangeOptions {
-    checkKnownOptions(range, RANGE_NAMES, 'the range');
+    checkRangeNames(range);
     const codec = this.#codec;
     const { gt, gte, lt, lte, prefix } = range;
     const bounds: { -readonly [Name in keyof RangeOptions]: RangeOptions[Name] } = { ...(range as object) };

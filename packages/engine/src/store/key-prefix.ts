@@ -4,9 +4,8 @@ import { copyBytes, joinBytes, splitSystemKey, systemPrefix } from '@htkv/state'
 import { unsupported } from '../failure.ts';
 import type { CommandInput, ConditionInput, SingleInput } from '../input/command-input.ts';
 import { bytesFrom, keyBytes, type BytesLike } from '../input/key-bytes.ts';
-import { checkKnownOptions } from '../input/known-options.ts';
 import type { EntryInput } from '../input/many-input.ts';
-import { RANGE_NAMES, type RangeOptions } from '../range/range.ts';
+import { checkRangeNames, type RangeOptions } from '../range/range.ts';
 import type { ChangeFilter } from '../watch/change.ts';
 import type { CommitOptions, RangeContent } from '../input/commit-options.ts';
 
@@ -48,7 +47,7 @@ export class KeyPrefix {
   }
 
   range(range: RangeOptions = {}): RangeOptions {
-    checkKnownOptions(range, RANGE_NAMES, 'the range');
+    checkRangeNames(range);
     return { ...range, ...this.#bounds(range) };
   }
 

@@ -116,6 +116,19 @@ test.for([10, 300_000])(
   },
 );
 
+test('an encoding may use one buffer for all that it encodes', async () => {
+  const engine = new SimulatedMachine().open({ durability: 'memory' });
+  const buffer = new Uint8Array(1);
+  const small = { encode: (number: number) => buffer.fill(number), decode: (bytes: Uint8Array) => bytes[0]! };
+  const store = encoded(engine, { key: small, value: small });
+  await Promise.all([1, 2, 3, 4].map((number) => store.put(number, 10 * number)));
+  expect(store.entries({ gte: 1, lte: 2 }).toArray()).toEqual([
+    [1, 10],
+    [2, 20],
+  ]);
+  engine.closeSync();
+});
+
 test('a transaction conflicts with a change of what it has read as text', async () => {
   const engine = new SimulatedMachine().open({ durability: 'memory' });
   engine.putSync('count', '1');

@@ -116,6 +116,29 @@ test('a job that cannot be decoded stays, and the error has its key', async () =
   engine.closeSync();
 });
 
+test('a job whose key is no UTF-8 stays', async () => {
+  const engine = new SimulatedMachine().open({ durability: 'memory' });
+  engine.putSync(Uint8Array.of(0x61, 0xff), '');
+  await expect(encoded(engine, TEXT).consumeFirst()).rejects.toMatchObject({ code: 'ENGINE_NOT_DECODABLE' });
+  expect(engine.size).toBe(1);
+  engine.closeSync();
+});
+
+test.for([Promise.resolve({ prefix: 'job' }), new Map(), new URLSearchParams(), /job/, new Date(0)])(
+  '%s in place of a range does not mean every key',
+  async (range) => {
+    const engine = new SimulatedMachine().open({ durability: 'memory' });
+    engine.putSync('account', '');
+    for (const store of [engine, prefixed(engine, 'a'), encoded(engine, TEXT)]) {
+      await expect(store.consumeFirst(range as never)).rejects.toThrow(TypeError);
+      await expect(store.clear(range as never)).rejects.toThrow(TypeError);
+    }
+    await expect(new DistantStore(engine).clear(range as never)).rejects.toThrow(TypeError);
+    expect(engine.size).toBe(1);
+    engine.closeSync();
+  },
+);
+
 test('a limit of 0 takes nothing, and a wrong range or option is refused', () => {
   const engine = new SimulatedMachine().open({ durability: 'memory' });
   engine.putSync('job', '');

@@ -73,12 +73,15 @@ export async function addGuardedRoutes(
   ): { readonly namespace?: Namespace; readonly writer: LoneWrites } => {
     const name = namespaceOf(request);
     if (name === undefined) return { writer };
+    // Before the lookup, whose 404 would tell any token which namespaces exist.
+    request.exchange.caller.requireSomeKeys(name);
     const namespace = namespaces!.namespace(name);
     return { namespace, writer: new LoneWrites(namespace.store, counts) };
   };
   const repeatable = new RepeatableRequests({ store, reads, run, targetOf });
   const types = store.supports.systemKeys ? new MediaTypes(store) : undefined;
-  const keys: KeySpace = { store, types, reads, hidden: HIDDEN };
+  const latestVersion = (): number => store.latestVersion?.() ?? 0;
+  const keys: KeySpace = { store, types, reads, hidden: HIDDEN, latestVersion };
   const context: ServerContext = {
     store,
     thread,
@@ -108,7 +111,7 @@ export async function addGuardedRoutes(
     const dataFor = (request: FastifyRequest): UserData => {
       const target = targetOf(request);
       return new UserData(
-        { store: target.namespace!.store, types: undefined, reads, hidden: NOTHING_HIDDEN },
+        { store: target.namespace!.store, types: undefined, reads, hidden: NOTHING_HIDDEN, latestVersion },
         repeatable.writerFor(request) ?? target.writer,
         new RequestPermission(request.exchange, namespaceOf(request), memory),
       );

@@ -28,6 +28,10 @@ const IDLE_MS = 72_000;
 /** How long the head of a request may take to arrive. */
 const HEAD_MS = 60_000;
 
+const AFTER_KEY_ID = /(key-[0-9a-f]{16})(?:\.|%2e)[0-9a-f]+(?![0-9a-f%])/gi;
+/** The 64 digits of a token's secret, percent-encoded or not. The first four stay if they may be part of a JSON escape. */
+const SECRET = /(?<!\\(?:u[0-9a-f]{0,3})?)(?:[0-9a-f]|%[346][0-9]){60,}/gi;
+
 export const METHODS: readonly string[] = ['GET', 'HEAD', 'PUT', 'POST', 'PATCH', 'DELETE'];
 
 /** The program that starts the server prints its address, so no line of the log repeats it. */
@@ -67,7 +71,7 @@ export function createHttpServer(
       invalidRequest(errors.map((each) => problemOf(each, part)).join(', ')),
     rewriteUrl: (request) => protectKey(request.url ?? '/'),
     routerOptions: { querystringParser: parseQuery },
-    logger: { level: logLevel, stream: process.stderr },
+    logger: { level: logLevel, stream: { write: (line) => void process.stderr.write(withoutSecrets(line)) } },
     logController: new ServerLog({ disableRequestLogging: true }),
   }) as unknown as HttpServer;
   server.setValidatorCompiler(compileCheck);
@@ -114,11 +118,14 @@ function problemOf({ instancePath, message, params }: FastifySchemaValidationErr
   return isQuery ? `there is no parameter ${unknown}` : `${place} has no member ${unknown}`;
 }
 
+/** A token can be in any path, parameter or message, so whole lines are filtered. Its key id stays. */
+function withoutSecrets(line: string): string {
+  return line.replaceAll(AFTER_KEY_ID, '$1').replaceAll(SECRET, '[hidden]');
+}
+
 function logRequests(server: HttpServer): void {
   server.addHook('onResponse', (request, reply, done) => {
-    const { method, ip, id: reqId } = request;
-    // Whatever its name is percent-encoded as, no token belongs in a log.
-    const url = request.originalUrl.replaceAll(/(key-[0-9a-f]{16})(?:\.|%2e)[0-9a-f]+/gi, '$1');
+    const { method, ip, id: reqId, originalUrl: url } = request;
     request.log.debug(
       { reqId, ip, method, url, status: reply.statusCode, milliseconds: reply.elapsedTime },
       'request',

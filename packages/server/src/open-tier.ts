@@ -19,6 +19,7 @@ export async function openTier(engine: SingleNodeEngine, options: TieringOptions
     durable: (sequence: number) => engine.durable(sequence),
     flush: () => engine.flush(),
     latestSequence: () => engine.latestSequence(),
+    latestVersion: () => engine.latestVersion(),
     runCompactionNow: () => engine.runCompactionNow(),
     stats: () => engine.stats(),
     takeSnapshot: () => engine.takeSnapshot(),

@@ -13,6 +13,7 @@ type EngineCalls = Pick<
   | 'durable'
   | 'flush'
   | 'latestSequence'
+  | 'latestVersion'
   | 'runCompactionNow'
   | 'stats'
   | 'takeSnapshot'

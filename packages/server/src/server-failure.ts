@@ -79,11 +79,12 @@ export function answerTo(error: unknown): Answer {
 export function sendFailure(error: unknown, request: FastifyRequest, reply: FastifyReply): FastifyReply {
   const { status, code, message, headers = {} } = answerTo(error);
   const reqId = request.id;
+  const hasLeft = code === 'ECONNRESET' && request.raw.readableAborted;
   // Fastify closes the connection if a body is refused, and a client that is still sending would not learn that it may try again.
   if (code === 'SERVER_BUSY') void reply.removeHeader('connection');
   // A server that is too busy has no time for a stack trace with each refusal.
   if (code === 'SERVER_BUSY') request.log.warn({ reqId }, message);
-  else if (code === 'SERVER_STOPPING') request.log.debug({ reqId }, message);
+  else if (code === 'SERVER_STOPPING' || status === 501 || hasLeft) request.log.debug({ reqId }, message);
   else if (status >= 500) request.log.error({ reqId, err: error }, 'request failed');
   return reply
     .code(status)

@@ -75,12 +75,14 @@ export class AccessControl {
   follow(request: FastifyRequest, long: LongRequest): void {
     this.#followed.set(request, long);
     this.#timer ??= setInterval(() => void this.#recheckAll(), RECHECK_MS).unref();
-    request.exchange.onEnd(() => {
-      this.#followed.delete(request);
-      if (this.#followed.size > 0) return;
-      clearInterval(this.#timer);
-      this.#timer = undefined;
-    });
+    request.exchange.onEnd(() => this.unfollow(request));
+  }
+
+  unfollow(request: FastifyRequest): void {
+    this.#followed.delete(request);
+    if (this.#followed.size > 0) return;
+    clearInterval(this.#timer);
+    this.#timer = undefined;
   }
 
   /** Checks the token of a long request now, before it shows or writes more. `check` is as in {@link LongRequest}. */

@@ -35,6 +35,12 @@ export class Caller {
     throw new HttpFailure(403, 'SERVER_FORBIDDEN', `expected an API key with the scope ${role}`);
   }
 
+  /** Throws `SERVER_FORBIDDEN` unless the caller may read at least a part of the namespace. */
+  requireSomeKeys(namespace: string): void {
+    if (this.#rank > 0 || this.prefixesFor('read', namespace).length > 0) return;
+    throw new HttpFailure(403, 'SERVER_FORBIDDEN', 'not permitted to use this namespace');
+  }
+
   /** Does not know the keys that are hidden from everyone. */
   mayUseKey(role: Role, namespace: string | undefined, key: Uint8Array): boolean {
     return this.#rank >= RANKS[role] || isAllowed(this.scopes, { role, namespace, key });

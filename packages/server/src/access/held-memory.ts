@@ -39,7 +39,10 @@ export class HeldMemory {
     if (!isFirst) clearTimeout(this.#deadline);
     if (bytes <= SMALL_BYTES || this.#exchange.hasEnded) return;
     if (isNewBody) this.#since = Date.now();
-    this.#release = this.#memory.take(Math.max(bytes, Math.min(bytes + decodedBytes, this.#memory.most)));
+    this.#release = this.#memory.takeFor(
+      this.#exchange,
+      Math.max(bytes, Math.min(bytes + decodedBytes, this.#memory.most)),
+    );
     const leftMs = this.#since + GRACE_MS + bytes / BYTES_PER_MS - Date.now();
     this.#deadline = setTimeout(() => this.#exchange.response.destroy(), Math.max(1, leftMs));
     if (isFirst) this.#exchange.onEnd(() => this.hold(0));

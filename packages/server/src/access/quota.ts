@@ -1,10 +1,20 @@
 /** An amount that the requests of all threads share: places, or bytes. */
 import { HttpFailure } from '../http-failure.ts';
 import type { HeldCount, SharedCounts } from '../observation/shared-counts.ts';
+import type { Exchange } from './exchange.ts';
+
+/** What the requests of one API key hold in this thread. */
+interface Share {
+  total: number;
+  /** The request of each release function, oldest first. */
+  readonly holders: Map<() => void, Exchange>;
+}
 
 export class Quota {
   readonly #counts: SharedCounts;
   readonly #name: HeldCount;
+  /** By key id. Keys that may write everything have no share: their requests are never ended for others. */
+  readonly #shares = new Map<string, Share>();
   readonly most: number;
 
   constructor(counts: SharedCounts, name: HeldCount, most: number) {
@@ -31,5 +41,41 @@ export class Quota {
       counts.add(name, -held);
       held = 0;
     };
+  }
+
+  /** As {@link take}. One API key may use the whole quota, but only until a key that holds less needs a part of it. */
+  takeFor(exchange: Exchange, amount = 1): () => void {
+    const { caller } = exchange;
+    const { keyId = '' } = caller;
+    const share: Share = this.#shares.get(keyId) ?? { total: 0, holders: new Map() };
+    if (!this.#hasRoom(amount)) this.#reclaim(amount, share.total + amount);
+    const giveBack = this.take(amount);
+    if (caller.hasRole('write')) return giveBack;
+    const release = (): void => {
+      if (!share.holders.delete(release)) return;
+      giveBack();
+      share.total -= amount;
+      if (share.holders.size === 0) this.#shares.delete(keyId);
+    };
+    share.total += amount;
+    share.holders.set(release, exchange);
+    this.#shares.set(keyId, share);
+    return release;
+  }
+
+  #hasRoom(amount: number): boolean {
+    return this.#counts.sum(this.#name) + amount <= this.most;
+  }
+
+  /** Ends the newest requests of the key that holds most, if that is more than `wantedTotal`, until `amount` is free. */
+  #reclaim(amount: number, wantedTotal: number): void {
+    let largest: Share | undefined;
+    for (const share of this.#shares.values())
+      if (share.total > (largest?.total ?? wantedTotal)) largest = share;
+    for (const [release, { response }] of [...(largest?.holders ?? [])].toReversed()) {
+      if (this.#hasRoom(amount)) return;
+      release();
+      response.req.socket.destroy();
+    }
   }
 }

@@ -10,6 +10,7 @@ import { countJsonValues } from '../wire/json-size.ts';
 import type { AccessControl } from './access-control.ts';
 import { HeldMemory, SMALL_BYTES } from './held-memory.ts';
 import type { Quota } from './quota.ts';
+import { declaredBytes, needsOf, requireScope } from './route-scope.ts';
 
 type Done = (error: Error | null, body?: Buffer) => void;
 
@@ -23,12 +24,20 @@ const JSON_VALUES_MAX = 2_000_000;
 export class RequestBodies {
   readonly #memory: Quota;
   readonly #bytesMax: number;
-  readonly #identify: (request: FastifyRequest, done: (error: Error | null) => void) => void;
+  readonly #access: AccessControl;
+  readonly #recheck: (
+    request: FastifyRequest,
+    check: () => void,
+    done: (error: Error | null) => void,
+  ) => void;
 
   constructor(memory: Quota, bytesMax: number, access: AccessControl) {
     this.#memory = memory;
     this.#bytesMax = bytesMax;
-    this.#identify = callbackify((request: FastifyRequest) => access.identify(request));
+    this.#access = access;
+    this.#recheck = callbackify((request: FastifyRequest, check: () => void) =>
+      access.recheck(request, check),
+    );
   }
 
   /** The routes of `server` take JSON. Many clients name a type in every request, so an empty body of any type is no body. */
@@ -81,7 +90,9 @@ export class RequestBodies {
     const chunks: Buffer[] = [];
     let whole: Buffer | undefined;
     let bytes = 0;
+    const check = (): void => requireScope(request, needsOf(request.routeOptions));
     const fail = (error: unknown): void => {
+      this.#access.unfollow(request);
       raw.off('data', onData).off('end', onEnd).off('error', onError);
       done(error as Error);
     };
@@ -98,14 +109,16 @@ export class RequestBodies {
       }
     };
     const onEnd = (): void => {
+      this.#access.unfollow(request);
       raw.off('error', onError);
       const body = whole ?? (chunks.length === 1 ? chunks[0]! : Buffer.concat(chunks, bytes));
       chunks.length = 0;
       // The token may have been revoked while the body arrived.
-      this.#identify(request, (error) => (error === null ? done(null, body) : done(error)));
+      this.#recheck(request, check, (error) => (error === null ? done(null, body) : done(error)));
     };
     try {
-      if (declared !== undefined) admit(declared, copies);
+      // Its decoded forms are counted once it has arrived.
+      if (declared !== undefined) admit(declared, 0);
     } catch (error) {
       done(error as Error);
       return;
@@ -115,13 +128,9 @@ export class RequestBodies {
       return;
     }
     if (declared !== undefined && declared > SMALL_BYTES) whole = Buffer.allocUnsafeSlow(declared);
+    this.#access.follow(request, { check, fail });
     raw.on('data', onData).on('end', onEnd).on('error', onError);
   }
-}
-
-/** The length of a body; undefined if it comes in chunks. */
-export function declaredBytes({ headers }: Pick<FastifyRequest, 'headers'>): number | undefined {
-  return headers['transfer-encoding'] === undefined ? Number(headers['content-length'] ?? 0) : undefined;
 }
 
 function tooLarge(message: string): HttpFailure {

@@ -1,6 +1,7 @@
 /** What one request may do with the keys of the store or of a namespace, by its present caller, and the memory that its reads take. */
 import type { RangeOptions } from '@htkv/engine';
 
+import type { Reach } from '../data/given-stamps.ts';
 import type { Access, Permission } from '../data/user-data.ts';
 import type { Exchange } from './exchange.ts';
 import { HeldMemory, SMALL_BYTES } from './held-memory.ts';
@@ -26,8 +27,10 @@ export class RequestPermission implements Permission {
     return this.#exchange.caller.mayUseRange(access, this.#namespace, range);
   }
 
-  isAdmin(): boolean {
-    return this.#exchange.caller.scopes.includes('admin');
+  reach(): Reach {
+    const { caller } = this.#exchange;
+    if (caller.hasRole('admin')) return 'admin';
+    return caller.hasRole('write') ? 'all' : 'some';
   }
 
   hold(bytes: number): void {

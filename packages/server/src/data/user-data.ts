@@ -23,7 +23,7 @@ import type { ColdHead } from '@htkv/tiering';
 import { HttpFailure } from '../http-failure.ts';
 import type { ServedStore } from '../served-store.ts';
 import type { DurableReads } from './durable-reads.ts';
-import { checkStamps } from './given-stamps.ts';
+import { checkStamps, hasStamp, withSafeTimestamps, type Reach } from './given-stamps.ts';
 import type { HiddenKeys } from './hidden-keys.ts';
 import type { KeyCommand, MediaTypes } from './media-types.ts';
 import { readKeys } from './read-keys.ts';
@@ -38,6 +38,8 @@ export interface KeySpace {
   readonly types: MediaTypes | undefined;
   readonly reads: DurableReads;
   readonly hidden: HiddenKeys;
+  /** The highest version in the whole store, whose counter the namespaces share. */
+  readonly latestVersion: () => number;
 }
 
 /** What one request may do, and take. */
@@ -45,7 +47,7 @@ export interface Permission {
   /** Whether it may read or change a key, or every key of a range. */
   key(access: Access, key: Uint8Array): boolean;
   range(access: Access, range: RangeOptions): boolean;
-  isAdmin(): boolean;
+  reach(): Reach;
   /** Counts the bytes that it has read, instead of those before. Throws `SERVER_BUSY`. */
   hold(bytes: number): void;
 }
@@ -74,14 +76,20 @@ export class UserData {
   readonly #types: MediaTypes | undefined;
   readonly #reads: DurableReads;
   readonly #hidden: HiddenKeys;
+  readonly #latestVersion: () => number;
   readonly #writer: Writer;
   readonly #permission: Permission;
 
-  constructor({ store, types, reads, hidden }: KeySpace, writer: Writer, permission: Permission) {
+  constructor(
+    { store, types, reads, hidden, latestVersion }: KeySpace,
+    writer: Writer,
+    permission: Permission,
+  ) {
     this.#store = store;
     this.#types = types;
     this.#reads = reads;
     this.#hidden = hidden;
+    this.#latestVersion = latestVersion;
     this.#writer = writer;
     this.#permission = permission;
   }
@@ -195,14 +203,13 @@ export class UserData {
     options: CommitOptions = {},
     types?: readonly (string | undefined)[],
   ): Promise<Commit> {
-    const isAdmin = this.#permission.isAdmin();
-    for (const command of commands) {
-      this.requireKey('write', command.key);
-      checkStamps(command, isAdmin);
-    }
+    for (const { key } of commands) this.requireKey('write', key);
+    const hasStamps = commands.some(hasStamp);
+    if (hasStamps) checkStamps(commands, this.#permission.reach(), this.#latestVersion());
     const { conditions = [], ranges = [] } = options;
     for (const { key } of conditions) this.requireKey('read', bytesOf(key));
-    const commit = await this.#writer.commit(commands, {
+    const safe = hasStamps ? await withSafeTimestamps(commands, this.#store) : commands;
+    const commit = await this.#writer.commit(safe, {
       ...options,
       conditions,
       ranges: ranges.flatMap((range) => this.#visibleContent(range)),

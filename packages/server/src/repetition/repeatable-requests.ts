@@ -72,7 +72,10 @@ export class RepeatableRequests {
     const key = digestOf([exchange.caller.keyId ?? '', name]);
     await this.#awaitTurn(request, key);
     const conditions = [headers['if-match'] ?? '', headers['if-none-match'] ?? ''];
-    const digest = digestOf([request.method, request.originalUrl, ...conditions, bodyOf(request)]);
+    const parts = [request.method, request.originalUrl, ...conditions, bodyOf(request)];
+    // The type is stored with a value; that of JSON changes nothing.
+    const isValue = request.routeOptions.url?.endsWith('/values/*') === true && request.method === 'PUT';
+    const digest = digestOf(isValue ? [...parts, headers['content-type'] ?? ''] : parts);
     const { namespace, writer } = targetOf(request);
     const answers = store.system(ANSWERS);
     const find = async (wanted: string): Promise<Entry | undefined> =>
@@ -86,7 +89,15 @@ export class RepeatableRequests {
       const kept = decodeKeptWrite(entry.value);
       const isNew = kept.run === run && Date.now() - entry.timestamp < UNANSWERED_MS;
       if (kept.commit === undefined && isNew) throw answeredElsewhere();
-      const replay = replayOf(kept, digest);
+      // The digests of earlier versions leave the type out.
+      if (kept.request !== digest && kept.request !== digestOf(parts)) {
+        throw new HttpFailure(
+          422,
+          'SERVER_KEY_REUSED',
+          'expected another Idempotency-Key for another request',
+        );
+      }
+      const replay = replayOf(kept);
       reply.header('idempotency-replayed', 'true');
       return replay;
     }
@@ -123,10 +134,7 @@ function digestOf(parts: readonly (string | Uint8Array)[]): string {
   return hash.digest('base64url');
 }
 
-function replayOf({ request, commit, sum }: KeptWrite, digest: string): Writer {
-  if (request !== digest) {
-    throw new HttpFailure(422, 'SERVER_KEY_REUSED', 'expected another Idempotency-Key for another request');
-  }
+function replayOf({ commit, sum }: KeptWrite): Writer {
   if (commit === undefined) {
     throw new HttpFailure(
       409,

@@ -30,7 +30,7 @@ export async function awaitChange(
   // Before the first read, so that no change comes between the two.
   const watch = data.canWatch ? data.watch({ key }) : undefined;
   exchange.onEnd(() => void watch?.return());
-  exchange.onEnd(watches.take());
+  exchange.onEnd(watches.takeFor(exchange));
   exchange.onEnd(end);
   exchange.onEnd(onStop(end));
   exchange.response.setTimeout(seconds * 1000 + SILENCE_MS);

@@ -49,11 +49,13 @@ export function addWatchRoutes(
       const { key, since, encoding, values = true, ...query } = request.query;
       const { exchange } = request;
       const data = dataFor(request);
-      exchange.onEnd(watches.take());
       const position = positionOf(request.headers['last-event-id']?.toString() ?? since);
       const filter =
         key === undefined ? rangeOf({ ...query, encoding }) : { key: bytesOfQuery(key, encoding, 'key') };
       const check = (): void => data.requireWatch(filter);
+      // First, so that a refused watch ends no other.
+      check();
+      exchange.onEnd(watches.takeFor(exchange));
       const events = await ChangeEvents.open(
         data.watch({ ...filter, ...(position === undefined ? {} : { since: position }) }),
         {

@@ -33,9 +33,13 @@ test('no given version uses up those of the store, and no timestamp lies far ahe
   for (const key of [narrow, server.admin])
     expect(await set(key, { version: 2 ** 53 - 4 })).toEqual([400, 400]);
   expect(await set(narrow, { timestamp: systemTime() * 1000 })).toEqual([400, 400]);
+  expect(await set(narrow, { version: systemTime() + 3_600_000 })).toEqual([400, 400]);
   expect(server.engine.latestVersion()).toBeLessThan(100);
-  expect(await set(narrow, { version: 2 ** 52, timestamp: systemTime() })).toEqual([200, 200]);
+  expect(await set(narrow, { version: systemTime(), timestamp: systemTime() })).toEqual([200, 200]);
+  expect(await set(await server.keyWith('write'), { version: 2 ** 52 })).toEqual([200, 200]);
   expect(await set(server.admin, { version: 2 ** 52 + 1000 })).toEqual([200, 200]);
+  // Above every fixed bound for this key, but the next version of the store.
+  expect(await set(narrow, { version: server.engine.latestVersion() + 1 })).toEqual([200, 200]);
   for (const member of [{ system: 'http/type' }, { move: 'outside' }]) {
     expect(
       (await narrow.send('POST /batch', { commands: [{ type: 'set', key: 'tmp/x', value: '', ...member }] }))
@@ -112,7 +116,6 @@ test.for(['revoked', 'narrowed'] as const)('long requests end when their key is 
 
   await LOSSES[loss](server, key.keyId);
   await engine.put('busy/1', 'written later');
-  uploading.end('written later');
   const [status, code] = loss === 'revoked' ? [401, 'SERVER_TOKEN'] : [403, 'SERVER_FORBIDDEN'];
   for (const watch of [idle, busy])
     expect(await text(watch)).toMatch(new RegExp(`^(id: \\d+\\n\\n)+event: error\\n.*${code}`));

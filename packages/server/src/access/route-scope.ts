@@ -1,0 +1,53 @@
+/** The scope that a request needs before its body is read, and for as long as the body arrives. */
+import type { FastifyRequest, FastifySchema } from 'fastify';
+
+import { HttpFailure } from '../http-failure.ts';
+import { keyOf } from '../wire/path-key.ts';
+import { namespaceOf } from './exchange.ts';
+import { SMALL_BYTES } from './held-memory.ts';
+
+/** Of a commit whose caller may only read, and so checks what a transaction has read. */
+const CONDITIONS_BYTES_MAX = 8 * 1024 * 1024;
+
+type Needs = FastifySchema['needs'];
+
+export function needsOf({
+  url,
+  schema,
+}: {
+  readonly url?: string | undefined;
+  readonly schema?: FastifySchema | undefined;
+}): Needs {
+  return url?.startsWith('/admin/') === true ? 'admin' : schema?.needs;
+}
+
+/** Throws `SERVER_TOKEN` or `SERVER_FORBIDDEN`. */
+export function requireScope(request: FastifyRequest, needs: Needs): void {
+  if (needs === 'admin') request.exchange.caller.requireRole('admin', namespaceOf(request));
+  else if (needs !== undefined) requireScopeForBody(request, needs);
+}
+
+/** The length of a body; undefined if it comes in chunks. */
+export function declaredBytes({ headers }: Pick<FastifyRequest, 'headers'>): number | undefined {
+  return headers['transfer-encoding'] === undefined ? Number(headers['content-length'] ?? 0) : undefined;
+}
+
+/** Keys are checked one by one once the body is read. This keeps a caller who would fail that from taking memory and time. */
+function requireScopeForBody(request: FastifyRequest, needs: 'read' | 'write' | 'commit'): void {
+  const bytes = declaredBytes(request);
+  if (bytes !== undefined && bytes <= SMALL_BYTES) return;
+  const { caller } = request.exchange;
+  const namespace = namespaceOf(request);
+  const isModerate = bytes !== undefined && bytes <= CONDITIONS_BYTES_MAX;
+  const role = needs === 'read' || (needs === 'commit' && isModerate) ? 'read' : 'write';
+  const { encoding } = request.query as Readonly<Record<string, unknown>>;
+  const isAllowed =
+    '*' in (request.params as object)
+      ? caller.mayUseKey(
+          role,
+          namespace,
+          keyOf(request, encoding === 'hex' || encoding === 'base64' ? encoding : 'utf8'),
+        )
+      : caller.prefixesFor(role, namespace).length > 0;
+  if (!isAllowed) throw new HttpFailure(403, 'SERVER_FORBIDDEN', `not permitted to ${role} these keys`);
+}

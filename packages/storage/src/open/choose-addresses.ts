@@ -19,7 +19,7 @@ export function chooseAddresses(
   const limit = own.slotCount * maxSegmentSize;
   throw new CodedError(
     'STORAGE_TOO_SMALL',
-    `the store in ${directory} has ${own.slotCount} segments, a log of ${limit} bytes with this maxSegmentSize, and maxLogSize is ${maxLogSize}; ${HOW_TO_ENLARGE}`,
+    `the store in ${directory} was made for a log of ${limit} bytes with segments of ${maxSegmentSize}, and maxLogSize is ${maxLogSize}; ${HOW_TO_ENLARGE}`,
     { details: { path: directory, limit } },
   );
 }

@@ -114,7 +114,10 @@ export class ChangeReader {
 
   /** Place of the commit order up to which every change was returned or skipped; all of them are durable. */
   get position(): number {
-    return this.#position;
+    if (this.#position >= this.#since) return this.#position;
+    // Writes up to `since` are skipped as soon as they are durable, also while another reader reads for this one.
+    const durable = this.#parts.control.block.peek(Field.durableSequence);
+    return Math.max(this.#position, Math.min(this.#since, durable));
   }
 
   /** Position after the last {@link read} that did not end inside a batch. */

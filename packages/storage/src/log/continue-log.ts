@@ -21,7 +21,8 @@ export function beginWriting({ segments, catalog }: StoreParts, log: HybridLog, 
   const { last } = segments;
   const isContinued = last?.state === SegmentState.active && log.canContinue(last);
   if (last?.state === SegmentState.active && !isContinued) last.end(SegmentState.cut);
-  if (isContinued && byCommit) catalog.announce();
+  // Only a manifest that is durable at once removes what opening has left.
+  if (isContinued && byCommit && catalog.orphans.length === 0) catalog.announce();
   else catalog.publish(false);
   if (isContinued) log.continueSegment(last);
 }

@@ -189,7 +189,8 @@ function openScanned(
     if (manifest === undefined) parts.catalog.publish(false);
     else if (!isClean) {
       orphans.push(...store.withLock(() => settleTail(store.rewriter, parts, unproven)));
-    } else if (scan.manifests.length > 1 && !republish(parts.catalog)) orphans.length = 0;
+    } else if (scan.manifests.length > 1 && !republish(parts.catalog))
+      parts.catalog.orphans = orphans.splice(0);
     removeOrphans(fileSystem, directory, orphans);
     if (options.ballastBytes > 0 || scan.hasBallast) parts.space.adopt(scan.hasBallast);
     return store;

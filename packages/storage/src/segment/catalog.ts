@@ -47,6 +47,8 @@ export class Catalog {
   readonly #options: CatalogOptions;
   /** Generations of manifest files that are removed once a newer one is durable. */
   #replaced: number[];
+  /** Names of files that opening could not remove, because it had no space for a manifest. They go with those manifests. */
+  orphans: readonly string[] = [];
 
   constructor(options: CatalogOptions) {
     this.#options = options;
@@ -116,6 +118,9 @@ export class Catalog {
     }
     this.#remove(older);
     if (published > generation) return;
+    const { fileSystem, directory } = this.#options;
+    for (const name of this.orphans) removeQuietly(fileSystem, fileSystem.join(directory, name));
+    this.orphans = [];
     this.#replaced = [generation];
     control.stage(Field.publishedGeneration, generation);
     control.publish();

@@ -1,0 +1,14 @@
+/** Repeats lives of the simulations that each found a fault. */
+import { SeededRandom } from '@htkv/storage/testing';
+import { expect, test } from 'vitest';
+
+import { live } from '../simulation/live.ts';
+import { WatchLife } from '../watch/watch-life.ts';
+
+test('files that opening on a full device had to leave go with the first write', async () => {
+  await expect(live('life af6432ad1173 116', new Map())).resolves.toBeUndefined();
+});
+
+test('the position of a watch passes a write that became durable after the watch began', async () => {
+  await expect(new WatchLife(new SeededRandom('watch af6432ad1173 12')).live(200)).resolves.toBeUndefined();
+});

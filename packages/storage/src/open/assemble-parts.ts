@@ -64,6 +64,7 @@ export function assembleParts(
   const control = new ControlMemory(memory.control, memory.ring.byteLength / 2 ** pageLog2);
   const segments = new SegmentTable(fileSystem, directory, control);
   const ring = new PageRing(memory.ring, wholeArray(memory.pageTable), pageLog2, control);
+  ring.isShared = growth === undefined;
   const lookup = new LookupKey(keyHashSeed);
   const cache = new ReadCache(readCacheOf(memory));
   const reader = new LogReader(segments, ring, lookup, cache);

@@ -40,7 +40,7 @@ export class StoreSharing {
     if (!isMainThread) throw notShared('expected the store to be opened by the main thread');
     requireThreadMessages();
     if (this.#stopWatching === undefined) {
-      const { slots, index, poison } = this.#parts;
+      const { slots, index, ring, poison } = this.#parts;
       const indexBytesMax =
         sharing.size === 0
           ? growth.indexBytesMax
@@ -51,6 +51,7 @@ export class StoreSharing {
       const onGone = (): void => retryUntil(() => handleEvent(poison, () => this.#reap()));
       this.#stopWatching = watchThreads({ store: identity.name, slots, claims: false, onGone });
       sharing.add(this);
+      ring.isShared = true;
       this.#session.share();
       startRunner();
     }

@@ -129,6 +129,7 @@ export class RecordView {
     // If the page was evicted meanwhile, this may be no length.
     if (!isPlainSet(words[word]!) || length >>> 0 > pageBytes) return UNKNOWN;
     const start = word * 4 + plainValueOffset(key.length);
+    if (asText && !this.#ring.isShared) return this.#ring.textAt(start, length);
     if (asText) copyForText(words, start >>> 2, length);
     const value = asText ? undefined : bytes.slice(start, start + length);
     return this.#isDirectValid(version) ? (value ?? copiedText()) : UNKNOWN;

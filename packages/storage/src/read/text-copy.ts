@@ -1,9 +1,9 @@
 /**
- * Makes text of a value in the log without an array in between: an array of more than 64 bytes lies outside of the JavaScript
- * heap, and allocating it takes twice as long as decoding it.
+ * Makes text of a value in the log without an array in between: an array of more than 64 bytes is allocated outside of the
+ * JavaScript heap, which takes twice as long as decoding it.
  *
- * A reader without the writer lock copies the value, validates its read, and only then decodes. It never decodes from the
- * log itself: a decoder may read its input twice, and an evicted page changes in between.
+ * A reader whose page another thread may evict copies the value, validates its read, and only then decodes. It never
+ * decodes from the log itself: a decoder may read its input twice, and an evicted page changes in between.
  */
 import { Buffer } from 'node:buffer';
 

@@ -2,9 +2,10 @@
  * The pages of the log that are in memory: a ring of frames, each the image of one page of a file, and a
  * table that maps every page number of the address space to its frame.
  *
- * Pages are loaded in log order, except those that are preloaded after opening, and evicted in the order in
- * which they were loaded. A page is evicted only once it is written, and its frame is zeroed before its next
- * use, so bytes that were never written read as zero.
+ * Pages are loaded in log order, except those that are preloaded after opening. When all frames are taken, the page
+ * that was looked up least recently goes, so a queue or a log of events does not push out a table that is being read.
+ * A page is evicted only once it is written, and its frame is zeroed before its next use, so bytes that were never
+ * written read as zero.
  *
  * The last frames are lent to the read cache: they are never touched, so the system gives them no memory, and ring and
  * cache together stay within the memory budget. Only a batch that needs all frames takes them back.
@@ -14,6 +15,8 @@
  * whether the page stayed. An evicted page's table entry is cleared before its frame is touched. The entry
  * alone would not do: a page number can be reused for another segment, and be loaded into the same frame.
  */
+import { Buffer } from 'node:buffer';
+
 import { assert } from '@htkv/base';
 
 import { SLOT_BYTES } from '../format/geometry.ts';
@@ -21,22 +24,30 @@ import type { AddressSpace } from '../format/address.ts';
 import { loadAcquire, fence } from '../threads/memory-order.ts';
 import { Word, type ControlMemory } from '../threads/shared-memory.ts';
 
+/** A local constant, since the compiler does not treat imported ones as constant. */
+const PAGES_ENTERED = Word.pagesEntered;
 const TOUCHED_AHEAD_BYTES = 8 * 1024 * 1024;
 /** The smallest page size of common systems. */
 const SYSTEM_PAGE_WORDS = 1024;
 /** In `#order`: the frame held a page of a file that is no longer part of the log. */
 const FORGOTTEN = -1;
+/** A new page counts as used until this share of all frames is loaded after it: the readers of the log need it next. */
+const NEW_SHARE = 1 / 4;
 
 export class PageRing {
   /** The frames as bytes, as words, and for all other access. */
   bytes: Uint8Array;
   words: Int32Array;
   view: DataView;
+  #buffer: Buffer;
+  /** Whether other threads may load and evict pages. */
+  isShared = true;
   readonly addresses: AddressSpace;
   readonly pageBytes: number;
   /** All frames, lent ones included. */
   readonly framesMax: number;
   readonly #pageWords: number;
+  readonly #frameShift: number;
   readonly #alignmentLog2: number;
   readonly #pageShift: number;
   readonly #inPageMask: number;
@@ -44,6 +55,8 @@ export class PageRing {
   #table: Int32Array;
   /** Page number by frame. */
   readonly #order: Int32Array;
+  /** By frame, the count of loaded pages when its page was last used. Written without the lock, as it only guides eviction. */
+  readonly #uses: Int32Array;
   /** Pages ever loaded and evicted, modulo 2^32. Invariant: loaded - evicted <= frames. */
   readonly #counts: Int32Array;
   /** First frame that {@link touchAhead} has not touched yet. */
@@ -53,7 +66,7 @@ export class PageRing {
     ring: ArrayBuffer | SharedArrayBuffer,
     table: Int32Array,
     pageLog2: number,
-    control: Pick<ControlMemory, 'words' | 'pageOrder' | 'addresses'>,
+    control: Pick<ControlMemory, 'words' | 'pageOrder' | 'pageUses' | 'addresses'>,
   ) {
     this.addresses = control.addresses;
     this.#alignmentLog2 = control.addresses.alignmentLog2;
@@ -61,12 +74,15 @@ export class PageRing {
     this.#inPageMask = (1 << this.#pageShift) - 1;
     this.pageBytes = 1 << pageLog2;
     this.#pageWords = this.pageBytes >>> 2;
+    this.#frameShift = pageLog2 - 2;
     this.framesMax = ring.byteLength / this.pageBytes;
     this.bytes = new Uint8Array(ring);
     this.words = new Int32Array(ring);
     this.view = new DataView(ring);
+    this.#buffer = Buffer.from(ring);
     this.#table = table;
     this.#order = control.pageOrder;
+    this.#uses = control.pageUses;
     this.#counts = control.words;
   }
 
@@ -76,6 +92,7 @@ export class PageRing {
     this.bytes = new Uint8Array(nothing);
     this.words = new Int32Array(nothing);
     this.view = new DataView(nothing);
+    this.#buffer = Buffer.from(nothing);
     this.#table = new Int32Array(nothing);
   }
 
@@ -126,6 +143,22 @@ export class PageRing {
     return (frame - 1) * this.#pageWords + ((address & this.#inPageMask) << (this.#alignmentLog2 - 2));
   }
 
+  /** Records that a lookup has used the page at `word` of the ring. */
+  noteUse(word: number): void {
+    const frame = word >>> this.#frameShift;
+    const now = this.#counts[PAGES_ENTERED]!;
+    // Writing only a change keeps the cache line shared among the threads that read.
+    if (((now - this.#uses[frame]!) | 0) > 0) this.#uses[frame] = now;
+  }
+
+  /**
+   * The `length` bytes from `start` on as UTF-8. Only while no other thread can evict their page: a decoder may read its
+   * input twice.
+   */
+  textAt(start: number, length: number): string {
+    return this.#buffer.toString(undefined, start, start + length);
+  }
+
   /** Pages ever evicted, modulo 2^32; an acquire load, so all later reads come after it. */
   get evictions(): number {
     return loadAcquire(this.#counts, Word.pagesLeft);
@@ -173,7 +206,7 @@ export class PageRing {
 
   /**
    * Drops `count` pages, beginning with that of `address`, whenever they were loaded: their file is no longer
-   * part of the log. Their frames become free in the usual order.
+   * part of the log. Their frames are the next to be reused.
    */
   forget(address: number, count: number): void {
     const first = address >>> this.#pageShift;
@@ -190,11 +223,12 @@ export class PageRing {
     this.forget(this.addresses.addressAround(slot, 0), SLOT_BYTES / this.pageBytes);
   }
 
-  /** Evicts the oldest pages until `wanted` frames are free, or until `isWritten` returns false for one. */
+  /** Evicts pages until `wanted` frames are free, or until `isWritten` returns false for the next one. */
   evict(wanted: number, isWritten: (pageAddress: number) => boolean): void {
+    if (this.freeFrames === 0 && wanted === 1) this.#skipToLeastUsed(isWritten);
     while (this.freeFrames < wanted && this.freeFrames < this.frames) {
       const left = this.#counts[Word.pagesLeft]!;
-      const page = this.#order[(left >>> 0) % this.frames]!;
+      const page = this.#order[this.#frameAt(left)]!;
       if (page !== FORGOTTEN) {
         if (!isWritten((page << this.#pageShift) >>> 0)) return;
         Atomics.store(this.#table, page, 0);
@@ -223,9 +257,36 @@ export class PageRing {
   repair(): void {
     const last = (this.#counts[Word.pagesEntered]! - 1) | 0;
     if (this.freeFrames === this.frames) return;
-    const frame = (last >>> 0) % this.frames;
+    const frame = this.#frameAt(last);
     const page = this.#order[frame]!;
     if (page !== FORGOTTEN) Atomics.store(this.#table, page, frame + 1);
+  }
+
+  /** The frame that belongs to a count of loaded or evicted pages. */
+  #frameAt(count: number): number {
+    return ((count >>> 0) + this.#counts[Word.framesSkipped]!) % this.frames;
+  }
+
+  /**
+   * Turns the ring, which is full, so that the next page to go is a forgotten one, or else the written one that was used
+   * least recently. That is a single store, so a thread that dies leaves nothing to repair. O(frames).
+   */
+  #skipToLeastUsed(isWritten: (pageAddress: number) => boolean): void {
+    const { frames } = this;
+    const now = this.#counts[Word.pagesEntered]!;
+    const next = this.#frameAt(now);
+    let skipped = 0;
+    let oldest = Number.NEGATIVE_INFINITY;
+    for (let step = 0; step < frames; step += 1) {
+      const frame = (next + step) % frames;
+      const page = this.#order[frame]!;
+      const age = page === FORGOTTEN ? Number.POSITIVE_INFINITY : (now - this.#uses[frame]!) | 0;
+      if (age <= oldest || (page !== FORGOTTEN && !isWritten((page << this.#pageShift) >>> 0))) continue;
+      oldest = age;
+      skipped = step;
+    }
+    if (skipped > 0)
+      this.#counts[Word.framesSkipped] = (this.#counts[Word.framesSkipped]! + skipped) % frames;
   }
 
   #enter(address: number, bytes: Uint8Array | undefined): void {
@@ -233,7 +294,7 @@ export class PageRing {
     if (this.#table[page] !== 0) return;
     assert(this.freeFrames > 0, 'a page enters a free frame');
     const entered = this.#counts[Word.pagesEntered]!;
-    const frame = (entered >>> 0) % this.frames;
+    const frame = this.#frameAt(entered);
     if (frame < this.#counts[Word.framesTouched]!) {
       // Readers must see that the old page is evicted before anything in the frame changes.
       fence();
@@ -245,6 +306,7 @@ export class PageRing {
     // was loaded.
     if (bytes !== undefined) this.bytes.set(bytes, frame * this.pageBytes);
     this.#order[frame] = page;
+    this.#uses[frame] = entered + Math.floor(this.frames * NEW_SHARE);
     Atomics.store(this.#counts, Word.pagesEntered, (entered + 1) | 0);
     // A release store: readers that see the entry see the content of the frame.
     Atomics.store(this.#table, page, frame + 1);

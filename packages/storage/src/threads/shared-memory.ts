@@ -39,6 +39,8 @@ export const Word = {
   framesTouched: 50,
   /** Frames that the ring leaves unused, since the read cache has their share of the memory budget. */
   framesLent: 51,
+  /** Frames that eviction has passed over, modulo their number. */
+  framesSkipped: 52,
   /** 1 once writing has ended for good; see `threads/poison.ts`. */
   poison: 64,
   /** The commit mailbox, 40 words; see `commit/commit-job.ts`. */
@@ -98,9 +100,7 @@ const SLOT_ARRAYS = 3;
 
 /** Size of the control memory of a store with `frames` frames. */
 export function controlBytes(frames: number, { slotCount }: AddressSpace = new AddressSpace()): number {
-  return (
-    SEGMENT_BLOCKS_BYTES + slotCount * (SEGMENT_BLOCK_BYTES + SLOT_ARRAYS * 4) + Math.ceil(frames / 2) * 8
-  );
+  return SEGMENT_BLOCKS_BYTES + slotCount * (SEGMENT_BLOCK_BYTES + SLOT_ARRAYS * 4) + frames * 8;
 }
 
 /** Control memory that holds its address space, so that every thread finds it there. */
@@ -139,6 +139,8 @@ export class ControlMemory {
   readonly deadlineChanges: Float64Array;
   /** Page numbers by frame. */
   readonly pageOrder: Int32Array;
+  /** When the page in each frame was last used; see `segment/page-ring.ts`. */
+  readonly pageUses: Int32Array;
   readonly #segmentFlips: Int32Array;
 
   constructor(buffer: ArrayBuffer | SharedArrayBuffer, frames: number) {
@@ -166,6 +168,7 @@ export class ControlMemory {
     this.coldStates = new Int32Array(buffer, arrayAt(2), slotCount);
     this.deadlineChanges = new Float64Array(buffer, EXPIRY_BYTES, EXPIRY_CHANGES * 2);
     this.pageOrder = new Int32Array(buffer, arrayAt(SLOT_ARRAYS), frames);
+    this.pageUses = new Int32Array(buffer, arrayAt(SLOT_ARRAYS) + frames * 4, frames);
   }
 
   /** The control block of the segment in `slot`. */

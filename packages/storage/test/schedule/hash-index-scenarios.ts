@@ -43,7 +43,12 @@ export function indexIn(loaded: readonly Record<string, unknown>[]): SteppableIn
 const RealIndex = indexIn(await loadSteppable(INDEX_SOURCES));
 
 /** Every record is in memory, at the word that is its address. */
-const ring = { evictions: 0, words: [], findWord: (address: number) => address } as unknown as PageRing;
+const ring = {
+  evictions: 0,
+  words: [],
+  findWord: (address: number) => address,
+  noteUse: () => undefined,
+} as unknown as PageRing;
 
 /** How much is explored, and of which index, the one of the store unless given. */
 export interface Extent {

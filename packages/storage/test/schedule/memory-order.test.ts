@@ -39,6 +39,7 @@ async function pageLeaves(...changes: readonly Change[]): Promise<string | undef
     addresses: ADDRESSES,
     words: memory.array('control', new Int32Array(64)),
     pageOrder: memory.array('order', new Int32Array(2)),
+    pageUses: new Int32Array(2),
   };
   const pageLog2 = 6;
   const table = memory.array('table', new Int32Array(8));

@@ -50,6 +50,39 @@ test('the oldest pages leave first, as far as they are written', () => {
   expect([2, 3].map((page) => ring.find(addressIn(page)) >= 0)).toEqual([false, true]);
 });
 
+test('a page that is looked up stays while others come and go, and the newest ones stay too', () => {
+  const ring = newRing(8);
+  const resident = (pages: number[]): boolean[] => pages.map((page) => ring.find(addressIn(page)) >= 0);
+  const table = [1, 2, 3, 4, 5];
+  for (let page = 1; page <= 100; page += 1) {
+    for (const read of table) if (read < page) ring.noteUse(ring.findWord(addressIn(read)));
+    ring.evict(1, () => true);
+    ring.enter(addressIn(page));
+    expect(resident([page, Math.max(1, page - 1)])).toEqual([true, true]);
+  }
+  expect(resident(table)).not.toContain(false);
+  for (let page = 101; page <= 108; page += 1) {
+    ring.evict(1, () => true);
+    ring.enter(addressIn(page));
+  }
+  expect(resident(table)).not.toContain(true);
+});
+
+test('a forgotten page goes first, and one that is not written is passed over', () => {
+  const ring = newRing(3);
+  const resident = (): number[] => [1, 2, 3, 4, 5].filter((page) => ring.find(addressIn(page)) >= 0);
+  for (const page of [1, 2, 3]) ring.enter(addressIn(page));
+  ring.forget(addressIn(2), 1);
+  ring.evict(1, () => true);
+  ring.enter(addressIn(4));
+  expect(resident()).toEqual([1, 3, 4]);
+  ring.evict(1, (address) => address !== addressIn(1, 0));
+  ring.enter(addressIn(5));
+  expect(resident()).toEqual([1, 4, 5]);
+  ring.evict(1, () => false);
+  expect(ring.freeFrames).toBe(0);
+});
+
 test('a frame that is used again holds zeros', () => {
   const ring = newRing(2);
   for (let page = 1; page < 20; page += 1) {

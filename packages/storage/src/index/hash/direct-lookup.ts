@@ -44,6 +44,7 @@ export class DirectLookup {
       if (at < 0) return DirectResult.unknown;
       if (lookup.isKeyAt(ring.words, at)) {
         this.address = address >>> 0;
+        ring.noteUse(at);
         return at;
       }
     }

@@ -143,10 +143,10 @@ export class EntryRangeReader<Item> implements RangeReader<Item> {
   /** The item of a collected entry that has not changed since. */
   #freshItemAt(entries: CollectedEntries, index: number): Item | typeof GONE {
     if (this.#isExpiredAt(entries, index)) return GONE;
-    const { values, heads = false, text = false, textKeys = false } = this.#wanted;
-    const value = text ? entries.texts[index] : values ? entries.values[index] : NO_BYTES;
+    const { values, heads = false } = this.#wanted;
+    const value = values ? entries.valueAt(index) : NO_BYTES;
     if (value === undefined) return this.#laterItem(entries, index);
-    const key = (textKeys ? entries.keyTexts[index] : undefined) ?? entries.keys[index]!;
+    const key = entries.keyOrTextAt(index);
     return this.#toItem(key as never, value as never, heads ? entries.headAt(index) : NO_HEAD);
   }
 

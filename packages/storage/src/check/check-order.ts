@@ -51,7 +51,7 @@ export function* checkOrder(
     for (;;) {
       const range = { lower: after, lowerInclusive: false, upper: undefined, upperInclusive: true };
       const keys = withLock(() => {
-        const listed = index.ordered.list(range, false, KEYS_PER_STEP, Number.POSITIVE_INFINITY);
+        const listed = index.ordered.list(range, false, KEYS_PER_STEP, Number.POSITIVE_INFINITY).toArray();
         unknown += listed.length - index.countKnown(listed);
         return listed;
       });

@@ -7,7 +7,6 @@ import { utf8 } from '@htkv/base';
 import type { HashIndex } from '../index/hash/hash-index.ts';
 import { Word, type ControlMemory } from '../threads/shared-memory.ts';
 import { Field } from '../threads/store-fields.ts';
-import { keyTexts } from './key-texts.ts';
 
 /** What is known of an entry besides key and value. */
 export interface EntryHead {
@@ -27,20 +26,16 @@ export interface EntryHead {
  */
 const NUMBERS = 4;
 
-const NO_TEXTS: readonly (string | undefined)[] = [];
+/** What else is kept of each entry. Key hash and address are signed, and 0 unless its record was looked up. */
+const Item = { key: 0, value: 1, hash: 2, address: 3 } as const;
+const ITEMS = 4;
+/** Copying a part of this is the fastest way to an array of a given length. */
+const BLANK: readonly unknown[] = Array.from({ length: 256 * ITEMS }, () => undefined);
 
 /** Keys and values are owned by the caller. */
 export class CollectedEntries {
-  /** Not valid where {@link keyTexts} has the key. */
-  keys: Uint8Array[];
-  /** If they were requested. */
-  keyTexts: readonly (string | undefined)[] = NO_TEXTS;
   /** How many of the first bytes the keys lack; see `KeyRange.omitted`. */
   omitted = 0;
-  /** If values were requested; undefined for a separate value. */
-  readonly values: (Uint8Array | undefined)[] = [];
-  /** Instead of {@link values}, if they were requested as text. */
-  readonly texts: (string | undefined)[];
   /**
    * The last key that was examined, whether or not it has an entry, to continue from there. Undefined at the
    * end of the range.
@@ -50,34 +45,20 @@ export class CollectedEntries {
   /** Only if heads were requested, or an entry has an expiry time. */
   #numbers: number[] | undefined;
   readonly #canChange: boolean;
-  readonly #hasTextKeys: boolean;
-  /** Key hash and address of each entry, both signed; 0 unless its record was looked up. */
-  readonly #hashes: number[];
-  readonly #addresses: number[];
+  /** For each entry, the items of {@link Item}. One array, since making each takes as long as reading an entry. */
+  readonly #items: unknown[];
+  #keys: Uint8Array[] | undefined;
+  #values: (Uint8Array | undefined)[] | undefined;
   readonly #table: HashIndex;
   readonly #control: ControlMemory;
   readonly #flips: number;
   readonly #rollbacks: number;
   readonly #segmentsVersion: number;
 
-  /**
-   * For entries of some of these keys, in this order: the list is theirs, and the others leave it. Without `canChange`,
-   * they are of a snapshot. With `hasTextKeys`, the keys may be borrowed until {@link end}.
-   */
-  constructor(
-    keys: Uint8Array[],
-    canChange: boolean,
-    table: HashIndex,
-    control: ControlMemory,
-    hasTextKeys = false,
-  ) {
-    this.keys = keys;
-    // With their final length, since growing them takes longer than filling them.
-    this.texts = keys.map(() => undefined);
-    this.#hashes = keys.map(() => 0);
-    this.#addresses = this.#hashes.slice();
+  /** For up to `most` entries. Without `canChange`, they are of a snapshot. */
+  constructor(most: number, canChange: boolean, table: HashIndex, control: ControlMemory) {
+    this.#items = BLANK.slice(0, most * ITEMS);
     this.#canChange = canChange;
-    this.#hasTextKeys = hasTextKeys;
     this.#table = table;
     this.#control = control;
     this.#flips = control.words[Word.flips]!;
@@ -85,23 +66,28 @@ export class CollectedEntries {
     this.#segmentsVersion = control.block.get(Field.segmentsVersion);
   }
 
-  /** Adds an entry whose record is at `address` and has that key hash. */
-  add(key: Uint8Array, value: Uint8Array | string | undefined, hash: number, address: number): void {
-    const index = this.count;
-    this.count = index + 1;
-    this.#hashes[index] = hash;
-    this.#addresses[index] = address | 0;
-    this.keys[index] = key;
-    if (typeof value === 'string') this.texts[index] = value;
-    else this.values[index] = value;
+  /** All keys, unless they were requested as text. */
+  get keys(): Uint8Array[] {
+    return (this.#keys ??= Array.from({ length: this.count }, (_, index) => this.keyAt(index)));
   }
 
-  /** Completes the entries; with `isWhole`, every key has one. */
-  end(isWhole = false): this {
-    if (isWhole) this.count = this.keys.length;
-    else if (this.keys.length > this.count) this.keys.length = this.count;
-    if (this.#hasTextKeys) this.keyTexts = keyTexts(this.keys);
-    return this;
+  /** All values, if they were requested and not as text; undefined for a separate value. */
+  get values(): (Uint8Array | undefined)[] {
+    return (this.#values ??= Array.from(
+      { length: this.count },
+      (_, index) => this.valueAt(index) as Uint8Array | undefined,
+    ));
+  }
+
+  /** Adds an entry whose record is at `address` and has that key hash. */
+  add(key: Uint8Array | string, value: Uint8Array | string | undefined, hash: number, address: number): void {
+    const items = this.#items;
+    const at = this.count * ITEMS;
+    this.count += 1;
+    items[at + Item.key] = key;
+    items[at + Item.value] = value;
+    items[at + Item.hash] = hash;
+    items[at + Item.address] = address | 0;
   }
 
   /** Notes the numbers of the entry that is added next. */
@@ -111,10 +97,20 @@ export class CollectedEntries {
     numbers.push(version, timestamp, expiry, outside ? ~valueBytes : valueBytes);
   }
 
-  /** The key at `index` as bytes, owned by the caller. */
+  /** The key at `index` as bytes. */
   keyAt(index: number): Uint8Array {
-    const text = this.keyTexts[index];
-    return text === undefined ? this.keys[index]! : utf8(text);
+    const key = this.keyOrTextAt(index);
+    return typeof key === 'string' ? utf8(key) : key;
+  }
+
+  /** The key at `index`: as text if that was requested, and the key is ASCII. */
+  keyOrTextAt(index: number): Uint8Array | string {
+    return this.#items[index * ITEMS + Item.key] as Uint8Array | string;
+  }
+
+  /** The value at `index` as it was requested; undefined if it was not, and for a separate value. */
+  valueAt(index: number): Uint8Array | string | undefined {
+    return this.#items[index * ITEMS + Item.value] as Uint8Array | string | undefined;
   }
 
   /** Expiry time in milliseconds since the epoch; 0 for none. */
@@ -149,7 +145,7 @@ export class CollectedEntries {
     // Records do not change, but their addresses can be reused after a rollback or a removed segment.
     if (block.peek(Field.rollbacks) !== this.#rollbacks) return false;
     if (block.peek(Field.segmentsVersion) !== this.#segmentsVersion) return false;
-    const address = this.#addresses[index]!;
-    return address !== 0 && this.#table.holds(this.#hashes[index]!, address);
+    const address = this.#items[index * ITEMS + Item.address] as number;
+    return address !== 0 && this.#table.holds(this.#items[index * ITEMS + Item.hash] as number, address);
   }
 }

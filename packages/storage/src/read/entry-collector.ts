@@ -4,19 +4,21 @@
  *
  * The caller holds the writer lock, so the entries are a consistent view.
  */
-import { CodedError, joinBytes } from '@htkv/base';
+import { CodedError } from '@htkv/base';
 
 import type { ControlMemory } from '../threads/shared-memory.ts';
 import { Field } from '../threads/store-fields.ts';
 import { RECORD_HEADER_BYTES, RecordFlag, recordLayout, RecordType } from '../format/record.ts';
 import type { KeyIndex } from '../index/key-index.ts';
 import type { KeyRange } from '../index/ordered/key-tree/key-range.ts';
+import type { PackedKeys } from '../index/ordered/key-tree/packed-keys.ts';
 import type { LogReader } from '../index/reader/log-reader.ts';
 import type { LogWalk } from '../index/walk/log-walk.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 import { CollectedEntries } from './collected-entries.ts';
 import { ExpiredRuns } from './expired-runs.ts';
 import { BY_ITSELF, GROUP, GroupLookup } from './group-lookup.ts';
+import { KeyTexts } from './key-texts.ts';
 import { RangeHeads } from './range-heads.ts';
 import { copiedText, copyForText } from './text-copy.ts';
 
@@ -25,7 +27,9 @@ const VALUE_BYTES = valueBytes.offset / 4;
 const VERSION_WORD = VERSION.offset / 4;
 const TIMESTAMP_WORD = TIMESTAMP.offset / 4;
 const HEADER = RECORD_HEADER_BYTES / 4;
-const NO_BYTES = new Uint8Array();
+
+/** Records of the log that the ordered index follows in one step: a few milliseconds, if all keys are new. */
+export const RECORDS_PER_STEP = 1024;
 
 /** A range that reads a file more often than once for so many keys has scattered records. */
 const KEYS_PER_READ = 4;
@@ -37,9 +41,9 @@ export interface EntryParts {
   readonly values: boolean;
   /** Version, timestamp and expiry time. */
   readonly heads?: boolean;
-  /** Values come as text, in `CollectedEntries.texts`. */
+  /** Values come as text, from `CollectedEntries.valueAt`. */
   readonly text?: boolean;
-  /** Keys come as text if they are short and ASCII, in `CollectedEntries.keyTexts`. */
+  /** Keys come as text if they are ASCII, from `CollectedEntries.keyOrTextAt`. */
   readonly textKeys?: boolean;
   /** @deprecated Allows values to share a buffer, which they no longer do; use {@link text}. */
   readonly sharesBuffers?: boolean;
@@ -62,9 +66,11 @@ export class EntryCollector {
   readonly #lookup: GroupLookup;
   readonly #expired: ExpiredRuns;
   readonly #heads: RangeHeads;
+  readonly #keyTexts = new KeyTexts();
   #wantsValues = false;
   #wantsHeads = false;
   #wantsText = false;
+  #wantsTextKeys = false;
   #upTo = Number.POSITIVE_INFINITY;
   #system: true | undefined;
 
@@ -79,17 +85,12 @@ export class EntryCollector {
     });
   }
 
-  /** Whether {@link collect} has the keys although the ordered index may be behind the log. */
-  hasKeys(range: KeyRange, reverse: boolean, limit: number, query: EntryQuery): boolean {
-    const isNow = typeof query === 'boolean' || query.upTo === undefined;
-    return isNow && this.#heads.has(range, reverse, limit);
-  }
-
   /**
-   * Examines up to `limit` keys of the range; fewer if a record cannot be read, so that the entries before it
-   * are returned. Throws what listing the keys throws, and what reading the first record throws.
+   * Examines up to `limit` keys of the range; fewer if a record cannot be read, so that the entries before it are
+   * returned. Undefined if the ordered index has only taken a step towards the end of the log. Throws what listing the
+   * keys throws, and what reading the first record throws.
    */
-  collect(range: KeyRange, reverse: boolean, limit: number, query: EntryQuery): CollectedEntries {
+  collect(range: KeyRange, reverse: boolean, limit: number, query: EntryQuery): CollectedEntries | undefined {
     const parts: EntryParts = typeof query === 'boolean' ? { values: query } : query;
     const { hasExpired, upTo = Number.POSITIVE_INFINITY } = parts;
     const { block } = this.#parts.control;
@@ -100,44 +101,62 @@ export class EntryCollector {
     );
   }
 
-  #collect(range: KeyRange, reverse: boolean, limit: number, parts: EntryParts): CollectedEntries {
-    const { values, heads = false, textKeys = false, upTo = Number.POSITIVE_INFINITY } = parts;
-    const { index, control, reader } = this.#parts;
+  #collect(
+    range: KeyRange,
+    reverse: boolean,
+    limit: number,
+    parts: EntryParts,
+  ): CollectedEntries | undefined {
+    const { values, heads = false, upTo = Number.POSITIVE_INFINITY } = parts;
+    const { index, control } = this.#parts;
     const isNow = upTo === Number.POSITIVE_INFINITY;
+    const keys = this.#list(range, reverse, limit, upTo);
+    if (keys === undefined) return undefined;
     this.#wantsValues = values;
     this.#wantsHeads = heads;
     this.#wantsText = parts.text === true;
+    this.#wantsTextKeys = parts.textKeys === true;
     this.#upTo = upTo;
     this.#system = range.system;
-    const { lower, omitted = 0 } = range;
-    const prefix = omitted === 0 ? NO_BYTES : lower!.slice(0, omitted);
-    const keys = isNow
-      ? this.#heads.list(range, reverse, limit, textKeys)
-      : index.ordered.list(range, reverse, limit, upTo, textKeys);
-    const entries = new CollectedEntries(keys, isNow, index.table, control, textKeys);
-    entries.omitted = omitted;
-    if (keys.length === limit && limit > 0) entries.lastKey = joinBytes(prefix, keys[limit - 1]!);
+    this.#keyTexts.clear();
+    const entries = new CollectedEntries(keys.count, isNow, index.table, control);
+    entries.omitted = range.omitted ?? 0;
+    if (keys.count === limit && limit > 0) entries.lastKey = keys.keyAt(limit - 1);
     if (isNow && !values && !heads && control.block.get(Field.keysWithDeadline) === 0) {
       // The keys say it all: no record is needed.
-      return entries.end(true);
-    }
+      for (let key = 0; key < keys.count; key += 1)
+        entries.add(this.#key(entries, keys, key), undefined, 0, 0);
+    } else this.#readRecords(entries, keys);
+    return entries;
+  }
+
+  #list(range: KeyRange, reverse: boolean, limit: number, upTo: number): PackedKeys | undefined {
+    const { ordered } = this.#parts.index;
+    const isNow = upTo === Number.POSITIVE_INFINITY;
+    const known = isNow ? this.#heads.known(range, reverse, limit) : undefined;
+    if (known !== undefined) return known;
+    if (limit > 0 && !ordered.advance(RECORDS_PER_STEP)) return undefined;
+    return isNow ? this.#heads.list(range, reverse, limit) : ordered.list(range, reverse, limit, upTo);
+  }
+
+  #readRecords(entries: CollectedEntries, keys: PackedKeys): void {
+    const { reader } = this.#parts;
+    const lookup = this.#lookup;
     const { coldReads } = reader;
-    for (let first = 0; first < keys.length; first += GROUP) {
-      const inGroup = Math.min(keys.length - first, GROUP);
-      this.#lookup.find(keys, first, inGroup, range.system, prefix);
-      if (!isNow) this.#lookup.goBack(inGroup, upTo);
+    for (let first = 0; first < keys.count; first += GROUP) {
+      const inGroup = Math.min(keys.count - first, GROUP);
+      lookup.find(keys, first, inGroup, this.#system);
+      if (this.#upTo !== Number.POSITIVE_INFINITY) lookup.goBack(inGroup, this.#upTo);
       for (let member = 0; member < inGroup; member += 1) {
-        const key = keys[first + member]!;
-        const place = this.#lookup.places[member]!;
-        if (place >= 0) this.#take(entries, key, member);
-        else if (place === BY_ITSELF && !this.#canTakeSlowly(entries, prefix, key, first + member)) {
-          entries.lastKey = joinBytes(prefix, keys[first + member - 1]!);
-          return entries.end();
+        const place = lookup.places[member]!;
+        if (place >= 0) this.#take(entries, keys, first + member, member);
+        else if (place === BY_ITSELF && !this.#canTakeSlowly(entries, keys, first + member)) {
+          entries.lastKey = keys.keyAt(first + member - 1);
+          return;
         }
       }
     }
-    this.#noteReads(reader.coldReads - coldReads, keys.length);
-    return entries.end();
+    this.#noteReads(reader.coldReads - coldReads, keys.count);
   }
 
   /** Counts the reads that records in key order would not have needed. The first one is always needed. */
@@ -148,9 +167,9 @@ export class EntryCollector {
   }
 
   /** As {@link #takeSlowly}, but returns false if a record cannot be read, unless it is the first of all. */
-  #canTakeSlowly(entries: CollectedEntries, prefix: Uint8Array, key: Uint8Array, index: number): boolean {
+  #canTakeSlowly(entries: CollectedEntries, keys: PackedKeys, index: number): boolean {
     try {
-      this.#takeSlowly(entries, prefix, key);
+      this.#takeSlowly(entries, keys, index);
       return true;
     } catch (error) {
       if (index === 0 || !(error instanceof CodedError)) throw error;
@@ -159,8 +178,9 @@ export class EntryCollector {
   }
 
   /** Adds the entry of a key whose record was found in memory. */
-  #take(entries: CollectedEntries, key: Uint8Array, member: number): void {
-    const { words, bytes } = this.#parts.ring;
+  #take(entries: CollectedEntries, keys: PackedKeys, index: number, member: number): void {
+    const { ring } = this.#parts;
+    const { words } = ring;
     const { places, hashes, addresses } = this.#lookup;
     const place = places[member]!;
     const head = words[place]!;
@@ -180,16 +200,17 @@ export class EntryCollector {
     // What has no head would take a place for a value.
     const others = this.#wantsHeads ? RecordFlag.separated : RecordFlag.separated | RecordFlag.outside;
     if (this.#wantsValues && (flags & others) === 0) {
-      const start = (place + HEADER) * 4 + (expires ? 8 : 0) + ((entries.omitted + key.length + 7) & ~7);
-      value = this.#value(words, bytes, start, words[place + VALUE_BYTES]!);
+      const start = (place + HEADER) * 4 + (expires ? 8 : 0) + ((keys.lengths[index]! + 7) & ~7);
+      const length = words[place + VALUE_BYTES]!;
+      value = this.#wantsText ? ring.textAt(start, length) : ring.bytes.slice(start, start + length);
     }
-    entries.add(key, value, hashes[member]!, addresses[member]!);
+    entries.add(this.#key(entries, keys, index), value, hashes[member]!, addresses[member]!);
   }
 
   /** Adds the entry of a key that has to be looked up by itself. */
-  #takeSlowly(entries: CollectedEntries, prefix: Uint8Array, key: Uint8Array): void {
-    const { reader, index } = this.#parts;
-    const address = index.find(joinBytes(prefix, key), this.#system);
+  #takeSlowly(entries: CollectedEntries, keys: PackedKeys, index: number): void {
+    const { reader } = this.#parts;
+    const address = this.#parts.index.find(keys.keyAt(index), this.#system);
     if (address === 0) return;
     while (reader.sequence > this.#upTo) {
       const { previous } = reader;
@@ -203,17 +224,22 @@ export class EntryCollector {
       entries.note(version, timestamp, expiresAt ?? 0, length, outside);
     }
     const isInline = !reader.isSeparated && (this.#wantsHeads || !reader.isOutside);
-    const { words, image, valueStart, valueLength } = reader;
-    const value =
-      this.#wantsValues && isInline ? this.#value(words, image, valueStart, valueLength) : undefined;
-    entries.add(key, value, reader.keyHash, address);
+    const value = this.#wantsValues && isInline ? this.#valueOf(reader) : undefined;
+    entries.add(this.#key(entries, keys, index), value, reader.keyHash, address);
   }
 
-  /** The `length` bytes from `start` on, of a memory that `words` and `bytes` both show. */
-  #value(words: Int32Array, bytes: Uint8Array, start: number, length: number): Uint8Array | string {
-    if (!this.#wantsText) return bytes.slice(start, start + length);
-    copyForText(words, start >>> 2, length);
+  #valueOf(reader: LogReader): Uint8Array | string {
+    if (!this.#wantsText) return reader.copyInlineValue();
+    copyForText(reader.words, reader.valueStart >>> 2, reader.valueLength);
     return copiedText();
+  }
+
+  /** The key at `index` as the caller wants it. */
+  #key({ omitted }: CollectedEntries, keys: PackedKeys, index: number): Uint8Array | string {
+    return (
+      (this.#wantsTextKeys ? this.#keyTexts.at(keys, index, omitted) : undefined) ??
+      keys.keyAt(index, omitted)
+    );
   }
 }
 

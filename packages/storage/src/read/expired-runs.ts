@@ -55,10 +55,11 @@ export class ExpiredRuns {
     range: KeyRange,
     reverse: boolean,
     hasExpired: HasExpired,
-    collect: (rest: KeyRange) => CollectedEntries,
-  ): CollectedEntries {
+    collect: (rest: KeyRange) => CollectedEntries | undefined,
+  ): CollectedEntries | undefined {
     const known = this.#runAtStart(range, reverse, hasExpired);
     const entries = collect(known === undefined ? range : rangeBehind(range, known.last, reverse));
+    if (entries === undefined) return undefined;
     let count = 0;
     let expiredAt = known?.expiredAt ?? 0;
     for (; count < entries.count; count += 1) {

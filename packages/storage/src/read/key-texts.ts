@@ -1,36 +1,44 @@
 /** Makes text of the keys of a range, many with one call of the decoder, which costs more than their bytes do. */
-import { Buffer } from 'node:buffer';
+import type { PackedKeys } from '../index/ordered/key-tree/packed-keys.ts';
 
 /** The text of a key may keep that of its whole run alive. */
-const RUN_BYTES = 512;
+const RUN_WORDS = 512 / 4;
 
-const RUN = Buffer.from(new ArrayBuffer(RUN_BYTES));
+export class KeyTexts {
+  /** The words of the current run, and their text if that is ASCII. */
+  #start = 0;
+  #end = 0;
+  #text: string | undefined;
 
-/**
- * The text of each short key that is ASCII. The other keys, which may be borrowed, are replaced by copies.
- */
-export function keyTexts(keys: Uint8Array[]): (string | undefined)[] {
-  const texts = keys.map((): string | undefined => undefined);
-  for (let first = 0; first < keys.length;) {
-    let end = first;
-    let used = 0;
-    for (; end < keys.length && isAdded(keys[end]!, used); end += 1) used += keys[end]!.length;
-    if (end === first) {
-      keys[first] = keys[first]!.slice();
-      first += 1;
-      continue;
-    }
-    const run = RUN.toString(undefined, 0, used);
-    for (let at = 0; first < end; first += 1) texts[first] = run.slice(at, (at += keys[first]!.length));
+  /** Must be called when the keys have changed. */
+  clear(): void {
+    this.#end = 0;
   }
-  return texts;
-}
 
-/** Copies a key to offset `at` of the run; false if it does not fit, or is not ASCII. */
-function isAdded(key: Uint8Array, at: number): boolean {
-  const { length } = key;
-  if (at + length > RUN_BYTES) return false;
-  let codes = 0;
-  for (let index = 0; index < length; index += 1) codes |= RUN[at + index] = key[index]!;
-  return codes <= 0x7f;
+  /** The text of a key without its first `omitted` bytes; undefined unless the key is ASCII. */
+  at(keys: PackedKeys, index: number, omitted: number): string | undefined {
+    const start = keys.starts[index]!;
+    const length = keys.lengths[index]!;
+    const end = start + (length >>> 2) + 1;
+    if (start < this.#start || end > this.#end) this.#beginRun(keys, index, start, end);
+    const text = this.#text;
+    if (text === undefined) return keys.asciiText(start, end)?.slice(omitted, length);
+    const from = 4 * (start - this.#start);
+    return text.slice(from + omitted, from + length);
+  }
+
+  /** Decodes a key together with those that follow it in the list, as long as they lie near it. */
+  #beginRun(keys: PackedKeys, index: number, start: number, end: number): void {
+    const { starts, lengths, count } = keys;
+    for (let next = index + 1; next < count; next += 1) {
+      const least = Math.min(start, starts[next]!);
+      const most = Math.max(end, starts[next]! + (lengths[next]! >>> 2) + 1);
+      if (most - least > RUN_WORDS) break;
+      start = least;
+      end = most;
+    }
+    this.#start = start;
+    this.#end = end;
+    this.#text = keys.asciiText(start, end);
+  }
 }

@@ -5,6 +5,7 @@
  * and nothing became visible meanwhile. Values that are not in the log are read one by one.
  */
 import { RECORD_HEADER_BYTES, RecordFlag, recordLayout, RecordType } from '../format/record.ts';
+import { PackedKeys } from '../index/ordered/key-tree/packed-keys.ts';
 import type { StoreParts } from '../store-parts.ts';
 import { BY_ITSELF, GROUP, GroupLookup } from './group-lookup.ts';
 import type { RecordView } from './record-view.ts';
@@ -17,6 +18,7 @@ export class ManyReader {
   readonly #parts: Pick<StoreParts, 'ring' | 'index' | 'seqlock'>;
   readonly #view: RecordView;
   readonly #lookup: GroupLookup;
+  readonly #keys = new PackedKeys();
 
   /** Reads the keys of the space that `view` reads. */
   constructor(parts: Pick<StoreParts, 'ring' | 'index' | 'seqlock'>, view: RecordView) {
@@ -52,13 +54,20 @@ export class ManyReader {
     const { evictions } = ring;
     const { places } = this.#lookup;
     if ((version & 1) === 1 || count === 1) places.fill(BY_ITSELF, 0, count);
-    else this.#lookup.find(keys, first, count, this.#view.system);
+    else this.#find(keys, first, count);
     for (let index = 0; index < count; index += 1) values.push(this.#take(index, hasExpired));
     const isValid = seqlock.isAt(version) && ring.evictions === evictions;
     for (let index = 0; index < count; index += 1) {
       if (isValid && places[index]! !== BY_ITSELF) continue;
       values[first + index] = this.#view.value(keys[first + index]!, hasExpired);
     }
+  }
+
+  #find(keys: readonly Uint8Array[], first: number, count: number): void {
+    const packed = this.#keys;
+    packed.clear();
+    for (let index = first; index < first + count; index += 1) packed.add(keys[index]!);
+    this.#lookup.find(packed, 0, count, this.#view.system);
   }
 
   /** The value of the record that was found; the caller validates it later. */

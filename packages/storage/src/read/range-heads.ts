@@ -10,6 +10,7 @@ import type { LogImage } from '../format/page-walk.ts';
 import { RECORD_HEADER_BYTES, RecordFlag, recordLayout, RecordType } from '../format/record.ts';
 import { compareKeys } from '../index/ordered/key-tree/compare-keys.ts';
 import { copyOfRange, type KeyRange } from '../index/ordered/key-tree/key-range.ts';
+import { PackedKeys } from '../index/ordered/key-tree/packed-keys.ts';
 import type { OrderedIndex } from '../index/ordered/ordered-index.ts';
 import type { LogPlace, LogWalk, VisitRecord } from '../index/walk/log-walk.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
@@ -40,24 +41,29 @@ interface HeadParts {
 export class RangeHeads {
   readonly #parts: HeadParts;
   readonly #heads: RangeHead[] = [];
+  readonly #keys = new PackedKeys();
 
   constructor(parts: HeadParts) {
     this.#parts = parts;
   }
 
-  /** Whether {@link list} has the keys without the ordered index. */
-  has(range: KeyRange, reverse: boolean, limit: number): boolean {
-    return limit <= LIMIT_MAX && this.#find(range, reverse)?.has(limit) === true;
+  /** As `OrderedIndex.list`, for the keys that exist now; undefined if that takes the ordered index. */
+  known(range: KeyRange, reverse: boolean, limit: number): PackedKeys | undefined {
+    const head = limit <= LIMIT_MAX ? this.#find(range, reverse) : undefined;
+    return head?.has(limit) === true ? head.first(limit, this.#keys) : undefined;
   }
 
-  /** As `OrderedIndex.list`, for the keys that exist now. */
-  list(range: KeyRange, reverse: boolean, limit: number, borrows: boolean): Uint8Array[] {
+  /** As `OrderedIndex.list`, for the keys that exist now and are not {@link known}. */
+  list(range: KeyRange, reverse: boolean, limit: number): PackedKeys {
     const isShort = limit > 0 && limit <= LIMIT_MAX;
     const head = isShort ? this.#find(range, reverse) : undefined;
-    if (head !== undefined) return head.list(limit, range.omitted ?? 0, borrows);
+    if (head !== undefined) {
+      head.fill(limit);
+      return head.first(limit, this.#keys);
+    }
     if (isShort && this.#heads.push(new RangeHead(this.#parts, range, reverse)) > HEADS_MAX)
       this.#heads.shift();
-    return this.#parts.ordered.list(range, reverse, limit, Number.POSITIVE_INFINITY, borrows);
+    return this.#parts.ordered.list(range, reverse, limit, Number.POSITIVE_INFINITY);
   }
 
   #find(range: KeyRange, reverse: boolean): RangeHead | undefined {
@@ -100,22 +106,21 @@ class RangeHead {
     return this.#follow() && (this.#last === undefined || this.#keys.length >= limit);
   }
 
-  list(limit: number, omitted: number, borrows: boolean): Uint8Array[] {
-    if (!this.has(limit)) this.#fill(limit);
+  /** Puts up to `limit` keys into `packed`, and returns that. */
+  first(limit: number, packed: PackedKeys): PackedKeys {
     const keys = this.#keys;
-    const first: Uint8Array[] = [];
-    for (let index = keys.length - 1; index >= 0 && first.length < limit; index -= 1) {
-      first.push(borrows && omitted === 0 ? keys[index]! : keys[index]!.slice(omitted));
-    }
-    return first;
+    packed.clear();
+    for (let index = keys.length - 1; index >= 0 && packed.count < limit; index -= 1)
+      packed.add(keys[index]!);
+    return packed;
   }
 
   /** Lists twice as many keys as were taken of the last ones. */
-  #fill(limit: number): void {
+  fill(limit: number): void {
     const { ordered, walk, control } = this.#parts;
     const most = Math.max(limit, Math.min(2 * this.#removed, this.#keysThatFit));
     this.#followed = undefined;
-    const keys = ordered.list(this.#range, this.#reverse, most, Number.POSITIVE_INFINITY);
+    const keys = ordered.list(this.#range, this.#reverse, most, Number.POSITIVE_INFINITY).toArray();
     this.#last = keys[most - 1];
     this.#keys = keys.reverse();
     this.#removed = 0;

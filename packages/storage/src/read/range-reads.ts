@@ -6,10 +6,7 @@ import type { KeyRange } from '../index/ordered/key-tree/key-range.ts';
 import type { StoreSession } from '../threads/store-session.ts';
 import type { StoreParts } from '../store-parts.ts';
 import type { CollectedEntries } from './collected-entries.ts';
-import type { EntryQuery } from './entry-collector.ts';
-
-/** Records of the log that the ordered index follows in one step: a few milliseconds, if all keys are new. */
-const RECORDS_PER_STEP = 1024;
+import { RECORDS_PER_STEP, type EntryQuery } from './entry-collector.ts';
 
 export class RangeReads {
   readonly #parts: Pick<StoreParts, 'index' | 'entries'>;
@@ -25,8 +22,11 @@ export class RangeReads {
    * `since` of the commit order; 0 for all that the store still has a record of. Throws as {@link entries}.
    */
   keys(range: KeyRange, reverse: boolean, limit: number, since: number): readonly Uint8Array[] {
+    const { ordered } = this.#parts.index;
     return this.#read(() =>
-      this.#isComplete(limit) ? this.#parts.index.ordered.list(range, reverse, limit, since) : undefined,
+      limit === 0 || ordered.advance(RECORDS_PER_STEP)
+        ? ordered.list(range, reverse, limit, since).toArray(range.omitted)
+        : undefined,
     );
   }
 
@@ -35,12 +35,7 @@ export class RangeReads {
    * Throws `STORAGE_NOT_ORDERED`, `STORAGE_ORDER_FULL`, `STORAGE_CORRUPT`, `STORAGE_IO`, `STORAGE_BUSY`.
    */
   entries(range: KeyRange, reverse: boolean, limit: number, query: EntryQuery): CollectedEntries {
-    const { entries } = this.#parts;
-    return this.#read(() =>
-      entries.hasKeys(range, reverse, limit, query) || this.#isComplete(limit)
-        ? entries.collect(range, reverse, limit, query)
-        : undefined,
-    );
+    return this.#read(() => this.#parts.entries.collect(range, reverse, limit, query));
   }
 
   /**
@@ -52,11 +47,6 @@ export class RangeReads {
     const { ordered } = this.#parts.index;
     ordered.requireOrder();
     return this.#session.run(() => ordered.advance(RECORDS_PER_STEP) && (!settles || ordered.settle()));
-  }
-
-  /** Takes a step towards the end of the log, and returns whether `limit` keys can be listed now. */
-  #isComplete(limit: number): boolean {
-    return limit === 0 || this.#parts.index.ordered.advance(RECORDS_PER_STEP);
   }
 
   /** Repeats `step`, each time under the writer lock, until it has a result. */

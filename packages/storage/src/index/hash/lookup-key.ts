@@ -47,34 +47,32 @@ export class LookupKey {
   load(key: Uint8Array, system: true | undefined): void {
     const { length } = key;
     assert(length < WORDS_MAX * 4, 'a key has at most 65,535 bytes');
-    this.hash = this.hashOf(key, this.words, 0, system);
+    const { words } = this;
+    let offset = 0;
+    for (; offset + 4 <= length; offset += 4) {
+      words[offset >>> 2] =
+        key[offset]! | (key[offset + 1]! << 8) | (key[offset + 2]! << 16) | (key[offset + 3]! << 24);
+    }
+    let last = 0;
+    for (let index = offset; index < length; index += 1) last |= key[index]! << (8 * (index - offset));
+    words[offset >>> 2] = last;
+    this.hash = this.hashOf(words, 0, length, system);
     this.key = key;
     this.system = system;
     this.bytes = length;
     this.wordCount = (length + 3) >>> 2;
   }
 
-  /** The hash of `key`, whose words are copied to word `at` of `words`. O(key). */
-  hashOf(key: Uint8Array, words: Int32Array, at: number, system: true | undefined): number {
-    const { length } = key;
+  /** The hash of the key of `length` bytes from word `at` on, which zeros fill up to the next word. O(key). */
+  hashOf(words: Int32Array, at: number, length: number, system: true | undefined): number {
+    const end = at + (length >>> 2);
     let hash = this.#seed;
-    let offset = 0;
-    let count = at;
-    for (; offset + 4 <= length; offset += 4) {
-      const word =
-        key[offset]! | (key[offset + 1]! << 8) | (key[offset + 2]! << 16) | (key[offset + 3]! << 24);
-      words[count] = word;
-      count += 1;
-      hash ^= scramble(word);
+    for (let word = at; word < end; word += 1) {
+      hash ^= scramble(words[word]!);
       hash = (hash << 13) | (hash >>> 19);
       hash = (Math.imul(hash, 5) + 0xe6546b64) | 0;
     }
-    if (offset < length) {
-      let word = 0;
-      for (let shift = 0; offset < length; offset += 1, shift += 8) word |= key[offset]! << shift;
-      words[count] = word;
-      hash ^= scramble(word);
-    }
+    if ((length & 3) !== 0) hash ^= scramble(words[end]!);
     hash = usable(finish(hash ^ length));
     return system === true ? usable(hash ^ SYSTEM_HASH) : hash;
   }

@@ -3,11 +3,13 @@
  * two more trees, one for keys to add and one for keys to remove, so that following the log loads no leaves. They are
  * made when the leaves are loaded, or when the set is saved again.
  */
+import { compareBytes } from '@htkv/base';
+
 import { EVERY_KEY, rangeBehind, rangeUpTo, type KeyRange } from './key-tree/key-range.ts';
 import type { KeyLister, VisitLeaf } from './key-tree/key-lister.ts';
 import { KeyTree, type SortedKeys } from './key-tree/key-tree.ts';
-import { mergeKeys, withoutKeys } from './key-tree/merge-keys.ts';
 import type { NodeImage } from './key-tree/node-image.ts';
+import type { PackedKeys } from './key-tree/packed-keys.ts';
 import type { TreeNodes } from './key-tree/tree-nodes.ts';
 import { MergedLeaves } from './merged-leaves.ts';
 
@@ -76,13 +78,14 @@ export class KeySet {
     this.#added.remove(key, length);
   }
 
-  /** See {@link KeyLister.list}. */
-  list(range: KeyRange, reverse: boolean, limit: number): Uint8Array[] {
-    const keys = this.#removed.isEmpty
-      ? this.#lister.list(this.#tree, range, reverse, limit)
-      : this.#listRest(range, reverse, limit);
-    if (this.#added.isEmpty) return keys;
-    return mergeKeys(keys, this.#lister.list(this.#added, range, reverse, limit), reverse ? -1 : 1, limit);
+  /** See {@link KeyLister.pack}. */
+  pack(keys: PackedKeys, range: KeyRange, reverse: boolean, limit: number): void {
+    const first = keys.count;
+    if (this.#removed.isEmpty) this.#lister.pack(keys, this.#tree, range, reverse, limit);
+    else for (const key of this.#listRest(range, reverse, limit)) keys.add(key);
+    const middle = keys.count;
+    this.#lister.pack(keys, this.#added, range, reverse, limit);
+    keys.merge(first, middle, reverse, limit);
   }
 
   /** As {@link KeyLister.visitLeaves}, with the leaves as they are once all changes are made and `more` is added. */
@@ -95,11 +98,11 @@ export class KeySet {
 
   /** Makes some of the changes that wait, and returns whether there are none any more. */
   settle(): boolean {
-    for (const key of this.#lister.list(this.#added, EVERY_KEY, false, KEYS_PER_STEP)) {
+    for (const key of this.#lister.list([this.#added], EVERY_KEY, false, KEYS_PER_STEP)) {
       this.#tree.insert(key);
       this.#added.remove(key);
     }
-    for (const key of this.#lister.list(this.#removed, EVERY_KEY, false, KEYS_PER_STEP))
+    for (const key of this.#lister.list([this.#removed], EVERY_KEY, false, KEYS_PER_STEP))
       this.#settleRemoved(key);
     return this.#added.isEmpty && this.#removed.isEmpty;
   }
@@ -107,23 +110,31 @@ export class KeySet {
   /** The keys of the tree without those to remove. Where these are many, they are removed, not passed again. */
   #listRest(range: KeyRange, reverse: boolean, limit: number): Uint8Array[] {
     const rest: Uint8Array[] = [];
-    const { omitted = 0 } = range;
-    for (let from = { ...range, omitted: 0 }; ;) {
+    for (let from = range; ;) {
       const most = limit - rest.length;
-      const keys = this.#lister.list(this.#tree, from, reverse, most);
+      const keys = this.#lister.list([this.#tree], from, reverse, most);
       const last = keys.at(-1);
       if (last === undefined) break;
-      const removed = this.#lister.list(this.#removed, rangeUpTo(from, last, reverse), reverse, Infinity);
+      const removed = this.#lister.list([this.#removed], rangeUpTo(from, last, reverse), reverse, Infinity);
       for (const key of withoutKeys(keys, removed, reverse ? -1 : 1)) rest.push(key);
       if (removed.length > keys.length / 2) for (const key of removed) this.#settleRemoved(key);
       if (keys.length < most || rest.length >= limit) break;
-      from = { ...rangeBehind(from, last, reverse), omitted: 0 };
+      from = rangeBehind(from, last, reverse);
     }
-    return omitted === 0 ? rest : rest.map((key) => key.slice(omitted));
+    return rest;
   }
 
   #settleRemoved(key: Uint8Array): void {
     this.#tree.remove(key);
     this.#removed.remove(key);
   }
+}
+
+/** The keys that are not among `others`. Both are in order; `direction` is -1 for reverse order. */
+function withoutKeys(keys: Uint8Array[], others: readonly Uint8Array[], direction: 1 | -1): Uint8Array[] {
+  let other = 0;
+  return keys.filter((key) => {
+    while (other < others.length && compareBytes(others[other]!, key) * direction < 0) other += 1;
+    return other === others.length || compareBytes(others[other]!, key) !== 0;
+  });
 }

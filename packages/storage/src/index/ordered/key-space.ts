@@ -6,8 +6,8 @@ import { KeyList } from './key-tree/key-list.ts';
 import type { KeyLister, VisitLeaf } from './key-tree/key-lister.ts';
 import { EVERY_KEY, type KeyRange } from './key-tree/key-range.ts';
 import { KeyTree } from './key-tree/key-tree.ts';
-import { mergeKeys } from './key-tree/merge-keys.ts';
 import type { NodeImage } from './key-tree/node-image.ts';
+import type { PackedKeys } from './key-tree/packed-keys.ts';
 import type { TreeNodes } from './key-tree/tree-nodes.ts';
 import { KeySet } from './key-set.ts';
 import type { NewestKeys } from './newest-keys.ts';
@@ -33,21 +33,26 @@ export class KeySpace {
     this.#lister = lister;
   }
 
-  /** See `OrderedIndex.list`. */
-  list(
+  /** Adds the keys of a range that exist to `keys`, which is empty. */
+  packLive(keys: PackedKeys, range: KeyRange, reverse: boolean, limit: number): void {
+    this.#live.pack(keys, range, reverse, limit);
+  }
+
+  /** Merges those that may have been deleted after sequence `since` into the result of {@link packLive}. */
+  packDeleted(
+    keys: PackedKeys,
     range: KeyRange,
     reverse: boolean,
     limit: number,
     since: number,
     { deletedAt, recentFrom }: OrderProgress,
-  ): Uint8Array[] {
-    let keys = this.#live.list(range, reverse, limit);
-    const add = (others: Uint8Array[]): void => {
-      keys = mergeKeys(keys, others, reverse ? -1 : 1, limit);
-    };
-    if (since < deletedAt) add(this.#lister.list(this.#recent, range, reverse, limit));
-    if (since < recentFrom) add(this.#deleted.list(range, reverse, limit));
-    return keys;
+  ): void {
+    const live = keys.count;
+    if (since < deletedAt) this.#lister.pack(keys, this.#recent, range, reverse, limit);
+    keys.merge(0, live, reverse, limit);
+    const recent = keys.count;
+    if (since < recentFrom) this.#deleted.pack(keys, range, reverse, limit);
+    keys.merge(0, recent, reverse, limit);
   }
 
   /** Adds a key that was never deleted. */
@@ -104,7 +109,7 @@ export class KeySpace {
 
   /** Moves the keys that were deleted recently to the others. */
   settleRecent(): void {
-    const keys = new KeyList(this.#lister.list(this.#recent, EVERY_KEY, false, Number.POSITIVE_INFINITY));
+    const keys = new KeyList(this.#lister.list([this.#recent], EVERY_KEY, false, Number.POSITIVE_INFINITY));
     while (!keys.isAtEnd) this.#deleted.insertSorted(keys);
     this.#recent.clear();
   }

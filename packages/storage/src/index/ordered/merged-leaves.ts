@@ -8,7 +8,6 @@ import type { KeyLister, VisitLeaf } from './key-tree/key-lister.ts';
 import { EVERY_KEY, rangeBehind, type KeyRange } from './key-tree/key-range.ts';
 import type { KeyTree } from './key-tree/key-tree.ts';
 import { LeafWriter } from './key-tree/leaf-writer.ts';
-import { mergeKeys } from './key-tree/merge-keys.ts';
 
 /** Keys that are read at once. */
 const KEYS_PER_READ = 256;
@@ -111,9 +110,7 @@ class Keys {
   #read(): void {
     const last = this.#keys.at(-1);
     if (last !== undefined) this.#range = rangeBehind(this.#range, last, false);
-    const lists = this.#trees.map((tree) => this.#lister.list(tree, this.#range, false, KEYS_PER_READ));
-    this.#keys = lists.pop() ?? [];
-    for (const others of lists) this.#keys = mergeKeys(this.#keys, others, 1, KEYS_PER_READ);
+    this.#keys = this.#lister.list(this.#trees, this.#range, false, KEYS_PER_READ);
     this.#index = 0;
   }
 }

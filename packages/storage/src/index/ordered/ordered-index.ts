@@ -25,6 +25,7 @@ import { KeySpace } from './key-space.ts';
 import { isEmptyRange, type KeyRange } from './key-tree/key-range.ts';
 import { KeyLister, type VisitLeaf } from './key-tree/key-lister.ts';
 import { NodeImage } from './key-tree/node-image.ts';
+import { PackedKeys } from './key-tree/packed-keys.ts';
 import { TreeNodes, TreeWord } from './key-tree/tree-nodes.ts';
 import type { KeySet } from './key-set.ts';
 import { OrderFollower } from './order-follower.ts';
@@ -60,7 +61,7 @@ export class OrderedIndex implements SavableOrder {
   readonly #follower: OrderFollower;
   readonly #overflow: OrderOverflow;
   readonly #recent: RecentDeletes;
-  readonly #lister: KeyLister;
+  readonly #listed = new PackedKeys();
   /** The sets of keys that are saved, in the order of their blocks. */
   readonly #sets: readonly KeySet[];
   /** The place from which the next opening would have to follow the log. Only the thread that opened the store knows it. */
@@ -74,7 +75,7 @@ export class OrderedIndex implements SavableOrder {
     this.#parts = parts;
     this.#nodes = new TreeNodes(memory, growsToBytes);
     const images = [new NodeImage(), new NodeImage()] as const;
-    const lister = (this.#lister = new KeyLister(this.#nodes));
+    const lister = new KeyLister(this.#nodes);
     this.#users = new KeySpace(this.#nodes, 0, images, lister);
     this.#system = new KeySpace(this.#nodes, KeySpace.trees, images, lister);
     this.#sets = [...this.#users.sets, ...this.#system.sets];
@@ -187,23 +188,27 @@ export class OrderedIndex implements SavableOrder {
   }
 
   /**
-   * Up to `limit` keys of the range, in order, owned by the caller: the live ones, and those that were deleted
-   * behind place `since` of the commit order. `Infinity` is for the live ones only, 0 for all that the store has
-   * a record of. O(log keys + result), plus what {@link advance} has left. If the caller `borrows` them, they
-   * are valid until the next call. Throws `STORAGE_NOT_ORDERED` and as {@link advance} does.
+   * Up to `limit` keys of the range, in order, borrowed until the next call: the live ones, and those that were deleted
+   * after sequence `since`. `Infinity` is for the live ones only, 0 for all that the store has a record of.
+   * O(log keys + result), plus what {@link advance} has left. Throws `STORAGE_NOT_ORDERED` and as {@link advance} does.
    */
-  list(range: KeyRange, reverse: boolean, limit: number, since: number, borrows = false): Uint8Array[] {
+  list(range: KeyRange, reverse: boolean, limit: number, since: number): PackedKeys {
     this.requireOrder();
-    if (limit === 0 || isEmptyRange(range)) return [];
+    const keys = this.#listed;
+    keys.clear();
+    if (limit === 0 || isEmptyRange(range)) return keys;
     this.#nodes.words[IS_READ] = READ_LATELY;
     this.#loader.dropBlocks(this.#sets, false);
-    for (;;) {
-      while (!this.advance(Number.POSITIVE_INFINITY));
-      const list = (): Uint8Array[] =>
-        this.#space(range.system).list(range, reverse, limit, since, this.#progress.read());
-      const keys = this.#withMemory(borrows ? () => this.#lister.pool.lend(list) : list);
-      if (keys !== undefined) return keys;
-    }
+    const space = this.#space(range.system);
+    const pack = (): PackedKeys => {
+      keys.clear();
+      space.packLive(keys, range, reverse, limit);
+      if (since !== Infinity) space.packDeleted(keys, range, reverse, limit, since, this.#progress.read());
+      return keys;
+    };
+    do while (!this.advance(Number.POSITIVE_INFINITY));
+    while (this.#withMemory(pack) === undefined);
+    return keys;
   }
 
   /**

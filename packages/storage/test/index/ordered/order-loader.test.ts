@@ -9,6 +9,8 @@ import { expect, test } from 'vitest';
 
 import { EntryReader, EntrySearch } from '../../../src/index/ordered/key-tree/key-entries.ts';
 import { KeyList } from '../../../src/index/ordered/key-tree/key-list.ts';
+import type { KeyRange } from '../../../src/index/ordered/key-tree/key-range.ts';
+import { PackedKeys } from '../../../src/index/ordered/key-tree/packed-keys.ts';
 import { KeyLister } from '../../../src/index/ordered/key-tree/key-lister.ts';
 import { NodeImage } from '../../../src/index/ordered/key-tree/node-image.ts';
 import { NODE_BYTES, TreeNodes } from '../../../src/index/ordered/key-tree/tree-nodes.ts';
@@ -98,7 +100,7 @@ test.for([1, 2, 3, 4])('with seed %s', (seed) => {
     const [reverse, limit] = [random.chance(0.5), 1 + random.below(60)];
     const range = { ...EVERYTHING, [reverse ? 'upper' : 'lower']: left[at] };
     const expected = reverse ? left.slice(0, at + 1).reverse() : left.slice(at);
-    expect(keys.list(range, reverse, limit)).toEqual(expected.slice(0, limit));
+    expect(listed(keys, range, reverse, limit).toArray()).toEqual(expected.slice(0, limit));
     const first = random.below(255);
     const alike = {
       ...EVERYTHING,
@@ -107,15 +109,21 @@ test.for([1, 2, 3, 4])('with seed %s', (seed) => {
       upperInclusive: false,
     };
     const rests = left.filter((key) => key[0] === first).map((key) => key.slice(1));
-    expect(keys.list({ ...alike, omitted: 1 }, false, 1000)).toEqual(rests);
+    expect(listed(keys, alike, false, 1000).toArray(1)).toEqual(rests);
   }
   expect(savedKeys(keys, random)).toEqual(sorted());
   while (!keys.settle());
-  expect(keys.list(EVERYTHING, false, Infinity)).toEqual(sorted());
+  expect(listed(keys, EVERYTHING, false, Infinity).toArray()).toEqual(sorted());
   expect(savedKeys(keys, random)).toEqual(sorted());
 });
 
 /** The keys in the leaves that are visited, some at a time. */
+function listed(set: KeySet, range: KeyRange, reverse: boolean, limit: number): PackedKeys {
+  const keys = new PackedKeys();
+  set.pack(keys, range, reverse, limit);
+  return keys;
+}
+
 function savedKeys(keys: KeySet, random: SeededRandom): Uint8Array[] {
   const found: Uint8Array[] = [];
   const reader = new EntryReader();

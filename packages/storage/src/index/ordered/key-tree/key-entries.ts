@@ -59,8 +59,9 @@ export function behindEntry(bytes: Uint8Array, at: number): number {
 
 /** Reads entries one after the other. */
 export class EntryReader {
-  /** The current key; borrowed until the next call. */
-  readonly key: Uint8Array = new Uint8Array(KEY_BYTES_MAX);
+  /** The current key, as words and as bytes; borrowed until the next call. */
+  readonly words: Int32Array = new Int32Array((KEY_BYTES_MAX + 1) / 4);
+  readonly key: Uint8Array = new Uint8Array(this.words.buffer);
   length = 0;
   /** What the current key has in common with the one before. */
   shared = 0;
@@ -76,6 +77,16 @@ export class EntryReader {
     this.behind = from;
     this.#end = end;
     this.length = 0;
+  }
+
+  /**
+   * Moves before the entry at which `search` has stopped for `key`, and returns its index. What that entry shares with
+   * the one before, the key shares too, since it sorts between them.
+   */
+  seek(search: EntrySearch, key: Uint8Array): number {
+    for (let index = 0; index < search.common; index += 1) this.key[index] = key[index]!;
+    this.behind = search.at;
+    return search.index;
   }
 
   /** Moves to the next entry; false if there is none. */

@@ -1,9 +1,9 @@
 /** Lists the keys of a tree that lie in a range. The caller holds the writer lock. */
 import type { KeyRange } from './key-range.ts';
 import { EntryReader, EntrySearch } from './key-entries.ts';
-import { KeyPool } from './key-pool.ts';
 import type { KeyTree } from './key-tree.ts';
 import { NodeImage } from './node-image.ts';
+import { PackedKeys } from './packed-keys.ts';
 import { DEPTH_MAX, type TreeNodes } from './tree-nodes.ts';
 
 /** Gets a leaf, borrowed; false to stop. */
@@ -18,34 +18,33 @@ export class KeyLister {
   readonly #search = new EntrySearch();
   readonly #reader = new EntryReader();
   readonly #leaf = new NodeImage();
-  /** Makes the keys of lists. */
-  readonly pool: KeyPool = new KeyPool();
+  readonly #listed = new PackedKeys();
 
   constructor(nodes: TreeNodes) {
     this.#nodes = nodes;
   }
 
-  /** The first `limit` keys of the range, or the last ones, from the last on. O(log keys + result). */
-  list(tree: KeyTree, range: KeyRange, reverse: boolean, limit: number): Uint8Array[] {
-    const keys: Uint8Array[] = [];
+  /** Adds the first `limit` keys of the range to `keys`, or the last ones, from the last on. O(log keys + result). */
+  pack(keys: PackedKeys, tree: KeyTree, range: KeyRange, reverse: boolean, limit: number): void {
     const root = this.#nodes.at(tree.root);
-    if (root === 0) return keys;
+    if (root === 0) return;
     this.#descend(root, 0, reverse ? range.upper : range.lower, reverse);
-    const step = reverse ? -1 : 1;
-    do {
-      const leaf = this.#path[this.#depth]!;
-      const from = this.#indexOf(leaf, range.lower, !range.lowerInclusive, 0);
-      const end = this.#indexOf(leaf, range.upper, range.upperInclusive, this.#nodes.countOf(leaf));
-      const most = limit - keys.length;
-      const first = reverse ? Math.max(from, end - most) : from;
-      const last = reverse ? end : Math.min(end, from + most);
-      const before = keys.length;
-      this.#addKeys(leaf, first, last, keys, range.omitted);
-      if (reverse) reverseFrom(keys, before);
-      // The range ends in this leaf, and not beside it.
-      if (reverse ? from > 0 : end < this.#nodes.countOf(leaf)) break;
-    } while (keys.length < limit && this.#move(step));
-    return keys;
+    const begun = keys.count;
+    let hasMore = true;
+    do hasMore = this.#packLeaf(keys, range, reverse, limit - (keys.count - begun));
+    while (hasMore && keys.count - begun < limit && this.#move(reverse ? -1 : 1));
+  }
+
+  /** As {@link pack}, for several trees: each key once, owned by the caller. */
+  list(trees: readonly KeyTree[], range: KeyRange, reverse: boolean, limit: number): Uint8Array[] {
+    const keys = this.#listed;
+    keys.clear();
+    for (const tree of trees) {
+      const middle = keys.count;
+      this.pack(keys, tree, range, reverse, limit);
+      keys.merge(0, middle, reverse, limit);
+    }
+    return keys.toArray();
   }
 
   /**
@@ -87,14 +86,27 @@ export class KeyLister {
     return search.isFound && isBehind ? search.index + 1 : search.index;
   }
 
-  #addKeys(leaf: number, first: number, end: number, keys: Uint8Array[], omitted = 0): void {
+  /** Adds up to `most` keys of the current leaf. Returns false if the range ends in this leaf, and not beside it. */
+  #packLeaf(keys: PackedKeys, range: KeyRange, reverse: boolean, most: number): boolean {
+    const nodes = this.#nodes;
     const reader = this.#reader;
-    reader.begin(this.#nodes.bytes, this.#nodes.startOf(leaf), this.#nodes.endOf(leaf));
-    for (let index = 0; index < first; index += 1) reader.next();
-    for (let index = first; index < end; index += 1) {
+    const leaf = this.#path[this.#depth]!;
+    const count = nodes.countOf(leaf);
+    const { lower } = range;
+    const end = this.#indexOf(leaf, range.upper, range.upperInclusive, count);
+    const from = this.#indexOf(leaf, lower, !range.lowerInclusive, 0);
+    let index = 0;
+    reader.begin(nodes.bytes, nodes.startOf(leaf), nodes.endOf(leaf));
+    if (lower !== undefined) index = reader.seek(this.#search, lower);
+    const first = reverse ? Math.max(from, end - most) : from;
+    const last = reverse ? end : Math.min(end, from + most);
+    const before = keys.count;
+    for (; index < last; index += 1) {
       reader.next();
-      keys.push(this.pool.copy(reader.key, omitted, reader.length));
+      if (index >= first) keys.addWords(reader.words, reader.length);
     }
+    if (reverse) keys.reverseFrom(before);
+    return reverse ? from === 0 : end === count;
   }
 
   /** Goes down to the leaf where `key` belongs; without one to the first, or the last. */
@@ -131,11 +143,4 @@ export class KeyLister {
 function visitBehind(leaf: NodeImage, after: Uint8Array | undefined, visit: VisitLeaf): boolean {
   if (after !== undefined) leaf.removeUpTo(after);
   return leaf.count === 0 || visit(leaf);
-}
-
-/** Reverses the end of a list, from `start` on. */
-function reverseFrom(items: unknown[], start: number): void {
-  for (let left = start, right = items.length - 1; left < right; left += 1, right -= 1) {
-    [items[left], items[right]] = [items[right]!, items[left]!];
-  }
 }

@@ -70,7 +70,7 @@ export class TreeTrial {
   }
 
   range(range: KeyRange, reverse: boolean, limit: number): Uint8Array[] {
-    return this.#lister.list(this.tree, range, reverse, limit);
+    return this.#lister.list([this.tree], range, reverse, limit);
   }
 
   check(range: KeyRange = EVERYTHING, reverse = false, limit = 100_000): void {

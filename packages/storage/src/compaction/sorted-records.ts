@@ -55,7 +55,7 @@ export class SortedRecords implements CopySource {
     if (image.words[at >>> 2] !== 0) return;
     copyWords(words, from >>> 2, image.words, at >>> 2, itemBytes(view, from) >>> 2);
     const length = image.view.getUint16(at + KEY_BYTES, true);
-    this.#keys.add(image.bytes, at + RECORD_HEADER_BYTES, length, hash, address);
+    this.#keys.add(image.words, (at + RECORD_HEADER_BYTES) >>> 2, length, hash, address);
   }
 
   /** None is added any more. */

@@ -67,7 +67,10 @@ export class RangeHeads {
   }
 
   #find(range: KeyRange, reverse: boolean): RangeHead | undefined {
-    for (const head of this.#heads) if (head.isOf(range, reverse)) return head;
+    const heads = this.#heads;
+    for (let index = heads.length - 1; index >= 0; index -= 1) {
+      if (heads[index]!.isOf(range, reverse)) return heads[index];
+    }
     return undefined;
   }
 }

@@ -3,18 +3,21 @@ import { compareKeys } from './key-tree/compare-keys.ts';
 import { KEY_BYTES_MAX } from './key-tree/key-entries.ts';
 import type { SortedKeys } from './key-tree/key-tree.ts';
 import type { HashIndex } from '../hash/hash-index.ts';
-import { KEY_HEADER, KEY_LENGTH, type KeyRuns } from './key-runs.ts';
+import { equalBytesOf, KEY_HEADER, KEY_LENGTH } from './key-run.ts';
+import type { KeyRuns } from './key-runs.ts';
 
 /** Number of keys that are looked up together, so that their cache misses overlap. */
 const GROUP = 256;
+const REPEATED = -2;
 
 export class NewestKeys implements SortedKeys {
-  readonly key: Uint8Array = new Uint8Array(KEY_BYTES_MAX);
+  readonly #keyWords = new Int32Array((KEY_BYTES_MAX + 1) / 4);
+  readonly key: Uint8Array = new Uint8Array(this.#keyWords.buffer);
   length = 0;
   readonly #runs: KeyRuns;
   readonly #table: HashIndex;
-  /** Where the keys of the group are. */
-  readonly #bytes: Uint8Array[] = [];
+  /** For each key of the group, the memory of its run, and the word at which it begins. */
+  readonly #sources: Int32Array[] = [];
   readonly #starts = new Int32Array(GROUP);
   readonly #lengths = new Int32Array(GROUP);
   readonly #hashes = new Int32Array(GROUP);
@@ -32,7 +35,8 @@ export class NewestKeys implements SortedKeys {
 
   /**
    * Takes the next keys, and moves to the first of them. Returns how many were taken; 0 behind the last one. The caller
-   * holds the writer lock until {@link isAtEnd} is true. With `isUnchanged`, all records are known to be the newest.
+   * holds the writer lock until {@link isAtEnd} is true. With `isUnchanged`, no key was added or deleted since the
+   * first was collected.
    */
   begin(isUnchanged: boolean): number {
     const count = this.#take();
@@ -46,7 +50,7 @@ export class NewestKeys implements SortedKeys {
   /** Moves to the first of the keys that were taken last. */
   rewind(): void {
     this.#index = -1;
-    this.length = 0;
+    this.length = -1;
     this.next();
   }
 
@@ -57,19 +61,31 @@ export class NewestKeys implements SortedKeys {
 
   /** See {@link SortedKeys}; -1 at the end of those that were looked up. */
   next(): number {
-    do this.#index += 1;
-    while (this.#index < this.#count && this.#places[this.#index]! < 0);
-    if (this.isAtEnd) return -1;
+    for (this.#index += 1; this.#index < this.#count; this.#index += 1) {
+      if (this.#places[this.#index]! < 0) continue;
+      const common = this.#read();
+      if (common !== REPEATED) return common;
+    }
+    return -1;
+  }
+
+  /** Reads the current key, and returns how many bytes it has in common with the one before. */
+  #read(): number {
     const start = this.#starts[this.#index]!;
     const length = this.#lengths[this.#index]!;
-    const { key } = this;
-    const bytes = this.#bytes[this.#index]!;
-    const most = Math.min(length, this.length);
-    let common = 0;
-    while (common < most && key[common] === bytes[start + common]) common += 1;
-    for (let index = common; index < length; index += 1) key[index] = bytes[start + index]!;
+    const key = this.#keyWords;
+    const source = this.#sources[this.#index]!;
+    let common = Math.min(length, this.length);
+    for (let word = ((length + 3) >>> 2) - 1; word >= 0; word -= 1) {
+      const next = source[start + word]!;
+      const difference = next ^ key[word]!;
+      if (difference !== 0) common = Math.min(common, 4 * word + equalBytesOf(difference));
+      key[word] = next;
+    }
+    // A key that was overwritten while keys were collected comes twice.
+    const isRepeated = common === length && length === this.length;
     this.length = length;
-    return common;
+    return isRepeated ? REPEATED : common;
   }
 
   isBefore(other: Uint8Array, otherLength: number): boolean {
@@ -81,9 +97,9 @@ export class NewestKeys implements SortedKeys {
     const runs = this.#runs;
     let count = 0;
     for (let run = runs.current; run !== undefined && count < GROUP; run = runs.current) {
-      const { words, bytes, at } = run;
-      this.#bytes[count] = bytes;
-      this.#starts[count] = (at + KEY_HEADER) * 4;
+      const { words, at } = run;
+      this.#sources[count] = words;
+      this.#starts[count] = at + KEY_HEADER;
       this.#lengths[count] = words[at + KEY_LENGTH]!;
       this.#hashes[count] = words[at]!;
       this.#addresses[count] = words[at + 1]!;

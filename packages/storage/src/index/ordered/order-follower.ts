@@ -10,7 +10,8 @@ import type { PageRing } from '../../segment/page-ring.ts';
 import type { LogImage } from '../../format/page-walk.ts';
 import { getUint64, RECORD_HEADER_BYTES, RecordFlag, recordLayout, RecordType } from '../../format/record.ts';
 import type { HashIndex } from '../hash/hash-index.ts';
-import { KEY_HEADER, KeyRuns } from './key-runs.ts';
+import { KEY_HEADER } from './key-run.ts';
+import { KeyRuns } from './key-runs.ts';
 import type { KeySpace } from './key-space.ts';
 import { KEY_BYTES_MAX } from './key-tree/key-entries.ts';
 import type { TreeNodes } from './key-tree/tree-nodes.ts';
@@ -35,9 +36,8 @@ const COLLECTED_SHARE = 8;
 interface Collected {
   readonly begun: OrderProgress;
   readonly rollbacks: number;
-  /** The end of the log at that time, and how many keys compaction had dropped. */
-  readonly end: LogPlace;
-  readonly keysDropped: number;
+  /** The count of key changes at that time. */
+  readonly keyChanges: number;
   /** The place up to which the log was visited. */
   place: LogPlace;
   /** Keys that exist, and keys that were deleted; undefined while there are none. */
@@ -111,8 +111,7 @@ export class OrderFollower {
       collected.place = reached;
       if (walk.isEnd(reached) || isEnough()) collected.sorted = this.#sort(collected);
     } else {
-      const isUnchanged =
-        walk.isEnd(collected.end) && control.get(Field.keysDropped) === collected.keysDropped;
+      const isUnchanged = control.get(Field.keyChanges) === collected.keyChanges;
       if (this.#applySorted(collected.sorted, records, isUnchanged)) return collected.place;
     }
     this.#collected = collected;
@@ -131,8 +130,7 @@ export class OrderFollower {
     return {
       begun: progress,
       rollbacks,
-      end: walk.end,
-      keysDropped: control.get(Field.keysDropped),
+      keyChanges: control.get(Field.keyChanges),
       place: progress,
       live: undefined,
       deleted: undefined,
@@ -168,7 +166,7 @@ export class OrderFollower {
    * With `collected`, a key of users is only collected.
    */
   #apply(
-    { bytes, view }: LogImage,
+    { bytes, words, view }: LogImage,
     from: number,
     sequence: number,
     known: number,
@@ -193,8 +191,8 @@ export class OrderFollower {
     this.#stepBytes += 4 * KEY_HEADER + length;
     const isCollected = collected !== undefined && isOfUser;
     if (isCollected) {
-      const runs = (collected[isDelete ? 'deleted' : 'live'] ??= new KeyRuns());
-      runs.add(bytes, start, length, view.getInt32(from + KEY_HASH.offset, true), address);
+      const runs = isDelete ? (collected.deleted ??= new KeyRuns()) : (collected.live ??= new KeyRuns());
+      runs.add(words, start >>> 2, length, view.getInt32(from + KEY_HASH.offset, true), address);
       if (isDelete || previous === 0) return;
     }
     const key = this.#key;

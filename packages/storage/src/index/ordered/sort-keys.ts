@@ -1,130 +1,161 @@
 /**
- * Sorts many keys with the native sort of numbers: each number has six bytes of a key, behind what all have in common,
+ * Sorts many keys with the native sort of numbers: each number has six bytes of a key, after what all have in common,
  * and its index. Keys with the same six bytes are then sorted by what follows.
+ *
+ * Each loop has a function to itself. V8 compiles a long loop while it runs, and drops that code at every line after it
+ * that has not run yet.
  */
+import {
+  commonBytes,
+  HEAD_BYTES,
+  headOf,
+  KEY_HEADER,
+  KEY_LENGTH,
+  newRun,
+  wordsOf,
+  type KeyRun,
+} from './key-run.ts';
 import { compareKeys } from './key-tree/compare-keys.ts';
 
-const PREFIX_BYTES = 6;
 /** So few keys are sorted by comparing them. */
 const FEW = 8;
 
-/**
- * The indices of up to 65,536 keys, in order. Key `index` is from byte `starts[index]` to `starts[index + 1]` of
- * `bytes`.
- */
-export function sortKeys(bytes: Uint8Array, starts: Uint32Array, count: number): Uint16Array {
-  const order = new Uint16Array(count);
-  for (let index = 0; index < count; index += 1) order[index] = index;
-  new KeySort(bytes, starts, order).sort(0, count, 0);
-  return order;
+/** A sorted copy of the `count` keys in the first `wordCount` words of `keys`; at most 65,536. */
+export function sortedRun(keys: KeyRun, wordCount: number, count: number): KeyRun {
+  const order = startsOf(keys.words, count);
+  sort(keys, order, new Uint32Array(2 * count), 0, count, 0);
+  const sorted = newRun(wordCount);
+  sorted.last = gather(keys.words, order, sorted.words);
+  return sorted;
 }
 
-class KeySort {
-  readonly #bytes: Uint8Array;
-  readonly #starts: Uint32Array;
-  readonly #order: Uint16Array;
-  /** For each place in the order a number of 64 bits, its lower half first. */
-  readonly #words: Uint32Array;
-
-  constructor(bytes: Uint8Array, starts: Uint32Array, order: Uint16Array) {
-    this.#bytes = bytes;
-    this.#starts = starts;
-    this.#order = order;
-    this.#words = new Uint32Array(2 * order.length);
+function startsOf(words: Int32Array, count: number): Int32Array {
+  const starts = new Int32Array(count);
+  for (let index = 1; index < count; index += 1) {
+    starts[index] = starts[index - 1]! + wordsOf(words[starts[index - 1]! + KEY_LENGTH]!);
   }
+  return starts;
+}
 
-  /** Sorts the keys at the places from `from` to `end`; they have their first `shared` bytes in common. */
-  sort(from: number, end: number, shared: number): void {
-    if (end - from <= FEW) {
-      this.#sortFew(from, end, shared);
-      return;
+/** Copies the keys in the given order, and returns the last one. */
+function gather(source: Int32Array, order: Int32Array, target: Int32Array): number {
+  let last = 0;
+  for (let index = 0, at = 0; index < order.length; index += 1) {
+    const from = order[index]!;
+    const end = from + wordsOf(source[from + KEY_LENGTH]!);
+    last = at;
+    for (let word = from; word < end; word += 1, at += 1) target[at] = source[word]!;
+  }
+  return last;
+}
+
+/**
+ * Sorts the keys of `order` from index `from` to `end`, whose first `shared` bytes are the same. `numbers` has 64 bits for
+ * each index, the lower half first.
+ */
+function sort(
+  keys: KeyRun,
+  order: Int32Array,
+  numbers: Uint32Array,
+  from: number,
+  end: number,
+  shared: number,
+): void {
+  if (end - from <= FEW) {
+    sortFew(keys, order, from, end, shared);
+    return;
+  }
+  const unsorted = order.slice(from, end);
+  const common = commonOf(keys.words, unsorted);
+  fillNumbers(keys, unsorted, common, numbers.subarray(2 * from));
+  new BigUint64Array(numbers.buffer, 8 * from, end - from).sort();
+  fillOrder(unsorted, numbers.subarray(2 * from), order.subarray(from));
+  // Sorting the keys that are alike overwrites only their own numbers.
+  for (let first = nextAlike(numbers, from, end); first < end;) {
+    const after = endOfAlike(numbers, first, end);
+    // Those that end early are the beginnings of the others, and there are few of them.
+    const longer = moveShortFirst(keys.words, order, first, after, common + HEAD_BYTES);
+    sortFew(keys, order, first, longer, 0);
+    sort(keys, order, numbers, longer, after, common + HEAD_BYTES);
+    first = nextAlike(numbers, after, end);
+  }
+}
+
+/** How many bytes all these keys have in common. */
+function commonOf(words: Int32Array, keys: Int32Array): number {
+  const first = keys[0]!;
+  let common = words[first + KEY_LENGTH]!;
+  for (let index = 1; index < keys.length; index += 1)
+    common = commonBytes(words, first, words, keys[index]!, common);
+  return common;
+}
+
+function fillNumbers(keys: KeyRun, unsorted: Int32Array, common: number, numbers: Uint32Array): void {
+  for (let index = 0; index < unsorted.length; index += 1) {
+    const head = headOf(keys, unsorted[index]!, common);
+    numbers[2 * index] = (head << 16) | index;
+    numbers[2 * index + 1] = head / 0x10000;
+  }
+}
+
+function fillOrder(unsorted: Int32Array, numbers: Uint32Array, order: Int32Array): void {
+  for (let index = 0; index < unsorted.length; index += 1)
+    order[index] = unsorted[numbers[2 * index]! & 0xffff]!;
+}
+
+/** The first index from `from` on whose number has the same head as the next one; `end` if there is none. */
+function nextAlike(numbers: Uint32Array, from: number, end: number): number {
+  let index = from + 1;
+  while (index < end && !isAlike(numbers, index)) index += 1;
+  return index < end ? index - 1 : end;
+}
+
+function endOfAlike(numbers: Uint32Array, first: number, end: number): number {
+  let index = first + 1;
+  while (index < end && isAlike(numbers, index)) index += 1;
+  return index;
+}
+
+/** Whether the number at `index` has the same head as the one before. */
+function isAlike(numbers: Uint32Array, index: number): boolean {
+  const at = 2 * index;
+  return ((numbers[at + 1]! ^ numbers[at - 1]!) | ((numbers[at]! ^ numbers[at - 2]!) >>> 16)) === 0;
+}
+
+/** Moves the keys with fewer than `length` bytes before the others, and returns where those begin. */
+function moveShortFirst(
+  words: Int32Array,
+  order: Int32Array,
+  from: number,
+  end: number,
+  length: number,
+): number {
+  let longer = from;
+  for (let index = from; index < end; index += 1) {
+    const key = order[index]!;
+    if (words[key + KEY_LENGTH]! >= length) continue;
+    order[index] = order[longer]!;
+    order[longer] = key;
+    longer += 1;
+  }
+  return longer;
+}
+
+/** Sorts by insertion. */
+function sortFew(keys: KeyRun, order: Int32Array, from: number, end: number, shared: number): void {
+  for (let next = from + 1; next < end; next += 1) {
+    const key = order[next]!;
+    let index = next;
+    for (; index > from && isBefore(keys, key, order[index - 1]!, shared); index -= 1) {
+      order[index] = order[index - 1]!;
     }
-    const order = this.#order;
-    const words = this.#words;
-    const common = this.#commonOf(from, end, shared);
-    for (let place = from; place < end; place += 1) {
-      const key = order[place]!;
-      words[2 * place + 1] = this.#wordAt(key, common);
-      words[2 * place] = (this.#wordAt(key, common + 4) & 0xffff0000) | key;
-    }
-    new BigUint64Array(words.buffer, 8 * from, end - from).sort();
-    for (let place = from; place < end; place += 1) order[place] = words[2 * place]!;
-    // Sorting the keys that are alike overwrites only their own numbers.
-    for (let place = from; place < end;) {
-      const [high, low] = [words[2 * place + 1]!, words[2 * place]! >>> 16];
-      const first = place;
-      do place += 1;
-      while (place < end && words[2 * place + 1] === high && words[2 * place]! >>> 16 === low);
-      if (place - first > 1) this.#sortAlike(first, place, common + PREFIX_BYTES);
-    }
+    order[index] = key;
   }
+}
 
-  /** Sorts keys whose bytes before `shared` are the same, with zeros behind those that end before. */
-  #sortAlike(from: number, end: number, shared: number): void {
-    const order = this.#order;
-    let place = from;
-    for (let index = from; index < end; index += 1) {
-      const key = order[index]!;
-      if (this.#lengthOf(key) >= shared) continue;
-      order[index] = order[place]!;
-      order[place] = key;
-      place += 1;
-    }
-    // These are the beginnings of the others, and there are few of them.
-    this.#sortFew(from, place, 0);
-    this.sort(place, end, shared);
-  }
-
-  /** Sorts by insertion. */
-  #sortFew(from: number, end: number, shared: number): void {
-    const order = this.#order;
-    for (let next = from + 1; next < end; next += 1) {
-      const key = order[next]!;
-      let place = next;
-      for (; place > from && this.#isBefore(key, order[place - 1]!, shared); place -= 1) {
-        order[place] = order[place - 1]!;
-      }
-      order[place] = key;
-    }
-  }
-
-  #isBefore(one: number, other: number, shared: number): boolean {
-    const bytes = this.#bytes;
-    const [at, otherAt] = [this.#starts[one]! + shared, this.#starts[other]! + shared];
-    const [end, otherEnd] = [this.#starts[one + 1]!, this.#starts[other + 1]!];
-    return compareKeys(bytes, at, end - at, bytes, otherAt, otherEnd - otherAt) < 0;
-  }
-
-  /** How many bytes all these keys have in common, at least `shared`. */
-  #commonOf(from: number, end: number, shared: number): number {
-    const bytes = this.#bytes;
-    const first = this.#order[from]!;
-    const at = this.#starts[first]!;
-    let common = this.#lengthOf(first);
-    for (let place = from + 1; place < end && common > shared; place += 1) {
-      const key = this.#order[place]!;
-      const start = this.#starts[key]!;
-      const most = Math.min(common, this.#lengthOf(key));
-      common = shared;
-      while (common < most && bytes[at + common] === bytes[start + common]) common += 1;
-    }
-    return common;
-  }
-
-  /** Four bytes of a key from byte `index` on, zeros behind its end. */
-  #wordAt(key: number, index: number): number {
-    const bytes = this.#bytes;
-    const at = this.#starts[key]! + index;
-    const end = this.#starts[key + 1]!;
-    if (at + 4 <= end) {
-      return ((bytes[at]! << 24) | (bytes[at + 1]! << 16) | (bytes[at + 2]! << 8) | bytes[at + 3]!) >>> 0;
-    }
-    let word = 0;
-    for (let byte = 0; byte < 4; byte += 1) word = (word << 8) | (at + byte < end ? bytes[at + byte]! : 0);
-    return word >>> 0;
-  }
-
-  #lengthOf(key: number): number {
-    return this.#starts[key + 1]! - this.#starts[key]!;
-  }
+function isBefore({ words, bytes }: KeyRun, one: number, other: number, shared: number): boolean {
+  const length = words[one + KEY_LENGTH]! - shared;
+  const otherLength = words[other + KEY_LENGTH]! - shared;
+  const start = 4 * (one + KEY_HEADER) + shared;
+  return compareKeys(bytes, start, length, bytes, 4 * (other + KEY_HEADER) + shared, otherLength) < 0;
 }

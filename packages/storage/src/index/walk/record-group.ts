@@ -12,6 +12,12 @@ import type { LiveMarks } from './live-marks.ts';
 /** Maximum number of records in a group. */
 const GROUP = 64;
 
+/** With longer records, most of what is prefetched would be values. */
+const PREFETCHED_BYTES_MAX = GROUP * 512;
+const LINE_WORDS = 64 / 4;
+/** Sink for prefetch reads, so that the JIT does not remove them. */
+const PREFETCHED = new Int32Array(1);
+
 const HASH_WORD = recordLayout.fields.keyHash.offset / 4;
 
 /** A page of the segment in `slot`: byte `at + shift` of the segment is byte `at` of `image`, up to byte `end`. */
@@ -46,6 +52,7 @@ export class RecordGroup {
     const { shift } = page;
     const stop = Math.min(end - shift, page.end);
     const walk = new PageWalk(page.image.view, offset - shift, page.end);
+    this.#prefetch(page.image.words, offset - shift, stop);
     this.count = 0;
     while (walk.at + walk.bytes < stop && this.count < GROUP) {
       if (!walk.next()) return ~(walk.at + shift);
@@ -83,6 +90,19 @@ export class RecordGroup {
   findNewest(): void {
     this.newest.set(this.froms);
     this.#table.holdAll(this.hashes, this.addresses, this.newest, this.count);
+  }
+
+  /**
+   * Loads as many bytes from `from` on as the last group took. Each record tells where the next one begins, so the walk
+   * would wait for one cache miss after the other.
+   */
+  #prefetch(words: Int32Array, from: number, stop: number): void {
+    const bytes = this.count < GROUP ? 0 : this.froms[GROUP - 1]! - this.froms[0]!;
+    if (bytes > PREFETCHED_BYTES_MAX) return;
+    const end = Math.min(stop, from + bytes) >>> 2;
+    let loaded = 0;
+    for (let word = from >>> 2; word < end; word += LINE_WORDS) loaded ^= words[word]!;
+    PREFETCHED[0] = loaded;
   }
 
   #add({ image, slot, shift }: PageImage, at: number): void {

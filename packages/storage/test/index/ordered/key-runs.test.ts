@@ -3,7 +3,8 @@ import { compareBytes } from '@htkv/base';
 import { SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
-import { KEY_HEADER, KEY_LENGTH, KeyRuns } from '../../../src/index/ordered/key-runs.ts';
+import { KEY_HEADER, KEY_LENGTH } from '../../../src/index/ordered/key-run.ts';
+import { KeyRuns } from '../../../src/index/ordered/key-runs.ts';
 
 const KINDS: Readonly<Record<string, (random: SeededRandom) => Uint8Array>> = {
   random: (random) => random.bytes(16),
@@ -24,7 +25,11 @@ test.for(Object.entries(KINDS))('keys %s', ([name, make]) => {
   const random = new SeededRandom(`key runs, ${name}`);
   const runs = new KeyRuns();
   const keys = Array.from({ length: 40_000 }, () => make(random));
-  for (const [index, key] of keys.entries()) runs.add(key, 0, key.length, index, -index);
+  for (const [index, key] of keys.entries()) {
+    const words = new Int32Array(Math.ceil(key.length / 4));
+    new Uint8Array(words.buffer).set(key);
+    runs.add(words, 0, key.length, index, -index);
+  }
   runs.beginMerge();
   const found: Uint8Array[] = [];
   const records = new Set<number>();

@@ -16,7 +16,7 @@ const JOINED_BYTES: number = (NODE_BYTES * 3) / 4;
 /** What is kept free so that keys can be removed when the memory is full. */
 const SPARE_BYTES: number = 2 * NODE_BYTES;
 
-/** Keys that come in order. */
+/** Keys that come in order, each once. */
 export interface SortedKeys {
   /** The current one, borrowed until the next call. */
   readonly key: Uint8Array;
@@ -87,7 +87,7 @@ export class KeyTree {
     image.load(this.#nodes, leaf);
     const isAtEnd = search.at === image.used;
     image.insert(search, key, length);
-    this.#change(length, 0, () => this.#store(this.#depth, isAtEnd));
+    this.#change(length, 0, () => this.#store(this.#depth, isAtEnd ? image.used : 0));
     return true;
   }
 
@@ -108,23 +108,25 @@ export class KeyTree {
     const end = this.#separatorBehind();
     const before = image.count;
     let longest = 0;
-    let isAtEnd = false;
     let from = 0;
     let [skipped, known] = [0, 0];
     do {
       const { key, length } = keys;
-      search.find(image.bytes, from, image.used, key, length, skipped, known);
-      if (!search.isFound) {
-        isAtEnd = search.at === image.used;
-        image.insert(search, key, length);
-        longest = Math.max(longest, length);
+      longest = Math.max(longest, length);
+      if (from === image.used) {
+        // It follows the key before, which is the last one of the leaf.
+        image.append(key, length, known);
+        from = image.used;
+      } else {
+        search.find(image.bytes, from, image.used, key, length, skipped, known);
+        if (!search.isFound) image.insert(search, key, length);
+        // The next key is searched for after this one.
+        from = behindEntry(image.bytes, search.at);
+        skipped = search.index + 1;
       }
-      // The next key is searched for behind this one.
-      from = behindEntry(image.bytes, search.at);
-      skipped = search.index + 1;
       known = keys.next();
     } while (known >= 0 && !image.isTooLarge && (end === undefined || keys.isBefore(end.key, end.length)));
-    if (image.count > before) this.#change(longest, 0, () => this.#store(this.#depth, isAtEnd));
+    if (image.count > before) this.#change(longest, 0, () => this.#store(this.#depth, from));
     return true;
   }
 
@@ -234,12 +236,12 @@ export class KeyTree {
     const image = this.#image;
     this.#change(keyBytes, SPARE_BYTES, () => {
       if (image.count === 0) this.#removeNode(depth);
-      else if (image.used >= SPARSE_BYTES || !this.#join(depth)) this.#store(depth, false);
+      else if (image.used >= SPARSE_BYTES || !this.#join(depth)) this.#store(depth, 0);
     });
   }
 
-  /** Writes the image in place of the node at `depth`, as two nodes if it is too large for one. */
-  #store(depth: number, isGrowingAtEnd: boolean): void {
+  /** Writes the image in place of the node at `depth`, as two if it is too large; see {@link NodeImage.divide}. */
+  #store(depth: number, growsAt: number): void {
     const nodes = this.#nodes;
     const image = this.#image;
     nodes.replace(this.#path[depth]!);
@@ -247,7 +249,7 @@ export class KeyTree {
       this.#publish(depth, nodes.write(image));
       return;
     }
-    const separator = image.divide(this.#second, isGrowingAtEnd);
+    const separator = image.divide(this.#second, growsAt);
     const left = nodes.write(image);
     const right = nodes.write(this.#second);
     if (depth === 0) {
@@ -262,7 +264,7 @@ export class KeyTree {
     search.find(image.bytes, 0, image.used, separator, separator.length);
     const isAtEnd = search.at === image.used;
     image.insert(search, separator, separator.length, right);
-    this.#store(parent, isAtEnd);
+    this.#store(parent, isAtEnd ? image.used : 0);
   }
 
   /** Makes `node` take the place of the node at `depth`. */
@@ -298,7 +300,7 @@ export class KeyTree {
     if (child === 0) image.removeFirst();
     else image.remove(child);
     if (depth > 0 || image.count > 1) {
-      this.#store(depth, false);
+      this.#store(depth, 0);
       return;
     }
     nodes.replace(this.#path[0]!);

@@ -184,15 +184,17 @@ export class NodeImage {
 
   /**
    * Keeps the first part in this image, and moves the rest to `target`. Returns the shortest key that
-   * separates them, borrowed until the next call.
+   * separates them, borrowed until the next call. If the next keys are expected at byte `growsAt` of the second half, the
+   * first part ends there, so that they are appended, and nodes end up full.
    */
-  divide(target: NodeImage, isGrowingAtEnd: boolean): Uint8Array {
+  divide(target: NodeImage, growsAt: number): Uint8Array {
     const reader = this.#reader;
     const least = this.isInner ? 2 : 1;
     let index = 0;
     reader.begin(this.bytes, 0, this.used);
     reader.next();
-    const middle = isGrowingAtEnd ? this.used : (reader.behind + this.used) / 2;
+    const fitsBefore = NODE_HEADER_BYTES + growsAt <= NODE_BYTES;
+    const middle = Math.max(fitsBefore ? growsAt + 1 : growsAt, (reader.behind + this.used) / 2);
     while (index < least || (reader.behind < middle && index < this.count - least)) {
       reader.next();
       index += 1;

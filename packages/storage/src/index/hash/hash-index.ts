@@ -24,6 +24,7 @@ import {
   FROZEN,
   markIn,
   MOVED,
+  nearCell,
   NO_CANDIDATE,
   PENDING,
   prefetchCells,
@@ -149,9 +150,8 @@ export class HashIndex {
     const mask = (1 << capacityLog2Of(table)) - 1;
     prefetchCells(cells, mask, hashes, count);
     for (let index = 0; index < count; index += 1) {
-      const word = (hashes[index]! & mask) * 2;
-      // Most keys are in the first cell of their probe.
-      const address = cells[word] === hashes[index] ? loadAcquire(cells, word + 1) : PENDING;
+      const word = nearCell(cells, mask, hashes[index]!);
+      const address = word < 0 ? PENDING : loadAcquire(cells, word + 1);
       addresses[index] = address === PENDING || address === MOVED ? NO_CANDIDATE : address >>> 0;
     }
     fence();
@@ -186,9 +186,8 @@ export class HashIndex {
     prefetchCells(cells, mask, hashes, count);
     for (let index = 0; index < count; index += 1) {
       const hash = hashes[index]!;
-      const word = (hash & mask) * 2;
-      // Most keys are in the first cell of their probe.
-      if (cells[word] === hash && cells[word + 1] === addresses[index]) continue;
+      const word = nearCell(cells, mask, hash);
+      if (word >= 0 && cells[word + 1] === addresses[index]) continue;
       if (!this.holds(hash, addresses[index]!)) places[index] = -1;
     }
   }
@@ -225,7 +224,7 @@ export class HashIndex {
     assert(hash !== EMPTY && hash !== FROZEN && address !== 0, 'a hash and an address mean themselves');
     const words = this.#words;
     this.#rebuild.advance();
-    let table = Atomics.load(words, CURRENT);
+    let table = loadAcquire(words, CURRENT);
     for (;;) {
       const cells = cellsOf(this.#memory, table);
       const mask = (1 << capacityLog2Of(table)) - 1;

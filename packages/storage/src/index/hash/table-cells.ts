@@ -15,6 +15,8 @@ export const MOVED = -1;
 /** Not an address: the key has to be looked up in another table, or is in none. */
 export const NO_CANDIDATE = -1;
 
+const NEAR_CELLS = 8;
+
 /** Sink for prefetch reads, so that the JIT does not remove them. */
 const PREFETCHED = new Int32Array(1);
 
@@ -26,6 +28,15 @@ export function prefetchCells(cells: Int32Array, mask: number, hashes: Int32Arra
   let loaded = 0;
   for (let index = 0; index < count; index += 1) loaded ^= cells[(hashes[index]! & mask) * 2]!;
   PREFETCHED[0] = loaded;
+}
+
+/** The word of the first cell with `hash`, if it is among the first few of its probe, where most keys are; else -1. */
+export function nearCell(cells: Int32Array, mask: number, hash: number): number {
+  for (let step = 0; step < NEAR_CELLS; step += 1) {
+    const word = ((hash + step) & mask) * 2;
+    if (cells[word] === hash) return word;
+  }
+  return -1;
 }
 
 /** Addresses of all keys of the index in `memory`, in no order. It must not change meanwhile. */

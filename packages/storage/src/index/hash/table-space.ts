@@ -135,11 +135,11 @@ export class TableSpace {
     const tableWords = wordsOfTable(capacityLog2Of(table));
     const place = placeOf(table);
     const from = words[cleared]!;
-    const end = Math.min(tableWords, this.#touchedIn(place));
-    const to = Math.min(end, from + WORDS_PER_CLEARING);
+    const to = Math.min(tableWords, from + WORDS_PER_CLEARING);
+    // New memory too: a page that is read before it is written costs the system two faults.
     cells.fill(0, from, to);
     words[cleared] = to;
-    if (to < end) return;
+    if (to < tableWords) return;
     words[touched + place] = Math.max(this.#touchedIn(place), tableWords);
     words[migrated] = 0;
     words[usedNext] = 0;

@@ -104,10 +104,14 @@ export class LogWalk {
     isEnough?: () => boolean,
   ): LogPlace | undefined {
     let left = records;
-    for (const segment of this.#log.segments.inOrder) {
+    const { inOrder } = this.#log.segments;
+    let index = inOrder.length;
+    while (index > 0 && inOrder[index - 1]!.segmentId >= place.segmentId) index -= 1;
+    for (; index < inOrder.length; index += 1) {
+      const segment = inOrder[index]!;
       const { segmentId } = segment;
       // The live records of an obsolete segment were copied.
-      if (segmentId < place.segmentId || segment.isCondemned) continue;
+      if (segment.isCondemned) continue;
       let offset = segmentId === place.segmentId ? place.offset : SEGMENT_HEADER_BYTES;
       const end = endOf(segment, this.#log.control);
       while (offset < end) {

@@ -88,7 +88,7 @@ export class RecordGroup {
 
   /** Determines {@link newest}. The caller holds the writer lock. */
   findNewest(): void {
-    this.newest.set(this.froms);
+    for (let record = 0; record < this.count; record += 1) this.newest[record] = this.froms[record]!;
     this.#table.holdAll(this.hashes, this.addresses, this.newest, this.count);
   }
 

@@ -17,7 +17,7 @@ import type { LogWalk } from '../index/walk/log-walk.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 import { CollectedEntries } from './collected-entries.ts';
 import { ExpiredRuns } from './expired-runs.ts';
-import { BY_ITSELF, GROUP, GroupLookup } from './group-lookup.ts';
+import { BY_ITSELF, GROUP, GroupLookup, hasKey } from './group-lookup.ts';
 import { KeyTexts } from './key-texts.ts';
 import { RangeHeads } from './range-heads.ts';
 import { copiedText, copyForText } from './text-copy.ts';
@@ -210,7 +210,7 @@ export class EntryCollector {
   /** Adds the entry of a key that has to be looked up by itself. */
   #takeSlowly(entries: CollectedEntries, keys: PackedKeys, index: number): void {
     const { reader } = this.#parts;
-    const address = this.#parts.index.find(keys.keyAt(index), this.#system);
+    const address = this.#open(keys, index);
     if (address === 0) return;
     while (reader.sequence > this.#upTo) {
       const { previous } = reader;
@@ -226,6 +226,17 @@ export class EntryCollector {
     const isInline = !reader.isSeparated && (this.#wantsHeads || !reader.isOutside);
     const value = this.#wantsValues && isInline ? this.#valueOf(reader) : undefined;
     entries.add(this.#key(entries, keys, index), value, reader.keyHash, address);
+  }
+
+  /** Moves the reader to the newest record of a key of the current group, and returns its address; 0 for none. */
+  #open(keys: PackedKeys, index: number): number {
+    const { reader } = this.#parts;
+    const candidate = this.#lookup.addresses[index % GROUP]!;
+    if (candidate > 0) {
+      reader.open(candidate);
+      if (hasKey(reader.words, reader.word, keys, index)) return candidate;
+    }
+    return this.#parts.index.find(keys.keyAt(index), this.#system);
   }
 
   #valueOf(reader: LogReader): Uint8Array | string {

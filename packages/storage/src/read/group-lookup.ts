@@ -57,7 +57,7 @@ export class GroupLookup {
     this.#prefetch(count);
     for (let index = 0; index < count; index += 1) {
       const place = places[index]!;
-      if (place >= 0 && !this.#isKeyAt(place, words, starts[first + index]!, lengths[first + index]!)) {
+      if (place >= 0 && !hasKey(this.#ring.words, place, keys, first + index)) {
         places[index] = BY_ITSELF;
       }
     }
@@ -107,14 +107,16 @@ export class GroupLookup {
     }
     this.#prefetched[0] = loaded;
   }
+}
 
-  /** Whether the record at word `place` has the key of `length` bytes from word `from` of `key` on. */
-  #isKeyAt(place: number, key: Int32Array, from: number, length: number): boolean {
-    const { words } = this.#ring;
-    if ((words[place + KEY_BYTES]! & 0xffff) !== length) return false;
-    const end = from + ((length + 3) >>> 2);
-    const shift = place + HEADER + ((words[place]! & EXPIRES_BIT) === 0 ? 0 : 2) - from;
-    for (let word = from; word < end; word += 1) if (words[shift + word] !== key[word]) return false;
-    return true;
-  }
+/** Whether the record at word `at` of `image` has the key at `index`. */
+export function hasKey(image: Int32Array, at: number, keys: PackedKeys, index: number): boolean {
+  const { words } = keys;
+  const length = keys.lengths[index]!;
+  if ((image[at + KEY_BYTES]! & 0xffff) !== length) return false;
+  const from = keys.starts[index]!;
+  const end = from + ((length + 3) >>> 2);
+  const shift = at + HEADER + ((image[at]! & EXPIRES_BIT) === 0 ? 0 : 2) - from;
+  for (let word = from; word < end; word += 1) if (image[shift + word] !== words[word]) return false;
+  return true;
 }

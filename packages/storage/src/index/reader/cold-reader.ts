@@ -24,8 +24,6 @@ const WINDOWS_SHARE = 1 / 16;
 /** A part of a segment's file. */
 interface Window {
   segmentId: number;
-  /** Where the last record that was read begins. */
-  last: number;
   from: number;
   end: number;
   image: LogImage | undefined;
@@ -40,9 +38,12 @@ export class ColdReader {
   readonly #cache: ReadCache;
   readonly #pageBytes: number;
   readonly #windowsMax: number;
-  /** For one record at a time. */
+  /** For one record at a time, and the part of it that the first read fills. */
   #single = this.image;
+  #first = this.image.bytes;
   readonly #windows: Window[] = [];
+  /** For each window, the offset of the last record that was read. Apart from them, since every read searches all. */
+  readonly #lastOffsets = new Int32Array(WINDOWS_MAX);
   /** The window that is used for another place next. */
   #oldest = 0;
 
@@ -81,13 +82,14 @@ export class ColdReader {
   /** Whether the record was read ahead, or is now. If anything is wrong with it, it is read by itself. */
   #isAhead(segment: Segment, offset: number): boolean {
     const { segmentId } = segment;
-    const window = this.#windowNear(segmentId, offset);
-    if (window === undefined) {
+    const index = this.#windowNear(segmentId, offset);
+    if (index < 0) {
       this.#begin(segmentId, offset);
       return false;
     }
-    const isForward = offset > window.last;
-    window.last = offset;
+    const window = this.#windows[index]!;
+    const isForward = offset > this.#lastOffsets[index]!;
+    this.#lastOffsets[index] = offset;
     if (this.#isInside(window, segment, offset)) return true;
     const image = (window.image ??= newImage(AHEAD_BYTES));
     window.from = isForward ? offset : Math.max(0, offset + NEAR_BYTES - AHEAD_BYTES);
@@ -101,21 +103,23 @@ export class ColdReader {
     return this.#isInside(window, segment, offset);
   }
 
-  #windowNear(segmentId: number, offset: number): Window | undefined {
+  /** The index of the window whose last record is near `offset`; -1 if there is none. */
+  #windowNear(segmentId: number, offset: number): number {
     const windows = this.#windows;
+    const lastOffsets = this.#lastOffsets;
     for (let index = 0; index < windows.length; index += 1) {
-      const window = windows[index]!;
       // The distance first: it is rarely small, so the processor predicts this branch.
-      if (Math.abs(offset - window.last) < NEAR_BYTES && window.segmentId === segmentId) return window;
+      const isNear = Math.abs(offset - lastOffsets[index]!) < NEAR_BYTES;
+      if (isNear && windows[index]!.segmentId === segmentId) return index;
     }
-    return undefined;
+    return -1;
   }
 
   /** Notes where a record was read by itself: others may follow. */
   #begin(segmentId: number, last: number): void {
-    const window = (this.#windows[this.#oldest] ??= { segmentId, last, from: 0, end: 0, image: undefined });
+    const window = (this.#windows[this.#oldest] ??= { segmentId, from: 0, end: 0, image: undefined });
     window.segmentId = segmentId;
-    window.last = last;
+    this.#lastOffsets[this.#oldest] = last;
     window.end = 0;
     this.#oldest = (this.#oldest + 1) % this.#windowsMax;
   }
@@ -136,13 +140,19 @@ export class ColdReader {
   #readSingle(segment: Segment, offset: number, pageEnd: number, damaged: (actual: string) => Error): number {
     this.reads += 1;
     try {
-      const first = Math.min(FIRST_READ_BYTES, pageEnd - offset);
-      let read = segment.file.read(this.#single.bytes.subarray(0, first), offset);
+      const left = pageEnd - offset;
+      let read = segment.file.read(
+        left < FIRST_READ_BYTES ? this.#first.subarray(0, left) : this.#first,
+        offset,
+      );
       if (read < 4) throw damaged('the end of the file');
       const length = itemBytes(this.#single.view, 0);
       if (length < RECORD_HEADER_BYTES || offset + length > pageEnd) throw damaged('an impossible length');
       if (length > FIRST_READ_BYTES) {
-        if (length > this.#single.bytes.length) this.#single = newImage(length);
+        if (length > this.#single.bytes.length) {
+          this.#single = newImage(length);
+          this.#first = this.#single.bytes.subarray(0, FIRST_READ_BYTES);
+        }
         read = segment.file.read(this.#single.bytes.subarray(0, length), offset);
       }
       if (read < length) throw damaged('the end of the file');

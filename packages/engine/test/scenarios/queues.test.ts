@@ -150,3 +150,20 @@ test('a limit of 0 takes nothing, and a wrong range or option is refused', () =>
   expect(engine.size).toBe(1);
   engine.closeSync();
 });
+
+test('a busy queue does not push a table that is being read out of memory', async () => {
+  const engine = new SimulatedMachine().open({ memoryBudget: 4 * 2 ** 20 });
+  const value = 'v'.repeat(1000);
+  for (let row = 0; row < 1000; row += 1) engine.putSync(`row ${row}`, value);
+  let fileReads = 0;
+  for (let job = 0; job < 10_000; job += 1) {
+    engine.putSync(`job ${job}`, value);
+    engine.consumeFirstSync({ prefix: 'job ' });
+    if (job % 100 === 0) await engine.flush();
+    const before = engine.coldReads;
+    engine.get(`row ${(job * 37) % 1000}`);
+    fileReads += engine.coldReads - before;
+  }
+  expect(fileReads).toBe(0);
+  engine.closeSync();
+});

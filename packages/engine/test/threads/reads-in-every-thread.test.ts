@@ -3,7 +3,7 @@
  * from the disk, whichever thread wrote it, and while others write.
  */
 import { systemTime, until } from '@htkv/development/real-time';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 
 import { textEntries } from '../text.ts';
 import { JoinedThread } from './joined-thread.ts';
@@ -16,6 +16,15 @@ beforeAll(async () => {
 });
 
 afterAll(() => shared.end());
+
+test('a get never decodes text from a page that another thread may evict meanwhile', () => {
+  shared.engine.putSync('text', 'größer');
+  const decoder = vi.spyOn(Buffer.prototype as Buffer, 'toString');
+  onTestFinished(() => decoder.mockRestore());
+  expect(shared.engine.getString('text')).toBe('größer');
+  const inputs = (decoder.mock.contexts as Buffer[]).map(({ buffer }) => buffer instanceof SharedArrayBuffer);
+  expect(inputs).toEqual([false]);
+});
 
 test('ranges are the same in every thread, and in order', async () => {
   const [one, two] = shared.threads;

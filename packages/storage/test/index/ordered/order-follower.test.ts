@@ -73,6 +73,16 @@ test('a deleted key that is set again stays, and the others are listed for those
   });
 });
 
+test('a key that is overwritten while keys are collected is listed once', () => {
+  const setAll = (store: LogStore): void => {
+    for (const name of NAMES) store.apply([set(name)]);
+  };
+  afterEachStep(setAll, (store) => {
+    for (const name of NAMES.slice(0, 500)) store.apply([set(name)]);
+    expect(keysSince(store, Number.POSITIVE_INFINITY)).toEqual(NAMES.toSorted());
+  });
+});
+
 test('deleted keys are listed for those who look back, also if only a part of a leaf goes', () => {
   const store = open();
   for (const name of [...NAMES, ...NAMES.map((each) => `${each} stays`)]) store.apply([set(name)]);

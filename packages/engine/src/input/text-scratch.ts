@@ -1,7 +1,7 @@
 /**
  * Text as bytes for a call of one key that has copied them when it returns. They are written into memory that is used again:
  * allocating an array takes three times as long for a key, and ten times as long for a value of more than 64 bytes, which
- * lies outside of the JavaScript heap.
+ * is allocated outside of the JavaScript heap.
  */
 import { Buffer } from 'node:buffer';
 

@@ -66,7 +66,7 @@ export class CollectedEntries {
     this.#segmentsVersion = control.block.get(Field.segmentsVersion);
   }
 
-  /** All keys, unless they were requested as text. */
+  /** All keys, as bytes. */
   get keys(): Uint8Array[] {
     return (this.#keys ??= Array.from({ length: this.count }, (_, index) => this.keyAt(index)));
   }

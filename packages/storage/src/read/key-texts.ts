@@ -27,7 +27,7 @@ export class KeyTexts {
     return text.slice(from + omitted, from + length);
   }
 
-  /** Decodes a key together with those that follow it in the list, as long as they lie near it. */
+  /** Decodes a key together with those that follow it in the list, as long as they are near it in memory. */
   #beginRun(keys: PackedKeys, index: number, start: number, end: number): void {
     const { starts, lengths, count } = keys;
     for (let next = index + 1; next < count; next += 1) {

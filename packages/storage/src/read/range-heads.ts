@@ -191,7 +191,7 @@ class RangeHead {
     this.#removed += 1;
   }
 
-  /** Whether a key lies in the range, and not after the last key that is known. */
+  /** Whether a key is in the range, and not after the last key that is known. */
   #covers(bytes: Uint8Array, from: number, length: number): boolean {
     const { lower, lowerInclusive, upper, upperInclusive } = this.#range;
     const last = this.#last;

@@ -8,6 +8,7 @@ import type { KeyRuns } from './key-runs.ts';
 
 /** Number of keys that are looked up together, so that their cache misses overlap. */
 const GROUP = 256;
+/** Instead of a count of common bytes: the key is the same as the one before. */
 const REPEATED = -2;
 
 export class NewestKeys implements SortedKeys {

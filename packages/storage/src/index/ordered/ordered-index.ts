@@ -206,9 +206,10 @@ export class OrderedIndex implements SavableOrder {
       if (since !== Infinity) space.packDeleted(keys, range, reverse, limit, since, this.#progress.read());
       return keys;
     };
-    do while (!this.advance(Number.POSITIVE_INFINITY));
-    while (this.#withMemory(pack) === undefined);
-    return keys;
+    for (;;) {
+      while (!this.advance(Number.POSITIVE_INFINITY));
+      if (this.#withMemory(pack) !== undefined) return keys;
+    }
   }
 
   /**

@@ -9,7 +9,8 @@ import { behindZeros } from '@htkv/state';
 
 import { BLOCK_BYTES, BlockCache } from './block-cache.ts';
 import { tieringFailure } from './failure.ts';
-import type { ObjectStore } from './objects/object-store.ts';
+import { fewAtATime } from './few-at-a-time.ts';
+import type { Requests } from './objects/requests.ts';
 import type { Place } from './place.ts';
 import { Slices } from './slices.ts';
 import type { SpareMemory } from './spare-memory.ts';
@@ -32,8 +33,7 @@ interface Run {
 }
 
 export class ColdValues {
-  readonly #objects: ObjectStore;
-  readonly #begin: () => AbortSignal;
+  readonly #objects: Requests;
   readonly #cache: BlockCache;
   readonly #spare: SpareMemory;
   /** Of all reads, since several may end at once. */
@@ -41,12 +41,10 @@ export class ColdValues {
   /** Requests so far. */
   requests = 0;
 
-  /** `begin` returns the signal for what is read together. */
-  constructor(objects: ObjectStore, cacheBytes: number, spare: SpareMemory, begin: () => AbortSignal) {
+  constructor(objects: Requests, cacheBytes: number, spare: SpareMemory) {
     this.#objects = objects;
     this.#cache = new BlockCache(cacheBytes);
     this.#spare = spare;
-    this.#begin = begin;
   }
 
   /** The values at `places`, in their order, owned by the caller. Rejects with a code of `TIERING_*`, in time. */
@@ -56,9 +54,8 @@ export class ColdValues {
       return [await this.#readCached(only)];
     }
     const values: Uint8Array[] = [];
-    const signal = this.#begin();
     const order = orderOf(places);
-    await Promise.all(runsOf(places, order).map((run) => this.#readRun(run, places, order, values, signal)));
+    await fewAtATime(runsOf(places, order), (run) => this.#readRun(run, places, order, values));
     return values;
   }
 
@@ -86,7 +83,7 @@ export class ColdValues {
     this.requests += 1;
     const start = first * BLOCK_BYTES;
     const length = (last + 1) * BLOCK_BYTES - start;
-    const reading = this.#objects.read(objectId, start, length, this.#begin());
+    const reading = this.#objects.read(objectId, start, length);
     for (let block = first; block <= last; block += 1) {
       const from = block * BLOCK_BYTES - start;
       const part = reading.then((bytes) => (last === first ? bytes : bytes.slice(from, from + BLOCK_BYTES)));
@@ -99,14 +96,12 @@ export class ColdValues {
     places: readonly Place[],
     order: Uint32Array,
     values: Uint8Array[],
-    signal: AbortSignal,
   ): Promise<void> {
     this.requests += 1;
     const length = stop - start;
     // Values are copied out of what several have in common. A failed read may still write to its memory, which is left to it.
     const shared = end > first + 1 && length >= SPARE_BYTES_MIN ? this.#spare.take(length) : undefined;
-    const bytes =
-      length === 0 ? new Uint8Array() : await this.#objects.read(objectId, start, length, signal, shared);
+    const bytes = length === 0 ? new Uint8Array() : await this.#objects.read(objectId, start, length, shared);
     for (let next = first; next < end;) {
       const group = neighbours(places, order, next, end);
       requireIntact(bytes, start, group);

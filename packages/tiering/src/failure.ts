@@ -10,6 +10,8 @@ export type TieringCode =
   | 'TIERING_CORRUPT'
   /** The prefix of the bucket belongs to another store. */
   | 'TIERING_PREFIX_TAKEN'
+  /** The store's objects are in another bucket, or under another prefix. */
+  | 'TIERING_WRONG_LOCATION'
   | 'TIERING_CLIENT_MISSING'
   | 'TIERING_CLOSED';
 

@@ -1,7 +1,8 @@
 /** What an engine holds of the entries of a store, and the values behind the places, in the order of the keys. */
-import type { EntryHead, SingleNodeEngine } from '@htkv/engine';
+import { errorCode, type EntryHead, type SingleNodeEngine } from '@htkv/engine';
 
 import { holdersOf, type Holder } from './holders.ts';
+import { isDamage, type LostKeys } from './lost-keys.ts';
 import type { MovingValue } from './packed-object.ts';
 import { decodePlace, type Place } from './place.ts';
 import { Slices } from './slices.ts';
@@ -78,11 +79,12 @@ export class FetchedValue implements MovingValue {
   }
 }
 
-/** The values behind the places for which `isWanted` is true, in groups. */
+/** The values at the places for which `isWanted` is true, in groups. The keys of missing or damaged ones go to `lost`. */
 export async function* valuesOutside(
   parts: TierParts,
   holder: Holder,
   isWanted: (place: Place) => boolean,
+  lost: LostKeys,
 ): AsyncGenerator<FetchedValue[], void, undefined> {
   let held: HeldPlace[] = [];
   let bytes = 0;
@@ -91,14 +93,40 @@ export async function* valuesOutside(
     held.push(each);
     bytes += each.place.valueBytes;
     if (bytes < BYTES_AT_ONCE && held.length < VALUES_AT_ONCE) continue;
-    yield await valuesOf(parts, held);
+    yield await valuesOf(parts, held, lost);
     held = [];
     bytes = 0;
   }
-  yield await valuesOf(parts, held);
+  yield await valuesOf(parts, held, lost);
 }
 
-async function valuesOf({ values }: TierParts, held: readonly HeldPlace[]): Promise<FetchedValue[]> {
-  const found = await values.readAll(held.map(({ place }) => place));
-  return held.map((each, index) => new FetchedValue(each, found[index]!));
+/** After damage, it reads each half by itself, but nothing more of an object that is missing. */
+async function valuesOf(
+  parts: TierParts,
+  held: readonly HeldPlace[],
+  lost: LostKeys,
+): Promise<FetchedValue[]> {
+  try {
+    const found = await parts.values.readAll(held.map(({ place }) => place));
+    return held.map((each, index) => new FetchedValue(each, found[index]!));
+  } catch (error) {
+    if (!isDamage(error)) throw error;
+    const objectIds = [...new Set(held.map(({ place }) => place.objectId))];
+    if (held.length === 1 || (objectIds.length === 1 && errorCode(error) === 'TIERING_OBJECT_MISSING')) {
+      for (const { key } of held) lost.add(key, error as Error);
+      return [];
+    }
+    const firstIds = new Set(objectIds.slice(0, objectIds.length / 2));
+    const isFirst = ({ place }: HeldPlace, index: number): boolean =>
+      firstIds.size > 0 ? firstIds.has(place.objectId) : index < held.length / 2;
+    const first = await valuesOf(parts, held.filter(isFirst), lost);
+    return [
+      ...first,
+      ...(await valuesOf(
+        parts,
+        held.filter((each, index) => !isFirst(each, index)),
+        lost,
+      )),
+    ];
+  }
 }

@@ -115,7 +115,7 @@ class Mover {
   }
 
   async #store(packed: PackedObject): Promise<void> {
-    const { records, objects, settings, now, onStep, requireOpen, within } = this.#parts;
+    const { records, objects, now, onStep, requireOpen } = this.#parts;
     const { objectId, count } = packed;
     const bytes = packed.finish();
     const record = { bytes: bytes.length, values: count };
@@ -123,10 +123,10 @@ class Mover {
     onStep('before the record');
     await records.set(objectId, { ...record, state: 'writing', since: now() });
     onStep('before the upload');
-    await objects.put(objectId, bytes, within(settings.writeTimeoutMs));
+    await objects.put(objectId, bytes);
     onStep('before the look at the end');
     const from = bytes.length - TRAILER_BYTES;
-    const end = await objects.read(objectId, from, TRAILER_BYTES + 1, within(settings.readTimeoutMs));
+    const end = await objects.read(objectId, from, TRAILER_BYTES + 1);
     if (!equalBytes(end, bytes.subarray(from))) {
       throw tieringFailure('TIERING_CORRUPT', `object ${objectId}: it does not end as it was written`);
     }

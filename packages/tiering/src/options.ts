@@ -22,18 +22,20 @@ export interface TierSettings {
   /** Length of an object. 32 MiB unless given. */
   readonly objectBytes?: number | undefined;
   /**
-   * How long an object stays that no value is in any more. Backups of the store that are older than this miss values. A
-   * day unless given.
+   * How long an object stays that no value is in any more. Backups of the store that are older than this miss values.
+   * 35 days unless given.
    */
   readonly keepGarbageMs?: number | undefined;
   /** A value comes back at this read since it moved, 0 for never. 2 unless given. */
   readonly returnAtRead?: number | undefined;
   /** Memory for parts of objects that were read lately, so that neighbours need no request; 0 for none. 64 MiB unless given. */
   readonly cacheBytes?: number | undefined;
-  /** After this time a read from the object store fails. 10 seconds unless given. */
+  /** A read from the object store fails after this time without progress. 10 seconds unless given. */
   readonly readTimeoutMs?: number | undefined;
   /** The same of an upload. A minute unless given. */
   readonly writeTimeoutMs?: number | undefined;
+  /** Called with failures that no call reports, such as those of the job that runs every `intervalMs`. A warning of the process unless given. */
+  readonly onFailure?: ((error: Error) => void) | undefined;
   /** The time in milliseconds since the epoch, for tests. */
   readonly now?: (() => number) | undefined;
   /** Called before each step that a crash may separate from the next, with its name; for tests. */
@@ -57,6 +59,9 @@ export interface CheckedSettings {
   readonly writeTimeoutMs: number;
 }
 
+/** The settings that other programs on the same store have to honour: once given, they hold until they are given again. */
+export type StoredSettings = Partial<Pick<CheckedSettings, 'keep' | 'valueBytesMin' | 'keepGarbageMs'>>;
+
 const DAY_MS = 86_400_000;
 
 const DEFAULTS: CheckedSettings = {
@@ -66,14 +71,14 @@ const DEFAULTS: CheckedSettings = {
   keep: ['auth/'],
   valueBytesMin: 256,
   objectBytes: 32 * 1024 * 1024,
-  keepGarbageMs: DAY_MS,
+  keepGarbageMs: 35 * DAY_MS,
   returnAtRead: 2,
   cacheBytes: 64 * 1024 * 1024,
   readTimeoutMs: 10_000,
   writeTimeoutMs: 60_000,
 };
 
-const SETTING_NAMES = [...Object.keys(DEFAULTS), 'now', 'onStep'];
+const SETTING_NAMES = [...Object.keys(DEFAULTS), 'onFailure', 'now', 'onStep'];
 const S3_NAMES = ['endpoint', 'region', 'bucket', 'credentials', 'prefix', 'conditionalWrites'];
 
 /** Warns of unknown options, which beside `objects` are also those of a bucket. */
@@ -85,6 +90,9 @@ export function checkOptionNames(options: TieringOptions): void {
 
 /** Throws a `TypeError` or `RangeError` for a setting that is not as described. */
 export function checkSettings(options: TierSettings): CheckedSettings {
+  if (options.onFailure !== undefined && typeof options.onFailure !== 'function') {
+    throw new ArgumentTypeError(`expected onFailure to be a function, got ${typeof options.onFailure}`);
+  }
   const checked = { ...DEFAULTS };
   for (const name of Object.keys(DEFAULTS) as (keyof CheckedSettings)[]) {
     const given = options[name];
@@ -101,4 +109,18 @@ export function checkSettings(options: TierSettings): CheckedSettings {
     Object.assign(checked, { [name]: given });
   }
   return checked;
+}
+
+/** `stored` with those of its settings that the checked `options` give. */
+export function withGiven(
+  stored: StoredSettings,
+  { keep, valueBytesMin, keepGarbageMs }: TierSettings,
+): StoredSettings {
+  // JSON has no infinity.
+  return {
+    ...stored,
+    ...(keep !== undefined && { keep }),
+    ...(valueBytesMin !== undefined && { valueBytesMin: Math.min(Number.MAX_VALUE, valueBytesMin) }),
+    ...(keepGarbageMs !== undefined && { keepGarbageMs: Math.min(Number.MAX_VALUE, keepGarbageMs) }),
+  };
 }

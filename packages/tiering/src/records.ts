@@ -13,6 +13,7 @@ import { firstForm } from '@htkv/state';
 
 import { tieringFailure } from './failure.ts';
 import { enginesOf } from './holders.ts';
+import type { StoredSettings } from './options.ts';
 
 export interface ObjectRecord {
   readonly state: 'writing' | 'there' | 'garbage';
@@ -23,8 +24,19 @@ export interface ObjectRecord {
   readonly values: number;
 }
 
+/** A store's claim on a prefix of a bucket; see `owner.ts`. */
+export interface Claim {
+  readonly name: string;
+  readonly generation: number;
+  readonly nonce: string;
+}
+
 const OBJECTS = 'object/';
+const CLAIMS = 'claims';
+/** The only claim of a store from before generations: its name. */
 const OWNER = 'owner';
+const LOCATION = 'location';
+const SETTINGS = 'settings';
 /** Each engine has this record for itself, under a name of its own: writing it makes the engine sync. */
 const SYNC = 'tiering/sync';
 const SETTLED = { type: 'set', key: 'settled', value: '' } as const;
@@ -41,8 +53,8 @@ export class Records {
     this.#store = below.system('tiering');
   }
 
-  async set(objectId: string, record: ObjectRecord): Promise<void> {
-    await write(this.#store, { type: 'set', key: `${OBJECTS}${objectId}`, value: JSON.stringify(record) });
+  set(objectId: string, record: ObjectRecord): Promise<void> {
+    return this.#set(`${OBJECTS}${objectId}`, record);
   }
 
   /** Resolves when everything that was written before is on disk: moves too, which have no place in the commit order. */
@@ -68,19 +80,51 @@ export class Records {
   async all(): Promise<Map<string, ObjectRecord>> {
     const records = new Map<string, ObjectRecord>();
     for await (const [key, value] of this.#store.entries({ prefix: OBJECTS })) {
-      records.set(text.decode(key).slice(OBJECTS.length), recordFrom(value));
+      records.set(
+        text.decode(key).slice(OBJECTS.length),
+        parsed(value, 'the record of a cold object') as ObjectRecord,
+      );
     }
     return records;
   }
 
-  /** The name under which this store owns its part of a bucket, as {@link setOwner} has it. */
-  async owner(): Promise<string | undefined> {
+  /** The latest first. */
+  async claims(): Promise<Claim[]> {
+    const claims = await this.#get<Claim[]>(CLAIMS, 'the claims of a cold tier');
+    if (claims !== undefined) return claims;
     const name = await this.#store.get(OWNER);
-    return name === undefined ? undefined : text.decode(firstForm(name, 'the owner of a cold tier'));
+    if (name === undefined) return [];
+    return [{ name: text.decode(firstForm(name, 'the owner of a cold tier')), generation: 0, nonce: '' }];
   }
 
-  async setOwner(name: string): Promise<void> {
-    await write(this.#store, { type: 'set', key: OWNER, value: name });
+  setClaims(claims: readonly Claim[]): Promise<void> {
+    return this.#set(CLAIMS, claims);
+  }
+
+  /** Where the objects are; undefined if that is not known. */
+  location(): Promise<string | undefined> {
+    return this.#get(LOCATION, 'the location of a cold tier');
+  }
+
+  setLocation(location: string): Promise<void> {
+    return this.#set(LOCATION, location);
+  }
+
+  async settings(): Promise<StoredSettings> {
+    return (await this.#get<StoredSettings>(SETTINGS, 'the settings of a cold tier')) ?? {};
+  }
+
+  setSettings(settings: StoredSettings): Promise<void> {
+    return this.#set(SETTINGS, settings);
+  }
+
+  async #get<Value>(key: string, what: string): Promise<Value | undefined> {
+    const bytes = await this.#store.get(key);
+    return bytes === undefined ? undefined : (parsed(bytes, what) as Value);
+  }
+
+  #set(key: string, value: unknown): Promise<void> {
+    return write(this.#store, { type: 'set', key, value: JSON.stringify(value) });
   }
 }
 
@@ -93,11 +137,11 @@ async function write(store: KvStore, ...commands: SingleInput[]): Promise<void> 
   await store.commit(commands, { durability: 'disk', freesRoom: true });
 }
 
-function recordFrom(value: Uint8Array): ObjectRecord {
-  firstForm(value, 'the record of a cold object');
+function parsed(value: Uint8Array, what: string): unknown {
+  firstForm(value, what);
   try {
-    return JSON.parse(text.decode(value)) as ObjectRecord;
+    return JSON.parse(text.decode(value));
   } catch (error) {
-    throw tieringFailure('TIERING_CORRUPT', 'expected the record of an object, found other bytes', error);
+    throw tieringFailure('TIERING_CORRUPT', `expected ${what}, found other bytes`, error);
   }
 }

@@ -5,13 +5,15 @@
 import { setTimeout } from 'node:timers/promises';
 import { ArgumentTypeError, errorCode, type SetCommand } from '@htkv/state';
 
-import { collectGarbage, type GarbageReport } from './garbage.ts';
-import { heldPlaces, valuesOutside } from './held-values.ts';
+import { adoptOrphans, collectGarbage, type GarbageReport } from './garbage.ts';
+import { heldPlaces, valuesOutside, type HeldPlace } from './held-values.ts';
 import { enginesOf, holdersOf, type Holder } from './holders.ts';
+import { isDamage, LostKeys, withKeys } from './lost-keys.ts';
 import { ageToFreeRoom, migrate } from './migration.ts';
 import { NOTHING_MOVED, sumOfMoves, type MoveReport } from './mover.ts';
 import { readObject } from './object-format.ts';
-import { claimPrefix, releasePrefix } from './owner.ts';
+import { TIMER_MS_MAX } from './objects/requests.ts';
+import { claimPrefix, releasePrefix, takePrefix } from './owner.ts';
 import { Slices } from './slices.ts';
 import type { TierParts } from './tier-parts.ts';
 
@@ -32,18 +34,14 @@ export interface TierStatus {
 export interface TierCheck {
   readonly objects: number;
   readonly values: number;
-  /** What is missing or damaged; empty if all is as written. */
+  /** What is missing or damaged; empty if all is as written. An error that counts missing values has their `keys`. */
   readonly damages: readonly Error[];
 }
-
-/** Codes of errors that say that values are lost. */
-const DAMAGES: ReadonlySet<string | undefined> = new Set(['TIERING_OBJECT_MISSING', 'TIERING_CORRUPT']);
 
 export class TierJobs {
   readonly #parts: TierParts;
   readonly #ended = new AbortController();
   #last: Promise<unknown> = Promise.resolve();
-  #isOwner = false;
   #moved: MoveReport = NOTHING_MOVED;
   #failure: unknown;
   /** Values that came back because they were read. */
@@ -64,32 +62,39 @@ export class TierJobs {
       if (typeof ageMs === 'object' && Number.isNaN(Number(ageMs))) {
         throw new ArgumentTypeError('expected ageMs to be a number, got an object');
       }
-      await this.#claim();
-      let moved = await migrate(this.#parts, ageMs ?? this.#parts.settings.migrationAgeMs);
-      const age = await ageToFreeRoom(this.#parts);
-      if (age !== undefined) {
-        moved = sumOfMoves(moved, await migrate(this.#parts, age));
-        for (const engine of enginesOf(this.#parts.store)) await engine.runCompactionNow();
-      }
-      this.#moved = sumOfMoves(this.#moved, moved);
-      return moved;
+      await claimPrefix(this.#parts, true);
+      return this.#migrate(ageMs ?? this.#parts.settings.migrationAgeMs);
     });
   }
 
   /** Asks the object store. Rejects with a code of `TIERING_*` that says why values cannot move there now. */
   reach(): Promise<void> {
-    return this.#next(() => this.#claim());
+    return this.#next(() => claimPrefix(this.#parts, false));
+  }
+
+  /**
+   * Makes this store the owner of its prefix, for a restored backup or a copy whose original is gone: the former owner moves
+   * and removes nothing from then on. Objects there that this store does not know become garbage; resolves with their number.
+   */
+  takeOver(): Promise<number> {
+    return this.#next(async () => {
+      await takePrefix(this.#parts);
+      return adoptOrphans(this.#parts);
+    });
   }
 
   /** Removes what is garbage in the object store; see `garbage.ts`. */
   collectGarbage(): Promise<GarbageReport> {
     return this.#next(async () => {
-      await this.#claim();
+      await claimPrefix(this.#parts, true);
       return collectGarbage(this.#parts);
     });
   }
 
-  /** Brings all values back into the store. Resolves with their number, once they are durable. */
+  /**
+   * Brings all values back into the store. Resolves with their number, once they are durable. If some are missing or damaged,
+   * it brings back the others, and rejects with an error that has the `keys` of the first 10,000.
+   */
   fetchAll(): Promise<number> {
     return this.#next(() => this.#fetchAll());
   }
@@ -101,7 +106,6 @@ export class TierJobs {
   retire(): Promise<number> {
     return this.#next(async () => {
       const count = await this.#fetchAll();
-      this.#isOwner = false;
       // Credentials that only read are enough to leave. A claim that stays is named when the prefix is next used.
       await releasePrefix(this.#parts).catch(() => undefined);
       await this.#parts.records.clear();
@@ -115,31 +119,31 @@ export class TierJobs {
    */
   verify(): Promise<TierCheck> {
     return this.#next(async () => {
-      const { objects, records, settings, within } = this.#parts;
+      const { objects, records } = this.#parts;
       const damages: Error[] = [];
       const known = await records.all();
       const starts = new Map<string, ReadonlySet<number>>();
       for (const [objectId, { state, bytes }] of known) {
         if (state !== 'there') continue;
         try {
-          const object = await objects.read(objectId, 0, bytes + 1, within(settings.writeTimeoutMs));
+          const object = await objects.read(objectId, 0, bytes + 1);
           starts.set(objectId, new Set(readObject(object, objectId).map(({ offset }) => offset)));
         } catch (error) {
           // An object that cannot be read now is not damaged.
-          if (!DAMAGES.has(errorCode(error))) throw error;
+          if (!isDamage(error)) throw error;
           damages.push(error as Error);
         }
       }
       let values = 0;
-      const lost = new Map<string, number>();
-      for await (const { place } of heldPlaces(this.#parts)) {
+      const lost: HeldPlace[] = [];
+      for await (const held of heldPlaces(this.#parts)) {
         values += 1;
-        if (starts.get(place.objectId)?.has(place.offset) !== true) {
-          lost.set(place.objectId, (lost.get(place.objectId) ?? 0) + 1);
-        }
+        if (starts.get(held.place.objectId)?.has(held.place.offset) !== true) lost.push(held);
       }
-      for (const [objectId, count] of lost)
-        damages.push(new Error(`object ${objectId}: ${count} values are missing`));
+      for (const [objectId, held] of Map.groupBy(lost, ({ place }) => place.objectId)) {
+        const keys = held.map(({ key }) => key);
+        damages.push(withKeys(new Error(`object ${objectId}: ${keys.length} values are missing`), keys));
+      }
       return { objects: starts.size, values, damages };
     });
   }
@@ -182,17 +186,30 @@ export class TierJobs {
     await this.#last;
   }
 
+  async #migrate(ageMs: number): Promise<MoveReport> {
+    let moved = await migrate(this.#parts, ageMs);
+    const age = await ageToFreeRoom(this.#parts);
+    if (age !== undefined) {
+      moved = sumOfMoves(moved, await migrate(this.#parts, age));
+      for (const engine of enginesOf(this.#parts.store)) await engine.runCompactionNow();
+    }
+    this.#moved = sumOfMoves(this.#moved, moved);
+    return moved;
+  }
+
   async #fetchAll(): Promise<number> {
     let count = 0;
-    for (const holder of holdersOf(this.#parts.store)) count += await this.#fetchInto(holder);
+    const lost = new LostKeys();
+    for (const holder of holdersOf(this.#parts.store)) count += await this.#fetchInto(holder, lost);
     await this.#parts.records.settle();
+    lost.requireNone();
     return count;
   }
 
-  async #fetchInto(holder: Holder): Promise<number> {
+  async #fetchInto(holder: Holder, lost: LostKeys): Promise<number> {
     const slices = new Slices();
     let count = 0;
-    for await (const group of valuesOutside(this.#parts, holder, () => true)) {
+    for await (const group of valuesOutside(this.#parts, holder, () => true, lost)) {
       for (const { key, version, value } of group) {
         const command: SetCommand = { type: 'set', key, value, ifVersion: version, move: 'inside' };
         if (holder.engine.submitSync(command) === 'applied') count += 1;
@@ -215,21 +232,22 @@ export class TierJobs {
     return done;
   }
 
-  async #claim(): Promise<void> {
-    if (this.#isOwner) return;
-    await claimPrefix(this.#parts);
-    this.#isOwner = true;
-  }
-
   async #runPeriodically(): Promise<void> {
     const { signal } = this.#ended;
+    const { settings, onFailure } = this.#parts;
     while (!signal.aborted) {
       try {
-        await setTimeout(this.#parts.settings.intervalMs, undefined, { ref: false, signal });
-        await this.migrate();
-        await this.collectGarbage();
-      } catch {
-        // `status` has the error, and the next run tries again.
+        for (let left = settings.intervalMs; left > 0; left -= TIMER_MS_MAX) {
+          await setTimeout(Math.min(left, TIMER_MS_MAX), undefined, { ref: false, signal });
+        }
+        await this.#next(async () => {
+          await claimPrefix(this.#parts, true);
+          await this.#migrate(settings.migrationAgeMs);
+          await collectGarbage(this.#parts);
+        });
+      } catch (error) {
+        // The next run tries again. A listener that throws must not end the runs.
+        if (!signal.aborted) queueMicrotask(() => onFailure(error as Error));
       }
     }
   }

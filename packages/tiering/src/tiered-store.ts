@@ -3,6 +3,7 @@
  * timestamp and expiry time: conditions, ranges of keys, writes, deletes and watching are that store's own, and never wait for
  * the network. Only a read of a value that lies outside does.
  */
+import { isDeepStrictEqual } from 'node:util';
 import {
   BaseStore,
   errorCode,
@@ -30,8 +31,9 @@ import { ColdValues } from './cold-values.ts';
 import { keysInOrder } from './held-values.ts';
 import { tierClosed } from './failure.ts';
 import { enginesOf, findHeld, heldRange, type Held } from './holders.ts';
+import { Requests } from './objects/requests.ts';
 import { openS3 } from './objects/s3-objects.ts';
-import { checkOptionNames, checkSettings, type TieringOptions } from './options.ts';
+import { checkOptionNames, checkSettings, withGiven, type TieringOptions } from './options.ts';
 import { decodePlace } from './place.ts';
 import { ReadAges } from './read-ages.ts';
 import { Records } from './records.ts';
@@ -58,14 +60,11 @@ export class TieredStore extends BaseStore {
   readonly #store: KvStore;
   /** What moves values: by itself now and then, and when it is told to. */
   readonly tier: TierJobs;
-  /** Ends all requests. */
-  readonly #ended: AbortController;
   #isClosed = false;
   #closing: Promise<void> | undefined;
 
-  private constructor(made: Omit<TierParts, 'requireOpen'>, ended: AbortController) {
+  private constructor(made: Omit<TierParts, 'requireOpen'>) {
     super();
-    this.#ended = ended;
     this.#parts = { ...made, requireOpen: () => this.#requireOpen() };
     this.#store = made.store;
     for (const engine of enginesOf(made.store)) made.reads.of(engine);
@@ -79,27 +78,35 @@ export class TieredStore extends BaseStore {
   static async open(store: KvStore, options: TieringOptions): Promise<TieredStore> {
     // Throws if it is another kind of store.
     enginesOf(store);
-    const settings = checkSettings(options);
+    const given = checkSettings(options);
     checkOptionNames(options);
-    const objects = 'objects' in options ? options.objects : await openS3(options);
-    const ended = new AbortController();
-    const within = (milliseconds: number): AbortSignal =>
-      AbortSignal.any([AbortSignal.timeout(milliseconds), ended.signal]);
+    const records = new Records(store);
+    const before = await records.settings();
+    const stored = withGiven(before, options);
+    const settings = { ...given, ...stored };
+    const onFailure = options.onFailure ?? warn;
+    // A store that takes no writes now can still be read.
+    if (store.supports.writes && !isDeepStrictEqual(stored, before))
+      await records.setSettings(stored).catch(onFailure);
+    const objects = new Requests(
+      'objects' in options ? options.objects : await openS3(options, settings),
+      settings,
+    );
     const spare = new SpareMemory();
     const now = options.now ?? Date.now;
     const made = {
       store,
       reads: new ReadAges(settings.migrationAgeMs, now),
       objects,
-      records: new Records(store),
-      values: new ColdValues(objects, settings.cacheBytes, spare, () => within(settings.readTimeoutMs)),
+      records,
+      values: new ColdValues(objects, settings.cacheBytes, spare),
       spare,
       settings,
       now,
       onStep: options.onStep ?? ((): void => undefined),
-      within,
+      onFailure,
     };
-    return new TieredStore(made, ended);
+    return new TieredStore(made);
   }
 
   get supports(): StoreSupport {
@@ -221,7 +228,7 @@ export class TieredStore extends BaseStore {
 
   async #close(): Promise<void> {
     this.#isClosed = true;
-    this.#ended.abort();
+    this.#parts.objects.abort();
     this.#parts.reads.close();
     await this.tier.close();
     this.#parts.objects.close();
@@ -316,4 +323,8 @@ export class TieredStore extends BaseStore {
   #requireOpen(): void {
     if (this.#isClosed) throw tierClosed();
   }
+}
+
+function warn(error: Error): void {
+  process.emitWarning(`the cold tier has failed: ${error.message}`, { code: errorCode(error) });
 }

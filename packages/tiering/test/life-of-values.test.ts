@@ -89,6 +89,19 @@ test('objects that nothing needs are removed after their time, and sparse ones a
   expect((await store.tier.verify()).damages).toEqual([]);
 });
 
+test('the small objects of many runs are merged, and the result is left alone', async () => {
+  await store.close();
+  store = await trial.open({ keepGarbageMs: 0 });
+  let emptied = 0;
+  for (let run = 0; run < 40; run += 1) {
+    await fill(`run ${run} `, 1);
+    await store.tier.migrate(0);
+    emptied += (await store.tier.collectGarbage()).objectsEmptied;
+  }
+  expect([emptied, trial.objectCount]).toEqual([32, 2 + 8]);
+  expect(await store.values().toArray()).toHaveLength(40);
+});
+
 test('an upload that a crash has cut short is removed with its object', async () => {
   trial.objects.fault = 'answers lost';
   await fill('a', 3);

@@ -5,7 +5,7 @@
  */
 import { until } from '@htkv/development/real-time';
 import { errorCode, type SingleInput } from '@htkv/engine';
-import type { TieredStore } from '@htkv/tiering';
+import { decodePlace, type Place, type TieredStore } from '@htkv/tiering';
 import type { ObjectStoreFault } from '@htkv/tiering/testing';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
@@ -78,6 +78,49 @@ test('a lost object is an error for its keys, and for no others', async () => {
   expect(damages.map(String).join('\n')).toContain('50 values are missing');
   await store.put('cold 1', 'again');
   expect(text(await store.get('cold 1'))).toBe('again');
+});
+
+test('bulk work goes on after a lost object and a damaged value, and names their keys', async () => {
+  await store.clear();
+  await store.close();
+  store = await trial.open({ objectBytes: 11_000, cacheBytes: 0 });
+  const names = Array.from({ length: 100 }, (_, key) => `key ${String(key).padStart(2, '0')}`);
+  await store.putMany(names.map((name) => [name, new Uint8Array(1000)]));
+  await store.tier.migrate(0);
+  const { objects } = trial.objects;
+  const placeOf = (key: string): Place => decodePlace(trial.engine.getHeld(key)!.value);
+  objects.delete(placeOf('key 48').objectId);
+  objects.get(placeOf('key 79').objectId)![placeOf('key 79').offset]! ^= 1;
+  for (const name of names) if (name.at(-1)! < '8') await store.delete(name);
+  const keysOf = (error: unknown): string[] =>
+    (error as { keys: Uint8Array[] }).keys.map((key) => text(key)!).sort();
+  const lost = ['key 48', 'key 49', 'key 79'];
+  const sparse = placeOf('key 99').objectId;
+  expect(await store.tier.collectGarbage().catch(keysOf)).toEqual(lost);
+  expect(placeOf('key 99').objectId).not.toBe(sparse);
+  expect(
+    (await store.tier.verify()).damages
+      .filter((error) => 'keys' in error)
+      .flatMap(keysOf)
+      .sort(),
+  ).toEqual(lost);
+  expect(await store.tier.retire().catch(keysOf)).toEqual(lost);
+  expect((await store.tier.status()).values).toBe(3);
+  for (const key of lost) await store.delete(key);
+  await store.tier.retire();
+  expect(trial.engine.values().toArray()).toHaveLength(17);
+});
+
+test('a job that fails by itself says so, and runs again', async () => {
+  trial.objects.fault = 'busy';
+  const failures: unknown[] = [];
+  const running = await trial.open({
+    intervalMs: 1,
+    onFailure: (error) => void failures.push(errorCode(error)),
+  });
+  await until(() => failures.length > 1);
+  await running.close();
+  expect(new Set(failures)).toEqual(new Set(['TIERING_UNAVAILABLE']));
 });
 
 test('a flipped bit is never a wrong value, wherever it is', async () => {

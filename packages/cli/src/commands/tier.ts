@@ -19,7 +19,7 @@ import {
 import { damageFound, usage } from '../failure.ts';
 import { maintainStore } from '../maintain-store.ts';
 import { factsOf, grouped, readableBytes } from '../plain-table.ts';
-import { withoutControls } from '../printable.ts';
+import { printable, withoutControls } from '../printable.ts';
 import { askJson } from '../server-admin.ts';
 import type { ServerPlace } from '../store-place.ts';
 import { duration, type Duration } from '../time-argument.ts';
@@ -72,6 +72,18 @@ export const addTier: CommandDefinition = (program, context) => {
       const text = `${counted(grouped(values), 'values')} brought back\n`;
       await (words.json === true ? context.stdout.writeJson({ values }) : context.stdout.write(text));
     });
+  addBucketCommand(tier, 'take-over')
+    .summary('make this store the owner of its objects')
+    .description(
+      'Make a restored backup, or a copy of a store, the owner of its prefix in the bucket. Only if the original is gone: ' +
+        'objects that this store does not need are removed in time.',
+    )
+    .addOption(jsonOption('{"orphans":3}'))
+    .action(async (directory: string | undefined, words: TierWords, command: Command) => {
+      const orphans = await withTier(context, command, directory, words, (store) => store.tier.takeOver());
+      const text = `taken over; objects that this store does not know: ${grouped(orphans)}\n`;
+      await (words.json === true ? context.stdout.writeJson({ orphans }) : context.stdout.write(text));
+    });
   addBucketCommand(tier, 'verify')
     .summary('check every value in the bucket')
     .description(
@@ -83,7 +95,10 @@ export const addTier: CommandDefinition = (program, context) => {
       const damages = check.damages.map(({ message }) => message);
       if (words.json === true) await context.stdout.writeJson({ ...check, damages });
       else {
-        for (const message of damages) await context.stdout.write(`damage ${withoutControls(message)}\n`);
+        for (const damage of check.damages) {
+          await context.stdout.write(`damage ${withoutControls(damage.message)}\n`);
+          for (const key of keysOf(damage)) await context.stdout.write(`  key ${printable(key)}\n`);
+        }
         await context.stdout.write(`${grouped(check.objects)} objects, ${grouped(check.values)} values\n`);
       }
       if (damages.length > 0) throw damageFound(damages.length);
@@ -105,6 +120,10 @@ export const addTier: CommandDefinition = (program, context) => {
       return context.stdout.write(factsOf(facts, context.style));
     });
 };
+
+function keysOf(damage: Error): readonly Uint8Array[] {
+  return 'keys' in damage ? (damage.keys as Uint8Array[]) : [];
+}
 
 /** A server has its own bucket and age, and tells only the number of values. */
 async function migrateOnServer(

@@ -5,11 +5,14 @@
  * implementation makes no requests but those of these calls.
  */
 export interface ObjectStore {
+  /** Says where the objects are, without a secret. A store refuses another location, unless its objects are there too. */
+  readonly location?: string | undefined;
   /** Resolves when the object is durable. Rejects with `TIERING_PREFIX_TAKEN` if there is another of that name. */
   put(name: string, bytes: Uint8Array, signal: AbortSignal): Promise<void>;
   /**
    * A part of an object, owned by the caller; shorter if the object ends before. It may lie in `into`, memory of `length` bytes
-   * that the caller has for it.
+   * that the caller has for it. Once `onProgress` is called, with the bytes since the last call or 0 at the start, the
+   * deadline only measures the time between two calls.
    */
   read(
     name: string,
@@ -17,8 +20,13 @@ export interface ObjectStore {
     length: number,
     signal: AbortSignal,
     into?: Uint8Array,
+    onProgress?: (bytes: number) => void,
   ): Promise<Uint8Array>;
   /** Resolves also if there is no such object. */
   remove(name: string, signal: AbortSignal): Promise<void>;
+  /** As {@link put}, whether or not there is an object of that name. Only used for `owner`. */
+  replace?(name: string, bytes: Uint8Array, signal: AbortSignal): Promise<void>;
+  /** Names and lengths of the next objects after the name `after`, in order; none at the end. */
+  list?(after: string, signal: AbortSignal): Promise<readonly (readonly [name: string, bytes: number])[]>;
   close(): void;
 }

@@ -15,6 +15,7 @@ import { ArgumentTypeError, errorCode } from '@htkv/state';
 import { tieringFailure, type TieringCode } from '../failure.ts';
 import { Slices } from '../slices.ts';
 import type { ObjectStore } from './object-store.ts';
+import { TIMER_MS_MAX, type Timeouts } from './requests.ts';
 
 export interface S3Credentials {
   readonly accessKeyId: string;
@@ -39,12 +40,12 @@ export interface S3Options {
 /** Bytes that are hashed at a time: at most a few milliseconds. */
 const HASHED_BYTES = 1024 * 1024;
 const ATTEMPTS_MAX = 3;
+/** More than a tier has requests under way: the client would count the wait for a socket against its time-outs. */
+const SOCKETS_MAX = 32;
 const CONNECTION_TIMEOUT_MS = 2_000;
-/** A read without an answer, or a connection on which nothing moves, ends after this time and is repeated. */
-const REQUEST_TIMEOUT_MS = 5_000;
 
 /** Rejects with `TIERING_CLIENT_MISSING` if `@aws-sdk/client-s3` is not installed. Makes no request. */
-export async function openS3(options: S3Options): Promise<ObjectStore> {
+export async function openS3(options: S3Options, timeouts: Timeouts): Promise<ObjectStore> {
   for (const name of ['endpoint', 'region', 'bucket'] as const) {
     if (typeof options[name] !== 'string' || options[name] === '') {
       throw new ArgumentTypeError(`expected ${name} to be a text that is not empty`);
@@ -54,7 +55,7 @@ export async function openS3(options: S3Options): Promise<ObjectStore> {
     throw new ArgumentTypeError('expected credentials, or a function that resolves with them');
   }
   try {
-    return new S3Objects(await import('@aws-sdk/client-s3'), options);
+    return new S3Objects(await import('@aws-sdk/client-s3'), options, timeouts);
   } catch (error) {
     if (errorCode(error) !== 'ERR_MODULE_NOT_FOUND' && errorCode(error) !== 'MODULE_NOT_FOUND') throw error;
     throw tieringFailure('TIERING_CLIENT_MISSING', 'the tier needs the package @aws-sdk/client-s3', error);
@@ -62,50 +63,33 @@ export async function openS3(options: S3Options): Promise<ObjectStore> {
 }
 
 class S3Objects implements ObjectStore {
+  readonly location: string;
   readonly #s3: typeof Client;
-  readonly #client: Client.S3Client;
+  /** Each has its own sockets, and its own time-out. */
+  readonly #reading: Client.S3Client;
+  readonly #writing: Client.S3Client;
   readonly #bucket: string;
   readonly #prefix: string;
   readonly #once: { readonly IfNoneMatch?: string };
 
-  constructor(s3: typeof Client, options: S3Options) {
-    const { endpoint, region, bucket, credentials, prefix = '', conditionalWrites = true } = options;
+  constructor(s3: typeof Client, options: S3Options, { readTimeoutMs, writeTimeoutMs }: Timeouts) {
+    const { endpoint, bucket, prefix = '', conditionalWrites = true } = options;
+    this.location = `${URL.parse(endpoint)?.origin ?? endpoint}/${bucket}/${prefix}`;
     this.#s3 = s3;
     this.#bucket = bucket;
     this.#prefix = prefix;
     this.#once = conditionalWrites ? { IfNoneMatch: '*' } : {};
-    this.#client = new s3.S3Client({
-      endpoint,
-      region,
-      credentials: credentials as Client.S3ClientConfig['credentials'] & object,
-      forcePathStyle: true,
-      // `auto` would ask the network where this machine is.
-      defaultsMode: 'standard',
-      maxAttempts: ATTEMPTS_MAX,
-      retryMode: 'standard',
-      // Older servers refuse the checksums of the client. Objects have their own.
-      requestChecksumCalculation: 'WHEN_REQUIRED',
-      responseChecksumValidation: 'WHEN_REQUIRED',
-      requestHandler: {
-        connectionTimeout: CONNECTION_TIMEOUT_MS,
-        requestTimeout: REQUEST_TIMEOUT_MS,
-        // Else the time-out is only a warning.
-        throwOnRequestTimeout: true,
-        socketTimeout: REQUEST_TIMEOUT_MS,
-        httpAgent: { keepAlive: true, maxSockets: 32 },
-        httpsAgent: { keepAlive: true, maxSockets: 32 },
-      },
-    });
-    hashInSlices(this.#client);
+    // A read is repeated on another connection while there is time for that.
+    this.#reading = newClient(s3, options, readTimeoutMs / 2);
+    this.#writing = newClient(s3, options, writeTimeoutMs);
+    hashInSlices(this.#writing);
   }
 
   put(name: string, bytes: Uint8Array, signal: AbortSignal): Promise<void> {
     return this.#withCode(`write ${name}`, signal, async () => {
       try {
         const object = { ...this.#target(name), Body: bytes, ...this.#once };
-        // An answer comes when all is there, so the signal alone says how long that may take.
-        const options = { abortSignal: signal, requestTimeout: 0 };
-        await this.#client.send(new this.#s3.PutObjectCommand(object), options);
+        await this.#writing.send(new this.#s3.PutObjectCommand(object), { abortSignal: signal });
       } catch (error) {
         if (!(await this.#isOurs(error, name, bytes, signal))) throw error;
       }
@@ -118,12 +102,14 @@ class S3Objects implements ObjectStore {
     length: number,
     signal: AbortSignal,
     into = new Uint8Array(length),
+    onProgress?: (bytes: number) => void,
   ): Promise<Uint8Array> {
     return this.#withCode(`read ${name}`, signal, async () => {
       const Range = `bytes=${offset}-${offset + length - 1}`;
+      onProgress?.(0);
       for (let attempt = 1; ; attempt += 1) {
         const command = new this.#s3.GetObjectCommand({ ...this.#target(name), Range });
-        const answer = await this.#client.send(command, { abortSignal: signal }).catch((error: unknown) => {
+        const answer = await this.#reading.send(command, { abortSignal: signal }).catch((error: unknown) => {
           // The object ends before.
           if (statusOf(error) === 416) return undefined;
           throw error;
@@ -131,7 +117,7 @@ class S3Objects implements ObjectStore {
         if (answer === undefined) return new Uint8Array();
         try {
           // The client repeats requests, but not bodies that break off. An unread one would keep the process alive.
-          return await bytesOf(answer.Body as Readable, into);
+          return await bytesOf(answer.Body as Readable, into, onProgress);
         } catch (error) {
           if (attempt >= ATTEMPTS_MAX || signal.aborted) throw error;
         }
@@ -142,12 +128,30 @@ class S3Objects implements ObjectStore {
   remove(name: string, signal: AbortSignal): Promise<void> {
     return this.#withCode(`remove ${name}`, signal, async () => {
       const command = new this.#s3.DeleteObjectCommand(this.#target(name));
-      await this.#client.send(command, { abortSignal: signal });
+      await this.#writing.send(command, { abortSignal: signal });
+    });
+  }
+
+  replace(name: string, bytes: Uint8Array, signal: AbortSignal): Promise<void> {
+    return this.#withCode(`write ${name}`, signal, async () => {
+      const command = new this.#s3.PutObjectCommand({ ...this.#target(name), Body: bytes });
+      await this.#writing.send(command, { abortSignal: signal });
+    });
+  }
+
+  list(after: string, signal: AbortSignal): Promise<(readonly [name: string, bytes: number])[]> {
+    return this.#withCode('list the objects', signal, async () => {
+      const Prefix = this.#prefix;
+      const start = after === '' ? {} : { StartAfter: Prefix + after };
+      const command = new this.#s3.ListObjectsV2Command({ Bucket: this.#bucket, Prefix, ...start });
+      const { Contents = [] } = await this.#reading.send(command, { abortSignal: signal });
+      return Contents.map(({ Key = '', Size = 0 }) => [Key.slice(Prefix.length), Size] as const);
     });
   }
 
   close(): void {
-    this.#client.destroy();
+    this.#reading.destroy();
+    this.#writing.destroy();
   }
 
   #target(name: string): { readonly Bucket: string; readonly Key: string } {
@@ -185,6 +189,33 @@ class S3Objects implements ObjectStore {
   }
 }
 
+/** A request on whose connection nothing moves for `silenceMs` ends, and is repeated. */
+function newClient(
+  s3: typeof Client,
+  { endpoint, region, credentials }: S3Options,
+  silenceMs: number,
+): Client.S3Client {
+  return new s3.S3Client({
+    endpoint,
+    region,
+    credentials: credentials as Client.S3ClientConfig['credentials'] & object,
+    forcePathStyle: true,
+    // `auto` would ask the network where this machine is.
+    defaultsMode: 'standard',
+    maxAttempts: ATTEMPTS_MAX,
+    retryMode: 'standard',
+    // Older servers refuse the checksums of the client. Objects have their own.
+    requestChecksumCalculation: 'WHEN_REQUIRED',
+    responseChecksumValidation: 'WHEN_REQUIRED',
+    requestHandler: {
+      connectionTimeout: CONNECTION_TIMEOUT_MS,
+      socketTimeout: Math.min(TIMER_MS_MAX, Math.ceil(silenceMs)),
+      httpAgent: { keepAlive: true, maxSockets: SOCKETS_MAX },
+      httpsAgent: { keepAlive: true, maxSockets: SOCKETS_MAX },
+    },
+  });
+}
+
 /**
  * The signature of a request has the hash of its body, by which the server knows that all of it has come. The client would
  * compute it in one go, some 25 milliseconds for an object.
@@ -212,13 +243,18 @@ function hashInSlices({ middlewareStack }: Client.S3Client): void {
  * Reads a body into `bytes`, and returns those that it has. It flows: an iterator would pause the socket after each chunk, and read only one in
  * each turn of the event loop, which may have other work.
  */
-async function bytesOf(body: Readable, bytes: Uint8Array): Promise<Uint8Array> {
+async function bytesOf(
+  body: Readable,
+  bytes: Uint8Array,
+  onProgress?: (bytes: number) => void,
+): Promise<Uint8Array> {
   let end = 0;
   body.on('data', (chunk: Uint8Array) => {
     if (end + chunk.length > bytes.length)
       body.destroy(new RangeError('the answer is longer than the range'));
     else bytes.set(chunk, end);
     end += chunk.length;
+    onProgress?.(chunk.length);
   });
   await finished(body);
   return bytes.subarray(0, end);

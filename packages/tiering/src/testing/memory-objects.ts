@@ -12,6 +12,7 @@ import type { ObjectStore } from '../objects/object-store.ts';
  */
 export type ObjectStoreFault = 'slow' | 'busy' | 'hanging' | 'answers lost';
 
+const NAMES_PER_PAGE = 1_000;
 const SLOW_MS = 30;
 const HANGING_MS = 60_000;
 
@@ -50,6 +51,20 @@ export class MemoryObjects implements ObjectStore {
   async remove(name: string, signal: AbortSignal): Promise<void> {
     this.removals += 1;
     await this.#answer(signal, () => void this.objects.delete(name));
+  }
+
+  async replace(name: string, bytes: Uint8Array, signal: AbortSignal): Promise<void> {
+    this.writes += 1;
+    const copy = bytes.slice();
+    await this.#answer(signal, () => void this.objects.set(name, copy));
+  }
+
+  async list(after: string, signal: AbortSignal): Promise<(readonly [name: string, bytes: number])[]> {
+    this.reads += 1;
+    return this.#answer(signal, () => {
+      const names = [...this.objects.keys()].filter((name) => name > after).sort();
+      return names.slice(0, NAMES_PER_PAGE).map((name) => [name, this.objects.get(name)!.length] as const);
+    });
   }
 
   close(): void {}

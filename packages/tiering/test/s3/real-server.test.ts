@@ -1,5 +1,5 @@
 /** Proves against a real S3 server, where one is installed, that values go there, come from there, and survive its restart. */
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { errorCode, SingleNodeEngine } from '@htkv/engine';
@@ -58,6 +58,13 @@ test.runIf(gatewayPath !== undefined)('a store with a bucket', async () => {
   expect(await codeOf(await TieredStore.open(engine, { ...options, bucket: 'other' }))).toBe(
     'TIERING_BUCKET_MISSING',
   );
+
+  const elsewhere = await TieredStore.open(engine, { ...options, prefix: 'other/' });
+  await expect(elsewhere.tier.migrate(0)).rejects.toMatchObject({ code: 'TIERING_WRONG_LOCATION' });
+  await elsewhere.close();
+  writeFileSync(join(directory, 's3', BUCKET, '0123456789abcdef'), 'an orphan');
+  expect(await store.tier.takeOver()).toBe(1);
+  await store.tier.collectGarbage();
 
   expect(await store.tier.fetchAll()).toBe(99);
   expect(Buffer.compare(engine.get('photo 99')!, value(99))).toBe(0);

@@ -12,12 +12,16 @@ import { errorCode } from '@htkv/engine';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 
 import type { ObjectStore } from '../../src/objects/object-store.ts';
-import { openS3, type S3Options } from '../../src/objects/s3-objects.ts';
+import { openS3 as openWithTimeouts, type S3Options } from '../../src/objects/s3-objects.ts';
 import { S3Server } from './s3-server.ts';
 
 let server: S3Server;
 let objects: ObjectStore;
 const LARGE = Buffer.alloc(12_000_000, 'large ');
+
+function openS3(options: S3Options): Promise<ObjectStore> {
+  return openWithTimeouts(options, { readTimeoutMs: 10_000, writeTimeoutMs: 60_000 });
+}
 
 function optionsOf(changes: Partial<S3Options> = {}): S3Options {
   return {

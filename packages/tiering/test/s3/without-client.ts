@@ -12,8 +12,9 @@ registerHooks({
 });
 const { openS3 } = await import('../../src/objects/s3-objects.ts');
 const credentials = { accessKeyId: 'id', secretAccessKey: 'secret' };
-await openS3({ endpoint: 'https://s3.example', region: 'r', bucket: 'b', credentials }).catch(
-  (error: unknown) => {
-    process.stdout.write((error as { code: string }).code);
-  },
-);
+await openS3(
+  { endpoint: 'https://s3.example', region: 'r', bucket: 'b', credentials },
+  { readTimeoutMs: 1, writeTimeoutMs: 1 },
+).catch((error: unknown) => {
+  process.stdout.write((error as { code: string }).code);
+});

@@ -1,0 +1,157 @@
+/**
+ * The requests to an object store. Only so many reads are under way, and a deadline measures the time without progress, so a
+ * healthy bucket answers however much is asked of it, and one that hangs fails every caller in time.
+ */
+import { errorCode } from '@htkv/state';
+
+import { tierClosed } from '../failure.ts';
+import type { ObjectStore } from './object-store.ts';
+
+const READS_MAX = 24;
+/** A request that reports no progress has one time-out for each so many bytes. */
+const BYTES_PER_TIMEOUT = 4 * 1024 * 1024;
+/** Timers have 32 bits, and a longer one would fire at once. */
+export const TIMER_MS_MAX: number = 2 ** 31 - 1;
+
+export interface Timeouts {
+  readonly readTimeoutMs: number;
+  readonly writeTimeoutMs: number;
+}
+
+export class Requests {
+  readonly #objects: ObjectStore;
+  readonly #timeouts: Timeouts;
+  readonly #underWay = new Set<AbortController>();
+  #isClosed = false;
+  #reads = 0;
+  /** Reads that wait for others to end. */
+  readonly #waiting = new Set<PromiseWithResolvers<void>>();
+  /** Grows whenever a read makes progress. */
+  #progress = 0;
+
+  constructor(objects: ObjectStore, timeouts: Timeouts) {
+    this.#objects = objects;
+    this.#timeouts = timeouts;
+  }
+
+  get location(): string | undefined {
+    return this.#objects.location;
+  }
+
+  /** As {@link ObjectStore.read}. */
+  async read(name: string, offset: number, length: number, into?: Uint8Array): Promise<Uint8Array> {
+    if (this.#reads < READS_MAX) this.#reads += 1;
+    else await this.#waitForRead();
+    let progressSeen = this.#progress;
+    try {
+      const bytes = await this.#run(this.#timeouts.readTimeoutMs, length, (signal, restart) =>
+        this.#objects.read(name, offset, length, signal, into, (received) => {
+          restart();
+          if (received > 0) progressSeen = this.#progress += 1;
+        }),
+      );
+      this.#progress += 1;
+      return bytes;
+    } catch (error) {
+      // No read has got anything meanwhile, so those that wait would fail too, one time-out after the other.
+      if (errorCode(error) === 'TIERING_UNAVAILABLE' && this.#progress === progressSeen)
+        this.#failWaiting(error as Error);
+      throw error;
+    } finally {
+      this.#endRead();
+    }
+  }
+
+  put(name: string, bytes: Uint8Array): Promise<void> {
+    return this.#write(bytes.length, (signal) => this.#objects.put(name, bytes, signal));
+  }
+
+  /** Without {@link ObjectStore.replace}, the object is absent for a moment. */
+  replace(name: string, bytes: Uint8Array): Promise<void> {
+    const objects = this.#objects;
+    return this.#write(bytes.length, async (signal) => {
+      if (objects.replace !== undefined) return objects.replace(name, bytes, signal);
+      await objects.remove(name, signal);
+      return objects.put(name, bytes, signal);
+    });
+  }
+
+  remove(name: string): Promise<void> {
+    return this.#write(0, (signal) => this.#objects.remove(name, signal));
+  }
+
+  /** Names and lengths of all objects; none if the object store cannot list them. */
+  async *list(): AsyncGenerator<readonly [name: string, bytes: number], void, undefined> {
+    const objects = this.#objects;
+    for (let after = ''; objects.list !== undefined;) {
+      const page = await this.#run(this.#timeouts.readTimeoutMs, 0, (signal) => objects.list!(after, signal));
+      if (page.length === 0) return;
+      yield* page;
+      after = page.at(-1)![0];
+    }
+  }
+
+  /** Ends all requests, and refuses new ones. */
+  abort(): void {
+    this.#isClosed = true;
+    this.#failWaiting(tierClosed());
+    for (const request of this.#underWay) request.abort();
+  }
+
+  close(): void {
+    this.#objects.close();
+  }
+
+  #write(bytes: number, call: (signal: AbortSignal) => Promise<void>): Promise<void> {
+    return this.#run(this.#timeouts.writeTimeoutMs, bytes, call);
+  }
+
+  /** Once `call` has restarted its deadline, it has `timeoutMs` until it does so again. */
+  async #run<Result>(
+    timeoutMs: number,
+    bytes: number,
+    call: (signal: AbortSignal, restart: () => void) => Promise<Result>,
+  ): Promise<Result> {
+    if (this.#isClosed) throw tierClosed();
+    const request = new AbortController();
+    const abort = (): void => request.abort(new DOMException('there was no progress', 'TimeoutError'));
+    let timer = timerFor(timeoutMs * Math.max(1, bytes / BYTES_PER_TIMEOUT), abort);
+    const restart = (): void => {
+      clearTimeout(timer);
+      if (this.#underWay.has(request)) timer = timerFor(timeoutMs, abort);
+    };
+    this.#underWay.add(request);
+    try {
+      return await call(request.signal, restart);
+    } finally {
+      clearTimeout(timer);
+      this.#underWay.delete(request);
+    }
+  }
+
+  #waitForRead(): Promise<void> {
+    const turn = Promise.withResolvers<void>();
+    this.#waiting.add(turn);
+    return turn.promise;
+  }
+
+  /** Passes the right to read on to the read that has waited longest. */
+  #endRead(): void {
+    const [next] = this.#waiting;
+    if (next === undefined) {
+      this.#reads -= 1;
+      return;
+    }
+    this.#waiting.delete(next);
+    next.resolve();
+  }
+
+  #failWaiting(error: Error): void {
+    for (const { reject } of this.#waiting) reject(error);
+    this.#waiting.clear();
+  }
+}
+
+function timerFor(milliseconds: number, task: () => void): NodeJS.Timeout {
+  return setTimeout(task, Math.min(TIMER_MS_MAX, milliseconds)).unref();
+}

@@ -39,6 +39,11 @@ export interface HttpStoreOptions {
   readonly timeoutMs?: number | undefined;
   /** Sends the requests; the `fetch` of the runtime unless given. */
   readonly fetch?: typeof fetch | undefined;
+  /**
+   * Of reads in a cluster; `linearizable` unless given. With `local` a node answers from its replica at once: that has all that this
+   * store has written or read, and may lack the latest writes of others.
+   */
+  readonly consistency?: 'linearizable' | 'local' | undefined;
 }
 
 /** How much the store on a server has. */
@@ -54,7 +59,7 @@ export interface ServerStats {
 
 const USE_A_PART = 'use prefixed(store, prefix)';
 const OPTION_RULES = {
-  known: ['token', 'timeoutMs', 'fetch'],
+  known: ['token', 'timeoutMs', 'fetch', 'consistency'],
   refused: { prefix: USE_A_PART, base: USE_A_PART, namespace: 'end the URL with /ns/<name>' },
   insteadOfValue: 'pass { token } or { timeoutMs }',
 };
@@ -86,12 +91,18 @@ export class HttpStore extends BaseStore {
   /** Watches that the server has not begun yet. A write of this store waits for them, so that they see it. */
   readonly #beginning = new Set<Promise<void>>();
 
-  /** `url` is that of the server. Nothing is sent before the first call. Throws a `TypeError` for a wrong URL or token. */
-  constructor(url: string | URL, options: HttpStoreOptions = {}) {
+  /**
+   * `url` is that of the server, or a list with those of nodes of one cluster, which are tried in their order. Nothing is sent before
+   * the first call. Throws a `TypeError` for a wrong URL, token or consistency.
+   */
+  constructor(url: string | URL | readonly (string | URL)[], options: HttpStoreOptions = {}) {
     super();
     checkReleasedOptions(options, 'HttpStore', OPTION_RULES);
-    const { token, timeoutMs = TIMEOUT_MS, fetch: send = fetch } = options;
-    this.#connection = new Connection(url, { token, timeoutMs, fetch: send });
+    const { token, timeoutMs = TIMEOUT_MS, fetch: send = fetch, consistency = 'linearizable' } = options;
+    if (consistency !== 'linearizable' && consistency !== 'local')
+      throw new TypeError(`expected consistency to be linearizable or local, got ${String(consistency)}`);
+    const readsLocally = consistency === 'local';
+    this.#connection = new Connection(url, { token, timeoutMs, fetch: send, readsLocally });
   }
 
   override async getEntry(key: BytesLike): Promise<Entry | undefined> {

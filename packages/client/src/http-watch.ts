@@ -27,6 +27,8 @@ export interface WatchQuery {
 
 const OVER: IteratorReturnResult<undefined> = { done: true, value: undefined };
 const PAUSE_MS = 500;
+/** A node ends a watch with these if it cannot continue, and another node may. */
+const CODES_OF_ONE_NODE = new Set(['CLUSTER_CLOSED', 'CLUSTER_UNAVAILABLE', 'CLUSTER_VALUE_UNAVAILABLE']);
 
 export class HttpWatch implements StoreWatch {
   /** Resolves when the server has told where the watch begins, or that it does not. */
@@ -134,6 +136,7 @@ export class HttpWatch implements StoreWatch {
     const over = signal === undefined ? this.#ending.signal : AbortSignal.any([signal, this.#ending.signal]);
     let { since } = this.#query;
     while (!over.aborted && !this.#connection.isClosed) {
+      const { url } = this.#connection;
       try {
         let items: Item[] = [];
         for await (const block of readEvents((alive) => this.#connect(since, over, alive))) {
@@ -142,6 +145,7 @@ export class HttpWatch implements StoreWatch {
             continue;
           }
           since = positionOf(block.id);
+          if (typeof since === 'number') this.#connection.notePosition(since);
           this.#begin();
           if (items.length > 0) yield { items, place: since };
           else this.#position = since;
@@ -150,6 +154,7 @@ export class HttpWatch implements StoreWatch {
       } catch (error) {
         if (!over.aborted && !this.#connection.isClosed && !canRetry(error)) throw error;
       }
+      if (!over.aborted) this.#connection.leave(url);
       await pause(PAUSE_MS, over);
     }
     this.#begin();
@@ -170,7 +175,7 @@ export class HttpWatch implements StoreWatch {
 function changeOf({ id, event, data }: EventBlock): Item {
   if (event === 'error') {
     const { code, error } = JSON.parse(data) as { code: string; error: string };
-    throw new CodedError(code, error);
+    throw new CodedError(code, error, CODES_OF_ONE_NODE.has(code) ? { details: { status: 503 } } : {});
   }
   const { key, value, version, timestamp, expiresAt } = JSON.parse(data) as JsonEntry;
   const change = { sequence: positionOf(id), key: fromBase64(key), version, timestamp };

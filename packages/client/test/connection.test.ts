@@ -1,29 +1,12 @@
 /** Proves what a client does when its server is away, busy, slow, or no store at all. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { createServer, type RequestListener } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import type { RequestListener } from 'node:http';
 import { join } from 'node:path';
 
 import { HttpStore } from '@htkv/client';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 
-const ANSWER = { applied: true, outcomes: ['applied'], existed: [false], versions: [1], sequence: 1 };
-
-/** A server on a free loopback port that answers as `listener` does. */
-async function answering(listener: RequestListener): Promise<string> {
-  const server = createServer(listener).listen(0, '127.0.0.1');
-  await new Promise((resolve) => void server.once('listening', resolve));
-  onTestFinished(() => {
-    server.closeAllConnections();
-    server.close();
-  });
-  return new URL(`http://127.0.0.1:8080`.replace('8080', String((server.address() as AddressInfo).port)))
-    .origin;
-}
-
-function json(body: object, status = 200): RequestListener {
-  return (_request, response) => response.writeHead(status).end(JSON.stringify(body));
-}
+import { ANSWER, answering, json } from './answering.ts';
 
 test('a write that the server was too busy for is sent again', async () => {
   let requests = 0;

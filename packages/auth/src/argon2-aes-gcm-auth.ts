@@ -12,7 +12,7 @@ import {
 
 import type { AuthOptions } from './auth-options.ts';
 import { AuthService } from './auth-service.ts';
-import type { AuthStore } from './auth-store.ts';
+import type { AuthStore, ReplicatedAuthStore } from './auth-store.ts';
 
 export interface Argon2AuthOptions extends AuthOptions {
   /** For new hashes, and for how many logins may run and wait. */
@@ -25,7 +25,7 @@ export interface Argon2AuthOptions extends AuthOptions {
  * the next login. Throws as the encryptor does for a key of another length.
  */
 export function createArgon2AesGcmAuth(
-  engine: AuthStore,
+  engine: AuthStore | ReplicatedAuthStore,
   masterKey: Uint8Array | MasterKeys,
   { argon2 = {}, ...options }: Argon2AuthOptions = {},
 ): AuthService {

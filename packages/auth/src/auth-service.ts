@@ -19,7 +19,7 @@ import { ApiKeyCheck } from './api-key-check.ts';
 import type { ApiKeyRecord } from './api-key-record.ts';
 import { ApiKeys, type IssuedApiKey } from './api-keys.ts';
 import { checkOptions, type AuthOptions } from './auth-options.ts';
-import type { AuthStore } from './auth-store.ts';
+import { authStoreOf, type AuthStore, type ReplicatedAuthStore } from './auth-store.ts';
 import { teller } from './event.ts';
 import { kindOf, wrongMasterKey, wrongType } from './failure.ts';
 import { isKeyId, isUserId } from './identifier.ts';
@@ -56,7 +56,7 @@ export class AuthService {
    * `RangeError`.
    */
   constructor(
-    engine: AuthStore,
+    engine: AuthStore | ReplicatedAuthStore,
     hasher: SecretHasher,
     encryptor: EnvelopeEncryptor,
     options: AuthOptions = NO_OPTIONS,
@@ -64,15 +64,16 @@ export class AuthService {
     requireMethod(engine, 'submitBatch', 'engine');
     requireMethod(hasher, 'verify', 'hasher');
     requireMethod(encryptor, 'decrypt', 'encryptor');
+    const store = authStoreOf(engine);
     const checked = checkOptions(options);
     const notes = new Notes(checked.onNoteFailure);
     this.#parts = {
-      store: engine,
+      store,
       hasher,
       encryptor,
       options: checked,
-      secret: new StoredSecret(engine, encryptor, checked.randomBytes),
-      throttle: new Throttle(engine, checked.throttle, checked.now),
+      secret: new StoredSecret(store, encryptor, checked.randomBytes),
+      throttle: new Throttle(store, checked.throttle, checked.now),
       notes,
       tell: teller(checked.onEvent, checked.now, notes),
     };

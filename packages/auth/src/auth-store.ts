@@ -4,4 +4,27 @@
  */
 import type { KvEngine } from '@htkv/engine';
 
+import { wrongType } from './failure.ts';
+
 export type AuthStore = Pick<KvEngine, 'get' | 'getEntry' | 'getPrefix' | 'submitBatch'>;
+
+/** A node of a cluster. Records are read from its replica, which may lack the latest changes made at other nodes. */
+export interface ReplicatedAuthStore extends Pick<AuthStore, 'submitBatch'> {
+  readonly replica: Omit<AuthStore, 'submitBatch'>;
+}
+
+/** Throws a `TypeError` for a store whose reads return promises, which would be mistaken for records. */
+export function authStoreOf(store: AuthStore | ReplicatedAuthStore): AuthStore {
+  if ('replica' in store) {
+    const { replica } = store;
+    return {
+      get: (key) => replica.get(key),
+      getEntry: (key) => replica.getEntry(key),
+      getPrefix: (prefix) => replica.getPrefix(prefix),
+      submitBatch: (commands, options) => store.submitBatch(commands, options),
+    };
+  }
+  const { supports } = store as { readonly supports?: { readonly synchronous?: boolean } };
+  if (supports?.synchronous !== false) return store;
+  throw wrongType('expected an engine or a ClusterStore, got a store whose reads are asynchronous');
+}

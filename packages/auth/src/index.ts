@@ -8,7 +8,7 @@ export type { Argon2AuthOptions } from './argon2-aes-gcm-auth.ts';
 export { createArgon2AesGcmAuth } from './argon2-aes-gcm-auth.ts';
 export type { AuthOptions, ThrottleOptions } from './auth-options.ts';
 export { AuthService } from './auth-service.ts';
-export type { AuthStore } from './auth-store.ts';
+export type { AuthStore, ReplicatedAuthStore } from './auth-store.ts';
 export type { AuthEvent, AuthEventType } from './event.ts';
 export type { RandomBytes } from './identifier.ts';
 export { parseMasterKey } from './master-key-text.ts';

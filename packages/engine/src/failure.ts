@@ -32,6 +32,15 @@ export function engineFollower(): CodedError {
   );
 }
 
+/** The directory is a replica, which would differ from the others after a write. Nothing was done. */
+export function replicaDirectory(path: string): CodedError {
+  return new CodedError(
+    'ENGINE_FOLLOWER',
+    `the store in ${path} is a replica: open it with readOnly, or make it a plain store with \`htkvctl cluster leave\``,
+    { details: { path } },
+  );
+}
+
 /** Each of `attempts` attempts met a change by another writer. Nothing was done. */
 export function tooManyConflicts(attempts: number): CodedError {
   return new CodedError(

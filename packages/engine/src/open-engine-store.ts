@@ -1,10 +1,12 @@
 /** Opens the store of an engine from its configuration and environment. */
 import { isAbsolute, resolve } from 'node:path';
 
+import { systemKey, utf8 } from '@htkv/state';
 import { attachStore, openStore, type LogStore } from '@htkv/storage';
 
 import type { EngineHandle } from './engine-handle.ts';
 import type { Environment } from './environment.ts';
+import { replicaDirectory } from './failure.ts';
 import { ORDER_SPACE } from './memory-budget.ts';
 import type { CheckedConfig } from './store-config.ts';
 
@@ -13,6 +15,22 @@ const INDEX_BYTES_MAX = 8 * 1024 * 1024 * 1024 + 2048;
 
 /** Opens or creates the store in `config.dataDir`. Throws what opening throws. */
 export function openEngineStore(config: CheckedConfig, environment: Environment): LogStore {
+  const store = openConfiguredStore(config, environment);
+  try {
+    if (!config.follower && !config.readOnly && isFollowerOnly(store)) throw replicaDirectory(config.dataDir);
+    return store;
+  } catch (error) {
+    store.close();
+    throw error;
+  }
+}
+
+/** A replica claims its directory with the system key `only` of the name `follower`. */
+function isFollowerOnly(store: LogStore): boolean {
+  return store.system.head(systemKey('follower', utf8('only')))?.deleted === false;
+}
+
+function openConfiguredStore(config: CheckedConfig, environment: Environment): LogStore {
   return openStore({
     ...config,
     fileSystem: environment.fileSystem,

@@ -133,8 +133,9 @@ export interface StoreConfig {
    */
   readonly clock?: (() => number) | undefined;
   /**
-   * True for a replica: only `applyEntry` and `installSnapshot` change the store, in all threads, and every other write throws
-   * `ENGINE_FOLLOWER`. False unless given.
+   * True for a replica: only `applyEntry`, `applyCommitsSync` and `installSnapshot` change the store, in all threads, and every
+   * other write throws `ENGINE_FOLLOWER`. A store with the key `only` in `system('follower')` opens only so, or with `readOnly`.
+   * False unless given.
    */
   readonly follower?: boolean | undefined;
   /**

@@ -19,6 +19,7 @@ import type { Environment } from '../environment.ts';
 import { applyFailure, snapshotDisposed } from '../failure.ts';
 import { keyBytes, type BytesLike } from '../input/key-bytes.ts';
 import { copyState } from './copy-state.ts';
+import { checkTakeSnapshotOptions, serializeReplaced, type TakeSnapshotOptions } from './replaced-values.ts';
 import { viewNow, type SnapshotView } from './snapshot-view.ts';
 
 /** Bytes of records after which they are written to the operating system and the event loop runs. */
@@ -50,7 +51,11 @@ export class PortableSnapshots {
    * A snapshot of the current state, once all of it is durable; `whenDurable` resolves when a sequence is.
    * O(1). Rejects with `STORAGE_BUSY`, and as `whenDurable` does.
    */
-  async take(whenDurable: (sequence: number) => Promise<void>): Promise<PortableSnapshot> {
+  async take(
+    whenDurable: (sequence: number) => Promise<void>,
+    options: TakeSnapshotOptions | undefined,
+  ): Promise<PortableSnapshot> {
+    if (options !== undefined) checkTakeSnapshotOptions(options);
     const requireOpen = this.#requireOpen;
     const view = viewNow(this.#store, this.#clock.now(), requireOpen);
     try {
@@ -59,7 +64,7 @@ export class PortableSnapshots {
       view.release();
       throw error;
     }
-    return new EngineSnapshot(view, this.#soon, requireOpen);
+    return new EngineSnapshot(view, this.#soon, requireOpen, options);
   }
 
   /**
@@ -108,10 +113,17 @@ class EngineSnapshot implements PortableSnapshot {
   readonly position: SnapshotPosition;
   readonly #soon: Environment['soon'];
   readonly #requireOpen: () => void;
+  readonly #options: TakeSnapshotOptions | undefined;
   #view: SnapshotView | undefined;
 
   /** Takes ownership of `view`. */
-  constructor(view: SnapshotView, soon: Environment['soon'], requireOpen: () => void) {
+  constructor(
+    view: SnapshotView,
+    soon: Environment['soon'],
+    requireOpen: () => void,
+    options: TakeSnapshotOptions | undefined,
+  ) {
+    this.#options = options;
     this.#requireOpen = requireOpen;
     this.position = view.position;
     this.#view = view;
@@ -119,7 +131,11 @@ class EngineSnapshot implements PortableSnapshot {
   }
 
   async *[Symbol.asyncIterator](): AsyncGenerator<Uint8Array, void, undefined> {
-    for (const chunk of serializeSnapshot(this.#held(), this.position)) {
+    const chunks =
+      this.#options === undefined
+        ? serializeSnapshot(this.#held(), this.position)
+        : serializeReplaced(this.#held(), this.#options);
+    for await (const chunk of chunks) {
       yield chunk;
       await yieldTo(this.#soon);
       this.#held();

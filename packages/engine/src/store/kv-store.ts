@@ -36,6 +36,8 @@ export interface StoreSupport {
   readonly systemKeys: boolean;
   /** Its `commit` takes a `receipt`. */
   readonly receipts?: boolean | undefined;
+  /** It is one node of a replicated store, so a lock in this process does not keep other writers out. */
+  readonly replicated?: boolean | undefined;
 }
 
 /** As the stream of an engine's watch, with positions of any store. */

@@ -81,6 +81,9 @@ export function isStore(given: unknown): given is KvStore {
 export function checkShardStore(store: KvStore): void {
   if (!isStore(store)) throw new ArgumentTypeError('expected each shard to be an open store');
   if (!store.supports.systemKeys) throw notSupported('expected shards that have system keys');
+  // Batches over several shards are kept apart by gates in this process.
+  if (store.supports.replicated === true)
+    throw notSupported('expected shards that are no nodes of a cluster');
 }
 
 /** Two copies of the package may be installed side by side, so the class does not tell. */

@@ -33,6 +33,8 @@ catalog:
   '@fastify/cors': 11.4.3
   '@fastify/swagger': 9.9.5
   '@keyv/test-suite': 2.1.2
+  '@nats-io/jetstream': 3.4.0
+  '@nats-io/transport-node': 3.4.0
   '@noble/ciphers': 2.4.0
   '@noble/hashes': 2.4.0
   '@opentelemetry/api': 1.10.0

@@ -15,13 +15,17 @@ const prefixes = [
   'SERVER',
   'SHARDING',
   'TIERING',
+  'CLUSTER',
   'NAMESPACES',
   'CRYPTO',
   'AUTH',
   'INVARIANT',
   'VALIDATION',
 ];
-const literal = new RegExp(`'((?:${prefixes.join('|')})_[A-Z0-9_]+)'`, 'g');
+/** Variables of the server that begin like a code. */
+const variables =
+  'CLUSTER_(?:SERVERS|NAME|NODE|CREATE|COPIES|USER|PASSWORD|LOG_REPLICAS|\\w+_(?:MB|MINUTES|FILE))';
+const literal = new RegExp(`'(?!${variables}')((?:${prefixes.join('|')})_[A-Z0-9_]+)'`, 'g');
 const heading = new RegExp(`^#{2,6} +\`?((?:${prefixes.join('|')})_[A-Z0-9_]+)\`? *$`, 'gm');
 
 const codesIn = (text: string, pattern: RegExp): string[] =>

@@ -118,6 +118,7 @@ const fromOutside: Readonly<Record<string, readonly string[]>> = {
   'packages/adapters': ['abstract-level', 'keyv', 'unstorage'],
   'packages/auth': ['cbor-x'],
   'packages/cli': ['@clack/prompts', 'cbor-x', 'cli-table3', 'commander'],
+  'packages/cluster': ['@nats-io/jetstream', '@nats-io/transport-node'],
   'packages/crypto': ['@noble/ciphers', 'bcryptjs'],
   'packages/server': ofServer,
   'packages/tiering': ['@aws-sdk/client-s3'],

@@ -1,0 +1,31 @@
+/** The operating errors of a cluster. `docs/errors.md` says what to do about each. */
+import { CodedError } from '@htkv/state';
+
+const MESSAGES = {
+  CLUSTER_UNAVAILABLE: 'the log is not available; nothing was written',
+  CLUSTER_OUTCOME_UNKNOWN: 'the log has not confirmed the write, which may still be applied',
+  CLUSTER_VALUE_UNAVAILABLE: 'no node that holds the value responds',
+  CLUSTER_COMMIT_TOO_LARGE: 'the commit is too large for one entry of the log',
+  CLUSTER_NO_SPACE: 'the cluster is short of space, and accepts only deletes',
+  CLUSTER_CLOSED: 'the node is closed',
+  CLUSTER_CONFIG: 'the log servers or the log are not set up as this node needs',
+  CLUSTER_WRONG_LOG: 'the directory does not belong to this log',
+  CLUSTER_UNSUPPORTED_STORE: 'this store cannot become a cluster',
+  CLUSTER_NOT_A_REPLICA: 'the directory is no replica of a cluster',
+  CLUSTER_REPLICA_CHANGED: 'the directory was written to outside of the cluster',
+  CLUSTER_NAME_TAKEN: 'another process runs under the name of this node',
+  CLUSTER_BEHIND: 'this replica is too far behind',
+  CLUSTER_DIVERGED: 'this replica differs from the log or from the other nodes',
+  CLUSTER_LOG_UNREADABLE: 'an entry of the log is damaged, or of a newer format',
+} as const;
+
+/** `reason` completes the message: text, or the error that is the cause. */
+export function clusterFailure(code: keyof typeof MESSAGES, reason?: unknown, cause?: unknown): CodedError {
+  if (reason === undefined) return new CodedError(code, MESSAGES[code]);
+  const options = { cause: typeof reason === 'string' ? cause : reason };
+  return new CodedError(code, `${MESSAGES[code]}: ${messageOf(reason)}`, options);
+}
+
+export function messageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}

@@ -1,0 +1,110 @@
+/** A replica with its connection to the log. A node has no vote and no leader: all agreement is the log's. */
+import type { Commit } from '@htkv/engine';
+
+import { clusterFailure } from '../failure.ts';
+import type { EncodedCommit } from '../log/entry.ts';
+import type { Log } from '../log/log.ts';
+import { writesLost, type Replica } from '../replica/replica.ts';
+import { Barriers } from './barriers.ts';
+import { Follower } from './follower.ts';
+import type { Tasks } from './tasks.ts';
+import { Writer } from './writer.ts';
+
+export interface NodeParts {
+  readonly name: string;
+  readonly log: Log;
+  readonly replica: Replica;
+  readonly tasks: Tasks;
+  readonly copies: number;
+  readonly timeoutMs: number;
+}
+
+/** An idle node sends a barrier after this time. It advances the log's clock, and reveals a record that was missed. */
+const HEARTBEAT_MS = 500;
+/** A server may respond to pings although it is cut off from the other servers. */
+const RECONNECT_AFTER_MS = 5_000;
+
+export class ClusterNode implements NodeParts {
+  readonly name: string;
+  readonly log: Log;
+  readonly replica: Replica;
+  readonly tasks: Tasks;
+  readonly copies: number;
+  readonly timeoutMs: number;
+  readonly follower: Follower;
+  readonly writer: Writer;
+  readonly #barriers: Barriers;
+  #isClosing = false;
+
+  constructor({ name, log, replica, tasks, copies, timeoutMs }: NodeParts) {
+    this.name = name;
+    this.log = log;
+    this.replica = replica;
+    this.tasks = tasks;
+    this.copies = copies;
+    this.timeoutMs = timeoutMs;
+    this.follower = new Follower(log, replica, tasks);
+    this.writer = new Writer(name, this.follower, tasks, timeoutMs);
+    this.#barriers = new Barriers(this.follower, tasks);
+    replica.engine.onWritesLost(() => tasks.stop(writesLost()));
+    tasks.every(RECONNECT_AFTER_MS, 'reconnecting', () => {
+      if (this.silenceMs >= RECONNECT_AFTER_MS) log.reconnect();
+    });
+  }
+
+  /** Milliseconds since the last record was applied. */
+  get silenceMs(): number {
+    return this.tasks.now() - this.follower.appliedAt;
+  }
+
+  /** The log's time, estimated from its last record. */
+  now(): number {
+    return this.replica.time + Math.floor(this.silenceMs);
+  }
+
+  /** Catches up, and lets the node write. Rejects with `CLUSTER_UNAVAILABLE`, and may then be called again. */
+  async start(timeoutMs: number): Promise<void> {
+    this.follower.catchUp();
+    this.writer.begin(await this.#barriers.pass(this.tasks.now() + timeoutMs));
+    this.tasks.every(HEARTBEAT_MS / 2, 'reaching the log', async () => {
+      if (this.silenceMs >= HEARTBEAT_MS) await this.#barriers.pass(this.tasks.now() + this.timeoutMs);
+    });
+  }
+
+  /** Resolves when the replica has every write that was acknowledged before the call. */
+  async barrier(): Promise<void> {
+    this.requireOpen();
+    try {
+      await this.#barriers.pass(this.tasks.now() + this.timeoutMs);
+    } finally {
+      this.requireRunning();
+    }
+  }
+
+  submit(commit: EncodedCommit): Promise<Commit<number>> {
+    this.requireOpen();
+    return this.writer.submit(commit);
+  }
+
+  /** Refuses new calls, and stops once the writes under way have their results. */
+  async close(): Promise<void> {
+    this.#isClosing = true;
+    await this.writer.drain();
+    this.tasks.stop(clusterFailure('CLUSTER_CLOSED'));
+  }
+
+  /** For new calls. Throws `CLUSTER_CLOSED`. */
+  requireOpen(): void {
+    this.requireRunning();
+    if (this.#isClosing) throw clusterFailure('CLUSTER_CLOSED');
+  }
+
+  /** For calls under way. Throws `CLUSTER_CLOSED`, with the reason as its cause if the node has ended by itself. */
+  requireRunning(): void {
+    const { reason } = this.tasks;
+    if (reason === undefined) return;
+    throw 'code' in reason && reason.code === 'CLUSTER_CLOSED'
+      ? reason
+      : clusterFailure('CLUSTER_CLOSED', reason);
+  }
+}

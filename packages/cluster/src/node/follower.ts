@@ -1,0 +1,152 @@
+/** Keeps a replica up with the log: applies records in order as they are delivered, and reads those that were missed. */
+import { clusterFailure } from '../failure.ts';
+import { NotAppended, timeoutFor, type Log, type LogRecord } from '../log/log.ts';
+import type { AppliedEntry, Replica } from '../replica/replica.ts';
+import type { Tasks } from './tasks.ts';
+
+/** How long a record that is known to exist may take to be delivered, before it is read. */
+const DELIVERY_MS = 20;
+const RETRY_MS = 100;
+/** Records that wait for an earlier one. Without them, a node might never close the gap to a busy log. */
+const EARLY_BYTES_MAX = 16 * 1024 * 1024;
+const EARLY_RECORD_BYTES = 256;
+
+export class Follower {
+  /** When the last record was applied, in monotonic time. */
+  appliedAt: number;
+  /** The highest index that is known to be in the log. */
+  lastIndex = 0;
+  onEntry: ((applied: AppliedEntry) => void) | undefined;
+  readonly #log: Log;
+  readonly #replica: Replica;
+  readonly #tasks: Tasks;
+  readonly #early = new Map<number, LogRecord>();
+  #earlyBytes = 0;
+  #progress: PromiseWithResolvers<void> | undefined;
+  #isReading = false;
+
+  constructor(log: Log, replica: Replica, tasks: Tasks) {
+    this.#log = log;
+    this.#replica = replica;
+    this.#tasks = tasks;
+    this.appliedAt = tasks.now();
+    log.follow((record) => {
+      this.#receive(record);
+      if (record.index > replica.index) this.catchUp();
+    });
+  }
+
+  /** Whether the replica has applied `index` by the deadline. Rejects if the node stops. */
+  async reach(index: number, deadline: number): Promise<boolean> {
+    while (this.#replica.index < index) {
+      if (this.#tasks.now() >= deadline) return false;
+      const before = this.#replica.index;
+      this.#progress ??= Promise.withResolvers();
+      await this.#tasks.sleep(DELIVERY_MS, this.#progress.promise);
+      if (this.#replica.index === before) this.catchUp();
+    }
+    return true;
+  }
+
+  /**
+   * Sends a record until the log acknowledges it, and resolves with its index once the replica has applied that. So the record
+   * may be in the log more than once. Rejects at the deadline, with `NotAppended` if it is certainly not there.
+   */
+  async append(data: Uint8Array, deadline: number, isNeeded: () => boolean = () => true): Promise<number> {
+    const tasks = this.#tasks;
+    let failure: unknown = new NotAppended('the time was up before it was sent');
+    while (tasks.now() < deadline && isNeeded()) {
+      tasks.throwIfStopped();
+      const applied = this.#replica.index;
+      const timeoutMs = Math.min(timeoutFor(data.length), deadline - tasks.now());
+      const index = await tasks.unlessStopped(this.#log.append(data, timeoutMs)).catch((error: unknown) => {
+        if (failure instanceof NotAppended || !(error instanceof NotAppended)) failure = error;
+      });
+      if (index === undefined) {
+        await tasks.sleep(RETRY_MS);
+        continue;
+      }
+      if (index <= applied) tasks.stop(logWentBack(index, applied));
+      tasks.throwIfStopped();
+      this.lastIndex = Math.max(this.lastIndex, index);
+      if (await this.reach(index, deadline)) return index;
+      throw new Error(`this node is ${index - this.#replica.index} records behind`);
+    }
+    throw failure;
+  }
+
+  /** Reads from the log until it has nothing new. */
+  catchUp(): void {
+    if (this.#isReading || this.#tasks.reason !== undefined) return;
+    this.#isReading = true;
+    void this.#readMissing()
+      // Whoever needs the records asks again.
+      .catch(() => {})
+      .finally(() => (this.#isReading = false));
+  }
+
+  async #readMissing(): Promise<void> {
+    const replica = this.#replica;
+    for (;;) {
+      const next = replica.index + 1;
+      const records = await this.#log.read(next);
+      for (const record of records) this.#receive(record);
+      if (this.#tasks.reason !== undefined) return;
+      if (replica.index < next) break;
+      if (replica.index >= this.lastIndex) return;
+    }
+    // Either the next record is trimmed, or the server that responded lags.
+    const state = this.lastIndex > replica.index ? await this.#log.state() : undefined;
+    if (state?.id !== replica.mark.id || state.first <= replica.index + 1) return;
+    const advice =
+      'the log no longer has its next record; start it again, and it fills itself from another node';
+    this.#tasks.stop(clusterFailure('CLUSTER_BEHIND', advice));
+  }
+
+  #receive(record: LogRecord): void {
+    this.lastIndex = Math.max(this.lastIndex, record.index);
+    if (record.index <= this.#replica.index) return;
+    if (record.index > this.#replica.index + 1) return this.#keep(record);
+    for (
+      let next: LogRecord | undefined = record;
+      next !== undefined;
+      next = this.#early.get(next.index + 1)
+    ) {
+      if (this.#tasks.reason !== undefined) return;
+      this.#apply(next);
+      this.#forget(next.index);
+    }
+  }
+
+  #apply(record: LogRecord): void {
+    try {
+      const applied = this.#replica.apply(record);
+      if (applied !== undefined) this.onEntry?.(applied);
+    } catch (error) {
+      this.#tasks.stop(error as Error);
+    }
+    this.appliedAt = this.#tasks.now();
+    this.#progress?.resolve();
+    this.#progress = undefined;
+  }
+
+  #keep(record: LogRecord): void {
+    const bytes = EARLY_RECORD_BYTES + record.data.length;
+    if (this.#early.has(record.index) || this.#earlyBytes + bytes > EARLY_BYTES_MAX) return;
+    // A view would keep the whole buffer of the socket.
+    this.#early.set(record.index, { ...record, data: new Uint8Array(record.data) });
+    this.#earlyBytes += bytes;
+  }
+
+  #forget(index: number): void {
+    const record = this.#early.get(index);
+    if (record === undefined) return;
+    this.#early.delete(index);
+    this.#earlyBytes -= EARLY_RECORD_BYTES + record.data.length;
+  }
+}
+
+function logWentBack(index: number, applied: number): Error {
+  const found = `it has appended record ${index}, and this node has applied ${applied}`;
+  return clusterFailure('CLUSTER_DIVERGED', `the log has lost records: ${found}; treat the log as lost`);
+}

@@ -1,0 +1,71 @@
+/** The list of members: a system key that is written through the log, so every node sees each version of it. */
+import { commitCommand } from '@htkv/engine';
+import { ArgumentRangeError, encodeCommand } from '@htkv/state';
+
+import type { ClusterNode } from '../node/cluster-node.ts';
+import { CLUSTER, decodeRecord, MEMBERS, setRecord } from '../replica/system-records.ts';
+
+interface Membership {
+  /** Sorted. */
+  readonly nodes: readonly string[];
+  /** The latest nodes that an operator has removed. Such a node stays out until it is started again. */
+  readonly retired: readonly string[];
+}
+
+export interface MemberList extends Membership {
+  /** Of the system key; undefined before the first node has joined. */
+  readonly version: number | undefined;
+}
+
+const RETIRED_MAX = 64;
+
+export class Members {
+  readonly #node: ClusterNode;
+  #list: MemberList = { nodes: [], retired: [], version: undefined };
+
+  constructor(node: ClusterNode) {
+    this.#node = node;
+  }
+
+  /** As far as the replica has applied the log. The same object until the list changes. */
+  get list(): MemberList {
+    if (this.#node.tasks.reason !== undefined) return this.#list;
+    const entry = this.#node.replica.records.getEntry(MEMBERS);
+    if (entry !== undefined && entry.version !== this.#list.version) {
+      this.#list = { ...(decodeRecord(entry.value) as Membership), version: entry.version };
+    }
+    return this.#list;
+  }
+
+  /** Adds a node that has started, or that was removed for its absence. */
+  async add(name: string): Promise<void> {
+    await this.#change(({ nodes, retired }) => {
+      if (nodes.includes(name)) return undefined;
+      return { nodes: [...nodes, name].sort(), retired: retired.filter((each) => each !== name) };
+    });
+  }
+
+  /** False if it was no member. Loses no value: a node drops one only after all its new owners have it. */
+  remove(name: string, why: 'absent' | 'retired'): Promise<boolean> {
+    return this.#change(({ nodes, retired }) => {
+      if (!nodes.includes(name)) return undefined;
+      if (nodes.length === 1) throw new ArgumentRangeError(`expected another member besides ${name}`);
+      return {
+        nodes: nodes.filter((each) => each !== name),
+        retired: why === 'retired' ? [...retired, name].slice(-RETIRED_MAX) : retired,
+      };
+    });
+  }
+
+  /** False if `change` returns undefined. */
+  async #change(change: (list: MemberList) => Membership | undefined): Promise<boolean> {
+    for (;;) {
+      const { list } = this;
+      const changed = change(list);
+      if (changed === undefined) return false;
+      const conditions = [{ system: CLUSTER, key: MEMBERS, version: list.version }];
+      const batch = encodeCommand(commitCommand([setRecord(MEMBERS, changed)], { conditions }));
+      if ((await this.#node.submit({ batch, requestId: undefined })).applied) return true;
+    }
+  }
+}

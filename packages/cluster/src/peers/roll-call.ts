@@ -1,0 +1,67 @@
+/** The roll call: any node asks all others what they have on disk. A missing response only delays things. */
+import { decodeJson, encodeJson } from '../log/json-message.ts';
+import type { Log } from '../log/log.ts';
+import type { ClusterNode } from '../node/cluster-node.ts';
+
+/** What other parts of a node add to its report. */
+export interface ReportDetails {
+  /** The oldest index that a node which fills itself from this one continues from. */
+  readonly transferIndex?: number | undefined;
+  /** The version of the member list for which the node has all values of its shards on disk. */
+  readonly whole?: number | undefined;
+  readonly valuesElsewhere: number;
+  readonly shortage?: 'disk' | 'engine' | undefined;
+}
+
+export interface NodeReport extends ReportDetails {
+  readonly node: string;
+  /** Of the node's last mark, which is on disk. */
+  readonly index: number;
+  readonly position: number;
+  /** The node's chain at the index of the question, if it knows that. */
+  readonly chain?: number | undefined;
+}
+
+interface Question {
+  readonly index: number;
+}
+
+const SUBJECT = 'roll';
+const ROLL_CALL_MS = 1_000;
+/** How long a node waits to reach the index of the question, before it reports what it has. */
+const CATCH_UP_MS = 300;
+
+export function serveRollCall(node: ClusterNode, details: () => ReportDetails): void {
+  const { name, log, replica, follower, tasks } = node;
+  log.serve(SUBJECT, async (request) => {
+    const question = decodeJson(request) as Question;
+    await follower.reach(question.index, tasks.now() + CATCH_UP_MS);
+    tasks.throwIfStopped();
+    const { index, position } = replica.mark;
+    const report: NodeReport = {
+      ...details(),
+      node: name,
+      index,
+      position,
+      chain: replica.chains.at(question.index),
+    };
+    await replica.engine.durable(position);
+    tasks.throwIfStopped();
+    return encodeJson(report);
+  });
+}
+
+/**
+ * The reports of the nodes that respond within a second, each once. They first try to reach `index`. The call ends early once
+ * all of `expected` have responded.
+ */
+export async function rollCall(log: Log, index: number, expected?: readonly string[]): Promise<NodeReport[]> {
+  const reports = new Map<string, NodeReport>();
+  const receive = (response: Uint8Array): boolean => {
+    const report = decodeJson(response) as NodeReport;
+    reports.set(report.node, report);
+    return expected?.every((node) => reports.has(node)) ?? false;
+  };
+  await log.askAll(SUBJECT, encodeJson({ index } satisfies Question), ROLL_CALL_MS, receive).catch(() => {});
+  return [...reports.values()];
+}

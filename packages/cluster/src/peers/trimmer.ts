@@ -1,0 +1,64 @@
+/**
+ * Trims the log. The replicas are its only snapshots, so a record goes only after a majority of `copies` nodes has just
+ * confirmed to have it on disk. Every node does this; none coordinates.
+ */
+import type { LogState } from '../log/log.ts';
+import type { ClusterNode } from '../node/cluster-node.ts';
+import type { Members } from './members.ts';
+import { rollCall, type NodeReport } from './roll-call.ts';
+
+const TRIM_FROM = 1 / 2;
+/** From here on, a slow node or a transfer no longer holds the log back. It has to fill itself again. */
+const URGENT_FROM = 3 / 4;
+
+export class Trimmer {
+  /** As last seen. */
+  state: LogState;
+  readonly #node: ClusterNode;
+  readonly #members: Members;
+
+  constructor(node: ClusterNode, members: Members, state: LogState) {
+    this.state = state;
+    this.#node = node;
+    this.#members = members;
+  }
+
+  async run(): Promise<void> {
+    const { log, replica, copies } = this.#node;
+    while ((await this.refresh()) && this.state.bytes > this.state.bytesMax * TRIM_FROM) {
+      const { nodes } = this.#members.list;
+      // A full log keeps a new node from becoming a member, so its report has to be waited for.
+      const reports = await rollCall(log, replica.mark.index, nodes.length >= copies ? nodes : undefined);
+      // Trimming goes by the name of the log, so its id is checked at the last moment.
+      if (!(await this.refresh())) return;
+      const index = trimIndex(this.state, reports, copies);
+      if (index < this.state.first) return;
+      await log.trim(index);
+    }
+  }
+
+  /** False if the log is gone. */
+  async refresh(): Promise<boolean> {
+    const { log, follower, tasks } = this.#node;
+    const state = await log.state();
+    tasks.throwIfStopped();
+    if (state?.id !== this.state.id) return false;
+    this.state = state;
+    follower.lastIndex = Math.max(follower.lastIndex, state.last);
+    return true;
+  }
+}
+
+/** The last record to remove: at most the older half of the log. Below `first` if there is none. */
+export function trimIndex(
+  { first, last, bytes, bytesMax }: LogState,
+  reports: readonly Pick<NodeReport, 'index' | 'transferIndex'>[],
+  copies: number,
+): number {
+  if (bytes <= bytesMax * TRIM_FROM) return 0;
+  const indexes = reports.map(({ index }) => index).sort((left, right) => right - left);
+  const confirmed = indexes[Math.floor(copies / 2)] ?? 0;
+  const needed = reports.map(({ index, transferIndex = index }) => Math.min(index, transferIndex));
+  const isUrgent = bytes > bytesMax * URGENT_FROM;
+  return Math.min(confirmed, Math.floor((first + last) / 2), ...(isUrgent ? [] : needed));
+}

@@ -1,0 +1,102 @@
+/**
+ * Replaces the store in a directory by the one that was filled inside it. The directory may be a mount point, so files are
+ * moved one by one. An empty file names the step under way: after a crash the next start completes it, and until then its
+ * name, which no store has, keeps engines out.
+ */
+import { errorCode } from '@htkv/state';
+
+import type { ClusterEnvironment } from '../environment.ts';
+
+const FILLING = '.filling';
+const REMOVING_OLD = 'REPLACING-1';
+const MOVING_NEW = 'REPLACING-2';
+/** What belongs to the directory rather than to the store in it. */
+const KEPT = /^(\.|LOCK($|\.)|lost\+found$|REPLACING-[12]$)/;
+
+export class ReplicaDirectory {
+  /** Where a new replica is built. */
+  readonly filling: string;
+  readonly #path: string;
+  readonly #environment: ClusterEnvironment;
+
+  constructor(path: string, environment: ClusterEnvironment) {
+    this.filling = environment.fileSystem.join(path, FILLING);
+    this.#path = path;
+    this.#environment = environment;
+  }
+
+  /** Removes what an interrupted fill has left. The caller has the old store open, and so the lock. */
+  discardFilling(): void {
+    const { fileSystem, removeDirectory } = this.#environment;
+    if (!this.#list(this.#path).includes(FILLING)) return;
+    for (const name of this.#list(this.filling)) fileSystem.remove(fileSystem.join(this.filling, name));
+    removeDirectory(this.filling);
+  }
+
+  /** Both stores are closed, and the new one is complete and durable. Throws `STORAGE_LOCKED`, and errors of the file system. */
+  replace(): void {
+    this.#locked(() => {
+      this.#beginStep(REMOVING_OLD);
+      this.#complete();
+    });
+  }
+
+  /** Completes a replacement that a crash has interrupted. */
+  recover(): void {
+    const names = this.#list(this.#path);
+    if (names.includes(REMOVING_OLD) || names.includes(MOVING_NEW)) this.#locked(() => this.#complete());
+  }
+
+  #complete(): void {
+    const { fileSystem, moveFile } = this.#environment;
+    const inside = (name: string): string => fileSystem.join(this.#path, name);
+    const has = (name: string): boolean => this.#list(this.#path).includes(name);
+    if (has(REMOVING_OLD)) {
+      for (const name of this.#storeFiles(this.#path)) fileSystem.remove(inside(name));
+      if (!has(MOVING_NEW)) this.#beginStep(MOVING_NEW);
+      this.#endStep(REMOVING_OLD);
+    }
+    if (!has(MOVING_NEW)) return;
+    for (const name of this.#storeFiles(this.filling))
+      moveFile(fileSystem.join(this.filling, name), inside(name));
+    this.#endStep(MOVING_NEW);
+    this.discardFilling();
+  }
+
+  #beginStep(name: string): void {
+    const { fileSystem } = this.#environment;
+    fileSystem.create(fileSystem.join(this.#path, name)).close();
+    fileSystem.syncDirectory(this.#path);
+  }
+
+  #endStep(name: string): void {
+    const { fileSystem } = this.#environment;
+    fileSystem.syncDirectory(this.#path);
+    fileSystem.syncDirectory(this.filling);
+    fileSystem.remove(fileSystem.join(this.#path, name));
+    fileSystem.syncDirectory(this.#path);
+  }
+
+  #locked(step: () => void): void {
+    const lock = this.#environment.fileSystem.lock(this.#path);
+    try {
+      step();
+    } finally {
+      lock.release();
+    }
+  }
+
+  #storeFiles(path: string): string[] {
+    return this.#list(path).filter((name) => !KEPT.test(name));
+  }
+
+  /** Empty if there is no such directory; the engine reports that in its own terms. */
+  #list(path: string): string[] {
+    try {
+      return this.#environment.fileSystem.list(path);
+    } catch (error) {
+      if (['ENOENT', 'ENOTDIR'].includes(errorCode(error) ?? '')) return [];
+      throw error;
+    }
+  }
+}

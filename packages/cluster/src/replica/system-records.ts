@@ -1,0 +1,45 @@
+/** The system keys in which a replica keeps its part of the cluster's state. `docs/format.md` lists them. */
+import type { SingleInput } from '@htkv/engine';
+import { firstForm } from '@htkv/state';
+
+import { decodeJson, encodeJson } from '../log/json-message.ts';
+
+/** Their name in `KvStore.system`. */
+export const CLUSTER = 'cluster';
+
+/** How far the log is applied. Written in the same atomic unit as each entry. */
+export interface Mark {
+  /** Of the log. */
+  readonly id: string;
+  readonly index: number;
+  /** The highest time of any record up to `index`. */
+  readonly time: number;
+  /** The engine's sequence, the mark itself included. */
+  readonly position: number;
+  /** A checksum of all entries and their outcomes so far. */
+  readonly chain: number;
+}
+
+export const MARK = 'mark';
+export const MEMBERS = 'members';
+
+/** The engine opens a store with this key only as a follower. */
+export const FOLLOWER_ONLY = { system: 'follower', key: 'only' } as const;
+
+/** Holds the epoch and serial of the node's last applied entry. */
+export function writerKey(node: string): string {
+  return `writer/${node}`;
+}
+
+export function resultKey(requestId: string): string {
+  return `result/${requestId}`;
+}
+
+export function setRecord(key: string, value: unknown, expiresAt?: number): SingleInput {
+  return { type: 'set', system: CLUSTER, key, value: encodeJson(value), expiresAt };
+}
+
+/** Throws `STATE_RECORD_UNSUPPORTED` for what a later version has written. */
+export function decodeRecord(value: Uint8Array): unknown {
+  return decodeJson(firstForm(value, 'a system key of the cluster'));
+}

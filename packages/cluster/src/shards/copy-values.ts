@@ -1,0 +1,32 @@
+/** Gives a replica the values that it has dropped and that other stores on this machine hold. */
+import type { SingleNodeEngine } from '@htkv/engine';
+
+import type { Replica } from '../replica/replica.ts';
+import { droppedKeys } from './head-pages.ts';
+import { valueFor } from './value-stub.ts';
+
+/** Counts the values that were copied, and those that are still missing. */
+export async function copyValues(
+  target: Replica,
+  sources: readonly SingleNodeEngine[],
+  pause: () => Promise<void>,
+): Promise<{ copied: number; missing: number }> {
+  let [copied, missing] = [0, 0];
+  for await (const keys of droppedKeys(target.engine, pause)) {
+    for (const key of keys) {
+      const dropped = target.engine.getHeld(key)!;
+      const value = sources.reduce<Uint8Array | undefined>(
+        (found, source) => found ?? valueFor(dropped, source.getHeld(key)),
+        undefined,
+      );
+      if (value === undefined) {
+        missing += 1;
+        continue;
+      }
+      await target.move('inside', [{ key, version: dropped.version, value }]);
+      copied += 1;
+      await pause();
+    }
+  }
+  return { copied, missing };
+}

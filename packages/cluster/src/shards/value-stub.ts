@@ -1,0 +1,32 @@
+/**
+ * What a replica keeps of a value that it has dropped: its length and CRC-32. A fetched value has to match key, version and
+ * stub, so wrong placement can delay a read, and never falsify it.
+ */
+import { crc32 } from 'node:zlib';
+
+import type { Entry } from '@htkv/engine';
+import { equalBytes } from '@htkv/state';
+
+const STUB_BYTES = 8;
+
+export function stubOf(value: Uint8Array): Uint8Array {
+  const view = new DataView(new ArrayBuffer(STUB_BYTES));
+  view.setUint32(0, value.length, true);
+  view.setUint32(4, crc32(value), true);
+  return new Uint8Array(view.buffer);
+}
+
+export function valueBytesOf(stub: Uint8Array): number {
+  return new DataView(stub.buffer, stub.byteOffset, stub.length).getUint32(0, true);
+}
+
+/** The value of `held`, an entry of another replica, if it is the one that `dropped` has the stub of. */
+export function valueFor(dropped: Entry, held: Entry | undefined): Uint8Array | undefined {
+  if (held === undefined || held.outside === true || held.version !== dropped.version) return undefined;
+  return equalBytes(stubOf(held.value), dropped.value) ? held.value : undefined;
+}
+
+/** Whether a replica still holds the stub that it held before. */
+export function isSameStub(before: Entry, held: Entry | undefined): boolean {
+  return held?.outside === true && held.version === before.version && equalBytes(held.value, before.value);
+}

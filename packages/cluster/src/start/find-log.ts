@@ -1,0 +1,101 @@
+/** Finds or creates the log, and checks that this directory and this name may join it. */
+import type { SingleNodeEngine } from '@htkv/engine';
+
+import { clusterFailure } from '../failure.ts';
+import type { Log, LogState } from '../log/log.ts';
+import { VERSION_MAX } from '../replica/check-commit.ts';
+import type { Replica } from '../replica/replica.ts';
+import { droppedKeys } from '../shards/head-pages.ts';
+import { randomId, type Startup } from './startup.ts';
+
+const COPIES = 3;
+const NAME_CHECK_MS = 1_000;
+const NOTHING = new Uint8Array();
+/** Leaves the counter 2^51 versions. */
+const ADOPTED_VERSION_MAX = 1.5 * VERSION_MAX;
+
+/** Binds `log` to the log that it finds. Waits while there is none. */
+export async function findLog(startup: Startup, log: Log, replica: Replica): Promise<LogState> {
+  const { options, environment, tasks } = startup;
+  const { name, node, create, copies = COPIES } = options;
+  const isPlain = !replica.hasMark && replica.engine.latestSequence() > 0;
+  if (isPlain) await checkPlainStore(startup, replica.engine);
+  // With its position, so that a store which was written to after a failed start is not taken for the same.
+  const founder = isPlain ? `${node}@${replica.engine.latestSequence()}` : '';
+  const state = await startup.retry(async () => {
+    let found = await tasks.unlessStopped(log.state());
+    if (found !== undefined) return found;
+    // A replica never creates a log: another one may have applied more of the lost one.
+    if (replica.hasMark)
+      throw new Error(`the log of ${name} is missing; if it is lost, use \`htkvctl cluster leave\``);
+    if (create !== undefined) {
+      const settings = { id: randomId(environment), copies, founder, bytesMax: create.logBytes };
+      await tasks.unlessStopped(log.create(settings, create.logReplicas));
+      found = await tasks.unlessStopped(log.state());
+    }
+    if (found !== undefined) return found;
+    throw new Error(`the cluster ${name} has no log yet; one node has to create it`);
+  });
+  if (replica.hasMark && replica.mark.id !== state.id) {
+    const advice = 'check the servers and the name, or empty the directory';
+    throw clusterFailure(
+      'CLUSTER_WRONG_LOG',
+      `it is a replica of another cluster, or of an earlier log of ${name}; ${advice}`,
+    );
+  }
+  if (isPlain && (state.founder !== founder || state.last > 1)) {
+    const advice = 'start with an empty directory, or create a cluster of another name';
+    throw clusterFailure(
+      'CLUSTER_WRONG_LOG',
+      `it has a plain store, and the cluster ${name} exists; ${advice}`,
+    );
+  }
+  if (options.copies !== undefined && options.copies !== state.copies) {
+    throw clusterFailure(
+      'CLUSTER_CONFIG',
+      `the log was created with ${state.copies} copies, not ${options.copies}`,
+    );
+  }
+  log.bind(state.id);
+  await claimName(startup, log);
+  if (isPlain) await replica.begin(state.id, 1);
+  else if (!replica.hasMark && state.first === 1) await replica.begin(state.id, 0);
+  return state;
+}
+
+/** Refuses to start beside a process that responds under this name. One that does not respond is fenced by the first entry. */
+async function claimName({ options, tasks }: Startup, log: Log): Promise<void> {
+  const subject = `name.${options.node}`;
+  const response = await tasks.unlessStopped(log.ask(subject, NOTHING, NAME_CHECK_MS).catch(() => undefined));
+  if (response !== undefined) {
+    throw clusterFailure(
+      'CLUSTER_NAME_TAKEN',
+      `${options.node} is running; stop it, or give this node another name`,
+    );
+  }
+  log.serve(subject, async () => {
+    tasks.throwIfStopped();
+    return Uint8Array.of(0);
+  });
+}
+
+async function checkPlainStore({ options, tasks }: Startup, engine: SingleNodeEngine): Promise<void> {
+  const refuse = (reason: string): never => {
+    throw clusterFailure('CLUSTER_UNSUPPORTED_STORE', reason);
+  };
+  const hasRecords = (system: string, prefix = ''): boolean =>
+    engine.system(system).count({ prefix, limit: 1 }) > 0;
+  if (options.create === undefined) {
+    const advice = 'start with `create` to make it the state of a new cluster, or with an empty directory';
+    throw clusterFailure('CLUSTER_WRONG_LOG', `it has a plain store; ${advice}`);
+  }
+  if (!options.member) refuse('a temporary replica would be its only copy');
+  if (hasRecords('namespaces', 'names/')) refuse('it has namespaces; export and delete them first');
+  if (hasRecords('sharding'))
+    refuse('it is a shard; export the sharded store, and import it into the cluster');
+  if (engine.latestVersion() > ADOPTED_VERSION_MAX)
+    refuse('its versions are nearly used up; export and import it');
+  const cold = 'it has a cold tier; bring its values back first';
+  if (hasRecords('tiering', 'object/')) refuse(cold);
+  for await (const keys of droppedKeys(engine, () => tasks.nextTurn())) if (keys.length > 0) refuse(cold);
+}

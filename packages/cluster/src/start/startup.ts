@@ -1,0 +1,56 @@
+/** What the steps of a node's start share, and how they wait for log servers and other nodes. */
+import { errorCode, InvariantError, toHex } from '@htkv/state';
+
+import type { ClusterEnvironment } from '../environment.ts';
+import { messageOf } from '../failure.ts';
+import { Tasks } from '../node/tasks.ts';
+import { ReplicaDirectory } from '../replica/replica-directory.ts';
+import { Replica } from '../replica/replica.ts';
+import type { CheckedOptions } from './cluster-options.ts';
+
+const RETRY_MS = 250;
+/** Errors of our own packages are final, except those that say that the log did not respond. */
+const FINAL = /^(CLUSTER_(?!UNAVAILABLE|OUTCOME_UNKNOWN)|STORAGE_|ENGINE_|VALIDATION_|STATE_\w+_UNSUPPORTED)/;
+
+export class Startup {
+  readonly options: CheckedOptions;
+  readonly environment: ClusterEnvironment;
+  readonly tasks: Tasks;
+  readonly directory: ReplicaDirectory;
+  #reason: string | undefined;
+
+  constructor(options: CheckedOptions, environment: ClusterEnvironment) {
+    this.options = options;
+    this.environment = environment;
+    this.tasks = new Tasks(environment, options.onWarning);
+    this.directory = new ReplicaDirectory(options.dataDir, environment);
+  }
+
+  openReplica(dataDir: string = this.options.dataDir): Replica {
+    return new Replica({ ...this.options.engine, dataDir }, this.environment);
+  }
+
+  /** Tells the caller of `open` why it waits, unless it knows. */
+  report(reason: string): void {
+    if (reason !== this.#reason) this.options.onWait?.(reason);
+    this.#reason = reason;
+  }
+
+  /** Repeats `step` until it succeeds, fails for good, or the start is aborted. */
+  async retry<Result>(step: () => Promise<Result>): Promise<Result> {
+    for (;;) {
+      try {
+        return await step();
+      } catch (error) {
+        this.tasks.throwIfStopped();
+        if (error instanceof InvariantError || FINAL.test(errorCode(error) ?? '')) throw error;
+        this.report(messageOf(error));
+        await this.tasks.sleep(RETRY_MS);
+      }
+    }
+  }
+}
+
+export function randomId(environment: ClusterEnvironment): string {
+  return toHex(environment.randomBytes(12));
+}

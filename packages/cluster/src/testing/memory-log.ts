@@ -1,0 +1,82 @@
+/** Log servers in memory, for tests of programs that use a cluster: pass one as `log` to each `ClusterStore.open`. */
+import { nodeEnvironment } from '@htkv/engine';
+import { checkKnownOptions } from '@htkv/engine/store';
+
+import type { Log, LogServers } from '../log/log.ts';
+import { MemoryConnection, type MemoryServers } from './memory-connection.ts';
+import { MemoryNetwork, type NetworkFaults, type NetworkTimers } from './memory-network.ts';
+
+export interface MemoryLogOptions {
+  /** Decides which messages the faults hit. */
+  readonly seed?: string | undefined;
+  /** The size of each log instead of `create.logBytes`, so that a few writes make nodes trim it. */
+  readonly logBytes?: number | undefined;
+  /** The clock and timers of a simulation. The real ones unless given. */
+  readonly timers?: NetworkTimers | undefined;
+}
+
+export class MemoryLog implements LogServers {
+  readonly #servers: MemoryServers;
+
+  constructor(options: MemoryLogOptions = {}) {
+    checkKnownOptions(options, ['seed', 'logBytes', 'timers'], 'options');
+    const { seed = '', logBytes, timers = nodeEnvironment() } = options;
+    const network = new MemoryNetwork(seed, timers);
+    this.#servers = {
+      network,
+      logBytes,
+      streams: new Map(),
+      connections: new Set(),
+      isDown: false,
+      clockAheadMs: 0,
+    };
+  }
+
+  /** What happens to messages. Nothing at first. */
+  get faults(): NetworkFaults {
+    return this.#servers.network.faults;
+  }
+
+  set faults(faults: NetworkFaults) {
+    checkKnownOptions(faults, ['loss', 'duplication', 'delayMs'], 'faults');
+    this.#servers.network.faults = faults;
+  }
+
+  /** Whether the log has lost its quorum. It then responds to nothing, while nodes still reach each other. */
+  get isDown(): boolean {
+    return this.#servers.isDown;
+  }
+
+  set isDown(isDown: boolean) {
+    this.#servers.isDown = isDown;
+  }
+
+  /** By how much the clock of the log's leader is ahead. */
+  get clockAheadMs(): number {
+    return this.#servers.clockAheadMs;
+  }
+
+  set clockAheadMs(aheadMs: number) {
+    this.#servers.clockAheadMs = aheadMs;
+  }
+
+  /** Loses all messages to and from a node, until {@link rejoin}. */
+  isolate(node: string): void {
+    this.#servers.network.isolated.add(node);
+  }
+
+  rejoin(node: string): void {
+    this.#servers.network.isolated.delete(node);
+  }
+
+  /** Loses the log of a cluster for good. */
+  destroy(cluster = 'htkv'): void {
+    this.#servers.streams.delete(cluster);
+  }
+
+  /** For `ClusterStore.open`. */
+  async connect(cluster: string, node: string): Promise<Log> {
+    if (this.#servers.network.isolated.has(node)) throw new Error('no log server responds');
+    return new MemoryConnection(this.#servers, cluster, node);
+  }
+}

@@ -1,0 +1,64 @@
+/** Proves on three real log servers what the simulation assumes of a log, and the guarantees for their failures. */
+import { NATS_SERVER } from '@htkv/development/nats-servers';
+import { until } from '@htkv/development/real-time';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+
+import { expectSame, heldKeys, text } from '../simulation/simulated-cluster.ts';
+import { startRealCluster, type RealCluster } from './real-cluster.ts';
+
+describe.runIf(NATS_SERVER !== undefined)('three log servers', () => {
+  let cluster: RealCluster;
+  beforeAll(async () => void (cluster = await startRealCluster({ count: 3 })));
+  afterAll(() => cluster[Symbol.asyncDispose]());
+
+  test('nodes that race to create the log join the same one, and the largest commit passes', async () => {
+    const stores = await Promise.all(['a', 'b', 'c'].map((node) => cluster.open(node, { name: 'race' })));
+    const largest = new Uint8Array(8 * 1024 * 1024 - 2_048 - 16).fill(7);
+    const requestId = '€'.repeat(255);
+    await stores[0]!.commit([{ type: 'set', key: 'k', value: largest }], { requestId });
+    expect(await stores[1]!.get('k')).toEqual(largest);
+    await expect(stores[0]!.put('kk', largest)).rejects.toMatchObject({ code: 'CLUSTER_COMMIT_TOO_LARGE' });
+    await expectSame(...stores);
+    expect((await stores[2]!.nodes()).map(({ node }) => node)).toEqual(['a', 'b', 'c']);
+    expect(cluster.warnings).toEqual([]);
+    await Promise.all(stores.map((store) => store.close()));
+  });
+
+  test('the log is trimmed, a new node fills itself, and values move to their owners', async () => {
+    const open = (node: string) => cluster.open(node, { name: 'trim', copies: 2 });
+    const stores = [await open('a'), await open('b')];
+    const keys = Array.from({ length: 12 }, (_, index) => `k${index}`);
+    // More than the log holds.
+    for (let round = 0; round < 4; round += 1) {
+      for (const key of keys) await stores[0]!.put(key, new Uint8Array(800_000).fill(round));
+    }
+    const waits: string[] = [];
+    stores.push(await cluster.open('c', { name: 'trim', onWait: (reason) => waits.push(reason) }));
+    expect(waits).toContainEqual(expect.stringContaining('filling'));
+    await until(() => stores.flatMap((store) => heldKeys(store)).length === 2 * keys.length);
+    await expectSame(...stores);
+    await Promise.all(stores.map((store) => store.close()));
+  });
+
+  test('a write waits for the next leader and is applied once; without a quorum only local reads go on', async () => {
+    const { nats } = cluster;
+    const a = await cluster.open('a');
+    const b = await cluster.open('b', { timeoutMs: 500 });
+    const leader = await nats.leaderOf('htkv');
+    const counted = Promise.all(Array.from({ length: 10 }, () => a.increment('count')));
+    await nats.kill(leader);
+    expect(await counted).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
+    await until(async () => text(await b.local.get('count')) === '10');
+
+    await nats.kill((leader + 1) % 3);
+    await expect(b.get('count')).rejects.toMatchObject({ code: 'CLUSTER_UNAVAILABLE' });
+    await expect(b.put('late', 'v')).rejects.toMatchObject({
+      code: expect.stringMatching(/^CLUSTER_(UNAVAILABLE|OUTCOME_UNKNOWN)$/),
+    });
+    expect(text(await b.local.get('count'))).toBe('10');
+
+    await Promise.all([nats.start(leader), nats.start((leader + 1) % 3)]);
+    expect(await a.increment('count')).toBe(11);
+    await until(async () => text(await b.local.get('count')) === '11');
+  });
+});

@@ -281,6 +281,12 @@ importers:
       '@fastify/swagger':
         specifier: 'catalog:'
         version: 9.9.5(supports-color@7.2.0)
+      '@nats-io/jetstream':
+        specifier: 'catalog:'
+        version: 3.4.0
+      '@nats-io/transport-node':
+        specifier: 'catalog:'
+        version: 3.4.0
       '@opentelemetry/api':
         specifier: 'catalog:'
         version: 1.10.0
@@ -309,6 +315,9 @@ importers:
       '@htkv/cli':
         specifier: workspace:^
         version: link:../../packages/cli
+      '@htkv/client':
+        specifier: workspace:^
+        version: link:../../packages/client
       '@htkv/engine':
         specifier: workspace:^
         version: link:../../packages/engine
@@ -324,6 +333,12 @@ importers:
       '@clack/prompts':
         specifier: 'catalog:'
         version: 1.9.0
+      '@nats-io/jetstream':
+        specifier: 'catalog:'
+        version: 3.4.0
+      '@nats-io/transport-node':
+        specifier: 'catalog:'
+        version: 3.4.0
       bcryptjs:
         specifier: 'catalog:'
         version: 3.0.3
@@ -380,6 +395,9 @@ importers:
       '@htkv/auth':
         specifier: workspace:^
         version: link:../packages/auth
+      '@htkv/client':
+        specifier: workspace:^
+        version: link:../packages/client
       '@htkv/engine':
         specifier: workspace:^
         version: link:../packages/engine
@@ -446,6 +464,9 @@ importers:
       '@htkv/client':
         specifier: workspace:*
         version: link:../client
+      '@htkv/cluster':
+        specifier: workspace:^
+        version: link:../cluster
       '@htkv/engine':
         specifier: workspace:^
         version: link:../engine
@@ -550,6 +571,9 @@ importers:
       '@htkv/client':
         specifier: workspace:*
         version: link:../client
+      '@htkv/cluster':
+        specifier: workspace:^
+        version: link:../cluster
       '@htkv/engine':
         specifier: workspace:^
         version: link:../engine

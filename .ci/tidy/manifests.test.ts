@@ -109,16 +109,26 @@ const ofServer = [
   'typebox',
 ];
 
+const ofCluster = ['@nats-io/jetstream', '@nats-io/transport-node'];
+
 /** What published packages may take from outside. The store itself takes nothing. */
 const fromOutside: Readonly<Record<string, readonly string[]>> = {
   // Its bundle has the packages of the workspace inside, and takes what they take.
-  'apps/htkv-server': [...[...ofServer, 'bcryptjs'].toSorted(), '@aws-sdk/client-s3'],
-  'apps/htkvctl': ['@clack/prompts', 'bcryptjs', 'cbor-x', 'cli-table3', 'commander', '@aws-sdk/client-s3'],
+  'apps/htkv-server': [...[...ofServer, ...ofCluster, 'bcryptjs'].toSorted(), '@aws-sdk/client-s3'],
+  'apps/htkvctl': [
+    '@clack/prompts',
+    ...ofCluster,
+    'bcryptjs',
+    'cbor-x',
+    'cli-table3',
+    'commander',
+    '@aws-sdk/client-s3',
+  ],
   // Each is needed by one entry point only, and installed by those who use that.
   'packages/adapters': ['abstract-level', 'keyv', 'unstorage'],
   'packages/auth': ['cbor-x'],
   'packages/cli': ['@clack/prompts', 'cbor-x', 'cli-table3', 'commander'],
-  'packages/cluster': ['@nats-io/jetstream', '@nats-io/transport-node'],
+  'packages/cluster': ofCluster,
   'packages/crypto': ['@noble/ciphers', 'bcryptjs'],
   'packages/server': ofServer,
   'packages/tiering': ['@aws-sdk/client-s3'],

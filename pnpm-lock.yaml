@@ -333,12 +333,6 @@ importers:
       '@clack/prompts':
         specifier: 'catalog:'
         version: 1.9.0
-      '@nats-io/jetstream':
-        specifier: 'catalog:'
-        version: 3.4.0
-      '@nats-io/transport-node':
-        specifier: 'catalog:'
-        version: 3.4.0
       bcryptjs:
         specifier: 'catalog:'
         version: 3.0.3

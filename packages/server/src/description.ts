@@ -13,7 +13,7 @@ const PARAMETERS: Readonly<Record<string, object>> = {
 };
 
 /** Serves `/openapi.json`. Describes the routes that are added later. */
-export async function describeRoutes(server: HttpServer, version: string): Promise<void> {
+export async function describeRoutes(server: HttpServer, version: string, isNode: boolean): Promise<void> {
   await server.register(swagger, {
     openapi: {
       openapi: '3.1.0',
@@ -27,7 +27,8 @@ export async function describeRoutes(server: HttpServer, version: string): Promi
     transform: ({ schema, url, route }) => {
       // Fastify names the rest of a path `*`.
       const path = url.replace(/\*$/, ':key');
-      return { schema: operationOf(schema, path, String(route.method)), url: path };
+      const declared = isNode && !path.startsWith('/health') ? withClusterHeaders(schema) : schema;
+      return { schema: operationOf(declared, path, String(route.method)), url: path };
     },
   });
   let description: object | undefined;
@@ -36,6 +37,14 @@ export async function describeRoutes(server: HttpServer, version: string): Promi
     { schema: { hide: true } },
     () => (description ??= withNamedSchemas(server.swagger())),
   );
+}
+
+function withClusterHeaders({ heeds = [], sends = [], ...schema }: FastifySchema = {}): FastifySchema {
+  return {
+    ...schema,
+    heeds: [...heeds, 'Htkv-Consistency', 'Htkv-After'],
+    sends: [...sends, 'Htkv-Position'],
+  };
 }
 
 function operationOf(schema: FastifySchema, path: string, method: string): FastifySchema {

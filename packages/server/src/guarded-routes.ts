@@ -7,6 +7,7 @@ import type { Namespace } from '@htkv/namespaces';
 import type { FastifyRequest } from 'fastify';
 
 import type { AccessControl } from './access/access-control.ts';
+import { sendPositions } from './access/consistency.ts';
 import { namespaceOf } from './access/exchange.ts';
 import type { CheckedLimits } from './access/limits.ts';
 import { Quota } from './access/quota.ts';
@@ -23,6 +24,7 @@ import { traceRequests } from './observation/tracing.ts';
 import { RepeatableRequests } from './repetition/repeatable-requests.ts';
 import { addAdminRoutes } from './routes/admin-routes.ts';
 import { addBatchRoutes } from './routes/batch-routes.ts';
+import { addClusterRoutes } from './routes/cluster-routes.ts';
 import { addCounterRoutes } from './routes/counter-routes.ts';
 import { addKvRoutes } from './routes/kv-routes.ts';
 import { addNamespaceRoutes } from './routes/namespace-routes.ts';
@@ -36,7 +38,7 @@ import { addWatchRoutes } from './routes/watch-routes.ts';
 import type { HttpServer } from './schema-types.ts';
 import type { ServedStore } from './served-store.ts';
 import type { ServerContext } from './server-context.ts';
-import type { ServerOptions } from './server-options.ts';
+import type { ResolvedOptions } from './server-options.ts';
 import { SharedCounts } from './observation/shared-counts.ts';
 import type { ThreadPart } from './thread-part.ts';
 import { TierCount } from './tier-count.ts';
@@ -58,12 +60,12 @@ const DISK_BYTES_MAX = 50 * 1024 ** 3;
 
 export async function addGuardedRoutes(
   server: HttpServer,
-  options: ServerOptions,
+  options: ResolvedOptions,
   access: AccessControl,
   limits: CheckedLimits,
   thread: ThreadPart,
 ): Promise<void> {
-  const { store, auth, namespaces, version = '0.0.0', diskBytesMax = DISK_BYTES_MAX } = options;
+  const { store, cluster, auth, namespaces, version = '0.0.0', diskBytesMax = DISK_BYTES_MAX } = options;
   const { counts, run } = thread;
   const reads = new DurableReads(store);
   const writer = new LoneWrites(store, counts);
@@ -78,12 +80,14 @@ export async function addGuardedRoutes(
     const namespace = namespaces!.namespace(name);
     return { namespace, writer: new LoneWrites(namespace.store, counts) };
   };
-  const repeatable = new RepeatableRequests({ store, reads, run, targetOf });
+  const repeatable = new RepeatableRequests({ store, cluster, reads, run, targetOf });
   const types = store.supports.systemKeys ? new MediaTypes(store) : undefined;
   const latestVersion = (): number => store.latestVersion?.() ?? 0;
   const keys: KeySpace = { store, types, reads, hidden: HIDDEN, latestVersion };
   const context: ServerContext = {
     store,
+    cluster,
+    clock: cluster ?? Date,
     thread,
     version,
     diskBytesMax,
@@ -102,7 +106,8 @@ export async function addGuardedRoutes(
   };
 
   traceRequests(server, version);
-  guardRoutes(server, access, limits, thread);
+  guardRoutes(server, access, limits, thread, cluster);
+  if (cluster !== undefined) sendPositions(server, cluster);
   repeatable.heedIn(server);
   context.bodies.parseJsonIn(server);
   await addDataRoutes(server, context, '', () => holdsNamespaces(store));
@@ -124,9 +129,10 @@ export async function addGuardedRoutes(
   // The main thread answers the rest.
   if (thread.handOn !== undefined) return;
   addStatsRoutes(server, context);
-  addSessionRoute(server, namespaces);
+  addSessionRoute(server, namespaces, cluster !== undefined);
   addAdminRoutes(server, context);
   addBackupRoute(server, context);
+  if (cluster !== undefined) addClusterRoutes(server, cluster);
   if (auth !== undefined) addUserRoutes(server, auth, access);
 }
 

@@ -1,4 +1,5 @@
 /** What the routes share. */
+import type { ClusterStore } from '@htkv/cluster';
 import type { FastifyRequest } from 'fastify';
 
 import type { AccessControl } from './access/access-control.ts';
@@ -8,9 +9,13 @@ import type { UserData } from './data/user-data.ts';
 import type { ServedStore } from './served-store.ts';
 import type { ThreadPart } from './thread-part.ts';
 import type { TierCount } from './tier-count.ts';
+import type { Clock } from './wire/expiry.ts';
 
 export interface ServerContext {
   readonly store: ServedStore;
+  /** Undefined unless the server is a node; then `store` reads its replica. */
+  readonly cluster: ClusterStore | undefined;
+  readonly clock: Clock;
   readonly thread: ThreadPart;
   readonly tiers: TierCount;
   readonly access: AccessControl;

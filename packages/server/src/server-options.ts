@@ -1,8 +1,12 @@
 /** The options of a server, and what its caller gets. */
 import type { AuthService } from '@htkv/auth';
+import type { ClusterStore } from '@htkv/cluster';
 import type { StorageManager } from '@htkv/namespaces';
 
 import type { ServedStore } from './served-store.ts';
+
+export const DEFAULT_HOST = '127.0.0.1';
+export const DEFAULT_PORT = 8080;
 
 export type LogLevel = 'fatal' | 'error' | 'warn' | 'info' | 'debug' | 'trace' | 'silent';
 
@@ -21,8 +25,8 @@ export interface ServerLimits {
 }
 
 export interface ServerOptions {
-  /** The server never closes it. */
-  readonly store: ServedStore;
+  /** The server never closes it. A `ClusterStore` makes the server a node of that cluster. */
+  readonly store: ServedStore | ClusterStore;
   /** Checks the tokens of API keys. Needed for a store that has any. */
   readonly auth?: AuthService | undefined;
   /** Serves the namespaces of this storage below `/ns/`. If it is over `store`, no other route shows their keys. */
@@ -58,6 +62,12 @@ export interface ServerOptions {
   readonly diskBytesMax?: number | undefined;
   /** `info` unless given; lines of JSON on standard error. `debug` has a line for each request. */
   readonly logLevel?: LogLevel | undefined;
+}
+
+/** The options with the store as the routes use it. */
+export interface ResolvedOptions extends ServerOptions {
+  readonly store: ServedStore;
+  readonly cluster: ClusterStore | undefined;
 }
 
 export interface KvServer extends AsyncDisposable {

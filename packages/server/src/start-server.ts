@@ -6,17 +6,26 @@ import cors from '@fastify/cors';
 import { CodedError } from '@htkv/engine';
 
 import { AccessControl } from './access/access-control.ts';
+import { closeAtFirstKey } from './access/first-key.ts';
 import { DEFAULT_LIMITS, type CheckedLimits } from './access/limits.ts';
 import { isLoopback } from './access/request-source.ts';
 import { reloadCertificate } from './certificate-files.ts';
+import { isCluster, NodeStore } from './cluster/node-store.ts';
 import { openSockets, unusedConnections } from './connections.ts';
 import { addConsoleRoutes } from './console/console-routes.ts';
 import { describeRoutes } from './description.ts';
 import { addGuardedRoutes } from './guarded-routes.ts';
 import { createHttpServer, METHODS } from './http-server.ts';
+import { refuseNamespaces } from './routes/cluster-routes.ts';
 import { addHealthRoutes } from './routes/health-routes.ts';
 import type { HttpServer } from './schema-types.ts';
-import type { KvServer, ServerOptions } from './server-options.ts';
+import {
+  DEFAULT_HOST,
+  DEFAULT_PORT,
+  type KvServer,
+  type ResolvedOptions,
+  type ServerOptions,
+} from './server-options.ts';
 import type { ThreadPart } from './thread-part.ts';
 
 export interface ThreadServer extends KvServer {
@@ -31,30 +40,41 @@ const LOCKED_OUT =
 /** How long requests may still run when the server stops. `docker stop` kills after ten seconds, and the store has to close too. */
 const STOP_MS = 5000;
 
-/** As `serveStore`, perhaps beside other threads that serve the same store. */
-export async function startServer(options: ServerOptions, thread: ThreadPart): Promise<ThreadServer> {
-  const { store, auth, isOpen = false, origins = [], tls } = options;
-  const { host = '127.0.0.1', port = 8080, version = '0.0.0' } = options;
+/** As `serveStore`, perhaps beside other threads that serve the same store. `placeholder` has the port until this server listens. */
+export async function startServer(
+  settings: ServerOptions,
+  thread: ThreadPart,
+  placeholder?: AsyncDisposable,
+): Promise<ThreadServer> {
+  const options = resolved(settings);
+  const { store, cluster, auth, isOpen = false, origins = [], tls } = options;
+  const { host = DEFAULT_HOST, port = DEFAULT_PORT, version = '0.0.0' } = options;
   const limits: CheckedLimits = { ...DEFAULT_LIMITS, ...given(options.limits ?? {}) };
-  const access = new AccessControl({ store, auth, isOpen, origins, counts: thread.counts });
+  const access = new AccessControl({ store, cluster, auth, isOpen, origins, counts: thread.counts });
+  const since = cluster?.position ?? 0;
   const isLockedOut = await requireSafe(access, options, host, thread);
 
   const server = createHttpServer(options, limits, thread);
   if (isLockedOut) server.log.warn(LOCKED_OUT);
   const unused = unusedConnections(server);
   const open = openSockets(server);
-  await describeRoutes(server, version);
+  await describeRoutes(server, version, cluster !== undefined);
   if (origins.length > 0) {
     await server.register(cors, { origin: [...origins], methods: [...METHODS], exposedHeaders: '*' });
   }
-  await server.register(async (scope) => addHealthRoutes(scope as HttpServer, { store, version }));
+  await server.register(async (scope) => addHealthRoutes(scope as HttpServer, { store, cluster, version }));
   await server.register(async (scope) => addConsoleRoutes(scope as HttpServer));
   await server.register(async (scope) =>
     addGuardedRoutes(scope as HttpServer, options, access, limits, thread),
   );
+  if (cluster !== undefined) refuseNamespaces(server);
   const place = { host, port, reusePort: thread.sharesPort };
+  await server.ready();
+  await placeholder?.[Symbol.asyncDispose]();
   await server.listen(place);
   reloadCertificate(server, tls);
+  if (cluster !== undefined && !isOpen && !access.isClosed)
+    server.server.once('close', closeAtFirstKey(cluster, access, since));
 
   const close = (): Promise<void> => stop(server, unused, open);
   const { address, family, port: taken } = server.server.address() as AddressInfo;
@@ -66,6 +86,14 @@ export async function startServer(options: ServerOptions, thread: ThreadPart): P
     answer: (request, response) => server.routing(request, response),
     [Symbol.asyncDispose]: close,
   };
+}
+
+function resolved(options: ServerOptions): ResolvedOptions {
+  const { store, namespaces } = options;
+  if (!isCluster(store)) return { ...options, store, cluster: undefined };
+  if (namespaces !== undefined)
+    throw new CodedError('SERVER_CONFIG', 'expected no namespaces: a cluster has none');
+  return { ...options, store: new NodeStore(store), cluster: store };
 }
 
 /**

@@ -4,16 +4,19 @@
  * token is needed.
  */
 import type { AuthService } from '@htkv/auth';
+import type { ClusterStore } from '@htkv/cluster';
 import type { FastifyRequest } from 'fastify';
 
 import { HttpFailure } from '../http-failure.ts';
 import type { SharedCounts } from '../observation/shared-counts.ts';
 import type { ServedStore } from '../served-store.ts';
 import { Caller, tokenNeeded, unauthenticated } from './caller.ts';
+import { requireContact } from './consistency.ts';
 import { isLocal, isOwnPage } from './request-source.ts';
 
 export interface AccessOptions {
   readonly store: ServedStore;
+  readonly cluster: ClusterStore | undefined;
   readonly auth: AuthService | undefined;
   readonly isOpen: boolean;
   /** Of pages of other sites that may send requests. */
@@ -28,6 +31,9 @@ export interface LongRequest {
   /** Ends the request. Called once. */
   readonly fail: (error: unknown) => void;
 }
+
+/** The prefix of the records of API keys. */
+export const API_KEYS = 'auth/apikey/key-';
 
 const THIS_MACHINE = new Caller(['admin']);
 const EVERYONE = new Caller(['write']);
@@ -47,13 +53,18 @@ export class AccessControl {
   }
 
   async hasKeys(): Promise<boolean> {
-    const first = await this.#options.store.keys({ prefix: 'auth/apikey/key-', limit: 1 }).toArray();
+    const first = await this.#options.store.keys({ prefix: API_KEYS, limit: 1 }).toArray();
     return first.length > 0;
   }
 
   /** Whether a user was ever made. The secret is all that stays of revoked keys and deleted users. */
   async hasSecret(): Promise<boolean> {
     return this.#options.store.has('auth/secret');
+  }
+
+  /** Whether this thread knows that requests need a token. */
+  get isClosed(): boolean {
+    return this.#isClosed;
   }
 
   /** From now on every thread asks for a token, so that revoking the last key opens nothing. */
@@ -97,9 +108,11 @@ export class AccessControl {
   }
 
   async #recheckAll(): Promise<void> {
+    const { cluster } = this.#options;
     // All at once, so that each token is checked once.
     const checks = Array.from(this.#followed, async ([request, { check, fail }]) => {
       try {
+        if (cluster !== undefined) requireContact(cluster, request);
         await this.recheck(request, check);
       } catch (error) {
         if (this.#followed.delete(request)) fail(error);

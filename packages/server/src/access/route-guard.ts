@@ -1,4 +1,5 @@
 /** What comes before the body of each request is read: it is counted, its caller is identified, and its declaration is enforced. */
+import type { ClusterStore } from '@htkv/cluster';
 import type { FastifyRequest, FastifySchema, onRequestAsyncHookHandler } from 'fastify';
 
 import { invalidRequest } from '../http-failure.ts';
@@ -6,6 +7,7 @@ import type { HttpServer } from '../schema-types.ts';
 import type { ThreadPart } from '../thread-part.ts';
 import type { AccessControl } from './access-control.ts';
 import { AuditLog } from './audit-log.ts';
+import { barrierOf } from './consistency.ts';
 import { isWrite, requireDeclaredParts } from './declared-parts.ts';
 import { Exchange } from './exchange.ts';
 import { limitRequests, type CheckedLimits } from './limits.ts';
@@ -17,6 +19,7 @@ export function guardRoutes(
   access: AccessControl,
   limits: CheckedLimits,
   { counts, durations }: ThreadPart,
+  cluster: ClusterStore | undefined,
 ): void {
   const admit = limitRequests(server, limits, counts);
   const audit = new AuditLog();
@@ -28,6 +31,7 @@ export function guardRoutes(
     const isAdministration = needs === 'admin' && (writes || url === '/admin/backup');
     const checkHeaders = writes ? requireDeclaredParts(route) : undefined;
     const takesQueryToken = hasParameter(schema, 'access_token');
+    const barrier = cluster && barrierOf(cluster, route);
 
     const guard: onRequestAsyncHookHandler = async (request, reply) => {
       const exchange = (request.exchange = new Exchange(request.raw, reply.raw));
@@ -42,6 +46,7 @@ export function guardRoutes(
       // Its line of the audit log would not name the caller.
       if (isAdministration && exchange.hasEnded) throw invalidRequest('the client has left');
       admit(exchange, request.raw.socket);
+      if (barrier !== undefined) await barrier(request);
       await access.identify(request);
       requireScope(request, needs);
       checkHeaders?.(request);

@@ -4,7 +4,11 @@ import type { StorageManager } from '@htkv/namespaces';
 import type { HttpServer } from '../schema-types.ts';
 
 /** `server` has to identify callers. The response is the `Session` of the page. */
-export function addSessionRoute(server: HttpServer, namespaces: StorageManager | undefined): void {
+export function addSessionRoute(
+  server: HttpServer,
+  namespaces: StorageManager | undefined,
+  isNode: boolean,
+): void {
   server.route({
     method: 'GET',
     url: '/console/session',
@@ -19,6 +23,7 @@ export function addSessionRoute(server: HttpServer, namespaces: StorageManager |
         keyId: caller.keyId,
         scopes: caller.scopes,
         hasNamespaces: namespaces !== undefined,
+        isNode,
         grants: grants.filter(({ read }) => read.length > 0),
       });
     },

@@ -1,4 +1,5 @@
 /** Figures for Prometheus: of the process, of requests in all threads, and of the store. */
+import type { ClusterStats, ClusterStore } from '@htkv/cluster';
 import type { SingleNodeEngine } from '@htkv/engine';
 import { collectDefaultMetrics, Counter, Gauge, Registry } from '@prometheus-io/client';
 
@@ -42,6 +43,40 @@ const OF_ENGINE: readonly Figure<EngineStats>[] = [
   ],
 ];
 
+const OF_NODE: readonly Figure<ClusterStats>[] = [
+  ['htkv_cluster_position', 'How far this node has applied the commit order', ({ position }) => position],
+  [
+    'htkv_cluster_lag_records',
+    'Records of the log that it has not applied yet',
+    ({ lagRecords }) => lagRecords,
+  ],
+  ['htkv_cluster_silence_seconds', 'Time since it got a record', ({ silenceMs }) => silenceMs / 1000],
+  [
+    'htkv_cluster_waiting_commits',
+    'Its commits that wait for the log',
+    ({ waitingCommits }) => waitingCommits,
+  ],
+  ['htkv_cluster_log_bytes', 'Size of the replicated log', ({ logBytes }) => logBytes],
+  ['htkv_cluster_log_max_bytes', 'Size at which that takes no more writes', ({ logBytesMax }) => logBytesMax],
+  ['htkv_cluster_members', 'Members of the cluster, absent ones too', ({ members }) => members],
+  [
+    'htkv_cluster_values_elsewhere',
+    'Long values that only other nodes keep',
+    ({ valuesElsewhere }) => valuesElsewhere,
+  ],
+  [
+    'htkv_cluster_values_fetched_total',
+    'Values fetched from other nodes',
+    ({ valuesFetched }) => valuesFetched,
+  ],
+  ['htkv_cluster_values_dropped_total', 'Values left to their owners', ({ valuesDropped }) => valuesDropped],
+  [
+    'htkv_cluster_short_of_space',
+    '1 if sets are refused because a node is nearly full',
+    ({ isShortOfSpace }) => Number(isShortOfSpace),
+  ],
+];
+
 const OF_SERVER: readonly Figure<SharedCounts>[] = [
   ['http_requests_in_flight', 'Requests that are not answered yet', (counts) => counts.sum('requests')],
   ['htkv_watches', 'Clients that follow changes', (counts) => counts.sum('watches')],
@@ -53,10 +88,12 @@ const OF_SERVER: readonly Figure<SharedCounts>[] = [
 export class Metrics {
   readonly #registry = new Registry();
   readonly #store: ServedStore;
+  readonly #cluster: ClusterStore | undefined;
   readonly #thread: ThreadPart;
 
-  constructor({ store, thread }: Pick<ServerContext, 'store' | 'thread'>) {
+  constructor({ store, cluster, thread }: Pick<ServerContext, 'store' | 'cluster' | 'thread'>) {
     this.#store = store;
+    this.#cluster = cluster;
     this.#thread = thread;
     collectDefaultMetrics({ register: this.#registry });
   }
@@ -70,6 +107,7 @@ export class Metrics {
     this.#update(OF_SERVER, counts);
     const stats = this.#store.stats?.();
     if (stats !== undefined) this.#update(OF_ENGINE, stats);
+    if (this.#cluster !== undefined) this.#update(OF_NODE, this.#cluster.stats());
     const all = [await durations.figures(), ...(await otherDurations())];
     return `${await this.#registry.metrics()}\n${await RequestDurations.textOf(all)}`;
   }

@@ -1,20 +1,77 @@
-/** `htkv-server init`: makes the first user of a store, with an API key that may do everything. */
+/** `htkv-server init`: makes the first user of a store or a cluster, with an API key that may do everything. */
 import { randomBytes } from 'node:crypto';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 
 import { createArgon2AesGcmAuth } from '@htkv/auth';
-import type { StoreConfig } from '@htkv/engine';
+import type { ClusterStore } from '@htkv/cluster';
+import { errorCode, SingleNodeEngine } from '@htkv/engine';
 
-import { configFailure } from './environment.ts';
+import type { ClusterSettings } from './cluster-settings.ts';
+import type { Settings } from './environment.ts';
+import { openCluster } from './open-cluster.ts';
 import { openEngine } from './open-engine.ts';
+import { stopRequestOf, type Surroundings } from './surroundings.ts';
+import { configFailure } from './variables.ts';
 
 /** Resolves with the token, which is stored nowhere. Rejects with `SERVER_CONFIG` if the store has users. */
-export async function createFirstKey(store: StoreConfig, masterKey: Uint8Array): Promise<string> {
+export async function createFirstKey(
+  { store, cluster }: Settings,
+  masterKey: Uint8Array,
+  surroundings: Surroundings,
+): Promise<string> {
+  if (cluster !== undefined) return createInCluster(store, cluster, masterKey, surroundings);
   // The server warns of a store that is too small when it starts.
   const engine = await openEngine(store, () => undefined);
+  return createAndClose(engine, engine, masterKey);
+}
+
+/** Through a temporary replica that is no member, so it works beside a running node and without any. */
+async function createInCluster(
+  { dataDir: ofNode, ...engine }: Settings['store'],
+  settings: ClusterSettings,
+  masterKey: Uint8Array,
+  surroundings: Surroundings,
+): Promise<string> {
+  const { signal } = stopRequestOf(surroundings);
+  // An empty log would lock that data out.
+  const create = (await hasData(ofNode)) ? undefined : settings.create;
+  if (create === undefined)
+    surroundings.stderr.write(
+      `${ofNode} has data, so init joins a log and creates none: see docs/cluster.md\n`,
+    );
+  const dataDir = await mkdtemp(join(tmpdir(), 'htkv-init-'));
   try {
-    const auth = createArgon2AesGcmAuth(engine, masterKey);
+    const options = { ...settings, node: undefined, member: false, create, dataDir, engine, signal };
+    const cluster = await openCluster(options, surroundings);
+    return await createAndClose(cluster, cluster.replica, masterKey);
+  } finally {
+    await rm(dataDir, { recursive: true, force: true });
+  }
+}
+
+async function hasData(dataDir: string): Promise<boolean> {
+  try {
+    const engine = await SingleNodeEngine.open({ dataDir, readOnly: true, createIfMissing: false });
+    const sequence = engine.latestSequence();
+    await engine.close();
+    return sequence > 0;
+  } catch (error) {
+    if (errorCode(error) === 'STORAGE_NOT_FOUND') return false;
+    throw error;
+  }
+}
+
+async function createAndClose(
+  store: SingleNodeEngine | ClusterStore,
+  reader: SingleNodeEngine,
+  masterKey: Uint8Array,
+): Promise<string> {
+  try {
+    const auth = createArgon2AesGcmAuth(store, masterKey);
     await auth.check();
-    if (engine.count({ prefix: 'auth/user/usr-', limit: 1 }) > 0) {
+    if (reader.count({ prefix: 'auth/user/usr-', limit: 1 }) > 0) {
       throw configFailure('the store has users already; `htkvctl apikey create` makes another key');
     }
     // The password is random and not kept: `htkvctl user passwd --reset` sets one.
@@ -23,6 +80,6 @@ export async function createFirstKey(store: StoreConfig, masterKey: Uint8Array):
     await auth.settled();
     return token;
   } finally {
-    await engine.close();
+    await store.close();
   }
 }

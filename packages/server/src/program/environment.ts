@@ -2,20 +2,21 @@
  * The settings of the program, from the environment variables of TieredKV and a few more. A wrong one stops the start, with a
  * message that names it. One that has no meaning here gives a warning. Empty means not given.
  */
-import { readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { createSecureContext, type SecureContextOptions } from 'node:tls';
 
-import { CodedError, DEFAULT_CONFIG, type StoreConfig } from '@htkv/engine';
+import { DEFAULT_CONFIG, type StoreConfig } from '@htkv/engine';
 
 import type { TierSettings } from '../open-tier.ts';
 import type { LogLevel, ServerOptions } from '../server-options.ts';
-
-export type Environment = Readonly<Record<string, string | undefined>>;
+import { clusterOf, unusedClusterVariables, type ClusterSettings } from './cluster-settings.ts';
+import { configFailure, contentOf, listOf, numberOf, scaled, wrong, type Environment } from './variables.ts';
 
 export interface Settings {
   /** Undefined if everything stays on disk. */
   readonly tier: TierSettings | undefined;
+  /** Undefined unless the server is a node. */
+  readonly cluster: ClusterSettings | undefined;
   readonly store: StoreConfig & { readonly dataDir: string };
   readonly server: Omit<ServerOptions, 'store'>;
   /** How many threads answer requests. */
@@ -49,14 +50,21 @@ const OF_TIER = ['DISK_MIGRATION_AGE_HOURS', 'S3_BUCKET', 'S3_REGION', 'S3_ENDPO
   (name) => [name, NO_BUCKET] as const,
 );
 
-/** Throws `SERVER_CONFIG`. */
-export function settingsOf(environment: Environment): Settings {
+/** `isInit` says that they are for the command `init`. Throws `SERVER_CONFIG`. */
+export function settingsOf(environment: Environment, isInit = false): Settings {
   const env = Object.fromEntries(Object.entries(environment).filter(([, value]) => value !== ''));
   const tier = tierOf(env);
   const diskBytesMax = scaled(numberOf(env, 'DISK_MAX_SIZE_GB', 1, 1024 * 1024), GIB);
+  const threads = numberOf(env, 'HTTP_THREADS', 1, THREADS_MAX) ?? 1;
+  const cluster = clusterOf(env, isInit);
+  if (cluster !== undefined && threads > 1)
+    throw configFailure('expected HTTP_THREADS to be 1 with CLUSTER_SERVERS; start more nodes instead');
+  if (cluster !== undefined && tier !== undefined)
+    throw configFailure('expected no S3_BUCKET with CLUSTER_SERVERS: a cluster has no cold tier');
   return {
     tier,
-    threads: numberOf(env, 'HTTP_THREADS', 1, THREADS_MAX) ?? 1,
+    cluster,
+    threads,
     store: {
       dataDir: env['DATA_DIR'] ?? './data',
       memoryBudget:
@@ -82,34 +90,14 @@ export function settingsOf(environment: Environment): Settings {
       diskBytesMax,
       logLevel: levelOf(env),
     },
-    warnings: [...Object.entries(WITHOUT_EFFECT), ...(tier === undefined ? OF_TIER : [])]
+    warnings: [
+      ...Object.entries(WITHOUT_EFFECT),
+      ...(tier === undefined ? OF_TIER : []),
+      ...unusedClusterVariables(cluster),
+    ]
       .filter(([name]) => env[name] !== undefined)
       .map(([name, reason]) => `${name} has no effect: ${reason}`),
   };
-}
-
-export function configFailure(message: string): CodedError {
-  return new CodedError('SERVER_CONFIG', message);
-}
-
-function numberOf(env: Environment, name: string, least: number, most: number): number | undefined {
-  const text = env[name];
-  if (text === undefined) return undefined;
-  const value = /^\d{1,10}$/.test(text) ? Number(text) : Number.NaN;
-  if (value >= least && value <= most) return value;
-  throw wrong(name, `a whole number from ${least} to ${most}`, text);
-}
-
-/** What stands between commas. */
-function listOf(
-  env: Environment,
-  name: string,
-  isRight: (item: string) => boolean,
-  expected: string,
-): readonly string[] | undefined {
-  const items = env[name]?.split(',').map((item) => item.trim());
-  if (items?.every(isRight) !== false) return items;
-  throw wrong(name, expected, env[name]!);
 }
 
 /** An address, a range of them, or one of the names that Fastify has for some. */
@@ -124,10 +112,6 @@ function isNetwork(text: string): boolean {
 /** Whether a browser would name the site so. */
 function isOrigin(text: string): boolean {
   return URL.canParse(text) && new URL(text).origin === text;
-}
-
-function scaled(value: number | undefined, unit: number): number | undefined {
-  return value === undefined ? undefined : value * unit;
 }
 
 /** Nothing of it is looked for elsewhere. */
@@ -167,14 +151,6 @@ function tlsOf(env: Environment): ServerOptions['tls'] {
   }
 }
 
-function contentOf(path: string, name: string): Uint8Array {
-  try {
-    return readFileSync(path);
-  } catch (error) {
-    throw configFailure(`cannot read ${name}: ${(error as Error).message}`);
-  }
-}
-
 /** `RUST_LOG` may have a level for each module, as in `info,tieredkv=debug`; the most talkative one counts. */
 function levelOf(env: Environment): LogLevel | undefined {
   const name = env['LOG_LEVEL'] === undefined ? 'RUST_LOG' : 'LOG_LEVEL';
@@ -187,8 +163,4 @@ function levelOf(env: Environment): LogLevel | undefined {
   const ranks = words.map((word) => ['off', 'silent', ...LEVELS].indexOf(word) - 2);
   if (ranks.includes(-3)) throw wrong(name, `one of ${LEVELS.join(', ')}, silent`, text);
   return LEVELS[Math.max(...ranks)] ?? 'silent';
-}
-
-function wrong(name: string, expected: string, text: string): CodedError {
-  return configFailure(`expected ${name} to be ${expected}, got ${JSON.stringify(text)}`);
 }

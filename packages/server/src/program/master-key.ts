@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 
 import { parseMasterKey } from '@htkv/auth';
 
-import { configFailure, type Environment } from './environment.ts';
+import { configFailure, type Environment } from './variables.ts';
 
 /** Undefined if there is none. Throws `SERVER_CONFIG`, without any part of the key in the message. */
 export function masterKeyOf(env: Environment, file: string | undefined): Uint8Array | undefined {

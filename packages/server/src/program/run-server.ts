@@ -12,22 +12,11 @@ import { httpThreadData, runHttpThread } from '../threads/http-thread.ts';
 import { serveInThreads } from '../threads/serve-in-threads.ts';
 import { createFirstKey } from './create-first-key.ts';
 import { openEngine } from './open-engine.ts';
-import {
-  BUCKET_VARIABLES,
-  configFailure,
-  settingsOf,
-  type Environment,
-  type Settings,
-} from './environment.ts';
+import { BUCKET_VARIABLES, settingsOf, type Settings } from './environment.ts';
 import { masterKeyOf } from './master-key.ts';
-
-/** `process`, or a substitute. */
-export interface Surroundings {
-  readonly env: Environment;
-  readonly stdout: { write(text: string): unknown };
-  readonly stderr: { write(text: string): unknown };
-  once(signal: 'SIGINT' | 'SIGTERM', listener: () => void): unknown;
-}
+import { serveNode } from './serve-node.ts';
+import { stopRequestOf, type Surroundings } from './surroundings.ts';
+import { configFailure } from './variables.ts';
 
 const OPTIONS = {
   open: { type: 'boolean' },
@@ -52,7 +41,8 @@ Environment:
   HTTP_PORT               port, 8080 unless given; 0 takes a free one
   HTTP_HOST               address to listen on, 127.0.0.1 unless given
   LOG_LEVEL               fatal, error, warn, info, debug, trace or silent; info unless given
-  and more in docs/server.md
+  CLUSTER_SERVERS         URLs of NATS servers, with commas: makes this server a node of a cluster
+  and more in docs/server.md and docs/cluster.md
 
 Exit codes: 0 it was told to stop, 1 it failed, 2 a setting is wrong
 `;
@@ -83,14 +73,14 @@ export async function runServer(
       stdout.write(values.help === true ? HELP : `${version}\n`);
       return 0;
     }
-    const settings = settingsOf(env);
+    const settings = settingsOf(env, command === 'init');
     for (const warning of settings.warnings) stderr.write(`warning: ${warning}\n`);
     const masterKey = masterKeyOf(env, values['master-key-file']);
     if (command === 'init') {
       if (masterKey === undefined) {
         throw configFailure('expected a master key; `openssl rand -hex 32 > master.key` makes one');
       }
-      stdout.write(`${await createFirstKey(settings.store, masterKey)}\n`);
+      stdout.write(`${await createFirstKey(settings, masterKey, surroundings)}\n`);
       stderr.write('This token may do everything, and is not shown again.\n');
       return 0;
     }
@@ -98,18 +88,20 @@ export async function runServer(
       throw configFailure('expected HTTP_THREADS to be 1: this program has not named its module');
     }
     const isOpen = values.open === true;
-    await serve(
-      { ...settings, server: { ...settings.server, isOpen, trustsLocal: values['trust-local'], version } },
-      masterKey,
-      surroundings,
-      program,
-    );
+    const server = { ...settings.server, isOpen, trustsLocal: values['trust-local'], version };
+    if (settings.cluster === undefined)
+      await serve({ ...settings, server }, masterKey, surroundings, program);
+    else await serveNode({ ...settings, server }, settings.cluster, masterKey, surroundings);
     return 0;
   } catch (error) {
     const { message } = error as Error;
     const code = errorCode(error);
     stderr.write(`error: ${message}${code === undefined ? '' : ` (${code})`}\n`);
-    return code === 'SERVER_CONFIG' || code?.startsWith('ERR_PARSE_ARGS') === true ? 2 : 1;
+    return code === 'SERVER_CONFIG' ||
+      code === 'CLUSTER_CONFIG' ||
+      code?.startsWith('ERR_PARSE_ARGS') === true
+      ? 2
+      : 1;
   }
 }
 
@@ -120,9 +112,7 @@ async function serve(
   program: URL | undefined,
 ): Promise<void> {
   // Before the store is opened, so that a signal in the meantime is not lost.
-  const stopped = new Promise<void>((resolve) => {
-    for (const signal of ['SIGINT', 'SIGTERM'] as const) surroundings.once(signal, resolve);
-  });
+  const { stopped } = stopRequestOf(surroundings);
   const warn = (message: string): void => void surroundings.stderr.write(`warning: ${message}\n`);
   const engine = await openEngine({ ...store, wrapVersions: true }, warn);
   try {

@@ -11,6 +11,10 @@ export interface KeptWrite {
   readonly commit?: Commit;
   /** The value of a counter after the write, or the number of keys that were deleted. */
   readonly sum?: number | undefined;
+  /** In a cluster, in place of `commit`: the id under which the nodes keep it. */
+  readonly requestId?: string;
+  /** In a cluster, in place of `sum`: the keys of a range that were deleted before that commit. */
+  readonly removedBefore?: number;
 }
 
 /** Where and for how long a write is kept. */

@@ -6,9 +6,8 @@ import { ANSWERS } from '../data/own-records.ts';
 import type { CounterChange, RangeDeletion, Writer } from '../data/writer.ts';
 import { answeredElsewhere } from '../http-failure.ts';
 import type { KeptWrite, Mark } from './kept-write.ts';
+import { deleteAllButLast, removedBy } from './range-deletion.ts';
 
-/** Keys that one commit of a range deletes. */
-const KEYS_AT_ONCE = 1024;
 /** Room for the receipt of a range, whose length does not grow with its commit. */
 const RANGE_RECEIPT_CHARACTERS = 200;
 
@@ -42,26 +41,15 @@ export class ReceiptWriter implements Writer {
   }
 
   /** The receipt is part of the last commit. After a crash before that, the same request deletes the rest. */
-  async clear({ parts, prepare, durability }: RangeDeletion): Promise<number> {
+  async clear(deletion: RangeDeletion): Promise<number> {
     const { store, writer } = this.#target;
-    await prepare();
-    let deletes: SingleInput[] = [];
-    let removed = 0;
-    const sumAfter = ({ existed }: Commit): number => removed + existed.filter(Boolean).length;
-    for (const part of parts) {
-      for await (const key of store.keys(part)) {
-        if (deletes.length === KEYS_AT_ONCE) {
-          removed = sumAfter(await writer.commit(deletes, { durability }));
-          deletes = [];
-        }
-        deletes.push({ type: 'delete', key });
-      }
-    }
+    const { removed, deletes } = await deleteAllButLast(store, writer, deletion);
+    const sumAfter = (last: Commit): number => removed + removedBy(last);
     const describe = (last: Commit): string => {
       const commit = { ...last, outcomes: [], existed: [], versions: [] };
       return this.#textOf({ commit, sum: sumAfter(last) }).padEnd(RANGE_RECEIPT_CHARACTERS);
     };
-    return sumAfter(await this.#commit(deletes, { durability }, describe));
+    return sumAfter(await this.#commit(deletes, { durability: deletion.durability }, describe));
   }
 
   async #commit(

@@ -5,6 +5,7 @@
 import { createHash } from 'node:crypto';
 import { callbackify } from 'node:util';
 
+import type { ClusterStore } from '@htkv/cluster';
 import type { Entry, KvStore } from '@htkv/engine';
 import type { Namespace } from '@htkv/namespaces';
 import type { FastifyReply, FastifyRequest, preHandlerHookHandler } from 'fastify';
@@ -14,6 +15,7 @@ import { ANSWERS } from '../data/own-records.ts';
 import type { Writer } from '../data/writer.ts';
 import { answeredElsewhere, HttpFailure, invalidRequest, notSupported } from '../http-failure.ts';
 import type { HttpServer } from '../schema-types.ts';
+import { ClusterWriter, withResultOf } from './cluster-writer.ts';
 import { decodeKeptWrite, type KeptWrite } from './kept-write.ts';
 import { ReceiptWriter } from './receipt-writer.ts';
 import { writerBehindMark } from './write-behind-mark.ts';
@@ -25,6 +27,7 @@ const UNANSWERED_MS = 60_000;
 
 export interface RepeatableParts {
   readonly store: KvStore;
+  readonly cluster: ClusterStore | undefined;
   readonly reads: DurableReads;
   /** The same in all threads of the server. */
   readonly run: string;
@@ -64,7 +67,7 @@ export class RepeatableRequests {
   }
 
   async #writerOf(request: FastifyRequest, reply: FastifyReply, name: string): Promise<Writer> {
-    const { store, reads, run, targetOf } = this.#parts;
+    const { store, cluster, reads, run, targetOf } = this.#parts;
     if (name.length === 0 || name.length > 255)
       throw invalidRequest('expected Idempotency-Key to have 1 to 255 characters');
     if (!store.supports.systemKeys) throw notSupported('Idempotency-Key');
@@ -97,11 +100,12 @@ export class RepeatableRequests {
           'expected another Idempotency-Key for another request',
         );
       }
-      const replay = replayOf(kept);
+      const replay = replayOf(cluster === undefined ? kept : withResultOf(cluster, kept));
       reply.header('idempotency-replayed', 'true');
       return replay;
     }
-    const mark = { key, kept: { request: digest, run }, expiresAt: Date.now() + KEPT_MS };
+    const mark = { key, kept: { request: digest, run }, expiresAt: (cluster ?? Date).now() + KEPT_MS };
+    if (cluster !== undefined) return new ClusterWriter(cluster, writer, mark);
     const target = namespace?.store ?? store;
     if (target.supports.receipts !== true) return writerBehindMark(writer, answers, mark);
     const hasReceipt = async (wanted: string): Promise<boolean> => (await find(wanted)) !== undefined;

@@ -7,7 +7,7 @@ import { invalidRequest } from '../http-failure.ts';
 import type { HttpServer } from '../schema-types.ts';
 import type { ServerContext } from '../server-context.ts';
 import { bytesOfText, EncodingSchema } from '../wire/byte-text.ts';
-import { expiryOf } from '../wire/expiry.ts';
+import { expiryOf, type Clock } from '../wire/expiry.ts';
 import { entryPieces, JsonEntrySchema } from '../wire/json-entry.ts';
 import { listPieces } from '../wire/json-pieces.ts';
 import { DurabilitySchema, FailureSchema, sendPieces } from './route-schemas.ts';
@@ -118,7 +118,7 @@ const ReadAnswer = Type.Object(
 );
 const tags = ['batches'];
 
-export function addBatchRoutes(server: HttpServer, { dataFor }: ServerContext): void {
+export function addBatchRoutes(server: HttpServer, { dataFor, clock }: ServerContext): void {
   server.route({
     method: 'POST',
     url: '/batch',
@@ -143,15 +143,18 @@ export function addBatchRoutes(server: HttpServer, { dataFor }: ServerContext): 
       if (durability !== (request.query.durability ?? durability)) {
         throw invalidRequest('expected the same durability in the query and in the body');
       }
-      const { versions, ...result } = await dataFor(request).commit(commands.map(commandOf), {
-        atomic,
-        durability,
-        conditions: conditions.map(({ key, encoding, version }) => ({
-          key: bytesOfText(key, encoding),
-          version,
-        })),
-        ranges: ranges.map(contentOf),
-      });
+      const { versions, ...result } = await dataFor(request).commit(
+        commands.map((command) => commandOf(command, clock)),
+        {
+          atomic,
+          durability,
+          conditions: conditions.map(({ key, encoding, version }) => ({
+            key: bytesOfText(key, encoding),
+            version,
+          })),
+          ranges: ranges.map(contentOf),
+        },
+      );
       return {
         applied: result.applied,
         outcomes: [...result.outcomes],
@@ -187,12 +190,12 @@ export function addBatchRoutes(server: HttpServer, { dataFor }: ServerContext): 
   });
 }
 
-function commandOf(command: JsonCommand): KeyCommand {
+function commandOf(command: JsonCommand, clock: Clock): KeyCommand {
   const key = bytesOfText(command.key, command.encoding);
   const { encoding, ...rest } = command;
   if (rest.type === 'delete') return { ...rest, key };
   const { ttl, ...set } = rest;
-  const expiresAt = expiryOf(ttl, set.expiresAt, 'expiresAt');
+  const expiresAt = expiryOf(clock, ttl, set.expiresAt, 'expiresAt');
   return { ...set, key, value: bytesOfText(set.value, encoding, 'value'), expiresAt };
 }
 

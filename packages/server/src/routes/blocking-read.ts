@@ -20,7 +20,7 @@ export async function awaitChange(
   request: FastifyRequest,
   key: Uint8Array,
   seconds: number,
-  { dataFor, access, watches, onStop }: ServerContext,
+  { dataFor, access, watches, onStop, clock }: ServerContext,
 ): Promise<void> {
   const { exchange, headers } = request;
   const data = dataFor(request);
@@ -49,7 +49,7 @@ export async function awaitChange(
       return done === true && end();
     });
     // An expiry is no change in the log.
-    const leftMs = Math.min(endsAt - performance.now(), (head?.expiresAt ?? Infinity) - Date.now());
+    const leftMs = Math.min(endsAt - performance.now(), (head?.expiresAt ?? Infinity) - clock.now());
     const round = new AbortController();
     const signal = AbortSignal.any([round.signal, over.signal]);
     await Promise.race([

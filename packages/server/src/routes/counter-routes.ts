@@ -20,7 +20,7 @@ const CounterQuery = Type.Object(
 const CounterBody = Type.Object({ by: By }, { title: 'Increment', ...strict });
 const CounterAnswer = Type.Object({ value: Type.Integer() }, { title: 'Counter' });
 
-export function addCounterRoutes(server: HttpServer, { dataFor }: ServerContext): void {
+export function addCounterRoutes(server: HttpServer, { dataFor, clock }: ServerContext): void {
   server.route({
     method: 'POST',
     url: '/counters/*',
@@ -44,7 +44,7 @@ export function addCounterRoutes(server: HttpServer, { dataFor }: ServerContext)
       const value = await dataFor(request).increment({
         key: keyOf(request, query.encoding),
         by: query.by ?? body.by ?? 1,
-        expiresAt: expiryOf(query.ttl, query.expires, 'expires'),
+        expiresAt: expiryOf(clock, query.ttl, query.expires, 'expires'),
         condition: writeCondition(request.headers),
         durability: query.durability,
       });

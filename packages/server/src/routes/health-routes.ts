@@ -1,6 +1,7 @@
 /** Whether the server works: without a token, because what restarts it has none. */
 import { Type } from 'typebox';
 
+import { CUT_OFF, isCutOff } from '../access/consistency.ts';
 import { HttpFailure } from '../http-failure.ts';
 import type { HttpServer } from '../schema-types.ts';
 import type { ServerContext } from '../server-context.ts';
@@ -11,7 +12,7 @@ const tags = ['status'];
 
 export function addHealthRoutes(
   server: HttpServer,
-  { store, version }: Pick<ServerContext, 'store' | 'version'>,
+  { store, cluster, version }: Pick<ServerContext, 'store' | 'cluster' | 'version'>,
 ): void {
   server.route({
     method: 'GET',
@@ -37,6 +38,8 @@ export function addHealthRoutes(
       },
       handler: async () => {
         await store.has('');
+        if (cluster !== undefined && isCutOff(cluster))
+          throw new HttpFailure(503, 'SERVER_NOT_READY', CUT_OFF);
         const reason = store.stats?.().readOnlyReason;
         if (reason === undefined || reason === 'openedReadOnly') return { status: 'healthy', version };
         throw new HttpFailure(503, 'SERVER_NOT_READY', `the store takes no writes: ${reason}`);

@@ -46,7 +46,7 @@ const DeletedAnswer = Type.Object({ key: Type.String(), deleted: Type.Boolean() 
 const tags = ['TieredKV'];
 const conditionalRead = { tags, heeds: ['If-Match', 'If-None-Match'], sends: ['ETag'] } as const;
 
-export function addKvRoutes(server: HttpServer, { dataFor, tiers }: ServerContext): void {
+export function addKvRoutes(server: HttpServer, { dataFor, tiers, clock }: ServerContext): void {
   server.route({
     method: 'GET',
     url: '/kv/*',
@@ -113,8 +113,8 @@ export function addKvRoutes(server: HttpServer, { dataFor, tiers }: ServerContex
       const misplaced = Object.keys(body).find((name) => MISPLACED.test(name));
       if (misplaced !== undefined)
         throw invalidRequest(`the body has no member ${misplaced}; see /openapi.json`);
-      const inQuery = expiryOf(query.ttl, query.expires, 'expires');
-      const inBody = expiryOf(body.ttl ?? undefined, body.expiresAt, 'expiresAt');
+      const inQuery = expiryOf(clock, query.ttl, query.expires, 'expires');
+      const inBody = expiryOf(clock, body.ttl ?? undefined, body.expiresAt, 'expiresAt');
       if (inQuery !== undefined && inBody !== undefined)
         throw invalidRequest('expected an expiry in the query or in the body, got both');
       const set = {

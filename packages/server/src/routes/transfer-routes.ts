@@ -75,7 +75,7 @@ const Snapshot = {
 /** `leavesNamespacesOut` says whether the exported store holds namespaces, which no range reaches. */
 export function addTransferRoutes(
   server: HttpServer,
-  { dataFor, memory, access }: ServerContext,
+  { dataFor, memory, access, clock }: ServerContext,
   leavesNamespacesOut: () => Promise<boolean>,
 ): void {
   // Read as it arrives, so that its length does not matter.
@@ -134,7 +134,7 @@ export function addTransferRoutes(
         throw encodingRefused('gzip');
       const condition = writeCondition(headers);
       if (condition?.ifVersion !== undefined) throw invalidRequest('expected If-Match of an import to be *');
-      const expiresAt = expiryOf(ttl, expires, 'expires');
+      const expiresAt = expiryOf(clock, ttl, expires, 'expires');
       const data = dataFor(request);
       const notes = new ImportNotes();
       const chunks: AsyncIterator<Uint8Array> = request.raw.iterator({ destroyOnReturn: false });

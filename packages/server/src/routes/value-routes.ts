@@ -54,7 +54,7 @@ const Bytes = {
 const tags = ['values'];
 
 export function addValueRoutes(server: HttpServer, context: ServerContext): void {
-  const { dataFor, tiers, bodies } = context;
+  const { dataFor, tiers, bodies, clock } = context;
   // Whatever its type is, a value is stored as it comes.
   bodies.keepBytesIn(server);
 
@@ -121,7 +121,7 @@ export function addValueRoutes(server: HttpServer, context: ServerContext): void
           type: 'set',
           key: keyOf(request, encoding),
           value: (request.body as Uint8Array | undefined) ?? new Uint8Array(),
-          expiresAt: expiryOf(ttl, expires, 'expires'),
+          expiresAt: expiryOf(clock, ttl, expires, 'expires'),
           ...writeCondition(request.headers),
         },
         typeOf(request.headers),

@@ -29,7 +29,7 @@ const Events = {
 
 export function addWatchRoutes(
   server: HttpServer,
-  { dataFor, watches, memory, access, onStop }: ServerContext,
+  { dataFor, watches, memory, access, onStop, cluster }: ServerContext,
 ): void {
   server.route({
     method: 'GET',
@@ -56,6 +56,8 @@ export function addWatchRoutes(
       // First, so that a refused watch ends no other.
       check();
       exchange.onEnd(watches.takeFor(exchange));
+      // The id may be from a node that is ahead of this one.
+      if (cluster !== undefined && typeof position === 'number') await cluster.reach(position);
       const events = await ChangeEvents.open(
         data.watch({ ...filter, ...(position === undefined ? {} : { since: position }) }),
         {

@@ -58,6 +58,8 @@ export async function importEntries(
         isLeftOut,
       } of some) {
         if (isLeftOut === true) continue;
+        // A long value gets a commit of its own: together with others it might be too large for a cluster's log.
+        if (value.length >= BATCH_BYTES) await commit();
         batch.push({
           type: 'set',
           key,

@@ -8,6 +8,9 @@ export const REQUEST_HEADERS = {
   Range: 'A part of the value, such as `bytes=0-99`.',
   'If-Range': 'The entity tag for which `Range` holds.',
   'Last-Event-ID': 'The id of the last event that the client has.',
+  'Htkv-Consistency':
+    '`linearizable` unless given. With `local` a read is answered from the replica at once.',
+  'Htkv-After': 'An `Htkv-Position`: the node catches up to it first.',
 } as const;
 
 export const RESPONSE_HEADERS = {
@@ -16,6 +19,7 @@ export const RESPONSE_HEADERS = {
   'Htkv-Expires-At': 'When the value is gone, in milliseconds since the epoch.',
   'Htkv-Sequence': '`since` for `/watch`: no later change is missed.',
   'Htkv-Left-Out': '`namespaces` if the store has any.',
+  'Htkv-Position': 'The position of the node in the commit order of the cluster.',
   'Content-Range': 'The part that the body has.',
   'Idempotency-Replayed': '`true` if this is the first result of a request that was sent before.',
   'Retry-After': 'Seconds after which the request may succeed.',

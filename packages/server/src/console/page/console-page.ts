@@ -5,6 +5,7 @@ import { button, element, isConfirmed, notices, notify } from './elements.ts';
 import { KeySpace } from './key-space.ts';
 import { KeyView } from './key-view.ts';
 import { namespaceView } from './namespace-view.ts';
+import { nodeView } from './node-view.ts';
 import { askJson, hasStatus, hasToken, setToken, TOKEN_REFUSED, type Session } from './server.ts';
 import { signInView, TOKEN_NOT_VALID } from './sign-in-view.ts';
 import { statisticsView } from './statistics-view.ts';
@@ -65,7 +66,7 @@ async function show(): Promise<void> {
   }
 }
 
-function tabsOf({ scopes, grants, hasNamespaces }: Session, signal: AbortSignal): Tab[] {
+function tabsOf({ scopes, grants, hasNamespaces, isNode }: Session, signal: AbortSignal): Tab[] {
   const spaces = grants.map((grant) => new KeySpace(grant));
   const outside = spaces.find(({ namespace }) => namespace === undefined);
   const isAdmin = scopes.includes('admin');
@@ -78,6 +79,11 @@ function tabsOf({ scopes, grants, hasNamespaces }: Session, signal: AbortSignal)
       view: () => namespaceView(spaces, isAdmin, show),
     },
     { name: 'Statistics', isOffered: outside?.mayRead('') === true, view: () => statisticsView(signal) },
+    {
+      name: 'Nodes',
+      isOffered: isNode && outside?.mayRead('') === true,
+      view: () => nodeView(isAdmin, signal),
+    },
     { name: 'Users', isOffered: isAdmin, view: userView },
   ];
 }

@@ -12,6 +12,8 @@ export interface Session {
   readonly keyId?: string;
   readonly scopes: readonly string[];
   readonly hasNamespaces: boolean;
+  /** Whether the server is a node of a cluster. */
+  readonly isNode: boolean;
   readonly grants: readonly Grant[];
 }
 

@@ -1,0 +1,54 @@
+/** How current the replica of a node has to be for a request: `Htkv-Consistency`, `Htkv-After` and `Htkv-Position`. */
+import type { ClusterStore } from '@htkv/cluster';
+import type { FastifyRequest, RouteOptions } from 'fastify';
+
+import { HttpFailure, invalidRequest } from '../http-failure.ts';
+import type { HttpServer } from '../schema-types.ts';
+import { isWrite } from './declared-parts.ts';
+
+/** A node that reaches the log gets a record every second, and an election among the log servers takes up to nine. */
+const SILENCE_MS_MAX = 10_000;
+
+/** They describe the node, and are needed most when it does not reach the log. */
+const LOCAL_ROUTES: ReadonlySet<string> = new Set(['/metrics', '/cluster']);
+
+export const CUT_OFF: string = `this node has not heard from the log for ${SILENCE_MS_MAX / 1000} seconds`;
+
+export function isCutOff(cluster: ClusterStore): boolean {
+  return cluster.silenceMs > SILENCE_MS_MAX;
+}
+
+/**
+ * What the requests of a route wait for before their token is checked, so that a key which was revoked at another node is refused.
+ * A write always passes the barrier: `local` must not let a revoked key write.
+ */
+export function barrierOf(
+  cluster: ClusterStore,
+  { method, schema, url }: RouteOptions,
+): (request: FastifyRequest) => Promise<void> {
+  const writes = isWrite(method, schema);
+  const unlessGiven = LOCAL_ROUTES.has(url) ? 'local' : 'linearizable';
+  return async ({ headers }) => {
+    const { 'htkv-consistency': consistency = unlessGiven, 'htkv-after': after } = headers;
+    if (consistency !== 'linearizable' && consistency !== 'local')
+      throw invalidRequest('expected Htkv-Consistency to be linearizable or local');
+    if (after !== undefined && !/^\d{1,15}$/.test(String(after)))
+      throw invalidRequest('expected Htkv-After to be the Htkv-Position of a response');
+    if (writes || consistency === 'linearizable') await cluster.reach();
+    if (after !== undefined) await cluster.reach(Number(after));
+  };
+}
+
+/** Ends a long request, such as a watch, that would miss changes and revocations without having asked for local reads. */
+export function requireContact(cluster: ClusterStore, { headers }: FastifyRequest): void {
+  if (headers['htkv-consistency'] !== 'local' && isCutOff(cluster))
+    throw new HttpFailure(503, 'CLUSTER_UNAVAILABLE', CUT_OFF);
+}
+
+/** Taken when the response is sent, so it includes all that the request has read or written. */
+export function sendPositions(server: HttpServer, cluster: ClusterStore): void {
+  server.addHook('onSend', (_request, reply, payload, done) => {
+    void reply.header('htkv-position', cluster.position);
+    done(null, payload);
+  });
+}

@@ -1,0 +1,103 @@
+/**
+ * A node of a cluster as the routes use it. Reads are local, because each request has passed one barrier before or has asked for
+ * none. Statistics and maintenance are those of the replica.
+ */
+import type { ClusterStore } from '@htkv/cluster';
+import type { KvStore, SingleNodeEngine, StoreSupport } from '@htkv/engine';
+import { BaseStore } from '@htkv/engine/store';
+
+import type { ServedStore } from '../served-store.ts';
+
+type Arguments<Call extends keyof KvStore> = KvStore[Call] extends (...all: infer All) => unknown
+  ? All
+  : never;
+
+/** By its members: a server without a cluster does not load the class. */
+export function isCluster(store: ServedStore | ClusterStore): store is ClusterStore {
+  return 'replica' in store && 'reach' in store;
+}
+
+export class NodeStore extends BaseStore implements ServedStore {
+  readonly supports: StoreSupport;
+  readonly #cluster: ClusterStore;
+  readonly #local: KvStore;
+
+  constructor(cluster: ClusterStore) {
+    super();
+    this.#cluster = cluster;
+    this.#local = cluster.local;
+    this.supports = cluster.local.supports;
+  }
+
+  getEntry(...all: Arguments<'getEntry'>): ReturnType<KvStore['getEntry']> {
+    return this.#local.getEntry(...all);
+  }
+
+  override has(...all: Arguments<'has'>): ReturnType<KvStore['has']> {
+    return this.#local.has(...all);
+  }
+
+  fullEntries(...all: Arguments<'fullEntries'>): ReturnType<KvStore['fullEntries']> {
+    return this.#local.fullEntries(...all);
+  }
+
+  override versions(...all: Arguments<'versions'>): ReturnType<KvStore['versions']> {
+    return this.#local.versions(...all);
+  }
+
+  override async count(...all: Arguments<'count'>): Promise<number> {
+    return this.#local.count(...all);
+  }
+
+  commit(...all: Arguments<'commit'>): ReturnType<KvStore['commit']> {
+    return this.#local.commit(...all);
+  }
+
+  watch(...all: Arguments<'watch'>): ReturnType<KvStore['watch']> {
+    return this.#local.watch(...all);
+  }
+
+  override system(name: string): KvStore {
+    return this.#local.system(name);
+  }
+
+  /** The cluster belongs to the caller of the server. */
+  async close(): Promise<void> {}
+
+  get coldReads(): number {
+    return this.#cluster.replica.coldReads;
+  }
+
+  latestSequence(): number {
+    return this.#cluster.position;
+  }
+
+  latestVersion(): number {
+    return this.#cluster.replica.latestVersion();
+  }
+
+  stats(): ReturnType<SingleNodeEngine['stats']> {
+    return this.#cluster.replica.stats();
+  }
+
+  flush(): ReturnType<SingleNodeEngine['flush']> {
+    return this.#cluster.replica.flush();
+  }
+
+  checkpoint(): ReturnType<SingleNodeEngine['checkpoint']> {
+    return this.#cluster.replica.checkpoint();
+  }
+
+  runCompactionNow(): ReturnType<SingleNodeEngine['runCompactionNow']> {
+    return this.#cluster.replica.runCompactionNow();
+  }
+
+  /** With the values that only other nodes have. */
+  takeSnapshot(): ReturnType<SingleNodeEngine['takeSnapshot']> {
+    return this.#cluster.local.takeSnapshot();
+  }
+
+  protected override now(): number {
+    return this.#cluster.now();
+  }
+}

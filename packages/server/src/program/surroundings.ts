@@ -1,0 +1,28 @@
+/** What the program uses of its process. */
+import type { Environment } from './variables.ts';
+
+/** `process`, or a substitute. */
+export interface Surroundings {
+  readonly env: Environment;
+  readonly stdout: { write(text: string): unknown };
+  readonly stderr: { write(text: string): unknown };
+  once(signal: 'SIGINT' | 'SIGTERM', listener: () => void): unknown;
+}
+
+export interface StopRequest {
+  readonly signal: AbortSignal;
+  readonly stopped: Promise<void>;
+}
+
+/** From now on Ctrl-C and SIGTERM do not end the process, but ask the caller to. */
+export function stopRequestOf(surroundings: Surroundings): StopRequest {
+  const controller = new AbortController();
+  const { promise: stopped, resolve } = Promise.withResolvers<void>();
+  for (const name of ['SIGINT', 'SIGTERM'] as const) {
+    surroundings.once(name, () => {
+      controller.abort(new Error(`stopped by ${name}`));
+      resolve();
+    });
+  }
+  return { signal: controller.signal, stopped };
+}

@@ -1,0 +1,71 @@
+/** `/cluster`: the nodes of the cluster that the server belongs to. */
+import type { ClusterStore } from '@htkv/cluster';
+import { Type } from 'typebox';
+
+import { HttpFailure } from '../http-failure.ts';
+import type { HttpServer } from '../schema-types.ts';
+import { FailureSchema, NoBody } from './route-schemas.ts';
+
+const NodeStatus = Type.Object(
+  {
+    node: Type.String(),
+    position: Type.Integer({ description: 'How far it has applied the commit order.' }),
+    valuesElsewhere: Type.Integer({ description: 'Long values that only other nodes keep.' }),
+  },
+  { title: 'ClusterNode' },
+);
+const ClusterAnswer = Type.Object(
+  {
+    nodes: Type.Array(NodeStatus, { description: 'Those that answer.' }),
+    absent: Type.Array(Type.String(), { description: 'The other members.' }),
+  },
+  { title: 'Cluster' },
+);
+const tags = ['cluster'];
+
+export function addClusterRoutes(server: HttpServer, cluster: ClusterStore): void {
+  server.route({
+    method: 'GET',
+    url: '/cluster',
+    schema: {
+      operationId: 'getCluster',
+      tags,
+      summary: 'The nodes of the cluster',
+      response: { 200: ClusterAnswer },
+    },
+    handler: async ({ exchange }) => {
+      exchange.caller.requireRole('read');
+      const nodes = await cluster.nodes();
+      const absent = cluster.members.filter((member) => !nodes.some(({ node }) => node === member));
+      return { nodes: [...nodes], absent };
+    },
+  });
+
+  server.route({
+    method: 'DELETE',
+    url: '/cluster/nodes/:node',
+    schema: {
+      operationId: 'removeNode',
+      tags,
+      summary: 'Remove a node from the members',
+      description: 'The others take over its values. It adds itself again when it is started.',
+      needs: 'admin',
+      response: { 204: NoBody, '4xx': FailureSchema },
+    },
+    handler: async (request, reply) => {
+      const { node } = request.params as { readonly node: string };
+      request.exchange.details = { node };
+      if (!(await cluster.removeNode(node)))
+        throw new HttpFailure(404, 'SERVER_NOT_FOUND', 'the cluster has no such member');
+      return reply.code(204).send(undefined);
+    },
+  });
+}
+
+/** Before the body and the headers are checked, so that every request gets the real reason. */
+export function refuseNamespaces(server: HttpServer): void {
+  const refuse = async (): Promise<never> => {
+    throw new HttpFailure(501, 'SERVER_NOT_SUPPORTED', 'a cluster has no namespaces');
+  };
+  for (const url of ['/ns', '/ns/*']) server.all(url, { schema: { hide: true }, onRequest: refuse }, refuse);
+}

@@ -1,0 +1,132 @@
+/** Proves, with a node that is cut off from the log and comes back, what each request waits for and what it may be shown. */
+import { MemoryLog } from '@htkv/cluster/testing';
+import { until } from '@htkv/development/real-time';
+import { expect, test, vi } from 'vitest';
+
+import type { Answer } from '../request.ts';
+import { keyAt, LOCAL, servedNode, servedPair, type ServedNode } from './served-cluster.ts';
+
+/** Sends a request to a node that is cut off, and lets the node come back once the request waits for the log. */
+async function behindBarrier<Result>(
+  log: MemoryLog,
+  { cluster }: ServedNode,
+  send: () => Promise<Result>,
+): Promise<Result> {
+  const reach = vi.spyOn(cluster, 'reach');
+  let isAnswered = false;
+  const answer = send().finally(() => (isAnswered = true));
+  await until(() => isAnswered || reach.mock.calls.length > 0);
+  log.rejoin(cluster.node);
+  return answer;
+}
+
+const positionOf = ({ headers }: Answer): string => headers.get('htkv-position')!;
+
+test('a read at a node that lags shows the latest write, behind one barrier; a local read shows the old value', async () => {
+  const { log, a, b } = await servedPair();
+  await b.send('PUT /values/k', 'old');
+  log.isolate('b');
+  const written = await a.send('PUT /values/k', 'new', { 'content-type': 'text/csv' });
+  const local = await b.send('GET /values/k', undefined, LOCAL);
+  expect(local.text).toBe('old');
+  expect(Number(positionOf(local))).toBeLessThan(Number(positionOf(written)));
+
+  const read = await behindBarrier(log, b, () => b.send('GET /values/k'));
+  expect([read.text, read.headers.get('etag'), read.headers.get('content-type')]).toEqual([
+    'new',
+    written.headers.get('etag'),
+    'text/csv',
+  ]);
+  expect(vi.mocked(b.cluster).reach.mock.calls).toEqual([[]]);
+});
+
+test('a local read with Htkv-After waits for that position', async () => {
+  const { log, a, b } = await servedPair();
+  log.isolate('b');
+  const after = { ...LOCAL, 'htkv-after': positionOf(await a.send('PUT /values/k', 'v')) };
+  expect((await behindBarrier(log, b, () => b.send('GET /values/k', undefined, after))).text).toBe('v');
+});
+
+test('headers that mean nothing, and a position of another cluster, are refused', async () => {
+  const node = await servedNode(new MemoryLog(), 'a');
+  for (const [headers, code] of [
+    [{ 'htkv-consistency': 'eventual' }, 'SERVER_REQUEST_INVALID'],
+    [{ ...LOCAL, 'htkv-after': '-1' }, 'SERVER_REQUEST_INVALID'],
+    [{ ...LOCAL, 'htkv-after': '999999' }, 'VALIDATION_RANGE'],
+  ] as const) {
+    const answer = await node.send('PUT /values/k', 'v', headers);
+    expect(answer).toMatchObject({ status: 400, json: { code } });
+    expect(positionOf(answer)).toMatch(/^\d+$/);
+  }
+  expect(await node.cluster.has('k')).toBe(false);
+});
+
+test.for([
+  ['GET /count', undefined, {}],
+  ['PUT /values/k', 'v', LOCAL],
+] as const)('a key that was revoked at another node is refused by %s', async ([line, body, more]) => {
+  const { log, a, b } = await servedPair();
+  const { keyId, headers } = await keyAt(a, 'write');
+  expect((await b.send('GET /count', undefined, headers)).status).toBe(200);
+  await b.auth.settled();
+  log.isolate('b');
+  await a.auth.revokeApiKey(keyId);
+  expect((await behindBarrier(log, b, () => b.send(line, body, { ...headers, ...more }))).status).toBe(401);
+});
+
+test('a node that got no request while there was a key needs a token afterwards too', async () => {
+  const { a, b } = await servedPair();
+  await a.auth.revokeApiKey((await keyAt(a, 'admin')).keyId);
+  await until(async () => (await b.send('GET /count')).status === 401);
+  expect((await b.send('PUT /values/k', 'v')).status).toBe(401);
+});
+
+test('a watch goes on at a node that is behind its id', async () => {
+  const { log, a, b } = await servedPair();
+  log.isolate('b');
+  const { sequence } = await a.cluster.commit([{ type: 'set', key: 'first', value: '' }]);
+  await a.cluster.put('second', '');
+  const headers = { ...LOCAL, 'last-event-id': String(sequence) };
+  const response = await behindBarrier(log, b, () => fetch(`${b.url}/watch`, { headers }));
+  expect(response.status).toBe(200);
+  let text = '';
+  for await (const piece of response.body!.pipeThrough(new TextDecoderStream())) {
+    text += piece;
+    if (text.includes('"key"')) break;
+  }
+  expect(text).toMatch(/^id: \d+\n\nid: \d+\nevent: set\ndata: \{"key":"second"/);
+});
+
+test('without the log, writes and linearizable reads get 503, and local reads and metrics go on', async () => {
+  const log = new MemoryLog();
+  const a = await servedNode(log, 'a');
+  await a.cluster.put('k', 'v');
+  const b = await servedNode(log, 'b', { timeoutMs: 1000 });
+  log.isolate('b');
+  const unavailable = { status: 503, json: { code: 'CLUSTER_UNAVAILABLE' } };
+  expect(await Promise.all([b.send('GET /values/k'), b.send('PUT /values/k', 'w')])).toMatchObject([
+    unavailable,
+    unavailable,
+  ]);
+  expect((await b.send('GET /values/k', undefined, LOCAL)).text).toBe('v');
+  expect((await b.send('GET /metrics')).status).toBe(200);
+});
+
+test('after ten seconds of silence a node is not ready, and ends its watches except the local ones', async () => {
+  const node = await servedNode(new MemoryLog(), 'a');
+  const [watch, local] = [
+    await fetch(`${node.url}/watch`),
+    await fetch(`${node.url}/watch`, { headers: LOCAL }),
+  ];
+  const silence = vi.spyOn(node.cluster, 'silenceMs', 'get').mockReturnValue(10_000);
+  expect((await node.send('GET /health/ready')).status).toBe(200);
+  silence.mockReturnValue(10_001);
+  expect(await node.send('GET /health/ready')).toMatchObject({
+    status: 503,
+    json: { code: 'SERVER_NOT_READY' },
+  });
+  expect((await node.send('GET /health/live')).status).toBe(200);
+  expect(await watch.text()).toMatch(/event: error\ndata: .*CLUSTER_UNAVAILABLE/);
+  await node.stop();
+  expect(await local.text()).not.toContain('error');
+});

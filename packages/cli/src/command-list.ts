@@ -32,6 +32,7 @@ const COMMANDS: readonly (readonly [name: string, load: LoadCommand])[] = [
   ['restore', async () => (await import('./commands/restore.ts')).addRestore],
   ['upgrade', async () => (await import('./commands/upgrade.ts')).addUpgrade],
   ['tier', async () => (await import('./commands/tier.ts')).addTier],
+  ['cluster', async () => (await import('./commands/cluster.ts')).addCluster],
   ['unlock', async () => (await import('./commands/unlock.ts')).addUnlock],
   ['reset-clock', async () => (await import('./commands/reset-clock.ts')).addResetClock],
   ['list-users', async () => (await import('./commands/list-users.ts')).addListUsers],

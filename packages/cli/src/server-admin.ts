@@ -1,19 +1,39 @@
-/** What administrators ask of a running server: maintenance, backups, users and API keys. */
-import { CodedError } from '@htkv/engine';
+/** What administrators ask of a running server: maintenance, backups, users, API keys and nodes. */
+import { CodedError, errorCode } from '@htkv/engine';
 
 import type { ShownKey, ShownUser, Users } from './users.ts';
 import { impatientFetch, type ServerPlace } from './store-place.ts';
 
 type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
 
-/** Sends a request once: it may not be one that can be made twice. Throws what the server refuses, with its code. */
-export async function askServer(
+/** Asks for `path` below `/admin/`. Throws what the server refuses, with its code. */
+export function askServer(
+  place: ServerPlace,
+  method: Method,
+  path: string,
+  body?: object,
+): Promise<Response> {
+  return sendOnce(place, method, `/admin/${path}`, body);
+}
+
+/** Asks for `path` below `/cluster`. Throws what the server refuses, with its code. */
+export async function askCluster(place: ServerPlace, method: Method, path: string): Promise<Response> {
+  try {
+    return await sendOnce(place, method, `/cluster${path}`);
+  } catch (error) {
+    if (errorCode(error) !== 'SERVER_ROUTE_NOT_FOUND') throw error;
+    throw new CodedError('SERVER_NOT_SUPPORTED', `the server at ${place.url} is no node of a cluster`);
+  }
+}
+
+/** The request may not be one that can be made twice. */
+async function sendOnce(
   { url, token }: ServerPlace,
   method: Method,
   path: string,
   body?: object,
 ): Promise<Response> {
-  const response = await impatientFetch(url)(`${url.replace(/\/$/, '')}/admin/${path}`, {
+  const response = await impatientFetch(url)(url.replace(/\/$/, '') + path, {
     method,
     headers: {
       ...(token === undefined ? {} : { authorization: `Bearer ${token}` }),

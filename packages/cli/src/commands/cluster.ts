@@ -1,0 +1,115 @@
+/** `cluster`: shows and removes the nodes of a running cluster, and makes a plain store of a node's directory. */
+import type { Command } from 'commander';
+
+import {
+  addCommand,
+  addServerOptions,
+  dataDirOf,
+  jsonOption,
+  placeOrFolderOf,
+  serverOption,
+  type CommandContext,
+  type CommandDefinition,
+  type JsonOption,
+} from '../command-context.ts';
+import { counted } from '../counted.ts';
+import { usage } from '../failure.ts';
+import { pathOf } from '../file-argument.ts';
+import { grouped, tableOf, type TableColumn } from '../plain-table.ts';
+import { withoutControls } from '../printable.ts';
+import { say } from '../say.ts';
+import { askCluster } from '../server-admin.ts';
+import type { ServerPlace } from '../store-place.ts';
+
+interface ClusterStatus {
+  readonly nodes: readonly {
+    readonly node: string;
+    readonly position: number;
+    readonly valuesElsewhere: number;
+  }[];
+  readonly absent: readonly string[];
+}
+
+const COLUMNS: readonly TableColumn[] = [
+  { title: 'node', align: 'left' },
+  { title: 'state', align: 'left' },
+  { title: 'position', align: 'right' },
+  { title: 'values elsewhere', align: 'right' },
+];
+const URL_OF_NODE = '--url http://127.0.0.1:8081';
+
+export const addCluster: CommandDefinition = (program, context) => {
+  const cluster = addCommand(program, 'cluster', `htkvctl cluster status ${URL_OF_NODE}`)
+    .summary('show and remove the nodes of a cluster, or leave it')
+    .description('Show and remove the nodes of a cluster, or make a plain store of the directory of a node.');
+
+  addServerOptions(addCommand(cluster, 'status', `htkvctl cluster status ${URL_OF_NODE}`))
+    .summary('list the nodes')
+    .description(
+      'List the nodes that answer, with their positions and the values that only others keep, and the absent members.',
+    )
+    .addOption(jsonOption('{"nodes":[{"node":"a","position":7,"valuesElsewhere":0}],"absent":["b"]}'))
+    .action(async (words: JsonOption, command: Command) => {
+      const status = (await (await askCluster(nodeOf(command, context), 'GET', '')).json()) as ClusterStatus;
+      if (words.json === true) await context.stdout.writeJson(status);
+      else await context.stdout.write(await tableOfNodes(status, context));
+    });
+
+  addServerOptions(addCommand(cluster, 'remove', `htkvctl cluster remove ${URL_OF_NODE} node-5`))
+    .summary('remove a node from the members')
+    .description(
+      'Remove a node from the members, so that the others take over its values now. It adds itself again when it is started.',
+    )
+    .argument('<node>', 'its name')
+    .action(async (node: string, _words: object, command: Command) => {
+      if (!/^[\w-]+$/.test(node)) throw usage('expected the name of a node: letters, digits, _ and -');
+      await askCluster(nodeOf(command, context), 'DELETE', `/nodes/${node}`);
+      await say(context, `${node} is no longer a member`);
+    });
+
+  addCommand(cluster, 'leave', 'htkvctl cluster leave ./node-1')
+    .summary('make a plain store of the directory of a node')
+    .description(
+      'Make a plain store of the directory of a stopped node, or of a restored backup of a cluster. Values that the node lacks are ' +
+        'taken from the directories of other nodes; if one is missing even so, it stays a replica. This cannot be undone.',
+    )
+    .argument('<dir>', 'directory of the node with the highest position')
+    .argument('[others...]', 'directories of other stopped nodes, which are only read')
+    .addOption(jsonOption('{"position":7,"valuesRestored":0}'))
+    .action(async (directory: string, others: readonly string[], words: JsonOption, command: Command) => {
+      const dataDir = dataDirOf(command, context, directory);
+      const { leaveCluster } = await import('@htkv/cluster');
+      const { position, valuesRestored } = await leaveCluster(dataDir, {
+        others: others.map((other) => pathOf(other, context.io.env)),
+      });
+      const taken =
+        valuesRestored === 0 ? '' : `, with ${counted(valuesRestored, 'values')} from other nodes`;
+      if (words.json === true) await context.stdout.writeJson({ position, valuesRestored });
+      else await say(context, `${dataDir} is a plain store at position ${position}${taken}`);
+    });
+};
+
+function nodeOf(command: Command, context: CommandContext): ServerPlace {
+  if (serverOption(command, 'url') === undefined) throw usage('expected --url with the address of a node');
+  return placeOrFolderOf(command, context) as ServerPlace;
+}
+
+/** Without a terminal, columns with tabs between them. */
+async function tableOfNodes(
+  { nodes, absent }: ClusterStatus,
+  { stdout, style }: CommandContext,
+): Promise<string> {
+  const shown = stdout.isTerminal ? grouped : String;
+  const rows = [
+    ...nodes.map(({ node, position, valuesElsewhere }) => [
+      withoutControls(node),
+      'running',
+      shown(position),
+      shown(valuesElsewhere),
+    ]),
+    ...absent.map((node) => [withoutControls(node), 'absent', '-', '-']),
+  ];
+  return stdout.isTerminal
+    ? tableOf(COLUMNS, rows, style)
+    : rows.map((row) => `${row.join('\t')}\n`).join('');
+}

@@ -15,6 +15,7 @@ const PATTERNS = [
   'engine/test/{soak/soak,stress/stress,watch/watch-in-threads}',
   'engine/test/threads/{atomic-in-every-thread,batches-are-seen-whole,cold-keys-in-threads,coming-and-going}',
   'engine/test/threads/{portable-snapshots-in-threads,serialisable-transactions,snapshots-in-every-thread}',
+  'htkv-server/test/cluster/{demo,deployment,in-and-out}',
   'htkv-server/test/scenarios/{htkvctl,sent-again}',
   'htkvctl/test/scenarios/{broken-output,cut-imports,interrupted,terminal,threads,trouble}',
   'server/test/threads/threads',

@@ -8,8 +8,8 @@ import { listFiles, read } from './repository.ts';
 
 const forbidden: readonly { readonly what: string; readonly pattern: RegExp }[] = [
   { what: 'a package registry', pattern: /registry\.npm|registry\.yarn|npmmirror|verdaccio/i },
-  // 8080 is the port of `htkv-server`, whose pages show it.
-  { what: 'a local server', pattern: /https?:\/\/(localhost|127\.0\.0\.1)(?!:8080\b)/ },
+  // 8080 is the port of `htkv-server`, whose pages show it; the nodes of a cluster on one machine take those after it.
+  { what: 'a local server', pattern: /https?:\/\/(localhost|127\.0\.0\.1)(?!:808\d\b)/ },
   { what: 'a path of one machine', pattern: /(^|[\s"'`(=:])\/(root|home|Users|work)\// },
   { what: 'a drive of one machine', pattern: /\b[A-Z]:\\(Users|Windows|Documents)/ },
   { what: 'work left for later', pattern: /\b(TODO|FIXME|XXX|HACK)\b/ },

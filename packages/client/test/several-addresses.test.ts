@@ -59,7 +59,7 @@ test('a node that hangs is left after a third of the time', async () => {
   onTestFinished(() => void vi.useRealTimers());
   const asked: string[] = [];
   const fetch: typeof globalThis.fetch = async (url, init) => {
-    asked.push(new URL(url as string).host);
+    asked.push(new URL(new Request(url).url).host);
     if (asked.length > 1) return Response.json(ANSWER);
     return new Promise((_, reject) => init!.signal!.addEventListener('abort', reject));
   };

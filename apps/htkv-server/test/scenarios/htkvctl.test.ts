@@ -3,40 +3,15 @@ import { Buffer } from 'node:buffer';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Writable } from 'node:stream';
 import { gzipSync } from 'node:zlib';
 
 import { createArgon2AesGcmAuth, type AuthService } from '@htkv/auth';
-import { run } from '@htkv/cli';
 import { SingleNodeEngine } from '@htkv/engine';
 import { serveStore } from '@htkv/server';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 
-import { addressOf, freshDirectory, start } from '../program.ts';
-
-interface Completed {
-  readonly code: number;
-  readonly stdout: string;
-  readonly stderr: string;
-}
-
-class Captured extends Writable {
-  text = '';
-
-  override _write(chunk: Buffer, _: string, callback: () => void): void {
-    this.text += chunk.toString();
-    callback();
-  }
-}
-
-async function htkvctl(
-  words: readonly string[],
-  { env = {}, stdin = '' }: { env?: Record<string, string>; stdin?: Uint8Array | string } = {},
-): Promise<Completed> {
-  const [stdout, stderr] = [new Captured(), new Captured()];
-  const code = await run(words, { env, stdin: [Buffer.from(stdin)], stdout, stderr }, '1.2.3');
-  return { code, stdout: stdout.text, stderr: stderr.text };
-}
+import { htkvctl } from '../htkvctl.ts';
+import { addressOf, freshDirectory, start, type Completed } from '../program.ts';
 
 interface Served extends AsyncDisposable {
   readonly url: string;

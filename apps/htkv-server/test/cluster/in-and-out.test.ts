@@ -1,0 +1,89 @@
+/** Proves with real processes that a plain store becomes a cluster, and a cluster or its backup a plain store, with nothing lost. */
+import { once } from 'node:events';
+
+import { HttpStore } from '@htkv/client';
+import { NATS_SERVER, startNatsServers } from '@htkv/development/nats-servers';
+import { until } from '@htkv/development/real-time';
+import { expect, test } from 'vitest';
+
+import { htkvctl } from '../htkvctl.ts';
+import { start } from '../program.ts';
+import { Nodes, printed } from './nodes.ts';
+
+const PLAIN = { CLUSTER_SERVERS: '' };
+/** With one copy, each node lacks some values. */
+const CREATE = { CLUSTER_CREATE: 'true', CLUSTER_LOG_REPLICAS: '1', CLUSTER_COPIES: '1' };
+
+const entries = (prefix: string): [string, string][] =>
+  Array.from({ length: 30 }, (_, index) => [`${prefix}${index}`, String(index).padEnd(1000)]);
+
+test.runIf(NATS_SERVER !== undefined)(
+  'values, versions and API keys stay the same on the way in, through a backup, and out',
+  async () => {
+    await using nats = await startNatsServers({ count: 1 });
+    const nodes = new Nodes(nats.urls);
+    const token = (await nodes.init('a', PLAIN)).stdout.trim();
+    const env = { HTKV_TOKEN: token };
+    const storeAt = ({ url }: { readonly url: string }): HttpStore =>
+      new HttpStore(url, { token, timeoutMs: 600_000 });
+    const contentAt = async (node: { readonly url: string }): Promise<unknown> =>
+      storeAt(node).fullEntries().toArray();
+
+    const plain = await nodes.start('a', PLAIN);
+    await storeAt(plain).putMany(entries('before'));
+    const before = await contentAt(plain);
+    expect((await htkvctl(['cluster', 'status', '--url', plain.url], { env })).stderr).toContain(
+      'is no node of a cluster',
+    );
+    await plain.stop();
+
+    // A log that `init` made would be empty.
+    const init = start(['init'], nodes.env('a', CREATE));
+    await printed(init.stderr, /has data[^]*waiting: /);
+    init.kill('SIGINT');
+    expect(await once(init, 'exit')).toEqual([1, null]);
+
+    const [a, b] = [await nodes.start('a', CREATE), await nodes.start('b')];
+    expect(await contentAt(b)).toEqual(before);
+    await storeAt(b).putMany(entries('after'));
+    const content = await contentAt(a);
+    await until(async () => {
+      const { stdout } = await htkvctl(['cluster', 'status', '--url', a.url], { env });
+      return /^a\trunning\t\d+\t[1-9]\d*\nb\trunning\t\d+\t[1-9]/.test(stdout);
+    });
+    expect(await htkvctl(['backup', '--url', b.url, nodes.path('backup')], { env })).toMatchObject({
+      code: 0,
+    });
+    await b.stop();
+    await a.stop();
+
+    const write = await htkvctl(['put', '--data-dir', nodes.path('a'), 'k', 'v']);
+    expect(write).toMatchObject({ code: 1, stderr: expect.stringContaining('(ENGINE_FOLLOWER)') });
+    const alone = await htkvctl(['cluster', 'leave', nodes.path('a')]);
+    expect(alone).toMatchObject({ code: 1, stderr: expect.stringContaining('(CLUSTER_VALUE_UNAVAILABLE)') });
+    const left = await htkvctl(['cluster', 'leave', nodes.path('a'), nodes.path('b')]);
+    expect(left).toMatchObject({
+      code: 0,
+      stderr: expect.stringMatching(/is a plain store .* from other nodes/),
+    });
+    const again = await nodes.start('a', PLAIN);
+    expect(await contentAt(again)).toEqual(content);
+    expect(await storeAt(again).put('k', 'v')).toBe('applied');
+
+    expect(await htkvctl(['restore', nodes.path('backup'), nodes.path('c')])).toMatchObject({ code: 0 });
+    expect(await htkvctl(['cluster', 'leave', nodes.path('c')])).toMatchObject({ code: 0 });
+    await nodes.start('c', { ...CREATE, CLUSTER_NAME: 'restored' });
+    expect(await contentAt(await nodes.start('d', { CLUSTER_NAME: 'restored' }))).toEqual(content);
+  },
+);
+
+test.for([
+  [['status'], 'expected --url'],
+  [['remove', '--url', 'http://node.invalid', '..'], 'expected the name of a node'],
+  [['leave', '--url', 'http://node.invalid', 'a'], 'directory'],
+] as const)('htkvctl cluster %j is a wrong command line', async ([words, message]) => {
+  expect(await htkvctl(['cluster', ...words])).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining(message),
+  });
+});

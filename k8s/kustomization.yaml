@@ -1,0 +1,18 @@
+# Needs Kubernetes 1.30, the Secret htkv, and an image built from the Dockerfile: see docs/cluster.md.
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+resources:
+  - log.yaml
+  - nodes.yaml
+configMapGenerator:
+  - name: htkv-log
+    files: [nats.conf]
+  - name: htkv
+    literals:
+      - CLUSTER_SERVERS=nats://htkv-log-0.htkv-log:4222,nats://htkv-log-1.htkv-log:4222,nats://htkv-log-2.htkv-log:4222
+      - CLUSTER_USER=htkv
+images:
+  - name: htkv-server
+    newTag: 0.0.0
+  - name: nats
+    newTag: 2.15.3-alpine

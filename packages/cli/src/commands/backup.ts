@@ -31,6 +31,7 @@ import { syncDirectory } from '../directories.ts';
 import { interrupted, outputFailure, targetTaken, usage } from '../failure.ts';
 import { pathOf, STANDARD_STREAM } from '../file-argument.ts';
 import { interruptible } from '../interruption.ts';
+import { isNodeDirectory, valuesAtOtherNodes } from '../node-directory.ts';
 import { readStore } from '../open-store.ts';
 import { requireOutsideStores } from '../output-place.ts';
 import { readableBytes } from '../plain-table.ts';
@@ -170,6 +171,7 @@ async function writeBackup(
 ): Promise<number> {
   // Only a portable snapshot has the places of values outside, and the records of packages.
   const { hasValuesOutside, hasSystemKeys } = engine.stats();
+  if (hasValuesOutside && isNodeDirectory(engine)) throw valuesAtOtherNodes();
   if (hasValuesOutside || hasSystemKeys) return writeSnapshot(engine, target, signal);
   const { encodeCborEntry } = await import('../transfer/cbor-sequence.ts');
   const progress = progressOf(context);

@@ -18,6 +18,7 @@ import {
 import { targetTaken, usage } from '../failure.ts';
 import { pathOf, STANDARD_STREAM } from '../file-argument.ts';
 import { interruptible } from '../interruption.ts';
+import { isNodeDirectory, valuesAtOtherNodes } from '../node-directory.ts';
 import { countNamespaces } from '../namespace-count.ts';
 import { requireOutsideStores } from '../output-place.ts';
 import { progressOf } from '../progress.ts';
@@ -185,6 +186,7 @@ async function withValues(
   use: (entries: ReadEntries) => Promise<void>,
 ): Promise<void> {
   if (!(store instanceof SingleNodeEngine) || !store.stats().hasValuesOutside) return use(store);
+  if (isNodeDirectory(store)) throw valuesAtOtherNodes();
   if (places === true) return use({ fullEntries: (range) => store.heldEntries(range) });
   const expected =
     'values lie in object storage: expected S3_ENDPOINT and S3_BUCKET in the environment, or --places';

@@ -49,6 +49,8 @@ const PUBLIC_MESSAGES: Readonly<Record<string, string>> = {
   STORAGE_BUSY: 'the store is busy; try again',
   ENGINE_POISONED: 'the store takes no writes since one has failed; the log says more',
   ENGINE_COMMIT_UNKNOWN: 'a write has failed, and may have been made or not; the log says more',
+  CLUSTER_CLOSED: 'this node has ended; try another',
+  CLUSTER_OUTCOME_UNKNOWN: 'the write was not confirmed in time, and may still be made',
 };
 
 /** What Fastify refuses by itself. */
@@ -88,8 +90,8 @@ export function sendFailure(error: unknown, request: FastifyRequest, reply: Fast
   const hasLeft = code === 'ECONNRESET' && request.raw.readableAborted;
   // Fastify closes the connection if a body is refused, and a client that is still sending would not learn that it may try again.
   if (code === 'SERVER_BUSY') void reply.removeHeader('connection');
-  // A server that is too busy has no time for a stack trace with each refusal.
-  if (code === 'SERVER_BUSY') request.log.warn({ reqId }, message);
+  // These come in floods, with no time for a stack trace each.
+  if (code === 'SERVER_BUSY' || code === 'CLUSTER_UNAVAILABLE') request.log.warn({ reqId }, message);
   else if (code === 'SERVER_STOPPING' || status === 501 || hasLeft) request.log.debug({ reqId }, message);
   else if (status >= 500) request.log.error({ reqId, err: error }, 'request failed');
   return reply

@@ -43,7 +43,8 @@ test.runIf(NATS_SERVER !== undefined)(
     init.kill('SIGINT');
     expect(await once(init, 'exit')).toEqual([1, null]);
 
-    const [a, b] = [await nodes.start('a', CREATE), await nodes.start('b')];
+    // The store was made for less than this size, which does not lock it out.
+    const [a, b] = [await nodes.start('a', { ...CREATE, DISK_MAX_SIZE_GB: '500' }), await nodes.start('b')];
     expect(await contentAt(b)).toEqual(before);
     await storeAt(b).putMany(entries('after'));
     const content = await contentAt(a);
@@ -59,6 +60,13 @@ test.runIf(NATS_SERVER !== undefined)(
 
     const write = await htkvctl(['put', '--data-dir', nodes.path('a'), 'k', 'v']);
     expect(write).toMatchObject({ code: 1, stderr: expect.stringContaining('(ENGINE_FOLLOWER)') });
+    for (const words of [['backup', nodes.path('partial')], ['export'], ['list']]) {
+      const partial = await htkvctl([...words, '--data-dir', nodes.path('a')]);
+      expect(partial).toMatchObject({
+        code: 2,
+        stderr: expect.stringContaining('values that other nodes keep'),
+      });
+    }
     const alone = await htkvctl(['cluster', 'leave', nodes.path('a')]);
     expect(alone).toMatchObject({ code: 1, stderr: expect.stringContaining('(CLUSTER_VALUE_UNAVAILABLE)') });
     const left = await htkvctl(['cluster', 'leave', nodes.path('a'), nodes.path('b')]);

@@ -1,17 +1,25 @@
 /** Opens the store of the program. `DISK_MAX_SIZE_GB` sizes a new store, and must not lock out an existing one. */
 import { errorCode, SingleNodeEngine, type StoreConfig } from '@htkv/engine';
 
-export async function openEngine(
-  store: StoreConfig,
-  warn: (message: string) => void,
-): Promise<SingleNodeEngine> {
+type Warn = (message: string) => void;
+
+export function openEngine(store: StoreConfig, warn: Warn): Promise<SingleNodeEngine> {
+  return openAtAnySize(store, warn, (config) => SingleNodeEngine.open(config));
+}
+
+/** Calls `open` again without `maxLogSize` if the store was made for less. */
+export async function openAtAnySize<Store>(
+  config: StoreConfig,
+  warn: Warn,
+  open: (config: StoreConfig) => Promise<Store>,
+): Promise<Store> {
   try {
-    return await SingleNodeEngine.open(store);
+    return await open(config);
   } catch (error) {
     if (errorCode(error) !== 'STORAGE_TOO_SMALL') throw error;
     warn(
       `the store may be full before DISK_MAX_SIZE_GB, which needs twice that as maxLogSize: ${(error as Error).message}`,
     );
-    return SingleNodeEngine.open({ ...store, maxLogSize: undefined });
+    return open({ ...config, maxLogSize: undefined });
   }
 }

@@ -117,16 +117,16 @@ test('a value that the log cannot take is refused, and one that it can take is i
 });
 
 test.for([
-  ['CLUSTER_OUTCOME_UNKNOWN', 503],
-  ['CLUSTER_VALUE_UNAVAILABLE', 503],
-  ['CLUSTER_CLOSED', 503],
-  ['CLUSTER_NO_SPACE', 507],
-] as const)('%s reaches the client with status %i', async ([code, status]) => {
+  ['CLUSTER_OUTCOME_UNKNOWN', 503, 'may still be made'],
+  ['CLUSTER_VALUE_UNAVAILABLE', 503, 'the reason'],
+  ['CLUSTER_CLOSED', 503, 'has ended'],
+  ['CLUSTER_NO_SPACE', 507, 'the reason'],
+] as const)('%s reaches the client with status %i', async ([code, status, words]) => {
   const node = await servedNode(new MemoryLog(), 'a');
   vi.spyOn(node.cluster.local, 'commit').mockRejectedValue(new CodedError(code, 'the reason'));
   expect(await node.send('PUT /values/k', 'v')).toMatchObject({
     status,
-    json: { code, error: 'the reason' },
+    json: { code, error: expect.stringContaining(words) },
   });
 });
 

@@ -1,5 +1,12 @@
 /** Serializes a snapshot whose values a caller replaces, such as with those that it fetches from other machines. */
-import { ArgumentTypeError, assert, serializeSnapshot, type Entry, type SnapshotRecord } from '@htkv/state';
+import {
+  ArgumentTypeError,
+  assert,
+  serializeSnapshot,
+  type Entry,
+  type SnapshotPosition,
+  type SnapshotRecord,
+} from '@htkv/state';
 
 import { checkKnownOptions } from '../input/known-options.ts';
 import { checkFunction } from '../snapshot/read-with.ts';
@@ -15,6 +22,11 @@ export interface TakeSnapshotOptions {
   readonly valueOf: (key: Uint8Array, entry: Entry) => HeldValue | Promise<HeldValue>;
   /** Whether `valueOf` may return references. False unless given. */
   readonly hasValuesOutside?: boolean | undefined;
+  /**
+   * What the bytes state instead of the engine's own figures, which count writes that a full device has rolled back. Reading
+   * throws a `RangeError` at a record with a higher version.
+   */
+  readonly statedPosition?: Pick<SnapshotPosition, 'lastSequence' | 'latestVersion'> | undefined;
 }
 
 /** More than the serializer takes for one chunk, so that it never runs out of records between two awaits. */
@@ -25,7 +37,8 @@ const RECORD_BYTES_MIN = 32;
 
 /** Throws a `TypeError`. */
 export function checkTakeSnapshotOptions(options: TakeSnapshotOptions): void {
-  checkKnownOptions(options, ['valueOf', 'hasValuesOutside'], 'options');
+  checkKnownOptions(options, ['valueOf', 'hasValuesOutside', 'statedPosition'], 'options');
+  checkKnownOptions(options.statedPosition ?? {}, ['lastSequence', 'latestVersion'], 'statedPosition');
   // Every object inherits a function of that name.
   checkFunction(Object.hasOwn(options, 'valueOf') ? options.valueOf : undefined, 'valueOf');
   if (typeof (options.hasValuesOutside ?? false) === 'boolean') return;
@@ -34,7 +47,7 @@ export function checkTakeSnapshotOptions(options: TakeSnapshotOptions): void {
 
 export async function* serializeReplaced(
   view: SnapshotView,
-  { valueOf, hasValuesOutside = false }: TakeSnapshotOptions,
+  { valueOf, hasValuesOutside = false, statedPosition }: TakeSnapshotOptions,
 ): AsyncGenerator<Uint8Array, void, undefined> {
   const stored = view.records()[Symbol.iterator]();
   const ready: SnapshotRecord[] = [];
@@ -69,7 +82,7 @@ export async function* serializeReplaced(
   }
 
   const source = { ...view, records, hasValuesOutside: () => hasValuesOutside };
-  for (const chunk of serializeSnapshot(source, view.position)) {
+  for (const chunk of serializeSnapshot(source, { ...view.position, ...statedPosition })) {
     yield chunk;
     await readAhead();
   }

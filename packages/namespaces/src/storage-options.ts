@@ -72,6 +72,10 @@ export function checkStorageOptions(options: StorageOptions): void {
   if (engine !== undefined && store !== undefined) {
     throw new ArgumentTypeError('expected engine with a dataDir, got it with a store');
   }
+  // The catalog and the counts are kept in this process, which other nodes would write past.
+  if (store?.supports?.replicated === true) {
+    throw new ArgumentTypeError('expected a store that is no node of a cluster: a cluster has no namespaces');
+  }
   // The engines check their other options; each has a folder of its own in the `dataDir` of the storage.
   checkReleasedOptions(
     { dataDir: (engine as StorageOptions | undefined)?.dataDir },

@@ -112,3 +112,8 @@ test('a generator may reuse its buffer', async () => {
   expect(first + second).toBe(3);
   expect((await app.deleteMultiple(keys(), 'allOrNothing')).isSuccess).toBe(true);
 });
+
+test('a node of a cluster is refused, since other nodes would write past the catalog in this process', async () => {
+  const node = { supports: { replicated: true } } as KvStore;
+  await expect(storageOf({ store: node })).rejects.toThrow('a cluster has no namespaces');
+});

@@ -6,7 +6,7 @@ import { ArgumentTypeError } from '@htkv/state';
 import { clusterEnvironment, type ClusterEnvironment } from './environment.ts';
 import { clusterFailure } from './failure.ts';
 import { ReplicaDirectory } from './replica/replica-directory.ts';
-import { Replica } from './replica/replica.ts';
+import { GRACE_MS, Replica } from './replica/replica.ts';
 import { CLUSTER, FOLLOWER_ONLY, MARK } from './replica/system-records.ts';
 import { copyValues } from './shards/copy-values.ts';
 import { checkPath } from './start/cluster-options.ts';
@@ -26,7 +26,7 @@ export interface LeaveReport {
 const DELETES_PER_COMMIT = 1_000;
 
 /**
- * If it rejects, the directory is still a replica. Rejects with `CLUSTER_NOT_A_REPLICA`, `CLUSTER_VALUE_UNAVAILABLE` if values
+ * A store that has ever dropped a value is compacted as a whole. Rejects with `CLUSTER_NOT_A_REPLICA`, `CLUSTER_VALUE_UNAVAILABLE` if values
  * are missing, `CLUSTER_WRONG_LOG` or `CLUSTER_BEHIND` if one of `others` is of another cluster or further ahead, and as opening
  * an engine does. `environment` is for simulations.
  */
@@ -67,6 +67,7 @@ export async function leaveCluster(
       throw clusterFailure('CLUSTER_VALUE_UNAVAILABLE', `${missing} values are on other nodes; ${advice}`);
     }
     deleteRecords(replica);
+    await removeStubs(replica);
     await replica.engine.close();
     return { position, valuesRestored: copied };
   } finally {
@@ -89,4 +90,14 @@ function deleteRecords({ engine, records, time }: Replica): void {
     { type: 'delete', system: CLUSTER, key: MARK },
     { type: 'delete', ...FOLLOWER_ONLY },
   ]);
+}
+
+/** A store counts as having values outside until no record has a stub, not even an expired or overwritten one. */
+async function removeStubs({ engine }: Replica): Promise<void> {
+  if (!engine.stats().hasValuesOutside) return;
+  const snapshot = engine.snapshot();
+  snapshot[Symbol.dispose]();
+  // Lets compaction forget all that has expired by now.
+  engine.applyCommitsSync([], { now: snapshot.timestamp + GRACE_MS });
+  await engine.runCompactionNow({ whole: true });
 }

@@ -25,10 +25,10 @@ export class Monitor {
   }
 
   /** Stops the node if two others had other outcomes than it. With one other, nobody knows which is wrong. */
-  async compare(): Promise<NodeReport[]> {
+  async compare(expected: readonly string[] = this.#members.list.nodes): Promise<NodeReport[]> {
     const { log, replica, tasks } = this.#node;
     const { index, chain } = replica.mark;
-    const reports = await rollCall(log, index, this.#members.list.nodes);
+    const reports = await rollCall(log, index, expected);
     const others = reports.filter((report) => (report.chain ?? chain) !== chain).map(({ node }) => node);
     if (others.length >= 2) {
       const advice = 'empty its directory, and it fills itself';
@@ -43,7 +43,9 @@ export class Monitor {
 
   async run(): Promise<void> {
     const { name, tasks } = this.#node;
-    const present = new Set((await this.compare()).map(({ node }) => node));
+    // Its own report shows that the roll call works, also while it is no member.
+    const reports = await this.compare([...this.#members.list.nodes, name]);
+    const present = new Set(reports.map(({ node }) => node));
     if (!present.has(name) || this.#node.silenceMs > SILENCE_MS_MAX) return this.#absent.clear();
     const { nodes, retired } = this.#members.list;
     if (retired.includes(name)) return;

@@ -41,8 +41,11 @@ export interface ValueMove {
   readonly value: Uint8Array;
 }
 
+/** How long a deletion or an expired entry is remembered. */
+export const GRACE_MS = 300_000;
+
 /** They decide outcomes, so they are part of the log's format. */
-const FIXED = { follower: true, tombstoneGraceBy: 'commands', tombstoneGraceMs: 300_000 } as const;
+const FIXED = { follower: true, tombstoneGraceBy: 'commands', tombstoneGraceMs: GRACE_MS } as const;
 const RESULT_MS = 10 * 60_000;
 /** A barrier writes nothing, except one in so many: otherwise a log of barriers could never be trimmed. */
 const MARK_EVERY = 1_024;
@@ -81,6 +84,11 @@ export class Replica {
   get mark(): Mark {
     assert(this.#mark !== undefined, 'a replica has begun before it is used');
     return this.#mark;
+  }
+
+  /** The engine's figures as of the mark, which is the last write of an entry. */
+  get markedPosition(): { readonly lastSequence: number; readonly latestVersion: number } {
+    return { lastSequence: this.mark.position, latestVersion: this.#markVersion! };
   }
 
   /** Reads the mark again, after a snapshot was installed. */

@@ -39,8 +39,9 @@ export class Balancer {
 
   async run(): Promise<void> {
     const { layout } = this.#shards;
-    const { version } = layout.list;
-    if (version === undefined) return;
+    const { version, nodes, retired } = layout.list;
+    // A node that was removed for its absence is about to add itself again, and needs its values then.
+    if (![...nodes, ...retired].includes(this.#node.name)) return;
     if (this.whole !== version) this.whole = undefined;
     if (this.#isScanDue(layout) && (await this.#fetchMissing(layout))) this.whole = version;
     if (this.whole === version) await this.dropper.run(layout);

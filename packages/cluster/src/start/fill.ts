@@ -11,7 +11,7 @@ import { randomId, type Startup } from './startup.ts';
 
 /** Leaves the new replica closed, in `directory.filling`. Waits until a node has the state before the log's first record. */
 export function fill(startup: Startup, log: Log, old: Replica): Promise<void> {
-  const { options, environment, directory, tasks } = startup;
+  const { options, environment, tasks } = startup;
   return startup.retry(async () => {
     const first = (await tasks.unlessStopped(log.state()))?.first ?? Infinity;
     const sources = (await tasks.unlessStopped(rollCall(log, 0))).filter(({ index }) => index + 1 >= first);
@@ -19,18 +19,12 @@ export function fill(startup: Startup, log: Log, old: Replica): Promise<void> {
       throw new Error('no running node has the state before the first record of the log');
     const source = sources[environment.randomBytes(1)[0]! % sources.length]!.node;
     startup.report(`filling this node from ${source}`);
-    const replica = startup.openReplica(directory.filling);
-    try {
+    await startup.buildReplica(async (replica) => {
       const attempt = { id: randomId(environment), target: options.node };
       await replica.engine.installSnapshot(receiveSnapshot(log, tasks, source, attempt));
       replica.load();
       const pause = (): Promise<void> => tasks.unlessStopped(tasks.nextTurn());
       if (old.hasMark) await copyValues(replica, [old.engine], pause);
-      await replica.engine.close();
-    } catch (error) {
-      await replica.engine.close().catch(() => {});
-      directory.discardFilling();
-      throw error;
-    }
+    });
   });
 }

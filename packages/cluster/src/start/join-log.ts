@@ -1,9 +1,9 @@
 /** The first half of a start: connects, and returns a replica from which the log continues. */
-import { clusterFailure } from '../failure.ts';
 import type { Log, LogServers, LogState } from '../log/log.ts';
 import type { Replica } from '../replica/replica.ts';
 import { fill } from './fill.ts';
 import { findLog } from './find-log.ts';
+import { hasLostWrites, rebuild } from './rebuild.ts';
 import type { Startup } from './startup.ts';
 
 export interface Joined {
@@ -23,8 +23,9 @@ export async function joinLog(startup: Startup): Promise<Joined> {
     const hasGap = await hasLostWrites(replica);
     log = await connect(startup);
     const state = await findLog(startup, log, replica);
-    if (hasGap || !replica.hasMark || replica.index + 1 < state.first) {
-      await fill(startup, log, replica);
+    const isBehind = !replica.hasMark || replica.index + 1 < state.first;
+    if (isBehind || hasGap) {
+      await (isBehind ? fill(startup, log, replica) : rebuild(startup, replica));
       await replica.engine.close();
       directory.replace();
       replica = startup.openReplica();
@@ -35,21 +36,6 @@ export async function joinLog(startup: Startup): Promise<Joined> {
     await replica.engine.close().catch(() => {});
     throw error;
   }
-}
-
-/**
- * Whether a full device has rolled back writes whose sequences the engine will not use again. Its positions would then differ
- * from those of the cluster. Throws `CLUSTER_REPLICA_CHANGED` if there are writes after the mark instead.
- */
-async function hasLostWrites(replica: Replica): Promise<boolean> {
-  const { engine } = replica;
-  if (!replica.hasMark || replica.mark.position === engine.latestSequence()) return false;
-  const changes = engine.commitLog.read({ from: replica.mark.position + 1, system: true, limit: 1 });
-  const { done } = await changes.next();
-  await changes.return();
-  if (done === true) return true;
-  const advice = 'empty it, and it fills itself; or keep it as a plain store with `htkvctl cluster leave`';
-  throw clusterFailure('CLUSTER_REPLICA_CHANGED', advice);
 }
 
 async function connect(startup: Startup): Promise<Log> {

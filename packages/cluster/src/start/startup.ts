@@ -30,6 +30,19 @@ export class Startup {
     return new Replica({ ...this.options.engine, dataDir }, this.environment);
   }
 
+  /** Makes a new replica beside the old one, and leaves it closed in `directory.filling`. If that fails, nothing is left. */
+  async buildReplica(build: (replica: Replica) => Promise<void>): Promise<void> {
+    const replica = this.openReplica(this.directory.filling);
+    try {
+      await build(replica);
+      await replica.engine.close();
+    } catch (error) {
+      await replica.engine.close().catch(() => {});
+      this.directory.discardFilling();
+      throw error;
+    }
+  }
+
   /** Tells the caller of `open` why it waits, unless it knows. */
   report(reason: string): void {
     if (reason !== this.#reason) this.options.onWait?.(reason);

@@ -1,16 +1,17 @@
 /** Real log servers for tests, the demo and the benchmark, configured as a cluster needs them. They listen on loopback. */
-import { spawn, type ChildProcess } from 'node:child_process';
+import { execFile, spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
+import { promisify } from 'node:util';
 
 import { freePorts } from './free-ports.ts';
 import { until } from './real-time.ts';
 
 export const NATS_VERSION = 'v2.15.3';
 
-/** Where `.ci/install-go-programs.ts` puts it. */
+/** Where `.ci/install-nats-server.ts` puts it. */
 export const NATS_FOLDER: string = join(
   process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'),
   `htkv/nats-server-${NATS_VERSION}`,
@@ -33,7 +34,7 @@ export interface NatsServersOptions {
   readonly count: number;
   /** Lines of the configuration, instead of those with `max_payload` and the tag. */
   readonly settings?: string | undefined;
-  /** One for each server, in network namespaces. `leaderOf` does not reach into those. */
+  /** One for each server, in network namespaces. */
   readonly hosts?: readonly Host[] | undefined;
 }
 
@@ -100,8 +101,8 @@ export class NatsServers implements AsyncDisposable {
   /** The index of the server that leads the log of a cluster. Waits until one does. */
   async leaderOf(cluster: string): Promise<number> {
     const leads = async (index: number): Promise<boolean> => {
-      const response = await fetch(`http://${this.#endpoints[index]!.monitor}/jsz?streams=true`);
-      const { account_details: accounts = [] } = (await response.json()) as StreamReport;
+      const report = await this.#monitor(index, '/jsz?streams=true');
+      const { account_details: accounts = [] } = JSON.parse(report) as StreamReport;
       const stream = accounts
         .flatMap((each) => each.stream_detail ?? [])
         .find(({ name }) => name === `htkv-${cluster}`);
@@ -119,6 +120,14 @@ export class NatsServers implements AsyncDisposable {
     await Promise.all(Array.from(this.#running.keys(), (index) => this.kill(index)));
     process.off('exit', this.#killAll);
     rmSync(this.#directory, { recursive: true, force: true });
+  }
+
+  async #monitor(index: number, path: string): Promise<string> {
+    const url = `http://${this.#endpoints[index]!.monitor}${path}`;
+    const [command, ...words] = this.#options.hosts?.[index]?.prefix ?? [];
+    if (command === undefined) return (await fetch(url)).text();
+    const script = 'console.log(await (await fetch(process.argv[1])).text())';
+    return (await promisify(execFile)(command, [...words, process.execPath, '-e', script, url])).stdout;
   }
 
   #configOf(index: number): string {

@@ -1,0 +1,52 @@
+/** A node as a process of its own: opens a store with the options in its argument, and makes the calls that its parent sends. */
+import { ClusterStore, type ClusterOptions } from '@htkv/cluster';
+import { errorCode } from '@htkv/engine';
+
+export interface Call {
+  readonly id: number;
+  readonly method: 'getEntry' | 'commit' | 'nodes' | 'count' | 'peakBytes';
+  readonly words: readonly unknown[];
+}
+
+export interface Failure {
+  readonly code: string | undefined;
+  readonly message: string;
+}
+
+export type Report =
+  | { readonly id: number; readonly result?: unknown; readonly failure?: Failure }
+  | { readonly event: 'open' }
+  | { readonly event: 'wait'; readonly reason: string }
+  | { readonly event: 'end'; readonly failure: Failure };
+
+function send(report: Report): Promise<unknown> {
+  return new Promise((resolve) => process.send!(report, resolve));
+}
+
+function failureOf(error: unknown): Failure {
+  return { code: errorCode(error), message: String(error) };
+}
+
+async function serve(): Promise<Error> {
+  const store = await ClusterStore.open({
+    ...(JSON.parse(process.argv[2]!) as ClusterOptions),
+    onWait: (reason) => void send({ event: 'wait', reason }),
+    onWarning: () => {},
+  });
+  const make = async ({ method, words }: Call): Promise<unknown> =>
+    method === 'peakBytes'
+      ? process.resourceUsage().maxRSS * 1024
+      : Reflect.apply(store[method], store, words);
+  process.on('message', (call: Call) => {
+    void make(call).then(
+      (result) => send({ id: call.id, result }),
+      (error: unknown) => send({ id: call.id, failure: failureOf(error) }),
+    );
+  });
+  await send({ event: 'open' });
+  return store.ended;
+}
+
+process.on('disconnect', () => process.exit(1));
+await send({ event: 'end', failure: failureOf(await serve().catch((error: unknown) => error)) });
+process.exit(1);

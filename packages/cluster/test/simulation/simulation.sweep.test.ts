@@ -1,0 +1,16 @@
+/**
+ * Proves that a cluster is linearizable and loses nothing under losses, duplicates, delays, partitions, crashes, full and wiped
+ * disks, wrong clocks and scaling. `trial.ts` is one run; `.ci/planted/cluster.json` has faults that these runs have to find.
+ */
+import { forSeeds, RUN_SEED } from '@htkv/development/trials';
+import { expect, test } from 'vitest';
+
+import { runTrial } from './trial.ts';
+
+test('histories are linearizable, and every value is kept', async () => {
+  await forSeeds('cluster', 30, runTrial);
+});
+
+test('a seed repeats its run', async () => {
+  expect(await runTrial(RUN_SEED)).toEqual(await runTrial(RUN_SEED));
+});

@@ -1,0 +1,84 @@
+/** A simulated node that is started again whenever it ends, as an init system would. */
+import { ok } from 'node:assert/strict';
+
+import type { ClusterOptions, ClusterStore } from '@htkv/cluster';
+import { CodedError, errorCode } from '@htkv/engine';
+
+import type { ReachedNode } from '../history/clients.ts';
+import type { SimulatedCluster } from './simulated-cluster.ts';
+import type { SimulatedHost } from './simulated-host.ts';
+
+export class SupervisedNode {
+  readonly name: string;
+  readonly host: SimulatedHost;
+  /** Undefined while it is down or starts. */
+  store: ClusterStore | undefined;
+  /** Whether its disk was full since its last start, which excuses errors of storage. */
+  hasHadFullDisk = false;
+  readonly #cluster: SimulatedCluster;
+  readonly #options: Partial<ClusterOptions>;
+  readonly #fail: (error: unknown) => void;
+  /** Rejects when the process is killed. Undefined while there is none. */
+  #death: PromiseWithResolvers<never> | undefined;
+
+  constructor(
+    cluster: SimulatedCluster,
+    name: string,
+    options: Partial<ClusterOptions>,
+    fail: (error: unknown) => void,
+  ) {
+    this.name = name;
+    this.host = cluster.host(name);
+    this.#cluster = cluster;
+    this.#options = options;
+    this.#fail = fail;
+  }
+
+  get reached(): ReachedNode | undefined {
+    const { store } = this;
+    const death = this.#death?.promise;
+    if (store === undefined || death === undefined) return undefined;
+    return {
+      getEntry: (key) => Promise.race([store.getEntry(key), death]),
+      commit: async (commands, options) => {
+        const commit = await Promise.race([store.commit(commands, options), death]);
+        if (options.requestId === undefined || this.#cluster.random.chance(0.9)) return commit;
+        throw new CodedError('CLUSTER_OUTCOME_UNKNOWN', 'the response was lost on its way to the client');
+      },
+    };
+  }
+
+  /** Does nothing if it runs. */
+  start(): void {
+    if (this.#death !== undefined) return;
+    const death = Promise.withResolvers<never>();
+    death.promise.catch(() => {});
+    this.#death = death;
+    this.#supervise(death).catch(this.#fail);
+  }
+
+  crash(how: 'kill' | 'power' | 'wipe'): void {
+    this.#death?.reject(new CodedError('CLUSTER_OUTCOME_UNKNOWN', 'the node was killed'));
+    this.#death = undefined;
+    this.store = undefined;
+    this.host.crash(how);
+  }
+
+  async #supervise(death: PromiseWithResolvers<never>): Promise<void> {
+    const run = async (): Promise<Error> => {
+      const store = await this.#cluster.open(this.name, this.#options);
+      if (this.#death === death) this.store = store;
+      return store.ended;
+    };
+    while (this.#death === death) {
+      this.hasHadFullDisk = this.host.disk.capacity < Infinity;
+      const reason = await run().catch((error: unknown) => error as Error);
+      if (this.#death !== death) return;
+      this.store = undefined;
+      const allowed = ['CLUSTER_BEHIND', 'CLUSTER_CLOSED'];
+      if (this.hasHadFullDisk) allowed.push('CLUSTER_DIVERGED', 'STORAGE_NO_SPACE');
+      ok(allowed.includes(errorCode(reason) ?? ''), reason);
+      await this.#cluster.time.sleep(1_000);
+    }
+  }
+}

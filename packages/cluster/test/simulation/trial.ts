@@ -1,0 +1,208 @@
+/**
+ * One run of the simulation. Clients work while faults come and go, several at a time. Then everything is repaired, and the
+ * cluster has to have every value, `copies` times, and a linearizable history.
+ */
+import { ok } from 'node:assert/strict';
+
+import type { ClusterStore } from '@htkv/cluster';
+
+import { Clients } from '../history/clients.ts';
+import { findViolation, type Operation } from '../history/linearizable.ts';
+import { expectSame, heldKeys, SimulatedCluster, text } from './simulated-cluster.ts';
+import { SupervisedNode } from './supervised-node.ts';
+
+const CLIENTS = 4;
+const STEPS = 14;
+const NAMES = ['a', 'b', 'c', 'd', 'e'];
+
+export function runTrial(seed: string): Promise<readonly Operation[]> {
+  const cluster = new SimulatedCluster({ seed, logBytes: 24 * 1024 });
+  return cluster.time.run(() => new Trial(cluster).run());
+}
+
+class Trial {
+  readonly #cluster: SimulatedCluster;
+  readonly #copies: number;
+  readonly #nodes: readonly SupervisedNode[];
+  /** Those that should be members. */
+  readonly #wanted: Set<SupervisedNode>;
+  readonly #failure = Promise.withResolvers<never>();
+  readonly #clients: Clients;
+  /** One lost disk is survived, and the next only after the repair. */
+  #mayWipe = false;
+  #isOver = false;
+
+  constructor(cluster: SimulatedCluster) {
+    const { random, time } = cluster;
+    this.#cluster = cluster;
+    this.#copies = random.pick([1, 2, 2, 3, 3]);
+    const options = { copies: this.#copies, timeoutMs: 4_000, replaceAfterMs: random.pick([5_000, 600_000]) };
+    this.#nodes = NAMES.map((name) => new SupervisedNode(cluster, name, options, this.#failure.reject));
+    this.#wanted = new Set(this.#nodes.slice(0, 3));
+    this.#clients = new Clients({
+      random: random.fork('clients'),
+      nodes: () => this.#nodes.flatMap(({ reached }) => reached ?? []),
+      sleep: (delayMs) => time.sleep(delayMs),
+      pauseMsMax: 1_000,
+      valueBytesMax: 1_000,
+    });
+  }
+
+  run(): Promise<readonly Operation[]> {
+    return Promise.race([this.#play(), this.#failure.promise]);
+  }
+
+  async #play(): Promise<readonly Operation[]> {
+    const { random, time } = this.#cluster;
+    const clients = this.#clients;
+    await this.#repair();
+    await clients.writeAll();
+    const running = Array.from({ length: CLIENTS }, () =>
+      clients.run(() => this.#isOver).catch(this.#failure.reject),
+    );
+    for (let step = 0; step < STEPS; step += 1) {
+      await random.pick(Object.values(this.#steps))(random.pick([...this.#wanted]));
+      await time.sleep(random.below(random.pick([100, 3_000, 8_000])));
+    }
+    this.#isOver = true;
+    await this.#repair();
+    await Promise.all(running);
+    await this.#check();
+    return clients.history;
+  }
+
+  readonly #steps: Record<string, (node: SupervisedNode) => unknown> = {
+    network: () => {
+      const { log, random } = this.#cluster;
+      log.faults = {
+        loss: random.pick([0, 0.02, 0.1]),
+        duplication: random.pick([0, 0.2]),
+        delayMs: random.pick([1, 40]),
+      };
+    },
+    isolate: (node) => this.#cluster.log.isolate(node.name),
+    suspend: (node) => node.host.suspend(),
+    crash: (node) => node.crash(this.#cluster.random.pick(['kill', 'power'])),
+    close: (node) => void node.store?.close().catch(() => {}),
+    fillDisk: (node) => {
+      node.hasHadFullDisk = true;
+      node.host.disk.capacity = node.host.disk.usedBytes + this.#cluster.random.below(4_000);
+    },
+    wipe: (node) => this.#wipe(node),
+    loseQuorum: async () => {
+      this.#cluster.log.isDown = true;
+      await this.#cluster.time.sleep(this.#cluster.random.below(8_000));
+      this.#cluster.log.isDown = false;
+    },
+    blackout: () => {
+      for (const node of this.#nodes) node.crash('power');
+      this.#revive();
+    },
+    moveClocks: (node) => {
+      this.#cluster.log.clockAheadMs = this.#cluster.random.between(-20_000, 20_000);
+      node.host.clockOffsetMs = this.#cluster.random.between(-1e9, 1e9);
+    },
+    // Whatever only this node has must still be in the log.
+    leaveAloneAndWipe: async (node) => {
+      this.#revive();
+      for (const other of this.#nodes) if (other !== node) other.crash('kill');
+      for (let round = 0; round < 8; round += 1) {
+        const writes = Array.from({ length: 16 }, () => ['filler', new Uint8Array(200)] as const);
+        void node.store?.putMany(writes).catch(() => {});
+        await this.#cluster.time.sleep(1_000);
+      }
+      this.#wipe(node);
+      this.#revive();
+    },
+    scaleUp: () => {
+      this.#wanted.add(this.#cluster.random.pick(this.#nodes));
+      this.#revive();
+    },
+    scaleDown: (node) => {
+      if (this.#wanted.size > Math.max(2, this.#copies)) this.#wanted.delete(node);
+      return this.#repair();
+    },
+    revive: () => this.#revive(),
+    reviveAgain: () => this.#revive(),
+  };
+
+  #wipe(node: SupervisedNode): void {
+    if (!this.#mayWipe) return;
+    this.#mayWipe = false;
+    node.crash('wipe');
+  }
+
+  /** Ends the faults of all nodes; the network stays as it is. */
+  #revive(nodes: Iterable<SupervisedNode> = this.#wanted): void {
+    for (const node of nodes) {
+      node.host.resume();
+      node.host.disk.capacity = Infinity;
+      this.#cluster.log.rejoin(node.name);
+      node.start();
+    }
+  }
+
+  /** Resolves when the wanted nodes are the members, and the others have handed over their values and are gone. */
+  async #repair(): Promise<void> {
+    const { log, time } = this.#cluster;
+    const wanted = [...this.#wanted];
+    const leaving = this.#nodes.filter((node) => !this.#wanted.has(node) && node.host.disk.usedBytes > 0);
+    log.faults = { delayMs: 2 };
+    this.#revive([...wanted, ...leaving]);
+    const names = wanted.map(({ name }) => name).sort();
+    await time.until(async () => {
+      const running = (nodes: SupervisedNode[]): ClusterStore[] => nodes.flatMap(({ store }) => store ?? []);
+      const [first] = running(wanted);
+      for (const { name } of leaving) await first?.removeNode(name).catch(() => {});
+      const [members, others] = [running(wanted), running(leaving)];
+      if (members.length + others.length < wanted.length + leaving.length) return false;
+      const isSettled = (store: ClusterStore): boolean =>
+        store.silenceMs < 1_000 && store.members.join() === names.join();
+      return [...members, ...others].every(isSettled) && this.#isPlaced(members, others);
+    });
+    // Values that clients have written meanwhile are on the disks of their owners after this.
+    await time.sleep(2_000);
+    for (const node of leaving) node.crash('wipe');
+    this.#mayWipe = this.#copies > 1;
+  }
+
+  /** Whether each long value is with `copies` members, and no others. Clients may be writing the latest ones. */
+  #isPlaced(members: readonly ClusterStore[], others: readonly ClusterStore[]): boolean {
+    const held = members.flatMap((store) => heldKeys(store));
+    const heldByOthers = new Set(others.flatMap((store) => heldKeys(store)));
+    const { replica } = members[0]!;
+    const recent = replica.latestVersion() - (this.#isOver ? 0 : 100);
+    return replica
+      .heads({ prefix: 'k' })
+      .toArray()
+      .every(([bytes, { outside, valueBytes, version }]) => {
+        const key = text(bytes)!;
+        const copies = held.filter((each) => each === key).length;
+        if (outside !== true && valueBytes < 256) return true;
+        if (version > recent) return copies >= this.#copies;
+        return copies === this.#copies && !heldByOthers.has(key);
+      });
+  }
+
+  async #check(): Promise<void> {
+    const nodes = [...this.#wanted];
+    // Late messages have arrived by then, and so have all writes of unknown outcome.
+    await this.#cluster.time.sleep(5_000);
+    await this.#repair();
+    for (const { reached } of nodes) await this.#clients.readAll(reached!);
+    await expectSame(...nodes.map(({ store }) => store!));
+    const { history } = this.#clients;
+    const violation = findViolation(history);
+    const near = history.filter(
+      ({ key, invokedAt }) => key === violation?.key && invokedAt <= violation.returnedAt,
+    );
+    ok(
+      violation === undefined,
+      `not linearizable:\n${near
+        .slice(-8)
+        .map((each) => JSON.stringify(each))
+        .join('\n')}`,
+    );
+    ok(history.length > this.#clients.keys.length * (1 + nodes.length), 'the clients have done something');
+  }
+}

@@ -38,6 +38,7 @@ const gates: readonly Gate[] = [
   { name: 'format', of: 'sources', command: ['pnpm', 'format:check'] },
   { name: 'start', of: 'sources', command: ['pnpm', 'start'] },
 
+  { name: 'nats', of: 'sources', isForRelease: true, command: ['node', '.ci/install-nats-server.ts'] },
   {
     name: 'slow',
     of: 'sources',

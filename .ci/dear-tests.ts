@@ -9,6 +9,7 @@ import { root } from './run-command.ts';
 const PATTERNS = [
   // Real threads, processes and devices.
   'auth/test/scenarios/worker-threads',
+  'cluster/test/nats/*',
   'engine/test/lifetime/stores-in-a-row',
   'engine/test/regressions/{reads-leak-memory,values-stay-in-memory}.isolated',
   'engine/test/scenarios/full-device-for-real',
@@ -24,6 +25,7 @@ const PATTERNS = [
   'tiering/test/kills/kills.sweep',
   // A suite of stores once more.
   'adapters/test/level/abstract-level',
+  'cluster/test/store-suite',
   'engine/test/store/parts-are-stores',
   'server/test/http-store',
   'tiering/test/{store-suite,stores-below}',

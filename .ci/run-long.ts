@@ -21,7 +21,9 @@ const HANGS_AFTER_MS = 4 * MINUTE_MS;
 /** Shares of the time, each for all files that match. Every other file has a share of 1. */
 const SHARES: readonly (readonly [RegExp, number])[] = [
   [/^packages\/engine\/test\/simulation\//, 20],
+  [/^packages\/cluster\/test\/processes\//, 10],
   [/\/crash\/crash-simulation\./, 6],
+  [/^packages\/cluster\/test\/simulation\//, 3],
   [/\/engine\/test\/model\./, 2],
   [/\/(every-bit|repair|short-workloads|hash-index)\./, 2],
 ];
@@ -47,6 +49,8 @@ const interrupted = new AbortController();
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => interrupted.abort());
 
 runCommand('pnpm', ['build']);
+if (filters.length === 0 || filters.some((filter) => filter.includes('cluster')))
+  runCommand('node', ['.ci/install-nats-server.ts']);
 const verdicts: Verdict[] = [];
 const plantedSaid = filters.length === 0 ? await plantFaults() : '';
 await runFiles();

@@ -5,6 +5,7 @@
 import { spawnSync } from 'node:child_process';
 
 import { dearTests } from './dear-tests.ts';
+import { NATS_SERVER } from './development/nats-servers.ts';
 import { root, runCommand, runScript } from './run-command.ts';
 
 /** The arguments of vitest for all tests, after a build. */
@@ -15,6 +16,10 @@ function prepareAll(): string[] {
   if (!isFullScale)
     console.log(
       `A part of each simulation, and without ${left.length} dear files. HTKV_SCALE=1 runs everything.`,
+    );
+  if (NATS_SERVER === undefined)
+    console.log(
+      'Without nats-server, a cluster is tested on its log in memory only; DEVELOPERS.md says how to get it.',
     );
   return ['--mode=all', ...left.map((path) => `--exclude=${path}`)];
 }

@@ -1,0 +1,14 @@
+/** A running cluster of one of the two stores. */
+
+/** The one process that takes all requests. */
+export interface Target {
+  readonly store: 'htkv' | 'etcd';
+  readonly url: string;
+  readonly token?: string;
+}
+
+export interface Contestant extends AsyncDisposable {
+  target(): Promise<Target>;
+  /** Kills the leader of the log. Resolves with a process that lives, and with what starts the leader again. */
+  killLeader(): Promise<{ readonly target: Target; readonly restart: () => Promise<void> }>;
+}

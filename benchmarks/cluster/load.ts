@@ -1,0 +1,61 @@
+/** What is measured, through `client.go`: the rate of calls by a number of clients, and how long writes stop when the leader dies. */
+import { execFile } from 'node:child_process';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { promisify } from 'node:util';
+
+import type { Contestant, Target } from './contestant.ts';
+
+export const KEYS = 10_000;
+export const VALUE_BYTES = 100;
+
+/** For a restarted server to catch up. Until then a log server also claims to lead. */
+const REJOIN_MS = 5000;
+
+const run = promisify(execFile);
+
+export class Load {
+  readonly #program: string;
+
+  private constructor(program: string) {
+    this.#program = program;
+  }
+
+  /** Compiles the client into `directory`. */
+  static async build(directory: string): Promise<Load> {
+    const program = join(directory, 'client');
+    await run('go', ['build', '-o', program, join(import.meta.dirname, 'client.go')]);
+    return new Load(program);
+  }
+
+  async fill(contestant: Contestant): Promise<void> {
+    await this.#run(await contestant.target(), { task: 'fill' });
+  }
+
+  /** Calls a second. */
+  async rateOf(
+    contestant: Contestant,
+    task: 'put' | 'get',
+    clients: number,
+    seconds: number,
+  ): Promise<number> {
+    return Number(await this.#run(await contestant.target(), { task, clients, seconds }));
+  }
+
+  /** Seconds from the kill of the leader to the first put that succeeds, to a tenth. */
+  async failoverSeconds(contestant: Contestant): Promise<number> {
+    const { target, restart } = await contestant.killLeader();
+    const killedAt = performance.now();
+    await this.#run(target, { task: 'probe' });
+    const seconds = Math.round((performance.now() - killedAt) / 100) / 10;
+    await restart();
+    await sleep(REJOIN_MS);
+    return seconds;
+  }
+
+  async #run({ store, url, token }: Target, options: object): Promise<string> {
+    const all = { store, url, keys: KEYS, 'value-bytes': VALUE_BYTES, ...options };
+    const words = Object.entries(all).map(([name, value]) => `-${name}=${value}`);
+    return (await run(this.#program, words, { env: { HTKV_TOKEN: token } })).stdout;
+  }
+}

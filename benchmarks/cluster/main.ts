@@ -1,0 +1,73 @@
+/**
+ * A cluster beside three members of etcd, in turns on one machine: `npx -y pnpm@12 bench:cluster`. Needs Go, `nats-server`, and `etcd` on
+ * the path or named by `ETCD`. With `--publish` it rewrites `results.json`, whose figures docs/cluster.md shows.
+ */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+
+import { NATS_SERVER } from '@htkv/development/nats-servers';
+
+import { describeMachine } from '../machine.ts';
+import { alternate, mediansOf } from '../rounds.ts';
+import type { Contestant } from './contestant.ts';
+import { etcdVersion, startEtcd } from './etcd.ts';
+import { startHtkv } from './htkv.ts';
+import { KEYS, Load, VALUE_BYTES } from './load.ts';
+import { tableOf, type ClusterResults, type RateRow } from './table.ts';
+
+const ROUNDS = 3;
+const SECONDS = 3;
+
+const { values } = parseArgs({ options: { publish: { type: 'boolean' } } });
+const etcd = etcdVersion();
+if (NATS_SERVER === undefined || etcd === undefined) {
+  console.error('expected nats-server and etcd on the path, or named by NATS_SERVER and ETCD');
+  process.exit(1);
+}
+
+const directory = mkdtempSync(join(tmpdir(), 'htkv-cluster-bench-'));
+try {
+  await using ours = await startHtkv(directory);
+  await using theirs = await startEtcd(directory);
+  const results: ClusterResults = {
+    machine: describeMachine(directory),
+    etcd,
+    keys: KEYS,
+    valueBytes: VALUE_BYTES,
+    rounds: ROUNDS,
+    ...(await measure(await Load.build(directory), { htkv: ours, etcd: theirs })),
+  };
+  console.log(tableOf(results));
+  if (values.publish === true)
+    writeFileSync(new URL('results.json', import.meta.url), `${JSON.stringify(results, undefined, 2)}\n`);
+} finally {
+  rmSync(directory, { recursive: true });
+}
+
+async function measure(
+  load: Load,
+  contestants: Record<string, Contestant>,
+): Promise<Pick<ClusterResults, 'rates' | 'failoverSeconds'>> {
+  const inTurns = <Result>(
+    rounds: number,
+    step: (contestant: Contestant) => Promise<Result>,
+  ): Promise<Record<string, Result[]>> =>
+    alternate(rounds, Object.keys(contestants), (name) => step(contestants[name]!));
+  await inTurns(1, (each) => load.fill(each));
+  const rates: RateRow[] = [];
+  for (const task of ['put', 'get'] as const) {
+    // Warms up.
+    await inTurns(1, (each) => load.rateOf(each, task, 256, SECONDS));
+    for (const clients of [256, 1]) {
+      const rounds = await inTurns(ROUNDS, (each) => load.rateOf(each, task, clients, SECONDS));
+      rates.push({
+        call: task === 'get' ? 'linearizable get' : task,
+        clients,
+        perSecond: mediansOf(rounds, Math.round),
+      });
+    }
+  }
+  return { rates, failoverSeconds: await inTurns(ROUNDS, (each) => load.failoverSeconds(each)) };
+}

@@ -98,22 +98,25 @@ export class NatsServers implements AsyncDisposable {
     rmSync(join(this.#directory, String(index)), { recursive: true, force: true });
   }
 
-  /** The index of the server that leads the log of a cluster. Waits until one does. */
+  /** The index of the server that leads the log of a cluster. Waits until most agree: one that has just started names itself. */
   async leaderOf(cluster: string): Promise<number> {
-    const leads = async (index: number): Promise<boolean> => {
+    const voteOf = async (index: number): Promise<string | undefined> => {
       const report = await this.#monitor(index, '/jsz?streams=true');
       const { account_details: accounts = [] } = JSON.parse(report) as StreamReport;
-      const stream = accounts
-        .flatMap((each) => each.stream_detail ?? [])
-        .find(({ name }) => name === `htkv-${cluster}`);
-      return stream !== undefined && (this.urls.length === 1 || stream.cluster?.leader === `log-${index}`);
+      const streams = accounts.flatMap((each) => each.stream_detail ?? []);
+      const stream = streams.find(({ name }) => name === `htkv-${cluster}`);
+      return stream !== undefined && this.urls.length === 1 ? 'log-0' : stream?.cluster?.leader;
     };
-    let leader = -1;
+    let leader: number | undefined;
     await until(async () => {
-      for (const index of this.#running.keys()) if (await leads(index).catch(() => false)) leader = index;
-      return leader >= 0;
+      const running = [...this.#running.keys()];
+      const votes = await Promise.all(running.map((index) => voteOf(index).catch(() => undefined)));
+      leader = running.find(
+        (index) => votes.filter((vote) => vote === `log-${index}`).length > this.urls.length / 2,
+      );
+      return leader !== undefined;
     });
-    return leader;
+    return leader!;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

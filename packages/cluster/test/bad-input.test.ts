@@ -17,7 +17,7 @@ test.for<[string, object]>([
   ['dataDir', { dataDir: '' }],
   ['servers', { servers: [] }],
   ['servers', { servers: 'nats://127.0.0.1:4222' }],
-  ['servers[0]', { servers: ['http://127.0.0.1'] }],
+  ['servers[0]', { servers: ['https://kv.invalid'] }],
   ['without credentials', { servers: ['nats://user:secret@127.0.0.1'] }],
   ['log', { log: new MemoryLog() }],
   ['name', { name: 'a.b' }],

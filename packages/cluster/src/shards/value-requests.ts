@@ -1,6 +1,6 @@
 /** The request for one value between two nodes: version and key. The response is the value, or how far the other node is. */
-import { errorCode, joinBytes } from '@htkv/state';
 import type { Entry, KvSnapshot } from '@htkv/engine';
+import { errorCode, joinBytes, valueOutside } from '@htkv/state';
 
 import { timeoutFor, type Log } from '../log/log.ts';
 import type { ClusterNode } from '../node/cluster-node.ts';
@@ -47,7 +47,7 @@ function entryIn(snapshot: KvSnapshot, key: Uint8Array): Entry | undefined {
   try {
     return snapshot.getEntry(key);
   } catch (error) {
-    if (errorCode(error) === 'STORAGE_VALUE_OUTSIDE') return undefined;
+    if (errorCode(error) === valueOutside().code) return undefined;
     throw error;
   }
 }

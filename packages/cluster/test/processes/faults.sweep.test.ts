@@ -9,7 +9,7 @@ import { jitter, until } from '@htkv/development/real-time';
 import { forSeeds, IS_FULL_SCALE } from '@htkv/development/trials';
 import { CodedError } from '@htkv/engine';
 import { SeededRandom } from '@htkv/storage/testing';
-import { expect, test } from 'vitest';
+import { expect, onTestFailed, test } from 'vitest';
 
 import { Clients, type ReachedNode } from '../history/clients.ts';
 import { findViolation } from '../history/linearizable.ts';
@@ -123,11 +123,16 @@ async function play(cluster: ProcessCluster, random: SeededRandom): Promise<Clie
   await cluster.startAll();
   await clients.writeAll();
   let isOver = false;
+  const played: string[] = [];
+  onTestFailed(
+    () => void process.stderr.write(`The faults of seed '${random.seed}': ${played.join('; ')}\n`),
+  );
   const running = Array.from({ length: CLIENTS }, () =>
     clients.run(() => isOver).catch(cluster.failure.reject),
   );
   try {
     for (const fault of random.shuffle(Object.values({ ...FAULTS, ...(IS_LONG_RUN && LONG_FAULTS) }))) {
+      played.push(fault.name);
       await Promise.race([fault({ cluster, node: random.pick(NODES), progress }), cluster.failure.promise]);
       cluster.network.heal();
       await Promise.race([cluster.startAll().then(progress), cluster.failure.promise]);

@@ -132,6 +132,7 @@ test('every call of a closed engine says ENGINE_CLOSED', async () => {
     heads: () => engine.heads(),
     hashOf: () => engine.hashOf('k'),
     commitSync: () => engine.commitSync([command]),
+    applyCommitsSync: () => engine.applyCommitsSync([], { now: 1 }),
     onWritesLost: () => engine.onWritesLost(() => undefined),
     putManySync: () => engine.putManySync([['k', 'v']]),
     incrementSync: () => engine.incrementSync('k'),

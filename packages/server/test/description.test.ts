@@ -3,12 +3,14 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { createArgon2AesGcmAuth } from '@htkv/auth';
+import { MemoryLog } from '@htkv/cluster/testing';
 import { SingleNodeEngine } from '@htkv/engine';
 import { StorageManager } from '@htkv/namespaces';
 import { serveStore } from '@htkv/server';
 import { Validator } from '@seriousme/openapi-schema-validator';
 import { expect, test } from 'vitest';
 
+import { servedNode } from './cluster/served-cluster.ts';
 import { freshDirectory } from './fresh-directory.ts';
 import { request } from './request.ts';
 
@@ -39,7 +41,9 @@ test('the description is valid OpenAPI 3.1, and has every route with its answers
   const { json } = await request(`${server.url}/openapi.json`);
   expect(await new Validator().validate(json as Record<string, unknown>)).toEqual({ valid: true });
 
-  const { openapi, info, paths } = json as Description;
+  const { openapi, info, paths: ofServer } = json as Description;
+  const node = await servedNode(new MemoryLog(), 'a');
+  const paths = { ...((await node.send('GET /openapi.json')).json as Description).paths, ...ofServer };
   expect([openapi, info.version]).toEqual(['3.1.0', '4.5.6']);
   for (const [path, operations] of Object.entries(paths)) {
     for (const [method, { summary, tags, parameters = [], requestBody, responses }] of Object.entries(
@@ -68,7 +72,7 @@ test('the description is valid OpenAPI 3.1, and has every route with its answers
     }
   }
   const text = JSON.stringify(json);
-  const ids = text.match(/"operationId":"\w+"/g) ?? [];
+  const ids = JSON.stringify(paths).match(/"operationId":"\w+"/g) ?? [];
   expect([ids.length, text.includes('"items":[')]).toEqual([new Set(ids).size, false]);
   expect(paths['/values/{key}']!['put']).toMatchObject({
     operationId: 'putValue',

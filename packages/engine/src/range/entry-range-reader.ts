@@ -165,8 +165,8 @@ export class EntryRangeReader<Item> implements RangeReader<Item> {
   }
 
   #isExpiredAt(entries: CollectedEntries, index: number): boolean {
-    const expiresAt = entries.expiresAt(index);
-    return expiresAt !== 0 && this.#source.hasExpired(expiresAt);
+    const expiresAt = entries.expiryAt(index);
+    return expiresAt !== undefined && this.#source.hasExpired(expiresAt);
   }
 }
 

@@ -39,6 +39,22 @@ test.for([false, true])('a queue does not pass its expired jobs again; reverse: 
   engine.closeSync();
 });
 
+test('an expiry time of 0 has passed, in memory and after opening', () => {
+  const machine = new SimulatedMachine({ isManual: true });
+  const check = (engine: SingleNodeEngine): void => {
+    expect(texts(engine.keys())).toEqual(['a', 'c']);
+    expect(Array.from(engine.fullEntries(), ([, entry]) => entry.expiresAt)).toEqual([undefined, undefined]);
+    expect([engine.count(), engine.size]).toEqual([2, 2]);
+    engine.closeSync();
+  };
+  const engine = machine.open();
+  engine.putSync('a', '');
+  engine.putSync('b', '', { expiresAt: 0 });
+  engine.putSync('c', '');
+  check(engine);
+  check(machine.open());
+});
+
 test('a snapshot shows what had not expired at its time', () => {
   const machine = new SimulatedMachine({ isManual: true });
   const engine = machine.open();

@@ -21,10 +21,12 @@ export interface EntryHead {
 }
 
 /**
- * Numbers that are kept of each entry: version, timestamp, expiry time or 0, and length of the value, which is inverted
- * if that lies outside of the store.
+ * Numbers that are kept of each entry: version, timestamp, expiry time, and length of the value, which is inverted
+ * if that is outside of the store.
  */
 const NUMBERS = 4;
+/** Not 0, which is an expiry time. */
+const NO_EXPIRY = -1;
 
 /** What else is kept of each entry. Key hash and address are signed, and 0 unless its record was looked up. */
 const Item = { key: 0, value: 1, hash: 2, address: 3 } as const;
@@ -91,10 +93,16 @@ export class CollectedEntries {
   }
 
   /** Notes the numbers of the entry that is added next. */
-  note(version: number, timestamp: number, expiry: number, valueBytes: number, outside: boolean): void {
+  note(
+    version: number,
+    timestamp: number,
+    expiry: number | undefined,
+    valueBytes: number,
+    outside: boolean,
+  ): void {
     const numbers = (this.#numbers ??= []);
-    while (numbers.length < this.count * NUMBERS) numbers.push(0);
-    numbers.push(version, timestamp, expiry, outside ? ~valueBytes : valueBytes);
+    while (numbers.length < this.count * NUMBERS) numbers.push(0, 0, NO_EXPIRY, 0);
+    numbers.push(version, timestamp, expiry ?? NO_EXPIRY, outside ? ~valueBytes : valueBytes);
   }
 
   /** The key at `index` as bytes. */
@@ -113,9 +121,15 @@ export class CollectedEntries {
     return this.#items[index * ITEMS + Item.value] as Uint8Array | string | undefined;
   }
 
-  /** Expiry time in milliseconds since the epoch; 0 for none. */
+  /** Expiry time in milliseconds since the epoch; undefined for none. */
+  expiryAt(index: number): number | undefined {
+    const expiry = this.#numbers?.[index * NUMBERS + 2];
+    return expiry === NO_EXPIRY ? undefined : expiry;
+  }
+
+  /** As {@link expiryAt}, with 0 for none. */
   expiresAt(index: number): number {
-    return this.#numbers?.[index * NUMBERS + 2] ?? 0;
+    return this.expiryAt(index) ?? 0;
   }
 
   /** The same as {@link expiresAt}. */
@@ -127,12 +141,11 @@ export class CollectedEntries {
   headAt(index: number): EntryHead {
     const numbers = this.#numbers!;
     const at = index * NUMBERS;
-    const expiry = numbers[at + 2]!;
     const valueBytes = numbers[at + 3]!;
     return {
       version: numbers[at]!,
       timestamp: numbers[at + 1]!,
-      expiresAt: expiry === 0 ? undefined : expiry,
+      expiresAt: this.expiryAt(index),
       valueBytes: valueBytes < 0 ? ~valueBytes : valueBytes,
       outside: valueBytes < 0 ? true : undefined,
     };

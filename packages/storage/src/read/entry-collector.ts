@@ -188,7 +188,7 @@ export class EntryCollector {
     const flags = head >>> 24;
     const expires = (flags & RecordFlag.expires) !== 0;
     if (expires || this.#wantsHeads) {
-      const expiry = expires ? numberAt(words, place + HEADER) : 0;
+      const expiry = expires ? numberAt(words, place + HEADER) : undefined;
       const [version, timestamp] = [
         numberAt(words, place + VERSION_WORD),
         numberAt(words, place + TIMESTAMP_WORD),
@@ -221,7 +221,7 @@ export class EntryCollector {
     const { expiresAt } = reader;
     if (expiresAt !== undefined || this.#wantsHeads) {
       const { version, timestamp, valueBytes: length, outside = false } = reader.head();
-      entries.note(version, timestamp, expiresAt ?? 0, length, outside);
+      entries.note(version, timestamp, expiresAt, length, outside);
     }
     const isInline = !reader.isSeparated && (this.#wantsHeads || !reader.isOutside);
     const value = this.#wantsValues && isInline ? this.#valueOf(reader) : undefined;

@@ -63,8 +63,8 @@ export class ExpiredRuns {
     let count = 0;
     let expiredAt = known?.expiredAt ?? 0;
     for (; count < entries.count; count += 1) {
-      const expiresAt = entries.expiresAt(count);
-      if (expiresAt === 0 || !hasExpired(expiresAt)) break;
+      const expiresAt = entries.expiryAt(count);
+      if (expiresAt === undefined || !hasExpired(expiresAt)) break;
       expiredAt = Math.max(expiredAt, expiresAt);
     }
     if (count === 0) return entries;

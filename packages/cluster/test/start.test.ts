@@ -102,6 +102,35 @@ test('a node ends if the log has lost records that it has applied', () =>
     await expect(cluster.open('a')).rejects.toMatchObject({ code: 'CLUSTER_DIVERGED' });
   }));
 
+test.for(['stopped', 'cut off'])(
+  'a node that was %s ends if the log has gone back meanwhile, and has grown past it again',
+  (how) =>
+    simulate(async (cluster) => {
+      const a = await cluster.open('a');
+      await writeLongValues(a, 5);
+      if (how === 'stopped') await a.close();
+      else cluster.log.isolate('a');
+      await cluster.time.sleep(2_000);
+      const connection = await cluster.log.connect('htkv', 'operator');
+      const settings = (await connection.state())!;
+      cluster.log.destroy();
+      await connection.create(settings, 3);
+      const b = await cluster.open('b');
+      for (let count = 0; count < settings.last + 10; count += 1) await b.put('other', `${count}`);
+      cluster.log.rejoin('a');
+      const ending = how === 'stopped' ? cluster.open('a').catch((error: unknown) => error) : a.ended;
+      expect(await ending).toMatchObject({ code: 'CLUSTER_DIVERGED' });
+    }),
+);
+
+test('a running node warns that its log is missing', () =>
+  simulate(async (cluster) => {
+    await cluster.open('a');
+    cluster.log.destroy();
+    await cluster.time.sleep(10_000);
+    expect(cluster.warnings).toContainEqual(expect.stringContaining('the log is missing'));
+  }));
+
 test('a transfer survives lost pieces, the death of its source, and that of its target', () =>
   simulate(
     async (cluster) => {

@@ -10,6 +10,8 @@ const RETRY_MS = 100;
 /** Records that wait for an earlier one. Without them, a node might never close the gap to a busy log. */
 const EARLY_BYTES_MAX = 16 * 1024 * 1024;
 const EARLY_RECORD_BYTES = 256;
+/** A node that has had no record for so long may have missed that the log went back. */
+const SILENCE_MS = 1_000;
 
 export class Follower {
   /** When the last record was applied, in monotonic time. */
@@ -24,6 +26,7 @@ export class Follower {
   #earlyBytes = 0;
   #progress: PromiseWithResolvers<void> | undefined;
   #isReading = false;
+  #hasComparedLast = false;
 
   constructor(log: Log, replica: Replica, tasks: Tasks) {
     this.#log = log;
@@ -87,6 +90,11 @@ export class Follower {
 
   async #readMissing(): Promise<void> {
     const replica = this.#replica;
+    if (!this.#hasComparedLast || this.#tasks.now() - this.appliedAt >= SILENCE_MS) {
+      // From the last applied record, so that it is compared.
+      for (const record of await this.#log.read(Math.max(1, replica.index))) this.#receive(record);
+      this.#hasComparedLast = true;
+    }
     for (;;) {
       const next = replica.index + 1;
       const records = await this.#log.read(next);
@@ -105,7 +113,7 @@ export class Follower {
 
   #receive(record: LogRecord): void {
     this.lastIndex = Math.max(this.lastIndex, record.index);
-    if (record.index <= this.#replica.index) return;
+    if (record.index <= this.#replica.index) return this.#compare(record);
     if (record.index > this.#replica.index + 1) return this.#keep(record);
     for (
       let next: LogRecord | undefined = record;
@@ -116,6 +124,11 @@ export class Follower {
       this.#apply(next);
       this.#forget(next.index);
     }
+  }
+
+  /** The replica's time is the highest of its records. A later one at an applied index is of a log that went back and grew again. */
+  #compare({ index, time }: LogRecord): void {
+    if (time > this.#replica.time) this.#tasks.stop(logWentBack(index, this.#replica.index));
   }
 
   #apply(record: LogRecord): void {

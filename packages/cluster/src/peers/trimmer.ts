@@ -25,27 +25,29 @@ export class Trimmer {
 
   async run(): Promise<void> {
     const { log, replica, copies } = this.#node;
-    while ((await this.refresh()) && this.state.bytes > this.state.bytesMax * TRIM_FROM) {
+    await this.#refresh();
+    while (this.state.bytes > this.state.bytesMax * TRIM_FROM) {
       const { nodes } = this.#members.list;
       // A full log keeps a new node from becoming a member, so its report has to be waited for.
       const reports = await rollCall(log, replica.mark.index, nodes.length >= copies ? nodes : undefined);
       // Trimming goes by the name of the log, so its id is checked at the last moment.
-      if (!(await this.refresh())) return;
+      await this.#refresh();
       const index = trimIndex(this.state, reports, copies);
       if (index < this.state.first) return;
       await log.trim(index);
+      await this.#refresh();
     }
   }
 
-  /** False if the log is gone. */
-  async refresh(): Promise<boolean> {
+  /** Throws if the log is gone, which becomes a warning if it lasts. */
+  async #refresh(): Promise<void> {
     const { log, follower, tasks } = this.#node;
     const state = await log.state();
     tasks.throwIfStopped();
-    if (state?.id !== this.state.id) return false;
+    if (state?.id !== this.state.id)
+      throw new Error('the log is missing; if it is lost, use `htkvctl cluster leave`');
     this.state = state;
     follower.lastIndex = Math.max(follower.lastIndex, state.last);
-    return true;
   }
 }
 

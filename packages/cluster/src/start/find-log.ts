@@ -37,7 +37,8 @@ export async function findLog(startup: Startup, log: Log, replica: Replica): Pro
     throw new Error(`the cluster ${name} has no log yet; one node has to create it`);
   });
   if (replica.hasMark && replica.mark.id !== state.id) {
-    const advice = 'check the servers and the name, or empty the directory';
+    const advice =
+      'check the servers and the name; if its log is lost, keep the directory and use `htkvctl cluster leave`';
     throw clusterFailure(
       'CLUSTER_WRONG_LOG',
       `it is a replica of another cluster, or of an earlier log of ${name}; ${advice}`,

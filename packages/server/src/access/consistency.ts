@@ -5,6 +5,7 @@ import type { FastifyRequest, RouteOptions } from 'fastify';
 import { HttpFailure, invalidRequest } from '../http-failure.ts';
 import type { HttpServer } from '../schema-types.ts';
 import { isWrite } from './declared-parts.ts';
+import { NOBODY } from './exchange.ts';
 
 /** A node that reaches the log gets a record every second, and an election among the log servers takes up to nine. */
 const SILENCE_MS_MAX = 10_000;
@@ -34,9 +35,15 @@ export function barrierOf(
       throw invalidRequest('expected Htkv-Consistency to be linearizable or local');
     if (after !== undefined && !/^\d{1,15}$/.test(String(after)))
       throw invalidRequest('expected Htkv-After to be the Htkv-Position of a response');
-    if (writes || consistency === 'linearizable') await cluster.reach();
-    if (after !== undefined) await cluster.reach(Number(after));
+    if (writes || consistency === 'linearizable' || Number(after ?? 0) > cluster.position)
+      await cluster.reach();
   };
+}
+
+/** Refuses a position that the cluster has not reached. Only after the token is checked, since that tells how much is written. */
+export async function requireReached(cluster: ClusterStore, { headers }: FastifyRequest): Promise<void> {
+  const after = headers['htkv-after'];
+  if (after !== undefined) await cluster.reach(Number(after));
 }
 
 /** Ends a long request, such as a watch, that would miss changes and revocations without having asked for local reads. */
@@ -45,10 +52,10 @@ export function requireContact(cluster: ClusterStore, { headers }: FastifyReques
     throw new HttpFailure(503, 'CLUSTER_UNAVAILABLE', CUT_OFF);
 }
 
-/** Taken when the response is sent, so it includes all that the request has read or written. */
+/** Taken when the response is sent, so it includes all that the request has read or written. Strangers get none. */
 export function sendPositions(server: HttpServer, cluster: ClusterStore): void {
-  server.addHook('onSend', (_request, reply, payload, done) => {
-    void reply.header('htkv-position', cluster.position);
+  server.addHook('onSend', (request, reply, payload, done) => {
+    if (request.exchange.caller !== NOBODY) void reply.header('htkv-position', cluster.position);
     done(null, payload);
   });
 }

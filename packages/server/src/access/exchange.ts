@@ -13,7 +13,8 @@ declare module 'fastify' {
   }
 }
 
-const NOBODY = new Caller([]);
+/** The caller of a request until it is identified. */
+export const NOBODY = new Caller([]);
 
 /** Pipelined requests of each connection that wait for their turn. */
 const QUEUED = new WeakMap<Socket, Set<Exchange>>();

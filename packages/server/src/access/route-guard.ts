@@ -7,7 +7,7 @@ import type { HttpServer } from '../schema-types.ts';
 import type { ThreadPart } from '../thread-part.ts';
 import type { AccessControl } from './access-control.ts';
 import { AuditLog } from './audit-log.ts';
-import { barrierOf } from './consistency.ts';
+import { barrierOf, requireReached } from './consistency.ts';
 import { isWrite, requireDeclaredParts } from './declared-parts.ts';
 import { Exchange } from './exchange.ts';
 import { limitRequests, type CheckedLimits } from './limits.ts';
@@ -49,6 +49,7 @@ export function guardRoutes(
       if (barrier !== undefined) await barrier(request);
       await access.identify(request);
       requireScope(request, needs);
+      if (cluster !== undefined) await requireReached(cluster, request);
       checkHeaders?.(request);
     };
     route.onRequest = [guard, ...[route.onRequest ?? []].flat()];

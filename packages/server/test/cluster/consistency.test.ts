@@ -56,9 +56,22 @@ test('headers that mean nothing, and a position of another cluster, are refused'
   ] as const) {
     const answer = await node.send('PUT /values/k', 'v', headers);
     expect(answer).toMatchObject({ status: 400, json: { code } });
-    expect(positionOf(answer)).toMatch(/^\d+$/);
   }
   expect(await node.cluster.has('k')).toBe(false);
+});
+
+test('only a caller with a token learns the position, also from a failure', async () => {
+  const node = await servedNode(new MemoryLog(), 'a');
+  const { headers } = await keyAt(node, 'read');
+  expect(positionOf(await node.send('GET /values/none', undefined, headers))).toMatch(/^\d+$/);
+  for (const [after, status] of [
+    ['1', 401],
+    ['999999', 401],
+    ['-1', 400],
+  ] as const) {
+    const answer = await node.send('GET /count', undefined, { ...LOCAL, 'htkv-after': after });
+    expect([answer.status, positionOf(answer)]).toEqual([status, null]);
+  }
 });
 
 test.for([

@@ -3,7 +3,7 @@ import { existsSync, renameSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
 
 import type { Command } from 'commander';
-import type { SingleNodeEngine } from '@htkv/engine';
+import { CodedError, type SingleNodeEngine } from '@htkv/engine';
 
 import { counted } from '../counted.ts';
 import {
@@ -158,8 +158,17 @@ function removePartial(path: string): void {
 
 /** What a server sends is a portable snapshot. */
 async function copyBackup(place: ServerPlace, target: BackupTarget, signal: AbortSignal): Promise<undefined> {
-  const { body } = await askServer(place, 'GET', 'backup');
-  return copy(body!, target, signal);
+  return copy(piecesOf(await askServer(place, 'GET', 'backup'), place), target, signal);
+}
+
+/** A server that fails after it has begun to send can only close the connection. */
+async function* piecesOf({ body }: Response, { url }: ServerPlace): AsyncGenerator<Uint8Array> {
+  try {
+    yield* body!;
+  } catch (cause) {
+    const message = `the server at ${url} has not sent the whole backup; its log may say why`;
+    throw new CodedError('CLIENT_UNREACHABLE', message, { cause });
+  }
 }
 
 /** Returns the number of entries. */

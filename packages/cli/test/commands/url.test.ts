@@ -73,3 +73,16 @@ test.for([['get', 'k'], ['put', 'k', 'v'], ['list'], ['watch'], ['stats'], ['exp
     });
   },
 );
+
+test('a backup that the server breaks off says so', async () => {
+  await using server = createServer((socket) => {
+    socket.once('data', () => socket.end('HTTP/1.1 200 OK\r\ncontent-length: 100\r\n\r\n'));
+  }).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const place = new URL(ADDRESS);
+  place.port = String((server.address() as AddressInfo).port);
+  expect(await runCommand(['backup', '-', '--url', place.origin])).toMatchObject({
+    code: 1,
+    stderr: expect.stringMatching(/has not sent the whole backup.*CLIENT_UNREACHABLE/),
+  });
+});

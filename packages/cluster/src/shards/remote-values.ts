@@ -67,9 +67,10 @@ export class RemoteValues {
     if (this.#fetches < FETCHES_AT_ONCE) this.#fetches += 1;
     else await new Promise<void>((resolve) => this.#waiting.push(resolve));
     try {
-      const members = this.#shards.layout.placement.ranking(key);
-      // While shards move, the value may be with a node that is no member any more.
-      for (const listNodes of [() => members, async () => (await rollCall(log, 0)).map(({ node }) => node)]) {
+      const { placement, list } = this.#shards.layout;
+      // While shards move, the value may be with a node that is no member any more. A roll call takes a second, so it comes last.
+      const known = [...placement.ranking(key), ...list.retired.toReversed()];
+      for (const listNodes of [() => known, async () => (await rollCall(log, 0)).map(({ node }) => node)]) {
         if (tasks.now() >= deadline) break;
         for (const node of this.#inOrderOfAsking(await listNodes())) {
           const response = await this.#ask(node, key, dropped);

@@ -8,6 +8,7 @@ import { ArgumentRangeError, checkTimestamp, errorCode, type StateView } from '@
 
 import { ClusterView, type ClusterKvStore, type ViewParts } from './cluster-view.ts';
 import { clusterEnvironment, type ClusterEnvironment } from './environment.ts';
+import { clusterFailure } from './failure.ts';
 import { rollCall } from './peers/roll-call.ts';
 import { checkRequestId } from './replica/check-commit.ts';
 import { checkName, checkOptions, type ClusterOptions } from './start/cluster-options.ts';
@@ -16,6 +17,8 @@ import { randomId } from './start/startup.ts';
 
 export interface NodeStatus {
   readonly node: string;
+  /** `running` once it holds all values of its shards, `fetching` until then, and `removed` after {@link ClusterStore.removeNode}. */
+  readonly state: 'running' | 'fetching' | 'removed';
   /** What the node has on disk. */
   readonly position: number;
   /** Long values that only other nodes hold. Overwritten ones may still count for a while. */
@@ -118,14 +121,22 @@ export class ClusterStore extends ClusterView implements CommandSubmitter, Repli
     return this.#running.node.replica.resultOf(requestId);
   }
 
-  /** The nodes that respond within a second, sorted by name. A node that was removed is among them while it runs. */
+  /**
+   * The nodes that respond within a second, sorted by name. A node that was removed is among them while it runs. Rejects with
+   * `CLUSTER_UNAVAILABLE` at a member that is cut off, which cannot tell who is absent.
+   */
   async nodes(): Promise<NodeStatus[]> {
     const { log, replica } = this.#running.node;
     this.#running.node.requireOpen();
-    const { nodes, retired } = this.#running.members.list;
+    const { nodes, retired, version } = this.#running.members.list;
     const reports = await rollCall(log, replica.mark.index, [...nodes, ...retired]);
+    if (reports.length === 0 && nodes.includes(this.node))
+      throw clusterFailure('CLUSTER_UNAVAILABLE', 'this node reaches no log server, and so no other node');
     return reports
-      .map(({ node, position, valuesElsewhere }) => ({ node, position, valuesElsewhere }))
+      .map(({ node, whole, position, valuesElsewhere }): NodeStatus => {
+        const asMember = whole === version ? 'running' : 'fetching';
+        return { node, state: retired.includes(node) ? 'removed' : asMember, position, valuesElsewhere };
+      })
       .sort((left, right) => (left.node < right.node ? -1 : 1));
   }
 

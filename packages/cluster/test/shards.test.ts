@@ -145,6 +145,7 @@ test('an absent member is replaced after `replaceAfterMs`, and adds itself again
       ['a', 'b', 'c'],
       ['a', 'b'],
     ]);
+    await expect(c.nodes()).rejects.toMatchObject({ code: 'CLUSTER_UNAVAILABLE' });
     await cluster.time.sleep(10_000);
     expect(a.members).toEqual(['a', 'b']);
     expect(cluster.warnings).toContain('removed the member c, which is absent');
@@ -167,6 +168,24 @@ test('a running node that is removed hands its values over, and stays out until 
     await expectValues(b, keys);
     await b.close();
     expect((await cluster.open('b')).members).toEqual(['a', 'b']);
+  }));
+
+test('a removed node is no longer needed as soon as no node is fetching', () =>
+  simulate(async (cluster) => {
+    const stores = await cluster.openAll(['a', 'b'], { copies: 1 });
+    const [a, b] = stores;
+    const keys = await writeLongValues(a, 200);
+    await balanced(cluster, stores, keys, 1);
+    const states = async (): Promise<string[]> => (await a.nodes()).map(({ state }) => state);
+    expect(await states()).toEqual(['running', 'running']);
+    await a.removeNode('b');
+    expect(await states()).toEqual(['fetching', 'removed']);
+    const began = cluster.time.monotonicTime();
+    while ((await states()).includes('fetching')) await cluster.time.sleep(10);
+    // In simulated time: no value waits for a roll call.
+    expect(cluster.time.monotonicTime() - began).toBeLessThan(3_000);
+    await b.close();
+    await expectValues(a, keys);
   }));
 
 test('the only owner of a value keeps it when it has to fill itself again', () =>

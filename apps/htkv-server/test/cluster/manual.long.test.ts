@@ -36,7 +36,7 @@ test.runIf(NATS_SERVER !== undefined && process.platform === 'linux')(
       [...namespaces, 'bash', '-e', '-o', 'pipefail', '-c', `ip link set lo up\n${steps.join('')}`],
       { cwd, env: { PATH: `${programs}:${process.env['PATH']}` } },
     );
-    expect(stdout).toMatch(/^Hello\n?[^]*^node-5\trunning[^]*^1000$/m);
+    expect(stdout).toMatch(/^Hello\n?[^]*^node-5\t(running|fetching)[^]*^1000$/m);
     expect(stderr).toContain('node-5 is no longer a member');
   },
 );

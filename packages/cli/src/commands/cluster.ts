@@ -24,6 +24,7 @@ import type { ServerPlace } from '../store-place.ts';
 interface ClusterStatus {
   readonly nodes: readonly {
     readonly node: string;
+    readonly state: string;
     readonly position: number;
     readonly valuesElsewhere: number;
   }[];
@@ -46,9 +47,14 @@ export const addCluster: CommandDefinition = (program, context) => {
   addServerOptions(addCommand(cluster, 'status', `htkvctl cluster status ${URL_OF_NODE}`))
     .summary('list the nodes')
     .description(
-      'List the nodes that answer, with their positions and the values that only others keep, and the absent members.',
+      'List the nodes, with their positions and the values that only others keep. A node is running, fetching the values of its shards, ' +
+        'removed or absent.',
     )
-    .addOption(jsonOption('{"nodes":[{"node":"a","position":7,"valuesElsewhere":0}],"absent":["b"]}'))
+    .addOption(
+      jsonOption(
+        '{"nodes":[{"node":"a","state":"running","position":7,"valuesElsewhere":0}],"absent":["b"]}',
+      ),
+    )
     .action(async (words: JsonOption, command: Command) => {
       const status = (await (await askCluster(nodeOf(command, context), 'GET', '')).json()) as ClusterStatus;
       if (words.json === true) await context.stdout.writeJson(status);
@@ -101,9 +107,9 @@ async function tableOfNodes(
 ): Promise<string> {
   const shown = stdout.isTerminal ? grouped : String;
   const rows = [
-    ...nodes.map(({ node, position, valuesElsewhere }) => [
+    ...nodes.map(({ node, state, position, valuesElsewhere }) => [
       withoutControls(node),
-      'running',
+      withoutControls(state),
       shown(position),
       shown(valuesElsewhere),
     ]),

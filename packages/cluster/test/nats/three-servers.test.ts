@@ -19,7 +19,9 @@ describe.runIf(NATS_SERVER !== undefined)('three log servers', () => {
     expect(await stores[1]!.get('k')).toEqual(largest);
     await expect(stores[0]!.put('kk', largest)).rejects.toMatchObject({ code: 'CLUSTER_COMMIT_TOO_LARGE' });
     await expectSame(...stores);
-    expect((await stores[2]!.nodes()).map(({ node }) => node)).toEqual(['a', 'b', 'c']);
+    await expect
+      .poll(async () => (await stores[2]!.nodes()).map(({ node }) => node))
+      .toEqual(['a', 'b', 'c']);
     expect(cluster.warnings).toEqual([]);
     await Promise.all(stores.map((store) => store.close()));
   });

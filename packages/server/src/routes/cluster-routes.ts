@@ -9,6 +9,9 @@ import { FailureSchema, NoBody } from './route-schemas.ts';
 const NodeStatus = Type.Object(
   {
     node: Type.String(),
+    state: Type.Enum(['running', 'fetching', 'removed'], {
+      description: 'A member is `fetching` until it holds all values of its shards.',
+    }),
     position: Type.Integer({ description: 'How far it has applied the commit order.' }),
     valuesElsewhere: Type.Integer({ description: 'Long values that only other nodes keep.' }),
   },

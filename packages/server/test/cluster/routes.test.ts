@@ -19,10 +19,10 @@ test('/cluster lists nodes and absent members, and an administrator removes one'
     await keyAt(a, 'read:a/'),
   ];
   const list = async (): Promise<unknown> => (await a.send('GET /cluster', undefined, reader.headers)).json;
-  await until(async () => (await a.cluster.nodes()).length === 2);
+  await expect.poll(() => a.cluster.nodes()).toHaveLength(2);
   await b.stop();
-  const nodes = [{ node: 'a', position: expect.any(Number), valuesElsewhere: 0 }];
-  expect(await list()).toEqual({ nodes, absent: ['b'] });
+  const nodes = [{ node: 'a', state: 'running', position: expect.any(Number), valuesElsewhere: 0 }];
+  await expect.poll(list).toEqual({ nodes, absent: ['b'] });
   expect((await a.send('GET /cluster', undefined, narrow.headers)).status).toBe(403);
 
   const remove = async (node: string, { headers } = admin): Promise<number> =>
@@ -30,7 +30,7 @@ test('/cluster lists nodes and absent members, and an administrator removes one'
   expect([await remove('b', reader), await remove('b'), await remove('b'), await remove('a')]).toEqual([
     403, 204, 404, 400,
   ]);
-  expect(await list()).toEqual({ nodes, absent: [] });
+  await expect.poll(list).toEqual({ nodes, absent: [] });
 });
 
 test('a user and a key that are made at one node work at another', async () => {

@@ -5,6 +5,7 @@ import { askJson } from './server.ts';
 interface Cluster {
   readonly nodes: readonly {
     readonly node: string;
+    readonly state: string;
     readonly position: number;
     readonly valuesElsewhere: number;
   }[];
@@ -52,8 +53,8 @@ async function remove(name: string, update: () => Promise<void>): Promise<void> 
   await update();
 }
 
-function runningRow({ node, position, valuesElsewhere }: Cluster['nodes'][number]): HTMLElement {
-  return rowOf('running', [node, 'running', position.toLocaleString(), valuesElsewhere.toLocaleString(), '']);
+function runningRow({ node, state, position, valuesElsewhere }: Cluster['nodes'][number]): HTMLElement {
+  return rowOf('running', [node, state, position.toLocaleString(), valuesElsewhere.toLocaleString(), '']);
 }
 
 function rowOf(className: string, cells: readonly (Node | string)[]): HTMLElement {

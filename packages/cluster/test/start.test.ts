@@ -99,7 +99,10 @@ test('a node ends if the log has lost records that it has applied', () =>
     const settings = (await connection.state())!;
     cluster.log.destroy();
     await connection.create(settings, 3);
-    await expect(cluster.open('a')).rejects.toMatchObject({ code: 'CLUSTER_DIVERGED' });
+    // Each start appends a record, so at last the log is as long as it was.
+    cluster.log.faults = { delayMs: 5 };
+    for (let start = 0; start < settings.last + 5; start += 1)
+      await expect(cluster.open('a')).rejects.toMatchObject({ code: 'CLUSTER_DIVERGED' });
   }));
 
 test.for(['stopped', 'cut off'])(

@@ -26,7 +26,8 @@ export class Follower {
   #earlyBytes = 0;
   #progress: PromiseWithResolvers<void> | undefined;
   #isReading = false;
-  #hasComparedLast = false;
+  /** When the log last continued from the replica, in monotonic time. */
+  #agreedAt = -Infinity;
 
   constructor(log: Log, replica: Replica, tasks: Tasks) {
     this.#log = log;
@@ -88,12 +89,19 @@ export class Follower {
       .finally(() => (this.#isReading = false));
   }
 
+  /** After a start or a silence, nothing is applied before the last applied record is compared with the log. */
+  get #mustCompare(): boolean {
+    return this.#tasks.now() - this.#agreedAt >= SILENCE_MS;
+  }
+
   async #readMissing(): Promise<void> {
     const replica = this.#replica;
-    if (!this.#hasComparedLast || this.#tasks.now() - this.appliedAt >= SILENCE_MS) {
+    if (this.#mustCompare) {
       // From the last applied record, so that it is compared.
-      for (const record of await this.#log.read(Math.max(1, replica.index))) this.#receive(record);
-      this.#hasComparedLast = true;
+      const records = await this.#log.read(Math.max(1, replica.index));
+      if (records.length === 0) return;
+      this.#agreedAt = this.#tasks.now();
+      for (const record of records) this.#receive(record);
     }
     for (;;) {
       const next = replica.index + 1;
@@ -114,7 +122,7 @@ export class Follower {
   #receive(record: LogRecord): void {
     this.lastIndex = Math.max(this.lastIndex, record.index);
     if (record.index <= this.#replica.index) return this.#compare(record);
-    if (record.index > this.#replica.index + 1) return this.#keep(record);
+    if (record.index > this.#replica.index + 1 || this.#mustCompare) return this.#keep(record);
     for (
       let next: LogRecord | undefined = record;
       next !== undefined;
@@ -138,7 +146,7 @@ export class Follower {
     } catch (error) {
       this.#tasks.stop(error as Error);
     }
-    this.appliedAt = this.#tasks.now();
+    this.#agreedAt = this.appliedAt = this.#tasks.now();
     this.#progress?.resolve();
     this.#progress = undefined;
   }

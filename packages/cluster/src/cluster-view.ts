@@ -71,32 +71,27 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
 
   async getEntry(key: BytesLike): Promise<Entry | undefined> {
     const bytes = keyBytes(key);
-    await this.#beforeRead();
-    return this.#entryOf(bytes);
+    return this.#read(() => this.#entryOf(bytes));
   }
 
   override async getMany(keys: Iterable<BytesLike>): Promise<(Uint8Array | undefined)[]> {
     const all = allKeyBytes(keys);
-    await this.#beforeRead();
-    return Promise.all(all.map(async (key) => (await this.#entryOf(key))?.value));
+    return this.#read(() => Promise.all(all.map(async (key) => (await this.#entryOf(key))?.value)));
   }
 
   override async has(key: BytesLike): Promise<boolean> {
     const bytes = keyBytes(key);
-    await this.#beforeRead();
-    return this.#keys.has(bytes);
+    return this.#read(() => this.#keys.has(bytes));
   }
 
   override async hasMany(keys: Iterable<BytesLike>): Promise<boolean[]> {
     const all = allKeyBytes(keys);
-    await this.#beforeRead();
-    return this.#keys.hasMany(all);
+    return this.#read(() => this.#keys.hasMany(all));
   }
 
   override async count(range?: RangeOptions): Promise<number> {
     checkRange(range);
-    await this.#beforeRead();
-    return this.#keys.count(range);
+    return this.#read(() => this.#keys.count(range));
   }
 
   fullEntries(range?: RangeOptions): StoreRange<[key: Uint8Array, entry: Entry]> {
@@ -157,7 +152,15 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
 
   async takeSnapshot(): Promise<PortableSnapshot> {
     await this.#beforeRead();
-    return this.#parts.running.backups.take();
+    const { backups, node } = this.#parts.running;
+    const snapshot = await backups.take();
+    try {
+      node.requireRunning();
+      return snapshot;
+    } catch (error) {
+      snapshot[Symbol.dispose]();
+      throw error;
+    }
   }
 
   /** Does nothing: the node stays open. */
@@ -181,6 +184,13 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
     return running.node.submit({ batch: bytes, requestId });
   }
 
+  async #read<Result>(read: () => Awaitable<Result>): Promise<Result> {
+    await this.#beforeRead();
+    const result = await read();
+    this.#parts.running.node.requireRunning();
+    return result;
+  }
+
   #beforeRead(): Promise<void> | void {
     const { running, isLocal } = this.#parts;
     return isLocal ? running.node.requireOpen() : running.node.barrier();
@@ -199,11 +209,15 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
     async function* items(): AsyncGenerator<Item, void, undefined> {
       await beforeRead();
       try {
-        yield* open();
+        for await (const item of open()) {
+          node.requireRunning();
+          yield item;
+        }
       } catch (error) {
         node.requireRunning();
         throw error;
       }
+      node.requireRunning();
     }
     return {
       [Symbol.asyncIterator]: items,

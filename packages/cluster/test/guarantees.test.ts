@@ -2,9 +2,10 @@
  * Proves each row of the table of guarantees in `docs/cluster.md`, in its order, with three copies and the default times. The
  * clock is virtual, so the times that the table names are checked too. `nats` and `processes` repeat the rows on real servers.
  */
-import { leaveCluster } from '@htkv/cluster';
+import { leaveCluster, type ClusterKvStore } from '@htkv/cluster';
+import { SingleNodeEngine } from '@htkv/engine';
 import { RUN_SEED } from '@htkv/development/trials';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 
 import { DATA_DIR, expectSame, heldKeys, simulate, text } from './simulation/simulated-cluster.ts';
 import { balanced, longValue, writeLongValues } from './simulation/long-values.ts';
@@ -88,6 +89,27 @@ describe('a full disk', () => {
       disk.capacity = Infinity;
       await expectSame(a, b, await cluster.open('c'));
     }));
+
+  test.for<[string, (store: ClusterKvStore) => Promise<unknown>]>([
+    ['get', (store) => store.get('k')],
+    ['getMany', (store) => store.getMany(['k'])],
+    ['has', (store) => store.has('k')],
+    ['count', (store) => store.count()],
+    ['keys', (store) => store.keys().toArray()],
+    ['takeSnapshot', (store) => store.takeSnapshot()],
+  ])('never makes %s miss an acknowledged write that the replica has just rolled back', ([, read]) =>
+    simulate(async (cluster) => {
+      // The engine tells of a rollback later; here, never.
+      using _late = vi.spyOn(SingleNodeEngine.prototype, 'onWritesLost').mockReturnValue(() => {});
+      const a = await cluster.open('a');
+      await a.replica.flush();
+      const { disk } = cluster.host('a');
+      await a.put('k', new Uint8Array(100_000));
+      disk.capacity = disk.usedBytes;
+      await expect(a.replica.flush()).rejects.toMatchObject({ code: 'STORAGE_NO_SPACE' });
+      await expect(read(a)).rejects.toMatchObject({ code: 'CLUSTER_CLOSED' });
+    }),
+  );
 
   test('on all nodes at once loses nothing, and they start again once they have space', async () => {
     // Whether a store has to be rebuilt depends on where its device fills up.

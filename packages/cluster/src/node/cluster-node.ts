@@ -99,8 +99,12 @@ export class ClusterNode implements NodeParts {
     if (this.#isClosing) throw clusterFailure('CLUSTER_CLOSED');
   }
 
-  /** For calls under way. Throws `CLUSTER_CLOSED`, with the reason as its cause if the node has ended by itself. */
+  /**
+   * For calls under way, and after each read: another thread may roll the replica back at any moment. Throws `CLUSTER_CLOSED`,
+   * with the reason as its cause if the node has ended by itself.
+   */
   requireRunning(): void {
+    if (this.tasks.reason === undefined && this.replica.isRolledBack) this.tasks.stop(writesLost());
     const { reason } = this.tasks;
     if (reason === undefined) return;
     throw 'code' in reason && reason.code === 'CLUSTER_CLOSED'

@@ -91,6 +91,11 @@ export class Replica {
     return { lastSequence: this.mark.position, latestVersion: this.#markVersion! };
   }
 
+  /** Whether a full device has rolled writes back. `onWritesLost` reports that only later. */
+  get isRolledBack(): boolean {
+    return this.records.getEntry(MARK)?.version !== this.#markVersion;
+  }
+
   /** Reads the mark again, after a snapshot was installed. */
   load(): void {
     const entry = this.records.getEntry(MARK);
@@ -158,8 +163,8 @@ export class Replica {
     const commits = engine.applyCommitsSync(batches, {
       now: time,
       extraWrites: (results) => {
-        // A full device rolls writes back, and `onWritesLost` reports that only later. Nothing may be built on the gap.
-        if (this.records.getEntry(MARK)?.version !== this.#markVersion) throw writesLost();
+        // Nothing may be built on the gap.
+        if (this.isRolledBack) throw writesLost();
         const writes = fresh.flatMap(({ requestId }, at) =>
           requestId === undefined ? [] : setRecord(resultKey(requestId), results[at], time + RESULT_MS),
         );

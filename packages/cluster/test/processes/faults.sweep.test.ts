@@ -12,7 +12,7 @@ import { SeededRandom } from '@htkv/storage/testing';
 import { expect, onTestFailed, test } from 'vitest';
 
 import { Clients, type ReachedNode } from '../history/clients.ts';
-import { findViolation } from '../history/linearizable.ts';
+import { findViolation, type Operation } from '../history/linearizable.ts';
 import { porcupineAccepts } from '../history/porcupine.ts';
 import { HAS_NAMESPACES } from './network.ts';
 import { NODES, ProcessCluster } from './process-cluster.ts';
@@ -132,7 +132,7 @@ async function play(cluster: ProcessCluster, random: SeededRandom): Promise<Clie
   );
   try {
     for (const fault of random.shuffle(Object.values({ ...FAULTS, ...(IS_LONG_RUN && LONG_FAULTS) }))) {
-      played.push(fault.name);
+      played.push(`${fault.name} at ${clients.history.at(-1)!.returnedAt}`);
       await Promise.race([fault({ cluster, node: random.pick(NODES), progress }), cluster.failure.promise]);
       cluster.network.heal();
       await Promise.race([cluster.startAll().then(progress), cluster.failure.promise]);
@@ -145,6 +145,15 @@ async function play(cluster: ProcessCluster, random: SeededRandom): Promise<Clie
     await until(() => clients.readAll(cluster.nodes.get(node)!).then(() => true, expectTransient));
   }
   return clients;
+}
+
+/** The last calls with the same key, one on each line. */
+function callsBefore({ key, returnedAt }: Operation, history: readonly Operation[]): string {
+  const calls = history.filter((each) => each.key === key && each.invokedAt < returnedAt);
+  return calls
+    .slice(-20)
+    .map((each) => `${JSON.stringify(each)}\n`)
+    .join('');
 }
 
 /** The log may still be electing a leader. A missing value fails the test. */
@@ -164,7 +173,8 @@ test.runIf(IS_FULL_SCALE && NATS_SERVER !== undefined && HAS_NAMESPACES)(
         play(cluster, new SeededRandom(seed)),
         cluster.failure.promise,
       ]);
-      expect(findViolation(history)).toBeUndefined();
+      const violation = findViolation(history);
+      expect(violation, violation && callsBefore(violation, history)).toBeUndefined();
       if (IS_LONG_RUN) expect(porcupineAccepts(history)).toBe(true);
     });
   },

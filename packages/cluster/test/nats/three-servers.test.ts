@@ -49,7 +49,8 @@ describe.runIf(NATS_SERVER !== undefined)('three log servers', () => {
     const leader = await nats.leaderOf('htkv');
     const counted = Promise.all(Array.from({ length: 10 }, () => a.increment('count')));
     await nats.kill(leader);
-    expect(await counted).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
+    // An increment that meets a conflict is tried again, so they finish in any order.
+    expect((await counted).sort((left, right) => left - right)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
     await until(async () => text(await b.local.get('count')) === '10');
 
     await nats.kill((leader + 1) % 3);

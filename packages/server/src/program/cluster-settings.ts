@@ -56,14 +56,22 @@ export function clusterOf(env: Environment, isInit: boolean): ClusterSettings | 
 }
 
 /** The variables that change nothing with these settings, and why. */
-export function unusedClusterVariables(cluster: ClusterSettings | undefined): (readonly [string, string])[] {
+export function unusedClusterVariables(
+  env: Environment,
+  cluster: ClusterSettings | undefined,
+): (readonly [string, string])[] {
   if (cluster === undefined)
     return [...OF_NODE, ...OF_NEW_LOG].map((name) => [
       name,
       'without CLUSTER_SERVERS this server is no node',
     ]);
   const reason = 'it is for a new log, which only init or CLUSTER_CREATE=true makes';
-  return cluster.create === undefined ? OF_NEW_LOG.map((name) => [name, reason]) : [];
+  const known = ['CLUSTER_SERVERS', ...OF_NODE, ...OF_NEW_LOG];
+  const unknown = Object.keys(env).filter((name) => name.startsWith('CLUSTER_') && !known.includes(name));
+  return [
+    ...(cluster.create === undefined ? OF_NEW_LOG.map((name) => [name, reason] as const) : []),
+    ...unknown.map((name) => [name, 'a node has no such setting'] as const),
+  ];
 }
 
 function isLogServer(text: string): boolean {

@@ -93,7 +93,7 @@ export function settingsOf(environment: Environment, isInit = false): Settings {
     warnings: [
       ...Object.entries(WITHOUT_EFFECT),
       ...(tier === undefined ? OF_TIER : []),
-      ...unusedClusterVariables(cluster),
+      ...unusedClusterVariables(env, cluster),
     ]
       .filter(([name]) => env[name] !== undefined)
       .map(([name, reason]) => `${name} has no effect: ${reason}`),

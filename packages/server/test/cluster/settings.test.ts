@@ -69,6 +69,9 @@ test('a variable that changes nothing gives a warning', () => {
   expect(settingsOf({ CLUSTER_NODE: 'a' }).warnings).toEqual([
     expect.stringMatching(/^CLUSTER_NODE has no effect/),
   ]);
+  expect(settingsOf({ CLUSTER_SERVERS, CLUSTER_COPYS: '1' }).warnings).toEqual([
+    expect.stringMatching(/^CLUSTER_COPYS has no effect/),
+  ]);
   const env = { CLUSTER_SERVERS, CLUSTER_LOG_MB: '64' };
   expect(settingsOf(env).warnings).toEqual([expect.stringMatching(/^CLUSTER_LOG_MB has no effect/)]);
   expect(settingsOf(env, true)).toMatchObject({ warnings: [], cluster: { create: { logBytes: 2 ** 26 } } });

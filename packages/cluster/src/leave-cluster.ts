@@ -9,11 +9,14 @@ import { ReplicaDirectory } from './replica/replica-directory.ts';
 import { GRACE_MS, Replica } from './replica/replica.ts';
 import { CLUSTER, FOLLOWER_ONLY, MARK } from './replica/system-records.ts';
 import { copyValues } from './shards/copy-values.ts';
+import { droppedKeys } from './shards/head-pages.ts';
 import { checkPath } from './start/cluster-options.ts';
 
 export interface LeaveOptions {
   /** Directories of other nodes, from which values are taken that this one has dropped. They are only read. */
   readonly others?: readonly string[] | undefined;
+  /** Deletes the keys whose values none of the directories has, instead of rejecting. For values that are lost for good. */
+  readonly deleteMissing?: boolean | undefined;
 }
 
 export interface LeaveReport {
@@ -21,6 +24,8 @@ export interface LeaveReport {
   readonly position: number;
   /** Values that came from the other directories. */
   readonly valuesRestored: number;
+  /** Those that `deleteMissing` has deleted. */
+  readonly deletedKeys: readonly Uint8Array[];
 }
 
 const DELETES_PER_COMMIT = 1_000;
@@ -36,8 +41,10 @@ export async function leaveCluster(
   environment: ClusterEnvironment = clusterEnvironment(),
 ): Promise<LeaveReport> {
   checkPath('dataDir', dataDir);
-  checkKnownOptions(options, ['others'], 'options');
-  const { others = [] } = options;
+  checkKnownOptions(options, ['others', 'deleteMissing'], 'options');
+  const { others = [], deleteMissing = false } = options;
+  if (typeof deleteMissing !== 'boolean')
+    throw new ArgumentTypeError('expected deleteMissing to be a boolean');
   if (!Array.isArray(others)) throw new ArgumentTypeError('expected others to be an array of directories');
   for (const other of others) checkPath('each of others', other);
 
@@ -61,32 +68,51 @@ export async function leaveCluster(
       if (mark.position <= position) return engine;
       throw clusterFailure('CLUSTER_BEHIND', `${path} has later writes; name that directory first`);
     });
-    const { copied, missing } = await copyValues(replica, sources, () => new Promise(environment.soon));
-    if (missing > 0) {
-      const advice = 'name the directories of the other nodes too';
+    const pause = (): Promise<void> => new Promise(environment.soon);
+    const { copied, missing } = await copyValues(replica, sources, pause);
+    if (missing > 0 && !deleteMissing) {
+      const advice = 'name the directories of the other nodes too, or use --delete-missing if they are lost';
       throw clusterFailure('CLUSTER_VALUE_UNAVAILABLE', `${missing} values are on other nodes; ${advice}`);
     }
+    const deletedKeys = missing > 0 ? await deleteDropped(replica, pause) : [];
     deleteRecords(replica);
     await removeStubs(replica);
     await replica.engine.close();
-    return { position, valuesRestored: copied };
+    return { position, valuesRestored: copied, deletedKeys };
   } finally {
     for (const { engine } of opened) await engine.close().catch(() => {});
   }
 }
 
+function commit({ engine, time }: Replica, commands: readonly SingleInput[]): void {
+  engine.applyCommitsSync([{ type: 'batch', commands }], { now: time });
+}
+
+async function deleteDropped(replica: Replica, pause: () => Promise<void>): Promise<Uint8Array[]> {
+  const deleted: Uint8Array[] = [];
+  for await (const keys of droppedKeys(replica.engine, pause)) {
+    commit(
+      replica,
+      keys.map((key) => ({ type: 'delete', key })),
+    );
+    deleted.push(...keys);
+  }
+  return deleted;
+}
+
 /** The mark goes last, so that the call can be repeated after a crash. */
-function deleteRecords({ engine, records, time }: Replica): void {
-  const commit = (commands: readonly SingleInput[]): void =>
-    void engine.applyCommitsSync([{ type: 'batch', commands }], { now: time });
+function deleteRecords(replica: Replica): void {
   for (const range of [{ lt: MARK }, { gt: MARK }]) {
     for (;;) {
-      const keys = records.keys({ ...range, limit: DELETES_PER_COMMIT }).toArray();
+      const keys = replica.records.keys({ ...range, limit: DELETES_PER_COMMIT }).toArray();
       if (keys.length === 0) break;
-      commit(keys.map((key) => ({ type: 'delete', system: CLUSTER, key })));
+      commit(
+        replica,
+        keys.map((key) => ({ type: 'delete', system: CLUSTER, key })),
+      );
     }
   }
-  commit([
+  commit(replica, [
     { type: 'delete', system: CLUSTER, key: MARK },
     { type: 'delete', ...FOLLOWER_ONLY },
   ]);

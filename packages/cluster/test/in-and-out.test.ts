@@ -46,6 +46,7 @@ test('a plain store becomes a cluster with its versions and positions, and a pla
     expect(await leaveCluster(DATA_DIR, {}, environment)).toEqual({
       position: b.position,
       valuesRestored: 0,
+      deletedKeys: [],
     });
     await expect(leaveCluster(DATA_DIR, {}, environment)).rejects.toMatchObject({
       code: 'CLUSTER_NOT_A_REPLICA',
@@ -108,6 +109,24 @@ test('`leaveCluster` takes missing values from other directories, or changes not
     await using plain = await openPlain(cluster, 'host', { dataDir: '/a' });
     expect(plain.getMany([...keys, 'last']).map(text)).toEqual([...keys.map(longValue), 'v']);
     expect([plain.has('lasting'), plain.stats().hasValuesOutside]).toEqual([true, false]);
+  }));
+
+test('`leaveCluster` deletes and lists the keys whose values are lost, if it is told to', () =>
+  simulate(async (cluster) => {
+    const stores = await cluster.openAll(['a', 'b'], { copies: 1 });
+    const keys = await writeLongValues(stores[0], 30);
+    await balanced(cluster, stores, keys, 1);
+    const held = keys.filter((key) => stores[0].replica.getHeld(key)!.outside !== true);
+    await stores[0].close();
+    const { deletedKeys } = await leaveCluster(
+      DATA_DIR,
+      { deleteMissing: true },
+      cluster.host('a').environment,
+    );
+    expect(new Set(deletedKeys.map(text))).toEqual(new Set(keys).difference(new Set(held)));
+    await using plain = await openPlain(cluster, 'a');
+    expect(plain.getMany(held).map(text)).toEqual(held.map(longValue));
+    expect([plain.size, plain.stats().hasValuesOutside]).toEqual([held.length, false]);
   }));
 
 test('a backup has the values of its moment although all are overwritten, and becomes a new cluster', () =>

@@ -1,4 +1,5 @@
 /** Proves with real processes that a plain store becomes a cluster, and a cluster or its backup a plain store, with nothing lost. */
+import { cpSync } from 'node:fs';
 import { once } from 'node:events';
 
 import { HttpStore } from '@htkv/client';
@@ -67,9 +68,14 @@ test.runIf(NATS_SERVER !== undefined)(
         stderr: expect.stringContaining('values that other nodes keep'),
       });
     }
-    const alone = await htkvctl(['cluster', 'leave', nodes.path('a')]);
+    const alone = await htkvctl(['cluster', 'leave', '--yes', nodes.path('a')]);
     expect(alone).toMatchObject({ code: 1, stderr: expect.stringContaining('(CLUSTER_VALUE_UNAVAILABLE)') });
-    const left = await htkvctl(['cluster', 'leave', nodes.path('a'), nodes.path('b')]);
+    cpSync(nodes.path('a'), nodes.path('rest'), { recursive: true });
+    const rest = await htkvctl(['cluster', 'leave', '--yes', '--delete-missing', nodes.path('rest')]);
+    const deleted = rest.stdout.trimEnd().split('\n');
+    expect(rest.stderr).toMatch(new RegExp(`; ${deleted.length} keys? deleted`));
+    expect((await htkvctl(['get', '--data-dir', nodes.path('rest'), deleted[0]!])).code).toBe(3);
+    const left = await htkvctl(['cluster', 'leave', '--yes', nodes.path('a'), nodes.path('b')]);
     expect(left).toMatchObject({
       code: 0,
       stderr: expect.stringMatching(/is a plain store .* from other nodes/),
@@ -79,7 +85,7 @@ test.runIf(NATS_SERVER !== undefined)(
     expect(await storeAt(again).put('k', 'v')).toBe('applied');
 
     expect(await htkvctl(['restore', nodes.path('backup'), nodes.path('c')])).toMatchObject({ code: 0 });
-    expect(await htkvctl(['cluster', 'leave', nodes.path('c')])).toMatchObject({ code: 0 });
+    expect(await htkvctl(['cluster', 'leave', '--yes', nodes.path('c')])).toMatchObject({ code: 0 });
     await nodes.start('c', { ...CREATE, CLUSTER_NAME: 'restored' });
     expect(await contentAt(await nodes.start('d', { CLUSTER_NAME: 'restored' }))).toEqual(content);
   },
@@ -88,6 +94,7 @@ test.runIf(NATS_SERVER !== undefined)(
 test.for([
   [['status'], 'expected --url'],
   [['remove', '--url', 'http://node.invalid', '..'], 'expected the name of a node'],
+  [['leave', 'a'], 'expected --yes'],
   [['leave', '--url', 'http://node.invalid', 'a'], 'directory'],
 ] as const)('htkvctl cluster %j is a wrong command line', async ([words, message]) => {
   expect(await htkvctl(['cluster', ...words])).toMatchObject({

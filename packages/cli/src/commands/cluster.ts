@@ -16,7 +16,8 @@ import { counted } from '../counted.ts';
 import { usage } from '../failure.ts';
 import { pathOf } from '../file-argument.ts';
 import { grouped, tableOf, type TableColumn } from '../plain-table.ts';
-import { withoutControls } from '../printable.ts';
+import { printable, withoutControls } from '../printable.ts';
+import { confirmOrRefuse } from '../prompts.ts';
 import { say } from '../say.ts';
 import { askCluster } from '../server-admin.ts';
 import type { ServerPlace } from '../store-place.ts';
@@ -29,6 +30,11 @@ interface ClusterStatus {
     readonly valuesElsewhere: number;
   }[];
   readonly absent: readonly string[];
+}
+
+interface LeaveWords extends JsonOption {
+  readonly deleteMissing?: boolean;
+  readonly yes?: boolean;
 }
 
 const COLUMNS: readonly TableColumn[] = [
@@ -77,21 +83,32 @@ export const addCluster: CommandDefinition = (program, context) => {
     .summary('make a plain store of the directory of a node')
     .description(
       'Make a plain store of the directory of a stopped node, or of a restored backup of a cluster. Values that the node lacks are ' +
-        'taken from the directories of other nodes; if one is missing even so, it stays a replica. This cannot be undone.',
+        'taken from the directories of other nodes; if one is missing even so, it stays a replica. This cannot be undone, so it asks before; --yes says yes.',
     )
     .argument('<dir>', 'directory of the node with the highest position')
     .argument('[others...]', 'directories of other stopped nodes, which are only read')
-    .addOption(jsonOption('{"position":7,"valuesRestored":0}'))
-    .action(async (directory: string, others: readonly string[], words: JsonOption, command: Command) => {
+    .option('--delete-missing', 'delete the keys whose values no directory has, and print them')
+    .option('-y, --yes', 'do not ask')
+    .addOption(jsonOption('{"position":7,"valuesRestored":0,"deletedKeys":[]}'))
+    .action(async (directory: string, others: readonly string[], words: LeaveWords, command: Command) => {
       const dataDir = dataDirOf(command, context, directory);
+      const { deleteMissing = false, yes = false } = words;
+      const loss = deleteMissing ? ', and delete the keys whose values are missing' : '';
+      await confirmOrRefuse(context, `Take this directory out of its cluster for good${loss}?`, yes);
       const { leaveCluster } = await import('@htkv/cluster');
-      const { position, valuesRestored } = await leaveCluster(dataDir, {
+      const { position, valuesRestored, deletedKeys } = await leaveCluster(dataDir, {
+        deleteMissing,
         others: others.map((other) => pathOf(other, context.io.env)),
       });
+      const deleted = deletedKeys.map(printable);
+      if (words.json === true)
+        return context.stdout.writeJson({ position, valuesRestored, deletedKeys: deleted });
+      for (const key of deleted) await context.stdout.write(`${key}\n`);
+      await context.stdout.flush();
+      const lost = deleted.length === 0 ? '' : `; ${counted(deleted.length, 'keys')} deleted`;
       const taken =
         valuesRestored === 0 ? '' : `, with ${counted(valuesRestored, 'values')} from other nodes`;
-      if (words.json === true) await context.stdout.writeJson({ position, valuesRestored });
-      else await say(context, `${dataDir} is a plain store at position ${position}${taken}`);
+      await say(context, `${dataDir} is a plain store at position ${position}${taken}${lost}`);
     });
 };
 

@@ -142,7 +142,7 @@ function* churn(thread: Thread, from: number, count: number): Steps<void> {
 }
 
 /** Insertions until the next one brings the first rebuild to its end, and from there on until the third has begun. */
-const BEFORE_END = 5;
+const BEFORE_END = 6;
 const TO_THIRD = 9;
 
 /**

@@ -92,6 +92,11 @@ export class CollectedEntries {
     items[at + Item.address] = address | 0;
   }
 
+  /** Does nothing: the entries are complete after each {@link add}. */
+  end(_isWhole = false): this {
+    return this;
+  }
+
   /** Notes the numbers of the entry that is added next. */
   note(
     version: number,

@@ -8,8 +8,32 @@ import { Requests } from '../src/objects/requests.ts';
 
 const TIMEOUTS = { readTimeoutMs: 10_000, writeTimeoutMs: 60_000 };
 const MIB = 2 ** 20;
+const TICK_MS = 100;
 
-beforeEach(() => void vi.useFakeTimers());
+/** What happens on the link, by the milliseconds that are left. */
+const events = new Map<() => void, number>();
+
+function schedule(delayMs: number, event: () => void): void {
+  events.set(event, delayMs);
+}
+
+async function advance(milliseconds: number): Promise<void> {
+  await vi.advanceTimersByTimeAsync(0);
+  for (let left = milliseconds; left > 0; left -= TICK_MS) {
+    const tickMs = Math.min(left, TICK_MS);
+    await vi.advanceTimersByTimeAsync(tickMs);
+    for (const [event, delayMs] of new Map(events)) {
+      if (delayMs > tickMs) events.set(event, delayMs - tickMs);
+      else if (events.delete(event)) event();
+    }
+    await vi.advanceTimersByTimeAsync(0);
+  }
+}
+
+beforeEach(() => {
+  events.clear();
+  vi.useFakeTimers();
+});
 afterEach(() => void vi.useRealTimers());
 
 /** A bucket at the end of a link on which each mebibyte, or less, takes `stepMs`. */
@@ -49,9 +73,8 @@ class Link implements ObjectStore {
     this.mostUnderWay = Math.max(this.mostUnderWay, (this.underWay += 1));
     onProgress?.(0);
     const steps = Math.ceil(bytes / MIB);
-    for (let step = 1; step <= steps; step += 1) {
-      setTimeout(() => (step < steps ? onProgress?.(MIB) : resolve()), step * this.#stepMs);
-    }
+    for (let step = 1; step <= steps; step += 1)
+      schedule(step * this.#stepMs, () => (step < steps ? onProgress?.(MIB) : resolve()));
     await promise.finally(() => (this.underWay -= 1));
   }
 }
@@ -60,7 +83,7 @@ class Link implements ObjectStore {
 async function codesAfter(milliseconds: number, calls: readonly Promise<unknown>[]): Promise<unknown[]> {
   const codes: unknown[] = [];
   for (const call of calls) void call.then(() => 'done', errorCode).then((code) => codes.push(code));
-  await vi.advanceTimersByTimeAsync(milliseconds);
+  await advance(milliseconds);
   return codes;
 }
 

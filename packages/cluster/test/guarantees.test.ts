@@ -90,7 +90,7 @@ describe('a full disk', () => {
       await expectSame(a, b, await cluster.open('c'));
     }));
 
-  test.for<[string, (store: ClusterKvStore) => Promise<unknown>]>([
+  test.for<[string, (store: ClusterKvStore) => unknown]>([
     ['get', (store) => store.get('k')],
     ['getMany', (store) => store.getMany(['k'])],
     ['has', (store) => store.has('k')],
@@ -100,8 +100,8 @@ describe('a full disk', () => {
   ])('never makes %s miss an acknowledged write that the replica has just rolled back', ([, read]) =>
     simulate(async (cluster) => {
       // The engine tells of a rollback later; here, never.
-      using _late = vi.spyOn(SingleNodeEngine.prototype, 'onWritesLost').mockReturnValue(() => {});
-      const a = await cluster.open('a');
+      const onWritesLost = vi.spyOn(SingleNodeEngine.prototype, 'onWritesLost').mockReturnValue(() => {});
+      const a = await cluster.open('a').finally(() => onWritesLost.mockRestore());
       await a.replica.flush();
       const { disk } = cluster.host('a');
       await a.put('k', new Uint8Array(100_000));

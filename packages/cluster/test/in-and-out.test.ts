@@ -123,7 +123,7 @@ test('`leaveCluster` deletes and lists the keys whose values are lost, if it is 
       { deleteMissing: true },
       cluster.host('a').environment,
     );
-    expect(new Set(deletedKeys.map(text))).toEqual(new Set(keys).difference(new Set(held)));
+    expect(new Set(deletedKeys.map(text))).toEqual(new Set(keys.filter((key) => !held.includes(key))));
     await using plain = await openPlain(cluster, 'a');
     expect(plain.getMany(held).map(text)).toEqual(held.map(longValue));
     expect([plain.size, plain.stats().hasValuesOutside]).toEqual([held.length, false]);

@@ -14,7 +14,7 @@ declare module 'fastify' {
 }
 
 /** The caller of a request until it is identified. */
-export const NOBODY = new Caller([]);
+export const NOBODY: Caller = new Caller([]);
 
 /** Pipelined requests of each connection that wait for their turn. */
 const QUEUED = new WeakMap<Socket, Set<Exchange>>();

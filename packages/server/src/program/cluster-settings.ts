@@ -66,8 +66,8 @@ export function unusedClusterVariables(
       'without CLUSTER_SERVERS this server is no node',
     ]);
   const reason = 'it is for a new log, which only init or CLUSTER_CREATE=true makes';
-  const known = ['CLUSTER_SERVERS', ...OF_NODE, ...OF_NEW_LOG];
-  const unknown = Object.keys(env).filter((name) => name.startsWith('CLUSTER_') && !known.includes(name));
+  const known = new Set(['CLUSTER_SERVERS', ...OF_NODE, ...OF_NEW_LOG]);
+  const unknown = Object.keys(env).filter((name) => name.startsWith('CLUSTER_') && !known.has(name));
   return [
     ...(cluster.create === undefined ? OF_NEW_LOG.map((name) => [name, reason] as const) : []),
     ...unknown.map((name) => [name, 'a node has no such setting'] as const),

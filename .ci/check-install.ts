@@ -108,8 +108,10 @@ async function compareRuntimes(project: string): Promise<void> {
     [`Node ${version}`]: [node, '--experimental-strip-types'],
     ...(process.argv[2] === 'everywhere' ? otherRuntimes() : {}),
   };
-  // Not every runtime has SQLite.
-  const examples = readdirSync(join(root, 'examples')).filter((name) => /^(?!start|cache).*\.ts$/.test(name));
+  // Not every runtime has SQLite. The demos `start` and `cluster` run in a clone, and have tests of their own.
+  const examples = readdirSync(join(root, 'examples')).filter((name) =>
+    /^(?!start|cluster|cache).*\.ts$/.test(name),
+  );
   for (const name of examples) {
     const text = readFileSync(join(root, 'examples', name), 'utf8');
     writeFileSync(join(project, name), text.replaceAll(`'@htkv/`, `'hightower-kv/`));

@@ -5,39 +5,50 @@ import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { connect as connectSecurely } from 'node:tls';
 
+import { MemoryLog } from '@htkv/cluster/testing';
 import { until } from '@htkv/development/real-time';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
+import { servedNode } from './cluster/served-cluster.ts';
 import { served } from './served.ts';
 
-test('a request that is under way is answered, and the next one of its connection refused', async () => {
-  const server = await served();
-  const port = Number(new URL(server.url).port);
-  const socket = connect(port, '127.0.0.1');
-  const answers = text(socket);
-  socket.write('PUT /values/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: 5\r\n\r\nhe');
-  await expect
-    .poll(async () => await (await fetch(`${server.url}/metrics`)).text())
-    .toMatch(/_in_flight 2\n/);
+test.for([
+  ['a server', () => served()],
+  [
+    'a node',
+    () => servedNode(new MemoryLog(), 'a').then(({ url, stop }) => ({ url, [Symbol.asyncDispose]: stop })),
+  ],
+] as const)(
+  '%s answers a request that is under way, and refuses the next one of its connection',
+  async ([, start]) => {
+    const server = await start();
+    const port = Number(new URL(server.url).port);
+    const socket = connect(port, '127.0.0.1');
+    const answers = text(socket);
+    socket.write('PUT /values/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: 5\r\n\r\nhe');
+    await expect
+      .poll(async () => await (await fetch(`${server.url}/metrics`)).text())
+      .toMatch(/_in_flight 2\n/);
 
-  const stopped = server[Symbol.asyncDispose]();
-  const isRefused = async (): Promise<boolean> => {
-    const other = connect(port, '127.0.0.1');
-    try {
-      await once(other, 'connect');
-      return false;
-    } catch {
-      return true;
-    } finally {
-      other.destroy();
-    }
-  };
-  await expect.poll(isRefused).toBe(true);
-  socket.write('llo');
-  socket.write('GET /values/a HTTP/1.1\r\nHost: localhost\r\n\r\n');
-  await stopped;
-  expect(await answers).toMatch(/^HTTP\/1\.1 201 .*\r\n\r\nHTTP\/1\.1 503 .*"code":"SERVER_STOPPING"\}$/s);
-});
+    const stopped = server[Symbol.asyncDispose]();
+    const isRefused = async (): Promise<boolean> => {
+      const other = connect(port, '127.0.0.1');
+      try {
+        await once(other, 'connect');
+        return false;
+      } catch {
+        return true;
+      } finally {
+        other.destroy();
+      }
+    };
+    await expect.poll(isRefused).toBe(true);
+    socket.write('llo');
+    socket.write('GET /values/a HTTP/1.1\r\nHost: localhost\r\n\r\n');
+    await stopped;
+    expect(await answers).toMatch(/^HTTP\/1\.1 201 .*\r\n\r\nHTTP\/1\.1 503 .*"code":"SERVER_STOPPING"\}$/s);
+  },
+);
 
 test('a connection that has sent nothing, as browsers open some in advance, delays nothing', async () => {
   const server = await served();

@@ -5,7 +5,7 @@ import type { FastifyRequest, RouteOptions } from 'fastify';
 import { HttpFailure, invalidRequest } from '../http-failure.ts';
 import type { HttpServer } from '../schema-types.ts';
 import { isWrite } from './declared-parts.ts';
-import { NOBODY } from './exchange.ts';
+import { NOBODY, type Exchange } from './exchange.ts';
 
 /** A node that reaches the log gets a record every second, and an election among the log servers takes up to nine. */
 const SILENCE_MS_MAX = 10_000;
@@ -55,7 +55,9 @@ export function requireContact(cluster: ClusterStore, { headers }: FastifyReques
 /** Taken when the response is sent, so it includes all that the request has read or written. Strangers get none. */
 export function sendPositions(server: HttpServer, cluster: ClusterStore): void {
   server.addHook('onSend', (request, reply, payload, done) => {
-    if (request.exchange.caller !== NOBODY) void reply.header('htkv-position', cluster.position);
+    // A server that stops refuses requests before they have an exchange.
+    const caller = (request.exchange as Exchange | undefined)?.caller ?? NOBODY;
+    if (caller !== NOBODY) void reply.header('htkv-position', cluster.position);
     done(null, payload);
   });
 }

@@ -15,7 +15,7 @@ export interface ServedNode {
   readonly auth: AuthService;
   /** `line` is method and path. An object as `body` is sent as JSON. */
   send(line: string, body?: string | object, headers?: Record<string, string>): Promise<Answer>;
-  stop(): Promise<void>;
+  readonly stop: () => Promise<void>;
 }
 
 export const LOCAL = { 'htkv-consistency': 'local' };

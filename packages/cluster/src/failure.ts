@@ -26,6 +26,14 @@ export function clusterFailure(code: keyof typeof MESSAGES, reason?: unknown, ca
   return new CodedError(code, `${MESSAGES[code]}: ${messageOf(reason)}`, options);
 }
 
+/** The log has lost records that this replica has applied. The node refuses that log from then on. */
+export class LogWentBack extends CodedError {
+  constructor(found: string) {
+    const advice = 'treat the log as lost, and keep this directory for `htkvctl cluster leave`';
+    super('CLUSTER_DIVERGED', `${MESSAGES.CLUSTER_DIVERGED}: the log has lost records: ${found}; ${advice}`);
+  }
+}
+
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }

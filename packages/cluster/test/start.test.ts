@@ -1,4 +1,5 @@
 /** Proves what a start refuses and waits for, and that a fill which is interrupted anywhere loses nothing. */
+import { leaveCluster } from '@htkv/cluster';
 import { SingleNodeEngine } from '@htkv/engine';
 import { utf8 } from '@htkv/state';
 import { expect, test } from 'vitest';
@@ -99,10 +100,14 @@ test('a node ends if the log has lost records that it has applied', () =>
     const settings = (await connection.state())!;
     cluster.log.destroy();
     await connection.create(settings, 3);
-    // Each start appends a record, so at last the log is as long as it was.
-    cluster.log.faults = { delayMs: 5 };
-    for (let start = 0; start < settings.last + 5; start += 1)
-      await expect(cluster.open('a')).rejects.toMatchObject({ code: 'CLUSTER_DIVERGED' });
+    await expect(cluster.open('a')).rejects.toMatchObject({ code: 'CLUSTER_DIVERGED' });
+    // Later starts do not ask the log, whose servers may disagree, and so add nothing to it.
+    const { last } = (await connection.state())!;
+    await expect(cluster.open('a')).rejects.toThrow('an earlier start has recorded');
+    expect((await connection.state())!.last).toBe(last);
+    await leaveCluster(DATA_DIR, {}, cluster.host('a').environment);
+    await (await cluster.open('a', { name: 'next' })).close();
+    expect(await (await cluster.open('a', { name: 'next' })).count()).toBe(20);
   }));
 
 test.for(['stopped', 'cut off'])(
@@ -125,6 +130,28 @@ test.for(['stopped', 'cut off'])(
       expect(await ending).toMatchObject({ code: 'CLUSTER_DIVERGED' });
     }),
 );
+
+test('a node refuses a log that has begun anew, although a server still has the old records', () =>
+  simulate(async (cluster) => {
+    await (await cluster.open('a')).close();
+    const connection = await cluster.log.connect('htkv', 'operator');
+    const settings = (await connection.state())!;
+    connection.bind(settings.id);
+    const old = await connection.read(1);
+    await cluster.time.sleep(2_000);
+    cluster.log.destroy();
+    await connection.create(settings, 3);
+    const b = await cluster.open('b');
+    for (const { index } of old) await b.put('other', `${index}`);
+    const { log } = cluster.host('a');
+    const connect: typeof log.connect = async (...names) => {
+      const real = await log.connect(...names);
+      const read: typeof real.read = async (from) =>
+        (await real.read(from)).map((record) => old[record.index - 1] ?? record);
+      return { ...real, read };
+    };
+    await expect(cluster.open('a', { log: { connect } })).rejects.toThrow('its first record is later');
+  }));
 
 test('a running node warns that its log is missing', () =>
   simulate(async (cluster) => {

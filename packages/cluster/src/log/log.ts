@@ -22,6 +22,8 @@ export interface LogSettings {
 export interface LogState extends LogSettings {
   /** The oldest index that is not trimmed. */
   readonly first: number;
+  /** The time of that record; at most 0 without one. */
+  readonly firstTime: number;
   readonly last: number;
   readonly bytes: number;
 }

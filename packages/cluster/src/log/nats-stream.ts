@@ -70,8 +70,9 @@ export function stateOfStream(cluster: string, { config, state }: StreamInfo): L
     );
   }
   const first = Math.max(state.first_seq, config.first_seq ?? 1, 1);
+  const firstTime = state.messages > 0 ? Date.parse(state.first_ts) : 0;
   const settings = { id, copies: Number(copies), founder, bytesMax: config.max_bytes };
-  return { ...settings, first, last: state.last_seq, bytes: state.bytes };
+  return { ...settings, first, firstTime, last: state.last_seq, bytes: state.bytes };
 }
 
 /** Throws `CLUSTER_CONFIG`. */

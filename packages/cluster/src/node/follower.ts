@@ -1,5 +1,5 @@
 /** Keeps a replica up with the log: applies records in order as they are delivered, and reads those that were missed. */
-import { clusterFailure } from '../failure.ts';
+import { clusterFailure, LogWentBack } from '../failure.ts';
 import { NotAppended, timeoutFor, type Log, type LogRecord } from '../log/log.ts';
 import type { AppliedEntry, Replica } from '../replica/replica.ts';
 import type { Tasks } from './tasks.ts';
@@ -168,6 +168,5 @@ export class Follower {
 }
 
 function logWentBack(index: number, applied: number): Error {
-  const found = `it has appended record ${index}, and this node has applied ${applied}`;
-  return clusterFailure('CLUSTER_DIVERGED', `the log has lost records: ${found}; treat the log as lost`);
+  return new LogWentBack(`its record ${index} is new, and this node has applied ${applied} records`);
 }

@@ -10,6 +10,7 @@ import type { ClusterEnvironment } from '../environment.ts';
 const FILLING = '.filling';
 const REMOVING_OLD = 'REPLACING-1';
 const MOVING_NEW = 'REPLACING-2';
+export const LOG_WENT_BACK = '.log-went-back';
 /** What belongs to the directory rather than to the store in it. */
 const KEPT = /^(\.|LOCK($|\.)|lost\+found$|REPLACING-[12]$)/;
 
@@ -33,10 +34,22 @@ export class ReplicaDirectory {
     removeDirectory(this.filling);
   }
 
+  /** Whether the replica has found that its log lost records. It lasts, since the servers of such a log may disagree. */
+  get logWentBack(): boolean {
+    return this.#list(this.#path).includes(LOG_WENT_BACK);
+  }
+
+  set logWentBack(wentBack: boolean) {
+    const { fileSystem } = this.#environment;
+    if (wentBack === this.logWentBack) return;
+    if (wentBack) this.#createEmpty(LOG_WENT_BACK);
+    else fileSystem.remove(fileSystem.join(this.#path, LOG_WENT_BACK));
+  }
+
   /** Both stores are closed, and the new one is complete and durable. Throws `STORAGE_LOCKED`, and errors of the file system. */
   replace(): void {
     this.#locked(() => {
-      this.#beginStep(REMOVING_OLD);
+      this.#createEmpty(REMOVING_OLD);
       this.#complete();
     });
   }
@@ -53,7 +66,7 @@ export class ReplicaDirectory {
     const has = (name: string): boolean => this.#list(this.#path).includes(name);
     if (has(REMOVING_OLD)) {
       for (const name of this.#storeFiles(this.#path)) fileSystem.remove(inside(name));
-      if (!has(MOVING_NEW)) this.#beginStep(MOVING_NEW);
+      if (!has(MOVING_NEW)) this.#createEmpty(MOVING_NEW);
       this.#endStep(REMOVING_OLD);
     }
     if (!has(MOVING_NEW)) return;
@@ -63,7 +76,7 @@ export class ReplicaDirectory {
     this.discardFilling();
   }
 
-  #beginStep(name: string): void {
+  #createEmpty(name: string): void {
     const { fileSystem } = this.#environment;
     fileSystem.create(fileSystem.join(this.#path, name)).close();
     fileSystem.syncDirectory(this.#path);

@@ -1,7 +1,7 @@
 /** Finds or creates the log, and checks that this directory and this name may join it. */
 import type { SingleNodeEngine } from '@htkv/engine';
 
-import { clusterFailure } from '../failure.ts';
+import { clusterFailure, LogWentBack } from '../failure.ts';
 import type { Log, LogState } from '../log/log.ts';
 import { VERSION_MAX } from '../replica/check-commit.ts';
 import type { Replica } from '../replica/replica.ts';
@@ -44,6 +44,8 @@ export async function findLog(startup: Startup, log: Log, replica: Replica): Pro
       `it is a replica of another cluster, or of an earlier log of ${name}; ${advice}`,
     );
   }
+  if (replica.hasMark && state.first <= replica.index && state.firstTime > replica.time)
+    throw new LogWentBack('its first record is later than all that this node has applied');
   if (isPlain && (state.founder !== founder || state.last > 1)) {
     const advice = 'start with an empty directory, or create a cluster of another name';
     throw clusterFailure(

@@ -1,5 +1,7 @@
 /** The first half of a start: connects, and returns a replica from which the log continues. */
+import { LogWentBack } from '../failure.ts';
 import type { Log, LogServers, LogState } from '../log/log.ts';
+import { LOG_WENT_BACK } from '../replica/replica-directory.ts';
 import type { Replica } from '../replica/replica.ts';
 import { fill } from './fill.ts';
 import { findLog } from './find-log.ts';
@@ -20,6 +22,9 @@ export async function joinLog(startup: Startup): Promise<Joined> {
   let log: Log | undefined;
   try {
     directory.discardFilling();
+    if (!replica.hasMark) directory.logWentBack = false;
+    if (directory.logWentBack)
+      throw new LogWentBack(`an earlier start has recorded that in ${LOG_WENT_BACK}`);
     const hasGap = await hasLostWrites(replica);
     log = await connect(startup);
     const state = await findLog(startup, log, replica);

@@ -2,7 +2,7 @@
 import { errorCode, InvariantError, toHex } from '@htkv/state';
 
 import type { ClusterEnvironment } from '../environment.ts';
-import { messageOf } from '../failure.ts';
+import { LogWentBack, messageOf } from '../failure.ts';
 import { Tasks } from '../node/tasks.ts';
 import { ReplicaDirectory } from '../replica/replica-directory.ts';
 import { Replica } from '../replica/replica.ts';
@@ -24,6 +24,11 @@ export class Startup {
     this.environment = environment;
     this.tasks = new Tasks(environment, options.onWarning);
     this.directory = new ReplicaDirectory(options.dataDir, environment);
+    this.tasks.stopped
+      .then((reason) => reason instanceof LogWentBack && (this.directory.logWentBack = true))
+      .catch((error: unknown) =>
+        options.onWarning(`cannot record that the log went back: ${messageOf(error)}`),
+      );
   }
 
   openReplica(dataDir: string = this.options.dataDir): Replica {

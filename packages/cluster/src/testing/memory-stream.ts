@@ -16,6 +16,7 @@ export class MemoryStream {
     return {
       ...this.settings,
       first: this.#first,
+      firstTime: this.#records[0]?.time ?? 0,
       last: this.#first + this.#records.length - 1,
       bytes: this.#bytes,
     };

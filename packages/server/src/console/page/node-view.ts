@@ -1,5 +1,6 @@
 /** The nodes of a cluster, kept up to date. Administrators remove absent members here. */
 import { button, element, isConfirmed, table } from './elements.ts';
+import { keepUpdated } from './keep-updated.ts';
 import { askJson } from './server.ts';
 
 interface Cluster {
@@ -33,17 +34,7 @@ export async function nodeView(isAdmin: boolean, signal: AbortSignal): Promise<H
       absentRows.set(name, rows.appendChild(rowOf('absent', [name, 'absent', '', '', action])));
     }
   };
-  const tick = async (): Promise<void> => {
-    if (signal.aborted) return;
-    try {
-      await update();
-      state.textContent = '';
-    } catch (error) {
-      state.textContent = (error as Error).message;
-    }
-    setTimeout(() => void tick(), INTERVAL_MS);
-  };
-  await tick();
+  await keepUpdated(update, state, INTERVAL_MS, signal);
   return element('section', {}, state, table(['Node', 'State', 'Position', 'Values elsewhere', ''], rows));
 }
 

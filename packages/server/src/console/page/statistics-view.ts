@@ -2,6 +2,7 @@
 import type Plot from 'uplot';
 
 import { element, shownBytes } from './elements.ts';
+import { keepUpdated } from './keep-updated.ts';
 import {
   requestsBetween,
   requestTotalsOf,
@@ -80,17 +81,7 @@ export function statisticsView(signal: AbortSignal): HTMLElement {
     for (const panel of panels) panel.add(time, { ...store, ...requests });
   };
   const state = element('p', { className: 'quiet', role: 'status' });
-  const tick = async (): Promise<void> => {
-    if (signal.aborted) return;
-    try {
-      await update();
-      state.textContent = '';
-    } catch (error) {
-      state.textContent = (error as Error).message;
-    }
-    setTimeout(() => void tick(), INTERVAL_MS);
-  };
-  void tick();
+  void keepUpdated(update, state, INTERVAL_MS, signal);
   return element(
     'section',
     {},

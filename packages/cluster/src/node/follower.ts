@@ -84,7 +84,7 @@ export class Follower {
     if (this.#isReading || this.#tasks.reason !== undefined) return;
     this.#isReading = true;
     void this.#readMissing()
-      // Whoever needs the records asks again.
+      // A call that waits for these records starts another read.
       .catch(() => {})
       .finally(() => (this.#isReading = false));
   }

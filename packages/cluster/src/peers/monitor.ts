@@ -5,7 +5,7 @@ import type { Members } from './members.ts';
 import { rollCall, type NodeReport } from './roll-call.ts';
 import { shortageOf } from './space.ts';
 
-/** A node that has had no record for so long may be the one that is cut off, and judges nobody absent. */
+/** A node that has had no record for so long may be the one that is cut off, and counts no member as absent. */
 const SILENCE_MS_MAX = 3_000;
 /** Roll calls that a member has to miss, however long they take: this process may have been suspended. */
 const MISSED_MIN = 3;
@@ -24,7 +24,7 @@ export class Monitor {
     this.#replaceAfterMs = replaceAfterMs;
   }
 
-  /** Stops the node if two others had other outcomes than it. With one other, nobody knows which is wrong. */
+  /** Stops the node if two others had other outcomes than it. With one other, either of the two may be wrong. */
   async compare(expected: readonly string[] = this.#members.list.nodes): Promise<NodeReport[]> {
     const { log, replica, tasks } = this.#node;
     const { index, chain } = replica.mark;

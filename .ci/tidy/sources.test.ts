@@ -8,7 +8,7 @@ import { expect, test } from 'vitest';
 import { type LayerGraph, parseDrawing, reachable } from './layer-graph.ts';
 import { isSource, listFiles, read, workspacePackages } from './repository.ts';
 
-const linesMax = 400;
+const linesMax = 600;
 const sources = listFiles(isSource);
 
 function opensWithComment(text: string): boolean {

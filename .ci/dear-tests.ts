@@ -21,7 +21,7 @@ const PATTERNS = [
   'htkvctl/test/scenarios/{broken-output,cut-imports,interrupted,terminal,threads,trouble}',
   'server/test/threads/threads',
   'sharding/test/{crash/killed,threads/threads}',
-  'storage/test/fs/{containers,lock-interleaving}',
+  'storage/test/fs/lock/{containers,lock-interleaving}',
   'tiering/test/kills/kills.sweep',
   // A suite of stores once more.
   'adapters/test/level/abstract-level',
@@ -36,7 +36,7 @@ const PATTERNS = [
   'engine/test/maintenance/{order-memory,sorting}',
   'server/test/{access/reach,routes/tieredkv-faults,routes/transfers}',
   'sharding/test/{crash/torn-while-moving,scenarios/resize}',
-  'storage/test/{cold/model,fs/memory-crash,recovery/saved-order,space/slots}',
+  'storage/test/{index/cold/model,testing/memory-crash,recovery/saved-order,space/slots}',
   'storage/test/index/ordered/{key-tree/key-tree,order-follower,order-loader,ordered-index}',
   'storage/test/schedule/{batch-seqlock,control-block,hash-index,table-reuse}',
 ];

@@ -170,7 +170,7 @@ describe('lock 4: lint', () => {
     expect(result.output).toContain(rule);
   });
 
-  test.for(['packages/storage/src/fs/node-trial.ts', 'packages/storage/src/fs/directory-lock.ts'])(
+  test.for(['packages/storage/src/fs/node-trial.ts', 'packages/storage/src/fs/lock/directory-lock.ts'])(
     'the file system is allowed in %s',
     (path) => {
       trial.write(

@@ -6,7 +6,7 @@ import { SLOT_BYTES } from './format/geometry.ts';
 import type { FileSystem } from './fs/file-system.ts';
 import type { StartCommitRunner } from './commit/commit-runner.ts';
 import type { Allocate } from './threads/allocate.ts';
-import type { StoreMemory } from './store-memory.ts';
+import type { StoreMemory } from './index/store-memory.ts';
 import type { RecoveryReport } from './recovery/recovery-report.ts';
 
 export interface StoreOptions {

@@ -1,6 +1,6 @@
 /** The parts of an opened store, in one thread. */
 import type { ControlMemory } from './threads/shared-memory.ts';
-import type { LogSignal } from './feed/log-signal.ts';
+import type { LogSignal } from './threads/log-signal.ts';
 import type { FileSystem, Lock } from './fs/file-system.ts';
 import type { KeyIndex } from './index/key-index.ts';
 import type { CommitJobCell } from './commit/commit-job.ts';
@@ -8,7 +8,7 @@ import type { CommitRunner } from './commit/commit-runner.ts';
 import type { LogReader } from './index/reader/log-reader.ts';
 import type { PageRing } from './segment/page-ring.ts';
 import type { Catalog } from './segment/catalog.ts';
-import type { MemoryGrowth, StoreMemory } from './store-memory.ts';
+import type { MemoryGrowth, StoreMemory } from './index/store-memory.ts';
 import type { EntryCollector } from './read/entry-collector.ts';
 import type { RecoveryReport } from './recovery/recovery-report.ts';
 import type { SegmentTable } from './segment/segment-table.ts';

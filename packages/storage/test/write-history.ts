@@ -9,7 +9,7 @@ import { compareBytes, equalBytes, utf8 } from '@htkv/base';
 import type { KeyReads, LogStore, RecordWrite, StoredEntry } from '@htkv/storage';
 import { SeededRandom } from '@htkv/storage/testing';
 
-import { crc32 } from '../src/checksum/crc32.ts';
+import { crc32 } from '../src/base/crc32.ts';
 
 const noise = new SeededRandom('values').bytes(2 ** 20);
 

@@ -6,7 +6,7 @@ import { CodedError } from '@htkv/base';
 
 import { keysSet } from '../index/expiry/key-counts.ts';
 import type { KeyIndex } from '../index/key-index.ts';
-import type { OrderReader } from '../recovery/order-reader.ts';
+import type { OrderReader } from '../index/ordered/order-reader.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
 import { damageOf, type Damage } from './verify-report.ts';

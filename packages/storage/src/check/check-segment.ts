@@ -20,7 +20,7 @@ import {
   SEGMENT_HEADER_BYTES,
   segmentSeed,
 } from '../format/segment-header.ts';
-import { damagedSection } from '../segment/segment-ending.ts';
+import { damagedSection } from '../index/cold/segment-ending.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
 import { CheckedFile, type CheckPlace } from './checked-file.ts';
 import { PageCheck, type CheckedRecord } from './page-check.ts';

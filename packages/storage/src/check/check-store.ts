@@ -11,10 +11,10 @@ import { SegmentState, type ManifestEntry } from '../format/manifest.ts';
 import { recordKey } from '../format/record.ts';
 import { chainStart } from '../format/segment-header.ts';
 import type { FileSystem } from '../fs/file-system.ts';
-import { OrderReader } from '../recovery/order-reader.ts';
-import { judgeTail } from '../recovery/verdict.ts';
+import { OrderReader } from '../index/ordered/order-reader.ts';
+import { judgeTail } from '../segment/verdict.ts';
 import type { ScanEnd } from '../segment/group-scanner.ts';
-import { finished } from '../segment/steps.ts';
+import { finished } from '../base/steps.ts';
 import { checkCheckpoint } from './check-checkpoint.ts';
 import { checkSavedOrder } from './check-order.ts';
 import {

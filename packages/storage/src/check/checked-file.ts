@@ -4,7 +4,7 @@
  */
 import { errorCode } from '@htkv/base';
 
-import { crc32 } from '../checksum/crc32.ts';
+import { crc32 } from '../base/crc32.ts';
 import type { Reading } from '../format/file-header.ts';
 import type { File, FileSystem } from '../fs/file-system.ts';
 import { damageAt, type Damage } from './verify-report.ts';

@@ -1,5 +1,5 @@
 /** Reads a whole checkpoint file for tools that show it: header, blocks of cells and segments. */
-import { corrupt, wrapFailure } from '../failure.ts';
+import { corrupt, wrapFailure } from '../base/failure.ts';
 import {
   CHECKPOINT_BLOCK_CELLS,
   CHECKPOINT_HEADER_BYTES,
@@ -9,7 +9,7 @@ import {
 } from '../format/checkpoint.ts';
 import { storeFileName } from '../format/file-names.ts';
 import type { FileSystem } from '../fs/file-system.ts';
-import { finished } from '../segment/steps.ts';
+import { finished } from '../base/steps.ts';
 import { checkCheckpointBody } from './check-checkpoint.ts';
 import { CheckedFile } from './checked-file.ts';
 

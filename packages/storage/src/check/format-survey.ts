@@ -4,7 +4,7 @@
  */
 import { errorCode } from '@htkv/base';
 
-import { corrupt, wrapFailure } from '../failure.ts';
+import { corrupt, wrapFailure } from '../base/failure.ts';
 import { CHECKPOINT_HEADER_BYTES, decodeCheckpointHeader } from '../format/checkpoint.ts';
 import { fileHeaderLayout, FORMAT_MAJOR, FORMAT_MINOR, type Reading } from '../format/file-header.ts';
 import type { StoreFileKind } from '../format/file-names.ts';

@@ -2,13 +2,13 @@
  * Reports who holds the writer lock of a directory, as far as known, and whether that process still exists.
  */
 
-import { ioFailure } from '../failure.ts';
+import { ioFailure } from '../base/failure.ts';
 import { LOCK_FILE_NAME } from '../format/file-names.ts';
 import type { FileSystem } from '../fs/file-system.ts';
-import { judgeLockHolder, type LockVerdict } from '../fs/lock-verdict.ts';
-import { probeLock } from '../fs/node-lock-probe.ts';
-import { isProcessAlive } from '../fs/node-process-identity.ts';
-import { readLockFile } from '../fs/read-lock-file.ts';
+import { judgeLockHolder, type LockVerdict } from '../fs/lock/lock-verdict.ts';
+import { probeLock } from '../fs/lock/node-lock-probe.ts';
+import { isProcessAlive } from '../fs/lock/node-process-identity.ts';
+import { readLockFile } from '../fs/lock/read-lock-file.ts';
 
 export interface LockSurvey {
   readonly path: string;

@@ -3,7 +3,7 @@
  * every trailer by the chain. After damage, it continues with the next valid record or trailer, so that each
  * finding is one contiguous damaged run.
  */
-import { crc32Range } from '../checksum/crc32.ts';
+import { crc32Range } from '../base/crc32.ts';
 import { PageWalk } from '../format/page-walk.ts';
 import { COMMIT_TRAILER_BYTES, decodeCommitTrailer, type CommitTrailer } from '../format/commit-trailer.ts';
 import { UNIT_BYTES } from '../format/geometry.ts';

@@ -5,7 +5,7 @@
  */
 import { CodedError, errorCode } from '@htkv/base';
 
-import { corrupt } from '../failure.ts';
+import { corrupt } from '../base/failure.ts';
 import { storeFileName } from '../format/file-names.ts';
 import { SegmentState } from '../format/manifest.ts';
 import { RecordType } from '../format/record.ts';

@@ -1,5 +1,5 @@
 /** Reads a whole segment file for tools that show or check it: header, groups, records and footer. */
-import { corrupt, wrapFailure } from '../failure.ts';
+import { corrupt, wrapFailure } from '../base/failure.ts';
 import { storeFileName } from '../format/file-names.ts';
 import { UNIT_BYTES } from '../format/geometry.ts';
 import {

@@ -24,7 +24,7 @@ import { checkCheckpoint } from './check-checkpoint.ts';
 import { checkOrder, checkSavedOrder } from './check-order.ts';
 import { CheckedFile, isMissing, type CheckPlace } from './checked-file.ts';
 import type { CheckedRecord } from './page-check.ts';
-import { OrderReader } from '../recovery/order-reader.ts';
+import { OrderReader } from '../index/ordered/order-reader.ts';
 import {
   damageAt,
   type Damage,

@@ -4,7 +4,7 @@
  */
 import { errorCode, type CodedError } from '@htkv/base';
 
-import { ioFailure } from '../failure.ts';
+import { ioFailure } from '../base/failure.ts';
 import { parseStoreFileName, storeFileName, type StoreFileName } from '../format/file-names.ts';
 import { SegmentState, type Manifest } from '../format/manifest.ts';
 import type { FileSystem } from '../fs/file-system.ts';

@@ -4,7 +4,7 @@
  */
 import { recordPointer } from '../format/record.ts';
 import type { ValueWrite } from '../format/value-header.ts';
-import type { Steps } from '../segment/steps.ts';
+import type { Steps } from '../base/steps.ts';
 import type { StoreParts } from '../store-parts.ts';
 import { checkSegment, extentsOf } from './check-segment.ts';
 import type { CheckedRecord } from './page-check.ts';

@@ -5,7 +5,7 @@
  */
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
-import { ioFailure, noSpace, storeEnded } from '../failure.ts';
+import { ioFailure, noSpace, storeEnded } from '../base/failure.ts';
 import { syncFile } from '../fs/checked-io.ts';
 import { systemError } from '../fs/system-error.ts';
 import type { ClosedGroup } from '../log/group-writer.ts';

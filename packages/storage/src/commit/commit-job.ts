@@ -20,7 +20,7 @@ import { assert, type CodedError } from '@htkv/base';
 
 import { loadAcquire } from '../threads/memory-order.ts';
 import { JOB_NUMBERS, Word, type ControlMemory } from '../threads/shared-memory.ts';
-import { ioFailure } from '../failure.ts';
+import { ioFailure } from '../base/failure.ts';
 import { isSystemThreadGone } from '../fs/node-system-thread.ts';
 import type { ClosedGroup } from '../log/group-writer.ts';
 

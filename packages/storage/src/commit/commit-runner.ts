@@ -1,5 +1,5 @@
 /** The interface of whatever does commit jobs in the background. */
-import type { StoreMemory } from '../store-memory.ts';
+import type { StoreMemory } from '../index/store-memory.ts';
 
 /** What the commit thread needs to know. */
 export interface CommitMemory extends StoreMemory {

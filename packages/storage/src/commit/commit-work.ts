@@ -2,7 +2,7 @@
  * The work of the commit thread, without its event loop: claims the posted job or posts an overdue one, does it with
  * its own file handle for the segment, and reports its end.
  */
-import { LogSignal } from '../feed/log-signal.ts';
+import { LogSignal } from '../threads/log-signal.ts';
 import type { File, Files } from '../fs/file-system.ts';
 import { CommitGroups } from '../log/commit-groups.ts';
 import { PageRing } from '../segment/page-ring.ts';

@@ -4,7 +4,7 @@
  */
 import { CodedError, errorCode } from '@htkv/base';
 
-import { isBeforeWriting, isNoSpaceFailure, wrapFailure } from '../failure.ts';
+import { isBeforeWriting, isNoSpaceFailure, wrapFailure } from '../base/failure.ts';
 import { storeFileName } from '../format/file-names.ts';
 import { syncDirectory, syncFile } from '../fs/checked-io.ts';
 import type { File, Files } from '../fs/file-system.ts';

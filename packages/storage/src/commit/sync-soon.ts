@@ -5,7 +5,7 @@
  * The sync has a file handle of its own, opened before the group is written. So it reports every error that the
  * system meets from then on, whatever is synced through other handles meanwhile.
  */
-import { storeEnded } from '../failure.ts';
+import { storeEnded } from '../base/failure.ts';
 import { openFile, syncFileSoon } from '../fs/checked-io.ts';
 import type { FileSystem } from '../fs/file-system.ts';
 import type { HybridLog } from '../log/hybrid-log.ts';

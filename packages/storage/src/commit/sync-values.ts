@@ -9,8 +9,8 @@
  * between could go unnoticed. If that handle is gone, or was taken by a thread that did not finish, the value is
  * read, checked and written to the same place again before it is synced.
  */
-import { crc32 } from '../checksum/crc32.ts';
-import { ioFailure } from '../failure.ts';
+import { crc32 } from '../base/crc32.ts';
+import { ioFailure } from '../base/failure.ts';
 import { PageWalk } from '../format/page-walk.ts';
 import { storeFileName } from '../format/file-names.ts';
 import {

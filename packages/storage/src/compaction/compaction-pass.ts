@@ -3,7 +3,7 @@ import type { CodedError } from '@htkv/base';
 
 import type { CompactionReport } from './compaction-report.ts';
 import { StepSyncs } from '../fs/step-syncs.ts';
-import type { Steps } from '../segment/steps.ts';
+import type { Steps } from '../base/steps.ts';
 import type { SegmentEvacuation } from './segment-evacuation.ts';
 
 /** A pass over the log. */

@@ -5,7 +5,7 @@
  */
 import { assert } from '@htkv/base';
 
-import { corrupt, wrapFailure } from '../failure.ts';
+import { corrupt, wrapFailure } from '../base/failure.ts';
 import { newImage, type LogImage } from '../format/page-walk.ts';
 import { checkRecord } from '../format/record.ts';
 import type { PageImage } from '../index/walk/record-group.ts';

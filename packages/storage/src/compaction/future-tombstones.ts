@@ -8,7 +8,7 @@ import { decodeRecordHead, itemBytes, recordKey, RecordType, type RecordHead } f
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import { RecordGroup } from '../index/walk/record-group.ts';
 import type { Segment } from '../segment/segment.ts';
-import type { Steps } from '../segment/steps.ts';
+import type { Steps } from '../base/steps.ts';
 import type { StoreParts } from '../store-parts.ts';
 import { Field } from '../threads/store-fields.ts';
 import { EvacuatedPage } from './evacuated-page.ts';

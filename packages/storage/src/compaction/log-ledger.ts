@@ -9,7 +9,7 @@ import { UNIT_BYTES } from '../format/geometry.ts';
 import { SegmentState } from '../format/manifest.ts';
 import { SlotReserve } from '../segment/segment-table.ts';
 import type { Segment } from '../segment/segment.ts';
-import type { Steps } from '../segment/steps.ts';
+import type { Steps } from '../base/steps.ts';
 import type { StoreParts } from '../store-parts.ts';
 import { Field } from '../threads/store-fields.ts';
 import { bytesOverBound, endingBytesOf, type CompactionOptions, type Pressure } from './compaction-policy.ts';

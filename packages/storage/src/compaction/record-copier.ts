@@ -25,7 +25,7 @@ import type { KeyIndex } from '../index/key-index.ts';
 import { ENDING_BYTES } from '../log/batch-limit.ts';
 import type { HybridLog } from '../log/hybrid-log.ts';
 import { offsetBehind, placeRecords, stageRecords } from '../log/log-tail.ts';
-import { copyWords } from '../segment/copy-words.ts';
+import { copyWords } from '../base/copy-words.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 
 const PREVIOUS_WORD = recordLayout.fields.previous.offset / 4;

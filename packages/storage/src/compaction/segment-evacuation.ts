@@ -9,7 +9,7 @@
 import { CodedError } from '@htkv/base';
 
 import { Field } from '../threads/store-fields.ts';
-import { corrupt } from '../failure.ts';
+import { corrupt } from '../base/failure.ts';
 import { UNIT_LOG2 } from '../format/geometry.ts';
 import {
   decodeRecordHead,

@@ -15,7 +15,7 @@ import type { AddressSpace } from '../format/address.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import { RecordGroup } from '../index/walk/record-group.ts';
 import type { Segment } from '../segment/segment.ts';
-import type { Steps } from '../segment/steps.ts';
+import type { Steps } from '../base/steps.ts';
 import type { StoreParts } from '../store-parts.ts';
 import { EvacuatedPage } from './evacuated-page.ts';
 import { endingOf, type Ending } from './retention.ts';

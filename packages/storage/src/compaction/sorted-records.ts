@@ -10,7 +10,7 @@ import type { AddressSpace } from '../format/address.ts';
 import { itemBytes, RECORD_HEADER_BYTES, recordLayout } from '../format/record.ts';
 import { KeyRuns } from '../index/ordered/key-runs.ts';
 import type { RecordGroup } from '../index/walk/record-group.ts';
-import { copyWords } from '../segment/copy-words.ts';
+import { copyWords } from '../base/copy-words.ts';
 import type { Segment } from '../segment/segment.ts';
 import type { CopySource, RecordCopier } from './record-copier.ts';
 

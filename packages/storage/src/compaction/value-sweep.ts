@@ -16,7 +16,7 @@ import { Field } from '../threads/store-fields.ts';
 import { parseStoreFileName } from '../format/file-names.ts';
 import type { ValueHeader, ValueWrite } from '../format/value-header.ts';
 import type { HybridLog } from '../log/hybrid-log.ts';
-import type { Steps } from '../segment/steps.ts';
+import type { Steps } from '../base/steps.ts';
 import type { StoreParts } from '../store-parts.ts';
 import { writesOfValues } from '../check/writes-of-values.ts';
 import type { History } from './history.ts';

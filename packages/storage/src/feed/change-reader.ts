@@ -9,7 +9,7 @@
 import { assert, CodedError, errorCode } from '@htkv/base';
 
 import { Field, FillingState } from '../threads/store-fields.ts';
-import { corrupt } from '../failure.ts';
+import { corrupt } from '../base/failure.ts';
 import { PageWalk } from '../format/page-walk.ts';
 import {
   checkRecord,

@@ -7,7 +7,7 @@
  * so never inside a batch.
  */
 import type { ControlBlock } from '../threads/control-block.ts';
-import { corrupt, wrapFailure } from '../failure.ts';
+import { corrupt, wrapFailure } from '../base/failure.ts';
 import { itemBytes } from '../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import type { LogPlace } from '../index/walk/log-walk.ts';

@@ -3,9 +3,9 @@ import { assert } from '@htkv/base';
 
 import { Field } from '../threads/store-fields.ts';
 import type { StoreParts } from '../store-parts.ts';
-import { appliedSequenceIn } from '../store-progress.ts';
+import { appliedSequenceIn } from '../log/store-progress.ts';
 import { ChangeReader, type ChangeQuery, type ReaderParts } from './change-reader.ts';
-import type { LogSignal } from './log-signal.ts';
+import type { LogSignal } from '../threads/log-signal.ts';
 
 /** The range of the commit order that the log covers. */
 export interface FeedBounds {

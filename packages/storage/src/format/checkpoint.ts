@@ -4,7 +4,7 @@
  * with a valid header is complete. Each part has its own checksum, and lengths are compared with that of the
  * file before memory is allocated.
  */
-import { crc32 } from '../checksum/crc32.ts';
+import { crc32 } from '../base/crc32.ts';
 import { decodeHeader, encodeHeader, FileKind, type FileIdentity, type Reading } from './file-header.ts';
 import { SLOT_COUNT_MAX } from './geometry.ts';
 import { defineLayout, LayoutView, type Layout } from './layout.ts';

@@ -8,7 +8,7 @@
  */
 import { CodedError } from '@htkv/base';
 
-import { crc32 } from '../checksum/crc32.ts';
+import { crc32 } from '../base/crc32.ts';
 import { defineLayout, LayoutView, type Layout, type Numbers } from './layout.ts';
 
 export const FORMAT_MAJOR = 1;

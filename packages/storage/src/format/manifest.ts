@@ -3,7 +3,7 @@
  * generation is a new file that is written once and never changed; the newest valid one is current. Renaming
  * is not used.
  */
-import { crc32 } from '../checksum/crc32.ts';
+import { crc32 } from '../base/crc32.ts';
 import {
   decodeFileHeader,
   encodeHeader,

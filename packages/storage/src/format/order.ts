@@ -3,7 +3,7 @@
  * It consists of a header, blocks of leaves, and a directory of the blocks, so that each can be read when it is
  * first needed. The header is written last, so a file with a valid header is complete.
  */
-import { crc32 } from '../checksum/crc32.ts';
+import { crc32 } from '../base/crc32.ts';
 import {
   decodeHeader,
   encodeHeader,

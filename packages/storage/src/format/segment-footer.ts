@@ -7,7 +7,7 @@
  */
 import { assert } from '@htkv/base';
 
-import { crc32 } from '../checksum/crc32.ts';
+import { crc32 } from '../base/crc32.ts';
 import { UNIT_LOG2 } from './geometry.ts';
 import { defineLayout, LayoutView, type Layout } from './layout.ts';
 

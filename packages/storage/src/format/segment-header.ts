@@ -4,7 +4,7 @@
  */
 import { assert } from '@htkv/base';
 
-import { crc32 } from '../checksum/crc32.ts';
+import { crc32 } from '../base/crc32.ts';
 import { decodeHeader, encodeHeader, FileKind, type FileIdentity, type Reading } from './file-header.ts';
 import { defineLayout, LayoutView, type Layout } from './layout.ts';
 

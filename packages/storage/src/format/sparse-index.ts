@@ -9,7 +9,7 @@
  *              '-- one for each block        '-- one for each key
  * ```
  */
-import { crc32 } from '../checksum/crc32.ts';
+import { crc32 } from '../base/crc32.ts';
 import { alignToUnit, UNIT_LOG2 } from './geometry.ts';
 import { defineLayout, LayoutView, type Layout } from './layout.ts';
 

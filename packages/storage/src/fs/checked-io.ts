@@ -4,7 +4,7 @@
  */
 import type { CodedError } from '@htkv/base';
 
-import { isSystemCall, ioFailure, wrapFailure } from '../failure.ts';
+import { isSystemCall, ioFailure, wrapFailure } from '../base/failure.ts';
 import type { File, Files, FileSystem } from './file-system.ts';
 
 export function createFile(fileSystem: Files, path: string): File {

@@ -3,7 +3,7 @@
  * page by page. It needs only the image of the log, so any thread that sees the image can do it; doing it
  * twice writes the same bytes to the same place.
  */
-import { crc32 } from '../checksum/crc32.ts';
+import { crc32 } from '../base/crc32.ts';
 import { PageWalk } from '../format/page-walk.ts';
 import { COMMIT_TRAILER_BYTES, encodeCommitTrailer } from '../format/commit-trailer.ts';
 import { isSealedCopy, sealRecord } from '../format/record.ts';

@@ -37,7 +37,7 @@ import { WriteReadiness } from './write-readiness.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 import { beginBatch, endBatch } from '../threads/batch-marks.ts';
 import type { StoreParts } from '../store-parts.ts';
-import { bytesOfWrite, type StoredHead, type WriteDraft } from '../stored-record.ts';
+import { bytesOfWrite, type StoredHead, type WriteDraft } from '../format/stored-record.ts';
 
 const WORD = 2 ** 32;
 /** Local constants, since the compiler does not treat imported ones as constant. */

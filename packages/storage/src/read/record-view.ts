@@ -21,7 +21,7 @@ import type { LogReader } from '../index/reader/log-reader.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 import type { BatchSeqlock } from '../threads/batch-seqlock.ts';
 import type { StoreParts } from '../store-parts.ts';
-import { storedEntry, storedHead, type StoredEntry, type StoredValueHead } from '../stored-record.ts';
+import { storedEntry, storedHead, type StoredEntry, type StoredValueHead } from '../format/stored-record.ts';
 import type { ValueFiles } from '../segment/value-files.ts';
 import { copiedText, copyForText, textOf } from './text-copy.ts';
 

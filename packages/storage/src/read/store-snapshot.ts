@@ -10,7 +10,7 @@ import { assert, CodedError } from '@htkv/base';
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
 import type { RecordView } from './record-view.ts';
-import type { StoredEntry, StoredValueHead } from '../stored-record.ts';
+import type { StoredEntry, StoredValueHead } from '../format/stored-record.ts';
 import type { BatchSeqlock } from '../threads/batch-seqlock.ts';
 
 /** What is recorded when a snapshot is taken. */

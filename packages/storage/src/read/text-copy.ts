@@ -7,7 +7,7 @@
  */
 import { Buffer } from 'node:buffer';
 
-import { copyWords } from '../segment/copy-words.ts';
+import { copyWords } from '../base/copy-words.ts';
 
 /** For a longer value, a buffer of its own costs little beside decoding it. */
 const KEPT_BYTES = 16 * 1024;

@@ -4,7 +4,7 @@
  */
 import { equalBytes } from '@htkv/base';
 
-import { corrupt, wrapFailure } from '../failure.ts';
+import { corrupt, wrapFailure } from '../base/failure.ts';
 import { AddressSpace } from '../format/address.ts';
 import {
   checkCheckpointBlock,

@@ -5,8 +5,8 @@ import { removeQuietly } from '../fs/checked-io.ts';
 import type { OrderStorage, SavableOrder, Spill } from '../index/ordered/order-storage.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
-import { OrderReader, type OrderFilePlace } from './order-reader.ts';
-import { OrderSave } from './order-save.ts';
+import { OrderReader, type OrderFilePlace } from '../index/ordered/order-reader.ts';
+import { OrderSave } from '../checkpoint/order-save.ts';
 
 interface OrderFileParts extends OrderFilePlace {
   readonly control: ControlBlock;

@@ -4,7 +4,7 @@
  */
 import { equalBytes } from '@htkv/base';
 
-import { corrupt, foreignFile } from '../failure.ts';
+import { corrupt, foreignFile } from '../base/failure.ts';
 import { CHECKPOINT_HEADER_BYTES } from '../format/checkpoint.ts';
 import { decodeFileHeader, FileKind } from '../format/file-header.ts';
 import { storeFileName } from '../format/file-names.ts';
@@ -16,7 +16,7 @@ import { removeQuietly } from '../fs/checked-io.ts';
 import type { FileSystem } from '../fs/file-system.ts';
 import { readWhole } from '../fs/read-whole.ts';
 import { findTrailers } from '../segment/group-scanner.ts';
-import type { DirectoryScan } from './directory-scan.ts';
+import type { DirectoryScan } from '../segment/directory-scan.ts';
 
 export interface OrphanSearch {
   readonly fileSystem: FileSystem;

@@ -6,7 +6,7 @@
  * (`log/log-preload.ts`).
  */
 import { SegmentState, type ManifestEntry } from '../format/manifest.ts';
-import { wrapFailure } from '../failure.ts';
+import { wrapFailure } from '../base/failure.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 import type { Segment } from '../segment/segment.ts';
 import { isPageSound } from '../segment/sound-page.ts';

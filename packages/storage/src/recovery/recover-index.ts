@@ -7,17 +7,17 @@ import { CodedError } from '@htkv/base';
 
 import { loadCheckpoint, type LoadedCheckpoint } from './checkpoint-reader.ts';
 import { Field } from '../threads/store-fields.ts';
-import { corrupt } from '../failure.ts';
+import { corrupt } from '../base/failure.ts';
 import type { LogPosition } from '../format/checkpoint.ts';
 import type { Manifest } from '../format/manifest.ts';
 import { orderFileId } from '../format/order.ts';
 import { IndexLoader } from '../index/hash/index-loader.ts';
 import type { AssembledParts } from '../store-parts.ts';
 import type { StoreOptions } from '../store-options.ts';
-import type { DirectoryScan } from './directory-scan.ts';
+import type { DirectoryScan } from '../segment/directory-scan.ts';
 import { IndexBuilder } from './index-builder.ts';
 import { keepHotCells } from './keep-hot-cells.ts';
-import { OrderReader } from './order-reader.ts';
+import { OrderReader } from '../index/ordered/order-reader.ts';
 import { NOTHING_RECOVERED, recoverSegments, type RecoveredSegments } from './recover-segments.ts';
 import { PagePreload } from './page-preload.ts';
 

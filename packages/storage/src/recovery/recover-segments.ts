@@ -9,7 +9,7 @@
 
 import { assert, equalBytes } from '@htkv/base';
 
-import { corrupt, foreignFile, wrapFailure } from '../failure.ts';
+import { corrupt, foreignFile, wrapFailure } from '../base/failure.ts';
 import { imageOf, type LogImage } from '../format/page-walk.ts';
 import type { CheckpointHeader } from '../format/checkpoint.ts';
 import { SegmentState, type Manifest, type ManifestEntry } from '../format/manifest.ts';
@@ -18,14 +18,14 @@ import { SEGMENT_FOOTER_BYTES } from '../format/segment-footer.ts';
 import { chainStart, decodeSegmentHeader, SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import type { File, FileSystem } from '../fs/file-system.ts';
 import { scanGroups, type CommittedGroup, type ScanEnd } from '../segment/group-scanner.ts';
-import { judgeEnding, judgeFooter } from '../segment/segment-ending.ts';
+import { judgeEnding, judgeFooter } from '../index/cold/segment-ending.ts';
 import type { Segment } from '../segment/segment.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
 import { storeFileName } from '../format/file-names.ts';
 import type { ValueFiles } from '../segment/value-files.ts';
 import type { IndexBuilder } from './index-builder.ts';
 import { SegmentBuffer } from './segment-buffer.ts';
-import { judgeTail, type TailVerdict } from './verdict.ts';
+import { judgeTail, type TailVerdict } from '../segment/verdict.ts';
 
 /** A valid group that may not be on disk, as offsets into `bytes`. */
 export interface UnprovenGroup {

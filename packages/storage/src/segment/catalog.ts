@@ -15,7 +15,7 @@ import {
 } from '../format/segment-header.ts';
 import { createFile, removeQuietly, syncDirectory, syncFile, writeFile } from '../fs/checked-io.ts';
 import type { FileSystem } from '../fs/file-system.ts';
-import { isNoSpaceFailure, isRefusal } from '../failure.ts';
+import { isNoSpaceFailure, isRefusal } from '../base/failure.ts';
 import type { Segment } from './segment.ts';
 import type { SegmentTable } from './segment-table.ts';
 import { publishManifest, publishManifestSoon, removeManifests, writeNewManifest } from './manifest-files.ts';

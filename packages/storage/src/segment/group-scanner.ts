@@ -1,8 +1,8 @@
 /**
  * Reads a segment forward, group by group, and stops at the first byte that does not continue the chain. It
- * only examines bytes; `recovery/verdict.ts` decides what an invalid one means.
+ * only examines bytes; `segment/verdict.ts` decides what an invalid one means.
  */
-import { crc32 } from '../checksum/crc32.ts';
+import { crc32 } from '../base/crc32.ts';
 import { PageWalk } from '../format/page-walk.ts';
 import { COMMIT_TRAILER_BYTES, decodeCommitTrailer, type CommitTrailer } from '../format/commit-trailer.ts';
 import { UNIT_BYTES } from '../format/geometry.ts';

@@ -4,7 +4,7 @@
  */
 import { equalBytes, type CodedError } from '@htkv/base';
 
-import { corrupt, foreignFile, ioFailure } from '../failure.ts';
+import { corrupt, foreignFile, ioFailure } from '../base/failure.ts';
 import { storeFileName } from '../format/file-names.ts';
 import { decodeManifest, encodeManifest, type Manifest, type ManifestReading } from '../format/manifest.ts';
 import { createFile, removeQuietly, syncFile, syncFileSoon, writeFile } from '../fs/checked-io.ts';

@@ -9,8 +9,8 @@
  * Everything is read, checked and written again before it is synced, since a sync does not report every error that
  * the system has met with what another file handle wrote. So it can also be repeated, by several threads at once.
  */
-import { crc32 } from '../checksum/crc32.ts';
-import { ioFailure } from '../failure.ts';
+import { crc32 } from '../base/crc32.ts';
+import { ioFailure } from '../base/failure.ts';
 import { storeFileName } from '../format/file-names.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import {

@@ -3,7 +3,7 @@
  * file and its name in the directory are synced before the record's group is written. So a valid group has all
  * its values.
  */
-import { crc32 } from '../checksum/crc32.ts';
+import { crc32 } from '../base/crc32.ts';
 import { storeFileName } from '../format/file-names.ts';
 import type { FileIdentity } from '../format/file-header.ts';
 import type { ValuePointer } from '../format/record.ts';
@@ -14,7 +14,7 @@ import {
   type ValueHeader,
   type ValueWrite,
 } from '../format/value-header.ts';
-import { corrupt, wrapFailure } from '../failure.ts';
+import { corrupt, wrapFailure } from '../base/failure.ts';
 import { createFile, removeSoon, syncFile, writeFile } from '../fs/checked-io.ts';
 import type { File, FileSystem } from '../fs/file-system.ts';
 import { ValueSync } from './value-sync.ts';

@@ -19,11 +19,11 @@ import { errorCode } from '@htkv/base';
 
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
-import { isNoSpace, noRoomYet } from '../failure.ts';
+import { isNoSpace, noRoomYet } from '../base/failure.ts';
 import type { FileSystem } from '../fs/file-system.ts';
 import type { SegmentFigures } from '../segment/segment.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
-import { bytesOfWrites, type WriteDraft } from '../stored-record.ts';
+import { bytesOfWrites, type WriteDraft } from '../format/stored-record.ts';
 import { Ballast, BALLAST_SLICE_BYTES } from './ballast.ts';
 import {
   BALLAST_FIRST_BYTES,

@@ -12,7 +12,7 @@ import { MessageChannel, receiveMessageOnPort, type MessagePort } from 'node:wor
 
 import { CodedError, errorCode } from '@htkv/base';
 
-import { notShared } from '../failure.ts';
+import { notShared } from '../base/failure.ts';
 import type { ThreadSlots } from './thread-slots.ts';
 
 const OUTCOME = 0;

@@ -52,7 +52,7 @@ export const Word = {
   runnerSleeps: 130,
   /** Id of the commit thread in the operating system; 0 if unknown. */
   runnerSystemThread: 131,
-  /** Grows when more of the log becomes durable, and when a thread leaves; see `feed/log-signal.ts`. */
+  /** Grows when more of the log becomes durable, and when a thread leaves; see `threads/log-signal.ts`. */
   signal: 144,
   /** Threads that wait for `signal` to grow; may include one that has died. */
   signalWaiters: 145,

@@ -11,7 +11,7 @@
 import { InvariantError } from '@htkv/base';
 
 import { Field } from '../threads/store-fields.ts';
-import { isBeforeWriting, isNoSpaceFailure, wrapFailure } from '../failure.ts';
+import { isBeforeWriting, isNoSpaceFailure, wrapFailure } from '../base/failure.ts';
 import type { HybridLog } from '../log/hybrid-log.ts';
 import type { StoreParts } from '../store-parts.ts';
 

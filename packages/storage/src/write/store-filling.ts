@@ -8,10 +8,10 @@
 import { assert } from '@htkv/base';
 
 import { Field, FillingState } from '../threads/store-fields.ts';
-import { storeEnded } from '../failure.ts';
+import { storeEnded } from '../base/failure.ts';
 import { storeIncomplete, storeNotEmpty } from '../store-options.ts';
 import type { StoreParts } from '../store-parts.ts';
-import type { RecordWrite } from '../stored-record.ts';
+import type { RecordWrite } from '../format/stored-record.ts';
 import type { LockedWrites } from './locked-writes.ts';
 
 /** Position of the other store. */

@@ -7,7 +7,7 @@ import type { LogStore } from '@htkv/storage';
 import { FaultyFileSystem, MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
-import { CHECKPOINT_LOG_BYTES_MIN } from '../../src/recovery/checkpoint-keeper.ts';
+import { CHECKPOINT_LOG_BYTES_MIN } from '../../src/checkpoint/checkpoint-keeper.ts';
 import {
   decodeCheckpointHeader,
   encodeCheckpointHeader,

@@ -12,7 +12,7 @@ import { utf8 } from '@htkv/base';
 import { CommitThread, type LogStore } from '@htkv/storage';
 
 import type { CommitMemory } from '../../src/commit/commit-runner.ts';
-import { NodeFileSystem } from '../../src/fs/node-file-system.ts';
+import { NodeFileSystem } from '../../src/fs/lock/node-file-system.ts';
 import { openTrialStore } from '../trial-store.ts';
 
 let directory: string;

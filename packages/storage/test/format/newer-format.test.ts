@@ -7,7 +7,7 @@ import { errorCode, utf8 } from '@htkv/base';
 import { MemoryFileSystem } from '@htkv/storage/testing';
 import { beforeEach, describe, expect, test } from 'vitest';
 
-import { crc32 } from '../../src/checksum/crc32.ts';
+import { crc32 } from '../../src/base/crc32.ts';
 import { COMMIT_TRAILER_BYTES, encodeCommitTrailer } from '../../src/format/commit-trailer.ts';
 import { fileHeaderLayout, sealHeader } from '../../src/format/file-header.ts';
 import { LayoutView } from '../../src/format/layout.ts';

@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 
 import { SeededRandom } from '@htkv/storage/testing';
 
-import { crc32 } from '../../src/checksum/crc32.ts';
+import { crc32 } from '../../src/base/crc32.ts';
 import {
   checkCheckpointBlock,
   checkpointBytes,

@@ -9,7 +9,7 @@ import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { NodeFileSystem, nodeFileSystem } from '../../src/fs/node-file-system.ts';
+import { NodeFileSystem, nodeFileSystem } from '../../src/fs/lock/node-file-system.ts';
 import { systemError } from '../../src/fs/system-error.ts';
 
 vi.mock('node:fs', { spy: true });

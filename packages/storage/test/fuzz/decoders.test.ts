@@ -9,7 +9,7 @@ import { CodedError } from '@htkv/base';
 import { SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
-import { crc32 } from '../../src/checksum/crc32.ts';
+import { crc32 } from '../../src/base/crc32.ts';
 import {
   checkCheckpointBlock,
   checkpointCellsBytes,

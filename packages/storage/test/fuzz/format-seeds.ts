@@ -3,7 +3,7 @@
  */
 import { MemoryFileSystem } from '@htkv/storage/testing';
 
-import { crc32 } from '../../src/checksum/crc32.ts';
+import { crc32 } from '../../src/base/crc32.ts';
 import { COMMIT_TRAILER_BYTES } from '../../src/format/commit-trailer.ts';
 import { sealHeader } from '../../src/format/file-header.ts';
 import { decodeSegmentFooter, SEGMENT_FOOTER_BYTES } from '../../src/format/segment-footer.ts';

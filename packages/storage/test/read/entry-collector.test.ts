@@ -7,7 +7,7 @@ import type { EntryHead, LogStore, StoreSnapshot } from '@htkv/storage';
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
-import { crc32 } from '../../src/checksum/crc32.ts';
+import { crc32 } from '../../src/base/crc32.ts';
 import { remove, set } from '../threads/repair-scripts.ts';
 import { openTrialStore } from '../trial-store.ts';
 

@@ -15,7 +15,7 @@ import { decodeOrderHeader, ORDER_HEADER_BYTES } from '../../src/format/order.ts
 import { LeafWriter } from '../../src/index/ordered/key-tree/leaf-writer.ts';
 import type { OrderProgress } from '../../src/index/ordered/order-progress.ts';
 import type { SavableOrder } from '../../src/index/ordered/order-storage.ts';
-import { OrderSave } from '../../src/recovery/order-save.ts';
+import { OrderSave } from '../../src/checkpoint/order-save.ts';
 import { DIRECTORY, openTrialStore } from '../trial-store.ts';
 
 const ROOMY = {

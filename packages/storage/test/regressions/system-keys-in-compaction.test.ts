@@ -4,7 +4,7 @@ import type { LogStore } from '@htkv/storage';
 import { MemoryFileSystem } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
-import { COLD_OPTIONS } from '../cold/cold-trial.ts';
+import { COLD_OPTIONS } from '../index/cold/cold-trial.ts';
 import { set } from '../threads/repair-scripts.ts';
 import { openTrialStore } from '../trial-store.ts';
 

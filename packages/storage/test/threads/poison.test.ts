@@ -6,7 +6,7 @@ import { CodedError } from '@htkv/base';
 import { expect, test } from 'vitest';
 
 import { ControlMemory, controlBytes, POISON_TEXT_BYTES } from '../../src/threads/shared-memory.ts';
-import { ioFailure } from '../../src/failure.ts';
+import { ioFailure } from '../../src/base/failure.ts';
 import { Poison } from '../../src/threads/poison.ts';
 
 function threadsOver(count: number): Poison[] {

@@ -8,7 +8,7 @@ import type { LogStore, StoreSnapshot } from '@htkv/storage';
 import { FaultyFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { expect } from 'vitest';
 
-import { crc32 } from '../../src/checksum/crc32.ts';
+import { crc32 } from '../../src/base/crc32.ts';
 import { withTrialStore } from '../trial-store.ts';
 import { DyingThread } from './dying-thread.ts';
 import { remove, set, type RepairScript } from './repair-scripts.ts';

@@ -6,13 +6,13 @@ import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 
 import type { FileSystem } from '../../src/fs/file-system.ts';
 import type { CommitMemory, CommitRunner } from '../../src/commit/commit-runner.ts';
-import { assembleParts } from '../../src/open/assemble-parts.ts';
+import { assembleParts } from '../../src/store/assemble-parts.ts';
 import type { AssembledParts } from '../../src/store-parts.ts';
-import { LogStore } from '../../src/log-store.ts';
+import { LogStore } from '../../src/store/log-store.ts';
 import { scanManifests } from '../../src/segment/manifest-files.ts';
-import { readCacheOf, tablesOf, type StoreMemory } from '../../src/store-memory.ts';
+import { readCacheOf, tablesOf, type StoreMemory } from '../../src/index/store-memory.ts';
 import { arrayOver } from '../../src/threads/shared-arrays.ts';
-import { scanDirectory } from '../../src/recovery/directory-scan.ts';
+import { scanDirectory } from '../../src/segment/directory-scan.ts';
 import { ControlMemory } from '../../src/threads/shared-memory.ts';
 import { ThreadSlots } from '../../src/threads/thread-slots.ts';
 import type { StoreIdentity } from '../../src/store-options.ts';

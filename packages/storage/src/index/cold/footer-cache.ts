@@ -5,14 +5,14 @@
  */
 import { CodedError } from '@htkv/base';
 
-import { corrupt } from '../../failure.ts';
+import { corrupt } from '../../base/failure.ts';
 import type { IndexEntries } from '../../format/sparse-index.ts';
 import type { PageRing } from '../../segment/page-ring.ts';
-import { collectEntries } from '../../segment/collect-entries.ts';
-import { RecordLookup } from '../../segment/record-lookup.ts';
+import { collectEntries } from './collect-entries.ts';
+import { RecordLookup } from './record-lookup.ts';
 import type { Segment } from '../../segment/segment.ts';
-import { finished } from '../../segment/steps.ts';
-import { SegmentLookup } from '../../segment/segment-lookup.ts';
+import { finished } from '../../base/steps.ts';
+import { SegmentLookup } from './segment-lookup.ts';
 
 /** Figures of one thread since it opened the store. */
 export interface FooterStats {

@@ -3,7 +3,7 @@
  * its checksum. Where adjacent records are read one after the other, as by a range over records in key order, it reads
  * ahead.
  */
-import { corrupt, wrapFailure } from '../../failure.ts';
+import { corrupt, wrapFailure } from '../../base/failure.ts';
 import { newImage, type LogImage } from '../../format/page-walk.ts';
 import { checkRecord, isRecordHead, itemBytes, RECORD_HEADER_BYTES } from '../../format/record.ts';
 import type { PageRing } from '../../segment/page-ring.ts';

@@ -8,7 +8,7 @@
  */
 import { assert } from '@htkv/base';
 
-import { corrupt } from '../../failure.ts';
+import { corrupt } from '../../base/failure.ts';
 import {
   decodeRecordHead,
   getUint64,

@@ -20,7 +20,7 @@
 import { UNIT_LOG2 } from '../../format/geometry.ts';
 import { newImage, type LogImage } from '../../format/page-walk.ts';
 import { checkRecord } from '../../format/record.ts';
-import { copyWords } from '../../segment/copy-words.ts';
+import { copyWords } from '../../base/copy-words.ts';
 import type { Segment } from '../../segment/segment.ts';
 
 /** Figures of the read cache, of all threads, since the store was opened. */

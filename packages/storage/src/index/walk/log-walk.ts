@@ -8,7 +8,7 @@
  */
 import type { ControlBlock } from '../../threads/control-block.ts';
 import { Field } from '../../threads/store-fields.ts';
-import { wrapFailure, corrupt } from '../../failure.ts';
+import { wrapFailure, corrupt } from '../../base/failure.ts';
 import { newImage, type LogImage } from '../../format/page-walk.ts';
 import { itemBytes, checkRecord, isRecordHead } from '../../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../../format/segment-header.ts';

@@ -10,7 +10,7 @@ import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
 import { ColdReader } from '../../../src/index/reader/cold-reader.ts';
-import { readCacheOf } from '../../../src/store-memory.ts';
+import { readCacheOf } from '../../../src/index/store-memory.ts';
 import { DyingThread } from '../../threads/dying-thread.ts';
 import { SharedStoreTemplate } from '../../threads/shared-store.ts';
 import { openTrialStore } from '../../trial-store.ts';

@@ -4,7 +4,7 @@
  * An inner node has an entry for each child: the least key that may be below it. The first child takes
  * everything that is less than the second entry, so its entry is the empty key.
  */
-import { copyWords } from '../../../segment/copy-words.ts';
+import { copyWords } from '../../../base/copy-words.ts';
 import {
   entryBytes,
   EntryReader,

@@ -15,7 +15,7 @@
  */
 import { CodedError, InvariantError } from '@htkv/base';
 
-import { copyWords } from '../../../segment/copy-words.ts';
+import { copyWords } from '../../../base/copy-words.ts';
 import type { NodeImage } from './node-image.ts';
 
 /**

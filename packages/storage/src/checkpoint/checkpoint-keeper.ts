@@ -1,0 +1,177 @@
+/**
+ * Decides when a store takes a checkpoint, and begins one. A checkpoint limits how much of the log the next
+ * opening reads, for recovery and for the ordered index. It pays off when the log that it spares is long compared to the
+ * live data, and on closing, unless that log can be read as quickly.
+ */
+import { CodedError } from '@htkv/base';
+
+import { Field } from '../threads/store-fields.ts';
+import { isNoSpaceFailure } from '../base/failure.ts';
+import type { LogPlace } from '../index/walk/log-walk.ts';
+import type { StoreParts } from '../store-parts.ts';
+import type { NamingOwner } from './checkpoint-naming.ts';
+import { CheckpointRun } from './checkpoint-run.ts';
+
+/** Recovery reads this much of the log in the time that writing and loading a checkpoint takes. */
+export const CHECKPOINT_LOG_BYTES_MIN: number = 4 * 1024 * 1024;
+/** Another checkpoint is due when the log since the last one reaches this share of the live bytes. */
+const LOG_SHARE = 0.25;
+/** A burst of writes may put a checkpoint off until the log since the last one is so long: recovery reads it in a moment. */
+const BURST_BYTES_MAX = 64 * 1024 * 1024;
+
+/** What checkpoints need of the store. */
+export interface CheckpointStore {
+  withLock<Result>(step: () => Result): Result;
+  commit(durable: boolean): void;
+}
+
+export class CheckpointKeeper {
+  readonly #parts: StoreParts;
+  readonly #owner: NamingOwner;
+
+  /**
+   * `settle` handles a failure to publish a manifest, and returns the error to throw; `publishSoon` publishes one with
+   * syncs in the background.
+   */
+  constructor(
+    parts: StoreParts,
+    store: CheckpointStore,
+    settle: (error: unknown) => Error,
+    publishSoon: () => Promise<void>,
+  ) {
+    this.#parts = parts;
+    const settled = <Result>(publish: () => Result): Result => {
+      try {
+        return publish();
+      } catch (error) {
+        throw settle(error);
+      }
+    };
+    this.#owner = {
+      withLock: (step) => store.withLock(step),
+      commit: () => store.commit(true),
+      publish: (clean) => settled(() => parts.catalog.publish(clean)),
+      publishSoon: () => settled(publishSoon),
+    };
+  }
+
+  /**
+   * Whether this thread opened the store, and the log that a checkpoint would spare exceeds both 4 MiB and a
+   * quarter of the live bytes, or the ordered index needs one to stay within its memory. O(segments).
+   */
+  get isDue(): boolean {
+    if (this.#parts.leave !== undefined) return false;
+    return this.#owner.withLock(() => {
+      const { ordered } = this.#parts.index;
+      if (ordered.isSaveDue) return true;
+      // An index that is being built is saved once, when it is nearly complete.
+      const isBuilt = this.#bytesBehind(ordered.place) < CHECKPOINT_LOG_BYTES_MIN;
+      const bytes = Math.max(this.#bytesSince(), isBuilt ? this.#bytesOrdered() : 0);
+      return bytes >= CHECKPOINT_LOG_BYTES_MIN && bytes >= LOG_SHARE * this.#liveBytes();
+    });
+  }
+
+  /** Whether a checkpoint that is due may wait for the end of a burst of writes. O(segments). */
+  get canWait(): boolean {
+    const { ordered } = this.#parts.index;
+    return this.#owner.withLock(() => !ordered.isSaveDue && this.#bytesSince() < BURST_BYTES_MAX);
+  }
+
+  /** Whether closing takes a checkpoint for the ordered index, even if nothing was written. */
+  get isOrderUnsaved(): boolean {
+    return this.#bytesOrdered() >= CHECKPOINT_LOG_BYTES_MIN;
+  }
+
+  /** Throws `STORAGE_NOT_OPENER`. */
+  begin(): CheckpointRun {
+    if (this.#parts.leave !== undefined) {
+      throw new CodedError(
+        'STORAGE_NOT_OPENER',
+        'checkpoints are made by the thread that opened the store, and this one has joined it',
+      );
+    }
+    const salt = this.#parts.catalog.newSalt();
+    return new CheckpointRun(this.#parts, this.#owner, salt);
+  }
+
+  /**
+   * Publishes the last manifest of a store whose log is all durable. Takes a checkpoint first, unless the log
+   * since the last one can be read as quickly, or the device is full. Throws what publishing throws.
+   */
+  publishEnd(): void {
+    const { catalog, space } = this.#parts;
+    const run = this.#beforeClosing();
+    try {
+      if (run === undefined) catalog.publish(true);
+      else run.publish(true);
+      if (space.isOut) space.retake();
+    } catch (error) {
+      // The ballast is there for operations that can succeed with its space.
+      if (!isNoSpaceFailure(error)) throw error;
+      this.#publishOnLoan();
+    }
+  }
+
+  /** Takes no more of the ballast than it has to: the next opening needs some too. */
+  #publishOnLoan(): void {
+    const { catalog, space } = this.#parts;
+    space.lend(space.roomForFiles);
+    try {
+      catalog.publish(true);
+    } catch (error) {
+      if (!isNoSpaceFailure(error) || !space.release()) throw error;
+      catalog.publish(true);
+    }
+    space.retake();
+  }
+
+  /** A durable checkpoint that only the last manifest has yet to name. */
+  #beforeClosing(): CheckpointRun | undefined {
+    if (this.#bytesSince() < CHECKPOINT_LOG_BYTES_MIN && !this.isOrderUnsaved) return undefined;
+    const run = this.begin();
+    try {
+      while (!run.isDurable) run.step();
+      return run;
+    } catch (error) {
+      // Closing needs no checkpoint: the log is complete without it.
+      if (error instanceof CodedError && (isNoSpaceFailure(error) || error.code === 'STORAGE_IO'))
+        return undefined;
+      throw error;
+    }
+  }
+
+  /** Bytes of the log behind the end of the last checkpoint. */
+  #bytesSince(): number {
+    const block = this.#parts.control.block;
+    const segmentId = block.get(Field.checkpointEndSegment);
+    return this.#bytesBehind({ segmentId, offset: block.get(Field.checkpointEndBytes) });
+  }
+
+  /** Bytes of the log that the ordered index has followed since it was saved. */
+  #bytesOrdered(): number {
+    const { savedAt, place } = this.#parts.index.ordered;
+    return this.#bytesBehind(savedAt) - this.#bytesBehind(place);
+  }
+
+  #bytesBehind({ segmentId, offset }: LogPlace): number {
+    let bytes = 0;
+    for (const segment of this.#parts.segments.inOrder) {
+      if (segment.segmentId > segmentId) bytes += segment.bytes;
+      else if (segment.segmentId === segmentId) bytes += Math.max(0, segment.bytes - offset);
+    }
+    return bytes;
+  }
+
+  /** Estimated bytes of the live keys, from the average record length. */
+  #liveBytes(): number {
+    const block = this.#parts.control.block;
+    let bytes = 0;
+    let records = 0;
+    for (const segment of this.#parts.segments.inOrder) {
+      bytes += segment.bytes;
+      records += segment.recordCount;
+    }
+    const liveKeys = block.get(Field.keys) - block.get(Field.deletedKeys);
+    return records === 0 ? 0 : (bytes / records) * liveKeys;
+  }
+}

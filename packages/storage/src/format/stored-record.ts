@@ -1,0 +1,109 @@
+/** Records as callers pass and receive them, independent of their layout in the log. */
+import { recordBytes, RecordType, type RecordHead } from './record.ts';
+import type { AddressSpace } from './address.ts';
+
+/** One write. The store copies key and value before `apply` returns. */
+export type RecordWrite =
+  | {
+      readonly type: 'set';
+      readonly key: Uint8Array;
+      readonly value: Uint8Array;
+      readonly version: number;
+      readonly timestamp: number;
+      readonly expiresAt?: number | undefined;
+      readonly system?: true | undefined;
+      /** As in {@link WriteDraft}. */
+      readonly move?: 'outside' | 'inside' | undefined;
+    }
+  | {
+      readonly type: 'delete';
+      readonly key: Uint8Array;
+      readonly version: number;
+      readonly timestamp: number;
+      readonly system?: true | undefined;
+    };
+
+/** What is known of a write before it has a sequence and version: enough to reserve space for it. */
+export type WriteDraft =
+  | {
+      readonly type: 'set';
+      readonly key: Uint8Array;
+      readonly value: Uint8Array;
+      readonly expiresAt?: number | undefined;
+      readonly system?: true | undefined;
+      /** The value of the newest record moves `outside` of the store, or back `inside`; all else stays. */
+      readonly move?: 'outside' | 'inside' | undefined;
+    }
+  | {
+      readonly type: 'delete';
+      readonly key: Uint8Array;
+      readonly system?: true | undefined;
+      /** Without either of these, a key that the index does not have gets no tombstone. */
+      readonly version?: number | undefined;
+      readonly ifVersion?: number | undefined;
+    };
+
+/** The newest record of a key, without its value. */
+export interface StoredHead {
+  readonly deleted: boolean;
+  readonly version: number;
+  readonly timestamp: number;
+  readonly expiresAt: number | undefined;
+  readonly sequence: number;
+}
+
+/** The same, with what is known of the value. */
+export interface StoredValueHead extends StoredHead {
+  /** Length of the value, or of what says where it lies. */
+  readonly valueBytes: number;
+  /** The value lies outside of the store. */
+  readonly outside?: true | undefined;
+}
+
+/** The same, writable, for code that reuses one object for many records. */
+export type StoredHeadFields = { -readonly [Name in keyof StoredHead]: StoredHead[Name] };
+
+/** The newest record of a key, with its value: empty for a delete, owned by the caller. */
+export interface StoredEntry extends StoredHead, StoredValueHead {
+  readonly value: Uint8Array;
+}
+
+/** Converts a record header for callers. */
+export function storedHead(head: RecordHead): StoredValueHead {
+  return {
+    deleted: head.type === RecordType.delete,
+    version: head.version,
+    timestamp: head.timestamp,
+    expiresAt: head.expiresAt,
+    sequence: head.sequence,
+    valueBytes: head.valueBytes,
+    outside: head.outside,
+  };
+}
+
+/** As {@link storedHead}, with the record's value. */
+export function storedEntry(head: RecordHead, value: Uint8Array): StoredEntry {
+  return {
+    deleted: head.type === RecordType.delete,
+    version: head.version,
+    timestamp: head.timestamp,
+    expiresAt: head.expiresAt,
+    sequence: head.sequence,
+    valueBytes: head.valueBytes,
+    outside: head.outside,
+    value,
+  };
+}
+
+/** Length of a write's record in the log; `separated` if its value gets a file of its own. */
+export function bytesOfWrite(write: WriteDraft, separated: boolean): number {
+  if (write.type === 'delete') return recordBytes(write.key.length, 0, false, false);
+  // A moved value keeps its expiry time, if it has one.
+  const mayExpire = write.expiresAt !== undefined || write.move !== undefined;
+  return recordBytes(write.key.length, write.value.length, mayExpire, separated);
+}
+
+/** Space that writes take in a log, or more: a value that gets a file of its own counts too. */
+export function bytesOfWrites(writes: readonly WriteDraft[], addresses: AddressSpace): number {
+  return writes.reduce((sum, write) => sum + addresses.aligned(bytesOfWrite(write, false)), 0);
+}

@@ -1,0 +1,88 @@
+/**
+ * The writer lock of a directory: at most one process holds it at a time, and it is released when that
+ * process dies.
+ *
+ * It consists of three parts, which every writer takes in this order, so that of two that start at once one
+ * is refused:
+ *
+ * 1. An abstract unix socket (`node-kernel-lock.ts`), named by device and inode of the directory, so that
+ *    every path to it means the same lock. Linux only, and within one network namespace; all versions of the
+ *    store use it. On macOS, a lock on the directory takes its place (`node-flock.ts`).
+ * 2. A file that the kernel keeps locked (`node-file-lock.ts`). It works across the containers of a machine.
+ * 3. The file `LOCK` (`node-lock-file.ts`), for people, and for holders that the first two do not reach:
+ *    those on other machines, and, in other containers, those of earlier versions or of runtimes without file
+ *    locks. `lock-verdict.ts` decides whether its holder is still alive.
+ */
+
+import { randomBytes } from 'node:crypto';
+import type { Lock } from '../file-system.ts';
+import type { LockHolder } from './lock-holder.ts';
+import { directoryPlace, type DirectoryPlace } from './node-directory-place.ts';
+import { acquireFileLock, type FileLock } from './node-file-lock.ts';
+import { acquireFlock } from './node-flock.ts';
+import { acquireKernelLock, type KernelLock } from './node-kernel-lock.ts';
+import { LockFile, type LivenessCheck } from './node-lock-file.ts';
+import { isProcessAlive, processIdentity, type ProcessIdentity } from './node-process-identity.ts';
+
+/** The machine as the lock sees it. Tests replace it to simulate another process, host or platform. */
+export interface LockSurroundings {
+  identity(): ProcessIdentity;
+  readonly isAlive: LivenessCheck;
+  place(path: string): DirectoryPlace;
+  acquireKernelLock(name: string, path: string): KernelLock | 'busy' | 'unavailable';
+  acquireFileLock(path: string): FileLock | 'busy' | 'unavailable';
+}
+
+/** The machine that this process runs on. */
+export const realSurroundings: LockSurroundings = {
+  identity: processIdentity,
+  isAlive: isProcessAlive,
+  place: directoryPlace,
+  acquireKernelLock: (name, path) =>
+    process.platform === 'darwin' ? acquireFlock(path) : acquireKernelLock(name),
+  acquireFileLock,
+};
+
+/**
+ * Takes the lock of the directory `path`, or throws `STORAGE_LOCKED` with `details`
+ * `{ path, pid, host, since }` as far as the holder is known. Other errors are the system's: `ENOENT` without
+ * the directory, `EROFS`, `EACCES`, ...
+ */
+export function lockDirectory(path: string, surroundings: LockSurroundings = realSurroundings): Lock {
+  const { name, isLocal } = surroundings.place(path);
+  const kernelLock = surroundings.acquireKernelLock(name, path);
+  const fileLock = kernelLock === 'busy' ? 'busy' : surroundings.acquireFileLock(path);
+  const holder: LockHolder = {
+    ...surroundings.identity(),
+    since: new Date().toISOString(),
+    token: randomBytes(16).toString('hex'),
+    directory: name,
+    kernelLock: typeof kernelLock === 'object' ? name : undefined,
+    lockedFile: typeof fileLock === 'object' ? fileLock.inode : undefined,
+  };
+  const lockFile = new LockFile(path, holder, isLocal, surroundings.isAlive);
+  const releaseKernelLocks = (): void => {
+    if (typeof fileLock === 'object') fileLock.release();
+    if (typeof kernelLock === 'object') kernelLock.release();
+  };
+  try {
+    if (fileLock === 'busy') throw lockFile.refusal();
+    lockFile.acquire();
+  } catch (error) {
+    releaseKernelLocks();
+    throw error;
+  }
+  let isHeld = true;
+  return {
+    release: () => {
+      if (!isHeld) return;
+      isHeld = false;
+      try {
+        lockFile.release();
+      } finally {
+        // Released last: the next process that takes them must not find our file.
+        releaseKernelLocks();
+      }
+    },
+  };
+}

@@ -1,0 +1,73 @@
+/**
+ * The machine's file system: its files, and directories that are durable when they are made, and locked by one
+ * writer.
+ */
+import { errorCode } from '@htkv/base';
+import { constants, mkdirSync, statSync } from 'node:fs';
+import { open } from 'node:fs/promises';
+import { dirname } from 'node:path';
+
+import { lockDirectory } from './directory-lock.ts';
+import type { FileSystem, Lock } from '../file-system.ts';
+import { NodeFiles } from '../node-files.ts';
+import { requireSyncPermission } from './node-permission.ts';
+import { systemError } from '../system-error.ts';
+
+/** Stateless; all instances are equivalent, and {@link nodeFileSystem} is one. */
+export class NodeFileSystem extends NodeFiles implements FileSystem {
+  makeDirectory(path: string): void {
+    requireSyncPermission(path);
+    if (this.#hasDirectory(path)) {
+      this.#syncParentIfPermitted(path);
+      return;
+    }
+    const parent = dirname(path);
+    if (parent !== path) this.makeDirectory(parent);
+    try {
+      mkdirSync(path, 0o700);
+    } catch (error) {
+      // Another process may have created it first; its name must still be durable on return.
+      if (errorCode(error) !== 'EEXIST' || !this.#hasDirectory(path)) throw error;
+    }
+    this.syncDirectory(parent);
+  }
+
+  readonly syncDirectorySoon?: (path: string) => Promise<void> = async (path) => {
+    // Windows refuses even to open a directory, which `syncDirectory` knows how to take.
+    if (process.platform === 'win32') return this.syncDirectory(path);
+    const directory = await open(path, constants.O_RDONLY | constants.O_DIRECTORY);
+    try {
+      await directory.sync();
+    } finally {
+      await directory.close();
+    }
+  };
+
+  lock(path: string): Lock {
+    requireSyncPermission(path);
+    return lockDirectory(path);
+  }
+
+  #hasDirectory(path: string): boolean {
+    const status = statSync(path, { throwIfNoEntry: false });
+    if (status === undefined) return false;
+    if (!status.isDirectory())
+      throw systemError('EEXIST', 'mkdir', path, 'a file is in the place of the directory');
+    return true;
+  }
+
+  /**
+   * Syncs the parent of an existing directory, whose creator may have died before it did so. A process that
+   * may not open the parent cannot have created the directory either.
+   */
+  #syncParentIfPermitted(path: string): void {
+    try {
+      this.syncDirectory(dirname(path));
+    } catch (error) {
+      if (!['EACCES', 'EPERM', 'EROFS'].includes(errorCode(error) ?? '')) throw error;
+    }
+  }
+}
+
+/** The shared instance of {@link NodeFileSystem}. */
+export const nodeFileSystem: FileSystem = new NodeFileSystem();

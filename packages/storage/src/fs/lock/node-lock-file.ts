@@ -1,0 +1,216 @@
+/**
+ * The file `LOCK`: it names the holder of a directory's lock, and decides in cases that the kernel locks do
+ * not cover.
+ *
+ * It is created with its whole content by `link`, which fails if the name exists. It outlives its holder, so
+ * a stale file has to be taken over.
+ *
+ * Why two processes cannot both take over a stale file: a process that finds a dead holder with token T first
+ * needs the claim `LOCK.claim-T`, which is taken like `LOCK` itself. Holding the claim, it reads `LOCK`
+ * again, and only if that still has T, renames its own file over it. So `LOCK` changes from T to something
+ * else only once, by the process with the claim, since T is dead. A slower process gets the claim later,
+ * reads another token, and starts over with the new holder. A process that dies meanwhile leaves a claim with
+ * its own token, which is a stale lock file like any other, and is taken over in the same way. The holder of
+ * the lock removes the remains of such attempts.
+ *
+ * Nothing here is synced: after a power loss the boot id differs, and a missing, empty or old lock file means
+ * the same.
+ */
+
+import { errorCode, type CodedError } from '@htkv/base';
+import { constants, fstatSync, linkSync, openSync, readdirSync, readFileSync, renameSync } from 'node:fs';
+import { closeSync, unlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { LOCK_FILE_NAME } from '../../format/file-names.ts';
+import { decodeLockHolder, encodeLockHolder, type LockHolder } from './lock-holder.ts';
+import { lockRefusal } from './lock-refusal.ts';
+import { judgeLockHolder, type LockObserver, type LockVerdict } from './lock-verdict.ts';
+
+const attemptsMax = 100;
+/** Without kernel locks and hard links, the file is empty for the moment in which it is written. */
+const malformedGraceMs = 10_000;
+
+/** Tells whether another process is alive; replaced in tests. */
+export type LivenessCheck = (pid: number, startTime: string | undefined) => boolean;
+
+/** The content of a lock file. `identity` changes with every writer of the file. */
+interface Found {
+  readonly identity: string;
+  readonly holder: LockHolder | undefined;
+  readonly modifiedMs: number;
+}
+
+/**
+ * The file `LOCK` of one attempt to take the lock of a directory, and the additional files needed to take it
+ * over.
+ */
+export class LockFile {
+  readonly #path: string;
+  readonly #holder: LockHolder;
+  readonly #observer: LockObserver;
+  readonly #isAlive: LivenessCheck;
+  #temporaryCount = 0;
+
+  /** `holder` is the content to write. */
+  constructor(path: string, holder: LockHolder, isLocal: boolean, isAlive: LivenessCheck) {
+    this.#path = path;
+    this.#holder = holder;
+    this.#observer = { ...holder, isLocal, keepsFileLocks: process.platform === 'win32' };
+    this.#isAlive = isAlive;
+  }
+
+  /** Makes the file name us as the holder, or throws `STORAGE_LOCKED`, or an error of the system. */
+  acquire(): void {
+    this.#acquire(LOCK_FILE_NAME);
+    this.#removeLeftovers();
+  }
+
+  /** Removes the file if it is ours. */
+  release(): void {
+    this.#giveUp(LOCK_FILE_NAME);
+  }
+
+  /** The error for a lock that the kernel says another process has. Names the holder if the file does. */
+  refusal(): CodedError {
+    let found: Found | undefined;
+    try {
+      found = this.#find(LOCK_FILE_NAME);
+    } catch {
+      // The file would only have named the holder.
+    }
+    // Until the holder has written its file, there is none, or that of the previous holder.
+    const isCurrent = found !== undefined && this.#judge(found) !== 'gone';
+    return this.#refusal(isCurrent ? found?.holder : undefined, 'held');
+  }
+
+  #acquire(name: string): void {
+    for (let attempt = 0; attempt < attemptsMax; attempt += 1) {
+      const found = this.#createOrFind(name);
+      if (found === undefined) return;
+      const verdict = this.#judge(found);
+      if (verdict !== 'gone') throw this.#refusal(found.holder, verdict);
+      if (this.#takeOver(name, found)) return;
+    }
+    throw this.#refusal(undefined, 'held');
+  }
+
+  #giveUp(name: string): void {
+    if (this.#find(name)?.holder?.token === this.#holder.token) this.#remove(name);
+  }
+
+  /**
+   * Removes what dead attempts have left. Live attempts are disturbed too: they start over, and are refused.
+   * Only for the holder of the lock, as claims on any other token no longer matter.
+   */
+  #removeLeftovers(): void {
+    for (const name of readdirSync(this.#path)) {
+      if (name.startsWith(`${LOCK_FILE_NAME}.`)) this.#remove(name);
+    }
+  }
+
+  /** Creates the file with our content, or returns the existing one. */
+  #createOrFind(name: string): Found | undefined {
+    for (let attempt = 0; attempt < attemptsMax; attempt += 1) {
+      if (this.#create(name)) return undefined;
+      const found = this.#find(name);
+      if (found !== undefined) return found;
+    }
+    throw this.#refusal(undefined, 'held');
+  }
+
+  #create(name: string): boolean {
+    const temporary = this.#writeTemporary();
+    try {
+      linkSync(join(this.#path, temporary), join(this.#path, name));
+      return true;
+    } catch (error) {
+      const code = errorCode(error) ?? '';
+      if (['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EMLINK'].includes(code))
+        return this.#createInPlace(name);
+      // ENOENT: another process has taken the lock, and removed our temporary file as a leftover.
+      if (code !== 'EEXIST' && code !== 'ENOENT') throw error;
+      return false;
+    } finally {
+      this.#remove(temporary);
+    }
+  }
+
+  /**
+   * For file systems without hard links: exclusive as well, but the content follows a moment after the name.
+   */
+  #createInPlace(name: string): boolean {
+    try {
+      writeFileSync(join(this.#path, name), encodeLockHolder(this.#holder), { flag: 'wx', mode: 0o600 });
+      return true;
+    } catch (error) {
+      if (errorCode(error) !== 'EEXIST') throw error;
+      return false;
+    }
+  }
+
+  /** Replaces the file of a dead holder by ours. `false` if it changed meanwhile. See the module comment. */
+  #takeOver(name: string, found: Found): boolean {
+    const claim = `${LOCK_FILE_NAME}.claim-${found.identity}`;
+    this.#acquire(claim);
+    try {
+      if (this.#find(name)?.identity !== found.identity) return false;
+      const temporary = this.#writeTemporary();
+      try {
+        renameSync(join(this.#path, temporary), join(this.#path, name));
+        return true;
+      } catch (error) {
+        this.#remove(temporary);
+        if (errorCode(error) !== 'ENOENT') throw error;
+        return false;
+      }
+    } finally {
+      this.#giveUp(claim);
+    }
+  }
+
+  #writeTemporary(): string {
+    const name = `${LOCK_FILE_NAME}.new-${this.#holder.token}-${this.#temporaryCount++}`;
+    writeFileSync(join(this.#path, name), encodeLockHolder(this.#holder), { flag: 'wx', mode: 0o600 });
+    return name;
+  }
+
+  #find(name: string): Found | undefined {
+    let descriptor: number;
+    try {
+      const flags = constants.O_RDONLY | (constants.O_NOFOLLOW ?? 0) | (constants.O_NONBLOCK ?? 0);
+      descriptor = openSync(join(this.#path, name), flags);
+    } catch (error) {
+      if (errorCode(error) === 'ENOENT') return undefined;
+      throw error;
+    }
+    try {
+      const status = fstatSync(descriptor);
+      const holder = decodeLockHolder(readFileSync(descriptor, 'utf8'));
+      const identity = holder?.token ?? `${status.ino}-${Math.trunc(status.mtimeMs)}-${status.size}`;
+      return { identity, holder, modifiedMs: status.mtimeMs };
+    } finally {
+      closeSync(descriptor);
+    }
+  }
+
+  #remove(name: string): void {
+    try {
+      unlinkSync(join(this.#path, name));
+    } catch (error) {
+      if (errorCode(error) !== 'ENOENT') throw error;
+    }
+  }
+
+  #judge({ holder, modifiedMs }: Found): LockVerdict {
+    if (holder !== undefined) return judgeLockHolder(holder, this.#observer, this.#isAlive);
+    // The content is incomplete: its writer died, or is writing right now, if that is possible despite our
+    // kernel locks.
+    const { kernelLock, lockedFile, isLocal } = this.#observer;
+    const isAlone = isLocal && (kernelLock !== undefined || lockedFile !== undefined);
+    return !isAlone && Math.abs(Date.now() - modifiedMs) < malformedGraceMs ? 'held' : 'gone';
+  }
+
+  #refusal(holder: LockHolder | undefined, verdict: LockVerdict): CodedError {
+    return lockRefusal(this.#path, join(this.#path, LOCK_FILE_NAME), { holder, verdict, self: this.#holder });
+  }
+}

@@ -1,0 +1,127 @@
+/**
+ * Collects the entries for the index of a sealed segment: hash and position of the newest record of each key
+ * in it. Pages are read from memory; evicted ones are read from the file, one at a time, and verified by
+ * checksum.
+ *
+ * A record is not the newest of its key if a later record of the segment names it as its predecessor, so no
+ * keys need to be compared or even read.
+ */
+import { PageWalk } from '../../format/page-walk.ts';
+import { UNIT_LOG2 } from '../../format/geometry.ts';
+import { checkRecord, recordLayout } from '../../format/record.ts';
+import { SEGMENT_HEADER_BYTES } from '../../format/segment-header.ts';
+import type { IndexEntries } from '../../format/sparse-index.ts';
+import type { PageRing } from '../../segment/page-ring.ts';
+import { readBack } from '../../segment/read-back.ts';
+import type { Segment } from '../../segment/segment.ts';
+import { ENTRIES_PER_STEP, inParts, type Steps } from '../../base/steps.ts';
+
+const KEY_HASH = recordLayout.fields.keyHash.offset;
+const PREVIOUS = recordLayout.fields.previous.offset;
+
+/** Approximate number of pages per step. */
+const PAGES_PER_STEP = 2;
+
+/**
+ * Entries of a segment whose groups are all written, in log order; `undefined` if part of it cannot be read
+ * back as written. O(segment). Each step needs the writer lock.
+ */
+export function* collectEntries(segment: Segment, ring: PageRing): Steps<IndexEntries | undefined> {
+  const collector = new NewestRecords(segment, ring);
+  const { pageBytes } = ring;
+  for (let page = 0; page * pageBytes < segment.bytes; page += 1) {
+    const start = page * pageBytes;
+    if (!collector.visitPage(start, Math.min(segment.bytes, start + pageBytes))) return undefined;
+    if (page % PAGES_PER_STEP === 0) yield;
+  }
+  return yield* collector.newest();
+}
+
+class NewestRecords {
+  readonly #segment: Segment;
+  readonly #ring: PageRing;
+  readonly #hashes: Uint32Array;
+  readonly #units: Uint32Array;
+  #count = 0;
+  /** One bit per unit: whether the record there was replaced by a later one of the segment. */
+  readonly #replaced: Uint32Array;
+  /** Buffer for pages read from the file. */
+  #page: Uint8Array | undefined;
+
+  constructor(segment: Segment, ring: PageRing) {
+    this.#segment = segment;
+    this.#ring = ring;
+    this.#hashes = new Uint32Array(segment.recordCount);
+    this.#units = new Uint32Array(segment.recordCount);
+    this.#replaced = new Uint32Array(((segment.bytes >>> UNIT_LOG2) >>> 5) + 1);
+  }
+
+  /** Adds the records between two offsets of one page; false if they are not as written. */
+  visitPage(start: number, end: number): boolean {
+    const first = Math.max(start, SEGMENT_HEADER_BYTES);
+    const at = this.#ring.findOffset(this.#segment.slot, first);
+    if (at >= 0) return this.#visit(this.#ring.view, at - first, first, end, undefined);
+    const page = this.#readBack(start, end);
+    if (page === undefined) return false;
+    const view = new DataView(page.buffer, page.byteOffset, page.length);
+    return this.#visit(view, -start, first, end, page);
+  }
+
+  /**
+   * `shift` is the position in `view` at which the segment would start. With `cold`, checksums are verified.
+   */
+  #visit(view: DataView, shift: number, first: number, end: number, cold: Uint8Array | undefined): boolean {
+    const { slot, seed } = this.#segment;
+    const walk = new PageWalk(view, shift + first, shift + end);
+    while (walk.nextRecord()) {
+      const { at, bytes } = walk;
+      const offset = at - shift;
+      if (cold !== undefined && !checkRecord(cold, view, bytes, seed, offset, at)) return false;
+      if (this.#count === this.#hashes.length) return false;
+      this.#hashes[this.#count] = view.getUint32(at + KEY_HASH, true);
+      this.#units[this.#count] = offset >>> UNIT_LOG2;
+      this.#count += 1;
+      const previous = view.getUint32(at + PREVIOUS, true);
+      if (previous !== 0 && this.#ring.addresses.slotOf(previous) === slot)
+        this.#replace(this.#ring.addresses.offsetOf(previous), offset);
+    }
+    return walk.isComplete;
+  }
+
+  #replace(offset: number, by: number): void {
+    if (offset >= by) return;
+    const unit = offset >>> UNIT_LOG2;
+    this.#replaced[unit >>> 5]! |= 1 << (unit & 31);
+  }
+
+  #readBack(start: number, end: number): Uint8Array | undefined {
+    this.#page ??= new Uint8Array(this.#ring.pageBytes);
+    return readBack(this.#segment, this.#page.subarray(0, end - start), start);
+  }
+
+  /** The records that were not replaced; undefined unless every record of the segment was seen. */
+  *newest(): Steps<IndexEntries | undefined> {
+    if (this.#count !== this.#segment.recordCount) return undefined;
+    let count = 0;
+    yield* inParts(this.#count, ENTRIES_PER_STEP, (first, end) => {
+      count = this.#keepNewest(first, end, count);
+    });
+    return { hashes: this.#hashes, units: this.#units, count };
+  }
+
+  /**
+   * Moves the entries from `first` up to `end` that were not replaced behind the `kept` ones. Returns the new
+   * number kept.
+   */
+  #keepNewest(first: number, end: number, kept: number): number {
+    let count = kept;
+    for (let entry = first; entry < end; entry += 1) {
+      const unit = this.#units[entry]!;
+      if ((this.#replaced[unit >>> 5]! & (1 << (unit & 31))) !== 0) continue;
+      this.#hashes[count] = this.#hashes[entry]!;
+      this.#units[count] = unit;
+      count += 1;
+    }
+    return count;
+  }
+}

@@ -1,0 +1,166 @@
+/**
+ * Adds sections and footers to segments that were closed without them: for a large segment that takes a tenth
+ * of a second, which no write should wait for. Until then the manifest marks the segment as closed without
+ * footer, and anything behind its groups is ignored, such as the half-written end left by a thread that died.
+ *
+ * Only the thread that opened the store does this. It reads the segment while holding the writer lock, since
+ * pages may be evicted, and writes the file without it.
+ */
+import { COMMIT_TRAILER_BYTES, decodeCommitTrailer } from '../../format/commit-trailer.ts';
+import { UNIT_BYTES } from '../../format/geometry.ts';
+import { SegmentState } from '../../format/manifest.ts';
+import { writeFile } from '../../fs/checked-io.ts';
+import type { File } from '../../fs/file-system.ts';
+import { StepSyncs } from '../../fs/step-syncs.ts';
+import type { StoreParts } from '../../store-parts.ts';
+import type { Segment } from '../../segment/segment.ts';
+import { encodeEnding, sectionsOf, type EncodedSections } from './segment-ending.ts';
+import type { Steps } from '../../base/steps.ts';
+
+/** Bytes written and synced per step. */
+const BYTES_PER_STEP = 512 * 1024;
+
+/** Bytes to write behind the groups of a segment, at `offset` of its file. */
+interface Ending {
+  readonly bytes: Uint8Array;
+  readonly offset: number;
+}
+
+export class SegmentSealing {
+  readonly #parts: StoreParts;
+  readonly #withLock: <Result>(step: () => Result) => Result;
+  /** The work on the current segment, if there is one; its result is whether the segment was sealed. */
+  #steps: Steps<boolean> | undefined;
+  #segmentId = 0;
+  /** Ids of segments that could not be sealed. Only lookups through the segment's file need the footer. */
+  readonly #left = new Set<number>();
+  /** Whether any segment was sealed. */
+  hasSealed = false;
+  readonly #syncs = new StepSyncs();
+
+  constructor(parts: StoreParts, withLock: <Result>(step: () => Result) => Result) {
+    this.#parts = parts;
+    this.#withLock = withLock;
+  }
+
+  /** Does the next step; false if no segment is left to seal. Throws `STORAGE_BUSY`. */
+  step(): boolean {
+    if (this.#steps === undefined) {
+      const segment = this.#withLock(() => this.#next());
+      if (segment === undefined) return false;
+      this.#segmentId = segment.segmentId;
+      this.#steps = this.#seal(segment);
+    }
+    const steps = this.#steps;
+    this.#steps = undefined;
+    // If this throws, the next call starts over.
+    const { done, value } = steps.next();
+    if (done !== true) this.#steps = steps;
+    else if (value) this.hasSealed = true;
+    else this.#left.add(this.#segmentId);
+    return true;
+  }
+
+  /**
+   * As {@link step}, but syncs run in the background. If it returns a promise, the next step has to wait for it.
+   */
+  stepSoon(): boolean | Promise<boolean> {
+    const step = this.#syncs.run(() => this.step());
+    return typeof step === 'boolean' ? step : step.catch(() => this.#leave());
+  }
+
+  /** Leaves the current segment without a footer, after its sync has failed. */
+  #leave(): true {
+    this.#steps = undefined;
+    this.#left.add(this.#segmentId);
+    return true;
+  }
+
+  /** The next segment to seal. Those that are mostly garbage are left to compaction. */
+  #next(): Segment | undefined {
+    const { control, segments, identity, poison } = this.#parts;
+    if (poison.isSet) return undefined;
+    return segments.inLog.find(({ slot, state, segmentId, bytes, recordCount }) => {
+      const garbageBytes = control.garbage[slot]! * UNIT_BYTES;
+      return (
+        state === SegmentState.cut &&
+        recordCount > 0 &&
+        garbageBytes < identity.compaction.garbageRatio * bytes &&
+        !this.#left.has(segmentId)
+      );
+    });
+  }
+
+  *#seal(segment: Segment): Steps<boolean> {
+    const { ring, identity } = this.#parts;
+    const sections = sectionsOf(segment, ring, identity);
+    let made = this.#whileThere(segment, () => sections.next());
+    while (made !== undefined && made.done !== true) {
+      yield;
+      made = this.#whileThere(segment, () => sections.next());
+    }
+    if (made === undefined) return false;
+    const { value } = made;
+    const ending = this.#whileThere(segment, () => endingOf(segment, value));
+    if (ending === undefined) return false;
+    for (let done = 0; done < ending.bytes.length; done += BYTES_PER_STEP) {
+      yield;
+      if (!this.#write(segment.path, ending, done)) return false;
+    }
+    // The last part has to be durable.
+    yield;
+    this.#whileThere(segment, () => segment.end(SegmentState.sealed));
+    return true;
+  }
+
+  /**
+   * Writes the next part of an ending, of which `done` bytes are written. Returns false if that fails:
+   * another thread may have removed the segment, or the device is full.
+   */
+  #write(path: string, { bytes, offset }: Ending, done: number): boolean {
+    let file: File | undefined;
+    try {
+      file = this.#parts.fileSystem.open(path, 'write');
+      // A failed attempt may have left more than will be written now.
+      if (done === 0) file.truncate(offset);
+      writeFile(file, bytes.subarray(done, done + BYTES_PER_STEP), offset + done);
+      this.#syncs.file(file);
+      return true;
+    } catch {
+      // The segment stays without a footer, but the space may be needed.
+      if (file !== undefined) truncateQuietly(file, offset);
+      return false;
+    } finally {
+      file?.close();
+    }
+  }
+
+  /** Runs a step under the writer lock, if the segment is still part of the log. */
+  #whileThere<Result>(segment: Segment, step: () => Result): Result | undefined {
+    return this.#withLock(() => (segment.isPresent && !segment.isCondemned ? step() : undefined));
+  }
+}
+
+/** Undefined if the last trailer cannot be read back; a reader of the segment will report the error. */
+function endingOf(segment: Segment, sections: EncodedSections): Ending | undefined {
+  const { bytes: offset, seed, file } = segment;
+  const trailer = new Uint8Array(COMMIT_TRAILER_BYTES);
+  const at = offset - trailer.length;
+  try {
+    file.read(trailer, at);
+  } catch {
+    return undefined;
+  }
+  const last = decodeCommitTrailer(trailer, 0, at, seed);
+  return last === undefined
+    ? undefined
+    : { bytes: encodeEnding(segment, last.highestVersion, sections), offset };
+}
+
+function truncateQuietly(file: File, bytes: number): void {
+  try {
+    file.truncate(bytes);
+  } catch {
+    // Anything behind the groups is ignored.
+  }
+}

@@ -1,0 +1,155 @@
+/** Reads the ordered index that was saved beside a checkpoint, a block at a time. */
+import { CodedError, equalBytes } from '@htkv/base';
+
+import { crc32 } from '../../base/crc32.ts';
+import { corrupt, wrapFailure } from '../../base/failure.ts';
+import { decodeFileHeader, FileKind } from '../../format/file-header.ts';
+import { storeFileName } from '../../format/file-names.ts';
+import {
+  decodeOrderDirectory,
+  decodeOrderHeader,
+  hasExactKeys,
+  ORDER_HEADER_BYTES,
+  ORDER_LEAF_BYTES,
+  orderBlockChecksum,
+  orderFileId,
+  orderLeafAt,
+  orderSeed,
+  type OrderBlock,
+  type OrderHeader,
+} from '../../format/order.ts';
+import type { File, FileSystem } from '../../fs/file-system.ts';
+import { readWhole } from '../../fs/read-whole.ts';
+import type { SavedLeaf, SavedOrder } from './order-loader.ts';
+
+export interface OrderFilePlace {
+  readonly fileSystem: FileSystem;
+  readonly directory: string;
+  readonly storeId: Uint8Array;
+}
+
+/** A block, and where it begins in the file. */
+type PlacedBlock = OrderBlock & { readonly offset: number };
+
+interface OpenOrder {
+  readonly file: File;
+  readonly header: OrderHeader;
+  readonly blocks: readonly PlacedBlock[];
+}
+
+export class OrderReader implements SavedOrder {
+  readonly #place: OrderFilePlace;
+  readonly checkpointId: number;
+  readonly path: string;
+  #open: OpenOrder | undefined;
+  #buffer = new Uint8Array();
+
+  /** For the checkpoint of that id. Nothing is read yet. */
+  constructor(place: OrderFilePlace, checkpointId: number) {
+    const { fileSystem, directory } = place;
+    this.#place = place;
+    this.checkpointId = checkpointId;
+    this.path = fileSystem.join(directory, storeFileName('checkpoint', orderFileId(checkpointId)));
+  }
+
+  /** Whether there is such a file. Throws `STORAGE_IO`. */
+  get exists(): boolean {
+    const { fileSystem, directory } = this.#place;
+    const name = storeFileName('checkpoint', orderFileId(this.checkpointId));
+    return this.#wrapped(() => fileSystem.list(directory)).includes(name);
+  }
+
+  /** Why an existing file must not be used, as far as its header tells; undefined if it may be. */
+  get refusal(): string | undefined {
+    try {
+      return this.#wrapped(() => {
+        const bytes = readWhole(this.#place.fileSystem, this.path, ORDER_HEADER_BYTES);
+        const reading = decodeFileHeader(bytes, FileKind.order, ORDER_HEADER_BYTES);
+        if (reading.kind === 'damaged') throw corrupt(this.path, 0, reading.expected, reading.actual);
+        if (hasExactKeys(bytes)) return undefined;
+        return `${this.path} may have wrong keys: an earlier version saved it`;
+      });
+    } catch (error) {
+      if (!(error instanceof CodedError)) throw error;
+      return error.message;
+    }
+  }
+
+  /** The file's header. This and what follows throws `STORAGE_CORRUPT`, `STORAGE_FORMAT_UNSUPPORTED`, `STORAGE_IO`. */
+  get header(): OrderHeader {
+    return this.#opened.header;
+  }
+
+  get blocks(): readonly PlacedBlock[] {
+    return this.#opened.blocks;
+  }
+
+  read(index: number, visit: (leaf: SavedLeaf) => boolean): boolean {
+    const { file, header, blocks } = this.#opened;
+    const { bytes, offset, checksum } = blocks[index]!;
+    if (this.#buffer.length < bytes) this.#buffer = new Uint8Array(bytes);
+    const block = this.#buffer.subarray(0, bytes);
+    const read = this.#wrapped(() => file.read(block, offset));
+    if (read !== bytes || orderBlockChecksum(block, orderSeed(header.identity), index) !== checksum) {
+      throw corrupt(this.path, offset, 'a block of keys that matches its checksum', 'another checksum');
+    }
+    const view = new DataView(block.buffer);
+    for (let at = 0; at < bytes;) {
+      const leaf = orderLeafAt(view, at);
+      at += ORDER_LEAF_BYTES;
+      if (!visit({ ...leaf, entries: block.subarray(at, at + leaf.bytes) })) return false;
+      at += leaf.bytes;
+    }
+    return true;
+  }
+
+  close(): void {
+    this.#open?.file.close();
+    this.#open = undefined;
+  }
+
+  get #opened(): OpenOrder {
+    return (this.#open ??= this.#wrapped(() => {
+      const { fileSystem } = this.#place;
+      const file = fileSystem.open(this.path, 'read');
+      try {
+        return this.#begin(file);
+      } catch (error) {
+        file.close();
+        throw error;
+      }
+    }));
+  }
+
+  #begin(file: File): OpenOrder {
+    const bytes = new Uint8Array(ORDER_HEADER_BYTES);
+    const reading = decodeOrderHeader(bytes.subarray(0, file.read(bytes, 0)), file.size());
+    if (reading.kind === 'damaged') throw corrupt(this.path, 0, reading.expected, reading.actual);
+    const { header } = reading;
+    const { identity, fileBytes, directoryBytes } = header;
+    if (header.checkpointId !== this.checkpointId || !equalBytes(identity.storeId, this.#place.storeId)) {
+      throw corrupt(this.path, 0, 'the ordered index of this checkpoint', 'another one');
+    }
+    const directory = new Uint8Array(directoryBytes);
+    const at = fileBytes - directoryBytes;
+    file.read(directory, at);
+    if (crc32(directory, orderSeed(identity)) !== header.directoryChecksum) {
+      throw corrupt(this.path, at, 'a directory that matches its checksum', 'another checksum');
+    }
+    let offset = ORDER_HEADER_BYTES;
+    const blocks = decodeOrderDirectory(directory).map((block) => {
+      const placed = { ...block, offset };
+      offset += block.bytes;
+      return placed;
+    });
+    return { file, header, blocks };
+  }
+
+  #wrapped<Result>(step: () => Result): Result {
+    try {
+      return step();
+    } catch (error) {
+      throw wrapFailure(this.path, 'read', error);
+    }
+  }
+}

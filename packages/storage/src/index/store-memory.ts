@@ -1,0 +1,98 @@
+/**
+ * The memory of a store. Log pages, read cache and control memory have their final size from the start. The hash index
+ * and the ordered index start small and grow with their content, as long as only one thread has the store
+ * open. Before others attach, both get all the memory that they can ever use (`store/store-sharing.ts`).
+ * Unused reserved memory only takes address space: the system allocates a page when it is first touched.
+ */
+import { newControlMemory } from '../threads/shared-memory.ts';
+import { AddressSpace } from '../format/address.ts';
+import { notShared } from '../base/failure.ts';
+import { PAGE_LOG2_MAX, PAGES_MIN } from '../format/geometry.ts';
+import { capacityLog2Max, INDEX_WORDS, wordsOfTable, type IndexTables } from './hash/index-memory.ts';
+import { TREE_BYTES_MIN } from './ordered/key-tree/tree-nodes.ts';
+import { allocateOrRefuse, type Allocate } from '../threads/allocate.ts';
+import { arrayOver } from '../threads/shared-arrays.ts';
+
+/**
+ * The memory that is handed to other threads; see `shared-arrays.ts` for the arrays. Both indexes are
+ * replaced when the store is first shared, and all but the control memory is dropped when it is closed.
+ */
+export interface StoreMemory {
+  /** Frames for pages of the log. */
+  ring: ArrayBuffer | SharedArrayBuffer;
+  /** Records that were read from files. The ring leaves as much of its own memory unused. */
+  readCache?: ArrayBuffer | SharedArrayBuffer;
+  /** For each page of the address space, the frame that holds it. */
+  pageTable: Int32Array;
+  /** The state words of the hash index. */
+  index: Int32Array;
+  /** The two places for tables of the hash index. */
+  indexTables?: IndexTables;
+  /** The ordered index; empty in a store without one. */
+  ordered: Int32Array;
+  /** Everything else that threads share; see `threads/shared-memory.ts`. */
+  readonly control: ArrayBuffer | SharedArrayBuffer;
+}
+
+/**
+ * Limits for the growth of both indexes while only one thread has the store open, and how to allocate memory
+ * once it is shared.
+ */
+export interface MemoryGrowth {
+  readonly allocate: Allocate;
+  /** In bytes; `orderedBytesMax` is 0 in a store without range reads. */
+  readonly indexBytesMax: number;
+  readonly orderedBytesMax: number;
+}
+
+const WORD_BYTES = Int32Array.BYTES_PER_ELEMENT;
+/**
+ * Most memory for pages of the log. Byte offsets in the ring, that of its end too, are signed 32-bit numbers on the hot
+ * paths. A larger budget is left to the system's cache of files.
+ */
+const RING_BYTES_MAX = 2 ** 31 - 2 ** PAGE_LOG2_MAX;
+/** The read cache's share of the memory budget: at least one of {@link PAGES_MIN} frames. */
+const READ_CACHE_SHARE = 1 / 8;
+/** Initial size of each of the two tables of the hash index: enough for fifty thousand keys. */
+const TABLE_BYTES_FIRST = 2 ** 19;
+/** Initial size of the ordered index. */
+const ORDERED_BYTES_FIRST = 2 ** 20;
+
+/** Allocates the initial memory of a store. Throws `STORAGE_NO_MEMORY` if the system refuses it. */
+export function planMemory(
+  { allocate, indexBytesMax, orderedBytesMax }: MemoryGrowth,
+  pageLog2: number,
+  ringBytes: number,
+  addresses: AddressSpace = new AddressSpace(),
+): StoreMemory {
+  const give = (bytes: number): ArrayBuffer | SharedArrayBuffer => allocateOrRefuse(allocate, bytes);
+  const frames = Math.max(PAGES_MIN, Math.floor(Math.min(ringBytes, RING_BYTES_MAX) / 2 ** pageLog2));
+  const pages = 2 ** (32 - (pageLog2 - addresses.alignmentLog2));
+  const tableBytesMax = wordsOfTable(capacityLog2Max(indexBytesMax / WORD_BYTES)) * WORD_BYTES;
+  const tableBytes = Math.min(tableBytesMax, TABLE_BYTES_FIRST);
+  const orderedBytes = Math.max(TREE_BYTES_MIN, Math.min(orderedBytesMax, ORDERED_BYTES_FIRST));
+  return {
+    ring: give(frames * 2 ** pageLog2),
+    readCache: give(Math.floor(frames * READ_CACHE_SHARE) * 2 ** pageLog2),
+    pageTable: arrayOver(give(pages * WORD_BYTES)),
+    index: arrayOver(give(INDEX_WORDS * WORD_BYTES)),
+    indexTables: { first: give(tableBytes), second: give(tableBytes) },
+    ordered: arrayOver(give(orderedBytesMax === 0 ? 0 : orderedBytes)),
+    control: newControlMemory(give, frames, addresses),
+  };
+}
+
+/** Throws `STORAGE_NOT_SHARED` for memory handed over by another version of the store. */
+export function tablesOf({ indexTables }: StoreMemory): IndexTables {
+  return ofThisVersion(indexTables);
+}
+
+/** Throws as {@link tablesOf} does. */
+export function readCacheOf({ readCache }: StoreMemory): ArrayBuffer | SharedArrayBuffer {
+  return ofThisVersion(readCache);
+}
+
+function ofThisVersion<Part>(part: Part | undefined): Part {
+  if (part !== undefined) return part;
+  throw notShared('expected a store that the same version of this package has opened');
+}

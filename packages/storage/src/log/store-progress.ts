@@ -1,0 +1,163 @@
+/**
+ * A thread's view of how far a store has come in its commit order. If other threads can change the store, it
+ * is the state at the end of this thread's last locked section, so that the figures are consistent with each
+ * other and with the thread's own writes; otherwise it is the current state.
+ */
+import type { ControlBlock } from '../threads/control-block.ts';
+import { Field, STORE_FIELDS } from '../threads/store-fields.ts';
+import type { HybridLog } from './hybrid-log.ts';
+
+/** The fields that are kept. */
+const KEPT = [
+  Field.lastSequence,
+  Field.writtenSequence,
+  Field.durableSequence,
+  Field.rollbacks,
+  Field.rolledBackAfter,
+  Field.rolledBackSequence,
+  Field.highestVersion,
+] as const;
+
+/** Place of the last write in a copy of the control block; nothing of a batch counts before all of it. */
+export function appliedSequenceIn(fields: Float64Array): number {
+  return fields[fields[Field.batch] === 1 ? Field.batchLastSequence : Field.lastSequence]!;
+}
+
+/** Writing as much takes some fifty microseconds, waking another thread a tenth of a millisecond. */
+const QUICK_BYTES = 256 * 1024;
+
+export class StoreProgress {
+  readonly #control: ControlBlock;
+  readonly #log: HybridLog;
+  readonly #isOpenToOthers: () => boolean;
+  /** Fields of the control block at the end of the last locked section, for a store that threads share. */
+  readonly #kept = new Float64Array(STORE_FIELDS);
+  #keptOpenBytes = 0;
+  #wasDirty = false;
+  /**
+   * `restVersion` of the control block, and the written bytes of the active segment, when all figures were
+   * kept.
+   */
+  #keptRestVersion = 0;
+  #keptBytes = 0;
+
+  constructor(control: ControlBlock, log: HybridLog, isOpenToOthers: () => boolean) {
+    this.#control = control;
+    this.#log = log;
+    this.#isOpenToOthers = isOpenToOthers;
+  }
+
+  /** Place of the last applied write in the commit order; 0 before the first. */
+  get lastSequence(): number {
+    return this.#get(Field.lastSequence);
+  }
+
+  /** As {@link lastSequence}, of all threads until now. Takes no lock. */
+  get appliedSequence(): number {
+    const control = this.#control;
+    for (;;) {
+      const { version } = control;
+      const isInBatch = control.peek(Field.batch) === 1;
+      const sequence = control.peek(isInBatch ? Field.batchLastSequence : Field.lastSequence);
+      if (control.version === version) return sequence;
+    }
+  }
+
+  /** Everything up to this place has been handed to the operating system. */
+  get writtenSequence(): number {
+    return this.#get(Field.writtenSequence);
+  }
+
+  /** Everything up to this place survives a power failure. */
+  get durableSequence(): number {
+    return this.#get(Field.durableSequence);
+  }
+
+  /** How often writes were rolled back because the device was full. */
+  get rollbacks(): number {
+    return this.#get(Field.rollbacks);
+  }
+
+  /** The last writes that were rolled back: those behind `rolledBackAfter`, up to `rolledBackSequence`. */
+  get rolledBackAfter(): number {
+    return this.#get(Field.rolledBackAfter);
+  }
+
+  get rolledBackSequence(): number {
+    return this.#get(Field.rolledBackSequence);
+  }
+
+  /** The same as {@link rollbacks}, {@link rolledBackAfter} and {@link rolledBackSequence}. */
+  get revocations(): number {
+    return this.rollbacks;
+  }
+
+  get revokedAfter(): number {
+    return this.rolledBackAfter;
+  }
+
+  get revokedSequence(): number {
+    return this.rolledBackSequence;
+  }
+
+  /**
+   * Whether this thread writes the open group in less time than it takes to wake the commit thread: the group
+   * is small, and no other thread may have a commit under way.
+   */
+  get isQuicklyWritten(): boolean {
+    return !this.#isOpenToOthers() && !this.#log.hasOpenValues && this.#log.openBytes < QUICK_BYTES;
+  }
+
+  /**
+   * Whether a durable commit should begin now: the write that ends a segment waits for all of it that is not durable. Only
+   * known while no other thread writes.
+   */
+  get isSegmentEnding(): boolean {
+    return !this.#isOpenToOthers() && this.#log.isEndingSoon;
+  }
+
+  /** The highest version of any write so far. */
+  get highestVersion(): number {
+    return this.#get(Field.highestVersion);
+  }
+
+  /** Bytes that are appended and not yet written to a file. */
+  get openGroupBytes(): number {
+    return this.#isOpenToOthers() ? this.#keptOpenBytes : this.#log.openBytes;
+  }
+
+  /** Whether a commit would make anything durable. */
+  get isDirty(): boolean {
+    return this.#isOpenToOthers() ? this.#wasDirty : this.#log.isDirty;
+  }
+
+  /** Keeps the current figures before the writer lock is released. */
+  keep(): void {
+    if (this.#control.restVersion === this.#keptRestVersion) this.#keepRecords();
+    else this.#keepAll();
+  }
+
+  /** For when only records were appended since all figures were kept. */
+  #keepRecords(): void {
+    const control = this.#control;
+    this.#kept[Field.lastSequence] = control.get(Field.lastSequence);
+    this.#kept[Field.highestVersion] = control.get(Field.highestVersion);
+    this.#keptOpenBytes = control.get(Field.tail) - this.#keptBytes;
+    this.#wasDirty ||= this.#keptOpenBytes > 0;
+  }
+
+  #keepAll(): void {
+    for (let index = 0; index < KEPT.length; index += 1) {
+      const field = KEPT[index]!;
+      this.#kept[field] = this.#control.get(field);
+    }
+    this.#keptOpenBytes = this.#log.openBytes;
+    this.#wasDirty = this.#log.isDirty;
+    this.#keptBytes = this.#log.tail - this.#keptOpenBytes;
+    this.#keptRestVersion = this.#control.restVersion;
+  }
+
+  #get(field: number): number {
+    return this.#isOpenToOthers() ? this.#kept[field]! : this.#control.get(field);
+  }
+}

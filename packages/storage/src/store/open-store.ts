@@ -1,0 +1,357 @@
+/**
+ * Opens a store: turns a directory into a store that matches its log, or throws an error that says why not.
+ *
+ * 1. Foreign files cause a refusal before anything is changed; the lock excludes other writers.
+ * 2. The newest valid manifest names the segments; an empty directory gets its first manifest.
+ * 3. The index is loaded from a checkpoint, or starts empty. From there on, segments are read in order, every
+ *    group is verified, and the index is built (`recovery/recover-index.ts`).
+ * 4. After an unclean stop, the end of the log is rewritten to a new segment (`recovery/settle-tail.ts`).
+ * 5. Unreferenced files are removed (`recovery/orphans.ts`), once a manifest without them is known to be durable.
+ */
+import { CodedError, toHex } from '@htkv/base';
+
+import { Field } from '../threads/store-fields.ts';
+import { corrupt, isNoSpace, isNoSpaceFailure, isSystemFailure, wrapFailure } from '../base/failure.ts';
+import { compactedSequenceOf } from '../segment/compacted-sequence.ts';
+import { formatUnsupported, FORMAT_MAJOR } from '../format/file-header.ts';
+import { storeFileName } from '../format/file-names.ts';
+import { pageLog2For } from '../format/geometry.ts';
+import type { Manifest } from '../format/manifest.ts';
+import type { FileSystem, Lock } from '../fs/file-system.ts';
+import { hasCopiedLock } from '../fs/lock/read-lock-file.ts';
+import { ExpiryTimes } from '../index/expiry/expiry-times.ts';
+import { NO_KEYS } from '../index/expiry/key-counts.ts';
+import { LogStore } from './log-store.ts';
+import { scanFinishedManifests, scanManifests, type ManifestScan } from '../segment/manifest-files.ts';
+import { leftMemory } from '../threads/left-memory.ts';
+import { planMemory, readCacheOf } from '../index/store-memory.ts';
+import { releaseMemory } from './release-memory.ts';
+import { NO_ARRAY } from '../threads/shared-arrays.ts';
+import {
+  holdsNoStore,
+  isSameScan,
+  needsManifest,
+  scanDirectory,
+  type DirectoryScan,
+} from '../segment/directory-scan.ts';
+import { findOrphans, removeOrphans } from '../recovery/orphans.ts';
+import { NOTHING_FOUND, recoverIndex, type RecoveredIndex } from '../recovery/recover-index.ts';
+import type { RecoveryReport } from '../recovery/recovery-report.ts';
+import { settleTail } from '../recovery/settle-tail.ts';
+import { Ballast } from '../space/ballast.ts';
+import { segmentBytesOn } from '../space/room-policy.ts';
+import { storeExists, storeIncomplete, storeMissing, type StoreOptions } from '../store-options.ts';
+import type { StoreParts } from '../store-parts.ts';
+import type { AssembledParts } from '../store-parts.ts';
+import { assembleParts } from './assemble-parts.ts';
+import { chooseAddresses } from './choose-addresses.ts';
+import { freeSlots } from './free-slots.ts';
+
+/**
+ * Opens or creates the store of a directory. Throws `STORAGE_NOT_FOUND`, `STORAGE_EXISTS`, `STORAGE_LOCKED`,
+ * `STORAGE_FOREIGN_FILE`, `STORAGE_INCOMPLETE`, `STORAGE_CORRUPT`, `STORAGE_FORMAT_UNSUPPORTED`,
+ * `STORAGE_TOO_SMALL`, `STORAGE_NO_SPACE` or `STORAGE_IO`, and then releases what it had acquired. O(log).
+ */
+export function openStore(options: StoreOptions): LogStore {
+  try {
+    return options.readOnly ? openForReading(options) : openForWriting(options);
+  } catch (error) {
+    throw isSystemFailure(error) ? wrapFailure(options.directory, 'open', error) : error;
+  }
+}
+
+/**
+ * A writer may replace files while they are read. If the directory has changed, or another manifest counts,
+ * apparent damage leads to another attempt.
+ */
+const READ_ATTEMPTS = 5;
+
+function openForReading(options: StoreOptions): LogStore {
+  const { fileSystem, directory } = options;
+  let scan = scanDirectory(fileSystem, directory);
+  for (let attempt = 1; ; attempt += 1) {
+    if (scan === undefined || holdsNoStore(scan)) throw storeMissing(directory);
+    let chosen: ChosenManifest | undefined;
+    try {
+      chosen = chooseManifest(options, scan, undefined);
+      return openScanned(options, scan, undefined, chosen);
+    } catch (error) {
+      const again = scanDirectory(fileSystem, directory);
+      const isStale =
+        again === undefined || !isSameScan(scan, again) || isSuperseded(options, again, chosen?.manifest);
+      if (attempt === READ_ATTEMPTS || !isStale) throw error;
+      scan = again;
+    }
+  }
+}
+
+/** Whether a newer manifest counts by now. A writer completes one in place, so no name in the directory tells. */
+function isSuperseded(options: StoreOptions, scan: DirectoryScan, manifest: Manifest | undefined): boolean {
+  if (manifest === undefined) return false;
+  const newer = scan.manifests.filter((generation) => generation > manifest.generation);
+  try {
+    return scanFinishedManifests(options.fileSystem, options.directory, newer).manifest !== undefined;
+  } catch {
+    // It was replaced since. The next attempt meets any other failure again.
+    return true;
+  }
+}
+
+function openForWriting(options: StoreOptions): LogStore {
+  const { fileSystem, directory, createIfMissing } = options;
+  const before = scanDirectory(fileSystem, directory);
+  if (!createIfMissing && (before === undefined || holdsNoStore(before))) throw storeMissing(directory);
+  if (before === undefined) fileSystem.makeDirectory(directory);
+  else refuseRemains(fileSystem, directory, before);
+  const lock = takeLock(fileSystem, directory);
+  try {
+    return openLocked(options, lock);
+  } catch (error) {
+    lock.release();
+    throw error;
+  }
+}
+
+/** Space for the files with which a lock is taken over. */
+const LOCK_BYTES = 16 * 1024;
+
+/** The lock has files too: on a full device it gets their space from the ballast, a little at a time. */
+function takeLock(fileSystem: FileSystem, directory: string): Lock {
+  const ballast = new Ballast(fileSystem, directory);
+  for (let bytes = LOCK_BYTES; ; bytes *= 4) {
+    try {
+      return fileSystem.lock(directory);
+    } catch (error) {
+      const held = isNoSpace(error) ? ballast.size() : 0;
+      if (held === 0) throw error;
+      ballast.cut(Math.max(0, held - bytes));
+      if (ballast.size() === held) throw error;
+    }
+  }
+}
+
+/** On a full device, tries again after removing the ballast. */
+function openLocked(options: StoreOptions, lock: Lock): LogStore {
+  const { fileSystem, directory } = options;
+  const scan = scanDirectory(fileSystem, directory);
+  if (scan === undefined) throw storeMissing(directory);
+  try {
+    return openScanned(options, scan, lock);
+  } catch (error) {
+    if (!scan.hasBallast || !(isNoSpace(error) || isNoSpaceFailure(error))) throw error;
+    new Ballast(fileSystem, directory).cut(0);
+    const store = openScanned(options, scanDirectory(fileSystem, directory) ?? scan, lock);
+    store.space.retake();
+    return store;
+  }
+}
+
+/** Opens the store found by a scan of the directory; read-only without `lock`. */
+function openScanned(
+  options: StoreOptions,
+  scan: DirectoryScan,
+  lock: Lock | undefined,
+  chosen?: ChosenManifest,
+): LogStore {
+  const { fileSystem, directory } = options;
+  const startedAt = options.monotonicTime();
+  const { manifest, damaged } = chosen ?? chooseManifest(options, scan, lock);
+  const parts = preparedParts(options, scan, manifest);
+  try {
+    const found =
+      manifest === undefined
+        ? NOTHING_FOUND
+        : recoverIndex({ options, scan, manifest, parts, isReading: lock === undefined });
+    if (manifest === undefined) parts.index.restore(NO_KEYS, new ExpiryTimes());
+    const { recovered, checkpointId } = found;
+    const milliseconds = options.monotonicTime() - startedAt;
+    const orphans = findOrphans({ fileSystem, directory, scan, manifest, recovered, checkpointId, damaged });
+    const isClean = manifest?.clean ?? false;
+    const report = reportOf(found, manifest, milliseconds, lock === undefined ? undefined : orphans);
+    const store = new LogStore({
+      ...parts,
+      slot: parts.slots.claim(),
+      leave: undefined,
+      lock,
+      isReadOnly: lock === undefined,
+      report,
+      startCommitRunner: commitRunnerStart(options, parts),
+    } satisfies StoreParts);
+    if (lock === undefined) return store;
+    const { unproven } = recovered;
+    const taken = store.withLock(() => freeSlots(parts, unproven));
+    if (taken !== undefined) {
+      store.withLock(() => settleTail(store.rewriter, parts, unproven, taken));
+      parts.segments.close();
+      releaseMemory(parts);
+      return openScanned(options, scanDirectory(fileSystem, directory) ?? scan, lock);
+    }
+    if (manifest === undefined) parts.catalog.publish(false);
+    else if (!isClean) {
+      orphans.push(...store.withLock(() => settleTail(store.rewriter, parts, unproven)));
+    } else if (scan.manifests.length > 1 && !republish(parts.catalog))
+      parts.catalog.orphans = orphans.splice(0);
+    removeOrphans(fileSystem, directory, orphans);
+    if (options.ballastBytes > 0 || scan.hasBallast) parts.space.adopt(scan.hasBallast);
+    return store;
+  } catch (error) {
+    parts.segments.close();
+    releaseMemory(parts);
+    throw error;
+  }
+}
+
+/**
+ * Replaces a clean manifest that has others beside it: the process that wrote it may have been killed before its sync,
+ * and then a power failure brings back an older one. False if the device is full.
+ */
+function republish(catalog: AssembledParts['catalog']): boolean {
+  try {
+    catalog.publish(true);
+    return true;
+  } catch (error) {
+    if (isNoSpaceFailure(error)) return false;
+    throw error;
+  }
+}
+
+/**
+ * Creates memory and parts, with the numbers that recovery starts from. Without a manifest, a new store gets
+ * its identity here. New ids are above those of all files in the directory, whether or not they are in use:
+ * an id is never reused. Throws `STORAGE_NO_MEMORY` or `STORAGE_TOO_SMALL`.
+ */
+function preparedParts(
+  options: StoreOptions,
+  scan: DirectoryScan,
+  manifest: Manifest | undefined,
+): AssembledParts {
+  const { fileSystem, directory, randomBytes } = options;
+  const { indexLoadFactor, sparseIndexEvery, bloomFalsePositiveRate, indexMemoryBudget } = options;
+  const { recordsSealedAtOnce } = options;
+  const storeId = manifest?.identity.storeId ?? randomBytes(16);
+  const keyHashSeed = manifest?.keyHashSeed ?? new DataView(randomBytes(4).buffer).getUint32(0);
+  const pageLog2 = manifest?.pageLog2 ?? pageLog2For(options.maxSegmentSize, options.memoryBudget);
+  const maxSegmentSize = segmentBytesOn(fileSystem.room?.(directory)?.totalBytes, options.maxSegmentSize);
+  const name = toHex(randomBytes(8));
+  const { compaction, ballastBytes } = options;
+  const identity = {
+    name,
+    directory,
+    storeId,
+    keyHashSeed,
+    pageLog2,
+    maxSegmentSize,
+    indexLoadFactor,
+    compaction,
+    sparseIndexEvery,
+    bloomFalsePositiveRate,
+    recordsSealedAtOnce,
+    indexMemoryBudget,
+    ballastBytes,
+  };
+  leftMemory.collectIfOver();
+  const memory = planMemory(options, pageLog2, options.memoryBudget, chooseAddresses(options, manifest));
+  const parts = assembleParts(identity, memory, options, scan.manifests, options);
+  parts.ring.lend(readCacheOf(memory).byteLength);
+  const { block } = parts.control;
+  const newestGeneration = Math.max(0, ...scan.manifests);
+  const nextValueId = nextId(manifest?.nextValueId, scan.values);
+  block.stage(Field.nextSegmentId, nextId(manifest?.nextSegmentId, scan.segments));
+  block.stage(Field.nextValueId, nextValueId);
+  block.stage(Field.openValues, nextValueId);
+  // Checkpoints share their ids with the generations.
+  block.stage(Field.nextGeneration, nextId(newestGeneration + 1, scan.checkpoints));
+  block.stage(Field.publishedGeneration, manifest?.generation ?? 0);
+  block.stage(Field.isClean, manifest?.clean === true ? 1 : 0);
+  block.stage(Field.compactedSequence, compactedSequenceOf(manifest));
+  block.stage(Field.features, manifest?.features ?? 0);
+  block.publish();
+  parts.clock.note(manifest?.clockHighWater ?? 0);
+  return parts;
+}
+
+/**
+ * Refuses a directory that has files of a store but no manifest, before the lock leaves anything there. The
+ * second scan detects a writer that is creating the store at this moment.
+ */
+function refuseRemains(fileSystem: FileSystem, directory: string, scan: DirectoryScan): void {
+  if (scan.manifests.length > 0) return;
+  if (!needsManifest(scan) && !hasCopiedLock(fileSystem, directory)) return;
+  const again = scanDirectory(fileSystem, directory);
+  if (again !== undefined && isSameScan(scan, again)) throw noManifest(fileSystem, directory);
+}
+
+/** The store has no manifest that can be read; `damaged` says why, if there is a file. */
+function noManifest(fileSystem: FileSystem, directory: string, damaged?: CodedError): CodedError {
+  const path = fileSystem.join(directory, storeFileName('manifest', 1));
+  const { code, message, details } =
+    damaged ??
+    corrupt(path, 0, 'a manifest', 'no file beside others of a store, as in a copy that broke off');
+  return new CodedError(code, `${message}; htkvctl salvage copies the records into a new store`, { details });
+}
+
+function nextId(stated: number | undefined, present: Iterable<number>): number {
+  let next = stated ?? 1;
+  for (const id of present) next = Math.max(next, id + 1);
+  return next;
+}
+
+function commitRunnerStart(
+  { startCommitRunner, syncIntervalMs, directory }: StoreOptions,
+  { memory, identity }: AssembledParts,
+): StoreParts['startCommitRunner'] {
+  if (startCommitRunner === undefined) return undefined;
+  const { pageLog2, name } = identity;
+  return (onDone) => {
+    const { ring, pageTable, control } = memory;
+    // Both indexes may move to other memory while the runner exists; it only uses the log.
+    const given = { ring, pageTable, index: NO_ARRAY, ordered: NO_ARRAY, control };
+    return startCommitRunner({ ...given, pageLog2, directory, store: name, syncIntervalMs }, onDone);
+  };
+}
+
+type ChosenManifest = Pick<ManifestScan, 'manifest' | 'damaged'>;
+
+/** The current manifest; `undefined` if a store is to be created. */
+function chooseManifest(options: StoreOptions, scan: DirectoryScan, lock: Lock | undefined): ChosenManifest {
+  const { fileSystem, directory } = options;
+  const { manifest, readOnlyFeatures, damaged } = scanManifests(fileSystem, directory, scan.manifests);
+  if (manifest === undefined) {
+    if (needsManifest(scan)) throw noManifest(fileSystem, directory, damaged);
+    if (lock === undefined || !options.createIfMissing) throw storeMissing(directory, damaged);
+    return { manifest, damaged };
+  }
+  if (options.errorIfExists) throw storeExists(directory);
+  if (manifest.incomplete) throw storeIncomplete(directory);
+  if (lock !== undefined && readOnlyFeatures !== 0) {
+    throw formatUnsupported(`${FORMAT_MAJOR}, to be opened for reading only,`, readOnlyFeatures);
+  }
+  return { manifest, damaged };
+}
+
+/** `orphans` is undefined for a read-only store, in which nothing is removed or rewritten. */
+function reportOf(
+  found: RecoveredIndex,
+  manifest: Manifest | undefined,
+  milliseconds: number,
+  orphans: readonly string[] | undefined,
+): RecoveryReport {
+  const { bytes, groups, records, tornBytes, unproven } = found.recovered;
+  const { checkpointId, checkpointKeys, checkpointBytes, checkpointRefusal, orderRefusal } = found;
+  return {
+    clean: manifest?.clean ?? true,
+    segments: manifest?.segments.length ?? 0,
+    bytes,
+    groups,
+    records,
+    milliseconds,
+    checkpointId,
+    checkpointKeys,
+    checkpointBytes,
+    checkpointRefusal,
+    orderRefusal,
+    tornBytes,
+    rewrittenGroups: orphans === undefined ? 0 : unproven.length,
+    orphans: orphans?.length ?? 0,
+  };
+}

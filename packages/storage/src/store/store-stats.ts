@@ -1,0 +1,209 @@
+/**
+ * Figures about a store. They are read without a lock: those of the store are of one moment, and those of a segment too. While
+ * another thread writes a batch, some count a part of it. Sizes are in bytes.
+ */
+import { Field } from '../threads/store-fields.ts';
+import { IncompatibleFeature } from '../format/file-header.ts';
+import { UNIT_BYTES } from '../format/geometry.ts';
+import { STATE_NAMES } from '../check/store-survey.ts';
+import type { KeyIndex } from '../index/key-index.ts';
+import type { ReadCacheStats } from '../index/reader/read-cache.ts';
+import type { BackgroundCommit, CommitThreadStats } from '../commit/background-commit.ts';
+import type { RecoveryReport } from '../recovery/recovery-report.ts';
+import type { OldestSnapshot } from '../threads/snapshot-pins.ts';
+import type { SpaceStats } from '../space/space-stats.ts';
+import type { StoreParts } from '../store-parts.ts';
+import { appliedSequenceIn } from '../log/store-progress.ts';
+
+export interface SegmentStats {
+  readonly segmentId: number;
+  /** `cut` is a segment that was closed without a footer, which only an index with a memory budget needs. */
+  readonly state: 'active' | 'sealed' | 'cut';
+  readonly path: string;
+  /** Header and committed groups. */
+  readonly bytes: number;
+  /** Records among them that are no longer the newest of their keys. */
+  readonly garbageBytes: number;
+  /**
+   * Whether the segment is obsolete: no longer part of the log, and kept only for readers of an older state.
+   */
+  readonly isCondemned: boolean;
+  /** Sets and deletes, live or not. */
+  readonly records: number;
+  readonly deletes: number;
+}
+
+/** Figures of a store with `indexMemoryBudget`. */
+export interface ColdIndexStats {
+  readonly budget: number;
+  /**
+   * Approximate number of keys in the index, and of evicted ones, which are found through the footers of
+   * their segments.
+   */
+  readonly hotKeys: number;
+  readonly coldKeys: number;
+  /** Footers that this thread has cached. */
+  readonly footerBytes: number;
+  /**
+   * This thread's searches in segments since it opened the store, and those among them that found nothing
+   * despite the Bloom filter.
+   */
+  readonly footerLookups: number;
+  readonly falsePositives: number;
+}
+
+/** What compaction has done since the store was opened. */
+export interface CompactionStats {
+  readonly segmentsRemoved: number;
+  readonly bytesRemoved: number;
+  readonly bytesRelocated: number;
+  readonly keysDropped: number;
+  /** Bytes appended for each byte written by callers; 1 without compaction. */
+  readonly writeAmplification: number;
+}
+
+export interface StoreStats {
+  /** Keys that are present. Expired ones count until this thread has read their expiry times from the log. */
+  readonly size: number;
+  /** Keys in the index, deleted ones included. */
+  readonly indexedKeys: number;
+  readonly indexBytes: number;
+  /** Undefined if the index keeps every key. */
+  readonly coldIndex: ColdIndexStats | undefined;
+  /** The ordered index; 0 before it is built. */
+  readonly orderedBytes: number;
+  /** Pages of the log in memory, which share `memoryBudget` with the read cache. */
+  readonly residentBytes: number;
+  /** Records whose pages have left memory, and that were read since. */
+  readonly readCache: ReadCacheStats;
+  /** Appended and not yet written to a file. */
+  readonly openGroupBytes: number;
+  readonly logBytes: number;
+  /**
+   * Values that have files of their own, replaced ones included until compaction removes them. After opening, those that
+   * were there before count from the first compaction on.
+   */
+  readonly valueBytes: number;
+  /** Whether values may lie outside of the store, where a tier has moved them. */
+  readonly hasValuesOutside: boolean;
+  /** Whether there may be records of packages beside the keys of users. */
+  readonly hasSystemKeys: boolean;
+  readonly segments: readonly SegmentStats[];
+  readonly lastSequence: number;
+  readonly durableSequence: number;
+  readonly highestVersion: number;
+  /** Commit groups written since the store was opened. */
+  readonly commits: number;
+  /** How often a full device has rolled back writes that were visible but not durable, since the store was opened. */
+  readonly rollbacks: number;
+  /** The thread that writes and syncs commit groups in the background. */
+  readonly commitThread: CommitThreadStats;
+  /** Threads that have the store open. */
+  readonly threads: number;
+  /** Open snapshots of all threads, and the oldest of them. */
+  readonly openSnapshots: number;
+  readonly oldestSnapshot: OldestSnapshot | undefined;
+  /** Reads of this thread that went to a file since it opened the store. */
+  readonly coldReads: number;
+  readonly compaction: CompactionStats;
+  /** Why writes are refused; undefined if they are accepted. */
+  readonly readOnlyReason: 'noSpace' | 'poisoned' | 'openedReadOnly' | undefined;
+  readonly space: SpaceStats;
+  readonly recovery: RecoveryReport;
+}
+
+/** Any thread may call it at any time. Keys count as expired by `now`. */
+export function statsOf(
+  parts: StoreParts,
+  background: BackgroundCommit | undefined,
+  now: number,
+): StoreStats {
+  const { index, ring, control, reader, report } = parts;
+  const fields = control.block.copy();
+  const active = fields[Field.active]! - 1;
+  const segments: SegmentStats[] = [];
+  let logBytes = 0;
+  let openGroupBytes = 0;
+  for (const segment of parts.segments.list()) {
+    const figures = segment.figures();
+    // Another thread has removed it.
+    if (figures === undefined) continue;
+    const { state, bytes, isCondemned, recordCount, deleteCount } = figures;
+    logBytes += bytes;
+    if (segment.slot === active) openGroupBytes = Math.max(0, fields[Field.tail]! - bytes);
+    segments.push({
+      segmentId: segment.segmentId,
+      state: STATE_NAMES[state],
+      path: segment.path,
+      bytes,
+      garbageBytes: control.garbage[segment.slot]! * UNIT_BYTES,
+      isCondemned,
+      records: recordCount,
+      deletes: deleteCount,
+    });
+  }
+  const features = fields[Field.features]! | fields[Field.featuresBefore]!;
+  return {
+    size: index.counts.liveIn(fields, now),
+    indexedKeys: fields[Field.keys]!,
+    indexBytes: index.bytes,
+    coldIndex: coldIndexStats(index, fields[Field.keys]!),
+    orderedBytes: index.orderedBytes,
+    residentBytes: ring.touchedBytes,
+    readCache: reader.cache.stats,
+    openGroupBytes,
+    logBytes,
+    valueBytes: fields[Field.valueBytes]!,
+    hasValuesOutside: (features & IncompatibleFeature.outsideValues) !== 0,
+    hasSystemKeys: (features & IncompatibleFeature.systemKeys) !== 0,
+    segments,
+    lastSequence: appliedSequenceIn(fields),
+    highestVersion: fields[Field.highestVersion]!,
+    durableSequence: fields[Field.durableSequence]!,
+    commits: fields[Field.commits]!,
+    rollbacks: fields[Field.rollbacks]!,
+    commitThread: background?.stats ?? { state: 'off', failure: undefined },
+    threads: parts.slots.count,
+    openSnapshots: parts.pins.count,
+    oldestSnapshot: parts.pins.oldest,
+    coldReads: reader.coldReads,
+    compaction: compactionStats(fields, logBytes),
+    readOnlyReason: readOnlyReasonOf(parts),
+    space: parts.space.statsFrom(fields, segments),
+    recovery: report,
+  };
+}
+
+function coldIndexStats(index: KeyIndex, keys: number): ColdIndexStats | undefined {
+  const { cold } = index;
+  if (cold === undefined) return undefined;
+  const coldKeys = Math.min(keys, index.coldKeys);
+  const { bytes, lookups, falsePositives } = cold.stats;
+  return {
+    budget: cold.budget,
+    hotKeys: keys - coldKeys,
+    coldKeys,
+    footerBytes: bytes,
+    footerLookups: lookups,
+    falsePositives,
+  };
+}
+
+function readOnlyReasonOf({ isReadOnly, poison, space }: StoreParts): StoreStats['readOnlyReason'] {
+  if (isReadOnly) return 'openedReadOnly';
+  if (poison.failure !== undefined) return 'poisoned';
+  return space.isOut ? 'noSpace' : undefined;
+}
+
+function compactionStats(fields: Float64Array, logBytes: number): CompactionStats {
+  const bytesRemoved = fields[Field.bytesRemoved]!;
+  const bytesRelocated = fields[Field.bytesRelocated]!;
+  const bytesAppended = logBytes + bytesRemoved - fields[Field.bytesOpened]!;
+  return {
+    segmentsRemoved: fields[Field.segmentsRemoved]!,
+    bytesRemoved,
+    bytesRelocated,
+    keysDropped: fields[Field.keysDropped]!,
+    writeAmplification: bytesAppended > bytesRelocated ? bytesAppended / (bytesAppended - bytesRelocated) : 1,
+  };
+}

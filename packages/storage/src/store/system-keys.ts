@@ -1,0 +1,87 @@
+/** The system keys of a store, read as `LogStore` reads those of users. */
+import type { KeyRange } from '../index/ordered/key-tree/key-range.ts';
+import type { LogStore } from './log-store.ts';
+import type { StoreParts } from '../store-parts.ts';
+import type { StoredEntry, StoredValueHead } from '../format/stored-record.ts';
+import type { CollectedEntries } from '../read/collected-entries.ts';
+import type { EntryQuery } from '../read/entry-collector.ts';
+import { ManyReader } from '../read/many-reader.ts';
+import type { OpenSnapshots } from '../read/open-snapshots.ts';
+import { RecordView } from '../read/record-view.ts';
+import type { StoreSnapshot } from '../read/store-snapshot.ts';
+
+/** What readers use of a store, whichever keys they read. */
+export type KeyReads = Pick<
+  LogStore,
+  | 'advanceOrder'
+  | 'allKeys'
+  | 'collectEntries'
+  | 'collectKeys'
+  | 'filling'
+  | 'hasEnded'
+  | 'head'
+  | 'liveKeys'
+  | 'many'
+  | 'noteTime'
+  | 'read'
+  | 'snapshot'
+  | 'view'
+>;
+
+export class SystemKeys implements KeyReads {
+  readonly #store: LogStore;
+  readonly #snapshots: OpenSnapshots;
+  readonly view: RecordView;
+  readonly many: ManyReader;
+
+  constructor(store: LogStore, parts: StoreParts, snapshots: OpenSnapshots) {
+    this.#store = store;
+    this.#snapshots = snapshots;
+    this.view = new RecordView(parts, true);
+    this.many = new ManyReader(parts, this.view);
+  }
+
+  get hasEnded(): boolean {
+    return this.#store.hasEnded;
+  }
+
+  get filling(): LogStore['filling'] {
+    return this.#store.filling;
+  }
+
+  noteTime(now: number): void {
+    this.#store.noteTime(now);
+  }
+
+  head(key: Uint8Array): StoredValueHead | undefined {
+    return this.view.head(key);
+  }
+
+  read(key: Uint8Array): StoredEntry | undefined {
+    return this.view.entry(key);
+  }
+
+  snapshot(now: number): StoreSnapshot {
+    return this.#store.withLock(() => this.#snapshots.take(now, this.view));
+  }
+
+  liveKeys(now: number): number {
+    return this.#store.liveKeys(now, true);
+  }
+
+  allKeys(): Uint8Array[] {
+    return this.#store.allKeys(true);
+  }
+
+  collectKeys(range: KeyRange, reverse: boolean, limit: number, since?: number): readonly Uint8Array[] {
+    return this.#store.collectKeys({ ...range, system: true }, reverse, limit, since);
+  }
+
+  collectEntries(range: KeyRange, reverse: boolean, limit: number, query: EntryQuery): CollectedEntries {
+    return this.#store.collectEntries({ ...range, system: true }, reverse, limit, query);
+  }
+
+  advanceOrder(): boolean {
+    return this.#store.advanceOrder();
+  }
+}

@@ -18,11 +18,11 @@ function declared(file: string, line: RegExp): string[] {
 
 test('every call is there', () => {
   const calls = [
-    ...['kv-engine.ts', 'kv-reader.ts', 'transaction/kv-transaction.ts'].flatMap((file) =>
+    ...['store/kv-engine.ts', 'read/kv-reader.ts', 'transaction/kv-transaction.ts'].flatMap((file) =>
       declared(file, /^ {2}(?:readonly )?(\w+)(?:<\w+>)?\(/gm),
     ),
-    ...['single-node-engine.ts', 'reading-engine.ts', 'write/writing-engine.ts'].flatMap((file) =>
-      declared(file, /^ {2}(?:static )?(?:async )?(\w+)\(/gm),
+    ...['engine/single-node-engine.ts', 'read/reading-engine.ts', 'engine/writing-engine.ts'].flatMap(
+      (file) => declared(file, /^ {2}(?:static )?(?:async )?(\w+)\(/gm),
     ),
   ].filter((name) => name !== 'constructor');
   expect(calls.length).toBeGreaterThan(60);
@@ -31,13 +31,13 @@ test('every call is there', () => {
 
 test('every option is there', () => {
   const options = [
-    'store-config.ts',
+    'config/store-config.ts',
     'input/write-options.ts',
     'input/atomic-options.ts',
     'range/range.ts',
     'watch/change.ts',
     'transaction/kv-transaction.ts',
-    'verify.ts',
+    'maintenance/verify.ts',
   ].flatMap((file) => declared(file, /^ {2}readonly (\w+)\?:/gm));
   expect(options.length).toBeGreaterThan(50);
   expect(options.filter((name) => !named.has(name))).toEqual([]);
@@ -48,7 +48,9 @@ test('the defaults of the configuration are those of the engine', () => {
     names.split(', ').map((name, index) => [name, values.split(', ')[index]] as const),
   );
   const told = new Map(rows.flat());
-  const constants = read('packages/engine/src/store-config.ts').matchAll(/^ {2}(\w+): ('.+'|[\w.]+),$/gm);
+  const constants = read('packages/engine/src/config/store-config.ts').matchAll(
+    /^ {2}(\w+): ('.+'|[\w.]+),$/gm,
+  );
   const defaults = Array.from(
     constants,
     ([, name = '', value = '']) => [`\`${name}\``, value] as const,

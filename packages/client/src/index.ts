@@ -1,2 +1,2 @@
-export { HttpStore } from './http-store.ts';
-export type { HttpStoreOptions, ServerStats } from './http-store.ts';
+export { HttpStore } from './store/http-store.ts';
+export type { HttpStoreOptions, ServerStats } from './store/http-store.ts';

@@ -1,24 +1,24 @@
-export type { SecretHasher } from './secret-hasher.ts';
-export type { Argon2Options } from './argon2-secret-hasher.ts';
-export { Argon2SecretHasher } from './argon2-secret-hasher.ts';
-export type { BcryptOptions } from './bcrypt-secret-hasher.ts';
-export { BCRYPT_SECRET_BYTES_MAX, BcryptSecretHasher } from './bcrypt-secret-hasher.ts';
-export type { RecognizingSecretHasher } from './migrating-secret-hasher.ts';
-export { MigratingSecretHasher } from './migrating-secret-hasher.ts';
-export { adoptedHash } from './adopted-hash.ts';
-export type { Pbkdf2Options } from './pbkdf2-secret-hasher.ts';
-export { Pbkdf2SecretHasher } from './pbkdf2-secret-hasher.ts';
-export type { ScryptOptions } from './scrypt-secret-hasher.ts';
-export { ScryptSecretHasher } from './scrypt-secret-hasher.ts';
-export { SECRET_BYTES_MAX } from './secret-bytes.ts';
-export type { WaitingLineOptions } from './waiting-line.ts';
+export type { SecretHasher } from './hash/secret-hasher.ts';
+export type { Argon2Options } from './hash/argon2-secret-hasher.ts';
+export { Argon2SecretHasher } from './hash/argon2-secret-hasher.ts';
+export type { BcryptOptions } from './hash/bcrypt-secret-hasher.ts';
+export { BCRYPT_SECRET_BYTES_MAX, BcryptSecretHasher } from './hash/bcrypt-secret-hasher.ts';
+export type { RecognizingSecretHasher } from './hash/migrating-secret-hasher.ts';
+export { MigratingSecretHasher } from './hash/migrating-secret-hasher.ts';
+export { adoptedHash } from './hash/adopted-hash.ts';
+export type { Pbkdf2Options } from './hash/pbkdf2-secret-hasher.ts';
+export { Pbkdf2SecretHasher } from './hash/pbkdf2-secret-hasher.ts';
+export type { ScryptOptions } from './hash/scrypt-secret-hasher.ts';
+export { ScryptSecretHasher } from './hash/scrypt-secret-hasher.ts';
+export { SECRET_BYTES_MAX } from './keys/secret-bytes.ts';
+export type { WaitingLineOptions } from './hash/waiting-line.ts';
 
-export type { EncryptionContext, EnvelopeEncryptor } from './envelope-encryptor.ts';
-export { AesGcmEncryptor } from './aes-gcm-encryptor.ts';
-export { ENVELOPE_OVERHEAD_BYTES } from './envelope-format.ts';
-export { XChaCha20Poly1305Encryptor } from './xchacha20-poly1305-encryptor.ts';
+export type { EncryptionContext, EnvelopeEncryptor } from './envelope/envelope-encryptor.ts';
+export { AesGcmEncryptor } from './envelope/aes-gcm-encryptor.ts';
+export { ENVELOPE_OVERHEAD_BYTES } from './envelope/envelope-format.ts';
+export { XChaCha20Poly1305Encryptor } from './envelope/xchacha20-poly1305-encryptor.ts';
 
-export type { KeySet, MasterKeys, Peppers } from './key-set.ts';
-export { masterKeyId } from './master-key-id.ts';
+export type { KeySet, MasterKeys, Peppers } from './keys/key-set.ts';
+export { masterKeyId } from './envelope/master-key-id.ts';
 
-export { equalConstantTime } from './equal-constant-time.ts';
+export { equalConstantTime } from './keys/equal-constant-time.ts';

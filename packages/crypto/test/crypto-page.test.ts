@@ -7,9 +7,9 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { ENVELOPE_OVERHEAD_BYTES } from '@htkv/crypto';
 
-import { ARGON2_DEFAULT, encodeArgon2 } from '../src/argon2-parameters.ts';
-import { decodeEnvelope, encodeEnvelope } from '../src/envelope-format.ts';
-import { checkScryptCosts, encodeScrypt } from '../src/scrypt-parameters.ts';
+import { decodeEnvelope, encodeEnvelope } from '../src/envelope/envelope-format.ts';
+import { ARGON2_DEFAULT, encodeArgon2 } from '../src/hash/argon2-parameters.ts';
+import { checkScryptCosts, encodeScrypt } from '../src/hash/scrypt-parameters.ts';
 
 const read = (name: string): string =>
   readFileSync(new URL(`../../../docs/${name}`, import.meta.url), 'utf8');

@@ -1,5 +1,5 @@
 export type { DeadlineOptions, ExpiryOptions, ValueChange } from './input/atomic-options.ts';
-export type { EngineHandle } from './engine-handle.ts';
+export type { EngineHandle } from './config/engine-handle.ts';
 export type {
   BackgroundFailure,
   BackgroundStats,
@@ -9,18 +9,18 @@ export type {
   ScrubStats,
   SegmentStats,
   SweepStats,
-} from './engine-stats.ts';
-export type { Environment } from './environment.ts';
-export { nodeEnvironment } from './environment.ts';
-export { encoded } from './store/encoded-store.ts';
-export type { EncodedEntry, EncodedRange, EncodedStore, EncodedTransaction } from './store/encoded-store.ts';
+} from './engine/engine-stats.ts';
+export type { Environment } from './base/environment.ts';
+export { nodeEnvironment } from './base/environment.ts';
+export { encoded } from './views/encoded-store.ts';
+export type { EncodedEntry, EncodedRange, EncodedStore, EncodedTransaction } from './views/encoded-store.ts';
 export { encodings, json } from './encoding/encoding.ts';
 export type { Encoding, Encodings } from './encoding/encoding.ts';
 export type { Tuple, TuplePart } from './encoding/tuple.ts';
 export type { BytesLike } from './input/key-bytes.ts';
 export type { EntryInput } from './input/many-input.ts';
-export type { KvEngine } from './kv-engine.ts';
-export type { KvReader, KvSnapshot } from './kv-reader.ts';
+export type { KvEngine } from './store/kv-engine.ts';
+export type { KvReader, KvSnapshot } from './read/kv-reader.ts';
 export {
   checkFiles,
   formatOfFiles,
@@ -31,21 +31,21 @@ export {
   salvageWrites,
   spaceOfSegments,
   surveyFiles,
-} from './offline-inspection.ts';
-export type { ReadMarks } from './read-marks.ts';
+} from './engine/offline-inspection.ts';
+export type { ReadMarks } from './base/read-marks.ts';
 export type { RangeReader } from './range/range-reader.ts';
 export type { RangeOptions } from './range/range.ts';
 export type { PortableSnapshot } from './portable-snapshot/portable-snapshots.ts';
 export type { TakeSnapshotOptions } from './portable-snapshot/replaced-values.ts';
-export { SingleNodeEngine } from './single-node-engine.ts';
-export { DEFAULT_CONFIG } from './store-config.ts';
-export type { CheckedConfig, StoreConfig } from './store-config.ts';
+export { SingleNodeEngine } from './engine/single-node-engine.ts';
+export { DEFAULT_CONFIG } from './config/store-config.ts';
+export type { CheckedConfig, StoreConfig } from './config/store-config.ts';
 export type { CommitOptions, RangeContent, Receipt } from './input/commit-options.ts';
-export type { Commit, Position } from './commit.ts';
+export type { Commit, Position } from './base/commit.ts';
 export { BaseStore } from './store/base-store.ts';
 export type { KvStore, StoreSupport, StoreWatch } from './store/kv-store.ts';
-export type { EngineView } from './store/part-of-engine.ts';
-export { prefixed } from './store/prefixed.ts';
+export type { EngineView } from './views/part-of-engine.ts';
+export { prefixed } from './views/prefixed.ts';
 export type { Awaitable, StoreRange } from './store/store-range.ts';
 export type { StoreTransaction } from './store/store-transaction.ts';
 export type { SyncStore } from './store/sync-store.ts';
@@ -57,7 +57,7 @@ export type {
 export type { TransactionEntry } from './transaction/transaction-entry.ts';
 export type { TransactionRange } from './transaction/transaction-range.ts';
 export type { Checkpoint } from './maintenance/checkpointer.ts';
-export type { VerifyOptions } from './verify.ts';
+export type { VerifyOptions } from './maintenance/verify.ts';
 export type {
   Change,
   ChangeFilter,
@@ -77,10 +77,10 @@ export type { StreamOptions } from './watch/source-stream.ts';
 export type { BatchInput, CommandInput, ConditionInput, SingleInput } from './input/command-input.ts';
 export type { AppliedEntry, EntryOutcomes, ExtraWrites } from './write/log-entry.ts';
 export type { ApplyCommitsOptions } from './write/entry-commits.ts';
-export type { FollowUp } from './write/writing-engine.ts';
-export type { WritesLost } from './write/lost-writes.ts';
+export type { FollowUp } from './engine/writing-engine.ts';
+export type { WritesLost } from './commit/lost-writes.ts';
 export { commitCommand } from './store/commit-command.ts';
-export { SubmittedWrites } from './write/submitted-writes.ts';
+export { SubmittedWrites } from './store/submitted-writes.ts';
 export type { BatchOptions, DeleteOptions, DurabilityOption, PutOptions } from './input/write-options.ts';
 
 // Types of the layers below that appear in the engine's interface.

@@ -16,7 +16,7 @@ import type {
   StampedBatch,
   StampedCommand,
   StampedSingle,
-} from '../src/command.ts';
+} from '../src/command/command.ts';
 import { naiveDigest } from './naive-state.ts';
 
 /** One seed for every property, so that a failing run is the same run again. fast-check prints it with the path. */

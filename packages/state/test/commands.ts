@@ -2,7 +2,7 @@
 
 import { utf8 } from '@htkv/base';
 
-import type { StampedBatch, StampedDelete, StampedSet, StampedSingle } from '../src/command.ts';
+import type { StampedBatch, StampedDelete, StampedSet, StampedSingle } from '../src/command/command.ts';
 
 export type SetExtras = Partial<Omit<StampedSet, 'type' | 'key' | 'value' | 'version'>>;
 export type DeleteExtras = Partial<Omit<StampedDelete, 'type' | 'key' | 'version'>>;

@@ -5,7 +5,7 @@
 
 import { toHex } from '@htkv/base';
 
-import type { KeyBounds, StampedBatch, StampedCommand, StampedSingle } from '../src/command.ts';
+import type { KeyBounds, StampedBatch, StampedCommand, StampedSingle } from '../src/command/command.ts';
 
 export interface NaiveRecord {
   /** A system key begins with an `s`. */

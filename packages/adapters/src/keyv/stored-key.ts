@@ -4,7 +4,7 @@
  */
 import { keyBytes, type BytesLike } from '@htkv/engine/store';
 
-import { decodeText } from '../decode-text.ts';
+import { decodeText } from '../base/decode-text.ts';
 
 /** No text has this byte in UTF-8, so a marked key is never one that Keyv has prefixed. */
 const MARK = 0xff;

@@ -14,8 +14,8 @@ import {
 } from '@htkv/engine/store';
 import type { AbstractDatabaseOptions } from 'abstract-level';
 
-import { argumentTypeError } from '../argument-type-error.ts';
-import { getText, getTexts } from '../decode-text.ts';
+import { argumentTypeError } from '../base/argument-type-error.ts';
+import { getText, getTexts } from '../base/decode-text.ts';
 import { batchCommands, type Operation } from './level-batch.ts';
 import { ENCODINGS, type Format } from './level-format.ts';
 import { LevelIterator, type IteratorOptions, type Reads } from './level-iterator.ts';

@@ -4,7 +4,7 @@
  */
 import type { BytesLike } from '@htkv/engine/store';
 
-import { decodeText } from '../decode-text.ts';
+import { decodeText } from '../base/decode-text.ts';
 
 /** The formats that need no conversion by `abstract-level`. */
 export const ENCODINGS = { utf8: true, view: true } as const;

@@ -1,7 +1,7 @@
 /** The options of the driver, and of its calls. */
 import { checkReleasedOptions, type DurabilityOption, type KvStore } from '@htkv/engine/store';
 
-import { argumentTypeError } from '../argument-type-error.ts';
+import { argumentTypeError } from '../base/argument-type-error.ts';
 
 interface CommonOptions extends DurabilityOption {
   /** The driver has only the keys behind `<base>:`. */

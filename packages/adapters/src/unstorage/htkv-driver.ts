@@ -3,9 +3,9 @@
  */
 import type { Awaitable, KvStore, StoreWatch } from '@htkv/engine/store';
 
-import { argumentTypeError } from '../argument-type-error.ts';
-import { decodeText, getText, getTexts } from '../decode-text.ts';
-import { storeTtl } from '../store-ttl.ts';
+import { argumentTypeError } from '../base/argument-type-error.ts';
+import { decodeText, getText, getTexts } from '../base/decode-text.ts';
+import { storeTtl } from '../base/store-ttl.ts';
 import {
   checkCallOptions,
   checkDriverOptions,

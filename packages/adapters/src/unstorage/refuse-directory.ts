@@ -1,5 +1,5 @@
 /** `#htkv-open-directory` in bundles for browsers and edge runtimes, which have no files. */
-import { argumentTypeError } from '../argument-type-error.ts';
+import { argumentTypeError } from '../base/argument-type-error.ts';
 
 export async function openDirectory(dataDir: string): Promise<never> {
   throw argumentTypeError(

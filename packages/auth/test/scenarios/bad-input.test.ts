@@ -19,8 +19,8 @@ import {
 import * as fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
-import { userNameKey } from '../../src/key-space.ts';
-import { decodeUser, encodeUser } from '../../src/user-record.ts';
+import { userNameKey } from '../../src/records/key-space.ts';
+import { decodeUser, encodeUser } from '../../src/records/user-record.ts';
 import { QuickHasher } from '../quick-hasher.ts';
 import { rejection } from '../rejection.ts';
 import { TenLineEngine } from '../ten-line-engine.ts';

@@ -6,8 +6,8 @@ import { AuthService } from '@htkv/auth';
 import { AesGcmEncryptor } from '@htkv/crypto';
 import { expect, test } from 'vitest';
 
-import { decodeApiKey, encodeApiKey } from '../../src/api-key-record.ts';
-import { decodeUser, encodeUser } from '../../src/user-record.ts';
+import { decodeApiKey, encodeApiKey } from '../../src/records/api-key-record.ts';
+import { decodeUser, encodeUser } from '../../src/records/user-record.ts';
 import { QuickHasher } from '../quick-hasher.ts';
 import { masterKey, TrialAuth } from '../trial-auth.ts';
 

@@ -6,8 +6,8 @@
 import { AesGcmEncryptor } from '@htkv/crypto';
 import { expect, test } from 'vitest';
 
-import { StoredSecret } from '../../src/stored-secret.ts';
-import { Throttle } from '../../src/throttle.ts';
+import { Throttle } from '../../src/login/throttle.ts';
+import { StoredSecret } from '../../src/records/stored-secret.ts';
 import { rejection } from '../rejection.ts';
 import { masterKey, TrialAuth } from '../trial-auth.ts';
 

@@ -7,10 +7,10 @@ import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { errorCode } from '@htkv/base';
 
-import { decodeArgon2, encodeArgon2 } from '../../src/argon2-parameters.ts';
-import { decodeBcrypt } from '../../src/bcrypt-parameters.ts';
-import { decodePhc, encodePhc } from '../../src/phc-string.ts';
-import { decodeScrypt, encodeScrypt } from '../../src/scrypt-parameters.ts';
+import { decodeArgon2, encodeArgon2 } from '../../src/hash/argon2-parameters.ts';
+import { decodeBcrypt } from '../../src/hash/bcrypt-parameters.ts';
+import { decodePhc, encodePhc } from '../../src/hash/phc-string.ts';
+import { decodeScrypt, encodeScrypt } from '../../src/hash/scrypt-parameters.ts';
 
 const codes = new Set(['CRYPTO_HASH_MALFORMED', 'CRYPTO_HASH_REFUSED']);
 

@@ -1,8 +1,8 @@
 /** How a program's own keys and values become bytes, and back. */
 import { ArgumentTypeError, CodedError } from '@htkv/state';
 
+import { shown } from '../base/known-options.ts';
 import type { BytesLike } from '../input/key-bytes.ts';
-import { shown } from '../input/known-options.ts';
 import { decodeText } from '../input/value-text.ts';
 import { jsonText } from './json-text.ts';
 import { decodeTuple, encodeTuple, type Tuple, type TuplePart } from './tuple.ts';

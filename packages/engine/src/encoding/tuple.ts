@@ -12,8 +12,8 @@
  */
 import { ArgumentRangeError, ArgumentTypeError, CodedError } from '@htkv/state';
 
+import { kindOf } from '../base/known-options.ts';
 import { textBytes } from '../input/key-bytes.ts';
-import { kindOf } from '../input/known-options.ts';
 
 export type TuplePart = string | number | bigint | Date | Uint8Array;
 export type Tuple = readonly TuplePart[];

@@ -1,8 +1,8 @@
 /** Arguments of the read-modify-write calls. */
 import type { Entry } from '@htkv/state';
 
+import { checkKnownOptions } from '../base/known-options.ts';
 import { valueBytes, type BytesLike } from './key-bytes.ts';
-import { checkKnownOptions } from './known-options.ts';
 import { checkExpiry, checkDurability, expiryAfter, type DurabilityOption } from './write-options.ts';
 
 /** The released name of {@link ExpiryOptions}. */

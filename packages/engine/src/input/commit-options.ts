@@ -1,7 +1,7 @@
 /** What `commit` takes beside its commands. */
 import type { Atomicity } from '@htkv/state';
 
-import type { Commit } from '../commit.ts';
+import type { Commit } from '../base/commit.ts';
 import type { ConditionInput } from './command-input.ts';
 import type { BytesLike } from './key-bytes.ts';
 import type { DurabilityOption } from './write-options.ts';

@@ -8,7 +8,7 @@ import {
   utf8,
 } from '@htkv/state';
 
-import { kindOf, shown } from './known-options.ts';
+import { kindOf, shown } from '../base/known-options.ts';
 import { warnOnce } from './warn-once.ts';
 
 /**

@@ -1,10 +1,10 @@
 /** Converts and checks iterables of keys or entries that callers pass. */
 import { ArgumentTypeError, type SetCommand } from '@htkv/state';
 
+import { checkKnownOptions, kindOf } from '../base/known-options.ts';
 import { expiryOf, type ExpiryOptions } from './atomic-options.ts';
 import { pooledCopy, pooledValue } from './byte-pool.ts';
 import { keyBytes, type BytesLike } from './key-bytes.ts';
-import { checkKnownOptions, kindOf } from './known-options.ts';
 
 /** An entry to put. One with an expiry time of its own has it instead of that of the call. */
 export type EntryInput = readonly [

@@ -4,10 +4,10 @@
  */
 import type { BatchCommand, SingleCommand } from '@htkv/state';
 
+import type { Clock } from '../base/clock.ts';
 import { expiryOf, type ExpiryOptions } from './atomic-options.ts';
-import type { Clock } from '../clock.ts';
-import { allSetCommands, type EntryInput } from './many-input.ts';
 import { pooledCommand, type SingleInput } from './command-input.ts';
+import { allSetCommands, type EntryInput } from './many-input.ts';
 import {
   checkBatchOptions,
   checkDeleteOptions,

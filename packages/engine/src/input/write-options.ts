@@ -9,7 +9,7 @@ import {
   type Atomicity,
 } from '@htkv/state';
 
-import { checkKnownOptions, shown } from './known-options.ts';
+import { checkKnownOptions, shown } from '../base/known-options.ts';
 
 /** When a write counts as complete. */
 export interface DurabilityOption {

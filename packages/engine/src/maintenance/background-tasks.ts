@@ -13,7 +13,7 @@
 import { errorCode } from '@htkv/state';
 import type { LogStore } from '@htkv/storage';
 
-import type { Environment } from '../environment.ts';
+import type { Environment } from '../base/environment.ts';
 
 /** The wait after a step that failed, which doubles with each further failure in a row. */
 const RETRY_MS = 1_000;

@@ -5,9 +5,9 @@
 import { CodedError } from '@htkv/state';
 import type { CheckpointResult, CheckpointRun, LogStore } from '@htkv/storage';
 
-import type { Environment } from '../environment.ts';
-import { engineClosed } from '../failure.ts';
-import type { Committer } from '../write/committer.ts';
+import type { Environment } from '../base/environment.ts';
+import { engineClosed } from '../base/failure.ts';
+import type { Committer } from '../commit/committer.ts';
 import type { BackgroundTask, BackgroundTasks, Rest } from './background-tasks.ts';
 import { StoreSteps } from './store-steps.ts';
 

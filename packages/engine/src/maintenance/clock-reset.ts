@@ -1,10 +1,10 @@
 /** Sets an engine's time back to that of its clock, and then the timestamps of tombstones, in steps beside writes. */
 import type { LogStore } from '@htkv/storage';
 
-import type { Clock } from '../clock.ts';
-import type { Environment } from '../environment.ts';
-import type { CheckedConfig } from '../store-config.ts';
-import type { Committer } from '../write/committer.ts';
+import type { Clock } from '../base/clock.ts';
+import type { Environment } from '../base/environment.ts';
+import type { Committer } from '../commit/committer.ts';
+import type { CheckedConfig } from '../config/store-config.ts';
 import type { ExpirySweeper } from './expiry-sweeper.ts';
 import { StoreSteps } from './store-steps.ts';
 

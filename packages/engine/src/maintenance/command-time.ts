@@ -4,7 +4,7 @@
  */
 import { isConditional, type BatchCommand } from '@htkv/state';
 
-import type { CheckedConfig } from '../store-config.ts';
+import type { CheckedConfig } from '../config/store-config.ts';
 
 /** How long a deletion affects the outcome of commands: for ever if forgetting it is only a matter of space. */
 export function decidedGraceMs(config: CheckedConfig): number {

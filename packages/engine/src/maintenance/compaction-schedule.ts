@@ -7,9 +7,9 @@
  */
 import type { CompactionPass, CompactionReport, LogStore } from '@htkv/storage';
 
-import type { Environment } from '../environment.ts';
-import type { CheckedConfig } from '../store-config.ts';
-import type { Committer } from '../write/committer.ts';
+import type { Environment } from '../base/environment.ts';
+import type { Committer } from '../commit/committer.ts';
+import type { CheckedConfig } from '../config/store-config.ts';
 import type { BackgroundTask, BackgroundTasks } from './background-tasks.ts';
 import { StoreSteps } from './store-steps.ts';
 

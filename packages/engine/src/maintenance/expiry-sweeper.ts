@@ -4,9 +4,9 @@
  */
 import type { ExpirySweep, LogStore } from '@htkv/storage';
 
-import type { Clock } from '../clock.ts';
-import { applyFailure } from '../failure.ts';
-import type { Committer } from '../write/committer.ts';
+import type { Clock } from '../base/clock.ts';
+import { applyFailure } from '../base/failure.ts';
+import type { Committer } from '../commit/committer.ts';
 import type { BackgroundTask, BackgroundTasks, Rest } from './background-tasks.ts';
 
 /** Entries per step: half a millisecond at most, unless they have to be read from a slow disk. */

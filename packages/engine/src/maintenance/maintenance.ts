@@ -5,10 +5,10 @@
 import { errorCode } from '@htkv/state';
 import type { LogStore } from '@htkv/storage';
 
-import type { Clock } from '../clock.ts';
-import type { Environment } from '../environment.ts';
-import type { CheckedConfig } from '../store-config.ts';
-import type { Committer } from '../write/committer.ts';
+import type { Clock } from '../base/clock.ts';
+import type { Environment } from '../base/environment.ts';
+import type { Committer } from '../commit/committer.ts';
+import type { CheckedConfig } from '../config/store-config.ts';
 import { BackgroundTasks, type BackgroundTask, type Rest } from './background-tasks.ts';
 import { Checkpointer } from './checkpointer.ts';
 import { ClockReset } from './clock-reset.ts';

@@ -1,7 +1,7 @@
 /** The scrubber: repeats the check that `verify` makes, in the background and at a limited rate. */
 import type { LogStore, StoreCheck, VerifyReport } from '@htkv/storage';
 
-import type { Environment } from '../environment.ts';
+import type { Environment } from '../base/environment.ts';
 import type { BackgroundTask, BackgroundTasks } from './background-tasks.ts';
 
 /** Progress and results of the scrubber. */

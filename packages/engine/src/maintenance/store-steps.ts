@@ -1,8 +1,8 @@
 /** Takes the steps of what runs in the store beside writes: a checkpoint, or a pass of compaction. */
 import type { LogStore } from '@htkv/storage';
 
-import { applyFailure, engineClosed } from '../failure.ts';
-import type { Committer } from '../write/committer.ts';
+import { applyFailure, engineClosed } from '../base/failure.ts';
+import type { Committer } from '../commit/committer.ts';
 
 /** Work in steps. */
 export interface SteppedWork {

@@ -14,9 +14,9 @@ import {
 } from '@htkv/state';
 import type { LogStore, RecordWrite } from '@htkv/storage';
 
-import type { Clock } from '../clock.ts';
-import type { Environment } from '../environment.ts';
-import { applyFailure, snapshotDisposed } from '../failure.ts';
+import type { Clock } from '../base/clock.ts';
+import type { Environment } from '../base/environment.ts';
+import { applyFailure, snapshotDisposed } from '../base/failure.ts';
 import { keyBytes, type BytesLike } from '../input/key-bytes.ts';
 import { copyState } from './copy-state.ts';
 import { checkTakeSnapshotOptions, serializeReplaced, type TakeSnapshotOptions } from './replaced-values.ts';

@@ -8,8 +8,8 @@ import {
   type SnapshotRecord,
 } from '@htkv/state';
 
-import { checkKnownOptions } from '../input/known-options.ts';
-import { checkFunction } from '../snapshot/read-with.ts';
+import { checkKnownOptions } from '../base/known-options.ts';
+import { checkFunction } from '../read/read-with.ts';
 import type { SnapshotView } from './snapshot-view.ts';
 
 type HeldValue = Pick<Entry, 'value' | 'outside'>;

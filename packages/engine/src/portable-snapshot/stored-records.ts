@@ -6,7 +6,7 @@
 import { compareBytes, errorCode, type SnapshotRecord } from '@htkv/state';
 import type { LogStore, StoredEntry } from '@htkv/storage';
 
-import { heldEntryOf } from '../entry-of.ts';
+import { heldEntryOf } from '../base/entry-of.ts';
 
 /** Keys that are collected under one hold of the writer lock. */
 const KEYS_PER_STEP = 256;

@@ -7,7 +7,7 @@
 import { joinBytes } from '@htkv/state';
 import type { CollectedEntries, EntryHead, EntryParts } from '@htkv/storage';
 
-import { valueOf } from '../entry-of.ts';
+import { valueOf } from '../base/entry-of.ts';
 import type { BytesLike } from '../input/key-bytes.ts';
 import { decodeText } from '../input/value-text.ts';
 import { EntryGroups, KEYS_PER_GROUP } from './entry-groups.ts';

@@ -7,10 +7,10 @@ import {
   type RangeCondition,
 } from '@htkv/state';
 
-import { keyBytes, type BytesLike } from '../input/key-bytes.ts';
-import { checkKnownOptions, kindOf } from '../input/known-options.ts';
-import { boundsOf, checkRange } from './range.ts';
+import { checkKnownOptions, kindOf } from '../base/known-options.ts';
 import type { RangeContent } from '../input/commit-options.ts';
+import { keyBytes, type BytesLike } from '../input/key-bytes.ts';
+import { boundsOf, checkRange } from './range.ts';
 
 const NAMES = ['gt', 'gte', 'lt', 'lte', 'prefix', 'versions'];
 

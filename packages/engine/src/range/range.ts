@@ -8,8 +8,8 @@ import {
   type KeyBounds,
 } from '@htkv/state';
 
+import { checkKnownOptions, shown } from '../base/known-options.ts';
 import { keyBytes, type BytesLike } from '../input/key-bytes.ts';
-import { checkKnownOptions, shown } from '../input/known-options.ts';
 
 /** The keys that satisfy every given bound and the prefix. Without any, every key. */
 export interface RangeOptions {

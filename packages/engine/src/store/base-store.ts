@@ -4,14 +4,14 @@
  */
 import { changesState, type ApplyOutcome, type Entry, type SingleCommand } from '@htkv/state';
 
+import type { Commit, Position } from '../base/commit.ts';
+import { tooManyConflicts, unsupported } from '../base/failure.ts';
 import { changeOf, expiryOf, type ExpiryOptions, type ValueChange } from '../input/atomic-options.ts';
-import { consumeStep, incrementStep, updateStep, type AtomicStep } from '../atomic/atomic-step.ts';
-import { countRemoved } from '../atomic/clear-steps.ts';
-import { checkIncrement } from '../atomic/counter.ts';
-import { tooManyConflicts, unsupported } from '../failure.ts';
 import { commandFrom, type BatchInput, type CommandInput, type SingleInput } from '../input/command-input.ts';
+import type { CommitOptions } from '../input/commit-options.ts';
 import { keyBytes, valueBytes, type BytesLike } from '../input/key-bytes.ts';
 import { allKeyBytes, type EntryInput } from '../input/many-input.ts';
+import { deleteCommand, putBatch, setCommand } from '../input/write-commands.ts';
 import {
   checkBatchOptions,
   checkSubmitOptions,
@@ -21,13 +21,13 @@ import {
   type PutOptions,
 } from '../input/write-options.ts';
 import type { RangeOptions } from '../range/range.ts';
+import { consumeStep, incrementStep, updateStep, type AtomicStep } from '../transaction/atomic-step.ts';
+import { countRemoved } from '../transaction/clear-steps.ts';
+import { checkIncrement } from '../transaction/counter.ts';
 import { KeyLocks } from '../transaction/key-locks.ts';
 import type { TransactionOptions } from '../transaction/kv-transaction.ts';
 import { runTransaction, type Applied, type Attempted } from '../transaction/run-transaction.ts';
 import type { WatchOptions } from '../watch/change.ts';
-import { deleteCommand, putBatch, setCommand } from '../input/write-commands.ts';
-import type { CommitOptions } from '../input/commit-options.ts';
-import type { Commit, Position } from '../commit.ts';
 import type { KvStore, StoreSupport, StoreWatch } from './kv-store.ts';
 import { MappedRange, whenThere } from './mapped-range.ts';
 import { OptimisticTransaction, type OptimisticCommand } from './optimistic-transaction.ts';

@@ -1,7 +1,7 @@
 /** Checks what is passed as a store. */
 import { ArgumentTypeError } from '@htkv/state';
 
-import { kindOf } from '../input/known-options.ts';
+import { kindOf } from '../base/known-options.ts';
 import type { KvStore } from './kv-store.ts';
 
 /** Throws a `TypeError`; most likely for the promise of an `open` that was not awaited. */

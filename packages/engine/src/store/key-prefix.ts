@@ -1,13 +1,13 @@
 /** Adds the prefix of a part of a store to everything that its callers pass. Wrong arguments are left for the store to refuse. */
 import { copyBytes, joinBytes, splitSystemKey, systemPrefix } from '@htkv/state';
 
-import { unsupported } from '../failure.ts';
+import { unsupported } from '../base/failure.ts';
 import type { CommandInput, ConditionInput, SingleInput } from '../input/command-input.ts';
+import type { CommitOptions, RangeContent } from '../input/commit-options.ts';
 import { bytesFrom, keyBytes, type BytesLike } from '../input/key-bytes.ts';
 import type { EntryInput } from '../input/many-input.ts';
 import { checkRangeNames, type RangeOptions } from '../range/range.ts';
 import type { ChangeFilter } from '../watch/change.ts';
-import type { CommitOptions, RangeContent } from '../input/commit-options.ts';
 
 type Bounds = Pick<RangeOptions, 'gt' | 'gte' | 'lt' | 'lte' | 'prefix'>;
 

@@ -8,16 +8,16 @@
  */
 import type { ApplyOutcome, Entry } from '@htkv/state';
 
+import type { Commit, Position } from '../base/commit.ts';
 import type { ExpiryOptions, ValueChange } from '../input/atomic-options.ts';
+import type { BatchInput, CommandInput, SingleInput } from '../input/command-input.ts';
+import type { CommitOptions } from '../input/commit-options.ts';
 import type { BytesLike } from '../input/key-bytes.ts';
 import type { EntryInput } from '../input/many-input.ts';
+import type { BatchOptions, DeleteOptions, DurabilityOption, PutOptions } from '../input/write-options.ts';
 import type { RangeOptions } from '../range/range.ts';
 import type { TransactionOptions } from '../transaction/kv-transaction.ts';
 import type { Change, ChangeStream, WatchOptions } from '../watch/change.ts';
-import type { BatchInput, CommandInput, SingleInput } from '../input/command-input.ts';
-import type { BatchOptions, DeleteOptions, DurabilityOption, PutOptions } from '../input/write-options.ts';
-import type { CommitOptions } from '../input/commit-options.ts';
-import type { Commit, Position } from '../commit.ts';
 import type { Awaitable, StoreRange } from './store-range.ts';
 import type { StoreTransaction } from './store-transaction.ts';
 

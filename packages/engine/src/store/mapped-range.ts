@@ -1,6 +1,6 @@
 /** A range with each item converted as it is read. */
-import { isPromise } from '../snapshot/read-with.ts';
 import type { RangeReader } from '../range/range-reader.ts';
+import { isPromise } from '../read/read-with.ts';
 import type { KeyPrefix } from './key-prefix.ts';
 import type { Awaitable, StoreRange } from './store-range.ts';
 

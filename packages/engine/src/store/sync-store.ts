@@ -2,9 +2,9 @@
 import type { Entry } from '@htkv/state';
 
 import type { BytesLike } from '../input/key-bytes.ts';
-import type { KvReader } from '../kv-reader.ts';
 import type { RangeReader } from '../range/range-reader.ts';
 import type { RangeOptions } from '../range/range.ts';
+import type { KvReader } from '../read/kv-reader.ts';
 import type { KvStore } from './kv-store.ts';
 
 export interface SyncStore extends KvReader, Omit<KvStore, keyof KvReader> {

@@ -4,8 +4,8 @@
  */
 import { digestVersions, type KeyBounds, type KeyCondition, type RangeCondition } from '@htkv/state';
 
-import type { KvSnapshot } from '../kv-reader.ts';
 import { boundsOf, type KeyRange } from '../range/range.ts';
+import type { KvSnapshot } from '../read/kv-reader.ts';
 import { ByKey } from './by-key.ts';
 
 /** A range that is being read: everything up to `reached` counts as read. */

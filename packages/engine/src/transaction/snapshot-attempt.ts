@@ -7,9 +7,9 @@ import {
   type BatchCommand,
 } from '@htkv/state';
 
-import { tooManyConflicts } from '../failure.ts';
-import type { KvSnapshot } from '../kv-reader.ts';
-import { isPromise } from '../snapshot/read-with.ts';
+import { tooManyConflicts } from '../base/failure.ts';
+import type { KvSnapshot } from '../read/kv-reader.ts';
+import { isPromise } from '../read/read-with.ts';
 import type { KvTransaction, TransactionOptions } from './kv-transaction.ts';
 import { checkTransaction, type Attempted } from './run-transaction.ts';
 import { Transaction } from './transaction.ts';

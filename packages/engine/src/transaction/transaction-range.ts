@@ -2,8 +2,8 @@
  * The entries of a range in a transaction, lazily: those of its snapshot merged with its own writes. The part
  * that an iteration has passed counts as read.
  */
-import type { KvSnapshot } from '../kv-reader.ts';
 import { boundsOf, type CheckedRange } from '../range/range.ts';
+import type { KvSnapshot } from '../read/kv-reader.ts';
 import { MergedWrites, type Item } from './merged-writes.ts';
 import type { OwnWrites } from './own-writes.ts';
 import type { RangeRead, ReadSet } from './read-set.ts';

@@ -1,12 +1,12 @@
 /** What all transactions do with writes: they keep them until the function has returned, and show them to its reads. */
 import { copyBytes } from '@htkv/state';
 
+import { transactionEnded } from '../base/failure.ts';
+import { checkKnownOptions } from '../base/known-options.ts';
 import { expiryOf } from '../input/atomic-options.ts';
-import { transactionEnded } from '../failure.ts';
 import { pooledCopy, pooledValue } from '../input/byte-pool.ts';
 import { commandFrom, type SingleInput } from '../input/command-input.ts';
 import { keyBytes, valueBytes, type BytesLike } from '../input/key-bytes.ts';
-import { checkKnownOptions } from '../input/known-options.ts';
 import { checkReleasedOptions } from '../input/released-options.ts';
 import type { TransactionPutOptions } from './kv-transaction.ts';
 import { OwnWrites } from './own-writes.ts';

@@ -1,7 +1,7 @@
 /** Watches and the commit log of an engine. */
 import type { LogFeed } from '@htkv/storage';
 
-import type { Environment } from '../environment.ts';
+import type { Environment } from '../base/environment.ts';
 import type {
   Change,
   ChangeSource,

@@ -2,8 +2,8 @@
 import { ArgumentRangeError, ArgumentTypeError, checkTimestamp, copyBytes } from '@htkv/state';
 import type { ChangeQuery, FeedBounds, KeyRange } from '@htkv/storage';
 
+import { checkKnownOptions, shown } from '../base/known-options.ts';
 import { keyBytes } from '../input/key-bytes.ts';
-import { checkKnownOptions, shown } from '../input/known-options.ts';
 import { checkRange } from '../range/range.ts';
 import type { ChangeFilter, CommitLogOptions, SourceOptions, WatchOptions } from './change.ts';
 

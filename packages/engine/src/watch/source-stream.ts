@@ -5,7 +5,7 @@
  * At the end of what is durable it waits for a notification. The timer that keeps the thread alive in the
  * meantime also makes it check again.
  */
-import { nodeEnvironment, type Environment } from '../environment.ts';
+import { nodeEnvironment, type Environment } from '../base/environment.ts';
 import type { ChangeSource, ChangeStream } from './change.ts';
 
 /** Period of the timer that keeps the thread alive. */

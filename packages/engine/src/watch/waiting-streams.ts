@@ -6,7 +6,7 @@
 import { keyText } from '@htkv/state';
 import type { ChangeQuery, ChangeReader, KeyRange, LogFeed } from '@htkv/storage';
 
-import type { Environment } from '../environment.ts';
+import type { Environment } from '../base/environment.ts';
 import { isInside } from '../range/range.ts';
 
 interface WaitingStream {

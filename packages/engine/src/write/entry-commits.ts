@@ -16,10 +16,10 @@ import {
   type StampedSingle,
 } from '@htkv/state';
 
-import type { Commit } from '../commit.ts';
+import type { Commit } from '../base/commit.ts';
+import { checkKnownOptions } from '../base/known-options.ts';
 import { commandFrom, type BatchInput, type SingleInput } from '../input/command-input.ts';
-import { checkKnownOptions } from '../input/known-options.ts';
-import { checkFunction } from '../snapshot/read-with.ts';
+import { checkFunction } from '../read/read-with.ts';
 import type { EntryBase, LogEntry } from './log-entry.ts';
 import { PlannedState } from './planned-state.ts';
 

@@ -12,7 +12,7 @@ import {
 } from '@htkv/state';
 
 import { commandFrom, type CommandInput } from '../input/command-input.ts';
-import { checkFunction } from '../snapshot/read-with.ts';
+import { checkFunction } from '../read/read-with.ts';
 import { PlannedState } from './planned-state.ts';
 
 /** The outcome of each command; of a batch, those of its items. */

@@ -4,11 +4,11 @@
  */
 import { ArgumentRangeError, type SetCommand } from '@htkv/state';
 
+import type { Commit } from '../base/commit.ts';
 import { commandFrom } from '../input/command-input.ts';
 import type { Receipt } from '../input/commit-options.ts';
-import { checkFunction } from '../snapshot/read-with.ts';
+import { checkFunction } from '../read/read-with.ts';
 import type { CommitBatch } from '../store/commit-command.ts';
-import type { Commit } from '../commit.ts';
 
 const SPACE = 0x20;
 const encoder = new TextEncoder();

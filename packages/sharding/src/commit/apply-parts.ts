@@ -5,14 +5,14 @@
 import type { Commit, Durability } from '@htkv/engine';
 import { keyText, type SingleCommand } from '@htkv/state';
 
-import { batchUnfinished } from '../failure.ts';
-import type { Layout } from '../placement/layout.ts';
+import { batchUnfinished } from '../base/failure.ts';
+import { wait, type Steps } from '../base/steps.ts';
 import type { LayoutBoard } from '../placement/layout-board.ts';
+import type { Layout } from '../placement/layout.ts';
 import { encodeBatchRecord, encodePart, NO_PART, type BatchRecord } from '../records/batch-record.ts';
-import type { BatchSlots } from './batch-slots.ts';
 import { setRecord } from '../records/records.ts';
 import type { Shard } from '../shard/shard.ts';
-import { wait, type Steps } from '../steps/steps.ts';
+import type { BatchSlots } from './batch-slots.ts';
 
 export interface Part {
   readonly shard: Shard;

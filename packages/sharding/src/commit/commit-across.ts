@@ -11,12 +11,12 @@ import {
   type SingleCommand,
 } from '@htkv/state';
 
-import { notSupported } from '../failure.ts';
+import { notSupported } from '../base/failure.ts';
+import { wait, type Steps } from '../base/steps.ts';
 import { findIn, type PlacedKey } from '../placement/placed-key.ts';
 import { readMerged, versionPairs, type ReadPairs } from '../range/read-merged.ts';
 import { REFUSED } from '../records/records.ts';
 import type { Shard } from '../shard/shard.ts';
-import { wait, type Steps } from '../steps/steps.ts';
 import { applyParts, type Part, type PartWriting } from './apply-parts.ts';
 
 /** What a shard has to do with a batch. */

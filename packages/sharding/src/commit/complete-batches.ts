@@ -6,6 +6,7 @@ import type { SingleInput } from '@htkv/engine';
 import type { DeleteCommand, SetCommand, SingleCommand } from '@htkv/state';
 import { firstForm } from '@htkv/state';
 
+import { wait, type Steps } from '../base/steps.ts';
 import type { LayoutBoard } from '../placement/layout-board.ts';
 import {
   decodeBatchRecord,
@@ -17,7 +18,6 @@ import {
 import { setRecord } from '../records/records.ts';
 import { heldIn } from '../shard/held-entry.ts';
 import type { Shard } from '../shard/shard.ts';
-import { wait, type Steps } from '../steps/steps.ts';
 
 /** The name of the record with the run, and the turn in it, up to which a shard lacks no batch; all turns if it names none. */
 const COMPLETE_RUN = 'complete run';

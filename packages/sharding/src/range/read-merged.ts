@@ -2,8 +2,8 @@
 import type { Awaitable, KvStore, RangeOptions } from '@htkv/engine';
 import { compareBytes, equalBytes } from '@htkv/state';
 
+import { wait, type Steps } from '../base/steps.ts';
 import type { Shard } from '../shard/shard.ts';
-import { wait, type Steps } from '../steps/steps.ts';
 
 /** What is read of each key of a store. */
 export type ReadPairs<Content> = (

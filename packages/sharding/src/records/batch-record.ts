@@ -14,7 +14,7 @@ import { Buffer } from 'node:buffer';
 
 import { firstForm, decodeCommand, encodeCommand, type SingleCommand } from '@htkv/state';
 
-import { recordCorrupt } from '../failure.ts';
+import { recordCorrupt } from '../base/failure.ts';
 import { Layout } from '../placement/layout.ts';
 
 export interface BatchRecord {

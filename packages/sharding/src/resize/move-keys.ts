@@ -5,11 +5,11 @@
 import type { Commit, Entry } from '@htkv/engine';
 import type { DeleteCommand, SetCommand } from '@htkv/state';
 
+import { wait, type Steps } from '../base/steps.ts';
 import { applyHalfMove, applyMove, type PartWriting } from '../commit/apply-parts.ts';
 import type { PlacedKey } from '../placement/placed-key.ts';
 import { heldIn, setsOf, type MovingEntry } from '../shard/held-entry.ts';
 import type { Shard } from '../shard/shard.ts';
-import { wait, type Steps } from '../steps/steps.ts';
 
 /** Writers of the two shards wait for a batch, so it is small. */
 const BATCH_BYTES = 262_144;

@@ -2,8 +2,8 @@
 import type { Awaitable, KvStore, SingleNodeEngine } from '@htkv/engine';
 import { ArgumentTypeError } from '@htkv/state';
 
-import { notSupported } from '../failure.ts';
-import { run, runAtOnce, type Steps } from '../steps/steps.ts';
+import { notSupported } from '../base/failure.ts';
+import { run, runAtOnce, type Steps } from '../base/steps.ts';
 import { EngineShard } from './engine-shard.ts';
 import { Gate } from './gate.ts';
 import { ShardPlace } from './shard-place.ts';

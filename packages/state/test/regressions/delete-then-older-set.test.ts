@@ -6,7 +6,7 @@
 import { utf8 } from '@htkv/base';
 import { expect, test } from 'vitest';
 
-import { KvState } from '../../src/kv-state.ts';
+import { KvState } from '../../src/machine/kv-state.ts';
 import { remove, set } from '../commands.ts';
 
 test('Delete@20 then Set@5 leaves the key absent, live and after replay', () => {

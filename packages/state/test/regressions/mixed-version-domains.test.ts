@@ -7,10 +7,10 @@
 import { utf8 } from '@htkv/base';
 import { expect, test } from 'vitest';
 
-import { MemoryEntries } from '../../src/memory-entries.ts';
-import { stampCommand } from '../../src/stamp.ts';
-import { StateMachine } from '../../src/state-machine.ts';
-import { VersionCounter } from '../../src/version-counter.ts';
+import { MemoryEntries } from '../../src/machine/memory-entries.ts';
+import { stampCommand } from '../../src/machine/stamp.ts';
+import { StateMachine } from '../../src/machine/state-machine.ts';
+import { VersionCounter } from '../../src/machine/version-counter.ts';
 
 test('a put after a set with a far higher version wins, also after a restart', () => {
   const entries = new MemoryEntries();

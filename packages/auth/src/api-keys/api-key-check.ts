@@ -1,0 +1,164 @@
+/**
+ * Checks tokens. A check takes microseconds: a format check, one read and one keyed hash. An unknown id and a wrong
+ * secret give the same answer after the same work, whatever metadata a key has.
+ */
+import { equalConstantTime } from '@htkv/crypto';
+
+import { change } from '../base/change.ts';
+import { isDue } from '../base/coarse-time.ts';
+import { parseToken, type ParsedToken } from '../base/identifier.ts';
+import type { ServiceParts } from '../login/service-parts.ts';
+import { checkAuthenticateOptions, type AuthenticateOptions } from '../options/api-key-options.ts';
+import {
+  apiKeyRecord,
+  decodeApiKey,
+  encodeApiKey,
+  type ApiKeyRecord,
+  type StoredApiKey,
+  type StoredSecret,
+} from '../records/api-key-record.ts';
+import type { HashingKeys } from '../records/hashing-keys.ts';
+import { apiKeyKey, secretKey } from '../records/key-space.ts';
+import { apiKeyMetadata, apiKeyWrite, ownedKeyWrite } from '../records/record-writes.ts';
+
+/** A token that was right, with the version of the record that said so. */
+interface Genuine {
+  readonly version: number;
+  readonly key: StoredApiKey;
+  readonly validUntil: number | undefined;
+  /** The key of the record in the store. */
+  readonly place: Uint8Array;
+  /** Metadata is never added without writing the record. */
+  readonly hasMetadata: boolean;
+}
+
+/** Encoded once, so that a miss does not cost more than a hit. */
+const SECRET_KEY = secretKey();
+/** How many tokens are remembered. */
+const GENUINE_MAX = 10_000;
+/** Any time with as many digits as the current one. */
+const DECOY_TIME = 1_800_000_000_000;
+
+export class ApiKeyCheck {
+  readonly #parts: ServiceParts;
+  /** The record against which tokens of unknown keys are checked. */
+  readonly #decoy: Uint8Array;
+  /** By token. Spares the work of a check until the record is written again. */
+  readonly #genuine = new Map<string, Genuine>();
+  /** Keys whose `lastUsed` is being written. */
+  readonly #recording = new Set<string>();
+  /** No use is recorded before this time, so that a store that refuses writes does not get one with every request. */
+  #recordAgainAt = 0;
+
+  constructor(parts: ServiceParts) {
+    this.#parts = parts;
+    this.#decoy = encodeDecoy(parts.options.randomBytes);
+  }
+
+  async authenticate(presented: unknown, options: AuthenticateOptions): Promise<ApiKeyRecord | undefined> {
+    const { store, secret, options: service, tell } = this.#parts;
+    const scopes = checkAuthenticateOptions(options);
+    const parsed = parseToken(presented);
+    const keys = parsed === undefined ? undefined : secret.existingKeys();
+    if (parsed === undefined || keys === undefined) return undefined;
+    const now = service.now();
+    const genuine = this.#check(parsed, keys, now);
+    const key = genuine?.key;
+    const isAccepted = key !== undefined && !isExpired(key.expiresAt, now);
+    if (!isAccepted || !scopes.every((scope) => key.scopes.includes(scope))) {
+      tell('apiKeyRefused', { keyId: parsed.keyId });
+      return undefined;
+    }
+    const record = apiKeyRecord(key, genuine?.hasMetadata === true ? apiKeyMetadata(store, key) : undefined);
+    if (!isDue(key.lastUsed, now, service.lastUsedIntervalMs)) return record;
+    this.#recordUse(key.keyId, now);
+    return { ...record, lastUsed: now };
+  }
+
+  /** Undefined for a token that is not valid. */
+  #check({ keyId, token }: ParsedToken, keys: HashingKeys, now: number): Genuine | undefined {
+    const { store } = this.#parts;
+    const before = this.#genuine.get(token);
+    const place = before?.place ?? apiKeyKey(keyId);
+    const entry = store.getEntry(place);
+    const isUnchanged = before !== undefined && before.version === entry?.version;
+    if (isUnchanged && !isExpired(before.validUntil, now)) return before;
+    const bytes = entry?.value ?? this.#decoyInstead();
+    const mac = keys.tokenMac(token);
+    // A record without this hash need not be decoded, so a wrong secret costs the same whatever the record holds. The hash
+    // is keyed: how many of its bytes are found tells nothing about the right token.
+    if (!Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).includes(Buffer.from(mac)))
+      return undefined;
+    const key = decodeApiKey(bytes, keyId);
+    const secret = matching(key.secrets, mac, now);
+    if (entry === undefined || secret === undefined || key.keyId !== keyId) return undefined;
+    if (this.#genuine.size >= GENUINE_MAX) this.#genuine.clear();
+    const hasMetadata = apiKeyMetadata(store, key) !== undefined;
+    const { version } = entry;
+    const genuine: Genuine = { version, key, validUntil: secret.validUntil, place, hasMetadata };
+    this.#genuine.set(token, genuine);
+    return genuine;
+  }
+
+  /** Makes a miss cost as much as a hit, by reading and copying another record. */
+  #decoyInstead(): Uint8Array {
+    this.#parts.store.get(SECRET_KEY);
+    return this.#decoy;
+  }
+
+  /** Records the use in the background. Further uses of the key are skipped until that has ended. */
+  #recordUse(keyId: string, now: number): void {
+    if (this.#recording.has(keyId) || now < this.#recordAgainAt) return;
+    this.#recording.add(keyId);
+    const { store, notes, options } = this.#parts;
+    const write = (): Promise<void> =>
+      change(
+        store,
+        () => {
+          const entry = store.getEntry(apiKeyKey(keyId));
+          const key = entry === undefined ? undefined : decodeApiKey(entry.value, keyId);
+          const isStillDue = key !== undefined && isDue(key.lastUsed, now, options.lastUsedIntervalMs);
+          if (entry === undefined || !isStillDue) return { writes: [], result: undefined };
+          const writes = [apiKeyWrite({ ...key, lastUsed: now }, { ifVersion: entry.version })];
+          // Entries of earlier versions have no expiry time in the store; all entries of a key expire together.
+          if (entry.expiresAt === undefined && key.expiresAt !== undefined) writes.push(ownedKeyWrite(key));
+          return { writes, result: undefined };
+        },
+        'memory',
+      );
+    notes.begin(async () => {
+      if (!(await notes.make(write))) this.#recordAgainAt = now + options.lastUsedIntervalMs;
+      this.#recording.delete(keyId);
+    });
+  }
+}
+
+/** Whether a time limit has been reached. */
+export function isExpired(expiresAt: number | undefined, now: number): boolean {
+  return expiresAt !== undefined && now >= expiresAt;
+}
+
+/** The valid token whose hash is `mac`. Every token is compared, in constant time. */
+function matching(secrets: readonly StoredSecret[], mac: Uint8Array, now: number): StoredSecret | undefined {
+  let match: StoredSecret | undefined;
+  for (const secret of secrets) {
+    const isEqual = equalConstantTime(secret.mac, mac);
+    if (isEqual && !isExpired(secret.validUntil, now)) match = secret;
+  }
+  return match;
+}
+
+function encodeDecoy(randomBytes: (count: number) => Uint8Array): Uint8Array {
+  const mac = new Uint8Array(randomBytes(32));
+  return encodeApiKey({
+    keyId: 'key-0000000000000000',
+    ownerId: 'usr-0000000000000000',
+    label: 'decoy',
+    scopes: ['none'],
+    createdAt: DECOY_TIME,
+    expiresAt: undefined,
+    lastUsed: DECOY_TIME,
+    metadata: undefined,
+    secrets: [{ mac }],
+  });
+}

@@ -1,0 +1,108 @@
+/** Checks the arguments of API key calls: ids, labels, scopes, expiry times. */
+import { kindOf, outOfRange, wrongType } from '../base/failure.ts';
+import { checkNames, checkWhole } from '../base/option-checks.ts';
+import type { StoredApiKey } from '../records/api-key-record.ts';
+
+export const LABEL_BYTES_MAX = 256;
+export const SCOPES_MAX = 64;
+export const SCOPE_BYTES_MAX = 256;
+
+export interface ApiKeyOptions {
+  /** The scopes of the key; none unless given. */
+  readonly scopes?: readonly string[] | undefined;
+  /** Milliseconds since the epoch from which on the key is invalid; never unless given. */
+  readonly expiresAt?: number | undefined;
+}
+
+/** What is not given stays as it is. */
+export interface ApiKeyChanges {
+  readonly label?: string | undefined;
+  readonly scopes?: readonly string[] | undefined;
+  /** Milliseconds since the epoch from which on the key is invalid, or `'never'`. */
+  readonly expiresAt?: number | 'never' | undefined;
+  /** Stored encrypted. Text means its UTF-8 bytes; empty removes it. */
+  readonly metadata?: string | Uint8Array | undefined;
+}
+
+export interface RotateOptions {
+  /** How long the old token stays valid; the service's setting unless given, 0 for not at all. */
+  readonly overlapMs?: number | undefined;
+}
+
+export interface AuthenticateOptions {
+  /** Scopes that the key must all have. */
+  readonly scopes?: readonly string[] | undefined;
+}
+
+export interface CheckedApiKeyOptions {
+  readonly scopes: readonly string[];
+  readonly expiresAt: number | undefined;
+}
+
+const encoder = new TextEncoder();
+
+export function checkApiKeyOptions(options: ApiKeyOptions): CheckedApiKeyOptions {
+  checkNames(options, ['scopes', 'expiresAt'], 'options');
+  const { expiresAt } = options;
+  // A time in the past makes a key that has expired.
+  if (expiresAt !== undefined) checkWhole(expiresAt, 'expiresAt');
+  return { scopes: checkScopes(options.scopes ?? []), expiresAt };
+}
+
+/** Returns the changes, without a member for what stays. Throws a `TypeError` or `RangeError`. */
+export function checkApiKeyChanges(
+  changes: ApiKeyChanges,
+  now: number,
+): Partial<Pick<StoredApiKey, 'label' | 'scopes' | 'expiresAt'>> & Pick<ApiKeyChanges, 'metadata'> {
+  checkNames(changes, ['label', 'scopes', 'expiresAt', 'metadata'], 'changes');
+  const { label, scopes, expiresAt, metadata } = changes;
+  if (expiresAt !== undefined && expiresAt !== 'never') checkExpiry(expiresAt, now);
+  return {
+    ...(label === undefined ? {} : { label: checkLabel(label) }),
+    ...(scopes === undefined ? {} : { scopes: checkScopes(scopes) }),
+    ...(expiresAt === undefined ? {} : { expiresAt: expiresAt === 'never' ? undefined : expiresAt }),
+    metadata,
+  };
+}
+
+/** Returns the overlap. Throws a `TypeError` or `RangeError`. */
+export function checkRotateOptions(options: RotateOptions, overlapMs: number): number {
+  checkNames(options, ['overlapMs'], 'options');
+  return checkWhole(options.overlapMs ?? overlapMs, 'overlapMs');
+}
+
+/** Returns the required scopes. Throws a `TypeError` or `RangeError`. */
+export function checkAuthenticateOptions(options: AuthenticateOptions): readonly string[] {
+  checkNames(options, ['scopes'], 'options');
+  return options.scopes === undefined ? [] : checkScopes(options.scopes);
+}
+
+export function checkLabel(label: unknown): string | undefined {
+  return label === undefined ? undefined : checkText(label, 'label', 0, LABEL_BYTES_MAX);
+}
+
+/** Throws a `TypeError` unless `id` is text. */
+export function checkId(id: unknown, name: string): void {
+  if (typeof id !== 'string') throw wrongType(`expected ${name} to be a string, got ${kindOf(id)}`);
+}
+
+function checkExpiry(expiresAt: unknown, now: number): void {
+  const expiry = checkWhole(expiresAt, 'expiresAt');
+  if (expiry > now) return;
+  const hint = expiry * 1_000 > now ? ', which looks like seconds' : '';
+  throw outOfRange(`expected expiresAt to lie ahead, in milliseconds since the epoch, got ${expiry}${hint}`);
+}
+
+function checkScopes(scopes: unknown): readonly string[] {
+  if (!Array.isArray(scopes)) throw wrongType(`expected scopes to be an array, got ${kindOf(scopes)}`);
+  if (scopes.length > SCOPES_MAX)
+    throw outOfRange(`expected at most ${SCOPES_MAX} scopes, got ${scopes.length}`);
+  return [...new Set(scopes.map((scope) => checkText(scope, 'a scope', 1, SCOPE_BYTES_MAX)))];
+}
+
+function checkText(text: unknown, name: string, least: number, most: number): string {
+  if (typeof text !== 'string') throw wrongType(`expected ${name} to be a string, got ${kindOf(text)}`);
+  const isFit = text.length <= most && text.isWellFormed() && encoder.encode(text).length <= most;
+  if (isFit && text.length >= least) return text;
+  throw outOfRange(`expected ${name} to be well-formed text of ${least} to ${most} bytes`);
+}

@@ -1,0 +1,79 @@
+/**
+ * Converts a typed password to the bytes that are hashed: all of them, never a part. Lengths are checked before any
+ * work that grows with them. Bytes are taken as they are. Text is only normalised on request, and each record says
+ * how its password was normalised, so that changing the option locks no user out.
+ */
+import { kindOf, outOfRange, wrongType } from '../base/failure.ts';
+import { checkNames } from '../base/option-checks.ts';
+
+/** Maximum length of a password, in bytes as they are hashed. */
+export const PASSWORD_BYTES_MAX = 1024;
+
+/** `'nfkc'`: text is normalised to NFKC first. `'exact'`: it is taken as it is. */
+export type PasswordForm = 'exact' | 'nfkc';
+
+export type Password = string | Uint8Array;
+
+export interface LoginOptions {
+  /**
+   * Where the login comes from, such as an address or a random cookie of a device; at most 1,024 characters. One that has
+   * logged in under the name within 90 days has a failure count of its own, so guesses from elsewhere cannot delay it.
+   * Stored as a keyed hash.
+   */
+  readonly source?: string | undefined;
+}
+
+export interface NewPasswordOptions {
+  /** Revokes all API keys of the user in the same batch. They stay valid unless given. */
+  readonly revokeApiKeys?: boolean | undefined;
+}
+
+export type ChangePasswordOptions = LoginOptions & NewPasswordOptions;
+
+export interface CheckedChangeOptions {
+  readonly source: string | undefined;
+  readonly revokeApiKeys: boolean;
+}
+
+const SOURCE_LENGTH_MAX = 1_024;
+const encoder = new TextEncoder();
+
+/** The options with their defaults; `known` are those that the call has. Throws a `TypeError` or `RangeError`. */
+export function checkPasswordOptions(
+  options: ChangePasswordOptions,
+  known: readonly (keyof ChangePasswordOptions)[],
+): CheckedChangeOptions {
+  checkNames(options, known, 'options');
+  const { source, revokeApiKeys = false } = options;
+  if (typeof revokeApiKeys !== 'boolean')
+    throw wrongType(`expected revokeApiKeys to be a boolean, got ${kindOf(revokeApiKeys)}`);
+  if (source !== undefined && typeof source !== 'string')
+    throw wrongType(`expected source to be a string, got ${kindOf(source)}`);
+  if (source !== undefined && source.length > SOURCE_LENGTH_MAX)
+    throw outOfRange(`expected source to have at most ${SOURCE_LENGTH_MAX} characters, got ${source.length}`);
+  return { source, revokeApiKeys };
+}
+
+/** The bytes to hash for a new password. Throws a `TypeError` or `RangeError` for an invalid one. */
+export function newPasswordBytes(password: unknown, form: PasswordForm): Uint8Array {
+  const bytes = passwordBytes(password, form);
+  if (bytes !== undefined) return bytes;
+  throw outOfRange(`expected password to be well-formed and of 1 to ${PASSWORD_BYTES_MAX} bytes`);
+}
+
+/**
+ * The bytes to verify; `undefined` for an input that cannot be a password. Throws a `TypeError` for anything but text
+ * or bytes. Bytes are borrowed, not copied.
+ */
+export function passwordBytes(password: unknown, form: PasswordForm): Uint8Array | undefined {
+  if (password instanceof Uint8Array) return withinLimits(password);
+  if (typeof password !== 'string') {
+    throw wrongType(`expected password to be a string or a Uint8Array, got ${kindOf(password)}`);
+  }
+  if (password.length > PASSWORD_BYTES_MAX || !password.isWellFormed()) return undefined;
+  return withinLimits(encoder.encode(form === 'nfkc' ? password.normalize('NFKC') : password));
+}
+
+function withinLimits(bytes: Uint8Array): Uint8Array | undefined {
+  return bytes.length > 0 && bytes.length <= PASSWORD_BYTES_MAX ? bytes : undefined;
+}

@@ -1,0 +1,181 @@
+/**
+ * Rewraps every envelope of the store with the current master key, record by record, while the store is in use. After
+ * that, the old master key is no longer needed for this store. A record that cannot be read keeps no other from it.
+ */
+import type { EnvelopeEncryptor } from '@htkv/crypto';
+import { errorCode } from '@htkv/engine';
+
+import type { AuthStore } from '../base/auth-store.ts';
+import { change } from '../base/change.ts';
+import { checkNames } from '../base/option-checks.ts';
+import type { ServiceParts } from '../login/service-parts.ts';
+import { decodeApiKey } from '../records/api-key-record.ts';
+import {
+  API_KEY_PREFIX,
+  apiKeyMetadataKey,
+  apiKeyRecordName,
+  idIn,
+  USER_PREFIX,
+  userMetadataKey,
+  userRecordName,
+} from '../records/key-space.ts';
+import { metadataContext } from '../records/metadata.ts';
+import { apiKeyWrite, userWrite } from '../records/record-writes.ts';
+import { decodeUser } from '../records/user-record.ts';
+import { replaceLostSecret } from './lost-secret.ts';
+
+export interface RewrapOptions {
+  /**
+   * For when a master key is lost for good: deletes the metadata that none of the master keys decrypts, and if the
+   * secret of the store is lost too, all API keys, because their tokens cannot be checked any more. Passwords stay valid.
+   * Nothing is deleted unless given.
+   */
+  readonly discardLost?: boolean | undefined;
+}
+
+export interface RewrapReport {
+  /** Records examined. */
+  readonly examined: number;
+  /** Records whose envelope was wrapped by another master key than the current one. */
+  readonly rewrapped: number;
+  /** Records that stay as they were, because they are damaged or none of the master keys decrypts them. */
+  readonly failures: readonly RewrapFailure[];
+  /** Records that lost their metadata, and API keys that were deleted, by `discardLost`. */
+  readonly discarded: number;
+}
+
+export interface RewrapFailure {
+  /** The key of the record, such as `auth/user/usr-0123456789abcdef`. */
+  readonly record: string;
+  /** `AUTH_RECORD_CORRUPT`, `CRYPTO_KEY_UNKNOWN`, `CRYPTO_DECRYPT_FAILED` or `CRYPTO_ENVELOPE_MALFORMED`. */
+  readonly code: string;
+}
+
+type Outcome = 'current' | 'rewrapped' | 'discarded';
+
+/** A kind of records with metadata. */
+interface Kind {
+  readonly prefix: Uint8Array;
+  readonly recordName: (id: string) => string;
+  readonly metadataKey: (id: string) => Uint8Array;
+  /** The metadata in a record from before it had an entry of its own, and the writes that replace it. */
+  readonly inside: (bytes: Uint8Array, id: string) => Inside;
+}
+
+interface Inside {
+  readonly metadata: Uint8Array | undefined;
+  readonly writes: (metadata: Uint8Array | undefined, version: number) => ReturnType<typeof userWrite>[];
+}
+
+const KINDS: readonly Kind[] = [
+  {
+    prefix: USER_PREFIX,
+    recordName: userRecordName,
+    metadataKey: userMetadataKey,
+    inside: (bytes, id) => {
+      const user = decodeUser(bytes, id);
+      return {
+        metadata: user.metadata,
+        writes: (metadata, ifVersion) => [userWrite({ ...user, metadata }, { ifVersion })],
+      };
+    },
+  },
+  {
+    prefix: API_KEY_PREFIX,
+    recordName: apiKeyRecordName,
+    metadataKey: apiKeyMetadataKey,
+    inside: (bytes, id) => {
+      const key = decodeApiKey(bytes, id);
+      return {
+        metadata: key.metadata,
+        writes: (metadata, ifVersion) => [apiKeyWrite({ ...key, metadata }, { ifVersion })],
+      };
+    },
+  },
+];
+
+const LOST = new Set(['CRYPTO_KEY_UNKNOWN', 'CRYPTO_DECRYPT_FAILED', 'CRYPTO_ENVELOPE_MALFORMED']);
+
+/**
+ * Resolves when every record that can be is wrapped by the current key, and on disk. Rejects as the store does, and as
+ * the encryptor does for the secret of the store.
+ */
+export async function rewrapAll(
+  { store, encryptor, secret }: ServiceParts,
+  options: RewrapOptions,
+): Promise<RewrapReport> {
+  checkNames(options, ['discardLost'], 'options');
+  const discardLost = options.discardLost === true;
+  const failures: RewrapFailure[] = [];
+  const discardedKeys = discardLost ? await replaceLostSecret(store, secret) : 0;
+  const counts = { current: 0, rewrapped: (await secret.rewrap()) ? 1 : 0, discarded: discardedKeys };
+  let examined = 1;
+  for (const kind of KINDS) {
+    for (const [key] of store.getPrefix(kind.prefix)) {
+      const id = idIn(key);
+      examined += 1;
+      try {
+        counts[await rewrapApart(store, encryptor, kind, id, discardLost)] += 1;
+        counts[await rewrapInside(store, encryptor, kind, id, discardLost)] += 1;
+      } catch (error) {
+        const code = errorCode(error);
+        if (code === undefined || !(LOST.has(code) || code === 'AUTH_RECORD_CORRUPT')) throw error;
+        failures.push({ record: kind.recordName(id), code });
+      }
+    }
+  }
+  return { examined, rewrapped: counts.rewrapped, failures, discarded: counts.discarded };
+}
+
+function rewrapApart(
+  store: AuthStore,
+  encryptor: EnvelopeEncryptor,
+  { metadataKey, recordName }: Kind,
+  id: string,
+  discardLost: boolean,
+): Promise<Outcome> {
+  const key = metadataKey(id);
+  return change(store, () => {
+    const entry = store.getEntry(key);
+    const [result, value] = rewrapped(encryptor, recordName(id), entry?.value, discardLost);
+    if (entry === undefined || result === 'current') return { writes: [], result };
+    const { version: ifVersion, expiresAt } = entry;
+    const write =
+      value === undefined
+        ? { type: 'delete' as const, key, ifVersion }
+        : { type: 'set' as const, key, value, ifVersion, expiresAt };
+    return { writes: [write], result };
+  });
+}
+
+function rewrapInside(
+  store: AuthStore,
+  encryptor: EnvelopeEncryptor,
+  { recordName, inside }: Kind,
+  id: string,
+  discardLost: boolean,
+): Promise<Outcome> {
+  return change(store, () => {
+    const entry = store.getEntry(recordName(id));
+    if (entry === undefined) return { writes: [], result: 'current' };
+    const { metadata, writes } = inside(entry.value, id);
+    const [result, value] = rewrapped(encryptor, recordName(id), metadata, discardLost);
+    return { writes: result === 'current' ? [] : writes(value, entry.version), result };
+  });
+}
+
+/** What becomes of an envelope, and the one to store in its place. Throws the encryptor's coded errors. */
+function rewrapped(
+  encryptor: EnvelopeEncryptor,
+  record: string,
+  envelope: Uint8Array | undefined,
+  discardLost: boolean,
+): readonly [Outcome, Uint8Array | undefined] {
+  try {
+    if (envelope === undefined || !encryptor.needsRewrap(envelope)) return ['current', envelope];
+    return ['rewrapped', encryptor.rewrap(envelope, metadataContext(record))];
+  } catch (error) {
+    if (discardLost && LOST.has(errorCode(error) ?? '')) return ['discarded', undefined];
+    throw error;
+  }
+}

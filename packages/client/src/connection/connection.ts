@@ -1,0 +1,219 @@
+/**
+ * Requests to a server, or to the nodes of a cluster. Each has a time limit, and until then is tried again after a failure: at the
+ * next address, and with growing pauses once all have failed. A write has an `Idempotency-Key`, so it is made once, however often
+ * and wherever it comes.
+ */
+import { CodedError } from '@htkv/engine/store';
+
+import { toBase64Url } from '../wire/byte-text.ts';
+import { Addresses } from './addresses.ts';
+import { clientClosed, commitUnknown, refused, unreachable } from './client-failure.ts';
+import { pause } from './pause.ts';
+
+export interface ConnectionOptions {
+  readonly token: string | undefined;
+  readonly timeoutMs: number;
+  readonly fetch: typeof fetch;
+  readonly readsLocally: boolean;
+}
+
+/** An answer that has come whole. */
+export interface Answer {
+  readonly headers: Headers;
+  readonly body: Uint8Array;
+}
+
+interface Call {
+  readonly path: string;
+  /** JSON, which makes it a `POST`. */
+  readonly body?: string | undefined;
+  /** Only a write has one. */
+  readonly idempotencyKey?: string;
+}
+
+const PAUSE_MS_FIRST = 50;
+const PAUSE_MS_MAX = 2000;
+/** With several addresses, one has this share of a call's time to begin its response: a node that hangs leaves time for others. */
+const ATTEMPT_SHARE = 1 / 3;
+/** Random bytes that tell one write from all others. */
+const KEY_BYTES = 16;
+/** A server knows a write for ten minutes. Sent again later, it might be made twice. */
+const REPEATABLE_MS = 9 * 60 * 1000;
+/** What a server answers if it does not know itself whether a write was made. */
+const UNKNOWN_CODES = new Set([
+  'CLUSTER_OUTCOME_UNKNOWN',
+  'ENGINE_COMMIT_UNKNOWN',
+  'ENGINE_CLOSED',
+  'INTERNAL_ERROR',
+  'SERVER_ANSWER_LOST',
+]);
+
+export class Connection {
+  readonly #addresses: Addresses;
+  readonly #options: ConnectionOptions;
+  readonly #closing = new AbortController();
+  /** The highest position that a node has reported. Local reads ask for it, so that they never go back in time. */
+  #position = 0;
+
+  /** Throws a `TypeError` for what is no URL of a server, and for a token that no header can have. */
+  constructor(urls: string | URL | readonly (string | URL)[], options: ConnectionOptions) {
+    this.#addresses = new Addresses(urls);
+    // The message of a header that is refused would have the token in it.
+    if (!/^[\x21-\x7e]+$/.test(options.token ?? '-')) throw new TypeError('expected token to be an API key');
+    this.#options = options;
+  }
+
+  get isClosed(): boolean {
+    return this.#closing.signal.aborted;
+  }
+
+  /** Where the next request goes. */
+  get url(): string {
+    return this.#addresses.current;
+  }
+
+  /** Sends the next requests elsewhere, if there is another address. */
+  leave(url: string): void {
+    this.#addresses.leave(url);
+  }
+
+  /** Later reads show at least this position. */
+  notePosition(position: number): void {
+    if (position > this.#position) this.#position = position;
+  }
+
+  /** Ends every request. */
+  close(): void {
+    this.#closing.abort(clientClosed());
+  }
+
+  /** Undefined if there is nothing at `path`. */
+  async get(path: string): Promise<Answer | undefined> {
+    try {
+      return await this.#retrying({ path });
+    } catch (error) {
+      if (error instanceof CodedError && error.code === 'KEY_NOT_FOUND') return undefined;
+      throw error;
+    }
+  }
+
+  /** A read that answers with JSON. `body` is for a question that is too long for a URL. */
+  async ask(path: string, body?: unknown): Promise<unknown> {
+    return jsonOf(await this.#retrying({ path, body: JSON.stringify(body) }));
+  }
+
+  /** Rejects with `CLIENT_COMMIT_UNKNOWN` if the server may have made the change and has never answered. */
+  async change(path: string, body: unknown): Promise<unknown> {
+    const idempotencyKey = toBase64Url(crypto.getRandomValues(new Uint8Array(KEY_BYTES)));
+    const answer = await this.#retrying({ path, body: JSON.stringify(body), idempotencyKey });
+    try {
+      return jsonOf(answer);
+    } catch (error) {
+      throw commitUnknown(this.url, error);
+    }
+  }
+
+  /** Waits for something that the server has to do. Rejects with `CLIENT_UNREACHABLE` when the time of a call is over. */
+  async waitFor(done: Promise<unknown>): Promise<void> {
+    const waiting = new AbortController();
+    void done.then(() => waiting.abort());
+    await pause(this.#options.timeoutMs, waiting.signal);
+    if (!waiting.signal.aborted) throw unreachable(this.url, undefined);
+  }
+
+  /** An answer that goes on until `signal` aborts. */
+  async follow(path: string, signal: AbortSignal): Promise<ReadableStream<Uint8Array>> {
+    if (this.isClosed) throw clientClosed();
+    const { body } = await this.#attempt(this.url, { path }, AbortSignal.any([signal, this.#closing.signal]));
+    return body!;
+  }
+
+  async #retrying(call: Call): Promise<Answer> {
+    const limit = AbortSignal.timeout(this.#options.timeoutMs);
+    const signal = AbortSignal.any([limit, this.#closing.signal]);
+    const beganAt = Date.now();
+    let mayBeMade = false;
+    let pauseMs = PAUSE_MS_FIRST;
+    if (this.isClosed) throw clientClosed();
+    for (let attempt = 1; ; attempt += 1) {
+      const { url } = this;
+      try {
+        const response = await this.#attempt(url, call, signal);
+        // The connection can break after the headers of a response as well.
+        return { headers: response.headers, body: new Uint8Array(await response.arrayBuffer()) };
+      } catch (error) {
+        mayBeMade ||= call.idempotencyKey !== undefined && mayHaveWritten(error);
+        const isRetried = canRetry(error);
+        if (isRetried) this.leave(url);
+        if (isRetried && attempt % this.#addresses.count === 0) {
+          await pause(pauseMs, signal);
+          pauseMs = Math.min(2 * pauseMs, PAUSE_MS_MAX);
+        }
+        const isTooLate = mayBeMade && Date.now() - beganAt > REPEATABLE_MS;
+        if (isRetried && !signal.aborted && !isTooLate) continue;
+        // The refusal of a later try says nothing about an earlier one.
+        if (mayBeMade) throw commitUnknown(url, error);
+        if (isRetried && this.isClosed) throw clientClosed();
+        throw error instanceof CodedError ? error : unreachable(url, error);
+      }
+    }
+  }
+
+  async #attempt(url: string, call: Call, signal: AbortSignal): Promise<Response> {
+    if (this.#addresses.count === 1) return this.#send(url, call, signal);
+    const silent = new AbortController();
+    const timer = setTimeout(() => silent.abort(), this.#options.timeoutMs * ATTEMPT_SHARE);
+    try {
+      return await this.#send(url, call, AbortSignal.any([signal, silent.signal]));
+    } finally {
+      clearTimeout(timer);
+    }
+  }
+
+  async #send(url: string, { path, body, idempotencyKey }: Call, signal: AbortSignal): Promise<Response> {
+    const { token, fetch, readsLocally } = this.#options;
+    const headers = new Headers();
+    if (token !== undefined) headers.set('authorization', `Bearer ${token}`);
+    if (body !== undefined) headers.set('content-type', 'application/json');
+    if (idempotencyKey !== undefined) headers.set('idempotency-key', idempotencyKey);
+    else if (readsLocally) {
+      headers.set('htkv-consistency', 'local');
+      headers.set('htkv-after', String(this.#position));
+    }
+    const response = await fetch(url + path, {
+      ...(body !== undefined && { method: 'POST', body }),
+      headers,
+      signal,
+    });
+    if (readsLocally) this.notePosition(Number(response.headers.get('htkv-position')));
+    if (response.ok) return response;
+    throw refused(response.status, await response.json().catch(() => undefined));
+  }
+}
+
+function jsonOf({ body }: Answer): unknown {
+  try {
+    return JSON.parse(new TextDecoder().decode(body));
+  } catch {
+    throw refused(200, undefined);
+  }
+}
+
+/** Whether a request that has failed may succeed later. */
+export function canRetry(error: unknown): boolean {
+  if (!(error instanceof CodedError)) return true;
+  const status = error.details['status'];
+  return status === 429 || status === 502 || status === 503 || status === 504;
+}
+
+/** False only if it is certain that a failed request has changed nothing. */
+function mayHaveWritten(error: unknown): boolean {
+  if (error instanceof CodedError) {
+    // A proxy may fail after it has handed the request on.
+    if (error.code === 'CLIENT_NO_STORE') return Number(error.details['status']) >= 500;
+    return error.code === 'CLIENT_CLOSED' || UNKNOWN_CODES.has(error.code);
+  }
+  const { cause } = error as { cause?: { code?: unknown } };
+  const neverConnected = ['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN', 'UND_ERR_CONNECT_TIMEOUT'];
+  return !neverConnected.includes(String(cause?.code));
+}

@@ -1,0 +1,221 @@
+/**
+ * A store on another machine, or in another process, through its server. It needs `fetch` and nothing else, so it runs in Node,
+ * browsers, Deno and Bun.
+ */
+import {
+  allKeyBytes,
+  BaseStore,
+  checkFollow,
+  checkRange,
+  checkReleasedOptions,
+  CodedError,
+  commitCommand,
+  keyBytes,
+  type ApplyOutcome,
+  type BytesLike,
+  type Commit,
+  type CommitOptions,
+  type Entry,
+  type Position,
+  type RangeContent,
+  type RangeOptions,
+  type SingleInput,
+  type StoreRange,
+  type StoreSupport,
+  type StoreWatch,
+  type WatchOptions,
+} from '@htkv/engine/store';
+
+import { Connection } from '../connection/connection.ts';
+import { fromBase64, toBase64, toBase64Url } from '../wire/byte-text.ts';
+import { boundTexts, entryOf, keyText, type JsonEntry } from '../wire/wire.ts';
+import { HttpWatch } from './http-watch.ts';
+import { PagedRange } from './paged-range.ts';
+
+export interface HttpStoreOptions {
+  /** An API key of the server. */
+  readonly token?: string | undefined;
+  /** How long a call may take, tries after a failure included; 30 seconds unless given. */
+  readonly timeoutMs?: number | undefined;
+  /** Sends the requests; the `fetch` of the runtime unless given. */
+  readonly fetch?: typeof fetch | undefined;
+  /**
+   * Of reads in a cluster; `linearizable` unless given. With `local` a node answers from its replica at once: that has all that this
+   * store has written or read, and may lack the latest writes of others.
+   */
+  readonly consistency?: 'linearizable' | 'local' | undefined;
+}
+
+/** How much the store on a server has. */
+export interface ServerStats {
+  /** Number of keys, those of users and API keys included. */
+  readonly size: number;
+  readonly logBytes: number;
+  /** Memory for the newest part of the log. */
+  readonly residentBytes: number;
+  /** Share of the reads that needed no file. */
+  readonly hitRate: number;
+}
+
+const USE_A_PART = 'use prefixed(store, prefix)';
+const OPTION_RULES = {
+  known: ['token', 'timeoutMs', 'fetch', 'consistency'],
+  refused: { prefix: USE_A_PART, base: USE_A_PART, namespace: 'end the URL with /ns/<name>' },
+  insteadOfValue: 'pass { token } or { timeoutMs }',
+};
+const WATCH_NAMES = ['since', 'signal', 'key', 'prefix', 'gt', 'gte', 'lt', 'lte'];
+
+const TIMEOUT_MS = 30_000;
+/** Longer keys make URLs that servers refuse. */
+const URL_KEY_BYTES_MAX = 4096;
+/** Entries of one request for many keys. */
+const KEYS_AT_ONCE = 1000;
+
+interface CommitAnswer {
+  readonly applied: boolean;
+  readonly outcomes: readonly ApplyOutcome[];
+  readonly existed: readonly boolean[];
+  readonly versions: readonly (number | null)[];
+  readonly sequence: Position;
+}
+
+export class HttpStore extends BaseStore {
+  readonly supports: StoreSupport = {
+    writes: true,
+    ranges: true,
+    watch: true,
+    synchronous: false,
+    systemKeys: false,
+  };
+  readonly #connection: Connection;
+  /** Watches that the server has not begun yet. A write of this store waits for them, so that they see it. */
+  readonly #beginning = new Set<Promise<void>>();
+
+  /**
+   * `url` is that of the server, or a list with those of nodes of one cluster, which are tried in their order. Nothing is sent before
+   * the first call. Throws a `TypeError` for a wrong URL, token or consistency.
+   */
+  constructor(url: string | URL | readonly (string | URL)[], options: HttpStoreOptions = {}) {
+    super();
+    checkReleasedOptions(options, 'HttpStore', OPTION_RULES);
+    const { token, timeoutMs = TIMEOUT_MS, fetch: send = fetch, consistency = 'linearizable' } = options;
+    if (consistency !== 'linearizable' && consistency !== 'local')
+      throw new TypeError(`expected consistency to be linearizable or local, got ${String(consistency)}`);
+    const readsLocally = consistency === 'local';
+    this.#connection = new Connection(url, { token, timeoutMs, fetch: send, readsLocally });
+  }
+
+  override async getEntry(key: BytesLike): Promise<Entry | undefined> {
+    const bytes = keyBytes(key);
+    if (bytes.length > URL_KEY_BYTES_MAX) return (await this.#entriesOf([bytes]))[0];
+    const response = await this.#connection.get(`values/${toBase64Url(bytes)}?encoding=base64`);
+    if (response === undefined) return undefined;
+    const { headers, body } = response;
+    const expiresAt = headers.get('htkv-expires-at');
+    return {
+      value: body,
+      version: Number(headers.get('etag')?.replaceAll(/[^\d]/g, '')),
+      timestamp: Number(headers.get('htkv-timestamp')),
+      ...(expiresAt === null ? {} : { expiresAt: Number(expiresAt) }),
+    };
+  }
+
+  override async getMany(keys: Iterable<BytesLike>): Promise<(Uint8Array | undefined)[]> {
+    return (await this.#entriesOf(allKeyBytes(keys))).map((entry) => entry?.value);
+  }
+
+  override async hasMany(keys: Iterable<BytesLike>): Promise<boolean[]> {
+    return (await this.#entriesOf(allKeyBytes(keys))).map((entry) => entry !== undefined);
+  }
+
+  override fullEntries(range: RangeOptions = {}): StoreRange<[key: Uint8Array, entry: Entry]> {
+    return new PagedRange(this.#connection, range, true, (entry) => [fromBase64(entry.key), entryOf(entry)]);
+  }
+
+  override versions(range: RangeOptions = {}): StoreRange<[key: Uint8Array, version: number]> {
+    return new PagedRange(this.#connection, range, false, ({ key, version }) => [fromBase64(key), version]);
+  }
+
+  override async count(range: RangeOptions = {}): Promise<number> {
+    const { keys, isEmpty, limit } = checkRange(range);
+    if (isEmpty) return 0;
+    const query = new URLSearchParams({ ...boundTexts(keys), encoding: 'base64' });
+    const { count } = (await this.#connection.ask(`count?${query.toString()}`)) as { readonly count: number };
+    return Math.min(count, limit);
+  }
+
+  /** Rejects with `CLIENT_COMMIT_UNKNOWN` if no answer has come in time: the writes may have been made. */
+  override async commit(commands: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
+    const { commands: checked, atomic, conditions = [] } = commitCommand(commands, options);
+    const { ranges = [], durability } = options;
+    const body = {
+      commands: checked.map((command) => ({
+        ...command,
+        key: toBase64(command.key),
+        ...(command.type === 'set' ? { value: toBase64(command.value) } : {}),
+        encoding: 'base64',
+      })),
+      atomic,
+      durability,
+      conditions: conditions.map(({ key, version }) => ({ key: toBase64(key), encoding: 'base64', version })),
+      ranges: ranges.map(contentTexts),
+    };
+    if (this.#beginning.size > 0) await this.#connection.waitFor(Promise.all(this.#beginning));
+    const answer = (await this.#connection.change('batch', body)) as CommitAnswer;
+    return { ...answer, versions: answer.versions.map((version) => version ?? undefined) };
+  }
+
+  /** Reconnects by itself, and goes on where it was. */
+  override watch(options: WatchOptions<Position> = {}): StoreWatch {
+    const keys = checkFollow(options);
+    const { since, signal, persistent } = options;
+    // `fetch` cannot let the process end while a response is open.
+    if (persistent === false)
+      checkReleasedOptions({ persistent }, 'watch of HttpStore', { known: WATCH_NAMES });
+    const watch = new HttpWatch(this.#connection, { bounds: boundTexts(keys), since, signal });
+    this.#beginning.add(watch.begun);
+    void watch.begun.then(() => this.#beginning.delete(watch.begun));
+    return watch;
+  }
+
+  /** The figures of `/stats`. */
+  async stats(): Promise<ServerStats> {
+    const figures = (await this.#connection.ask('stats')) as Record<string, number>;
+    return {
+      size: figures['disk_entries']!,
+      logBytes: figures['disk_size_bytes']!,
+      residentBytes: figures['memory_size_bytes']!,
+      hitRate: figures['memory_hit_rate']!,
+    };
+  }
+
+  /** Ends running calls with `CLIENT_CLOSED`, writes that were sent with `CLIENT_COMMIT_UNKNOWN`, and watches without an error. The store on the server stays open. */
+  override async close(): Promise<void> {
+    this.#connection.close();
+  }
+
+  async #entriesOf(keys: readonly Uint8Array[]): Promise<(Entry | undefined)[]> {
+    const found: (Entry | undefined)[] = [];
+    for (let count = KEYS_AT_ONCE; found.length < keys.length;) {
+      const part = keys.slice(found.length, found.length + count).map(toBase64);
+      try {
+        const answer = await this.#connection.ask('read', { keys: part, encoding: 'base64' });
+        const { entries } = answer as { readonly entries: readonly (JsonEntry | null)[] };
+        for (const entry of entries) found.push(entry === null ? undefined : entryOf(entry));
+      } catch (error) {
+        const isTooMuch = error instanceof CodedError && error.code === 'SERVER_BODY_TOO_LARGE';
+        if (!isTooMuch || part.length === 1) throw error;
+        count = Math.ceil(part.length / 2);
+      }
+    }
+    return found;
+  }
+}
+
+function contentTexts({ versions, ...range }: RangeContent): object {
+  return {
+    ...boundTexts(checkRange(range).keys),
+    versions: versions.map(([key, version]) => [keyText(key), version]),
+    encoding: 'base64',
+  };
+}

@@ -1,0 +1,189 @@
+/**
+ * Changes of a store on a server, each once and in order. A group of changes is returned when all of it has come; if the
+ * connection breaks before, the watch asks again for what follows the last group.
+ */
+import { CodedError, type Change, type Position, type StoreWatch } from '@htkv/engine/store';
+
+import { canRetry, type Connection } from '../connection/connection.ts';
+import { pause } from '../connection/pause.ts';
+import { fromBase64 } from '../wire/byte-text.ts';
+import { readEvents, type EventBlock } from '../wire/event-reader.ts';
+import type { JsonEntry } from '../wire/wire.ts';
+
+type Item = Change<Position>;
+
+/** Changes that the store has made visible together, and the place behind them. */
+interface Group {
+  readonly items: readonly Item[];
+  readonly place: Position;
+}
+
+export interface WatchQuery {
+  /** Bounds of the keys, as the server takes them. */
+  readonly bounds: Readonly<Record<string, string>>;
+  readonly since: Position | undefined;
+  readonly signal: AbortSignal | undefined;
+}
+
+const OVER: IteratorReturnResult<undefined> = { done: true, value: undefined };
+const PAUSE_MS = 500;
+/** A node ends a watch with these if it cannot continue, and another node may. */
+const CODES_OF_ONE_NODE = new Set(['CLUSTER_CLOSED', 'CLUSTER_UNAVAILABLE', 'CLUSTER_VALUE_UNAVAILABLE']);
+
+export class HttpWatch implements StoreWatch {
+  /** Resolves when the server has told where the watch begins, or that it does not. */
+  readonly begun: Promise<void>;
+  readonly #connection: Connection;
+  readonly #query: WatchQuery;
+  readonly #ending = new AbortController();
+  readonly #groups: AsyncGenerator<Group, void, undefined>;
+  /** The group that is being read. The first one is asked for at once, so that the watch begins where it was made. */
+  #coming: Promise<IteratorResult<Group, void>> | undefined;
+  #begin: () => void = () => undefined;
+  /** Changes that were read; those from `#next` on have not been returned yet. */
+  #items: readonly Item[] = [];
+  #next = 0;
+  #position: Position;
+  /** The position once all of `#items` was returned. */
+  #positionBehind: Position;
+  #lastCall: Promise<unknown> = Promise.resolve();
+
+  constructor(connection: Connection, query: WatchQuery) {
+    this.#connection = connection;
+    this.#query = query;
+    this.#position = query.since ?? '';
+    this.#positionBehind = this.#position;
+    this.begun = new Promise((resolve) => {
+      this.#begin = resolve;
+    });
+    this.#groups = this.#read();
+    this.#coming = this.#groups.next();
+    // The next reader of a change gets the error.
+    this.#coming.catch(this.#begin);
+  }
+
+  get position(): Position {
+    return this.#position;
+  }
+
+  next(): Promise<IteratorResult<Item, undefined>> {
+    return this.#inOrder(async () => {
+      if (!(await this.#fill())) return OVER;
+      const value = this.#items[this.#next]!;
+      this.#next += 1;
+      this.#position = this.#next < this.#items.length ? value.sequence : this.#positionBehind;
+      return { done: false, value };
+    });
+  }
+
+  batches(): AsyncIterableIterator<readonly Item[], undefined> {
+    const iterator: AsyncIterableIterator<readonly Item[], undefined> = {
+      next: () =>
+        this.#inOrder(async () => {
+          if (!(await this.#fill())) return OVER;
+          const value = this.#items.slice(this.#next);
+          this.#next = this.#items.length;
+          this.#position = this.#positionBehind;
+          return { done: false, value };
+        }),
+      return: () => this.return(),
+      [Symbol.asyncIterator]: () => iterator,
+    };
+    return iterator;
+  }
+
+  async return(): Promise<IteratorReturnResult<undefined>> {
+    this.#ending.abort();
+    return OVER;
+  }
+
+  [Symbol.asyncIterator](): this {
+    return this;
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.return();
+  }
+
+  #inOrder<Result>(step: () => Promise<Result>): Promise<Result> {
+    const call = this.#lastCall.then(step);
+    this.#lastCall = call.catch(() => undefined);
+    return call;
+  }
+
+  /** Fills the buffer if it is empty; false if the watch has ended. */
+  async #fill(): Promise<boolean> {
+    this.#query.signal?.throwIfAborted();
+    if (this.#isOver) return false;
+    if (this.#next < this.#items.length) return true;
+    const coming = this.#coming ?? this.#groups.next();
+    this.#coming = undefined;
+    const { done, value } = await coming;
+    this.#query.signal?.throwIfAborted();
+    if (done === true || this.#isOver) return false;
+    this.#items = value.items;
+    this.#next = 0;
+    this.#positionBehind = value.place;
+    return true;
+  }
+
+  get #isOver(): boolean {
+    return this.#ending.signal.aborted || this.#connection.isClosed;
+  }
+
+  async *#read(): AsyncGenerator<Group, void, undefined> {
+    const { signal } = this.#query;
+    const over = signal === undefined ? this.#ending.signal : AbortSignal.any([signal, this.#ending.signal]);
+    let { since } = this.#query;
+    while (!over.aborted && !this.#connection.isClosed) {
+      const { url } = this.#connection;
+      try {
+        let items: Item[] = [];
+        for await (const block of readEvents((alive) => this.#connect(since, over, alive))) {
+          if (block.event !== undefined) {
+            items.push(changeOf(block));
+            continue;
+          }
+          since = positionOf(block.id);
+          if (typeof since === 'number') this.#connection.notePosition(since);
+          this.#begin();
+          if (items.length > 0) yield { items, place: since };
+          else this.#position = since;
+          items = [];
+        }
+      } catch (error) {
+        if (!over.aborted && !this.#connection.isClosed && !canRetry(error)) throw error;
+      }
+      if (!over.aborted) this.#connection.leave(url);
+      await pause(PAUSE_MS, over);
+    }
+    this.#begin();
+  }
+
+  #connect(
+    since: Position | undefined,
+    over: AbortSignal,
+    alive: AbortSignal,
+  ): Promise<ReadableStream<Uint8Array>> {
+    const query = new URLSearchParams({ ...this.#query.bounds, encoding: 'base64' });
+    if (since !== undefined) query.set('since', String(since));
+    return this.#connection.follow(`watch?${query.toString()}`, AbortSignal.any([over, alive]));
+  }
+}
+
+/** Throws the error of the watch, which ends the events. */
+function changeOf({ id, event, data }: EventBlock): Item {
+  if (event === 'error') {
+    const { code, error } = JSON.parse(data) as { code: string; error: string };
+    throw new CodedError(code, error, CODES_OF_ONE_NODE.has(code) ? { details: { status: 503 } } : {});
+  }
+  const { key, value, version, timestamp, expiresAt } = JSON.parse(data) as JsonEntry;
+  const change = { sequence: positionOf(id), key: fromBase64(key), version, timestamp };
+  if (event === 'delete') return { type: 'delete', ...change };
+  const set = { type: 'set', ...change, value: fromBase64(value) } as const;
+  return expiresAt === undefined ? set : { ...set, expiresAt };
+}
+
+function positionOf(id: string): Position {
+  return /^\d+$/.test(id) ? Number(id) : id;
+}

@@ -1,0 +1,130 @@
+/** Proves, against servers that answer as the test says, that a client goes on at another node, and which reads it asks for. */
+import type { IncomingHttpHeaders, RequestListener } from 'node:http';
+
+import { HttpStore } from '@htkv/client';
+import { expect, onTestFinished, test, vi } from 'vitest';
+
+import { ANSWER, answering, json } from '../answering.ts';
+
+interface Node {
+  readonly url: string;
+  readonly requests: { readonly url: string; readonly headers: IncomingHttpHeaders }[];
+}
+
+async function node(listener: RequestListener): Promise<Node> {
+  const requests: Node['requests'] = [];
+  const url = await answering((request, response) => {
+    requests.push({ url: request.url!, headers: request.headers });
+    listener(request, response);
+  });
+  return { url, requests };
+}
+
+const failing = (code: string, status = 503): RequestListener => json({ error: code, code }, status);
+const lose: RequestListener = (request) => request.socket.destroy();
+const events =
+  (text: string): RequestListener =>
+  (_request, response) =>
+    response.write(text);
+const setEvent = (id: number): string =>
+  `id: ${id}\nevent: set\ndata: {"key":"aw==","value":"","version":${id},"timestamp":1}\n\nid: ${id}\n\n`;
+
+test.for([
+  ['loses the connection', lose],
+  ['does not reach the log', failing('CLUSTER_UNAVAILABLE')],
+  ['does not know the outcome', failing('CLUSTER_OUTCOME_UNKNOWN')],
+] as const)(
+  'if a node %s, the write goes to the next with the same key, and later calls stay there',
+  async ([, listener]) => {
+    const [first, second] = [await node(listener), await node(json(ANSWER))];
+    await using store = new HttpStore([first.url, new URL(second.url)]);
+    expect(await store.put('k', 'v')).toBe('applied');
+    await store.put('k', 'w');
+    const keysAt = ({ requests }: Node): unknown[] =>
+      requests.map(({ headers }) => headers['idempotency-key']);
+    expect(keysAt(first)).toEqual([expect.any(String)]);
+    expect(keysAt(second)).toEqual([keysAt(first)[0], expect.any(String)]);
+  },
+);
+
+test('calls that fail together move on by one address', async () => {
+  const nodes = [await node(lose), await node(json(ANSWER)), await node(json(ANSWER))];
+  await using store = new HttpStore(nodes.map(({ url }) => url));
+  await Promise.all([store.put('a', 'v'), store.put('b', 'v')]);
+  expect(nodes.map(({ requests }) => requests.length)).toEqual([2, 2, 0]);
+});
+
+test('a node that hangs is left after a third of the time', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const asked: string[] = [];
+  const fetch: typeof globalThis.fetch = async (url, init) => {
+    asked.push(new URL(new Request(url).url).host);
+    if (asked.length > 1) return Response.json(ANSWER);
+    return new Promise((_, reject) => init!.signal!.addEventListener('abort', reject));
+  };
+  await using store = new HttpStore(['http://one.invalid', 'http://two.invalid'], {
+    fetch,
+    timeoutMs: 3_000_000,
+  });
+  const writing = store.put('k', 'v');
+  await vi.advanceTimersByTimeAsync(999_999);
+  expect(asked).toEqual(['one.invalid']);
+  await vi.advanceTimersByTimeAsync(1);
+  expect(await writing).toBe('applied');
+  expect(asked).toEqual(['one.invalid', 'two.invalid']);
+});
+
+test.for([
+  ['CLUSTER_OUTCOME_UNKNOWN', 'CLIENT_COMMIT_UNKNOWN'],
+  ['CLUSTER_UNAVAILABLE', 'SERVER_TOKEN'],
+] as const)('a write that got %s, and is then refused, fails with %s', async ([first, code]) => {
+  const nodes = [await node(failing(first)), await node(failing('SERVER_TOKEN', 401)), await node(lose)];
+  await using store = new HttpStore(nodes.map(({ url }) => url));
+  await expect(store.put('k', 'v')).rejects.toMatchObject({ code });
+  expect(nodes[2]!.requests).toEqual([]);
+});
+
+test('local reads ask for the highest position seen, and writes and other stores for nothing', async () => {
+  const positions = [7, 5, 9, 9, 9];
+  const { url, requests } = await node((request, response) => {
+    response.setHeader('htkv-position', positions.shift()!);
+    (request.method === 'POST' ? json(ANSWER) : failing('KEY_NOT_FOUND', 404))(request, response);
+  });
+  await using local = new HttpStore(url, { consistency: 'local' });
+  await local.put('k', 'v');
+  for (let read = 0; read < 3; read += 1) await local.get('k');
+  await using linearizable = new HttpStore(url);
+  await linearizable.get('k');
+  expect(requests.map(({ headers }) => [headers['htkv-consistency'], headers['htkv-after']])).toEqual([
+    [undefined, undefined],
+    ['local', '7'],
+    ['local', '7'],
+    ['local', '9'],
+    [undefined, undefined],
+  ]);
+});
+
+test('a watch that a node ends goes on at the next, and local reads show what it has seen', async () => {
+  const cutOff = 'event: error\ndata: {"code":"CLUSTER_UNAVAILABLE","error":"cut off"}\n\n';
+  const first = await node(events(setEvent(3) + cutOff));
+  const second = await node((request, response) =>
+    (request.url!.startsWith('/watch') ? events(setEvent(4)) : json({ count: 1 }))(request, response),
+  );
+  await using store = new HttpStore([first.url, second.url], { consistency: 'local' });
+  await using watch = store.watch();
+  expect([(await watch.next()).value?.sequence, (await watch.next()).value?.sequence]).toEqual([3, 4]);
+  await store.count();
+  expect(second.requests).toMatchObject([
+    { url: expect.stringContaining('since=3') },
+    { headers: { 'htkv-after': '4' } },
+  ]);
+});
+
+test('an empty list, a wrong address in a list and an unknown consistency are refused', () => {
+  expect(() => new HttpStore([])).toThrow(/at least one server/);
+  expect(() => new HttpStore(['http://one.invalid', 'nats://two.invalid'])).toThrow(/http: or https:/);
+  expect(() => new HttpStore('http://one.invalid', { consistency: 'eventual' as never })).toThrow(
+    /got eventual/,
+  );
+});

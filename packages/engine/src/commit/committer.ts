@@ -1,0 +1,392 @@
+/**
+ * Group commit: collects the callers that wait for a commit group, commits the group once for all of them, and bounds
+ * how long a write stays undurable by the configured interval.
+ *
+ * All callers that wait for the same level of the same group share one promise. A commit is scheduled with
+ * `setImmediate`, so everything written in one iteration of the event loop, and by the continuations of the previous
+ * group, forms one group. Only callers whose writes were lost are rejected: what a full segment made durable on the
+ * way is settled at once, and a failure concerns only younger writes.
+ *
+ * If the store has a commit thread, a commit runs in the background while the next group collects. A caller that
+ * cannot wait for the event loop commits on its own thread.
+ */
+import type { Durability } from '@htkv/replication';
+import { errorCode } from '@htkv/state';
+import type { LogStore } from '@htkv/storage';
+
+import type { Environment } from '../base/environment.ts';
+import { commitFailure, commitUnknown, writesRolledBack } from '../base/failure.ts';
+import { CommitTimers } from './commit-timers.ts';
+import { LostWrites } from './lost-writes.ts';
+import { joined, newWaiters, type RunningCommit, type Waiters } from './waiters.ts';
+
+/** Appended bytes above which a group is written to the operating system, even if no caller waits for it. */
+const OPEN_BYTES_MAX = 4 * 1024 * 1024;
+
+/** Open bytes at which the commit thread is started at once, before the first commit is due. */
+const BUSY_BYTES = 256 * 1024;
+
+const DONE = Promise.resolve();
+
+export class Committer {
+  readonly #store: LogStore;
+  readonly #environment: Environment;
+  readonly #fsyncIntervalMs: number;
+  #forDisk: Waiters | undefined;
+  #forOs: Waiters | undefined;
+  /** The commit that runs in the background. Invariant: `#forDisk` and `#forOs` wait for younger writes. */
+  #running: RunningCommit | undefined;
+  #isScheduled = false;
+  readonly timers: CommitTimers;
+  /** Up to this sequence it is known whether a caller waits for a write. */
+  #accountedSequence: number;
+  /** The last write that no caller waits for. Invariant: at most `#accountedSequence`. */
+  #unwatchedSequence = 0;
+  #writtenSeen: number;
+  /** Set after writes that no caller waits for, while the timer runs already. */
+  hasUnwatched = false;
+  readonly lost: LostWrites;
+  /** Called when a write or a commit has failed. */
+  onFailure: (() => void) | undefined;
+  /** Why writes were lost that no caller waited for. The next {@link flush} or closing the engine reports it. */
+  #unreportedLoss: Error | undefined;
+  /** Whether the program is ending: no timer fires any more, so each write is committed before it returns. */
+  #isEnding = false;
+
+  constructor(store: LogStore, environment: Environment, fsyncIntervalMs: number) {
+    this.#store = store;
+    this.#environment = environment;
+    this.#fsyncIntervalMs = fsyncIntervalMs;
+    this.#accountedSequence = store.progress.lastSequence;
+    this.#writtenSeen = store.progress.writtenSequence;
+    this.lost = new LostWrites(store.progress, environment.soon);
+    this.timers = new CommitTimers(store, environment, fsyncIntervalMs, {
+      onDue: () => this.#commitForWaiters('disk'),
+      running: () => this.#running,
+      onUnknown: (error) => this.#rejectRunning(error),
+    });
+  }
+
+  /**
+   * Resolves when everything applied so far has reached `level`; rejects if its group fails. At level `'memory'` it
+   * may throw, as {@link settleNow} does.
+   */
+  whenDone(level: Durability): Promise<void> {
+    if (level === 'memory') {
+      this.settleNow('memory');
+      return DONE;
+    }
+    const { poison, progress } = this.#store;
+    const { lastSequence } = progress;
+    // Only the last write may be one that a caller waits for.
+    this.noteUnwatched(lastSequence - 1);
+    this.#accountedSequence = lastSequence;
+    if (this.#isEnding && progress.isDirty) this.commitNow('disk');
+    if (level === 'disk' && this.#forDisk !== undefined && this.#isScheduled && poison === undefined) {
+      // The scheduled commit covers this write too.
+      this.#forDisk.upTo = lastSequence;
+      return this.#forDisk.promise;
+    }
+    const { durableSequence, isDirty, openGroupBytes } = progress;
+    if (poison !== undefined && durableSequence < lastSequence) return Promise.reject(commitUnknown(poison));
+    if (!isDirty) return DONE;
+    if (level === 'os' && openGroupBytes === 0) return DONE;
+    this.#schedule();
+    const waiters = level === 'os' ? (this.#forOs ??= newWaiters()) : (this.#forDisk ??= newWaiters());
+    waiters.from = Math.min(waiters.from, lastSequence);
+    waiters.upTo = lastSequence;
+    return waiters.promise;
+  }
+
+  /** Resolves when everything applied so far is durable; rejects if any of it, or anything not reported yet, was lost. */
+  async flush(): Promise<void> {
+    const loss = this.takeLoss();
+    try {
+      await this.whenDone('disk');
+    } catch (error) {
+      // Writes that no caller waited for were lost with the same group: this error reports them too.
+      this.#unreportedLoss = undefined;
+      throw error;
+    }
+    if (loss !== undefined) throw loss;
+  }
+
+  /**
+   * Called when the program ends: makes everything durable, and from now on writes each change to the operating
+   * system before its call returns. Throws what a commit throws.
+   */
+  end(): void {
+    this.#isEnding = true;
+    if (this.#store.poison === undefined && !this.#store.hasEnded) this.commitNow('disk');
+  }
+
+  /** Resolves when the write at `sequence` and all before it are durable; rejects if it was rolled back. */
+  whenDurable(sequence: number): Promise<void> {
+    this.#detectLosses();
+    const failure = this.lost.failureOf(sequence);
+    if (failure !== undefined) return Promise.reject(failure);
+    return sequence <= this.#store.progress.durableSequence ? DONE : this.whenDone('disk');
+  }
+
+  /**
+   * Takes a write to `level` before it returns, and bounds what is undurable in time and in bytes, even if the event
+   * loop never runs. `now` is when the write was made. Throws what the commit throws.
+   */
+  settleNow(level: Durability, now: number = this.#environment.systemTime()): void {
+    const { lastSequence } = this.#store.progress;
+    this.noteUnwatched(lastSequence - 1);
+    if (level === 'memory' && lastSequence > this.#accountedSequence) this.#unwatchedSequence = lastSequence;
+    this.#accountedSequence = lastSequence;
+    if (level === 'disk' && this.#store.progress.isDirty) return this.commitNow('disk');
+    // In a loop that never yields to the event loop, only this call notices that a background commit has ended.
+    // At the other levels `commitNow` waits for it, since its failure would roll this write back too.
+    if (this.#running !== undefined && level === 'memory') this.#store.pollBackground();
+    if (!this.#store.progress.isDirty) return;
+    this.timers.startInterval(now);
+    const waited = now - this.timers.undurableSince;
+    // If the clock was set back, commit now rather than wait until it has caught up.
+    const isDue = waited >= this.#fsyncIntervalMs || waited < 0;
+    const { openGroupBytes, isSegmentEnding } = this.#store.progress;
+    if (level === 'os' || this.#isEnding) this.commitNow(isDue ? 'disk' : 'os');
+    else if (isDue) this.#commitSoon('disk');
+    else if (openGroupBytes > BUSY_BYTES && isSegmentEnding) this.#commitSoon('disk');
+    else if (openGroupBytes > OPEN_BYTES_MAX) this.#commitSoon('os');
+    // The commit thread is not up yet. Commit small groups often on this thread, about 3 ms each.
+    else if (openGroupBytes > BUSY_BYTES && !this.#store.expectCommits()) this.#commitSoon('disk');
+  }
+
+  /**
+   * Bounds the undurable bytes that compaction has copied. Losing them loses no data, so they become durable
+   * with the next write, or before the originals are removed. Throws what the commit throws.
+   */
+  settleCopies(): void {
+    if (this.#running !== undefined) this.#store.pollBackground();
+    if (this.#store.progress.openGroupBytes > OPEN_BYTES_MAX) this.#commitSoon('os');
+  }
+
+  /** Notes up to where no caller waits, if there were such writes. Must be called before others are applied. */
+  noteUnwatched(upTo: number = this.#store.progress.lastSequence): void {
+    if (!this.hasUnwatched) return;
+    this.hasUnwatched = false;
+    if (upTo > this.#accountedSequence) this.#unwatchedSequence = upTo;
+  }
+
+  /**
+   * Must be called after each write, before a caller waits for it. The write may have filled a segment, and then
+   * everything before it is durable, or memory, and then everything before it is written. Throws what a commit
+   * throws.
+   */
+  afterApply(): void {
+    this.#detectLosses();
+    const { writtenSequence, durableSequence } = this.#store.progress;
+    if (writtenSequence === this.#writtenSeen) return;
+    const isDurable = durableSequence === writtenSequence;
+    if (isDurable || this.#forDisk === undefined) this.#resolveWaiters();
+    else this.commitNow('disk');
+  }
+
+  /** Must be called when applying a write failed with `error`: the open group may have been lost with it. */
+  afterFailedApply(error: Error): void {
+    const { poison } = this.#store;
+    if (poison !== undefined) this.#fail(commitUnknown(poison));
+    else if (this.lost.hasNew) this.#fail(error);
+    this.#resolveWaiters();
+    this.onFailure?.();
+  }
+
+  /** Commits on this thread, to the disk if any caller waits for that, so all get the same error, which this throws. */
+  commitNow(level: 'os' | 'disk'): void {
+    try {
+      this.#store.commit(level === 'disk' || this.#forDisk !== undefined);
+    } catch (error) {
+      throw this.#failed(error);
+    }
+    this.#resolveWaiters();
+  }
+
+  /** Makes writes that a thread left undurable when it died durable within the interval, as this thread's own. */
+  commitAbandoned(): void {
+    if (this.#store.progress.isDirty) this.timers.startInterval(this.#environment.systemTime());
+  }
+
+  /** Returns the failure that lost writes no caller waited for, once. */
+  takeLoss(): Error | undefined {
+    this.#detectLosses();
+    const loss = this.#unreportedLoss;
+    this.#unreportedLoss = undefined;
+    return loss;
+  }
+
+  /** Stops the timers. Invariant: no caller waits, because a commit settles all of them. */
+  close(): void {
+    this.timers.close();
+  }
+
+  /**
+   * Commits in the background if possible, else on the calling thread. One at a time, unless only the event loop tells
+   * of the end of the other one, and this call does not return to it. Throws what {@link commitNow} throws.
+   */
+  #commitSoon(level: 'os' | 'disk', returns = false): void {
+    const [forDisk, forOs] = [this.#forDisk, this.#forOs];
+    if (this.#running !== undefined)
+      return this.#running.needsLoop && !returns ? this.commitNow(level) : undefined;
+    const isDurable = level === 'disk' || forDisk !== undefined;
+    const beganAt = this.#environment.systemTime();
+    this.#running = { forDisk, forOs, beganAt, needsLoop: false };
+    let hasBegun: ReturnType<LogStore['commitInBackground']>;
+    try {
+      hasBegun = this.#store.commitInBackground(isDurable, (error) => this.#land(error), returns);
+    } catch (error) {
+      this.#running = undefined;
+      throw this.#failed(error);
+    }
+    if (hasBegun === false) {
+      this.#running = undefined;
+      this.commitNow(level);
+    } else if (hasBegun === 'busy') {
+      // Another thread's writes are being committed; these come next.
+      this.#running = { forDisk: undefined, forOs: undefined, beganAt, needsLoop: false };
+    } else {
+      this.#running = { forDisk, forOs, beganAt, needsLoop: hasBegun === 'synced' };
+      this.#forDisk = undefined;
+      this.#forOs = undefined;
+    }
+    this.timers.watchRunning();
+  }
+
+  /** Takes over the result of a background commit. */
+  #land(error: unknown): void {
+    const running = this.#running!;
+    this.#running = undefined;
+    if (error !== undefined) {
+      const failure = commitFailure(error, this.#store.poison !== undefined);
+      this.lost.note(this.#writtenSeen, failure);
+      this.#settle(running.forOs, 'os', failure);
+      this.#settle(running.forDisk, 'disk', failure);
+      this.#fail(failure);
+      return;
+    }
+    this.#detectLosses();
+    const { writtenSequence, durableSequence, isDirty } = this.#store.progress;
+    this.#writtenSeen = writtenSequence;
+    this.#forOs = joined(this.#forOs, this.#settle(running.forOs, 'os'));
+    this.#forDisk = joined(this.#forDisk, this.#settle(running.forDisk, 'disk'));
+    if (!isDirty) return this.#resolveWaiters();
+    if (durableSequence < writtenSequence) {
+      this.#unwatchedSequence = Math.max(this.#unwatchedSequence, writtenSequence);
+    } else {
+      this.timers.stopInterval();
+    }
+    this.timers.startInterval(
+      durableSequence < writtenSequence ? this.timers.undurableSince : running.beganAt,
+    );
+    if (this.#forOs !== undefined || this.#forDisk !== undefined) this.#schedule();
+  }
+
+  /** Settles the callers whose writes have reached the level that they wait for. */
+  #resolveWaiters(): void {
+    this.#detectLosses();
+    const { writtenSequence, durableSequence, isDirty } = this.#store.progress;
+    this.#writtenSeen = writtenSequence;
+    this.#forOs = this.#settle(this.#forOs, 'os');
+    this.#forDisk = this.#settle(this.#forDisk, 'disk');
+    if (!isDirty) this.timers.stopInterval();
+    if (durableSequence === writtenSequence || this.#store.poison !== undefined) return;
+    // What is written still has to become durable, and no caller waits for that any more.
+    this.#unwatchedSequence = Math.max(this.#unwatchedSequence, writtenSequence);
+    this.timers.startInterval(this.#environment.systemTime());
+  }
+
+  /** Reports a failure that another thread met and that rolled back or poisoned this thread's writes. */
+  #detectLosses(): void {
+    const { poison } = this.#store;
+    if (this.lost.hasNew) this.#fail(writesRolledBack());
+    else if (poison !== undefined && (this.#forDisk ?? this.#forOs) !== undefined) {
+      this.#fail(commitUnknown(poison));
+    }
+  }
+
+  /**
+   * Settles `waiters` if the result of their writes is known; else returns them, unless there is a `failure` to
+   * reject them with. A failure does not concern writes that had already reached `level`.
+   */
+  #settle(waiters: Waiters | undefined, level: 'os' | 'disk', failure?: Error): Waiters | undefined {
+    if (waiters === undefined) return undefined;
+    const { from, upTo } = waiters;
+    const lost = this.lost.failureOfAny(from, upTo);
+    if (lost !== undefined) {
+      waiters.reject(lost);
+      return undefined;
+    }
+    const { poison, progress } = this.#store;
+    const isForDisk = level === 'disk' || poison !== undefined;
+    const isSafe = upTo <= (isForDisk ? progress.durableSequence : progress.writtenSequence);
+    if (isSafe) waiters.resolve();
+    else if (failure === undefined) return waiters;
+    else waiters.reject(failure);
+    return undefined;
+  }
+
+  /** Rejects the callers that a failed commit concerns, and returns the error that they get. */
+  #failed(error: unknown): Error {
+    const failure = commitFailure(error, this.#store.poison !== undefined);
+    if (errorCode(error) !== 'STORAGE_BUSY') {
+      this.#fail(failure);
+      return failure;
+    }
+    // Another thread holds the writer lock. Nothing was tried, so nothing is lost, and the commit is still due.
+    this.#forOs = this.#settle(this.#forOs, 'os', failure);
+    this.#forDisk = this.#settle(this.#forDisk, 'disk', failure);
+    this.timers.startInterval(this.#environment.systemTime());
+    return failure;
+  }
+
+  #fail(failure: Error): void {
+    this.noteUnwatched();
+    const isRollback = this.lost.note(this.#writtenSeen, failure);
+    const { poison, progress } = this.#store;
+    const { writtenSequence, durableSequence } = progress;
+    this.#writtenSeen = writtenSequence;
+    const written = isRollback ? progress.rolledBackAfter : writtenSequence;
+    if (this.#unwatchedSequence > (poison === undefined ? written : durableSequence)) {
+      this.#unreportedLoss ??= failure;
+    }
+    this.#unwatchedSequence = 0;
+    // `lost` knows which writes were rolled back; younger writes go on waiting.
+    const reported = isRollback && poison === undefined ? undefined : failure;
+    this.#forOs = this.#settle(this.#forOs, 'os', reported);
+    this.#forDisk = this.#settle(this.#forDisk, 'disk', reported);
+    if ((this.#forOs ?? this.#forDisk) === undefined) this.timers.stopInterval();
+    else this.#schedule();
+    this.onFailure?.();
+  }
+
+  #schedule(): void {
+    if (this.#isScheduled) return;
+    this.#isScheduled = true;
+    this.#environment.soon(() => {
+      this.#isScheduled = false;
+      if (this.#forOs !== undefined || this.#forDisk !== undefined) this.#commitForWaiters('os');
+      this.timers.startThreadSoon();
+    });
+  }
+
+  #commitForWaiters(level: 'os' | 'disk'): void {
+    const isAlone = this.#forDisk === undefined && this.#running === undefined;
+    try {
+      if (level === 'os' && isAlone && this.#store.progress.isQuicklyWritten) this.commitNow('os');
+      else this.#commitSoon(level, true);
+    } catch {
+      // The waiting callers were rejected.
+    }
+  }
+
+  /** The result of the running commit cannot be applied now, so its callers are not kept waiting for it. */
+  #rejectRunning(error: unknown): void {
+    const failure = commitUnknown(error);
+    this.#running?.forOs?.reject(failure);
+    this.#running?.forDisk?.reject(failure);
+    this.#forOs = this.#settle(this.#forOs, 'os', failure);
+    this.#forDisk = this.#settle(this.#forDisk, 'disk', failure);
+  }
+}

@@ -1,0 +1,73 @@
+/**
+ * Writes that were applied and then rolled back because the device was full, by sequence. There is one entry
+ * for each rollback, so there are few.
+ */
+import type { LogStore } from '@htkv/storage';
+
+import { commitUnknown } from '../base/failure.ts';
+
+/** Those above `after`, up to `upTo`. */
+interface Loss {
+  readonly after: number;
+  readonly upTo: number;
+  readonly failure: Error;
+}
+
+/** Writes that were visible and then rolled back, because the device was full. */
+export interface WritesLost {
+  /** Every write up to this place in the commit order is still there. */
+  readonly after: number;
+}
+
+export class LostWrites {
+  readonly #progress: LogStore['progress'];
+  /** Ascending. */
+  readonly #losses: Loss[] = [];
+  /** Rollbacks that are noted. */
+  #seen: number;
+
+  /** Called soon after writes were lost. */
+  readonly listeners: Set<(lost: WritesLost) => void> = new Set();
+  readonly #soon: (task: () => void) => void;
+
+  constructor(progress: LogStore['progress'], soon: (task: () => void) => void) {
+    this.#progress = progress;
+    this.#soon = soon;
+    this.#seen = progress.rollbacks;
+  }
+
+  /** Whether there was a rollback since the last call of {@link note}. */
+  get hasNew(): boolean {
+    return this.#progress.rollbacks !== this.#seen;
+  }
+
+  /**
+   * Records what was rolled back since the last call; false if nothing was. Everything up to `writtenSeen` is
+   * known to be written.
+   */
+  note(writtenSeen: number, failure: Error): boolean {
+    const { rollbacks, rolledBackSequence, rolledBackAfter } = this.#progress;
+    const missed = (rollbacks - this.#seen) | 0;
+    if (missed === 0) return false;
+    this.#seen = rollbacks;
+    // Of several rollbacks only the last is known; the result of the writes between them is not.
+    if (missed > 1)
+      this.#losses.push({ after: writtenSeen, upTo: rolledBackAfter, failure: commitUnknown(failure) });
+    this.#losses.push({ after: rolledBackAfter, upTo: rolledBackSequence, failure });
+    const after = missed > 1 ? Math.min(writtenSeen, rolledBackAfter) : rolledBackAfter;
+    for (const listener of this.listeners) this.#soon(() => listener({ after }));
+    return true;
+  }
+
+  /** Why the write at `sequence` was lost; undefined if it was not. */
+  failureOf(sequence: number): Error | undefined {
+    return this.#losses.find(({ after, upTo }) => sequence > after && sequence <= upTo)?.failure;
+  }
+
+  /** What to tell callers that wait for the writes at `from` to `upTo`; undefined if none of them was lost. */
+  failureOfAny(from: number, upTo: number): Error | undefined {
+    const loss = this.#losses.findLast((known) => from <= known.upTo && upTo > known.after);
+    if (loss === undefined) return undefined;
+    return from > loss.after && upTo <= loss.upTo ? loss.failure : commitUnknown(loss.failure);
+  }
+}

@@ -1,0 +1,30 @@
+/** Statistics of an engine at one moment. Sizes are in bytes. */
+import type { RecoveryReport, SegmentStats, StoreStats } from '@htkv/storage';
+import type { CommitThreadStats } from '@htkv/storage/internal';
+
+import type { BackgroundFailure, BackgroundStats } from '../maintenance/background-tasks.ts';
+import type { SweepStats } from '../maintenance/expiry-sweeper.ts';
+import type { ScrubStats } from '../maintenance/scrubber.ts';
+
+export type {
+  BackgroundFailure,
+  BackgroundStats,
+  CommitThreadStats,
+  RecoveryReport,
+  ScrubStats,
+  SegmentStats,
+  SweepStats,
+};
+
+export interface EngineStats extends StoreStats {
+  readonly latestVersion: number;
+  /** Of this engine object: threads that have joined another one's store run no scrubber. */
+  readonly scrub: ScrubStats;
+  readonly sweep: SweepStats;
+  /** Errors of compaction, checkpoints and other background tasks that no call has thrown. */
+  readonly background: BackgroundStats;
+  /** By how much the engine's time is ahead of its clock, which was set back; see `resetClock()`. An engine always sets it. */
+  readonly clockAheadMs?: number;
+  /** Snapshots of this thread that were garbage collected without being disposed. */
+  readonly forgottenSnapshots: number;
+}

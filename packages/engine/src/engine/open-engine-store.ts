@@ -1,0 +1,67 @@
+/** Opens the store of an engine from its configuration and environment. */
+import { isAbsolute, resolve } from 'node:path';
+
+import { systemKey, utf8 } from '@htkv/state';
+import { attachStore, openStore, type LogStore } from '@htkv/storage';
+
+import type { Environment } from '../base/environment.ts';
+import { replicaDirectory } from '../base/failure.ts';
+import type { EngineHandle } from '../config/engine-handle.ts';
+import { ORDER_SPACE } from '../config/memory-budget.ts';
+import type { CheckedConfig } from '../config/store-config.ts';
+
+/** Limit of the index: two tables of 4 GiB, each enough for 429 million keys, and a header. Memory is taken as it grows. */
+const INDEX_BYTES_MAX = 8 * 1024 * 1024 * 1024 + 2048;
+
+/** Opens or creates the store in `config.dataDir`. Throws what opening throws. */
+export function openEngineStore(config: CheckedConfig, environment: Environment): LogStore {
+  const store = openConfiguredStore(config, environment);
+  try {
+    if (!config.follower && !config.readOnly && isFollowerOnly(store)) throw replicaDirectory(config.dataDir);
+    return store;
+  } catch (error) {
+    store.close();
+    throw error;
+  }
+}
+
+/** A replica claims its directory with the system key `only` of the name `follower`. */
+function isFollowerOnly(store: LogStore): boolean {
+  return store.system.head(systemKey('follower', utf8('only')))?.deleted === false;
+}
+
+function openConfiguredStore(config: CheckedConfig, environment: Environment): LogStore {
+  return openStore({
+    ...config,
+    fileSystem: environment.fileSystem,
+    directory: absolute(config.dataDir),
+    // Only an index with a memory budget finds keys through footers, and then they are made in any case.
+    recordsSealedAtOnce: 0,
+    indexBytesMax: INDEX_BYTES_MAX,
+    orderedBytesMax: config.ordered ? ORDER_SPACE * config.orderMemoryBudget : 0,
+    compaction: {
+      garbageRatio: config.compactionGarbageRatio,
+      tombstoneGraceMs: config.tombstoneGraceMs,
+      historyMs: config.historyMs,
+      historyBytes: config.historyBytes,
+    },
+    allocate: (bytes) => new SharedArrayBuffer(bytes),
+    startCommitRunner: config.workerThreads > 0 ? environment.startCommitThread : undefined,
+    syncIntervalMs: config.fsyncIntervalMs,
+    now: environment.systemTime,
+    monotonicTime: environment.monotonicTime,
+    randomBytes: environment.randomBytes,
+    ...environment.storeLimits,
+  });
+}
+
+/** Makes the path absolute, so that it stays valid if the process changes its working directory. */
+function absolute(path: string): string {
+  return isAbsolute(path) ? path : resolve(path);
+}
+
+/** Joins the store of an engine that was shared. Throws what joining throws. */
+export function attachEngineStore(handle: EngineHandle, environment: Environment): LogStore {
+  const { fileSystem, systemTime: now, randomBytes } = environment;
+  return attachStore(handle.store, { fileSystem, now, randomBytes });
+}

@@ -1,0 +1,41 @@
+/**
+ * The names of packages that have system keys in the store: a resize has to move those keys too. The first shard has a record of
+ * each, from before the first of its keys.
+ */
+import type { BatchCommand } from '@htkv/state';
+import { splitSystemKey } from '@htkv/state';
+
+import { setRecord } from '../records/records.ts';
+import type { Shard } from './shard.ts';
+
+const PREFIX = 'system/';
+const NOTHING = new Uint8Array(0);
+
+export class SystemNames {
+  readonly #known = new Set<string>();
+
+  /** Resolves when all names in a batch are noted; undefined if they are. */
+  note(first: Shard, { commands }: BatchCommand): Promise<void> | undefined {
+    const unknown = new Set<string>();
+    for (const { key, system } of commands) {
+      if (system === undefined) continue;
+      const { name } = splitSystemKey(key);
+      if (!this.#known.has(name)) unknown.add(name);
+    }
+    return unknown.size === 0 ? undefined : this.#add(first, unknown);
+  }
+
+  async #add(first: Shard, names: ReadonlySet<string>): Promise<void> {
+    const records = Array.from(names, (name) => setRecord(PREFIX + name, NOTHING));
+    await first.records.commit(records, { durability: 'disk' });
+    for (const name of names) this.#known.add(name);
+  }
+}
+
+export async function systemNamesIn({ records }: Shard): Promise<string[]> {
+  const text = new TextDecoder();
+  const names: string[] = [];
+  // Not at once: the first range may have to put all keys in order.
+  for await (const key of records.keys({ prefix: PREFIX })) names.push(text.decode(key).slice(PREFIX.length));
+  return names;
+}

@@ -1,0 +1,176 @@
+/** Opens the shards of a store: finds out how many there are, and completes what a crash has interrupted. */
+import type { Awaitable, KvStore } from '@htkv/engine';
+import { firstForm, ArgumentTypeError } from '@htkv/state';
+
+import { recordCorrupt, shardMissing, wrongShard } from '../base/failure.ts';
+import { run } from '../base/steps.ts';
+import { completeBatches, completeRecord, type BatchTurn } from '../commit/complete-batches.ts';
+import { LayoutBoard } from '../placement/layout-board.ts';
+import { Layout, SHARDS_MAX } from '../placement/layout.ts';
+import { BATCHES, deleteRecord, RECORDS, setRecord } from '../records/records.ts';
+import { nextTurn } from '../resize/pace.ts';
+import type { EngineShard } from '../shard/engine-shard.ts';
+import type { Shard } from '../shard/shard.ts';
+import { checkShardStore, isStore, type Shards } from '../shard/shards.ts';
+
+/** Opens the shard with this index, which may be new. */
+export type OpenShard = (index: number) => Awaitable<KvStore>;
+
+/** In the first shard: the numbers of shards, of which the second is different while keys move, and the serial of the layout. */
+const LAYOUT = 'layout';
+/**
+ * In each shard: the store that it belongs to, its index there, and each time that it was made part of the store, the serial of the
+ * layout and the place in its commit order.
+ */
+const PLACE = 'place';
+
+const text = new TextDecoder();
+const bytes = new TextEncoder();
+
+export async function openShards(shards: Shards, open: OpenShard | undefined): Promise<LayoutBoard> {
+  const first = shards.all[0];
+  if (first === undefined) throw new ArgumentTypeError('expected at least one shard, got none');
+  const saved = await readNumbers(first);
+  const layout = saved ?? Layout.of(shards.all.length, shards.all.length);
+  await addShards(shards, layout.width, open);
+  if (saved === undefined) {
+    await claimShards(shards, 0, layout, { run: 0, turn: 0 });
+    await saveLayout(shards, layout);
+  } else {
+    await checkPlaces(shards, layout.width);
+    // Those beyond wait for a resize, but snapshots and the completion of batches already read them.
+    for (const { store, index } of shards.all.slice(layout.width)) await checkClaimable(first, store, index);
+  }
+  const { slots, run: lastRun } = await run(completeBatches(shards.all));
+  await forgetBatches(shards.all, slots, lastRun);
+  return LayoutBoard.create(layout, lastRun + 1);
+}
+
+/** Opens shards until there are `count`. */
+export async function addShards(shards: Shards, count: number, open: OpenShard | undefined): Promise<void> {
+  const found = shards.all.length;
+  if (found < count && open === undefined) throw shardMissing(count, found);
+  for (let index = found; index < count; index += 1) {
+    shards.add(await open!(index));
+    // Opening an engine keeps the thread busy for some milliseconds.
+    await nextTurn();
+  }
+}
+
+/** As `open`, for a resize: a store that cannot become a shard is closed again, and never gets among them. */
+export function openingClaimable({ all }: Shards, open: OpenShard): OpenShard {
+  return async (index) => {
+    const store = await open(index);
+    try {
+      checkShardStore(store);
+      await checkClaimable(all[0]!, store, index);
+    } catch (error) {
+      if (isStore(store) && !all.some((shard) => shard.store === store)) await store.close();
+      throw error;
+    }
+    return store;
+  };
+}
+
+export async function saveLayout({ all }: Shards, { from, to, serial }: Layout): Promise<void> {
+  const numbers = [from, to, serial];
+  await all[0]!.records.commit([setRecord(LAYOUT, bytes.encode(numbers.join(' ')))], { durability: 'disk' });
+}
+
+/**
+ * Makes shards part of the store. Their next versions are higher than all before, so that a key that moves or is made anew
+ * never has a version a second time. No batch up to `last` is incomplete in them.
+ */
+export async function claimShards(
+  { all }: Shards,
+  from: number,
+  { serial }: Layout,
+  last: BatchTurn,
+): Promise<void> {
+  const store = (await placeOf(all[0]!))?.store ?? crypto.randomUUID();
+  for (const shard of all.slice(from)) {
+    const place = await checkClaimable(all[0]!, shard.store, shard.index);
+    const version = Math.max(...all.map((each) => each.nextVersion() ?? 0));
+    const claims = [...(place?.claims ?? []), `${serial}:${shard.position}`];
+    const record = bytes.encode(`${store} ${shard.index} ${claims.join(',')}`);
+    // One that was a shard before has records of batches of that time, and others still have its parts of them. These must not
+    // be applied again: they would delete keys that come back.
+    const batches = await shard.records.keys({ prefix: BATCHES }).toArray();
+    const commands = [
+      ...batches.map((name) => deleteRecord(text.decode(name))),
+      completeRecord(last),
+      setRecord(PLACE, record, version === 0 ? undefined : version),
+    ];
+    await shard.records.commit(commands, { durability: 'disk' });
+  }
+}
+
+/** Forgets batches that are complete. First each shard notes that they are, in case a crash leaves some of the records. */
+export async function forgetBatches(
+  shards: readonly Shard[],
+  slots: ReadonlySet<string>,
+  lastRun: number,
+): Promise<void> {
+  if (slots.size === 0) return;
+  const complete = completeRecord({ run: lastRun, turn: Number.POSITIVE_INFINITY });
+  await Promise.all(shards.map(({ records }) => records.commit([complete], { durability: 'disk' })));
+  const deletes = Array.from(slots, (name) => deleteRecord(name));
+  for (const { records } of shards) await records.commit(deletes, { durability: 'memory' });
+}
+
+async function readNumbers(first: Shard): Promise<Layout | undefined> {
+  const record = await first.records.get(LAYOUT);
+  if (record === undefined) return undefined;
+  const [from = 0, to = from, serial = 0] = text
+    .decode(firstForm(record, 'the layout of shards'))
+    .split(' ')
+    .map(Number);
+  const isCount = (count: number): boolean => Number.isInteger(count) && count >= 1 && count <= SHARDS_MAX;
+  if (!isCount(from) || !isCount(to)) throw recordCorrupt('the number of shards');
+  return Layout.of(from, to, serial);
+}
+
+/** Throws `SHARDING_WRONG_SHARD` unless `store` is empty, or had this index beside `first`; then it returns that record. */
+async function checkClaimable(first: Shard, store: KvStore, index: number): Promise<ShardRecord | undefined> {
+  const place = readPlace(await store.system(RECORDS).get(PLACE));
+  if (place === undefined) {
+    if ((await store.keys({ limit: 1 }).toArray()).length === 0) return undefined;
+    throw wrongShard(index, 'a store that has keys of its own');
+  }
+  const isOurs = place.store === (await placeOf(first))?.store;
+  if (isOurs && place.index === index) return place;
+  throw wrongShard(index, `shard ${place.index} of ${isOurs ? 'it' : 'another'}`);
+}
+
+async function checkPlaces({ all }: Shards, count: number): Promise<void> {
+  const first = await placeOf(all[0]!);
+  for (const shard of all.slice(0, count)) {
+    const place = await placeOf(shard);
+    if (place === undefined) throw wrongShard(shard.index, 'a store that never was one');
+    if (place.store !== first?.store) throw wrongShard(shard.index, 'one of another store');
+    if (place.index !== shard.index) throw wrongShard(shard.index, `shard ${place.index}`);
+  }
+}
+
+/** Where the changes of a shard begin that was made part of the store behind the layout with this serial. */
+export function beginOf({ records }: EngineShard, serial: number): number {
+  const claims = readPlace(records.get(PLACE))?.claims.map((claim) => claim.split(':').map(Number)) ?? [];
+  return claims.find(([claimed = 0]) => Layout.isLater(claimed, serial))?.[1] ?? 0;
+}
+
+async function placeOf({ records }: Shard): Promise<ShardRecord | undefined> {
+  return readPlace(await records.get(PLACE));
+}
+
+interface ShardRecord {
+  readonly store: string;
+  readonly index: number;
+  readonly claims: readonly string[];
+}
+
+function readPlace(record: Uint8Array | undefined): ShardRecord | undefined {
+  if (record === undefined) return undefined;
+  const [store, index, claims] = text.decode(firstForm(record, 'the identity of a shard')).split(' ');
+  if (store === undefined || index === undefined) throw recordCorrupt('the place of a shard');
+  return { store, index: Number(index), claims: claims?.split(',') ?? [] };
+}

@@ -1,0 +1,75 @@
+/** Changes the number of shards while the store is in use. Only keys that belong to another shard by the new number move. */
+import type { PartWriting } from '../commit/apply-parts.ts';
+import { keyHash } from '../placement/key-hash.ts';
+import type { Layout } from '../placement/layout.ts';
+import { placedKey, type PlacedKey } from '../placement/placed-key.ts';
+import { moveKeys } from '../resize/move-keys.ts';
+import { nextTurn, Pace } from '../resize/pace.ts';
+import type { Shard } from '../shard/shard.ts';
+import { systemNamesIn } from '../shard/system-names.ts';
+import type { ShardGroup } from './shard-group.ts';
+
+/** Keys that are looked at together. */
+const KEYS_PER_STEP = 256;
+
+/**
+ * Moves every key that has to, and resolves when that is on disk. `isOver` tells whether the store closes; then the rest is
+ * moved when it is opened again.
+ */
+export async function moveAll(group: ShardGroup, layout: Layout, isOver: () => boolean): Promise<boolean> {
+  const names = [undefined, ...(await systemNamesIn(group.shards.at(0)))];
+  for (const shard of group.inReadingOrder(layout)) {
+    const loses = layout.to > layout.from ? shard.index < layout.from : shard.index >= layout.to;
+    if (!loses) continue;
+    for (const name of names) if (!(await moveFrom(group, shard, name, layout, isOver))) return false;
+  }
+  await Promise.all(group.shards.all.map((shard) => shard.settled('disk')));
+  return true;
+}
+
+/** Moves the keys of a package, or with an undefined `name` those of users. */
+async function moveFrom(
+  group: ShardGroup,
+  source: Shard,
+  name: string | undefined,
+  layout: Layout,
+  isOver: () => boolean,
+): Promise<boolean> {
+  const store = name === undefined ? source.store : source.store.system(name);
+  const pace = new Pace();
+  let gt: Uint8Array | undefined;
+  for (;;) {
+    if (isOver()) return false;
+    const range = gt === undefined ? { limit: KEYS_PER_STEP } : { gt, limit: KEYS_PER_STEP };
+    const keys: Uint8Array[] = [];
+    // Not at once: the first range may have to put all keys in order.
+    for await (const key of store.keys(range)) keys.push(key);
+    for (const [index, moving] of Map.groupBy(keys, (key) => layout.target(keyHash(key)))) {
+      if (index === source.index) continue;
+      const placed = moving.map((key) => placedKey(name, key));
+      await moveTo(group, pace, group.writingBy(layout), source, group.shards.at(index), placed);
+    }
+    if (keys.length < KEYS_PER_STEP) return true;
+    gt = keys.at(-1);
+    await nextTurn();
+  }
+}
+
+async function moveTo(
+  group: ShardGroup,
+  pace: Pace,
+  writing: PartWriting,
+  source: Shard,
+  target: Shard,
+  keys: readonly PlacedKey[],
+): Promise<void> {
+  for (let rest = keys; rest.length > 0;) {
+    const moving = rest.slice(0, pace.keys);
+    const begin = performance.now();
+    const steps = group.alone([source, target], () => moveKeys(writing, source, target, moving));
+    const count = await group.run(steps);
+    pace.note(count, performance.now() - begin);
+    rest = rest.slice(count);
+    await nextTurn();
+  }
+}

@@ -1,0 +1,322 @@
+/**
+ * The shards of a store with everything that their threads share: where keys lie, running writes, and batches over several
+ * shards. The calls of a store are built on it.
+ */
+import type { Awaitable, Commit, CommitOptions, Durability, KvStore, SingleInput } from '@htkv/engine';
+
+import { notSupported } from '../base/failure.ts';
+import { run, runAtOnce, wait, type Steps } from '../base/steps.ts';
+import type { PartWriting } from '../commit/apply-parts.ts';
+import { BatchSlots } from '../commit/batch-slots.ts';
+import { commitAcross, type BatchResult, type ShardedBatch } from '../commit/commit-across.ts';
+import { completeIfNeeded } from '../commit/complete-batches.ts';
+import { keyHash } from '../placement/key-hash.ts';
+import type { LayoutBoard, Writer } from '../placement/layout-board.ts';
+import type { Layout } from '../placement/layout.ts';
+import { findIn, placeHash, type PlacedKey } from '../placement/placed-key.ts';
+import { moveKeys } from '../resize/move-keys.ts';
+import type { EngineShard } from '../shard/engine-shard.ts';
+import type { Shard } from '../shard/shard.ts';
+import type { Shards } from '../shard/shards.ts';
+import { SystemNames } from '../shard/system-names.ts';
+import type { WatchedShards } from '../watch/merged-changes.ts';
+import { textBehind, type ShardPositions } from '../watch/position-text.ts';
+import { beginOf } from './open-shards.ts';
+
+/** Stands for a result: a batch must be completed first. */
+const INCOMPLETE = Symbol('incomplete');
+/** Stands for a result: there is a new layout. */
+const OUTDATED = Symbol('outdated');
+
+export class ShardGroup implements WatchedShards {
+  readonly shards: Shards;
+  readonly board: LayoutBoard;
+  readonly slots: BatchSlots;
+  readonly #names = new SystemNames();
+  readonly #waiting = new Set<() => void>();
+  /** End the calls for losses of each shard. */
+  readonly #stops: (() => void)[] = [];
+  isOpen = true;
+  /** Gets the shards that a layout has and this thread has not. */
+  readonly #reach: (count: number) => void;
+
+  constructor(shards: Shards, board: LayoutBoard, reach: (count: number) => void) {
+    this.shards = shards;
+    this.board = board;
+    this.slots = new BatchSlots(board);
+    this.#reach = reach;
+  }
+
+  /**
+   * Follows the rollbacks of engines whose device is full: the parts of batches that were rolled back are written again from
+   * the records in other shards, at once, or before the next batch if there is no room.
+   */
+  repairLosses(): void {
+    for (const { index, engine } of this.all.slice(this.#stops.length)) {
+      const repair = async (): Promise<void> => {
+        this.board.markUnfinished(index, true);
+        await this.run(this.alone(this.shards.all, () => wait(undefined)));
+      };
+      this.#stops.push(engine.onWritesLost(() => void repair().catch(() => undefined)));
+    }
+  }
+
+  /** Ends watches. */
+  end(): void {
+    this.isOpen = false;
+    for (const stop of this.#stops) stop();
+    for (const wake of this.#waiting) wake();
+  }
+
+  onEnd(wake: () => void): () => void {
+    this.#waiting.add(wake);
+    return () => void this.#waiting.delete(wake);
+  }
+
+  /** Only for shards that are engines. */
+  get all(): readonly EngineShard[] {
+    return this.shards.all as readonly EngineShard[];
+  }
+
+  beginOf(shard: EngineShard, serial: number): number {
+    return beginOf(shard, serial);
+  }
+
+  get layout(): Layout {
+    return this.#reached(this.board.layout);
+  }
+
+  /** The shards that hold keys. While keys move, those that they leave come first. */
+  inReadingOrder({ from, to, width }: Layout): readonly Shard[] {
+    const shards = this.shards.all.slice(0, width);
+    return from <= to ? shards : shards.reverse();
+  }
+
+  /** What `read` finds of a key: in its shard, or in the one that it is moved to. */
+  find<Found>(key: Uint8Array, read: (store: KvStore) => Awaitable<Found>): Awaitable<Found> {
+    const { layout } = this;
+    if (!this.shards.areEngines || layout.isMoving) return this.run(this.#search(key, read));
+    const found = read(this.shards.at(layout.source(keyHash(key))).store);
+    const isFound = !isMissing(found) || this.board.layout === layout;
+    return isFound ? found : this.run(this.#search(key, read));
+  }
+
+  *findBy<Found>(layout: Layout, key: Uint8Array, read: (store: KvStore) => Awaitable<Found>): Steps<Found> {
+    const hash = keyHash(key);
+    const [source, target] = [layout.source(hash), layout.target(hash)];
+    const found = yield* wait(read(this.shards.at(source).store));
+    return isMissing(found) && target !== source ? yield* wait(read(this.shards.at(target).store)) : found;
+  }
+
+  /** A key is only missing if it was looked for by one layout all the time. */
+  *#search<Found>(key: Uint8Array, read: (store: KvStore) => Awaitable<Found>): Steps<Found> {
+    for (;;) {
+      const { layout } = this;
+      const found = yield* this.findBy(layout, key, read);
+      if (!isMissing(found) || this.board.layout === layout) return found;
+    }
+  }
+
+  /** Runs steps; for engines at once. */
+  run<Result>(steps: Steps<Result>): Awaitable<Result> {
+    return this.shards.areEngines ? runAtOnce(steps) : run(steps);
+  }
+
+  /**
+   * Writes to the shard of `key`: `call` gets the store below it, and the key there. In an engine that has taken effect when this
+   * returns.
+   */
+  write<Result>(
+    key: Uint8Array,
+    call: (store: KvStore, key: Uint8Array) => Promise<Result>,
+  ): Promise<Result> {
+    const hash = keyHash(key);
+    const writer = this.#enter(hash);
+    const { layout } = writer;
+    const shard = this.shards.at(writer.shard);
+    const { place } = shard;
+    if (!shard.isImmediate || layout.isMoving) {
+      const write = (): Promise<Result> => call(place.base, place.keyInBase(key));
+      return this.#writeLater(key, shard, write, layout).finally(() => this.board.leave(writer));
+    }
+    try {
+      return call(place.base, place.keyInBase(key));
+    } finally {
+      this.board.leave(writer);
+    }
+  }
+
+  /** As {@link write}, for a batch. One that concerns a single shard costs what it costs there. */
+  async commit(batch: ShardedBatch, durability: Durability | undefined): Promise<Commit> {
+    const { commands, conditions = [], ranges = [], atomic, freesRoom } = batch;
+    const noted = this.#names.note(this.shards.at(0), batch);
+    if (noted !== undefined) await noted;
+    const keys: readonly PlacedKey[] = [...commands, ...conditions];
+    const writer = this.#enter(keys[0] === undefined ? 0 : placeHash(keys[0]));
+    const { layout } = writer;
+    const order = this.inReadingOrder(layout);
+    const home = (key: PlacedKey): Shard => this.shards.at(layout.target(placeHash(key)));
+    const concerned = ranges.length > 0 ? order : [...new Set(keys.map(home))];
+    const leave = (): void => this.board.leave(writer);
+    const before = this.positions;
+    if (concerned.length === 1 && ranges.length === 0 && !layout.isMoving) {
+      const shard = concerned[0]!;
+      const call = (): Promise<Commit> =>
+        shard.store.commit(commands, { atomic, conditions, durability, freesRoom });
+      const commit = await this.shards.write(shard, call, leave);
+      return { ...commit, sequence: textBehind(before, [[shard.index, commit.sequence]]) };
+    }
+    let result: Commit & BatchResult;
+    try {
+      result = await this.run(this.#commitAcross(batch, keys, layout, concerned, home, before));
+    } finally {
+      leave();
+    }
+    const { written, ...commit } = result;
+    // Each shard remembers the whole batch, so one is enough. But what the batch depends on has to be as durable as itself.
+    const isBlind = conditions.length === 0 && ranges.length === 0;
+    if (commit.applied) await this.#settled(isBlind ? lowestOf(written) : concerned, durability);
+    return commit;
+  }
+
+  /** A commit with a receipt, which only a store of one shard takes: no other knows the result before it writes. */
+  async commitWithReceipt(commands: readonly SingleInput[], options: CommitOptions): Promise<Commit> {
+    const writer = this.#enter(0);
+    const leave = (): void => this.board.leave(writer);
+    if (writer.layout.width > 1) {
+      leave();
+      throw notSupported('expected one shard for a commit with a receipt');
+    }
+    const shard = this.shards.at(0);
+    const before = this.positions;
+    const own = (commit: Commit): Commit => ({
+      ...commit,
+      sequence: textBehind(before, [[0, commit.sequence]]),
+    });
+    const receipt = {
+      ...options.receipt!,
+      describe: (commit: Commit) => options.receipt!.describe(own(commit)),
+    };
+    return own(
+      await this.shards.write(shard, () => shard.store.commit(commands, { ...options, receipt }), leave),
+    );
+  }
+
+  /** Runs steps while nothing else writes to these shards, and no batch in them is incomplete. */
+  *alone<Result>(shards: readonly Shard[], steps: () => Steps<Result>): Steps<Result> {
+    const { board } = this;
+    for (;;) {
+      const lone = function* (): Steps<Result | typeof INCOMPLETE> {
+        if (shards.some(({ index }) => board.isUnfinished(index))) return INCOMPLETE;
+        return yield* steps();
+      };
+      const result = yield* wait(this.shards.alone(shards, lone));
+      if (result !== INCOMPLETE) return result;
+      const { all } = this.shards;
+      yield* wait(this.shards.alone(all, () => completeIfNeeded(board, all)));
+    }
+  }
+
+  /** As {@link alone}, for all shards, with the layout by which keys lie then. */
+  *still<Result>(steps: (layout: Layout) => Steps<Result>): Steps<Result> {
+    const { board } = this;
+    for (;;) {
+      const { layout } = this;
+      const result = yield* this.alone(this.shards.all, function* (): Steps<Result | typeof OUTDATED> {
+        // A thread gets new shards only while it holds no lock.
+        return board.layout === layout ? yield* steps(layout) : OUTDATED;
+      });
+      if (result !== OUTDATED) return result;
+    }
+  }
+
+  get positions(): ShardPositions {
+    const { width, serial } = this.layout;
+    return { serial, places: this.shards.all.slice(0, width).map(({ position }) => position) };
+  }
+
+  writingBy(layout: Layout): PartWriting {
+    return { board: this.board, slots: this.slots, layout };
+  }
+
+  #enter(hash: number): Writer {
+    return this.board.enter((layout) => this.#reached(layout).target(hash));
+  }
+
+  #reached(layout: Layout): Layout {
+    if (layout.width > this.shards.all.length) this.#reach(layout.width);
+    return layout;
+  }
+
+  async #writeLater<Result>(
+    key: Uint8Array,
+    shard: Shard,
+    call: () => Promise<Result>,
+    layout: Layout,
+  ): Promise<Result> {
+    const isHome = layout.isMoving ? this.run(this.#bringHome([{ key }], layout)) : undefined;
+    if (isHome instanceof Promise) await isHome;
+    return this.shards.write(shard, call, () => undefined);
+  }
+
+  /** `before` are the positions from which the batch was begun. */
+  *#commitAcross(
+    batch: ShardedBatch,
+    keys: readonly PlacedKey[],
+    layout: Layout,
+    concerned: readonly Shard[],
+    home: (key: PlacedKey) => Shard,
+    before: ShardPositions,
+  ): Steps<Commit & BatchResult> {
+    const writing = this.writingBy(layout);
+    const shards = this.inReadingOrder(layout);
+    let all = concerned;
+    let left: ((key: PlacedKey) => Shard) | undefined;
+    if (layout.isMoving) {
+      yield* this.#bringHome(keys, layout);
+      const leave = (key: PlacedKey): Shard => this.shards.at(layout.source(placeHash(key)));
+      left = leave;
+      all = [...new Set([...concerned, ...keys.map(leave)])];
+    }
+    return yield* this.alone(all, function* () {
+      const result = yield* commitAcross(writing, { shards, home, left }, batch);
+      // Others may have written to other shards in between, which a watch from here on has to show.
+      const sequence = textBehind(
+        before,
+        all.map(({ index, position }) => [index, position]),
+      );
+      return { ...result, sequence };
+    });
+  }
+
+  /** Moves keys to their new shards, so that they can be written there. Requires that the layout stays. */
+  *#bringHome(keys: readonly PlacedKey[], layout: Layout): Steps<void> {
+    for (const key of keys) {
+      const hash = placeHash(key);
+      const [source, target] = [this.shards.at(layout.source(hash)), this.shards.at(layout.target(hash))];
+      if (source === target) continue;
+      const [store, own] = findIn(source.store, key);
+      if (!(yield* wait(store.has(own)))) continue;
+      yield* this.alone([source, target], () => moveKeys(this.writingBy(layout), source, target, [key]));
+    }
+  }
+
+  /** Resolves when everything in these shards has the durability. */
+  async #settled(shards: readonly Shard[], durability: Durability | undefined): Promise<void> {
+    const settled = await Promise.allSettled(shards.map((shard) => shard.settled(durability)));
+    const failed = settled.find(({ status }) => status === 'rejected');
+    if (failed === undefined) return;
+    // A shard may have taken its part back, and others not.
+    for (const { index } of shards) this.board.markUnfinished(index, true);
+    throw (failed as PromiseRejectedResult).reason;
+  }
+}
+
+/** Batches that are made at the same time most likely wait for the same shard, and share its sync. */
+function lowestOf(shards: readonly Shard[]): readonly Shard[] {
+  return shards.toSorted((left, right) => left.index - right.index).slice(0, 1);
+}
+
+function isMissing(found: unknown): boolean {
+  return found === undefined || found === false;
+}

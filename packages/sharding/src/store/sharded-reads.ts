@@ -1,0 +1,141 @@
+/**
+ * The reads of a sharded store. Those of one key ask one shard. Those of several keys show no part of a batch without the rest.
+ * Ranges are read from all shards and merged.
+ */
+import type { Awaitable, BytesLike, Entry, KvStore, RangeOptions, StoreRange } from '@htkv/engine';
+import { allKeyBytes, BaseStore, keyBytes } from '@htkv/engine/store';
+
+import { storeClosed } from '../base/failure.ts';
+import type { Steps } from '../base/steps.ts';
+import type { Layout } from '../placement/layout.ts';
+import { MergedRange } from '../range/merged-range.ts';
+import { readPart, versionPairs, type MergedPart, type ReadPairs } from '../range/read-merged.ts';
+import type { ShardGroup } from './shard-group.ts';
+
+const fullPairs: ReadPairs<Entry> = (store, range) => store.fullEntries(range).toArray();
+
+export abstract class ShardedReads extends BaseStore {
+  readonly #group: ShardGroup;
+  #isClosed = false;
+
+  /** Takes a {@link ShardGroup}. The type does not say so, because the parts of a store are internal. */
+  constructor(group: object) {
+    super();
+    this.#group = group as ShardGroup;
+  }
+
+  override get(key: BytesLike): Awaitable<Uint8Array | undefined> {
+    return this.#find(key, (store, bytes) => store.get(bytes));
+  }
+
+  override getEntry(key: BytesLike): Awaitable<Entry | undefined> {
+    return this.#find(key, (store, bytes) => store.getEntry(bytes));
+  }
+
+  override has(key: BytesLike): Awaitable<boolean> {
+    return this.#find(key, (store, bytes) => store.has(bytes));
+  }
+
+  override getMany(keys: Iterable<BytesLike>): Promise<(Uint8Array | undefined)[]> {
+    return this.#findAll(keys, (store, bytes) => store.get(bytes));
+  }
+
+  override hasMany(keys: Iterable<BytesLike>): Promise<boolean[]> {
+    return this.#findAll(keys, (store, bytes) => store.has(bytes));
+  }
+
+  override versions(range?: RangeOptions): StoreRange<[key: Uint8Array, version: number]> {
+    return this.#range(versionPairs, range, (key, version) => [key, version]);
+  }
+
+  override fullEntries(range?: RangeOptions): StoreRange<[key: Uint8Array, entry: Entry]> {
+    return this.#range(fullPairs, range, (key, entry) => [key, entry]);
+  }
+
+  override async count(range: RangeOptions = {}): Promise<number> {
+    this.requireOpen();
+    const { layout } = this.#group;
+    if (!layout.isMoving) {
+      const shards = this.#group.inReadingOrder(layout);
+      const counts = await Promise.all(shards.map(async ({ store }) => this.partOf(store).count(range)));
+      const sum = counts.reduce((left, right) => left + right, 0);
+      if (this.#group.layout === layout) return Math.min(sum, range.limit ?? sum);
+    }
+    let count = 0;
+    for await (const _ of this.versions(range)) count += 1;
+    return count;
+  }
+
+  /** Engines have a clock of their own, by which their entries expire. */
+  protected override now(): number {
+    const { shards, all } = this.#group;
+    return shards.areEngines ? all[0]!.engine.readWith(({ timestamp }) => timestamp) : super.now();
+  }
+
+  /** What is read of a shard. */
+  protected partOf(shard: KvStore): KvStore {
+    return shard;
+  }
+
+  /** Throws `SHARDING_CLOSED`. */
+  protected requireOpen(): void {
+    if (this.#isClosed) throw storeClosed();
+  }
+
+  protected end(): void {
+    this.#isClosed = true;
+  }
+
+  #find<Found>(
+    key: BytesLike,
+    read: (store: KvStore, key: Uint8Array) => Awaitable<Found>,
+  ): Awaitable<Found> {
+    this.requireOpen();
+    const bytes = keyBytes(key);
+    return this.#group.find(bytes, (store) => read(this.partOf(store), bytes));
+  }
+
+  async #findAll<Found>(
+    keys: Iterable<BytesLike>,
+    read: (store: KvStore, key: Uint8Array) => Awaitable<Found>,
+  ): Promise<Found[]> {
+    this.requireOpen();
+    const group = this.#group;
+    const all = allKeyBytes(keys);
+    const partOf = (store: KvStore): KvStore => this.partOf(store);
+    const steps = function* (layout: Layout): Steps<Found[]> {
+      const found: Found[] = [];
+      for (const key of all)
+        found.push(yield* group.findBy(layout, key, (store) => read(partOf(store), key)));
+      return found;
+    };
+    return group.run(group.still(steps));
+  }
+
+  #range<Content, Item>(
+    read: ReadPairs<Content>,
+    range: RangeOptions = {},
+    toItem: (key: Uint8Array, content: Content) => Item,
+  ): StoreRange<Item> {
+    this.requireOpen();
+    const group = this.#group;
+    // Throws what is wrong with the range.
+    group.shards.at(0).store.keys(range);
+    const readPartOf: ReadPairs<Content> = (store, part) => read(this.partOf(store), part);
+    const steps = function* (rest: RangeOptions): Steps<MergedPart<Content>> {
+      for (;;) {
+        const { layout } = group;
+        const part = yield* readPart(group.inReadingOrder(layout), readPartOf, rest);
+        if (group.layout === layout) return part;
+      }
+    };
+    return new MergedRange(
+      (rest) => {
+        this.requireOpen();
+        return group.run(steps(rest));
+      },
+      range,
+      toItem,
+    );
+  }
+}

@@ -1,0 +1,354 @@
+/**
+ * Several stores as one. Each key lies in one of them, chosen by a hash, so threads that write to different keys rarely wait
+ * for each other. It grows while it is in use.
+ */
+import {
+  commitCommand,
+  SourceStream,
+  SubmittedWrites,
+  type ApplyOutcome,
+  type BytesLike,
+  type Commit,
+  type CommitOptions,
+  type ExpiryOptions,
+  type DeleteOptions,
+  type DurabilityOption,
+  type Entry,
+  type KvStore,
+  type Position,
+  type PutOptions,
+  type SingleInput,
+  type StoreSupport,
+  type StoreWatch,
+  type ValueChange,
+  type StoreTransaction,
+  type TransactionOptions,
+  type WatchOptions,
+} from '@htkv/engine';
+import { checkFollow, checkKnownOptions, keyBytes } from '@htkv/engine/store';
+import { ArgumentRangeError, ArgumentTypeError, systemPrefix, type BatchCommand } from '@htkv/state';
+
+import { notSupported, storeClosed } from '../base/failure.ts';
+import { runAtOnce, wait } from '../base/steps.ts';
+import { completeBatches } from '../commit/complete-batches.ts';
+import { keyHash } from '../placement/key-hash.ts';
+import { LayoutBoard } from '../placement/layout-board.ts';
+import { SHARDS_MAX, type Layout } from '../placement/layout.ts';
+import type { EngineShard } from '../shard/engine-shard.ts';
+import { Shards } from '../shard/shards.ts';
+import { ShardedSnapshot } from '../snapshot/sharded-snapshot.ts';
+import { MergedChanges } from '../watch/merged-changes.ts';
+import { positionsOf, type ShardPositions } from '../watch/position-text.ts';
+import { attachShards, checkHandle, ShardedHandles, type ShardedHandle } from './handle.ts';
+import {
+  addShards,
+  claimShards,
+  forgetBatches,
+  openingClaimable,
+  openShards,
+  saveLayout,
+  type OpenShard,
+} from './open-shards.ts';
+import { moveAll } from './resize.ts';
+import { ShardGroup } from './shard-group.ts';
+import { ShardedReads } from './sharded-reads.ts';
+import { ShardedSystem } from './sharded-system.ts';
+
+export interface ShardedOptions {
+  /** Opens a shard that is not among those given: one that an earlier `resize` has added, or a new one. */
+  readonly open?: OpenShard | undefined;
+}
+
+export class ShardedStore extends ShardedReads {
+  readonly #group: ShardGroup;
+  /** Undefined in a thread that has joined. */
+  readonly #open: OpenShard | undefined;
+  readonly #isOpener: boolean;
+  readonly #transactions: SubmittedWrites;
+  /** One for each name: it holds the locks by which changes of one key take turns. */
+  readonly #systems = new Map<string, KvStore>();
+  #handles: ShardedHandles | undefined;
+  /** Settles when the last resize has ended. */
+  #resizing: Promise<void> = Promise.resolve();
+  #closing: Promise<void> | undefined;
+
+  private constructor(group: ShardGroup, isOpener: boolean, open: OpenShard | undefined) {
+    super(group);
+    this.#group = group;
+    this.#isOpener = isOpener;
+    this.#open = open;
+    const submit = async (batch: BatchCommand, options: DurabilityOption): Promise<readonly ApplyOutcome[]> =>
+      (await group.commit(batch, options.durability)).outcomes;
+    // Transactions take snapshots and submit batches, and need no more of a reader and a submitter.
+    this.#transactions = new SubmittedWrites(
+      { snapshot: () => this.snapshot() } as never,
+      { submit } as never,
+    );
+  }
+
+  /**
+   * Opens stores as one. They are always the same ones in the same order; `close` closes them. A resize that was interrupted goes
+   * on by itself.
+   */
+  static async open(stores: readonly KvStore[], options: ShardedOptions = {}): Promise<ShardedStore> {
+    checkKnownOptions(options, ['open'], 'options');
+    if (!Array.isArray(stores)) throw new ArgumentTypeError('expected an array of stores');
+    if (stores.length > SHARDS_MAX) {
+      throw new ArgumentRangeError(`expected at most ${SHARDS_MAX} shards, got ${stores.length}`);
+    }
+    if (options.open !== undefined && typeof options.open !== 'function') {
+      throw new ArgumentTypeError(`expected open to be a function, got ${typeof options.open}`);
+    }
+    const shards = new Shards();
+    for (const store of stores) shards.add(store);
+    const board = await openShards(shards, options.open).catch(async (error: unknown) => {
+      // The caller has no others to close.
+      for (const { store } of shards.all.slice(stores.length)) await store.close();
+      throw error;
+    });
+    const group = new ShardGroup(shards, board, () => undefined);
+    if (shards.areEngines) group.repairLosses();
+    const opened = new ShardedStore(group, true, options.open);
+    if (board.layout.isMoving) {
+      opened.#resizing = opened.#move();
+      // `resize` and `close` report what it fails with.
+      opened.#resizing.catch(() => undefined);
+    }
+    return opened;
+  }
+
+  /** Joins a store that the main thread has opened, from a worker thread; see `attach` of an engine. */
+  static attach(handle: ShardedHandle): ShardedStore {
+    checkHandle(handle);
+    const shards = new Shards();
+    const reach = (count: number): void => attachShards(shards, handle.shards, handle.channel, count);
+    const group = new ShardGroup(shards, new LayoutBoard(handle.board), reach);
+    shards.isShared = true;
+    reach(group.board.layout.width);
+    return new ShardedStore(group, false, undefined);
+  }
+
+  /** The handle for {@link attach}. Throws `ENGINE_UNSUPPORTED` unless the shards are engines, and as their `share`. */
+  share(): ShardedHandle {
+    this.requireOpen();
+    const { shards, board } = this.#group;
+    if (!shards.areWholeEngines || !this.#isOpener) {
+      throw notSupported('expected engines as shards, opened in this thread');
+    }
+    shards.isShared = true;
+    this.#handles ??= new ShardedHandles(shards, board.memory);
+    return this.#handles.handle;
+  }
+
+  get supports(): StoreSupport {
+    const all = this.#group.shards.all.map(({ store }) => store.supports);
+    return {
+      writes: all.every(({ writes }) => writes),
+      ranges: all.every(({ ranges }) => ranges),
+      watch: this.#group.shards.areWatched,
+      watchOrder: 'key',
+      synchronous: false,
+      systemKeys: true,
+      receipts: this.shardCount === 1 && all[0]!.receipts === true,
+    };
+  }
+
+  override system(name: string): KvStore {
+    // What is wrong with the name is told at once.
+    systemPrefix(name);
+    const system =
+      this.#systems.get(name) ?? new ShardedSystem(this.#group, this, name, () => this.requireOpen());
+    this.#systems.set(name, system);
+    return system;
+  }
+
+  /** Whether the shards are engines, which {@link snapshot} needs. */
+  get hasSnapshots(): boolean {
+    return this.#group.shards.areEngines;
+  }
+
+  /**
+   * The current state of all shards, until it is disposed; it never shows a part of a batch. Only if the shards are engines;
+   * else throws `ENGINE_UNSUPPORTED`.
+   */
+  snapshot(): ShardedSnapshot {
+    this.requireOpen();
+    const group = this.#group;
+    if (!group.shards.areEngines)
+      throw notSupported('expected engines as shards: other stores have no snapshots');
+    const take = (layout: Layout): ShardedSnapshot => {
+      const views = group.shards.all.map((shard) => (shard as EngineShard).snapshot());
+      return new ShardedSnapshot(views, layout);
+    };
+    return runAtOnce(group.still((layout) => wait(take(layout))));
+  }
+
+  /** The stores that it is made of, by index. For packages above it: a write past the sharded store may be lost. */
+  get shards(): readonly KvStore[] {
+    const { width } = this.#group.layout;
+    return this.#group.shards.all.slice(0, width).map(({ store }) => store);
+  }
+
+  /**
+   * The shards, or those that may have `key`. Reading each before the next one is taken misses no key that a resize moves
+   * meanwhile: shards that keys leave come first, and all come again if a resize has begun or ended.
+   */
+  *shardsToRead(key?: Uint8Array): Generator<KvStore, void, undefined> {
+    const group = this.#group;
+    const hash = key && keyHash(key);
+    for (let layout: Layout | undefined; layout !== group.layout;) {
+      this.requireOpen();
+      layout = group.layout;
+      const shards =
+        hash === undefined
+          ? group.inReadingOrder(layout)
+          : [layout.source(hash), layout.target(hash)].map((index) => group.shards.at(index));
+      for (const { store } of new Set(shards)) yield store;
+    }
+  }
+
+  /** The number of shards; while it changes, the new one. */
+  get shardCount(): number {
+    return this.#group.layout.to;
+  }
+
+  /**
+   * Changes the number of shards, and resolves when every key is where it belongs. Reads and writes go on. If it fails, or the
+   * process ends, the store works as before, and the next `open` or `resize` goes on. Rejects with `SHARDING_CLOSED` if the store is
+   * closed before the end.
+   */
+  async resize(count: number): Promise<void> {
+    this.requireOpen();
+    if (!this.#isOpener) throw notSupported('expected the thread that opened the store');
+    if (!Number.isInteger(count) || count < 1 || count > SHARDS_MAX) {
+      throw new ArgumentRangeError(`expected a number of shards from 1 to ${SHARDS_MAX}, got ${count}`);
+    }
+    const before = this.#resizing;
+    const resizing = (async () => {
+      await before.catch(() => undefined);
+      this.requireOpen();
+      if (this.#group.layout.isMoving) await this.#move();
+      if (this.#group.layout.to === count) return;
+      await this.#begin(count);
+      await this.#move();
+      if (this.#group.layout.isMoving) throw storeClosed();
+    })();
+    this.#resizing = resizing;
+    await resizing;
+  }
+
+  async commit(commands: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
+    this.requireOpen();
+    if (options?.receipt !== undefined) return this.#group.commitWithReceipt(commands, options);
+    return this.#group.commit(commitCommand(commands, options), options.durability);
+  }
+
+  override put(key: BytesLike, value: BytesLike, options?: PutOptions): Promise<ApplyOutcome> {
+    return this.#write(key, (store, bytes) => store.put(bytes, value, options));
+  }
+
+  override delete(key: BytesLike, options?: DeleteOptions): Promise<ApplyOutcome> {
+    return this.#write(key, (store, bytes) => store.delete(bytes, options));
+  }
+
+  override increment(key: BytesLike, by?: number, options?: DurabilityOption): Promise<number> {
+    return this.#write(key, (store, bytes) => store.increment(bytes, by, options));
+  }
+
+  override update(key: BytesLike, change: ValueChange, options?: ExpiryOptions): Promise<Uint8Array> {
+    return this.#write(key, (store, bytes) => store.update(bytes, change, options));
+  }
+
+  override consume(key: BytesLike, options?: DurabilityOption): Promise<Entry | undefined> {
+    return this.#write(key, (store, bytes) => store.consume(bytes, options));
+  }
+
+  /** Its reads are of one snapshot, as in an engine; if the shards are other stores, they are checked at the end. */
+  override transaction<Result>(
+    body: (transaction: StoreTransaction) => Result | Promise<Result>,
+    options?: TransactionOptions,
+  ): Promise<Result> {
+    return this.#group.shards.areEngines
+      ? this.#transactions.transaction(body, options)
+      : super.transaction(body, options);
+  }
+
+  /** Resolves when everything so far is on disk. */
+  async flush(): Promise<void> {
+    this.requireOpen();
+    await Promise.all(this.#group.shards.all.map((shard) => shard.settled('disk')));
+  }
+
+  /** Only if the shards are engines, or parts of users' keys in some; else throws `ENGINE_UNSUPPORTED`. */
+  watch(options: WatchOptions<Position> = {}): StoreWatch {
+    this.requireOpen();
+    const group = this.#group;
+    if (!group.shards.areWatched) throw notSupported('expected engines as shards: others cannot be watched');
+    checkFollow(options);
+    const { since, signal, persistent, ...filter } = options;
+    // Between two batches, so that none is seen in part.
+    const now = (): ShardPositions => runAtOnce(group.still(() => wait(group.positions)));
+    const source = new MergedChanges(group, filter, since === undefined ? now() : positionsOf(since));
+    return new SourceStream(source, { signal, persistent });
+  }
+
+  /** Leaves or ends the store, and closes the shards. Every call resolves when that is done. */
+  close(): Promise<void> {
+    this.#closing ??= this.#close();
+    return this.#closing;
+  }
+
+  async #close(): Promise<void> {
+    this.end();
+    this.#group.end();
+    this.#handles?.close();
+    const { all } = this.#group.shards;
+    await this.#resizing.catch(() => undefined);
+    try {
+      // Other threads may still write batches; then the next opening forgets them.
+      if (!this.#group.shards.isShared && this.supports.writes) {
+        const complete = this.#group.alone(all, () => completeBatches(all));
+        const { slots, run: lastRun } = await this.#group.run(complete);
+        await forgetBatches(all, slots, lastRun);
+      }
+    } finally {
+      await Promise.all(all.map(({ store }) => store.close()));
+    }
+  }
+
+  #write<Result>(
+    key: BytesLike,
+    call: (store: KvStore, key: Uint8Array) => Promise<Result>,
+  ): Promise<Result> {
+    try {
+      this.requireOpen();
+      return this.#group.write(keyBytes(key), call);
+    } catch (error) {
+      return Promise.reject(asError(error));
+    }
+  }
+
+  /** From now on keys have two numbers of shards. */
+  async #begin(count: number): Promise<void> {
+    const { shards, layout, board } = this.#group;
+    await addShards(shards, count, this.#open && openingClaimable(shards, this.#open));
+    if (shards.areEngines) this.#group.repairLosses();
+    const next = layout.next(layout.to, count);
+    await claimShards(shards, layout.to, next, { run: board.run, turn: board.nextTurn() });
+    await saveLayout(shards, next);
+    await board.change(next);
+  }
+
+  /** Moves every key, and ends with the new number of shards. */
+  async #move(): Promise<void> {
+    const { shards, layout, board } = this.#group;
+    if (!(await moveAll(this.#group, layout, () => this.#closing !== undefined))) return;
+    const next = layout.next(layout.to, layout.to);
+    await saveLayout(shards, next);
+    await board.change(next);
+  }
+}
+
+function asError(thrown: unknown): Error {
+  return thrown as Error;
+}

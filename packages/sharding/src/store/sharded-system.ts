@@ -1,0 +1,69 @@
+/**
+ * The system keys of a package in a sharded store. What is noted of a key lies in the shard of that key, so that one commit to
+ * both concerns one shard.
+ */
+import {
+  commitCommand,
+  type Commit,
+  type CommitOptions,
+  type KvStore,
+  type SingleInput,
+  type StoreSupport,
+  type StoreWatch,
+} from '@htkv/engine';
+
+import { notSupported } from '../base/failure.ts';
+import type { ShardGroup } from './shard-group.ts';
+import { ShardedReads } from './sharded-reads.ts';
+
+export class ShardedSystem extends ShardedReads {
+  readonly #group: ShardGroup;
+  readonly #store: KvStore;
+  readonly #name: string;
+  readonly #requireOpen: () => void;
+  readonly #parts = new WeakMap<KvStore, KvStore>();
+
+  /** `group` is that of `store`; `requireOpen` throws once it is closed. */
+  constructor(group: object, store: KvStore, name: string, requireOpen: () => void) {
+    super(group);
+    this.#group = group as ShardGroup;
+    this.#store = store;
+    this.#name = name;
+    this.#requireOpen = requireOpen;
+  }
+
+  get supports(): StoreSupport {
+    return { ...this.#store.supports, watch: false, systemKeys: false, receipts: false };
+  }
+
+  async commit(commands: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
+    this.requireOpen();
+    const given = commitCommand(commands, options);
+    const { conditions = [], ranges } = given;
+    if ([...given.commands, ...conditions].some(({ system }) => system !== undefined)) {
+      throw notSupported('expected commands for keys: system keys of several shards have none beside them');
+    }
+    const system = this.#name;
+    const own = given.commands.map((command) => ({ ...command, system }));
+    const named = conditions.map((condition) => ({ ...condition, system }));
+    const batch = commitCommand(own, { ...options, conditions: named, ranges: undefined });
+    return this.#group.commit({ ...batch, ranges, rangesOf: system }, options.durability);
+  }
+
+  watch(): StoreWatch {
+    throw notSupported('expected the keys of users: system keys of several shards cannot be watched');
+  }
+
+  /** The store stays open. */
+  async close(): Promise<void> {}
+
+  protected override partOf(shard: KvStore): KvStore {
+    let part = this.#parts.get(shard);
+    if (part === undefined) this.#parts.set(shard, (part = shard.system(this.#name)));
+    return part;
+  }
+
+  protected override requireOpen(): void {
+    this.#requireOpen();
+  }
+}

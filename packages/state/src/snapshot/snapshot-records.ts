@@ -1,0 +1,154 @@
+/**
+ * Encodes and decodes the records of a portable snapshot: a header of 32 bytes, the key, the value. A record may span
+ * blocks.
+ */
+
+import { GrowingBytes } from '../bytes/growing-bytes.ts';
+import { PLACE_BYTES_MAX, VALUE_BYTES_MAX } from '../command/command.ts';
+import type { Entry, Tombstone } from '../command/entry.ts';
+import type { SnapshotRecord } from '../machine/state-view.ts';
+import { malformedSnapshot } from './malformed-snapshot.ts';
+import { SnapshotFeature, SnapshotRecordKind, snapshotRecordLayout } from './snapshot-layout.ts';
+
+/** As they are in a snapshot: users' and those of system keys. */
+export type MarkedRecord = readonly [...SnapshotRecord, system: true | undefined];
+
+type HeadField = keyof typeof snapshotRecordLayout.sizes;
+
+interface PendingRecord {
+  readonly kind: number;
+  readonly system: true | undefined;
+  readonly outside: true | undefined;
+  readonly version: number;
+  readonly timestamp: number;
+  readonly expiresAt: number;
+  readonly key: GrowingBytes;
+  readonly value: GrowingBytes;
+}
+
+const HEADER_BYTES = snapshotRecordLayout.totalBytes;
+/** Between the kind of a user's record and that of a system key. */
+const SYSTEM = SnapshotRecordKind.systemEntry - SnapshotRecordKind.entry;
+/** Between the kind of an entry and that of one whose value lies outside. */
+const OUTSIDE = SnapshotRecordKind.outsideEntry - SnapshotRecordKind.entry;
+
+/** The bytes before the key, in a new array. */
+export function encodeRecordHead(
+  key: Uint8Array,
+  record: Entry | Tombstone,
+  system: true | undefined,
+): Uint8Array {
+  const bytes = new Uint8Array(HEADER_BYTES);
+  const view = new DataView(bytes.buffer);
+  snapshotRecordLayout.write(view, 0, 'kind', kindOf(record) + (system === true ? SYSTEM : 0));
+  snapshotRecordLayout.write(view, 0, 'keyBytes', key.length);
+  snapshotRecordLayout.write(view, 0, 'version', record.version);
+  snapshotRecordLayout.write(view, 0, 'timestamp', record.timestamp);
+  if ('deleted' in record) return bytes;
+  snapshotRecordLayout.write(view, 0, 'valueBytes', record.value.length);
+  snapshotRecordLayout.write(view, 0, 'expiresAt', record.expiresAt ?? 0);
+  return bytes;
+}
+
+/** Assembles records from the payloads of blocks. */
+export class SnapshotRecordReader {
+  readonly #latestVersion: number;
+  readonly #features: number;
+  readonly #head: Uint8Array = new Uint8Array(HEADER_BYTES);
+  readonly #headView: DataView = new DataView(this.#head.buffer);
+  #headBytes = 0;
+  /** The current record, once its header is complete. */
+  #pending: PendingRecord | undefined;
+
+  /** No record is newer than `latestVersion`; `features` are those of the header. */
+  constructor(latestVersion: number, features: number) {
+    this.#latestVersion = latestVersion;
+    this.#features = features;
+  }
+
+  /** Whether no record is incomplete. */
+  get isBetweenRecords(): boolean {
+    return this.#headBytes === 0;
+  }
+
+  /** The records that end in `payload`, which lies at `at` of the snapshot. Throws `STATE_MALFORMED_SNAPSHOT`. */
+  *read(payload: Uint8Array, at: number): Generator<MarkedRecord, void, undefined> {
+    for (let offset = 0; offset < payload.length || this.#pending !== undefined;) {
+      if (this.#pending === undefined) {
+        const count = Math.min(HEADER_BYTES - this.#headBytes, payload.length - offset);
+        this.#head.set(payload.subarray(offset, offset + count), this.#headBytes);
+        this.#headBytes += count;
+        offset += count;
+        if (this.#headBytes < HEADER_BYTES) return;
+        this.#pending = this.#readHead(at + offset - HEADER_BYTES);
+      }
+      const { key, value } = this.#pending;
+      offset += key.take(payload, offset);
+      offset += value.take(payload, offset);
+      if (!key.isFull || !value.isFull) return;
+      yield [key.bytes, recordOf(this.#pending), this.#pending.system];
+      this.#pending = undefined;
+      this.#headBytes = 0;
+    }
+  }
+
+  /** `at` is the approximate offset of the header in the snapshot. */
+  #readHead(at: number): PendingRecord {
+    const stated = this.#field('kind', at);
+    if (!this.#isKind(stated)) {
+      throw malformedSnapshot(at, 'a kind of record that the header allows', `kind ${stated}`);
+    }
+    const outside = stated > OUTSIDE ? true : undefined;
+    const system = outside === undefined && stated > SYSTEM ? true : undefined;
+    const kind = stated - (outside === true ? OUTSIDE : 0) - (system === true ? SYSTEM : 0);
+    const version = this.#field('version', at);
+    if (version === 0 || version > this.#latestVersion) {
+      throw malformedSnapshot(at, `a version from 1 to ${this.#latestVersion}`, String(version));
+    }
+    const valueBytes = this.#field('valueBytes', at);
+    const valueBytesMax = outside === true ? PLACE_BYTES_MAX : VALUE_BYTES_MAX;
+    if (valueBytes > valueBytesMax) {
+      throw malformedSnapshot(at, `a value of at most ${valueBytesMax} bytes`, `${valueBytes} bytes`);
+    }
+    const expiresAt = this.#field('expiresAt', at);
+    const isExpiryTaken = kind !== SnapshotRecordKind.entryWithExpiry && expiresAt !== 0;
+    const isValueTaken = kind === SnapshotRecordKind.tombstone && valueBytes !== 0;
+    if (isExpiryTaken || isValueTaken || this.#field('reserved', at) !== 0) {
+      throw malformedSnapshot(at, `zeros where kind ${kind} has nothing`, 'other bytes');
+    }
+    const timestamp = this.#field('timestamp', at);
+    const key = new GrowingBytes(this.#field('keyBytes', at));
+    const value = new GrowingBytes(valueBytes);
+    return { kind, system, outside, version, timestamp, expiresAt, key, value };
+  }
+
+  #isKind(stated: number): boolean {
+    if (stated > SnapshotRecordKind.outsideEntryWithExpiry) return false;
+    if (stated > OUTSIDE) return (this.#features & SnapshotFeature.outsideValues) !== 0;
+    if (stated > SYSTEM) return (this.#features & SnapshotFeature.systemKeys) !== 0;
+    return stated >= SnapshotRecordKind.entry;
+  }
+
+  #field(field: HeadField, at: number): number {
+    const integer = snapshotRecordLayout.read(this.#headView, 0, field);
+    if (integer !== undefined) return integer;
+    throw malformedSnapshot(
+      at + snapshotRecordLayout.offsets[field],
+      `${field} to be a safe integer`,
+      'a larger one',
+    );
+  }
+}
+
+function recordOf({ kind, outside, version, timestamp, expiresAt, value }: PendingRecord): Entry | Tombstone {
+  if (kind === SnapshotRecordKind.tombstone) return { deleted: true, version, timestamp };
+  const place = outside === true ? { outside } : undefined;
+  const entry = { value: value.bytes, version, timestamp, ...place };
+  return kind === SnapshotRecordKind.entry ? entry : { ...entry, expiresAt };
+}
+
+function kindOf(record: Entry | Tombstone): number {
+  if ('deleted' in record) return SnapshotRecordKind.tombstone;
+  const kind = record.expiresAt === undefined ? SnapshotRecordKind.entry : SnapshotRecordKind.entryWithExpiry;
+  return record.outside === true ? kind + OUTSIDE : kind;
+}

@@ -1,0 +1,52 @@
+/**
+ * Counts and digests of a snapshot's records, which both the writer and the reader compute. Also checks that the keys
+ * ascend.
+ */
+
+import { assert, compareBytes, copyBytes } from '@htkv/base';
+
+import type { Entry, Tombstone } from '../command/entry.ts';
+import { RecordDigest } from '../machine/digest.ts';
+import type { SnapshotTotals } from './snapshot-frame.ts';
+
+export class TotalsCounter {
+  readonly #entriesDigest = new RecordDigest();
+  readonly #tombstonesDigest = new RecordDigest();
+  #entries = 0;
+  #tombstones = 0;
+  #valuesOutside = 0;
+  #previousKey: Uint8Array | undefined;
+  #previousSystem: true | undefined;
+
+  /** Whether `key` sorts after all keys counted so far; system keys are behind all others. */
+  isInOrder(key: Uint8Array, system: true | undefined): boolean {
+    if (this.#previousSystem !== system) return system === true;
+    return this.#previousKey === undefined || compareBytes(this.#previousKey, key) < 0;
+  }
+
+  /** System keys have no part in the totals. */
+  count(key: Uint8Array, record: Entry | Tombstone, system: true | undefined): void {
+    assert(this.isInOrder(key, system), 'the keys of a snapshot ascend');
+    this.#previousKey = copyBytes(key);
+    this.#previousSystem = system;
+    if (system === true) return;
+    if ('deleted' in record) {
+      this.#tombstones += 1;
+      this.#tombstonesDigest.addTombstone(key, record);
+    } else {
+      this.#entries += 1;
+      if (record.outside === true) this.#valuesOutside += 1;
+      this.#entriesDigest.addEntry(key, record);
+    }
+  }
+
+  finish(): SnapshotTotals {
+    return {
+      entries: this.#entries,
+      tombstones: this.#tombstones,
+      entriesDigest: this.#entriesDigest.toHex(),
+      tombstonesDigest: this.#tombstonesDigest.toHex(),
+      ...(this.#valuesOutside > 0 && { valuesOutside: this.#valuesOutside }),
+    };
+  }
+}

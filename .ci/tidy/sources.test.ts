@@ -42,27 +42,67 @@ test('no source file names a package above its own', () => {
   }
 });
 
-/** Which folders import which; the files beside `index.ts` belong to none. */
-function folderGraph(files: ReadonlyMap<string, string>): LayerGraph {
+/** Packages whose sources are not yet in folders that import one way. Remove a package once it passes. */
+const UNSORTED = [
+  'packages/cli',
+  // One name to a line, with a line between, so that removals merge.
+  'packages/cluster',
+  //
+  'packages/namespaces',
+  //
+  'packages/server',
+  //
+  'packages/storage',
+  //
+  'packages/tiering',
+];
+/** A package of at most this many files needs no folders. */
+const flatFilesMax = 14;
+const sorted = sources.filter((path) => !UNSORTED.some((directory) => path.startsWith(`${directory}/`)));
+
+const isAtRoot = (path: string): boolean => dirname(path).endsWith('/src');
+/** The folder of a file. A file at the root of `src` counts as a folder of its own. */
+const folderOf = (path: string): string => (isAtRoot(path) ? path : dirname(path));
+/** The same, with subfolders counted as part of their top folder. */
+const topFolderOf = (path: string): string => /^.*?\/src\/[^/]+/.exec(path)?.[0] ?? path;
+
+/** Which folders import which, types included. Entry points only re-export, and are left out. */
+function folderGraph(files: ReadonlyMap<string, string>, folder: (path: string) => string): LayerGraph {
   const graph = new Map<string, Set<string>>();
   for (const [path, text] of files) {
-    for (const [, target = ''] of text.matchAll(/ from '(\.[^']+)'/g)) {
-      const [from, to] = [dirname(path), dirname(join(dirname(path), target))];
-      if (from === to || from.endsWith('/src') || to.endsWith('/src')) continue;
-      graph.set(from, (graph.get(from) ?? new Set()).add(to));
+    if (path.endsWith('/index.ts')) continue;
+    for (const [, target = ''] of text.matchAll(/(?: from |import\()'(\.[^']+)'/g)) {
+      const [from, to] = [folder(path), folder(join(dirname(path), target))];
+      if (from !== to) graph.set(from, (graph.get(from) ?? new Set()).add(to));
     }
   }
   return graph;
 }
 
-test('no folders of a package import each other, not even through others', () => {
-  const graph = folderGraph(new Map(sources.map((path) => [path, read(path)])));
+test.each([folderOf, topFolderOf])('no folders of a package import each other, by %o', (folder) => {
+  const graph = folderGraph(new Map(sorted.map((path) => [path, read(path)])), folder);
   expect(graph.size).toBeGreaterThan(10);
-  for (const folder of graph.keys()) reachable(graph, folder);
+  for (const each of graph.keys()) reachable(graph, each);
   const cycle = new Map([
-    ['src/a/one.ts', "import { two } from '../b/two.ts';"],
-    ['src/b/two.ts', "import { three } from '../c/three.ts';"],
-    ['src/c/three.ts', "import type { One } from '../a/one.ts';"],
+    ['p/src/a/one.ts', "import { two } from '../b/two.ts';"],
+    ['p/src/b/two.ts', "import { root } from '../root.ts';"],
+    ['p/src/root.ts', "import type { One } from './a/one.ts';"],
   ]);
-  expect(() => reachable(folderGraph(cycle), 'src/a')).toThrow('src/a -> src/b -> src/c -> src/a');
+  expect(() => reachable(folderGraph(cycle, folder), 'p/src/a')).toThrow(
+    'p/src/a -> p/src/b -> p/src/root.ts -> p/src/a',
+  );
+});
+
+test('only index.ts is at the root of src, unless the package is small', () => {
+  const isSmall = (path: string): boolean =>
+    sources.filter((each) => each.startsWith(`${dirname(path)}/`)).length <= flatFilesMax;
+  expect(sorted.filter((path) => isAtRoot(path) && !path.endsWith('/index.ts') && !isSmall(path))).toEqual(
+    [],
+  );
+});
+
+test('the folders of the unsorted packages have no cycle among themselves', () => {
+  const nested = sources.filter((path) => !sorted.includes(path) && !isAtRoot(path));
+  const graph = folderGraph(new Map(nested.map((path) => [path, read(path)])), folderOf);
+  for (const each of graph.keys()) reachable(graph, each);
 });

@@ -5,6 +5,10 @@ export type TieringCode =
   /** The object store does not answer in time, or answers that it cannot now. */
   | 'TIERING_UNAVAILABLE'
   | 'TIERING_DENIED'
+  /** The object store rejects the request itself, so repeating it does not help. */
+  | 'TIERING_REFUSED'
+  /** The object is in a storage class that cannot be read at once. */
+  | 'TIERING_ARCHIVED'
   | 'TIERING_BUCKET_MISSING'
   | 'TIERING_OBJECT_MISSING'
   | 'TIERING_CORRUPT'

@@ -3,7 +3,7 @@ import { checkReleasedOptions } from '@htkv/engine/store';
 import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
 
 import type { ObjectStore } from './objects/object-store.ts';
-import type { S3Options } from './objects/s3-objects.ts';
+import { S3_OPTION_NAMES, type S3Options } from './objects/s3-options.ts';
 
 export interface TierSettings {
   /** Values that were neither written nor read for so long move to the object store. A day unless given. */
@@ -79,11 +79,10 @@ const DEFAULTS: CheckedSettings = {
 };
 
 const SETTING_NAMES = [...Object.keys(DEFAULTS), 'onFailure', 'now', 'onStep'];
-const S3_NAMES = ['endpoint', 'region', 'bucket', 'credentials', 'prefix', 'conditionalWrites'];
 
 /** Warns of unknown options, which beside `objects` are also those of a bucket. */
 export function checkOptionNames(options: TieringOptions): void {
-  const known = [...SETTING_NAMES, ...('objects' in options ? ['objects'] : S3_NAMES)];
+  const known = [...SETTING_NAMES, ...('objects' in options ? ['objects'] : S3_OPTION_NAMES)];
   // The objects that a store has written so far have no prefix, and it has to go on reading them.
   checkReleasedOptions(options, 'TieredStore.open', { known, tolerated: ['prefix'] });
 }

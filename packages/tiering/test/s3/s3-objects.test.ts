@@ -12,7 +12,8 @@ import { errorCode } from '@htkv/engine';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 
 import type { ObjectStore } from '../../src/objects/object-store.ts';
-import { openS3 as openWithTimeouts, type S3Options } from '../../src/objects/s3-objects.ts';
+import { openS3 as openWithTimeouts } from '../../src/objects/s3-objects.ts';
+import type { S3Options } from '../../src/objects/s3-options.ts';
 import { S3Server } from './s3-server.ts';
 
 let server: S3Server;
@@ -150,13 +151,16 @@ test('credentials may be a function, and end', async () => {
   other.close();
 });
 
-test.for([{ endpoint: '' }, { region: '' }, { bucket: '' }, { credentials: undefined }])(
-  'nothing is looked for that is not given: %o',
-  async (missing) => {
-    expect(await codeOf(openS3(optionsOf(missing as never)))).toBe('VALIDATION_TYPE');
-    expect(server.requests).toEqual([]);
-  },
-);
+test.for([
+  { endpoint: '' },
+  { region: '' },
+  { bucket: '' },
+  { credentials: undefined },
+  { credentials: null },
+])('nothing is looked for that is not given: %o', async (missing) => {
+  expect(await codeOf(openS3(optionsOf(missing as never)))).toBe('VALIDATION_TYPE');
+  expect(server.requests).toEqual([]);
+});
 
 /** What a program beside this file prints, if it ends. */
 async function printed(name: string, ...words: string[]): Promise<string> {

@@ -4,11 +4,24 @@
  */
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import {
+  createServer,
+  type IncomingHttpHeaders,
+  type IncomingMessage,
+  type Server,
+  type ServerResponse,
+} from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 
 export type Fault = 'hang' | 'busy' | 'cut' | 'stop in the middle' | 'lose the answer to an upload';
+
+export type Refusal = readonly [
+  status: number,
+  code: string,
+  text?: string,
+  headers?: Record<string, string>,
+];
 
 /** The address of a server on this machine. */
 export function loopback(port: number): string {
@@ -25,11 +38,16 @@ export class S3Server {
   isLasting = false;
   /** Methods of the requests so far. */
   requests: string[] = [];
+  /** The headers of the last request. */
+  headers: IncomingHttpHeaders = {};
+  /** What a provider refuses: the status, name and text of its error, and further headers. */
+  refusal: ((request: IncomingMessage) => Refusal | false) | undefined;
   port = 0;
 
   constructor() {
     this.#server = createServer((request, response) => {
       this.requests.push(request.method!);
+      this.headers = request.headers;
       this.#handle(request, response).catch(() => response.destroy());
     });
   }
@@ -62,12 +80,13 @@ export class S3Server {
       // Servers differ in the status of this one.
       return refuse(response, 404, 'InvalidAccessKeyId');
     }
-    // As older servers do.
-    const isNew = Object.keys(request.headers).some((name) => name.includes('checksum'));
-    if (isNew) return refuse(response, 400, 'InvalidRequest');
+    const refusal = this.refusal?.(request) ?? false;
+    if (refusal !== false) return refuse(response, ...refusal);
     const url = new URL(request.url!, this.endpoint);
-    if (!url.pathname.startsWith('/bucket/')) return refuse(response, 404, 'NoSuchBucket');
-    const key = decodeURIComponent(url.pathname.slice('/bucket/'.length));
+    const path =
+      request.headers.host?.startsWith('bucket.') === true ? `/bucket${url.pathname}` : url.pathname;
+    if (!path.startsWith('/bucket/')) return refuse(response, 404, 'NoSuchBucket');
+    const key = decodeURIComponent(path.slice('/bucket/'.length));
     if (fault === 'lose the answer to an upload') {
       this.#write(request, key, body);
       request.socket.destroy();
@@ -77,6 +96,15 @@ export class S3Server {
       const hash = createHash('sha256').update(body).digest('hex');
       if (request.headers['x-amz-content-sha256'] !== hash) {
         return refuse(response, 400, 'XAmzContentSHA256Mismatch');
+      }
+      for (const [header, algorithm] of [
+        ['x-amz-checksum-sha256', 'sha256'],
+        ['content-md5', 'md5'],
+      ] as const) {
+        const given = request.headers[header];
+        if (given !== undefined && given !== createHash(algorithm).update(body).digest('base64')) {
+          return refuse(response, 400, 'BadDigest');
+        }
       }
       if (!this.#write(request, key, body)) return refuse(response, 412, 'PreconditionFailed');
       response.setHeader('etag', '"tag"').end();
@@ -107,7 +135,7 @@ export class S3Server {
   }
 }
 
-function refuse(response: ServerResponse, status: number, code: string): void {
-  response.writeHead(status, { 'content-type': 'application/xml' });
-  response.end(`<Error><Code>${code}</Code><Message>${code}</Message></Error>`);
+function refuse(response: ServerResponse, ...[status, code, text = code, headers]: Refusal): void {
+  response.writeHead(status, { 'content-type': 'application/xml', ...headers });
+  response.end(`<Error><Code>${code}</Code><Message>${text}</Message></Error>`);
 }

@@ -1,0 +1,93 @@
+/** The options that name a bucket, and say how to talk to it. */
+import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
+
+export interface S3Credentials {
+  readonly accessKeyId: string;
+  readonly secretAccessKey: string;
+  readonly sessionToken?: string | undefined;
+  /** When they expire; a function is called again shortly before. */
+  readonly expiration?: Date | undefined;
+}
+
+export interface S3Options {
+  /** The URL of the object store. That of AWS in `region` unless given. */
+  readonly endpoint?: string | undefined;
+  readonly region: string;
+  readonly bucket: string;
+  /**
+   * `'default-chain'` lets the SDK of AWS search its environment variables, its files, and the metadata services that provide
+   * a role. With any other value, nothing is searched.
+   */
+  readonly credentials: S3Credentials | (() => Promise<S3Credentials>) | 'default-chain';
+  /** What all names in the bucket begin with. No two stores may have the same. */
+  readonly prefix?: string | undefined;
+  /** Whether the bucket is named in the path or in the host name. `'path'` if `endpoint` is given, else `'virtual-host'`. */
+  readonly addressing?: 'path' | 'virtual-host' | undefined;
+  /** False for servers that refuse `If-None-Match` in uploads. */
+  readonly conditionalWrites?: boolean | undefined;
+  /** The server-side encryption that uploads request. The bucket's default unless given, or `'aws:kms'` with `kmsKeyId`. */
+  readonly encryption?: 'AES256' | 'aws:kms' | 'aws:kms:dsse' | undefined;
+  /** The id, alias or ARN of the KMS key that encrypts the objects. */
+  readonly kmsKeyId?: string | undefined;
+}
+
+export const S3_OPTION_NAMES: readonly (keyof S3Options)[] = [
+  'endpoint',
+  'region',
+  'bucket',
+  'credentials',
+  'prefix',
+  'addressing',
+  'conditionalWrites',
+  'encryption',
+  'kmsKeyId',
+];
+export const ADDRESSINGS = ['path', 'virtual-host'] as const;
+export const ENCRYPTIONS = ['AES256', 'aws:kms', 'aws:kms:dsse'] as const;
+
+/** Throws a `TypeError` or `RangeError`. */
+export function checkS3Options(options: S3Options): void {
+  const { endpoint, credentials, encryption, kmsKeyId } = options;
+  for (const name of ['endpoint', 'region', 'bucket', 'kmsKeyId'] as const) {
+    const value = options[name];
+    if (value === undefined && (name === 'endpoint' || name === 'kmsKeyId')) continue;
+    if (typeof value !== 'string' || value === '') {
+      throw new ArgumentTypeError(`expected ${name} to be a text that is not empty`);
+    }
+  }
+  // The region becomes a part of the host name.
+  if (endpoint === undefined && !/^[a-z]+(?:-[a-z]+)+-\d+$/.test(options.region)) {
+    throw new ArgumentRangeError('expected an endpoint, or a region of AWS such as eu-central-1');
+  }
+  // With null the SDK would search its default chain.
+  const isObject = typeof credentials === 'object' && credentials !== null;
+  if (!isObject && typeof credentials !== 'function' && credentials !== 'default-chain') {
+    throw new ArgumentTypeError(
+      "expected credentials, a function that resolves with them, or 'default-chain'",
+    );
+  }
+  requireOneOf('addressing', options.addressing, ADDRESSINGS);
+  requireOneOf('encryption', encryption, ENCRYPTIONS);
+  if (kmsKeyId !== undefined && encryption === 'AES256') {
+    throw new ArgumentRangeError('expected no KMS key with the encryption AES256');
+  }
+}
+
+export function endpointOf({ endpoint, region }: S3Options): string {
+  return endpoint ?? `https://s3.${region}.amazonaws.com${region.startsWith('cn-') ? '.cn' : ''}`;
+}
+
+export function isPathStyle({ endpoint, addressing }: S3Options): boolean {
+  return addressing === undefined ? endpoint !== undefined : addressing === 'path';
+}
+
+/** Stores have recorded this text, so it must not change, nor depend on how the bucket is addressed. */
+export function locationOf(options: S3Options): string {
+  const endpoint = endpointOf(options);
+  return `${URL.parse(endpoint)?.origin ?? endpoint}/${options.bucket}/${options.prefix ?? ''}`;
+}
+
+function requireOneOf(name: string, value: string | undefined, choices: readonly string[]): void {
+  if (value === undefined || choices.includes(value)) return;
+  throw new ArgumentRangeError(`expected ${name} to be one of ${choices.join(', ')}`);
+}

@@ -58,7 +58,7 @@ export function prefixEnd(prefix: Uint8Array): Uint8Array | undefined {
   let length = prefix.length;
   while (length > 0 && prefix[length - 1] === 0xff) length -= 1;
   if (length === 0) return undefined;
-  // Not by `subarray`, which moves a short array off the heap.
+  // Copies in a loop: `subarray` would move a short array's bytes off the heap.
   const end = new Uint8Array(length);
   for (let index = 0; index < length; index += 1) end[index] = prefix[index]!;
   end[length - 1]! += 1;

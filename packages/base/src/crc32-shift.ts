@@ -15,9 +15,9 @@ const TABLE_WORDS = 4 * 256;
  */
 let tables: Int32Array | undefined;
 
-/** The value of the register after `bytes` zeros. O(log bytes). */
+/** The value of the CRC register after `bytes` zero bytes. O(log bytes). */
 export function behindZeros(register: number, bytes: number): number {
-  const shifts = (tables ??= makeTables());
+  const shifts = (tables ??= buildTables());
   let result = register;
   for (let left = bytes, table = 0; left !== 0; left >>>= 1, table += TABLE_WORDS) {
     if ((left & 1) === 0) continue;
@@ -30,25 +30,25 @@ export function behindZeros(register: number, bytes: number): number {
   return result;
 }
 
-function makeTables(): Int32Array {
-  const made = new Int32Array(LENGTH_LOG2_MAX * TABLE_WORDS);
+function buildTables(): Int32Array {
+  const built = new Int32Array(LENGTH_LOG2_MAX * TABLE_WORDS);
   // The value of each bit of the register after one zero byte; the loop doubles the number of zeros each
   // time.
-  let bits = Int32Array.from({ length: 32 }, (_, bit) => behindOneZero(1 << bit));
+  let bits = Int32Array.from({ length: 32 }, (_, bit) => afterOneZero(1 << bit));
   for (let length = 0; length < LENGTH_LOG2_MAX; length += 1) {
     for (let byte = 0; byte < 4; byte += 1) {
       const table = length * TABLE_WORDS + byte * 256;
       for (let value = 1; value < 256; value += 1) {
         const lowest = 31 - Math.clz32(value & -value);
-        made[table + value] = made[table + (value & (value - 1))]! ^ bits[byte * 8 + lowest]!;
+        built[table + value] = built[table + (value & (value - 1))]! ^ bits[byte * 8 + lowest]!;
       }
     }
     bits = bits.map((register) => multiplied(bits, register));
   }
-  return made;
+  return built;
 }
 
-function behindOneZero(register: number): number {
+function afterOneZero(register: number): number {
   let result = register;
   for (let bit = 0; bit < 8; bit += 1) result = (result >>> 1) ^ (POLYNOMIAL & -(result & 1));
   return result;

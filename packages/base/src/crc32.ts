@@ -22,8 +22,8 @@ export function crc32Range(bytes: Uint8Array, start: number, end: number, seed: 
   if (end > INT32_MAX) return crc32Range(bytes.subarray(start, end), 0, end - start, seed);
   const tables = TABLES;
   let crc = ~seed;
-  // Forces 32-bit integers. An offset that the JIT has once seen as a double would be one at every byte, which takes
-  // half as long again.
+  // Forces 32-bit integers. An offset that the JIT has once seen as a double would stay a double in the loop,
+  // which takes 50 % longer.
   let offset = start | 0;
   const last = end | 0;
   for (; offset + 8 <= last; offset += 8) {
@@ -61,7 +61,7 @@ export function crc32Units(view: DataView, start: number, end: number, seed: num
   return ~crc >>> 0;
 }
 
-/** As {@link crc32Units}, of the 16 bytes at `offset` with zeros in place of the last four. */
+/** CRC-32 of the 12 bytes at `offset` followed by four zero bytes, continued from `seed`. */
 export function crc32OfTwelve(view: DataView, offset: number, seed: number): number {
   const first = ~seed ^ view.getInt32(offset, true);
   return ~afterUnit(first, view.getInt32(offset + 4, true), view.getInt32(offset + 8, true), 0) >>> 0;

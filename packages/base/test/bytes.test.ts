@@ -1,6 +1,6 @@
 /**
- * Proves the byte helpers against the simplest other way to say the same thing, for examples and for seeded random
- * bytes; and that nothing a caller passes in is ever changed or shared.
+ * Proves the byte helpers against naive implementations, for examples and for seeded random bytes; and that
+ * nothing a caller passes in is ever changed or shared.
  */
 
 import { scaled } from '@htkv/development/trials';
@@ -35,7 +35,7 @@ describe('utf8', () => {
 });
 
 describe('joinBytes', () => {
-  test('is both, one after the other, on memory of its own', () => {
+  test('concatenates both arrays into new memory', () => {
     fc.assert(
       fc.property(bytes, bytes, (first, second) => {
         const joined = joinBytes(first, second);
@@ -79,7 +79,7 @@ describe('compareBytes', () => {
 });
 
 describe('startsWith', () => {
-  test('agrees with the same question about hexadecimal texts', () => {
+  test('agrees with startsWith on hexadecimal texts', () => {
     fc.assert(
       fc.property(similar, similar, (whole, prefix) => {
         expect(startsWith(whole, prefix)).toBe(toHex(whole).startsWith(toHex(prefix)));
@@ -132,7 +132,7 @@ describe('prefixEnd', () => {
 });
 
 describe('toHex', () => {
-  test('writes two digits per byte', () => {
+  test('writes two hex digits per byte', () => {
     expect(toHex(Uint8Array.of(0, 1, 15, 16, 171, 255))).toBe('00010f10abff');
     expect(toHex(new Uint8Array(0))).toBe('');
   });

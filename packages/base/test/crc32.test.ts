@@ -10,7 +10,7 @@ test('the check value is right', () => {
   expect(crc32(new Uint8Array())).toBe(0);
 });
 
-test('continuing is the same as going through, wherever it is cut', () => {
+test('a continued checksum equals the whole one, wherever the bytes are split', () => {
   for (let cut = 0; cut <= bytes.length; cut += 1) {
     expect(crc32(bytes.subarray(cut), crc32(bytes.subarray(0, cut)))).toBe(crc32(bytes));
   }
@@ -22,14 +22,14 @@ test('a range is the same as a view of it', () => {
   }
 });
 
-test('a range may lie behind what 32 bits with a sign can say', () => {
+test('a range may end past the largest signed 32-bit offset', () => {
   const from = 2 ** 31 - 8;
   const large = new Uint8Array(from + 200);
   large.set(bytes, from);
   expect(crc32Range(large, from, from + bytes.length, 5)).toBe(crc32(bytes, 5));
 });
 
-test('whole units are the same as their bytes, wherever they begin', () => {
+test('the checksum of 16-byte units equals that of their bytes, at any offset', () => {
   const view = new DataView(bytes.buffer);
   for (let start = 0; start < 20; start += 1) {
     for (let end = start; end <= bytes.length; end += 16) {

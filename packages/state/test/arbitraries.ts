@@ -1,6 +1,6 @@
 /**
- * Random commands for property tests. Keys, versions and times come from few values, so that commands meet each
- * other; lengths and numbers also go to their limits where only the codec looks at them.
+ * Random commands for property tests. Keys, versions and times come from few values, so that commands
+ * collide; lengths and numbers also go to their limits where only the codec looks at them.
  */
 
 import { toHex } from '@htkv/base';
@@ -121,7 +121,7 @@ const stampedMove: fc.Arbitrary<StampedSingle> = fc
   .record({ key, value, version, timestamp, move })
   .map((fields) => Object.assign({ type: 'set' as const }, fields, { ifVersion: fields.version }));
 
-/** The same, and values that are moved out of the store and back. */
+/** Stamped commands, including moves that offload values and make them local again. */
 export const commandOrMove: fc.Arbitrary<StampedCommand> = fc.oneof(
   { weight: 3, arbitrary: stampedCommand },
   { weight: 1, arbitrary: stampedMove },
@@ -203,7 +203,7 @@ const anyRangeCondition = fc
   .tuple(bounds(anyBytes), anyDigest, space)
   .map(([range, digest, itsSpace]) => Object.assign(range, { digest }, itsSpace));
 
-/** Nothing, or what a batch asks for, with a timestamp or without. */
+/** The conditions of a batch: none, or some with or without a timestamp. */
 const anyConditions = fc.oneof(
   fc.constant({}),
   fc.record(
@@ -230,5 +230,8 @@ const anyBatch: fc.Arbitrary<BatchCommand> = fc
     Object.assign({ type: 'batch' as const, commands }, mode, conditions),
   );
 
-/** Well-formed commands of every shape, written the way the decoder writes them: nothing that means "left out". */
+/**
+ * Well-formed commands of every shape, as the decoder returns them: without properties that equal their
+ * default.
+ */
 export const plainCommand: fc.Arbitrary<Command> = fc.oneof(anySet, anyMove, anyDelete, anyBatch);

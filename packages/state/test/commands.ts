@@ -1,4 +1,4 @@
-/** Short ways to write commands in tests: texts for keys and values, a timestamp of 1,000 unless told otherwise. */
+/** Short ways to write commands in tests: texts for keys and values, a timestamp of 1,000 by default. */
 
 import { utf8 } from '@htkv/base';
 

@@ -19,7 +19,7 @@ export interface NaiveRecord {
 }
 
 export class NaiveState {
-  /** Never changed in place, so that another list means another state. */
+  /** Never changed in place, so a new list means a new state. */
   records: readonly NaiveRecord[] = [];
 
   apply(command: StampedCommand): string[] {

@@ -20,7 +20,7 @@ export class Fnv64 {
     let limb3 = this.#upper >>> 16;
     for (let index = 0; index < bytes.length; index += 1) {
       limb0 ^= bytes[index]!;
-      // The prime's 2^40 moves a limb by two places and eight bits.
+      // The prime's 2^40 shifts a limb left by two limbs and eight bits.
       const sum2 = limb2 * PRIME_LOWER + (limb0 << 8);
       const sum3 = limb3 * PRIME_LOWER + (limb1 << 8);
       const sum0 = limb0 * PRIME_LOWER;

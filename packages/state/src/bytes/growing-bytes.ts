@@ -1,6 +1,6 @@
 /**
- * A byte array of a declared length that is filled in pieces. Memory is allocated as bytes arrive, so a wrong length
- * costs none.
+ * A byte array of a declared length that is filled in pieces. Memory is allocated as bytes arrive, so a false
+ * length wastes none.
  */
 
 /** Up to this length, the whole array is allocated at once. */
@@ -25,7 +25,7 @@ export class GrowingBytes {
     return this.#bytes;
   }
 
-  /** Copies missing bytes from `source`, beginning at `start`, as far as they are there; returns how many. */
+  /** Copies as many of the missing bytes as `source` has from `start` on, and returns their count. */
   take(source: Uint8Array, start: number): number {
     const count = Math.min(this.#length - this.#filled, source.length - start);
     const needed = this.#filled + count;

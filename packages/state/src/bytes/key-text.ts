@@ -6,10 +6,10 @@
 /** Arguments per call; a call with as many as the longest key has bytes could exceed the stack. */
 const BYTES_PER_CALL = 4096;
 
-/** Before the text of a system key, which is no user's key, and sorts behind all of them. */
+/** The prefix of a system key's text. No byte maps to it, so system keys sort after all user keys. */
 const SYSTEM = '\u0100';
 
-/** The text of `key`; another one if it is a system key. O(length). */
+/** The text of `key`, which differs between a system key and a user key of the same bytes. O(length). */
 export function keyText(key: Uint8Array, system?: true): string {
   if (system === true) return SYSTEM + keyText(key);
   if (key.length <= BYTES_PER_CALL) return Reflect.apply(String.fromCharCode, undefined, key);

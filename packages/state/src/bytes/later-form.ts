@@ -1,13 +1,16 @@
 /**
- * How the records that packages store can change. Their first form has no version, so every later one begins with a
- * mark that no record of the first form begins with, and a byte with its number. The mark is no valid UTF-8.
+ * Versioning of the values that packages store under system keys. Form 1 has no version number, so every
+ * later form begins with a marker that no value of form 1 begins with, followed by its number in one byte.
+ * The marker is not valid UTF-8.
  */
 import { CodedError } from '@htkv/base';
 
 /** 0xff and `HTKV`. */
 const MARK = [0xff, 0x48, 0x54, 0x4b, 0x56] as const;
 
-/** Returns `record` if it has the first form; else throws `STATE_RECORD_UNSUPPORTED`, which names it as `what`. */
+/**
+ * Returns `record` if it has form 1; else throws `STATE_RECORD_UNSUPPORTED`, whose message calls it `what`.
+ */
 export function firstForm(record: Uint8Array, what: string): Uint8Array {
   if (MARK.some((byte, index) => record[index] !== byte)) return record;
   const form = record[MARK.length] ?? 0;

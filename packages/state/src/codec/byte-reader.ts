@@ -57,7 +57,7 @@ export class ByteReader {
     return new Uint8Array(this.#bytes.buffer, this.#bytes.byteOffset + offset, length);
   }
 
-  /** Moves on by `length` bytes and returns where they start. */
+  /** Advances by `length` bytes and returns the offset at which they start. */
   #advance(length: number, name: string): number {
     const offset = this.#offset;
     if (length > this.remaining) {

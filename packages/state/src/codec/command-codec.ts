@@ -17,9 +17,9 @@
  *   kind: 1 set, 2 delete, 3 batch   further flags: 0x10 ifAbsent, only in a set; 0x20 ifPresent
  *   mode: 0 perItem, 1 allOrNothing                  0x40 a system key; the last bit of flags is 0
  *
- * A set that moves a value has kind 5 (`outside`) or 6 (`inside`), alone and as an item.
+ * A move has kind 5 (`outside`: offload the value) or 6 (`inside`: make it local), alone and as an item.
  *
- * A batch with conditions of its own has kind 4, and they lie behind the mode; see `condition-codec.ts`.
+ * A batch with conditions of its own has kind 4, and they follow the mode; see `condition-codec.ts`.
  *
  * The encoding is canonical: each command has one encoding, and a decoded command encodes to the same bytes again.
  * There is no checksum; the log or protocol that carries commands frames and protects them.
@@ -71,10 +71,10 @@ type Draft<Of> = { -readonly [Property in keyof Of]: Of[Property] };
 const NO_BYTES = new Uint8Array(0);
 
 /** Bytes of an item before its optional integers. */
-const SET_HEAD_BYTES = 7;
-const DELETE_HEAD_BYTES = 3;
+const SET_HEADER_BYTES = 7;
+const DELETE_HEADER_BYTES = 3;
 /** Bytes of the shortest item of a batch: a kind and a delete of the empty key. */
-const BATCH_ITEM_BYTES_MIN: number = 1 + DELETE_HEAD_BYTES;
+const BATCH_ITEM_BYTES_MIN: number = 1 + DELETE_HEADER_BYTES;
 
 /**
  * The bytes of `command`, stamped or not, in a new array that the caller owns. One allocation, O(bytes).
@@ -130,9 +130,9 @@ function itemBytes(item: SingleCommand): number {
   if (item.version !== undefined) integers += 1;
   if (item.timestamp !== undefined) integers += 1;
   if (item.ifVersion !== undefined) integers += 1;
-  if (item.type === 'delete') return DELETE_HEAD_BYTES + 8 * integers + item.key.length;
+  if (item.type === 'delete') return DELETE_HEADER_BYTES + 8 * integers + item.key.length;
   if (item.expiresAt !== undefined) integers += 1;
-  return SET_HEAD_BYTES + 8 * integers + item.key.length + item.value.length;
+  return SET_HEADER_BYTES + 8 * integers + item.key.length + item.value.length;
 }
 
 function flagsOf(item: SingleCommand): number {

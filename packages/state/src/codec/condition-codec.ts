@@ -1,5 +1,5 @@
 /**
- * The encoding of a batch's conditions, which lie between the mode of a conditional batch and its number of items.
+ * The encoding of a batch's conditions, stored between its mode and its number of items.
  *
  *   conditions                           key condition             range condition
  *   width field                          width field               width field

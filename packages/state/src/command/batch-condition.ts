@@ -28,8 +28,8 @@ export function batchConditionsHold(batch: BatchCommand, port: Pick<StatePort, '
   // A stamped conditional batch has a timestamp.
   const now = timestamp!;
   for (const { key, version, system } of conditions) {
-    const head = port.head(key, system);
-    if ((isPresent(head, now) ? head.version : undefined) !== version) return false;
+    const header = port.head(key, system);
+    if ((isPresent(header, now) ? header.version : undefined) !== version) return false;
   }
   return ranges.every((range) => digestVersions(versionsIn(port, range, now)) === range.digest);
 }
@@ -39,5 +39,5 @@ function* versionsIn(
   range: RangeCondition,
   now: number,
 ): Generator<[key: Uint8Array, version: number], void, undefined> {
-  for (const [key, head] of port.headsIn(range)) if (isPresent(head, now)) yield [key, head.version];
+  for (const [key, header] of port.headsIn(range)) if (isPresent(header, now)) yield [key, header.version];
 }

@@ -35,7 +35,7 @@ function checkRangeCondition(range: Readonly<Record<string, unknown>>, path: str
   }
   const { digest } = range;
   if (typeof digest === 'string' && DIGEST.test(digest)) return;
-  throw new ArgumentTypeError(`expected ${path}digest to be 16 hexadecimal digits in small letters`);
+  throw new ArgumentTypeError(`expected ${path}digest to be 16 lower-case hex digits`);
 }
 
 function eachOf(

@@ -123,7 +123,9 @@ function checkMove({ move, value, version, ifVersion, expiresAt }: Fields, path:
   }
   const { length } = value as Uint8Array;
   if (move === 'outside' && length > PLACE_BYTES_MAX) {
-    throw new ArgumentRangeError(`expected a place of at most ${PLACE_BYTES_MAX} bytes, got ${length}`);
+    throw new ArgumentRangeError(
+      `expected a tier pointer of at most ${PLACE_BYTES_MAX} bytes, got ${length}`,
+    );
   }
 }
 

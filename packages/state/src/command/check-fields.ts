@@ -55,7 +55,9 @@ function isBytes(candidate: unknown): candidate is Uint8Array {
   );
 }
 
-/** The type of a received value, never its content: it could be a key or a value in the wrong place. */
+/**
+ * The type of a received value, never its content: it could be a key or a value passed in the wrong field.
+ */
 export function received(candidate: unknown): string {
   if (candidate === undefined || candidate === null) return String(candidate);
   if (Array.isArray(candidate)) return 'an array';

@@ -37,14 +37,14 @@ export interface SetCommand {
   /** The key must be present. */
   readonly ifPresent?: boolean | undefined;
   /**
-   * Moves the value of the entry that has version `ifVersion`, and changes nothing else of it: version, timestamp and
-   * expiry time stay. `outside`: the value now lies outside of the store, and `value` says where. `inside`: `value` is the
-   * value itself again.
+   * Moves the value of the entry that has version `ifVersion`; its version, timestamp and expiry time stay.
+   * `outside`: the value is now offloaded, and `value` is its tier pointer. `inside`: the value is local
+   * again, and `value` is the value itself.
    */
   readonly move?: Move | undefined;
 }
 
-/** Where the value of an entry is moved. */
+/** The direction of a move: `outside` offloads a value, `inside` makes it local again. */
 export type Move = 'outside' | 'inside';
 
 /** Deletes `key` if the command's version is newer than any that the key has had. */
@@ -73,7 +73,7 @@ export type SingleCommand = SetCommand | DeleteCommand;
  */
 export type Atomicity = 'perItem' | 'allOrNothing';
 
-/** One key: present with exactly this version, or absent where no version is given. */
+/** Requires that a key is present with exactly this version, or absent if no version is given. */
 export interface KeyCondition {
   readonly key: Uint8Array;
   /** A safe integer from 1. */
@@ -87,7 +87,7 @@ export interface KeyBounds {
   readonly gte?: Uint8Array | undefined;
   readonly lt?: Uint8Array | undefined;
   readonly lte?: Uint8Array | undefined;
-  /** Of the system keys; else of those of users. */
+  /** The range is one of system keys; if left out, of user keys. */
   readonly system?: true | undefined;
 }
 
@@ -134,7 +134,7 @@ export interface StampedBatch extends BatchCommand {
 
 export type StampedCommand = StampedSet | StampedDelete | StampedBatch;
 
-/** Maximum length of what says where a value lies outside of the store. */
+/** Maximum length in bytes of a tier pointer, which locates an offloaded value. */
 export const PLACE_BYTES_MAX = 1024;
 
 /** Whether a batch has conditions of its own, and therefore a timestamp. */

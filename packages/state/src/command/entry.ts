@@ -12,7 +12,7 @@ export interface Entry {
   readonly timestamp: number;
   /** Milliseconds since the epoch; the entry is invisible from this moment on. */
   readonly expiresAt?: number | undefined;
-  /** The value lies outside of the store, and `value` says where. */
+  /** The value is offloaded, and `value` is its tier pointer. */
   readonly outside?: true | undefined;
 }
 
@@ -25,7 +25,7 @@ export interface Tombstone {
   readonly timestamp: number;
 }
 
-/** The metadata of an entry or tombstone, without the value: all that {@link decide} needs. */
+/** The header of an entry or tombstone, without the value: all that {@link decide} needs. */
 export interface EntryHead {
   readonly version: number;
   readonly timestamp: number;
@@ -36,7 +36,7 @@ export interface EntryHead {
 
 /** A time before every expiry time: a state read at this time also shows expired entries. */
 export const BEFORE_EVERY_EXPIRY: number = Number.NEGATIVE_INFINITY;
-/** Another name of {@link BEFORE_EVERY_EXPIRY}. */
+/** An alias of {@link BEFORE_EVERY_EXPIRY}. */
 export const BEFORE_EVERY_DEADLINE: number = BEFORE_EVERY_EXPIRY;
 
 /** Whether the entry has expired: true from `expiresAt` on, inclusive. */

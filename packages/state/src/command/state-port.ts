@@ -12,7 +12,9 @@ export interface SetMutation {
   readonly timestamp: number;
   readonly expiresAt?: number | undefined;
   readonly system?: true | undefined;
-  /** Given where only the place of the value changes; the entry has this version, timestamp and expiry time already. */
+  /**
+   * Set if the value only moves between tiers; the entry already has this version, timestamp and expiry time.
+   */
   readonly move?: Move | undefined;
 }
 
@@ -31,20 +33,20 @@ export interface DeleteMutation {
  */
 export type Mutation = SetMutation | DeleteMutation;
 
-/** Looks up the metadata of a key's newest record, tombstones included. */
+/** Looks up the header of a key's newest record, tombstones included. */
 export interface HeadReader {
   /**
-   * The metadata of the newest record of `key`, or `undefined` if there is none. An expired entry is still a record.
-   * Callers read the object before the next call on the port and do not keep it, so an implementation may reuse one.
-   * With `system`, it is a system key, and never the same as a user's.
+   * The header of the newest record of `key`, or `undefined` if there is none. An expired entry is still a
+   * record. Callers read the object before the next call on the port and do not keep it, so an implementation
+   * may reuse one. With `system`, `key` is a system key, distinct from a user key of the same bytes.
    */
   head(key: Uint8Array, system?: true): EntryHead | undefined;
 }
 
 export interface StatePort extends HeadReader {
   /**
-   * The keys of a range with the metadata of their newest records, in key order, tombstones and expired entries
-   * included. Each is borrowed until the next one, and nothing is written during the iteration.
+   * The keys of a range with the headers of their newest records, in key order, tombstones and expired
+   * entries included. Each is borrowed until the next one, and nothing is written during the iteration.
    */
   headsIn(range: KeyBounds): Iterable<readonly [key: Uint8Array, head: EntryHead]>;
   /**

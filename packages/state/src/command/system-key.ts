@@ -1,8 +1,8 @@
 /**
- * System keys: a second key space in the same state and the same commits. Packages that wrap a store keep records of their own
- * there, and users never see them: not in ranges, counts, digests or exports.
+ * System keys: a second key space in the same state and the same commits. Packages that wrap a store keep
+ * their metadata there, and users never see them: not in ranges, counts, digests or exports.
  *
- * Each package has a name, and its keys begin with that:
+ * Each package has a name, which prefixes its keys:
  *
  *   1     length of the name
  *         name
@@ -14,17 +14,20 @@ import { KEY_BYTES_MAX } from './command.ts';
 
 /** Longest name of a package, in bytes. */
 const NAME_BYTES_MAX = 64;
-/** What is behind a colon tells the parts of a store apart; packages do not use it. */
+/** The text after a colon distinguishes the prefixed views of a store; package names contain no colon. */
 const NAME = /^[\w./@-][\w.:/@-]*$/;
 
 const NO_KEY = new Uint8Array(0);
 
-/** What the keys of a package begin with. Throws a `TypeError` or `RangeError` for a name that is none. */
+/** The prefix of a package's system keys. Throws a `TypeError` or `RangeError` for an invalid name. */
 export function systemPrefix(name: string): Uint8Array {
   return systemKey(name, NO_KEY);
 }
 
-/** The key of a command with `system: true`, for `key` of the package with that name. Throws as {@link systemPrefix} does. */
+/**
+ * The key of a command with `system: true`, for `key` of the package `name`. Throws a `TypeError` or
+ * `RangeError` for an invalid name, and a `RangeError` if the result is too long.
+ */
 export function systemKey(name: string, key: Uint8Array): Uint8Array {
   if (typeof name !== 'string' || !NAME.test(name)) {
     throw new ArgumentTypeError("expected a system name of letters, digits and the characters './@_-'");
@@ -32,23 +35,23 @@ export function systemKey(name: string, key: Uint8Array): Uint8Array {
   if (name.length > NAME_BYTES_MAX) {
     throw new ArgumentRangeError(`expected a system name of at most ${NAME_BYTES_MAX} characters`);
   }
-  const behind = 1 + name.length;
-  if (behind + key.length > KEY_BYTES_MAX) {
-    throw new ArgumentRangeError(`expected a system key of at most ${KEY_BYTES_MAX - behind} bytes`);
+  const keyOffset = 1 + name.length;
+  if (keyOffset + key.length > KEY_BYTES_MAX) {
+    throw new ArgumentRangeError(`expected a system key of at most ${KEY_BYTES_MAX - keyOffset} bytes`);
   }
-  const joined = new Uint8Array(behind + key.length);
+  const joined = new Uint8Array(keyOffset + key.length);
   joined[0] = name.length;
   for (let index = 0; index < name.length; index += 1) joined[1 + index] = name.charCodeAt(index);
-  joined.set(key, behind);
+  joined.set(key, keyOffset);
   return joined;
 }
 
 /** The name and the key that {@link systemKey} has joined. Throws a `TypeError` for other bytes. */
 export function splitSystemKey(key: Uint8Array): { readonly name: string; readonly key: Uint8Array } {
-  const behind = 1 + (key[0] ?? 0);
-  const name = String.fromCharCode(...key.subarray(1, behind));
-  if (behind > key.length || !NAME.test(name)) {
+  const keyOffset = 1 + (key[0] ?? 0);
+  const name = String.fromCharCode(...key.subarray(1, keyOffset));
+  if (keyOffset > key.length || !NAME.test(name)) {
     throw new ArgumentTypeError('expected a system key that begins with the name of its package');
   }
-  return { name, key: key.subarray(behind) };
+  return { name, key: key.subarray(keyOffset) };
 }

@@ -28,9 +28,10 @@ import { isForgotten, isPresent } from '../command/entry.ts';
  * The outcome of `command` for a key whose newest record is `head`. `applied` and `removed` write a record, the other
  * two do not.
  *
- * A delete writes a tombstone even if the key has no record: it must win over an older set that arrives later, live
- * and in a replay. Code that orders commands may answer a delete without a version, for a key that was never written,
- * with `removed` and without a command; that case does not exist here, because every command has a version.
+ * A delete writes a tombstone even if the key has no record: it must win over an older set that arrives
+ * later, live and in a replay. Code that orders commands may return `removed` for an unversioned delete of a
+ * key that was never written, and issue no command; that case does not exist here, because every command has
+ * a version.
  *
  * Removing forgotten records changes no outcome, as long as no later command has an earlier timestamp.
  */
@@ -48,11 +49,11 @@ export function decide(
   return command.type === 'set' ? 'applied' : 'removed';
 }
 
-function conditionsHold(command: StampedSingle, head: EntryHead | undefined): boolean {
+function conditionsHold(command: StampedSingle, header: EntryHead | undefined): boolean {
   if (command.ifVersion !== undefined) {
-    if (!isPresent(head, command.timestamp) || head.version !== command.ifVersion) return false;
+    if (!isPresent(header, command.timestamp) || header.version !== command.ifVersion) return false;
   }
-  if (command.ifPresent === true && !isPresent(head, command.timestamp)) return false;
+  if (command.ifPresent === true && !isPresent(header, command.timestamp)) return false;
   if (command.type === 'delete' || command.ifAbsent !== true) return true;
-  return !isPresent(head, command.timestamp);
+  return !isPresent(header, command.timestamp);
 }

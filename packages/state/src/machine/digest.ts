@@ -2,10 +2,11 @@
  * A digest of a whole state, to compare replicas: equal states have equal digests, and states that differ by accident
  * have different ones with overwhelming probability. It does not protect against deliberately built collisions.
  *
- * It is 64-bit FNV-1a over all records in key order, entries first, then tombstones. A record is its kind (1 entry, 2
- * tombstone, 3 entry whose value lies outside), version, timestamp, the length of the key and the key; an entry continues
- * with its expiry time, the length of the value and the value, or those of its place. Kinds, lengths and numbers take
- * eight bytes each, little-endian; a missing expiry time is eight bytes 0xff.
+ * It is 64-bit FNV-1a over all records in key order, entries first, then tombstones. A record is its kind (1
+ * entry, 2 tombstone, 3 entry with an offloaded value), version, timestamp, the length of the key and the
+ * key; an entry continues with its expiry time, the length of the value and the value, or those of its tier
+ * pointer. Kinds, lengths and numbers take eight bytes each, little-endian; a missing expiry time is eight
+ * bytes 0xff.
  *
  * Each replica drops tombstones and expired entries at a time of its own. So the digest only covers entries by
  * default, and replicas are compared with the same `now`.
@@ -25,7 +26,7 @@ export interface DigestOptions {
 
 const KIND_ENTRY = 1;
 const KIND_TOMBSTONE = 2;
-const KIND_OUTSIDE = 3;
+const KIND_OFFLOADED = 3;
 
 /** The digest of `view` as 16 hexadecimal digits. O(bytes). */
 export function digestState(view: StateView, options: DigestOptions = {}): string {
@@ -37,19 +38,19 @@ export function digestState(view: StateView, options: DigestOptions = {}): strin
   return digest.toHex();
 }
 
-/** A digest to which records are added one by one, in the order given above. */
+/** A digest to which records are added one by one: entries in key order, then tombstones in key order. */
 export class RecordDigest {
   readonly #hash: Fnv64 = new Fnv64();
 
   addEntry(key: Uint8Array, entry: Entry): void {
-    this.#addHead(entry.outside === true ? KIND_OUTSIDE : KIND_ENTRY, key, entry);
+    this.#addHeader(entry.outside === true ? KIND_OFFLOADED : KIND_ENTRY, key, entry);
     this.#hash.addInteger(entry.expiresAt);
     this.#hash.addInteger(entry.value.length);
     this.#hash.add(entry.value);
   }
 
   addTombstone(key: Uint8Array, tombstone: Tombstone): void {
-    this.#addHead(KIND_TOMBSTONE, key, tombstone);
+    this.#addHeader(KIND_TOMBSTONE, key, tombstone);
   }
 
   /** The digest so far as 16 hexadecimal digits. */
@@ -57,7 +58,7 @@ export class RecordDigest {
     return this.#hash.toHex();
   }
 
-  #addHead(kind: number, key: Uint8Array, record: Entry | Tombstone): void {
+  #addHeader(kind: number, key: Uint8Array, record: Entry | Tombstone): void {
     this.#hash.addInteger(kind);
     this.#hash.addInteger(record.version);
     this.#hash.addInteger(record.timestamp);

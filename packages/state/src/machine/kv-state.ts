@@ -79,8 +79,8 @@ export class KvState extends StateMachine implements StateView, HeadReader {
   }
 
   /**
-   * Stores a record without a decision, replacing that of the key: for filling a state from the entries and
-   * tombstones of a snapshot, its system keys included. Bytes are borrowed for the call.
+   * Stores a record without a decision, replacing that of the key: for installing the entries and tombstones
+   * of a snapshot, system keys included. Bytes are borrowed for the call.
    */
   insertSnapshot(key: Uint8Array, record: Entry | Tombstone, system?: true): void {
     this.#store.commit([mutationOf(key, record, system)]);

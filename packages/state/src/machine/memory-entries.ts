@@ -26,7 +26,7 @@ export class MemoryEntries implements StatePort, StateView {
   readonly #records: Map<string, StoredRecord> = new Map();
   #size = 0;
   #latestVersion = 0;
-  #valuesOutside = 0;
+  #offloadedCount = 0;
   /** All keys in order, or `undefined` if keys were added since it was made. */
   #sortedTexts: readonly string[] | undefined = [];
 
@@ -83,7 +83,7 @@ export class MemoryEntries implements StatePort, StateView {
   }
 
   hasValuesOutside(): boolean {
-    return this.#valuesOutside > 0;
+    return this.#offloadedCount > 0;
   }
 
   #replace(mutation: Mutation): void {
@@ -92,8 +92,8 @@ export class MemoryEntries implements StatePort, StateView {
     if (previous === undefined) this.#sortedTexts = undefined;
     const record = recordOf(mutation, previous?.key ?? copyBytes(mutation.key));
     this.#records.set(text, record);
-    if (previous?.outside === true) this.#valuesOutside -= 1;
-    if (record.outside === true) this.#valuesOutside += 1;
+    if (previous?.outside === true) this.#offloadedCount -= 1;
+    if (record.outside === true) this.#offloadedCount += 1;
     if (mutation.version > this.#latestVersion) this.#latestVersion = mutation.version;
     if (mutation.system === true) return;
     if (previous !== undefined && !previous.deleted) this.#size -= 1;

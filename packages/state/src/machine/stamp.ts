@@ -51,23 +51,23 @@ export function stampCommand(command: Command, source: StampSource): StampedComm
   assert(Number.isSafeInteger(source.timestamp), 'a timestamp to stamp with is a safe integer');
   if (command.type !== 'batch') return stampSingle(command, source, source.heads);
   const commands: StampedSingle[] = [];
-  let within: HeadsWithin | undefined;
+  let batchHeaders: BatchHeaders | undefined;
   for (const item of command.commands) {
-    if (source.counter.exhausted) within ??= new HeadsWithin(source.heads, commands);
-    const stamped = stampSingle(item, source, within ?? source.heads);
-    within?.note(stamped);
+    if (source.counter.exhausted) batchHeaders ??= new BatchHeaders(source.heads, commands);
+    const stamped = stampSingle(item, source, batchHeaders ?? source.heads);
+    batchHeaders?.record(stamped);
     commands.push(stamped);
   }
   if (!isConditional(command) || command.timestamp !== undefined) return { ...command, commands };
   return { ...command, commands, timestamp: source.timestamp };
 }
 
-function stampSingle(command: SingleCommand, source: StampSource, heads: HeadReader): StampedSingle {
+function stampSingle(command: SingleCommand, source: StampSource, headers: HeadReader): StampedSingle {
   const { counter } = source;
   if (command.version !== undefined) counter.observe(command.version);
   if (command.version !== undefined && command.timestamp !== undefined) return command as StampedSingle;
   const version =
-    command.version ?? versionOfMove(command) ?? counter.next(heads.head(command.key, command.system));
+    command.version ?? versionOfMove(command) ?? counter.next(headers.head(command.key, command.system));
   const timestamp = command.timestamp ?? source.timestamp;
   // Properties are listed, because copying an object of unknown shape costs more than the rest of stamping a put.
   if (command.type === 'delete') {
@@ -78,36 +78,37 @@ function stampSingle(command: SingleCommand, source: StampSource, heads: HeadRea
   return { type, key, value, version, timestamp, expiresAt, ifVersion, ifAbsent, ifPresent, system, move };
 }
 
-/** The version that a set which moves a value has: that of the entry. */
+/** The version of a move, which is that of the entry; `undefined` for any other command. */
 function versionOfMove(command: SingleCommand): number | undefined {
   return command.type === 'set' && command.move !== undefined ? command.ifVersion : undefined;
 }
 
 /**
- * Record headers as they will be once the items stamped so far have been applied. Until the counter is exhausted, it
- * alone makes later items of a batch newer than earlier ones; after that, this does.
+ * Record headers as they will be once the items stamped so far have been applied. Needed only after the
+ * version counter is exhausted: until then the counter alone makes later items of a batch newer than earlier
+ * ones.
  */
-class HeadsWithin implements HeadReader {
-  readonly #heads: HeadReader;
-  readonly #noted: Map<string, EntryHead> = new Map();
+class BatchHeaders implements HeadReader {
+  readonly #stored: HeadReader;
+  readonly #pending: Map<string, EntryHead> = new Map();
 
-  constructor(heads: HeadReader, stamped: readonly StampedSingle[]) {
-    this.#heads = heads;
-    for (const item of stamped) this.note(item);
+  constructor(stored: HeadReader, stamped: readonly StampedSingle[]) {
+    this.#stored = stored;
+    for (const item of stamped) this.record(item);
   }
 
   head(key: Uint8Array, system?: true): EntryHead | undefined {
-    const noted = this.#noted.get(keyText(key, system));
-    const known = this.#heads.head(key, system);
-    if (noted === undefined) return known;
-    return known !== undefined && known.version > noted.version ? known : noted;
+    const pending = this.#pending.get(keyText(key, system));
+    const known = this.#stored.head(key, system);
+    if (pending === undefined) return known;
+    return known !== undefined && known.version > pending.version ? known : pending;
   }
 
-  note(item: StampedSingle): void {
+  record(item: StampedSingle): void {
     const text = keyText(item.key, item.system);
-    const noted = this.#noted.get(text);
-    if (noted !== undefined && noted.version >= item.version) return;
+    const pending = this.#pending.get(text);
+    if (pending !== undefined && pending.version >= item.version) return;
     const { version, timestamp } = item;
-    this.#noted.set(text, { version, timestamp, deleted: item.type === 'delete' });
+    this.#pending.set(text, { version, timestamp, deleted: item.type === 'delete' });
   }
 }

@@ -1,6 +1,7 @@
 /**
- * The deterministic state machine: the same commands in the same order give the same outcomes and the same records,
- * on any machine, at any time. It has no clock, no randomness and no storage; records are behind a {@link StatePort}.
+ * The deterministic state machine: the same commands in the same order give the same outcomes and the same
+ * records, on any machine, at any time. It has no clock, no randomness and no storage; it reaches records
+ * through a {@link StatePort}.
  *
  * A batch is planned completely before anything is written. Its items see the records that earlier items will write,
  * and all of it reaches the port in one `commit`.
@@ -62,9 +63,9 @@ export class StateMachine {
   evaluate(command: StampedCommand): Evaluation | BatchEvaluation;
   evaluate(command: StampedCommand): Evaluation | BatchEvaluation {
     if (command.type === 'batch') return plan(this.#port, command, this.#graceMs);
-    const head = this.#port.head(command.key, command.system);
-    const outcome = decide(command, head, this.#graceMs);
-    return { outcome, mutations: changesState(outcome) ? [mutationOf(command, head)] : NO_MUTATIONS };
+    const header = this.#port.head(command.key, command.system);
+    const outcome = decide(command, header, this.#graceMs);
+    return { outcome, mutations: changesState(outcome) ? [mutationOf(command, header)] : NO_MUTATIONS };
   }
 
   /**
@@ -92,11 +93,11 @@ function plan(port: StatePort, batch: StampedBatch, graceMs: number): BatchEvalu
   for (const item of batch.commands) {
     const text = keyText(item.key, item.system);
     const earlier = planned.get(text);
-    const head = earlier === undefined ? port.head(item.key, item.system) : headAfter(earlier);
-    const outcome = decide(item, head, graceMs);
+    const header = earlier === undefined ? port.head(item.key, item.system) : headerAfter(earlier);
+    const outcome = decide(item, header, graceMs);
     outcomes.push(outcome);
     if (changesState(outcome)) {
-      const mutation = mutationOf(item, head);
+      const mutation = mutationOf(item, header);
       mutations.push(mutation);
       planned.set(text, mutation);
     } else {
@@ -107,16 +108,16 @@ function plan(port: StatePort, batch: StampedBatch, graceMs: number): BatchEvalu
   return { outcomes, mutations: hasNoEffect ? NO_MUTATIONS : mutations };
 }
 
-/** What a command changes that is applied to a key with this record: a move keeps all but the value. */
-function mutationOf(command: StampedSingle, head: EntryHead | undefined): Mutation {
-  if (command.type === 'delete' || command.move === undefined || head === undefined) return command;
+/** The mutation for a command on a key with this header. A move keeps everything but the value. */
+function mutationOf(command: StampedSingle, header: EntryHead | undefined): Mutation {
+  if (command.type === 'delete' || command.move === undefined || header === undefined) return command;
   const { type, key, value, move } = command;
-  const { version, timestamp, expiresAt } = head;
+  const { version, timestamp, expiresAt } = header;
   return { type, key, value, version, timestamp, expiresAt, move };
 }
 
 /** The record header of a key after `item` has been applied. */
-function headAfter(item: Mutation): EntryHead {
+function headerAfter(item: Mutation): EntryHead {
   const { version, timestamp } = item;
   if (item.type === 'delete') return { version, timestamp, expiresAt: undefined, deleted: true };
   return { version, timestamp, expiresAt: item.expiresAt, deleted: false };

@@ -1,5 +1,5 @@
 /**
- * A read-only view of a state, as snapshots return it and replicas are filled from it.
+ * A read-only view of a state, which snapshots return and from which replicas are initialized.
  *
  * Reads take the time as an argument, because a state has no clock. By default it is the time at which the view was
  * taken, or `BEFORE_EVERY_EXPIRY` for a view that has no such time, such as a live state in memory. Returned bytes
@@ -18,7 +18,7 @@ export interface StateView {
   latestVersion(): number;
   /**
    * The value of `key`, or `undefined` if the key is absent at `now`. `key` is borrowed for the call. Throws
-   * `STORAGE_VALUE_OUTSIDE` if the value lies outside of the store; {@link getEntry} then tells its place.
+   * `STORAGE_VALUE_OUTSIDE` if the value is offloaded; {@link getEntry} then returns its tier pointer.
    */
   get(key: Uint8Array, now?: number): Uint8Array | undefined;
   /** Whether `key` is present at `now`. `key` is borrowed for the call. */
@@ -26,17 +26,20 @@ export interface StateView {
   /** The entry of `key`, or `undefined` if the key is absent at `now`. `key` is borrowed for the call. */
   getEntry(key: Uint8Array, now?: number): Entry | undefined;
   /**
-   * All entries that are present at `now`, in key order. Later writes do not show. To fill a replica, read them at
-   * `BEFORE_EVERY_EXPIRY`, because an expired entry's version still counts.
+   * All entries that are present at `now`, in key order. Later writes do not show. To initialize a replica,
+   * read them at `BEFORE_EVERY_EXPIRY`, because an expired entry's version still counts.
    */
   entries(now?: number): Iterable<[key: Uint8Array, entry: Entry]>;
   /**
-   * All tombstones that are still kept, in key order. A replica that is filled without them would accept writes that
-   * the original ignores. Later writes do not show.
+   * All tombstones that are still kept, in key order. A replica that is initialized without them would accept
+   * writes that the original ignores. Later writes do not show.
    */
   tombstones(): Iterable<[key: Uint8Array, tombstone: Tombstone]>;
-  /** The records of all system keys, in key order; nothing above shows them. A view without this has none. */
+  /**
+   * The records of all system keys, in key order; the other methods never show them. A view without this
+   * method has none.
+   */
   systemRecords?(): Iterable<SnapshotRecord>;
-  /** Whether there may be entries whose value lies outside of the store. A view without this has none. */
+  /** Whether there may be entries with offloaded values. A view without this method has none. */
   hasValuesOutside?(): boolean;
 }

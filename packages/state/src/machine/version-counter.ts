@@ -2,9 +2,9 @@
  * Assigns versions to writes whose caller gave none, so that such a write always wins: its version is above every
  * version seen so far and above that of the key's own record.
  *
- * A version is a safe integer, and a caller may use the highest one. Writing must still go on: once the counter has
- * reached the end, a key's next version is its own plus one, which wins as well, because versions are only compared
- * within a key. Only a key that has the highest version itself has no next one.
+ * A version is a safe integer, and a caller may use the highest one. Writes must still succeed: once the
+ * counter has reached the end, a key's next version is its own plus one, which wins as well, because versions
+ * are only compared within a key. Only a key that has the highest version itself has no next one.
  */
 
 import { assert, CodedError } from '@htkv/base';
@@ -70,7 +70,7 @@ export class VersionCounter {
     return version < this.#unused ? this.#unused : version + 1;
   }
 
-  /** Takes a version into account that a caller chose. */
+  /** Records a version that a caller chose, so that later assigned versions are higher. */
   observe(version: number): void {
     assert(Number.isSafeInteger(version) && version >= 0, 'an observed version is a safe integer');
     if (version >= this.#unused) this.#unused = version + 1;

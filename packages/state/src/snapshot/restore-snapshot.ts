@@ -18,7 +18,10 @@ export interface SnapshotSink {
   begin?(position: SnapshotPosition): void | Promise<void>;
   /** Takes one record; keys ascend. Both arrays belong to the sink. */
   put(key: Uint8Array, record: Entry | Tombstone): void | Promise<void>;
-  /** As {@link put}, for system keys, which come behind all others. A sink without this call skips them. */
+  /**
+   * Takes one record of a system key; these come after all user keys. Both arrays belong to the sink. A sink
+   * without this method skips them.
+   */
   putSystem?(key: Uint8Array, record: Entry | Tombstone): void | Promise<void>;
   /** The last call: the snapshot is complete. Without this call, the records are not a valid state. */
   finish?(summary: SnapshotSummary): void | Promise<void>;
@@ -27,9 +30,9 @@ export interface SnapshotSink {
 /**
  * Reads a snapshot into `sink` and resolves with a summary. A sink that does nothing only checks the snapshot.
  *
- * @throws CodedError `STATE_MALFORMED_SNAPSHOT` for bytes that are no complete snapshot, `STATE_SNAPSHOT_UNSUPPORTED`
- *   for one of a newer format; TypeError (`VALIDATION_TYPE`) for a chunk that is no `Uint8Array`; what `chunks` and
- *   the sink throw is passed on
+ * @throws CodedError `STATE_MALFORMED_SNAPSHOT` for bytes that are not a complete snapshot,
+ *   `STATE_SNAPSHOT_UNSUPPORTED` for one of a newer format; TypeError (`VALIDATION_TYPE`) for a chunk that is
+ *   not a `Uint8Array`; what `chunks` and the sink throw is passed on
  */
 export async function restoreSnapshot(chunks: SnapshotChunks, sink: SnapshotSink): Promise<SnapshotSummary> {
   const decoder = new SnapshotDecoder();

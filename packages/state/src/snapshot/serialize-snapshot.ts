@@ -31,9 +31,9 @@ import { TotalsCounter } from './snapshot-totals.ts';
 /** A source whose entries and tombstones already come merged in key order. */
 export interface RecordSource {
   records(): Iterable<SnapshotRecord>;
-  /** Those of system keys. */
+  /** The records of all system keys, in key order. */
   systemRecords?(): Iterable<SnapshotRecord>;
-  /** As in {@link StateView}. */
+  /** Whether there may be entries with offloaded values. A source without this method has none. */
   hasValuesOutside?(): boolean;
   /** The highest version of any record that was ever written; 0 before the first. */
   latestVersion(): number;
@@ -45,7 +45,7 @@ export type SnapshotSource =
   | RecordSource;
 
 const NOTHING = new Uint8Array(0);
-const BLOCK_HEAD_BYTES = snapshotBlockLayout.totalBytes;
+const BLOCK_HEADER_BYTES = snapshotBlockLayout.totalBytes;
 
 /**
  * Yields the snapshot of `view` in chunks of at most 65,544 bytes, which the caller owns, and returns its summary.
@@ -53,8 +53,8 @@ const BLOCK_HEAD_BYTES = snapshotBlockLayout.totalBytes;
  *
  * `position` is what the view itself does not know. Left out: sequence and time 0, and the view's latest version.
  *
- * @throws RangeError (`VALIDATION_RANGE`) if a record is newer than the latest version, `STORAGE_VALUE_OUTSIDE` if a value lies
- *   outside of a view that says it has none there, and what the view throws
+ * @throws RangeError (`VALIDATION_RANGE`) if a record is newer than the latest version,
+ *   `STORAGE_VALUE_OUTSIDE` for an offloaded value in a view that reports none, and what the view throws
  */
 export function* serializeSnapshot(
   view: SnapshotSource,
@@ -65,22 +65,22 @@ export function* serializeSnapshot(
   checkTimestamp(latestVersion, 'latestVersion');
   checkTimestamp(takenAt, 'takenAt');
   const system = (view.systemRecords?.() ?? [])[Symbol.iterator]();
-  const firstOfSystem = system.next();
-  const hasOutside = view.hasValuesOutside?.() === true;
+  const firstSystemRecord = system.next();
+  const hasOffloaded = view.hasValuesOutside?.() === true;
   const features =
-    (firstOfSystem.done === true ? 0 : SnapshotFeature.systemKeys) |
-    (hasOutside ? SnapshotFeature.outsideValues : 0);
+    (firstSystemRecord.done === true ? 0 : SnapshotFeature.systemKeys) |
+    (hasOffloaded ? SnapshotFeature.outsideValues : 0);
   const header = encodeSnapshotHeader({ lastSequence, latestVersion, takenAt }, features);
   const blocks = new BlockWriter(
     new DataView(header.buffer).getUint32(snapshotHeaderLayout.offsets.checksum, true),
   );
   yield header;
   const totals = new TotalsCounter();
-  for (const [key, record, isSystem] of allRecords(view, system, firstOfSystem)) {
-    checkRecord(key, record, latestVersion, hasOutside && isSystem !== true);
+  for (const [key, record, isSystem] of allRecords(view, system, firstSystemRecord)) {
+    checkRecord(key, record, latestVersion, hasOffloaded && isSystem !== true);
     totals.count(key, record, isSystem);
-    const head = encodeRecordHead(key, record, isSystem);
-    const parts = [head, key, 'deleted' in record ? NOTHING : record.value];
+    const recordHeader = encodeRecordHead(key, record, isSystem);
+    const parts = [recordHeader, key, 'deleted' in record ? NOTHING : record.value];
     for (const part of parts) {
       for (let offset = blocks.add(part, 0); blocks.isFull; offset = blocks.add(part, offset)) {
         yield blocks.finish();
@@ -95,11 +95,11 @@ export function* serializeSnapshot(
 function* allRecords(
   view: SnapshotSource,
   system: Iterator<SnapshotRecord>,
-  firstOfSystem: IteratorResult<SnapshotRecord>,
+  firstSystemRecord: IteratorResult<SnapshotRecord>,
 ): Generator<MarkedRecord, void, undefined> {
   for (const record of 'records' in view ? view.records() : recordsInOrder(view))
     yield [...record, undefined];
-  for (let next = firstOfSystem; next.done !== true; next = system.next()) yield [...next.value, true];
+  for (let next = firstSystemRecord; next.done !== true; next = system.next()) yield [...next.value, true];
 }
 
 /** Entries and tombstones as one sequence, ascending by key. */
@@ -129,14 +129,14 @@ class BlockWriter {
   /** The checksum of the previous block, from which the next one is continued. */
   chain: number;
   #block: Uint8Array = newBlock();
-  #end: number = BLOCK_HEAD_BYTES;
+  #end: number = BLOCK_HEADER_BYTES;
 
   constructor(chain: number) {
     this.chain = chain;
   }
 
   get isEmpty(): boolean {
-    return this.#end === BLOCK_HEAD_BYTES;
+    return this.#end === BLOCK_HEADER_BYTES;
   }
 
   get isFull(): boolean {
@@ -155,24 +155,24 @@ class BlockWriter {
   finish(): Uint8Array {
     const block = this.#block.subarray(0, this.#end);
     const view = new DataView(block.buffer);
-    snapshotBlockLayout.write(view, 0, 'payloadBytes', this.#end - BLOCK_HEAD_BYTES);
+    snapshotBlockLayout.write(view, 0, 'payloadBytes', this.#end - BLOCK_HEADER_BYTES);
     this.chain = chainedChecksum(block, this.#end, this.chain);
     snapshotBlockLayout.write(view, 0, 'checksum', this.chain);
     this.#block = newBlock();
-    this.#end = BLOCK_HEAD_BYTES;
+    this.#end = BLOCK_HEADER_BYTES;
     return block;
   }
 }
 
 function newBlock(): Uint8Array {
-  return new Uint8Array(BLOCK_HEAD_BYTES + BLOCK_PAYLOAD_BYTES_MAX);
+  return new Uint8Array(BLOCK_HEADER_BYTES + BLOCK_PAYLOAD_BYTES_MAX);
 }
 
 function checkRecord(
   key: Uint8Array,
   record: Entry | Tombstone,
   latestVersion: number,
-  mayLieOutside: boolean,
+  mayBeOffloaded: boolean,
 ): void {
   checkKey(key);
   checkVersion(record.version);
@@ -183,7 +183,7 @@ function checkRecord(
     );
   }
   if ('deleted' in record) return;
-  if (record.outside === true && !mayLieOutside) throw valueOutside();
+  if (record.outside === true && !mayBeOffloaded) throw valueOutside();
   checkValue(record.value);
   if (record.expiresAt !== undefined) checkTimestamp(record.expiresAt, 'expiresAt');
 }

@@ -26,15 +26,15 @@ import { SnapshotRecordReader, type MarkedRecord } from './snapshot-records.ts';
 import { TotalsCounter } from './snapshot-totals.ts';
 
 const HEADER_BYTES = snapshotHeaderLayout.totalBytes;
-const BLOCK_HEAD_BYTES = snapshotBlockLayout.totalBytes;
+const BLOCK_HEADER_BYTES = snapshotBlockLayout.totalBytes;
 const TRAILER_BYTES = snapshotTrailerLayout.totalBytes;
 
 export class SnapshotDecoder {
   /** The structure that is being collected: header, block or trailer. */
-  readonly #frame: Uint8Array = new Uint8Array(BLOCK_HEAD_BYTES + BLOCK_PAYLOAD_BYTES_MAX);
+  readonly #frame: Uint8Array = new Uint8Array(BLOCK_HEADER_BYTES + BLOCK_PAYLOAD_BYTES_MAX);
   readonly #frameView: DataView = new DataView(this.#frame.buffer);
   #filled = 0;
-  /** Length of the structure, as far as its first bytes tell. */
+  /** Length of the structure, as far as it is known from its first bytes. */
   #needed: number = HEADER_BYTES;
   /** Offset of the structure in the snapshot. */
   #at = 0;
@@ -72,7 +72,7 @@ export class SnapshotDecoder {
     return { ...this.#position, ...this.#totals };
   }
 
-  /** Handles a complete structure, or its first bytes, which tell its length. */
+  /** Handles a complete structure, or its first bytes, which give its length. */
   *#take(): Generator<MarkedRecord, void, undefined> {
     if (this.#position === undefined) {
       this.#position = decodeSnapshotHeader(this.#frame.subarray(0, HEADER_BYTES));
@@ -80,7 +80,7 @@ export class SnapshotDecoder {
       const features = snapshotHeaderLayout.read(this.#frameView, 0, 'features')!;
       this.#reader = new SnapshotRecordReader(this.#position.latestVersion, features);
       this.#next();
-    } else if (this.#needed === BLOCK_HEAD_BYTES) {
+    } else if (this.#needed === BLOCK_HEADER_BYTES) {
       this.#needed = this.#announcedBytes();
     } else if (this.#frameView.getUint32(0, true) === TRAILER_MARK) {
       this.#takeTrailer();
@@ -92,7 +92,7 @@ export class SnapshotDecoder {
         throw malformedSnapshot(this.#at, 'a block that matches its checksum', 'another checksum');
       }
       this.#chain = checksum;
-      yield* this.#records(this.#frame.subarray(BLOCK_HEAD_BYTES, end));
+      yield* this.#records(this.#frame.subarray(BLOCK_HEADER_BYTES, end));
       this.#next();
     }
   }
@@ -100,13 +100,13 @@ export class SnapshotDecoder {
   #next(): void {
     this.#at += this.#filled;
     this.#filled = 0;
-    this.#needed = BLOCK_HEAD_BYTES;
+    this.#needed = BLOCK_HEADER_BYTES;
   }
 
   #announcedBytes(): number {
     const payloadBytes = this.#frameView.getUint32(0, true);
     if (payloadBytes === TRAILER_MARK) return TRAILER_BYTES;
-    if (payloadBytes <= BLOCK_PAYLOAD_BYTES_MAX) return BLOCK_HEAD_BYTES + payloadBytes;
+    if (payloadBytes <= BLOCK_PAYLOAD_BYTES_MAX) return BLOCK_HEADER_BYTES + payloadBytes;
     throw malformedSnapshot(
       this.#at,
       `a payload of at most ${BLOCK_PAYLOAD_BYTES_MAX} bytes`,
@@ -133,7 +133,7 @@ export class SnapshotDecoder {
 
   /** The records that end in the payload of the block. */
   *#records(payload: Uint8Array): Generator<MarkedRecord, void, undefined> {
-    const payloadAt = this.#at + BLOCK_HEAD_BYTES;
+    const payloadAt = this.#at + BLOCK_HEADER_BYTES;
     for (const [key, record, system] of this.#reader!.read(payload, payloadAt)) {
       if (!this.#counter.isInOrder(key, system))
         throw malformedSnapshot(this.#at, 'keys that ascend', 'another order');

@@ -14,13 +14,16 @@ import {
 
 /** The point in its store's history that a snapshot shows. */
 export interface SnapshotPosition {
-  /** The sequence of the last write that it shows; 0 before the first. */
+  /** The sequence of the last write in the snapshot; 0 before the first. */
   readonly lastSequence: number;
-  /** The highest version of any write up to there, also of those whose records are gone; 0 before the first. */
+  /**
+   * The highest version of any write up to that sequence, including those whose records are gone; 0 before
+   * the first.
+   */
   readonly latestVersion: number;
   /**
-   * The store's time when it was taken, in milliseconds since the epoch: entries with an expiry time up to then have
-   * expired.
+   * The store's time when the snapshot was taken, in milliseconds since the epoch: entries with an expiry
+   * time up to then have expired.
    */
   readonly takenAt: number;
 }
@@ -33,7 +36,7 @@ export interface SnapshotSummary extends SnapshotPosition {
   readonly entriesDigest: string;
   /** The same hash over the tombstones alone. */
   readonly tombstonesDigest: string;
-  /** How many of the entries have only the place of their value, which lies outside of the store; absent for none. */
+  /** How many entries have an offloaded value, and so hold only its tier pointer; absent if none has. */
   readonly valuesOutside?: number | undefined;
 }
 

@@ -14,17 +14,17 @@ export class TotalsCounter {
   readonly #tombstonesDigest = new RecordDigest();
   #entries = 0;
   #tombstones = 0;
-  #valuesOutside = 0;
+  #offloadedCount = 0;
   #previousKey: Uint8Array | undefined;
   #previousSystem: true | undefined;
 
-  /** Whether `key` sorts after all keys counted so far; system keys are behind all others. */
+  /** Whether `key` sorts after all keys counted so far; system keys come after all user keys. */
   isInOrder(key: Uint8Array, system: true | undefined): boolean {
     if (this.#previousSystem !== system) return system === true;
     return this.#previousKey === undefined || compareBytes(this.#previousKey, key) < 0;
   }
 
-  /** System keys have no part in the totals. */
+  /** Adds a record to the totals. System keys are only checked for their order. */
   count(key: Uint8Array, record: Entry | Tombstone, system: true | undefined): void {
     assert(this.isInOrder(key, system), 'the keys of a snapshot ascend');
     this.#previousKey = copyBytes(key);
@@ -35,7 +35,7 @@ export class TotalsCounter {
       this.#tombstonesDigest.addTombstone(key, record);
     } else {
       this.#entries += 1;
-      if (record.outside === true) this.#valuesOutside += 1;
+      if (record.outside === true) this.#offloadedCount += 1;
       this.#entriesDigest.addEntry(key, record);
     }
   }
@@ -46,7 +46,7 @@ export class TotalsCounter {
       tombstones: this.#tombstones,
       entriesDigest: this.#entriesDigest.toHex(),
       tombstonesDigest: this.#tombstonesDigest.toHex(),
-      ...(this.#valuesOutside > 0 && { valuesOutside: this.#valuesOutside }),
+      ...(this.#offloadedCount > 0 && { valuesOutside: this.#offloadedCount }),
     };
   }
 }

@@ -1,7 +1,7 @@
 /**
  * Proves that arbitrary bytes are either a command, whose encoding is those very bytes, or a
- * `STATE_MALFORMED_COMMAND`: no other error, no read past the end, no memory by an unbelievable length. Bytes are
- * random, or made from real commands by cutting, extending and changing them.
+ * `STATE_MALFORMED_COMMAND`: no other error, no read past the end, no allocation for an implausible length.
+ * Bytes are random, or made from real commands by truncating, extending and changing them.
  */
 
 import { scaled } from '@htkv/development/trials';
@@ -40,7 +40,7 @@ test('random bytes', () => {
   );
 });
 
-test('every beginning of a command, which is never a whole one', () => {
+test('every proper prefix of a command is malformed', () => {
   fc.assert(
     fc.property(plainCommand, (command) => {
       const bytes = encodeCommand(command);

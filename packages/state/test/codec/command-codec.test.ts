@@ -1,6 +1,6 @@
 /**
- * Proves that the bytes of a command are exactly those of the documented layout, that every command survives the way
- * there and back, that a meaning has one encoding, and that every defect is reported at its offset.
+ * Proves that the bytes of a command are exactly those of the documented layout, that every command survives
+ * a round trip, that the encoding is canonical, and that every defect is reported at its offset.
  */
 
 import { scaled } from '@htkv/development/trials';
@@ -109,7 +109,7 @@ test('the longest key and a large value survive', () => {
   expect(decoded).toStrictEqual(command);
 });
 
-test('what means the same has the same bytes', () => {
+test('equivalent commands have the same bytes', () => {
   const key = utf8('k');
   const value = utf8('v');
   const bare = encodeCommand({ type: 'set', key, value });
@@ -138,7 +138,7 @@ test('a command that is not well formed is not encoded', () => {
   expect(() => encodeCommand({ type: 'delete', key: utf8('k'), version: 2 ** 53 })).toThrow(RangeError);
 });
 
-describe('a defect is reported where it is', () => {
+describe('a defect is reported at its offset', () => {
   const defects: [name: string, hex: string, offset: number, expected: string, found: string][] = [
     ['nothing at all', '', 0, '1 bytes of format version', '0 more bytes'],
     ['a later format', '02 01', 0, 'format version 1', '2'],

@@ -1,6 +1,6 @@
 /**
- * Proves what the conditions of a batch mean: each alone, at the batch's own time, before any item; that they refuse
- * everything or nothing; and what is no condition.
+ * Proves what the conditions of a batch mean: each alone, at the batch's own time, before any item; that they
+ * refuse everything or nothing; and which conditions are invalid.
  */
 import { errorCode, utf8 } from '@htkv/base';
 import { describe, expect, test } from 'vitest';
@@ -68,7 +68,7 @@ test.for<[boolean, KeyCondition[], number]>([
   [false, [key('x', 1)], 1_000],
   [true, [key('a', 3), key('c'), key('d', 9)], 1_000],
   [false, [key('a', 3), key('c'), key('d', 8)], 1_000],
-  // What the batch itself writes is not there yet.
+  // Conditions do not see the batch's own writes.
   [true, [key('new')], 1_000],
 ])('%j of %j at %j', ([expected, conditions, timestamp]) => {
   expect(isApplied(conditions, [], timestamp)).toBe(expected);
@@ -91,7 +91,7 @@ test.for<[boolean, RangeCondition, number]>([
   expect(isApplied([], [range], timestamp)).toBe(expected);
 });
 
-test('the digest tells keys and versions apart that lie next to each other', () => {
+test('the digest is unambiguous about where adjacent keys and versions end', () => {
   const digests = [
     digest(),
     digest(['a', 1]),
@@ -120,7 +120,7 @@ test('a batch without conditions has the bytes that it always had', () => {
   expect(encodeCommand({ type: 'batch', commands: [], conditions: [], ranges: [] })).toEqual(plain);
 });
 
-describe('what is no condition', () => {
+describe('invalid conditions', () => {
   const digits = '0'.repeat(16);
   test.for<[unknown, string]>([
     [{ conditions: key('a') }, 'VALIDATION_TYPE'],

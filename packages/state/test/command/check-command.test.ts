@@ -83,7 +83,7 @@ describe('properties that do not belong are a TypeError', () => {
     expect(refusal(command)).toBe(message);
   });
 
-  test('also inside a batch, by place', () => {
+  test('also inside a batch, where the message has the index', () => {
     expect(refusal({ type: 'batch', commands: [set, { ...removal, ifAbsent: true }] })).toContain(
       "expected the properties of commands[1].delete to be type, key, version, timestamp, ifVersion, ifPresent, system, got 'ifAbsent'",
     );
@@ -117,7 +117,7 @@ describe('keys and values', () => {
     );
   });
 
-  test('a Uint8Array of another realm is one', async () => {
+  test('a Uint8Array of another realm is accepted', async () => {
     const { runInNewContext } = await import('node:vm');
     const foreign: unknown = runInNewContext('new Uint8Array([1, 2, 3])');
     expect(foreign).not.toBeInstanceOf(Uint8Array);
@@ -212,7 +212,7 @@ test('refusals carry a code as well as their kind', () => {
   expect(outOfRange).toThrow(expect.objectContaining({ code: 'VALIDATION_RANGE' }));
 });
 
-test('the checks of single parts name the part as they are told', () => {
+test('the checks of single fields use the given name in their messages', () => {
   expect(() => checkKey('text', 'prefix')).toThrow('expected prefix to be a Uint8Array, got a string');
   expect(() => checkValue(undefined)).toThrow('expected value to be a Uint8Array, got undefined');
   expect(() => checkVersion(0, 'since')).toThrow('expected since to be a safe integer from 1, got 0');

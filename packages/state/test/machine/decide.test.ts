@@ -104,7 +104,7 @@ describe('conditions', () => {
     expect(decide(set('a', '1', 7, { ifAbsent: true }), tombstone)).toBe('ignoredStale');
   });
 
-  test('a condition that is false is none', () => {
+  test('a condition that is false is ignored', () => {
     expect(decide(set('a', '1', 8, { ifAbsent: false, ifPresent: false }), present)).toBe('applied');
     expect(decide(remove('a', 8, { ifPresent: false }), undefined)).toBe('removed');
   });
@@ -124,11 +124,11 @@ describe('expiry', () => {
   });
 });
 
-describe('with a grace', () => {
+describe('with a grace period', () => {
   const grace = 100;
   const times = [1_099, 1_100, 1_101];
 
-  test('a tombstone makes older versions stale until it is over', () => {
+  test('a tombstone makes older versions stale until the grace period ends', () => {
     const head = { version: 7, timestamp: 1_000, deleted: true };
     const outcomes = times.map((timestamp) => decide(set('a', '1', 6, { timestamp }), head, grace));
     expect(outcomes).toEqual(['ignoredStale', 'applied', 'applied']);
@@ -136,13 +136,13 @@ describe('with a grace', () => {
     expect(decide(set('a', '1', 6, { timestamp: 1_000_000 }), head)).toBe('ignoredStale');
   });
 
-  test('an entry that has expired does so too, counted from its expiry time', () => {
+  test('an expired entry makes older versions stale for the grace period after its expiry time', () => {
     const head = { version: 7, timestamp: 5, expiresAt: 1_000, deleted: false };
     const outcomes = times.map((timestamp) => decide(set('a', '1', 6, { timestamp }), head, grace));
     expect(outcomes).toEqual(['ignoredStale', 'applied', 'applied']);
   });
 
-  test('an entry without an expiry time is never forgotten, and conditions do not hold for what is', () => {
+  test('an entry without an expiry time is never forgotten, and conditions fail on a forgotten one', () => {
     expect(decide(set('a', '1', 7, { timestamp: 1_000_000 }), present, grace)).toBe('ignoredStale');
     const head = { version: 7, timestamp: 1_000, deleted: true };
     expect(decide(set('a', '1', 6, { timestamp: 1_100, ifVersion: 7 }), head, grace)).toBe('conflict');
@@ -150,7 +150,7 @@ describe('with a grace', () => {
     expect(decide(set('a', '1', 6, { timestamp: 1_100, ifAbsent: true }), head, grace)).toBe('applied');
   });
 
-  test('a batch goes by the time of each item, and by what earlier items left', () => {
+  test('a batch uses the timestamp of each item, and the records that earlier items wrote', () => {
     const state = new KvState(new MemoryEntries(), { graceMs: grace });
     const outcomes = state.apply({
       type: 'batch',

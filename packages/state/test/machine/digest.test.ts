@@ -50,7 +50,7 @@ describe('FNV-1a', () => {
     );
   });
 
-  test('takes integers as eight bytes and tells undefined from all of them', () => {
+  test('hashes integers as eight bytes, and undefined differently from all of them', () => {
     const hashes = [0, 1, 255, 256, 2 ** 32 - 1, 2 ** 32, Number.MAX_SAFE_INTEGER, undefined].map(
       (integer) => {
         const hash = new Fnv64();
@@ -66,7 +66,7 @@ describe('FNV-1a', () => {
 });
 
 describe('the digest of a state', () => {
-  test('does not depend on the way there', () => {
+  test('does not depend on the history of the state', () => {
     const direct = stateOf(set('a', '1', 3), set('b', '2', 4));
     const detour = stateOf(set('b', '0', 1), set('b', '2', 4), set('a', '1', 3), set('a', 'late', 2));
     expect(digestState(detour)).toBe(digestState(direct));
@@ -110,7 +110,7 @@ describe('the digest of a state', () => {
     expect(digestState(one)).not.toBe(digestState(two));
   });
 
-  test('is about tombstones only when asked', () => {
+  test('covers tombstones only when asked', () => {
     const without = stateOf(set('a', '1', 1));
     const deleted = stateOf(set('a', '1', 1), set('b', '1', 1), remove('b', 2));
     const later = stateOf(set('a', '1', 1), set('b', '1', 1), remove('b', 3));
@@ -119,7 +119,7 @@ describe('the digest of a state', () => {
     expect(new Set(digests).size).toBe(3);
   });
 
-  test('leaves out entries that have expired by the moment it is asked about', () => {
+  test('leaves out entries that have expired by the given time', () => {
     const kept = stateOf(set('a', '1', 1), set('b', '1', 1, { expiresAt: 2000 }));
     const swept = stateOf(set('a', '1', 1));
     expect(digestState(kept, { now: 2000 })).toBe(digestState(swept, { now: 2000 }));

@@ -1,7 +1,7 @@
 /**
- * Proves by random commands that the state does what a naive model does, that the same commands give the same state
- * everywhere, that evaluating changes nothing and foretells exactly what applying does, and that writes without
- * conditions arrive at the same state in whatever order they come.
+ * Proves by random commands that the state does what a naive model does, that the same commands give the same
+ * state everywhere, that evaluating changes nothing and predicts exactly what applying does, and that writes
+ * without conditions arrive at the same state in whatever order they come.
  */
 
 import { scaled } from '@htkv/development/trials';
@@ -77,7 +77,7 @@ test('outcomes and records are those of a naive model', () => {
   );
 });
 
-test('evaluating changes nothing and foretells outcomes and records', () => {
+test('evaluating changes nothing and predicts outcomes and records', () => {
   fc.assert(
     fc.property(commands, (sequence) => {
       const state = new KvState();

@@ -81,7 +81,7 @@ describe('reads', () => {
     expect(state.size).toBe(1);
   });
 
-  test('judge expiry times by the moment they are asked about', () => {
+  test('compare expiry times with the given time', () => {
     const state = new KvState();
     state.apply(set('k', 'v', 1, { expiresAt: 2000 }));
     const at = (now?: number): unknown[] => [
@@ -114,7 +114,7 @@ describe('iteration', () => {
     expect(keysOf(state)).toEqual([[], [0], [0, 0], [1], [1, 0], [1, 255], [127], [128], [254, 255], [255]]);
   });
 
-  test('shows the state of its start', () => {
+  test('shows the state at its start', () => {
     const state = new KvState();
     state.apply(set('a', 'old', 1));
     state.apply(set('b', 'old', 1));
@@ -150,7 +150,7 @@ describe('iteration', () => {
   });
 });
 
-describe('filling from a snapshot', () => {
+describe('snapshot install', () => {
   test('installs records as they are, whatever was there', () => {
     const state = new KvState();
     state.apply(set('a', 'newer', 9));

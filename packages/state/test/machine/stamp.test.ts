@@ -134,7 +134,7 @@ describe('a batch', () => {
   });
 });
 
-test('a write to a key with the highest version is refused with a code, and other keys go on', () => {
+test('a write to a key with the highest version is refused with a code, and other keys stay writable', () => {
   const entries = new MemoryEntries();
   const source = sourceOver(entries);
   entries.commit([stampCommand(put('a', 'x', { version: MAX }), source)]);

@@ -1,7 +1,7 @@
 /**
- * Proves what the machine asks of its port: one atomic commit per command that changes something, none otherwise,
- * batches in both modes, and that later items of a batch meet what earlier ones did. A port that records every
- * commit watches.
+ * Proves what the machine asks of its port: one atomic commit per command that changes something, none
+ * otherwise, batches in both modes, and that later items of a batch see the effects of earlier ones. The port
+ * records every commit.
  */
 
 import { describe, expect, test } from 'vitest';
@@ -121,7 +121,7 @@ describe('items of a batch see the items before them', () => {
     expect(port.commits[0]).toHaveLength(4);
   });
 
-  test('an expiry time set by an earlier item is judged by the time of the later one', () => {
+  test('an expiry time set by an earlier item is compared with the timestamp of the later one', () => {
     const { machine } = machineOver();
     const outcomes = machine.apply(
       perItem(
@@ -180,7 +180,7 @@ test('a commit that throws is passed on', () => {
   expect(() => machine.apply(perItem(set('a', 'x', 1)))).toThrow('no space');
 });
 
-test('a port may reuse one object for all heads', () => {
+test('a port may reuse one object for all headers', () => {
   const entries = new MemoryEntries();
   const shared = { version: 0, timestamp: 0, expiresAt: undefined as number | undefined, deleted: false };
   const machine = new StateMachine({

@@ -82,7 +82,7 @@ describe('VersionCounter', () => {
     expect(counter.exhausted).toBe(true);
   });
 
-  test('does not take in what is not a version', () => {
+  test('refuses to observe an invalid version', () => {
     for (const version of [Number.NaN, 0.5, -1, MAX + 1, Number.POSITIVE_INFINITY]) {
       expect(() => new VersionCounter().observe(version)).toThrow('invariant violated');
     }

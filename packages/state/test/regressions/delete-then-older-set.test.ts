@@ -29,7 +29,7 @@ test('Delete@20 then Set@5 leaves the key absent, live and after replay', () => 
   expect([...replayed.tombstones()]).toEqual([...live.tombstones()]);
 });
 
-test('a state that is filled from entries and tombstones ignores the older set as well', () => {
+test('a state that is restored from entries and tombstones ignores the older set as well', () => {
   const source = new KvState();
   source.apply(remove('k', 20));
   const filled = new KvState();

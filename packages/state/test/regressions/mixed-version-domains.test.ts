@@ -1,7 +1,7 @@
 /**
- * An earlier system kept its own counter and did not notice versions that callers chose: after one submitted set
- * with a version from a microsecond clock, every plain put of that key was answered `ignoredStale` and its value was
- * silently lost. A write without a version has to win, whatever happened before.
+ * An earlier system kept its own counter and did not notice versions that callers chose: after one submitted
+ * set with a version from a microsecond clock, every plain put of that key returned `ignoredStale` and its
+ * value was silently lost. A write without a version has to win, whatever happened before.
  */
 
 import { utf8 } from '@htkv/base';

@@ -1,6 +1,6 @@
 /**
- * Snapshots for tests: written whole, read from pieces, and mended after a change as somebody would who knows the
- * format and wants to get past the checksums.
+ * Snapshots for tests: written whole, read in chunks, and given valid checksums again after a change, so that
+ * the change reaches the checks that follow the checksums.
  */
 
 import { utf8 } from '@htkv/base';
@@ -30,7 +30,7 @@ export function joined(chunks: readonly Uint8Array[]): Uint8Array {
   return bytes;
 }
 
-/** `bytes` cut at every one of `cuts`, which may be any numbers. */
+/** `bytes` split at each offset in `cuts`, which may be any numbers. */
 export function pieces(bytes: Uint8Array, cuts: readonly number[]): Uint8Array[] {
   const places = cuts.map((cut) => cut % (bytes.length + 1)).sort((left, right) => left - right);
   const chunks: Uint8Array[] = [];
@@ -57,7 +57,7 @@ export async function restored(chunks: SnapshotChunks): Promise<Restored> {
   return { state, summary };
 }
 
-/** A state with every kind of record, and what a reader could stumble over. */
+/** A state with every kind of record, and edge cases for a reader. */
 export function smallState(): KvState {
   const state = new KvState();
   state.insertSnapshot(utf8('greeting'), { value: utf8('hello'), version: 3, timestamp: 1_700_000_000_000 });
@@ -69,7 +69,7 @@ export function smallState(): KvState {
   return state;
 }
 
-/** Makes all checksums right again, as far as the structures can still be told apart. */
+/** Recomputes all checksums, as far as the boundaries of the structures can still be found. */
 export function mend(bytes: Uint8Array): Uint8Array {
   const mended = bytes.slice();
   const view = new DataView(mended.buffer);

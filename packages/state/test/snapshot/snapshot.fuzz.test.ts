@@ -1,7 +1,7 @@
 /**
- * Proves that bytes which are not exactly a snapshot are refused, with a code, without reading past the end and
- * without memory for lengths that are only announced: every flipped bit and every cut of a small snapshot, structures
- * in another order, random bytes, and changes behind which all checksums are right.
+ * Proves that bytes which are not exactly a snapshot are refused, with a code, without reading past the end
+ * and without memory for lengths that are only announced: every flipped bit and every truncation of a small
+ * snapshot, structures in another order, random bytes, and changes with recomputed checksums.
  */
 
 import { scaled } from '@htkv/development/trials';
@@ -16,7 +16,10 @@ import { joined, mend, pieces, restored, smallState, snapshotBytes } from './sna
 
 const small = snapshotBytes(smallState(), { lastSequence: 6, latestVersion: 9, takenAt: 1_700_000_000_000 });
 
-/** `whole`, or the code of the refusal; any other error fails the test. A snapshot is written again as it was. */
+/**
+ * `whole`, or the code of the refusal; any other error fails the test. An accepted snapshot must serialize to
+ * the same bytes.
+ */
 async function verdictOn(bytes: Uint8Array, cuts: readonly number[] = []): Promise<string> {
   try {
     const { state, summary } = await restored(pieces(bytes, cuts));
@@ -38,7 +41,7 @@ test('every flipped bit is refused', async () => {
   expect([...verdicts]).toEqual(['STATE_MALFORMED_SNAPSHOT']);
 });
 
-test('every cut is refused, and so is every byte too many', async () => {
+test('every truncation is refused, and so is every extra byte', async () => {
   for (let length = 0; length < small.length; length += 1) {
     expect(await verdictOn(small.subarray(0, length)), String(length)).toBe('STATE_MALFORMED_SNAPSHOT');
     const without = joined([small.subarray(0, length), small.subarray(length + 1)]);
@@ -89,7 +92,7 @@ test('blocks in another order, left out, or from another snapshot are refused', 
   expect(await verdictOn(joined([header, a, b, c, d, trailer]))).toBe('whole');
   for (const [name, order] of Object.entries(orders)) {
     expect(await verdictOn(joined(order)), name).toBe('STATE_MALFORMED_SNAPSHOT');
-    // Mended, the counts and digests of the trailer still tell, and the order of the keys.
+    // With valid checksums, the trailer's counts and digests and the key order still reveal the change.
     expect(await verdictOn(mend(joined(order))), name).toBe('STATE_MALFORMED_SNAPSHOT');
   }
 });
@@ -106,7 +109,7 @@ test('random bytes', async () => {
   );
 });
 
-test('changes behind which the checksums are right', async () => {
+test('changes with recomputed checksums', async () => {
   const change = fc.record({
     place: fc.nat({ max: small.length - 1 }),
     byte: fc.integer({ min: 0, max: 255 }),
@@ -121,7 +124,8 @@ test('changes behind which the checksums are right', async () => {
     }),
     { seed: SEED, numRuns: 5_000 },
   );
-  // All three have to occur, or this proves nothing. Whole are those that only change the position.
+  // All three have to occur, or this proves nothing. A change that touches only the position leaves the
+  // snapshot valid.
   expect([...verdicts.keys()].toSorted()).toEqual([
     'STATE_MALFORMED_SNAPSHOT',
     'STATE_SNAPSHOT_UNSUPPORTED',
@@ -137,7 +141,7 @@ test('a length that is only announced takes no memory', async () => {
   view.setUint32(48, 32, true);
   view.setUint32(56 + snapshotRecordLayout.offsets.valueBytes, 268_435_457, true);
   await expect(restored([mend(bytes)])).rejects.toThrow('expected a value of at most 268435456 bytes');
-  // The longest value there can be, of which not one byte comes.
+  // The header declares the longest possible value, and none of its bytes follow.
   view.setUint32(56 + snapshotRecordLayout.offsets.valueBytes, 268_435_456, true);
   const announced = mend(bytes);
   const before = process.memoryUsage().arrayBuffers;

@@ -1,7 +1,7 @@
 /**
- * Proves that a snapshot holds a whole state and nothing else: whatever the state, however the bytes are cut on their
- * way, what is restored is equal in every record, and the same state has the same bytes. Also that the checksum is
- * CRC-32, and that memory is bounded on both sides.
+ * Proves that a snapshot holds a whole state and nothing else: whatever the state, however the bytes are
+ * split into chunks, what is restored is equal in every record, and the same state has the same bytes. Also
+ * that the checksum is CRC-32, and that memory is bounded on both sides.
  */
 
 import { scaled } from '@htkv/development/trials';
@@ -25,8 +25,8 @@ async function codeOf(promise: Promise<unknown>): Promise<string | undefined> {
   return promise.then(() => undefined, errorCode);
 }
 
-describe('a state comes back', () => {
-  test('whatever it holds, and however the bytes are cut', async () => {
+describe('a state is restored', () => {
+  test('whatever it holds, and however the bytes are split', async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.array(commandOrMove, { maxLength: 30 }),
@@ -50,7 +50,7 @@ describe('a state comes back', () => {
     );
   });
 
-  test('its system keys tell older readers by a feature, and a sink that does not know them skips them', async () => {
+  test('with system keys, which set a feature bit, and which a sink without putSystem skips', async () => {
     const features = (state: KvState): number => snapshotBytes(state)[12]!;
     expect([features(new KvState()), features(smallState())]).toEqual([0, 1]);
     const keys: string[] = [];
@@ -58,7 +58,7 @@ describe('a state comes back', () => {
     expect(keys).toEqual(['', 'gone', 'greeting', 'session'].map((key) => toHex(utf8(key))));
   });
 
-  test('values that lie outside are places there too, and tell older readers by a feature', async () => {
+  test('with tier pointers for offloaded values, which set a feature bit', async () => {
     const state = new KvState();
     const place = { value: utf8('place'), version: 1, timestamp: 1, outside: true } as const;
     state.insertSnapshot(utf8('a'), { value: utf8('here'), version: 1, timestamp: 1 });
@@ -109,7 +109,7 @@ describe('a state comes back', () => {
     expect(step.value).toEqual(summary);
   });
 
-  test('an empty one, with an empty chunk behind it', async () => {
+  test('when it is empty, and an empty chunk follows', async () => {
     const bytes = snapshotBytes(new KvState());
     expect(bytes.length).toBe(48 + 40);
     const { state, summary } = await restored([bytes, new Uint8Array(0)]);
@@ -118,7 +118,7 @@ describe('a state comes back', () => {
 });
 
 describe('the sink', () => {
-  test('hears of the position first, waits where it wants to, and is told of the end last', async () => {
+  test('gets the position first and the summary last, and its promises are awaited', async () => {
     const calls: string[] = [];
     const sink: SnapshotSink = {
       begin: async ({ lastSequence }) => {
@@ -155,7 +155,7 @@ describe('the sink', () => {
     expect((records[2] as Entry).value).toEqual(utf8('hello'));
   });
 
-  test('is not told of an end that did not come, and its own failure is passed on', async () => {
+  test('is not finished after a truncated snapshot, and its own failure is passed on', async () => {
     const bytes = snapshotBytes(smallState());
     let isFinished = false;
     const cut = restoreSnapshot([bytes.subarray(0, -1)], {
@@ -171,7 +171,7 @@ describe('the sink', () => {
     await expect(failed).rejects.toBe(failure);
   });
 
-  test('a chunk that is no bytes is a mistake of the caller', async () => {
+  test('a chunk that is not a Uint8Array is an argument error', async () => {
     const chunks = ['text'] as unknown as Uint8Array[];
     expect(await codeOf(restored(chunks))).toBe('VALIDATION_TYPE');
   });
@@ -187,8 +187,8 @@ test('the checksum is CRC-32', () => {
   expect(crc32(new Uint8Array(0), 7)).toBe(7);
 });
 
-test('a large state takes little memory on its way', async () => {
-  // A view that makes its records up, so that the state itself is nowhere.
+test('a large state streams through little memory', async () => {
+  // The view generates its records, so the state is never in memory.
   const count = 2_000;
   const value = new Uint8Array(VALUE_BYTES / 10).fill(7);
   function* entries(): Generator<[Uint8Array, Entry]> {
@@ -215,7 +215,7 @@ test('a large state takes little memory on its way', async () => {
   });
   expect(restoredEntries).toBe(count);
   expect(total).toBeGreaterThan(60_000_000);
-  // What was written and not yet handed on, framing of all blocks included.
+  // Bytes serialized but not yet passed to the sink, including the framing of all blocks.
   expect(most).toBeLessThan(65_544 + 30_000 + 8 * Math.ceil(total / 65_536) + 48);
 });
 

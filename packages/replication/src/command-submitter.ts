@@ -20,8 +20,8 @@ export interface SubmitBatchOptions extends SubmitOptions {
 /**
  * Commands are applied in the order in which they are submitted. Their bytes are borrowed until the promise settles.
  *
- * A promise resolves with outcomes once the command has its place in the order and the requested durability. A stale
- * or conflicting command resolves too. It rejects with a `TypeError` or `RangeError` if the command is not well
+ * A promise resolves with outcomes once the command is ordered and has the requested durability. A stale or
+ * conflicting command resolves too. It rejects with a `TypeError` or `RangeError` if the command is not well
  * formed, and otherwise with a coded error that says whether the command may have been applied.
  */
 export interface CommandSubmitter {

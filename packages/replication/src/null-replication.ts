@@ -1,4 +1,4 @@
-/** A handle without replication, for places that require a handle which must not be used. */
+/** A handle without replication, for code that requires a handle but must not use it. */
 
 import type { StateView } from '@htkv/state';
 import { CodedError } from '@htkv/state';

@@ -1,4 +1,7 @@
-/** Access to the state of a store: a view for comparing replicas, and a portable snapshot for filling a new one. */
+/**
+ * Access to the state of a store: a view for comparing replicas, and a portable snapshot for initializing a
+ * new one.
+ */
 
 import type { SnapshotChunks, SnapshotPosition, SnapshotSummary, StateView } from '@htkv/state';
 
@@ -7,7 +10,7 @@ import type { SnapshotChunks, SnapshotPosition, SnapshotSummary, StateView } fro
  * state that it shows until it is disposed.
  */
 export interface SnapshotStream extends AsyncIterable<Uint8Array>, Disposable {
-  /** The point in the commit order that it shows. */
+  /** The point in the commit order that the snapshot shows. */
   readonly position: SnapshotPosition;
 }
 
@@ -24,9 +27,9 @@ export interface SnapshotProvider {
    */
   takeSnapshot(): Promise<SnapshotStream>;
   /**
-   * Fills a store to which nothing was ever written with a snapshot, and resolves when everything is durable. The
-   * store then has the state, the latest sequence and the latest version of the snapshot. No other call may write in
-   * the meantime. If it rejects after it has begun, the store is unusable, and its calls say so.
+   * Installs a snapshot in a store that was never written to, and resolves when everything is durable. The
+   * store then has the state, the latest sequence and the latest version of the snapshot. No other call may
+   * write in the meantime. If it rejects after it has begun, the store is unusable, and its calls say so.
    */
   installSnapshot(chunks: SnapshotChunks): Promise<SnapshotSummary>;
 }

@@ -1,6 +1,4 @@
-/**
- * The smallest store there is: a `KvState`, commands stamped in the order of their submission, nothing durable.
- */
+/** A minimal store: a `KvState` whose commands are stamped in submission order. Nothing is durable. */
 
 import type {
   ApplyOutcome,

@@ -1,6 +1,6 @@
 /**
- * Proves that `LocalReplication` passes commands, options, outcomes, snapshots and errors through unchanged, with
- * the smallest possible store behind it.
+ * Proves that `LocalReplication` passes commands, options, outcomes, snapshots and errors through unchanged,
+ * using a minimal store.
  */
 
 import { utf8 } from '@htkv/state';
@@ -38,7 +38,7 @@ describe('LocalReplication', () => {
     expect(handle.latestSnapshot().get(utf8('k'))).toEqual(utf8('v'));
   });
 
-  test('hands out the snapshot and the latest version of the store', async () => {
+  test('returns the snapshot and the latest version of the store', async () => {
     const handle = new LocalReplication(new KvStore());
     expect(handle.latestVersion()).toBe(0);
     await handle.submit({ ...set, version: 41 });
@@ -49,7 +49,7 @@ describe('LocalReplication', () => {
     expect(handle.latestSnapshot().has(utf8('k'))).toBe(false);
   });
 
-  test('passes on the very error of the store', async () => {
+  test('rethrows the error object of the store', async () => {
     const failure = new Error('disk full');
     const store = new KvStore();
     store.submitBatch = () => Promise.reject(failure);

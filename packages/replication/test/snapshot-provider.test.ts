@@ -1,6 +1,6 @@
 /**
- * Proves that the seam is enough to fill a replica: what knows nothing but `CommandSubmitter` and `SnapshotProvider`
- * moves the state of one store to another, which then decides the same.
+ * Proves that the interfaces suffice to initialize a replica: code that knows only `CommandSubmitter` and
+ * `SnapshotProvider` copies the state of one store to another, which then has the same outcomes.
  */
 
 import { digestState, utf8, type SingleCommand } from '@htkv/state';
@@ -14,7 +14,7 @@ type Store = CommandSubmitter & SnapshotProvider;
 
 const digest = (store: SnapshotProvider): string => digestState(store.snapshotState(), { tombstones: true });
 
-/** All that a log does to bring in a store. */
+/** Everything a log does to add a replica: it installs a snapshot of `source` in `target`. */
 async function fill(target: Store, source: Store): Promise<number> {
   const snapshot = await source.takeSnapshot();
   await target.installSnapshot(snapshot);
@@ -22,7 +22,7 @@ async function fill(target: Store, source: Store): Promise<number> {
   return snapshot.position.lastSequence;
 }
 
-test('a store is filled through the seam, and goes on like the other one', async () => {
+test('a store that has installed a snapshot continues like its source', async () => {
   const [source, target]: Store[] = [new KvStore(), new KvStore()];
   await source!.submit({ type: 'set', key: utf8('a'), value: utf8('1') });
   await source!.submit({ type: 'set', key: utf8('b'), value: utf8('2'), expiresAt: 1 });
@@ -43,7 +43,7 @@ test('a store is filled through the seam, and goes on like the other one', async
   expect(digest(target!)).toBe(digest(source!));
 });
 
-test('a snapshot is of the moment at which it was taken', async () => {
+test('a snapshot shows the state at the moment it was taken', async () => {
   const [source, target] = [new KvStore(), new KvStore()];
   await source.submit({ type: 'set', key: utf8('a'), value: utf8('before') });
   const before = digest(source);

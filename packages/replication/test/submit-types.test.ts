@@ -16,7 +16,7 @@ type One = Promise<ApplyOutcome>;
 type Many = Promise<readonly ApplyOutcome[]>;
 type Either = Promise<ApplyOutcome | readonly ApplyOutcome[]>;
 
-test('the type of the answer follows the command', () => {
+test('the result type follows the command type', () => {
   const answersOf = (
     submitter: CommandSubmitter,
     set: SetCommand,
@@ -30,7 +30,7 @@ test('the type of the answer follows the command', () => {
   expectTypeOf<CommandSubmitter['submitBatch']>().returns.toEqualTypeOf<Many>();
 });
 
-test('a local handle answers with the same types', () => {
+test('a local handle has the same result types', () => {
   const answersOf = (handle: LocalReplication, set: SetCommand, batch: BatchCommand) =>
     [handle.submit(set), handle.submit(batch)] as const;
   expectTypeOf(answersOf).returns.toEqualTypeOf<readonly [One, Many]>();
@@ -41,7 +41,7 @@ test('both implementations are handles', () => {
   expectTypeOf<NullReplication>().toExtend<ReplicationHandle>();
 });
 
-test('options are what they say', () => {
+test('options have the documented types', () => {
   expectTypeOf<Durability>().toEqualTypeOf<'memory' | 'os' | 'disk'>();
   expectTypeOf<SubmitOptions['durability']>().toEqualTypeOf<Durability | undefined>();
   expectTypeOf<SubmitBatchOptions['atomic']>().toEqualTypeOf<'perItem' | 'allOrNothing' | undefined>();

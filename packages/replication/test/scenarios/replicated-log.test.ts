@@ -29,7 +29,7 @@ import { KvStore } from '../kv-store.ts';
 
 type Outcomes = ApplyOutcome | readonly ApplyOutcome[];
 
-/** A state that applies a log from some place on. */
+/** A state that applies a log from a given index on. */
 class Replica {
   readonly state: KvState;
   readonly outcomes: Outcomes[] = [];
@@ -86,7 +86,9 @@ class ReplicatedLog implements ReplicationHandle {
   }
 }
 
-/** A little history with everything in it: conditions, chosen versions, expiry times, deletes, both kinds of batch. */
+/**
+ * A short history with every feature: conditions, chosen versions, expiry times, deletes, both batch modes.
+ */
 async function live(submitter: CommandSubmitter): Promise<Outcomes[]> {
   const set = (key: string, value: string, extras: object = {}): SingleCommand => ({
     type: 'set',
@@ -133,7 +135,7 @@ const expectedOutcomes: Outcomes[] = [
   'removed',
 ];
 
-test('a replica that applies the log decides and holds what the leader does, at every place', async () => {
+test('a replica has the outcomes and the state of the leader at every log index', async () => {
   const replicated = new ReplicatedLog();
   expect(await live(replicated)).toEqual(expectedOutcomes);
   expect(replicated.log).toHaveLength(expectedOutcomes.length);

@@ -1,6 +1,6 @@
 /**
- * Proves that `docs/format.md` tells the truth about the envelope, and `docs/crypto.md` about the forms of hashes and their
- * defaults, by comparing their tables with what the code makes.
+ * Proves that `docs/format.md` is correct about the envelope, and `docs/crypto.md` about the forms of hashes
+ * and their defaults, by comparing their tables with what the code makes.
  */
 
 import { readFileSync } from 'node:fs';

@@ -9,10 +9,10 @@ export function readVectors(name: string): unknown {
   return JSON.parse(readFileSync(new URL(`./vectors/${name}.json`, import.meta.url), 'utf8'));
 }
 
-/** Bytes of hexadecimal digits. */
+/** Decodes hex. */
 export function fromHex(text: string): Uint8Array {
   return Uint8Array.from(Buffer.from(text, 'hex'));
 }
 
-/** What all random tests start from. */
+/** The seed of all random tests. */
 export const SEED = 0x5eed_c0de;

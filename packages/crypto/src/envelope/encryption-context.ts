@@ -9,7 +9,7 @@ const nameBytesMax = 65_535;
 
 /**
  * Returns the associated data of an envelope: version, algorithm, record and field. Throws a `TypeError` or
- * `RangeError` for names that are no strings, contain an unpaired surrogate, or are too long.
+ * `RangeError` for names that are not strings, contain an unpaired surrogate, or are too long.
  */
 export function associatedDataOf(version: number, algorithm: number, context: EncryptionContext): Uint8Array {
   if (typeof context !== 'object' || context === null) {

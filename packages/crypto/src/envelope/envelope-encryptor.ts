@@ -1,11 +1,14 @@
 /**
- * Encrypts fields so that each can only be decrypted in its own place and with one of the known master keys.
+ * Encrypts fields so that each can only be decrypted for its own record and field, and with one of the known
+ * master keys.
  *
  * Each envelope has a data key of its own, which is stored in the envelope, wrapped by a master key. The format is
  * specified in `docs/format.md`.
  */
 
-/** The place of an envelope. It is bound to the envelope as associated data: in another place, decryption fails. */
+/**
+ * The record and field of an envelope. They are its associated data: decryption fails for any other context.
+ */
 export interface EncryptionContext {
   /** Names the record, such as its key. At most 65,535 bytes of UTF-8. */
   readonly record: string;
@@ -24,8 +27,9 @@ export interface EnvelopeEncryptor {
   /**
    * Returns the plaintext.
    *
-   * Throws `CRYPTO_ENVELOPE_MALFORMED` if the bytes are no envelope of this encryptor, `CRYPTO_KEY_UNKNOWN` if none of
-   * the master keys wrapped it, and `CRYPTO_DECRYPT_FAILED` if it belongs elsewhere or any bit of it was changed.
+   * Throws `CRYPTO_ENVELOPE_MALFORMED` if the bytes are not an envelope of this encryptor,
+   * `CRYPTO_KEY_UNKNOWN` if none of the master keys wrapped it, and `CRYPTO_DECRYPT_FAILED` if it belongs to
+   * another context or any bit of it was changed.
    */
   decrypt(envelope: Uint8Array, context: EncryptionContext): Uint8Array;
 
@@ -39,8 +43,9 @@ export interface EnvelopeEncryptor {
   needsRewrap(envelope: Uint8Array): boolean;
 
   /**
-   * Returns the envelope with its data key wrapped by the current master key. The ciphertext is copied and not
-   * decrypted. Throws as {@link decrypt} does.
+   * Returns the envelope with its data key wrapped by the current master key. The ciphertext is copied and
+   * not decrypted. Throws `CRYPTO_ENVELOPE_MALFORMED`, `CRYPTO_KEY_UNKNOWN`, or `CRYPTO_DECRYPT_FAILED` for
+   * another context or a changed header.
    */
   rewrap(envelope: Uint8Array, context: EncryptionContext): Uint8Array;
 }

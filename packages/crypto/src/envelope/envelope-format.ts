@@ -38,7 +38,7 @@ export interface Envelope {
   readonly salt: Uint8Array;
   readonly wrappedKey: Uint8Array;
   readonly commitment: Uint8Array;
-  /** With its tag. */
+  /** The ciphertext, followed by its tag. */
   readonly ciphertext: Uint8Array;
 }
 

@@ -1,6 +1,6 @@
 /**
- * XChaCha20-Poly1305 (draft-irtf-cfrg-xchacha) in JavaScript: no tables that a cache could betray, no AES hardware
- * needed, a nonce of 24 bytes. The runtime has no implementation of its own.
+ * XChaCha20-Poly1305 (draft-irtf-cfrg-xchacha) in JavaScript: no lookup tables to leak through cache timing,
+ * no AES hardware needed, a nonce of 24 bytes. The runtime has no implementation of its own.
  */
 
 import { xchacha20poly1305 } from '@noble/ciphers/chacha.js';

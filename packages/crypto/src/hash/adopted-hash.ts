@@ -1,6 +1,6 @@
 /**
- * Hashes of passwords as other systems write them, in the one form in which the hashers here take them. Only the spelling
- * changes: salt, parameters and tag stay.
+ * Converts password hashes from the notations of other systems to the form that the hashers here accept. Only
+ * the notation changes: salt, parameters and tag stay.
  */
 
 import { utf8 } from '@htkv/base';
@@ -10,8 +10,8 @@ import { encodeScrypt } from './scrypt-parameters.ts';
 
 type Digest = Pbkdf2Hash['digest'];
 
-/** Each spelling with its conversion, which gets the groups of the match. */
-const spellings: readonly (readonly [RegExp, (...groups: readonly string[]) => string])[] = [
+/** Each notation with its conversion, which gets the groups of the match. */
+const notations: readonly (readonly [RegExp, (...groups: readonly string[]) => string])[] = [
   // LDAP: {CRYPT}$2b$..., {ARGON2}$argon2id$...
   [/^\{(?:crypt|bcrypt|argon2)\}(\$.+)$/i, (hash) => adoptedHash(hash)],
   // Django: argon2$argon2id$... and bcrypt$$2b$...
@@ -44,13 +44,14 @@ const spellings: readonly (readonly [RegExp, (...groups: readonly string[]) => s
 ];
 
 /**
- * The hash in the form that the hashers here take; unchanged if it is in no spelling of another system. Throws
- * `CRYPTO_HASH_MALFORMED` for one that cannot be converted, and a `TypeError` for anything but a string.
+ * The hash in the form that the hashers here accept; unchanged if it is not in another system's notation.
+ * Throws `CRYPTO_HASH_MALFORMED` for one that cannot be converted, and a `TypeError` for anything but a
+ * string.
  */
 export function adoptedHash(text: string): string {
   checkHashText(text);
-  for (const [spelling, convert] of spellings) {
-    const match = spelling.exec(text);
+  for (const [notation, convert] of notations) {
+    const match = notation.exec(text);
     if (match !== null) return convert(...match.slice(1));
   }
   return text;

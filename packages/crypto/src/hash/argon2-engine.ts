@@ -1,6 +1,7 @@
 /**
- * Argon2id (RFC 9106, version 1.3) off the calling thread: with the runtime's own implementation if it has one, else
- * on a worker thread. Both give the same bytes. A trial decides which is used, not the version number.
+ * Argon2id (RFC 9106, version 1.3) off the calling thread: with the runtime's own implementation if it has
+ * one, else on a worker thread. Both give the same bytes. A self-test decides which is used, not the version
+ * number.
  *
  * Before the first hash, the implementation must reproduce the test vector of the RFC, which takes about a
  * millisecond with 32 KiB. If the runtime's implementation fails with an error, the other one is used. If it gives a

@@ -22,7 +22,7 @@ export interface Argon2Costs {
   readonly lanes: number;
 }
 
-/** A hash in parts. */
+/** A decoded hash. */
 export interface Argon2Hash extends Argon2Costs {
   readonly keyId: string | undefined;
   readonly salt: Uint8Array;
@@ -92,7 +92,7 @@ export function decodeArgon2(text: string, memoryKiBMax: number = MEMORY_KIB_MAX
   const names = [...phc.parameters.keys()].join();
   if (names !== 'm,t,p' && names !== 'm,t,p,keyid')
     throw malformedHash('the parameters m, t, p in this order');
-  // A hash without a version has the first one, whose flaw version 1.3 fixes.
+  // A hash without a version is of version 1.0, whose flaw version 1.3 fixes.
   if (phc.version !== version) throw refusedHash('version', `${version}`, phc.version ?? 16);
   const memoryKiB = decodeInteger(phc.parameters.get('m'));
   const passes = decodeInteger(phc.parameters.get('t'));

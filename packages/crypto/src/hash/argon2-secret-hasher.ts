@@ -40,8 +40,8 @@ export interface Argon2Options extends WaitingLineOptions {
    */
   readonly memoryKiBMax?: number;
   /**
-   * A key of 32 bytes that is stored apart from the hashes, or several one of which is used for new hashes. Default:
-   * none.
+   * A key of 32 bytes that is stored apart from the hashes, or a set of keys of which one is used for new
+   * hashes. Default: none.
    */
   readonly pepper?: Uint8Array | Peppers;
 }
@@ -54,7 +54,7 @@ export class Argon2SecretHasher implements RecognizingSecretHasher {
   readonly #costs: Argon2Costs;
   readonly #memoryKiBMax: number;
   readonly #pepper: Pepper;
-  readonly #line: WaitingLine;
+  readonly #queue: WaitingLine;
 
   /** Throws a `RangeError` for costs outside the limits, a `TypeError` for unknown options. */
   constructor(options: Argon2Options = {}) {
@@ -63,13 +63,13 @@ export class Argon2SecretHasher implements RecognizingSecretHasher {
     this.#memoryKiBMax = checkInteger('memoryKiBMax', memoryKiBMax, MEMORY_KIB_MAX, 2 * MEMORY_KIB_MAX);
     this.#costs = checkArgon2Costs(options, memoryKiBMax);
     this.#pepper = new Pepper(options.pepper);
-    this.#line = new WaitingLine(options);
+    this.#queue = new WaitingLine(options);
   }
 
   async hash(secret: string | Uint8Array, replaced?: string): Promise<string> {
     const bytes = secretBytes(secret);
     const salt = randomFillSync(new Uint8Array(saltBytes));
-    const parameters = { ...this.#costsInPlaceOf(replaced), keyId: this.#pepper.writingKeyId, salt };
+    const parameters = { ...this.#costsToReplace(replaced), keyId: this.#pepper.writingKeyId, salt };
     return encodeArgon2({ ...parameters, tag: await this.#compute(bytes, parameters, tagBytes) });
   }
 
@@ -100,7 +100,7 @@ export class Argon2SecretHasher implements RecognizingSecretHasher {
   }
 
   /** The costs of a new hash: those of the hash that it replaces, if these are higher. */
-  #costsInPlaceOf(replaced: string | undefined): Argon2Costs {
+  #costsToReplace(replaced: string | undefined): Argon2Costs {
     if (replaced === undefined || !this.recognizes(replaced)) return this.#costs;
     const { memoryKiB, passes, lanes } = decodeArgon2(replaced, this.#memoryKiBMax);
     const costs = { memoryKiB, passes, lanes };
@@ -113,9 +113,9 @@ export class Argon2SecretHasher implements RecognizingSecretHasher {
     { memoryKiB, passes, lanes, keyId, salt }: Omit<Argon2Hash, 'tag'>,
     bytes: number,
   ): Promise<Uint8Array> {
-    const password = this.#pepper.season(secret, keyId);
+    const password = this.#pepper.apply(secret, keyId);
     try {
-      return await this.#line.run(async () => {
+      return await this.#queue.run(async () => {
         const engine = await argon2Engine();
         return await engine({ type: 'argon2id', password, salt, memoryKiB, passes, lanes, tagBytes: bytes });
       });

@@ -24,10 +24,10 @@ const form = /^(\$2[aby]\$([0-9]{2})\$[./A-Za-z0-9]{21}[.Oeu])[./A-Za-z0-9]{30}[
  */
 export function decodeBcrypt(hash: string): BcryptHash {
   checkHashText(hash);
-  const [, settings, digits] = form.exec(hash) ?? [];
+  const [, settings, costText] = form.exec(hash) ?? [];
   if (settings === undefined)
     throw malformedHash('$2a$, $2b$ or $2y$, cost, salt and hash, in 60 characters');
-  const cost = Number(digits);
+  const cost = Number(costText);
   checkHashRange('cost', cost, 4, BCRYPT_COST_MAX);
   return { cost, settings };
 }

@@ -1,10 +1,10 @@
 /**
  * bcrypt for passwords, for existing hashes and for users who need bcrypt.
  *
- * bcrypt uses 72 bytes, and repeats its input as a string that ends with NUL. A new hash is only made of input that
- * fits: with a NUL inside, `a` and `a NUL a` would have the same hash. Other programs made hashes of the first 72 bytes
- * of longer passwords, so these are verified as they were made. The computation runs on a worker thread. The format of a
- * hash, `$2b$cost$salt+hash`, has no place for a pepper.
+ * bcrypt uses 72 bytes, and repeats its input as a string that ends with NUL. A new hash is only made of
+ * input that fits: with a NUL inside, `a` and `a NUL a` would have the same hash. Other programs made hashes
+ * of the first 72 bytes of longer passwords, so these are verified as they were made. The computation runs on
+ * a worker thread. The format of a hash, `$2b$cost$salt+hash`, has no field for a pepper.
  */
 
 import { randomFillSync } from 'node:crypto';
@@ -31,16 +31,18 @@ const saltBytes = 16;
 
 export class BcryptSecretHasher implements RecognizingSecretHasher {
   readonly #cost: number;
-  readonly #line: WaitingLine;
+  readonly #queue: WaitingLine;
 
   /** Throws a `RangeError` for costs outside the limits, a `TypeError` for unknown options. */
   constructor(options: BcryptOptions = {}) {
     checkOptions(options, ['cost', ...waitingLineOptions]);
     this.#cost = checkInteger('cost', options.cost ?? 12, costFloor, BCRYPT_COST_MAX);
-    this.#line = new WaitingLine(options);
+    this.#queue = new WaitingLine(options);
   }
 
-  /** Rejects with `CRYPTO_SECRET_REFUSED` for more than 72 bytes, for a NUL, and for bytes that are no UTF-8. */
+  /**
+   * Rejects with `CRYPTO_SECRET_REFUSED` for more than 72 bytes, for a NUL, and for bytes that are not UTF-8.
+   */
   async hash(secret: string | Uint8Array, replaced?: string): Promise<string> {
     const text = secretText(secret, BCRYPT_SECRET_BYTES_MAX);
     const salt = encodeBase64([...randomFillSync(new Uint8Array(saltBytes))], saltBytes);
@@ -48,7 +50,7 @@ export class BcryptSecretHasher implements RecognizingSecretHasher {
     return await this.#compute(text, `$2b$${Math.max(this.#cost, costBefore)}$${salt}`);
   }
 
-  /** Rejects with `CRYPTO_SECRET_REFUSED` for a NUL, and for bytes that are no UTF-8. */
+  /** Rejects with `CRYPTO_SECRET_REFUSED` for a NUL, and for bytes that are not UTF-8. */
   async verify(secret: string | Uint8Array, hash: string): Promise<boolean> {
     const { settings } = decodeBcrypt(hash);
     const text = secretText(secret, SECRET_BYTES_MAX);
@@ -69,7 +71,7 @@ export class BcryptSecretHasher implements RecognizingSecretHasher {
   }
 
   async #compute(password: string, salt: string): Promise<string> {
-    return await this.#line.run(
+    return await this.#queue.run(
       async () => (await computeOnThread({ type: 'bcrypt', password, salt })) as string,
     );
   }

@@ -19,7 +19,7 @@ const program: URL | string = new URL('./hash-worker.ts', import.meta.url);
  * Options of the process, such as --input-type or --import, also in NODE_OPTIONS, may keep a thread from starting, so
  * published code starts without them. Sources may need them to run at all.
  */
-const STARTED_BY = { execArgv: [], ...(typeof program === 'string' && { eval: true, env: {} }) };
+const WORKER_OPTIONS = { execArgv: [], ...(typeof program === 'string' && { eval: true, env: {} }) };
 
 interface Pending {
   readonly resolve: (result: HashResult) => void;
@@ -33,13 +33,13 @@ export class HashThread {
 
   constructor() {
     this.#worker = new Worker(program, {
-      ...STARTED_BY,
+      ...WORKER_OPTIONS,
       name: 'htkv-hash',
     });
     this.#worker.unref();
     this.#worker.on('message', (result: HashResult) => this.#take()?.resolve(result));
-    this.#worker.on('error', (error) => this.#lose(error));
-    this.#worker.on('exit', () => this.#lose(undefined));
+    this.#worker.on('error', (error) => this.#handleExit(error));
+    this.#worker.on('exit', () => this.#handleExit(undefined));
   }
 
   get isGone(): boolean {
@@ -69,7 +69,7 @@ export class HashThread {
     return pending;
   }
 
-  #lose(cause: unknown): void {
+  #handleExit(cause: unknown): void {
     this.#isGone = true;
     this.#take()?.reject(failed(cause));
   }

@@ -2,10 +2,10 @@
 
 import { checkHashRange, decodeInteger, decodePhc, encodePhc, malformedHash } from './phc-string.ts';
 
-/** The hash functions that HMAC is used with. New hashes have the second one. */
+/** The hash functions that HMAC is used with. New hashes use SHA-256. */
 const digests = ['sha1', 'sha256', 'sha512'] as const;
 
-/** A hash in parts. */
+/** A decoded hash. */
 export interface Pbkdf2Hash {
   readonly digest: (typeof digests)[number];
   readonly iterations: number;

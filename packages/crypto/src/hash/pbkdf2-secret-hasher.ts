@@ -28,14 +28,14 @@ const tagBytes = 32;
 
 export class Pbkdf2SecretHasher implements RecognizingSecretHasher {
   readonly #iterations: number;
-  readonly #line: WaitingLine;
+  readonly #queue: WaitingLine;
 
   /** Throws a `RangeError` for iterations outside the limits, a `TypeError` for unknown options. */
   constructor(options: Pbkdf2Options = {}) {
     checkOptions(options, ['iterations', ...waitingLineOptions]);
     const { iterations = PBKDF2_ITERATIONS_FLOOR } = options;
     this.#iterations = checkInteger('iterations', iterations, PBKDF2_ITERATIONS_FLOOR, PBKDF2_ITERATIONS_MAX);
-    this.#line = new WaitingLine(options);
+    this.#queue = new WaitingLine(options);
   }
 
   async hash(secret: string | Uint8Array, replaced?: string): Promise<string> {
@@ -75,7 +75,7 @@ export class Pbkdf2SecretHasher implements RecognizingSecretHasher {
     bytes: number,
   ): Promise<Uint8Array> {
     try {
-      return await this.#line.run(
+      return await this.#queue.run(
         async () =>
           await new Promise<Uint8Array>((resolve, reject) => {
             pbkdf2(secret, salt, iterations, bytes, digest, (error, tag) => {

@@ -16,7 +16,10 @@ import { decodeBase64, encodeBase64, malformedHash } from './phc-string.ts';
 export class Pepper {
   readonly #ring: KeyRing | undefined;
 
-  /** Without peppers, secrets are hashed as they are. Throws as {@link KeyRing} does. */
+  /**
+   * Without peppers, secrets are hashed as they are. Throws `CRYPTO_KEY_INVALID` unless each pepper has 32
+   * bytes, and a `TypeError` for anything that is not a key.
+   */
   constructor(peppers: Uint8Array | Peppers | undefined) {
     this.#ring = peppers === undefined ? undefined : new KeyRing(peppers, 'pepper');
   }
@@ -27,15 +30,14 @@ export class Pepper {
   }
 
   /**
-   * Takes ownership of the secret, clears it, and returns the bytes that are hashed in its place. `keyId` must be
-   * known.
+   * Takes ownership of the secret, clears it, and returns the bytes to hash instead. `keyId` must be known.
    */
-  season(secret: Uint8Array, keyId: string | undefined): Uint8Array {
+  apply(secret: Uint8Array, keyId: string | undefined): Uint8Array {
     if (keyId === undefined) return secret;
     const key = deriveKey(this.#keyOf(keyId), 'pepper/1/mac');
-    const seasoned = new Uint8Array(createHmac('sha256', key).update(secret).digest());
+    const peppered = new Uint8Array(createHmac('sha256', key).update(secret).digest());
     secret.fill(0);
-    return seasoned;
+    return peppered;
   }
 
   /** Throws `CRYPTO_HASH_MALFORMED` for an invalid key id, and `CRYPTO_KEY_UNKNOWN` for an unknown pepper. */

@@ -26,8 +26,8 @@ const form =
 
 export function encodePhc({ id, version, parameters, salt, hash }: PhcString): string {
   const pairs = Array.from(parameters, ([name, value]) => `${name}=${value}`).join(',');
-  const head = version === undefined ? id : `${id}$v=${version}`;
-  return `$${head}$${pairs}$${encodeBase64(salt)}$${encodeBase64(hash)}`;
+  const prefix = version === undefined ? id : `${id}$v=${version}`;
+  return `$${prefix}$${pairs}$${encodeBase64(salt)}$${encodeBase64(hash)}`;
 }
 
 /**
@@ -93,7 +93,7 @@ export function refusedHash(what: string, expected: string, actual: number | str
   });
 }
 
-/** Throws `CRYPTO_HASH_REFUSED` unless `actual` lies from `min` to `max`. */
+/** Throws `CRYPTO_HASH_REFUSED` unless `actual` is between `min` and `max`, inclusive. */
 export function checkHashRange(what: string, actual: number, min: number, max: number): void {
   if (actual < min || actual > max) throw refusedHash(what, `from ${min} to ${max}`, actual);
 }

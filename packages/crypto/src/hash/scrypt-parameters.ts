@@ -13,7 +13,7 @@ export interface ScryptCosts {
   readonly parallelization: number;
 }
 
-/** A hash in parts. */
+/** A decoded hash. */
 export interface ScryptHash extends ScryptCosts {
   readonly keyId: string | undefined;
   readonly salt: Uint8Array;

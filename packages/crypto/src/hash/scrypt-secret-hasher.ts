@@ -26,11 +26,13 @@ export interface ScryptOptions extends WaitingLineOptions {
   readonly costLog2?: number;
   /** r. Default and minimum: 8. At most 32. */
   readonly blockSize?: number;
-  /** p. Default and minimum: 1, or for a `costLog2` of 16, 15, 14, 13 the 2, 3, 5, 10 that make up for it. */
+  /**
+   * p. Default and minimum: 1, or for a `costLog2` of 16, 15, 14, 13 the 2, 3, 5, 10 that keep the strength.
+   */
   readonly parallelization?: number;
   /**
-   * A key of 32 bytes that is stored apart from the hashes, or several one of which is used for new hashes. Default:
-   * none.
+   * A key of 32 bytes that is stored apart from the hashes, or a set of keys of which one is used for new
+   * hashes. Default: none.
    */
   readonly pepper?: Uint8Array | Peppers;
 }
@@ -41,20 +43,20 @@ const tagBytes = 32;
 export class ScryptSecretHasher implements RecognizingSecretHasher {
   readonly #costs: ScryptCosts;
   readonly #pepper: Pepper;
-  readonly #line: WaitingLine;
+  readonly #queue: WaitingLine;
 
   /** Throws a `RangeError` for costs outside the limits, a `TypeError` for unknown options. */
   constructor(options: ScryptOptions = {}) {
     checkOptions(options, ['costLog2', 'blockSize', 'parallelization', 'pepper', ...waitingLineOptions]);
     this.#costs = checkScryptCosts(options);
     this.#pepper = new Pepper(options.pepper);
-    this.#line = new WaitingLine(options);
+    this.#queue = new WaitingLine(options);
   }
 
   async hash(secret: string | Uint8Array, replaced?: string): Promise<string> {
     const bytes = secretBytes(secret);
     const salt = randomFillSync(new Uint8Array(saltBytes));
-    const parameters = { ...this.#costsInPlaceOf(replaced), keyId: this.#pepper.writingKeyId, salt };
+    const parameters = { ...this.#costsToReplace(replaced), keyId: this.#pepper.writingKeyId, salt };
     return encodeScrypt({ ...parameters, tag: await this.#compute(bytes, parameters, tagBytes) });
   }
 
@@ -85,7 +87,7 @@ export class ScryptSecretHasher implements RecognizingSecretHasher {
   }
 
   /** The costs of a new hash: those of the hash that it replaces, if these are higher. */
-  #costsInPlaceOf(replaced: string | undefined): ScryptCosts {
+  #costsToReplace(replaced: string | undefined): ScryptCosts {
     if (replaced === undefined || !this.recognizes(replaced)) return this.#costs;
     const { costLog2, blockSize, parallelization } = decodeScrypt(replaced);
     const costs = { costLog2, blockSize, parallelization };
@@ -98,7 +100,7 @@ export class ScryptSecretHasher implements RecognizingSecretHasher {
     { costLog2, blockSize, parallelization, keyId, salt }: Omit<ScryptHash, 'tag'>,
     bytes: number,
   ): Promise<Uint8Array> {
-    const password = this.#pepper.season(secret, keyId);
+    const password = this.#pepper.apply(secret, keyId);
     const costs = {
       N: 2 ** costLog2,
       r: blockSize,
@@ -107,7 +109,7 @@ export class ScryptSecretHasher implements RecognizingSecretHasher {
       maxmem: 2 ** 31,
     };
     try {
-      return await this.#line.run(
+      return await this.#queue.run(
         async () =>
           await new Promise<Uint8Array>((resolve, reject) => {
             scrypt(password, salt, bytes, costs, (error, tag) => {

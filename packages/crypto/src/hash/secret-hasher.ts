@@ -12,7 +12,7 @@ export interface SecretHasher {
    *
    * A string means its UTF-8 bytes. A `Uint8Array` is copied before the call returns.
    *
-   * `replaced` is the hash of this secret that the new one takes the place of. If both are of the same kind, a guess
+   * `replaced` is the hash of this secret that the new one replaces. If both are of the same kind, a guess
    * against the new one costs at least as much.
    *
    * Rejects with `CRYPTO_SECRET_REFUSED` if the secret cannot be hashed completely (too long, or a string with an
@@ -23,15 +23,16 @@ export interface SecretHasher {
   /**
    * Resolves with whether `hash` was made of `secret`. Compares in constant time.
    *
-   * Rejects with `CRYPTO_HASH_MALFORMED` if `hash` is no hash of this kind, and with `CRYPTO_HASH_REFUSED` if its
-   * parameters ask for too much work, too much memory or too little security, both before any work and before a look at
-   * `secret`; otherwise as {@link SecretHasher.hash} does.
+   * Rejects with `CRYPTO_HASH_MALFORMED` if `hash` is not a hash of this kind, and with `CRYPTO_HASH_REFUSED`
+   * if its parameters ask for too much work, too much memory or too little security, both before any work and
+   * before `secret` is read. Also rejects with `CRYPTO_SECRET_REFUSED` if the secret cannot be hashed, and
+   * with `CRYPTO_BUSY` if too many calls are waiting.
    */
   verify(secret: string | Uint8Array, hash: string): Promise<boolean>;
 
   /**
-   * Whether {@link SecretHasher.hash} would make a better hash: a guess would cost more, `hash` has a shorter salt or tag or another
-   * pepper, or it is no hash of this kind at all. Never throws on a string.
+   * Whether {@link SecretHasher.hash} would make a better hash: a guess would cost more, `hash` has a shorter
+   * salt or tag or another pepper, or it is not a hash of this kind at all. Never throws on a string.
    */
   needsRehash(hash: string): boolean;
 }

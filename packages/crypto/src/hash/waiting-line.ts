@@ -14,9 +14,9 @@ export interface WaitingLineOptions {
    */
   readonly atOnceMax?: number;
   /**
-   * How many calls may wait before further ones fail with `CRYPTO_BUSY`. Default 10,000. The last call in a full
-   * queue waits for `waitingMax` / `atOnceMax` hashes, so a server that answers within seconds sets it to some
-   * dozens.
+   * How many calls may wait before further ones fail with `CRYPTO_BUSY`. Default 10,000. The last call in a
+   * full queue waits for `waitingMax` / `atOnceMax` hashes, so a server that must respond within seconds sets
+   * it to some dozens.
    */
   readonly waitingMax?: number;
 }
@@ -38,7 +38,10 @@ export class WaitingLine {
     this.#waitingMax = checkInteger('waitingMax', waitingMax, 0, 1_000_000);
   }
 
-  /** Runs `work` when a place is free. Rejects with `CRYPTO_BUSY` without running it if too many calls are waiting. */
+  /**
+   * Runs `work` when a slot is free. Rejects with `CRYPTO_BUSY` without running it if too many calls are
+   * waiting.
+   */
   async run<T>(work: () => Promise<T>): Promise<T> {
     if (this.#running < this.#atOnceMax) this.#running += 1;
     else await this.#wait();
@@ -46,7 +49,7 @@ export class WaitingLine {
       return await work();
     } finally {
       const next = this.#waiting.shift();
-      // Pass the place to the next call directly, so that no later call can take it in between.
+      // Pass the slot to the next call directly, so that no later call can take it in between.
       if (next === undefined) this.#running -= 1;
       else next();
     }

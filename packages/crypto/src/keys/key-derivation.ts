@@ -31,7 +31,7 @@ export function hkdfSha256(key: KeyObject, salt: Uint8Array, info: Uint8Array, b
   return new Uint8Array(hkdfSync('sha256', key, salt, info, bytes));
 }
 
-/** Derives a 32-byte key from `key` that lies outside of the JavaScript heap. */
+/** Derives a 32-byte key from `key`. The result is stored outside the JavaScript heap. */
 export function deriveKey(key: KeyObject, purpose: string): KeyObject {
   const bytes = deriveBytes(key, purpose, 32);
   const derived = createSecretKey(bytes);

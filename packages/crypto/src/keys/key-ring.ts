@@ -55,14 +55,17 @@ export class KeyRing {
   }
 }
 
-/** The error for an id that no key has. An id is no secret. */
+/** The error for an id that no key has. An id is not secret. */
 export function unknownKey(id: string): CodedError {
   return new CodedError('CRYPTO_KEY_UNKNOWN', `expected a known key, got the key id ${id}`, {
     details: { keyId: id },
   });
 }
 
-/** Returns the key as a `KeyObject`. Throws as the constructor does. */
+/**
+ * Returns the key as a `KeyObject`. Throws `CRYPTO_KEY_INVALID` unless it has 32 bytes, and a `TypeError` if
+ * it is not a `Uint8Array`.
+ */
 export function secretKey(bytes: Uint8Array): KeyObject {
   checkBytes('an encryption key', bytes);
   if (bytes.byteLength !== KEY_BYTES) {

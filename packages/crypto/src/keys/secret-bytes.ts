@@ -12,7 +12,8 @@ export const SECRET_BYTES_MAX = 4096;
  */
 export function secretBytes(secret: string | Uint8Array, bytesMax: number = SECRET_BYTES_MAX): Uint8Array {
   if (typeof secret === 'string') {
-    // A string has at least as many bytes as units, so a huge one is refused before it is encoded.
+    // A string has at least as many bytes as UTF-16 code units, so a huge one is refused before it is
+    // encoded.
     if (secret.length > bytesMax) throw refused(`at most ${bytesMax} bytes`);
     if (!secret.isWellFormed()) throw refused('well-formed Unicode');
   } else if (!(secret instanceof Uint8Array)) {

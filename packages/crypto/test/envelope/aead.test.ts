@@ -16,11 +16,11 @@ interface Vector extends Record<Part | 'plaintext' | 'name', string> {}
 interface NegativeCase {
   readonly name: string;
   readonly part: Part;
-  /** The number of a bit to turn over, negative from the end. */
+  /** The index of a bit to flip; a negative one counts from the end. */
   readonly flip?: number;
   /** Bytes to append. */
   readonly append?: string;
-  /** What stands there instead; `x` repeats it to the length there was. */
+  /** Replacement bytes; `x` repeats them to the original length. */
   readonly replace?: string;
 }
 
@@ -40,7 +40,9 @@ function open(aead: Aead, { key, nonce, ciphertext, tag, associatedData }: Vecto
   return aead.open(fromHex(key), fromHex(nonce), fromHex(ciphertext + tag), fromHex(associatedData));
 }
 
-/** The part after the change; `undefined` where the change changes nothing, as a bit of an empty part. */
+/**
+ * The part after the change; `undefined` if the change has no effect, such as a flipped bit of an empty part.
+ */
 function change(text: string, { flip, append, replace }: NegativeCase): string | undefined {
   if (append !== undefined) return text + append;
   if (replace !== undefined) {
@@ -70,7 +72,7 @@ test.for(each)('%s is not opened after any change', ([, aead, vector]) => {
   expect(changes).toBeGreaterThan(15);
 });
 
-test('what comes back is memory of its own', () => {
+test('results do not share memory with other buffers', () => {
   for (const [, aead, vector] of each) {
     const plaintext = open(aead, vector)!;
     expect(plaintext.constructor).toBe(Uint8Array);

@@ -1,7 +1,8 @@
 /**
- * Proves what envelopes promise, for both algorithms: they decrypt at their own place under a known key and nowhere
- * else, every change of every bit is noticed, keys rotate without the data being touched, and envelopes that were
- * written once stay readable. A second implementation, made of other building blocks after the page, agrees.
+ * Proves what envelopes promise, for both algorithms: they decrypt only in their own context and under a
+ * known key, every change of every bit is noticed, keys rotate without the data being touched, and envelopes
+ * that were written once stay readable. A second implementation, built from other primitives by the
+ * specification, agrees.
  */
 
 import { inspect } from 'node:util';
@@ -49,7 +50,7 @@ describe.each([
     }
   });
 
-  test('in another record or field it does not decrypt, nor where the border between the names is moved', () => {
+  test('in another record or field it does not decrypt, nor where the boundary between the names is moved', () => {
     for (const other of [
       { record: 'auth/user/2', field: 'metadata' },
       { record: 'auth/user/1', field: 'metadatb' },
@@ -67,7 +68,7 @@ describe.each([
       changed[bit >> 3]! ^= 1 << (bit & 7);
       const expected = bit < 16 ? malformed : bit < 80 ? unknown : failed;
       expect(() => encryptor.decrypt(changed, context), `bit ${bit}`).toThrow(expected);
-      // Everything but the ciphertext is checked when the key is wrapped anew.
+      // Everything but the ciphertext is checked when the key is rewrapped.
       if (bit < 122 * 8) expect(() => encryptor.rewrap(changed, context), `bit ${bit}`).toThrow(expected);
     }
   });
@@ -80,7 +81,7 @@ describe.each([
     expect(() => encryptor.decrypt(Uint8Array.from([...envelope, 0]), context)).toThrow(failed);
   });
 
-  test('parts of two envelopes do not fit together, though key and place are the same', () => {
+  test('parts of two envelopes do not fit together, though key and context are the same', () => {
     const other = encryptor.encrypt(plaintext, context);
     for (const [from, to] of [
       [10, 42],
@@ -95,7 +96,7 @@ describe.each([
     }
   });
 
-  test('keys rotate: several read, one writes, and what is wrapped anew has the same ciphertext', () => {
+  test('keys rotate: several read, one writes, and a rewrapped envelope has the same ciphertext', () => {
     const both = new Encryptor({ writing: second, reading: [first, third] });
     expect(both.decrypt(envelope, context)).toEqual(plaintext);
     expect([encryptor.needsRewrap(envelope), both.needsRewrap(envelope)]).toEqual([false, true]);
@@ -122,7 +123,7 @@ describe.each([
     expect(() => new Other(first).decrypt(relabelled, context)).toThrow(failed);
   });
 
-  test('a second implementation, after the page alone, reads the envelope', () => {
+  test('a second implementation, written from the specification alone, reads the envelope', () => {
     const derive = (key: Uint8Array, salt: Uint8Array, info: string, bytes: number): Uint8Array =>
       hkdf(sha256, key, salt, utf8(`htkv/${info}`), bytes);
     const none = new Uint8Array();
@@ -148,7 +149,7 @@ describe.each([
     expect(encryptor.decrypt(fromHex(golden), context)).toEqual(plaintext);
   });
 
-  test('a key of another length is refused with the words of old', () => {
+  test('a key of another length is refused with the original message', () => {
     const invalid = expect.objectContaining({
       code: 'CRYPTO_KEY_INVALID',
       message: 'encryption key must be 32 bytes',
@@ -160,7 +161,7 @@ describe.each([
     expect(() => masterKeyId(new Uint8Array(31))).toThrow(invalid);
   });
 
-  test('arguments of the wrong kind are told apart from bad data', () => {
+  test('arguments of the wrong type are distinguished from bad data', () => {
     const wrong = (value: unknown): never => value as never;
     const typeError = expect.objectContaining({ code: 'VALIDATION_TYPE' });
     const rangeError = expect.objectContaining({ code: 'VALIDATION_RANGE' });

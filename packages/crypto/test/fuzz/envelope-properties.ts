@@ -1,6 +1,6 @@
 /**
- * Properties of decryption: bytes that are no envelope give a coded error and nothing else, and are left as they were.
- * They are read from the middle of a larger array, where reading too far would go unnoticed.
+ * Properties of decryption: bytes that are not an envelope give a coded error and nothing else, and are left
+ * as they were. They are read from the middle of a larger array, where reading too far would go unnoticed.
  */
 
 import { errorCode } from '@htkv/base';
@@ -51,7 +51,7 @@ export function checkAnyBytes(encryptor: EnvelopeEncryptor, seed: number, numRun
   );
 }
 
-/** Real envelopes with pieces changed, cut out and put in. */
+/** Real envelopes with bytes changed, removed and inserted. */
 export function checkChangedEnvelopes(encryptor: EnvelopeEncryptor, seed: number, numRuns: number): void {
   const real = encryptor.encrypt(new Uint8Array(50).fill(1), context);
   fc.assert(

@@ -1,6 +1,7 @@
 /**
- * Proves that bytes which are no envelope are never decrypted and never give anything but a coded error: random ones,
- * ones with the beginning of an envelope, and real envelopes with pieces changed, cut out and put in.
+ * Proves that bytes which are not an envelope are never decrypted and never give anything but a coded error:
+ * random ones, ones with the beginning of an envelope, and real envelopes with bytes changed, removed and
+ * inserted.
  */
 
 import { test } from 'vitest';

@@ -1,6 +1,6 @@
 /**
- * Properties of the decoders of hashes: any string is either a hash, whose writing is that very string, or one of the
- * two coded errors, for all three kinds; and what is taken lies within the bounds.
+ * Properties of the decoders of hashes: any string is either a hash, whose encoding is that very string, or
+ * one of the two coded errors, for all three kinds; and an accepted hash is within the bounds.
  */
 
 import * as fc from 'fast-check';
@@ -14,7 +14,7 @@ import { decodeScrypt, encodeScrypt } from '../../src/hash/scrypt-parameters.ts'
 
 const codes = new Set(['CRYPTO_HASH_MALFORMED', 'CRYPTO_HASH_REFUSED']);
 
-/** Decodes with each decoder; returns how many took it. */
+/** Decodes with each decoder; returns how many accepted the text. */
 export function decodeAll(text: string): number {
   let taken = 0;
   const attempt = (decode: () => void): void => {
@@ -93,7 +93,7 @@ export function checkPieces(seed: number, numRuns: number): void {
   );
 }
 
-/** Hashes with pieces changed; returns how often one was taken. */
+/** Hashes with pieces changed; returns how often one was accepted. */
 export function checkChangedHashes(seed: number, numRuns: number): number {
   const change = fc.record({ at: fc.nat(200), cut: fc.nat(3), text: fc.string({ maxLength: 4 }) });
   const number = fc.oneof(fc.nat(100), fc.nat(2 ** 32)).map(String);

@@ -13,7 +13,7 @@ import {
   hashes,
 } from './hash-string-properties.ts';
 
-test('the hashes that are changed are taken as they are', () => {
+test('the sample hashes are accepted before they are changed', () => {
   expect(hashes.map((each) => decodeAll(each))).toEqual([2, 2, 2, 1]);
 });
 

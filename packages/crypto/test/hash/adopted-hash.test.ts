@@ -44,7 +44,7 @@ test.for([
   expect(adoptedHash(hash)).toBe(hash);
 });
 
-test('what others put around a hash is removed', () => {
+test('the wrappers of other systems are removed', () => {
   const [argon2, bcrypt] = ['argon2id', 'bcrypt'].map(
     (name) => (readVectors(name) as { hashes: { hash: string }[] }).hashes[0]!.hash,
   );
@@ -54,7 +54,7 @@ test('what others put around a hash is removed', () => {
   expect(adoptedHash(`{CRYPT}${bcrypt}`)).toBe(bcrypt);
 });
 
-test('whether a hash is accepted is found out before a look at the secret', async () => {
+test('a hash is validated before the secret is read', async () => {
   const codeOf = (hash: string): Promise<unknown> =>
     hasher.verify('\uD800', adoptedHash(hash)).catch((error: { code: string }) => error.code);
   for (const hash of ['', 'secret', '$apr1$salt$hash', '{SHA}hash', '$2b$31$'])

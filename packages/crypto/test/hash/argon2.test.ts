@@ -41,7 +41,7 @@ describe('the computation', () => {
     }
   });
 
-  test('is the same on a thread of ours as natively', async () => {
+  test('is the same on a worker thread as natively', async () => {
     const job = fc.record({
       password: fc.uint8Array({ maxLength: 80 }),
       salt: fc.uint8Array({ minLength: 8, maxLength: 40 }),
@@ -74,7 +74,7 @@ describe('the computation', () => {
     await expect(chooseEngine(undefined, wrong)).rejects.toMatchObject(failed);
   });
 
-  test('leaves the event loop free while it runs on a thread of ours', async () => {
+  test('leaves the event loop free while it runs on a worker thread', async () => {
     const hash = threadArgon2({
       type: 'argon2id',
       password: new Uint8Array(8),
@@ -101,7 +101,7 @@ describe('the computation', () => {
 describe('the hasher', () => {
   const hasher = new Argon2SecretHasher();
 
-  test('makes a PHC string at the floor, with a salt of its own, and knows the secret again', async () => {
+  test('makes a PHC string at the floor, with a salt of its own, and verifies the secret', async () => {
     const hash = await hasher.hash('correct horse');
     expect(hash).toMatch(/^\$argon2id\$v=19\$m=19456,t=2,p=1\$[A-Za-z0-9+/]{22}\$[A-Za-z0-9+/]{43}$/);
     expect(await hasher.verify('correct horse', hash)).toBe(true);
@@ -190,7 +190,7 @@ describe('the hasher', () => {
     );
   });
 
-  test('takes the place of a stronger hash with one as strong', async () => {
+  test('replaces a stronger hash with one as strong', async () => {
     const weak = hashes[1]!.hash;
     const strong = encodeArgon2({ ...decodeArgon2(weak), memoryKiB: 24_576, passes: 2, lanes: 3 });
     const seasoned = new Argon2SecretHasher({ pepper: new Uint8Array(32) });
@@ -219,7 +219,7 @@ describe('the hasher', () => {
     }
   });
 
-  test('seasons with a pepper, names it, and moves to another one', async () => {
+  test('applies a pepper, records its id, and rotates to another one', async () => {
     const [first, second] = [new Uint8Array(32).fill(1), new Uint8Array(32).fill(2)];
     const plain = await hasher.hash('secret');
     const withFirst = new Argon2SecretHasher({ pepper: first });
@@ -227,7 +227,8 @@ describe('the hasher', () => {
     expect(hash).toMatch(/,keyid=[A-Za-z0-9+/]{11}\$/);
     expect(await withFirst.verify('secret', hash)).toBe(true);
     expect(await withFirst.verify('secre', hash)).toBe(false);
-    // The tag is that of the seasoned secret: without the key id, and so without the pepper, it does not match.
+    // The tag is that of the peppered secret: without the key id, and so without the pepper, it does not
+    // match.
     expect(await hasher.verify('secret', hash.replace(/,keyid=[^$]+/, ''))).toBe(false);
 
     const moved = new Argon2SecretHasher({ pepper: { writing: second, reading: [first] } });
@@ -248,7 +249,7 @@ describe('the hasher', () => {
     );
   });
 
-  test('turns calls away when too many wait, and serves the others', async () => {
+  test('refuses calls when too many wait, and serves the others', async () => {
     const { password, hash } = hashes[1]!;
     const narrow = new Argon2SecretHasher({ atOnceMax: 1, waitingMax: 3 });
     const results = await Promise.allSettled(

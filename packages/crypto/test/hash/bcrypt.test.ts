@@ -1,6 +1,7 @@
 /**
- * Proves that bcrypt gives the published results, that no new hash cuts, folds or loses a byte of a secret, and that
- * hashes which another program made of the beginning of a long one are checked as they were made.
+ * Proves that bcrypt gives the published results, that no new hash truncates, folds or loses a byte of a
+ * secret, and that hashes which another program made of the beginning of a long one are checked as they were
+ * made.
  */
 
 import { expect, test } from 'vitest';

@@ -1,5 +1,5 @@
 /**
- * Proves that a stored hash is believed only within its form and its bounds, before any work: the cases of
+ * Proves that a stored hash is accepted only within its form and its bounds, before any work: the cases of
  * `hash-negative.json`, each with the code it must give, and none with a word of the hash in its message.
  */
 
@@ -35,12 +35,15 @@ test.for((readVectors('hash-negative') as { cases: NegativeCase[] }).cases)(
   },
 );
 
-test.for(Object.entries(hashers))('%s tells the wrong kind of argument apart', async ([, hasher]) => {
-  const wrong = (value: unknown): never => value as never;
-  const typeError = { code: 'VALIDATION_TYPE' };
-  for (const value of [undefined, null, 1, {}, ['a']]) {
-    await expect(hasher.hash(wrong(value))).rejects.toMatchObject(typeError);
-    await expect(hasher.verify('password', wrong(value))).rejects.toMatchObject(typeError);
-    expect(hasher.needsRehash(wrong(value))).toBe(true);
-  }
-});
+test.for(Object.entries(hashers))(
+  '%s throws a TypeError for an argument of the wrong type',
+  async ([, hasher]) => {
+    const wrong = (value: unknown): never => value as never;
+    const typeError = { code: 'VALIDATION_TYPE' };
+    for (const value of [undefined, null, 1, {}, ['a']]) {
+      await expect(hasher.hash(wrong(value))).rejects.toMatchObject(typeError);
+      await expect(hasher.verify('password', wrong(value))).rejects.toMatchObject(typeError);
+      expect(hasher.needsRehash(wrong(value))).toBe(true);
+    }
+  },
+);

@@ -1,6 +1,6 @@
 /**
- * Proves that a thread which cannot be started, because the system has none to give or the process may have none, fails its
- * job with a code and takes no place: later jobs are answered, too.
+ * Proves that a thread which cannot be started, because the system has none to give or the process may have
+ * none, fails its job with a code and takes no slot in the pool: later jobs settle, too.
  */
 
 import * as threads from 'node:worker_threads';
@@ -27,14 +27,14 @@ function refuseThreads(count: number): void {
   }
 }
 
-test('threads that do not start take no place', async () => {
+test('threads that do not start take no slot in the pool', async () => {
   refuseThreads(6);
   const jobs = Array.from({ length: 6 }, async () => await computeOnThread(job));
   expect(await Promise.allSettled(jobs)).toMatchObject(Array.from({ length: 6 }, () => failed));
   expect(await computeOnThread(job)).toBe(hash);
 });
 
-test('a waiting call is answered when the threads die and no other starts', async () => {
+test('a waiting call settles when the threads die and no other starts', async () => {
   const bad = Array.from({ length: 3 }, async () => await computeOnThread({ ...job, salt: 'no salt' }));
   const waiting = Array.from({ length: 4 }, async () => await computeOnThread(job));
   refuseThreads(20);

@@ -1,5 +1,5 @@
 /**
- * Proves that old hashes of another algorithm are checked and asked to be made anew, and new ones are of the current
+ * Proves that old hashes of another algorithm are verified and need a rehash, and new ones are of the current
  * kind.
  */
 

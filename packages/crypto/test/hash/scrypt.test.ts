@@ -18,7 +18,7 @@ test('the hash of RFC 7914 is checked', async () => {
   expect(encodeScrypt(decodeScrypt(hash))).toBe(hash);
 });
 
-test('a hash is a PHC string, and its pepper stands in it', async () => {
+test('a hash is a PHC string, and contains the id of its pepper', async () => {
   const pepper = new Uint8Array(32).fill(1);
   const hasher = new ScryptSecretHasher({ costLog2: 14, pepper });
   const hash = await hasher.hash('secret');

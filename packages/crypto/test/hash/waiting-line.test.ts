@@ -1,6 +1,6 @@
 /**
- * Proves that no more work runs at once than is allowed, that the rest waits in order or is turned away, and that
- * failures give their place back. Work is a promise that the test settles.
+ * Proves that no more work runs at once than is allowed, that the rest waits in order or is refused, and that
+ * failures release their slot. Work is a promise that the test settles.
  */
 
 import { expect, test } from 'vitest';
@@ -26,7 +26,7 @@ const turn = async (): Promise<void> => {
   });
 };
 
-test('two run, two wait in order, the fifth is turned away', async () => {
+test('two run, two wait in order, the fifth is refused', async () => {
   const line = new WaitingLine({ atOnceMax: 2, waitingMax: 2 });
   const all = Array.from({ length: 5 }, work);
   const started = (): boolean[] => all.map((each) => each.isStarted());
@@ -45,7 +45,7 @@ test('two run, two wait in order, the fifth is turned away', async () => {
   expect(await Promise.all(results.slice(1, 4))).toEqual([1, 1, 1]);
 });
 
-test('every place comes back, whatever becomes of the work', async () => {
+test('every slot is released, whether the work succeeds or fails', async () => {
   const line = new WaitingLine({ atOnceMax: 3, waitingMax: 100 });
   const failing = async (): Promise<number> => await Promise.reject(new Error('failed'));
   const attempts = Array.from({ length: 90 }, async (_, index) =>

@@ -19,7 +19,7 @@ export class DelayedLog {
     this.#engine = engine;
   }
 
-  /** What a member of the group works with: reads of its own copy, writes through the log. */
+  /** The store of one cluster member: it reads its own replica, and writes through the log. */
   member(): AuthStore {
     const engine = this.#engine;
     const submitBatch: CommandSubmitter['submitBatch'] = (commands, options) =>

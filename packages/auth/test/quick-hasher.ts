@@ -5,7 +5,7 @@ import { createHash, timingSafeEqual } from 'node:crypto';
 import type { SecretHasher } from '@htkv/crypto';
 
 export class QuickHasher implements SecretHasher {
-  /** Hashes of another strength ask to be made anew. */
+  /** Hashes of another strength need a rehash. */
   strength = 1;
   hashes = 0;
   verifications = 0;

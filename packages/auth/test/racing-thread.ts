@@ -1,4 +1,7 @@
-/** A worker thread with a service of its own on the shared store; does what it is told and answers with what came of it. */
+/**
+ * A worker thread with its own service on the shared store. It runs the tasks that it is sent and posts their
+ * results.
+ */
 
 import { workerData, parentPort } from 'node:worker_threads';
 
@@ -14,7 +17,7 @@ export type Task =
   | { readonly do: 'login'; readonly name: string; readonly password: string; readonly times: number }
   | { readonly do: 'close' };
 
-/** What the test is told: ids and codes of errors, in order, or how many logins succeeded. */
+/** What the test receives: ids and codes of errors, in order, or how many logins succeeded. */
 export type Result = readonly string[] | number | 'closed';
 
 const engine = SingleNodeEngine.attach(workerData as Parameters<typeof SingleNodeEngine.attach>[0]);

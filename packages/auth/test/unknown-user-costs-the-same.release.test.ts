@@ -12,7 +12,10 @@ import { freshDirectory } from './fresh-directory.ts';
 import { masterKey } from './trial-auth.ts';
 
 const PAIRS = 5_000;
-/** Both kinds are cut at the same time, which garbage collection and other programs exceed. */
+/**
+ * The share of samples that is kept. Both kinds share one cutoff, which drops outliers from garbage
+ * collection and other programs.
+ */
 const KEPT = 0.95;
 const SEED = 20_261_120;
 

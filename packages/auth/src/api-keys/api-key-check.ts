@@ -1,13 +1,13 @@
 /**
- * Checks tokens. A check takes microseconds: a format check, one read and one keyed hash. An unknown id and a wrong
- * secret give the same answer after the same work, whatever metadata a key has.
+ * Checks tokens. A check takes microseconds: a format check, one read and one keyed hash. An unknown id and a
+ * wrong secret give the same result after the same work, whatever metadata a key has.
  */
 import { equalConstantTime } from '@htkv/crypto';
 
 import { change } from '../base/change.ts';
 import { isDue } from '../base/coarse-time.ts';
 import { parseToken, type ParsedToken } from '../base/identifier.ts';
-import type { ServiceParts } from '../login/service-parts.ts';
+import type { ServiceContext } from '../login/service-context.ts';
 import { checkAuthenticateOptions, type AuthenticateOptions } from '../options/api-key-options.ts';
 import {
   apiKeyRecord,
@@ -21,88 +21,88 @@ import type { HashingKeys } from '../records/hashing-keys.ts';
 import { apiKeyKey, secretKey } from '../records/key-space.ts';
 import { apiKeyMetadata, apiKeyWrite, ownedKeyWrite } from '../records/record-writes.ts';
 
-/** A token that was right, with the version of the record that said so. */
-interface Genuine {
+/** A verified token, with the version of the record that it was verified against. */
+interface VerifiedToken {
   readonly version: number;
   readonly key: StoredApiKey;
   readonly validUntil: number | undefined;
   /** The key of the record in the store. */
-  readonly place: Uint8Array;
-  /** Metadata is never added without writing the record. */
+  readonly recordKey: Uint8Array;
+  /** Whether the key has metadata. This cannot go stale: adding metadata also rewrites the record. */
   readonly hasMetadata: boolean;
 }
 
 /** Encoded once, so that a miss does not cost more than a hit. */
 const SECRET_KEY = secretKey();
-/** How many tokens are remembered. */
-const GENUINE_MAX = 10_000;
-/** Any time with as many digits as the current one. */
+/** The maximum number of verified tokens that are cached. */
+const VERIFIED_MAX = 10_000;
+/** A timestamp whose encoding is as long as that of the current time. */
 const DECOY_TIME = 1_800_000_000_000;
 
 export class ApiKeyCheck {
-  readonly #parts: ServiceParts;
+  readonly #context: ServiceContext;
   /** The record against which tokens of unknown keys are checked. */
   readonly #decoy: Uint8Array;
-  /** By token. Spares the work of a check until the record is written again. */
-  readonly #genuine = new Map<string, Genuine>();
+  /** The cache of verified tokens. It spares the work of a check until the key's record is rewritten. */
+  readonly #verified = new Map<string, VerifiedToken>();
   /** Keys whose `lastUsed` is being written. */
   readonly #recording = new Set<string>();
   /** No use is recorded before this time, so that a store that refuses writes does not get one with every request. */
   #recordAgainAt = 0;
 
-  constructor(parts: ServiceParts) {
-    this.#parts = parts;
-    this.#decoy = encodeDecoy(parts.options.randomBytes);
+  constructor(context: ServiceContext) {
+    this.#context = context;
+    this.#decoy = encodeDecoy(context.options.randomBytes);
   }
 
   async authenticate(presented: unknown, options: AuthenticateOptions): Promise<ApiKeyRecord | undefined> {
-    const { store, secret, options: service, tell } = this.#parts;
+    const { store, secret, options: service, emit } = this.#context;
     const scopes = checkAuthenticateOptions(options);
     const parsed = parseToken(presented);
     const keys = parsed === undefined ? undefined : secret.existingKeys();
     if (parsed === undefined || keys === undefined) return undefined;
     const now = service.now();
-    const genuine = this.#check(parsed, keys, now);
-    const key = genuine?.key;
+    const verified = this.#check(parsed, keys, now);
+    const key = verified?.key;
     const isAccepted = key !== undefined && !isExpired(key.expiresAt, now);
     if (!isAccepted || !scopes.every((scope) => key.scopes.includes(scope))) {
-      tell('apiKeyRefused', { keyId: parsed.keyId });
+      emit('apiKeyRefused', { keyId: parsed.keyId });
       return undefined;
     }
-    const record = apiKeyRecord(key, genuine?.hasMetadata === true ? apiKeyMetadata(store, key) : undefined);
+    const record = apiKeyRecord(key, verified?.hasMetadata === true ? apiKeyMetadata(store, key) : undefined);
     if (!isDue(key.lastUsed, now, service.lastUsedIntervalMs)) return record;
     this.#recordUse(key.keyId, now);
     return { ...record, lastUsed: now };
   }
 
   /** Undefined for a token that is not valid. */
-  #check({ keyId, token }: ParsedToken, keys: HashingKeys, now: number): Genuine | undefined {
-    const { store } = this.#parts;
-    const before = this.#genuine.get(token);
-    const place = before?.place ?? apiKeyKey(keyId);
-    const entry = store.getEntry(place);
+  #check({ keyId, token }: ParsedToken, keys: HashingKeys, now: number): VerifiedToken | undefined {
+    const { store } = this.#context;
+    const before = this.#verified.get(token);
+    const recordKey = before?.recordKey ?? apiKeyKey(keyId);
+    const entry = store.getEntry(recordKey);
     const isUnchanged = before !== undefined && before.version === entry?.version;
     if (isUnchanged && !isExpired(before.validUntil, now)) return before;
-    const bytes = entry?.value ?? this.#decoyInstead();
+    const bytes = entry?.value ?? this.#readDecoy();
     const mac = keys.tokenMac(token);
-    // A record without this hash need not be decoded, so a wrong secret costs the same whatever the record holds. The hash
-    // is keyed: how many of its bytes are found tells nothing about the right token.
+    // A record without this hash need not be decoded, so a wrong secret costs the same whatever the record
+    // holds. The hash is keyed: how many of its bytes are found reveals nothing about the right token.
     if (!Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).includes(Buffer.from(mac)))
       return undefined;
     const key = decodeApiKey(bytes, keyId);
     const secret = matching(key.secrets, mac, now);
     if (entry === undefined || secret === undefined || key.keyId !== keyId) return undefined;
-    if (this.#genuine.size >= GENUINE_MAX) this.#genuine.clear();
+    if (this.#verified.size >= VERIFIED_MAX) this.#verified.clear();
     const hasMetadata = apiKeyMetadata(store, key) !== undefined;
     const { version } = entry;
-    const genuine: Genuine = { version, key, validUntil: secret.validUntil, place, hasMetadata };
-    this.#genuine.set(token, genuine);
-    return genuine;
+    const verified: VerifiedToken = { version, key, validUntil: secret.validUntil, recordKey, hasMetadata };
+    this.#verified.set(token, verified);
+    return verified;
   }
 
   /** Makes a miss cost as much as a hit, by reading and copying another record. */
-  #decoyInstead(): Uint8Array {
-    this.#parts.store.get(SECRET_KEY);
+  #readDecoy(): Uint8Array {
+    this.#context.store.get(SECRET_KEY);
     return this.#decoy;
   }
 
@@ -110,7 +110,7 @@ export class ApiKeyCheck {
   #recordUse(keyId: string, now: number): void {
     if (this.#recording.has(keyId) || now < this.#recordAgainAt) return;
     this.#recording.add(keyId);
-    const { store, notes, options } = this.#parts;
+    const { store, bestEffort, options } = this.#context;
     const write = (): Promise<void> =>
       change(
         store,
@@ -126,8 +126,8 @@ export class ApiKeyCheck {
         },
         'memory',
       );
-    notes.begin(async () => {
-      if (!(await notes.make(write))) this.#recordAgainAt = now + options.lastUsedIntervalMs;
+    bestEffort.begin(async () => {
+      if (!(await bestEffort.attempt(write))) this.#recordAgainAt = now + options.lastUsedIntervalMs;
       this.#recording.delete(keyId);
     });
   }

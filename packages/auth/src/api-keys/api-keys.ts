@@ -5,7 +5,7 @@ import { change, type PlannedChange } from '../base/change.ts';
 import { momentAfter } from '../base/coarse-time.ts';
 import { apiKeyNotFound, userNotFound, warnOfExpiredKey } from '../base/failure.ts';
 import { isKeyId, isUserId, newKeyId, newToken } from '../base/identifier.ts';
-import type { ServiceParts } from '../login/service-parts.ts';
+import type { ServiceContext } from '../login/service-context.ts';
 import {
   checkApiKeyChanges,
   checkApiKeyOptions,
@@ -32,10 +32,10 @@ import { ownedKeyIds, ownerOf, revocation } from './owned-keys.ts';
 export type IssuedApiKey = [record: ApiKeyRecord, token: string];
 
 export class ApiKeys {
-  readonly #parts: ServiceParts;
+  readonly #context: ServiceContext;
 
-  constructor(parts: ServiceParts) {
-    this.#parts = parts;
+  constructor(context: ServiceContext) {
+    this.#context = context;
   }
 
   async create(
@@ -44,7 +44,7 @@ export class ApiKeys {
     metadata: unknown,
     options: ApiKeyOptions,
   ): Promise<IssuedApiKey> {
-    const { store, encryptor, options: service, secret, tell } = this.#parts;
+    const { store, encryptor, options: service, secret, emit } = this.#context;
     checkLabel(label);
     const { scopes, expiresAt } = checkApiKeyOptions(options);
     const plain = metadataBytes(metadata);
@@ -75,32 +75,32 @@ export class ApiKeys {
       return { writes, result: [apiKeyRecord(key, key.metadata), token] };
     });
     if (isExpired(expiresAt, service.now())) warnOfExpiredKey();
-    tell('apiKeyCreated', { userId, keyId: issued[0].keyId });
+    emit('apiKeyCreated', { userId, keyId: issued[0].keyId });
     return issued;
   }
 
   /** Changes what `changes` names and leaves the rest. */
   async update(keyId: string, changes: ApiKeyChanges): Promise<ApiKeyRecord> {
-    const { store, encryptor, options: service } = this.#parts;
+    const { store, encryptor, options: service } = this.#context;
     const { metadata, ...fields } = checkApiKeyChanges(changes, service.now());
     const envelope = sealMetadata(encryptor, apiKeyRecordName(keyId), metadataBytes(metadata));
     const record = await this.#change(keyId, (key, { version }) => {
       const before = apiKeyMetadata(store, key);
       const next = { ...key, ...fields, metadata: metadata === undefined ? before : envelope };
-      // All entries of the key, because they share its expiry time.
+      // Rewrites all entries of the key, because they share its expiry time.
       const condition = { ifVersion: version };
-      const staysInside = metadata === undefined && key.metadata !== undefined;
-      const ofKey = staysInside ? [apiKeyWrite(next, condition)] : apiKeyWrites(next, condition);
-      const writes = [...ofKey, ownedKeyWrite(next)];
+      const staysInline = metadata === undefined && key.metadata !== undefined;
+      const keyWrites = staysInline ? [apiKeyWrite(next, condition)] : apiKeyWrites(next, condition);
+      const writes = [...keyWrites, ownedKeyWrite(next)];
       if (next.metadata === undefined) writes.push({ type: 'delete', key: apiKeyMetadataKey(keyId) });
       return { writes, result: apiKeyRecord(next, next.metadata) };
     });
-    this.#parts.tell('apiKeyChanged', { userId: record.ownerId, keyId });
+    this.#context.emit('apiKeyChanged', { userId: record.ownerId, keyId });
     return record;
   }
 
   async rotate(keyId: string, options: RotateOptions): Promise<IssuedApiKey> {
-    const { store, options: service, secret } = this.#parts;
+    const { store, options: service, secret } = this.#context;
     const overlapMs = checkRotateOptions(options, service.rotationOverlapMs);
     if (!isKeyId(keyId)) throw apiKeyNotFound();
     const keys = await secret.keys();
@@ -110,18 +110,19 @@ export class ApiKeys {
       const secrets: StoredSecret[] = [{ mac: keys.tokenMac(token) }];
       const [newest] = key.secrets;
       if (newest !== undefined && overlapMs > 0) secrets.push({ mac: newest.mac, validUntil });
-      // A key of the first version has no expiry time in the store, and gets none here: it may have ended long ago.
+      // A key of the first version has no expiry time in the store, and gets none here: it may have expired
+      // long ago.
       const writes = [{ ...apiKeyWrite({ ...key, secrets }, { ifVersion: version }), expiresAt }];
       return { writes, result: [apiKeyRecord(key, apiKeyMetadata(store, key)), token] };
     });
     if (isExpired(issued[0].expiresAt, service.now())) warnOfExpiredKey();
-    this.#parts.tell('apiKeyRotated', { userId: issued[0].ownerId, keyId });
+    this.#context.emit('apiKeyRotated', { userId: issued[0].ownerId, keyId });
     return issued;
   }
 
-  /** False if there is no such key. */
+  /** Revokes a key; false if there is no such key. */
   async revoke(keyId: string): Promise<boolean> {
-    const { store, tell } = this.#parts;
+    const { store, emit } = this.#context;
     const isRevoked = await change(store, () => {
       const entry = isKeyId(keyId) ? store.getEntry(apiKeyKey(keyId)) : undefined;
       if (entry === undefined) return { writes: [], result: false };
@@ -129,30 +130,31 @@ export class ApiKeys {
       const [record, ...others] = revocation(ownerId, keyId);
       return { writes: [{ ...record!, ifVersion: entry.version }, ...others], result: true };
     });
-    if (isRevoked) tell('apiKeyRevoked', { keyId });
+    if (isRevoked) emit('apiKeyRevoked', { keyId });
     return isRevoked;
   }
 
   /** Revokes all API keys of a user; resolves with how many. */
   async revokeAll(userId: string): Promise<number> {
-    const { store, tell } = this.#parts;
+    const { store, emit } = this.#context;
     const revoked = await change<readonly string[]>(store, () => {
       const owner = isUserId(userId) ? store.getEntry(userKey(userId)) : undefined;
       const keyIds = owner === undefined ? [] : ownedKeyIds(store, userId);
       if (owner === undefined || keyIds.length === 0) return { writes: [], result: [] };
       const writes = [
-        // As for a new key: one that is created at the same time conflicts with this write.
+        // Rewrites the owner's record unchanged, so that a key that is created concurrently conflicts with
+        // this write.
         { type: 'set' as const, key: userKey(userId), value: owner.value, ifVersion: owner.version },
         ...keyIds.flatMap((keyId) => revocation(userId, keyId)),
       ];
       return { writes, result: keyIds };
     });
-    for (const keyId of revoked) tell('apiKeyRevoked', { userId, keyId });
+    for (const keyId of revoked) emit('apiKeyRevoked', { userId, keyId });
     return revoked.length;
   }
 
   async list(userId: string): Promise<ApiKeyRecord[]> {
-    const { store, options } = this.#parts;
+    const { store, options } = this.#context;
     if (!isUserId(userId)) return [];
     return ownedKeyIds(store, userId).flatMap((keyId) => {
       const bytes = store.get(apiKeyKey(keyId));
@@ -174,7 +176,7 @@ export class ApiKeys {
     keyId: string,
     plan: (key: StoredApiKey, entry: Entry) => PlannedChange<Result>,
   ): Promise<Result> {
-    const { store } = this.#parts;
+    const { store } = this.#context;
     return change(store, () => {
       const entry = isKeyId(keyId) ? store.getEntry(apiKeyKey(keyId)) : undefined;
       if (entry === undefined) throw apiKeyNotFound();

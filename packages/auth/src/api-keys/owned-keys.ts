@@ -1,4 +1,4 @@
-/** The index of each user's API keys, and what revokes keys. */
+/** The index of each user's API keys, and the writes that revoke a key. */
 import { errorCode, type SingleInput } from '@htkv/engine';
 
 import type { AuthStore } from '../base/auth-store.ts';
@@ -40,7 +40,7 @@ export function ownerOf(store: AuthStore, keyId: string, record: Uint8Array): st
   } catch (error) {
     if (errorCode(error) !== 'AUTH_RECORD_CORRUPT') throw error;
   }
-  const places = store.getPrefix(OWNED_KEYS_PREFIX).map(([key]) => idIn(key));
-  const place = places.find((name) => name.endsWith(`/${keyId}`));
-  return place?.slice(0, -keyId.length - 1);
+  const indexEntries = store.getPrefix(OWNED_KEYS_PREFIX).map(([key]) => idIn(key));
+  const indexEntry = indexEntries.find((name) => name.endsWith(`/${keyId}`));
+  return indexEntry?.slice(0, -keyId.length - 1);
 }

@@ -11,7 +11,7 @@ import type { AuthStore } from './auth-store.ts';
 import { contended } from './failure.ts';
 
 export interface PlannedChange<Result> {
-  /** With conditions on everything that `plan` has read; empty if there is nothing to do. */
+  /** The writes, with conditions on everything that `plan` has read; empty if there is nothing to do. */
   readonly writes: readonly SingleInput[];
   readonly result: Result;
 }
@@ -20,9 +20,9 @@ export interface PlannedChange<Result> {
 const ATTEMPTS_MAX = 10_000;
 
 /**
- * Makes the change that `plan` returns, and resolves with its result. `plan` reads the current state, and is called
- * again after a conflict; an error that it throws ends the change. Rejects with `AUTH_CONTENDED`, or as the store
- * does.
+ * Makes the change that `plan` returns, and resolves with its result. `plan` reads the current state, and is
+ * called again after a conflict; an error that it throws ends the change. Rejects with `AUTH_CONTENDED`, or
+ * with the store's error.
  */
 export async function change<Result>(
   store: AuthStore,

@@ -1,5 +1,7 @@
-/** What happens to users and API keys, told as it happens: enough for an audit log, which the caller keeps. */
-import type { Notes } from './notes.ts';
+/**
+ * Events about users and API keys, emitted as they happen: enough for an audit log, which the caller keeps.
+ */
+import type { BestEffortWrites } from './best-effort-writes.ts';
 
 export type AuthEventType =
   | 'loginSucceeded'
@@ -23,19 +25,22 @@ export interface AuthEvent {
   /** None for a login under a name that no user has, and for a key that was refused or revoked by its id. */
   readonly userId?: string | undefined;
   readonly keyId?: string | undefined;
-  /** As the call was given it. */
+  /** The `source` option of the call. */
   readonly source?: string | undefined;
 }
 
-/** Tells an event, if there is a listener. */
-export type Tell = (type: AuthEventType, about: Omit<AuthEvent, 'type' | 'at'>) => void;
+/** Emits an event, if there is a listener. */
+export type Emit = (type: AuthEventType, about: Omit<AuthEvent, 'type' | 'at'>) => void;
 
-/** What a listener throws or rejects with is noted, and changes the outcome of no call. */
-export function teller(
+/**
+ * An error that the listener throws or rejects with goes to `onNoteFailure`, and never changes the outcome of
+ * a call.
+ */
+export function createEmitter(
   onEvent: ((event: AuthEvent) => void | Promise<void>) | undefined,
   now: () => number,
-  notes: Notes,
-): Tell {
+  bestEffort: BestEffortWrites,
+): Emit {
   if (onEvent === undefined) return () => undefined;
-  return (type, about) => notes.begin(async () => onEvent({ type, at: now(), ...about }));
+  return (type, about) => bestEffort.begin(async () => onEvent({ type, at: now(), ...about }));
 }

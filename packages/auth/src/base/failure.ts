@@ -25,7 +25,7 @@ export function apiKeyNotFound(): CodedError {
   return new CodedError('AUTH_API_KEY_NOT_FOUND', 'expected the id of an API key, got one that no key has');
 }
 
-/** A token was issued for an API key that has ended, and will be refused. */
+/** Warns that a token was issued for an expired API key, and so will be refused. */
 export function warnOfExpiredKey(): void {
   const message =
     'a token was issued for an API key that has expired; expiresAt is in milliseconds since the epoch';
@@ -41,7 +41,7 @@ export function passwordRefused(expected: string): CodedError {
 
 /** Too many failed attempts under this name, whether or not a user has it. The password was not checked. */
 export function throttled(retryAfterMs: number): CodedError {
-  return new CodedError('AUTH_THROTTLED', `expected ${retryAfterMs} ms of patience after failed attempts`, {
+  return new CodedError('AUTH_THROTTLED', `too many failed attempts: retry in ${retryAfterMs} ms`, {
     details: { retryAfterMs },
   });
 }
@@ -58,14 +58,10 @@ export function busy(waitingMax: number): CodedError {
  * key.
  */
 export function recordCorrupt(record: string, found: string, cause?: unknown): CodedError {
-  return new CodedError(
-    'AUTH_RECORD_CORRUPT',
-    `expected the record of ${record} to check out, got ${found}`,
-    {
-      details: { record },
-      cause,
-    },
-  );
+  return new CodedError('AUTH_RECORD_CORRUPT', `expected the record of ${record} to be valid, got ${found}`, {
+    details: { record },
+    cause,
+  });
 }
 
 /** A newer version wrote the record. */
@@ -81,7 +77,7 @@ export function recordUnsupported(record: string, version: number): CodedError {
 export function contended(attempts: number): CodedError {
   return new CodedError(
     'AUTH_CONTENDED',
-    `expected a change to go through, got ${attempts} conflicts in a row`,
+    `expected a change to succeed, got ${attempts} conflicts in a row`,
     {
       details: { attempts },
     },

@@ -1,7 +1,7 @@
 /**
- * Ids and tokens. An id is `usr-` or `key-` and 16 hexadecimal digits; a token is a key's id, a dot and 64 digits.
- * All digits are random, not counted, so a restart repeats none. A record is only created where there is none, so
- * even a repeated id could not replace one.
+ * Ids and tokens. An id is `usr-` or `key-` and 16 hexadecimal digits; a token is a key's id, a dot and 64
+ * hexadecimal digits. Ids are random, not sequential, so a restart repeats none. A record is only created
+ * where there is none, so even a repeated id could not replace one.
  */
 
 /** Returns cryptographically secure random bytes. */

@@ -1,4 +1,4 @@
-/** What all options are checked for. */
+/** Checks that all options share. */
 import { kindOf, outOfRange, wrongType } from './failure.ts';
 
 /** Throws a `TypeError` unless `options` is an object with no other properties than `known`. */

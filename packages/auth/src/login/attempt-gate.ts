@@ -7,11 +7,14 @@ import { busy } from '../base/failure.ts';
 interface Lane {
   running: number;
   /** Number of attempts that run or wait. */
-  inside: number;
+  attempts: number;
   readonly waiting: (() => void)[];
 }
 
-/** Attempts that each end wakes: one for the free place, and one more in case the limit has risen. */
+/**
+ * How many waiting attempts each finished one wakes: one for the free slot, and one more in case the limit
+ * has risen.
+ */
 const WOKEN_BY_EACH_END = 2;
 
 export class AttemptGate {
@@ -34,9 +37,9 @@ export class AttemptGate {
    * Rejects with `AUTH_BUSY` if too many attempts are waiting.
    */
   async run<Result>(name: string, width: () => number, attempt: () => Promise<Result>): Promise<Result> {
-    const lane = this.#lanes.get(name) ?? { running: 0, inside: 0, waiting: [] };
+    const lane = this.#lanes.get(name) ?? { running: 0, attempts: 0, waiting: [] };
     this.#lanes.set(name, lane);
-    lane.inside += 1;
+    lane.attempts += 1;
     try {
       while (lane.running >= width()) await this.#wait(lane);
       lane.running += 1;
@@ -46,8 +49,8 @@ export class AttemptGate {
         lane.running -= 1;
       }
     } finally {
-      lane.inside -= 1;
-      if (lane.inside === 0) this.#lanes.delete(name);
+      lane.attempts -= 1;
+      if (lane.attempts === 0) this.#lanes.delete(name);
       for (const wake of lane.waiting.splice(0, WOKEN_BY_EACH_END)) wake();
     }
   }

@@ -36,7 +36,7 @@ export class DecoyUser {
 
   async #make(): Promise<Uint8Array> {
     const { randomBytes, passwordForm, now } = this.#options;
-    // As text, because some hashers refuse zero bytes.
+    // The random password is hex text, because some hashers refuse zero bytes.
     const passwordHash = await this.#hasher.hash(hex(randomBytes(32)));
     return encodeUser({
       userId: DECOY_ID,

@@ -24,13 +24,13 @@ import type { Condition } from '../records/record-writes.ts';
 const FAILURES_MAX = 2 ** 31;
 /** For how long after its last login a source has a count of its own. */
 const SOURCE_KNOWN_MS = 90 * 86_400_000;
-/** A source's last login is noted at most this often. */
-const SOURCE_NOTED_MS = 86_400_000;
+/** A source's last login is recorded at most this often. */
+const SOURCE_REFRESH_MS = 86_400_000;
 /**
- * How far the clocks of several machines may differ. If a failure lies further ahead, the clock was set back, and a delay
- * that cannot be measured must not last forever.
+ * How far the clocks of several machines may differ. If a failure is further in the future, the clock was set
+ * back, and a delay that cannot be measured must not last forever.
  */
-const CLOCKS_APART_MS = 3_600_000;
+const CLOCK_SKEW_MS_MAX = 3_600_000;
 
 export class Throttle {
   readonly #store: AuthStore;
@@ -54,18 +54,21 @@ export class Throttle {
     return this.failures(nameTag) === 0 ? this.#policy.freeAttempts : 1;
   }
 
-  /** Milliseconds until the next login under the name, as callers are told; 0 for now. */
+  /** Milliseconds until the next login under the name, as reported to callers; 0 if there is no delay. */
   waitMs(nameTag: string): number {
     const attempts = this.#attempts(nameTag);
     return attempts === undefined ? 0 : waitMs(attempts, this.#now(), this.#policy);
   }
 
-  /** As {@link waitMs}, but 0 from the moment on at which the delay in fact ends. */
+  /**
+   * The delay to report if a login under the name is refused now; 0 once the delay has in fact ended, which
+   * is earlier than reported.
+   */
   refusalMs(nameTag: string): number {
     const attempts = this.#attempts(nameTag);
     if (attempts === undefined) return 0;
-    const told = waitMs(attempts, this.#now(), this.#policy);
-    return told > earlyMs(nameTag, attempts, this.#policy) ? told : 0;
+    const reported = waitMs(attempts, this.#now(), this.#policy);
+    return reported > earlyMs(nameTag, attempts, this.#policy) ? reported : 0;
   }
 
   /** The writes that reset the failure count of the name and forget its sources. */
@@ -73,7 +76,7 @@ export class Throttle {
     return this.#store.getPrefix(attemptsKey(nameTag)).map(([key]) => ({ type: 'delete', key }));
   }
 
-  /** Whether the source has logged in before; `sourceTag` is that of name and source. */
+  /** Whether the source has logged in before; `sourceTag` is the tag of the name and the source. */
   isKnown(sourceTag: string): boolean {
     return this.#store.get(attemptsKey(sourceTag)) !== undefined;
   }
@@ -84,7 +87,7 @@ export class Throttle {
     const entry = this.#store.getEntry(key);
     const attempts = this.#attempts(sourceTag);
     const now = this.#now();
-    if (attempts?.failures === 0 && !isDue(attempts.lastFailureAt, now, SOURCE_NOTED_MS)) return [];
+    if (attempts?.failures === 0 && !isDue(attempts.lastFailureAt, now, SOURCE_REFRESH_MS)) return [];
     const value = encodeAttempts({ failures: 0, lastFailureAt: now });
     return [{ type: 'set', key, value, expiresAt: momentAfter(now, SOURCE_KNOWN_MS), ...unchanged(entry) }];
   }
@@ -92,7 +95,7 @@ export class Throttle {
   /** Counts a failure. Resolves when every thread sees it; it becomes durable a little later. */
   recordFailure(nameTag: string, isSource: boolean): Promise<void> {
     const keptMs = isSource ? SOURCE_KNOWN_MS : this.#policy.forgetAfterMs;
-    return change(this.#store, () => this.#oneMore(nameTag, keptMs), 'memory');
+    return change(this.#store, () => this.#planFailure(nameTag, keptMs), 'memory');
   }
 
   /** The writes that reset the failure count of the name; none if it is 0. */
@@ -102,7 +105,7 @@ export class Throttle {
     return entry === undefined ? [] : [{ type: 'delete', key, ifVersion: entry.version }];
   }
 
-  #oneMore(nameTag: string, keptMs: number): { writes: readonly SingleInput[]; result: undefined } {
+  #planFailure(nameTag: string, keptMs: number): { writes: readonly SingleInput[]; result: undefined } {
     const key = attemptsKey(nameTag);
     const entry = this.#store.getEntry(key);
     const lastFailureAt = this.#now();
@@ -138,7 +141,7 @@ export function countedFailures(attempts: Attempts, now: number, policy: Checked
 /** The remaining delay at `now`. */
 export function waitMs(attempts: Attempts, now: number, policy: CheckedThrottle): number {
   const elapsed = now - attempts.lastFailureAt;
-  const isMeasurable = elapsed > -CLOCKS_APART_MS;
+  const isMeasurable = elapsed > -CLOCK_SKEW_MS_MAX;
   return isMeasurable ? Math.max(0, delayMs(countedFailures(attempts, now, policy), policy) - elapsed) : 0;
 }
 

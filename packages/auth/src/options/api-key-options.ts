@@ -14,13 +14,13 @@ export interface ApiKeyOptions {
   readonly expiresAt?: number | undefined;
 }
 
-/** What is not given stays as it is. */
+/** Changes to an API key. A member that is left out keeps its value. */
 export interface ApiKeyChanges {
   readonly label?: string | undefined;
   readonly scopes?: readonly string[] | undefined;
   /** Milliseconds since the epoch from which on the key is invalid, or `'never'`. */
   readonly expiresAt?: number | 'never' | undefined;
-  /** Stored encrypted. Text means its UTF-8 bytes; empty removes it. */
+  /** The metadata, stored encrypted. Text means its UTF-8 bytes; empty removes it. */
   readonly metadata?: string | Uint8Array | undefined;
 }
 
@@ -49,7 +49,7 @@ export function checkApiKeyOptions(options: ApiKeyOptions): CheckedApiKeyOptions
   return { scopes: checkScopes(options.scopes ?? []), expiresAt };
 }
 
-/** Returns the changes, without a member for what stays. Throws a `TypeError` or `RangeError`. */
+/** Returns the changes, without the members that were left out. Throws a `TypeError` or `RangeError`. */
 export function checkApiKeyChanges(
   changes: ApiKeyChanges,
   now: number,
@@ -90,7 +90,9 @@ function checkExpiry(expiresAt: unknown, now: number): void {
   const expiry = checkWhole(expiresAt, 'expiresAt');
   if (expiry > now) return;
   const hint = expiry * 1_000 > now ? ', which looks like seconds' : '';
-  throw outOfRange(`expected expiresAt to lie ahead, in milliseconds since the epoch, got ${expiry}${hint}`);
+  throw outOfRange(
+    `expected expiresAt to be in the future, in milliseconds since the epoch, got ${expiry}${hint}`,
+  );
 }
 
 function checkScopes(scopes: unknown): readonly string[] {

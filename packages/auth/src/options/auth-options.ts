@@ -38,8 +38,8 @@ export interface AuthOptions {
   /** Returns cryptographically secure random bytes; the system's random source unless given. */
   readonly randomBytes?: RandomBytes | undefined;
   /**
-   * What new passwords must be; `'any'` unless given. `'nist'` is recommended: it asks what SP 800-63B-4 asks, which is 15
-   * characters and nothing that is guessed first. Existing passwords stay valid.
+   * What new passwords must be; `'any'` unless given. `'nist'` is recommended: it follows SP 800-63B-4, which
+   * requires 15 characters and refuses easily guessed passwords. Existing passwords stay valid.
    */
   readonly passwordPolicy?: PasswordPolicy | undefined;
   /**
@@ -53,8 +53,8 @@ export interface AuthOptions {
    */
   readonly isKnownBadPassword?: IsKnownBadPassword | undefined;
   /**
-   * Called for logins, throttling, and changes to users, passwords and API keys, for an audit log. A key that is accepted
-   * is no event, one that is refused is. Errors of it go to `onNoteFailure`.
+   * Called for logins, throttling, and changes to users, passwords and API keys, for an audit log. A refused
+   * key is an event, an accepted one is not. The listener's errors go to `onNoteFailure`.
    */
   readonly onEvent?: ((event: AuthEvent) => void | Promise<void>) | undefined;
   readonly throttle?: ThrottleOptions | undefined;
@@ -137,7 +137,7 @@ export function checkOptions(options: AuthOptions): CheckedOptions {
 
 /** A clock whose times fit into records: `now` rounded down to whole milliseconds. */
 function wholeMilliseconds(now: () => number): () => number {
-  return () => checkWhole(Math.trunc(now()), 'the time that now() tells');
+  return () => checkWhole(Math.trunc(now()), 'the time that now() returns');
 }
 
 /** A random source that returns exactly the requested number of bytes, or throws. */

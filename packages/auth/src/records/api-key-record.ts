@@ -19,7 +19,7 @@ export interface ApiKeyRecord {
   readonly expiresAt: number | undefined;
   /** The last successful use, accurate to `lastUsedIntervalMs`; undefined before the first. */
   readonly lastUsed: number | undefined;
-  /** Encrypted; undefined if there is none. */
+  /** The encrypted metadata; undefined if there is none. */
   readonly metadata: Uint8Array | undefined;
 }
 

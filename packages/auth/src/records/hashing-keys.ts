@@ -21,17 +21,23 @@ export class HashingKeys {
     this.#nameKey = derive(secret, 'htkv/auth/name/v1');
   }
 
-  /** 32 bytes. The token begins with its key's id, so its hash does not match in another key's record. */
+  /**
+   * The keyed hash of a token, 32 bytes. The token begins with its key's id, so its hash does not match in
+   * another key's record.
+   */
   tokenMac(token: string): Uint8Array {
     return createHmac('sha256', this.#tokenKey).update(token).digest();
   }
 
-  /** 64 hexadecimal digits. */
+  /** The keyed hash of a name, as 64 hexadecimal digits. */
   nameTag(indexName: string): string {
     return createHmac('sha256', this.#nameKey).update(indexName).digest('hex');
   }
 
-  /** The tag of the name, a slash, and one for a source of logins under it. No name has a NUL. */
+  /**
+   * The tag of the name, a slash, and the tag of a login source under that name. No name contains the NUL
+   * that separates name and source.
+   */
   sourceTag(indexName: string, source: string): string {
     return `${this.nameTag(indexName)}/${this.nameTag(`${indexName}\0${source}`)}`;
   }

@@ -24,7 +24,7 @@ export const USER_NAME_PREFIX: Uint8Array = encoder.encode('auth/user_by_name/')
 export const API_KEY_PREFIX: Uint8Array = encoder.encode('auth/apikey/key-');
 export const API_KEY_METADATA_PREFIX: Uint8Array = encoder.encode('auth/apikey_metadata/key-');
 export const OWNED_KEYS_PREFIX: Uint8Array = encoder.encode('auth/apikey_by_user/usr-');
-/** Text, because an encrypted field is bound to it. */
+/** The key of the secret's record. It is text, because an encrypted field is bound to it. */
 export const SECRET_RECORD = 'auth/secret';
 
 /** What follows `auth/<kind>/` in the key of a record. */

@@ -41,7 +41,7 @@ export function decodeRecord<Decoded>(
   kind: string,
   read: (fields: RecordFields) => Decoded,
 ): Decoded {
-  if (!hasRecordOutline(bytes)) throw recordCorrupt(kind, 'bytes that are no record');
+  if (!hasRecordOutline(bytes)) throw recordCorrupt(kind, 'bytes that are not a record');
   const map = decodeMap(bytes, kind);
   const { version } = map;
   if (typeof version !== 'number' || !Number.isSafeInteger(version) || version < RECORD_VERSION)
@@ -50,7 +50,7 @@ export function decodeRecord<Decoded>(
   const fields = new RecordFields(map, kind, 1);
   const decoded = read(fields);
   fields.requireNoMore();
-  if (!isSame(codec.encode(map), bytes)) throw recordCorrupt(kind, 'bytes in another form than records have');
+  if (!isSame(codec.encode(map), bytes)) throw recordCorrupt(kind, 'a non-canonical encoding');
   return decoded;
 }
 
@@ -59,7 +59,7 @@ function decodeMap(bytes: Uint8Array, kind: string): Readonly<Record<string, unk
   try {
     decoded = codec.decode(bytes);
   } catch (cause) {
-    throw recordCorrupt(kind, 'bytes that are no record', cause);
+    throw recordCorrupt(kind, 'bytes that are not a record', cause);
   }
   if (
     typeof decoded === 'object' &&
@@ -68,7 +68,7 @@ function decodeMap(bytes: Uint8Array, kind: string): Readonly<Record<string, unk
   ) {
     return decoded as Readonly<Record<string, unknown>>;
   }
-  throw recordCorrupt(kind, 'bytes that are no record');
+  throw recordCorrupt(kind, 'bytes that are not a record');
 }
 
 function isSame(left: Uint8Array, right: Uint8Array): boolean {

@@ -35,7 +35,7 @@ export class RecordFields {
     return this.#has(name) ? this.count(name) : undefined;
   }
 
-  /** Owned by the caller. */
+  /** A copy of a byte string, owned by the caller. */
   bytes(name: string): Uint8Array {
     const value = this.#take(name);
     return value instanceof Uint8Array ? new Uint8Array(value) : this.#refuse(name);
@@ -82,7 +82,7 @@ export class RecordFields {
   }
 
   #refuse(name: string): never {
-    throw recordCorrupt(this.#kind, `no proper field ${name}`);
+    throw recordCorrupt(this.#kind, `a missing or invalid field ${name}`);
   }
 }
 

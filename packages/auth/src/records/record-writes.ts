@@ -1,6 +1,6 @@
 /**
- * The writes that make or replace a record. New metadata has an entry of its own. Metadata that a record of the first
- * version holds itself stays there, where that version finds it, until it is replaced.
+ * The writes that make or replace a record. New metadata has an entry of its own. Metadata that the first
+ * version stored inline in a record stays there, where that version finds it, until it is replaced.
  *
  * API keys have an expiry time in the store too, a month after their own, when the store drops them.
  */
@@ -12,11 +12,11 @@ import { encodeApiKey, type StoredApiKey } from './api-key-record.ts';
 import { apiKeyKey, apiKeyMetadataKey, ownedKey, userKey, userMetadataKey } from './key-space.ts';
 import { encodeUser, type StoredUser } from './user-record.ts';
 
-/** What the record must be for the writes to be made. */
+/** The condition on the record under which the writes apply. */
 export type Condition = Pick<SetCommand, 'ifVersion' | 'ifAbsent'>;
 
-/** For how long an API key that has ended is still listed. */
-const ENDED_KEY_KEPT_MS = 30 * 86_400_000;
+/** How long an expired API key is still listed. */
+const EXPIRED_KEY_KEPT_MS = 30 * 86_400_000;
 
 /** Replaces the record and leaves the metadata where it is: `user.metadata` is what the record itself holds. */
 export function userWrite(user: StoredUser, condition: Condition): SingleInput {
@@ -63,7 +63,12 @@ export function apiKeyMetadata(store: AuthStore, key: StoredApiKey): Uint8Array 
   return key.metadata ?? store.get(apiKeyMetadataKey(key.keyId));
 }
 
-/** A key that was created with a time in the past is listed for as long as one that ended then. */
+/**
+ * When the store drops the key. One that was created already expired is kept as if it had expired at its
+ * creation.
+ */
 function droppedAt({ expiresAt, createdAt }: StoredApiKey): number | undefined {
-  return expiresAt === undefined ? undefined : momentAfter(Math.max(expiresAt, createdAt), ENDED_KEY_KEPT_MS);
+  return expiresAt === undefined
+    ? undefined
+    : momentAfter(Math.max(expiresAt, createdAt), EXPIRED_KEY_KEPT_MS);
 }

@@ -47,7 +47,9 @@ export class StoredSecret {
     }
   }
 
-  /** Wraps the secret with the current master key. False if that has wrapped it already. */
+  /**
+   * Wraps the secret with the current master key. False if there is no secret, or that key already wraps it.
+   */
   rewrap(): Promise<boolean> {
     const key = secretKey();
     return change(this.#store, () => {
@@ -60,7 +62,7 @@ export class StoredSecret {
     });
   }
 
-  /** Stores another secret in the place of the current one. */
+  /** Replaces the secret with a new one. */
   async replace(): Promise<void> {
     const value = this.#newSecret();
     await change(this.#store, () => ({

@@ -10,14 +10,14 @@ import { decodeRecord, encodeRecord } from './record-codec.ts';
 export interface UserRecord {
   /** `usr-` and 16 hexadecimal digits. */
   readonly userId: string;
-  /** As it was given, trimmed. */
+  /** The name as it was given, trimmed. */
   readonly username: string;
   readonly createdAt: number;
   /** The last successful login, accurate to `lastLoginIntervalMs`; undefined before the first. */
   readonly lastLogin: number | undefined;
   /** Failed logins since the last successful one that are not forgotten yet. */
   readonly failedAttempts: number;
-  /** Encrypted; undefined if there is none. */
+  /** The encrypted metadata; undefined if there is none. */
   readonly metadata: Uint8Array | undefined;
 }
 

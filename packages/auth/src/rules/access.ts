@@ -1,17 +1,17 @@
 /**
- * Decides what the scopes of an API key allow in a store: a pure function, for servers and whatever else lets others at
- * the keys.
+ * Decides what the scopes of an API key allow in a store: a pure function, for servers and other code that
+ * gives clients access to the keys.
  *
  *     read                  every key, also of every namespace, and what concerns the store as a whole
  *     read:orders/          the keys that begin with `orders/`, outside of namespaces
  *     read@shop             the namespace `shop`
  *     read@shop:orders/     the keys of that namespace that begin with `orders/`
  *
- * In the place of `read` may stand `write`, which allows reading too, or `admin`, which allows everything. The name of a
- * namespace is written as `encodeURIComponent` does. Other scopes mean nothing here.
+ * Instead of `read`, a scope may have `write`, which allows reading too, or `admin`, which allows everything.
+ * The name of a namespace is written as `encodeURIComponent` does. Other scopes mean nothing here.
  *
- * The keys of `AUTH_RANGES` hold the users and API keys themselves. No scope allows any access to them, and a range that includes
- * some must be answered without them.
+ * The keys of `AUTH_RANGES` hold the users and API keys themselves. No scope allows any access to them, and a
+ * range that includes some must be returned without them.
  */
 import { Buffer } from 'node:buffer';
 
@@ -40,7 +40,10 @@ export interface Grant {
   readonly prefix?: string | undefined;
 }
 
-/** The keys from `start` on and before `end`; none means up to the last one. One character for each byte. */
+/**
+ * The keys from `start` up to, but excluding, `end`; without `end`, up to the last key. One character for
+ * each byte.
+ */
 interface Span {
   readonly start: string;
   readonly end: string | undefined;
@@ -63,8 +66,8 @@ export function isAllowed(scopes: readonly string[], access: Access): boolean {
 
 /** The scope that grants this and nothing else. */
 export function scopeOf({ role, namespace, prefix }: Grant): string {
-  const place = namespace === undefined ? '' : `@${encodeURIComponent(namespace)}`;
-  return prefix === undefined ? `${role}${place}` : `${role}${place}:${prefix}`;
+  const namespacePart = namespace === undefined ? '' : `@${encodeURIComponent(namespace)}`;
+  return prefix === undefined ? `${role}${namespacePart}` : `${role}${namespacePart}:${prefix}`;
 }
 
 function isReserved(span: Span): boolean {
@@ -112,7 +115,7 @@ function spanOf({ key, range }: Access): Span | undefined {
   };
 }
 
-/** The first text behind all that begin with `prefix`; none if there is no such text. */
+/** The first text after all that begin with `prefix`; none if there is no such text. */
 function endOf(prefix: string): string | undefined {
   const kept = prefix.replace(/\u00ff+$/, '');
   return kept === ''

@@ -2,8 +2,8 @@
  * Whether a new password is good enough. `'nist'` asks what SP 800-63B-4 asks of a password that is the only factor: at
  * least 15 characters, and none that attackers try first.
  *
- * At that length, what they try first are names, sequences of keys and popular words, one after the other. So these are
- * taken away, and enough has to be left.
+ * At that length, what they try first are names, sequences of keys and popular words, one after the other. So
+ * these are removed from the password, and enough characters must remain.
  */
 import { passwordRefused } from '../base/failure.ts';
 import type { Password } from './password.ts';
@@ -15,9 +15,9 @@ export type PasswordPolicy = 'any' | 'nist';
 export type IsKnownBadPassword = (password: Password, username: string) => boolean | Promise<boolean>;
 
 const LENGTH_MIN = 15;
-/** How many characters have to be left. */
+/** How many characters must remain after the guessable parts are removed. */
 const LEFT_MIN = 8;
-/** The shortest part of a sequence, or of a username, that is taken away. */
+/** The shortest part of a sequence, or of a username, that is removed. */
 const PART_MIN = 3;
 
 const SEQUENCES: readonly string[] = [
@@ -36,7 +36,7 @@ const SEQUENCES: readonly string[] = [
   '09876543210',
 ];
 
-/** Of the lists of leaked passwords, what the long ones are made of. */
+/** The words that the long passwords in leaked lists are made of. */
 const WORDS = new RegExp(
   'manchesterunited|administrator|changeme|football|iloveyou|password|passwort|princess|sunshine|superman|baseball|' +
     'starwars|trustno1|whatever|welcome|letmein|charlie|michael|default|forever|shadow|master|dragon|monkey|secret|' +
@@ -75,7 +75,7 @@ export function isGuessable(password: string, username: string): boolean {
   return lengthOf(left.replaceAll(/(.+?)\1+/gsu, '$1').replaceAll(/\s/gu, '')) < LEFT_MIN;
 }
 
-/** In code points, as SP 800-63B counts. */
+/** The length in code points, as SP 800-63B counts it. */
 function lengthOf(text: string): number {
   return Array.from(text).length;
 }

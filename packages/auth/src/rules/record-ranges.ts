@@ -12,7 +12,7 @@ export const AUTH_RANGES: readonly AuthRange[] = Object.freeze(
     startingWith('auth/apikey/key-'),
     startingWith('auth/apikey_by_user/usr-'),
     startingWith('auth/apikey_metadata/key-'),
-    // Hexadecimal digits have no prefix in common.
+    // These keys continue with a hash in hex, which has no fixed prefix.
     startingWith('auth/attempts/'),
     { gte: 'auth/secret', lt: 'auth/secret\0' },
     startingWith('auth/user/usr-'),

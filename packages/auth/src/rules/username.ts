@@ -20,9 +20,9 @@ const BLANK = /\u2800|\u{1d159}|\u{16fe4}/u;
 const NO_INVISIBLE = 'expected username to have no invisible characters';
 
 export interface Username {
-  /** As it was given, trimmed, and for a new user NFC. */
+  /** The name as it was given, trimmed; for a new user, in NFC. */
   readonly shown: string;
-  /** NFKC, trimmed, lower case. */
+  /** The index form: NFKC, trimmed, lower case. */
   readonly indexed: string;
 }
 

@@ -20,24 +20,24 @@ export interface Argon2AuthOptions extends AuthOptions {
 }
 
 /**
- * Creates a service over `engine`, which can be used for other data as well. `masterKey` has 32 bytes, or is several
- * keys one of which encrypts new data; it is copied. Hashes of scrypt, bcrypt and PBKDF2 are verified too, and replaced at
- * the next login. Throws as the encryptor does for a key of another length.
+ * Creates a service over `engine`, which can be used for other data as well. `masterKey` has 32 bytes, or is
+ * a set of keys of which one encrypts new data; it is copied. Hashes of scrypt, bcrypt and PBKDF2 are
+ * verified too, and replaced at the next login. Throws `CRYPTO_KEY_INVALID` for a key of another length.
  */
 export function createArgon2AesGcmAuth(
   engine: AuthStore | ReplicatedAuthStore,
   masterKey: Uint8Array | MasterKeys,
   { argon2 = {}, ...options }: Argon2AuthOptions = {},
 ): AuthService {
-  const line = {
+  const queueOptions = {
     ...(argon2.atOnceMax === undefined ? {} : { atOnceMax: argon2.atOnceMax }),
     ...(argon2.waitingMax === undefined ? {} : { waitingMax: argon2.waitingMax }),
   };
   const hasher = new MigratingSecretHasher(
     new Argon2SecretHasher(argon2),
-    new ScryptSecretHasher(line),
-    new BcryptSecretHasher(line),
-    new Pbkdf2SecretHasher(line),
+    new ScryptSecretHasher(queueOptions),
+    new BcryptSecretHasher(queueOptions),
+    new Pbkdf2SecretHasher(queueOptions),
   );
   return new AuthService(engine, hasher, new AesGcmEncryptor(masterKey), options);
 }

@@ -11,11 +11,11 @@ import { errorCode } from '@htkv/engine';
 import { ApiKeyCheck } from '../api-keys/api-key-check.ts';
 import { ApiKeys, type IssuedApiKey } from '../api-keys/api-keys.ts';
 import { authStoreOf, type AuthStore, type ReplicatedAuthStore } from '../base/auth-store.ts';
-import { teller } from '../base/event.ts';
+import { createEmitter } from '../base/event.ts';
 import { kindOf, wrongMasterKey, wrongType } from '../base/failure.ts';
 import { isKeyId, isUserId } from '../base/identifier.ts';
-import { Notes } from '../base/notes.ts';
-import type { ServiceParts } from '../login/service-parts.ts';
+import { BestEffortWrites } from '../base/best-effort-writes.ts';
+import type { ServiceContext } from '../login/service-context.ts';
 import { Throttle } from '../login/throttle.ts';
 import {
   checkId,
@@ -44,7 +44,7 @@ import { rewrapAll, type RewrapOptions, type RewrapReport } from './rewrap.ts';
 const NO_OPTIONS = {};
 
 export class AuthService {
-  readonly #parts: ServiceParts;
+  readonly #context: ServiceContext;
   readonly #accounts: UserAccounts;
   readonly #login: PasswordLogin;
   readonly #apiKeys: ApiKeys;
@@ -66,21 +66,21 @@ export class AuthService {
     requireMethod(encryptor, 'decrypt', 'encryptor');
     const store = authStoreOf(engine);
     const checked = checkOptions(options);
-    const notes = new Notes(checked.onNoteFailure);
-    this.#parts = {
+    const bestEffort = new BestEffortWrites(checked.onNoteFailure);
+    this.#context = {
       store,
       hasher,
       encryptor,
       options: checked,
       secret: new StoredSecret(store, encryptor, checked.randomBytes),
       throttle: new Throttle(store, checked.throttle, checked.now),
-      notes,
-      tell: teller(checked.onEvent, checked.now, notes),
+      bestEffort,
+      emit: createEmitter(checked.onEvent, checked.now, bestEffort),
     };
-    this.#accounts = new UserAccounts(this.#parts);
-    this.#login = new PasswordLogin(this.#parts);
-    this.#apiKeys = new ApiKeys(this.#parts);
-    this.#apiKeyCheck = new ApiKeyCheck(this.#parts);
+    this.#accounts = new UserAccounts(this.#context);
+    this.#login = new PasswordLogin(this.#context);
+    this.#apiKeys = new ApiKeys(this.#context);
+    this.#apiKeyCheck = new ApiKeyCheck(this.#context);
   }
 
   /**
@@ -91,7 +91,10 @@ export class AuthService {
     return this.#accounts.create(username, password, undefined);
   }
 
-  /** The same with metadata, which is stored encrypted. Text means its UTF-8 bytes; empty means none. */
+  /**
+   * {@link createUser} with metadata, which is stored encrypted. Text means its UTF-8 bytes; empty means
+   * none.
+   */
   createUserWithMetadata(
     username: string,
     password: Password,
@@ -101,9 +104,10 @@ export class AuthService {
   }
 
   /**
-   * Creates a user with the hash of a password that another system has made, in its spelling: PHC strings and bcrypt,
-   * also as htpasswd, PHP, LDAP, Django, Flask and passlib write them. Rejects with `CRYPTO_HASH_MALFORMED` or
-   * `CRYPTO_HASH_REFUSED` for one that the hasher would not verify. The next login makes a new hash.
+   * Creates a user with the hash of a password that another system has made, in that system's notation: PHC
+   * strings and bcrypt, also as htpasswd, PHP, LDAP, Django, Flask and passlib write them. Rejects with
+   * `CRYPTO_HASH_MALFORMED` or `CRYPTO_HASH_REFUSED` for one that the hasher would not verify. The next login
+   * makes a new hash.
    */
   importUser(username: string, passwordHash: string, metadata?: string | Uint8Array): Promise<UserRecord> {
     return this.#accounts.import(username, passwordHash, metadata);
@@ -158,9 +162,10 @@ export class AuthService {
   }
 
   /**
-   * Replaces the password if `oldPassword` is right, which counts and is throttled like a login; false otherwise. API
-   * keys stay valid unless `revokeApiKeys` is given. Rejects like {@link verifyPassword}, and for the new password like
-   * {@link createUser}.
+   * Replaces the password if `oldPassword` is right, which counts and is throttled like a login; false
+   * otherwise. API keys stay valid unless `revokeApiKeys` is given. Rejects with `AUTH_THROTTLED` after too
+   * many failures, and with `AUTH_PASSWORD_REFUSED`, a `TypeError` or a `RangeError` for an unacceptable new
+   * password.
    */
   async changePassword(
     username: string,
@@ -173,9 +178,9 @@ export class AuthService {
   }
 
   /**
-   * Replaces the password without checking the old one, for administrators, and resets the failure count; false if
-   * there is no such user. API keys stay valid unless `revokeApiKeys` is given. Rejects for the new password like
-   * {@link createUser}.
+   * Replaces the password without checking the old one, for administrators, and resets the failure count;
+   * false if there is no such user. API keys stay valid unless `revokeApiKeys` is given. Rejects with
+   * `AUTH_PASSWORD_REFUSED`, a `TypeError` or a `RangeError` for an unacceptable new password.
    */
   async resetPassword(
     userId: string,
@@ -188,14 +193,18 @@ export class AuthService {
   }
 
   /**
-   * Creates an API key for a user. The token is only in this result: the store has a keyed hash of it. Rejects with
-   * `AUTH_USER_NOT_FOUND`, and with a `RangeError` for an `expiresAt` that has passed.
+   * Creates an API key for a user. The token is only in this result: the store has a keyed hash of it.
+   * Rejects with `AUTH_USER_NOT_FOUND`. An `expiresAt` that has passed creates an expired key, with the
+   * warning `AUTH_API_KEY_EXPIRED`.
    */
   createApiKey(userId: string, label?: string, options?: ApiKeyOptions): Promise<IssuedApiKey> {
     return this.createApiKeyWithMetadata(userId, label, undefined, options);
   }
 
-  /** The same with metadata, which is stored encrypted. Text means its UTF-8 bytes; empty means none. */
+  /**
+   * {@link createApiKey} with metadata, which is stored encrypted. Text means its UTF-8 bytes; empty means
+   * none.
+   */
   async createApiKeyWithMetadata(
     userId: string,
     label?: string,
@@ -218,8 +227,9 @@ export class AuthService {
   }
 
   /**
-   * All API keys of a user, in the order of their ids; none for an unknown user. Keys that have ended are listed for
-   * another 30 days, damaged ones are treated as {@link listUsers} treats damaged users.
+   * All API keys of a user, in the order of their ids; none for an unknown user. Expired keys are listed for
+   * another 30 days. A key whose record is damaged is left out, and `onNoteFailure` gets an error that names
+   * it.
    */
   async listApiKeys(userId: string): Promise<ApiKeyRecord[]> {
     checkId(userId, 'userId');
@@ -263,7 +273,7 @@ export class AuthService {
   async decryptUserMetadata(user: Pick<UserRecord, 'userId' | 'metadata'>): Promise<Uint8Array | undefined> {
     if (typeof user?.userId !== 'string' || !isUserId(user.userId))
       throw wrongType('expected the record of a user');
-    return openMetadata(this.#parts.encryptor, userRecordName(user.userId), user.metadata);
+    return openMetadata(this.#context.encryptor, userRecordName(user.userId), user.metadata);
   }
 
   /**
@@ -275,15 +285,16 @@ export class AuthService {
   ): Promise<Uint8Array | undefined> {
     if (typeof key?.keyId !== 'string' || !isKeyId(key.keyId))
       throw wrongType('expected the record of an API key');
-    return openMetadata(this.#parts.encryptor, apiKeyRecordName(key.keyId), key.metadata);
+    return openMetadata(this.#context.encryptor, apiKeyRecordName(key.keyId), key.metadata);
   }
 
   /**
-   * Rewraps all encrypted data with the current master key, without decrypting the data itself. Damaged records, and
-   * those under a master key that is not known, are named in the report and keep no other from it. O(records).
+   * Rewraps all encrypted data with the current master key, without decrypting the data itself. Damaged
+   * records, and those under a master key that is not known, are named in the report and do not stop the
+   * others. O(records).
    */
   rewrapMetadata(options: RewrapOptions = NO_OPTIONS): Promise<RewrapReport> {
-    return rewrapAll(this.#parts, options);
+    return rewrapAll(this.#context, options);
   }
 
   /**
@@ -292,7 +303,7 @@ export class AuthService {
    */
   async check(): Promise<void> {
     try {
-      this.#parts.secret.existingKeys();
+      this.#context.secret.existingKeys();
     } catch (error) {
       throw errorCode(error) === 'CRYPTO_KEY_UNKNOWN' ? wrongMasterKey(error) : error;
     }
@@ -300,7 +311,7 @@ export class AuthService {
 
   /** Resolves when all background writes have ended; await it before closing the engine. */
   settled(): Promise<void> {
-    return this.#parts.notes.settled();
+    return this.#context.bestEffort.settled();
   }
 }
 

@@ -1,6 +1,7 @@
 /**
- * The way on after the loss of the master key that encrypted the secret of the store. Tokens are checked with a key that
- * is derived from that secret, so the API keys go with it. Passwords are hashed without it and stay.
+ * Recovery after the loss of the master key that encrypted the secret of the store. Tokens are checked with a
+ * key that is derived from that secret, so the API keys are lost with it. Passwords are hashed without it and
+ * stay.
  */
 import type { SingleInput } from '@htkv/engine';
 
@@ -12,8 +13,8 @@ import type { StoredSecret } from '../records/stored-secret.ts';
 const DELETIONS_AT_ONCE = 1_000;
 
 /**
- * Puts a new secret in the place of one that cannot be decrypted, and deletes all API keys; resolves with how many. Does
- * nothing if there is no secret, or a readable one.
+ * Replaces a secret that cannot be decrypted, and deletes all API keys; resolves with how many. Does nothing
+ * if there is no secret, or a readable one.
  */
 export async function replaceLostSecret(store: AuthStore, secret: StoredSecret): Promise<number> {
   if (!secret.isLost()) return 0;

@@ -1,6 +1,7 @@
 /**
- * Rewraps every envelope of the store with the current master key, record by record, while the store is in use. After
- * that, the old master key is no longer needed for this store. A record that cannot be read keeps no other from it.
+ * Rewraps every envelope of the store with the current master key, record by record, while the store is in
+ * use. After that, the old master key is no longer needed for this store. A record that cannot be read does
+ * not stop the others.
  */
 import type { EnvelopeEncryptor } from '@htkv/crypto';
 import { errorCode } from '@htkv/engine';
@@ -8,7 +9,7 @@ import { errorCode } from '@htkv/engine';
 import type { AuthStore } from '../base/auth-store.ts';
 import { change } from '../base/change.ts';
 import { checkNames } from '../base/option-checks.ts';
-import type { ServiceParts } from '../login/service-parts.ts';
+import type { ServiceContext } from '../login/service-context.ts';
 import { decodeApiKey } from '../records/api-key-record.ts';
 import {
   API_KEY_PREFIX,
@@ -58,11 +59,14 @@ interface Kind {
   readonly prefix: Uint8Array;
   readonly recordName: (id: string) => string;
   readonly metadataKey: (id: string) => Uint8Array;
-  /** The metadata in a record from before it had an entry of its own, and the writes that replace it. */
-  readonly inside: (bytes: Uint8Array, id: string) => Inside;
+  /**
+   * Reads the inline metadata of a record from before metadata had an entry of its own, with the writes that
+   * replace it.
+   */
+  readonly readInline: (bytes: Uint8Array, id: string) => InlineMetadata;
 }
 
-interface Inside {
+interface InlineMetadata {
   readonly metadata: Uint8Array | undefined;
   readonly writes: (metadata: Uint8Array | undefined, version: number) => ReturnType<typeof userWrite>[];
 }
@@ -72,7 +76,7 @@ const KINDS: readonly Kind[] = [
     prefix: USER_PREFIX,
     recordName: userRecordName,
     metadataKey: userMetadataKey,
-    inside: (bytes, id) => {
+    readInline: (bytes, id) => {
       const user = decodeUser(bytes, id);
       return {
         metadata: user.metadata,
@@ -84,7 +88,7 @@ const KINDS: readonly Kind[] = [
     prefix: API_KEY_PREFIX,
     recordName: apiKeyRecordName,
     metadataKey: apiKeyMetadataKey,
-    inside: (bytes, id) => {
+    readInline: (bytes, id) => {
       const key = decodeApiKey(bytes, id);
       return {
         metadata: key.metadata,
@@ -97,11 +101,11 @@ const KINDS: readonly Kind[] = [
 const LOST = new Set(['CRYPTO_KEY_UNKNOWN', 'CRYPTO_DECRYPT_FAILED', 'CRYPTO_ENVELOPE_MALFORMED']);
 
 /**
- * Resolves when every record that can be is wrapped by the current key, and on disk. Rejects as the store does, and as
- * the encryptor does for the secret of the store.
+ * Resolves when every readable record is wrapped by the current key and is on disk. Rejects with the store's
+ * errors, and with the encryptor's for the secret of the store.
  */
 export async function rewrapAll(
-  { store, encryptor, secret }: ServiceParts,
+  { store, encryptor, secret }: ServiceContext,
   options: RewrapOptions,
 ): Promise<RewrapReport> {
   checkNames(options, ['discardLost'], 'options');
@@ -115,8 +119,8 @@ export async function rewrapAll(
       const id = idIn(key);
       examined += 1;
       try {
-        counts[await rewrapApart(store, encryptor, kind, id, discardLost)] += 1;
-        counts[await rewrapInside(store, encryptor, kind, id, discardLost)] += 1;
+        counts[await rewrapSeparate(store, encryptor, kind, id, discardLost)] += 1;
+        counts[await rewrapInline(store, encryptor, kind, id, discardLost)] += 1;
       } catch (error) {
         const code = errorCode(error);
         if (code === undefined || !(LOST.has(code) || code === 'AUTH_RECORD_CORRUPT')) throw error;
@@ -127,7 +131,7 @@ export async function rewrapAll(
   return { examined, rewrapped: counts.rewrapped, failures, discarded: counts.discarded };
 }
 
-function rewrapApart(
+function rewrapSeparate(
   store: AuthStore,
   encryptor: EnvelopeEncryptor,
   { metadataKey, recordName }: Kind,
@@ -148,23 +152,23 @@ function rewrapApart(
   });
 }
 
-function rewrapInside(
+function rewrapInline(
   store: AuthStore,
   encryptor: EnvelopeEncryptor,
-  { recordName, inside }: Kind,
+  { recordName, readInline }: Kind,
   id: string,
   discardLost: boolean,
 ): Promise<Outcome> {
   return change(store, () => {
     const entry = store.getEntry(recordName(id));
     if (entry === undefined) return { writes: [], result: 'current' };
-    const { metadata, writes } = inside(entry.value, id);
+    const { metadata, writes } = readInline(entry.value, id);
     const [result, value] = rewrapped(encryptor, recordName(id), metadata, discardLost);
     return { writes: result === 'current' ? [] : writes(value, entry.version), result };
   });
 }
 
-/** What becomes of an envelope, and the one to store in its place. Throws the encryptor's coded errors. */
+/** The outcome for an envelope, and the envelope that replaces it. Throws the encryptor's coded errors. */
 function rewrapped(
   encryptor: EnvelopeEncryptor,
   record: string,

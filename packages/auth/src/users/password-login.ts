@@ -1,7 +1,7 @@
 /**
- * Checks and changes passwords. A right password succeeds whatever is written concurrently: the login's own writes
- * give way to other changes, and never undo one. An unknown name and a wrong password cause the same work, the same
- * writes and the same answer.
+ * Checks and changes passwords. A right password succeeds whatever is written concurrently: the login's own
+ * writes give way to other changes, and never undo one. An unknown name and a wrong password cause the same
+ * work, the same writes and the same result.
  */
 import { errorCode, type SingleInput } from '@htkv/engine';
 
@@ -11,7 +11,7 @@ import { isDue } from '../base/coarse-time.ts';
 import { throttled } from '../base/failure.ts';
 import { AttemptGate } from '../login/attempt-gate.ts';
 import { DecoyUser } from '../login/decoy-user.ts';
-import type { ServiceParts } from '../login/service-parts.ts';
+import type { ServiceContext } from '../login/service-context.ts';
 import { userByName, userIdOf } from '../login/user-lookup.ts';
 import { userKey } from '../records/key-space.ts';
 import { userWrite } from '../records/record-writes.ts';
@@ -30,19 +30,19 @@ const WAITING_MAX = 20_000;
 const SECRET_REFUSED = 'CRYPTO_SECRET_REFUSED';
 
 export class PasswordLogin {
-  readonly #parts: ServiceParts;
+  readonly #context: ServiceContext;
   readonly #decoy: DecoyUser;
   readonly #gate = new AttemptGate(WAITING_MAX);
 
-  constructor(parts: ServiceParts) {
-    this.#parts = parts;
-    this.#decoy = new DecoyUser(parts.hasher, parts.options);
+  constructor(context: ServiceContext) {
+    this.#context = context;
+    this.#decoy = new DecoyUser(context.hasher, context.options);
   }
 
   async verify(username: string, password: Password, source: string | undefined): Promise<boolean> {
     const user = await this.#matching(username, password, source);
     if (user === undefined) return false;
-    await this.#parts.notes.make(() => this.#rehash(user, password));
+    await this.#context.bestEffort.attempt(() => this.#rehash(user, password));
     return true;
   }
 
@@ -52,7 +52,7 @@ export class PasswordLogin {
     newPassword: Password,
     { source, revokeApiKeys: revokes }: CheckedChangeOptions,
   ): Promise<boolean> {
-    const { hasher, options, tell } = this.#parts;
+    const { hasher, options, emit } = this.#context;
     const bytes = newPasswordBytes(newPassword, options.passwordForm);
     // Retries if the password was changed or rehashed in between.
     for (;;) {
@@ -60,7 +60,7 @@ export class PasswordLogin {
       if (user === undefined) return false;
       await requireGoodPassword(options, newPassword, user.username);
       if (await this.#replaceHash(user, await hasher.hash(bytes), revokes)) {
-        tell('passwordChanged', { userId: user.userId, source });
+        emit('passwordChanged', { userId: user.userId, source });
         return true;
       }
     }
@@ -75,11 +75,11 @@ export class PasswordLogin {
     const name = lookUpName(username);
     const isPossible = passwordBytes(password, 'exact') !== undefined;
     if (name === undefined || !isPossible) return undefined;
-    const { store, secret, throttle, tell } = this.#parts;
+    const { store, secret, throttle, emit } = this.#context;
     const keys = await secret.keys();
     const sourceTag = source === undefined ? undefined : keys.sourceTag(name, source);
     const isKnown = sourceTag !== undefined && throttle.isKnown(sourceTag);
-    // What the failures are counted under.
+    // The tag under which failures are counted.
     const tag = isKnown ? sourceTag : keys.nameTag(name);
     const decoy = await this.#decoy.bytes();
     return this.#gate.run(
@@ -88,22 +88,22 @@ export class PasswordLogin {
       async () => {
         const retryAfterMs = throttle.refusalMs(tag);
         if (retryAfterMs > 0) {
-          tell('loginThrottled', { userId: userIdOf(store, name), source });
+          emit('loginThrottled', { userId: userIdOf(store, name), source });
           throw throttled(retryAfterMs);
         }
         const user = userByName(store, name);
         const isRight = await this.#isPasswordOf(user ?? decodeUser(decoy), password);
         if (user === undefined || !isRight) {
           await throttle.recordFailure(tag, isKnown);
-          tell('loginFailed', { userId: user?.userId, source });
+          emit('loginFailed', { userId: user?.userId, source });
           return undefined;
         }
         const reset = (): SingleInput[] => [
           ...(isKnown ? [] : throttle.forget(tag)),
           ...(sourceTag === undefined ? [] : throttle.remember(sourceTag)),
         ];
-        await this.#parts.notes.make(() => this.#recordSuccess(user.userId, reset));
-        tell('loginSucceeded', { userId: user.userId, source });
+        await this.#context.bestEffort.attempt(() => this.#recordSuccess(user.userId, reset));
+        emit('loginSucceeded', { userId: user.userId, source });
         return user;
       },
     );
@@ -113,7 +113,7 @@ export class PasswordLogin {
     const bytes = passwordBytes(password, user.passwordForm);
     if (bytes === undefined) return false;
     try {
-      return await this.#parts.hasher.verify(bytes, user.passwordHash);
+      return await this.#context.hasher.verify(bytes, user.passwordHash);
     } catch (error) {
       // A password that the hasher refuses cannot be any user's: bcrypt takes no NUL.
       if (errorCode(error) === SECRET_REFUSED) return false;
@@ -123,7 +123,7 @@ export class PasswordLogin {
 
   /** Resets the failure count and updates `lastLogin`, which `lastLoginIntervalMs` makes rare. */
   #recordSuccess(userId: string, reset: () => SingleInput[]): Promise<void> {
-    const { store, options } = this.#parts;
+    const { store, options } = this.#context;
     const plan = (): { writes: readonly SingleInput[]; result: undefined } => {
       const writes = reset();
       const entry = store.getEntry(userKey(userId));
@@ -143,16 +143,19 @@ export class PasswordLogin {
 
   /** Rehashes the password if the hasher's parameters have been raised, or `passwordForm` has changed. */
   async #rehash(user: StoredUser, password: Password): Promise<void> {
-    const { hasher, options } = this.#parts;
+    const { hasher, options } = this.#context;
     const isCurrent = user.passwordForm === options.passwordForm && !hasher.needsRehash(user.passwordHash);
     if (isCurrent) return;
     const bytes = passwordBytes(password, options.passwordForm);
     if (bytes !== undefined) await this.#replaceHash(user, await hasher.hash(bytes, user.passwordHash));
   }
 
-  /** False, with nothing written, if the user was deleted or no longer has the hash in `user`. */
+  /**
+   * Replaces the password hash. False, with nothing written, if the user was deleted or no longer has the
+   * hash in `user`.
+   */
   #replaceHash(user: StoredUser, passwordHash: string, revokes = false): Promise<boolean> {
-    const { store, options } = this.#parts;
+    const { store, options } = this.#context;
     return change(store, () => {
       const { userId } = user;
       const entry = store.getEntry(userKey(userId));

@@ -11,7 +11,7 @@ import type { AuthStore } from '../base/auth-store.ts';
 import { change } from '../base/change.ts';
 import { usernameTaken } from '../base/failure.ts';
 import { isUserId, newUserId } from '../base/identifier.ts';
-import type { ServiceParts } from '../login/service-parts.ts';
+import type { ServiceContext } from '../login/service-context.ts';
 import { allUsers, userById, userByName } from '../login/user-lookup.ts';
 import {
   USER_NAME_PREFIX,
@@ -31,14 +31,14 @@ const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 
 export class UserAccounts {
-  readonly #parts: ServiceParts;
+  readonly #context: ServiceContext;
 
-  constructor(parts: ServiceParts) {
-    this.#parts = parts;
+  constructor(context: ServiceContext) {
+    this.#context = context;
   }
 
   async create(username: string, password: Password, metadata: unknown): Promise<UserRecord> {
-    const { store, hasher, options, tell } = this.#parts;
+    const { store, hasher, options, emit } = this.#context;
     const name = checkUsername(username);
     const { passwordForm } = options;
     const bytes = newPasswordBytes(password, passwordForm);
@@ -46,22 +46,22 @@ export class UserAccounts {
     await requireGoodPassword(options, password, name.shown);
     // An early check that saves the hash; the condition on the write decides.
     freeName(store, name.indexed);
-    await this.#parts.secret.keys();
+    await this.#context.secret.keys();
     const user = await this.#add(name, { passwordHash: await hasher.hash(bytes), passwordForm }, plain);
-    tell('userCreated', { userId: user.userId });
+    emit('userCreated', { userId: user.userId });
     return user;
   }
 
   /** Creates a user with a hash that another system has made. */
   async import(username: string, theirHash: string, metadata: unknown): Promise<UserRecord> {
-    const { hasher, tell } = this.#parts;
+    const { hasher, emit } = this.#context;
     const name = checkUsername(username);
     const plain = metadataBytes(metadata);
     const passwordHash = adoptedHash(theirHash);
     await requireAcceptable(hasher, passwordHash);
     // Other systems take passwords as they are typed.
     const user = await this.#add(name, { passwordHash, passwordForm: 'exact' }, plain);
-    tell('userImported', { userId: user.userId });
+    emit('userImported', { userId: user.userId });
     return user;
   }
 
@@ -70,7 +70,7 @@ export class UserAccounts {
     password: Pick<StoredUser, 'passwordHash' | 'passwordForm'>,
     plain: Uint8Array | undefined,
   ): Promise<UserRecord> {
-    const { store, encryptor, options, secret, throttle } = this.#parts;
+    const { store, encryptor, options, secret, throttle } = this.#context;
     const nameTag = (await secret.keys()).nameTag(indexed);
     return change(store, () => {
       const condition = freeName(store, indexed);
@@ -93,24 +93,24 @@ export class UserAccounts {
   }
 
   async byId(userId: string): Promise<UserRecord | undefined> {
-    const user = userById(this.#parts.store, userId);
+    const user = userById(this.#context.store, userId);
     return user === undefined ? undefined : this.#recordOf(user);
   }
 
   async byName(username: string): Promise<UserRecord | undefined> {
     const name = lookUpName(username);
-    const user = name === undefined ? undefined : userByName(this.#parts.store, name);
+    const user = name === undefined ? undefined : userByName(this.#context.store, name);
     return user === undefined ? undefined : this.#recordOf(user);
   }
 
   async list(): Promise<UserRecord[]> {
-    const { store, options } = this.#parts;
+    const { store, options } = this.#context;
     return allUsers(store, options.onNoteFailure).map((user) => this.#recordOf(user));
   }
 
   /** Deletes the user, the name and all API keys of the user as one batch. False if there is no such user. */
   async delete(userId: string): Promise<boolean> {
-    const { store, tell } = this.#parts;
+    const { store, emit } = this.#context;
     const isDeleted = await change(store, () => {
       const key = userKey(userId);
       const entry = isUserId(userId) ? store.getEntry(key) : undefined;
@@ -125,13 +125,13 @@ export class UserAccounts {
       ];
       return { writes, result: true };
     });
-    if (isDeleted) tell('userDeleted', { userId });
+    if (isDeleted) emit('userDeleted', { userId });
     return isDeleted;
   }
 
   /** Replaces the metadata; none removes it. False if there is no such user. */
   async setMetadata(userId: string, metadata: unknown): Promise<boolean> {
-    const { store, encryptor } = this.#parts;
+    const { store, encryptor } = this.#context;
     const envelope = sealMetadata(encryptor, userRecordName(userId), metadataBytes(metadata));
     return change(store, () => {
       const entry = isUserId(userId) ? store.getEntry(userKey(userId)) : undefined;
@@ -145,7 +145,7 @@ export class UserAccounts {
 
   /** Sets the password whatever is written concurrently. */
   async resetPassword(userId: string, password: Password, revokes: boolean): Promise<boolean> {
-    const { store, hasher, options, secret, throttle, tell } = this.#parts;
+    const { store, hasher, options, secret, throttle, emit } = this.#context;
     const bytes = newPasswordBytes(password, options.passwordForm);
     const user = userById(store, userId);
     if (user === undefined) return false;
@@ -166,12 +166,12 @@ export class UserAccounts {
       ];
       return { writes, result: true };
     });
-    if (isReset) tell('passwordReset', { userId });
+    if (isReset) emit('passwordReset', { userId });
     return isReset;
   }
 
   #recordOf(user: StoredUser): UserRecord {
-    const { store, secret, throttle } = this.#parts;
+    const { store, secret, throttle } = this.#context;
     const name = lookUpName(user.username);
     const keys = secret.existingKeys();
     const failures = name === undefined || keys === undefined ? 0 : throttle.failures(keys.nameTag(name));
@@ -180,8 +180,8 @@ export class UserAccounts {
 }
 
 /**
- * Rejects as a login would for a hash that the hasher does not accept. A hasher looks at the hash first, and then finds
- * that an unpaired surrogate is no secret, so this computes nothing.
+ * Rejects as a login would for a hash that the hasher does not accept. A hasher validates the hash first and
+ * then refuses the unpaired surrogate as a secret, so no hash is computed.
  */
 async function requireAcceptable(hasher: SecretHasher, passwordHash: string): Promise<void> {
   try {

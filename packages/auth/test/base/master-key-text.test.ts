@@ -19,6 +19,6 @@ test('every spelling, as a variable and in every kind of file', () => {
   expect(parseMasterKey(KEY)).toEqual(KEY);
 });
 
-test.for(['', HEX.slice(2), `${HEX}00`, 'x'.repeat(32), KEY.subarray(1)])('%j is no key', (source) => {
+test.for(['', HEX.slice(2), `${HEX}00`, 'x'.repeat(32), KEY.subarray(1)])('%j is not a key', (source) => {
   expect(parseMasterKey(source)).toBeUndefined();
 });

@@ -1,6 +1,6 @@
 /**
- * Proves that the gate lets in as many as it is told and no more, that everybody gets a turn, and that it keeps nothing
- * of a name once no login is inside.
+ * Proves that the gate admits no more attempts than its width, that every attempt gets a turn, and that it
+ * keeps nothing of a name once no login runs or waits.
  */
 
 import { expect, test } from 'vitest';
@@ -11,7 +11,7 @@ function nextTurn(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }
 
-test('no more run at once than may, others wait, and all are served', async () => {
+test('no more run at once than the width, others wait, and all are served', async () => {
   const gate = new AttemptGate(1_000);
   let width = 3;
   let running = 0;
@@ -60,7 +60,7 @@ test('names do not wait for each other', async () => {
   expect(gate.size).toBe(1);
 });
 
-test('an attempt that fails makes room like any other, and so does a width that cannot be told', async () => {
+test('an attempt that fails frees its slot, and so does one whose width throws', async () => {
   const gate = new AttemptGate(1_000);
   let asked = 0;
   const width = (): number => {
@@ -84,7 +84,7 @@ test('an attempt that fails makes room like any other, and so does a width that 
   expect(gate.size).toBe(0);
 });
 
-test('when as many wait as may, of all names together, one more is turned away and the others are served', async () => {
+test('when the shared queue is full, one more attempt is refused and the others are served', async () => {
   const gate = new AttemptGate(4);
   const results = await Promise.allSettled(
     Array.from({ length: 10 }, (_, index) =>

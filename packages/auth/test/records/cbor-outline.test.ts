@@ -1,6 +1,7 @@
 /**
- * Proves that what is not shaped like a record never reaches the decoder: tags, classes by name, indefinite lengths,
- * lengths beyond the bytes, keys that are no text, deep nesting; and that everything a record can hold does.
+ * Proves that what is not shaped like a record never reaches the decoder: tags, classes by name, indefinite
+ * lengths, lengths beyond the bytes, keys that are not text, deep nesting; and that everything a record can
+ * hold does.
  */
 
 import { Encoder } from 'cbor-x';
@@ -33,7 +34,7 @@ test.for(Object.entries(refused))('%s is refused', ([, hex]) => {
   expect(hasRecordOutline(Buffer.from(hex, 'hex'))).toBe(false);
 });
 
-test('what records hold is not', () => {
+test('the types that records hold are accepted', () => {
   const codec = new Encoder({ useRecords: false, variableMapSize: true, tagUint8Array: false });
   const record = {
     text: 'x'.repeat(70_000),

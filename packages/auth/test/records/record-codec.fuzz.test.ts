@@ -1,7 +1,8 @@
 /**
- * Proves that whatever bytes lie where a record should be, reading them gives a record, whose encoding is those very
- * bytes, or a coded error: nothing else is thrown, nothing is run, no length is believed. Bytes are random, or made
- * from real records by cutting, extending and changing them, or hostile CBOR written by hand.
+ * Proves that whatever bytes are stored as a record, reading them gives a record, whose encoding is those
+ * very bytes, or a coded error: nothing else is thrown, nothing is run, no length is trusted. Bytes are
+ * random, or made from real records by truncating, extending and changing them, or hostile CBOR written by
+ * hand.
  */
 
 import { scaled } from '@htkv/development/trials';
@@ -89,9 +90,9 @@ const hostile = [
   'a16776657273696f6e20',
   'a1695f5f70726f746f5f5fa0', // __proto__
   'a26776657273696f6e016776657273696f6e01', // a field twice
-  'a10101', // a key that is no text
+  'a10101', // a key that is not text
   'd9d9f7a16776657273696f6e01', // self-described
-  'a16776657273696f6e1801', // a longer head than needed
+  'a16776657273696f6e1801', // a longer header than needed
 ].map((hex) => Buffer.from(hex, 'hex'));
 
 describe.for(codecs)('$name', ({ sample, roundTrip }) => {
@@ -116,7 +117,7 @@ describe.for(codecs)('$name', ({ sample, roundTrip }) => {
     expect(verdict(around.subarray(10, 10 + sample.length))).toBe('record');
   });
 
-  test('no beginning of a record is one, nor is a record with something behind it', () => {
+  test('a truncated record is refused, and so is one with trailing bytes', () => {
     for (let length = 0; length < sample.length; length += 1) {
       expect(verdict(sample.subarray(0, length))).toBe('corrupt');
     }
@@ -129,7 +130,7 @@ describe.for(codecs)('$name', ({ sample, roundTrip }) => {
     expect(verdict(new Uint8Array(1_000_000).fill(0xa1))).toBe('corrupt');
   });
 
-  test('a record of a version to come is unsupported, whatever it holds', () => {
+  test('a record of a future version is unsupported, whatever it holds', () => {
     const map = Object.fromEntries(Object.entries({ version: 2, more: 'fields', and: [{ of: 1 }] }));
     expect(verdict(encode(map))).toBe('unsupported');
   });

@@ -57,7 +57,7 @@ test.for([1, 5, 50])('clocks %d minutes apart leave guesses as slow as one clock
   expect(hasher.verifications).toBeLessThan(40);
 });
 
-/** How long the attacker is told to wait; 0 after a guess that was looked at. */
+/** The delay that is reported to the attacker; 0 after a guess that was checked. */
 async function retryAfter(login: Promise<boolean>): Promise<number> {
   return login.then(
     () => 0,

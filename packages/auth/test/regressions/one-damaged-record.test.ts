@@ -1,6 +1,6 @@
 /**
- * One damaged record used to keep all others from being listed and from getting another master key, and could not even
- * be deleted. Now it is named, and everything else goes on.
+ * One damaged record used to keep all others from being listed and from getting another master key, and could
+ * not even be deleted. Now it is reported, and the others are not affected.
  */
 import { readUsers, type UserRecord } from '@htkv/auth';
 import { AesGcmEncryptor } from '@htkv/crypto';
@@ -30,7 +30,7 @@ test('a damaged user is named and can be deleted, and the others are listed and 
   const next = new AesGcmEncryptor({ writing: masterKey(8), reading: [masterKey(7)] });
   const rotating = new AuthService(engine, new QuickHasher(), next, { now: () => trial.now });
   const failures = [{ record: `auth/user/${bad.userId}`, ...corrupt }];
-  // Its metadata has an entry of its own, which is sound.
+  // Its metadata has an entry of its own, which is intact.
   expect(await rotating.rewrapMetadata()).toEqual({ examined: 6, rewrapped: 5, failures, discarded: 0 });
   const alone = new AuthService(engine, new QuickHasher(), new AesGcmEncryptor(masterKey(8)));
   for (const user of await alone.listUsers()) expect(await alone.decryptUserMetadata(user)).toHaveLength(5);

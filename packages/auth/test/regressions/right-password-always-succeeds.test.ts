@@ -1,7 +1,7 @@
 /**
- * In an earlier system every login wrote the user's record with a version taken from a clock, and a write that came
- * late failed the login: of 8,000 logins with the right password, made by four at a time, 1,602 were refused. Here
- * what is noted about a login gives way to other writes, and is rarely written at all.
+ * In an earlier system every login wrote the user's record with a version taken from a clock, and a write
+ * that came late failed the login: of 8,000 logins with the right password, made by four at a time, 1,602
+ * were refused. Here the record of a login gives way to other writes, and is rarely written at all.
  */
 
 import { AesGcmEncryptor } from '@htkv/crypto';
@@ -35,11 +35,11 @@ test('8,000 concurrent logins with the right password are 8,000 successes', asyn
   expect(await services[0]!.findUser('alice')).toMatchObject({ failedAttempts: 0 });
 });
 
-test('logins succeed behind a log in which every write meets others, and with a clock that jumps', async () => {
+test('logins succeed on a log in which every write has conflicts, and with a clock that jumps', async () => {
   await using engine = await SingleNodeEngine.open({ dataDir: freshDirectory() });
   const log = new DelayedLog(engine);
   let ticks = 0;
-  // Forth, back, and the same twice.
+  // The clock goes forward, goes back, and repeats a time.
   const now = (): number => 1_800_000_000_000 + [0, 5, 5, -3_600_000, 2][(ticks += 1) % 5]!;
   const services = Array.from(
     { length: 4 },

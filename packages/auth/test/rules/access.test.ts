@@ -10,7 +10,7 @@ import { expect, test } from 'vitest';
 const SEED = 20_261_222;
 const ROLES: readonly Role[] = ['read', 'write', 'admin'];
 
-/** Few bytes, so that keys, prefixes and bounds meet; nothing follows 0xff. */
+/** Few bytes, so that keys, prefixes and bounds collide; nothing follows 0xff. */
 const BYTES = [0x00, 0x61, 0x62, 0xff];
 const oneMore = (keys: readonly Buffer[]): Buffer[] =>
   keys.flatMap((key) => BYTES.map((byte) => Buffer.from([...key, byte])));
@@ -116,7 +116,7 @@ test('no scope allows a record of a user or an API key, by itself, in a range or
       'x/auth/',
     ])
       expect(isAllowed(all, { role: wanted, key })).toBe(true);
-    // A range around them is answered without them.
+    // A range that contains them is returned without them.
     expect(isAllowed(all, { role: wanted, range: {} })).toBe(true);
     expect(isAllowed(all, { role: wanted, namespace: 'shop', key: 'auth/secret' })).toBe(true);
   }

@@ -1,4 +1,4 @@
-/** Proves what the policy of SP 800-63B asks of new passwords, and that it locks nobody out. */
+/** Proves what the policy of SP 800-63B asks of new passwords, and that it locks no user out. */
 import { AuthService } from '@htkv/auth';
 import { AesGcmEncryptor } from '@htkv/crypto';
 import { expect, test } from 'vitest';
@@ -18,7 +18,7 @@ test.for([
   'iloveyouiloveyou1234',
   'Ada.Lovelace1815',
   'adalovelace123456789',
-])('%s is guessed first', (password) => {
+])('%s is guessable', (password) => {
   expect(isGuessable(password, 'ada.lovelace@example.org')).toBe(true);
 });
 
@@ -29,7 +29,7 @@ test.for([
   'Xq7#mK2$vB9&nL4!',
   'раз два три четыре пять',
   '犬も歩けば棒に当たるという諺です',
-])('%s is not', (password) => {
+])('%s is not guessable', (password) => {
   expect(isGuessable(password, 'ada.lovelace@example.org')).toBe(false);
 });
 

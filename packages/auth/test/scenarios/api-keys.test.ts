@@ -27,7 +27,7 @@ test('a key has a record with the fields that were promised, and a token of the 
   expect(await service.authenticateApiKey(token)).toEqual({ ...record, lastUsed: now });
 });
 
-test('a key and its place in the list of its owner are one batch, and revoking takes both away', async () => {
+test('a key and its entry in the index of its owner are one batch, and revoking deletes both', async () => {
   const trial = new TrialAuth();
   const { service, engine } = trial;
   const { userId } = await service.createUser('captain', 'secret');
@@ -68,7 +68,7 @@ test('keys of a user are listed, those of others are not', async () => {
   expect(await service.listApiKeys('usr-0123456789abcdef')).toEqual([]);
 });
 
-test('a key ends at its expiry time, that moment included', async () => {
+test('a key expires at its expiry time, that moment included', async () => {
   const trial = new TrialAuth();
   const { service } = trial;
   const { userId } = await service.createUser('captain', 'secret');
@@ -94,7 +94,7 @@ test('a key opens only what it has the scopes for; one without scopes has none',
   expect(await service.authenticateApiKey(bare, { scopes: ['read'] })).toBeUndefined();
 });
 
-test('a rotated key answers to both tokens until the overlap is over', async () => {
+test('a rotated key accepts both tokens until the overlap is over', async () => {
   const trial = new TrialAuth({ rotationOverlapMs: 10_000 });
   const { service } = trial;
   const { userId } = await service.createUser('captain', 'secret');
@@ -126,7 +126,7 @@ test('a second rotation ends the oldest token, and one without overlap every old
   expect(await valid()).toEqual([false, false, false]);
 });
 
-test('use is noted at most once in the interval, and no check waits for it', async () => {
+test('use is recorded at most once in the interval, and no check waits for it', async () => {
   const trial = new TrialAuth({ lastUsedIntervalMs: 60_000 });
   const { service, engine } = trial;
   const { userId } = await service.createUser('captain', 'secret');
@@ -144,14 +144,14 @@ test('use is noted at most once in the interval, and no check waits for it', asy
   expect(engine.batches).toHaveLength(before + 2);
   expect(await service.listApiKeys(userId)).toMatchObject([{ lastUsed: first + 60_000 }]);
 
-  // A store that never answers delays no check.
+  // A store that never responds delays no check.
   trial.now += 60_000;
   engine.submitBatch = () => new Promise(() => undefined);
   expect(await service.authenticateApiKey(token)).toBeDefined();
   expect(await service.authenticateApiKey(token)).toBeDefined();
 });
 
-test('a use that is noted late does not bring a revoked key back', async () => {
+test('a use that is recorded late does not bring a revoked key back', async () => {
   const { service, engine } = new TrialAuth();
   const { userId } = await service.createUser('captain', 'secret');
   const [{ keyId }, token] = await service.createApiKey(userId);
@@ -252,7 +252,7 @@ test('all keys of a user are revoked as one batch, by themselves or with a new p
   expect(await service.authenticateApiKey(kept)).toBeDefined();
 });
 
-test('the store drops a key a month after its end, with all that belongs to it', async () => {
+test('the store drops a key a month after it expires, with all that belongs to it', async () => {
   const trial = new TrialAuth();
   const { service, engine } = trial;
   const { userId } = await service.createUser('captain', 'secret');

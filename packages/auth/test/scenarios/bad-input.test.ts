@@ -1,7 +1,7 @@
 /**
- * Proves that whatever is passed in, a call gives the documented answer: `false` or `undefined` where the input may
- * come from a stranger, a coded error where the caller has to know, and never an exception from deep inside. Nothing
- * of it costs a hash.
+ * Proves that whatever is passed in, a call gives the documented result: `false` or `undefined` where the
+ * input may come from a stranger, a coded error where the caller has to know, and never an exception from
+ * deep inside. Nothing of it costs a hash.
  */
 
 import { scaled } from '@htkv/development/trials';
@@ -66,7 +66,7 @@ const wrongTypes = [
   new Date(0),
 ] as unknown as string[];
 
-test.for(badNames.map((name) => [name]))('%j is no name', async ([name = '']) => {
+test.for(badNames.map((name) => [name]))('%j is not a name', async ([name = '']) => {
   const { service, hasher } = new TrialAuth();
   expect(await rejection(service.createUser(name, 'secret'))).toMatchObject({ code: 'VALIDATION_RANGE' });
   expect(await service.verifyPassword(name, 'secret')).toBe(false);
@@ -76,7 +76,7 @@ test.for(badNames.map((name) => [name]))('%j is no name', async ([name = '']) =>
 });
 
 test.for(['\u2800', 'admin\u2800', 'ad\u{1d159}min', 'admin\u{16fe4}'])(
-  '%j has a character without a shape: no new name, but whoever has it can log in',
+  '%j has a blank character: refused as a new name, but an existing user can log in',
   async (name) => {
     const trial = new TrialAuth();
     const { service, engine } = trial;
@@ -218,7 +218,7 @@ test('junk instead of a token is undefined, of whatever type and length, without
   );
 });
 
-test('any text whatever is an answer or a coded error for every call', async () => {
+test('any text gives a result or a coded error in every call', async () => {
   const { service } = new TrialAuth({ throttle: { freeAttempts: 1_000_000 } });
   const { userId } = await service.createUser('captain', 'secret');
   const anyText = fc.oneof(
@@ -303,7 +303,7 @@ test('parts that cannot do their work are an error when the service is made', ()
   expect(() => createArgon2AesGcmAuth(engine, new Uint8Array(16))).toThrow('encryption key must be 32 bytes');
 });
 
-test('a clock with fractions is taken in whole milliseconds, and one that tells no time is an error', async () => {
+test('a clock is rounded to whole milliseconds, and one that returns no valid time is an error', async () => {
   let now = 1_800_000_000_000.75;
   const { service } = new TrialAuth({ now: () => now });
   const user = await service.createUser('captain', 'secret');
@@ -314,7 +314,7 @@ test('a clock with fractions is taken in whole milliseconds, and one that tells 
   expect(await rejection(service.createUser('other', 'secret'))).toMatchObject({ code: 'VALIDATION_RANGE' });
 });
 
-test('times without end are times', async () => {
+test('times at the limit of the safe integers are accepted', async () => {
   const forever = Number.MAX_SAFE_INTEGER;
   const { service } = new TrialAuth({ throttle: { forgetAfterMs: forever }, rotationOverlapMs: forever });
   const { userId } = await service.createUser('captain', 'secret');

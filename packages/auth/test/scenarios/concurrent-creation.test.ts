@@ -1,7 +1,7 @@
 /**
- * Proves that of several who make a user of one name at the same time exactly one succeeds, that nothing of the others
- * is left, and that a change to a user and a new key never lose each other: on one engine, and behind a log that
- * delays every write so that all of them have looked before the first is applied.
+ * Proves that of several who make a user of one name at the same time exactly one succeeds, that nothing of
+ * the others is left, and that a change to a user and a new key never lose each other: on one engine, and
+ * behind a log that delays every write so that all of them have read before the first is applied.
  */
 
 import { AesGcmEncryptor } from '@htkv/crypto';

@@ -6,7 +6,7 @@ import { TrialAuth } from '../trial-auth.ts';
 
 const throttle = { freeAttempts: 1, delayMs: 1_000 };
 
-test('each change and each login is told, with whom it is about', async () => {
+test('each change and each login is emitted, with its user and key', async () => {
   const log: AuthEvent[] = [];
   const trial = new TrialAuth({ throttle, onEvent: (event) => void log.push(event) });
   const { service, hasher } = trial;
@@ -56,7 +56,7 @@ test('each change and each login is told, with whom it is about', async () => {
   expect(JSON.stringify(log)).not.toContain('wrong');
 });
 
-test('a log that fails changes no outcome, and its errors are noted', async () => {
+test('a log that fails changes no outcome, and its errors are reported', async () => {
   const failure = new Error('the log is full');
   for (const onEvent of [
     () => {

@@ -76,7 +76,7 @@ describe.for(ciphers)('with $name', ({ encryptor }) => {
     });
     expect(await rejection(early.authenticateApiKey(token))).toMatchObject({ code: 'CRYPTO_KEY_UNKNOWN' });
 
-    // The secret, three users and a key; of these the secret, ada and the key lie under the old master key.
+    // The secret, three users and a key; of these the secret, ada and the key are under the old master key.
     expect(await both.rewrapMetadata()).toEqual({ ...NO_TROUBLE, examined: 5, rewrapped: 3 });
     expect(await both.rewrapMetadata()).toEqual({ ...NO_TROUBLE, examined: 5, rewrapped: 0 });
 
@@ -94,7 +94,7 @@ describe.for(ciphers)('with $name', ({ encryptor }) => {
   });
 });
 
-test('rewrapping undoes nothing that happens between its look at a record and its write', async () => {
+test('rewrapping undoes nothing that happens between its read of a record and its write', async () => {
   const trial = new TrialAuth({}, new AesGcmEncryptor(OLD));
   const { engine, service } = trial;
   for (const name of ['ada', 'grace', 'goner'])
@@ -168,7 +168,7 @@ test('after the loss of a master key, passwords stay, and the rest is discarded 
   expect(await anew.rewrapMetadata({ discardLost: true })).toMatchObject({ examined: 3, discarded: 0 });
 });
 
-test('metadata under a lost master key is named, and keeps no other from the next one', async () => {
+test('metadata under a lost master key is reported, and the other records are rewrapped', async () => {
   const trial = new TrialAuth({}, new AesGcmEncryptor(OLD));
   const open = openWith(trial);
   const ada = await trial.service.createUserWithMetadata('ada', 'secret', 'lost');

@@ -46,7 +46,7 @@ async function expectMetadata(service: AuthService, userId: string): Promise<voi
   expect(text(await service.decryptApiKeyMetadata(key!))).toBe('of the key');
 }
 
-test('no call moves it but one that replaces it', async () => {
+test('inline metadata moves only when a call replaces it', async () => {
   const { trial, userId, keyId, token } = await trialOfFirstVersion();
   const { service } = trial;
   await expectMetadata(service, userId);
@@ -67,7 +67,7 @@ test('no call moves it but one that replaces it', async () => {
   await expectMetadata(service, userId);
 });
 
-test('it comes under another master key', async () => {
+test('inline metadata is rewrapped under another master key', async () => {
   const { trial, userId } = await trialOfFirstVersion();
   const open = (encryptor: AesGcmEncryptor): AuthService =>
     new AuthService(trial.engine, new QuickHasher(), encryptor);

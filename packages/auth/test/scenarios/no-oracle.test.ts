@@ -1,7 +1,7 @@
 /**
- * Proves that an unknown name and a wrong password, and an unknown key and a wrong secret, are told apart by nothing
- * that can be counted: the answer, the work of the hasher, the writes. How long it takes is measured by the long test
- * `unknown-user-costs-the-same.long.test.ts`.
+ * Proves that an unknown name and a wrong password, and an unknown key and a wrong secret, are told apart by
+ * nothing that can be counted: the result, the work of the hasher, the writes. How long it takes is measured
+ * by `unknown-user-costs-the-same.release.test.ts`.
  */
 
 import { expect, test } from 'vitest';
@@ -47,7 +47,7 @@ test('every attempt under an unknown name leaves the traces of a wrong password,
     answers.push(known.answer);
   }
   expect(answers.slice(0, 3)).toEqual([false, false, false]);
-  expect(answers[4]).toMatch(/ms of patience/);
+  expect(answers[4]).toMatch(/too many failed attempts: retry in \d+ ms/);
 });
 
 test('the first login of all verifies once, whether or not the name is known', async () => {
@@ -70,7 +70,7 @@ test('not even a password that fits the decoy opens a name that no user has', as
   expect(await trial.service.changePassword('nobody', 'any', 'other')).toBe(false);
 });
 
-test('changing a password tells no more than a login does', async () => {
+test('changing a password reveals no more than a login does', async () => {
   const trial = new TrialAuth();
   await trial.service.createUser('captain', 'right');
   const known = await tracesOf(trial, () => trial.service.changePassword('captain', 'wrong', 'new'));
@@ -78,7 +78,7 @@ test('changing a password tells no more than a login does', async () => {
   expect([unknown.answer, unknown.verifications]).toEqual([known.answer, known.verifications]);
 });
 
-test('an unknown key and a wrong secret have the same answer and leave no traces', async () => {
+test('an unknown key and a wrong secret have the same result and leave no traces', async () => {
   const trial = new TrialAuth();
   const { userId } = await trial.service.createUser('captain', 'secret');
   const [{ keyId }, token] = await trial.service.createApiKey(userId);

@@ -1,9 +1,10 @@
 /**
- * Proves that no file of a store holds metadata, a password, a token or a key in any form that could be read back, by
- * going through every flow on a real engine and searching each byte of its directory: while it is open, after it was
- * closed, and after it was opened again and written to, before and after compaction and checkpoints. The same holds for a portable snapshot of it, and for a store
- * that is filled from one. Each secret is searched for as text, as hexadecimal, as base64 and, if
- * it is hexadecimal itself, as the bytes it stands for.
+ * Proves that no file of a store holds metadata, a password, a token or a key in any form that could be read
+ * back, by going through every flow on a real engine and searching each byte of its directory: while it is
+ * open, after it was closed, and after it was opened again and written to, before and after compaction and
+ * checkpoints. The same holds for a portable snapshot of it, and for a store that has installed one. Each
+ * secret is searched for as text, as hexadecimal, as base64 and, if it is hexadecimal itself, as the bytes it
+ * stands for.
  */
 
 import { createReadStream, readdirSync, readFileSync } from 'node:fs';

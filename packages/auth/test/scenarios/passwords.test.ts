@@ -1,6 +1,6 @@
 /**
- * Proves how passwords are checked, changed and hashed anew: whole, in the form that was in force when they were set,
- * and with nothing that a login notes standing in the way of another change.
+ * Proves how passwords are checked, changed and rehashed: whole, in the form that was in force when they were
+ * set, and with nothing that a login records standing in the way of another change.
  */
 
 import { BcryptSecretHasher, AesGcmEncryptor } from '@htkv/crypto';
@@ -39,7 +39,7 @@ test('the longest password counts to its last byte', async () => {
   expect(await service.verifyPassword('captain', `${longest}x`)).toBe(false);
 });
 
-test('a successful login is noted, coarsely, and ends the count of failures', async () => {
+test('a successful login is recorded, coarsely, and ends the count of failures', async () => {
   const trial = new TrialAuth({ lastLoginIntervalMs: 1_000 });
   const { service } = trial;
   await service.createUser('captain', 'right');
@@ -57,7 +57,7 @@ test('a successful login is noted, coarsely, and ends the count of failures', as
   expect(await service.findUser('captain')).toMatchObject({ lastLogin: first + 1_000 });
 });
 
-test('a password is changed by whoever knows the old one', async () => {
+test('a password is changed only with the old one', async () => {
   const { service } = new TrialAuth();
   const user = await service.createUserWithMetadata('captain', 'old', 'notes');
   expect(await service.changePassword('captain', 'wrong', 'new')).toBe(false);
@@ -86,7 +86,7 @@ test('a password is reset without the old one, and failed logins are forgotten w
   expect(trial.noteFailures).toEqual([]);
 });
 
-test('whoever had to wait after failures need not after a reset', async () => {
+test('a reset ends the delay after failed logins', async () => {
   const { service } = new TrialAuth({ throttle: { freeAttempts: 1 } });
   const { userId } = await service.createUser('captain', 'old');
   while ((await service.findUser('captain'))?.failedAttempts !== 1) {
@@ -97,7 +97,7 @@ test('whoever had to wait after failures need not after a reset', async () => {
   expect(await service.verifyPassword('captain', 'new')).toBe(true);
 });
 
-test('a reset of nobody changes nothing, and one to a refused password is refused', async () => {
+test('a reset of an unknown user changes nothing, and one to a refused password is refused', async () => {
   const trial = new TrialAuth({ isKnownBadPassword: (password) => Promise.resolve(password === 'letmein') });
   const { service } = trial;
   expect(await service.resetPassword('usr-0123456789abcdef', 'new')).toBe(false);
@@ -111,7 +111,7 @@ test('a reset of nobody changes nothing, and one to a refused password is refuse
   expect(await service.verifyPassword('captain', 'old')).toBe(true);
 });
 
-test('of a reset and a login that hashes anew, the reset stays', async () => {
+test('of a reset and a login that rehashes, the reset stays', async () => {
   const { service, hasher } = new TrialAuth();
   const { userId } = await service.createUser('captain', 'old');
   hasher.strength = 2;
@@ -120,7 +120,7 @@ test('of a reset and a login that hashes anew, the reset stays', async () => {
   expect(await service.verifyPassword('captain', 'new')).toBe(true);
 });
 
-test('a login hashes the password anew when the hasher asks for more, and only then', async () => {
+test('a login rehashes the password when the hasher asks for more, and only then', async () => {
   const { service, hasher } = new TrialAuth();
   await service.createUser('captain', 'right');
   await service.verifyPassword('captain', 'right');
@@ -151,7 +151,7 @@ test('with NFKC, spellings of one text are one password', async () => {
   expect(await service.verifyPassword('wide', 'pass')).toBe(true);
 });
 
-test('turning the option on or off locks nobody out, and takes hold with the next login', async () => {
+test('turning the option on or off locks no user out, and takes effect with the next login', async () => {
   const engine = new TenLineEngine();
   const open = (options: AuthOptions): AuthService =>
     new AuthService(engine, new QuickHasher(), new AesGcmEncryptor(masterKey(7)), options);

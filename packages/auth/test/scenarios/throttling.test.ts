@@ -1,6 +1,7 @@
 /**
- * Proves that failures under a name slow further ones down, exponentially and within bounds, also when they come all
- * at once; that nobody is locked out for good; and that none of it tells whether a user has the name.
+ * Proves that failures under a name slow further ones down, exponentially and within bounds, also when they
+ * come all at once; that no user is locked out for good; and that none of it reveals whether a user has the
+ * name.
  */
 
 import { AesGcmEncryptor } from '@htkv/crypto';
@@ -45,7 +46,7 @@ test('a name waits by itself, whatever its spelling', async () => {
   expect(await service.verifyPassword('other', 'right')).toBe(true);
 });
 
-test('an attempt that has to wait is not looked at and counts as nothing, so the user gets in when the wait is over', async () => {
+test('a throttled attempt is neither checked nor counted, so the user gets in after the delay', async () => {
   const trial = await trialWithCaptain();
   const { service, hasher } = trial;
   for (let failure = 0; failure < 3; failure += 1) await service.verifyPassword('captain', 'wrong');
@@ -67,7 +68,7 @@ test('an attempt that has to wait is not looked at and counts as nothing, so the
 });
 
 test.for(['captain', 'nobody'])(
-  'of a thousand guesses at once under %j only the free ones are looked at',
+  'of a thousand guesses at once under %j only the free ones are checked',
   async (name) => {
     const { service, hasher } = await trialWithCaptain();
     const before = hasher.verifications;
@@ -100,7 +101,7 @@ test('a clock that is set back makes no wait longer', async () => {
   expect(await trial.service.verifyPassword('captain', 'right')).toBe(true);
 });
 
-test('whoever tried a name before it had a user does not keep the user waiting', async () => {
+test('failures under a name before it had a user do not delay that user', async () => {
   const { service } = await trialWithCaptain();
   for (let failure = 0; failure < 3; failure += 1) await service.verifyPassword('newcomer', 'guess');
   expect(await rejection(service.verifyPassword('newcomer', 'guess'))).toMatchObject({
@@ -124,7 +125,7 @@ test('what is stored about failures has the same shape for every name, and does 
   expect(withoutKey).toEqual(other);
 });
 
-test('a damaged count keeps nobody out, and the next failure replaces it', async () => {
+test('a damaged count locks no user out, and the next failure replaces it', async () => {
   const { service, engine } = await trialWithCaptain();
   await service.verifyPassword('captain', 'wrong');
   const key = [...engine.entries.keys()].find((name) => name.startsWith('auth/attempts/'))!;
@@ -146,7 +147,7 @@ test('a source that has logged in before is delayed by its own failures alone, f
     'AUTH_THROTTLED',
   ]);
   expect(await login('right', 'laptop')).toBe(true);
-  // Its login tells nothing about the others, so they go on waiting.
+  // A login from a known source says nothing about other sources, so they are still delayed.
   expect(await login('right')).toBe('AUTH_THROTTLED');
   for (let guess = 0; guess < 3; guess += 1) expect(await login('wrong', 'laptop')).toBe(false);
   expect(await login('right', 'laptop')).toBe('AUTH_THROTTLED');
@@ -217,7 +218,10 @@ async function trialWithCaptain(): Promise<TrialAuth> {
   return trial;
 }
 
-/** What the next attempt has to wait. One that need not wait would be made, so the question is asked of the store. */
+/**
+ * The delay before the next attempt. It is read from the store, because an attempt without a delay would be
+ * counted.
+ */
 function nextWaitMs(trial: TrialAuth, name: string): number {
   const keys = new StoredSecret(
     trial.engine,

@@ -1,6 +1,7 @@
 /**
- * Proves that services in several worker threads of one process, each with the shared store, keep the same promises as
- * one: a name has one winner, and a right password is a success however many threads note it at the same time.
+ * Proves that services in several worker threads of one process, each with the shared store, keep the same
+ * promises as one: a name has one winner, and a right password is a success however many threads record it at
+ * the same time.
  */
 
 import { once } from 'node:events';

@@ -1,8 +1,8 @@
 /**
- * Optional writes, such as the time of the last login or the last use of a key. A full disk must not turn a right
- * password into a failure, so their errors only go to the `onNoteFailure` option.
+ * Best-effort writes, such as the time of the last login or the last use of a key. A full disk must not turn
+ * a right password into a failure, so their errors only go to the `onNoteFailure` option.
  */
-export class Notes {
+export class BestEffortWrites {
   readonly #onFailure: (error: unknown) => void;
   readonly #pending = new Set<Promise<void>>();
 
@@ -10,8 +10,8 @@ export class Notes {
     this.#onFailure = onFailure;
   }
 
-  /** Resolves when the write has ended: true if it succeeded. */
-  async make(write: () => Promise<unknown>): Promise<boolean> {
+  /** Runs the write and resolves with whether it succeeded. Its error goes to `onFailure`. */
+  async attempt(write: () => Promise<unknown>): Promise<boolean> {
     try {
       await write();
       return true;
@@ -21,7 +21,7 @@ export class Notes {
     }
   }
 
-  /** As {@link make}, for a caller that does not wait; {@link settled} does. */
+  /** Starts `work` in the background; {@link settled} waits for it. Its error goes to `onFailure`. */
   begin(work: () => Promise<void>): void {
     const pending = work().catch(this.#onFailure);
     this.#pending.add(pending);

@@ -5,7 +5,10 @@ export function decodeText(bytes: Uint8Array): string {
   return encodings.text.decode(bytes);
 }
 
-/** The value of `key`. An engine, a part of one and a snapshot decode it without a copy of its bytes. */
+/**
+ * The value of `key` as text. An engine, a prefixed view of one and a snapshot decode it without copying its
+ * bytes.
+ */
 export function getText(reads: Pick<KvStore, 'get'>, key: BytesLike): Awaitable<string | undefined> {
   if (hasText(reads)) return reads.getString(key);
   const found = reads.get(key);
@@ -14,7 +17,7 @@ export function getText(reads: Pick<KvStore, 'get'>, key: BytesLike): Awaitable<
     : Promise.resolve(found).then(textOf);
 }
 
-/** As {@link getText}, for each of `keys`. */
+/** The value of each of `keys` as text; `undefined` for an absent key. */
 export async function getTexts(
   reads: Pick<KvStore, 'getMany'>,
   keys: readonly BytesLike[],

@@ -17,7 +17,7 @@ import { storeTtl } from '../base/store-ttl.ts';
 import { givenKey, prefixOf, storedKey } from './stored-key.ts';
 
 export interface HtkvKeyvOptions extends DurabilityOption {
-  /** The adapter has only the keys behind `<namespace>:`, whatever namespace Keyv has. */
+  /** The adapter sees only the keys that begin with `<namespace>:`, whatever namespace Keyv has. */
   readonly namespace?: string | undefined;
 }
 
@@ -36,14 +36,17 @@ const OPTION_RULES = {
 };
 
 export class HtkvKeyv {
-  /** Set by Keyv 5. It is no property before that, because Keyv 6 would no longer put a namespace in front of keys. */
+  /**
+   * Set by Keyv 5. The property must not exist before that, or Keyv 6 would stop prefixing keys with its
+   * namespace.
+   */
   declare namespace?: string | undefined;
   /** Keyv 5 has an `iterator` only for the dialects that it knows. */
   readonly opts: Record<string, unknown> = { dialect: 'sqlite' };
   readonly #store: KvStore;
   readonly #durability: DurabilityOption;
   readonly #listeners: ((error: unknown) => void)[] = [];
-  /** Of other instances of Keyv 5 that share this object. */
+  /** The key prefixes of other Keyv 5 instances that share this adapter. */
   readonly #otherPrefixes = new Set<string>();
   #isInKeyv6 = false;
 
@@ -73,7 +76,7 @@ export class HtkvKeyv {
   }
 
   get(key: string): Promise<string | undefined>;
-  /** As the types of Keyv 5 have it. */
+  /** The overload that the types of Keyv 5 require. */
   get<Value>(key: string): Promise<Value | undefined>;
   async get(key: string): Promise<string | undefined> {
     try {
@@ -86,12 +89,12 @@ export class HtkvKeyv {
   }
 
   getMany(keys: readonly string[]): Promise<(string | undefined)[]>;
-  /** As the types of Keyv 5 have it. */
+  /** The overload that the types of Keyv 5 require. */
   getMany<Value>(keys: string[]): Promise<(Value | undefined)[]>;
   async getMany(keys: readonly string[]): Promise<(string | undefined)[]> {
-    const places = keys.map((key) => this.#placesOf(key));
-    const values = await getTexts(this.#store, places.flat());
-    return byKey(places, values).map(([value, earlier]) => value ?? earlier);
+    const candidates = keys.map((key) => this.#candidateKeys(key));
+    const values = await getTexts(this.#store, candidates.flat());
+    return byKey(candidates, values).map(([value, earlier]) => value ?? earlier);
   }
 
   async has(key: string): Promise<boolean> {
@@ -99,8 +102,10 @@ export class HtkvKeyv {
   }
 
   async hasMany(keys: readonly string[]): Promise<boolean[]> {
-    const places = keys.map((key) => this.#placesOf(key));
-    return byKey(places, await this.#store.hasMany(places.flat())).map((found) => found.includes(true));
+    const candidates = keys.map((key) => this.#candidateKeys(key));
+    return byKey(candidates, await this.#store.hasMany(candidates.flat())).map((found) =>
+      found.includes(true),
+    );
   }
 
   async set(key: string, value: string, ttl?: number): Promise<boolean> {
@@ -109,9 +114,9 @@ export class HtkvKeyv {
     return true;
   }
 
-  /** Writes them as one atomic unit. */
+  /** Writes the items as one atomic unit. */
   setMany(items: readonly KeyvItem[]): Promise<boolean[]>;
-  /** As the types of Keyv 5 have it, although Keyv 5 returns the results. */
+  /** The overload that the types of Keyv 5 require, although Keyv 5 returns the results. */
   setMany(items: KeyvItem[]): Promise<void>;
   async setMany(items: readonly KeyvItem[]): Promise<boolean[] | void> {
     const entries = items.map(
@@ -119,7 +124,7 @@ export class HtkvKeyv {
     );
     await this.#store.putMany(entries, this.#durability);
     // A value under the bare key would show again when the new one expires.
-    const bare = items.flatMap(({ key }) => this.#placesOf(key).slice(1));
+    const bare = items.flatMap(({ key }) => this.#candidateKeys(key).slice(1));
     if (bare.length > 0 && (await this.#store.hasMany(bare)).includes(true)) {
       const deletes = bare.map((key): SingleInput => ({ type: 'delete', key, ifPresent: true }));
       await this.#store.commit(deletes, this.#durability);
@@ -132,7 +137,10 @@ export class HtkvKeyv {
     return (await this.#delete([key]))[0]!;
   }
 
-  /** Deletes them as one atomic unit; whether all of them were present. Keyv 6 gets an answer for each key instead. */
+  /**
+   * Deletes the keys as one atomic unit, and resolves with whether all were present. Keyv 6 gets a result for
+   * each key instead.
+   */
   async deleteMany(keys: readonly string[]): Promise<boolean> {
     const existed = await this.#delete(keys);
     return this.#isInKeyv6 ? (existed as never) : existed.every(Boolean);
@@ -150,31 +158,34 @@ export class HtkvKeyv {
   }
 
   #storedKey(key: string): BytesLike {
-    // What is no text is for the store to judge.
+    // The store validates a key that is not a string.
     if (typeof key !== 'string') return key;
     for (const prefix of this.#otherPrefixes) if (key.startsWith(prefix)) return key;
     return storedKey(key, this.namespace);
   }
 
-  /** The stored key, and where that differs, the bare key, under which earlier versions have stored the value. */
-  #placesOf(key: string): BytesLike[] {
+  /**
+   * The keys that may hold the value: the stored key and, if it differs, the bare key that earlier versions
+   * used.
+   */
+  #candidateKeys(key: string): BytesLike[] {
     const stored = this.#storedKey(key);
     return stored === key || key === '' ? [stored] : [stored, key];
   }
 
   /** Whether each key was present. */
   async #delete(keys: readonly string[]): Promise<boolean[]> {
-    const places = keys.map((key) => this.#placesOf(key));
-    const commands = places.flat().map((key): SingleInput => ({ type: 'delete', key }));
+    const candidates = keys.map((key) => this.#candidateKeys(key));
+    const commands = candidates.flat().map((key): SingleInput => ({ type: 'delete', key }));
     const { existed } = await this.#store.commit(commands, this.#durability);
-    return byKey(places, existed).map((found) => found.includes(true));
+    return byKey(candidates, existed).map((found) => found.includes(true));
   }
 }
 
-/** Groups the results for `places.flat()` as `places` is grouped. */
-function byKey<Result>(places: readonly BytesLike[][], results: readonly Result[]): Result[][] {
+/** Groups the results for `candidates.flat()` as `candidates` is grouped. */
+function byKey<Result>(candidates: readonly BytesLike[][], results: readonly Result[]): Result[][] {
   let end = 0;
-  return places.map(({ length }) => results.slice(end, (end += length)));
+  return candidates.map(({ length }) => results.slice(end, (end += length)));
 }
 
 function serialized(value: unknown): string {

@@ -1,12 +1,13 @@
 /**
- * Where the store has a key of Keyv. Keyv puts its namespace in front of each key, unless Keyv 5 has `useKeyPrefix: false`,
- * which it does not tell its store. Then the namespace is added here, with a mark that it was.
+ * Maps Keyv's keys to keys of the store. Keyv prefixes each key with its namespace, unless Keyv 5 has
+ * `useKeyPrefix: false`, which its store cannot see. Then the namespace is added here, followed by a marker
+ * byte.
  */
 import { keyBytes, type BytesLike } from '@htkv/engine/store';
 
 import { decodeText } from '../base/decode-text.ts';
 
-/** No text has this byte in UTF-8, so a marked key is never one that Keyv has prefixed. */
+/** This byte never occurs in UTF-8, so a marked key never equals one that Keyv has prefixed. */
 const MARK = 0xff;
 
 /** Keyv 5 separates the namespace from the key by one colon, Keyv 6 by two. */
@@ -14,7 +15,7 @@ export function prefixOf(namespace: string | undefined): string {
   return namespace === undefined || namespace === '' ? '' : `${namespace}:`;
 }
 
-/** Returns `key` itself if it has its namespace. */
+/** The key in the store: `key` itself if it already begins with its namespace. */
 export function storedKey(key: string, namespace: string | undefined): BytesLike {
   const prefix = prefixOf(namespace);
   if (prefix === '' || key.startsWith(prefix)) return key;

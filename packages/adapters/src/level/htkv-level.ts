@@ -39,7 +39,7 @@ const KEYS_PER_BATCH = 1024;
 export class HtkvLevel<Key = string, Value = string> extends SyncedLevelBase<Key, Value> {
   readonly #source: KvStore | string;
   readonly #durability: DurabilityOption;
-  /** What `#source` is, or has at that path while the database is open. */
+  /** The store of `#source`, or the engine at that path while the database is open. */
   #store!: KvStore;
 
   /**
@@ -134,7 +134,7 @@ export class HtkvLevel<Key = string, Value = string> extends SyncedLevelBase<Key
     }
   }
 
-  /** It reads from a snapshot of its own, as long as the store has any. */
+  /** The iterator reads from a snapshot of its own, if the store supports snapshots. */
   _iterator(options: IteratorOptions & ReadOptions): LevelIterator<this, Key, Value> {
     if (options.snapshot !== undefined || !hasSnapshots(this.#store)) {
       return new LevelIterator(this, options, options.snapshot?.view ?? this.#store, () => {});
@@ -163,7 +163,7 @@ export class HtkvLevel<Key = string, Value = string> extends SyncedLevelBase<Key
   }
 }
 
-/** An engine and its parts have snapshots. Shards have them if they are engines. */
+/** An engine and its prefixed views have snapshots. A sharded store has them if its shards are engines. */
 function hasSnapshots(store: KvStore & { readonly hasSnapshots?: boolean }): store is KvStore & KvEngine {
   return 'snapshot' in store && store.hasSnapshots !== false;
 }

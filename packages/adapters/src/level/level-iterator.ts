@@ -5,12 +5,12 @@ import { AbstractIterator, type AbstractIteratorOptions } from 'abstract-level';
 
 import { inFormat, type Format } from './level-format.ts';
 import { checkCallOptions } from './level-options.ts';
-import { rangeBehind, rangeFrom, storeRange, type LevelRange } from './level-range.ts';
+import { rangeAfter, rangeFrom, storeRange, type LevelRange } from './level-range.ts';
 
-/** What is read from: a store, or a snapshot of an engine. */
+/** What an iterator reads from: a store, or a snapshot of an engine. */
 export type Reads = Pick<KvStore, 'get' | 'getMany' | 'has' | 'entries' | 'keys'>;
 
-/** As `abstract-level` passes them, with its defaults filled in. */
+/** The options of an iterator as `abstract-level` passes them, with its defaults filled in. */
 export interface IteratorOptions extends LevelRange {
   readonly keys: boolean;
   readonly values: boolean;
@@ -18,7 +18,7 @@ export interface IteratorOptions extends LevelRange {
   readonly valueEncoding: Format;
 }
 
-/** Undefined for what the options leave out. */
+/** The key or the value is undefined if the options leave it out. */
 type Item = [key: BytesLike | undefined, value: BytesLike | undefined];
 type Pair = [key: Uint8Array, value: Uint8Array];
 
@@ -32,7 +32,7 @@ export class LevelIterator<Database, Key, Value> extends AbstractIterator<Databa
   readonly #reads: Reads;
   readonly #options: IteratorOptions;
   readonly #release: () => void;
-  /** What is behind the items that were read; undefined if nothing is. */
+  /** The rest of the range, after the items that were read; undefined once it is exhausted. */
   #range: RangeOptions | undefined;
   /** Items that were read ahead, and the number of those that were returned. */
   #page: readonly Item[] = [];
@@ -84,7 +84,8 @@ export class LevelIterator<Database, Key, Value> extends AbstractIterator<Databa
 
   /** Up to `size` items that follow those that were read. */
   async #read(size: number): Promise<Item[]> {
-    // Not in the constructor: an error there leaves `abstract-level` with half an iterator, which it cannot close.
+    // Not checked in the constructor: an error there leaves `abstract-level` with a half-built iterator,
+    // which it cannot close.
     checkCallOptions(this.#options, 'iterator');
     const range = this.#range;
     if (range === undefined) return [];
@@ -100,8 +101,8 @@ export class LevelIterator<Database, Key, Value> extends AbstractIterator<Databa
       return [keys ? inFormat(key, keyEncoding) : undefined, value];
     });
     this.#itemsOfTurn += items.length;
-    // A copy of the key, for the caller owns the items.
-    this.#range = items.length < limited.limit ? undefined : rangeBehind(range, last!.slice());
+    // Copies the key, because the caller owns the items.
+    this.#range = items.length < limited.limit ? undefined : rangeAfter(range, last!.slice());
     return items;
   }
 

@@ -3,12 +3,15 @@ import { checkReleasedOptions, type OptionRules } from '@htkv/engine/store';
 
 const ENCODINGS = ['keyEncoding', 'valueEncoding'];
 const RANGE = ['gt', 'gte', 'lt', 'lte', 'limit', 'reverse'];
-const USE_A_PART = 'pass prefixed(store, prefix), or use a sublevel';
+const USE_A_PREFIXED_VIEW = 'pass prefixed(store, prefix), or use a sublevel';
 
-/** Hooks and plugins of Level take options of their own with a call, so one of them may have honoured these. */
-const OF_PLUGINS = ['ttl', 'expiresAt'];
-/** A range means nothing to a call that names its keys. Reads and writes tolerate the same, as `checkedLast` needs. */
-const BESIDE_KEYS = [...OF_PLUGINS, ...RANGE, 'start', 'end'];
+/** Level's hooks and plugins take options of their own in a call, so one of them may have honoured these. */
+const PLUGIN_OPTIONS = ['ttl', 'expiresAt'];
+/**
+ * A range means nothing to a call that names its keys. Reads and writes tolerate the same options, because
+ * `checkedLast` does not distinguish them.
+ */
+const TOLERATED_WITH_KEYS = [...PLUGIN_OPTIONS, ...RANGE, 'start', 'end'];
 /** The bounds of earlier versions of Level. */
 const OLD_BOUNDS = { start: 'use gte, or lte in reverse', end: 'use lte, or gte in reverse' };
 
@@ -18,12 +21,12 @@ const READ = [...ENCODINGS, 'snapshot', 'fillCache'];
 type Call = 'read' | 'write' | 'iterator' | 'clear';
 
 const RULES: Readonly<Record<Call, OptionRules>> = {
-  read: { known: READ, tolerated: BESIDE_KEYS },
-  write: { known: [...ENCODINGS, 'sync', 'sublevel'], tolerated: BESIDE_KEYS },
+  read: { known: READ, tolerated: TOLERATED_WITH_KEYS },
+  write: { known: [...ENCODINGS, 'sync', 'sublevel'], tolerated: TOLERATED_WITH_KEYS },
   iterator: {
     known: [...READ, ...RANGE, 'keys', 'values', 'signal', 'highWaterMark', 'highWaterMarkBytes'],
     refused: OLD_BOUNDS,
-    tolerated: OF_PLUGINS,
+    tolerated: PLUGIN_OPTIONS,
   },
   clear: { known: [...ENCODINGS, ...RANGE, 'snapshot', 'sync'], refused: OLD_BOUNDS },
 };
@@ -31,7 +34,7 @@ const RULES: Readonly<Record<Call, OptionRules>> = {
 /** `abstract-level` passes one object to all calls that have no options, so these cost one comparison. */
 let checkedLast: object | undefined;
 
-/** Throws a `TypeError`. */
+/** Throws a `TypeError` for an option that `call` refuses. */
 export function checkCallOptions(options: object, call: Call): void {
   if (options === checkedLast) return;
   checkReleasedOptions(options, `${call} of HtkvLevel`, RULES[call]);
@@ -45,22 +48,25 @@ export interface Conditions {
   readonly ifVersion?: unknown;
 }
 
-/** Throws a `TypeError`. Other members are not looked at: batches are long, and plugins add their own. */
+/**
+ * Throws a `TypeError` if an operation has a condition. Other members are not checked: batches are long, and
+ * plugins add their own.
+ */
 export function checkUnconditional({ ifAbsent, ifPresent, ifVersion }: Conditions): void {
   if (ifAbsent === undefined && ifPresent === undefined && ifVersion === undefined) return;
   checkReleasedOptions({ ifAbsent, ifPresent, ifVersion }, 'a batch of HtkvLevel');
 }
 
-/** Of the constructor, and of `open`. Throws a `TypeError`. */
+/** Throws a `TypeError` for an option that the constructor or `open` refuses. */
 export function checkDatabaseOptions(options: object, isPath: boolean): void {
   const { errorIfExists, readOnly } = (options ?? {}) as { errorIfExists?: unknown; readOnly?: unknown };
   const known = [...ENCODINGS, 'durability', 'createIfMissing', 'passive', 'timeout'];
   if (isPath || errorIfExists !== true) known.push('errorIfExists');
   const refused = {
-    prefix: USE_A_PART,
-    base: USE_A_PART,
-    namespace: USE_A_PART,
-    errorIfExists: 'pass a path, for a store exists already',
+    prefix: USE_A_PREFIXED_VIEW,
+    base: USE_A_PREFIXED_VIEW,
+    namespace: USE_A_PREFIXED_VIEW,
+    errorIfExists: 'pass a path: a store that is passed already exists',
     ...(readOnly === true && { readOnly: 'pass an engine that was opened with readOnly' }),
   };
   checkReleasedOptions(options, 'HtkvLevel', { known, refused });

@@ -23,7 +23,9 @@ export function storeRange({ gt, gte, lt, lte, reverse, limit }: LevelRange): Ra
   };
 }
 
-/** The part of `range` from `target` on, in the direction of the range; undefined if `target` is outside. */
+/**
+ * The part of `range` from `target` on, in the direction of the range; undefined if `target` is not in it.
+ */
 export function rangeFrom(range: RangeOptions, target: BytesLike): RangeOptions | undefined {
   const { gt, gte, lt, lte, reverse } = range;
   const isInside =
@@ -37,8 +39,8 @@ export function rangeFrom(range: RangeOptions, target: BytesLike): RangeOptions 
     : { ...range, gt: undefined, gte: target };
 }
 
-/** The part of `range` behind `key`, in the direction of the range. */
-export function rangeBehind(range: RangeOptions, key: BytesLike): RangeOptions {
+/** The part of `range` after `key`, in the direction of the range. */
+export function rangeAfter(range: RangeOptions, key: BytesLike): RangeOptions {
   return range.reverse === true
     ? { ...range, lt: key, lte: undefined }
     : { ...range, gt: key, gte: undefined };

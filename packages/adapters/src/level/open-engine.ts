@@ -16,7 +16,7 @@ const MESSAGES: Readonly<Record<string, string>> = {
 
 export async function openEngine(dataDir: string, options: OpenOptions): Promise<SingleNodeEngine> {
   const { createIfMissing, errorIfExists } = options;
-  // A database over a store that is somewhere else needs no engine.
+  // Imported on demand: a database over a remote store needs no engine.
   const { SingleNodeEngine } = await import('@htkv/engine');
   try {
     return await SingleNodeEngine.open({ dataDir, createIfMissing, errorIfExists });

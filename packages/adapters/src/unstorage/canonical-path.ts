@@ -1,6 +1,9 @@
 /** One name for a directory, however it is spelled. It imports nothing of Node, so that the driver bundles for browsers. */
 
-/** Absolute, and without symbolic links as far as the path exists. Where there are no files, it is `path` itself. */
+/**
+ * The absolute path, without symbolic links as far as the path exists. In a runtime without a file system, it
+ * is `path` itself.
+ */
 export function canonicalPath(path: string): string {
   const paths = globalThis.process?.getBuiltinModule?.('node:path');
   if (paths === undefined) return path;

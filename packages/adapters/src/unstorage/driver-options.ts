@@ -4,20 +4,20 @@ import { checkReleasedOptions, type DurabilityOption, type KvStore } from '@htkv
 import { argumentTypeError } from '../base/argument-type-error.ts';
 
 interface CommonOptions extends DurabilityOption {
-  /** The driver has only the keys behind `<base>:`. */
+  /** The driver sees only the keys that begin with `<base>:`. */
   readonly base?: string | undefined;
   /** Seconds until an item expires, unless it is set with another `ttl`. */
   readonly ttl?: number | undefined;
 }
 
 export interface DriverOptions extends CommonOptions {
-  /** It stays open when the storage is disposed. */
+  /** The store, which stays open when the storage is disposed. */
   readonly store: KvStore;
 }
 
 /** Plain data, as the configuration of Nitro and Nuxt needs. */
 export interface DirectoryDriverOptions extends CommonOptions {
-  /** An engine is opened there at the first use, and closed when the storage is disposed. */
+  /** An engine is opened in this directory at the first use, and closed when the storage is disposed. */
   readonly dataDir: string;
 }
 
@@ -38,7 +38,7 @@ const REFUSED = { ...GUARDS, prefix: 'use base', namespace: 'use base' };
 /** unstorage hands the options of one of its calls to each call of the driver that it makes for it. */
 const CALL_RULES = { known: ['ttl', 'maxDepth', 'nativeOnly', 'removeMeta', 'removeMata'] };
 
-/** Returns what the keys of the driver begin with. Throws a `TypeError`. */
+/** Returns the prefix of the driver's keys. Throws a `TypeError` for an invalid option. */
 export function checkDriverOptions(options: DriverOptions | DirectoryDriverOptions): string {
   const { store, dataDir, base } = options as Partial<DriverOptions & DirectoryDriverOptions>;
   const off = Object.keys(GUARDS).filter((name) => Reflect.get(options, name) === false);
@@ -51,12 +51,12 @@ export function checkDriverOptions(options: DriverOptions | DirectoryDriverOptio
   if (base !== undefined && typeof base !== 'string') {
     throw argumentTypeError(`expected base to be text, got ${typeof base}`);
   }
-  // As unstorage writes its keys.
+  // Normalises the base as unstorage normalises its keys.
   const parts = (base ?? '').split(/[/:\\]/).filter((part) => part !== '');
   return parts.map((part) => `${part}:`).join('');
 }
 
-/** Throws a `TypeError`. */
+/** Throws a `TypeError` for an option that the driver's calls refuse. */
 export function checkCallOptions(options: unknown): void {
   checkReleasedOptions(options, 'a call of htkvDriver', CALL_RULES);
 }

@@ -1,6 +1,4 @@
-/**
- * A store as a driver of unstorage. A key is `a:b:c` in the store too, without the place where the driver is mounted.
- */
+/** A store as a driver of unstorage. A key is `a:b:c` in the store too, without the driver's mount point. */
 import type { Awaitable, KvStore, StoreWatch } from '@htkv/engine/store';
 
 import { argumentTypeError } from '../base/argument-type-error.ts';
@@ -33,7 +31,10 @@ export type DriverMeta = {
 
 export type DriverWatcher = (event: 'update' | 'remove', key: string) => unknown;
 
-/** `Driver` of unstorage. Its own type would make every user install what its other drivers take. */
+/**
+ * The `Driver` of unstorage, redeclared: importing its type would make every user install the dependencies of
+ * its other drivers.
+ */
 export interface HtkvDriver {
   readonly name: string;
   readonly flags: { readonly maxDepth: true; readonly ttl: true };
@@ -59,11 +60,11 @@ export interface HtkvDriver {
 /** A driver that opens its own engine. */
 export interface DirectoryDriver extends Omit<HtkvDriver, 'options' | 'getInstance'> {
   readonly options: DirectoryDriverOptions;
-  /** Opens the engine. With a `base`, resolves with that part of it. */
+  /** Opens the engine. With a `base`, resolves with a prefixed view of it. */
   getInstance(): Promise<KvStore>;
 }
 
-/** Throws a `TypeError`. */
+/** Creates a driver over a store or a directory. Throws a `TypeError` for an invalid option. */
 export function htkvDriver(options: DirectoryDriverOptions): DirectoryDriver;
 export function htkvDriver(options: DriverOptions): HtkvDriver;
 export function htkvDriver(options: DriverOptions | DirectoryDriverOptions): HtkvDriver | DirectoryDriver {
@@ -98,7 +99,7 @@ function driverCalls(
     return source.use(call);
   };
 
-  /** In milliseconds; as in other drivers, 0 is none. */
+  /** The time to live in milliseconds. As in other drivers, 0 means none. */
   const ttlOf = ({ ttl = options.ttl }: ItemOptions = {}): number | undefined =>
     (ttl ?? 0) === 0 ? undefined : storeTtl(ttl! * 1000);
 
@@ -172,8 +173,8 @@ async function keysOf(store: KvStore, base: string, maxDepth = Number.POSITIVE_I
 }
 
 /**
- * Reports the changes of all writers, each when it is on disk, and is in `watches` until it is ended. unstorage has no call that
- * an error could be reported by, so one that ends the watch is an unhandled rejection.
+ * Reports the changes of all writers, each once it is on disk. The watch stays in `watches` until it is
+ * ended. unstorage has no way to report an error, so an error that ends the watch is an unhandled rejection.
  */
 function watch(
   source: StoreSource,

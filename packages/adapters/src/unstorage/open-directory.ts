@@ -1,4 +1,6 @@
-/** `#htkv-open-directory` under the condition `node`: the only module of the driver that takes the engine. */
+/**
+ * `#htkv-open-directory` under the condition `node`: the only module of the driver that imports the engine.
+ */
 import { SingleNodeEngine } from '@htkv/engine';
 import type { KvStore } from '@htkv/engine/store';
 

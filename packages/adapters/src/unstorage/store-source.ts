@@ -11,7 +11,7 @@ export interface StoreSource {
   use<Result>(call: (store: KvStore) => Awaitable<Result>): Promise<Result>;
   /** Calls `listener` before the store is first written to, without opening it. */
   whenOpen(listener: (store: KvStore) => void): void;
-  /** A later `use` opens a directory again. */
+  /** Stops using the store. A later `use` opens a directory again. */
   release(): Promise<void>;
 }
 
@@ -21,13 +21,16 @@ interface Directory {
   opening: Promise<KvStore> | undefined;
 }
 
-/** By canonical path. Drivers of one directory share an engine, since only one can hold the lock. */
+/**
+ * The directories in use, by canonical path. Drivers of one directory share an engine, since only one can
+ * hold the lock.
+ */
 const directories = new Map<string, Directory>();
 /** Engines that still hold the lock of a directory that has no users any more. */
 const closing = new Map<string, Promise<unknown>>();
 
 export function givenStore(whole: KvStore, prefix: string): StoreSource {
-  const store = partOf(whole, prefix);
+  const store = viewOf(whole, prefix);
   return {
     use: async (call) => call(store),
     whenOpen: (listener) => listener(store),
@@ -51,14 +54,14 @@ export function storeInDirectory(path: string, prefix: string): StoreSource {
     async use(call) {
       const directory = join();
       directory.opening ??= open(dataDir, directory);
-      return call(partOf(await directory.opening, prefix));
+      return call(viewOf(await directory.opening, prefix));
     },
-    whenOpen: (listener) => void join().opened.promise.then((engine) => listener(partOf(engine, prefix))),
+    whenOpen: (listener) => void join().opened.promise.then((engine) => listener(viewOf(engine, prefix))),
     async release() {
       const directory = directories.get(dataDir);
       if (directory?.users.delete(source) !== true || directory.users.size > 0) return;
       directories.delete(dataDir);
-      // The calls that waited for an engine that did not open have its error.
+      // If the engine failed to open, the calls that waited for it have reported the error.
       const closed = directory.opening?.then(
         (engine) => engine.close(),
         () => undefined,
@@ -85,6 +88,6 @@ async function open(dataDir: string, directory: Directory): Promise<KvStore> {
   }
 }
 
-function partOf(store: KvStore, prefix: string): KvStore {
+function viewOf(store: KvStore, prefix: string): KvStore {
   return prefix === '' ? store : prefixed(store, prefix);
 }

@@ -1,4 +1,7 @@
-/** Proves what the suite of Keyv does not ask: expiry in the store, namespaces, failures, and that Keyv 6 works as Keyv 5 does. */
+/**
+ * Proves what the suite of Keyv does not test: expiry in the store, namespaces, failures, and that Keyv 6
+ * works as Keyv 5 does.
+ */
 import { systemTime } from '@htkv/development/real-time';
 import { HtkvKeyv } from '@htkv/adapters/keyv';
 import { Keyv as Keyv5 } from 'keyv';
@@ -30,7 +33,7 @@ describe.for([
   ['Keyv 5', (namespace: string): Cache => new Keyv5({ store: new HtkvKeyv(engine), namespace })],
   ['Keyv 6', (namespace: string): Cache => new Keyv6({ store: new HtkvKeyv(engine), namespace })],
 ] as const)('%s', ([, open]) => {
-  test('namespaces of one store are apart', async () => {
+  test('namespaces of one store are isolated', async () => {
     const [users, orders] = [open('users'), open('orders')];
     await users.set('1', { name: 'Ada' });
     await orders.setMany([
@@ -62,7 +65,7 @@ describe.for([
     expect(ends[2]).toBeLessThan(before + 120_000);
   });
 
-  test('delete tells whether the key was there, and the store stays open', async () => {
+  test('delete returns whether the key was there, and the store stays open', async () => {
     const cache = open('cache');
     await cache.set('key', 'value');
     expect(await cache.delete('key')).toBe(true);
@@ -82,7 +85,7 @@ test('a read that fails is an error event', async () => {
   expect(heard).toHaveBeenCalledExactlyOnceWith(expect.objectContaining({ code: 'ENGINE_CLOSED' }));
 });
 
-test('what is no store, and values that Keyv has not serialized, are refused', async () => {
+test('an argument that is not a store, and values that Keyv has not serialized, are refused', async () => {
   expect(() => new HtkvKeyv(new Map() as never)).toThrow('expected a store');
   const cache = new HtkvKeyv(engine);
   await expect(cache.set('key', { value: 1 } as never)).rejects.toMatchObject({ code: 'VALIDATION_TYPE' });
@@ -92,7 +95,7 @@ test('what is no store, and values that Keyv has not serialized, are refused', a
 
 const KEYS = ['a', 'b', 'a:b', 'ü'];
 
-/** The calls that both versions have; each answers as its version does. */
+/** The calls that both versions have; their results differ by version. */
 const CALLS: ((cache: Cache, key: string, other: string) => Promise<unknown>)[] = [
   (cache, key, other) => cache.set(key, other),
   (cache, key, other) => cache.setMany([key, other].map((each) => ({ key: each, value: key }))),
@@ -118,7 +121,7 @@ test.for([
   ],
   ['Keyv 6', (namespace, store) => (store ? new Keyv6(store, { namespace }) : new Keyv6({ namespace }))],
 ] satisfies [string, (namespace: string, store?: HtkvKeyv) => Cache][])(
-  '%s answers as with stores of its own, one for each namespace',
+  '%s returns the same as with stores of its own, one for each namespace',
   async ([, open]) => {
     const pairs = ['one', 'two'].map(
       (each) => [open(each, new HtkvKeyv(engine)), open(each, undefined)] as const,
@@ -150,7 +153,7 @@ test('instances of Keyv 5 that share one adapter keep their keys where they were
   expect([engine.has('a:k'), engine.has('b:k')]).toEqual([true, true]);
 });
 
-test.for([5, 6])('the option namespace keeps clear of Keyv %i from other keys', async (version) => {
+test.for([5, 6])('the option namespace limits clear() of Keyv %i to its own keys', async (version) => {
   engine.putSync('keyv:other', '1');
   const store = new HtkvKeyv(engine, { namespace: 'pages' });
   const cache: Cache = version === 5 ? new Keyv5(store) : new Keyv6(store);
@@ -159,7 +162,7 @@ test.for([5, 6])('the option namespace keeps clear of Keyv %i from other keys', 
   expect([await cache.has('a'), engine.size]).toEqual([false, 1]);
 });
 
-test('a ttl that ends beyond the safe integers never ends', async () => {
+test('a ttl that ends beyond the safe integers never expires', async () => {
   const ttl = Number.MAX_SAFE_INTEGER;
   const caches: Cache[] = [
     new Keyv5({ store: new HtkvKeyv(engine) }),

@@ -1,6 +1,7 @@
 /**
- * Proves that the database passes the suite of `abstract-level`, which runs everything on a sublevel too: over engines, and over
- * stores that have neither snapshots nor synchronous reads. What the suite asks of opening is asked of databases with a path as well.
+ * Proves that the database passes the suite of `abstract-level`, which runs everything on a sublevel too:
+ * over engines, and over stores that have neither snapshots nor synchronous reads. Its tests of opening also
+ * run on databases with a path.
  */
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
@@ -20,14 +21,14 @@ interface SuiteOptions {
   readonly factory: (options?: LevelOptions) => HtkvLevel;
 }
 
-// It has no types.
+// The suite has no type declarations.
 const require = createRequire(import.meta.url);
 const suite = require('abstract-level/test') as {
   (options: SuiteOptions): void;
   common(options: SuiteOptions): object;
 };
 
-/** Knows when a test is done with it: then it is closed, or all its sublevels are. */
+/** A database that detects when a test is done with it: when it is closed, or all its sublevels are. */
 class TestedLevel extends HtkvLevel {
   readonly engine: SingleNodeEngine;
   readonly #sublevels = new Set<object>();
@@ -96,7 +97,7 @@ test('the suite passes over engines', async () => {
   expect(assertions).toBeGreaterThan(5000);
 });
 
-test.runIf(IS_FULL_SCALE)('the suite passes over parts of a store whose reads return promises', async () => {
+test.runIf(IS_FULL_SCALE)('the suite passes over prefixed views of an asynchronous store', async () => {
   const engine = newEngine();
   let count = 0;
   const factory = (options?: LevelOptions): HtkvLevel => {

@@ -1,4 +1,7 @@
-/** Proves what the suite of `abstract-level` does not ask: what the database does to its store, and what it takes from it. */
+/**
+ * Proves what the suite of `abstract-level` does not test: what the database does to its store, and what it
+ * takes from it.
+ */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -39,7 +42,7 @@ test('a store that was passed stays open, and holds other data as well', async (
   expect(engine.size).toBe(2);
 });
 
-test('`supports` tells what the store can do', () => {
+test('`supports` reports what the store can do', () => {
   const part = prefixed(engine, 'a/');
   const supported = [engine, part, remoteStore(part)].map((store) => {
     const { implicitSnapshots, explicitSnapshots, ...others } = new HtkvLevel(store).supports;
@@ -120,7 +123,7 @@ test('an iterator reads a few items first, then pages, and no more than it may r
   await iterator.close();
 });
 
-test('a key that is changed by the caller does not lead an iterator astray', async () => {
+test('a key that is changed by the caller does not affect the iterator', async () => {
   await engine.putMany(Array.from({ length: 100 }, (_, index) => [`key ${100 + index}`, 'value']));
   const database = new HtkvLevel<Uint8Array, Uint8Array>(engine, {
     keyEncoding: 'view',
@@ -135,7 +138,7 @@ test('a key that is changed by the caller does not lead an iterator astray', asy
   expect(count).toBe(100);
 });
 
-test('wrong arguments and directories are told', async () => {
+test('wrong arguments and directories are reported', async () => {
   for (const source of [undefined, null, new Map(), 7]) {
     expect(() => new HtkvLevel(source as never)).toThrow('expected a store, or the path of a directory');
   }
@@ -151,7 +154,7 @@ test('wrong arguments and directories are told', async () => {
   });
 });
 
-test('shards that are no engines can be iterated, and have no snapshots', async () => {
+test('shards that are not engines can be iterated, and have no snapshots', async () => {
   const shards = Object.assign(new DistantStore(engine), {
     hasSnapshots: false,
     snapshot: () => {

@@ -1,4 +1,7 @@
-/** Proves what the database does with options that are not its own, and that iterators over a part read a snapshot. */
+/**
+ * Proves what the database does with options that are not its own, and that iterators over a prefixed view
+ * read a snapshot.
+ */
 import { HtkvLevel } from '@htkv/adapters/level';
 import { prefixed } from '@htkv/engine';
 import { afterAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
@@ -15,7 +18,7 @@ function warnings(): unknown[][] {
   return warn.mock.calls;
 }
 
-test('an iterator over a part does not see what is written meanwhile', async () => {
+test('an iterator over a prefixed view does not see what is written meanwhile', async () => {
   await using db = new HtkvLevel(prefixed(engine, 'part/'));
   await db.batch(Array.from({ length: 50 }, (_, index) => ({ type: 'put', key: `a${index}`, value: 'x' })));
   for await (const [key, value] of db.iterator()) await db.put(`b${key}`, value);

@@ -1,4 +1,7 @@
-/** A store as one on another machine is: each of its reads returns a promise, and it has neither snapshots nor synchronous calls. */
+/**
+ * A stand-in for a remote store: each of its reads returns a promise, and it has neither snapshots nor
+ * synchronous calls.
+ */
 import type { KvStore, StoreRange } from '@htkv/engine/store';
 
 /** The calls that an adapter of Level makes. */

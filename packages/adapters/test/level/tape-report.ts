@@ -1,11 +1,11 @@
-/** Runs tests that are written for tape, and tells what they found. */
+/** Runs tests that are written for tape, and reports their results. */
 import { once } from 'node:events';
 
 import tape from 'tape';
 
 export interface TapeReport {
   readonly assertions: number;
-  /** Names of the assertions that failed, behind those of their tests. */
+  /** The names of the failed assertions, each prefixed with that of its test. */
   readonly failures: readonly string[];
 }
 
@@ -17,7 +17,7 @@ interface Row {
   readonly ok?: boolean;
 }
 
-/** As `tape` itself is called. */
+/** The signature of `tape` itself. */
 export type RegisterTape = (
   name: string,
   ...optionsAndBody: [...options: object[], body: tape.TestCase]

@@ -133,7 +133,7 @@ test('a watch reports the changes of every writer', async () => {
   expect(changes).toEqual(['update a:b', 'update c', 'remove a:b']);
 });
 
-test('disposing leaves the store open, and what is no store is refused', async () => {
+test('disposing leaves the store open, and an argument that is not a store is refused', async () => {
   await createStorage({ driver: htkvDriver({ store: engine }) }).dispose();
   expect(engine.size).toBe(0);
   expect(() => htkvDriver({ store: new Map() as never })).toThrow('expected the option store to be a store');
@@ -219,7 +219,7 @@ test('options that protect data, and that the driver does not have, are refused'
   }
 });
 
-test('a ttl that ends beyond the safe integers never ends', async () => {
+test('a ttl that ends beyond the safe integers never expires', async () => {
   await storage.setItem('kept', 1, { ttl: Number.MAX_SAFE_INTEGER });
   expect(await storage.getItem('kept')).toBe(1);
 });

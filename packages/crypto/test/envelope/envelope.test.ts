@@ -50,7 +50,7 @@ describe.each([
     }
   });
 
-  test('in another record or field it does not decrypt, nor where the boundary between the names is moved', () => {
+  test('it does not decrypt for another record or field, or another split of the two names', () => {
     for (const other of [
       { record: 'auth/user/2', field: 'metadata' },
       { record: 'auth/user/1', field: 'metadatb' },

@@ -193,9 +193,9 @@ describe('the hasher', () => {
   test('replaces a stronger hash with one as strong', async () => {
     const weak = hashes[1]!.hash;
     const strong = encodeArgon2({ ...decodeArgon2(weak), memoryKiB: 24_576, passes: 2, lanes: 3 });
-    const seasoned = new Argon2SecretHasher({ pepper: new Uint8Array(32) });
-    expect(seasoned.needsRehash(strong)).toBe(true);
-    expect(await seasoned.hash('secret', strong)).toMatch(/\$m=24576,t=2,p=3,keyid=/);
+    const peppered = new Argon2SecretHasher({ pepper: new Uint8Array(32) });
+    expect(peppered.needsRehash(strong)).toBe(true);
+    expect(await peppered.hash('secret', strong)).toMatch(/\$m=24576,t=2,p=3,keyid=/);
     for (const replaced of [weak.replace(/m=\d+/, 'm=64'), '$2b$15$'])
       expect(await hasher.hash('secret', replaced)).toMatch(/\$m=19456,t=2,p=1\$/);
   });

@@ -124,7 +124,7 @@ function addTypesAndLicences(context: PluginContext, bundle: OutputBundle, endin
 
 /** The types that a source declares; the sources that they name are added to `found`. */
 function typesOf(path: string, found: Set<string>, ending: string): string {
-  const { code, errors } = isolatedDeclarationSync(path, readFileSync(path, 'utf8'));
+  const { code, errors } = isolatedDeclarationSync(path, readFileSync(path, 'utf8'), { stripInternal: true });
   if (errors.length > 0) throw new Error(`${path}: ${errors[0]!.message}`);
   return code.replace(/(?<=\b(?:from |import\(|import )")(?!node:)[^"]+/g, (name) => {
     if (peers.includes(name)) return name;

@@ -21,8 +21,8 @@ test('every call is there', () => {
     ...['store/kv-engine.ts', 'read/kv-reader.ts', 'transaction/kv-transaction.ts'].flatMap((file) =>
       declared(file, /^ {2}(?:readonly )?(\w+)(?:<\w+>)?\(/gm),
     ),
-    ...['engine/single-node-engine.ts', 'read/reading-engine.ts', 'engine/writing-engine.ts'].flatMap(
-      (file) => declared(file, /^ {2}(?:static )?(?:async )?(\w+)\(/gm),
+    ...['engine/single-node-engine.ts', 'read/reader.ts', 'engine/key-space.ts'].flatMap((file) =>
+      declared(file, /^ {2}(?:static )?(?:override )?(?:async )?(\w+)\(/gm),
     ),
   ].filter((name) => name !== 'constructor');
   expect(calls.length).toBeGreaterThan(60);

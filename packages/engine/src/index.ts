@@ -77,7 +77,7 @@ export type { StreamOptions } from './watch/source-stream.ts';
 export type { BatchInput, CommandInput, ConditionInput, SingleInput } from './input/command-input.ts';
 export type { AppliedEntry, EntryOutcomes, ExtraWrites } from './write/log-entry.ts';
 export type { ApplyCommitsOptions } from './write/entry-commits.ts';
-export type { FollowUp } from './engine/writing-engine.ts';
+export type { FollowUp } from './engine/key-space.ts';
 export type { WritesLost } from './commit/lost-writes.ts';
 export { commitCommand } from './store/commit-command.ts';
 export { SubmittedWrites } from './store/submitted-writes.ts';

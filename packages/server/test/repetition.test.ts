@@ -100,8 +100,8 @@ test.for(['', '/ns/shop'])(
       const [full, headers] = [line.replace(' ', ` ${base}`), { 'idempotency-key': line }];
       await auth.settled();
       // Every commit, also of system keys, ends up here.
-      const writing = Object.getPrototypeOf(Object.getPrototypeOf(engine)) as SingleNodeEngine;
-      const spies = [vi.spyOn(writing, 'commit'), vi.spyOn(writing, 'commitSync')];
+      const keySpace = Object.getPrototypeOf(Object.getPrototypeOf(engine)) as SingleNodeEngine;
+      const spies = [vi.spyOn(keySpace, 'commit'), vi.spyOn(keySpace, 'commitSync')];
       const first = await admin.send(full, body, headers);
       expect(
         spies.flatMap(({ mock }) => mock.calls.map(([, options]) => options?.receipt !== undefined)),

@@ -2,7 +2,7 @@
 import { ArgumentTypeError, CodedError, copyBytes, errorCode } from '@htkv/state';
 
 import { keyBytes, type BytesLike } from '../input/key-bytes.ts';
-import { isPromise } from '../read/read-with.ts';
+import { isPromise } from '../base/awaitable.ts';
 import { encodings, textParserOf, type Encoding } from './encoding.ts';
 import { jsonText } from './json-text.ts';
 

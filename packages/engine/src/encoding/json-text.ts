@@ -4,7 +4,7 @@
  */
 import { ArgumentTypeError, errorCode } from '@htkv/state';
 
-import { isPromise } from '../read/read-with.ts';
+import { isPromise } from '../base/awaitable.ts';
 
 /** Throws a `TypeError` that names the first member which would not come back. `keepsSign` keeps that of `-0`. */
 export function jsonText(value: unknown, keepsSign: boolean): string {

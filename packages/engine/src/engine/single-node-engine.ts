@@ -17,54 +17,56 @@ import {
 import { type CompactionReport, type LogStore, type VerifyReport } from '@htkv/storage';
 
 import { Clock } from '../base/clock.ts';
+import type { Commit } from '../base/commit.ts';
 import { nodeEnvironment, type Environment } from '../base/environment.ts';
 import { applyFailure, engineFollower } from '../base/failure.ts';
 import { ReadMarks } from '../base/read-marks.ts';
 import { Committer } from '../commit/committer.ts';
+import type { WritingEngine } from '../compat/engine-types.ts';
 import { checkHandle, HANDLE_KIND, type EngineHandle } from '../config/engine-handle.ts';
 import { checkConfig, type CheckedConfig, type StoreConfig } from '../config/store-config.ts';
+import type { BatchInput, CommandInput } from '../input/command-input.ts';
 import { checkReleasedOptions } from '../input/released-options.ts';
+import { checkSubmitOptions, NO_OPTIONS, type DurabilityOption } from '../input/write-options.ts';
 import type { Checkpoint } from '../maintenance/checkpointer.ts';
 import { commandTime, decidedGraceMs } from '../maintenance/command-time.ts';
 import { Maintenance } from '../maintenance/maintenance.ts';
 import { runVerify, type VerifyOptions } from '../maintenance/verify.ts';
 import { PortableSnapshots, type PortableSnapshot } from '../portable-snapshot/portable-snapshots.ts';
 import type { TakeSnapshotOptions } from '../portable-snapshot/replaced-values.ts';
-import type { KvSnapshot } from '../read/kv-reader.ts';
-import type { ReadingParts } from '../read/reading-engine.ts';
-import { Snapshot } from '../read/snapshot.ts';
-import { Snapshots } from '../read/snapshots.ts';
+import { LeakedSnapshots } from '../read/snapshot.ts';
 import type { KvEngine } from '../store/kv-engine.ts';
-import type { KvStore, StoreSupport } from '../store/kv-store.ts';
-import type { SyncStore } from '../store/sync-store.ts';
-import { CallsUnderWay } from '../transaction/calls-under-way.ts';
-import { ChangeFeeds } from '../watch/change-feeds.ts';
-import type { CommitLog, Watch, WatchOptions } from '../watch/change.ts';
+import type { KvStore } from '../store/kv-store.ts';
+import { KeyLocks } from '../transaction/key-locks.ts';
+import { entryOfCommits, type ApplyCommitsOptions } from '../write/entry-commits.ts';
+import { entryOfCommands, type AppliedEntry, type ExtraWrites } from '../write/log-entry.ts';
 import { Writes } from '../write/writes.ts';
 import type { EngineStats } from './engine-stats.ts';
+import { KeySpace } from './key-space.ts';
+import { Lifetime } from './lifetime.ts';
 import { attachEngineStore, openEngineStore } from './open-engine-store.ts';
-import { SystemKeys } from './system-keys.ts';
-import { WritingEngine, type WritingParts } from './writing-engine.ts';
 
 export class SingleNodeEngine
-  extends WritingEngine
-  implements KvEngine, KvStore, CommandSubmitter, SnapshotProvider
+  extends KeySpace
+  implements KvEngine, KvStore, WritingEngine, CommandSubmitter, SnapshotProvider
 {
   readonly #config: CheckedConfig;
+  readonly #environment: Environment;
   readonly #store: LogStore;
+  readonly #clock: Clock;
+  readonly #lifetime: Lifetime;
   readonly #counter: VersionCounter;
   readonly #writes: Writes;
+  readonly #committer: Committer;
   readonly #portable: PortableSnapshots;
-  readonly #environment: Environment;
   readonly #maintenance: Maintenance;
-  readonly #snapshots: Snapshots;
-  readonly #feeds: ChangeFeeds;
-  #system: SystemKeys | undefined;
+  readonly #leaks: LeakedSnapshots;
   /** Removes the exit handler, which commits the last writes when the program ends. */
   #removeExitHandler: (() => void) | undefined;
 
   private constructor(config: CheckedConfig, store: LogStore, environment: Environment, marks?: ReadMarks) {
     const clock = new Clock(environment.systemTime, store, config.clock);
+    const lifetime = new Lifetime(store);
     const committer = new Committer(store, environment, config.fsyncIntervalMs);
     const counter = new VersionCounter(store.progress.highestVersion);
     const writes = new Writes({
@@ -76,7 +78,7 @@ export class SingleNodeEngine
       committer,
       graceMs: decidedGraceMs(config),
       wrapVersions: config.wrapVersions,
-      requireOpen: () => this.requireOpen(),
+      requireOpen: () => lifetime.requireOpen(),
       requireLeader: () => {
         if (config.follower) throw engineFollower();
       },
@@ -86,21 +88,20 @@ export class SingleNodeEngine
           : undefined,
       afterWrites: (count, isBatch) => this.#maintenance.afterWrites(count, isBatch),
     });
-    const calls = new CallsUnderWay(environment.later);
-    const { durability } = config;
-    super({ store, clock, committer, writes, calls, durability, marks } satisfies WritingParts &
-      ReadingParts);
+    const locks = new KeyLocks(environment.later);
+    const leaks = new LeakedSnapshots();
+    super({ config, environment, store, clock, lifetime, writes, committer, locks, leaks, marks });
     this.#config = config;
+    this.#environment = environment;
     this.#store = store;
+    this.#clock = clock;
+    this.#lifetime = lifetime;
     this.#counter = counter;
     this.#writes = writes;
-    this.#portable = new PortableSnapshots(store, clock, environment.soon, () => this.requireOpen());
+    this.#committer = committer;
+    this.#leaks = leaks;
+    this.#portable = new PortableSnapshots(store, clock, environment.soon, () => lifetime.requireOpen());
     this.#maintenance = new Maintenance(store, committer, clock, environment, config);
-    this.#environment = environment;
-    const requireOpen = (): void => this.requireOpen();
-    this.#snapshots = new Snapshots(store, clock, requireOpen);
-    const isOpen = (): boolean => !this.isClosed && !store.hasEnded;
-    this.#feeds = new ChangeFeeds(store.feed, environment, { requireOpen, isOpen });
   }
 
   /**
@@ -113,7 +114,7 @@ export class SingleNodeEngine
     return SingleNodeEngine.openSync(config, environment);
   }
 
-  /** As {@link open}, and throws where it rejects. */
+  /** The synchronous {@link open}: it throws where that rejects. */
   static openSync(config?: StoreConfig, environment: Environment = nodeEnvironment()): SingleNodeEngine {
     const checked = checkConfig(config);
     const engine = new SingleNodeEngine(checked, openEngineStore(checked, environment), environment);
@@ -145,11 +146,11 @@ export class SingleNodeEngine
    * throws `STORAGE_NOT_SHARED`.
    */
   share(): EngineHandle {
-    this.requireOpen();
+    this.#lifetime.requireOpen();
     const store = this.#store.share();
     this.#maintenance.share();
     this.#writes.isShared = true;
-    this.#store.onThreadGone(() => this.writing.committer.commitAbandoned());
+    this.#store.onThreadGone(() => this.#committer.commitAbandoned());
     const { clock } = this.#config;
     return {
       kind: HANDLE_KIND,
@@ -160,93 +161,67 @@ export class SingleNodeEngine
     };
   }
 
-  get supports(): StoreSupport {
-    const { readOnly, follower, ordered } = this.#config;
-    return {
-      writes: !readOnly && !follower,
-      ranges: ordered,
-      watch: true,
-      synchronous: true,
-      systemKeys: true,
-      receipts: true,
-    };
+  /**
+   * Applies an entry of a replicated log: commands with versions and timestamps, each decided by itself, and what `extraWrites`
+   * makes of their outcomes, all as one atomic unit. An engine opened as `follower` takes no other writes.
+   */
+  async applyEntry(
+    commands: readonly CommandInput[],
+    extraWrites?: ExtraWrites,
+    options: DurabilityOption = NO_OPTIONS,
+  ): Promise<AppliedEntry> {
+    checkSubmitOptions(options);
+    const [outcomes, sequence] = this.#writes.entry(entryOfCommands(commands, extraWrites));
+    await this.#writes.settled(options.durability ?? this.#config.durability);
+    return { outcomes, sequence };
   }
 
-  /** See {@link KvStore.system}. */
-  system(name: string): SyncStore {
-    this.requireOpen();
-    this.#system ??= new SystemKeys({
-      store: this.#store,
-      writing: this.writing,
-      environment: this.#environment,
-      supports: this.supports,
-      requireOpen: () => this.requireOpen(),
-      alone: (step) => this.alone(step),
-      withLock: (step) => this.withLock(step),
-    });
-    return this.#system.system(name);
-  }
-
-  snapshot(): KvSnapshot {
-    this.requireOpen();
-    return this.#snapshots.take();
-  }
-
-  watch(options?: WatchOptions): Watch {
-    return this.#feeds.watch(options);
-  }
-
-  get commitLog(): CommitLog {
-    return this.#feeds;
+  /**
+   * Applies an entry of a replicated log whose batches lack versions and timestamps, as one atomic unit, and returns the result of
+   * each when it is visible. Engines with the same state, `tombstoneGraceBy: 'commands'` and `now` get the same results.
+   */
+  applyCommitsSync(batches: readonly BatchInput[], options: ApplyCommitsOptions): Commit<number>[] {
+    const [commits] = this.#writes.entry(entryOfCommits(batches, options));
+    this.#writes.settle('memory');
+    return commits;
   }
 
   async flush(): Promise<void> {
-    this.requireOpen();
+    this.#lifetime.requireOpen();
     this.#store.refresh();
-    await this.writing.committer.flush();
+    await this.#committer.flush();
   }
 
   async durable(sequence: number): Promise<void> {
-    this.requireOpen();
+    this.#lifetime.requireOpen();
     checkTimestamp(sequence, 'sequence');
     this.#store.refresh();
     const { lastSequence } = this.#store.progress;
     if (sequence > lastSequence) {
       throw new ArgumentRangeError(`expected sequence to be at most ${lastSequence}, got ${sequence}`);
     }
-    await this.writing.committer.whenDurable(sequence);
+    await this.#committer.whenDurable(sequence);
   }
 
   /**
-   * Saves the index beside the log, so that the next opening reads only the log behind it. Resolves when that is
-   * durable; reads and writes go on. Rejects with `STORAGE_NOT_OPENER` in an attached thread, and as `flush`.
+   * Saves the index beside the log, so that the next opening reads only the log after it. Resolves when that is
+   * durable; reads and writes continue. Rejects with `STORAGE_NOT_OPENER` in an attached thread, and as `flush`.
    */
   async checkpoint(): Promise<Checkpoint> {
-    this.requireOpen();
+    this.#lifetime.requireOpen();
     return this.#translated(() => this.#maintenance.checkpointer.take());
   }
 
-  latestSequence(): number {
-    this.requireOpen();
-    return this.#store.progress.appliedSequence;
-  }
-
-  latestVersion(): number {
-    this.requireOpen();
-    this.#store.refresh();
-    return this.#store.progress.highestVersion;
-  }
-
   /**
-   * Runs a full compaction pass, and resolves when the freed space is durable. Reads and writes go on. Rejects as a
+   * Runs a full compaction pass, and resolves when the freed space is durable. Reads and writes continue. Rejects as a
    * write does, and with `ENGINE_CLOSED` if the engine is closed before the end.
    *
-   * `whole` writes all of the log anew: afterwards older versions open the store, unless it still uses what they do not know.
+   * `whole` rewrites the whole log: afterwards older versions open the store, unless it still uses what they do not know.
    */
   async runCompactionNow(options: { readonly whole?: boolean | undefined } = {}): Promise<CompactionReport> {
-    this.requireOpen();
+    this.#lifetime.requireOpen();
     checkReleasedOptions(options, 'runCompactionNow', { known: ['whole'] });
-    this.#store.noteTime(this.writing.clock.now());
+    this.#store.noteTime(this.#clock.now());
     return this.#translated(() => {
       this.#store.requireWritable();
       return this.#maintenance.compaction.runNow((options as typeof options | null)?.whole === true);
@@ -259,38 +234,38 @@ export class SingleNodeEngine
    * meanwhile. Resolves with the milliseconds that it went back, when that is durable. Rejects as {@link checkpoint}.
    */
   async resetClock(): Promise<number> {
-    this.requireOpen();
+    this.#lifetime.requireOpen();
     return this.#translated(() => this.#maintenance.clockReset.run());
   }
 
   snapshotState(): StateView {
-    this.requireOpen();
+    this.#lifetime.requireOpen();
     return this.#portable.copy();
   }
 
   async takeSnapshot(options?: TakeSnapshotOptions): Promise<PortableSnapshot> {
-    this.requireOpen();
+    this.#lifetime.requireOpen();
     this.#store.refresh();
-    const { committer } = this.writing;
+    const committer = this.#committer;
     // Writes that a full device has rolled back before are no part of the snapshot.
     const isRolledBack = committer.lost.failureOf(this.#store.progress.lastSequence) !== undefined;
-    const settled = isRolledBack ? this.#store.progress.lastSequence : undefined;
+    const rolledBackAt = isRolledBack ? this.#store.progress.lastSequence : undefined;
     if (isRolledBack && this.#store.progress.isDirty) committer.commitNow('disk');
     return this.#portable.take(async (sequence) => {
-      if (sequence !== settled) await committer.whenDurable(sequence);
+      if (sequence !== rolledBackAt) await committer.whenDurable(sequence);
     }, options);
   }
 
   async installSnapshot(chunks: SnapshotChunks): Promise<SnapshotSummary> {
-    this.requireOpen();
-    const summary = await this.writing.calls.add(this.#portable.install(chunks));
+    this.#lifetime.requireOpen();
+    const summary = await this.#lifetime.track(this.#portable.install(chunks));
     this.#counter.observe(summary.latestVersion);
     return summary;
   }
 
   stats(): EngineStats {
-    this.requireOpen();
-    const stats = this.#store.stats(this.now());
+    this.#lifetime.requireOpen();
+    const stats = this.#store.stats(this.#clock.now());
     return {
       ...stats,
       latestVersion: stats.highestVersion,
@@ -298,8 +273,8 @@ export class SingleNodeEngine
       sweep: this.#maintenance.sweeper.stats,
       background: this.#maintenance.tasks.stats,
       // An attached thread does not have the `clock` of the configuration.
-      clockAheadMs: this.#store.isJoined && this.#config.clock ? 0 : this.writing.clock.aheadMs,
-      forgottenSnapshots: this.#snapshots.forgotten,
+      clockAheadMs: this.#store.isJoined && this.#config.clock ? 0 : this.#clock.aheadMs,
+      forgottenSnapshots: this.#leaks.count,
     };
   }
 
@@ -308,7 +283,16 @@ export class SingleNodeEngine
    * damage is reported, never thrown. O(log).
    */
   async verify(options: VerifyOptions = {}): Promise<VerifyReport> {
-    return runVerify(this.#store, options, this.#environment, () => this.requireOpen());
+    return runVerify(this.#store, options, this.#environment, () => this.#lifetime.requireOpen());
+  }
+
+  /**
+   * Waits up to five seconds for transactions and other calls of several steps that have already begun, then
+   * closes as {@link closeSync} does, and rejects if that throws. Until then all calls work as before.
+   */
+  override async close(): Promise<void> {
+    if (this.#lifetime.hasPendingCalls) await this.#lifetime.drain(this.#environment.later);
+    this.closeSync();
   }
 
   /**
@@ -316,29 +300,29 @@ export class SingleNodeEngine
    * `flush` rejects.
    */
   closeSync(): void {
-    if (this.isClosed) return;
+    if (this.#lifetime.isClosed) return;
     this.#maintenance.pause();
     const mayWrite = !this.#config.readOnly && !this.#store.hasEnded;
     let missing: Error | undefined;
     try {
       if (mayWrite) missing = this.#store.missingFile();
-      if (mayWrite && this.#store.poison === undefined) this.writing.committer.commitNow('disk');
+      if (mayWrite && this.#store.poison === undefined) this.#committer.commitNow('disk');
     } finally {
-      this.isClosed = true;
+      this.#lifetime.isClosed = true;
       this.#removeExitHandler?.();
       this.#writes.end();
       this.#maintenance.close();
-      this.writing.committer.close();
+      this.#committer.close();
       this.#store.close();
     }
-    const loss = missing ?? this.writing.committer.takeLoss();
+    const loss = missing ?? this.#committer.takeLoss();
     if (loss !== undefined) throw loss;
   }
 
   /** Writes of later exit listeners are committed call by call. */
   #endWithProgram(): void {
     this.#writes.end();
-    this.writing.committer.end();
+    this.#committer.end();
   }
 
   /** Translates the error of a call that writes to the store. */
@@ -348,27 +332,5 @@ export class SingleNodeEngine
     } catch (error) {
       throw applyFailure(error as Error, this.#store.poison !== undefined);
     }
-  }
-
-  protected override alone<Result>(step: () => Result): Result {
-    return this.#writes.isShared ? this.withLock(step) : step();
-  }
-
-  protected override withLock<Result>(step: () => Result): Result {
-    this.requireOpen();
-    return this.#store.withLock(step);
-  }
-
-  protected override briefSnapshot(): KvSnapshot {
-    this.requireOpen();
-    return this.#snapshots.takeBriefly();
-  }
-
-  protected override isLatest(view: KvSnapshot): boolean {
-    return view instanceof Snapshot && view.isLatest(this.#store.progress.lastSequence, () => this.now());
-  }
-
-  protected override now(): number {
-    return this.writing.clock.now();
   }
 }

@@ -4,7 +4,6 @@
  */
 import type { BatchCommand, SingleCommand } from '@htkv/state';
 
-import type { Clock } from '../base/clock.ts';
 import { expiryOf, type ExpiryOptions } from './atomic-options.ts';
 import { pooledCommand, type SingleInput } from './command-input.ts';
 import { allSetCommands, type EntryInput } from './many-input.ts';
@@ -13,17 +12,19 @@ import {
   checkDeleteOptions,
   checkPutOptions,
   expiryAfter,
+  NO_OPTIONS,
   type BatchOptions,
   type DeleteOptions,
   type PutOptions,
 } from './write-options.ts';
 
-/** Stands for options that were not given, and needs no check. */
-export const NO_OPTIONS: PutOptions = Object.freeze({});
+interface Clock {
+  now(): number;
+}
 
 /** Key and value are checked already. A `ttl` counts from the clock's time now. Throws a `TypeError` or `RangeError`. */
 export function setCommand(
-  clock: Pick<Clock, 'now'>,
+  clock: Clock,
   key: Uint8Array,
   value: Uint8Array,
   options: PutOptions,
@@ -51,11 +52,7 @@ export function batchCommand(commands: readonly SingleInput[], options: BatchOpt
 }
 
 /** The batch that puts these entries. Throws a `TypeError` or `RangeError`. */
-export function putBatch(
-  entries: Iterable<EntryInput>,
-  options: ExpiryOptions,
-  clock: Pick<Clock, 'now'>,
-): BatchCommand {
+export function putBatch(entries: Iterable<EntryInput>, options: ExpiryOptions, clock: Clock): BatchCommand {
   const expiresAt = options === NO_OPTIONS ? undefined : expiryOf(options, () => clock.now());
   return { type: 'batch', commands: allSetCommands(entries, expiresAt, () => clock.now()) };
 }

@@ -39,6 +39,9 @@ export interface BatchOptions extends DurabilityOption {
   readonly atomic?: Atomicity | undefined;
 }
 
+/** Stands for options that were not given, and needs no check. */
+export const NO_OPTIONS: PutOptions = Object.freeze({});
+
 const PUT_OPTIONS = ['durability', 'ifVersion', 'ifPresent', 'ifAbsent', 'expiresAt', 'ttl'];
 const DELETE_OPTIONS = ['durability', 'ifVersion', 'ifPresent'];
 const BATCH_OPTIONS = ['durability', 'atomic'];
@@ -93,4 +96,9 @@ export function expiryAfter(now: number, ttl: number): number {
   const expiresAt = now + ttl;
   if (Number.isSafeInteger(expiresAt)) return expiresAt;
   throw new ArgumentRangeError(`expected ttl to end at a safe integer, got ${ttl}`);
+}
+
+/** Only the durability of `options`. */
+export function durabilityOf({ durability }: DurabilityOption): DurabilityOption {
+  return durability === undefined ? {} : { durability };
 }

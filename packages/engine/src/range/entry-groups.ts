@@ -1,14 +1,14 @@
 /** One iteration over a range, a group of entries at a time. It keeps only its last key. */
 import type { CollectedEntries, EntryParts, KeyRange } from '@htkv/storage';
 
-import type { RangeSource } from './range-source.ts';
+import type { EntrySource } from './entry-source.ts';
 import { rangeBehind, type CheckedRange } from './range.ts';
 
 /** Keys that are read as one group. */
 export const KEYS_PER_GROUP = 256;
 
 export class EntryGroups {
-  readonly #source: RangeSource;
+  readonly #source: EntrySource;
   readonly #range: CheckedRange;
   readonly #query: EntryParts;
   readonly #omitted: number;
@@ -19,7 +19,7 @@ export class EntryGroups {
   #hasEnded = false;
 
   /** The first group has up to `first` keys. Keys lack their first `omitted` bytes. */
-  constructor(source: RangeSource, range: CheckedRange, wanted: EntryParts, omitted: number, first: number) {
+  constructor(source: EntrySource, range: CheckedRange, wanted: EntryParts, omitted: number, first: number) {
     const { values, heads = false, text = false, textKeys = false } = wanted;
     this.#source = source;
     this.#range = range;

@@ -13,7 +13,7 @@ import { decodeText } from '../input/value-text.ts';
 import { EntryGroups, KEYS_PER_GROUP } from './entry-groups.ts';
 import { GONE, ItemIterator } from './item-iterator.ts';
 import type { RangeReader } from './range-reader.ts';
-import type { RangeSource } from './range-source.ts';
+import type { EntrySource } from './entry-source.ts';
 import type { CheckedRange } from './range.ts';
 
 const KEYS_FIRST = 16;
@@ -28,7 +28,7 @@ const NO_BYTES = new Uint8Array();
 const NO_HEAD: EntryHead = Object.freeze({ version: 0, timestamp: 0, expiresAt: undefined, valueBytes: 0 });
 
 export class EntryRangeReader<Item> implements RangeReader<Item> {
-  readonly #source: RangeSource;
+  readonly #source: EntrySource;
   readonly #range: CheckedRange;
   readonly #wanted: EntryParts;
   /** Gets strings where `#wanted` asks for text. */
@@ -37,7 +37,7 @@ export class EntryRangeReader<Item> implements RangeReader<Item> {
   readonly #prefix: Uint8Array;
 
   constructor(
-    source: RangeSource,
+    source: EntrySource,
     range: CheckedRange,
     wanted: EntryParts,
     toItem: ToItem<Item> | ((key: BytesLike, value: string) => Item),
@@ -136,7 +136,7 @@ export class EntryRangeReader<Item> implements RangeReader<Item> {
   }
 
   #itemAt(entries: CollectedEntries, index: number): Item | typeof GONE {
-    this.#source.requireOpen();
+    this.#source.requireValid();
     return entries.isCurrent(index) ? this.#freshItemAt(entries, index) : this.#laterItem(entries, index);
   }
 
@@ -155,7 +155,7 @@ export class EntryRangeReader<Item> implements RangeReader<Item> {
     const key = entries.keyAt(index);
     const whole = entries.omitted === 0 ? key : joinBytes(this.#prefix, key);
     const { values, text = false } = this.#wanted;
-    const entry = values ? this.#source.liveEntry(whole) : this.#source.liveHead(whole);
+    const entry = values ? this.#source.liveEntry(whole) : this.#source.liveHeader(whole);
     if (entry === undefined) return GONE;
     return this.#toItem(
       key as never,
@@ -176,7 +176,7 @@ function keysAtFirst(limit: number): number {
 }
 
 /** Lets the event loop run while the ordered index is completed for a range. */
-async function completeOrder(source: RangeSource, { isEmpty, limit, signal }: CheckedRange): Promise<void> {
+async function completeOrder(source: EntrySource, { isEmpty, limit, signal }: CheckedRange): Promise<void> {
   if (isEmpty || limit === 0) return;
   while (!source.advanceOrder()) {
     await new Promise((resolve) => setImmediate(resolve));

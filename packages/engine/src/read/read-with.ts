@@ -1,6 +1,7 @@
 /** A snapshot for the duration of one call. */
 import { ArgumentTypeError } from '@htkv/state';
 
+import { isPromise } from '../base/awaitable.ts';
 import type { KvSnapshot } from './kv-reader.ts';
 
 /**
@@ -26,11 +27,5 @@ export function checkFunction(read: unknown, name: string): void {
   if (typeof read === 'function') return;
   throw new ArgumentTypeError(
     `expected ${name} to be a function, got ${read === null ? 'null' : `a ${typeof read}`}`,
-  );
-}
-
-export function isPromise(result: unknown): result is PromiseLike<unknown> {
-  return (
-    typeof result === 'object' && result !== null && 'then' in result && typeof result.then === 'function'
   );
 }

@@ -2,11 +2,12 @@
  * A store made of a few calls: a subclass writes `getEntry`, `fullEntries`, `commit`, `watch`, `close` and
  * `supports`, and has all others. Those that a store can do better by itself, it overrides.
  */
-import { changesState, type ApplyOutcome, type Entry, type SingleCommand } from '@htkv/state';
+import type { ApplyOutcome, Entry, SingleCommand } from '@htkv/state';
 
+import { run, whenReady } from '../base/awaitable.ts';
 import type { Commit, Position } from '../base/commit.ts';
-import { tooManyConflicts, unsupported } from '../base/failure.ts';
-import { changeOf, expiryOf, type ExpiryOptions, type ValueChange } from '../input/atomic-options.ts';
+import { unsupported } from '../base/failure.ts';
+import type { ExpiryOptions, ValueChange } from '../input/atomic-options.ts';
 import { commandFrom, type BatchInput, type CommandInput, type SingleInput } from '../input/command-input.ts';
 import type { CommitOptions } from '../input/commit-options.ts';
 import { keyBytes, valueBytes, type BytesLike } from '../input/key-bytes.ts';
@@ -15,30 +16,31 @@ import { deleteCommand, putBatch, setCommand } from '../input/write-commands.ts'
 import {
   checkBatchOptions,
   checkSubmitOptions,
+  durabilityOf,
   type BatchOptions,
   type DeleteOptions,
   type DurabilityOption,
   type PutOptions,
 } from '../input/write-options.ts';
 import type { RangeOptions } from '../range/range.ts';
-import { consumeStep, incrementStep, updateStep, type AtomicStep } from '../transaction/atomic-step.ts';
-import { countRemoved } from '../transaction/clear-steps.ts';
-import { checkIncrement } from '../transaction/counter.ts';
+import {
+  consumeStep,
+  incrementStep,
+  runStep,
+  updateStep,
+  type AtomicStep,
+  type StepTarget,
+} from '../transaction/atomic-step.ts';
+import { clearInBatches, type SubmitDeletes } from '../transaction/clear.ts';
 import { KeyLocks } from '../transaction/key-locks.ts';
 import type { TransactionOptions } from '../transaction/kv-transaction.ts';
 import { runTransaction, type Applied, type Attempted } from '../transaction/run-transaction.ts';
 import type { WatchOptions } from '../watch/change.ts';
 import type { KvStore, StoreSupport, StoreWatch } from './kv-store.ts';
-import { MappedRange, whenThere } from './mapped-range.ts';
+import { MappedRange } from './mapped-range.ts';
 import { OptimisticTransaction, type OptimisticCommand } from './optimistic-transaction.ts';
 import type { Awaitable, StoreRange } from './store-range.ts';
 import type { StoreTransaction } from './store-transaction.ts';
-
-/** Far more conflicts than other writers can cause, as each conflict means that one of them has succeeded. */
-const ATTEMPTS_MAX = 1_000;
-
-/** Keys that one commit of `clear` deletes. */
-const KEYS_CLEARED_AT_ONCE = 1_024;
 
 export abstract class BaseStore implements KvStore {
   /** Callers of this object that change the same key take turns, so that they do not refuse each other. */
@@ -62,11 +64,11 @@ export abstract class BaseStore implements KvStore {
   }
 
   get(key: BytesLike): Awaitable<Uint8Array | undefined> {
-    return whenThere(this.getEntry(key), (entry) => entry?.value);
+    return whenReady(this.getEntry(key), (entry) => entry?.value);
   }
 
   has(key: BytesLike): Awaitable<boolean> {
-    return whenThere(this.getEntry(key), (entry) => entry !== undefined);
+    return whenReady(this.getEntry(key), (entry) => entry !== undefined);
   }
 
   async getMany(keys: Iterable<BytesLike>): Promise<(Uint8Array | undefined)[]> {
@@ -143,13 +145,12 @@ export abstract class BaseStore implements KvStore {
   }
 
   async increment(key: BytesLike, by = 1, options: DurabilityOption = {}): Promise<number> {
-    checkIncrement(by);
     return this.#run(key, incrementStep(by), options);
   }
 
   async update(key: BytesLike, change: ValueChange, options: ExpiryOptions = {}): Promise<Uint8Array> {
-    const expiresAt = expiryOf(options, () => this.now());
-    return this.#run(key, updateStep(changeOf(change), expiresAt), durabilityOf(options));
+    const step = updateStep(change, options, () => this.now());
+    return this.#run(key, step, durabilityOf(options));
   }
 
   async consume(key: BytesLike, options: DurabilityOption = {}): Promise<Entry | undefined> {
@@ -159,18 +160,8 @@ export abstract class BaseStore implements KvStore {
   /** Deletes in commits of up to 1,024 keys; keys written in the meantime may be deleted or not. */
   async clear(range?: RangeOptions, options: DurabilityOption = {}): Promise<number> {
     checkSubmitOptions(options);
-    let count = 0;
-    let deletes: SingleInput[] = [];
-    const commit = async (): Promise<void> => {
-      if (deletes.length > 0) count += countRemoved((await this.commit(deletes, options)).outcomes);
-      deletes = [];
-    };
-    for await (const key of this.keys(range)) {
-      deletes.push({ type: 'delete', key, ifPresent: true });
-      if (deletes.length === KEYS_CLEARED_AT_ONCE) await commit();
-    }
-    await commit();
-    return count;
+    const submit: SubmitDeletes = async (deletes) => (await this.commit(deletes, options)).outcomes;
+    return run(clearInBatches(this.keys(range)[Symbol.asyncIterator](), submit, Number.POSITIVE_INFINITY));
   }
 
   async transaction<Result>(
@@ -182,9 +173,9 @@ export abstract class BaseStore implements KvStore {
       return isApplied ? { whenDone: Promise.resolve() } : undefined;
     };
     const attempt = <Value>(
-      run: (transaction: StoreTransaction) => Value | Promise<Value>,
+      each: (transaction: StoreTransaction) => Value | Promise<Value>,
       count: number,
-    ): Promise<Attempted<Value, OptimisticCommand> | undefined> => this.#attempt(run, count);
+    ): Promise<Attempted<Value, OptimisticCommand> | undefined> => this.#attempt(each, count);
     return runTransaction({ locks: this.#locks, attempt, submit }, body, options);
   }
 
@@ -201,7 +192,7 @@ export abstract class BaseStore implements KvStore {
       const result = await body(transaction);
       return { result, command: await transaction.command() };
     } catch (error) {
-      // The function may have failed because it has read what never was there at once.
+      // The function may have failed because it saw an inconsistent state.
       const { conditions, ranges } = await transaction.command();
       if (await this.#commitTransaction({ commands: [], conditions, ranges }, {})) throw error;
       return undefined;
@@ -221,27 +212,22 @@ export abstract class BaseStore implements KvStore {
     return (await this.commit(commands, { ...read, ...durabilityOf(options) })).applied;
   }
 
-  /** Reads, decides and commits, until no other writer has come in between. */
   async #run<Result>(key: BytesLike, step: AtomicStep<Result>, options: DurabilityOption): Promise<Result> {
     checkSubmitOptions(options);
     const bytes = keyBytes(key);
     const release = await this.#locks.lock({ commands: [{ key: bytes }] });
+    const target: StepTarget = {
+      getEntry: () => this.getEntry(bytes),
+      submit: (command) => this.#outcomeOf(command, options),
+    };
     try {
-      for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt += 1) {
-        const { command, result } = step(bytes, await this.getEntry(bytes));
-        if (command === undefined || changesState(await this.#outcomeOf(command, options))) return result;
-      }
+      return await runStep(target, bytes, step);
     } finally {
       release();
     }
-    throw tooManyConflicts(ATTEMPTS_MAX);
   }
 
   async #outcomeOf(command: SingleCommand, options: DurabilityOption): Promise<ApplyOutcome> {
     return (await this.commit([command], durabilityOf(options))).outcomes[0]!;
   }
-}
-
-function durabilityOf({ durability }: DurabilityOption): DurabilityOption {
-  return durability === undefined ? {} : { durability };
 }

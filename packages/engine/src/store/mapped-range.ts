@@ -1,6 +1,6 @@
 /** A range with each item converted as it is read. */
+import { whenReady } from '../base/awaitable.ts';
 import type { RangeReader } from '../range/range-reader.ts';
-import { isPromise } from '../read/read-with.ts';
 import type { KeyPrefix } from './key-prefix.ts';
 import type { Awaitable, StoreRange } from './store-range.ts';
 
@@ -18,7 +18,7 @@ export class MappedRange<Source, Item> implements StoreRange<Item> {
   }
 
   toArray(): Awaitable<Item[]> {
-    return whenThere(this.#source.toArray(), (items) => items.map(this.#convert));
+    return whenReady(this.#source.toArray(), (items) => items.map(this.#convert));
   }
 }
 
@@ -67,12 +67,4 @@ class MappedRangeReader<Source, Item> implements RangeReader<Item> {
   count(): number {
     return this.#source.count();
   }
-}
-
-/** Converts a result, at once if it is there. */
-export function whenThere<Source, Result>(
-  result: Awaitable<Source>,
-  convert: (result: Source) => Result,
-): Awaitable<Result> {
-  return isPromise(result) ? result.then(convert) : convert(result);
 }

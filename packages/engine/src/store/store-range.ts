@@ -1,5 +1,7 @@
-/** A result that is there at once or later; `await` takes both. */
-export type Awaitable<Result> = Result | Promise<Result>;
+/** The ranges of any store. */
+import type { Awaitable } from '../base/awaitable.ts';
+
+export type { Awaitable };
 
 /**
  * The items of a range, lazily and in key order. Each iteration starts from the beginning, only keeps its position, and

@@ -6,22 +6,26 @@
 import type { CommandSubmitter } from '@htkv/replication';
 import { changesState, type BatchCommand, type Entry } from '@htkv/state';
 
-import { changeOf, expiryOf, type ExpiryOptions, type ValueChange } from '../input/atomic-options.ts';
+import { run, type Awaitable } from '../base/awaitable.ts';
+import type { ExpiryOptions, ValueChange } from '../input/atomic-options.ts';
 import { keyBytes, type BytesLike } from '../input/key-bytes.ts';
-import { checkSubmitOptions, type DurabilityOption } from '../input/write-options.ts';
+import { checkSubmitOptions, NO_OPTIONS, type DurabilityOption } from '../input/write-options.ts';
 import type { RangeOptions } from '../range/range.ts';
 import type { KvReader } from '../read/kv-reader.ts';
-import { consumeStep, incrementStep, updateStep, type AtomicStep } from '../transaction/atomic-step.ts';
-import { clearSteps, countRemoved } from '../transaction/clear-steps.ts';
-import { checkIncrement } from '../transaction/counter.ts';
+import {
+  consumeStep,
+  incrementStep,
+  runStep,
+  updateStep,
+  type AtomicStep,
+  type StepTarget,
+} from '../transaction/atomic-step.ts';
+import { clearInBatches, type SubmitDeletes } from '../transaction/clear.ts';
 import { KeyLocks } from '../transaction/key-locks.ts';
 import type { KvTransaction, TransactionOptions } from '../transaction/kv-transaction.ts';
-import { runStep } from '../transaction/run-step.ts';
 import { runTransaction, type Applied } from '../transaction/run-transaction.ts';
 import { attemptOn } from '../transaction/snapshot-attempt.ts';
 import type { KvEngine } from './kv-engine.ts';
-
-const NO_OPTIONS: DurabilityOption = Object.freeze({});
 
 export class SubmittedWrites {
   readonly #reader: KvReader & Pick<KvEngine, 'snapshot'>;
@@ -40,7 +44,7 @@ export class SubmittedWrites {
     this.#now = now;
   }
 
-  /** As `KvEngine.transaction`: a transaction is one batch with conditions. */
+  /** Runs a serializable transaction, which is submitted as one batch with conditions. */
   async transaction<Result>(
     body: (transaction: KvTransaction) => Result | Promise<Result>,
     options: TransactionOptions = NO_OPTIONS,
@@ -50,55 +54,47 @@ export class SubmittedWrites {
       return outcomes.every(changesState) ? { whenDone: Promise.resolve() } : undefined;
     };
     const attempt = <Value>(
-      run: (transaction: KvTransaction) => Value | Promise<Value>,
+      each: (transaction: KvTransaction) => Value | Promise<Value>,
       count: number,
-    ): ReturnType<typeof attemptOn<Value>> => attemptOn(this.#reader.snapshot(), run, count);
+    ): ReturnType<typeof attemptOn<Value>> => attemptOn(this.#reader.snapshot(), each, count);
     return runTransaction({ locks: this.#locks, attempt, submit }, body, options);
   }
 
-  /** As `KvEngine.increment`. */
+  /** Adds to a counter, and returns the sum. */
   async increment(key: BytesLike, by = 1, options: DurabilityOption = NO_OPTIONS): Promise<number> {
-    checkIncrement(by);
     return this.#run(key, incrementStep(by), options);
   }
 
-  /** As `KvEngine.update`. */
+  /** Replaces the value of a present key, and returns the new one. */
   async update(
     key: BytesLike,
     change: ValueChange,
     options: ExpiryOptions = NO_OPTIONS,
   ): Promise<Uint8Array> {
-    const expiresAt = expiryOf(options, this.#now);
-    const { durability } = options;
-    return this.#run(key, updateStep(changeOf(change), expiresAt), { durability });
+    return this.#run(key, updateStep(change, options, this.#now), { durability: options.durability });
   }
 
-  /** As `KvEngine.consume`. */
+  /** Deletes a key, and returns the entry that it had. */
   async consume(key: BytesLike, options: DurabilityOption = NO_OPTIONS): Promise<Entry | undefined> {
     return this.#run(key, consumeStep, options);
   }
 
   /**
-   * As `KvEngine.clear`, always in batches of up to 1,024: the maximum size of a batch depends on each store's
+   * Deletes the keys of a range, always in batches of up to 1,024: the maximum size of a batch depends on each store's
    * memory, and a batch that only one replica refuses would make that replica differ.
    */
   async clear(range?: RangeOptions, options: DurabilityOption = NO_OPTIONS): Promise<number> {
     checkSubmitOptions(options);
-    let count = 0;
-    for (const step of clearSteps(this.#reader.keys(range))) {
-      count += countRemoved(await this.#submitter.submitBatch(step, options));
-    }
-    return count;
+    const submit: SubmitDeletes = (deletes) => this.#submitter.submitBatch(deletes, options);
+    return run(clearInBatches(this.#reader.keys(range)[Symbol.iterator](), submit));
   }
 
-  #run<Result>(key: BytesLike, step: AtomicStep<Result>, options: DurabilityOption): Promise<Result> {
+  #run<Result>(key: BytesLike, step: AtomicStep<Result>, options: DurabilityOption): Awaitable<Result> {
     checkSubmitOptions(options);
-    const surroundings = {
-      getEntry: (bytes: Uint8Array) => this.#reader.getEntry(bytes),
-      submit: (command: Parameters<CommandSubmitter['submitBatch']>[0][number]) =>
-        this.#locks.behind(command.key, this.#submitter.submit(command, options)),
-      withLock: <Value>(attempt: () => Value): Value => attempt(),
+    const target: StepTarget = {
+      getEntry: (bytes) => this.#reader.getEntry(bytes),
+      submit: (command) => this.#locks.afterRelease(command.key, this.#submitter.submit(command, options)),
     };
-    return runStep(surroundings, keyBytes(key), step);
+    return runStep(target, keyBytes(key), step);
   }
 }

@@ -21,7 +21,7 @@ export interface UsedKeys {
 }
 
 export class KeyLocks {
-  readonly #later: (delayMs: number, task: () => void) => () => void;
+  readonly #startTimer: (delayMs: number, task: () => void) => () => void;
   /**
    * By key: `#queued` has the release of the lock that was requested last, `#held` that of the lock that is
    * held.
@@ -29,9 +29,9 @@ export class KeyLocks {
   readonly #queued = new Map<string, Promise<void>>();
   readonly #held = new Map<string, Promise<void>>();
 
-  /** `later` runs a task after a delay; its result cancels the task. */
-  constructor(later: (delayMs: number, task: () => void) => () => void = startTimer) {
-    this.#later = later;
+  /** `startTimer` runs a task after a delay; its result cancels the task. */
+  constructor(startTimer: (delayMs: number, task: () => void) => () => void = startRealTimer) {
+    this.#startTimer = startTimer;
   }
 
   /** Whether a transaction holds or waits for a lock on any key or range that `command` uses. */
@@ -57,7 +57,7 @@ export class KeyLocks {
       }
       resolve();
     };
-    const stopTimer = this.#later(LOCK_MS, release);
+    const stopTimer = this.#startTimer(LOCK_MS, release);
     return release;
   }
 
@@ -65,13 +65,13 @@ export class KeyLocks {
    * Settles as `write`, a write to `key`, does, but not before the lock that is now held on the key is
    * released.
    */
-  behind<Outcome>(key: Uint8Array, write: Promise<Outcome>): Promise<Outcome> {
+  afterRelease<Outcome>(key: Uint8Array, write: Promise<Outcome>): Promise<Outcome> {
     const released = this.#held.size === 0 ? undefined : this.#held.get(keyText(key));
     return released === undefined ? write : write.then((outcome) => released.then(() => outcome));
   }
 }
 
-function startTimer(delayMs: number, task: () => void): () => void {
+function startRealTimer(delayMs: number, task: () => void): () => void {
   const timer = setTimeout(task, delayMs);
   return () => clearTimeout(timer);
 }

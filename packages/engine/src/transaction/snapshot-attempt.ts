@@ -1,29 +1,12 @@
 /** Transactions of an engine: each attempt reads from a snapshot. */
-import {
-  ArgumentTypeError,
-  changesState,
-  errorCode,
-  type ApplyOutcome,
-  type BatchCommand,
-} from '@htkv/state';
+import { ArgumentTypeError, errorCode, type BatchCommand } from '@htkv/state';
 
+import { isPromise } from '../base/awaitable.ts';
 import { tooManyConflicts } from '../base/failure.ts';
 import type { KvSnapshot } from '../read/kv-reader.ts';
-import { isPromise } from '../read/read-with.ts';
-import type { KvTransaction, TransactionOptions } from './kv-transaction.ts';
-import { checkTransaction, type Attempted } from './run-transaction.ts';
+import type { KvTransaction } from './kv-transaction.ts';
+import type { Attempted } from './run-transaction.ts';
 import { Transaction } from './transaction.ts';
-
-export interface SyncSurroundings {
-  snapshot(): KvSnapshot;
-  submit(command: BatchCommand): readonly ApplyOutcome[];
-  /** Runs `step` while no other thread writes. */
-  alone<Result>(step: () => Result): Result;
-  /** Runs `step` under the writer lock. */
-  withLock<Result>(step: () => Result): Result;
-  /** Whether `view` still shows the current state. Requires the writer lock. */
-  isLatest(view: KvSnapshot): boolean;
-}
 
 /** The result of `body` and what it writes; undefined if what it has read was rolled back. */
 export async function attemptOn<Result>(
@@ -46,31 +29,22 @@ export async function attemptOn<Result>(
 }
 
 /**
- * Runs a transaction synchronously and while no other thread writes, so only writes that `body` makes outside
- * of its transaction can cause a conflict. Throws a `TypeError` if `body` returns a promise.
+ * Runs the attempts of a synchronous transaction. `commit` returns false, with nothing done, if something that the attempt has
+ * read was changed. Throws a `TypeError` if `body` returns a promise.
  */
-export function runTransactionSync<Result>(
-  surroundings: SyncSurroundings,
-  body: (transaction: KvTransaction) => Result,
-  options: TransactionOptions,
-): Result {
-  const attempts = checkTransaction(body, options);
-  return surroundings.alone(() => attemptSync(surroundings, body, attempts));
-}
-
-function attemptSync<Result>(
-  surroundings: SyncSurroundings,
+export function runTransactionSync<Result, View extends KvSnapshot>(
+  snapshot: () => View,
+  commit: (transaction: Transaction, view: View) => boolean,
   body: (transaction: KvTransaction) => Result,
   attempts: number,
 ): Result {
   for (let attempt = 1; attempt <= attempts; attempt += 1) {
-    const view = surroundings.snapshot();
+    const view = snapshot();
     const transaction = new Transaction(view, attempt);
     try {
       const result = body(transaction);
       requireNoPromise(result);
-      if (!transaction.hasWritten || surroundings.withLock(() => commit(surroundings, transaction, view)))
-        return result;
+      if (!transaction.hasWritten || commit(transaction, view)) return result;
     } catch (error) {
       if (!isRollback(error)) throw error;
     } finally {
@@ -79,15 +53,6 @@ function attemptSync<Result>(
     }
   }
   throw tooManyConflicts(attempts);
-}
-
-/**
- * Commits the writes of a transaction; false, with nothing done, if something that it has read was changed. Requires
- * the writer lock.
- */
-function commit(surroundings: SyncSurroundings, transaction: Transaction, view: KvSnapshot): boolean {
-  const command = transaction.command(surroundings.isLatest(view));
-  return command === undefined || surroundings.submit(command).every(changesState);
 }
 
 /** Writes that it has read were rolled back, which is treated like a change by another writer. */

@@ -15,10 +15,11 @@ import {
 } from '../input/write-options.ts';
 import type { RangeReader } from '../range/range-reader.ts';
 import { checkRangeNames, firstOf, type RangeOptions } from '../range/range.ts';
-import { checkFunction, isPromise } from '../read/read-with.ts';
+import { isPromise, whenReady } from '../base/awaitable.ts';
+import { checkFunction } from '../read/read-with.ts';
 import { checkStore } from '../store/check-store.ts';
 import type { KvStore } from '../store/kv-store.ts';
-import { MappedRange, mappedReader, whenThere } from '../store/mapped-range.ts';
+import { MappedRange, mappedReader } from '../store/mapped-range.ts';
 import type { Awaitable, StoreRange } from '../store/store-range.ts';
 import type { StoreTransaction } from '../store/store-transaction.ts';
 import type { SyncStore } from '../store/sync-store.ts';
@@ -105,7 +106,7 @@ export class EncodedStore<Store extends KvStore | SyncStore, Key, KeyRead, Value
 
   getEntry(key: Key): Read<Store, EncodedEntry<ValueRead> | undefined> {
     const found = this.#store.getEntry(this.#codec.key(key));
-    return whenThere(
+    return whenReady(
       found,
       (entry) => entry && { ...entry, value: this.#codec.decodeValue(entry.value) },
     ) as never;
@@ -115,7 +116,7 @@ export class EncodedStore<Store extends KvStore | SyncStore, Key, KeyRead, Value
     const store = this.#store;
     if (this.#readsText(store)) return [...eachOf(keys, 'keys', (key) => this.#get(store, key))] as never;
     const found = store.getMany(eachOf(keys, 'keys', (key) => this.#codec.key(key)));
-    return whenThere(found, (values) => values.map((value) => this.#decoded(value))) as never;
+    return whenReady(found, (values) => values.map((value) => this.#decoded(value))) as never;
   }
 
   has(key: Key): Read<Store, boolean> {

@@ -1,9 +1,10 @@
 /** A transaction of a store, as the transaction of a part of it. */
+import { whenReady } from '../base/awaitable.ts';
 import type { BytesLike } from '../input/key-bytes.ts';
 import { decodeText } from '../input/value-text.ts';
 import type { RangeOptions } from '../range/range.ts';
 import type { KeyPrefix } from '../store/key-prefix.ts';
-import { MappedRange, whenThere } from '../store/mapped-range.ts';
+import { MappedRange } from '../store/mapped-range.ts';
 import type { Awaitable, StoreRange } from '../store/store-range.ts';
 import type { StoreTransaction } from '../store/store-transaction.ts';
 import type { KvTransaction, TransactionPutOptions } from '../transaction/kv-transaction.ts';
@@ -29,7 +30,7 @@ export class PartTransaction implements StoreTransaction {
   getString(key: BytesLike): Awaitable<string | undefined> {
     const transaction = this.#transaction;
     if ('getString' in transaction) return (transaction as KvTransaction).getString(this.#keys.add(key));
-    return whenThere(this.get(key), (value) => value && decodeText(value));
+    return whenReady(this.get(key), (value) => value && decodeText(value));
   }
 
   has(key: BytesLike): Awaitable<boolean> {

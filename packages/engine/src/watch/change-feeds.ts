@@ -18,57 +18,55 @@ import { LogSource, type SourceOwner } from './log-source.ts';
 import { SourceStream } from './source-stream.ts';
 import { WaitingStreams } from './waiting-streams.ts';
 
-/** The engine to which the feeds belong. */
-export interface FeedOwner {
-  /** Throws `ENGINE_CLOSED`. */
+/** The lifetime of the engine to which the feeds belong. */
+interface Lifetime {
   requireOpen(): void;
-  /** False once the engine is closed, by this thread or by the one that opened the store. */
   isOpen(): boolean;
 }
 
 export class ChangeFeeds implements CommitLog {
   readonly #feed: LogFeed;
-  readonly #owner: FeedOwner;
+  readonly #lifetime: Lifetime;
   readonly #environment: Environment;
   readonly #sources: SourceOwner;
   readonly #space: 'system' | undefined;
 
   /** Of the system keys with `space`, else of those of users. */
-  constructor(feed: LogFeed, environment: Environment, owner: FeedOwner, space?: 'system') {
+  constructor(feed: LogFeed, environment: Environment, lifetime: Lifetime, space?: 'system') {
     this.#space = space;
     this.#feed = feed;
-    this.#owner = owner;
+    this.#lifetime = lifetime;
     this.#environment = environment;
-    const isOpen = (): boolean => owner.isOpen();
+    const isOpen = (): boolean => lifetime.isOpen();
     const waiting = new WaitingStreams(feed, environment.soon, isOpen, space);
     this.#sources = { signal: feed.signal, waiting, isOpen };
   }
 
   watch(options: WatchOptions = {}): Watch {
-    this.#owner.requireOpen();
+    this.#lifetime.requireOpen();
     const checked = checkWatch(options, () => this.#feed.bounds());
     return this.#stream<Change>({ ...checked, space: this.#space });
   }
 
   read(options: CommitLogOptions = {}): ChangeStream<CommittedChange> {
-    this.#owner.requireOpen();
+    this.#lifetime.requireOpen();
     const checked = checkRead(options, () => this.#feed.bounds());
     return this.#stream<CommittedChange>(checked);
   }
 
   source(options: SourceOptions): ChangeSource<CommittedChange> {
-    this.#owner.requireOpen();
+    this.#lifetime.requireOpen();
     const checked = checkSource(options, () => this.#feed.bounds());
     return new LogSource(this.#sources, this.#feed.open(checked), undefined);
   }
 
   get oldestSequence(): number {
-    this.#owner.requireOpen();
+    this.#lifetime.requireOpen();
     return this.#feed.bounds().oldest + 1;
   }
 
   get durableSequence(): number {
-    this.#owner.requireOpen();
+    this.#lifetime.requireOpen();
     return this.#feed.durable;
   }
 

@@ -183,22 +183,10 @@ test('every call of a closed engine says ENGINE_CLOSED', async () => {
     expect(await resultOf(call()), name).toBe('ENGINE_CLOSED');
   // The list is complete: a new call is added here.
   const others = ['close', 'closeSync', 'coldReads', 'readMarks', 'supports'];
-  const internal = new Set([
-    'constructor',
-    'withLock',
-    'alone',
-    'now',
-    'apply',
-    'commitBatch',
-    'applySync',
-    'requireOpen',
-    'isLatest',
-    'briefSnapshot',
-  ]);
   const names = new Set<string>();
   let prototype = SingleNodeEngine.prototype as object;
   for (; prototype !== Object.prototype; prototype = Object.getPrototypeOf(prototype) as object) {
-    for (const name of Object.getOwnPropertyNames(prototype)) if (!internal.has(name)) names.add(name);
+    for (const name of Object.getOwnPropertyNames(prototype)) if (name !== 'constructor') names.add(name);
   }
   expect([...names].toSorted()).toEqual(
     [...Object.keys(throwing), ...Object.keys(rejecting), ...others].toSorted(),

@@ -6,8 +6,9 @@ import { crc32 } from 'node:zlib';
 
 import type { SingleNodeEngine } from '@htkv/engine';
 import { SeededRandom } from '@htkv/storage/testing';
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 
+import { Committer } from '../../src/commit/committer.ts';
 import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
 
 type Entries = [key: string, value: Uint8Array][];
@@ -77,7 +78,8 @@ test.for(['one', 'two', 'three', 'four', 'five', 'six'])('seed %s: the files are
 test('nearly all puts and deletes of a loop only append', () => {
   const machine = new SimulatedMachine({ isManual: true });
   const engine = machine.open();
-  const settleNow = vi.spyOn(engine['writing'].committer, 'settleNow');
+  const settleNow = vi.spyOn(Committer.prototype, 'settleNow');
+  onTestFinished(() => settleNow.mockRestore());
   for (let count = 0; count < 1000; count += 1) {
     if (count % 10 === 9) engine.deleteSync(`${count % 300}`);
     else engine.putSync(`${count % 300}`, 'value');

@@ -1,0 +1,9 @@
+/** The names under which the declarations of the first release describe the calls of `SingleNodeEngine`. */
+import type { KvEngine } from '../store/kv-engine.ts';
+
+export interface ConvenientEngine extends KvEngine, AsyncDisposable {
+  close(): Promise<void>;
+  closeSync(): void;
+}
+
+export interface WritingEngine extends ConvenientEngine {}

@@ -1,0 +1,550 @@
+/**
+ * One key space of an engine, with all calls that read and write it. An engine has two, in the same log and the same commits: the
+ * keys of users, and the system keys, which packages keep beside them, each under its own name (`KvStore.system`).
+ *
+ * A writing call makes a command from its arguments, and applies it. A `*Sync` call returns when the write is visible, the others
+ * resolve when it has the requested durability. Calls that depend on what they change run under the writer lock.
+ */
+import {
+  changesState,
+  BEFORE_EVERY_EXPIRY,
+  systemPrefix,
+  type ApplyOutcome,
+  type BatchCommand,
+  type Command,
+  type Entry,
+  type SingleCommand,
+} from '@htkv/state';
+import type { LogStore } from '@htkv/storage';
+
+import { run, runAtOnce, type Awaitable, type Steps } from '../base/awaitable.ts';
+import type { Clock } from '../base/clock.ts';
+import type { Commit } from '../base/commit.ts';
+import type { Environment } from '../base/environment.ts';
+import { ReadMarks } from '../base/read-marks.ts';
+import type { Committer } from '../commit/committer.ts';
+import type { WritesLost } from '../commit/lost-writes.ts';
+import type { CheckedConfig } from '../config/store-config.ts';
+import type { ExpiryOptions, ValueChange } from '../input/atomic-options.ts';
+import {
+  pooledCommand,
+  type BatchInput,
+  type CommandInput,
+  type SingleInput,
+} from '../input/command-input.ts';
+import type { CommitOptions } from '../input/commit-options.ts';
+import { keyBytes, type BytesLike } from '../input/key-bytes.ts';
+import { allKeyBytes, type EntryInput } from '../input/many-input.ts';
+import { TextScratch } from '../input/text-scratch.ts';
+import { batchCommand, deleteCommand, putBatch, setCommand } from '../input/write-commands.ts';
+import {
+  checkSubmitOptions,
+  durabilityOf,
+  NO_OPTIONS,
+  type BatchOptions,
+  type DeleteOptions,
+  type DurabilityOption,
+  type PutOptions,
+} from '../input/write-options.ts';
+import { EntrySource, type ReadContext } from '../range/entry-source.ts';
+import { firstOf, type RangeOptions } from '../range/range.ts';
+import type { KvSnapshot } from '../read/kv-reader.ts';
+import { checkFunction, readWith } from '../read/read-with.ts';
+import { Reader } from '../read/reader.ts';
+import { Snapshot, type LeakedSnapshots } from '../read/snapshot.ts';
+import { commitCommand, commitWithReceipt } from '../store/commit-command.ts';
+import { KeyPrefix } from '../store/key-prefix.ts';
+import type { StoreSupport } from '../store/kv-store.ts';
+import type { SyncStore } from '../store/sync-store.ts';
+import {
+  consumeStep,
+  incrementStep,
+  runStep,
+  updateStep,
+  type AtomicStep,
+  type StepTarget,
+} from '../transaction/atomic-step.ts';
+import { clearAtOnce, clearInBatches, type SubmitDeletes } from '../transaction/clear.ts';
+import type { KeyLocks } from '../transaction/key-locks.ts';
+import type { KvTransaction, TransactionOptions } from '../transaction/kv-transaction.ts';
+import { checkTransaction, runTransaction, type Applied } from '../transaction/run-transaction.ts';
+import { attemptOn, runTransactionSync } from '../transaction/snapshot-attempt.ts';
+import type { Transaction } from '../transaction/transaction.ts';
+import { PartOfSyncStore } from '../views/part-of-sync-store.ts';
+import { ChangeFeeds } from '../watch/change-feeds.ts';
+import type { CommitLog, Watch, WatchOptions } from '../watch/change.ts';
+import type { Writes } from '../write/writes.ts';
+import type { Lifetime } from './lifetime.ts';
+
+/**
+ * Makes further commands from the result of a commit, such as a record of it. They are applied before any other write, and
+ * become durable with the commit unless a segment ends between the two, or the log in memory is full.
+ */
+export type FollowUp = (commit: Commit<number>) => readonly SingleInput[];
+
+/**
+ * What both key spaces of an engine share.
+ *
+ * @internal
+ */
+export interface EngineContext {
+  readonly config: CheckedConfig;
+  readonly environment: Environment;
+  readonly store: LogStore;
+  readonly clock: Clock;
+  readonly lifetime: Lifetime;
+  readonly writes: Writes;
+  readonly committer: Committer;
+  readonly locks: KeyLocks;
+  readonly leaks: LeakedSnapshots;
+  /** In an attached thread, the read marks of the thread that opened the engine. */
+  readonly marks: ReadMarks | undefined;
+}
+
+type WriteCalls = Pick<Writes, 'single' | 'batch' | 'commit' | 'settle' | 'settled'>;
+
+export class KeySpace extends Reader implements SyncStore {
+  readonly #engine: EngineContext;
+  readonly #source: EntrySource;
+  readonly #reads: ReadContext;
+  readonly #writes: WriteCalls;
+  readonly #feeds: ChangeFeeds;
+  /** Apart from that of reads: the configured clock may read in the middle of a write. */
+  readonly #scratch = new TextScratch();
+  #system: KeySpace | undefined;
+
+  /** @internal */
+  constructor(engine: EngineContext, isSystem = false) {
+    const { store, clock, lifetime, writes, environment } = engine;
+    const keys = isSystem ? store.system : store;
+    const source = new EntrySource({ keys, clock, lifetime, scratch: new TextScratch() });
+    super(source);
+    this.marks = engine.marks;
+    this.#engine = engine;
+    this.#source = source;
+    this.#reads = source.context;
+    this.#writes = isSystem ? systemWrites(writes) : writes;
+    this.#feeds = new ChangeFeeds(store.feed, environment, lifetime, isSystem ? 'system' : undefined);
+    if (isSystem) this.#system = this;
+  }
+
+  get supports(): StoreSupport {
+    const { readOnly, follower, ordered } = this.#engine.config;
+    return {
+      writes: !readOnly && !follower,
+      ranges: ordered,
+      watch: true,
+      synchronous: true,
+      systemKeys: true,
+      receipts: true,
+    };
+  }
+
+  /** The system keys of the package with this name, as a store of their own; see `KvStore.system`. */
+  system(name: string): SyncStore {
+    this.#source.requireOpen();
+    this.#system ??= new KeySpace(this.#engine, true);
+    return new PartOfSyncStore(this.#system, new KeyPrefix(systemPrefix(name), 's'));
+  }
+
+  get size(): number {
+    this.#source.requireOpen();
+    const { keys, clock } = this.#reads;
+    const now = clock.now();
+    const size = keys.liveKeys(now);
+    if (size < keys.liveKeys(BEFORE_EVERY_EXPIRY)) keys.noteTime(now);
+    return size;
+  }
+
+  /** How many reads of this thread went to a file since it opened the store. */
+  get coldReads(): number {
+    return this.#reads.keys.view.coldReads;
+  }
+
+  /** The marks that reads of single values leave, in every thread, by the {@link hashOf} their keys. For a tier. */
+  readMarks(): ReadMarks {
+    return (this.marks ??= ReadMarks.forKeys(this.#reads.keys.liveKeys(BEFORE_EVERY_EXPIRY)));
+  }
+
+  /** A number for `key` with 32 bits, the same as long as the store exists. */
+  hashOf(key: BytesLike): number {
+    this.#source.requireOpen();
+    return this.#reads.keys.view.hashOf(keyBytes(key));
+  }
+
+  override getMany(keys: Iterable<BytesLike>): (Uint8Array | undefined)[] {
+    this.#source.requireOpen();
+    const { many, view } = this.#reads.keys;
+    const all = allKeyBytes(keys);
+    const values = many.values(all, this.#source.hasExpired);
+    const { marks } = this;
+    if (marks !== undefined && marks.stamp !== 0) for (const key of all) marks.note(view.hashOf(key));
+    return values;
+  }
+
+  snapshot(): KvSnapshot {
+    return new Snapshot(this.#reads, this.#engine.leaks);
+  }
+
+  readWith<Result>(read: (view: KvSnapshot) => Result): Result {
+    checkFunction(read, 'read');
+    return readWith(new Snapshot(this.#reads), read);
+  }
+
+  watch(options?: WatchOptions): Watch {
+    return this.#feeds.watch(options);
+  }
+
+  get commitLog(): CommitLog {
+    return this.#feeds;
+  }
+
+  latestSequence(): number {
+    this.#source.requireOpen();
+    return this.#engine.store.progress.appliedSequence;
+  }
+
+  latestVersion(): number {
+    this.#source.requireOpen();
+    this.#engine.store.refresh();
+    return this.#engine.store.progress.highestVersion;
+  }
+
+  /**
+   * Calls `listener` when writes were lost that had been visible: a full device rolls back what was not durable yet. Returns a
+   * function that removes the listener. Lost writes that are awaited reject as well.
+   */
+  onWritesLost(listener: (lost: WritesLost) => void): () => void {
+    this.#source.requireOpen();
+    checkFunction(listener, 'listener');
+    const { listeners } = this.#engine.committer.lost;
+    const own = (lost: WritesLost): void => listener(lost);
+    listeners.add(own);
+    return () => void listeners.delete(own);
+  }
+
+  async put(key: BytesLike, value: BytesLike, options: PutOptions = NO_OPTIONS): Promise<ApplyOutcome> {
+    const command = this.#setCommand(key, value, options);
+    const outcome = this.#writes.single(command);
+    await this.#whenDone(options, command.key);
+    return outcome;
+  }
+
+  async delete(key: BytesLike, options: DeleteOptions = NO_OPTIONS): Promise<ApplyOutcome> {
+    const command = deleteCommand(this.#scratch.key(key), options);
+    const outcome = this.#writes.single(command);
+    await this.#whenDone(options, command.key);
+    return outcome;
+  }
+
+  submit(command: SingleInput, options?: DurabilityOption): Promise<ApplyOutcome>;
+  submit(command: BatchInput, options?: DurabilityOption): Promise<readonly ApplyOutcome[]>;
+  submit(command: CommandInput, options?: DurabilityOption): Promise<ApplyOutcome | readonly ApplyOutcome[]>;
+  async submit(
+    command: CommandInput,
+    options: DurabilityOption = NO_OPTIONS,
+  ): Promise<ApplyOutcome | readonly ApplyOutcome[]> {
+    checkSubmitOptions(options);
+    const checked = pooledCommand(command);
+    const outcome = this.#apply(checked);
+    await this.#whenDone(options, checked.type === 'batch' ? undefined : checked.key);
+    return outcome;
+  }
+
+  async submitBatch(
+    commands: readonly SingleInput[],
+    options: BatchOptions = NO_OPTIONS,
+  ): Promise<readonly ApplyOutcome[]> {
+    const outcomes = this.#writes.batch(batchCommand(commands, options));
+    await this.#whenDone(options);
+    return outcomes;
+  }
+
+  /**
+   * Applies sets and deletes as one atomic unit, and reports what `submitBatch` does not: whether anything was applied, which
+   * keys were present, the versions that were written, and the position in the commit order.
+   */
+  async commit(
+    commands: readonly SingleInput[],
+    options: CommitOptions = NO_OPTIONS,
+    followUp?: FollowUp,
+  ): Promise<Commit<number>> {
+    const result = this.#commit(commands, options, followUp);
+    await this.#whenDone(options);
+    return result;
+  }
+
+  /** The synchronous {@link commit}: it returns when the writes are visible. */
+  commitSync(
+    commands: readonly SingleInput[],
+    options: CommitOptions = NO_OPTIONS,
+    followUp?: FollowUp,
+  ): Commit<number> {
+    const result = this.#commit(commands, options, followUp);
+    this.#writes.settle(options.durability ?? 'memory');
+    return result;
+  }
+
+  async putMany(
+    entries: Iterable<EntryInput>,
+    options: ExpiryOptions = NO_OPTIONS,
+  ): Promise<readonly ApplyOutcome[]> {
+    const outcomes = this.#writes.batch(putBatch(entries, options, this.#engine.clock));
+    await this.#whenDone(options);
+    return outcomes;
+  }
+
+  putSync(key: BytesLike, value: BytesLike, options: PutOptions = NO_OPTIONS): ApplyOutcome {
+    const outcome = this.#writes.single(this.#setCommand(key, value, options));
+    this.#writes.settle(options.durability ?? 'memory');
+    return outcome;
+  }
+
+  putManySync(entries: Iterable<EntryInput>, options: ExpiryOptions = NO_OPTIONS): readonly ApplyOutcome[] {
+    return this.#batchSync(putBatch(entries, options, this.#engine.clock), options);
+  }
+
+  deleteSync(key: BytesLike, options: DeleteOptions = NO_OPTIONS): ApplyOutcome {
+    const outcome = this.#writes.single(deleteCommand(this.#scratch.key(key), options));
+    this.#writes.settle(options.durability ?? 'memory');
+    return outcome;
+  }
+
+  submitSync(command: SingleInput, options?: DurabilityOption): ApplyOutcome;
+  submitSync(command: BatchInput, options?: DurabilityOption): readonly ApplyOutcome[];
+  submitSync(command: CommandInput, options?: DurabilityOption): ApplyOutcome | readonly ApplyOutcome[];
+  submitSync(
+    command: CommandInput,
+    options: DurabilityOption = NO_OPTIONS,
+  ): ApplyOutcome | readonly ApplyOutcome[] {
+    checkSubmitOptions(options);
+    const outcome = this.#apply(pooledCommand(command));
+    this.#writes.settle(options.durability ?? 'memory');
+    return outcome;
+  }
+
+  submitBatchSync(
+    commands: readonly SingleInput[],
+    options: BatchOptions = NO_OPTIONS,
+  ): readonly ApplyOutcome[] {
+    return this.#batchSync(batchCommand(commands, options), options);
+  }
+
+  async transaction<Result>(
+    body: (transaction: KvTransaction) => Result | Promise<Result>,
+    options: TransactionOptions = NO_OPTIONS,
+  ): Promise<Result> {
+    const { locks, lifetime } = this.#engine;
+    const attempt = <Value>(each: (transaction: KvTransaction) => Value | Promise<Value>, count: number) =>
+      attemptOn(new Snapshot(this.#reads), each, count);
+    const submit = (command: BatchCommand): Applied | undefined =>
+      this.#writes.batch(command).every(changesState) ? { whenDone: this.#whenDone(options) } : undefined;
+    return lifetime.track(runTransaction({ locks, attempt, submit }, body, options));
+  }
+
+  /** No other thread writes while `body` runs, so only writes that it makes outside of its transaction can cause a conflict. */
+  transactionSync<Result>(
+    body: (transaction: KvTransaction) => Result,
+    options: TransactionOptions = NO_OPTIONS,
+  ): Result {
+    const { store, writes } = this.#engine;
+    const attempts = checkTransaction(body, options);
+    const commit = (transaction: Transaction, view: Snapshot): boolean =>
+      this.#withLock(() => {
+        const command = transaction.command(view.isLatest(store.progress.lastSequence));
+        return command === undefined || this.#batchSync(command, options).every(changesState);
+      });
+    const runAttempts = (): Result =>
+      runTransactionSync(() => new Snapshot(this.#reads), commit, body, attempts);
+    return writes.isShared ? this.#withLock(runAttempts) : runAttempts();
+  }
+
+  async increment(key: BytesLike, by = 1, options: DurabilityOption = NO_OPTIONS): Promise<number> {
+    return this.#run(key, incrementStep(by), options);
+  }
+
+  incrementSync(key: BytesLike, by = 1, options: DurabilityOption = NO_OPTIONS): number {
+    return this.#runSync(key, incrementStep(by), options);
+  }
+
+  async update(
+    key: BytesLike,
+    change: ValueChange,
+    options: ExpiryOptions = NO_OPTIONS,
+  ): Promise<Uint8Array> {
+    const step = updateStep(change, options, () => this.#engine.clock.now());
+    return this.#run(key, step, durabilityOf(options));
+  }
+
+  updateSync(key: BytesLike, change: ValueChange, options: ExpiryOptions = NO_OPTIONS): Uint8Array {
+    const step = updateStep(change, options, () => this.#engine.clock.now());
+    return this.#runSync(key, step, durabilityOf(options));
+  }
+
+  async consume(key: BytesLike, options: DurabilityOption = NO_OPTIONS): Promise<Entry | undefined> {
+    return this.#run(key, consumeStep, options);
+  }
+
+  consumeSync(key: BytesLike, options: DurabilityOption = NO_OPTIONS): Entry | undefined {
+    return this.#runSync(key, consumeStep, options);
+  }
+
+  /**
+   * Deletes the first entry of a range, or with `reverse` the last, and returns it; undefined if the range is empty. It is atomic:
+   * of the callers in all threads, one gets each entry.
+   */
+  async consumeFirst(
+    range?: RangeOptions,
+    options: DurabilityOption = NO_OPTIONS,
+  ): Promise<[key: Uint8Array, entry: Entry] | undefined> {
+    const taken = this.#takeFirst(range, options, (key) => this.delete(key, options));
+    await taken?.outcome;
+    return taken?.first;
+  }
+
+  /** The synchronous {@link consumeFirst}: it returns when the delete is visible. */
+  consumeFirstSync(
+    range?: RangeOptions,
+    options: DurabilityOption = NO_OPTIONS,
+  ): [key: Uint8Array, entry: Entry] | undefined {
+    return this.#takeFirst(range, options, (key) => this.deleteSync(key, options))?.first;
+  }
+
+  async clear(range?: RangeOptions, options: DurabilityOption = NO_OPTIONS): Promise<number> {
+    checkSubmitOptions(options);
+    const steps = this.#clear(range, (deletes) => this.submitBatch(deletes, options));
+    return this.#engine.lifetime.track(run(steps));
+  }
+
+  clearSync(range?: RangeOptions, options: DurabilityOption = NO_OPTIONS): number {
+    checkSubmitOptions(options);
+    return runAtOnce(this.#clear(range, (deletes) => this.submitBatchSync(deletes, options)));
+  }
+
+  /** Does nothing: a key space stays open as long as its engine. */
+  async close(): Promise<void> {}
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  #setCommand(key: BytesLike, value: BytesLike, options: PutOptions): SingleCommand {
+    return setCommand(this.#engine.clock, this.#scratch.key(key), this.#scratch.value(value), options);
+  }
+
+  #commit(
+    commands: readonly SingleInput[],
+    options: CommitOptions,
+    followUp: FollowUp | undefined,
+  ): Commit<number> {
+    const writes = this.#writes;
+    const command = commitWithReceipt(commands, options);
+    if (followUp === undefined) return writes.commit(command);
+    checkFunction(followUp, 'followUp');
+    return this.#withLock(() => {
+      const result = writes.commit(command, true);
+      try {
+        writes.commit(commitCommand(followUp(result), NO_OPTIONS));
+      } catch (error) {
+        // The first commit stays, and has to become durable.
+        writes.settle('memory');
+        throw error;
+      }
+      return result;
+    });
+  }
+
+  #apply(command: Command): ApplyOutcome | readonly ApplyOutcome[] {
+    const writes = this.#writes;
+    return command.type === 'batch' ? writes.batch(command) : writes.single(command);
+  }
+
+  #batchSync(command: BatchCommand, options: DurabilityOption): readonly ApplyOutcome[] {
+    const outcomes = this.#writes.batch(command);
+    this.#writes.settle(options.durability ?? 'memory');
+    return outcomes;
+  }
+
+  /** Resolves when the write has the requested durability, and no transaction holds a lock on `key`. */
+  #whenDone(
+    { durability = this.#engine.config.durability }: DurabilityOption,
+    key?: Uint8Array,
+  ): Promise<void> {
+    const done = this.#writes.settled(durability);
+    return key === undefined ? done : this.#engine.locks.afterRelease(key, done);
+  }
+
+  /** Reads the first entry of a range and deletes it under one hold of the writer lock. */
+  #takeFirst<Outcome>(
+    range: RangeOptions | undefined,
+    options: DurabilityOption,
+    remove: (key: Uint8Array) => Outcome,
+  ): { readonly first: [key: Uint8Array, entry: Entry]; readonly outcome: Outcome } | undefined {
+    if (options !== NO_OPTIONS) checkSubmitOptions(options);
+    const entries = this.fullEntries(firstOf(range));
+    return this.#withLock(() => {
+      const first = entries.toArray()[0];
+      return first && { first, outcome: remove(first[0]) };
+    });
+  }
+
+  *#clear(range: RangeOptions | undefined, submit: SubmitDeletes): Steps<number> {
+    const keys = (): Iterable<Uint8Array> => this.keys(range);
+    const count = yield* clearAtOnce(keys, submit, (step) => this.#withLock(step));
+    return count ?? (yield* clearInBatches(keys()[Symbol.iterator](), submit));
+  }
+
+  #run<Result>(key: BytesLike, step: AtomicStep<Result>, options: DurabilityOption): Promise<Result> {
+    const result = this.#runStep(key, step, options, (command) => this.submit(command, options));
+    return this.#engine.lifetime.track(Promise.resolve(result));
+  }
+
+  #runSync<Result>(key: BytesLike, step: AtomicStep<Result>, options: DurabilityOption): Result {
+    return this.#runStep(key, step, options, (command) => this.submitSync(command, options)) as Result;
+  }
+
+  #runStep<Result>(
+    key: BytesLike,
+    step: AtomicStep<Result>,
+    options: DurabilityOption,
+    submit: StepTarget['submit'],
+  ): Awaitable<Result> {
+    checkSubmitOptions(options);
+    const target: StepTarget = {
+      getEntry: (bytes) => this.getEntry(bytes),
+      submit,
+      withLock: (attempt) => this.#withLock(attempt),
+    };
+    return runStep(target, keyBytes(key), step);
+  }
+
+  #withLock<Result>(step: () => Result): Result {
+    this.#source.requireOpen();
+    return this.#engine.store.withLock(step);
+  }
+}
+
+/** The same calls, for commands whose keys are system keys. */
+function systemWrites(writes: WriteCalls): WriteCalls {
+  return {
+    single: (command) => writes.single(marked(command)),
+    batch: (batch) => writes.batch(markedBatch(batch)),
+    commit: (batch, isFollowed) => writes.commit(markedBatch(batch), isFollowed),
+    settle: (level) => writes.settle(level),
+    settled: (level) => writes.settled(level),
+  };
+}
+
+function marked<Item extends object>(item: Item): Item & { readonly system: true } {
+  return { ...item, system: true };
+}
+
+function markedBatch(batch: BatchCommand): BatchCommand {
+  const { commands, conditions, ranges } = batch;
+  return {
+    ...batch,
+    commands: commands.map((command): SingleCommand => marked(command)),
+    conditions: conditions?.map(marked),
+    ranges: ranges?.map(marked),
+  };
+}

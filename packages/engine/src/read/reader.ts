@@ -1,0 +1,136 @@
+/** All reading calls, for the current state of an engine and for a snapshot alike. A read takes no lock. */
+import type { Entry } from '@htkv/state';
+import type { EntryHead, EntryParts } from '@htkv/storage';
+
+import { entryOf, heldEntryOf, valueOf } from '../base/entry-of.ts';
+import type { ReadMarks } from '../base/read-marks.ts';
+import { checkTarget, keyBytes, type BytesLike } from '../input/key-bytes.ts';
+import { allKeyBytes } from '../input/many-input.ts';
+import { EntryRangeReader, type ToItem } from '../range/entry-range-reader.ts';
+import type { EntrySource, ReadContext } from '../range/entry-source.ts';
+import type { RangeReader } from '../range/range-reader.ts';
+import { checkRange, type RangeOptions } from '../range/range.ts';
+
+export class Reader {
+  readonly #source: EntrySource;
+  readonly #context: ReadContext;
+  /** Where reads of single values are recorded, once a tier has asked for that. */
+  protected marks: ReadMarks | undefined;
+
+  /** @internal */
+  constructor(source: EntrySource) {
+    this.#source = source;
+    this.#context = source.context;
+  }
+
+  get(key: BytesLike): Uint8Array | undefined {
+    const source = this.#source;
+    source.requireOpen();
+    const value = source.records.value(this.#context.scratch.key(key), source.hasExpired);
+    if (this.marks !== undefined) this.marks.note(this.#context.keys.view.lastHash);
+    return value;
+  }
+
+  getString(key: BytesLike): string | undefined {
+    const source = this.#source;
+    source.requireOpen();
+    const text = source.records.text(this.#context.scratch.key(key), source.hasExpired);
+    if (this.marks !== undefined) this.marks.note(this.#context.keys.view.lastHash);
+    return text;
+  }
+
+  getInto(key: BytesLike, target: Uint8Array, offset = 0): number | undefined {
+    const source = this.#source;
+    source.requireOpen();
+    checkTarget(target, offset);
+    const length = source.records.valueInto(
+      this.#context.scratch.key(key),
+      source.hasExpired,
+      target,
+      offset,
+    );
+    this.marks?.note(this.#context.keys.view.lastHash);
+    return length < 0 ? undefined : length;
+  }
+
+  getMany(keys: Iterable<BytesLike>): (Uint8Array | undefined)[] {
+    return allKeyBytes(keys).map((key) => this.get(key));
+  }
+
+  has(key: BytesLike): boolean {
+    this.#source.requireOpen();
+    return this.#source.liveHeader(this.#context.scratch.key(key)) !== undefined;
+  }
+
+  /** Whether each of `keys` is present, in their order; each is looked up at a moment of its own. */
+  hasMany(keys: Iterable<BytesLike>): boolean[] {
+    this.#source.requireOpen();
+    return allKeyBytes(keys).map((key) => this.#source.liveHeader(key) !== undefined);
+  }
+
+  getEntry(key: BytesLike): Entry | undefined {
+    this.#source.requireOpen();
+    const found = this.#source.liveEntry(this.#context.scratch.key(key));
+    if (found === undefined) return undefined;
+    const entry = entryOf(found, found.value);
+    this.marks?.note(this.#context.keys.view.lastHash);
+    return entry;
+  }
+
+  /**
+   * The entry as it is stored locally, for a tier: where the value was offloaded, the entry has the tier's pointer instead, and
+   * `outside`.
+   */
+  getHeld(key: BytesLike): Entry | undefined {
+    this.#source.requireOpen();
+    const found = this.#source.liveEntry(keyBytes(key));
+    return found === undefined ? undefined : heldEntryOf(found, found.value);
+  }
+
+  getPrefix(prefix: BytesLike): [key: Uint8Array, value: Uint8Array][] {
+    return this.entries({ prefix: keyBytes(prefix, 'prefix') }).toArray();
+  }
+
+  entries(range?: RangeOptions): RangeReader<[key: Uint8Array, value: Uint8Array]> {
+    return this.#range(range, { values: true }, (key, value, header) => [key, valueOf(header, value)]);
+  }
+
+  keys(range?: RangeOptions): RangeReader<Uint8Array> {
+    return this.#range(range, { values: false }, (key) => key);
+  }
+
+  values(range?: RangeOptions): RangeReader<Uint8Array> {
+    return this.#range(range, { values: true }, (_, value, header) => valueOf(header, value));
+  }
+
+  /** Keys and versions of a range; values are not read. */
+  versions(range?: RangeOptions): RangeReader<[key: Uint8Array, version: number]> {
+    return this.#range(range, { values: false, heads: true }, (key, _, { version }) => [key, version]);
+  }
+
+  /** Keys and headers of a range: all fields of each entry but its value. */
+  heads(range?: RangeOptions): RangeReader<[key: Uint8Array, head: EntryHead]> {
+    return this.#range(range, { values: false, heads: true }, (key, _, header) => [key, header]);
+  }
+
+  /** Entries of a range with version, timestamp and expiry time, as {@link getEntry} returns them. */
+  fullEntries(range?: RangeOptions): RangeReader<[key: Uint8Array, entry: Entry]> {
+    const wanted = { values: true, heads: true };
+    return this.#range(range, wanted, (key, value, header) => [key, entryOf(header, value)]);
+  }
+
+  /** Entries of a range, as {@link getHeld} returns them. */
+  heldEntries(range?: RangeOptions): RangeReader<[key: Uint8Array, entry: Entry]> {
+    const wanted = { values: true, heads: true };
+    return this.#range(range, wanted, (key, value, header) => [key, heldEntryOf(header, value)]);
+  }
+
+  count(range?: RangeOptions): number {
+    return this.keys(range).count();
+  }
+
+  #range<Item>(range: RangeOptions | undefined, wanted: EntryParts, toItem: ToItem<Item>): RangeReader<Item> {
+    this.#source.requireOpen();
+    return new EntryRangeReader(this.#source, checkRange(range), wanted, toItem);
+  }
+}

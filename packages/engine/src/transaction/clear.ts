@@ -1,0 +1,80 @@
+/**
+ * Clears a range: as one atomic unit if it is small enough, else in batches that are atomic each. There is no
+ * command for a range. Each key has a delete of its own, so every replica decides alike, in the same order and
+ * from the same state.
+ */
+import { errorCode, type ApplyOutcome, type DeleteCommand } from '@htkv/state';
+
+import { isPromise, wait, type Awaitable, type Steps } from '../base/awaitable.ts';
+
+/** Maximum number of keys in one unit: about half a second under the writer lock. */
+const KEYS_AT_ONCE = 262_144;
+/**
+ * Size limits of one of several batches: small enough for the least memory, large enough to make a commit
+ * worthwhile.
+ */
+const KEYS_PER_BATCH = 1024;
+const BYTES_PER_BATCH = 256 * 1024;
+
+/** Applies deletes as one atomic unit. */
+export type SubmitDeletes = (deletes: readonly DeleteCommand[]) => Awaitable<readonly ApplyOutcome[]>;
+
+/**
+ * Reads `keys` and deletes them as one unit, under one hold of the writer lock, and returns the number of removed ones.
+ * Undefined, with nothing done, if they are too many for one unit.
+ */
+export function* clearAtOnce(
+  keys: () => Iterable<Uint8Array>,
+  submit: SubmitDeletes,
+  withLock: <Result>(step: () => Result) => Result,
+): Steps<number | undefined> {
+  const submitAll = (): ReturnType<SubmitDeletes> | undefined => {
+    const deletes: DeleteCommand[] = [];
+    for (const key of keys()) {
+      if (deletes.length === KEYS_AT_ONCE) return undefined;
+      deletes.push({ type: 'delete', key, ifPresent: true });
+    }
+    return deletes.length === 0 ? [] : submit(deletes);
+  };
+  try {
+    const outcomes = yield* wait(withLock(submitAll));
+    return outcomes && countRemoved(outcomes);
+  } catch (error) {
+    if (errorCode(error) === 'STORAGE_BATCH_TOO_LARGE') return undefined;
+    throw error;
+  }
+}
+
+/**
+ * Deletes `keys` in batches, and returns the number of removed ones. Keys may be added in the meantime, and a key that is absent
+ * by then is skipped. A batch ends when its keys have `bytesMax` together.
+ */
+export function* clearInBatches(
+  keys: Iterator<Uint8Array> | AsyncIterator<Uint8Array>,
+  submit: SubmitDeletes,
+  bytesMax: number = BYTES_PER_BATCH,
+): Steps<number> {
+  let count = 0;
+  let isDone = false;
+  try {
+    while (!isDone) {
+      const deletes: DeleteCommand[] = [];
+      for (let bytes = 0; deletes.length < KEYS_PER_BATCH && bytes < bytesMax;) {
+        const pending = keys.next();
+        const next = isPromise(pending) ? yield* wait(pending) : pending;
+        isDone = next.done === true;
+        if (next.done === true) break;
+        deletes.push({ type: 'delete', key: next.value, ifPresent: true });
+        bytes += next.value.length;
+      }
+      if (deletes.length > 0) count += countRemoved(yield* wait(submit(deletes)));
+    }
+  } finally {
+    if (!isDone) yield keys.return?.();
+  }
+  return count;
+}
+
+function countRemoved(outcomes: readonly ApplyOutcome[]): number {
+  return outcomes.reduce((count, outcome) => (outcome === 'removed' ? count + 1 : count), 0);
+}

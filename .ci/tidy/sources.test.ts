@@ -52,8 +52,7 @@ const UNSORTED = [
   //
   'packages/server',
   //
-  'packages/storage',
-  //
+
   'packages/tiering',
 ];
 /** A package of at most this many files needs no folders. */

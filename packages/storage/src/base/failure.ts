@@ -120,3 +120,35 @@ export function isNoSpaceFailure(error: unknown): boolean {
 export function isRefusal(error: unknown): error is CodedError {
   return error instanceof CodedError && (isNoSpaceFailure(error) || isBeforeWriting(error));
 }
+
+/** There is no store in the directory. */
+export function storeMissing(directory: string, cause?: unknown): CodedError {
+  return new CodedError('STORAGE_NOT_FOUND', `there is no store in ${directory}`, {
+    details: { path: directory },
+    cause,
+  });
+}
+
+export function storeExists(directory: string): CodedError {
+  return new CodedError('STORAGE_EXISTS', `there is a store in ${directory} already`, {
+    details: { path: directory },
+  });
+}
+
+/** The store was being filled, and holds only part of its data. */
+export function storeIncomplete(directory: string): CodedError {
+  return new CodedError(
+    'STORAGE_INCOMPLETE',
+    `the store in ${directory} holds only a part of the snapshot that it is filled from`,
+    { details: { path: directory } },
+  );
+}
+
+/** A store that is to be filled was written to before. */
+export function storeNotEmpty(directory: string, lastSequence: number): CodedError {
+  return new CodedError(
+    'STORAGE_NOT_EMPTY',
+    `expected the store in ${directory} to be one that was never written to, found ${lastSequence} writes`,
+    { details: { path: directory, lastSequence } },
+  );
+}

@@ -5,9 +5,8 @@
 import { CodedError } from '@htkv/base';
 
 import { keysSet } from '../index/expiry/key-counts.ts';
-import type { KeyIndex } from '../index/key-index.ts';
+import type { IndexContext } from '../index/index-context.ts';
 import type { OrderReader } from '../index/ordered/order-reader.ts';
-import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
 import { damageOf, type Damage } from './verify-report.ts';
 
@@ -38,11 +37,11 @@ export function* checkSavedOrder(
  * show would be the only fault that no read reports. An index that differs is built again. Yields after each step; says nothing if keys come and go all the
  * time.
  */
-export function* checkOrder(
-  index: KeyIndex,
-  control: ControlBlock,
-  withLock: <Result>(step: () => Result) => Result,
-): Generator<void, Pick<Damage, 'expected' | 'actual'> | undefined, undefined> {
+export function* checkOrder({
+  index,
+  control,
+  session,
+}: IndexContext): Generator<void, Pick<Damage, 'expected' | 'actual'> | undefined, undefined> {
   for (let count = 0; count < COUNTS_MAX && index.ordered.bytes > 0; count += 1) {
     const changes = control.peek(Field.keyChanges);
     let after: Uint8Array | undefined;
@@ -50,7 +49,7 @@ export function* checkOrder(
     let unknown = 0;
     for (;;) {
       const range = { lower: after, lowerInclusive: false, upper: undefined, upperInclusive: true };
-      const keys = withLock(() => {
+      const keys = session.run(() => {
         const listed = index.ordered.list(range, false, KEYS_PER_STEP, Number.POSITIVE_INFINITY).toArray();
         unknown += listed.length - index.countKnown(listed);
         return listed;
@@ -60,12 +59,12 @@ export function* checkOrder(
       yield;
       if (keys.length < KEYS_PER_STEP) break;
     }
-    const expected = withLock(() =>
+    const expected = session.run(() =>
       control.get(Field.keyChanges) === changes ? keysSet(control, undefined) : undefined,
     );
     if (expected === undefined) continue;
     if (expected === found && unknown === 0) return undefined;
-    withLock(() => index.ordered.forget());
+    session.run(() => index.ordered.forget());
     const more = unknown === 0 ? '' : `, ${unknown} of which do not exist`;
     return { expected: `${expected} keys in order`, actual: `${found}${more}` };
   }

@@ -2,10 +2,10 @@
  * Computes how much of each segment is still needed: live records, deletes, and replaced records. Reads the
  * whole log, and keeps every key in memory meanwhile.
  */
+import { storeMissing } from '../base/failure.ts';
 import type { Manifest } from '../format/manifest.ts';
 import { RecordType } from '../format/record.ts';
 import type { FileSystem } from '../fs/file-system.ts';
-import { storeMissing } from '../store-options.ts';
 import { readSegment, recordsOf } from './segment-reading.ts';
 import { STATE_NAMES, surveyStore } from './store-survey.ts';
 

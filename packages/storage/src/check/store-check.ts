@@ -8,10 +8,13 @@
  */
 import { CodedError } from '@htkv/base';
 
-import { Field } from '../threads/store-fields.ts';
 import { storeFileName } from '../format/file-names.ts';
 import { decodeManifest } from '../format/manifest.ts';
-import type { StoreParts } from '../store-parts.ts';
+import type { IndexContext } from '../index/index-context.ts';
+import { OrderReader } from '../index/ordered/order-reader.ts';
+import { Field } from '../threads/store-fields.ts';
+import { checkCheckpoint } from './check-checkpoint.ts';
+import { checkOrder, checkSavedOrder } from './check-order.ts';
 import {
   checkSegment,
   extentsOf,
@@ -20,11 +23,8 @@ import {
   type SeparatedValueSeen,
 } from './check-segment.ts';
 import { checkValue } from './check-value.ts';
-import { checkCheckpoint } from './check-checkpoint.ts';
-import { checkOrder, checkSavedOrder } from './check-order.ts';
 import { CheckedFile, isMissing, type CheckPlace } from './checked-file.ts';
 import type { CheckedRecord } from './page-check.ts';
-import { OrderReader } from '../index/ordered/order-reader.ts';
 import {
   damageAt,
   type Damage,
@@ -36,12 +36,9 @@ import {
 /** Beyond this number, findings are only counted. */
 const FINDINGS_MAX = 1000;
 
-/** Runs a step under the writer lock. */
-type WithLock = <Result>(step: () => Result) => Result;
-
 export class StoreCheck {
-  readonly #parts: StoreParts;
-  readonly #withLock: WithLock;
+  readonly #context: IndexContext;
+
   readonly #steps: Generator<VerifyProgress, void, undefined>;
   #filesChecked = 0;
   #bytesChecked = 0;
@@ -50,9 +47,9 @@ export class StoreCheck {
   readonly #damages: Damage[] = [];
   #report: VerifyReport | undefined;
 
-  constructor(parts: StoreParts, withLock: WithLock) {
-    this.#parts = parts;
-    this.#withLock = withLock;
+  constructor(context: IndexContext) {
+    this.#context = context;
+
     this.#steps = this.#run();
   }
 
@@ -75,7 +72,7 @@ export class StoreCheck {
   *#run(): Generator<VerifyProgress, void, undefined> {
     yield* this.#counted(this.#checkManifest());
     yield* this.#checkCheckpoint();
-    const segments = this.#withLock(() => extentsOf(this.#parts.segments));
+    const segments = this.#context.session.run(() => extentsOf(this.#context.segments));
     this.#segmentsLeft = segments.length;
     for (const seen of segments) {
       yield* this.#checkSegment(seen);
@@ -83,13 +80,13 @@ export class StoreCheck {
     }
     yield* this.#checkOrder();
     const { filesChecked, bytesChecked } = this.#progress();
-    const findings = this.#withLock(() => this.#findings());
+    const findings = this.#context.session.run(() => this.#findings());
     this.#report = { filesChecked, bytesChecked, findings, findingsOmitted: this.#findingsOmitted };
   }
 
   *#checkSegment(seen: SegmentExtentSeen): Generator<VerifyProgress, void, undefined> {
     const found: Damage[] = [];
-    const { addresses, pageBytes } = this.#parts.ring;
+    const { addresses, pageBytes } = this.#context.ring;
     let values: SeparatedValueSeen[] = [];
     const onRecord = (record: CheckedRecord): void => {
       const value = separatedValueOf(record, seen.slot, addresses);
@@ -107,23 +104,23 @@ export class StoreCheck {
         if (!ofValue.some(isMissing) || this.#isNewest(value)) found.push(...ofValue);
       }
     }
-    const isThere = this.#withLock(() =>
-      this.#parts.segments.inOrder.some(({ segmentId }) => segmentId === seen.segmentId),
+    const isThere = this.#context.session.run(() =>
+      this.#context.segments.inOrder.some(({ segmentId }) => segmentId === seen.segmentId),
     );
     if (isThere) this.#keep(found);
   }
 
   #place(found: Damage[]): CheckPlace {
-    const { fileSystem, identity } = this.#parts;
+    const { fileSystem, identity } = this.#context;
     const { directory, storeId } = identity;
     return { fileSystem, directory, storeId, found: (damage) => void found.push(damage) };
   }
 
   /** Starts over if a newer manifest replaces the one being read. */
   *#checkManifest(): Generator<number, void, undefined> {
-    const { fileSystem, identity, control } = this.#parts;
+    const { fileSystem, identity, control } = this.#context;
     for (;;) {
-      const generation = control.block.peek(Field.publishedGeneration);
+      const generation = control.peek(Field.publishedGeneration);
       const path = fileSystem.join(identity.directory, storeFileName('manifest', generation));
       const found: Damage[] = [];
       const file = CheckedFile.open(fileSystem, path, (damage) => void found.push(damage));
@@ -139,7 +136,7 @@ export class StoreCheck {
           file.close();
         }
       }
-      if (found.length > 0 && control.block.peek(Field.publishedGeneration) !== generation) continue;
+      if (found.length > 0 && control.peek(Field.publishedGeneration) !== generation) continue;
       this.#keep(found);
       return;
     }
@@ -148,7 +145,7 @@ export class StoreCheck {
   /** Starts over if a newer checkpoint replaces the one being read. */
   *#checkCheckpoint(): Generator<VerifyProgress, void, undefined> {
     for (;;) {
-      const named = (): number => this.#parts.control.block.peek(Field.checkpointId);
+      const named = (): number => this.#context.control.peek(Field.checkpointId);
       const checkpointId = named();
       if (checkpointId === 0) return;
       const found: Damage[] = [];
@@ -163,8 +160,8 @@ export class StoreCheck {
   }
 
   *#checkOrder(): Generator<VerifyProgress, void, undefined> {
-    const { index, control, identity } = this.#parts;
-    const steps = checkOrder(index, control.block, this.#withLock);
+    const { identity } = this.#context;
+    const steps = checkOrder(this.#context);
     try {
       for (;;) {
         const { done, value } = steps.next();
@@ -182,9 +179,9 @@ export class StoreCheck {
   }
 
   #isNewest({ keyHash, address }: SeparatedValueSeen): boolean {
-    return this.#withLock(() => {
+    return this.#context.session.run(() => {
       try {
-        return this.#parts.index.isNewestOfKey(keyHash, address);
+        return this.#context.index.isNewestOfKey(keyHash, address);
       } catch (error) {
         // If the newest record of the key cannot be read, the value may be needed.
         if (error instanceof CodedError) return true;
@@ -225,7 +222,7 @@ export class StoreCheck {
       .filter(({ from, end }) => from < end)
       .sort((one, two) => one.from - two.from);
     if (ranges.length > 0) {
-      for (const address of this.#parts.index.addresses()) {
+      for (const address of this.#context.index.addresses()) {
         const damage = ranges[lastFrom(ranges, address)];
         if (damage !== undefined && address < damage.end)
           affected.set(damage, (affected.get(damage) ?? 0) + 1);

@@ -4,12 +4,11 @@
  */
 import { errorCode, type CodedError } from '@htkv/base';
 
-import { ioFailure } from '../base/failure.ts';
+import { ioFailure, storeMissing } from '../base/failure.ts';
 import { parseStoreFileName, storeFileName, type StoreFileName } from '../format/file-names.ts';
 import { SegmentState, type Manifest } from '../format/manifest.ts';
 import type { FileSystem } from '../fs/file-system.ts';
 import { scanManifests } from '../segment/manifest-files.ts';
-import { storeMissing } from '../store-options.ts';
 
 export interface SurveyedFile {
   readonly name: string;

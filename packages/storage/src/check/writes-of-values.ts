@@ -2,10 +2,10 @@
  * Finds the writes that separate values belong to in the log, for value files that do not name them. Each
  * segment is read through a file handle of its own. O(log).
  */
+import type { Steps } from '../base/steps.ts';
 import { recordPointer } from '../format/record.ts';
 import type { ValueWrite } from '../format/value-header.ts';
-import type { Steps } from '../base/steps.ts';
-import type { StoreParts } from '../store-parts.ts';
+import type { IndexContext } from '../index/index-context.ts';
 import { checkSegment, extentsOf } from './check-segment.ts';
 import type { CheckedRecord } from './page-check.ts';
 
@@ -15,7 +15,7 @@ export function* writesOfValues({
   ring,
   segments,
   identity,
-}: StoreParts): Steps<ReadonlyMap<number, ValueWrite>> {
+}: IndexContext): Steps<ReadonlyMap<number, ValueWrite>> {
   const writes = new Map<number, ValueWrite>();
   const { directory, storeId } = identity;
   const onRecord = ({ head, view, at }: CheckedRecord): void => {

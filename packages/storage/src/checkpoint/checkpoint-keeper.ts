@@ -5,11 +5,10 @@
  */
 import { CodedError } from '@htkv/base';
 
-import { Field } from '../threads/store-fields.ts';
 import { isNoSpaceFailure } from '../base/failure.ts';
 import type { LogPlace } from '../index/walk/log-walk.ts';
-import type { StoreParts } from '../store-parts.ts';
-import type { NamingOwner } from './checkpoint-naming.ts';
+import type { LogContext } from '../log/log-context.ts';
+import { Field } from '../threads/store-fields.ts';
 import { CheckpointRun } from './checkpoint-run.ts';
 
 /** Recovery reads this much of the log in the time that writing and loading a checkpoint takes. */
@@ -19,40 +18,11 @@ const LOG_SHARE = 0.25;
 /** A burst of writes may put a checkpoint off until the log since the last one is so long: recovery reads it in a moment. */
 const BURST_BYTES_MAX = 64 * 1024 * 1024;
 
-/** What checkpoints need of the store. */
-export interface CheckpointStore {
-  withLock<Result>(step: () => Result): Result;
-  commit(durable: boolean): void;
-}
-
 export class CheckpointKeeper {
-  readonly #parts: StoreParts;
-  readonly #owner: NamingOwner;
+  readonly #context: LogContext;
 
-  /**
-   * `settle` handles a failure to publish a manifest, and returns the error to throw; `publishSoon` publishes one with
-   * syncs in the background.
-   */
-  constructor(
-    parts: StoreParts,
-    store: CheckpointStore,
-    settle: (error: unknown) => Error,
-    publishSoon: () => Promise<void>,
-  ) {
-    this.#parts = parts;
-    const settled = <Result>(publish: () => Result): Result => {
-      try {
-        return publish();
-      } catch (error) {
-        throw settle(error);
-      }
-    };
-    this.#owner = {
-      withLock: (step) => store.withLock(step),
-      commit: () => store.commit(true),
-      publish: (clean) => settled(() => parts.catalog.publish(clean)),
-      publishSoon: () => settled(publishSoon),
-    };
+  constructor(context: LogContext) {
+    this.#context = context;
   }
 
   /**
@@ -60,9 +30,9 @@ export class CheckpointKeeper {
    * quarter of the live bytes, or the ordered index needs one to stay within its memory. O(segments).
    */
   get isDue(): boolean {
-    if (this.#parts.leave !== undefined) return false;
-    return this.#owner.withLock(() => {
-      const { ordered } = this.#parts.index;
+    if (this.#context.isAttached) return false;
+    return this.#context.session.run(() => {
+      const { ordered } = this.#context.index;
       if (ordered.isSaveDue) return true;
       // An index that is being built is saved once, when it is nearly complete.
       const isBuilt = this.#bytesBehind(ordered.place) < CHECKPOINT_LOG_BYTES_MIN;
@@ -73,8 +43,8 @@ export class CheckpointKeeper {
 
   /** Whether a checkpoint that is due may wait for the end of a burst of writes. O(segments). */
   get canWait(): boolean {
-    const { ordered } = this.#parts.index;
-    return this.#owner.withLock(() => !ordered.isSaveDue && this.#bytesSince() < BURST_BYTES_MAX);
+    const { ordered } = this.#context.index;
+    return this.#context.session.run(() => !ordered.isSaveDue && this.#bytesSince() < BURST_BYTES_MAX);
   }
 
   /** Whether closing takes a checkpoint for the ordered index, even if nothing was written. */
@@ -84,14 +54,14 @@ export class CheckpointKeeper {
 
   /** Throws `STORAGE_NOT_OPENER`. */
   begin(): CheckpointRun {
-    if (this.#parts.leave !== undefined) {
+    if (this.#context.isAttached) {
       throw new CodedError(
         'STORAGE_NOT_OPENER',
         'checkpoints are made by the thread that opened the store, and this one has joined it',
       );
     }
-    const salt = this.#parts.catalog.newSalt();
-    return new CheckpointRun(this.#parts, this.#owner, salt);
+    const salt = this.#context.catalog.newSalt();
+    return new CheckpointRun(this.#context, salt);
   }
 
   /**
@@ -99,7 +69,7 @@ export class CheckpointKeeper {
    * since the last one can be read as quickly, or the device is full. Throws what publishing throws.
    */
   publishEnd(): void {
-    const { catalog, space } = this.#parts;
+    const { catalog, space } = this.#context;
     const run = this.#beforeClosing();
     try {
       if (run === undefined) catalog.publish(true);
@@ -114,7 +84,7 @@ export class CheckpointKeeper {
 
   /** Takes no more of the ballast than it has to: the next opening needs some too. */
   #publishOnLoan(): void {
-    const { catalog, space } = this.#parts;
+    const { catalog, space } = this.#context;
     space.lend(space.roomForFiles);
     try {
       catalog.publish(true);
@@ -142,20 +112,20 @@ export class CheckpointKeeper {
 
   /** Bytes of the log behind the end of the last checkpoint. */
   #bytesSince(): number {
-    const block = this.#parts.control.block;
-    const segmentId = block.get(Field.checkpointEndSegment);
-    return this.#bytesBehind({ segmentId, offset: block.get(Field.checkpointEndBytes) });
+    const { control } = this.#context;
+    const segmentId = control.get(Field.checkpointEndSegment);
+    return this.#bytesBehind({ segmentId, offset: control.get(Field.checkpointEndBytes) });
   }
 
   /** Bytes of the log that the ordered index has followed since it was saved. */
   #bytesOrdered(): number {
-    const { savedAt, place } = this.#parts.index.ordered;
+    const { savedAt, place } = this.#context.index.ordered;
     return this.#bytesBehind(savedAt) - this.#bytesBehind(place);
   }
 
   #bytesBehind({ segmentId, offset }: LogPlace): number {
     let bytes = 0;
-    for (const segment of this.#parts.segments.inOrder) {
+    for (const segment of this.#context.segments.inOrder) {
       if (segment.segmentId > segmentId) bytes += segment.bytes;
       else if (segment.segmentId === segmentId) bytes += Math.max(0, segment.bytes - offset);
     }
@@ -164,14 +134,14 @@ export class CheckpointKeeper {
 
   /** Estimated bytes of the live keys, from the average record length. */
   #liveBytes(): number {
-    const block = this.#parts.control.block;
+    const { control } = this.#context;
     let bytes = 0;
     let records = 0;
-    for (const segment of this.#parts.segments.inOrder) {
+    for (const segment of this.#context.segments.inOrder) {
       bytes += segment.bytes;
       records += segment.recordCount;
     }
-    const liveKeys = block.get(Field.keys) - block.get(Field.deletedKeys);
+    const liveKeys = control.get(Field.keys) - control.get(Field.deletedKeys);
     return records === 0 ? 0 : (bytes / records) * liveKeys;
   }
 }

@@ -18,7 +18,6 @@
 import { assert } from '@htkv/base';
 
 import { crc32 } from '../base/crc32.ts';
-import { Field } from '../threads/store-fields.ts';
 import {
   checkpointBytes,
   checkpointSeed,
@@ -32,10 +31,11 @@ import { storeFileName } from '../format/file-names.ts';
 import { orderFileId } from '../format/order.ts';
 import { removeQuietly } from '../fs/checked-io.ts';
 import { StepSyncs } from '../fs/step-syncs.ts';
-import type { StoreParts } from '../store-parts.ts';
-import { CheckpointFile } from './checkpoint-file.ts';
-import { CheckpointNaming, type NamingOwner } from './checkpoint-naming.ts';
+import type { LogContext } from '../log/log-context.ts';
 import { lastWithRecords, positionOf } from '../segment/log-position.ts';
+import { Field } from '../threads/store-fields.ts';
+import { CheckpointFile } from './checkpoint-file.ts';
+import { CheckpointNaming } from './checkpoint-naming.ts';
 import { OrderSave } from './order-save.ts';
 
 /** Cells copied per slice while holding the writer lock; a quarter of a megabyte. */
@@ -76,8 +76,8 @@ type RunState =
   | 'published';
 
 export class CheckpointRun {
-  readonly #parts: StoreParts;
-  readonly #owner: NamingOwner;
+  readonly #context: LogContext;
+
   readonly #naming: CheckpointNaming;
   readonly #identity: FileIdentity;
   /** Buffer for a slice while cells are copied. */
@@ -96,11 +96,11 @@ export class CheckpointRun {
   #end: LogPosition | undefined;
 
   /** `salt` is the salt of the file. */
-  constructor(parts: StoreParts, owner: NamingOwner, salt: Uint8Array) {
-    this.#parts = parts;
-    this.#owner = owner;
-    this.#naming = new CheckpointNaming(parts, owner);
-    this.#identity = { storeId: parts.identity.storeId, salt };
+  constructor(context: LogContext, salt: Uint8Array) {
+    this.#context = context;
+
+    this.#naming = new CheckpointNaming(context);
+    this.#identity = { storeId: context.identity.storeId, salt };
   }
 
   /** Set once the checkpoint is published; undefined for a store without a log, which needs none. */
@@ -134,7 +134,7 @@ export class CheckpointRun {
       else {
         // O(keys), with a sync or two.
         this.#syncs.canWait = false;
-        this.#owner.withLock(() => {
+        this.#context.session.run(() => {
           while (this.#state !== 'published') this.#next();
         });
       }
@@ -176,13 +176,13 @@ export class CheckpointRun {
    * before stays until the manifest is durable.
    */
   #publishAndGoOn(): void {
-    const { control, index } = this.#parts;
-    this.#owner.withLock(() => {
+    const { control, index } = this.#context;
+    this.#context.session.run(() => {
       // A key that was dropped since would come back.
       const isUsable = this.#order?.isComplete === true && this.#isValid();
       if (index.ordered.needsSaved && !isUsable && !this.#isNamed) return this.#restart();
       if (this.#syncs.canWait) this.#publishSoon();
-      else this.publish(control.block.get(Field.isClean) === 1);
+      else this.publish(control.get(Field.isClean) === 1);
       index.ordered.savedAt = this.#order?.progress ?? index.ordered.place;
       index.ordered.goOnWith(isUsable ? this.#checkpointId : 0);
     });
@@ -213,7 +213,7 @@ export class CheckpointRun {
     if (this.#checkpointId === 0 || this.#state === 'published') return;
     if (this.#isNamed) return;
     // Removed at once, not later: the device may be full.
-    removeQuietly(this.#parts.fileSystem, this.#path);
+    removeQuietly(this.#context.fileSystem, this.#path);
     this.#order?.remove();
     this.#checkpointId = 0;
     this.#state = 'beginning';
@@ -221,11 +221,11 @@ export class CheckpointRun {
 
   /** Whether a failed manifest may be on disk and name the file; then every later one will. */
   get #isNamed(): boolean {
-    return this.#parts.control.block.get(Field.checkpointId) === this.#checkpointId;
+    return this.#context.control.get(Field.checkpointId) === this.#checkpointId;
   }
 
   get #path(): string {
-    const { fileSystem, identity } = this.#parts;
+    const { fileSystem, identity } = this.#context;
     return fileSystem.join(identity.directory, storeFileName('checkpoint', this.#checkpointId));
   }
 
@@ -236,11 +236,10 @@ export class CheckpointRun {
   }
 
   #begin(): void {
-    const { segments, index, control } = this.#parts;
-    const { block } = control;
-    this.#beginning = this.#owner.withLock(() => {
+    const { segments, index, control } = this.#context;
+    this.#beginning = this.#context.session.run(() => {
       // The first records of a store may all be in the open group.
-      if (lastWithRecords(segments) === undefined) this.#owner.commit();
+      if (lastWithRecords(segments) === undefined) this.#context.guard.commit(true);
       const last = lastWithRecords(segments);
       if (last === undefined) {
         this.#state = 'published';
@@ -248,26 +247,26 @@ export class CheckpointRun {
       }
       // A table that is being rebuilt is not copied, so the rebuild is finished first.
       if (!index.table.settle(GROWTH_PER_SLICE)) return undefined;
-      this.#checkpointId = block.get(Field.nextGeneration);
+      this.#checkpointId = control.get(Field.nextGeneration);
       // The next id is for the ordered index.
-      block.set(Field.nextGeneration, orderFileId(this.#checkpointId) + 1);
+      control.set(Field.nextGeneration, orderFileId(this.#checkpointId) + 1);
       return {
         begin: positionOf(last),
-        nextValueId: block.get(Field.nextValueId),
+        nextValueId: control.get(Field.nextValueId),
         table: index.table.onlyTable,
         changes: this.#changes,
       };
     });
     if (this.#beginning === undefined) return;
-    this.#file = new CheckpointFile(this.#parts.fileSystem, this.#path, this.#seed, this.#syncs);
+    this.#file = new CheckpointFile(this.#context.fileSystem, this.#path, this.#seed, this.#syncs);
     this.#slice = new Int32Array(CELLS_PER_SLICE * 2);
     this.#copied = 0;
     this.#state = 'copying';
   }
 
   #copy(): void {
-    const { table } = this.#parts.index;
-    const count = this.#owner.withLock(() =>
+    const { table } = this.#context.index;
+    const count = this.#context.session.run(() =>
       this.#isValid() && table.onlyTable === this.#beginning!.table
         ? table.copyCells(this.#copied, this.#slice)
         : undefined,
@@ -282,15 +281,15 @@ export class CheckpointRun {
     if (count > 0) return;
     file.endCells();
     this.#slice = NO_WORDS;
-    const place = { fileSystem: this.#parts.fileSystem, directory: this.#parts.identity.directory };
-    this.#order = this.#owner.withLock(() =>
-      OrderSave.begin(place, this.#parts.index.ordered, this.#identity, this.#checkpointId),
+    const place = { fileSystem: this.#context.fileSystem, directory: this.#context.identity.directory };
+    this.#order = this.#context.session.run(() =>
+      OrderSave.begin(place, this.#context.index.ordered, this.#identity, this.#checkpointId),
     );
     this.#state = this.#order === undefined ? 'ending' : 'ordering';
   }
 
   #saveOrder(): void {
-    if (this.#order!.step((copy) => this.#owner.withLock(copy))) this.#state = 'ending';
+    if (this.#order!.step((copy) => this.#context.session.run(copy))) this.#state = 'ending';
   }
 
   /** Whether no record that a cell may point at was rolled back or removed with its segment. */
@@ -300,9 +299,9 @@ export class CheckpointRun {
 
   /** A version counter that changes when records or keys are removed, or cells move. */
   get #changes(): number {
-    const { control, index } = this.#parts;
-    const { block } = control;
-    const gone = block.get(Field.rollbacks) + block.get(Field.segmentsEmptied) + block.get(Field.keysDropped);
+    const { control, index } = this.#context;
+    const gone =
+      control.get(Field.rollbacks) + control.get(Field.segmentsEmptied) + control.get(Field.keysDropped);
     return gone + index.table.rebuilds;
   }
 
@@ -316,10 +315,10 @@ export class CheckpointRun {
   }
 
   #finishFile(): void {
-    const ending = this.#owner.withLock(() => {
+    const ending = this.#context.session.run(() => {
       // The commit itself can roll records back if the device is full, but then it throws.
       if (!this.#isValid()) return undefined;
-      this.#owner.commit();
+      this.#context.guard.commit(true);
       return this.#ending();
     });
     if (ending === undefined) {
@@ -341,19 +340,18 @@ export class CheckpointRun {
   /** The file is durable; syncs the directory for its name. */
   #nameFile(): void {
     this.#closeFiles();
-    const { fileSystem, identity } = this.#parts;
+    const { fileSystem, identity } = this.#context;
     this.#syncs.directory(fileSystem, identity.directory);
     this.#state = 'durable';
   }
 
   /** Header and segments for the current state, in which everything is durable. */
   #ending(): { header: CheckpointHeader; segments: Uint8Array } {
-    const { segments: table, control, index } = this.#parts;
-    const { block } = control;
+    const { segments: table, shared, control, index } = this.#context;
     const { begin, nextValueId } = this.#beginning!;
     const entries = table.inLog.map((segment) => ({
       ...segment.entry(),
-      garbageUnits: control.garbage[segment.slot]!,
+      garbageUnits: shared.garbage[segment.slot]!,
     }));
     const segments = encodeCheckpointSegments(entries);
     const header: CheckpointHeader = {
@@ -364,12 +362,12 @@ export class CheckpointRun {
       segmentsChecksum: crc32(segments, this.#seed),
       begin,
       end: positionOf(lastWithRecords(table)!),
-      keys: block.get(Field.keys),
-      deletedKeys: block.get(Field.deletedKeys),
-      keysWithDeadline: block.get(Field.keysWithDeadline),
-      systemKeys: block.get(Field.systemKeys),
-      highestVersion: block.get(Field.highestVersion),
-      lastSequence: block.get(Field.lastSequence),
+      keys: control.get(Field.keys),
+      deletedKeys: control.get(Field.deletedKeys),
+      keysWithDeadline: control.get(Field.keysWithDeadline),
+      systemKeys: control.get(Field.systemKeys),
+      highestVersion: control.get(Field.highestVersion),
+      lastSequence: control.get(Field.lastSequence),
       nextValueId,
       isPartial: index.cold?.isAnyMissing === true ? 1 : 0,
     };

@@ -22,11 +22,11 @@ export class AttachedRunner implements CommitRunner {
    * `onDone` is called when a job that this thread waited for has ended, and when the commit thread is gone.
    */
   constructor(
-    parts: { readonly cell: CommitJobCell; readonly slots: ThreadSlots },
+    cell: CommitJobCell,
+    slots: ThreadSlots,
     registered: Pick<Registered, 'slot' | 'commits' | 'commitThread'>,
     onDone: () => void,
   ) {
-    const { cell, slots } = parts;
     const { slot, commits: port } = registered;
     this.#cell = cell;
     this.#slots = slots;

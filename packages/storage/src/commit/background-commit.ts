@@ -3,24 +3,20 @@
  * applies the results to the log, whichever thread posted the job. Except for `close`, callers hold the
  * writer lock.
  */
-import type { ControlBlock } from '../threads/control-block.ts';
-import { Field } from '../threads/store-fields.ts';
 import { ioFailure, noSpace, storeEnded } from '../base/failure.ts';
 import { syncFile } from '../fs/checked-io.ts';
 import { systemError } from '../fs/system-error.ts';
 import type { ClosedGroup } from '../log/group-writer.ts';
 import type { HybridLog } from '../log/hybrid-log.ts';
-import type { Segment } from '../segment/segment.ts';
+import type { LogContext } from '../log/log-context.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
-import type { CommitJobCell } from './commit-job.ts';
+import type { Segment } from '../segment/segment.ts';
+import type { ControlBlock } from '../threads/control-block.ts';
+import { handleEvent } from '../threads/event-handler.ts';
+import { Field } from '../threads/store-fields.ts';
+import { CommitJobCell } from './commit-job.ts';
 import type { CommitRunner } from './commit-runner.ts';
-import { SyncSoon, type OnSettled, type SyncOwner, type SyncPlace } from './sync-soon.ts';
-
-/** What background commits need of the store. */
-export interface BackgroundOwner extends SyncOwner {
-  /** Writes a group on the calling thread. */
-  write(segment: Segment, group: ClosedGroup): number;
-}
+import { SyncSoon, type OnSettled } from './sync-soon.ts';
 
 /**
  * Whether a commit has begun: `busy` if it is that of another thread, `synced` if only its sync is running, of which
@@ -41,6 +37,9 @@ export interface CommitThreadStats {
   readonly failure: string | undefined;
 }
 
+/** Starts the runner of a thread; it calls `onDone` from the event loop when a job has ended. */
+export type StartRunner = (onDone: () => void) => CommitRunner;
+
 interface Waiting {
   /** Number of the awaited job, and the last sequence that it writes. */
   readonly job: number;
@@ -52,9 +51,9 @@ export class BackgroundCommit {
   readonly #log: HybridLog;
   readonly #segments: SegmentTable;
   readonly #control: ControlBlock;
-  readonly #cell: CommitJobCell;
-  readonly #owner: BackgroundOwner;
-  readonly #start: () => CommitRunner;
+  readonly #context: LogContext;
+  readonly cell: CommitJobCell;
+  readonly #start: StartRunner | undefined;
   #runner: CommitRunner | undefined;
   /** The job that this thread waits for, if there is one. */
   #waiting: Waiting | undefined;
@@ -62,19 +61,16 @@ export class BackgroundCommit {
   #isSettling = false;
   readonly #soon: SyncSoon;
 
-  constructor(
-    parts: SyncPlace & { readonly cell: CommitJobCell },
-    log: HybridLog,
-    owner: BackgroundOwner,
-    start: () => CommitRunner,
-  ) {
-    this.#segments = parts.segments;
-    this.#control = parts.control;
-    this.#cell = parts.cell;
-    this.#log = log;
-    this.#owner = owner;
+  /** Without `start`, the calling thread does all commits. */
+  constructor(context: LogContext, start: StartRunner | undefined) {
+    this.#context = context;
+    this.#segments = context.segments;
+    this.#control = context.control;
+    this.#log = context.log;
+    this.cell = new CommitJobCell(context.shared);
     this.#start = start;
-    this.#soon = new SyncSoon(parts, log, owner);
+    this.#soon = new SyncSoon(context);
+    if (start !== undefined) context.log.background = this;
   }
 
   /** Whether {@link land} may have to notify this thread. */
@@ -84,13 +80,20 @@ export class BackgroundCommit {
 
   /** Starts the runner if necessary; false while it is starting. */
   start(): boolean {
-    this.#runner ??= this.#start();
-    return this.#runner.isUp || this.#runner.failure !== undefined;
+    const runner = this.#started();
+    return runner === undefined || runner.isUp || runner.failure !== undefined;
+  }
+
+  #started(): CommitRunner | undefined {
+    if (this.#runner !== undefined || this.#start === undefined) return this.#runner;
+    const { session, poison } = this.#context;
+    session.guard();
+    return (this.#runner = this.#start(() => void handleEvent(poison, () => this.poll(false))));
   }
 
   get stats(): CommitThreadStats {
     const failure = this.#runner?.failure;
-    if (this.#runner === undefined) return { state: 'idle', failure };
+    if (this.#runner === undefined) return { state: this.#start === undefined ? 'off' : 'idle', failure };
     if (failure !== undefined) return { state: 'failed', failure };
     return { state: this.#runner.isUp ? 'running' : 'starting', failure };
   }
@@ -103,11 +106,12 @@ export class BackgroundCommit {
    * to its event loop.
    */
   begin(durable: boolean, onSettled: OnSettled, returns: boolean): BegunCommit {
+    if (this.#start === undefined) return false;
     const segment = this.#segments.active;
     const runner = this.#available();
     if (segment === undefined || this.#waiting !== undefined) return false;
     if (runner === undefined) return returns && durable && this.#soon.begin(onSettled) && 'synced';
-    if (!this.#cell.isIdle) return this.#join(runner, onSettled);
+    if (!this.cell.isIdle) return this.#join(runner, onSettled);
     const group = this.#log.groups.closed ?? this.#log.groups.close();
     if (group === undefined && !durable) return false;
     const job = this.#control.get(Field.jobsBegun) + 1;
@@ -115,7 +119,7 @@ export class BackgroundCommit {
     this.#waiting = { job, lastSequence: group?.lastSequence ?? segment.lastSequence, onSettled };
     // Called before the job is posted, since the job may end at once.
     runner.begin();
-    this.#cell.post({ segmentId: segment.segmentId, group, durable });
+    this.cell.post({ segmentId: segment.segmentId, group, durable });
     return true;
   }
 
@@ -123,7 +127,7 @@ export class BackgroundCommit {
   #available(): CommitRunner | undefined {
     const { hasOpenValues } = this.#log;
     if (this.#control.get(Field.commits) < COMMITS_BEFORE_RUNNER && !hasOpenValues) return undefined;
-    const runner = (this.#runner ??= this.#start());
+    const runner = this.#started()!;
     // A group with separate values takes longer than starting the runner, which will find the job.
     return runner.isUp || (hasOpenValues && runner.failure === undefined) ? runner : undefined;
   }
@@ -131,7 +135,7 @@ export class BackgroundCommit {
   /** Waits for the job of another thread. */
   #join(runner: CommitRunner, onSettled: OnSettled): false | 'busy' {
     runner.begin();
-    if (!this.#cell.isPosted) {
+    if (!this.cell.isPosted) {
       runner.rest();
       return false;
     }
@@ -143,18 +147,18 @@ export class BackgroundCommit {
   land(): void {
     this.#soon.land();
     let failure: Error | undefined;
-    if (this.#cell.isDone) failure = this.#applyResult();
+    if (this.cell.isDone) failure = this.#applyResult();
     this.#notify(failure);
   }
 
   /** Waits for the running job, if there is one, and applies its result. Throws if it failed. */
   finish(): void {
-    if (this.#cell.isPosted) {
+    if (this.cell.isPosted) {
       this.start();
       this.#runner?.wait();
-      if (this.#cell.isPosted) throw this.#stopWriting();
+      if (this.cell.isPosted) throw this.#stopWriting();
     }
-    const failure = this.#cell.isDone ? this.#applyResult() : undefined;
+    const failure = this.cell.isDone ? this.#applyResult() : undefined;
     this.#notify(failure);
     if (failure !== undefined) throw failure;
   }
@@ -168,16 +172,21 @@ export class BackgroundCommit {
     }
   }
 
-  /** Lets a runner that is stepped from outside deliver its result, and gives up an abandoned job that `isLate`. */
+  /** Applies the result of a job that has ended, or that `isLate` and abandoned; does not wait. Takes the writer lock. */
   poll(isLate: boolean): void {
+    const { guard, session } = this.#context;
+    if (guard.isClosed) return;
+    // A runner that is stepped from outside delivers its result now.
     this.#runner?.poll();
-    if (isLate) this.#cell.loseIfAbandoned();
+    if (isLate) this.cell.loseIfAbandoned();
+    // A running job has no result, unless it is the one after the job that this thread waits for.
+    if (!this.cell.isPosted || session.isOpenToOthers) session.run(() => undefined);
   }
 
   /** Settles this thread's waiters; the store has been committed on the spot, if it could. */
   abandon(): void {
     this.#soon.close();
-    this.#settleWaiter(this.#owner.poison() ?? storeEnded());
+    this.#settleWaiter(this.#context.poison.failure ?? storeEnded());
   }
 
   /** Ends the runner. No job of this thread's runner is running. */
@@ -189,13 +198,13 @@ export class BackgroundCommit {
   #stopWriting(): Error {
     const path = this.#segments.last?.path ?? '';
     const cause = systemError('ETIMEDOUT', 'write', path, 'the commit thread does not respond');
-    const failure = this.#owner.settle(ioFailure(path, 'write', cause));
+    const failure = this.#context.guard.handleFailure(ioFailure(path, 'write', cause));
     this.#settleWaiter(failure);
     return failure;
   }
 
   #applyResult(): Error | undefined {
-    const { group, durable } = this.#cell.job();
+    const { group, durable } = this.cell.job();
     const segment = this.#segments.active;
     let problem: unknown;
     try {
@@ -204,23 +213,23 @@ export class BackgroundCommit {
       problem = error;
     }
     this.#control.set(Field.jobsLanded, this.#control.get(Field.jobsBegun));
-    this.#cell.clear();
+    this.cell.clear();
     if (problem === undefined) return undefined;
     this.#isSettling = true;
     try {
-      return this.#owner.settle(problem);
+      return this.#context.guard.handleFailure(problem);
     } finally {
       this.#isSettling = false;
     }
   }
 
   #complete(segment: Segment, group: ClosedGroup | undefined, durable: boolean): void {
-    const result = this.#cell.result(segment.path);
+    const result = this.cell.result(segment.path);
     if (result !== undefined && 'failure' in result) throw result.failure;
     // A lost job is done again, which writes the same bytes to the same place. If a thread died while it
     // applied the result, the group may already be in the log.
     if (group !== undefined && this.#log.groups.closed?.trailerOffset === group.trailerOffset) {
-      this.#log.groups.finish(group, result?.chain ?? this.#owner.write(segment, group));
+      this.#log.groups.finish(group, result?.chain ?? this.#log.write(segment, group));
     }
     if (!durable) return;
     if (result === undefined) syncFile(segment.writableFile);
@@ -244,7 +253,7 @@ export class BackgroundCommit {
 
   /** The error for a job whose result another thread has applied. */
   #rollbackFailure(waiting: Waiting): Error | undefined {
-    const poison = this.#owner.poison();
+    const poison = this.#context.poison.failure;
     if (poison !== undefined) return poison;
     if (waiting.lastSequence <= this.#control.get(Field.writtenSequence)) return undefined;
     return noSpace(this.#segments.last?.path ?? '', undefined);

@@ -8,8 +8,8 @@
  */
 import { Worker } from 'node:worker_threads';
 
-import { COMMIT_SLOT, ControlMemory } from '../threads/shared-memory.ts';
 import { addressSpaceLeft } from '../fs/node-memory-limits.ts';
+import { COMMIT_SLOT, controlMemoryOf } from '../threads/shared-memory.ts';
 import { ThreadSlots } from '../threads/thread-slots.ts';
 import { CommitJobCell } from './commit-job.ts';
 import type { CommitMemory, CommitRunner } from './commit-runner.ts';
@@ -56,7 +56,7 @@ export class CommitThread implements CommitRunner {
    * has ended.
    */
   constructor(memory: CommitMemory, onDone: () => void) {
-    const control = new ControlMemory(memory.control, memory.ring.byteLength / 2 ** memory.pageLog2);
+    const control = controlMemoryOf(memory, memory.pageLog2);
     this.#memory = memory;
     this.#cell = new CommitJobCell(control);
     this.#slots = new ThreadSlots(control.threadSlots);

@@ -2,18 +2,19 @@
  * The work of the commit thread, without its event loop: claims the posted job or posts an overdue one, does it with
  * its own file handle for the segment, and reports its end.
  */
-import { LogSignal } from '../threads/log-signal.ts';
 import type { File, Files } from '../fs/file-system.ts';
 import { CommitGroups } from '../log/commit-groups.ts';
+import type { CommitContext } from '../log/group-writer.ts';
 import { PageRing } from '../segment/page-ring.ts';
 import { SegmentTable } from '../segment/segment-table.ts';
+import { LogSignal } from '../threads/log-signal.ts';
 import { wholeArray } from '../threads/shared-arrays.ts';
-import { ControlMemory } from '../threads/shared-memory.ts';
+import { controlMemoryOf } from '../threads/shared-memory.ts';
 import { ThreadSlots } from '../threads/thread-slots.ts';
 import { CommitJobCell } from './commit-job.ts';
 import type { CommitMemory } from './commit-runner.ts';
 import { OverdueCommit, type OverdueClock } from './overdue-commit.ts';
-import { performCommit, type CommitPlace, type PerformedCommit } from './perform-commit.ts';
+import { performCommit, type PerformedCommit } from './perform-commit.ts';
 
 /** Node keeps the timer of a wait until it is due, even if the wait was woken, so long time-outs would pile up. */
 const WAIT_MS_MAX = 1000;
@@ -22,7 +23,7 @@ export class CommitWork {
   readonly cell: CommitJobCell;
   readonly slots: ThreadSlots;
   readonly ring: PageRing;
-  readonly #place: CommitPlace;
+  readonly #context: CommitContext;
   readonly #overdue: OverdueCommit;
   readonly #notifyWaiting: () => void;
   #file: File | undefined;
@@ -30,19 +31,16 @@ export class CommitWork {
   /** `notifyWaiting` has every thread that waits for a job check whether it has ended. */
   constructor(memory: CommitMemory, fileSystem: Files, clock: OverdueClock, notifyWaiting: () => void) {
     const { directory, pageLog2 } = memory;
-    const control = new ControlMemory(memory.control, memory.ring.byteLength / 2 ** pageLog2);
-    const cell = (this.cell = new CommitJobCell(control));
-    const slots = (this.slots = new ThreadSlots(control.threadSlots));
-    const ring = (this.ring = new PageRing(memory.ring, wholeArray(memory.pageTable), pageLog2, control));
-    const segments = new SegmentTable(fileSystem, directory, control);
-    const signal = new LogSignal(control.words);
-    const groups = new CommitGroups(
-      { ring, segments, control: control.block },
-      { isRewriting: () => false, tellDurable: () => signal.notify() },
-    );
+    const shared = controlMemoryOf(memory, pageLog2);
+    const cell = (this.cell = new CommitJobCell(shared));
+    const slots = (this.slots = new ThreadSlots(shared.threadSlots));
+    const ring = (this.ring = new PageRing(memory.ring, wholeArray(memory.pageTable), pageLog2, shared));
+    const segments = new SegmentTable(fileSystem, directory, shared);
+    const control = shared.block;
+    const groups = new CommitGroups({ ring, segments, control, signal: new LogSignal(shared.words) });
     const intervalMs = memory.syncIntervalMs ?? Infinity;
-    this.#overdue = new OverdueCommit({ control, slots, segments, groups, cell }, intervalMs, clock);
-    this.#place = { fileSystem, directory, ring };
+    this.#overdue = new OverdueCommit({ shared, control, slots, segments, groups, cell }, intervalMs, clock);
+    this.#context = { fileSystem, directory, ring };
     this.#notifyWaiting = notifyWaiting;
   }
 
@@ -60,7 +58,7 @@ export class CommitWork {
   }
 
   perform(): PerformedCommit {
-    return performCommit(this.#place, this.cell.job(), (path) => this.#open(path));
+    return performCommit(this.#context, this.cell.job(), (path) => this.#open(path));
   }
 
   end({ outcome, chain, errno }: PerformedCommit): void {
@@ -79,7 +77,7 @@ export class CommitWork {
     if (this.#file?.path === path) return this.#file;
     this.#file?.close();
     this.#file = undefined;
-    this.#file = this.#place.fileSystem.open(path, 'write');
+    this.#file = this.#context.fileSystem.open(path, 'write');
     return this.#file;
   }
 }

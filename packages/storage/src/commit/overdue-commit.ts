@@ -31,8 +31,10 @@ export interface OverdueClock {
   readonly pause: (milliseconds: number) => void;
 }
 
-export interface OverdueParts {
-  readonly control: ControlMemory;
+/** The views of shared memory that the commit thread has. */
+export interface RunnerContext {
+  readonly shared: ControlMemory;
+  readonly control: ControlBlock;
   readonly slots: ThreadSlots;
   readonly segments: SegmentTable;
   readonly groups: CommitGroups;
@@ -40,7 +42,7 @@ export interface OverdueParts {
 }
 
 export class OverdueCommit {
-  readonly #parts: OverdueParts;
+  readonly #context: RunnerContext;
   readonly #control: ControlBlock;
   readonly #lock: StoreLock;
   readonly #intervalMs: number;
@@ -53,10 +55,10 @@ export class OverdueCommit {
   #syncedSequence = 0;
 
   /** `intervalMs` is how long a write may remain without a sync. */
-  constructor(parts: OverdueParts, intervalMs: number, clock: OverdueClock) {
-    this.#parts = parts;
-    this.#control = parts.control.block;
-    this.#lock = new StoreLock(parts.control.words, parts.slots, COMMIT_SLOT);
+  constructor(context: RunnerContext, intervalMs: number, clock: OverdueClock) {
+    this.#context = context;
+    this.#control = context.control;
+    this.#lock = new StoreLock(context.shared.words, context.slots, COMMIT_SLOT);
     this.#intervalMs = intervalMs;
     this.#clock = clock;
   }
@@ -69,7 +71,7 @@ export class OverdueCommit {
   /** How long the thread may wait for a job now; call it again after each wake-up. */
   beginWait(): number {
     const { waitMs } = this;
-    return waitMs === Infinity && this.#parts.cell.announceSleep() ? SETTLE_MS : waitMs;
+    return waitMs === Infinity && this.#context.cell.announceSleep() ? SETTLE_MS : waitMs;
   }
 
   /** Time until the oldest undurable write is overdue. */
@@ -104,14 +106,14 @@ export class OverdueCommit {
       // The previous commit thread may have died with the lock, and the next writer has to see that it is
       // dead.
       if (this.#lock.isHeldBySelf) return false;
-      this.#parts.slots.renew(COMMIT_SLOT);
-      this.#parts.slots.noteSystemThread(COMMIT_SLOT, systemThread());
+      this.#context.slots.renew(COMMIT_SLOT);
+      this.#context.slots.noteSystemThread(COMMIT_SLOT, systemThread());
       this.#hasSlot = true;
     }
     if (!this.#lock.tryAcquire()) return false;
     if (
-      this.#parts.control.words[Word.repairDue] === 0 &&
-      revokeBias(this.#parts.control.words, this.#clock.pause)
+      this.#context.shared.words[Word.repairDue] === 0 &&
+      revokeBias(this.#context.shared.words, this.#clock.pause)
     )
       return true;
     this.#lock.release();
@@ -119,10 +121,10 @@ export class OverdueCommit {
   }
 
   #post(): boolean {
-    const { cell, segments, groups } = this.#parts;
+    const { cell, segments, groups } = this.#context;
     const control = this.#control;
     const isWritable = control.get(Field.isClosed) === 0 && control.get(Field.filling) === FillingState.none;
-    if (!isWritable || this.#parts.control.words[Word.poison] !== 0) return false;
+    if (!isWritable || this.#context.shared.words[Word.poison] !== 0) return false;
     // Failures are handled by a writer, which has the index that a rollback needs.
     if (cell.isDone && !this.#applyResult()) return false;
     const segment = segments.active;
@@ -136,7 +138,7 @@ export class OverdueCommit {
 
   /** Applies the result of the last job to the log; false if there is no result, or it is a failure. */
   #applyResult(): boolean {
-    const { cell, segments, groups } = this.#parts;
+    const { cell, segments, groups } = this.#context;
     const segment = segments.active;
     if (segment !== undefined) {
       const { group, durable } = cell.job();

@@ -7,33 +7,15 @@
  */
 import { storeEnded } from '../base/failure.ts';
 import { openFile, syncFileSoon } from '../fs/checked-io.ts';
-import type { FileSystem } from '../fs/file-system.ts';
 import type { HybridLog } from '../log/hybrid-log.ts';
-import type { Segment } from '../segment/segment.ts';
+import type { LogContext } from '../log/log-context.ts';
 import { nameSegmentSoon, newHeaderChain } from '../segment/name-segment.ts';
-import type { SegmentTable } from '../segment/segment-table.ts';
-import type { ControlBlock } from '../threads/control-block.ts';
+import type { Segment } from '../segment/segment.ts';
+import { handleEvent } from '../threads/event-handler.ts';
 import { Field } from '../threads/store-fields.ts';
 
 /** Called when a commit has ended, with the error if it failed. */
 export type OnSettled = (failure: Error | undefined) => void;
-
-export interface SyncOwner {
-  /** The failure that ended writing, if there was one. */
-  poison(): Error | undefined;
-  /** Handles a failed sync, and returns the error for the callers that wait for it. */
-  settle(error: unknown): Error;
-  /** Called when a sync has ended: {@link SyncSoon.land} is due, under the writer lock. */
-  ended(): void;
-}
-
-/** What the commits of a thread need. */
-export interface SyncPlace {
-  readonly fileSystem: FileSystem;
-  readonly identity: { readonly directory: string };
-  readonly segments: SegmentTable;
-  readonly control: ControlBlock;
-}
 
 interface RunningSync {
   readonly segmentId: number;
@@ -49,15 +31,13 @@ interface RunningSync {
 
 /** Its methods are called under the writer lock. */
 export class SyncSoon {
-  readonly #place: SyncPlace;
+  readonly #context: LogContext;
   readonly #log: HybridLog;
-  readonly #owner: SyncOwner;
   #running: RunningSync | undefined;
 
-  constructor(place: SyncPlace, log: HybridLog, owner: SyncOwner) {
-    this.#place = place;
-    this.#log = log;
-    this.#owner = owner;
+  constructor(context: LogContext) {
+    this.#context = context;
+    this.#log = context.log;
   }
 
   /** Whether {@link land} is due. */
@@ -70,7 +50,7 @@ export class SyncSoon {
    * has none in the background. `onSettled` is called once, from {@link land}. Throws what writing throws.
    */
   begin(onSettled: OnSettled): boolean {
-    const { segments, control } = this.#place;
+    const { segments, control } = this.#context;
     const segment = segments.active;
     if (this.#running !== undefined || segment?.writableFile.syncSoon === undefined) return false;
     this.#start(segment, control.get(Field.newGeneration), onSettled);
@@ -78,7 +58,7 @@ export class SyncSoon {
   }
 
   #start(segment: Segment, newGeneration: number, onSettled: OnSettled): void {
-    const { fileSystem, identity } = this.#place;
+    const { fileSystem, directory } = this.#context;
     const file = openFile(fileSystem, segment.path, 'write');
     try {
       if (newGeneration === 0) this.#log.commit(false);
@@ -88,7 +68,7 @@ export class SyncSoon {
           ? syncFileSoon(file)
           : nameSegmentSoon(
               fileSystem,
-              identity.directory,
+              directory,
               file,
               newHeaderChain(bytes, chain),
               newGeneration,
@@ -111,17 +91,19 @@ export class SyncSoon {
       running.problem = error;
     }
     running.hasEnded = true;
-    this.#owner.ended();
+    // Taking the writer lock applies the result.
+    const { guard, poison, session } = this.#context;
+    if (!guard.isClosed) handleEvent(poison, () => session.run(() => undefined));
   }
 
   /** Settles the caller of a running sync; the store has been committed on the spot, if it could. */
   close(): void {
     const running = this.#running;
     this.#running = undefined;
-    const { active } = this.#place.segments;
+    const { active } = this.#context.segments;
     const isLeft =
       running?.segmentId === active?.segmentId && (active?.durableBytes ?? 0) < (running?.bytes ?? 0);
-    running?.onSettled(this.#owner.poison() ?? (isLeft ? storeEnded() : undefined));
+    running?.onSettled(this.#context.poison.failure ?? (isLeft ? storeEnded() : undefined));
   }
 
   /** Applies the result of a sync that has ended, if there is one. */
@@ -131,23 +113,24 @@ export class SyncSoon {
     this.#running = undefined;
     if (running.newGeneration !== 0) return this.#landNaming(running);
     const { problem, segmentId, bytes, lastSequence } = running;
-    const failure = problem === undefined ? this.#owner.poison() : this.#owner.settle(problem);
+    const failure =
+      problem === undefined ? this.#context.poison.failure : this.#context.guard.handleFailure(problem);
     // An ended segment is durable as a whole.
-    const isActive = this.#place.segments.active?.segmentId === segmentId;
+    const isActive = this.#context.segments.active?.segmentId === segmentId;
     if (failure === undefined && isActive) this.#log.groups.finishSync(bytes, lastSequence);
     running.onSettled(failure);
   }
 
   /** Writes the group next. If its segment could not be named, that is tried again with it, and reports why. */
   #landNaming({ problem, newGeneration, onSettled }: RunningSync): void {
-    const { active } = this.#place.segments;
-    const poison = this.#owner.poison();
+    const { active } = this.#context.segments;
+    const poison = this.#context.poison.failure;
     if (active === undefined || poison !== undefined) return onSettled(poison);
     if (problem === undefined) this.#log.groups.finishNaming(newGeneration);
     try {
       this.#start(active, 0, onSettled);
     } catch (error) {
-      onSettled(this.#owner.settle(error));
+      onSettled(this.#context.guard.handleFailure(error));
     }
   }
 }

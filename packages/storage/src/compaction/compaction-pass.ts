@@ -32,8 +32,8 @@ export interface PassExtent {
   readonly isWhole?: boolean;
 }
 
-/** Performs the steps. */
-export interface PassOwner {
+/** The compactor, which performs the steps. */
+interface PassRunner {
   /** Performs one step; false once the pass is complete. */
   advance(pass: PassState): boolean;
   /** Number of obsolete segments that are still kept. */
@@ -64,17 +64,17 @@ export class PassState implements CompactionPass {
   values: Steps<number> | undefined;
   /** Bytes of the removed values; undefined until that step is complete. */
   valueBytes: number | undefined;
-  readonly #owner: PassOwner;
+  readonly #runner: PassRunner;
   readonly #counts = { recordsRelocated: 0, bytesRelocated: 0, keysDropped: 0 };
 
-  constructor(owner: PassOwner, isForced: boolean, extent: PassExtent) {
-    this.#owner = owner;
+  constructor(runner: PassRunner, isForced: boolean, extent: PassExtent) {
+    this.#runner = runner;
     this.isForced = isForced;
     this.extent = extent;
   }
 
   step(): boolean {
-    return this.#owner.advance(this);
+    return this.#runner.advance(this);
   }
 
   stepSoon(): boolean | Promise<boolean> {
@@ -96,7 +96,7 @@ export class PassState implements CompactionPass {
     const removedBytes = this.removed.reduce((sum, bytes) => sum + bytes, 0);
     return {
       segmentsRemoved: this.removed.length,
-      segmentsRetained: this.#owner.retained,
+      segmentsRetained: this.#runner.retained,
       bytesReclaimed: (this.valueBytes ?? 0) + Math.max(0, removedBytes - this.#counts.bytesRelocated),
       ...this.#counts,
       damages: this.damages,

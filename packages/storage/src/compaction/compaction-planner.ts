@@ -5,18 +5,11 @@
 import { SLOT_BYTES } from '../format/geometry.ts';
 import { SegmentState } from '../format/manifest.ts';
 import { ENDING_BYTES } from '../log/batch-limit.ts';
+import type { LogContext } from '../log/log-context.ts';
 import type { Segment } from '../segment/segment.ts';
-import type { StoreParts } from '../store-parts.ts';
 import { Field } from '../threads/store-fields.ts';
 import type { PassState } from './compaction-pass.ts';
-import {
-  chooseOldest,
-  chooseVictim,
-  isWorthEmptying,
-  termsOf,
-  type CompactionOptions,
-  type Terms,
-} from './compaction-policy.ts';
+import { chooseOldest, chooseVictim, isWorthEmptying, termsOf, type Terms } from './compaction-policy.ts';
 import { holdsHistory } from './history.ts';
 import { unsortedSegment } from './key-order.ts';
 import type { LogLedger, SegmentAccount } from './log-ledger.ts';
@@ -36,14 +29,12 @@ const IDLE_SURVEY_BYTES = 64 * 1024 * 1024;
 export class CompactionPlanner {
   /** Ids of the segments that cannot be emptied, because some of their data cannot be read. */
   readonly damaged: Set<number> = new Set<number>();
-  readonly #parts: StoreParts;
+  readonly #context: LogContext;
   readonly #ledger: LogLedger;
-  readonly #options: CompactionOptions;
 
-  constructor(parts: StoreParts, ledger: LogLedger, options: CompactionOptions) {
-    this.#parts = parts;
+  constructor(context: LogContext, ledger: LogLedger) {
+    this.#context = context;
     this.#ledger = ledger;
-    this.#options = options;
   }
 
   /** Whether a pass that has not begun would make a move. */
@@ -56,7 +47,7 @@ export class CompactionPlanner {
    * if the index is short of cells: no writes may come that would fill it.
    */
   firstMove(pass: PassState): Move | undefined {
-    const { active, isOutOfSlots } = this.#parts.segments;
+    const { active, isOutOfSlots } = this.#context.segments;
     if (active === undefined || isOutOfSlots || !(pass.isForced || this.#ledger.isShortOfCells))
       return undefined;
     if (!this.#mayCopy(pass)) return undefined;
@@ -83,7 +74,7 @@ export class CompactionPlanner {
       : this.#forGarbage(leading(closed, isOpen), open, terms);
     if (forGarbage !== undefined) return forGarbage;
     const segments = open.map(({ segment }) => segment);
-    const unsorted = unsortedSegment(this.#parts, pass, segments);
+    const unsorted = unsortedSegment(this.#context, pass, segments);
     if (unsorted !== undefined) return { kind: 'sort', segment: unsorted };
     return pass.extent.isWhole ? undefined : this.#idleSurvey(pass, closed, terms);
   }
@@ -94,7 +85,7 @@ export class CompactionPlanner {
    * no copy is copied again while its original waits.
    */
   #catchUp(pass: PassState): Move | undefined {
-    const { pins, space } = this.#parts;
+    const { pins, space } = this.#context;
     if (space.isOut || this.#ledger.isShortOfSlots || this.#ledger.bytesOver <= 0) return undefined;
     const pinned = pins.lowest();
     const older = this.#closedAccounts().filter(({ segment }) => segment.firstSequence <= pinned);
@@ -128,7 +119,7 @@ export class CompactionPlanner {
 
   /** A short segment, as a crash or a full device leaves it, frees a whole slot if two such fit in one. */
   #asSlot(account: SegmentAccount): SegmentAccount {
-    const { maxSegmentSize } = this.#parts.identity;
+    const { maxSegmentSize } = this.#context.identity;
     if (2 * (account.copiedBytes + ENDING_BYTES) > maxSegmentSize) return account;
     return { ...account, garbageBytes: Math.max(account.garbageBytes, maxSegmentSize - account.copiedBytes) };
   }
@@ -140,22 +131,22 @@ export class CompactionPlanner {
       if (isSurveyed || segment.segmentId > pass.lastSegmentId) return false;
       if (isEstimate) return true;
       const isKnown = isWorthEmptying(countedGarbage(counts), terms);
-      return !isKnown && mayHideGarbage(counts, terms.ratio, this.#parts.ring.pageBytes);
+      return !isKnown && mayHideGarbage(counts, terms.ratio, this.#context.ring.pageBytes);
     });
     return found === undefined ? undefined : { kind: 'survey', segment: found.segment };
   }
 
   #termsOf(pass: PassState): Terms {
-    return termsOf(this.#options, pass.isForced, this.#ledger.pressure);
+    return termsOf(this.#context.identity.compaction, pass.isForced, this.#ledger.pressure);
   }
 
   /** Tells the segments that the pass may empty. */
   #openTo(pass: PassState): (account: SegmentAccount) => boolean {
-    const { space, segments, control } = this.#parts;
+    const { space, segments, control } = this.#context;
     const history = pass.isForced ? undefined : this.#ledger.history;
     // The copies have to fit before the segment is removed.
     const onDevice = space.isOut ? space.available : Infinity;
-    const inActive = segments.active === undefined ? 0 : SLOT_BYTES - control.block.get(Field.tail);
+    const inActive = segments.active === undefined ? 0 : SLOT_BYTES - control.get(Field.tail);
     const inSlots = segments.freeSlots * SLOT_BYTES + inActive;
     return ({ segment, copiedBytes, liveBytes, tombstoneBytes }) =>
       segment.segmentId <= pass.lastSegmentId &&
@@ -172,10 +163,10 @@ export class CompactionPlanner {
    * as the bound of the log allows. Where the device or the slots are full, one segment waits at most.
    */
   #mayCopy(pass: PassState): boolean {
-    const { pins, segments, space, control } = this.#parts;
+    const { pins, segments, space, control } = this.#context;
     const ledger = this.#ledger;
     const { oldest } = pins;
-    if (oldest === undefined || oldest.sequence >= control.block.get(Field.lastSequence)) return true;
+    if (oldest === undefined || oldest.sequence >= control.get(Field.lastSequence)) return true;
     const isWaiting = segments.inOrder.some(({ emptiedAt }) => emptiedAt > oldest.sequence);
     if (space.isOut || ledger.isShortOfSlots) return !isWaiting;
     const isBrief = ledger.time - oldest.takenAt < BRIEF_SNAPSHOT_MS;

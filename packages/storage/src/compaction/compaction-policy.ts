@@ -2,18 +2,8 @@
  * Decides which segments are worth compacting, and when writers have to wait for compaction. `compaction-planner.ts`
  * gathers the figures, and `compactor.ts` carries it out.
  */
+import type { CompactionOptions } from '../base/store-identity.ts';
 import type { SegmentGarbage } from './segment-garbage.ts';
-
-export interface CompactionOptions {
-  /** Share of a segment's bytes that has to be garbage before the segment is compacted: 0 to 1. */
-  readonly garbageRatio: number;
-  /** How long deletes are kept, so that an older write that arrives late does not undo them; milliseconds. */
-  readonly tombstoneGraceMs: number;
-  /** How long passes that are not forced leave writes in the log for its readers; milliseconds. 0 unless given. */
-  readonly historyMs?: number | undefined;
-  /** How many of the newest bytes of the log that applies to. 0 unless given. */
-  readonly historyBytes?: number | undefined;
-}
 
 /** What a pass asks in return for its copies. */
 export interface Terms {
@@ -32,14 +22,6 @@ export interface Pressure {
   readonly freeCells: number;
 }
 
-/** Maximum number of bytes per step: about a millisecond of work. */
-const STEP_BYTES = 512 * 1024;
-/**
- * Limits for a step on a full device: a share of a segment, and a minimum. After a crash, the last step may
- * be rewritten, which needs space.
- */
-const FULL_DEVICE_STEP_SHARE = 1 / 16;
-const FULL_DEVICE_STEP_BYTES = 16 * 1024;
 /** A forced pass skips segments with less garbage than this share. */
 const FORCED_RATIO = 0.05;
 /** On a full device every byte counts, as long as it is more than emptying a segment costs. */
@@ -110,12 +92,6 @@ export function chooseOldest<Segment extends SegmentGarbage>(
     length = index + 1;
   }
   return oldest.slice(0, length);
-}
-
-/** Bytes of a segment that a step reads, and may copy. */
-export function stepBytesOf(maxSegmentSize: number, isDeviceFull: boolean): number {
-  if (!isDeviceFull) return STEP_BYTES;
-  return Math.min(STEP_BYTES, Math.max(FULL_DEVICE_STEP_BYTES, maxSegmentSize * FULL_DEVICE_STEP_SHARE));
 }
 
 /**

@@ -12,36 +12,33 @@
  */
 import { assert, CodedError } from '@htkv/base';
 
-import type { ControlBlock } from '../threads/control-block.ts';
-import { Field } from '../threads/store-fields.ts';
-import { storeFileName } from '../format/file-names.ts';
 import { removeQuietly, removeSoon } from '../fs/checked-io.ts';
 import type { HybridLog } from '../log/hybrid-log.ts';
+import type { LogContext } from '../log/log-context.ts';
 import type { Segment } from '../segment/segment.ts';
-import type { StoreParts } from '../store-parts.ts';
-import { ValueSweep } from './value-sweep.ts';
-import type { RecordWriter } from '../log/record-writer.ts';
-import type { CompactionOwner } from './compaction-owner.ts';
+import { stepBytesOf } from '../space/room-policy.ts';
+import type { ControlBlock } from '../threads/control-block.ts';
+import { Field } from '../threads/store-fields.ts';
 import { PassState, type CompactionPass, type PassExtent } from './compaction-pass.ts';
 import { CompactionPlanner } from './compaction-planner.ts';
-import { stepBytesOf, type CompactionOptions } from './compaction-policy.ts';
 import { ExpirySweep } from './expiry-sweep.ts';
-import { payForSorting, readsFromDisk } from './key-order.ts';
+import { payForSorting } from './key-order.ts';
 import { LogLedger } from './log-ledger.ts';
 import { SegmentEvacuation } from './segment-evacuation.ts';
+import { ValueSweep } from './value-sweep.ts';
 import { beginFeatures, endFeatures } from './whole-pass.ts';
 
 /** The urgency at a limit other than the size of the log: a pass is wanted, and may rest between its steps. */
 const URGENCY_AT_LIMIT = 1 / 8;
 
 export class Compactor {
-  readonly #parts: StoreParts;
+  readonly #context: LogContext;
   readonly #log: HybridLog;
-  readonly #writer: RecordWriter;
+
   readonly #control: ControlBlock;
   readonly #ledger: LogLedger;
   readonly #planner: CompactionPlanner;
-  readonly #owner: CompactionOwner;
+
   readonly #values: ValueSweep;
   /** Values to be removed together with an obsolete segment, by segment id. */
   readonly #unneededValues = new Map<number, readonly number[]>();
@@ -50,22 +47,15 @@ export class Compactor {
   /** By how much the log exceeded its limit after the last {@link relieve}, if history is not allowed for. */
   #excessBytes: number;
 
-  constructor(
-    parts: StoreParts,
-    log: HybridLog,
-    writer: RecordWriter,
-    options: CompactionOptions,
-    owner: CompactionOwner,
-  ) {
-    this.#parts = parts;
-    this.#log = log;
-    this.#writer = writer;
-    this.#control = parts.control.block;
-    this.#ledger = new LogLedger(parts, options);
-    this.#planner = new CompactionPlanner(parts, this.#ledger, options);
-    this.#owner = owner;
-    this.#excessBytes = options.historyMs === 0 ? 0 : (options.historyBytes ?? 0);
-    this.#values = new ValueSweep(parts, log, () => this.#ledger.history);
+  constructor(context: LogContext) {
+    const { historyMs, historyBytes = 0 } = context.identity.compaction;
+    this.#context = context;
+    this.#log = context.log;
+    this.#control = context.control;
+    this.#ledger = new LogLedger(context);
+    this.#planner = new CompactionPlanner(context, this.#ledger);
+    this.#excessBytes = historyMs === 0 ? 0 : historyBytes;
+    this.#values = new ValueSweep(context, () => this.#ledger.history);
   }
 
   /**
@@ -113,9 +103,8 @@ export class Compactor {
    */
   beginSweep(now: number): ExpirySweep | undefined {
     const sweep = new ExpirySweep(
-      this.#parts,
-      { control: this.#control, log: this.#log, writer: this.#writer },
-      this.#owner,
+      this.#context,
+
       () => this.#ledger.horizonAt(now),
     );
     return sweep.isDone ? undefined : sweep;
@@ -126,7 +115,7 @@ export class Compactor {
    * if it is reached. The caller holds the writer lock. O(segments).
    */
   get urgency(): number {
-    const urgency = 1 + this.#ledger.bytesOver / this.#parts.identity.maxSegmentSize;
+    const urgency = 1 + this.#ledger.bytesOver / this.#context.identity.maxSegmentSize;
     return this.isAtLimit ? Math.max(urgency, URGENCY_AT_LIMIT) : urgency;
   }
 
@@ -138,7 +127,7 @@ export class Compactor {
   relieve(): void {
     const ledger = this.#ledger;
     ledger.countExpiredIfOverdue();
-    const { maxSegmentSize } = this.#parts.identity;
+    const { maxSegmentSize } = this.#context.identity;
     const { historyBytes } = ledger;
     let over = ledger.bytesOver;
     this.isWanted = over > -maxSegmentSize || this.isAtLimit;
@@ -150,13 +139,13 @@ export class Compactor {
 
   /** The least space needed to empty one of the segments. The caller holds the writer lock. O(segments). */
   get roomToEmptyOne(): number {
-    const { space } = this.#parts;
+    const { space } = this.#context;
     return Math.min(...this.#ledger.accounts().map(({ copiedBytes }) => space.toEmpty(copiedBytes)));
   }
 
   /** One step of a pass: continues the current evacuation, or selects the next segment. */
   advance(pass: PassState): boolean {
-    return this.#owner.withLock(() => {
+    return this.#context.guard.append(() => {
       this.#removeObsolete(pass);
       if (pass.syncs.isRunning || this.#sweepValues(pass)) return true;
       if (pass.evacuation !== undefined) this.#empty(pass, pass.evacuation);
@@ -168,7 +157,7 @@ export class Compactor {
 
   /** Obsolete segments that are still kept. */
   get #obsolete(): readonly Segment[] {
-    return this.#parts.segments.inOrder.filter((segment) => segment.isCondemned);
+    return this.#context.segments.inOrder.filter((segment) => segment.isCondemned);
   }
 
   get #hasFree(): boolean {
@@ -196,33 +185,25 @@ export class Compactor {
     if (move?.kind === 'survey') {
       pass.survey = this.#ledger.survey(move.segment);
       pass.surveyedBytes += move.segment.bytes;
-      pass.hasSurveyedActive ||= move.segment === this.#parts.segments.active;
+      pass.hasSurveyedActive ||= move.segment === this.#context.segments.active;
     } else if (!pass.hasSealed) {
       if (move !== undefined) this.#log.seal(false);
       if (pass.extent.isWhole) beginFeatures(this.#control);
       pass.hasSealed = true;
-      pass.lastSegmentId = this.#parts.segments.last?.segmentId ?? 0;
+      pass.lastSegmentId = this.#context.segments.last?.segmentId ?? 0;
       return pass.isForced || this.#next(pass);
     } else if (move !== undefined) {
-      if (move.kind === 'sort') payForSorting(this.#parts, move.segment);
+      if (move.kind === 'sort') payForSorting(this.#context, move.segment);
       this.#beginEmptying(pass, move.segment);
-    } else if (pass.extent.isWhole) endFeatures(this.#parts, this.#log, pass.lastSegmentId);
+    } else if (pass.extent.isWhole) endFeatures(this.#context, pass.lastSegmentId);
     return move !== undefined;
   }
 
   #beginEmptying(pass: PassState, victim: Segment): void {
     pass.visited.add(victim.segmentId);
     // Snapshots that other threads take from now on must not read at an earlier time.
-    this.#parts.clock.note(this.#ledger.time);
-    pass.evacuation = new SegmentEvacuation(victim, {
-      control: this.#control,
-      index: this.#parts.index,
-      writer: this.#writer,
-      ring: this.#parts.ring,
-      log: this.#log,
-      segmentBytesMax: this.#parts.identity.maxSegmentSize,
-      inKeyOrder: readsFromDisk(this.#parts),
-    });
+    this.#context.clock.note(this.#ledger.time);
+    pass.evacuation = new SegmentEvacuation(victim, this.#context);
   }
 
   #empty(pass: PassState, evacuation: SegmentEvacuation): void {
@@ -234,7 +215,7 @@ export class Compactor {
     }
     const wasDone = evacuation.isDone;
     try {
-      const { space, identity } = this.#parts;
+      const { space, identity } = this.#context;
       const bytes = stepBytesOf(identity.maxSegmentSize, space.isOut);
       evacuation.step(bytes, this.#ledger.forgettingIn(segment));
     } catch (error) {
@@ -254,7 +235,7 @@ export class Compactor {
   /** Marks a segment as obsolete, once the copies of its live records are durable. */
   #condemn(pass: PassState, { segment, unneededValues }: SegmentEvacuation): void {
     this.#log.commit(true);
-    assert(segment !== this.#parts.segments.active, 'what is written to is not compacted');
+    assert(segment !== this.#context.segments.active, 'what is written to is not compacted');
     if (unneededValues.length > 0) this.#unneededValues.set(segment.segmentId, unneededValues);
     this.#control.set(Field.segmentsEmptied, this.#control.get(Field.segmentsEmptied) + 1);
     this.#noteHistory(segment);
@@ -263,8 +244,8 @@ export class Compactor {
   }
 
   #publish(pass: PassState): void {
-    if (pass.syncs.canWait) pass.syncs.add(this.#owner.publishSoon());
-    else this.#parts.catalog.publish(false);
+    if (pass.syncs.canWait) pass.syncs.add(this.#context.guard.publishAsync());
+    else this.#context.catalog.publish(false);
   }
 
   /** Records that the writes of a segment leave the log; the copies do not count as writes. */
@@ -291,17 +272,17 @@ export class Compactor {
   }
 
   #isFree(segment: Segment): boolean {
-    return this.#parts.pins.lowest() >= segment.emptiedAt;
+    return this.#context.pins.lowest() >= segment.emptiedAt;
   }
 
   #remove(segment: Segment): void {
-    const { ring, segments, fileSystem, identity, values } = this.#parts;
+    const { ring, segments, fileSystem, values } = this.#context;
     ring.forgetSlot(segment.slot);
     this.#control.stage(Field.segmentsRemoved, this.#control.get(Field.segmentsRemoved) + 1);
     this.#control.stage(Field.bytesRemoved, this.#control.get(Field.bytesRemoved) + segment.bytes);
     this.#control.publish();
     segments.remove(segment);
-    const path = fileSystem.join(identity.directory, storeFileName('segment', segment.segmentId));
+    const { path } = segment;
     // On a full device, the space is needed at once.
     if (this.#control.get(Field.noSpaceSince) === 0) removeSoon(fileSystem, path);
     else removeQuietly(fileSystem, path);

@@ -8,20 +8,18 @@
  */
 import { CodedError } from '@htkv/base';
 
-import { Field } from '../threads/store-fields.ts';
-import type { StoreParts } from '../store-parts.ts';
 import type { RecordHead } from '../format/record.ts';
-import type { CompactionOwner } from './compaction-owner.ts';
-import { replaceExpired, type Rewriting } from './replace-expired.ts';
+import type { LogContext } from '../log/log-context.ts';
+import { Field } from '../threads/store-fields.ts';
+import { replaceExpired } from './replace-expired.ts';
 import { endingOf, fateOf, type Horizon } from './retention.ts';
 
 /** Maximum number of entries per sweep, which limits its memory; the next one continues. */
 const KEYS_PER_SWEEP = 65_536;
 
 export class ExpirySweep {
-  readonly #parts: StoreParts;
-  readonly #rewriting: Rewriting;
-  readonly #owner: CompactionOwner;
+  readonly #context: LogContext;
+
   /** Asked at each step, since snapshots come and go. */
   readonly #horizon: () => Horizon;
   readonly #addresses: number[] = [];
@@ -32,16 +30,15 @@ export class ExpirySweep {
   #keysSwept = 0;
 
   /** Finds the entries to sweep. The caller holds the writer lock. O(keys with an expiry time). */
-  constructor(parts: StoreParts, rewriting: Rewriting, owner: CompactionOwner, horizon: () => Horizon) {
-    this.#parts = parts;
-    this.#rewriting = rewriting;
-    this.#owner = owner;
+  constructor(context: LogContext, horizon: () => Horizon) {
+    this.#context = context;
+
     this.#horizon = horizon;
-    this.#rollbacks = parts.control.block.get(Field.rollbacks);
-    for (const address of parts.index.expiredBefore(horizon().expiredBy)) {
+    this.#rollbacks = context.control.get(Field.rollbacks);
+    for (const address of context.index.expiredBefore(horizon().expiredBy)) {
       this.#addresses.push(address);
-      const slot = parts.segments.addresses.slotOf(address);
-      if (!this.#segmentIds.has(slot)) this.#segmentIds.set(slot, parts.segments.at(slot).segmentId);
+      const slot = context.segments.addresses.slotOf(address);
+      if (!this.#segmentIds.has(slot)) this.#segmentIds.set(slot, context.segments.at(slot).segmentId);
       if (this.#addresses.length === KEYS_PER_SWEEP) break;
     }
   }
@@ -58,9 +55,9 @@ export class ExpirySweep {
 
   /** Processes up to `keys` more entries, in a locked section of its own. Throws what appending throws. */
   step(keys: number): void {
-    this.#owner.withLock(() => {
-      const { control } = this.#parts;
-      if (control.block.get(Field.rollbacks) !== this.#rollbacks) {
+    this.#context.guard.append(() => {
+      const { control } = this.#context;
+      if (control.get(Field.rollbacks) !== this.#rollbacks) {
         this.#next = this.#addresses.length;
         return;
       }
@@ -71,12 +68,12 @@ export class ExpirySweep {
   }
 
   #sweep(address: number, horizon: Horizon): void {
-    const { segments } = this.#parts;
+    const { segments } = this.#context;
     const slot = segments.addresses.slotOf(address);
     if (segments.find(slot)?.segmentId !== this.#segmentIds.get(slot)) return;
     const found = this.#findExpired(address, horizon);
     if (found === undefined) return;
-    replaceExpired(this.#rewriting, address, found.head, found.key);
+    replaceExpired(this.#context, address, found.head, found.key);
     this.#keysSwept += 1;
   }
 
@@ -85,7 +82,7 @@ export class ExpirySweep {
     address: number,
     horizon: Horizon,
   ): { readonly head: RecordHead; readonly key: Uint8Array } | undefined {
-    const { reader, index } = this.#parts;
+    const { reader, index } = this.#context;
     try {
       reader.open(address);
       const head = reader.head();

@@ -4,15 +4,15 @@
  */
 import { CodedError } from '@htkv/base';
 
+import type { Steps } from '../base/steps.ts';
 import { decodeRecordHead, itemBytes, recordKey, RecordType, type RecordHead } from '../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import { RecordGroup } from '../index/walk/record-group.ts';
+import type { LogContext } from '../log/log-context.ts';
 import type { Segment } from '../segment/segment.ts';
-import type { Steps } from '../base/steps.ts';
-import type { StoreParts } from '../store-parts.ts';
 import { Field } from '../threads/store-fields.ts';
 import { EvacuatedPage } from './evacuated-page.ts';
-import { replaceExpired, type Rewriting } from './replace-expired.ts';
+import { replaceExpired } from './replace-expired.ts';
 
 /** Groups of records per step: about a millisecond of work. */
 const GROUPS_PER_STEP = 16;
@@ -23,32 +23,25 @@ interface Tombstone {
   readonly key: Uint8Array;
 }
 
-/** What it takes to append, and to make what was appended part of its segment. */
-export interface RestampOwner extends Rewriting {
-  /** Runs a step that appends, and handles its failure. */
-  append(step: () => void): void;
-  commit(): void;
-}
-
 /**
  * Reads the segments that have tombstones. Each step needs the writer lock, and throws what appending throws. What cannot be
  * read is left out: a check of the store reports it.
  */
-export function* restampTombstones(parts: StoreParts, owner: RestampOwner): Steps<void> {
-  for (let after = 0; parts.control.block.get(Field.deletedKeys) > 0;) {
+export function* restampTombstones(context: LogContext): Steps<void> {
+  for (let after = 0; context.control.get(Field.deletedKeys) > 0;) {
     // Compaction may have copied tombstones to the open group.
-    owner.commit();
-    const segment = parts.segments.inLog.find(
+    context.guard.commit(false);
+    const segment = context.segments.inLog.find(
       ({ segmentId, deleteCount }) => segmentId > after && deleteCount > 0,
     );
     if (segment === undefined) return;
     after = segment.segmentId;
-    yield* restampSegment(segment, parts, owner);
+    yield* restampSegment(segment, context);
   }
 }
 
-function* restampSegment(segment: Segment, parts: StoreParts, owner: RestampOwner): Steps<void> {
-  const { index, ring, identity, clock } = parts;
+function* restampSegment(segment: Segment, context: LogContext): Steps<void> {
+  const { index, ring, identity, clock } = context;
   const group = new RecordGroup(index.table, ring.addresses);
   const page = new EvacuatedPage(segment, ring, identity.maxSegmentSize);
   const { bytes } = segment;
@@ -67,7 +60,9 @@ function* restampSegment(segment: Segment, parts: StoreParts, owner: RestampOwne
     offset = group.take(page, offset, bytes);
     for (const { address, head, key } of tombstonesAfter(clock.highWater, group, page)) {
       if (!isInLog() || !index.isNewestOfKey(head.keyHash, address)) continue;
-      owner.append(() => replaceExpired(owner, address, { ...head, timestamp: clock.highWater }, key));
+      context.guard.append(() =>
+        replaceExpired(context, address, { ...head, timestamp: clock.highWater }, key),
+      );
     }
     if (groups % GROUPS_PER_STEP === 0) yield;
   }

@@ -5,14 +5,14 @@
  */
 import { CodedError } from '@htkv/base';
 
+import type { Steps } from '../base/steps.ts';
 import { UNIT_BYTES } from '../format/geometry.ts';
 import { SegmentState } from '../format/manifest.ts';
+import type { LogContext } from '../log/log-context.ts';
 import { SlotReserve } from '../segment/segment-table.ts';
 import type { Segment } from '../segment/segment.ts';
-import type { Steps } from '../base/steps.ts';
-import type { StoreParts } from '../store-parts.ts';
 import { Field } from '../threads/store-fields.ts';
-import { bytesOverBound, endingBytesOf, type CompactionOptions, type Pressure } from './compaction-policy.ts';
+import { bytesOverBound, endingBytesOf, type Pressure } from './compaction-policy.ts';
 import { historyOf, type History } from './history.ts';
 import { horizonAt, type Forgetting, type Horizon } from './retention.ts';
 import {
@@ -46,8 +46,8 @@ const SEGMENTS_SPARED = 3;
 export class LogLedger {
   /** See `Compactor.followClock`. */
   clock: (() => number) | undefined;
-  readonly #parts: StoreParts;
-  readonly #options: CompactionOptions;
+  readonly #context: LogContext;
+
   readonly #surveys = new WeakMap<Segment, SegmentSurvey>();
   /** The first segment that was begun after this thread came. */
   readonly #firstNewId: number;
@@ -58,16 +58,16 @@ export class LogLedger {
   /** The time by which the age of deletes is measured, if it is not the clock's. */
   #commandTime: number | undefined;
 
-  constructor(parts: StoreParts, options: CompactionOptions) {
-    this.#parts = parts;
-    this.#options = options;
-    this.#firstNewId = parts.control.block.peek(Field.nextSegmentId);
+  constructor(context: LogContext) {
+    this.#context = context;
+
+    this.#firstNewId = context.control.peek(Field.nextSegmentId);
     this.#expiredCountedBefore = this.#firstNewId;
   }
 
   /** The store's time, in milliseconds since the epoch. */
   get time(): number {
-    return Math.max(this.#parts.clock.highWater, this.clock?.() ?? 0);
+    return Math.max(this.#context.clock.highWater, this.clock?.() ?? 0);
   }
 
   noteCommandTime(time: number): void {
@@ -75,16 +75,20 @@ export class LogLedger {
   }
 
   horizonAt(now: number = this.time): Horizon {
-    return horizonAt(this.#commandTime ?? now, this.#options.tombstoneGraceMs, this.#parts.pins.oldest);
+    return horizonAt(
+      this.#commandTime ?? now,
+      this.#context.identity.compaction.tombstoneGraceMs,
+      this.#context.pins.oldest,
+    );
   }
 
   /** The terms on which `segment` is evacuated now. */
   forgettingIn(segment: Segment): Forgetting {
-    const { pins, segments } = this.#parts;
+    const { pins, segments } = this.#context;
     const { oldest } = pins;
     return {
       now: this.#commandTime ?? this.time,
-      tombstoneGraceMs: this.#options.tombstoneGraceMs,
+      tombstoneGraceMs: this.#context.identity.compaction.tombstoneGraceMs,
       isOldest: segments.inLog[0] === segment,
       keptFrom: oldest?.sequence ?? Infinity,
       readAt: oldest?.takenAt,
@@ -92,17 +96,17 @@ export class LogLedger {
   }
 
   get isShortOfSlots(): boolean {
-    return this.#parts.segments.freeSlots < SlotReserve.background;
+    return this.#context.segments.freeSlots < SlotReserve.background;
   }
 
   get isShortOfCells(): boolean {
-    const { table } = this.#parts.index;
+    const { table } = this.#context.index;
     return table.freeCells < table.cellsWithKeys * FEW_CELLS_SHARE;
   }
 
   /** O(segments). */
   get pressure(): Pressure {
-    const { space, segments, index } = this.#parts;
+    const { space, segments, index } = this.#context;
     return {
       isDeviceFull: space.isOut,
       isShortOfSlots: this.isShortOfSlots,
@@ -113,18 +117,18 @@ export class LogLedger {
 
   /** O(segments). */
   get history(): History {
-    return historyOf(this.#parts.segments.inLog, {
+    return historyOf(this.#context.segments.inLog, {
       now: this.time,
-      historyMs: this.#options.historyMs ?? 0,
+      historyMs: this.#context.identity.compaction.historyMs ?? 0,
       bytesMax: this.#historyBytesMax,
-      compactedSequence: this.#parts.control.block.get(Field.compactedSequence),
+      compactedSequence: this.#context.control.get(Field.compactedSequence),
     });
   }
 
   /** What history adds to the limit of the log at present. O(segments). */
   get historyBytes(): number {
     const { bytes, bytesLeft } = this.history;
-    return bytes + Math.min(bytesLeft, this.#parts.control.block.get(Field.valueGarbageBytes));
+    return bytes + Math.min(bytesLeft, this.#context.control.get(Field.valueGarbageBytes));
   }
 
   /**
@@ -132,10 +136,10 @@ export class LogLedger {
    * are left out: no further copy makes them go sooner. O(segments).
    */
   get bytesOver(): number {
-    const { segments, control, identity, pins } = this.#parts;
+    const { segments, control, identity, pins } = this.#context;
     const pinned = pins.lowest();
-    let total = control.block.get(Field.valueBytes);
-    let live = total - control.block.get(Field.valueGarbageBytes);
+    let total = control.get(Field.valueBytes);
+    let live = total - control.get(Field.valueGarbageBytes);
     for (const { bytes, state, recordCount, emptiedAt } of segments.inOrder) {
       if (emptiedAt > pinned) continue;
       total += bytes + (state === SegmentState.sealed ? endingBytesOf(recordCount) : 0);
@@ -150,7 +154,7 @@ export class LogLedger {
    */
   accounts(active?: 'exact' | 'once'): SegmentAccount[] {
     const horizon = this.horizonAt();
-    return this.#parts.segments.inLog.map((segment) => {
+    return this.#context.segments.inLog.map((segment) => {
       const counts = this.#countsOf(segment);
       const isActive = segment.state === SegmentState.active;
       const survey = this.#surveys.get(segment);
@@ -180,8 +184,8 @@ export class LogLedger {
 
   *survey(segment: Segment): Steps<void> {
     // After a restart, the time of commands is 0 until the first one comes.
-    const endedBy = (this.#commandTime || this.time) - this.#options.tombstoneGraceMs;
-    const survey = segment.isPresent ? yield* surveySegment(segment, this.#parts, endedBy) : undefined;
+    const endedBy = (this.#commandTime || this.time) - this.#context.identity.compaction.tombstoneGraceMs;
+    const survey = segment.isPresent ? yield* surveySegment(segment, this.#context, endedBy) : undefined;
     if (survey !== undefined) this.#surveys.set(segment, survey);
   }
 
@@ -190,9 +194,8 @@ export class LogLedger {
    * are read a segment's worth at a time, so that no write reads the whole log.
    */
   countExpiredIfOverdue(): void {
-    const { control, index, identity, ring } = this.#parts;
-    if (control.block.get(Field.nextSegmentId) < this.#expiredCountedBefore + EXPIRED_INTERVAL_SEGMENTS)
-      return;
+    const { control, index, identity, ring } = this.#context;
+    if (control.get(Field.nextSegmentId) < this.#expiredCountedBefore + EXPIRED_INTERVAL_SEGMENTS) return;
     try {
       for (let bytes = 0; index.counts.learnExpiryTimes(); bytes += ring.pageBytes) {
         if (bytes + ring.pageBytes >= identity.maxSegmentSize) return;
@@ -211,9 +214,9 @@ export class LogLedger {
 
   /** O(keys with an expiry time). */
   countExpired(): void {
-    const { index, segments, control } = this.#parts;
+    const { index, segments, control } = this.#context;
     this.#expiredCountedAt = this.time;
-    this.#expiredCountedBefore = control.block.get(Field.nextSegmentId);
+    this.#expiredCountedBefore = control.get(Field.nextSegmentId);
     const expired = new Map<Segment, number>();
     try {
       for (const address of index.expiredBefore(this.horizonAt().expiredBy)) {
@@ -229,21 +232,21 @@ export class LogLedger {
 
   /** The bytes that history may take: it yields as the device, the slots or the index fill up. */
   get #historyBytesMax(): number {
-    const { historyMs = 0, historyBytes = 0 } = this.#options;
+    const { historyMs = 0, historyBytes = 0 } = this.#context.identity.compaction;
     if (historyMs === 0 || historyBytes === 0 || this.isShortOfCells) return 0;
-    const { space, segments, identity } = this.#parts;
+    const { space, segments, identity } = this.#context;
     const onDevice = space.spareBytes - SEGMENTS_SPARED * identity.maxSegmentSize;
     const inSlots = (segments.freeSlots - SlotReserve.background) * identity.maxSegmentSize;
     return Math.max(0, Math.min(historyBytes, onDevice, inSlots));
   }
 
   #countsOf(segment: Segment): SegmentCounts {
-    const { block, garbage } = this.#parts.control;
+    const { control, shared } = this.#context;
     return {
       bytes: segment.bytes,
       recordCount: segment.recordCount,
-      replacedBytes: garbage[segment.slot]! * UNIT_BYTES,
-      tombstonesMax: Math.min(segment.deleteCount, block.get(Field.deletedKeys)),
+      replacedBytes: shared.garbage[segment.slot]! * UNIT_BYTES,
+      tombstonesMax: Math.min(segment.deleteCount, control.get(Field.deletedKeys)),
       expired: this.#expired.get(segment) ?? 0,
     };
   }

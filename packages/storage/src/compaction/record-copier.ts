@@ -7,8 +7,7 @@
  * same content as its original.
  */
 
-import type { ControlBlock } from '../threads/control-block.ts';
-import { Field } from '../threads/store-fields.ts';
+import { copyWords } from '../base/copy-words.ts';
 import { COMMIT_TRAILER_BYTES } from '../format/commit-trailer.ts';
 import { UNIT_LOG2 } from '../format/geometry.ts';
 import type { LogImage } from '../format/page-walk.ts';
@@ -21,29 +20,16 @@ import {
   type RecordHead,
 } from '../format/record.ts';
 import { countedRecord } from '../index/expiry/key-counts.ts';
-import type { KeyIndex } from '../index/key-index.ts';
 import { ENDING_BYTES } from '../log/batch-limit.ts';
-import type { HybridLog } from '../log/hybrid-log.ts';
+import type { LogContext } from '../log/log-context.ts';
 import { offsetBehind, placeRecords, stageRecords } from '../log/log-tail.ts';
-import { copyWords } from '../base/copy-words.ts';
-import type { PageRing } from '../segment/page-ring.ts';
+import { Field } from '../threads/store-fields.ts';
 
 const PREVIOUS_WORD = recordLayout.fields.previous.offset / 4;
 const CHECKSUM_WORD = recordLayout.fields.checksum.offset / 4;
 const FLAGS_SHIFT = 24;
 const RELOCATED = RecordFlag.relocated << FLAGS_SHIFT;
 const CONTINUED = RecordFlag.continued << FLAGS_SHIFT;
-
-export interface CopierParts {
-  readonly control: ControlBlock;
-  readonly index: KeyIndex;
-  readonly log: HybridLog;
-  readonly ring: PageRing;
-  readonly segmentBytesMax: number;
-  /** Seed of the segment whose records are copied. */
-  readonly seed: number;
-  readonly counts: CopyCounts;
-}
 
 /** What was copied so far. */
 export interface CopyCounts {
@@ -59,7 +45,10 @@ export interface CopySource {
 }
 
 export class RecordCopier {
-  readonly #parts: CopierParts;
+  readonly #context: LogContext;
+  /** Seed of the segment whose records are copied. */
+  readonly #seed: number;
+  readonly #counts: CopyCounts;
   readonly #froms: Int32Array;
   readonly #lengths: Int32Array;
   readonly #hashes: Int32Array;
@@ -67,8 +56,10 @@ export class RecordCopier {
   #count = 0;
 
   /** Holds up to `recordsMax` records at a time. */
-  constructor(parts: CopierParts, recordsMax: number) {
-    this.#parts = parts;
+  constructor(context: LogContext, seed: number, counts: CopyCounts, recordsMax: number) {
+    this.#seed = seed;
+    this.#counts = counts;
+    this.#context = context;
     this.#froms = new Int32Array(recordsMax);
     this.#lengths = new Int32Array(recordsMax);
     this.#hashes = new Int32Array(recordsMax);
@@ -122,7 +113,7 @@ export class RecordCopier {
    * returns the index behind the last.
    */
   #reserve(first: number): number {
-    const { log, ring, segmentBytesMax } = this.#parts;
+    const { log, ring, identity } = this.#context;
     const { pageBytes, addresses } = ring;
     const lengths = this.#lengths;
     let bytes = lengths[first]!;
@@ -130,7 +121,7 @@ export class RecordCopier {
     const start = offsetBehind(addresses.aligned(log.tail), bytes, pageBytes);
     const bytesMax = Math.min(
       pageBytes - (start % pageBytes) - COMMIT_TRAILER_BYTES,
-      segmentBytesMax - ENDING_BYTES - start,
+      identity.maxSegmentSize - ENDING_BYTES - start,
     );
     let end = first + 1;
     for (; end < this.#count && addresses.aligned(bytes) + lengths[end]! < bytesMax; end += 1) {
@@ -142,7 +133,7 @@ export class RecordCopier {
 
   /** Copies the records from `first` up to `end`, for which there is room; with `head`, only a single one. */
   #copy(page: CopySource, first: number, end: number, head: RecordHead | undefined): void {
-    const { control, index, log, ring, counts } = this.#parts;
+    const { control, index, log, ring } = this.#context;
     const [lengths, addresses] = [this.#lengths, this.#addresses];
     let bytes = 0;
     for (let record = first; record < end; record += 1)
@@ -171,14 +162,14 @@ export class RecordCopier {
       copy += ring.addresses.aligned(length) >>> ring.addresses.alignmentLog2;
     }
     if (isBatch) control.set(Field.batch, 0);
-    counts.recordsRelocated += end - first;
-    counts.bytesRelocated += bytes;
+    this.#counts.recordsRelocated += end - first;
+    this.#counts.bytesRelocated += bytes;
   }
 
   /** Copies the bytes of the records to word `at` of the log's memory, adjacent ones as one block, and pads the gaps. */
   #copyRuns(image: Int32Array, at: number, first: number, end: number): void {
     const [froms, lengths] = [this.#froms, this.#lengths];
-    const { words, view, addresses } = this.#parts.ring;
+    const { words, view, addresses } = this.#context.ring;
     let word = at;
     for (let index = first; index < end;) {
       const from = froms[index]! >>> 2;
@@ -197,10 +188,10 @@ export class RecordCopier {
    * and belongs to no batch. Stages them as part of the open group.
    */
   #stageCopies(start: number, seed: number, first: number, end: number): void {
-    const { control, ring } = this.#parts;
+    const { control, ring } = this.#context;
     const { words, addresses } = ring;
     const at = ring.at(start) >>> 2;
-    const seeds = this.#parts.seed ^ seed;
+    const seeds = this.#seed ^ seed;
     const offset = addresses.offsetOf(start);
     let word = at;
     let lastWord = at;

@@ -1,22 +1,13 @@
 /** Replaces entries that expired long ago by deletes, which take less space and are removed in time. */
-import type { ControlBlock } from '../threads/control-block.ts';
-import { Field } from '../threads/store-fields.ts';
 import { recordBytes, RecordType, type RecordHead } from '../format/record.ts';
-import type { HybridLog } from '../log/hybrid-log.ts';
-import type { RecordWriter } from '../log/record-writer.ts';
-
-/** What it takes to append records that are not new writes. */
-export interface Rewriting {
-  readonly control: ControlBlock;
-  readonly log: HybridLog;
-  readonly writer: RecordWriter;
-}
+import type { LogContext } from '../log/log-context.ts';
+import { Field } from '../threads/store-fields.ts';
 
 /**
  * Appends a delete with the version and sequence of the newest record of `key`, which lies at `address`. Throws what reserving room throws, with nothing appended.
  */
 export function replaceExpired(
-  { control, log, writer }: Rewriting,
+  { control, log, writer }: LogContext,
   address: number,
   head: RecordHead,
   key: Uint8Array,

@@ -8,7 +8,6 @@
  */
 import { CodedError } from '@htkv/base';
 
-import { Field } from '../threads/store-fields.ts';
 import { corrupt } from '../base/failure.ts';
 import { UNIT_LOG2 } from '../format/geometry.ts';
 import {
@@ -22,29 +21,22 @@ import {
   type RecordHead,
 } from '../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
-import type { KeyIndex } from '../index/key-index.ts';
 import { LiveMarks } from '../index/walk/live-marks.ts';
 import { RecordGroup } from '../index/walk/record-group.ts';
-import type { PageRing } from '../segment/page-ring.ts';
+import type { LogContext } from '../log/log-context.ts';
 import type { Segment } from '../segment/segment.ts';
+import { Field } from '../threads/store-fields.ts';
 import { EvacuatedPage } from './evacuated-page.ts';
+import { readsFromDisk } from './key-order.ts';
 import { RecordCopier, type CopyCounts } from './record-copier.ts';
-import { SortedRecords } from './sorted-records.ts';
-import { replaceExpired, type Rewriting } from './replace-expired.ts';
+import { replaceExpired } from './replace-expired.ts';
 import { endingOf, fateOf, horizonAt, type Forgetting, type Horizon } from './retention.ts';
+import { SortedRecords } from './sorted-records.ts';
 import { noteFeatures } from './whole-pass.ts';
 
 /** What was done so far. */
 export interface EvacuationCounts extends CopyCounts {
   keysDropped: number;
-}
-
-interface EvacuationParts extends Rewriting {
-  readonly index: KeyIndex;
-  readonly ring: PageRing;
-  readonly segmentBytesMax: number;
-  /** Whether records are appended in the order of their keys. */
-  readonly inKeyOrder: boolean;
 }
 
 /**
@@ -65,7 +57,9 @@ export class SegmentEvacuation {
   readonly unneededValues: number[] = [];
   /** When the grace period of the last tombstone that was copied ends. Part of a released type. */
   forgettableAt = 0;
-  readonly #parts: EvacuationParts;
+  readonly #context: LogContext;
+  /** Whether records are appended in the order of their keys. */
+  readonly #isInKeyOrder: boolean;
   /** The page that contains `#offset`. */
   readonly #page: EvacuatedPage;
   #offset = SEGMENT_HEADER_BYTES;
@@ -88,16 +82,14 @@ export class SegmentEvacuation {
   /** Those of all records that were copied, or are next. */
   #flags = 0;
 
-  constructor(segment: Segment, parts: EvacuationParts) {
+  constructor(segment: Segment, context: LogContext) {
+    this.#isInKeyOrder = readsFromDisk(context);
     this.segment = segment;
-    this.#parts = parts;
-    this.#group = new RecordGroup(parts.index.table, parts.ring.addresses);
-    this.#page = new EvacuatedPage(segment, parts.ring, parts.segmentBytesMax);
-    this.#copier = new RecordCopier(
-      { ...parts, seed: segment.seed, counts: this.counts },
-      this.#group.froms.length,
-    );
-    this.#rollbacksSeen = parts.control.get(Field.rollbacks);
+    this.#context = context;
+    this.#group = new RecordGroup(context.index.table, context.ring.addresses);
+    this.#page = new EvacuatedPage(segment, context.ring, context.identity.maxSegmentSize);
+    this.#copier = new RecordCopier(context, segment.seed, this.counts, this.#group.froms.length);
+    this.#rollbacksSeen = context.control.get(Field.rollbacks);
     this.#restart();
   }
 
@@ -118,7 +110,7 @@ export class SegmentEvacuation {
   step(bytes: number, forgetting: Forgetting): void {
     const { now, tombstoneGraceMs, keptFrom, readAt = Infinity } = forgetting;
     const horizon = horizonAt(now, tombstoneGraceMs, { sequence: keptFrom, takenAt: readAt });
-    const rollbacks = this.#parts.control.get(Field.rollbacks);
+    const rollbacks = this.#context.control.get(Field.rollbacks);
     if (rollbacks !== this.#rollbacksSeen) {
       this.#rollbacksSeen = rollbacks;
       this.#restart();
@@ -126,7 +118,7 @@ export class SegmentEvacuation {
       this.unneededValues.length = 0;
     }
     this.#hold();
-    noteFeatures(this.#parts.control, this.#flags);
+    noteFeatures(this.#context.control, this.#flags);
     if (!this.#isReturning && !this.#mark()) return;
     if (this.#isWalked) {
       this.#copySorted(bytes);
@@ -160,7 +152,7 @@ export class SegmentEvacuation {
       if (this.#isReturning) this.#endReturning();
       this.#sorted?.end();
     }
-    if (this.#parts.control.get(Field.droppingKeys) === 1) this.#parts.control.set(Field.droppingKeys, 0);
+    if (this.#context.control.get(Field.droppingKeys) === 1) this.#context.control.set(Field.droppingKeys, 0);
   }
 
   #restart(): void {
@@ -168,8 +160,8 @@ export class SegmentEvacuation {
     this.#seen = 0;
     this.#marks = undefined;
     this.#marksBesides = undefined;
-    this.#sorted = this.#parts.inKeyOrder
-      ? SortedRecords.of(this.segment, this.#parts.ring.addresses)
+    this.#sorted = this.#isInKeyOrder
+      ? SortedRecords.of(this.segment, this.#context.ring.addresses)
       : undefined;
   }
 
@@ -191,19 +183,19 @@ export class SegmentEvacuation {
    * checked.
    */
   #mark(): boolean {
-    const { index, control } = this.#parts;
+    const { index, control } = this.#context;
     if (this.#marks === undefined) {
       const isBegun = this.#offset > SEGMENT_HEADER_BYTES;
       const hasValues = control.get(Field.nextValueId) > FIRST_ID;
       if (isBegun || hasValues || !LiveMarks.areWorthIt(index.table, this.segment)) return true;
-      this.#marks = new LiveMarks(index.table, this.#parts.ring.addresses, this.segment);
+      this.#marks = new LiveMarks(index.table, this.#context.ring.addresses, this.segment);
     }
     return this.#marks.isComplete || this.#marks.advance();
   }
 
   /** Makes sure that all keys of the segment are in the index, and stay there. */
   #hold(): void {
-    const { cold } = this.#parts.index;
+    const { cold } = this.#context.index;
     if (cold === undefined || cold.hold(this.segment)) {
       // Another thread may have put the last of them back.
       if (this.#isReturning) this.#restart();
@@ -215,7 +207,7 @@ export class SegmentEvacuation {
   }
 
   #returnGroup(): void {
-    const { index } = this.#parts;
+    const { index } = this.#context;
     for (let record = 0; record < this.#group.count; record += 1) {
       const from = this.#group.froms[record]!;
       const head = this.#head(from);
@@ -243,7 +235,7 @@ export class SegmentEvacuation {
   }
 
   #endReturning(): void {
-    this.#parts.index.cold!.endReturning(this.segment);
+    this.#context.index.cold!.endReturning(this.segment);
     this.#isReturning = false;
     this.#restart();
   }
@@ -267,7 +259,7 @@ export class SegmentEvacuation {
       const flags = head >>> FLAGS_SHIFT;
       const isLasting = ((head >>> 16) & 0xff) === RecordType.set && (flags & RecordFlag.expires) === 0;
       if (!isLasting && isOldest && this.#drops(record, horizon)) continue;
-      if ((flags & ~this.#flags) !== 0) noteFeatures(this.#parts.control, (this.#flags |= flags));
+      if ((flags & ~this.#flags) !== 0) noteFeatures(this.#context.control, (this.#flags |= flags));
       const isInline = (flags & RecordFlag.separated) === 0;
       if (isLasting && isInline && this.#sorted !== undefined) {
         this.#sorted.add(this.#page.image, from, hashes[record]!, addresses[record]!);
@@ -298,7 +290,7 @@ export class SegmentEvacuation {
 
   /** Drops a delete, or a record with an expiry time, that is the newest of its key; false if it has to stay. */
   #drops(record: number, horizon: Horizon): boolean {
-    const { index, control } = this.#parts;
+    const { index, control } = this.#context;
     const from = this.#group.froms[record]!;
     const head = this.#head(from);
     // A separate value may be removed before the segment is, and recovery would miss it, so a delete takes its place.
@@ -318,7 +310,7 @@ export class SegmentEvacuation {
     const bytes = itemBytes(this.#page.image.view, from);
     const address = this.#group.addresses[record]! >>> 0;
     if (head.expiresAt !== undefined && fateOf(endingOf(head), horizon) !== 'keep') {
-      replaceExpired(this.#parts, address, head, this.#key(from, head));
+      replaceExpired(this.#context, address, head, this.#key(from, head));
       if (head.separated) this.#noteValue(from, head);
       this.counts.recordsRelocated += 1;
       this.counts.bytesRelocated += bytes;
@@ -348,8 +340,8 @@ export class SegmentEvacuation {
     const marks =
       this.#marks ??
       (this.#marksBesides ??= new LiveMarks(
-        this.#parts.index.table,
-        this.#parts.ring.addresses,
+        this.#context.index.table,
+        this.#context.ring.addresses,
         this.segment,
       ));
     while (!marks.isComplete) marks.advance();
@@ -363,7 +355,7 @@ export class SegmentEvacuation {
   #noteValue(from: number, head: RecordHead): void {
     const { valueId } = recordPointer(this.#page.image.view, from, head);
     const isNeeded = this.#orKeepSegment(() =>
-      this.#parts.index.refersTo(this.#key(from, head), head.system, valueId),
+      this.#context.index.refersTo(this.#key(from, head), head.system, valueId),
     );
     if (!isNeeded) this.unneededValues.push(valueId);
   }

@@ -4,6 +4,8 @@
  */
 import { CodedError } from '@htkv/base';
 
+import type { Steps } from '../base/steps.ts';
+import type { AddressSpace } from '../format/address.ts';
 import {
   decodeRecordHead,
   isPlainSet,
@@ -11,12 +13,10 @@ import {
   recordBytes as bytesOfRecord,
   type RecordHead,
 } from '../format/record.ts';
-import type { AddressSpace } from '../format/address.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import { RecordGroup } from '../index/walk/record-group.ts';
+import type { LogContext } from '../log/log-context.ts';
 import type { Segment } from '../segment/segment.ts';
-import type { Steps } from '../base/steps.ts';
-import type { StoreParts } from '../store-parts.ts';
 import { EvacuatedPage } from './evacuated-page.ts';
 import { endingOf, type Ending } from './retention.ts';
 
@@ -51,7 +51,7 @@ const COHORTS_PER_DOUBLING = 8;
  */
 export function* surveySegment(
   segment: Segment,
-  { index, ring, identity }: Pick<StoreParts, 'index' | 'ring' | 'identity'>,
+  { index, ring, identity }: LogContext,
   endedBy: number,
 ): Steps<SegmentSurvey | undefined> {
   const group = new RecordGroup(index.table, ring.addresses);

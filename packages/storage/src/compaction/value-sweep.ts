@@ -12,13 +12,12 @@
  */
 import { CodedError } from '@htkv/base';
 
-import { Field } from '../threads/store-fields.ts';
+import type { Steps } from '../base/steps.ts';
+import { writesOfValues } from '../check/writes-of-values.ts';
 import { parseStoreFileName } from '../format/file-names.ts';
 import type { ValueHeader, ValueWrite } from '../format/value-header.ts';
-import type { HybridLog } from '../log/hybrid-log.ts';
-import type { Steps } from '../base/steps.ts';
-import type { StoreParts } from '../store-parts.ts';
-import { writesOfValues } from '../check/writes-of-values.ts';
+import type { LogContext } from '../log/log-context.ts';
+import { Field } from '../threads/store-fields.ts';
 import type { History } from './history.ts';
 
 /** Files whose headers are read per step; about a millisecond of work. */
@@ -39,17 +38,17 @@ interface Unneeded {
 }
 
 export class ValueSweep {
-  readonly #parts: StoreParts;
-  readonly #log: HybridLog;
+  readonly #context: LogContext;
+
   readonly #history: () => History;
   /** The values that the last sweep of this thread has kept for readers, oldest first. */
   #kept: readonly Unneeded[] = [];
   /** The writes of values whose files do not name them, from the log. */
   #writes: ReadonlyMap<number, ValueWrite> | undefined;
 
-  constructor(parts: StoreParts, log: HybridLog, history: () => History) {
-    this.#parts = parts;
-    this.#log = log;
+  constructor(context: LogContext, history: () => History) {
+    this.#context = context;
+
     this.#history = history;
   }
 
@@ -58,27 +57,27 @@ export class ValueSweep {
    * writer lock.
    */
   get isDue(): boolean {
-    const { block } = this.#parts.control;
-    if (block.get(Field.areValuesCounted) === 0) return this.#parts.leave === undefined && this.#hasValues;
-    const { maxSegmentSize } = this.#parts.identity;
+    const { control } = this.#context;
+    if (control.get(Field.areValuesCounted) === 0) return !this.#context.isAttached && this.#hasValues;
+    const { maxSegmentSize } = this.#context.identity;
     return (
       this.#bytesToGain(false) >=
-      Math.max(SEGMENT_SHARE * maxSegmentSize, VALUES_SHARE * block.get(Field.valueBytes))
+      Math.max(SEGMENT_SHARE * maxSegmentSize, VALUES_SHARE * control.get(Field.valueBytes))
     );
   }
 
   /** Whether removing all unneeded values might free any space. */
   get canFree(): boolean {
-    const { block } = this.#parts.control;
-    if (block.get(Field.areValuesCounted) === 0) return this.#hasValues;
-    if (block.get(Field.valueGarbageBytes) <= 0) return false;
-    return this.#parts.pins.count === 0 || this.#bytesToGain(true) > 0;
+    const { control } = this.#context;
+    if (control.get(Field.areValuesCounted) === 0) return this.#hasValues;
+    if (control.get(Field.valueGarbageBytes) <= 0) return false;
+    return this.#context.pins.count === 0 || this.#bytesToGain(true) > 0;
   }
 
   /** The garbage that no sweep has seen yet, and what the last one has kept for readers that no longer need it. */
   #bytesToGain(isForced: boolean): number {
-    const { block } = this.#parts.control;
-    const grown = block.get(Field.valueGarbageBytes) - block.get(Field.valueGarbageLeft);
+    const { control } = this.#context;
+    const grown = control.get(Field.valueGarbageBytes) - control.get(Field.valueGarbageLeft);
     return this.#removable(this.#kept, isForced).reduce((sum, { valueBytes }) => sum + valueBytes, grown);
   }
 
@@ -88,72 +87,72 @@ export class ValueSweep {
    * freed. Throws what committing and publishing throw.
    */
   *run(isForced: boolean, publish: () => void): Steps<number> {
-    const { block } = this.#parts.control;
+    const { control } = this.#context;
     if (!this.#hasValues || !(isForced || this.isDue)) return 0;
-    const rollbacks = block.get(Field.rollbacks);
-    const bytesBefore = block.get(Field.valueBytes);
-    const garbageBefore = block.get(Field.valueGarbageBytes);
+    const rollbacks = control.get(Field.rollbacks);
+    const bytesBefore = control.get(Field.valueBytes);
+    const garbageBefore = control.get(Field.valueGarbageBytes);
     const known = new Map(this.#kept.map((value) => [value.valueId, value]));
     const unneeded: Unneeded[] = [];
     const { now } = this.#history();
     let bytes = 0;
     for (const [index, valueId] of this.#valueIds().entries()) {
       if (index % HEADERS_PER_STEP === HEADERS_PER_STEP - 1) yield;
-      const header = this.#parts.values.header(valueId);
+      const header = this.#context.values.header(valueId);
       if (header === undefined) continue;
       bytes += header.valueBytes;
       const write = header.write ?? (yield* this.#writeOf(valueId));
       if (write === undefined || this.#isNeeded(header, write)) continue;
-      const { since = block.get(Field.lastSequence), foundAt = now } = known.get(valueId) ?? {};
+      const { since = control.get(Field.lastSequence), foundAt = now } = known.get(valueId) ?? {};
       unneeded.push({ valueId, valueBytes: header.valueBytes, sequence: write.sequence, since, foundAt });
     }
     const removable = this.#removable(unneeded, isForced);
     if (removable.length > 0) {
-      this.#log.commit(true);
+      this.#context.log.commit(true);
       // After a rollback, an overwritten value may be the current one again.
-      if (block.get(Field.rollbacks) !== rollbacks) return 0;
+      if (control.get(Field.rollbacks) !== rollbacks) return 0;
       this.#noteHistory(removable);
       publish();
       yield;
     }
     let freed = 0;
     for (const { valueId, valueBytes } of removable) {
-      if (isForced) this.#parts.values.discard(valueId, valueId + 1);
-      else this.#parts.values.discardSoon(valueId);
+      if (isForced) this.#context.values.discard(valueId, valueId + 1);
+      else this.#context.values.discardSoon(valueId);
       freed += valueBytes;
       yield;
     }
     const removed = new Set(removable);
     this.#kept = unneeded.filter((value) => !removed.has(value));
     const garbage = unneeded.reduce((sum, { valueBytes }) => sum + valueBytes, 0) - freed;
-    block.stage(Field.valueBytes, bytes - freed + block.get(Field.valueBytes) - bytesBefore);
-    block.stage(Field.valueGarbageBytes, garbage + block.get(Field.valueGarbageBytes) - garbageBefore);
-    block.stage(Field.valueGarbageLeft, garbage);
-    block.stage(Field.areValuesCounted, 1);
-    block.publish();
+    control.stage(Field.valueBytes, bytes - freed + control.get(Field.valueBytes) - bytesBefore);
+    control.stage(Field.valueGarbageBytes, garbage + control.get(Field.valueGarbageBytes) - garbageBefore);
+    control.stage(Field.valueGarbageLeft, garbage);
+    control.stage(Field.areValuesCounted, 1);
+    control.publish();
     return freed;
   }
 
   /** Whether the store may have separate values. */
   get #hasValues(): boolean {
-    return this.#parts.control.block.get(Field.nextValueId) > 1;
+    return this.#context.control.get(Field.nextValueId) > 1;
   }
 
   /** Ids of all value files, oldest first. */
   #valueIds(): number[] {
-    const { fileSystem, identity } = this.#parts;
+    const { fileSystem, identity } = this.#context;
     const names = fileSystem.list(identity.directory).map((name) => parseStoreFileName(name));
     return names.flatMap((name) => (name.kind === 'value' ? [name.id] : []));
   }
 
   *#writeOf(valueId: number): Steps<ValueWrite | undefined> {
-    this.#writes ??= yield* writesOfValues(this.#parts);
+    this.#writes ??= yield* writesOfValues(this.#context);
     return this.#writes.get(valueId);
   }
 
   /** Whether the newest record of a key points to the value, or might. */
   #isNeeded({ valueId }: ValueHeader, { keyHash }: ValueWrite): boolean {
-    const { index, reader } = this.#parts;
+    const { index, reader } = this.#context;
     const matches = (address: number): boolean => {
       reader.open(address);
       return reader.isSeparated && reader.pointer(reader.head()).valueId === valueId;
@@ -170,7 +169,7 @@ export class ValueSweep {
   /** The values that no snapshot shows; without `isForced`, the newest ones are kept. */
   #removable(unneeded: readonly Unneeded[], isForced: boolean): readonly Unneeded[] {
     if (unneeded.length === 0) return unneeded;
-    const keptFrom = this.#parts.pins.lowest();
+    const keptFrom = this.#context.pins.lowest();
     const history = this.#history();
     let keptBytes = 0;
     return unneeded
@@ -180,7 +179,7 @@ export class ValueSweep {
         const isHistory =
           sequence >= history.fromSequence && foundAt > history.since && keptBytes <= history.bytesLeft;
         return (
-          since <= keptFrom && (isForced || (!isHistory && keptBytes > this.#parts.identity.maxSegmentSize))
+          since <= keptFrom && (isForced || (!isHistory && keptBytes > this.#context.identity.maxSegmentSize))
         );
       })
       .toReversed();
@@ -188,9 +187,9 @@ export class ValueSweep {
 
   /** Advances `compactedSequence` past the removed values. */
   #noteHistory(removable: readonly Unneeded[]): void {
-    const { control } = this.#parts;
+    const { control } = this.#context;
     const history = removable.reduce((last, { sequence }) => Math.max(last, sequence), 0);
-    const before = control.block.get(Field.compactedSequence);
-    control.block.set(Field.compactedSequence, Math.max(before, history));
+    const before = control.get(Field.compactedSequence);
+    control.set(Field.compactedSequence, Math.max(before, history));
   }
 }

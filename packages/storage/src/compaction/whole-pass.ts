@@ -5,12 +5,11 @@
  * During the pass, `features` has the bits that were found so far and those of new writes, and `featuresBefore` the old ones.
  * Manifests contain both.
  */
-import type { ControlBlock } from '../threads/control-block.ts';
-import { Field } from '../threads/store-fields.ts';
 import { IncompatibleFeature } from '../format/file-header.ts';
 import { RecordFlag } from '../format/record.ts';
-import type { HybridLog } from '../log/hybrid-log.ts';
-import type { StoreParts } from '../store-parts.ts';
+import type { LogContext } from '../log/log-context.ts';
+import type { ControlBlock } from '../threads/control-block.ts';
+import { Field } from '../threads/store-fields.ts';
 
 /** The caller holds the writer lock, here and below. */
 export function beginFeatures(control: ControlBlock): void {
@@ -30,15 +29,10 @@ export function noteFeatures(control: ControlBlock, flags: number): void {
 }
 
 /** Publishes what was found, if no segment is left that was there when the pass began, up to `lastSegmentId`. */
-export function endFeatures(
-  { control, segments, catalog }: Pick<StoreParts, 'control' | 'segments' | 'catalog'>,
-  log: HybridLog,
-  lastSegmentId: number,
-): void {
-  const { block } = control;
+export function endFeatures({ control, segments, catalog, log }: LogContext, lastSegmentId: number): void {
   const isWhole = segments.inLog.every(({ segmentId }) => segmentId > lastSegmentId);
-  if (!isWhole || block.get(Field.featuresBefore) === 0) return;
+  if (!isWhole || control.get(Field.featuresBefore) === 0) return;
   log.commit(true);
-  block.set(Field.featuresBefore, 0);
+  control.set(Field.featuresBefore, 0);
   catalog.publish(false);
 }

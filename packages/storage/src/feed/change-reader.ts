@@ -8,23 +8,21 @@
  */
 import { assert, CodedError, errorCode } from '@htkv/base';
 
-import { Field, FillingState } from '../threads/store-fields.ts';
 import { corrupt } from '../base/failure.ts';
+import { COMMIT_TRAILER_BYTES, commitTrailerLayout, decodeCommitTrailer } from '../format/commit-trailer.ts';
 import { PageWalk } from '../format/page-walk.ts';
 import {
   checkRecord,
   decodeRecordHead,
   isRecordHead,
-  recordPointer,
   RecordFlag,
+  recordPointer,
   RecordType,
 } from '../format/record.ts';
-import { COMMIT_TRAILER_BYTES, commitTrailerLayout, decodeCommitTrailer } from '../format/commit-trailer.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
-import type { KeyIndex } from '../index/key-index.ts';
 import type { KeyRange } from '../index/ordered/key-tree/key-range.ts';
-import type { ValueFiles } from '../segment/value-files.ts';
-import { LogCursor, type CursorParts, type CursorPlace, type LogSlice } from './log-cursor.ts';
+import { Field, FillingState } from '../threads/store-fields.ts';
+import { LogCursor, type CursorPlace, type FeedContext, type LogSlice } from './log-cursor.ts';
 import {
   deleteAt,
   isKeyInside,
@@ -78,13 +76,8 @@ export class HistoryCompacted extends Error {
   }
 }
 
-export interface ReaderParts extends CursorParts {
-  readonly values: ValueFiles;
-  readonly index: KeyIndex;
-}
-
 export class ChangeReader {
-  readonly #parts: ReaderParts;
+  readonly #context: FeedContext;
   readonly #query: Omit<ChangeQuery, 'since'>;
   readonly #cursor: LogCursor;
   /** Place of the commit order up to which everything is skipped. */
@@ -101,14 +94,14 @@ export class ChangeReader {
   #isAtEnd = false;
 
   /** The caller holds the writer lock. */
-  constructor(parts: ReaderParts, query: ChangeQuery) {
-    const { block } = parts.control;
-    this.#parts = parts;
+  constructor(context: FeedContext, query: ChangeQuery) {
+    const { control } = context;
+    this.#context = context;
     this.#query = query;
-    this.#since = query.since ?? block.get(Field.lastSequence);
-    this.#position = Math.min(this.#since, block.get(Field.durableSequence));
-    const start = query.since === undefined ? LogCursor.end(parts) : { segmentId: 0, offset: 0 };
-    this.#cursor = new LogCursor(parts, start);
+    this.#since = query.since ?? control.get(Field.lastSequence);
+    this.#position = Math.min(this.#since, control.get(Field.durableSequence));
+    const start = query.since === undefined ? LogCursor.end(context) : { segmentId: 0, offset: 0 };
+    this.#cursor = new LogCursor(context, start);
     this.#place = this.#placeNow();
   }
 
@@ -116,7 +109,7 @@ export class ChangeReader {
   get position(): number {
     if (this.#position >= this.#since) return this.#position;
     // Writes up to `since` are skipped as soon as they are durable, also while another reader reads for this one.
-    const durable = this.#parts.control.block.peek(Field.durableSequence);
+    const durable = this.#context.control.peek(Field.durableSequence);
     return Math.max(this.#position, Math.min(this.#since, durable));
   }
 
@@ -169,16 +162,16 @@ export class ChangeReader {
   }
 
   #requireHistory(): void {
-    const { block } = this.#parts.control;
-    const compacted = block.get(Field.compactedSequence);
+    const { control } = this.#context;
+    const compacted = control.get(Field.compactedSequence);
     const seen = Math.max(this.#since, this.#position);
     // The data with which a store is filled does not count as changes.
-    const isFilled = block.get(Field.filling) !== FillingState.none;
+    const isFilled = control.get(Field.filling) !== FillingState.none;
     if (isFilled || compacted > seen) throw new HistoryCompacted(seen, compacted);
   }
 
   #changesOf(slice: LogSlice): StoredChange[] {
-    const { view } = this.#parts;
+    const { view } = this.#context;
     const changes = this.#changes;
     let separatedBytes = 0;
     const walk = new PageWalk(view, 0, slice.bytes);
@@ -215,7 +208,7 @@ export class ChangeReader {
 
   /** If this throws, the reader stays before the record. */
   #takeRecord(slice: LogSlice, at: number, type: number, flags: number): void {
-    const { image, view } = this.#parts;
+    const { image, view } = this.#context;
     const { marksBatches } = this.#query;
     const changes = this.#changes;
     const sequence = sequenceAt(view, at);
@@ -243,15 +236,15 @@ export class ChangeReader {
     const head = decodeRecordHead(view, at);
     if (head === undefined) throw damaged(slice, at, 'lengths that contradict each other');
     try {
-      return this.#parts.values.read(recordPointer(view, at, head), head.valueBytes);
+      return this.#context.values.read(recordPointer(view, at, head), head.valueBytes);
     } catch (error) {
       const { segment, offset } = slice;
-      const address = this.#parts.ring.addresses.addressOf(segment.slot, offset + at);
-      this.#parts.withLock(() => {
+      const address = this.#context.ring.addresses.addressOf(segment.slot, offset + at);
+      this.#context.session.run(() => {
         this.#requireHistory();
         // The record may have been copied, and its value file removed once the copy was replaced.
         const isGone = error instanceof CodedError && errorCode(error.cause) === 'ENOENT';
-        if (!isGone || this.#parts.index.isNewestOfKey(head.keyHash, address)) return;
+        if (!isGone || this.#context.index.isNewestOfKey(head.keyHash, address)) return;
         throw new HistoryCompacted(Math.max(this.#since, this.#position), head.sequence);
       });
       throw error;
@@ -259,7 +252,7 @@ export class ChangeReader {
   }
 
   #requireSound(slice: LogSlice, at: number, length: number): void {
-    const { image, view } = this.#parts;
+    const { image, view } = this.#context;
     const isSound = checkRecord(image, view, length, slice.segment.seed, slice.offset + at, at);
     if (!isSound) throw damaged(slice, at, 'another checksum');
     if (!isRecordHead(view, at)) throw damaged(slice, at, 'lengths that contradict each other');
@@ -271,7 +264,7 @@ export class ChangeReader {
    */
   #endGroup(slice: LogSlice, at: number): void {
     const records = this.#groupRecords;
-    const { image, view } = this.#parts;
+    const { image, view } = this.#context;
     if (slice.isCold) {
       const bytes = image.subarray(at, at + COMMIT_TRAILER_BYTES);
       const trailer = decodeCommitTrailer(bytes, 0, slice.offset + at, slice.segment.seed);

@@ -6,27 +6,21 @@
  * Durable data cannot be lost in a crash or rolled back on a full device. It ends with a complete group, and
  * so never inside a batch.
  */
-import type { ControlBlock } from '../threads/control-block.ts';
 import { corrupt, wrapFailure } from '../base/failure.ts';
 import { itemBytes } from '../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
+import type { IndexContext } from '../index/index-context.ts';
 import type { LogPlace } from '../index/walk/log-walk.ts';
-import type { PageRing } from '../segment/page-ring.ts';
 import type { Segment } from '../segment/segment.ts';
-import type { SegmentTable } from '../segment/segment-table.ts';
 
 /** Approximate size of a slice. */
 const SLICE_BYTES = 256 * 1024;
 
 /** What the cursors of a thread share. */
-export interface CursorParts {
-  readonly ring: PageRing;
-  readonly segments: SegmentTable;
-  readonly control: { readonly block: ControlBlock };
+export interface FeedContext extends IndexContext {
   /** A buffer for one page, and a view of it; valid until another cursor takes a slice. */
   readonly image: Uint8Array;
   readonly view: DataView;
-  withLock<Result>(step: () => Result): Result;
 }
 
 /** Position of a cursor. */
@@ -48,18 +42,18 @@ export interface LogSlice {
 }
 
 export class LogCursor {
-  readonly #parts: CursorParts;
+  readonly #context: FeedContext;
   #place: LogPlace;
   /** The last write of the segments that were skipped as a whole. */
   #passedSequence = 0;
 
-  constructor(parts: CursorParts, place: LogPlace) {
-    this.#parts = parts;
+  constructor(context: FeedContext, place: LogPlace) {
+    this.#context = context;
     this.#place = place;
   }
 
   /** The end of the durable data. The caller holds the writer lock. */
-  static end({ segments }: Pick<CursorParts, 'segments'>): LogPlace {
+  static end({ segments }: Pick<FeedContext, 'segments'>): LogPlace {
     const { last } = segments;
     if (last === undefined) return { segmentId: 0, offset: 0 };
     return { segmentId: last.segmentId, offset: last.durableBytes };
@@ -73,7 +67,7 @@ export class LogCursor {
    */
   take(since: number, requireHistory: () => void, onEnd: (reached: number) => void): LogSlice | undefined {
     for (;;) {
-      const slice = this.#parts.withLock(() => {
+      const slice = this.#context.session.run(() => {
         requireHistory();
         const found = this.#find(since);
         if (found === undefined) onEnd(this.#reached());
@@ -105,7 +99,7 @@ export class LogCursor {
   }
 
   #find(since: number): FoundSlice | undefined {
-    for (const segment of this.#parts.segments.inLog) {
+    for (const segment of this.#context.segments.inLog) {
       const { segmentId } = segment;
       if (segmentId < this.#place.segmentId) continue;
       const isBegun = segmentId === this.#place.segmentId;
@@ -124,7 +118,7 @@ export class LogCursor {
   }
 
   #slice(segment: Segment, offset: number, end: number): FoundSlice {
-    const { ring, image } = this.#parts;
+    const { ring, image } = this.#context;
     const pageEnd = offset - (offset % ring.pageBytes) + ring.pageBytes;
     const bytesMax = Math.min(pageEnd, end) - offset;
     const at = ring.findOffset(segment.slot, offset);
@@ -136,14 +130,14 @@ export class LogCursor {
 
   /** The last place of the commit order before the end of the durable data, as far as it is certain. */
   #reached(): number {
-    const { last } = this.#parts.segments;
+    const { last } = this.#context.segments;
     const isCertain = last !== undefined && last.durableBytes === last.bytes;
     return Math.max(this.#passedSequence, isCertain ? last.lastSequence : 0);
   }
 
   /** Fills the image from the file, including the whole first item; undefined if the segment was removed. */
   #read(slice: FoundSlice): LogSlice | undefined {
-    const { image, view } = this.#parts;
+    const { image, view } = this.#context;
     const { segment, offset, bytes, bytesMax } = slice;
     const readUpTo = (count: number): void => {
       const read = segment.file.read(image.subarray(0, count), offset);

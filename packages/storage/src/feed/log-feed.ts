@@ -1,11 +1,12 @@
 /** The log as a feed of changes: readers, and a signal for those that have reached its end. */
 import { assert } from '@htkv/base';
 
-import { Field } from '../threads/store-fields.ts';
-import type { StoreParts } from '../store-parts.ts';
+import type { IndexContext } from '../index/index-context.ts';
 import { appliedSequenceIn } from '../log/store-progress.ts';
-import { ChangeReader, type ChangeQuery, type ReaderParts } from './change-reader.ts';
 import type { LogSignal } from '../threads/log-signal.ts';
+import { Field } from '../threads/store-fields.ts';
+import { ChangeReader, type ChangeQuery } from './change-reader.ts';
+import type { FeedContext } from './log-cursor.ts';
 
 /** The range of the commit order that the log covers. */
 export interface FeedBounds {
@@ -18,27 +19,26 @@ export interface FeedBounds {
 }
 
 export class LogFeed {
-  readonly #parts: StoreParts;
-  readonly #withLock: <Result>(step: () => Result) => Result;
-  #readerParts: ReaderParts | undefined;
+  readonly #context: IndexContext;
 
-  constructor(parts: StoreParts, withLock: <Result>(step: () => Result) => Result) {
-    this.#parts = parts;
-    this.#withLock = withLock;
+  #readerContext: FeedContext | undefined;
+
+  constructor(context: IndexContext) {
+    this.#context = context;
   }
 
   get signal(): LogSignal {
-    return this.#parts.signal;
+    return this.#context.signal;
   }
 
   /** The last durable write. Takes no lock. */
   get durable(): number {
-    return this.#parts.control.block.peek(Field.durableSequence);
+    return this.#context.control.peek(Field.durableSequence);
   }
 
   /** Takes no lock. */
   bounds(): FeedBounds {
-    const fields = this.#parts.control.block.copy();
+    const fields = this.#context.control.copy();
     return {
       oldest: fields[Field.compactedSequence]!,
       durable: fields[Field.durableSequence]!,
@@ -51,21 +51,19 @@ export class LogFeed {
    * Throws `STORAGE_BUSY`.
    */
   open(query: ChangeQuery): ChangeReader {
-    return this.#withLock(() => {
-      const lastSequence = this.#parts.control.block.get(Field.lastSequence);
+    return this.#context.session.run(() => {
+      const lastSequence = this.#context.control.get(Field.lastSequence);
       assert((query.since ?? 0) <= lastSequence, 'a reader begins at a place that was reached');
       return new ChangeReader(this.#shared(), query);
     });
   }
 
   /** All readers of the thread share one buffer, since none of them uses it beyond a call. */
-  #shared(): ReaderParts {
-    const { ring, segments, control, values, index } = this.#parts;
-    if (this.#readerParts === undefined) {
-      const image = new Uint8Array(ring.pageBytes);
-      const view = new DataView(image.buffer);
-      this.#readerParts = { ring, segments, control, values, index, image, view, withLock: this.#withLock };
+  #shared(): FeedContext {
+    if (this.#readerContext === undefined) {
+      const image = new Uint8Array(this.#context.ring.pageBytes);
+      this.#readerContext = { ...this.#context, image, view: new DataView(image.buffer) };
     }
-    return this.#readerParts;
+    return this.#readerContext;
   }
 }

@@ -4,8 +4,23 @@
  */
 import type { CodedError } from '@htkv/base';
 
-import { isSystemCall, ioFailure, wrapFailure } from '../base/failure.ts';
+import { ioFailure, isSystemCall, wrapFailure } from '../base/failure.ts';
+import { storeFileName, type StoreFileKind } from '../format/file-names.ts';
 import type { File, Files, FileSystem } from './file-system.ts';
+
+/** The directory of a store. */
+export interface StoreDirectory<System extends Files = FileSystem> {
+  readonly fileSystem: System;
+  readonly directory: string;
+}
+
+export function pathOf(
+  { fileSystem, directory }: StoreDirectory<Files>,
+  kind: StoreFileKind,
+  id: number,
+): string {
+  return fileSystem.join(directory, storeFileName(kind, id));
+}
 
 export function createFile(fileSystem: Files, path: string): File {
   try {

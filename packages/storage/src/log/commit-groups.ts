@@ -4,47 +4,40 @@
  */
 import { assert } from '@htkv/base';
 
-import type { ControlBlock } from '../threads/control-block.ts';
-import { Field } from '../threads/store-fields.ts';
 import { COMMIT_TRAILER_BYTES } from '../format/commit-trailer.ts';
 import { encodePad } from '../format/record.ts';
+import type { PageRing } from '../segment/page-ring.ts';
+import type { SegmentContext } from '../segment/segment-context.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
+import type { ControlBlock } from '../threads/control-block.ts';
+import type { LogSignal } from '../threads/log-signal.ts';
+import { Field } from '../threads/store-fields.ts';
 import { closedGroupOf, stageClosing } from './group-fields.ts';
 import { groupEnd, type ClosedGroup } from './group-writer.ts';
 import { placeTrailer } from './log-tail.ts';
-import type { PageRing } from '../segment/page-ring.ts';
 
-export interface GroupParts {
-  readonly ring: PageRing;
-  readonly segments: SegmentTable;
-  readonly control: ControlBlock;
-}
-
-export interface GroupOwner {
-  /** Whether recovery is writing the records that it found again; their groups are flagged. */
-  isRewriting(): boolean;
-  /** Called after more of the log has become durable. */
-  tellDurable(): void;
-}
+type GroupContext = Pick<SegmentContext, 'ring' | 'segments' | 'control' | 'signal'>;
 
 export class CommitGroups {
   readonly #ring: PageRing;
   readonly #segments: SegmentTable;
   readonly #control: ControlBlock;
-  readonly #owner: GroupOwner;
+  readonly #signal: LogSignal;
+  /** Sequence of the record that recovery is rewriting, 0 for none. Groups of such records are flagged. */
+  rewriteSequence = 0;
 
-  constructor({ ring, segments, control }: GroupParts, owner: GroupOwner) {
+  constructor({ ring, segments, control, signal }: GroupContext) {
     this.#ring = ring;
     this.#segments = segments;
     this.#control = control;
-    this.#owner = owner;
+    this.#signal = signal;
   }
 
   /** The closed group that is not yet known to be written. */
   get closed(): ClosedGroup | undefined {
     const segment = this.#segments.active;
     if (segment === undefined) return undefined;
-    return closedGroupOf(this.#control, segment, this.#owner.isRewriting());
+    return closedGroupOf(this.#control, segment, this.rewriteSequence !== 0);
   }
 
   /** Id from which on values belong to groups that are not yet known to be written. */
@@ -123,6 +116,6 @@ export class CommitGroups {
       Math.max(control.get(Field.durableSequence), lastSequence ?? segment.lastSequence),
     );
     segment.markDurable(bytes);
-    this.#owner.tellDurable();
+    this.#signal.notify();
   }
 }

@@ -11,53 +11,48 @@
  */
 import { assert } from '@htkv/base';
 
-import type { ControlBlock } from '../threads/control-block.ts';
-import { Field } from '../threads/store-fields.ts';
+import { isNoSpaceFailure } from '../base/failure.ts';
+import { finished } from '../base/steps.ts';
 import { COMMIT_TRAILER_BYTES } from '../format/commit-trailer.ts';
 import { SLOT_BYTES } from '../format/geometry.ts';
 import { SegmentState } from '../format/manifest.ts';
 import { itemType, RecordType } from '../format/record.ts';
-import { syncFile } from '../fs/checked-io.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
-import type { Segment } from '../segment/segment.ts';
+import { syncFile, writeFile } from '../fs/checked-io.ts';
+import { encodeEnding, sectionsOf } from '../index/cold/segment-ending.ts';
+import type { PageRing } from '../segment/page-ring.ts';
+import type { SegmentContext } from '../segment/segment-context.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
+import type { Segment } from '../segment/segment.ts';
+import type { StoreSpace } from '../space/store-space.ts';
+import type { ControlBlock } from '../threads/control-block.ts';
+import { Field } from '../threads/store-fields.ts';
 import { ENDING_BYTES, framesForBatch } from './batch-limit.ts';
+import { CommitGroups } from './commit-groups.ts';
 import { stageEmptyGroup } from './group-fields.ts';
-import { groupEnd, type ClosedGroup } from './group-writer.ts';
-import { CommitGroups, type GroupOwner, type GroupParts } from './commit-groups.ts';
+import { groupEnd, isFreeing, performGroup, type ClosedGroup } from './group-writer.ts';
 import { endBehind, offsetBehind } from './log-tail.ts';
 import { recordsBetween, zeroBetween } from './unwritten-records.ts';
-import type { PageRing } from '../segment/page-ring.ts';
-
-/** What the log needs of its owner. */
-export interface LogOwner extends GroupOwner {
-  /** Creates the next segment, durable and named by a durable manifest. */
-  createSegment(): Segment;
-  /** Waits until no other thread is writing the closed group. Throws what writing it threw. */
-  finishWriting(): void;
-  /** Writes a closed group and the values that its records point to, and returns the chain value after it. */
-  write(segment: Segment, group: ClosedGroup): number;
-  /**
-   * Writes and syncs what follows the groups of a sealed segment; false if that would take long and can wait.
-   */
-  writeEnding(segment: Segment): boolean;
-}
 
 export class HybridLog {
   readonly #ring: PageRing;
   readonly #segments: SegmentTable;
   readonly #control: ControlBlock;
   readonly #segmentBytesMax: number;
-  readonly #owner: LogOwner;
+  readonly #context: SegmentContext;
+  readonly #space: StoreSpace;
   readonly groups: CommitGroups;
+  /** Set by background commits. `finish` waits until no other thread is writing the closed group, and throws what writing it threw. */
+  background: { finish(): void } | undefined;
 
-  constructor(parts: GroupParts, segmentBytesMax: number, owner: LogOwner) {
-    this.groups = new CommitGroups(parts, owner);
-    this.#ring = parts.ring;
-    this.#segments = parts.segments;
-    this.#control = parts.control;
-    this.#segmentBytesMax = segmentBytesMax;
-    this.#owner = owner;
+  constructor(context: SegmentContext, space: StoreSpace) {
+    this.groups = new CommitGroups(context);
+    this.#ring = context.ring;
+    this.#segments = context.segments;
+    this.#control = context.control;
+    this.#segmentBytesMax = context.identity.maxSegmentSize;
+    this.#context = context;
+    this.#space = space;
   }
 
   /** Bytes that are appended and not yet known to be written. */
@@ -136,7 +131,7 @@ export class HybridLog {
     ) {
       this.seal();
     }
-    if (this.#segments.active === undefined) this.#activate(this.#owner.createSegment());
+    if (this.#segments.active === undefined) this.#activate(this.#createSegment());
     const trailer = offsetBehind(endBehind(this.tail, sizes, this.#ring), COMMIT_TRAILER_BYTES, pageBytes);
     return this.#enterThrough(trailer);
   }
@@ -166,14 +161,27 @@ export class HybridLog {
   commit(durable: boolean): void {
     const segment = this.#segments.active;
     if (segment === undefined) return;
-    this.#owner.finishWriting();
+    this.background?.finish();
     const { groups } = this;
     for (let group = groups.closed ?? groups.close(); group !== undefined; group = groups.close()) {
-      groups.finish(group, this.#owner.write(segment, group));
+      groups.finish(group, this.write(segment, group));
     }
     if (durable && segment.durableBytes < segment.bytes) {
       syncFile(segment.writableFile);
       groups.finishSync();
+    }
+  }
+
+  /** Writes a closed group and the values that its records point to, and returns the chain value after it. */
+  write(segment: Segment, group: ClosedGroup): number {
+    try {
+      return performGroup(this.#context, segment.writableFile, group);
+    } catch (error) {
+      if (!isNoSpaceFailure(error) || !isFreeing(group)) throw error;
+      // Other programs may have used the space since the last check. The ballast exists for this.
+      this.#space.note();
+      this.#space.lend(groupEnd(group) - group.start + this.#space.roomForFiles);
+      return performGroup(this.#context, segment.writableFile, group);
     }
   }
 
@@ -185,7 +193,7 @@ export class HybridLog {
     const segment = this.#segments.active;
     if (segment === undefined) return;
     this.commit(true);
-    const isSealed = needsFooter && this.#owner.writeEnding(segment);
+    const isSealed = needsFooter && this.#writeEnding(segment);
     segment.end(isSealed ? SegmentState.sealed : SegmentState.cut);
     this.#control.set(Field.active, 0);
   }
@@ -275,6 +283,35 @@ export class HybridLog {
       if (this.#ring.findOffset(segment.slot, offset) < 0) break;
       zeroBetween(this.#ring, segment.slot, offset, offset + pageBytes - (offset % pageBytes));
     }
+  }
+
+  #createSegment(): Segment {
+    const { catalog, canCommitInBackground } = this.#context;
+    const { rewriteSequence } = this.groups;
+    // Rewritten segments become part of the store together, with a manifest of their own.
+    if (rewriteSequence > 0) return catalog.createSegment(rewriteSequence, 'byCaller');
+    // With a commit thread, the segment becomes durable with its first group.
+    return catalog.createSegment(
+      this.#control.get(Field.lastSequence) + 1,
+      canCommitInBackground ? 'byCommit' : 'now',
+    );
+  }
+
+  /** Writes and syncs the sections and the footer of a segment; false if that would take long and can wait. */
+  #writeEnding(segment: Segment): boolean {
+    const { catalog, control, identity, ring } = this.#context;
+    // The groups are sufficient on a full device.
+    if (this.#space.isOut) return false;
+    // With a memory budget for the index, keys are looked up through footers, so the footer is needed at once.
+    const canWait = identity.indexMemoryBudget === undefined;
+    if (canWait && segment.recordCount > identity.recordsSealedAtOnce) return false;
+    const sections = finished(sectionsOf(segment, ring, identity));
+    const ending = encodeEnding(segment, control.get(Field.highestVersion), sections);
+    // The manifest may still say that the store was closed, with this segment as long as it is.
+    if (control.get(Field.newGeneration) !== 0) catalog.publish(false);
+    writeFile(segment.writableFile, ending, segment.bytes);
+    syncFile(segment.writableFile);
+    return true;
   }
 
   #activate(segment: Segment): void {

@@ -6,17 +6,10 @@
  * Checksums are not checked again for records in memory, so a page that fails its check stays on disk, and a
  * read of a damaged record reports it. Pages are read without the writer lock and loaded with it.
  */
+import type { IndexContext } from '../index/index-context.ts';
 import { readBack } from '../segment/read-back.ts';
 import type { Segment } from '../segment/segment.ts';
-import type { SegmentTable } from '../segment/segment-table.ts';
 import { isPageSound } from '../segment/sound-page.ts';
-import type { PageRing } from '../segment/page-ring.ts';
-
-interface PreloadParts {
-  readonly ring: PageRing;
-  readonly segments: SegmentTable;
-  readonly index: { readonly counts: { learnExpiryTimes(): boolean } };
-}
 
 /**
  * A page of a segment that is still on disk, or the written part of its last page; its bytes do not change
@@ -29,33 +22,34 @@ interface LeftPage {
 }
 
 export class LogPreload {
-  readonly #parts: PreloadParts;
-  readonly #withLock: <Result>(step: () => Result) => Result;
+  readonly #context: IndexContext;
+
   readonly #page: Uint8Array;
   /** Pages still to be read, in reverse log order; undefined before the first step. */
   #left: LeftPage[] | undefined;
 
-  constructor(parts: PreloadParts, withLock: <Result>(step: () => Result) => Result) {
-    this.#parts = parts;
-    this.#withLock = withLock;
-    this.#page = new Uint8Array(parts.ring.pageBytes);
+  constructor(context: IndexContext) {
+    this.#context = context;
+
+    this.#page = new Uint8Array(context.ring.pageBytes);
   }
 
   /** Reads up to about `bytes` more; false when nothing is left to do. Throws `STORAGE_BUSY`. */
   step(bytes: number): boolean {
-    this.#left ??= this.#withLock(() => this.#plan()).reverse();
+    this.#left ??= this.#context.session.run(() => this.#plan()).reverse();
     for (let done = 0; done < bytes; done += this.#page.length) {
       const page = this.#left.pop();
-      if (page === undefined) return this.#withLock(() => this.#parts.index.counts.learnExpiryTimes());
+      if (page === undefined)
+        return this.#context.session.run(() => this.#context.index.counts.learnExpiryTimes());
       const image = this.#read(page);
-      if (image !== undefined && !this.#withLock(() => this.#enter(page, image))) this.#left = [];
+      if (image !== undefined && !this.#context.session.run(() => this.#enter(page, image))) this.#left = [];
     }
     return true;
   }
 
   /** The pages that would be in memory if the log had just been written, and are not. */
   #plan(): LeftPage[] {
-    const { ring, segments } = this.#parts;
+    const { ring, segments } = this.#context;
     const { pageBytes } = ring;
     const { inLog } = segments;
     const logBytes = inLog.reduce((sum, segment) => sum + segment.durableBytes, 0);
@@ -80,7 +74,7 @@ export class LogPreload {
 
   /** Returns false if too few frames are free for this or any other page. */
   #enter({ segment, start }: LeftPage, image: Uint8Array): boolean {
-    const { ring } = this.#parts;
+    const { ring } = this.#context;
     // Frames are reused in order, so some stay free: the next writes must not have to evict these pages
     // first.
     if (ring.freeFrames <= Math.max(2, ring.frames >>> 3)) return false;

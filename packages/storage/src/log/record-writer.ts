@@ -8,36 +8,36 @@
  *
  * A record is written behind the tail; one transition of the control block makes it part of the log, and
  * updates every number that depends on it; then the index is updated. Readers skip the records of a batch
- * until {@link RecordWriter.end}. If a thread dies in between, `unfinished-writes.ts` completes the
+ * until {@link RecordWriter.end}. If a thread dies in between, `repair-store.ts` completes the
  * record, or rolls the batch back.
  */
 import { assert } from '@htkv/base';
 
-import type { ControlBlock } from '../threads/control-block.ts';
-import { Field } from '../threads/store-fields.ts';
 import { COMMIT_TRAILER_BYTES } from '../format/commit-trailer.ts';
+import { IncompatibleFeature } from '../format/file-header.ts';
 import { inlineValueBytesMax, UNIT_LOG2 } from '../format/geometry.ts';
 import {
   encodeValuePointer,
   firstWordOf,
   RECORD_HEADER_BYTES,
-  RecordFlag,
   recordBytes,
+  RecordFlag,
   recordLayout,
   RecordType,
   type RecordHead,
   type ValuePointer,
 } from '../format/record.ts';
-import { IncompatibleFeature } from '../format/file-header.ts';
+import { bytesOfWrite, type StoredHead, type WriteDraft } from '../format/stored-record.ts';
 import { DirectResult } from '../index/hash/direct-lookup.ts';
+import type { IndexContext } from '../index/index-context.ts';
 import type { KeyIndex } from '../index/key-index.ts';
+import type { PageRing } from '../segment/page-ring.ts';
+import { beginBatch, endBatch } from '../threads/batch-marks.ts';
+import type { ControlBlock } from '../threads/control-block.ts';
+import { Field } from '../threads/store-fields.ts';
 import { placeRecords } from './log-tail.ts';
 import { stageRecord } from './stage-record.ts';
 import { WriteReadiness } from './write-readiness.ts';
-import type { PageRing } from '../segment/page-ring.ts';
-import { beginBatch, endBatch } from '../threads/batch-marks.ts';
-import type { StoreParts } from '../store-parts.ts';
-import { bytesOfWrite, type StoredHead, type WriteDraft } from '../format/stored-record.ts';
 
 const WORD = 2 ** 32;
 /** Local constants, since the compiler does not treat imported ones as constant. */
@@ -67,17 +67,12 @@ const SYSTEM = RecordFlag.system << 24;
 const RELOCATED = RecordFlag.relocated << 24;
 const OUTSIDE = RecordFlag.outside << 24;
 
-/**
- * Writes a value that is too large for the log to a file of its own; `sequence` is the place of its write.
- */
-export type WriteValue = (value: Uint8Array, keyHash: number, sequence: number) => ValuePointer;
-
 export class RecordWriter {
   readonly #control: ControlBlock;
-  readonly #parts: Pick<StoreParts, 'reader' | 'poison' | 'seqlock'>;
+  readonly #context: IndexContext;
   readonly #ring: PageRing;
   readonly #index: KeyIndex;
-  readonly #writeValue: WriteValue;
+
   readonly #inlineBytesMax: number;
   /** The last full check, and the limits up to which it holds; see {@link ready}. */
   readonly #readiness: WriteReadiness;
@@ -99,15 +94,17 @@ export class RecordWriter {
   /** Position of the batch's last record in the ring, and the highest version before the batch. */
   #last = 0;
   #versionBefore = 0;
+  /** The error of the last failed write of a separate value. */
+  valueFailure: unknown;
 
-  constructor(parts: StoreParts, writeValue: WriteValue) {
-    this.#control = parts.control.block;
+  constructor(context: IndexContext) {
+    this.#control = context.control;
     this.#readiness = new WriteReadiness(this.#control);
-    this.#parts = parts;
-    this.#ring = parts.ring;
-    this.#index = parts.index;
-    this.#writeValue = writeValue;
-    this.#inlineBytesMax = inlineValueBytesMax(parts.identity.pageLog2);
+    this.#context = context;
+    this.#ring = context.ring;
+    this.#index = context.index;
+
+    this.#inlineBytesMax = inlineValueBytesMax(context.identity.pageLog2);
   }
 
   /**
@@ -122,7 +119,7 @@ export class RecordWriter {
 
   /** Whether the check recorded by {@link ready} still holds. */
   get isReady(): boolean {
-    return this.#readiness.holds && !this.#parts.poison.isSet && this.#index.garbageMade < this.#garbageMax;
+    return this.#readiness.holds && !this.#context.poison.isSet && this.#index.garbageMade < this.#garbageMax;
   }
 
   /** Whether `newKeys` keys and records of `bytes` in all can be added without another check. */
@@ -163,7 +160,7 @@ export class RecordWriter {
   begin(): void {
     const control = this.#control;
     this.#versionBefore = control.get(HIGHEST_VERSION);
-    beginBatch(control, this.#parts.seqlock);
+    beginBatch(control, this.#context.seqlock);
     this.#isBatch = true;
     this.#last = -1;
   }
@@ -186,7 +183,7 @@ export class RecordWriter {
   /** As {@link find}, for a key whose newest record is known to be at `address`. */
   findAt(address: number, key: Uint8Array, system: true | undefined): void {
     this.#index.lookup.load(key, system);
-    this.#parts.reader.open(address);
+    this.#context.reader.open(address);
     this.#stand(address);
   }
 
@@ -322,7 +319,7 @@ export class RecordWriter {
     // The last write of a batch is not continued.
     if (this.#last >= 0) this.#ring.words[this.#last]! &= ~CONTINUED;
     this.#isBatch = false;
-    endBatch(this.#control, this.#parts.seqlock);
+    endBatch(this.#control, this.#context.seqlock);
     this.#countValues();
   }
 
@@ -342,7 +339,7 @@ export class RecordWriter {
 
   /** Notes that the record which is replaced next is at `address`, where the reader stands; 0 for none. */
   #stand(address: number): void {
-    const { reader } = this.#parts;
+    const { reader } = this.#context;
     this.#isDirect = false;
     this.#previous = address;
     this.#word = reader.word;
@@ -351,7 +348,7 @@ export class RecordWriter {
 
   /** The 64-bit number at a word of the record that was found; valid until the next lookup. */
   #number(word: number): number {
-    const image = this.#isDirect ? this.#ring.words : this.#parts.reader.words;
+    const image = this.#isDirect ? this.#ring.words : this.#context.reader.words;
     const at = this.#word + word;
     return (image[at]! >>> 0) + (image[at + 1]! >>> 0) * WORD;
   }
@@ -359,6 +356,21 @@ export class RecordWriter {
   /** Expiry time of the record that was found; undefined if it has none. */
   #expiresAt(): number | undefined {
     return (this.#first & EXPIRES) === 0 ? undefined : this.#number(HEADER_WORDS);
+  }
+
+  /** Writes a value that is too large for the log to a file of its own. */
+  #writeValue(value: Uint8Array, keyHash: number, sequence: number): ValuePointer {
+    const { control, values, isAttached, canCommitInBackground } = this.#context;
+    const valueId = control.get(Field.nextValueId);
+    control.set(Field.nextValueId, valueId + 1);
+    // The open files of an attached thread end with it, so commits do not rely on them.
+    const byCommit = isAttached ? 'commitWithoutFile' : 'commit';
+    try {
+      return values.write(value, valueId, { keyHash, sequence }, canCommitInBackground ? byCommit : 'call');
+    } catch (error) {
+      this.valueFailure = error;
+      throw error;
+    }
   }
 
   /** Notes the size of a new separate value, and of the one in the replaced record. */

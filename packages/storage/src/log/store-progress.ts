@@ -5,7 +5,9 @@
  */
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field, STORE_FIELDS } from '../threads/store-fields.ts';
+import type { StoreSession } from '../threads/store-session.ts';
 import type { HybridLog } from './hybrid-log.ts';
+import type { LogContext } from './log-context.ts';
 
 /** The fields that are kept. */
 const KEPT = [
@@ -29,7 +31,7 @@ const QUICK_BYTES = 256 * 1024;
 export class StoreProgress {
   readonly #control: ControlBlock;
   readonly #log: HybridLog;
-  readonly #isOpenToOthers: () => boolean;
+  readonly #session: StoreSession;
   /** Fields of the control block at the end of the last locked section, for a store that threads share. */
   readonly #kept = new Float64Array(STORE_FIELDS);
   #keptOpenBytes = 0;
@@ -41,10 +43,10 @@ export class StoreProgress {
   #keptRestVersion = 0;
   #keptBytes = 0;
 
-  constructor(control: ControlBlock, log: HybridLog, isOpenToOthers: () => boolean) {
+  constructor({ control, log, session }: LogContext) {
     this.#control = control;
     this.#log = log;
-    this.#isOpenToOthers = isOpenToOthers;
+    this.#session = session;
   }
 
   /** Place of the last applied write in the commit order; 0 before the first. */
@@ -105,7 +107,7 @@ export class StoreProgress {
    * is small, and no other thread may have a commit under way.
    */
   get isQuicklyWritten(): boolean {
-    return !this.#isOpenToOthers() && !this.#log.hasOpenValues && this.#log.openBytes < QUICK_BYTES;
+    return !this.#session.isOpenToOthers && !this.#log.hasOpenValues && this.#log.openBytes < QUICK_BYTES;
   }
 
   /**
@@ -113,7 +115,7 @@ export class StoreProgress {
    * known while no other thread writes.
    */
   get isSegmentEnding(): boolean {
-    return !this.#isOpenToOthers() && this.#log.isEndingSoon;
+    return !this.#session.isOpenToOthers && this.#log.isEndingSoon;
   }
 
   /** The highest version of any write so far. */
@@ -123,12 +125,12 @@ export class StoreProgress {
 
   /** Bytes that are appended and not yet written to a file. */
   get openGroupBytes(): number {
-    return this.#isOpenToOthers() ? this.#keptOpenBytes : this.#log.openBytes;
+    return this.#session.isOpenToOthers ? this.#keptOpenBytes : this.#log.openBytes;
   }
 
   /** Whether a commit would make anything durable. */
   get isDirty(): boolean {
-    return this.#isOpenToOthers() ? this.#wasDirty : this.#log.isDirty;
+    return this.#session.isOpenToOthers ? this.#wasDirty : this.#log.isDirty;
   }
 
   /** Keeps the current figures before the writer lock is released. */
@@ -158,6 +160,6 @@ export class StoreProgress {
   }
 
   #get(field: number): number {
-    return this.#isOpenToOthers() ? this.#kept[field]! : this.#control.get(field);
+    return this.#session.isOpenToOthers ? this.#kept[field]! : this.#control.get(field);
   }
 }

@@ -6,15 +6,12 @@
  */
 import { CodedError } from '@htkv/base';
 
-import type { ControlMemory } from '../threads/shared-memory.ts';
-import { Field } from '../threads/store-fields.ts';
 import { RECORD_HEADER_BYTES, RecordFlag, recordLayout, RecordType } from '../format/record.ts';
-import type { KeyIndex } from '../index/key-index.ts';
+import type { IndexContext } from '../index/index-context.ts';
 import type { KeyRange } from '../index/ordered/key-tree/key-range.ts';
 import type { PackedKeys } from '../index/ordered/key-tree/packed-keys.ts';
 import type { LogReader } from '../index/reader/log-reader.ts';
-import type { LogWalk } from '../index/walk/log-walk.ts';
-import type { PageRing } from '../segment/page-ring.ts';
+import { Field } from '../threads/store-fields.ts';
 import { CollectedEntries } from './collected-entries.ts';
 import { ExpiredRuns } from './expired-runs.ts';
 import { BY_ITSELF, GROUP, GroupLookup, hasKey } from './group-lookup.ts';
@@ -53,16 +50,8 @@ export interface EntryParts {
   readonly hasExpired?: (expiresAt: number) => boolean;
 }
 
-interface Parts {
-  readonly ring: PageRing;
-  readonly reader: LogReader;
-  readonly index: KeyIndex;
-  readonly control: ControlMemory;
-  readonly walk: LogWalk;
-}
-
 export class EntryCollector {
-  readonly #parts: Parts;
+  readonly #context: IndexContext;
   readonly #lookup: GroupLookup;
   readonly #expired: ExpiredRuns;
   readonly #heads: RangeHeads;
@@ -74,15 +63,11 @@ export class EntryCollector {
   #upTo = Number.POSITIVE_INFINITY;
   #system: true | undefined;
 
-  constructor(parts: Parts) {
-    this.#parts = parts;
-    this.#lookup = new GroupLookup(parts.ring, parts.index);
-    this.#expired = new ExpiredRuns(parts.walk, parts.control.block);
-    this.#heads = new RangeHeads({
-      walk: parts.walk,
-      control: parts.control.block,
-      ordered: parts.index.ordered,
-    });
+  constructor(context: IndexContext) {
+    this.#context = context;
+    this.#lookup = new GroupLookup(context.ring, context.index);
+    this.#expired = new ExpiredRuns(context.walk, context.control);
+    this.#heads = new RangeHeads(context);
   }
 
   /**
@@ -91,13 +76,13 @@ export class EntryCollector {
    * keys throws, and what reading the first record throws.
    */
   collect(range: KeyRange, reverse: boolean, limit: number, query: EntryQuery): CollectedEntries | undefined {
-    const parts: EntryParts = typeof query === 'boolean' ? { values: query } : query;
-    const { hasExpired, upTo = Number.POSITIVE_INFINITY } = parts;
-    const { block } = this.#parts.control;
-    const mayExpire = block.get(Field.keysWithDeadline) > 0 && upTo >= block.get(Field.lastSequence);
-    if (hasExpired === undefined || !mayExpire) return this.#collect(range, reverse, limit, parts);
+    const wanted: EntryParts = typeof query === 'boolean' ? { values: query } : query;
+    const { hasExpired, upTo = Number.POSITIVE_INFINITY } = wanted;
+    const { control } = this.#context;
+    const mayExpire = control.get(Field.keysWithDeadline) > 0 && upTo >= control.get(Field.lastSequence);
+    if (hasExpired === undefined || !mayExpire) return this.#collect(range, reverse, limit, wanted);
     return this.#expired.collect(range, reverse, hasExpired, (rest) =>
-      this.#collect(rest, reverse, limit, parts),
+      this.#collect(rest, reverse, limit, wanted),
     );
   }
 
@@ -105,24 +90,24 @@ export class EntryCollector {
     range: KeyRange,
     reverse: boolean,
     limit: number,
-    parts: EntryParts,
+    wanted: EntryParts,
   ): CollectedEntries | undefined {
-    const { values, heads = false, upTo = Number.POSITIVE_INFINITY } = parts;
-    const { index, control } = this.#parts;
+    const { values, heads = false, upTo = Number.POSITIVE_INFINITY } = wanted;
+    const { index, control, shared } = this.#context;
     const isNow = upTo === Number.POSITIVE_INFINITY;
     const keys = this.#list(range, reverse, limit, upTo);
     if (keys === undefined) return undefined;
     this.#wantsValues = values;
     this.#wantsHeads = heads;
-    this.#wantsText = parts.text === true;
-    this.#wantsTextKeys = parts.textKeys === true;
+    this.#wantsText = wanted.text === true;
+    this.#wantsTextKeys = wanted.textKeys === true;
     this.#upTo = upTo;
     this.#system = range.system;
     this.#keyTexts.clear();
-    const entries = new CollectedEntries(keys.count, isNow, index.table, control);
+    const entries = new CollectedEntries(keys.count, isNow, index.table, shared);
     entries.omitted = range.omitted ?? 0;
     if (keys.count === limit && limit > 0) entries.lastKey = keys.keyAt(limit - 1);
-    if (isNow && !values && !heads && control.block.get(Field.keysWithDeadline) === 0) {
+    if (isNow && !values && !heads && control.get(Field.keysWithDeadline) === 0) {
       // The keys say it all: no record is needed.
       for (let key = 0; key < keys.count; key += 1)
         entries.add(this.#key(entries, keys, key), undefined, 0, 0);
@@ -131,7 +116,7 @@ export class EntryCollector {
   }
 
   #list(range: KeyRange, reverse: boolean, limit: number, upTo: number): PackedKeys | undefined {
-    const { ordered } = this.#parts.index;
+    const { ordered } = this.#context.index;
     const isNow = upTo === Number.POSITIVE_INFINITY;
     const known = isNow ? this.#heads.known(range, reverse, limit) : undefined;
     if (known !== undefined) return known;
@@ -140,7 +125,7 @@ export class EntryCollector {
   }
 
   #readRecords(entries: CollectedEntries, keys: PackedKeys): void {
-    const { reader } = this.#parts;
+    const { reader } = this.#context;
     const lookup = this.#lookup;
     const { coldReads } = reader;
     for (let first = 0; first < keys.count; first += GROUP) {
@@ -161,9 +146,9 @@ export class EntryCollector {
 
   /** Counts the reads that records in key order would not have needed. The first one is always needed. */
   #noteReads(reads: number, keys: number): void {
-    const { block } = this.#parts.control;
+    const { control } = this.#context;
     const scattered = reads - 1 - Math.floor(keys / KEYS_PER_READ);
-    if (scattered > 0) block.set(Field.scatteredReads, block.get(Field.scatteredReads) + scattered);
+    if (scattered > 0) control.set(Field.scatteredReads, control.get(Field.scatteredReads) + scattered);
   }
 
   /** As {@link #takeSlowly}, but returns false if a record cannot be read, unless it is the first of all. */
@@ -179,7 +164,7 @@ export class EntryCollector {
 
   /** Adds the entry of a key whose record was found in memory. */
   #take(entries: CollectedEntries, keys: PackedKeys, index: number, member: number): void {
-    const { ring } = this.#parts;
+    const { ring } = this.#context;
     const { words } = ring;
     const { places, hashes, addresses } = this.#lookup;
     const place = places[member]!;
@@ -209,7 +194,7 @@ export class EntryCollector {
 
   /** Adds the entry of a key that has to be looked up by itself. */
   #takeSlowly(entries: CollectedEntries, keys: PackedKeys, index: number): void {
-    const { reader } = this.#parts;
+    const { reader } = this.#context;
     const address = this.#open(keys, index);
     if (address === 0) return;
     while (reader.sequence > this.#upTo) {
@@ -230,13 +215,13 @@ export class EntryCollector {
 
   /** Moves the reader to the newest record of a key of the current group, and returns its address; 0 for none. */
   #open(keys: PackedKeys, index: number): number {
-    const { reader } = this.#parts;
+    const { reader } = this.#context;
     const candidate = this.#lookup.addresses[index % GROUP]!;
     if (candidate > 0) {
       reader.open(candidate);
       if (hasKey(reader.words, reader.word, keys, index)) return candidate;
     }
-    return this.#parts.index.find(keys.keyAt(index), this.#system);
+    return this.#context.index.find(keys.keyAt(index), this.#system);
   }
 
   #valueOf(reader: LogReader): Uint8Array | string {

@@ -5,8 +5,8 @@
  * and nothing became visible meanwhile. Values that are not in the log are read one by one.
  */
 import { RECORD_HEADER_BYTES, RecordFlag, recordLayout, RecordType } from '../format/record.ts';
+import type { IndexContext } from '../index/index-context.ts';
 import { PackedKeys } from '../index/ordered/key-tree/packed-keys.ts';
-import type { StoreParts } from '../store-parts.ts';
 import { BY_ITSELF, GROUP, GroupLookup } from './group-lookup.ts';
 import type { RecordView } from './record-view.ts';
 
@@ -15,16 +15,16 @@ const VALUE_BYTES = recordLayout.fields.valueBytes.offset / 4;
 const HEADER = RECORD_HEADER_BYTES / 4;
 
 export class ManyReader {
-  readonly #parts: Pick<StoreParts, 'ring' | 'index' | 'seqlock'>;
+  readonly #context: IndexContext;
   readonly #view: RecordView;
   readonly #lookup: GroupLookup;
   readonly #keys = new PackedKeys();
 
   /** Reads the keys of the space that `view` reads. */
-  constructor(parts: Pick<StoreParts, 'ring' | 'index' | 'seqlock'>, view: RecordView) {
-    this.#parts = parts;
+  constructor(context: IndexContext, view: RecordView) {
+    this.#context = context;
     this.#view = view;
-    this.#lookup = new GroupLookup(parts.ring, parts.index);
+    this.#lookup = new GroupLookup(context.ring, context.index);
   }
 
   /**
@@ -49,7 +49,7 @@ export class ManyReader {
     hasExpired: (expiresAt: number) => boolean,
     values: (Uint8Array | undefined)[],
   ): void {
-    const { ring, seqlock } = this.#parts;
+    const { ring, seqlock } = this.#context;
     const { version } = seqlock;
     const { evictions } = ring;
     const { places } = this.#lookup;
@@ -72,7 +72,7 @@ export class ManyReader {
 
   /** The value of the record that was found; the caller validates it later. */
   #take(index: number, hasExpired: (expiresAt: number) => boolean): Uint8Array | undefined {
-    const { words, bytes } = this.#parts.ring;
+    const { words, bytes } = this.#context.ring;
     const place = this.#lookup.places[index]!;
     if (place < 0) return undefined;
     const head = words[place]!;

@@ -1,20 +1,20 @@
 /** The open snapshots of one thread, in the order in which they were taken: the first is the oldest. */
+import { keysSet } from '../index/expiry/key-counts.ts';
+import type { IndexContext } from '../index/index-context.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
-import { keysSet } from '../index/expiry/key-counts.ts';
 import type { RecordView } from './record-view.ts';
-import type { StoreParts } from '../store-parts.ts';
 import { StoreSnapshot } from './store-snapshot.ts';
 
 export class OpenSnapshots {
-  readonly #parts: Pick<StoreParts, 'pins' | 'seqlock' | 'slot'>;
+  readonly #context: IndexContext;
   readonly #control: ControlBlock;
   readonly #view: RecordView;
   readonly #open: StoreSnapshot[] = [];
 
-  constructor(parts: StoreParts, view: RecordView) {
-    this.#parts = parts;
-    this.#control = parts.control.block;
+  constructor(context: IndexContext, view: RecordView) {
+    this.#context = context;
+    this.#control = context.control;
     this.#view = view;
   }
 
@@ -25,7 +25,7 @@ export class OpenSnapshots {
   take(now: number, view: RecordView = this.#view): StoreSnapshot {
     const control = this.#control;
     const hasExpiryTimes = control.get(Field.keysWithDeadline) > 0;
-    const snapshot: StoreSnapshot = new StoreSnapshot(view, this.#parts.seqlock, control, {
+    const snapshot: StoreSnapshot = new StoreSnapshot(view, this.#context.seqlock, control, {
       sequence: control.get(Field.lastSequence),
       highestVersion: control.get(Field.highestVersion),
       liveKeys: hasExpiryTimes ? undefined : keysSet(control, view.system),
@@ -53,7 +53,7 @@ export class OpenSnapshots {
   }
 
   #pin(): void {
-    const { pins, slot } = this.#parts;
+    const { pins, slot } = this.#context;
     const oldest = this.#open[0];
     if (oldest === undefined) pins.clear(slot);
     else pins.set(slot, this.#open.length, oldest);

@@ -8,11 +8,11 @@ import { CodedError, equalBytes } from '@htkv/base';
 
 import type { LogImage } from '../format/page-walk.ts';
 import { RECORD_HEADER_BYTES, RecordFlag, recordLayout, RecordType } from '../format/record.ts';
+import type { IndexContext } from '../index/index-context.ts';
 import { compareKeys } from '../index/ordered/key-tree/compare-keys.ts';
 import { copyOfRange, type KeyRange } from '../index/ordered/key-tree/key-range.ts';
 import { PackedKeys } from '../index/ordered/key-tree/packed-keys.ts';
-import type { OrderedIndex } from '../index/ordered/ordered-index.ts';
-import type { LogPlace, LogWalk, VisitRecord } from '../index/walk/log-walk.ts';
+import type { LogPlace, VisitRecord } from '../index/walk/log-walk.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
 
@@ -32,19 +32,13 @@ const KEY_BYTES = recordLayout.fields.keyBytes.offset;
 const TYPE = recordLayout.fields.type.offset;
 const FLAGS = recordLayout.fields.flags.offset;
 
-interface HeadParts {
-  readonly walk: LogWalk;
-  readonly control: ControlBlock;
-  readonly ordered: OrderedIndex;
-}
-
 export class RangeHeads {
-  readonly #parts: HeadParts;
+  readonly #context: IndexContext;
   readonly #heads: RangeHead[] = [];
   readonly #keys = new PackedKeys();
 
-  constructor(parts: HeadParts) {
-    this.#parts = parts;
+  constructor(context: IndexContext) {
+    this.#context = context;
   }
 
   /** As `OrderedIndex.list`, for the keys that exist now; undefined if that takes the ordered index. */
@@ -61,9 +55,9 @@ export class RangeHeads {
       head.fill(limit);
       return head.first(limit, this.#keys);
     }
-    if (isShort && this.#heads.push(new RangeHead(this.#parts, range, reverse)) > HEADS_MAX)
+    if (isShort && this.#heads.push(new RangeHead(this.#context, range, reverse)) > HEADS_MAX)
       this.#heads.shift();
-    return this.#parts.ordered.list(range, reverse, limit, Number.POSITIVE_INFINITY);
+    return this.#context.index.ordered.list(range, reverse, limit, Number.POSITIVE_INFINITY);
   }
 
   #find(range: KeyRange, reverse: boolean): RangeHead | undefined {
@@ -76,7 +70,7 @@ export class RangeHeads {
 }
 
 class RangeHead {
-  readonly #parts: HeadParts;
+  readonly #context: IndexContext;
   readonly #range: KeyRange;
   readonly #reverse: boolean;
   /** All keys of the range up to `#last`, or all if that is undefined. The first one stands at the end, where taking it is cheap. */
@@ -92,8 +86,8 @@ class RangeHead {
   #listedAt = 0;
   readonly #visit: VisitRecord = (image, from) => this.#apply(image, from);
 
-  constructor(parts: HeadParts, range: KeyRange, reverse: boolean) {
-    this.#parts = parts;
+  constructor(context: IndexContext, range: KeyRange, reverse: boolean) {
+    this.#context = context;
     this.#range = copyOfRange(range);
     this.#reverse = reverse;
   }
@@ -120,7 +114,8 @@ class RangeHead {
 
   /** Lists twice as many keys as were taken of the last ones. */
   fill(limit: number): void {
-    const { ordered, walk, control } = this.#parts;
+    const { index, walk, control } = this.#context;
+    const { ordered } = index;
     const most = Math.max(limit, Math.min(2 * this.#removed, this.#keysThatFit));
     this.#followed = undefined;
     const keys = ordered.list(this.#range, this.#reverse, most, Number.POSITIVE_INFINITY).toArray();
@@ -142,7 +137,7 @@ class RangeHead {
 
   /** Brings the keys up to date; false if they have to be listed again. */
   #follow(): boolean {
-    const { walk, control } = this.#parts;
+    const { walk, control } = this.#context;
     const followed = this.#followed;
     if (followed === undefined || this.#unlogged !== unloggedChanges(control)) return false;
     const keyChanges = control.get(Field.keyChanges);

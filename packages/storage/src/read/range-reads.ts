@@ -2,19 +2,21 @@
  * Reads ranges of keys and entries. What the ordered index has not followed yet is read before, in steps between
  * which other threads can write.
  */
+import type { IndexContext } from '../index/index-context.ts';
 import type { KeyRange } from '../index/ordered/key-tree/key-range.ts';
 import type { StoreSession } from '../threads/store-session.ts';
-import type { StoreParts } from '../store-parts.ts';
 import type { CollectedEntries } from './collected-entries.ts';
-import { RECORDS_PER_STEP, type EntryQuery } from './entry-collector.ts';
+import { EntryCollector, RECORDS_PER_STEP, type EntryQuery } from './entry-collector.ts';
 
 export class RangeReads {
-  readonly #parts: Pick<StoreParts, 'index' | 'entries'>;
+  readonly #context: IndexContext;
   readonly #session: StoreSession;
+  readonly #entries: EntryCollector;
 
-  constructor(parts: Pick<StoreParts, 'index' | 'entries'>, session: StoreSession) {
-    this.#parts = parts;
-    this.#session = session;
+  constructor(context: IndexContext) {
+    this.#context = context;
+    this.#session = context.session;
+    this.#entries = new EntryCollector(context);
   }
 
   /**
@@ -22,7 +24,7 @@ export class RangeReads {
    * `since` of the commit order; 0 for all that the store still has a record of. Throws as {@link entries}.
    */
   keys(range: KeyRange, reverse: boolean, limit: number, since: number): readonly Uint8Array[] {
-    const { ordered } = this.#parts.index;
+    const { ordered } = this.#context.index;
     return this.#read(() =>
       limit === 0 || ordered.advance(RECORDS_PER_STEP)
         ? ordered.list(range, reverse, limit, since).toArray(range.omitted)
@@ -35,7 +37,7 @@ export class RangeReads {
    * Throws `STORAGE_NOT_ORDERED`, `STORAGE_ORDER_FULL`, `STORAGE_CORRUPT`, `STORAGE_IO`, `STORAGE_BUSY`.
    */
   entries(range: KeyRange, reverse: boolean, limit: number, query: EntryQuery): CollectedEntries {
-    return this.#read(() => this.#parts.entries.collect(range, reverse, limit, query));
+    return this.#read(() => this.#entries.collect(range, reverse, limit, query));
   }
 
   /**
@@ -44,14 +46,14 @@ export class RangeReads {
    * faster. Throws as {@link entries}.
    */
   advance(settles: boolean): boolean {
-    const { ordered } = this.#parts.index;
+    const { ordered } = this.#context.index;
     ordered.requireOrder();
     return this.#session.run(() => ordered.advance(RECORDS_PER_STEP) && (!settles || ordered.settle()));
   }
 
   /** Repeats `step`, each time under the writer lock, until it has a result. */
   #read<Result>(step: () => Result | undefined): Result {
-    this.#parts.index.ordered.requireOrder();
+    this.#context.index.ordered.requireOrder();
     for (;;) {
       const result = this.#session.run(step);
       if (result !== undefined) return result;

@@ -15,14 +15,14 @@ import {
   type RecordHead,
   type ValuePointer,
 } from '../format/record.ts';
+import { storedEntry, storedHead, type StoredEntry, type StoredValueHead } from '../format/stored-record.ts';
 import { DirectResult } from '../index/hash/direct-lookup.ts';
+import type { IndexContext } from '../index/index-context.ts';
 import type { KeyIndex } from '../index/key-index.ts';
 import type { LogReader } from '../index/reader/log-reader.ts';
 import type { PageRing } from '../segment/page-ring.ts';
-import type { BatchSeqlock } from '../threads/batch-seqlock.ts';
-import type { StoreParts } from '../store-parts.ts';
-import { storedEntry, storedHead, type StoredEntry, type StoredValueHead } from '../format/stored-record.ts';
 import type { ValueFiles } from '../segment/value-files.ts';
+import type { BatchSeqlock } from '../threads/batch-seqlock.ts';
 import { copiedText, copyForText, textOf } from './text-copy.ts';
 
 /** Result of a lookup; `again` if the record changed meanwhile. */
@@ -46,13 +46,13 @@ export class RecordView {
   readonly system: true | undefined;
 
   /** Of the system keys with `system`, else of those of users. */
-  constructor(parts: Pick<StoreParts, 'index' | 'reader' | 'values' | 'seqlock' | 'ring'>, system?: true) {
+  constructor(context: IndexContext, system?: true) {
     this.system = system;
-    this.#ring = parts.ring;
-    this.#index = parts.index;
-    this.#reader = parts.reader;
-    this.#values = parts.values;
-    this.#seqlock = parts.seqlock;
+    this.#ring = context.ring;
+    this.#index = context.index;
+    this.#reader = context.reader;
+    this.#values = context.values;
+    this.#seqlock = context.seqlock;
   }
 
   /** The hash of a key, as in the index. */

@@ -13,8 +13,8 @@
  */
 import { assert } from '@htkv/base';
 
-import type { LogImage } from '../format/page-walk.ts';
 import { UNIT_BYTES } from '../format/geometry.ts';
+import type { LogImage } from '../format/page-walk.ts';
 import {
   decodeRecordHead,
   getUint64,
@@ -24,10 +24,10 @@ import {
   RecordType,
 } from '../format/record.ts';
 import { ExpiryTimes, keptExpiry } from '../index/expiry/expiry-times.ts';
-import { Mark, type IndexLoader } from '../index/hash/index-loader.ts';
 import type { RecoveredCounts } from '../index/expiry/key-counts.ts';
+import { Mark, type IndexLoader } from '../index/hash/index-loader.ts';
 import type { LookupKey } from '../index/hash/lookup-key.ts';
-import type { AssembledParts } from '../store-parts.ts';
+import type { IndexContext } from '../index/index-context.ts';
 import type { LogReader } from '../index/reader/log-reader.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
 
@@ -70,12 +70,12 @@ export class IndexBuilder {
   /** Sink for prefetch reads, so that the JIT does not remove them. */
   readonly #prefetched = new Int32Array(1);
 
-  constructor(loader: IndexLoader, parts: Pick<AssembledParts, 'reader' | 'index' | 'segments' | 'control'>) {
+  constructor(loader: IndexLoader, context: IndexContext) {
     this.#loader = loader;
-    this.#reader = parts.reader;
-    this.#lookup = parts.index.lookup;
-    this.#segments = parts.segments;
-    this.#garbage = parts.control.garbage;
+    this.#reader = context.reader;
+    this.#lookup = context.index.lookup;
+    this.#segments = context.segments;
+    this.#garbage = context.shared.garbage;
   }
 
   get counts(): RecoveredCounts {

@@ -5,21 +5,20 @@
  */
 import { CodedError } from '@htkv/base';
 
-import { loadCheckpoint, type LoadedCheckpoint } from './checkpoint-reader.ts';
-import { Field } from '../threads/store-fields.ts';
 import { corrupt } from '../base/failure.ts';
 import type { LogPosition } from '../format/checkpoint.ts';
 import type { Manifest } from '../format/manifest.ts';
 import { orderFileId } from '../format/order.ts';
 import { IndexLoader } from '../index/hash/index-loader.ts';
-import type { AssembledParts } from '../store-parts.ts';
-import type { StoreOptions } from '../store-options.ts';
+import type { IndexContext } from '../index/index-context.ts';
+import { OrderReader } from '../index/ordered/order-reader.ts';
 import type { DirectoryScan } from '../segment/directory-scan.ts';
+import { Field } from '../threads/store-fields.ts';
+import { loadCheckpoint, type LoadedCheckpoint } from './checkpoint-reader.ts';
 import { IndexBuilder } from './index-builder.ts';
 import { keepHotCells } from './keep-hot-cells.ts';
-import { OrderReader } from '../index/ordered/order-reader.ts';
-import { NOTHING_RECOVERED, recoverSegments, type RecoveredSegments } from './recover-segments.ts';
 import { PagePreload } from './page-preload.ts';
+import { NOTHING_RECOVERED, recoverSegments, type RecoveredSegments } from './recover-segments.ts';
 
 export interface RecoveredIndex {
   readonly recovered: RecoveredSegments;
@@ -50,12 +49,11 @@ export const NOTHING_FOUND: RecoveredIndex = {
 };
 
 export interface RecoverySource {
-  readonly options: StoreOptions;
+  /** Whether the store has an ordered index. */
+  readonly isOrdered: boolean;
   readonly scan: DirectoryScan;
   readonly manifest: Manifest;
-  readonly parts: AssembledParts;
-  /** Whether the store is opened for reading only. */
-  readonly isReading: boolean;
+  readonly context: IndexContext;
 }
 
 /**
@@ -63,46 +61,46 @@ export interface RecoverySource {
  * records).
  */
 export function recoverIndex(source: RecoverySource): RecoveredIndex {
-  const { parts } = source;
-  const { identity } = parts;
-  const { cold } = parts.index;
-  const { table } = parts.index;
+  const { context } = source;
+  const { identity } = context;
+  const { cold } = context.index;
+  const { table } = context.index;
   const newLoader = (): IndexLoader => new IndexLoader(table.largestLog2, identity.indexLoadFactor);
   const loader = newLoader();
-  const index = new IndexBuilder(loader, parts);
+  const index = new IndexBuilder(loader, context);
   const found = fromCheckpoint(source, index) ?? fromLog(source, index);
-  parts.index.restore(index.counts, index.expiryTimes);
-  const { block } = parts.control;
+  context.index.restore(index.counts, index.expiryTimes);
+  const { control } = context;
   if (cold !== undefined && found.isPartial) cold.expectMissing(found.checkpointEnd!.segmentId);
   const kept = cold === undefined ? loader : newLoader();
-  if (cold !== undefined) keepHotCells(loader, kept, identity.indexLoadFactor, cold, parts.control);
+  if (cold !== undefined) keepHotCells(loader, kept, identity.indexLoadFactor, cold, context.shared);
   table.take(kept);
   const { lastSequence, highestVersion } = found.recovered;
-  block.stage(Field.lastSequence, lastSequence);
-  block.stage(Field.writtenSequence, lastSequence);
-  block.stage(Field.durableSequence, lastSequence);
-  block.stage(Field.highestVersion, highestVersion);
-  block.stage(
+  control.stage(Field.lastSequence, lastSequence);
+  control.stage(Field.writtenSequence, lastSequence);
+  control.stage(Field.durableSequence, lastSequence);
+  control.stage(Field.highestVersion, highestVersion);
+  control.stage(
     Field.bytesOpened,
-    parts.segments.inOrder.reduce((sum, segment) => sum + segment.bytes, 0),
+    context.segments.inOrder.reduce((sum, segment) => sum + segment.bytes, 0),
   );
-  block.stage(Field.checkpointId, found.checkpointId);
-  block.stage(Field.checkpointEndSegment, found.checkpointEnd?.segmentId ?? 0);
-  block.stage(Field.checkpointEndBytes, found.checkpointEnd?.bytes ?? 0);
-  block.publish();
+  control.stage(Field.checkpointId, found.checkpointId);
+  control.stage(Field.checkpointEndSegment, found.checkpointEnd?.segmentId ?? 0);
+  control.stage(Field.checkpointEndBytes, found.checkpointEnd?.bytes ?? 0);
+  control.publish();
   return found;
 }
 
 /** Tries the checkpoint that the manifest names, and then older ones that still exist. */
 function fromCheckpoint(source: RecoverySource, index: IndexBuilder): RecoveredIndex | undefined {
-  const { options, scan, manifest } = source;
-  const { fileSystem, directory } = options;
+  const { context, scan, manifest } = source;
+  const { fileSystem, directory } = context;
   let refusal: string | undefined;
   for (const checkpointId of candidates(manifest, scan)) {
     try {
       const checkpoint = loadCheckpoint({ fileSystem, directory, manifest }, checkpointId, index);
       const isPartial = checkpoint.header.isPartial === 1;
-      if (isPartial && source.parts.index.cold === undefined) {
+      if (isPartial && source.context.index.cold === undefined) {
         throw corrupt(
           checkpoint.path,
           0,
@@ -125,7 +123,7 @@ function fromCheckpoint(source: RecoverySource, index: IndexBuilder): RecoveredI
       };
     } catch (error) {
       refusal ??= refusalOf(error);
-      startOver(source.parts, index);
+      startOver(source.context, index);
     }
   }
   if (refusal === undefined) return undefined;
@@ -133,14 +131,13 @@ function fromCheckpoint(source: RecoverySource, index: IndexBuilder): RecoveredI
 }
 
 /** Lets the ordered index begin with the file beside a checkpoint, if there is one; or returns why it must not. */
-function restoreOrder({ options, scan, parts }: RecoverySource, checkpointId: number): string | undefined {
-  const { fileSystem, directory, orderedBytesMax } = options;
-  if (orderedBytesMax === 0 || !scan.checkpoints.has(orderFileId(checkpointId))) return undefined;
-  const { refusal } = new OrderReader(
-    { fileSystem, directory, storeId: parts.identity.storeId },
-    checkpointId,
-  );
-  if (refusal === undefined) parts.index.ordered.restore(checkpointId);
+function restoreOrder(
+  { isOrdered, scan, context }: RecoverySource,
+  checkpointId: number,
+): string | undefined {
+  if (!isOrdered || !scan.checkpoints.has(orderFileId(checkpointId))) return undefined;
+  const { refusal } = new OrderReader(context, checkpointId);
+  if (refusal === undefined) context.index.ordered.restore(checkpointId);
   return refusal;
 }
 
@@ -168,26 +165,24 @@ function refusalOf(error: unknown): string {
 }
 
 /** Drops everything that was recovered so far. */
-function startOver(parts: AssembledParts, index: IndexBuilder): void {
+function startOver(context: IndexContext, index: IndexBuilder): void {
   index.clear();
-  while (parts.segments.last !== undefined) parts.segments.removeLast();
-  parts.ring.evict(parts.ring.frames, () => true);
+  while (context.segments.last !== undefined) context.segments.removeLast();
+  context.ring.evict(context.ring.frames, () => true);
 }
 
 function scanSegments(
-  { options, scan, manifest, parts, isReading }: RecoverySource,
+  { scan, manifest, context }: RecoverySource,
   index: IndexBuilder,
   checkpoint: LoadedCheckpoint | undefined,
 ): RecoveredSegments {
-  const preload = new PagePreload(parts.ring, manifest.segments);
+  const preload = new PagePreload(context.ring, manifest.segments);
   const recovered = recoverSegments({
-    fileSystem: options.fileSystem,
-    directory: options.directory,
+    context,
     manifest,
-    table: parts.segments,
-    values: parts.values,
+
     valueIds: scan.values,
-    acceptUnproven: isReading,
+
     checkpoint: checkpoint?.header,
     index,
     onSegment: (segment, entry, bytes, from) => preload.take(segment, entry, bytes, from),

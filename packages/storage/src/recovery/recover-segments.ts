@@ -10,22 +10,21 @@
 import { assert, equalBytes } from '@htkv/base';
 
 import { corrupt, foreignFile, wrapFailure } from '../base/failure.ts';
-import { imageOf, type LogImage } from '../format/page-walk.ts';
 import type { CheckpointHeader } from '../format/checkpoint.ts';
 import { SegmentState, type Manifest, type ManifestEntry } from '../format/manifest.ts';
+import { imageOf, type LogImage } from '../format/page-walk.ts';
 import { decodeRecordHead, RecordFlag, recordPointer, type ValuePointer } from '../format/record.ts';
 import { SEGMENT_FOOTER_BYTES } from '../format/segment-footer.ts';
 import { chainStart, decodeSegmentHeader, SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
+import { pathOf } from '../fs/checked-io.ts';
 import type { File, FileSystem } from '../fs/file-system.ts';
-import { scanGroups, type CommittedGroup, type ScanEnd } from '../segment/group-scanner.ts';
 import { judgeEnding, judgeFooter } from '../index/cold/segment-ending.ts';
+import { scanGroups, type CommittedGroup, type ScanEnd } from '../segment/group-scanner.ts';
+import type { SegmentContext } from '../segment/segment-context.ts';
 import type { Segment } from '../segment/segment.ts';
-import type { SegmentTable } from '../segment/segment-table.ts';
-import { storeFileName } from '../format/file-names.ts';
-import type { ValueFiles } from '../segment/value-files.ts';
+import { judgeTail, type TailVerdict } from '../segment/verdict.ts';
 import type { IndexBuilder } from './index-builder.ts';
 import { SegmentBuffer } from './segment-buffer.ts';
-import { judgeTail, type TailVerdict } from '../segment/verdict.ts';
 
 /** A valid group that may not be on disk, as offsets into `bytes`. */
 export interface UnprovenGroup {
@@ -63,15 +62,11 @@ export const NOTHING_RECOVERED: RecoveredSegments = {
 };
 
 export interface RecoverOptions {
-  readonly fileSystem: FileSystem;
-  readonly directory: string;
+  readonly context: SegmentContext;
   readonly manifest: Manifest;
-  readonly table: SegmentTable;
-  readonly values: ValueFiles;
   /** Ids of the value files in the directory. */
   readonly valueIds: ReadonlySet<number>;
-  /** Accepts unproven groups without rewriting them, for a store that is only read. */
-  readonly acceptUnproven: boolean;
+
   /** The checkpoint whose cells are in the index; undefined to read the whole log. */
   readonly checkpoint: CheckpointHeader | undefined;
   readonly index: IndexBuilder;
@@ -113,7 +108,7 @@ export function recoverSegments(options: RecoverOptions): RecoveredSegments {
     for (const group of groups) {
       const isProven = group.end <= verdict.provenBytes;
       const values = separatedValues(image, group);
-      if (!isProven && !values.every((value) => options.values.exists(value.pointer, value.bytes))) {
+      if (!isProven && !values.every((value) => options.context.values.exists(value.pointer, value.bytes))) {
         // Values are durable before their group is written, so this group was being written when the store
         // stopped.
         sum.tornBytes += groups.at(-1)!.end - group.trailer.groupStart;
@@ -123,7 +118,7 @@ export function recoverSegments(options: RecoverOptions): RecoveredSegments {
         if (!hasValueFile(options, value)) {
           missingValues.push({
             ...value,
-            address: options.table.addresses.addressOf(segment.slot, value.offset),
+            address: options.context.segments.addresses.addressOf(segment.slot, value.offset),
           });
         }
         valueIds.add(value.pointer.valueId);
@@ -132,7 +127,8 @@ export function recoverSegments(options: RecoverOptions): RecoveredSegments {
       sum.records += group.records.length;
       highestVersion = Math.max(highestVersion, group.trailer.highestVersion);
       lastSequence = Math.max(lastSequence, group.trailer.lastSequence);
-      if (!isProven && !options.acceptUnproven) {
+      // A read-only store accepts unproven groups without rewriting them.
+      if (!isProven && !options.context.isReadOnly) {
         const { firstSequence } = group.trailer;
         unproven.push({ bytes, records: group.records, firstSequence });
         buffer.keep();
@@ -236,11 +232,11 @@ function openSegment(
   from: number | undefined,
   buffer: SegmentBuffer,
 ): { segment: Segment; image: LogImage; bytesRead: number } {
-  const { fileSystem, directory, manifest } = options;
-  const path = fileSystem.join(directory, storeFileName('segment', entry.segmentId));
+  const { context, manifest } = options;
+  const path = pathOf(context, 'segment', entry.segmentId);
   let read: PartialRead;
   try {
-    read = readPart(fileSystem, path, from, entry.bytes, buffer);
+    read = readPart(context.fileSystem, path, from, entry.bytes, buffer);
   } catch (error) {
     const failure = wrapFailure(path, 'read', error);
     if ((failure.cause as { code?: unknown } | undefined)?.code !== 'ENOENT') throw failure;
@@ -261,7 +257,7 @@ function openSegment(
   if (header.segmentId !== entry.segmentId || header.slot !== entry.slot || !follows) {
     throw corrupt(path, 0, 'the segment that the manifest names, in its place', 'another one');
   }
-  const segment = options.table.add(header, chainStart(bytes));
+  const segment = options.context.segments.add(header, chainStart(bytes));
   segment.end(entry.state);
   if (from === undefined) requireEnd(segment, entry, read);
   return { segment, image: imageOf(bytes), bytesRead: read.bytesRead };
@@ -334,8 +330,8 @@ function separatedValues(
 }
 
 /** Also finds files that a writer has created since the directory was listed. */
-function hasValueFile({ values, valueIds }: RecoverOptions, { pointer, bytes }: SeparatedValue): boolean {
-  return valueIds.has(pointer.valueId) || values.exists(pointer, bytes);
+function hasValueFile({ context, valueIds }: RecoverOptions, { pointer, bytes }: SeparatedValue): boolean {
+  return valueIds.has(pointer.valueId) || context.values.exists(pointer, bytes);
 }
 
 /**
@@ -345,7 +341,7 @@ function hasValueFile({ values, valueIds }: RecoverOptions, { pointer, bytes }: 
 function requireNewestValues(options: RecoverOptions, missing: readonly MissingValue[]): void {
   for (const { keyHash, address, pointer } of missing) {
     if (!options.index.holds(keyHash, address)) continue;
-    throw corrupt(options.values.path(pointer.valueId), 0, 'the file of a value', 'no file');
+    throw corrupt(options.context.values.path(pointer.valueId), 0, 'the file of a value', 'no file');
   }
 }
 

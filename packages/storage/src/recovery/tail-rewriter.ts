@@ -4,9 +4,7 @@
  * manifest names their segments.
  */
 import { recordBytes, type RecordHead, type ValuePointer } from '../format/record.ts';
-import type { HybridLog } from '../log/hybrid-log.ts';
-import type { Catalog } from '../segment/catalog.ts';
-import type { RecordWriter } from '../log/record-writer.ts';
+import type { LogContext } from '../log/log-context.ts';
 
 /** A record to rewrite unchanged, including its sequence. */
 export interface RewrittenRecord {
@@ -16,21 +14,15 @@ export interface RewrittenRecord {
 }
 
 export class TailRewriter {
-  readonly #log: HybridLog;
-  readonly #writer: RecordWriter;
-  readonly #catalog: Catalog;
-  /** Sequence of the record being rewritten; new segments begin with it. */
-  #sequence = 0;
+  readonly #context: LogContext;
 
-  constructor(log: HybridLog, writer: RecordWriter, catalog: Catalog) {
-    this.#log = log;
-    this.#writer = writer;
-    this.#catalog = catalog;
+  constructor(context: LogContext) {
+    this.#context = context;
   }
 
-  /** Sequence of the record being rewritten, 0 for none. */
+  /** Sequence of the record being rewritten, 0 for none; new segments begin with it. */
   get sequence(): number {
-    return this.#sequence;
+    return this.#context.log.groups.rewriteSequence;
   }
 
   /**
@@ -38,20 +30,23 @@ export class TailRewriter {
    * write. Throws what writing throws.
    */
   rewrite(records: readonly RewrittenRecord[], firstSequence: number): void {
-    this.#sequence = Math.max(this.#sequence, firstSequence);
+    const { log, writer } = this.#context;
+    const { groups } = log;
+    groups.rewriteSequence = Math.max(groups.rewriteSequence, firstSequence);
     for (const { head, key, value } of records) {
-      if (head.relocated !== true) this.#sequence = head.sequence;
+      if (head.relocated !== true) groups.rewriteSequence = head.sequence;
       const { keyBytes, valueBytes, expiresAt, separated } = head;
-      this.#log.reserveOne(recordBytes(keyBytes, valueBytes, expiresAt !== undefined, separated));
-      this.#writer.find(key, head.system);
-      this.#writer.rewrite(head, value, this.#sequence);
+      log.reserveOne(recordBytes(keyBytes, valueBytes, expiresAt !== undefined, separated));
+      writer.find(key, head.system);
+      writer.rewrite(head, value, groups.rewriteSequence);
     }
   }
 
   /** Makes the rewritten records durable, and publishes a manifest with their segments. */
   finish(): void {
-    this.#log.commit(true);
-    this.#sequence = 0;
-    this.#catalog.publish(false);
+    const { log, catalog } = this.#context;
+    log.commit(true);
+    log.groups.rewriteSequence = 0;
+    catalog.publish(false);
   }
 }

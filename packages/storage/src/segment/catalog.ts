@@ -2,24 +2,32 @@
  * Keeps track of the files that make up the store: creates segments and updates the manifest. A segment is
  * part of the store once a durable manifest names it; until then it is an orphan that the next open removes.
  */
-import type { ControlBlock } from '../threads/control-block.ts';
-import { Field, FillingState } from '../threads/store-fields.ts';
+import { isNoSpaceFailure, isRefusal } from '../base/failure.ts';
+import type { StoreIdentity } from '../base/store-identity.ts';
 import type { FileIdentity } from '../format/file-header.ts';
 import type { Manifest } from '../format/manifest.ts';
-import { storeFileName } from '../format/file-names.ts';
 import {
   chainStart,
   encodeSegmentHeader,
   SEGMENT_HEADER_BYTES,
   type SegmentHeader,
 } from '../format/segment-header.ts';
-import { createFile, removeQuietly, syncDirectory, syncFile, writeFile } from '../fs/checked-io.ts';
+import {
+  createFile,
+  pathOf,
+  removeQuietly,
+  syncDirectory,
+  syncFile,
+  writeFile,
+  type StoreDirectory,
+} from '../fs/checked-io.ts';
 import type { FileSystem } from '../fs/file-system.ts';
-import { isNoSpaceFailure, isRefusal } from '../base/failure.ts';
-import type { Segment } from './segment.ts';
-import type { SegmentTable } from './segment-table.ts';
+import { Field, FillingState } from '../threads/store-fields.ts';
+import type { ThreadContext } from '../threads/thread-context.ts';
 import { publishManifest, publishManifestSoon, removeManifests, writeNewManifest } from './manifest-files.ts';
 import { writeHeaderAgain } from './name-segment.ts';
+import type { SegmentTable } from './segment-table.ts';
+import type { Segment } from './segment.ts';
 
 /**
  * When a manifest names a new segment: before the call returns; with the commit of the segment's first group; or when
@@ -27,37 +35,35 @@ import { writeHeaderAgain } from './name-segment.ts';
  */
 export type Naming = 'now' | 'byCommit' | 'byCaller';
 
-export interface CatalogOptions {
-  readonly fileSystem: FileSystem;
-  readonly directory: string;
+/** What a store is given, and what it has read from its manifest. */
+export interface StoreSetup extends StoreDirectory {
+  readonly identity: StoreIdentity;
   readonly storeId: Uint8Array;
-  readonly keyHashSeed: number;
-  readonly pageLog2: number;
-  readonly segments: SegmentTable;
-  readonly control: ControlBlock;
-  /** Generations of the manifest files that were in the directory when the store was opened. */
-  readonly generations: readonly number[];
-  /** The latest time that a caller has used, in milliseconds since the epoch. */
-  readonly clockHighWater: () => number;
+  /** Milliseconds since the epoch. */
   readonly now: () => number;
   readonly randomBytes: (count: number) => Uint8Array;
 }
 
+type CatalogContext = ThreadContext & StoreSetup & { readonly segments: SegmentTable };
+
 export class Catalog {
-  readonly #options: CatalogOptions;
+  readonly #context: CatalogContext;
+  /** Generations of the manifest files that were in the directory when the store was opened. */
+  readonly #generations: readonly number[];
   /** Generations of manifest files that are removed once a newer one is durable. */
   #replaced: number[];
   /** Names of files that opening could not remove, because it had no space for a manifest. They go with those manifests. */
   orphans: readonly string[] = [];
 
-  constructor(options: CatalogOptions) {
-    this.#options = options;
-    this.#replaced = [...options.generations];
+  constructor(context: CatalogContext, generations: readonly number[]) {
+    this.#context = context;
+    this.#generations = generations;
+    this.#replaced = [...generations];
   }
 
   /** Writes and syncs a manifest of the current segments. Throws `STORAGE_NO_SPACE` or `STORAGE_IO`. */
   publish(clean: boolean): void {
-    const { fileSystem, directory, segments, control } = this.#options;
+    const { fileSystem, directory, segments, control } = this.#context;
     const { last } = segments;
     if (control.get(Field.newGeneration) !== 0 && last?.bytes === SEGMENT_HEADER_BYTES) {
       writeHeaderAgain(last.writableFile, last.chain);
@@ -75,7 +81,7 @@ export class Catalog {
    * under the writer lock, and handles a failed sync. Resolves when the manifest is durable.
    */
   publishSoon(withLock: (step: () => void) => void): Promise<void> {
-    const { control } = this.#options;
+    const { control } = this.#context;
     const isClean = control.get(Field.isClean) === 1;
     if (control.get(Field.newGeneration) !== 0) {
       // The header of the last segment has to be durable first, which is rare enough to wait for.
@@ -97,20 +103,20 @@ export class Catalog {
     clean: boolean,
     publish: (fileSystem: FileSystem, directory: string, manifest: Manifest) => Result,
   ): { readonly generation: number; readonly result: Result } {
-    const { fileSystem, directory } = this.#options;
+    const { fileSystem, directory } = this.#context;
     const manifest = this.#nextManifest(clean);
     const { generation } = manifest;
     try {
       return { generation, result: publish(fileSystem, directory, manifest) };
     } catch (error) {
-      if (isNoSpaceFailure(error)) removeQuietly(fileSystem, this.#path('manifest', generation));
+      if (isNoSpaceFailure(error)) removeQuietly(fileSystem, pathOf(this.#context, 'manifest', generation));
       throw error;
     }
   }
 
   /** Removes the manifests that a durable one has replaced, unless a newer one has replaced it meanwhile. */
   #replaceBy(generation: number): void {
-    const { control } = this.#options;
+    const { control } = this.#context;
     const published = control.get(Field.publishedGeneration);
     const older = published > generation ? [generation] : this.#replaced;
     for (let old = published; old < generation; old += 1) {
@@ -118,7 +124,7 @@ export class Catalog {
     }
     this.#remove(older);
     if (published > generation) return;
-    const { fileSystem, directory } = this.#options;
+    const { fileSystem, directory } = this.#context;
     for (const name of this.orphans) removeQuietly(fileSystem, fileSystem.join(directory, name));
     this.orphans = [];
     this.#replaced = [generation];
@@ -127,20 +133,20 @@ export class Catalog {
   }
 
   #remove(generations: readonly number[]): void {
-    removeManifests(this.#options.fileSystem, this.#options.directory, generations);
+    removeManifests(this.#context.fileSystem, this.#context.directory, generations);
   }
 
   /** A manifest of the current segments, with a generation of its own. */
   #nextManifest(clean: boolean): Manifest {
-    const { segments, control, keyHashSeed, pageLog2, clockHighWater } = this.#options;
+    const { segments, control, identity, clock } = this.#context;
     const generation = control.get(Field.nextGeneration);
     control.set(Field.nextGeneration, generation + 1);
     return {
       identity: this.#newIdentity(),
       generation,
-      keyHashSeed,
+      keyHashSeed: identity.keyHashSeed,
       alignmentLog2: segments.addresses.alignmentLog2,
-      pageLog2,
+      pageLog2: identity.pageLog2,
       clean,
       segments: segments.inLog.map((segment) => segment.entry()),
       incomplete: control.get(Field.filling) === FillingState.underWay,
@@ -148,7 +154,7 @@ export class Catalog {
       nextValueId: control.get(Field.nextValueId),
       highestVersion: control.get(Field.highestVersion),
       lastSequence: control.get(Field.lastSequence),
-      clockHighWater: clockHighWater(),
+      clockHighWater: clock.highWater,
       checkpointId: control.get(Field.checkpointId),
       historyFrom: control.get(Field.compactedSequence) + 1,
       features: control.get(Field.features) | control.get(Field.featuresBefore),
@@ -161,13 +167,13 @@ export class Catalog {
    * created, `STORAGE_FULL` or `STORAGE_IO`.
    */
   createSegment(firstSequence: number, naming: Naming): Segment {
-    const { fileSystem, directory, segments, control } = this.#options;
+    const { fileSystem, directory, segments, control } = this.#context;
     // The segment before was ended without a group.
     if (control.get(Field.newGeneration) !== 0) this.publish(false);
     const slot = segments.freeSlot();
     const segmentId = control.get(Field.nextSegmentId);
     control.set(Field.nextSegmentId, segmentId + 1);
-    const path = this.#path('segment', segmentId);
+    const path = pathOf(this.#context, 'segment', segmentId);
     const file = createFile(fileSystem, path);
     try {
       const header = this.#segmentHeader(segmentId, slot, firstSequence);
@@ -194,13 +200,13 @@ export class Catalog {
 
   /** Writes a manifest without the clean mark, which the next commit of the last segment completes. */
   announce(): void {
-    const { fileSystem, directory, control } = this.#options;
+    const { fileSystem, directory, control } = this.#context;
     const manifest = this.#nextManifest(false);
     writeNewManifest(fileSystem, directory, manifest);
     // The new one may never be completed, so the current one stays until then. If that was found at opening, it may
     // not be durable, and the older ones stay too.
     const current = control.get(Field.publishedGeneration);
-    if (!this.#options.generations.includes(current)) {
+    if (!this.#generations.includes(current)) {
       this.#remove(this.#replaced.filter((older) => older < current));
       this.#replaced = [current];
     }
@@ -210,32 +216,28 @@ export class Catalog {
   }
 
   #segmentHeader(segmentId: number, slot: number, firstSequence: number): SegmentHeader {
-    const { segments, now } = this.#options;
+    const { segments, identity, clock, now } = this.#context;
     const predecessor = segments.last;
     return {
       identity: this.#newIdentity(),
       segmentId,
       slot,
-      keyHashSeed: this.#options.keyHashSeed,
+      keyHashSeed: identity.keyHashSeed,
       predecessorId: predecessor?.segmentId ?? 0,
       predecessorBytes: predecessor?.bytes ?? 0,
       predecessorChain: predecessor?.chain ?? 0,
       firstSequence,
       // The store's clock, which measures the age of history; a caller may not have used it.
-      createdAt: this.#options.clockHighWater() || now(),
+      createdAt: clock.highWater || now(),
     };
   }
 
   /** Random bytes for a new file, from which the seed of its checksums is derived. */
   newSalt(): Uint8Array {
-    return this.#options.randomBytes(16);
+    return this.#context.randomBytes(16);
   }
 
   #newIdentity(): FileIdentity {
-    return { storeId: this.#options.storeId, salt: this.newSalt() };
-  }
-
-  #path(kind: 'manifest' | 'segment', id: number): string {
-    return this.#options.fileSystem.join(this.#options.directory, storeFileName(kind, id));
+    return { storeId: this.#context.storeId, salt: this.newSalt() };
   }
 }

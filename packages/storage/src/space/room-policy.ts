@@ -73,3 +73,18 @@ export function segmentBytesOn(deviceBytes: number | undefined, most: number): n
   const share = 2 ** Math.floor(Math.log2(Math.max(1, deviceBytes / SEGMENTS_PER_DEVICE)));
   return Math.min(most, Math.max(SEGMENT_BYTES_MIN, share));
 }
+
+/** Maximum number of bytes per step of compaction: about a millisecond of work. */
+const STEP_BYTES = 512 * 1024;
+/**
+ * Limits for a step on a full device: a share of a segment, and a minimum. After a crash, the last step may
+ * be rewritten, which needs space.
+ */
+const FULL_DEVICE_STEP_SHARE = 1 / 16;
+const FULL_DEVICE_STEP_BYTES = 16 * 1024;
+
+/** Bytes of a segment that a step of compaction reads, and may copy. */
+export function stepBytesOf(maxSegmentSize: number, isDeviceFull: boolean): number {
+  if (!isDeviceFull) return STEP_BYTES;
+  return Math.min(STEP_BYTES, Math.max(FULL_DEVICE_STEP_BYTES, maxSegmentSize * FULL_DEVICE_STEP_SHARE));
+}

@@ -17,13 +17,12 @@
  */
 import { errorCode } from '@htkv/base';
 
+import { isNoSpace, noRoomYet } from '../base/failure.ts';
+import { bytesOfWrites, type WriteDraft } from '../format/stored-record.ts';
+import type { SegmentContext } from '../segment/segment-context.ts';
+import type { SegmentFigures } from '../segment/segment.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
-import { isNoSpace, noRoomYet } from '../base/failure.ts';
-import type { FileSystem } from '../fs/file-system.ts';
-import type { SegmentFigures } from '../segment/segment.ts';
-import type { SegmentTable } from '../segment/segment-table.ts';
-import { bytesOfWrites, type WriteDraft } from '../format/stored-record.ts';
 import { Ballast, BALLAST_SLICE_BYTES } from './ballast.ts';
 import {
   BALLAST_FIRST_BYTES,
@@ -33,18 +32,6 @@ import {
   roomToEmpty,
 } from './room-policy.ts';
 import type { SpaceStats } from './space-stats.ts';
-
-export interface SpaceSurroundings {
-  readonly fileSystem: FileSystem;
-  readonly directory: string;
-  readonly control: ControlBlock;
-  readonly segments: SegmentTable;
-  readonly maxSegmentSize: number;
-  /** Maximum size of the ballast; 0 for none, in which case every write has to find room by itself. */
-  readonly ballastBytes: number;
-  /** Milliseconds since the epoch. */
-  readonly now: () => number;
-}
 
 type SizedSegment = Pick<SegmentFigures, 'bytes'>;
 
@@ -68,9 +55,10 @@ const RESTS_PER_PROBE = 20;
 const REST_MS_MAX = 1000;
 
 export class StoreSpace {
-  readonly #surroundings: SpaceSurroundings;
+  readonly #context: SegmentContext;
   readonly #control: ControlBlock;
   readonly #ballast: Ballast;
+  /** Maximum size of the ballast; 0 for none, in which case every write has to find space by itself. */
   readonly #limit: number;
   #failure: string | undefined;
   #roomForFiles: number | undefined;
@@ -80,12 +68,11 @@ export class StoreSpace {
   /** Whether this thread compacts beside the writes; see {@link whileCompacting}. */
   #isCompacting = false;
 
-  constructor(surroundings: SpaceSurroundings) {
-    const { fileSystem, directory, control, ballastBytes } = surroundings;
-    this.#surroundings = surroundings;
-    this.#control = control;
-    this.#ballast = new Ballast(fileSystem, directory);
-    this.#limit = ballastBytes;
+  constructor(context: SegmentContext) {
+    this.#context = context;
+    this.#control = context.control;
+    this.#ballast = new Ballast(context.fileSystem, context.directory);
+    this.#limit = context.identity.ballastBytes;
   }
 
   /** Whether writes are refused because the device is full. Any thread may read it at any time. */
@@ -105,7 +92,7 @@ export class StoreSpace {
 
   /** O(segments). */
   get stats(): SpaceStats {
-    return this.statsFrom(this.#control.copy(), this.#surroundings.segments.inOrder);
+    return this.statsFrom(this.#control.copy(), this.#context.segments.inOrder);
   }
 
   /** `fields` is a copy of the control block. Any thread may call it at any time. */
@@ -121,9 +108,9 @@ export class StoreSpace {
 
   /** Space for the files that come and go with a few writes. */
   get roomForFiles(): number {
-    const { fileSystem, directory, maxSegmentSize, segments } = this.#surroundings;
+    const { fileSystem, directory, identity, segments } = this.#context;
     this.#roomForFiles ??= roomForFiles(
-      maxSegmentSize,
+      identity.maxSegmentSize,
       fileSystem.room?.(directory)?.blockBytes ?? BLOCK_BYTES,
     );
     return this.#roomForFiles + roomForManifests(segments.inOrder.length);
@@ -215,7 +202,7 @@ export class StoreSpace {
    */
   lookAhead(position: number, openBytes: number): void {
     if (position < this.lookAt || this.isOut) return;
-    const quarter = this.#surroundings.maxSegmentSize / 4;
+    const quarter = this.#context.identity.maxSegmentSize / 4;
     this.#control.set(Field.lookAt, position + quarter);
     if (this.#free === undefined) return;
     const missing = this.#wanted - this.#held;
@@ -228,7 +215,7 @@ export class StoreSpace {
   /** Records that a write has found no room: from now on, writes are refused. */
   note(): void {
     if (this.#limit === 0) return;
-    if (!this.isOut) this.#control.set(Field.noSpaceSince, Math.max(1, this.#surroundings.now()));
+    if (!this.isOut) this.#control.set(Field.noSpaceSince, Math.max(1, this.#context.now()));
     this.#tryFree(this.roomForFiles);
   }
 
@@ -252,8 +239,8 @@ export class StoreSpace {
       bytes <= this.available && writes.every(({ type }) => type === 'delete'),
   ): void {
     if (!this.isOut || this.regain() === 'whole') return;
-    const bytes = this.roomForFiles + bytesOfWrites(writes, this.#surroundings.segments.addresses);
-    if (!canSpare(bytes)) throw noRoomYet(this.#surroundings.directory);
+    const bytes = this.roomForFiles + bytesOfWrites(writes, this.#context.segments.addresses);
+    if (!canSpare(bytes)) throw noRoomYet(this.#context.directory);
     this.lend(bytes);
   }
 
@@ -274,7 +261,7 @@ export class StoreSpace {
    */
   regain(): RegainedRoom {
     if (this.#control.get(Field.noSpaceSince) === 0) return 'whole';
-    const now = this.#surroundings.now();
+    const now = this.#context.now();
     if (now >= this.#searchedAt && now < this.#searchedAt + this.#restMs) return 'none';
     const found = this.#search();
     if (found === 'whole') {
@@ -283,7 +270,7 @@ export class StoreSpace {
       this.#control.publish();
     }
     if (found !== 'none') return found;
-    this.#searchedAt = this.#surroundings.now();
+    this.#searchedAt = this.#context.now();
     this.#restMs = Math.min(REST_MS_MAX, RESTS_PER_PROBE * Math.max(0, this.#searchedAt - now));
     return found;
   }
@@ -335,7 +322,7 @@ export class StoreSpace {
   #search(): RegainedRoom {
     const wanted = this.#wanted;
     const headroom = this.roomForFiles + Math.min(BALLAST_SLICE_BYTES, Math.ceil(wanted * HEADROOM_SHARE));
-    const copies = this.#isCompacting ? this.#surroundings.maxSegmentSize : 0;
+    const copies = this.#isCompacting ? this.#context.identity.maxSegmentSize : 0;
     const needed = wanted - this.#held + headroom + copies;
     if (this.#lacks(needed)) {
       if ((this.#reportedFree ?? 0) < needed) return 'none';
@@ -378,7 +365,7 @@ export class StoreSpace {
   }
 
   get #reportedFree(): number | undefined {
-    const { fileSystem, directory } = this.#surroundings;
+    const { fileSystem, directory } = this.#context;
     return fileSystem.room?.(directory)?.freeBytes;
   }
 
@@ -391,10 +378,10 @@ export class StoreSpace {
   }
 
   get #wanted(): number {
-    return this.#wantedFor(this.#surroundings.segments.inOrder);
+    return this.#wantedFor(this.#context.segments.inOrder);
   }
 
   #wantedFor(segments: readonly SizedSegment[]): number {
-    return Math.min(this.#limit, ballastFor(segments, this.#surroundings.maxSegmentSize));
+    return Math.min(this.#limit, ballastFor(segments, this.#context.identity.maxSegmentSize));
   }
 }

@@ -4,16 +4,16 @@
  */
 import { isMainThread } from 'node:worker_threads';
 
-import { Field } from '../threads/store-fields.ts';
 import { notShared, storeEnded } from '../base/failure.ts';
-import { systemThread } from '../fs/node-system-thread.ts';
 import { AttachedRunner } from '../commit/attached-runner.ts';
-import type { CommitJobCell } from '../commit/commit-job.ts';
-import { LogStore } from './log-store.ts';
+import { CommitJobCell } from '../commit/commit-job.ts';
+import { systemThread } from '../fs/node-system-thread.ts';
 import { registerThread } from '../threads/registration.ts';
-import type { StoreHandle } from '../store-options.ts';
-import type { StoreParts } from '../store-parts.ts';
-import { assembleParts, type ThreadSurroundings } from './assemble-parts.ts';
+import { controlMemoryOf } from '../threads/shared-memory.ts';
+import { Field } from '../threads/store-fields.ts';
+import { LogStore, type OpenedStore } from './log-store.ts';
+import { storeContext } from './store-context.ts';
+import type { StoreHandle, ThreadSurroundings } from './store-options.ts';
 
 /** How long to wait for a commit thread that is being started. */
 const START_PATIENCE_MS = 10_000;
@@ -27,28 +27,31 @@ export function attachStore(handle: StoreHandle, surroundings: ThreadSurrounding
   if (isMainThread) throw notShared('expected a worker thread to join it');
   // A copy: closing this store drops its memory, and the handle may be used to attach again.
   const memory = { ...handle.memory };
-  const parts = assembleParts(handle.identity, memory, surroundings, [], undefined);
-  if (parts.control.block.peek(Field.isClosed) === 1) throw storeEnded();
+  const { identity, report } = handle;
+  const shared = controlMemoryOf(memory, identity.pageLog2);
+  if (shared.block.peek(Field.isClosed) === 1) throw storeEnded();
+  const cell = new CommitJobCell(shared);
   const registered = registerThread(
-    handle.identity.name,
-    () => commitThread(parts.cell),
-    (thread) => parts.cell.hasRunner && parts.cell.runnerThread === thread,
+    identity.name,
+    () => commitThread(cell),
+    (thread) => cell.hasRunner && cell.runnerThread === thread,
     MAIN_THREAD,
   );
   const { slot } = registered;
-  parts.slots.noteSystemThread(slot, systemThread());
+  const { fileSystem, now, randomBytes } = surroundings;
+  const role = { isAttached: true, isReadOnly: false, canCommitInBackground: true };
+  const context = storeContext({ ...role, identity, memory, slot, fileSystem, now, randomBytes });
+  const { slots } = context;
+  slots.noteSystemThread(slot, systemThread());
   return new LogStore({
-    ...parts,
-    slot,
+    context,
+    report,
+    startRunner: (onDone) => new AttachedRunner(cell, slots, registered, onDone),
     leave: () => {
-      parts.slots.free(slot);
+      slots.free(slot);
       registered.leave();
     },
-    lock: undefined,
-    isReadOnly: false,
-    report: handle.report,
-    startCommitRunner: (onDone) => new AttachedRunner(parts, registered, onDone),
-  } satisfies StoreParts);
+  } satisfies OpenedStore);
 }
 
 /** Id of the commit thread, once it is up. */

@@ -4,7 +4,7 @@ import { assert, CodedError } from '@htkv/base';
 import { AddressSpace } from '../format/address.ts';
 import type { Manifest } from '../format/manifest.ts';
 import { HOW_TO_ENLARGE } from '../segment/segment-table.ts';
-import type { StoreOptions } from '../store-options.ts';
+import type { StoreOptions } from './store-options.ts';
 
 /** Throws `STORAGE_TOO_SMALL` if an existing store cannot hold `maxLogSize`. */
 export function chooseAddresses(

@@ -1,12 +1,12 @@
 /** The last steps of a thread on a store; if it opened the store, the last steps of all. */
-import type { BackgroundCommit } from '../commit/background-commit.ts';
-import { handleEvent, retryUntil } from '../threads/event-handler.ts';
-import type { StoreSession } from '../threads/store-session.ts';
-import { Field } from '../threads/store-fields.ts';
-import type { LogStore } from './log-store.ts';
 import type { CheckpointKeeper } from '../checkpoint/checkpoint-keeper.ts';
-import type { StoreParts } from '../store-parts.ts';
+import type { BackgroundCommit } from '../commit/background-commit.ts';
+import type { CommitJobCell } from '../commit/commit-job.ts';
+import type { SegmentSealing } from '../index/cold/segment-sealing.ts';
+import { handleEvent, retryUntil } from '../threads/event-handler.ts';
+import { Field } from '../threads/store-fields.ts';
 import { releaseMemory } from './release-memory.ts';
+import type { StoreContext } from './store-context.ts';
 import type { StoreSharing } from './store-sharing.ts';
 
 /**
@@ -14,25 +14,24 @@ import type { StoreSharing } from './store-sharing.ts';
  * `clockHighWaterKept` is the latest time that the manifest on disk records.
  */
 export function finishStore(
-  parts: StoreParts,
-  store: Pick<LogStore, 'hasEnded' | 'sealing' | 'commit'>,
+  context: StoreContext,
+  sealing: SegmentSealing,
   checkpoints: CheckpointKeeper,
   clockHighWaterKept: number,
 ): void {
-  const isOwner = parts.leave === undefined;
-  const { block } = parts.control;
+  const { control, guard, isAttached } = context;
   try {
-    if (parts.isReadOnly || parts.poison.failure !== undefined || store.hasEnded) return;
-    store.commit(true);
-    if (!isOwner) return;
-    parts.space.shrink();
-    const isTimeNoted = parts.clock.highWater !== clockHighWaterKept;
+    if (context.isReadOnly || context.poison.failure !== undefined || guard.hasEnded) return;
+    guard.commit(true);
+    if (isAttached) return;
+    context.space.shrink();
+    const isTimeNoted = context.clock.highWater !== clockHighWaterKept;
     // The manifest may still mark a sealed segment as closed without footer.
-    const isUnchanged = block.get(Field.isClean) === 1 && !isTimeNoted && !store.sealing.hasSealed;
+    const isUnchanged = control.get(Field.isClean) === 1 && !isTimeNoted && !sealing.hasSealed;
     if (isUnchanged && !checkpoints.isOrderUnsaved) return;
     checkpoints.publishEnd();
   } finally {
-    if (isOwner) block.set(Field.isClosed, 1);
+    if (!isAttached) control.set(Field.isClosed, 1);
   }
 }
 
@@ -41,37 +40,36 @@ export function finishStore(
  * up and write: then files, memory and the lock of the directory are kept until it no longer can.
  */
 export function leaveStore(
-  parts: StoreParts,
-  session: StoreSession,
+  context: StoreContext,
   sharing: StoreSharing,
-  background: BackgroundCommit | undefined,
+  background: BackgroundCommit,
+  leave: () => void,
 ): void {
   const release = (): void => {
-    parts.signal.notify();
+    context.signal.notify();
     sharing.stop();
-    background?.close();
-    parts.segments.close();
-    parts.values.closeSynced(Infinity);
+    background.close();
+    context.segments.close();
+    context.values.closeSynced(Infinity);
     // Before the lock is released: the ordered index removes its temporary file.
-    releaseMemory(parts);
-    parts.lock?.release();
-    parts.leave?.();
+    releaseMemory(context);
+    leave();
   };
-  background?.abandon();
-  if (parts.leave !== undefined || endWriting(parts, session)) return release();
-  parts.signal.notify();
+  background.abandon();
+  if (context.isAttached || endWriting(context, background.cell)) return release();
+  context.signal.notify();
   retryUntil(() => {
-    if (!endWriting(parts, session)) return false;
-    handleEvent(parts.poison, release);
+    if (!endWriting(context, background.cell)) return false;
+    handleEvent(context.poison, release);
     return true;
   });
 }
 
 /** Marks the store as closed if the writer lock is free; returns whether no other thread can write any more. */
-function endWriting({ control: { block }, cell }: StoreParts, session: StoreSession): boolean {
-  if (block.peek(Field.isClosed) === 0) {
+function endWriting({ control, session }: StoreContext, cell: CommitJobCell): boolean {
+  if (control.peek(Field.isClosed) === 0) {
     if (!session.tryEnter()) return false;
-    block.set(Field.isClosed, 1);
+    control.set(Field.isClosed, 1);
     session.leave();
   }
   return !cell.isPosted;

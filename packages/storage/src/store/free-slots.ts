@@ -10,29 +10,26 @@ import { SLOT_BYTES, UNIT_BYTES } from '../format/geometry.ts';
 import { decodeRecordHead, itemBytes, recordKey } from '../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import { RecordGroup } from '../index/walk/record-group.ts';
+import type { LogContext } from '../log/log-context.ts';
 import type { UnprovenGroup } from '../recovery/recover-segments.ts';
 import { rewrittenRecord, type TakenRecords } from '../recovery/settle-tail.ts';
 import type { RewrittenRecord } from '../recovery/tail-rewriter.ts';
 import type { Segment } from '../segment/segment.ts';
 import { roomToEmpty } from '../space/room-policy.ts';
-import type { AssembledParts } from '../store-parts.ts';
 import { Field } from '../threads/store-fields.ts';
 
 /**
  * Undefined, with nothing changed, if a slot is free or none can be gained. Otherwise the index in memory is only good
  * for rewriting the records, and the store has to be opened again afterwards. The caller holds the writer lock.
  */
-export function freeSlots(
-  parts: AssembledParts,
-  unproven: readonly UnprovenGroup[],
-): TakenRecords | undefined {
-  const { segments, index, ring, control } = parts;
+export function freeSlots(context: LogContext, unproven: readonly UnprovenGroup[]): TakenRecords | undefined {
+  const { segments, index, ring, control } = context;
   if (segments.freeSlots > 0) return undefined;
   const { lastSequence: sequence } = segments.last!;
-  const victims = chooseSegments(parts, unproven.length > 0);
+  const victims = chooseSegments(context, unproven.length > 0);
   let records: RewrittenRecord[];
   try {
-    records = victims.flatMap((segment) => liveRecordsOf(segment, parts));
+    records = victims.flatMap((segment) => liveRecordsOf(segment, context));
   } catch (error) {
     // A check of the store reports the damage.
     if (error instanceof CodedError) return undefined;
@@ -45,14 +42,14 @@ export function freeSlots(
     segments.remove(segment);
   }
   index.cold?.repair();
-  control.block.set(Field.compactedSequence, Math.max(sequence, control.block.get(Field.compactedSequence)));
+  control.set(Field.compactedSequence, Math.max(sequence, control.get(Field.compactedSequence)));
   return { records, sequence };
 }
 
 /** Two segments that fit in one; else the last one, if its slot is needed for its own unproven records. */
-function chooseSegments({ segments, control, space }: AssembledParts, hasUnproven: boolean): Segment[] {
+function chooseSegments({ segments, shared, space }: LogContext, hasUnproven: boolean): Segment[] {
   const liveBytesOf = ({ bytes, slot }: Segment): number =>
-    Math.max(0, bytes - control.garbage[slot]! * UNIT_BYTES);
+    Math.max(0, bytes - shared.garbage[slot]! * UNIT_BYTES);
   const emptiest = segments.inOrder
     .toSorted((one, other) => liveBytesOf(one) - liveBytesOf(other))
     .slice(0, 2);
@@ -62,7 +59,7 @@ function chooseSegments({ segments, control, space }: AssembledParts, hasUnprove
 }
 
 /** The records that are the newest of their keys, as copies. Throws `STORAGE_CORRUPT` or `STORAGE_IO`. */
-function liveRecordsOf(segment: Segment, { index, ring, identity }: AssembledParts): RewrittenRecord[] {
+function liveRecordsOf(segment: Segment, { index, ring, identity }: LogContext): RewrittenRecord[] {
   const page = new EvacuatedPage(segment, ring, identity.maxSegmentSize);
   const group = new RecordGroup(index.table, ring.addresses);
   const records: RewrittenRecord[] = [];

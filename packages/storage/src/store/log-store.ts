@@ -13,56 +13,62 @@
  */
 import { assert, type CodedError } from '@htkv/base';
 
-import { EarlierNames } from '../compat/earlier-names.ts';
-import { PlainPut } from '../compat/plain-put.ts';
+import { StoreCheck } from '../check/store-check.ts';
 import { CheckpointKeeper } from '../checkpoint/checkpoint-keeper.ts';
 import type { CheckpointRun } from '../checkpoint/checkpoint-run.ts';
-import { Compactor } from '../compaction/compactor.ts';
-import type { ControlBlock } from '../threads/control-block.ts';
-import { Field } from '../threads/store-fields.ts';
-import { LogFeed } from '../feed/log-feed.ts';
-import type { KeyRange } from '../index/ordered/key-tree/key-range.ts';
-import type { BackgroundCommit, BegunCommit } from '../commit/background-commit.ts';
+import { BackgroundCommit, type BegunCommit, type StartRunner } from '../commit/background-commit.ts';
 import type { OnSettled } from '../commit/sync-soon.ts';
-import { finishStore, leaveStore } from './finish-store.ts';
-import { logOwner } from './log-owner.ts';
-import { missingFile } from './missing-file.ts';
-import { newBackgroundCommit } from './new-background-commit.ts';
-import { newStoreSession } from './new-store-session.ts';
-import { HybridLog } from '../log/hybrid-log.ts';
+import { Compactor } from '../compaction/compactor.ts';
+import { EarlierNames } from '../compat/earlier-names.ts';
+import { PlainPut } from '../compat/plain-put.ts';
+import { LogFeed } from '../feed/log-feed.ts';
+import type { RecordWrite, StoredEntry, StoredValueHead } from '../format/stored-record.ts';
+import { SegmentSealing } from '../index/cold/segment-sealing.ts';
+import type { KeyRange } from '../index/ordered/key-tree/key-range.ts';
+import type { LogGuard } from '../log/log-guard.ts';
 import { LogPreload } from '../log/log-preload.ts';
+import { StoreProgress } from '../log/store-progress.ts';
 import type { CollectedEntries } from '../read/collected-entries.ts';
 import type { EntryQuery } from '../read/entry-collector.ts';
 import { ManyReader } from '../read/many-reader.ts';
+import { OpenSnapshots } from '../read/open-snapshots.ts';
 import { RangeReads } from '../read/range-reads.ts';
 import { RecordView } from '../read/record-view.ts';
-import { SystemKeys } from './system-keys.ts';
+import type { StoreSnapshot } from '../read/store-snapshot.ts';
 import type { RecoveryReport } from '../recovery/recovery-report.ts';
 import { TailRewriter } from '../recovery/tail-rewriter.ts';
-import { SegmentSealing } from '../index/cold/segment-sealing.ts';
-import { OpenSnapshots } from '../read/open-snapshots.ts';
-import type { StoreSession } from '../threads/store-session.ts';
-import { StoreSharing } from './store-sharing.ts';
-import type { StoreSnapshot } from '../read/store-snapshot.ts';
 import type { StoreSpace } from '../space/store-space.ts';
-import type { StoreHandle } from '../store-options.ts';
-import type { StoreParts } from '../store-parts.ts';
-import { StoreProgress } from '../log/store-progress.ts';
-import { statsOf, type StoreStats } from './store-stats.ts';
-import type { RecordWrite, StoredEntry, StoredValueHead } from '../format/stored-record.ts';
-import { StoreCheck } from '../check/store-check.ts';
-import { FailureSettler } from '../write/settle-failure.ts';
+import type { ControlBlock } from '../threads/control-block.ts';
+import { Field } from '../threads/store-fields.ts';
+import type { StoreSession } from '../threads/store-session.ts';
+import { LockedWrites } from '../write/locked-writes.ts';
+import { repairStore } from '../write/repair-store.ts';
 import { StoreFilling } from '../write/store-filling.ts';
 import { StoreTime } from '../write/store-time.ts';
-import { LockedWrites } from '../write/locked-writes.ts';
+import { finishStore, leaveStore } from './finish-store.ts';
+import type { StoreContext } from './store-context.ts';
+import type { StoreHandle } from './store-options.ts';
+import { StoreSharing } from './store-sharing.ts';
+import { statsOf, type StoreStats } from './store-stats.ts';
+import { SystemKeys } from './system-keys.ts';
+
+/** What `openStore` and `attachStore` make a store from. */
+export interface OpenedStore {
+  readonly context: StoreContext;
+  readonly report: RecoveryReport;
+  /** Undefined if the calling thread does all commits. */
+  readonly startRunner: StartRunner | undefined;
+  /** The last step of closing: releases the lock of the directory, or the slot of an attached thread. */
+  readonly leave: () => void;
+}
 
 export class LogStore extends EarlierNames {
-  readonly #parts: StoreParts;
+  readonly #context: StoreContext;
   readonly #control: ControlBlock;
-  readonly #log: HybridLog;
+  readonly #guard: LogGuard;
+  readonly #leave: () => void;
   readonly #snapshots: OpenSnapshots;
-  readonly #background: BackgroundCommit | undefined;
-  readonly #failures: FailureSettler;
+  readonly #background: BackgroundCommit;
   readonly #session: StoreSession;
   readonly #ranges: RangeReads;
   readonly #sharing: StoreSharing;
@@ -89,51 +95,53 @@ export class LogStore extends EarlierNames {
   readonly feed: LogFeed;
   /** For recovery, before the store is used. */
   readonly rewriter: TailRewriter;
-  #isClosed = false;
+
   /** The latest time that the manifest records. */
   readonly #clockHighWaterKept: number;
 
-  /** For `openStore` and `attachStore`, with {@link StoreParts}, which the type hides as internal. */
-  constructor(made: object) {
+  /** For `openStore` and `attachStore`, with an {@link OpenedStore}. Released declarations fix the type of the parameter. */
+  constructor(opened: object) {
     super();
-    const parts = (this.#parts = made as StoreParts);
-    this.#control = parts.control.block;
-    this.report = parts.report;
-    this.space = parts.space;
-    this.#clockHighWaterKept = parts.clock.highWater;
-    this.view = new RecordView(parts);
-    this.many = new ManyReader(parts, this.view);
-    this.#snapshots = new OpenSnapshots(parts, this.view);
-    this.system = new SystemKeys(this, parts, this.#snapshots);
-    const finishWriting = (): void => this.#background?.finish();
-    const owner = logOwner(parts, () => this.rewriter.sequence, finishWriting);
-    this.#log = new HybridLog({ ...parts, control: this.#control }, parts.identity.maxSegmentSize, owner);
-    this.#failures = new FailureSettler(parts, this.#log, finishWriting);
-    this.#session = newStoreSession(parts, this.#log, this.#failures, {
-      background: () => this.#background,
-      end: () => this.#progress.keep(),
-    });
-    this.#ranges = new RangeReads(parts, this.#session);
-    const publishSoon = (): Promise<void> => parts.catalog.publishSoon((end) => this.#endSoon(end));
-    this.writing = new LockedWrites(parts, this.#log, this.#failures, this.#session, () => this.compactor);
-    const { writer } = this.writing;
-    this.plain = new PlainPut(writer);
-    this.rewriter = new TailRewriter(this.#log, writer, parts.catalog);
-    this.compactor = new Compactor(parts, this.#log, writer, parts.identity.compaction, {
-      withLock: (step) => this.writing.run(step),
-      publishSoon,
-    });
-    this.sealing = new SegmentSealing(parts, (step) => this.withLock(step));
-    this.#sharing = new StoreSharing(parts, this.#session);
-    this.feed = new LogFeed(parts, (step) => this.withLock(step));
-    this.filling = new StoreFilling(parts, this, this.writing);
-    this.#progress = new StoreProgress(this.#control, this.#log, () => this.#session.isOpenToOthers);
-    const settle = (error: unknown): Error => this.#failures.settle(error);
-    this.checkpoints = new CheckpointKeeper(parts, this, settle, publishSoon);
-    this.time = new StoreTime(parts, this, this.#log, settle);
-    if (parts.leave !== undefined) this.refresh();
-    const committing = { ...owner, settle, isClosed: () => this.#isClosed };
-    this.#background = newBackgroundCommit(parts, this.#log, this.#session, this, committing);
+    const { context, report, startRunner, leave } = opened as OpenedStore;
+    const { index, values, log } = context;
+    this.#context = context;
+    this.#control = context.control;
+    this.#session = context.session;
+    this.#guard = context.guard;
+    this.#leave = leave;
+    this.#clockHighWaterKept = context.clock.highWater;
+    this.report = report;
+    this.space = context.space;
+    this.view = new RecordView(context);
+    this.many = new ManyReader(context, this.view);
+    this.#snapshots = new OpenSnapshots(context, this.view);
+    this.system = new SystemKeys(this, context, this.#snapshots);
+    this.#ranges = new RangeReads(context);
+    this.feed = new LogFeed(context);
+    this.compactor = new Compactor(context);
+    this.writing = new LockedWrites(context, this.compactor);
+    this.plain = new PlainPut(context.writer);
+    this.rewriter = new TailRewriter(context);
+    this.sealing = new SegmentSealing(context);
+    this.filling = new StoreFilling(context, this.writing);
+    this.checkpoints = new CheckpointKeeper(context);
+    this.time = new StoreTime(context);
+    this.#sharing = new StoreSharing(context);
+    const progress = (this.#progress = new StoreProgress(context));
+    const background = (this.#background = new BackgroundCommit(context, startRunner));
+    context.session.hooks = {
+      repair: () => repairStore(context, background.cell),
+      begin: () => {
+        index.counts.follow();
+        if (background.cell.isDone || background.isWaiting) background.land();
+        if (values.hasUnsynced) values.closeSynced(log.groups.firstUnwrittenValue);
+      },
+      end: () => progress.keep(),
+    };
+    if (!context.isAttached) return;
+    this.refresh();
+    // An attached thread has to notice from the start if the commit thread that it registered with is gone.
+    background.start();
   }
 
   /** How far the store has come, as this thread sees it; see {@link StoreProgress}. Borrowed. */
@@ -143,22 +151,22 @@ export class LogStore extends EarlierNames {
 
   /** The failure that ended writing, if there was one. */
   get poison(): CodedError | undefined {
-    return this.#parts.poison.failure;
+    return this.#context.poison.failure;
   }
 
   /** Ends writing in all threads until the store is opened again, because of `error`. */
   endWriting(error: unknown): void {
-    this.#parts.poison.setByCause(error);
+    this.#context.poison.setByCause(error);
   }
 
   /** Whether the thread that opened the store has closed it. */
   get hasEnded(): boolean {
-    return this.#isClosed || this.#control.get(Field.isClosed) === 1;
+    return this.#guard.hasEnded;
   }
 
   /** Whether another thread has opened the store, and this one has attached to it. */
   get isJoined(): boolean {
-    return this.#parts.leave !== undefined;
+    return this.#context.isAttached;
   }
 
   /** Grows by one with each new segment. */
@@ -168,12 +176,12 @@ export class LogStore extends EarlierNames {
 
   /** The latest time passed to {@link noteTime}, kept across restarts; milliseconds since the epoch. */
   get clockHighWater(): number {
-    return this.#parts.clock.highWater;
+    return this.#context.clock.highWater;
   }
 
   /** Records that the caller has used time `now`. Kept over a clean close. */
   noteTime(now: number): void {
-    this.#parts.clock.note(now);
+    this.#context.clock.note(now);
   }
 
   /** Takes the writer lock, as {@link withLock} does, until {@link unlock}. Throws `STORAGE_BUSY`. */
@@ -200,7 +208,7 @@ export class LogStore extends EarlierNames {
 
   /** Prefetches what a write to `key` will read; changes nothing. */
   prefetch(key: Uint8Array, system?: true): void {
-    this.#parts.index.find(key, system);
+    this.#context.index.find(key, system);
   }
 
   /** Header of the newest record of `key`, deletes included. Any thread may call it at any time. */
@@ -220,7 +228,7 @@ export class LogStore extends EarlierNames {
 
   /** Keys that are neither deleted nor expired at `now`. O(keys with an expiry time). */
   liveKeys(now: number, system?: true): number {
-    return this.withLock(() => this.#parts.index.liveKeys(now, system));
+    return this.withLock(() => this.#context.index.liveKeys(now, system));
   }
 
   /** See {@link RangeReads.keys}. */
@@ -240,7 +248,7 @@ export class LogStore extends EarlierNames {
 
   /** All keys ever written, in no order. O(keys). Throws `STORAGE_CORRUPT`, `STORAGE_IO`, `STORAGE_BUSY`. */
   allKeys(system?: true): Uint8Array[] {
-    return this.withLock(() => this.#parts.index.allKeys(system));
+    return this.withLock(() => this.#context.index.allKeys(system));
   }
 
   /**
@@ -265,25 +273,8 @@ export class LogStore extends EarlierNames {
    * `STORAGE_NO_SPACE` (the writes are rolled back), `STORAGE_IO`, `STORAGE_POISONED`, `STORAGE_BUSY`.
    */
   commit(durable: boolean): void {
-    this.withLock(() => {
-      this.requireWritable();
-      if (this.#log.isDirty) this.#writing(() => this.#log.commit(durable));
-    });
-  }
-
-  /** Runs a step that writes the log to its file; handles failures like those of a write. */
-  #writing<Result>(step: () => Result): Result {
-    this.#parts.index.followLog();
-    try {
-      return step();
-    } catch (error) {
-      throw this.#failures.settle(error);
-    }
-  }
-
-  /** Does the last step of what has gone on in the background, unless the store was closed. */
-  #endSoon(step: () => void): void {
-    if (!this.hasEnded) this.withLock(() => this.#writing(step));
+    assert(!this.#guard.isClosed, 'a closed store is not used');
+    this.#guard.commit(durable);
   }
 
   /**
@@ -296,8 +287,9 @@ export class LogStore extends EarlierNames {
   commitInBackground(durable: boolean, onSettled: OnSettled, returns = false): BegunCommit {
     return this.withLock(() => {
       this.requireWritable();
-      if (!this.#log.isDirty) return false;
-      return this.#writing(() => this.#background?.begin(durable, onSettled, returns) ?? false);
+      if (!this.#context.log.isDirty) return false;
+      this.#context.index.followLog();
+      return this.#guard.attempt(() => this.#background.begin(durable, onSettled, returns));
     });
   }
 
@@ -306,13 +298,13 @@ export class LogStore extends EarlierNames {
    * write of an interval wakes it in any case, to count from now.
    */
   watchOpenGroup(isFirst = true): void {
-    const { cell } = this.#parts;
+    const { cell } = this.#background;
     if (isFirst || cell.isRunnerAsleep) cell.wake();
   }
 
   /** Starts the commit thread, if there can be one. Returns false while it is starting. */
   expectCommits(): boolean {
-    return this.#background?.start() ?? true;
+    return this.#background.start();
   }
 
   /** Whether the log since the last checkpoint is long enough for another one. O(segments). */
@@ -328,10 +320,7 @@ export class LogStore extends EarlierNames {
 
   /** Applies the result of a background commit that has ended, or that `isLate` and abandoned; does not wait. */
   pollBackground(isLate = false): void {
-    if (this.#isClosed) return;
-    this.#background?.poll(isLate);
-    // A running job has no result, unless it is the one after the job that this thread waits for.
-    if (!this.#parts.cell.isPosted || this.#session.isOpenToOthers) this.refresh();
+    this.#background.poll(isLate);
   }
 
   /** Takes the writer lock briefly to update {@link progress}. Throws `STORAGE_BUSY`. */
@@ -341,8 +330,9 @@ export class LogStore extends EarlierNames {
 
   /** Lets other threads attach with the returned handle. Throws `STORAGE_NOT_SHARED`. */
   share(): StoreHandle {
-    const background = this.#background;
-    return this.#sharing.share(background === undefined ? undefined : () => background.start());
+    this.#sharing.share(this.#background);
+    const { identity, memory } = this.#context;
+    return { identity, memory, report: this.report };
   }
 
   /** Calls `listener` when another thread is gone, and may have left uncommitted writes. */
@@ -352,41 +342,41 @@ export class LogStore extends EarlierNames {
 
   /** Throws unless the store accepts writes: `STORAGE_READ_ONLY`, `STORAGE_POISONED`. */
   requireWritable(): void {
-    assert(!this.#isClosed, 'a closed store is not used');
-    this.writing.requireWritable();
+    assert(!this.#guard.isClosed, 'a closed store is not used');
+    this.#guard.requireWritable();
   }
 
   /** Commits, publishes the last manifest and releases everything; if poisoned, only releases. Idempotent. */
   close(): void {
-    if (this.#isClosed) return;
+    if (this.#guard.isClosed) return;
     try {
       this.withLock(() => {
-        this.#background?.settle();
-        finishStore(this.#parts, this, this.checkpoints, this.#clockHighWaterKept);
+        this.#background.settle();
+        finishStore(this.#context, this.sealing, this.checkpoints, this.#clockHighWaterKept);
       });
     } finally {
-      this.#isClosed = true;
+      this.#guard.isClosed = true;
       this.#snapshots.end();
-      leaveStore(this.#parts, this.#session, this.#sharing, this.#background);
+      leaveStore(this.#context, this.#sharing, this.#background, this.#leave);
     }
   }
 
   /** Begins a check of every file by its checksums, in slices. */
   check(): StoreCheck {
-    return new StoreCheck(this.#parts, (step) => this.withLock(step));
+    return new StoreCheck(this.#context);
   }
 
   /** Preloads pages that are still on disk after opening, in slices. */
   preload(): LogPreload {
-    return new LogPreload(this.#parts, (step) => this.withLock(step));
+    return new LogPreload(this.#context);
   }
 
   /** Ends writing if the store's files were removed, and returns the failure. */
   missingFile(): CodedError | undefined {
-    return this.withLock(() => missingFile(this.#parts));
+    return this.withLock(() => this.#guard.missingFile());
   }
 
   stats(now = 0): StoreStats {
-    return statsOf(this.#parts, this.#background, now);
+    return statsOf(this.#context, this.#background.stats, this.report, now);
   }
 }

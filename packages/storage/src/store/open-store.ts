@@ -10,10 +10,18 @@
  */
 import { CodedError, toHex } from '@htkv/base';
 
-import { Field } from '../threads/store-fields.ts';
-import { corrupt, isNoSpace, isNoSpaceFailure, isSystemFailure, wrapFailure } from '../base/failure.ts';
-import { compactedSequenceOf } from '../segment/compacted-sequence.ts';
-import { formatUnsupported, FORMAT_MAJOR } from '../format/file-header.ts';
+import {
+  corrupt,
+  isNoSpace,
+  isNoSpaceFailure,
+  isSystemFailure,
+  storeExists,
+  storeIncomplete,
+  storeMissing,
+  wrapFailure,
+} from '../base/failure.ts';
+import type { StartRunner } from '../commit/background-commit.ts';
+import { FORMAT_MAJOR, formatUnsupported } from '../format/file-header.ts';
 import { storeFileName } from '../format/file-names.ts';
 import { pageLog2For } from '../format/geometry.ts';
 import type { Manifest } from '../format/manifest.ts';
@@ -21,12 +29,13 @@ import type { FileSystem, Lock } from '../fs/file-system.ts';
 import { hasCopiedLock } from '../fs/lock/read-lock-file.ts';
 import { ExpiryTimes } from '../index/expiry/expiry-times.ts';
 import { NO_KEYS } from '../index/expiry/key-counts.ts';
-import { LogStore } from './log-store.ts';
-import { scanFinishedManifests, scanManifests, type ManifestScan } from '../segment/manifest-files.ts';
-import { leftMemory } from '../threads/left-memory.ts';
 import { planMemory, readCacheOf } from '../index/store-memory.ts';
-import { releaseMemory } from './release-memory.ts';
-import { NO_ARRAY } from '../threads/shared-arrays.ts';
+import { findOrphans, removeOrphans } from '../recovery/orphans.ts';
+import { NOTHING_FOUND, recoverIndex, type RecoveredIndex } from '../recovery/recover-index.ts';
+import type { RecoveryReport } from '../recovery/recovery-report.ts';
+import { settleTail } from '../recovery/settle-tail.ts';
+import type { Catalog } from '../segment/catalog.ts';
+import { compactedSequenceOf } from '../segment/compacted-sequence.ts';
 import {
   holdsNoStore,
   isSameScan,
@@ -34,18 +43,18 @@ import {
   scanDirectory,
   type DirectoryScan,
 } from '../segment/directory-scan.ts';
-import { findOrphans, removeOrphans } from '../recovery/orphans.ts';
-import { NOTHING_FOUND, recoverIndex, type RecoveredIndex } from '../recovery/recover-index.ts';
-import type { RecoveryReport } from '../recovery/recovery-report.ts';
-import { settleTail } from '../recovery/settle-tail.ts';
+import { scanFinishedManifests, scanManifests, type ManifestScan } from '../segment/manifest-files.ts';
 import { Ballast } from '../space/ballast.ts';
 import { segmentBytesOn } from '../space/room-policy.ts';
-import { storeExists, storeIncomplete, storeMissing, type StoreOptions } from '../store-options.ts';
-import type { StoreParts } from '../store-parts.ts';
-import type { AssembledParts } from '../store-parts.ts';
-import { assembleParts } from './assemble-parts.ts';
+import { leftMemory } from '../threads/left-memory.ts';
+import { NO_ARRAY } from '../threads/shared-arrays.ts';
+import { Field } from '../threads/store-fields.ts';
 import { chooseAddresses } from './choose-addresses.ts';
 import { freeSlots } from './free-slots.ts';
+import { LogStore, type OpenedStore } from './log-store.ts';
+import { releaseMemory } from './release-memory.ts';
+import { storeContext, type StoreContext } from './store-context.ts';
+import type { StoreOptions } from './store-options.ts';
 
 /**
  * Opens or creates the store of a directory. Throws `STORAGE_NOT_FOUND`, `STORAGE_EXISTS`, `STORAGE_LOCKED`,
@@ -156,47 +165,45 @@ function openScanned(
   const { fileSystem, directory } = options;
   const startedAt = options.monotonicTime();
   const { manifest, damaged } = chosen ?? chooseManifest(options, scan, lock);
-  const parts = preparedParts(options, scan, manifest);
+  const context = preparedContext(options, scan, manifest);
   try {
     const found =
       manifest === undefined
         ? NOTHING_FOUND
-        : recoverIndex({ options, scan, manifest, parts, isReading: lock === undefined });
-    if (manifest === undefined) parts.index.restore(NO_KEYS, new ExpiryTimes());
+        : recoverIndex({ context, scan, manifest, isOrdered: options.orderedBytesMax !== 0 });
+    if (manifest === undefined) context.index.restore(NO_KEYS, new ExpiryTimes());
     const { recovered, checkpointId } = found;
     const milliseconds = options.monotonicTime() - startedAt;
     const orphans = findOrphans({ fileSystem, directory, scan, manifest, recovered, checkpointId, damaged });
     const isClean = manifest?.clean ?? false;
     const report = reportOf(found, manifest, milliseconds, lock === undefined ? undefined : orphans);
+    const startRunner = commitRunnerStart(options, context);
     const store = new LogStore({
-      ...parts,
-      slot: parts.slots.claim(),
-      leave: undefined,
-      lock,
-      isReadOnly: lock === undefined,
+      context,
       report,
-      startCommitRunner: commitRunnerStart(options, parts),
-    } satisfies StoreParts);
+      startRunner,
+      leave: () => lock?.release(),
+    } satisfies OpenedStore);
     if (lock === undefined) return store;
     const { unproven } = recovered;
-    const taken = store.withLock(() => freeSlots(parts, unproven));
+    const taken = store.withLock(() => freeSlots(context, unproven));
     if (taken !== undefined) {
-      store.withLock(() => settleTail(store.rewriter, parts, unproven, taken));
-      parts.segments.close();
-      releaseMemory(parts);
+      store.withLock(() => settleTail(store.rewriter, context, unproven, taken));
+      context.segments.close();
+      releaseMemory(context);
       return openScanned(options, scanDirectory(fileSystem, directory) ?? scan, lock);
     }
-    if (manifest === undefined) parts.catalog.publish(false);
+    if (manifest === undefined) context.catalog.publish(false);
     else if (!isClean) {
-      orphans.push(...store.withLock(() => settleTail(store.rewriter, parts, unproven)));
-    } else if (scan.manifests.length > 1 && !republish(parts.catalog))
-      parts.catalog.orphans = orphans.splice(0);
+      orphans.push(...store.withLock(() => settleTail(store.rewriter, context, unproven)));
+    } else if (scan.manifests.length > 1 && !republish(context.catalog))
+      context.catalog.orphans = orphans.splice(0);
     removeOrphans(fileSystem, directory, orphans);
-    if (options.ballastBytes > 0 || scan.hasBallast) parts.space.adopt(scan.hasBallast);
+    if (options.ballastBytes > 0 || scan.hasBallast) context.space.adopt(scan.hasBallast);
     return store;
   } catch (error) {
-    parts.segments.close();
-    releaseMemory(parts);
+    context.segments.close();
+    releaseMemory(context);
     throw error;
   }
 }
@@ -205,7 +212,7 @@ function openScanned(
  * Replaces a clean manifest that has others beside it: the process that wrote it may have been killed before its sync,
  * and then a power failure brings back an older one. False if the device is full.
  */
-function republish(catalog: AssembledParts['catalog']): boolean {
+function republish(catalog: Catalog): boolean {
   try {
     catalog.publish(true);
     return true;
@@ -216,15 +223,15 @@ function republish(catalog: AssembledParts['catalog']): boolean {
 }
 
 /**
- * Creates memory and parts, with the numbers that recovery starts from. Without a manifest, a new store gets
+ * Creates the memory and the context, with the numbers that recovery starts from. Without a manifest, a new store gets
  * its identity here. New ids are above those of all files in the directory, whether or not they are in use:
  * an id is never reused. Throws `STORAGE_NO_MEMORY` or `STORAGE_TOO_SMALL`.
  */
-function preparedParts(
+function preparedContext(
   options: StoreOptions,
   scan: DirectoryScan,
   manifest: Manifest | undefined,
-): AssembledParts {
+): StoreContext {
   const { fileSystem, directory, randomBytes } = options;
   const { indexLoadFactor, sparseIndexEvery, bloomFalsePositiveRate, indexMemoryBudget } = options;
   const { recordsSealedAtOnce } = options;
@@ -251,23 +258,34 @@ function preparedParts(
   };
   leftMemory.collectIfOver();
   const memory = planMemory(options, pageLog2, options.memoryBudget, chooseAddresses(options, manifest));
-  const parts = assembleParts(identity, memory, options, scan.manifests, options);
-  parts.ring.lend(readCacheOf(memory).byteLength);
-  const { block } = parts.control;
+  const context = storeContext({
+    identity,
+    memory,
+    fileSystem,
+    now: options.now,
+    randomBytes,
+    growth: options,
+    generations: scan.manifests,
+    isAttached: false,
+    isReadOnly: options.readOnly,
+    canCommitInBackground: options.startCommitRunner !== undefined,
+  });
+  context.ring.lend(readCacheOf(memory).byteLength);
+  const { control } = context;
   const newestGeneration = Math.max(0, ...scan.manifests);
   const nextValueId = nextId(manifest?.nextValueId, scan.values);
-  block.stage(Field.nextSegmentId, nextId(manifest?.nextSegmentId, scan.segments));
-  block.stage(Field.nextValueId, nextValueId);
-  block.stage(Field.openValues, nextValueId);
+  control.stage(Field.nextSegmentId, nextId(manifest?.nextSegmentId, scan.segments));
+  control.stage(Field.nextValueId, nextValueId);
+  control.stage(Field.openValues, nextValueId);
   // Checkpoints share their ids with the generations.
-  block.stage(Field.nextGeneration, nextId(newestGeneration + 1, scan.checkpoints));
-  block.stage(Field.publishedGeneration, manifest?.generation ?? 0);
-  block.stage(Field.isClean, manifest?.clean === true ? 1 : 0);
-  block.stage(Field.compactedSequence, compactedSequenceOf(manifest));
-  block.stage(Field.features, manifest?.features ?? 0);
-  block.publish();
-  parts.clock.note(manifest?.clockHighWater ?? 0);
-  return parts;
+  control.stage(Field.nextGeneration, nextId(newestGeneration + 1, scan.checkpoints));
+  control.stage(Field.publishedGeneration, manifest?.generation ?? 0);
+  control.stage(Field.isClean, manifest?.clean === true ? 1 : 0);
+  control.stage(Field.compactedSequence, compactedSequenceOf(manifest));
+  control.stage(Field.features, manifest?.features ?? 0);
+  control.publish();
+  context.clock.note(manifest?.clockHighWater ?? 0);
+  return context;
 }
 
 /**
@@ -298,8 +316,8 @@ function nextId(stated: number | undefined, present: Iterable<number>): number {
 
 function commitRunnerStart(
   { startCommitRunner, syncIntervalMs, directory }: StoreOptions,
-  { memory, identity }: AssembledParts,
-): StoreParts['startCommitRunner'] {
+  { memory, identity }: StoreContext,
+): StartRunner | undefined {
   if (startCommitRunner === undefined) return undefined;
   const { pageLog2, name } = identity;
   return (onDone) => {

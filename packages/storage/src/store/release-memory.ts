@@ -3,16 +3,14 @@
  * closed engine, or to what it handed to its threads, and that should not keep the memory alive. The control
  * memory stays, since it tells that the store is closed.
  */
-import type { StoreParts } from '../store-parts.ts';
-import { leftMemory } from '../threads/left-memory.ts';
 import { readCacheOf, tablesOf } from '../index/store-memory.ts';
+import { leftMemory } from '../threads/left-memory.ts';
 import { NO_ARRAY } from '../threads/shared-arrays.ts';
+import type { StoreContext } from './store-context.ts';
 
 /** After this, only the control memory of the store may be used. */
-export function releaseMemory(
-  parts: Pick<StoreParts, 'memory' | 'ring' | 'index' | 'reader' | 'growth'>,
-): void {
-  const { memory, ring, index, reader } = parts;
+export function releaseMemory(context: StoreContext): void {
+  const { memory, ring, index, reader } = context;
   const { first, second } = tablesOf(memory);
   const left = [
     memory.ring,
@@ -33,5 +31,5 @@ export function releaseMemory(
   reader.release();
   index.cold?.release();
   index.table.release();
-  index.ordered.release(parts.growth !== undefined);
+  index.ordered.release(context.growth !== undefined);
 }

@@ -5,42 +5,39 @@
 import { isMainThread } from 'node:worker_threads';
 
 import { notShared } from '../base/failure.ts';
+import type { BackgroundCommit } from '../commit/background-commit.ts';
 import { handleEvent, retryUntil } from '../threads/event-handler.ts';
+import { requireThreadMessages, watchThreads } from '../threads/registration.ts';
 import { arrayOver } from '../threads/shared-arrays.ts';
 import { furtherIndexBytes, sharedReserve } from './shared-reserve.ts';
-import type { StoreHandle } from '../store-options.ts';
-import type { StoreParts } from '../store-parts.ts';
-import { requireThreadMessages, watchThreads } from '../threads/registration.ts';
-import type { StoreSession } from '../threads/store-session.ts';
+import type { StoreContext } from './store-context.ts';
 
 /** The stores that this process shares now. */
 const sharing = new Set<StoreSharing>();
 
 export class StoreSharing {
-  readonly #parts: StoreParts;
-  readonly #session: StoreSession;
+  readonly #context: StoreContext;
+
   #stopWatching: (() => void) | undefined;
   #onGone: (() => void) | undefined;
 
-  constructor(parts: StoreParts, session: StoreSession) {
-    this.#parts = parts;
-    this.#session = session;
+  constructor(context: StoreContext) {
+    this.#context = context;
   }
 
   /**
-   * Begins to share, the first time with `startRunner`; undefined where no thread does commit jobs. Throws
-   * `STORAGE_NOT_SHARED`.
+   * Begins to share; the first call starts the commit thread. Throws `STORAGE_NOT_SHARED`.
    */
-  share(startRunner: (() => void) | undefined): StoreHandle {
-    const { identity, memory, report, isReadOnly, growth } = this.#parts;
+  share(background: BackgroundCommit): void {
+    const { identity, memory, isReadOnly, canCommitInBackground, growth } = this.#context;
     const canBeShared = !isReadOnly && memory.ring instanceof SharedArrayBuffer;
-    if (startRunner === undefined || !canBeShared || growth === undefined) {
+    if (!canCommitInBackground || !canBeShared || growth === undefined) {
       throw notShared('expected a store that is written to, in shared memory and with a commit thread');
     }
     if (!isMainThread) throw notShared('expected the store to be opened by the main thread');
     requireThreadMessages();
     if (this.#stopWatching === undefined) {
-      const { slots, index, ring, poison } = this.#parts;
+      const { slots, index, ring, poison } = this.#context;
       const indexBytesMax =
         sharing.size === 0
           ? growth.indexBytesMax
@@ -52,10 +49,9 @@ export class StoreSharing {
       this.#stopWatching = watchThreads({ store: identity.name, slots, claims: false, onGone });
       sharing.add(this);
       ring.isShared = true;
-      this.#session.share();
-      startRunner();
+      this.#context.session.share();
+      background.start();
     }
-    return { identity, memory, report };
   }
 
   /** Calls `listener` when another thread is gone, and may have left uncommitted writes. */
@@ -75,13 +71,13 @@ export class StoreSharing {
   #reap(): void {
     if (this.#stopWatching === undefined) return;
     // Entering takes the lock over from a dead holder, so afterwards none of them holds it.
-    this.#session.enter();
-    const { slots, pins } = this.#parts;
+    this.#context.session.enter();
+    const { slots, pins } = this.#context;
     for (const slot of slots.dead) {
       pins.clear(slot);
       slots.free(slot);
     }
-    this.#session.leave();
+    this.#context.session.leave();
     this.#onGone?.();
   }
 }

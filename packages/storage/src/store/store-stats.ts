@@ -2,18 +2,18 @@
  * Figures about a store. They are read without a lock: those of the store are of one moment, and those of a segment too. While
  * another thread writes a batch, some count a part of it. Sizes are in bytes.
  */
-import { Field } from '../threads/store-fields.ts';
+import { STATE_NAMES } from '../check/store-survey.ts';
+import type { CommitThreadStats } from '../commit/background-commit.ts';
 import { IncompatibleFeature } from '../format/file-header.ts';
 import { UNIT_BYTES } from '../format/geometry.ts';
-import { STATE_NAMES } from '../check/store-survey.ts';
 import type { KeyIndex } from '../index/key-index.ts';
 import type { ReadCacheStats } from '../index/reader/read-cache.ts';
-import type { BackgroundCommit, CommitThreadStats } from '../commit/background-commit.ts';
-import type { RecoveryReport } from '../recovery/recovery-report.ts';
-import type { OldestSnapshot } from '../threads/snapshot-pins.ts';
-import type { SpaceStats } from '../space/space-stats.ts';
-import type { StoreParts } from '../store-parts.ts';
 import { appliedSequenceIn } from '../log/store-progress.ts';
+import type { RecoveryReport } from '../recovery/recovery-report.ts';
+import type { SpaceStats } from '../space/space-stats.ts';
+import type { OldestSnapshot } from '../threads/snapshot-pins.ts';
+import { Field } from '../threads/store-fields.ts';
+import type { StoreContext } from './store-context.ts';
 
 export interface SegmentStats {
   readonly segmentId: number;
@@ -114,17 +114,18 @@ export interface StoreStats {
 
 /** Any thread may call it at any time. Keys count as expired by `now`. */
 export function statsOf(
-  parts: StoreParts,
-  background: BackgroundCommit | undefined,
+  context: StoreContext,
+  commitThread: CommitThreadStats,
+  report: RecoveryReport,
   now: number,
 ): StoreStats {
-  const { index, ring, control, reader, report } = parts;
-  const fields = control.block.copy();
+  const { index, ring, control, shared, reader } = context;
+  const fields = control.copy();
   const active = fields[Field.active]! - 1;
   const segments: SegmentStats[] = [];
   let logBytes = 0;
   let openGroupBytes = 0;
-  for (const segment of parts.segments.list()) {
+  for (const segment of context.segments.list()) {
     const figures = segment.figures();
     // Another thread has removed it.
     if (figures === undefined) continue;
@@ -136,7 +137,7 @@ export function statsOf(
       state: STATE_NAMES[state],
       path: segment.path,
       bytes,
-      garbageBytes: control.garbage[segment.slot]! * UNIT_BYTES,
+      garbageBytes: shared.garbage[segment.slot]! * UNIT_BYTES,
       isCondemned,
       records: recordCount,
       deletes: deleteCount,
@@ -162,14 +163,14 @@ export function statsOf(
     durableSequence: fields[Field.durableSequence]!,
     commits: fields[Field.commits]!,
     rollbacks: fields[Field.rollbacks]!,
-    commitThread: background?.stats ?? { state: 'off', failure: undefined },
-    threads: parts.slots.count,
-    openSnapshots: parts.pins.count,
-    oldestSnapshot: parts.pins.oldest,
+    commitThread,
+    threads: context.slots.count,
+    openSnapshots: context.pins.count,
+    oldestSnapshot: context.pins.oldest,
     coldReads: reader.coldReads,
     compaction: compactionStats(fields, logBytes),
-    readOnlyReason: readOnlyReasonOf(parts),
-    space: parts.space.statsFrom(fields, segments),
+    readOnlyReason: readOnlyReasonOf(context),
+    space: context.space.statsFrom(fields, segments),
     recovery: report,
   };
 }
@@ -189,7 +190,7 @@ function coldIndexStats(index: KeyIndex, keys: number): ColdIndexStats | undefin
   };
 }
 
-function readOnlyReasonOf({ isReadOnly, poison, space }: StoreParts): StoreStats['readOnlyReason'] {
+function readOnlyReasonOf({ isReadOnly, poison, space }: StoreContext): StoreStats['readOnlyReason'] {
   if (isReadOnly) return 'openedReadOnly';
   if (poison.failure !== undefined) return 'poisoned';
   return space.isOut ? 'noSpace' : undefined;

@@ -1,14 +1,14 @@
 /** The system keys of a store, read as `LogStore` reads those of users. */
-import type { KeyRange } from '../index/ordered/key-tree/key-range.ts';
-import type { LogStore } from './log-store.ts';
-import type { StoreParts } from '../store-parts.ts';
 import type { StoredEntry, StoredValueHead } from '../format/stored-record.ts';
+import type { KeyRange } from '../index/ordered/key-tree/key-range.ts';
 import type { CollectedEntries } from '../read/collected-entries.ts';
 import type { EntryQuery } from '../read/entry-collector.ts';
 import { ManyReader } from '../read/many-reader.ts';
 import type { OpenSnapshots } from '../read/open-snapshots.ts';
 import { RecordView } from '../read/record-view.ts';
 import type { StoreSnapshot } from '../read/store-snapshot.ts';
+import type { LogStore } from './log-store.ts';
+import type { StoreContext } from './store-context.ts';
 
 /** What readers use of a store, whichever keys they read. */
 export type KeyReads = Pick<
@@ -34,11 +34,11 @@ export class SystemKeys implements KeyReads {
   readonly view: RecordView;
   readonly many: ManyReader;
 
-  constructor(store: LogStore, parts: StoreParts, snapshots: OpenSnapshots) {
+  constructor(store: LogStore, context: StoreContext, snapshots: OpenSnapshots) {
     this.#store = store;
     this.#snapshots = snapshots;
-    this.view = new RecordView(parts, true);
-    this.many = new ManyReader(parts, this.view);
+    this.view = new RecordView(context, true);
+    this.many = new ManyReader(context, this.view);
   }
 
   get hasEnded(): boolean {

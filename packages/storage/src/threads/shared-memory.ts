@@ -114,6 +114,14 @@ export function newControlMemory(
   return buffer;
 }
 
+/** A view of the control memory of a store whose pages have `2 ** pageLog2` bytes. */
+export function controlMemoryOf(
+  memory: Readonly<Record<'control' | 'ring', ArrayBuffer | SharedArrayBuffer>>,
+  pageLog2: number,
+): ControlMemory {
+  return new ControlMemory(memory.control, memory.ring.byteLength / 2 ** pageLog2);
+}
+
 export class ControlMemory {
   readonly buffer: ArrayBuffer | SharedArrayBuffer;
   readonly words: Int32Array;

@@ -15,7 +15,7 @@ const PAUSE = new Int32Array(new SharedArrayBuffer(4));
 const PAUSE_MS = 0.1;
 
 /** Called around the sections in which the thread holds the lock. */
-export interface SessionOwner {
+export interface SessionHooks {
   /** Completes or rolls back what a thread has left that died while it held the lock. */
   repair(): void;
   /** The lock was taken. */
@@ -24,10 +24,13 @@ export interface SessionOwner {
   end(): void;
 }
 
+const NO_HOOKS: SessionHooks = { repair: () => undefined, begin: () => undefined, end: () => undefined };
+
 export class StoreSession {
   readonly #words: Int32Array;
   readonly #lock: StoreLock;
-  readonly #owner: SessionOwner;
+  /** Set by the store once it is recovered; until then there is nothing to repair or to apply. */
+  hooks: SessionHooks = NO_HOOKS;
   #isShared: boolean;
   /** Whether another thread may take the lock. */
   #isGuarded = false;
@@ -35,15 +38,10 @@ export class StoreSession {
   #isAppending = false;
   #depth = 0;
 
-  constructor(
-    control: Pick<ControlMemory, 'words'>,
-    lock: StoreLock,
-    owner: SessionOwner,
-    isShared: boolean,
-  ) {
+  constructor(control: Pick<ControlMemory, 'words'>, lock: StoreLock, isShared: boolean) {
     this.#words = control.words;
     this.#lock = lock;
-    this.#owner = owner;
+
     this.#isShared = isShared;
   }
 
@@ -73,7 +71,7 @@ export class StoreSession {
     this.#depth += 1;
     if (this.#depth > 1) return;
     if (this.#isShared || this.#isGuarded) this.#takeLock();
-    this.#owner.begin();
+    this.hooks.begin();
   }
 
   /**
@@ -113,7 +111,7 @@ export class StoreSession {
       else if (this.#isGuarded) this.#lock.releaseAlone();
       return;
     }
-    this.#owner.end();
+    this.hooks.end();
     this.#lock.release();
   }
 
@@ -154,7 +152,7 @@ export class StoreSession {
   /** If the repair fails, the next thread to take the lock tries again. */
   #repair(): void {
     try {
-      this.#owner.repair();
+      this.hooks.repair();
     } catch (error) {
       this.#depth = 0;
       this.#lock.release();

@@ -12,27 +12,24 @@
  *    readers of the log are notified.
  * 6. A segment that was being created is removed, and one that was being continued stays active.
  */
-import { Field } from '../threads/store-fields.ts';
+import type { CommitJobCell } from '../commit/commit-job.ts';
 import { SegmentState } from '../format/manifest.ts';
-import type { HybridLog } from '../log/hybrid-log.ts';
-import type { StoreParts } from '../store-parts.ts';
-import type { FailureSettler } from './settle-failure.ts';
-import { repairWrites } from './unfinished-writes.ts';
+import type { LogContext } from '../log/log-context.ts';
+import { Field } from '../threads/store-fields.ts';
 
 /** The caller has taken over the lock. Throws what reading records and rolling back a group throws. */
-export function repairStore(parts: StoreParts, log: HybridLog, failures: FailureSettler): void {
-  const { ring, index, segments, seqlock, cell } = parts;
-  const control = parts.control.block;
+export function repairStore(context: LogContext, cell: CommitJobCell): void {
+  const { control, ring, index, segments, seqlock, log, guard } = context;
   control.drop();
   segments.repair();
   ring.repair();
   index.repair();
   log.repair();
-  if (control.get(Field.isRollingBack) === 1) failures.resume();
-  else repairWrites(parts, log);
+  if (control.get(Field.isRollingBack) === 1) guard.resumeRollback();
+  else repairWrites(context);
   seqlock.end();
   cell.wake();
-  parts.signal.notify();
+  context.signal.notify();
   const { last } = segments;
   const isLeft = last?.state === SegmentState.active && segments.active === undefined;
   if (!isLeft || control.get(Field.isClean) === 1) return;
@@ -40,4 +37,43 @@ export function repairStore(parts: StoreParts, log: HybridLog, failures: Failure
     control.set(Field.newGeneration, 0);
     segments.removeLast();
   } else log.continueSegment(last);
+}
+
+/**
+ * Completes or rolls back what a thread was appending when it died or failed. {@link RecordWriter} publishes a
+ * record first, and then updates the index.
+ *
+ * Repairs the store after a thread died while it was writing: the last record is in the index afterwards, and
+ * an unfinished batch is rolled back.
+ */
+export function repairWrites(context: LogContext): void {
+  const { control, index } = context;
+  completeLast(context);
+  if (control.get(Field.droppingKeys) === 1) {
+    index.recount();
+    control.set(Field.droppingKeys, 0);
+  }
+  if (control.get(Field.batch) === 0) return;
+  rollBackBatch(context);
+  index.recount();
+}
+
+/** Rolls back the batch that is being appended; readers never see a part of it. */
+export function rollBackBatch({ control, index, seqlock, log }: LogContext): void {
+  const tail = control.get(Field.batchTail);
+  const lastSequence = control.get(Field.batchLastSequence);
+  for (const address of log.unwritten(tail).reverse()) index.rollBack(address);
+  // Readers that hold one of these records must notice the rollback before its bytes are zeroed.
+  seqlock.end();
+  control.stage(Field.batch, 0);
+  control.stage(Field.lastSequence, lastSequence);
+  log.rewind(tail, lastSequence);
+}
+
+function completeLast({ control, index, segments, log }: LogContext): void {
+  const lastRecord = control.get(Field.lastRecord);
+  const { active } = segments;
+  if (active === undefined || lastRecord === 0) return;
+  if (lastRecord < active.bytes || lastRecord >= log.tail) return;
+  index.ensure(segments.addresses.addressOf(active.slot, lastRecord));
 }

@@ -7,11 +7,10 @@
  */
 import { assert } from '@htkv/base';
 
-import { Field, FillingState } from '../threads/store-fields.ts';
-import { storeEnded } from '../base/failure.ts';
-import { storeIncomplete, storeNotEmpty } from '../store-options.ts';
-import type { StoreParts } from '../store-parts.ts';
+import { storeEnded, storeIncomplete, storeNotEmpty } from '../base/failure.ts';
 import type { RecordWrite } from '../format/stored-record.ts';
+import type { LogContext } from '../log/log-context.ts';
+import { Field, FillingState } from '../threads/store-fields.ts';
 import type { LockedWrites } from './locked-writes.ts';
 
 /** Position of the other store. */
@@ -22,31 +21,19 @@ export interface FilledPosition {
   readonly time: number;
 }
 
-/** What filling needs of the store. */
-export interface FillingOwner {
-  readonly hasEnded: boolean;
-  withLock(step: () => void): void;
-  requireWritable(): void;
-  commit(durable: boolean): void;
-}
-
-type FillingParts = Pick<StoreParts, 'control' | 'clock' | 'identity' | 'index'>;
-
 export class StoreFilling {
-  readonly #parts: FillingParts;
-  readonly #owner: FillingOwner;
-  readonly #writing: Pick<LockedWrites, 'publish' | 'apply'>;
+  readonly #context: LogContext;
+  readonly #writing: LockedWrites;
 
-  constructor(parts: FillingParts, owner: FillingOwner, writing: Pick<LockedWrites, 'publish' | 'apply'>) {
-    this.#parts = parts;
-    this.#owner = owner;
+  constructor(context: LogContext, writing: LockedWrites) {
+    this.#context = context;
     this.#writing = writing;
   }
 
   /** Throws `STORAGE_INCOMPLETE` while the store is being filled, and after that has failed. */
   requireNone(): void {
-    if (this.#parts.control.block.get(Field.filling) === FillingState.none) return;
-    throw storeIncomplete(this.#parts.identity.directory);
+    if (this.#context.control.get(Field.filling) === FillingState.none) return;
+    throw storeIncomplete(this.#context.identity.directory);
   }
 
   /**
@@ -55,16 +42,16 @@ export class StoreFilling {
    */
   begin(): void {
     this.#step(() => {
-      const { control, identity, index } = this.#parts;
-      this.#owner.requireWritable();
+      const { control, identity, index } = this.#context;
+      this.#context.guard.requireWritable();
       this.requireNone();
-      const lastSequence = control.block.get(Field.lastSequence);
+      const lastSequence = control.get(Field.lastSequence);
       if (lastSequence > 0 || index.keys > 0) throw storeNotEmpty(identity.directory, lastSequence);
-      control.block.set(Field.filling, FillingState.underWay);
+      control.set(Field.filling, FillingState.underWay);
       try {
-        this.#writing.publish();
+        this.#context.guard.publish();
       } catch (error) {
-        control.block.set(Field.filling, FillingState.none);
+        control.set(Field.filling, FillingState.none);
         throw error;
       }
     });
@@ -73,7 +60,7 @@ export class StoreFilling {
   /** Adds records of new keys. Throws what `apply` of the store throws. */
   apply(writes: readonly RecordWrite[]): void {
     this.#step(() => {
-      this.#owner.requireWritable();
+      this.#context.guard.requireWritable();
       this.#writing.apply(writes);
     });
   }
@@ -82,16 +69,15 @@ export class StoreFilling {
    * Hands applied records to the system, which frees their memory. Throws what `commit` of the store throws.
    */
   write(): void {
-    this.#step(() => this.#owner.commit(false));
+    this.#step(() => this.#context.guard.commit(false));
   }
 
   /** Makes everything durable, and the store a normal one. Throws what writing throws. */
   finish(position: FilledPosition): void {
     this.#step(() => {
-      const { clock } = this.#parts;
-      const control = this.#parts.control.block;
+      const { clock, control } = this.#context;
       assert(control.get(Field.filling) === FillingState.underWay, 'a filling that ends has begun');
-      this.#owner.commit(true);
+      this.#context.guard.commit(true);
       clock.note(position.time);
       const lastSequence = Math.max(position.lastSequence, control.get(Field.lastSequence));
       control.stage(Field.lastSequence, lastSequence);
@@ -104,7 +90,7 @@ export class StoreFilling {
       control.stage(Field.filling, FillingState.ending);
       control.publish();
       try {
-        this.#writing.publish();
+        this.#context.guard.publish();
       } catch (error) {
         control.set(Field.filling, FillingState.underWay);
         throw error;
@@ -114,7 +100,7 @@ export class StoreFilling {
   }
 
   #step(step: () => void): void {
-    if (this.#owner.hasEnded) throw storeEnded();
-    this.#owner.withLock(step);
+    if (this.#context.guard.hasEnded) throw storeEnded();
+    this.#context.session.run(step);
   }
 }

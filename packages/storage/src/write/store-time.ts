@@ -2,35 +2,18 @@
 import { CodedError } from '@htkv/base';
 
 import { restampTombstones } from '../compaction/future-tombstones.ts';
-import type { HybridLog } from '../log/hybrid-log.ts';
-import type { StoreParts } from '../store-parts.ts';
-import { Field } from '../threads/store-fields.ts';
-import type { LockedWrites } from './locked-writes.ts';
-
-/** What it needs of the store. */
-interface TimedStore {
-  readonly writing: LockedWrites;
-  withLock<Result>(step: () => Result): Result;
-  commit(durable: boolean): void;
-}
+import type { LogContext } from '../log/log-context.ts';
 
 export class StoreTime {
-  readonly #parts: StoreParts;
-  readonly #store: TimedStore;
-  readonly #log: HybridLog;
-  readonly #settle: (error: unknown) => Error;
+  readonly #context: LogContext;
 
-  /** `settle` handles a failure to publish a manifest, and returns the error to throw. */
-  constructor(parts: StoreParts, store: TimedStore, log: HybridLog, settle: (error: unknown) => Error) {
-    this.#parts = parts;
-    this.#store = store;
-    this.#log = log;
-    this.#settle = settle;
+  constructor(context: LogContext) {
+    this.#context = context;
   }
 
   /** A number that changes with each reset. The caller has to forget the times that it has read under another one. */
   readResets(): number {
-    return this.#parts.clock.readResets();
+    return this.#context.clock.readResets();
   }
 
   /**
@@ -38,31 +21,20 @@ export class StoreTime {
    * Throws `STORAGE_NOT_OPENER`, and what committing throws.
    */
   reset(now: number): void {
-    const { leave, clock, catalog, control } = this.#parts;
-    if (leave !== undefined) {
+    const { isAttached, clock, catalog, guard, session } = this.#context;
+    if (isAttached) {
       throw new CodedError('STORAGE_NOT_OPENER', 'the clock is reset by the thread that opened the store');
     }
-    this.#store.withLock(() => {
-      this.#store.commit(true);
+    session.run(() => {
+      guard.commit(true);
       clock.reset(now);
-      try {
-        catalog.publish(control.block.get(Field.isClean) === 1);
-      } catch (error) {
-        throw this.#settle(error);
-      }
+      guard.attempt(() => catalog.publish(guard.isClean));
     });
   }
 
   /** Returns a function that does a step of {@link restampTombstones}, and returns true after the last one. */
   beginRestamping(): () => boolean {
-    const store = this.#store;
-    const steps = restampTombstones(this.#parts, {
-      control: this.#parts.control.block,
-      log: this.#log,
-      writer: store.writing.writer,
-      append: (step) => store.writing.run(step),
-      commit: () => store.commit(false),
-    });
-    return () => store.withLock(() => steps.next().done === true);
+    const steps = restampTombstones(this.#context);
+    return () => this.#context.session.run(() => steps.next().done === true);
   }
 }

@@ -26,7 +26,7 @@ test('a key that ranges do not show, and one that does not exist', () => {
   const shared = new SharedStoreTemplate({ maxSegmentSize: 2 ** 20 }, fill).copy();
   const { store } = shared.join();
   expect(findingsOf(store)).toEqual([]);
-  const { ordered } = shared.parts().index;
+  const { ordered } = shared.context().index;
   const lose = (): void => ordered.remove(utf8('key 7'), undefined);
   const invent = (): void => {
     ordered.rollBack(utf8('key 700'), undefined, countedRecord(false, undefined, undefined), Infinity);

@@ -8,10 +8,10 @@ import type { LogStore } from '@htkv/storage';
 import { SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
-import { COMMIT_SLOT, Word } from '../../src/threads/shared-memory.ts';
+import type { CommitJobCell } from '../../src/commit/commit-job.ts';
 import { OverdueCommit } from '../../src/commit/overdue-commit.ts';
 import { performCommit } from '../../src/commit/perform-commit.ts';
-import { CommitGroups } from '../../src/log/commit-groups.ts';
+import { COMMIT_SLOT, Word } from '../../src/threads/shared-memory.ts';
 import { DyingThread } from '../threads/dying-thread.ts';
 import { SharedStoreTemplate, type SharedStore } from '../threads/shared-store.ts';
 import { DIRECTORY, openTrialStore } from '../trial-store.ts';
@@ -32,29 +32,28 @@ const template = new SharedStoreTemplate({ maxSegmentSize: 2 ** 16 }, (store) =>
 /** The commit thread of a store, stepped by hand. */
 class CommitThreadTrial {
   readonly #shared: SharedStore;
-  readonly #parts: ReturnType<SharedStore['parts']>;
+  readonly #context: ReturnType<SharedStore['context']>;
   readonly overdue: OverdueCommit;
+  readonly #cell: CommitJobCell;
   now = 0;
 
   constructor(shared: SharedStore) {
     this.#shared = shared;
-    this.#parts = shared.parts();
-    const { control, slots, segments, ring, cell } = this.#parts;
-    const groups = new CommitGroups(
-      { ring, segments, control: control.block },
-      { isRewriting: () => false, tellDurable: () => undefined },
-    );
+    this.#context = shared.context();
+    this.#cell = shared.cell;
+    const groups = this.#context.log.groups;
     const clock = { now: () => this.now, pause: () => undefined };
-    this.overdue = new OverdueCommit({ control, slots, segments, groups, cell }, INTERVAL_MS, clock);
+    this.overdue = new OverdueCommit({ ...this.#context, groups, cell: this.#cell }, INTERVAL_MS, clock);
   }
 
   get words(): Int32Array {
-    return this.#parts.control.words;
+    return this.#context.shared.words;
   }
 
   /** Does the job that is posted. */
   perform(): void {
-    const { cell, ring } = this.#parts;
+    const { ring } = this.#context;
+    const cell = this.#cell;
     const { number } = cell;
     const job = cell.job();
     const place = { fileSystem: this.#shared.disk, directory: DIRECTORY, ring };
@@ -115,7 +114,7 @@ test('a write that comes while the thread commits is committed too, without any 
 test('it sleeps without a timeout only after it has announced that, and checked the log again', () => {
   const shared = template.copy();
   const { store } = shared.join();
-  const { cell } = shared.parts();
+  const { cell } = shared;
   const { overdue } = new CommitThreadTrial(shared);
   expect(overdue.beginWait()).toBe(1);
   expect(cell.isRunnerAsleep).toBe(true);
@@ -170,7 +169,7 @@ test.runIf(IS_FULL_SCALE)('the thread may die at any instruction', () => {
     put(store, 6);
     // The job that it may have posted is done by the thread that comes after it.
     const next = new CommitThreadTrial(shared);
-    if (shared.parts().cell.isPosted) next.perform();
+    if (shared.cell.isPosted) next.perform();
     store.commit(true);
     put(store, 7);
     store.commit(true);

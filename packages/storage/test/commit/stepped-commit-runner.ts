@@ -3,16 +3,17 @@
  * while the store goes on. It works on the store's own memory and files, so a crash in between leaves what a thread
  * that was cut off there would leave.
  */
-import { ControlMemory } from '../../src/threads/shared-memory.ts';
 import { CommitJobCell } from '../../src/commit/commit-job.ts';
 import type { CommitMemory, CommitRunner } from '../../src/commit/commit-runner.ts';
-import { performCommit, type CommitPlace, type PerformedCommit } from '../../src/commit/perform-commit.ts';
-import { wholeArray } from '../../src/threads/shared-arrays.ts';
-import { PageRing } from '../../src/segment/page-ring.ts';
+import { performCommit, type PerformedCommit } from '../../src/commit/perform-commit.ts';
 import type { FileSystem } from '../../src/fs/file-system.ts';
+import type { CommitContext } from '../../src/log/group-writer.ts';
+import { PageRing } from '../../src/segment/page-ring.ts';
+import { wholeArray } from '../../src/threads/shared-arrays.ts';
+import { ControlMemory } from '../../src/threads/shared-memory.ts';
 
 export class SteppedCommitRunner implements CommitRunner {
-  readonly #place: CommitPlace;
+  readonly #place: CommitContext;
   readonly #cell: CommitJobCell;
   readonly #onDone: () => void;
   #performed: PerformedCommit | undefined;

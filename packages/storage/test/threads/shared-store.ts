@@ -4,18 +4,19 @@
  */
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 
-import type { FileSystem } from '../../src/fs/file-system.ts';
+import type { StoreIdentity } from '../../src/base/store-identity.ts';
+import { CommitJobCell } from '../../src/commit/commit-job.ts';
 import type { CommitMemory, CommitRunner } from '../../src/commit/commit-runner.ts';
-import { assembleParts } from '../../src/store/assemble-parts.ts';
-import type { AssembledParts } from '../../src/store-parts.ts';
-import { LogStore } from '../../src/store/log-store.ts';
-import { scanManifests } from '../../src/segment/manifest-files.ts';
+import type { FileSystem } from '../../src/fs/file-system.ts';
 import { readCacheOf, tablesOf, type StoreMemory } from '../../src/index/store-memory.ts';
-import { arrayOver } from '../../src/threads/shared-arrays.ts';
 import { scanDirectory } from '../../src/segment/directory-scan.ts';
-import { ControlMemory } from '../../src/threads/shared-memory.ts';
+import { scanManifests } from '../../src/segment/manifest-files.ts';
+import { LogStore, type OpenedStore } from '../../src/store/log-store.ts';
+import { storeContext, type StoreContext } from '../../src/store/store-context.ts';
+import type { ThreadSurroundings } from '../../src/store/store-options.ts';
+import { arrayOver } from '../../src/threads/shared-arrays.ts';
+import { controlMemoryOf, THREAD_SLOTS } from '../../src/threads/shared-memory.ts';
 import { ThreadSlots } from '../../src/threads/thread-slots.ts';
-import type { StoreIdentity } from '../../src/store-options.ts';
 import { SteppedCommitRunner } from '../commit/stepped-commit-runner.ts';
 import { DIRECTORY, openTrialStore, TRIAL_COMPACTION, type TrialOptions } from '../trial-store.ts';
 
@@ -36,6 +37,7 @@ export interface JoinOptions {
 export class SharedStore {
   readonly disk: MemoryFileSystem;
   readonly memory: StoreMemory;
+  readonly cell: CommitJobCell;
   readonly #identity: StoreIdentity;
   readonly #slots: ThreadSlots;
   #joined = 0;
@@ -44,8 +46,9 @@ export class SharedStore {
     this.disk = disk;
     this.memory = memory;
     this.#identity = identity;
-    const frames = memory.ring.byteLength / 2 ** identity.pageLog2;
-    this.#slots = new ThreadSlots(new ControlMemory(memory.control, frames).threadSlots);
+    const shared = controlMemoryOf(memory, identity.pageLog2);
+    this.#slots = new ThreadSlots(shared.threadSlots);
+    this.cell = new CommitJobCell(shared);
   }
 
   /** The memory, piece by piece. */
@@ -83,11 +86,8 @@ export class SharedStore {
     const store = build(
       () =>
         new LogStore({
-          ...assembleParts(this.#identity, this.memory, surroundings, [], undefined),
-          slot,
+          context: this.#contextOf(slot, surroundings),
           leave: () => this.#slots.free(slot),
-          lock: undefined,
-          isReadOnly: false,
           report: {
             clean: true,
             segments: 0,
@@ -103,23 +103,22 @@ export class SharedStore {
             checkpointBytes: 0,
             checkpointRefusal: undefined,
           },
-          startCommitRunner,
-        }),
+          startRunner: startCommitRunner,
+        } satisfies OpenedStore),
     );
     return { store, slot, runner: () => runner };
   }
 
-  /** The parts of one more thread, without a store around them. */
-  parts(): AssembledParts {
+  /** The context of one more thread, without a store around it. It uses the last slot, without a claim. */
+  context(): StoreContext {
     const random = new SeededRandom('parts');
     const randomBytes = (count: number): Uint8Array => random.bytes(count);
-    return assembleParts(
-      this.#identity,
-      this.memory,
-      { fileSystem: this.disk, now: () => 0, randomBytes },
-      [],
-      undefined,
-    );
+    return this.#contextOf(THREAD_SLOTS - 1, { fileSystem: this.disk, now: () => 0, randomBytes });
+  }
+
+  #contextOf(slot: number, surroundings: ThreadSurroundings): StoreContext {
+    const role = { isAttached: true, isReadOnly: false, canCommitInBackground: true };
+    return storeContext({ ...role, ...surroundings, identity: this.#identity, memory: this.memory, slot });
   }
 
   /** The thread of a slot has died. */

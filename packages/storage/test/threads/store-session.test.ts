@@ -31,7 +31,7 @@ function join(isShared = true): Thread {
   const control = new ControlMemory(memory, 1);
   const slot = slots.claim();
   const events: string[] = [];
-  const owner = {
+  const hooks = {
     repair: () => {
       events.push('repair');
       if (thread.failure !== undefined) throw thread.failure;
@@ -40,7 +40,8 @@ function join(isShared = true): Thread {
     end: () => void events.push('end'),
   };
   const lock = new StoreLock(control.words, slots, slot);
-  const session = new StoreSession(control, lock, owner, isShared);
+  const session = new StoreSession(control, lock, isShared);
+  session.hooks = hooks;
   const thread: Thread = { session, control, slot, events, failure: undefined };
   return thread;
 }

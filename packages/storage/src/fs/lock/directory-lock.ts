@@ -25,7 +25,7 @@ import { LockFile, type LivenessCheck } from './node-lock-file.ts';
 import { isProcessAlive, processIdentity, type ProcessIdentity } from './node-process-identity.ts';
 
 /** The machine as the lock sees it. Tests replace it to simulate another process, host or platform. */
-export interface LockSurroundings {
+export interface LockContext {
   identity(): ProcessIdentity;
   readonly isAlive: LivenessCheck;
   place(path: string): DirectoryPlace;
@@ -34,7 +34,7 @@ export interface LockSurroundings {
 }
 
 /** The machine that this process runs on. */
-export const realSurroundings: LockSurroundings = {
+export const machineContext: LockContext = {
   identity: processIdentity,
   isAlive: isProcessAlive,
   place: directoryPlace,
@@ -48,19 +48,19 @@ export const realSurroundings: LockSurroundings = {
  * `{ path, pid, host, since }` as far as the holder is known. Other errors are the system's: `ENOENT` without
  * the directory, `EROFS`, `EACCES`, ...
  */
-export function lockDirectory(path: string, surroundings: LockSurroundings = realSurroundings): Lock {
-  const { name, isLocal } = surroundings.place(path);
-  const kernelLock = surroundings.acquireKernelLock(name, path);
-  const fileLock = kernelLock === 'busy' ? 'busy' : surroundings.acquireFileLock(path);
+export function lockDirectory(path: string, context: LockContext = machineContext): Lock {
+  const { name, isLocal } = context.place(path);
+  const kernelLock = context.acquireKernelLock(name, path);
+  const fileLock = kernelLock === 'busy' ? 'busy' : context.acquireFileLock(path);
   const holder: LockHolder = {
-    ...surroundings.identity(),
+    ...context.identity(),
     since: new Date().toISOString(),
     token: randomBytes(16).toString('hex'),
     directory: name,
     kernelLock: typeof kernelLock === 'object' ? name : undefined,
     lockedFile: typeof fileLock === 'object' ? fileLock.inode : undefined,
   };
-  const lockFile = new LockFile(path, holder, isLocal, surroundings.isAlive);
+  const lockFile = new LockFile(path, holder, isLocal, context.isAlive);
   const releaseKernelLocks = (): void => {
     if (typeof fileLock === 'object') fileLock.release();
     if (typeof kernelLock === 'object') kernelLock.release();

@@ -20,16 +20,15 @@
  */
 import { CodedError, equalBytes } from '@htkv/base';
 
-import { fence } from '../../threads/memory-order.ts';
-import { Word, type ControlMemory } from '../../threads/shared-memory.ts';
-import { Field } from '../../threads/store-fields.ts';
 import { UNIT_LOG2 } from '../../format/geometry.ts';
 import { SegmentState } from '../../format/manifest.ts';
-import type { LogReader } from '../reader/log-reader.ts';
-import type { PageRing } from '../../segment/page-ring.ts';
+import type { SegmentContext } from '../../segment/segment-context.ts';
 import type { Segment } from '../../segment/segment.ts';
-import type { SegmentTable } from '../../segment/segment-table.ts';
+import { fence } from '../../threads/memory-order.ts';
+import { Word } from '../../threads/shared-memory.ts';
+import { Field } from '../../threads/store-fields.ts';
 import type { CellKeeper } from '../hash/cell-keeper.ts';
+import type { LogReader } from '../reader/log-reader.ts';
 import { FooterCache, type AskedSegment, type FooterStats } from './footer-cache.ts';
 
 /**
@@ -43,34 +42,28 @@ const BYTES_PER_CELL = 16;
 
 type IsInIndex = (key: Uint8Array, system: true | undefined) => boolean;
 
-export interface ColdParts {
-  readonly segments: SegmentTable;
-  readonly ring: PageRing;
-  readonly control: ControlMemory;
-  /** A reader of its own: other readers must stay on their records. */
-  readonly reader: LogReader;
-}
-
 export class ColdKeys implements CellKeeper {
   readonly budget: number;
   readonly capacityLog2Goal: number;
-  readonly #parts: ColdParts;
+  readonly #context: SegmentContext;
+  /** A reader of its own: other readers must stay on their records. */
+  readonly #reader: LogReader;
   readonly #states: Int32Array;
   readonly #words: Int32Array;
   readonly #footers: FooterCache;
   /** Segments that may hold keys missing in the table, newest first, at version `#searchedAt`. */
   #searched: readonly AskedSegment[] = [];
   #searchedAt = -1;
-  #runLocked: (<Result>(step: () => Result) => Result) | undefined;
 
   /** Half of `budget`, in bytes, is for the table, and half for the footers that this thread caches. */
-  constructor(budget: number, parts: ColdParts) {
+  constructor(budget: number, context: SegmentContext, reader: LogReader) {
+    this.#reader = reader;
     this.budget = budget;
-    this.#parts = parts;
-    this.#states = parts.control.coldStates;
-    this.#words = parts.control.words;
+    this.#context = context;
+    this.#states = context.shared.coldStates;
+    this.#words = context.shared.words;
     this.capacityLog2Goal = Math.floor(Math.log2(budget / 2 / BYTES_PER_CELL));
-    this.#footers = new FooterCache(budget / 2, parts.ring);
+    this.#footers = new FooterCache(budget / 2, context.ring);
   }
 
   get stats(): FooterStats {
@@ -79,17 +72,12 @@ export class ColdKeys implements CellKeeper {
 
   /** Drops references to the log's memory, after the ring has dropped its own. */
   release(): void {
-    this.#parts.reader.release();
-  }
-
-  /** Sets how a step is run under the writer lock, once there is a session. */
-  lockWith(runLocked: <Result>(step: () => Result) => Result): void {
-    this.#runLocked = runLocked;
+    this.#reader.release();
   }
 
   /** Runs a step under the writer lock. */
   withLock<Result>(step: () => Result): Result {
-    return this.#runLocked === undefined ? step() : this.#runLocked(step);
+    return this.#context.session.run(step);
   }
 
   /** The version counter, to validate with {@link isAt}. Any thread may read it. */
@@ -133,7 +121,7 @@ export class ColdKeys implements CellKeeper {
    */
   hasNewest(keyHash: number, matches: (address: number) => boolean, isInIndex: IsInIndex): boolean {
     this.#updateSearched(this.version);
-    const { reader } = this.#parts;
+    const reader = this.#reader;
     const addresses = this.#searched.flatMap((asked) => this.#footers.addressesOf(asked, keyHash));
     return addresses.some((address) => {
       if (!matches(address)) return false;
@@ -160,11 +148,11 @@ export class ColdKeys implements CellKeeper {
    */
   *addresses(isInIndex: IsInIndex): Generator<number, void, undefined> {
     this.#updateSearched(this.version);
-    const { reader } = this.#parts;
+    const reader = this.#reader;
     for (const [index, { segment }] of this.#searched.entries()) {
       const { units, count } = this.#footers.entriesOf(segment);
       for (let entry = 0; entry < count; entry += 1) {
-        const address = this.#parts.ring.addresses.addressOf(segment.slot, units[entry]! << UNIT_LOG2);
+        const address = this.#context.ring.addresses.addressOf(segment.slot, units[entry]! << UNIT_LOG2);
         reader.open(address);
         const { keyHash, system } = reader;
         const key = reader.copyKey();
@@ -176,13 +164,13 @@ export class ColdKeys implements CellKeeper {
   }
 
   makeRoom(keys: number, wanted: number): number {
-    const { segments, control } = this.#parts;
+    const { segments, shared } = this.#context;
     let left = keys;
     let isChanged = false;
     for (const segment of segments.inLog) {
       if (left <= wanted) break;
       if (!this.#canLeave(segment)) continue;
-      const garbageBytes = control.garbage[segment.slot]! * 2 ** UNIT_LOG2;
+      const garbageBytes = shared.garbage[segment.slot]! * 2 ** UNIT_LOG2;
       const live = segment.recordCount * Math.max(0, 1 - garbageBytes / segment.bytes);
       Atomics.store(this.#states, segment.slot, ColdState.missing);
       isChanged = true;
@@ -197,7 +185,7 @@ export class ColdKeys implements CellKeeper {
    * the table.
    */
   expectMissing(segmentId: number): void {
-    for (const segment of this.#parts.segments.inLog) {
+    for (const segment of this.#context.segments.inLog) {
       const isSealed = segment.state === SegmentState.sealed;
       if (isSealed && segment.segmentId <= segmentId)
         Atomics.store(this.#states, segment.slot, ColdState.missing);
@@ -212,7 +200,7 @@ export class ColdKeys implements CellKeeper {
   leavingSlots(keys: number, wanted: number, keysBySlot: Int32Array): ReadonlySet<number> {
     const leaving = new Set<number>();
     let left = keys;
-    for (const segment of this.#parts.segments.inLog) {
+    for (const segment of this.#context.segments.inLog) {
       if (left <= wanted) break;
       if (!this.isMissingIn(segment.slot) && !this.#canLeave(segment)) continue;
       Atomics.store(this.#states, segment.slot, ColdState.missing);
@@ -224,9 +212,9 @@ export class ColdKeys implements CellKeeper {
   }
 
   isLeaving(address: number): boolean {
-    if (!this.isMissingIn(this.#parts.ring.addresses.slotOf(address))) return false;
-    if (this.#parts.control.block.get(Field.keysWithDeadline) === 0) return true;
-    const { reader } = this.#parts;
+    if (!this.isMissingIn(this.#context.ring.addresses.slotOf(address))) return false;
+    if (this.#context.control.get(Field.keysWithDeadline) === 0) return true;
+    const reader = this.#reader;
     try {
       reader.open(address);
       return reader.expiresAt === undefined;
@@ -289,7 +277,7 @@ export class ColdKeys implements CellKeeper {
     const found: Segment[] = [];
     for (let slot = 0; slot < this.#states.length; slot += 1) {
       if (!isSearched(this.#states[slot]!)) continue;
-      const segment = this.#parts.segments.find(slot);
+      const segment = this.#context.segments.find(slot);
       if (segment !== undefined) found.push(segment);
     }
     this.#searched = this.#footers.only(found.sort((one, other) => other.segmentId - one.segmentId));
@@ -297,18 +285,10 @@ export class ColdKeys implements CellKeeper {
   }
 
   #isOf(address: number, key: Uint8Array): boolean {
-    const { reader } = this.#parts;
+    const reader = this.#reader;
     reader.open(address);
     return equalBytes(reader.copyKey(), key);
   }
-}
-
-/** Undefined if the table has no memory budget, and so keeps every key. */
-export function coldKeysOf(
-  { indexMemoryBudget }: { readonly indexMemoryBudget: number | undefined },
-  parts: ColdParts,
-): ColdKeys | undefined {
-  return indexMemoryBudget === undefined ? undefined : new ColdKeys(indexMemoryBudget, parts);
 }
 
 function isSearched(state: number): boolean {

@@ -6,16 +6,16 @@
  * Only the thread that opened the store does this. It reads the segment while holding the writer lock, since
  * pages may be evicted, and writes the file without it.
  */
+import type { Steps } from '../../base/steps.ts';
 import { COMMIT_TRAILER_BYTES, decodeCommitTrailer } from '../../format/commit-trailer.ts';
 import { UNIT_BYTES } from '../../format/geometry.ts';
 import { SegmentState } from '../../format/manifest.ts';
 import { writeFile } from '../../fs/checked-io.ts';
 import type { File } from '../../fs/file-system.ts';
 import { StepSyncs } from '../../fs/step-syncs.ts';
-import type { StoreParts } from '../../store-parts.ts';
+import type { SegmentContext } from '../../segment/segment-context.ts';
 import type { Segment } from '../../segment/segment.ts';
 import { encodeEnding, sectionsOf, type EncodedSections } from './segment-ending.ts';
-import type { Steps } from '../../base/steps.ts';
 
 /** Bytes written and synced per step. */
 const BYTES_PER_STEP = 512 * 1024;
@@ -27,8 +27,8 @@ interface Ending {
 }
 
 export class SegmentSealing {
-  readonly #parts: StoreParts;
-  readonly #withLock: <Result>(step: () => Result) => Result;
+  readonly #context: SegmentContext;
+
   /** The work on the current segment, if there is one; its result is whether the segment was sealed. */
   #steps: Steps<boolean> | undefined;
   #segmentId = 0;
@@ -38,15 +38,14 @@ export class SegmentSealing {
   hasSealed = false;
   readonly #syncs = new StepSyncs();
 
-  constructor(parts: StoreParts, withLock: <Result>(step: () => Result) => Result) {
-    this.#parts = parts;
-    this.#withLock = withLock;
+  constructor(context: SegmentContext) {
+    this.#context = context;
   }
 
   /** Does the next step; false if no segment is left to seal. Throws `STORAGE_BUSY`. */
   step(): boolean {
     if (this.#steps === undefined) {
-      const segment = this.#withLock(() => this.#next());
+      const segment = this.#context.session.run(() => this.#next());
       if (segment === undefined) return false;
       this.#segmentId = segment.segmentId;
       this.#steps = this.#seal(segment);
@@ -78,10 +77,10 @@ export class SegmentSealing {
 
   /** The next segment to seal. Those that are mostly garbage are left to compaction. */
   #next(): Segment | undefined {
-    const { control, segments, identity, poison } = this.#parts;
+    const { shared, segments, identity, poison } = this.#context;
     if (poison.isSet) return undefined;
     return segments.inLog.find(({ slot, state, segmentId, bytes, recordCount }) => {
-      const garbageBytes = control.garbage[slot]! * UNIT_BYTES;
+      const garbageBytes = shared.garbage[slot]! * UNIT_BYTES;
       return (
         state === SegmentState.cut &&
         recordCount > 0 &&
@@ -92,7 +91,7 @@ export class SegmentSealing {
   }
 
   *#seal(segment: Segment): Steps<boolean> {
-    const { ring, identity } = this.#parts;
+    const { ring, identity } = this.#context;
     const sections = sectionsOf(segment, ring, identity);
     let made = this.#whileThere(segment, () => sections.next());
     while (made !== undefined && made.done !== true) {
@@ -120,7 +119,7 @@ export class SegmentSealing {
   #write(path: string, { bytes, offset }: Ending, done: number): boolean {
     let file: File | undefined;
     try {
-      file = this.#parts.fileSystem.open(path, 'write');
+      file = this.#context.fileSystem.open(path, 'write');
       // A failed attempt may have left more than will be written now.
       if (done === 0) file.truncate(offset);
       writeFile(file, bytes.subarray(done, done + BYTES_PER_STEP), offset + done);
@@ -137,7 +136,7 @@ export class SegmentSealing {
 
   /** Runs a step under the writer lock, if the segment is still part of the log. */
   #whileThere<Result>(segment: Segment, step: () => Result): Result | undefined {
-    return this.#withLock(() => (segment.isPresent && !segment.isCondemned ? step() : undefined));
+    return this.#context.session.run(() => (segment.isPresent && !segment.isCondemned ? step() : undefined));
   }
 }
 

@@ -3,26 +3,15 @@
  * reading the record of each key. Writes may happen between pages: their changes are noted elsewhere, and
  * applied to the result.
  */
-import type { ControlBlock } from '../../threads/control-block.ts';
 import { PageWalk } from '../../format/page-walk.ts';
 import { getUint64, RECORD_HEADER_BYTES, RecordFlag, recordLayout, RecordType } from '../../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../../format/segment-header.ts';
-import { endOf } from '../walk/log-walk.ts';
-import type { PageRing } from '../../segment/page-ring.ts';
 import { readBack } from '../../segment/read-back.ts';
 import type { Segment } from '../../segment/segment.ts';
-import type { SegmentTable } from '../../segment/segment-table.ts';
+import { endOf, type WalkContext } from '../walk/log-walk.ts';
 import { ExpiryTimes, keptExpiry } from './expiry-times.ts';
-import type { HashIndex } from '../hash/hash-index.ts';
 
 const KEY_HASH = recordLayout.fields.keyHash.offset;
-
-export interface SearchedLog {
-  readonly ring: PageRing;
-  readonly segments: SegmentTable;
-  readonly control: ControlBlock;
-  readonly table: HashIndex;
-}
 
 /** Bytes of a segment between two offsets in one of its pages. */
 interface Part {
@@ -34,14 +23,14 @@ interface Part {
 export class ExpirySearch {
   /** Expiry times of the newest records found so far. */
   readonly found: ExpiryTimes = new ExpiryTimes();
-  readonly #log: SearchedLog;
+  readonly #context: WalkContext;
   readonly #left: Part[];
   #page: Uint8Array | undefined;
 
   /** Plans a scan of the log as it is now. The caller holds the writer lock. */
-  constructor(log: SearchedLog) {
-    this.#log = log;
-    this.#left = log.segments.inLog.flatMap((segment) => this.#partsOf(segment));
+  constructor(context: WalkContext) {
+    this.#context = context;
+    this.#left = context.segments.inLog.flatMap((segment) => this.#partsOf(segment));
   }
 
   /** Scans a page; false if it was the last. The caller holds the writer lock. */
@@ -51,8 +40,8 @@ export class ExpirySearch {
     const { segment, start, end } = part;
     // The live records of a removed segment were copied since, and those changes were noted.
     if (!segment.isPresent || segment.isCondemned) return true;
-    const at = this.#log.ring.findOffset(segment.slot, start);
-    if (at >= 0) this.#visit(this.#log.ring.view, at - start, part);
+    const at = this.#context.ring.findOffset(segment.slot, start);
+    if (at >= 0) this.#visit(this.#context.ring.view, at - start, part);
     else {
       const page = this.#read(part);
       if (page !== undefined) this.#visit(new DataView(page.buffer, 0, end - start), -start, part);
@@ -61,7 +50,7 @@ export class ExpirySearch {
   }
 
   #partsOf(segment: Segment): Part[] {
-    const { ring, control } = this.#log;
+    const { ring, control } = this.#context;
     const segmentEnd = endOf(segment, control);
     const parts: Part[] = [];
     for (let start = 0; start < segmentEnd; start += ring.pageBytes) {
@@ -76,13 +65,13 @@ export class ExpirySearch {
    * keys count as live.
    */
   #visit(view: DataView, shift: number, { segment, start, end }: Part): void {
-    const { table } = this.#log;
+    const { table } = this.#context;
     for (const walk = new PageWalk(view, shift + start, shift + end); walk.next();) {
       const { at, type, flags } = walk;
       if (type !== RecordType.set || (flags & RecordFlag.expires) === 0) continue;
       if (walk.bytes <= RECORD_HEADER_BYTES) return;
       // After a damaged length, `at` may not be aligned.
-      const address = this.#log.ring.addresses.addressAround(segment.slot, at - shift);
+      const address = this.#context.ring.addresses.addressAround(segment.slot, at - shift);
       if (!table.holds(view.getInt32(at + KEY_HASH, true), address)) continue;
       const system = (flags & RecordFlag.system) === 0 ? undefined : true;
       this.found.set(address, keptExpiry(getUint64(view, at + RECORD_HEADER_BYTES), system));
@@ -90,7 +79,7 @@ export class ExpirySearch {
   }
 
   #read({ segment, start, end }: Part): Uint8Array | undefined {
-    this.#page ??= new Uint8Array(this.#log.ring.pageBytes);
+    this.#page ??= new Uint8Array(this.#context.ring.pageBytes);
     return readBack(segment, this.#page.subarray(0, end - start), start);
   }
 }

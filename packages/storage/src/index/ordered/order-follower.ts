@@ -4,20 +4,18 @@
  * Over a long part of the log, keys are only collected at first, and added or removed in order at its end
  * (`key-runs.ts`): each leaf is written once, which takes a third to half of the time of doing so one by one.
  */
-import type { ControlBlock } from '../../threads/control-block.ts';
-import { Field } from '../../threads/store-fields.ts';
-import type { PageRing } from '../../segment/page-ring.ts';
 import type { LogImage } from '../../format/page-walk.ts';
 import { getUint64, RECORD_HEADER_BYTES, RecordFlag, recordLayout, RecordType } from '../../format/record.ts';
-import type { HashIndex } from '../hash/hash-index.ts';
+import { Field } from '../../threads/store-fields.ts';
+import type { LogPlace, LogWalk, VisitRecord, WalkContext } from '../walk/log-walk.ts';
 import { KEY_HEADER } from './key-run.ts';
 import { KeyRuns } from './key-runs.ts';
 import type { KeySpace } from './key-space.ts';
 import { KEY_BYTES_MAX } from './key-tree/key-entries.ts';
 import type { TreeNodes } from './key-tree/tree-nodes.ts';
-import type { LogPlace, LogWalk, VisitRecord } from '../walk/log-walk.ts';
 import { NewestKeys } from './newest-keys.ts';
 import type { OrderProgress } from './order-progress.ts';
+import type { OrderStorage } from './order-storage.ts';
 import type { RecentDeletes } from './recent-deletes.ts';
 
 const {
@@ -52,15 +50,13 @@ interface SortedChanges {
   readonly areDeleted: boolean;
 }
 
-interface FollowedParts {
+export interface OrderContext extends WalkContext {
   readonly walk: LogWalk;
-  readonly ring: PageRing;
-  readonly table: HashIndex;
-  readonly control: ControlBlock;
+  readonly files: OrderStorage;
 }
 
 export class OrderFollower {
-  readonly #parts: FollowedParts;
+  readonly #context: OrderContext;
   readonly #nodes: TreeNodes;
   readonly #users: KeySpace;
   readonly #system: KeySpace;
@@ -73,13 +69,13 @@ export class OrderFollower {
   deletedAt = 0;
 
   constructor(
-    parts: FollowedParts,
+    context: OrderContext,
     nodes: TreeNodes,
     users: KeySpace,
     system: KeySpace,
     recent: RecentDeletes,
   ) {
-    this.#parts = parts;
+    this.#context = context;
     this.#nodes = nodes;
     this.#users = users;
     this.#system = system;
@@ -92,7 +88,7 @@ export class OrderFollower {
    * addresses of replaced records are still valid.
    */
   follow(progress: OrderProgress, records: number, known: number): LogPlace | undefined {
-    const { walk, control } = this.#parts;
+    const { walk, control } = this.#context;
     const { sequence } = progress;
     this.deletedAt = progress.deletedAt;
     const collected = this.#collectedSince(progress);
@@ -120,7 +116,7 @@ export class OrderFollower {
 
   /** What was collected since `progress`, or will be; undefined if there is too little for that. */
   #collectedSince(progress: OrderProgress): Collected | undefined {
-    const { walk, control } = this.#parts;
+    const { walk, control } = this.#context;
     const rollbacks = control.get(Field.rollbacks);
     const { segmentId, offset, builds } = progress;
     const begun = this.#collected?.begun;
@@ -142,7 +138,7 @@ export class OrderFollower {
     return [deleted, live].flatMap((runs) => {
       if (runs === undefined) return [];
       runs.beginMerge();
-      return { keys: new NewestKeys(runs, this.#parts.table), areDeleted: runs === deleted };
+      return { keys: new NewestKeys(runs, this.#context.table), areDeleted: runs === deleted };
     });
   }
 
@@ -205,7 +201,7 @@ export class OrderFollower {
 
   /** Whether the replaced record at `address` is known to be a set that was taken into account. */
   #wasLive(address: number, known: number): boolean {
-    const { ring } = this.#parts;
+    const { ring } = this.#context;
     const at = ring.find(address);
     if (at < 0 || getUint64(ring.view, at + SEQUENCE.offset) > known) return false;
     return ring.view.getUint8(at + TYPE.offset) === RecordType.set;

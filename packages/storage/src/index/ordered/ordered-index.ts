@@ -14,25 +14,22 @@
  */
 import { CodedError } from '@htkv/base';
 
-import type { ControlBlock } from '../../threads/control-block.ts';
-import { Field } from '../../threads/store-fields.ts';
-import type { LogPlace, LogWalk } from '../walk/log-walk.ts';
-import type { HashIndex } from '../hash/hash-index.ts';
 import { allocateUpTo, type Allocate } from '../../threads/allocate.ts';
-import type { PageRing } from '../../segment/page-ring.ts';
+import { Field } from '../../threads/store-fields.ts';
 import type { CountedRecord } from '../expiry/key-counts.ts';
+import type { LogPlace } from '../walk/log-walk.ts';
+import type { KeySet } from './key-set.ts';
 import { KeySpace } from './key-space.ts';
-import { isEmptyRange, type KeyRange } from './key-tree/key-range.ts';
 import { KeyLister, type VisitLeaf } from './key-tree/key-lister.ts';
+import { isEmptyRange, type KeyRange } from './key-tree/key-range.ts';
 import { NodeImage } from './key-tree/node-image.ts';
 import { PackedKeys } from './key-tree/packed-keys.ts';
 import { TreeNodes, TreeWord } from './key-tree/tree-nodes.ts';
-import type { KeySet } from './key-set.ts';
-import { OrderFollower } from './order-follower.ts';
+import { OrderFollower, type OrderContext } from './order-follower.ts';
 import { OrderLoader } from './order-loader.ts';
 import { OrderOverflow } from './order-overflow.ts';
 import { ProgressRecord, UNKNOWN, type OrderProgress } from './order-progress.ts';
-import type { OrderStorage, SavableOrder } from './order-storage.ts';
+import type { SavableOrder } from './order-storage.ts';
 import { RecentDeletes } from './recent-deletes.ts';
 
 /**
@@ -43,16 +40,8 @@ const IS_READ = 33;
 const READ_LATELY = 17;
 const LOG_START: LogPlace = { segmentId: 0, offset: 0 };
 
-interface OrderParts {
-  readonly files: OrderStorage;
-  readonly walk: LogWalk;
-  readonly ring: PageRing;
-  readonly table: HashIndex;
-  readonly control: ControlBlock;
-}
-
 export class OrderedIndex implements SavableOrder {
-  readonly #parts: OrderParts;
+  readonly #context: OrderContext;
   readonly #nodes: TreeNodes;
   readonly #users: KeySpace;
   readonly #system: KeySpace;
@@ -71,8 +60,8 @@ export class OrderedIndex implements SavableOrder {
    * `memory` is zeroed, or holds an ordered index; if it is empty, the store has none. While no other thread
    * uses it, it grows up to `growsToBytes`.
    */
-  constructor(memory: Int32Array, parts: OrderParts, growsToBytes = 0) {
-    this.#parts = parts;
+  constructor(memory: Int32Array, context: OrderContext, growsToBytes = 0) {
+    this.#context = context;
     this.#nodes = new TreeNodes(memory, growsToBytes);
     const images = [new NodeImage(), new NodeImage()] as const;
     const lister = new KeyLister(this.#nodes);
@@ -80,12 +69,12 @@ export class OrderedIndex implements SavableOrder {
     this.#system = new KeySpace(this.#nodes, KeySpace.trees, images, lister);
     this.#sets = [...this.#users.sets, ...this.#system.sets];
     this.#progress = new ProgressRecord(this.#nodes);
-    this.#recent = new RecentDeletes([this.#users, this.#system], this.#progress, parts.control);
-    this.#follower = new OrderFollower(parts, this.#nodes, this.#users, this.#system, this.#recent);
-    this.#loader = new OrderLoader(this.#nodes, this.#progress, (id) => parts.files.open(id));
-    this.#overflow = new OrderOverflow(this.#nodes, parts.control, {
+    this.#recent = new RecentDeletes([this.#users, this.#system], this.#progress, context.control);
+    this.#follower = new OrderFollower(context, this.#nodes, this.#users, this.#system, this.#recent);
+    this.#loader = new OrderLoader(this.#nodes, this.#progress, (id) => context.files.open(id));
+    this.#overflow = new OrderOverflow(this.#nodes, context.control, {
       dropBlocks: () => this.#loader.dropBlocks(this.#sets, true),
-      beginSpill: () => parts.files.beginSpill(this),
+      beginSpill: () => context.files.beginSpill(this),
       switchTo: (checkpointId) => this.#switchTo(checkpointId, true),
     });
   }
@@ -228,7 +217,7 @@ export class OrderedIndex implements SavableOrder {
   }
 
   #advance(records: number): boolean {
-    const { walk, control } = this.#parts;
+    const { walk, control } = this.#context;
     const changes = control.get(Field.keyChanges);
     const lastSequence = control.get(Field.lastSequence);
     const segmentsRemoved = control.get(Field.segmentsRemoved);
@@ -292,7 +281,7 @@ export class OrderedIndex implements SavableOrder {
   ): void {
     // A saved index that is not taken over yet has only durable records.
     if (!this.#isBegun) return;
-    const { segmentId, offset } = this.#parts.walk.writtenEnd;
+    const { segmentId, offset } = this.#context.walk.writtenEnd;
     const progress = this.#progress.read();
     // What is appended in its place has to be read again. Rollbacks only affect the last segment.
     const isBehind = progress.segmentId === segmentId && progress.offset > offset;
@@ -301,7 +290,7 @@ export class OrderedIndex implements SavableOrder {
       offset: isBehind ? offset : progress.offset,
       sequence: Math.min(progress.sequence, sequence - 1),
       changes: UNKNOWN,
-      deletedAt: this.#parts.control.get(Field.lastSequence),
+      deletedAt: this.#context.control.get(Field.lastSequence),
     });
     this.#orForget(() => {
       if (before === undefined) this.#space(system).remove(key);
@@ -334,7 +323,7 @@ export class OrderedIndex implements SavableOrder {
     if (saved === undefined) return;
     for (const [set, root] of saved.roots.entries()) this.#sets[set]!.take(root);
     if (this.#progress.spilledAs === 0) this.savedAt = saved.header;
-    this.#progress.begin(saved.header, this.#parts.control.get(Field.lastSequence));
+    this.#progress.begin(saved.header, this.#context.control.get(Field.lastSequence));
   }
 
   /** Replaces the trees by those of a file. False if it cannot be read; the log is read then. */
@@ -353,7 +342,7 @@ export class OrderedIndex implements SavableOrder {
     this.#progress.savedBeside = 0;
     this.#progress.spilledAs = 0;
     this.#loader.close();
-    if (spilledAs > 0) this.#parts.files.removeSpill(spilledAs);
+    if (spilledAs > 0) this.#context.files.removeSpill(spilledAs);
   }
 
   /** As {@link #unlessLost}, and also undefined if the memory was full: the step can be repeated after the remedy. */

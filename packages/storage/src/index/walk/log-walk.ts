@@ -6,18 +6,17 @@
  * other. There the hash index tells which records to look at, so damage to a length or a type hides none, and
  * each is verified by checksum.
  */
+import { corrupt, wrapFailure } from '../../base/failure.ts';
+import { newImage, type LogImage } from '../../format/page-walk.ts';
+import { checkRecord, isRecordHead, itemBytes } from '../../format/record.ts';
+import { SEGMENT_HEADER_BYTES } from '../../format/segment-header.ts';
+import type { SegmentContext } from '../../segment/segment-context.ts';
+import type { Segment } from '../../segment/segment.ts';
 import type { ControlBlock } from '../../threads/control-block.ts';
 import { Field } from '../../threads/store-fields.ts';
-import { wrapFailure, corrupt } from '../../base/failure.ts';
-import { newImage, type LogImage } from '../../format/page-walk.ts';
-import { itemBytes, checkRecord, isRecordHead } from '../../format/record.ts';
-import { SEGMENT_HEADER_BYTES } from '../../format/segment-header.ts';
 import type { HashIndex } from '../hash/hash-index.ts';
 import { LiveMarks } from './live-marks.ts';
 import { RecordGroup } from './record-group.ts';
-import type { Segment } from '../../segment/segment.ts';
-import type { SegmentTable } from '../../segment/segment-table.ts';
-import type { PageRing } from '../../segment/page-ring.ts';
 
 /** A place in the log: bytes from the start of a segment. */
 export interface LogPlace {
@@ -34,15 +33,13 @@ const NO_PAGE: LogPlace = { segmentId: 0, offset: 0 };
 /** Gets a record that is the newest of its key: it begins at byte `from` of `image`, which is borrowed. */
 export type VisitRecord = (image: LogImage, from: number, address: number) => void;
 
-interface WalkedLog {
-  readonly ring: PageRing;
-  readonly segments: SegmentTable;
-  readonly control: ControlBlock;
+/** The log and the hash index, which says which of its records are live. */
+export interface WalkContext extends SegmentContext {
   readonly table: HashIndex;
 }
 
 export class LogWalk {
-  readonly #log: WalkedLog;
+  readonly #context: WalkContext;
   /** The page read from a file last, the segment that it is of, and its offset there. */
   #page: LogImage | undefined;
   #pageOf = NO_PAGE;
@@ -52,15 +49,15 @@ export class LogWalk {
   /** The memory that holds the current group. */
   #image: LogImage;
 
-  constructor(log: WalkedLog) {
-    this.#log = log;
-    this.#group = new RecordGroup(log.table, log.ring.addresses);
-    this.#image = log.ring;
+  constructor(context: WalkContext) {
+    this.#context = context;
+    this.#group = new RecordGroup(context.table, context.ring.addresses);
+    this.#image = context.ring;
   }
 
   /** End of the log. The caller holds the writer lock. */
   get end(): LogPlace {
-    const { segments, control } = this.#log;
+    const { segments, control } = this.#context;
     const { last } = segments;
     if (last === undefined) return { segmentId: 0, offset: 0 };
     return { segmentId: last.segmentId, offset: endOf(last, control) };
@@ -74,14 +71,14 @@ export class LogWalk {
 
   /** End of what is written in the last segment: nothing before it is ever rolled back. */
   get writtenEnd(): LogPlace {
-    const { last } = this.#log.segments;
+    const { last } = this.#context.segments;
     if (last === undefined) return { segmentId: 0, offset: 0 };
     return { segmentId: last.segmentId, offset: last.bytes };
   }
 
   /** Whether there is more than a quarter of a megabyte behind `place`. The caller holds the writer lock. */
   isFarBehind(place: LogPlace): boolean {
-    const { segments, control } = this.#log;
+    const { segments, control } = this.#context;
     let bytes = 0;
     for (let index = segments.inOrder.length - 1; index >= 0 && bytes <= FAR_BYTES; index -= 1) {
       const segment = segments.inOrder[index]!;
@@ -104,7 +101,7 @@ export class LogWalk {
     isEnough?: () => boolean,
   ): LogPlace | undefined {
     let left = records;
-    const { inOrder } = this.#log.segments;
+    const { inOrder } = this.#context.segments;
     let index = inOrder.length;
     while (index > 0 && inOrder[index - 1]!.segmentId >= place.segmentId) index -= 1;
     for (; index < inOrder.length; index += 1) {
@@ -113,7 +110,7 @@ export class LogWalk {
       // The live records of an obsolete segment were copied.
       if (segment.isCondemned) continue;
       let offset = segmentId === place.segmentId ? place.offset : SEGMENT_HEADER_BYTES;
-      const end = endOf(segment, this.#log.control);
+      const end = endOf(segment, this.#context.control);
       while (offset < end) {
         if (left <= 0 || isEnough?.() === true) return { segmentId, offset };
         const next = this.#isInMemory(segment, offset)
@@ -131,12 +128,12 @@ export class LogWalk {
   }
 
   #isInMemory(segment: Segment, offset: number): boolean {
-    return this.#log.ring.findOffset(segment.slot, offset) >= 0;
+    return this.#context.ring.findOffset(segment.slot, offset) >= 0;
   }
 
   /** Takes the next records of a page in memory. Returns the offset behind them, negative if it was not written. */
   #takeGroup({ slot }: Segment, start: number, end: number): number {
-    const { ring } = this.#log;
+    const { ring } = this.#context;
     this.#image = ring;
     const at = ring.atOffset(slot, start);
     const pageEnd = at - (at % ring.pageBytes) + ring.pageBytes;
@@ -157,7 +154,7 @@ export class LogWalk {
     const group = this.#group;
     group.count = 0;
     if (!marks.isComplete && !marks.advance()) return start;
-    const { pageBytes } = this.#log.ring;
+    const { pageBytes } = this.#context.ring;
     const offset = marks.next(start);
     if (offset >= marks.bytes || this.#isInMemory(segment, offset)) return offset;
     const shift = offset - (offset % pageBytes);
@@ -176,11 +173,11 @@ export class LogWalk {
 
   /** Begins to mark the live records of a segment, and of some that follow it: one scan of the hash index is enough. */
   #markFrom(segment: Segment): LiveMarks {
-    const { segments, table } = this.#log;
+    const { segments, table } = this.#context;
     const marked = segments.inOrder
       .filter(({ segmentId, isCondemned }) => segmentId >= segment.segmentId && !isCondemned)
       .slice(0, SEGMENTS_MARKED);
-    const marks = LiveMarks.of(table, this.#log.ring.addresses, marked);
+    const marks = LiveMarks.of(table, this.#context.ring.addresses, marked);
     this.#marks = new Map(marked.map(({ segmentId }, index) => [segmentId, marks[index]!]));
     return marks[0]!;
   }
@@ -196,7 +193,7 @@ export class LogWalk {
   /** Reads the page of the file that begins at `start`. */
   #load(segment: Segment, start: number): LogImage {
     const { segmentId, path } = segment;
-    const page = (this.#page ??= newImage(this.#log.ring.pageBytes));
+    const page = (this.#page ??= newImage(this.#context.ring.pageBytes));
     if (this.#pageOf.segmentId === segmentId && this.#pageOf.offset === start) return page;
     this.#pageOf = NO_PAGE;
     try {

@@ -5,8 +5,18 @@
 
 import { execFileSync, fork, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
-import { symlinkSync, utimesSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
@@ -14,11 +24,7 @@ import { systemTime } from '@htkv/development/real-time';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { errorCode, type CodedError } from '@htkv/base';
 
-import {
-  lockDirectory,
-  realSurroundings,
-  type LockSurroundings,
-} from '../../../src/fs/lock/directory-lock.ts';
+import { lockDirectory, machineContext, type LockContext } from '../../../src/fs/lock/directory-lock.ts';
 import { decodeLockHolder, encodeLockHolder, type LockHolder } from '../../../src/fs/lock/lock-holder.ts';
 import { processIdentity } from '../../../src/fs/lock/node-process-identity.ts';
 import { loadSqlite } from '../../../src/fs/lock/node-sqlite.ts';
@@ -27,16 +33,16 @@ const isLinux = process.platform === 'linux';
 /** What stays in a directory: the file that the kernel keeps locked, where the runtime can lock one. */
 const kept = loadSqlite() === undefined ? [] : ['.htkv-lock'];
 const program = new URL('./hold-lock.ts', import.meta.url);
-const machine = realSurroundings;
-const fileOnly: LockSurroundings = {
+const machine = machineContext;
+const fileOnly: LockContext = {
   ...machine,
   acquireKernelLock: () => 'unavailable',
   acquireFileLock: () => 'unavailable',
 };
 
 /** As where the directory is one of a network file system. */
-function shared(surroundings: LockSurroundings): LockSurroundings {
-  return { ...surroundings, place: (path) => ({ ...surroundings.place(path), isLocal: false }) };
+function shared(context: LockContext): LockContext {
+  return { ...context, place: (path) => ({ ...context.place(path), isLocal: false }) };
 }
 
 let directory: string;
@@ -51,9 +57,9 @@ afterEach(() => {
   rmSync(directory, { recursive: true, force: true });
 });
 
-function refusalOf(path: string, surroundings: LockSurroundings = machine): CodedError {
+function refusalOf(path: string, context: LockContext = machine): CodedError {
   try {
-    lockDirectory(path, surroundings).release();
+    lockDirectory(path, context).release();
   } catch (error) {
     expect(errorCode(error)).toBe('STORAGE_LOCKED');
     return error as CodedError;
@@ -65,7 +71,7 @@ function holderInFile(): LockHolder | undefined {
   return decodeLockHolder(readFileSync(lockFile, 'utf8'));
 }
 
-/** A holder that could have left the file: this process's surroundings, another time and token. */
+/** A holder that could have left the file: this process's context, another time and token. */
 function stranger(changes: Partial<LockHolder>): LockHolder {
   const token = 'f'.repeat(32);
   return {
@@ -176,7 +182,7 @@ describe('in one thread', () => {
 describe.each([
   ['with the lock of the kernel', machine],
   ['with the file alone', fileOnly],
-])('a file that was left, %s', (_which, surroundings) => {
+])('a file that was left, %s', (_which, context) => {
   const gone = { pid: 1, startTime: '0', pidNamespace: processIdentity().pidNamespace };
 
   test.runIf(isLinux).each([
@@ -189,7 +195,7 @@ describe.each([
     ['the writer of a store that this is a copy of', stranger({ directory: 'htkv-directory-1-2' })],
   ])('%s is taken over', (_what, holder) => {
     writeFileSync(lockFile, encodeLockHolder(holder));
-    const lock = lockDirectory(directory, surroundings);
+    const lock = lockDirectory(directory, context);
     expect(holderInFile()?.token).not.toBe(holder.token);
     expect(lockFiles()).toEqual(['LOCK']);
     lock.release();
@@ -197,7 +203,7 @@ describe.each([
 
   test.runIf(isLinux)('a process that runs is respected, even if the kernel knows of no lock', () => {
     writeFileSync(lockFile, encodeLockHolder(stranger({ pid: process.ppid, startTime: undefined })));
-    const refusal = refusalOf(directory, surroundings);
+    const refusal = refusalOf(directory, context);
     expect(refusal.message).toContain(`process ${process.ppid} on host`);
     expect(refusal.message).toContain(`${lockFile} may be removed`);
     expect(refusal.details['pid']).toBe(process.ppid);
@@ -206,7 +212,7 @@ describe.each([
 
   test('a process of another machine is respected, and the message says what to do', () => {
     writeFileSync(lockFile, encodeLockHolder(stranger({ host: 'far-away', bootId: 'another', pid: 77 })));
-    const refusal = refusalOf(directory, shared(surroundings));
+    const refusal = refusalOf(directory, shared(context));
     expect(refusal.message).toContain('process 77 on host far-away since 2026-01-01T00:00:00.000Z');
     expect(refusal.message).toContain('cannot be checked from here');
     expect(refusal.message).toContain(`${lockFile} may be removed`);
@@ -219,7 +225,7 @@ describe.each([
     (text) => {
       writeFileSync(lockFile, text);
       utimesSync(lockFile, 1, 1);
-      const lock = lockDirectory(directory, surroundings);
+      const lock = lockDirectory(directory, context);
       expect(holderInFile()?.pid).toBe(process.pid);
       lock.release();
     },
@@ -229,7 +235,7 @@ describe.each([
     writeFileSync(join(directory, 'LOCK.new-0'), '');
     writeFileSync(join(directory, 'LOCK.claim-0'), encodeLockHolder(stranger({})));
     writeFileSync(join(directory, 'LOCKSMITH'), '');
-    const lock = lockDirectory(directory, surroundings);
+    const lock = lockDirectory(directory, context);
     expect(lockFiles()).toEqual(['LOCK', 'LOCKSMITH']);
     lock.release();
   });

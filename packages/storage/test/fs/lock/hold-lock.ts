@@ -9,7 +9,7 @@ import { argv } from 'node:process';
 import { isMainThread, parentPort, workerData } from 'node:worker_threads';
 import { errorCode } from '@htkv/base';
 
-import { lockDirectory, realSurroundings } from '../../../src/fs/lock/directory-lock.ts';
+import { lockDirectory, machineContext } from '../../../src/fs/lock/directory-lock.ts';
 
 const directory = isMainThread ? argv[2]! : String(workerData);
 
@@ -21,7 +21,7 @@ function tell(message: object): void {
 try {
   const isEarlier = isMainThread && argv[3] === 'earlier';
   const lock = isEarlier
-    ? lockDirectory(directory, { ...realSurroundings, acquireFileLock: () => 'unavailable' })
+    ? lockDirectory(directory, { ...machineContext, acquireFileLock: () => 'unavailable' })
     : lockDirectory(directory);
   (parentPort ?? process).on('message', (word) => {
     if (word === 'copy') {

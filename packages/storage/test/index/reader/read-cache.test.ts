@@ -118,7 +118,7 @@ test('a batch may still take all frames of the budget but two', () => {
 test('an address in a reused slot gives the new record', () => {
   const shared = template.copy();
   const { store } = shared.join();
-  const { index: keys } = shared.parts();
+  const { index: keys } = shared.context();
   const addressOf = (index: number): number => keys.find(keyOf(index), undefined);
   const all = Array.from({ length: 1100 }, (_, index) => index);
   missesFor(store, all.slice(0, 50));
@@ -135,7 +135,7 @@ test('an address in a reused slot gives the new record', () => {
 });
 
 test('a record beyond the committed part of its segment is not cached', () => {
-  const { index, segments, ring, reader } = template.copy().parts();
+  const { index, segments, ring, reader } = template.copy().context();
   const address = index.find(keyOf(7), undefined);
   const [segment, offset] = [
     segments.at(segments.addresses.slotOf(address)),

@@ -7,7 +7,7 @@ import type { LogStore } from '@htkv/storage';
 import { FaultyFileSystem, MemoryFileSystem, SeededRandom, TraceFileSystem } from '@htkv/storage/testing';
 import { beforeEach, expect, test } from 'vitest';
 
-import { SteppedCommitRunner } from './stepped-commit-runner.ts';
+import { SteppedCommitRunner } from '../commit/stepped-commit-runner.ts';
 import { SharedStoreTemplate } from '../threads/shared-store.ts';
 import { DIRECTORY, openTrialStore } from '../trial-store.ts';
 

@@ -1,16 +1,13 @@
 /** What a store needs to open, and its initial settings. */
-import { CodedError } from '@htkv/base';
+import type { CompactionOptions, StoreIdentity } from '../base/store-identity.ts';
+import type { StartCommitRunner } from '../commit/commit-runner.ts';
+import { SLOT_BYTES } from '../format/geometry.ts';
+import type { FileSystem } from '../fs/file-system.ts';
+import type { StoreMemory } from '../index/store-memory.ts';
+import type { RecoveryReport } from '../recovery/recovery-report.ts';
+import type { Allocate } from '../threads/allocate.ts';
 
-import type { CompactionOptions } from './compaction/compaction-policy.ts';
-import { SLOT_BYTES } from './format/geometry.ts';
-import type { FileSystem } from './fs/file-system.ts';
-import type { StartCommitRunner } from './commit/commit-runner.ts';
-import type { Allocate } from './threads/allocate.ts';
-import type { StoreMemory } from './index/store-memory.ts';
-import type { RecoveryReport } from './recovery/recovery-report.ts';
-
-export interface StoreOptions {
-  readonly fileSystem: FileSystem;
+export interface StoreOptions extends ThreadSurroundings {
   readonly directory: string;
   /** Size at which a segment is sealed: 4 KiB to 64 MiB. A larger batch gets a longer segment of its own. */
   readonly maxSegmentSize: number;
@@ -56,33 +53,18 @@ export interface StoreOptions {
   readonly readOnly: boolean;
   readonly createIfMissing: boolean;
   readonly errorIfExists: boolean;
-  /**
-   * Milliseconds since the epoch; for creation dates, and to limit how often a full device is asked for
-   * space.
-   */
-  readonly now: () => number;
+
   /** Milliseconds of a monotonic clock; only for measuring. */
   readonly monotonicTime: () => number;
-  /** Unpredictable bytes. */
-  readonly randomBytes: (count: number) => Uint8Array;
 }
 
-/** What every thread of a store has to know about it; plain data. */
-export interface StoreIdentity {
-  /** Identifies the opened store within the process. */
-  readonly name: string;
-  readonly directory: string;
-  readonly storeId: Uint8Array;
-  readonly keyHashSeed: number;
-  readonly pageLog2: number;
-  readonly maxSegmentSize: number;
-  readonly indexLoadFactor: number;
-  readonly compaction: CompactionOptions;
-  readonly sparseIndexEvery: number;
-  readonly bloomFalsePositiveRate: number;
-  readonly recordsSealedAtOnce: number;
-  readonly indexMemoryBudget: number | undefined;
-  readonly ballastBytes: number;
+/** What the thread that attaches to a store provides. */
+export interface ThreadSurroundings {
+  readonly fileSystem: FileSystem;
+  /** Milliseconds since the epoch; for creation dates, and to limit how often a full device is asked for space. */
+  readonly now: () => number;
+  /** Unpredictable bytes. */
+  readonly randomBytes: (count: number) => Uint8Array;
 }
 
 /** What a thread needs to attach to a store; plain data, which structured cloning shares. */
@@ -94,35 +76,3 @@ export interface StoreHandle {
 
 export const SEGMENT_SIZE_MIN: number = 4096;
 export const SEGMENT_SIZE_MAX: number = SLOT_BYTES;
-
-/** There is no store in the directory. */
-export function storeMissing(directory: string, cause?: unknown): CodedError {
-  return new CodedError('STORAGE_NOT_FOUND', `there is no store in ${directory}`, {
-    details: { path: directory },
-    cause,
-  });
-}
-
-export function storeExists(directory: string): CodedError {
-  return new CodedError('STORAGE_EXISTS', `there is a store in ${directory} already`, {
-    details: { path: directory },
-  });
-}
-
-/** The store was being filled, and holds only part of its data. */
-export function storeIncomplete(directory: string): CodedError {
-  return new CodedError(
-    'STORAGE_INCOMPLETE',
-    `the store in ${directory} holds only a part of the snapshot that it is filled from`,
-    { details: { path: directory } },
-  );
-}
-
-/** A store that is to be filled was written to before. */
-export function storeNotEmpty(directory: string, lastSequence: number): CodedError {
-  return new CodedError(
-    'STORAGE_NOT_EMPTY',
-    `expected the store in ${directory} to be one that was never written to, found ${lastSequence} writes`,
-    { details: { path: directory, lastSequence } },
-  );
-}

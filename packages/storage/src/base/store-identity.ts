@@ -1,0 +1,30 @@
+/** The identity and the settings of an open store, which all its layers and threads share. */
+
+/** What every thread of a store has to know about it; plain data. */
+export interface StoreIdentity {
+  /** Identifies the opened store within the process. */
+  readonly name: string;
+  readonly directory: string;
+  readonly storeId: Uint8Array;
+  readonly keyHashSeed: number;
+  readonly pageLog2: number;
+  readonly maxSegmentSize: number;
+  readonly indexLoadFactor: number;
+  readonly compaction: CompactionOptions;
+  readonly sparseIndexEvery: number;
+  readonly bloomFalsePositiveRate: number;
+  readonly recordsSealedAtOnce: number;
+  readonly indexMemoryBudget: number | undefined;
+  readonly ballastBytes: number;
+}
+
+export interface CompactionOptions {
+  /** Share of a segment's bytes that has to be garbage before the segment is compacted: 0 to 1. */
+  readonly garbageRatio: number;
+  /** How long deletes are kept, so that an older write that arrives late does not undo them; milliseconds. */
+  readonly tombstoneGraceMs: number;
+  /** How long passes that are not forced leave writes in the log for its readers; milliseconds. 0 unless given. */
+  readonly historyMs?: number | undefined;
+  /** How many of the newest bytes of the log that applies to. 0 unless given. */
+  readonly historyBytes?: number | undefined;
+}

@@ -1,0 +1,61 @@
+/** The context of the index layer: the hash index, the ordered index, and the reader of the records that they point to. */
+import type { SegmentContext } from '../segment/segment-context.ts';
+import { wholeArray } from '../threads/shared-arrays.ts';
+import { Field } from '../threads/store-fields.ts';
+import { ColdKeys } from './cold/cold-keys.ts';
+import { ExpiryChanges } from './expiry/expiry-changes.ts';
+import { ExpirySearch } from './expiry/expiry-search.ts';
+import { KeyCounts } from './expiry/key-counts.ts';
+import { DirectLookup } from './hash/direct-lookup.ts';
+import { HashIndex } from './hash/hash-index.ts';
+import { capacityLog2Max, indexMemory } from './hash/index-memory.ts';
+import { LookupKey } from './hash/lookup-key.ts';
+import { KeyIndex } from './key-index.ts';
+import type { OrderStorage } from './ordered/order-storage.ts';
+import { OrderedIndex } from './ordered/ordered-index.ts';
+import { LogReader } from './reader/log-reader.ts';
+import { ReadCache } from './reader/read-cache.ts';
+import { readCacheOf, tablesOf, type MemoryGrowth, type StoreMemory } from './store-memory.ts';
+import { LogWalk } from './walk/log-walk.ts';
+
+export interface IndexContext extends SegmentContext {
+  readonly reader: LogReader;
+  readonly index: KeyIndex;
+  readonly walk: LogWalk;
+}
+
+/** `growth` is only given in the thread that opens the store: its indexes can grow until the store is shared. */
+export function indexContext(
+  below: SegmentContext,
+  memory: StoreMemory,
+  growth: MemoryGrowth | undefined,
+  files: OrderStorage,
+): IndexContext {
+  const { identity, shared, control, segments, ring } = below;
+  const { indexMemoryBudget, indexLoadFactor, keyHashSeed } = identity;
+  const lookup = new LookupKey(keyHashSeed);
+  const cache = new ReadCache(readCacheOf(memory));
+  const newReader = (): LogReader => new LogReader(segments, ring, lookup, cache);
+  const reader = newReader();
+  const cold =
+    indexMemoryBudget === undefined ? undefined : new ColdKeys(indexMemoryBudget, below, newReader());
+  const countKeys = cold === undefined ? (): number => control.get(Field.keys) : undefined;
+  const cells = indexMemory(wholeArray(memory.index), tablesOf(memory));
+  const growsToLog2 = growth && capacityLog2Max(growth.indexBytesMax / Int32Array.BYTES_PER_ELEMENT);
+  const table = new HashIndex(cells, indexLoadFactor, countKeys, cold, growsToLog2);
+  const walked = { ...below, table };
+  const walk = new LogWalk(walked);
+  const ordered = new OrderedIndex(
+    wholeArray(memory.ordered),
+    { ...walked, walk, files },
+    growth?.orderedBytesMax,
+  );
+  const direct = new DirectLookup(cells, ring, lookup);
+  const counts = new KeyCounts(
+    control,
+    new ExpiryChanges(shared.deadlineChanges),
+    () => new ExpirySearch(walked),
+  );
+  const index = new KeyIndex(reader, lookup, table, ordered, shared, direct, counts, cold);
+  return { ...below, reader, index, walk };
+}

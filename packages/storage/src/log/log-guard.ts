@@ -1,0 +1,227 @@
+/**
+ * Guards the operations that change the log: checks first that the store accepts writes, and decides what a failure means.
+ *
+ * - No space: the open group is rolled back, its segment is closed, and writes are refused until there is
+ *   space.
+ * - A file could not be opened or created, perhaps for lack of descriptors: the open group is rolled back,
+ *   and the next write tries again.
+ * - Any other failure: the state of the last group is unknown, and the store refuses writes until it is
+ *   opened again.
+ */
+import { CodedError, errorCode, InvariantError } from '@htkv/base';
+
+import { ioFailure, isBeforeWriting, isNoSpaceFailure, storeEnded, wrapFailure } from '../base/failure.ts';
+import { SegmentState } from '../format/manifest.ts';
+import type { IndexContext } from '../index/index-context.ts';
+import { stepBytesOf } from '../space/room-policy.ts';
+import type { StoreSpace } from '../space/store-space.ts';
+import type { ControlBlock } from '../threads/control-block.ts';
+import { Field } from '../threads/store-fields.ts';
+import type { HybridLog } from './hybrid-log.ts';
+
+export class LogGuard {
+  readonly #context: IndexContext;
+  readonly #control: ControlBlock;
+  readonly #space: StoreSpace;
+  readonly #log: HybridLog;
+  /** Whether this thread has closed the store. */
+  isClosed = false;
+
+  constructor(context: IndexContext, space: StoreSpace, log: HybridLog) {
+    this.#context = context;
+    this.#control = context.control;
+    this.#space = space;
+    this.#log = log;
+  }
+
+  /** Whether this thread, or the one that opened the store, has closed it. */
+  get hasEnded(): boolean {
+    return this.isClosed || this.#control.get(Field.isClosed) === 1;
+  }
+
+  /** Whether the newest manifest marks the end of the log, so that the next write has to {@link reopen} it. */
+  get isClean(): boolean {
+    return this.#control.get(Field.isClean) === 1;
+  }
+
+  /** Throws unless the store accepts writes: `STORAGE_ENDED`, `STORAGE_READ_ONLY`, `STORAGE_POISONED`. */
+  requireWritable(): void {
+    if (this.#control.get(Field.isClosed) === 1) throw storeEnded();
+    if (this.#context.isReadOnly) {
+      throw new CodedError('STORAGE_READ_ONLY', 'the store was opened for reading only');
+    }
+    const cause = this.#context.poison.failure;
+    if (cause === undefined) return;
+    throw new CodedError(
+      'STORAGE_POISONED',
+      'the store takes no writes after a failed write or sync; open it again',
+      { cause },
+    );
+  }
+
+  /** Runs a step that writes files, and handles its failure. The caller holds the writer lock. */
+  attempt<Result>(step: () => Result): Result {
+    try {
+      return step();
+    } catch (error) {
+      throw this.handleFailure(error);
+    }
+  }
+
+  /** Runs a step that appends records, under the writer lock and with the log open for it. */
+  append<Result>(step: () => Result): Result {
+    const { session, identity } = this.#context;
+    const space = this.#space;
+    return session.run(() => {
+      this.requireWritable();
+      const { isClean } = this;
+      if (isClean) this.openLastFile();
+      return this.attempt(() => {
+        if (isClean && space.isOut) space.lend(space.roomForFiles);
+        if (isClean) this.reopen(false);
+        if (!space.isOut) return step();
+        space.lend(space.toEmpty(stepBytesOf(identity.maxSegmentSize, true)));
+        const result = step();
+        // Committed at once: after a crash, unproven records would have to be rewritten, which needs space.
+        this.#log.commit(true);
+        return result;
+      });
+    });
+  }
+
+  /** See `LogStore.commit`. */
+  commit(durable: boolean): void {
+    this.#context.session.run(() => {
+      this.requireWritable();
+      if (!this.#log.isDirty) return;
+      this.#context.index.followLog();
+      this.attempt(() => this.#log.commit(durable));
+    });
+  }
+
+  /** Publishes a manifest, after which the log is open for writes. */
+  publish(): void {
+    const { isClean } = this;
+    this.append(() => {
+      if (!isClean) this.#context.catalog.publish(false);
+    });
+  }
+
+  /** Publishes a manifest whose syncs run in the background; resolves when it is durable. The caller holds the writer lock. */
+  publishAsync(): Promise<void> {
+    const { catalog, index, session } = this.#context;
+    return catalog.publishSoon((end) => {
+      if (this.hasEnded) return;
+      session.run(() => {
+        index.followLog();
+        this.attempt(end);
+      });
+    });
+  }
+
+  /** Opens the last segment for writing, before {@link reopen}. A failure changes nothing, and needs no handling. */
+  openLastFile(): void {
+    const { last } = this.#context.segments;
+    if (last?.state === SegmentState.active) void last.writableFile;
+  }
+
+  /**
+   * Resumes writing to a store that was closed properly: publishes a manifest without the clean mark, and continues the
+   * last segment. If opening has found its last page damaged, that segment is closed without footer, and the log continues
+   * in a new one. With `byCommit`, the manifest becomes durable with the next commit, if the last segment is continued.
+   */
+  reopen(byCommit: boolean): void {
+    const { segments, catalog } = this.#context;
+    const { last } = segments;
+    const isContinued = last?.state === SegmentState.active && this.#log.canContinue(last);
+    if (last?.state === SegmentState.active && !isContinued) last.end(SegmentState.cut);
+    // Only a manifest that is durable at once removes what opening has left.
+    if (isContinued && byCommit && catalog.orphans.length === 0) catalog.announce();
+    else catalog.publish(false);
+    if (isContinued) this.#log.continueSegment(last);
+  }
+
+  /**
+   * Ends writing if the active segment's file was removed, and returns the failure. In a removed directory, every write
+   * and sync succeeds until a new file is needed, and all of it is lost with the process. The caller holds the writer lock.
+   */
+  missingFile(): CodedError | undefined {
+    const { segments, fileSystem, poison } = this.#context;
+    const { active } = segments;
+    if (active === undefined) return undefined;
+    try {
+      fileSystem.open(active.path, 'read').close();
+      return undefined;
+    } catch (error) {
+      // Any other failure to open the file says nothing about the written data.
+      if (errorCode(error) !== 'ENOENT') return undefined;
+      const failure = ioFailure(active.path, 'find', error);
+      poison.set(failure);
+      return failure;
+    }
+  }
+
+  /** Handles the failure of a step that writes, and returns the error to throw. */
+  handleFailure(error: unknown): Error {
+    const failure = wrapFailure(this.#context.segments.last?.path ?? '', 'write', error);
+    if (failure.code === 'STORAGE_FULL' || failure.code === 'STORAGE_BATCH_TOO_LARGE') return failure;
+    this.#context.control.drop();
+    if (isNoSpaceFailure(failure)) {
+      this.#space.note();
+      this.#rollBack(true);
+    } else if (isBeforeWriting(failure)) {
+      this.#rollBack(false);
+    } else {
+      this.#context.poison.set(failure);
+    }
+    return error instanceof InvariantError ? error : failure;
+  }
+
+  /** Completes a rollback that a thread had begun before it died. */
+  resumeRollback(): void {
+    this.#rollBack(true);
+    this.#context.index.recount();
+  }
+
+  /** Rolls back the open group. `isInFile` says whether some of it may be in the file. */
+  #rollBack(isInFile: boolean): void {
+    try {
+      // A group that is being written is not rolled back: it is completed first, and only later writes are
+      // undone.
+      this.#log.background?.finish();
+    } catch {
+      // Its failure was already handled, and has rolled everything back.
+      return;
+    }
+    const { seqlock, segments, poison } = this.#context;
+    try {
+      this.#undoOpenGroup();
+      seqlock.end();
+      this.#context.values.discard(
+        this.#log.groups.firstUnwrittenValue,
+        this.#control.get(Field.nextValueId),
+      );
+      this.#log.abandonGroup(isInFile);
+    } catch (error) {
+      seqlock.end();
+      poison.set(wrapFailure(segments.last?.path ?? '', 'sync', error));
+    }
+  }
+
+  /** Restores the index to the versions before the open group; readers see all of the group or none of it. */
+  #undoOpenGroup(): void {
+    const { index, seqlock } = this.#context;
+    const { control } = this.#context;
+    const writtenSequence = control.get(Field.writtenSequence);
+    const addresses = this.#log.unwritten().reverse();
+    if (addresses.length > 0) {
+      control.stage(Field.rolledBackSequence, control.get(Field.lastSequence));
+      control.stage(Field.rolledBackAfter, writtenSequence);
+      control.stage(Field.rollbacks, control.get(Field.rollbacks) + 1);
+      control.stage(Field.isRollingBack, 1);
+      control.publish();
+    }
+    if (!seqlock.isPending) seqlock.begin(writtenSequence + 1);
+    for (const address of addresses) index.rollBack(address);
+  }
+}

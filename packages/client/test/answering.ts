@@ -1,14 +1,14 @@
-/** Servers on free loopback ports that answer as a test says. */
+/** Servers on free loopback ports that respond as a test says. */
 import { once } from 'node:events';
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
 import { onTestFinished } from 'vitest';
 
-/** What a server answers to a put. */
+/** A server's response to a put. */
 export const ANSWER = { applied: true, outcomes: ['applied'], existed: [false], versions: [1], sequence: 1 };
 
-/** Resolves with the address of a server that answers as `listener` does. */
+/** Resolves with the address of a server that responds as `listener` does. */
 export async function answering(listener: RequestListener): Promise<string> {
   const server = createServer(listener).listen(0, '127.0.0.1');
   await once(server, 'listening');

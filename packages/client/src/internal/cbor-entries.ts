@@ -7,14 +7,14 @@ import { Buffer } from 'node:buffer';
 
 import { VALUE_BYTES_MAX } from '@htkv/engine';
 
-import { arrayHeadOf, type ArrayHead } from './cbor-array.ts';
+import { arrayHeaderOf, type ArrayHeader } from './cbor-array.ts';
 import { placed, type EntryParser } from './entry-parser.ts';
 import { ImportNotes } from './import-notes.ts';
 import { EntryFault, malformedInput } from './entry-fault.ts';
 import { RecordEntries, type FileRecord, type RecordOptions } from './record-entries.ts';
 import { isObject, type TransferEntry } from './transfer-entry.ts';
 
-/** The calls of `cbor-x`, which this package does not depend on. Maps are objects. */
+/** The calls of `cbor-x`, which this package does not depend on. It decodes maps as objects. */
 export interface CborCodec {
   decodeMultiple(bytes: Uint8Array): readonly unknown[] | undefined | void;
   encode(value: unknown): Uint8Array;
@@ -26,14 +26,14 @@ const ENTRY_BYTES_MAX = VALUE_BYTES_MAX + 256 * 1024;
 export class CborEntries implements EntryParser {
   readonly #codec: CborCodec;
   readonly #records: RecordEntries;
-  /** The first value, if it may be a map of keys and values, which it only is if nothing follows. */
+  /** The first value, if it may be a map of keys and values. It is one only if no other value follows. */
   #map: FileRecord | undefined;
   #pieces: Uint8Array[] = [];
   #bytes = 0;
-  #worthTrying = 1;
+  #retryAtBytes = 1;
   #count = 0;
   /** The array that the entries are in. */
-  #array: ArrayHead | undefined;
+  #array: ArrayHeader | undefined;
   #hasBegun = false;
   #isStopped = false;
   /** Offset of the end of the last complete entry. */
@@ -57,15 +57,15 @@ export class CborEntries implements EntryParser {
     let rest = chunk;
     if (!this.#hasBegun) {
       this.#hasBegun = true;
-      this.#array = arrayHeadOf(chunk);
+      this.#array = arrayHeaderOf(chunk);
       this.#end = this.#array?.bytes ?? 0;
       rest = chunk.subarray(this.#end);
     }
     this.#pieces.push(rest);
     this.#bytes += rest.length;
-    if (this.#bytes < this.#worthTrying) return;
+    if (this.#bytes < this.#retryAtBytes) return;
     this.#decode(entries);
-    this.#worthTrying = this.#bytes * 2;
+    this.#retryAtBytes = this.#bytes * 2;
     if (this.#bytes > ENTRY_BYTES_MAX) throw malformedInput(`byte ${this.#end}`, 'an entry of CBOR');
   }
 
@@ -82,7 +82,10 @@ export class CborEntries implements EntryParser {
     for (const entry of members) entries.push(entry);
   }
 
-  /** As {@link end}, but returns the bytes of an incomplete last entry. */
+  /**
+   * Adds the remaining complete entries at the end of the file, and returns the bytes of an incomplete last
+   * entry instead of throwing for it.
+   */
   finish(entries: TransferEntry[]): Uint8Array {
     const rest = this.#rest(entries);
     if (this.#map !== undefined) throw malformedInput('entry 1', 'an object with key and value');
@@ -155,8 +158,8 @@ function partlyDecoded(error: unknown): {
   readonly lastPosition: number;
   readonly isIncomplete: boolean;
 } {
-  const said: Readonly<Record<string, unknown>> = typeof error === 'object' ? { ...error } : {};
-  const { values, lastPosition, incomplete } = said;
+  const properties: Readonly<Record<string, unknown>> = typeof error === 'object' ? { ...error } : {};
+  const { values, lastPosition, incomplete } = properties;
   return {
     values: Array.isArray(values) ? values : [],
     lastPosition: typeof lastPosition === 'number' ? lastPosition : 0,

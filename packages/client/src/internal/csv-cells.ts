@@ -1,6 +1,6 @@
 /**
- * Cuts CSV into rows and cells. Only a quote at the start of a cell opens a quoted one (RFC 4180); anywhere else it is text,
- * such as an inch mark. Rows may end in CRLF, LF or CR, mixed in one file.
+ * Splits CSV into rows and cells. Only a quote at the start of a cell opens a quoted one (RFC 4180); anywhere
+ * else it is text, such as an inch mark. Rows may end in CRLF, LF or CR, mixed in one file.
  */
 
 export interface Dialect {
@@ -19,7 +19,10 @@ export interface Rows {
   readonly isTooLong?: true;
 }
 
-/** Any number of apostrophes before a formula, so that those of the text itself are kept. */
+/**
+ * The start of a formula, after any number of apostrophes, so that a text's own apostrophes survive a round
+ * trip.
+ */
 const FORMULA = /^'*[=+\-@\t\r]/;
 const NUMBER = /^[+-]?\d+(?:\.\d+)?$/;
 

@@ -12,17 +12,17 @@ import { RecordEntries, type RecordOptions } from './record-entries.ts';
 import type { Members, TransferEntry } from './transfer-entry.ts';
 
 interface Header extends Dialect {
-  /** As the file has them, without blanks around them. */
+  /** The column titles as the file has them, trimmed. */
   readonly titles: readonly string[];
   /** The titles, with those of key, value and the attributes of an entry in their usual spelling. */
   readonly names: readonly string[];
-  /** Rows up to the header. */
+  /** The number of rows up to and including the header. */
   readonly rows: number;
 }
 
 const SEPARATORS = [',', ';', '\t', '|'];
 const HEADER_ROWS_MAX = 20;
-/** As the members of an entry, whichever letters are large, and whatever is between the words. */
+/** The member names of an entry, by column title in lower case and without separators between words. */
 const NAMES: ReadonlyMap<string, string> = new Map(
   ['key', 'value', 'encoding', 'version', 'timestamp', 'expiresAt'].map((name) => [name.toLowerCase(), name]),
 );
@@ -37,7 +37,7 @@ export function findHeader(text: string, options: RecordOptions): Header | undef
   return withValue ?? (options.value === undefined ? headerWith(text, [key]) : undefined);
 }
 
-/** For a table in which {@link findHeader} finds nothing. */
+/** The error for a table in which {@link findHeader} finds no header. */
 export function withoutHeader({ key, value }: RecordOptions): Error {
   const named = [key, value].filter((name) => name !== undefined).join(' and ');
   return named === ''
@@ -55,7 +55,7 @@ export class CsvEntries implements EntryParser {
   readonly #decoder = new TextDecoder('utf-8', { fatal: true });
   #header: Header | undefined;
   #text = '';
-  #worthTrying = 1;
+  #retryAtLength = 1;
   #row = 0;
 
   constructor(options: RecordOptions, notes: ImportNotes) {
@@ -66,10 +66,10 @@ export class CsvEntries implements EntryParser {
 
   push(chunk: Uint8Array, entries: TransferEntry[]): void {
     this.#text += this.#decoded(chunk);
-    if (this.#text.length < this.#worthTrying) return;
+    if (this.#text.length < this.#retryAtLength) return;
     this.#parse(entries, true);
     // A long value is not parsed again with each chunk.
-    this.#worthTrying = this.#text.length * 2;
+    this.#retryAtLength = this.#text.length * 2;
     if (this.#text.length > 2 * VALUE_BYTES_MAX)
       throw malformedInput(`row ${this.#row + 1}`, 'a row that ends');
   }
@@ -95,13 +95,13 @@ export class CsvEntries implements EntryParser {
     if (header === undefined) throw withoutHeader(this.#options);
     const { rows, end, isMalformed, isTooLong } = rowsOf(this.#text, header, isPart, this.#options.valuesMax);
     if (isTooLong === true) throw malformedInput(`row ${this.#row + 1} or later`, 'fewer cells');
-    const place = (): string => `row ${this.#row}`;
+    const location = (): string => `row ${this.#row}`;
     for (const cells of rows) {
       this.#row += 1;
       if (this.#row === header.rows || (cells.length === 1 && cells[0]!.trim() === '')) continue;
       if (this.#row < header.rows) this.#notes.add('rows above the header left out');
       else if (cells.every((cell) => NOTHING.test(cell))) this.#notes.add('rows without content left out');
-      else entries.push(placed(place, () => this.#entryOf(cells, header)));
+      else entries.push(placed(location, () => this.#entryOf(cells, header)));
     }
     if (isMalformed) {
       throw malformedInput(`row ${this.#row + 1}`, 'every quote to be closed, and doubled within a text,');
@@ -148,7 +148,10 @@ function headerWith(text: string, wanted: readonly string[]): Header | undefined
   return undefined;
 }
 
-/** Of columns with one name the last keeps it; the others, and those without a name, get their number. */
+/**
+ * Makes column names unique: of columns with one name the last keeps it; the others, and unnamed ones, get
+ * their number.
+ */
 function distinct(names: readonly string[]): string[] {
   const last = new Map(names.map((name, index) => [name, index]));
   return names.map((name, index) =>
@@ -156,13 +159,13 @@ function distinct(names: readonly string[]): string[] {
   );
 }
 
-/** Without the empty cells of columns that have no name, which spreadsheets add. */
+/** The cells by column name, without the empty cells of unnamed columns, which spreadsheets add. */
 function membersOf(names: readonly string[], cells: readonly string[]): Readonly<Record<string, string>> {
   const pairs = cells.slice(0, names.length).map((cell, index) => [names[index]!, cell] as const);
   return Object.fromEntries(pairs.filter(([name, cell]) => cell !== '' || !/^#\d+$/.test(name)));
 }
 
-/** Turns the text of cells into what the members of an entry are. */
+/** Converts the text of cells to the types that the members of an entry have. */
 function typed(cells: Readonly<Record<string, string>>, isOwn: boolean, options: RecordOptions): Members {
   const members: Record<string, unknown> = { ...cells };
   for (const name of ['version', 'timestamp', 'expiresAt']) {

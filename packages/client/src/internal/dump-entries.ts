@@ -9,7 +9,7 @@ import { Lines } from './lines.ts';
 import { EntryFault, malformedInput } from './entry-fault.ts';
 import { bytesOf, checkedEntry, type TransferEntry } from './transfer-entry.ts';
 
-/** A dump of which each line is judged by itself. */
+/** A dump that is parsed line by line. */
 abstract class LineEntries implements EntryParser {
   readonly #lines: Lines;
   #entries: TransferEntry[] = [];
@@ -63,13 +63,14 @@ export class MdbDumpEntries extends LineEntries {
     if (this.#isHeader) {
       if (words === 'format=print') this.#isPrint = true;
       if (words === 'HEADER=END') this.#isHeader = false;
-      // They would become a part of each key and value.
+      // Trailing blanks would become part of each key and value.
       if (this.#isPrint && line !== words)
         throw new EntryFault('a dump as mdb_dump has written it', 'blanks behind lines');
     } else if (words === 'DATA=END') {
       if (this.#key !== undefined) throw new EntryFault('a value');
       this.#isEnded = true;
-    } else if (line.startsWith(' ')) this.#takeBytes(this.#isPrint ? printed(line.slice(1)) : digits(words));
+    } else if (line.startsWith(' '))
+      this.#takeBytes(this.#isPrint ? fromPrintFormat(line.slice(1)) : fromHex(words));
     else throw new EntryFault('a line that begins with a blank');
   }
 
@@ -95,18 +96,18 @@ export class LdbScanEntries extends LineEntries {
     if (key === undefined || value === undefined) {
       throw new EntryFault('hexadecimal digits, as ldb scan --hex prints them,');
     }
-    this.add(digits(key), digits(value));
+    this.add(fromHex(key), fromHex(value));
   }
 }
 
-function digits(text: string): Uint8Array {
+function fromHex(text: string): Uint8Array {
   return bytesOf(text, 'hex', 'bytes');
 }
 
-/** Text in which a backslash stands before two hexadecimal digits, or before another backslash. */
-function printed(text: string): Uint8Array {
+/** Decodes the print format, in which a backslash precedes two hex digits or another backslash. */
+function fromPrintFormat(text: string): Uint8Array {
   const plain = text.replaceAll(/\\(\\|[\da-f]{2}|)/gi, (_, code: string) => {
-    if (code === '') throw new EntryFault('two digits behind each backslash');
+    if (code === '') throw new EntryFault('two hex digits after each backslash');
     return code === '\\' ? code : String.fromCharCode(Number.parseInt(code, 16));
   });
   return Buffer.from(plain, 'latin1');

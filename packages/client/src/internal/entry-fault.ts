@@ -1,16 +1,16 @@
-/** What is wrong with a file of entries, or with an entry before it is known where in the file that is. */
+/** The errors for a malformed file of entries, and for a malformed entry whose location is not yet known. */
 
-/** The file cannot be read as it was asked. Each program reports it with a code of its own. */
+/** The file cannot be read in the requested form. Each program reports it with a code of its own. */
 export class MalformedFile extends Error {
   override readonly name = 'MalformedFile';
 }
 
-/** `place` says where, as in `line 7`. */
-export function malformedInput(place: string, expected: string): MalformedFile {
-  return new MalformedFile(`expected ${expected} at ${place}`);
+/** The error for input that is not as `expected` at `location`, such as `line 7`. */
+export function malformedInput(location: string, expected: string): MalformedFile {
+  return new MalformedFile(`expected ${expected} at ${location}`);
 }
 
-/** Something that is no entry. The reader of the file adds the place to make a `MalformedFile` of it. */
+/** A malformed entry. The reader of the file adds the location to make a `MalformedFile` of it. */
 export class EntryFault extends Error {
   readonly #expected: string;
   readonly #found: string | undefined;

@@ -14,9 +14,9 @@ import { RedisEntries } from './redis-entries.ts';
 import type { TransferEntry } from './transfer-entry.ts';
 
 export interface EntryFileOptions extends RecordOptions {
-  /** As recognised unless given. */
+  /** The form of the file; recognised from its content unless given. */
   readonly form: SourceForm | undefined;
-  /** Of a text that is neither UTF-8 nor UTF-16; see {@link decoderOf}. */
+  /** The decoder for a text that is neither UTF-8 nor UTF-16; see {@link decoderOf}. */
   readonly decoder: Decoder | undefined;
   readonly notes: ImportNotes;
   /** Called only for a file of CBOR. */
@@ -30,8 +30,8 @@ export async function* readEntryFile(
   bytes: AsyncIterable<Uint8Array>,
   options: EntryFileOptions,
 ): AsyncGenerator<readonly TransferEntry[], void, undefined> {
-  const { head, chunks } = await fileBytesOf(bytes, options.decoder);
-  const parser = await parserOf(options.form ?? recogniseForm(head, options), options);
+  const { sample, chunks } = await fileBytesOf(bytes, options.decoder);
+  const parser = await parserOf(options.form ?? recogniseForm(sample, options), options);
   const { notes } = options;
   const keys = new RecentKeys();
   const now = Date.now();

@@ -9,7 +9,10 @@ export interface EntryParser {
   end(entries: TransferEntry[]): void;
 }
 
-/** The entries of `chunks`, some at a time. Those before a fault are given before it is thrown. */
+/**
+ * The entries of `chunks`, some at a time. The entries before a malformed one are yielded before its error is
+ * thrown.
+ */
 export async function* entriesOf(
   chunks: AsyncIterable<Uint8Array>,
   parser: EntryParser,
@@ -35,7 +38,7 @@ function* attempt(
   yield entries;
 }
 
-/** Runs `convert`; a fault becomes a `MalformedFile` that says where it is. */
+/** Runs `convert`, and turns an `EntryFault` into a `MalformedFile` at the location that `place` returns. */
 export function placed<Result>(place: () => string, convert: () => Result): Result {
   try {
     return convert();

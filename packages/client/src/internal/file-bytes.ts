@@ -1,6 +1,6 @@
 /**
- * The bytes of a file to import as its format has them: unpacked if it is compressed, and text as UTF-8 without a
- * byte-order mark, whatever program has saved it.
+ * Normalises the bytes of a file to import: decompresses it, and converts text to UTF-8 without a byte-order
+ * mark, whatever program has saved it.
  */
 import { Buffer } from 'node:buffer';
 import { Readable } from 'node:stream';
@@ -12,9 +12,9 @@ import { errorCode } from '@htkv/engine';
 import { MalformedFile } from './entry-fault.ts';
 
 export interface FileBytes {
-  /** Some of the first bytes. */
-  readonly head: Uint8Array;
-  /** All bytes, the head included. */
+  /** The first bytes, by which the format is recognised. */
+  readonly sample: Uint8Array;
+  /** All bytes, the sample included. */
   readonly chunks: Chunks;
 }
 
@@ -26,42 +26,45 @@ export interface Decoder {
 
 type Chunks = AsyncIterable<Uint8Array>;
 
-/** Enough to recognise a format, also behind a few lines of title. */
-const HEAD_BYTES = 16 * 1024;
+/** Enough bytes to recognise a format, also after a few lines of title. */
+const SAMPLE_BYTES = 16 * 1024;
 const UTF8_MARK = [0xef, 0xbb, 0xbf];
 
-/** `decoder` is that of a text which is neither UTF-8 nor UTF-16. Throws {@link MalformedFile}, and what `raw` throws. */
+/**
+ * `decoder` is for a text that is neither UTF-8 nor UTF-16. Throws {@link MalformedFile}, and what `raw`
+ * throws.
+ */
 export async function fileBytesOf(raw: Chunks, decoder: Decoder | undefined): Promise<FileBytes> {
   const packed = await peek(raw);
-  const isGzip = packed.head[0] === 0x1f && packed.head[1] === 0x8b;
+  const isGzip = packed.sample[0] === 0x1f && packed.sample[1] === 0x8b;
   const plain = isGzip ? await peek(unpacked(packed.chunks)) : packed;
-  const encoding = decoder ?? utf16DecoderOf(plain.head);
+  const encoding = decoder ?? utf16DecoderOf(plain.sample);
   const text = encoding === undefined ? plain : await peek(decoded(plain.chunks, encoding));
   return withoutMark(text);
 }
 
-/** Reads the first bytes, which `chunks` of the result has again. */
-async function peek(chunks: Chunks): Promise<{ readonly head: Uint8Array; readonly chunks: Chunks }> {
+/** Reads a sample of the first bytes without consuming it: `chunks` of the result yields it again. */
+async function peek(chunks: Chunks): Promise<{ readonly sample: Uint8Array; readonly chunks: Chunks }> {
   const iterator = chunks[Symbol.asyncIterator]();
   const first: Uint8Array[] = [];
   let bytes = 0;
   let isDone = false;
-  while (bytes < HEAD_BYTES && !isDone) {
+  while (bytes < SAMPLE_BYTES && !isDone) {
     const next = await iterator.next();
     isDone = next.done === true;
     if (next.done === true) break;
     first.push(next.value);
     bytes += next.value.length;
   }
-  const head = Buffer.concat(first, bytes);
-  return { head, chunks: behind(head, isDone ? undefined : iterator) };
+  const sample = Buffer.concat(first, bytes);
+  return { sample, chunks: prepended(sample, isDone ? undefined : iterator) };
 }
 
-async function* behind(
-  head: Uint8Array,
+async function* prepended(
+  sample: Uint8Array,
   rest: AsyncIterator<Uint8Array> | undefined,
 ): AsyncGenerator<Uint8Array, void, undefined> {
-  if (head.length > 0) yield head;
+  if (sample.length > 0) yield sample;
   if (rest === undefined) return;
   yield* { [Symbol.asyncIterator]: () => rest };
 }
@@ -95,9 +98,12 @@ async function* decoded(chunks: Chunks, decoder: Decoder): AsyncGenerator<Uint8A
   yield utf8Of();
 }
 
-/** For UTF-16 as PowerShell and Notepad save it, and without the mark also where every other byte is 0. */
-function utf16DecoderOf(head: Uint8Array): Decoder | undefined {
-  const [first, second, third, fourth] = head;
+/**
+ * The decoder for UTF-16, recognised by the byte-order mark that PowerShell and Notepad write, or by every
+ * other byte being 0.
+ */
+function utf16DecoderOf(sample: Uint8Array): Decoder | undefined {
+  const [first, second, third, fourth] = sample;
   const isLittle = first !== 0 && second === 0 && third !== 0 && fourth === 0;
   const isBig = first === 0 && second !== 0 && third === 0 && fourth !== 0;
   const unmarked = isLittle ? 'utf-16le' : isBig ? 'utf-16be' : undefined;
@@ -107,13 +113,13 @@ function utf16DecoderOf(head: Uint8Array): Decoder | undefined {
       : first === 0xfe && second === 0xff
         ? 'utf-16be'
         : undefined;
-  const encoding = marked ?? (head.length < 4 ? undefined : unmarked);
+  const encoding = marked ?? (sample.length < 4 ? undefined : unmarked);
   return encoding === undefined ? undefined : new TextDecoder(encoding, { fatal: true });
 }
 
-function withoutMark({ head, chunks }: FileBytes): FileBytes {
-  if (!UTF8_MARK.every((byte, index) => head[index] === byte)) return { head, chunks };
-  return { head: head.subarray(UTF8_MARK.length), chunks: withoutFirst(chunks, UTF8_MARK.length) };
+function withoutMark({ sample, chunks }: FileBytes): FileBytes {
+  if (!UTF8_MARK.every((byte, index) => sample[index] === byte)) return { sample, chunks };
+  return { sample: sample.subarray(UTF8_MARK.length), chunks: withoutFirst(chunks, UTF8_MARK.length) };
 }
 
 async function* withoutFirst(chunks: Chunks, bytes: number): AsyncGenerator<Uint8Array, void, undefined> {

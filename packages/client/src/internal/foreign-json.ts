@@ -13,7 +13,10 @@ export type ForeignForm = 'etcd' | 'consul' | 'cloudflare';
 
 /** Where the entries that decide the form were found. */
 export interface Evidence {
-  /** As elements of an array, and not in lines, which have always been entries of this store's own form. */
+  /**
+   * Whether the entries are elements of an array. Entries on separate lines have always been in this store's
+   * own form.
+   */
   readonly isArray: boolean;
   /** Entries with nothing but key and value came first. */
   readonly hasPlainEntries: boolean;
@@ -35,7 +38,7 @@ const orNull = (test: Shape[string]) => (member: unknown) => member === null || 
 const isUnixTime = (member: unknown): boolean => isCount(member) && /^\d{10,11}$/.test(String(member));
 
 const ETCD_HEADER: Shape = { cluster_id: isCount, member_id: isCount, revision: isCount, raft_term: isCount };
-const ETCD_ANSWER: Shape = {
+const ETCD_RESPONSE: Shape = {
   header: (header) => isObject(header) && 'revision' in header && fits(header, ETCD_HEADER),
   kvs: Array.isArray,
   count: isCount,
@@ -56,7 +59,7 @@ const CONSUL_EXPORT: Shape = {
   namespace: isText,
   partition: isText,
 };
-const CONSUL_ANSWER: Shape = {
+const CONSUL_RESPONSE: Shape = {
   Key: isText,
   Flags: isCount,
   Value: orNull(isBase64),
@@ -90,7 +93,7 @@ const LOST: ReadonlySet<string> = new Set(['lease', 'metadata', 'Session']);
 const CONSUL_SETTING = /^(?:flags|namespace|partition)$/i;
 const CONSUL_DEFAULTS: ReadonlySet<unknown> = new Set([0, '0', '', 'default']);
 
-/** Whether an entry has a member by which one of the forms could be recognised. */
+/** Whether an entry has a member by which a foreign form could be recognised. */
 export function mayBeForeign(members: Members): boolean {
   return hasRevision(members) || hasFlags(members) || hasCloudflareMember(members);
 }
@@ -103,7 +106,7 @@ export function needsCloudflare(members: Members, now: number): boolean {
   return hasEffect && hasShapeOf('cloudflare', members);
 }
 
-/** Whether it has a key, a value, and nothing of another store. */
+/** Whether an entry has a key, a value, and no member of another store's form. */
 export function isOrdinary(members: Members): boolean {
   return 'key' in members && 'value' in members && !mayBeForeign(members);
 }
@@ -120,8 +123,8 @@ export function foreignFormOf(entries: readonly Members[], evidence: Evidence): 
 }
 
 /**
- * For entries that have no form in common: the form that one of them has by itself. In an array that may be a dump that was
- * edited, whose values would be stored undecoded.
+ * For entries that have no form in common: the form that one of them has by itself. An array of such entries
+ * may be an edited dump, whose values would be stored undecoded.
  */
 export function partialFormOf(entries: readonly Members[], evidence: Evidence): ForeignForm | undefined {
   if (!evidence.isArray) return undefined;
@@ -136,22 +139,25 @@ export function partialFormOf(entries: readonly Members[], evidence: Evidence): 
 export function hasShapeOf(form: ForeignForm, members: Members): boolean {
   if (form === 'cloudflare') return isReadableAsCloudflare(members);
   if (form === 'etcd') return 'key' in members && hasRevision(members) && fits(members, ETCD);
-  return hasFlags(members) && fits(members, 'Key' in members ? CONSUL_ANSWER : CONSUL_EXPORT);
+  return hasFlags(members) && fits(members, 'Key' in members ? CONSUL_RESPONSE : CONSUL_EXPORT);
 }
 
-/** Whether it is what `etcdctl get -w json` prints, which has no `kvs` if nothing was found. */
-export function isEtcdAnswer(members: Members): boolean {
-  return 'header' in members && fits(members, ETCD_ANSWER);
+/**
+ * Whether `members` is the response that `etcdctl get -w json` prints, which has no `kvs` if nothing was
+ * found.
+ */
+export function isEtcdResponse(members: Members): boolean {
+  return 'header' in members && fits(members, ETCD_RESPONSE);
 }
 
 /** Whether an import of `form` uses the member, or loses nothing without it. */
 export function isMemberOf(form: ForeignForm, name: string, member: unknown): boolean {
   if (form === 'consul' && CONSUL_SETTING.test(name)) return CONSUL_DEFAULTS.has(member);
-  const shapes = { etcd: [ETCD], consul: [CONSUL_EXPORT, CONSUL_ANSWER], cloudflare: [CLOUDFLARE] }[form];
+  const shapes = { etcd: [ETCD], consul: [CONSUL_EXPORT, CONSUL_RESPONSE], cloudflare: [CLOUDFLARE] }[form];
   return !LOST.has(name) && shapes.some((shape) => Object.hasOwn(shape, name));
 }
 
-/** Throws {@link EntryFault}. */
+/** Converts an entry of a foreign form. Throws {@link EntryFault}. */
 export function foreignEntry(form: ForeignForm, members: Members, now: number): TransferEntry {
   if (form === 'cloudflare') return checkedEntry(cloudflareEntry(members, now));
   return checkedEntry({

@@ -1,11 +1,11 @@
-/** What an import has understood only in part, counted, to be told at its end. */
+/** Counts what an import has understood only in part, to report it at the end. */
 
-/** So many different notes are kept: member names may come from data. */
+/** The maximum number of distinct notes, bounded because member names may come from the data. */
 const KINDS_MAX = 20;
 const OTHERS = 'times something else';
 
-/** In the name of a member or column by which its writer may have meant to change the entry. */
-const TELLING = /expir|ttl|base64|encod|compress|delete/i;
+/** Matches names of members or columns that look as if they were meant to change the entry. */
+const MEANINGFUL_NAME = /expir|ttl|base64|encod|compress|delete/i;
 /** The form in which a member has a meaning. */
 const FORM_OF_MEMBER: ReadonlyMap<string, string> = new Map([
   ['flags', 'consul'],
@@ -20,7 +20,9 @@ export class ImportNotes {
   #reading: string | undefined;
   readonly #counts = new Map<string, number>();
 
-  /** `what` reads well behind a number, as in `12 entries with the unknown member flags`. */
+  /**
+   * Counts a note. `what` must read well after a number, as in `12 entries with the unknown member flags`.
+   */
   add(what: string): void {
     const count = this.#counts.get(what);
     if (count !== undefined) this.#counts.set(what, count + 1);
@@ -31,17 +33,18 @@ export class ImportNotes {
   /** Counts an entry of which a member or column is dropped. `isOwnForm` unless the file is read as another store's. */
   addUnused(noun: 'member' | 'column', name: string, isOwnForm = true): void {
     const form = isOwnForm && noun === 'member' ? FORM_OF_MEMBER.get(name) : undefined;
-    const advice = isOwnForm && TELLING.test(name) ? '; only expiresAt and encoding change an entry' : '';
+    const advice =
+      isOwnForm && MEANINGFUL_NAME.test(name) ? '; only expiresAt and encoding change an entry' : '';
     const hint = form === undefined ? advice : `; it has one with --from ${form}`;
     this.add(`entries without their ${noun} ${name}, which has no meaning here${hint}`);
   }
 
-  /** Says that the file was taken for the output of another store. */
+  /** Records that the file was recognised as the output of another store. */
   recognise(form: string): void {
     this.readAs(`${form}; --from names another form`);
   }
 
-  /** Says how the file is understood, where that was decided by its content. */
+  /** Records how the file is interpreted, where its content decided that. */
   readAs(what: string): void {
     this.#reading = `read as ${what}`;
   }

@@ -1,6 +1,6 @@
 /**
- * Entries as JSON: as `export` writes them, as people write them, and as other stores do. A file has one form. From the first
- * entry that may be another store's, some are held back to decide it.
+ * Entries as JSON: as `export` writes them, as people write them, and as other stores do. A file has one
+ * form. From the first entry that may be another store's, entries are buffered until the form is decided.
  */
 import { Buffer, isUtf8 } from 'node:buffer';
 
@@ -10,7 +10,7 @@ import {
   foreignEntry,
   foreignFormOf,
   hasShapeOf,
-  isEtcdAnswer,
+  isEtcdResponse,
   isMemberOf,
   isOrdinary,
   mayBeForeign,
@@ -23,23 +23,26 @@ import { JsonValues } from './json-values.ts';
 import { RecordEntries, type FileRecord, type RecordOptions } from './record-entries.ts';
 import { isObject, type Members, type TransferEntry } from './transfer-entry.ts';
 
-/** Whose entries they are; `json` is the form of this store. */
+/** The store whose form the entries have; `json` is this store's own. */
 export type JsonForm = 'json' | ForeignForm;
 
 export interface JsonOptions extends RecordOptions {
-  /** As recognised unless given. */
+  /** The form of the file; recognised from its content unless given. */
   readonly form?: JsonForm | undefined;
 }
 
-/** So many entries, or characters of them, decide the form. Times of expiry that have passed decide nothing, so only the characters limit them. */
-const HELD_ENTRIES = 100;
-const HELD_CHARACTERS = 1024 * 1024;
-/** A text, or a comma behind the last member, which people leave there. */
+/**
+ * How many entries, or characters of them, are buffered to decide the form. Expiry times that have passed
+ * decide nothing, so for entries with one only the limit on characters applies.
+ */
+const BUFFERED_ENTRIES_MAX = 100;
+const BUFFERED_CHARACTERS_MAX = 1024 * 1024;
+/** Matches a string, or a trailing comma after the last member, which people leave there. */
 const STRING_OR_LAST_COMMA = /("[^"\\]*(?:\\.[^"\\]*)*"?)|,(?=\s*[}\]])/g;
 /** What other languages write for a value, and JSON does not have. */
 const NO_JSON = /\b(?:NaN|Infinity|None|True|False|undefined)\b/;
 
-/** Newer than the types of the compiler. */
+/** `JSON.rawJSON` is newer than the compiler's types. */
 const { rawJSON: rawJson } = JSON as unknown as { readonly rawJSON: (text: string) => object };
 
 export class JsonEntries implements EntryParser {
@@ -51,12 +54,12 @@ export class JsonEntries implements EntryParser {
   #form: JsonForm | undefined;
   #entries: TransferEntry[] = [];
   #count = 0;
-  #held: JsonRecord[] = [];
-  #heldCharacters = 0;
+  #buffered: JsonRecord[] = [];
+  #bufferedCharacters = 0;
   #isArray = false;
   /** An entry had the member `expiration`, whose meaning depends on the form. */
   #hasExpiration = false;
-  /** The first value, if it may be an object of keys and values, which it only is if nothing follows. */
+  /** The first value, if it may be an object of keys and values. It is one only if no other value follows. */
   #map: JsonRecord | undefined;
 
   constructor(options: JsonOptions, notes: ImportNotes) {
@@ -79,17 +82,17 @@ export class JsonEntries implements EntryParser {
   end(entries: TransferEntry[]): void {
     this.#entries = entries;
     this.#values.end();
-    if (this.#held.length > 0) this.#decide();
+    if (this.#buffered.length > 0) this.#decide();
     const map = this.#map;
     if (map === undefined) return;
-    for (const entry of placed(map.place, () => this.#records.entriesOfMap(map))) entries.push(entry);
+    for (const entry of placed(map.location, () => this.#records.entriesOfMap(map))) entries.push(entry);
   }
 
   #take(record: JsonRecord, isInArray: boolean): void {
     const { members } = record;
     this.#count += 1;
     if (this.#map !== undefined) this.#add(this.#map);
-    if (this.#isEtcdAnswer(members)) this.#takeAnswer(record);
+    if (this.#isEtcdResponse(members)) this.#takeResponse(record);
     else if (
       this.#count === 1 &&
       !isInArray &&
@@ -97,50 +100,54 @@ export class JsonEntries implements EntryParser {
       this.#records.isMap(members)
     ) {
       this.#map = record;
-    } else if (this.#form === undefined && (this.#held.length > 0 || mayBeForeign(members))) {
+    } else if (this.#form === undefined && (this.#buffered.length > 0 || mayBeForeign(members))) {
       this.#isArray = isInArray;
-      this.#held.push(record);
-      this.#heldCharacters += record.text.length;
+      this.#buffered.push(record);
+      this.#bufferedCharacters += record.text.length;
       this.#hasExpiration ||= hasExpiration(members);
-      const isEnough = this.#held.length === HELD_ENTRIES && !this.#hasExpiration;
-      if (isEnough || this.#heldCharacters >= HELD_CHARACTERS) this.#decide();
+      const isEnough = this.#buffered.length === BUFFERED_ENTRIES_MAX && !this.#hasExpiration;
+      if (isEnough || this.#bufferedCharacters >= BUFFERED_CHARACTERS_MAX) this.#decide();
     } else this.#add(record);
   }
 
-  #isEtcdAnswer(members: Members): boolean {
+  #isEtcdResponse(members: Members): boolean {
     if (this.#form === 'etcd') return !('key' in members) && ('header' in members || 'kvs' in members);
-    return this.#form === undefined && this.#count === 1 && isEtcdAnswer(members);
+    return this.#form === undefined && this.#count === 1 && isEtcdResponse(members);
   }
 
-  #takeAnswer({ members: { kvs = [], more }, line }: JsonRecord): void {
+  #takeResponse({ members: { kvs = [], more }, line }: JsonRecord): void {
     if (!Array.isArray(kvs)) throw malformedInput(`line ${line}`, 'kvs to be an array');
     if (this.#form === undefined) this.#notes.recognise('etcd');
     this.#form = 'etcd';
     if (more === true)
-      this.#notes.add('answers of etcd with only a part of its keys, as --limit leaves them');
+      this.#notes.add('responses of etcd with only a part of its keys, as --limit leaves them');
     for (const each of kvs) {
-      const { members, place } = new JsonRecord(each, '', line);
-      this.#entries.push(placed(place, () => this.#foreignEntry('etcd', members)));
+      const { members, location } = new JsonRecord(each, '', line);
+      this.#entries.push(placed(location, () => this.#foreignEntry('etcd', members)));
     }
   }
 
   #decide(): void {
-    const held = this.#held.splice(0);
-    const evidence = { isArray: this.#isArray, hasPlainEntries: this.#count > held.length, now: this.#now };
-    const entries = held.map(({ members }) => members);
+    const buffered = this.#buffered.splice(0);
+    const evidence = {
+      isArray: this.#isArray,
+      hasPlainEntries: this.#count > buffered.length,
+      now: this.#now,
+    };
+    const entries = buffered.map(({ members }) => members);
     const form = foreignFormOf(entries, evidence);
     const partial = form === undefined ? partialFormOf(entries, evidence) : undefined;
     if (partial !== undefined) {
       const found = `some that are like those of ${partial}: choose with --from ${partial} or --from json`;
-      throw new EntryFault('entries of one form', found).at(`line ${held[0]!.line} or later`);
+      throw new EntryFault('entries of one form', found).at(`line ${buffered[0]!.line} or later`);
     }
     if (form !== undefined) this.#notes.recognise(form);
     this.#form = form ?? 'json';
-    for (const record of held) this.#add(record);
+    for (const record of buffered) this.#add(record);
   }
 
   #add(record: JsonRecord): void {
-    this.#entries.push(placed(record.place, () => this.#entryOf(record)));
+    this.#entries.push(placed(record.location, () => this.#entryOf(record)));
   }
 
   #entryOf(record: JsonRecord): TransferEntry {
@@ -180,7 +187,7 @@ export class JsonEntries implements EntryParser {
   #foreignEntry(form: ForeignForm, members: Members): TransferEntry {
     for (const name in members)
       if (!isMemberOf(form, name, members[name])) this.#notes.addUnused('member', name, false);
-    this.#records.noteCutText(members['key'] ?? members['Key'], members['value']);
+    this.#records.countUnpairedSurrogate(members['key'] ?? members['Key'], members['value']);
     return foreignEntry(form, members, this.#now);
   }
 
@@ -200,12 +207,12 @@ export class JsonEntries implements EntryParser {
       if (without !== text && !isRepaired) return this.#parsed(Buffer.from(without, 'utf8'), line, true);
       // The rest of the parser's message may contain a part of the line.
       const offset = /position (\d+)/.exec(String(error))?.[1];
-      const place = `line ${line}${offset === undefined ? '' : `, character ${Number(offset) + 1} of the entry`}`;
+      const location = `line ${line}${offset === undefined ? '' : `, character ${Number(offset) + 1} of the entry`}`;
       const isOther = this.#count === 0 && !/^[[{]/.test(text);
       const word = NO_JSON.exec(text.replaceAll(STRING_OR_LAST_COMMA, ''))?.[0];
       const found = isOther ? 'no form that is known; htkvctl help import lists them' : word;
       throw malformedInput(
-        found === undefined ? place : `${place}, found ${found}`,
+        found === undefined ? location : `${location}, found ${found}`,
         'a line of JSON in UTF-8',
       );
     }
@@ -231,7 +238,7 @@ class JsonRecord implements FileRecord {
     this.line = line;
   }
 
-  readonly place = (): string => `line ${this.line}`;
+  readonly location = (): string => `line ${this.line}`;
 
   whole(): string {
     return JSON.stringify(this.#exactMembers());

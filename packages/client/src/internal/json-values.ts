@@ -14,18 +14,18 @@ export type OnValue = (bytes: Buffer, line: number, isInArray: boolean) => void;
 const [LINE_FEED, RETURN, QUOTE, BACKSLASH, COMMA] = [0x0a, 0x0d, 0x22, 0x5c, 0x2c];
 const [ARRAY_START, ARRAY_END, OBJECT_START, OBJECT_END] = [0x5b, 0x5d, 0x7b, 0x7d];
 const [HASH, SLASH, FENCE] = [0x23, 0x2f, 0x60];
-/** Also between values, where files were joined. */
+/** The bytes of a byte-order mark, which also occurs between values where files were concatenated. */
 const BYTE_ORDER_MARK: ReadonlySet<number> = new Set([0xef, 0xbb, 0xbf]);
 
-/** What the scanner is in. */
+/** The states of the scanner. This one is between values. */
 const BETWEEN = 0;
 const COMMENT = 1;
-/** An object or array. */
+/** Inside an object or array. */
 const NESTED = 2;
-/** Anything else, up to the end of its line, which is probably no entry. */
+/** Inside any other text, up to the end of its line; it is probably not an entry. */
 const WORD = 3;
 
-/** The longest value: in hexadecimal digits, with its key. */
+/** The maximum length of a JSON value: the longest stored value in hex, with its key. */
 const BYTES_MAX = 2 * VALUE_BYTES_MAX + 1024 * 1024;
 
 export class JsonValues {
@@ -34,7 +34,7 @@ export class JsonValues {
   #state = BETWEEN;
   readonly #valuesMax: number;
   #depth = 0;
-  /** About how many values the present one contains. */
+  /** Approximately how many values the current one contains. */
   #values = 0;
   #isInString = false;
   #isEscaped = false;
@@ -85,7 +85,7 @@ export class JsonValues {
     if (this.#bytes > BYTES_MAX) throw malformedInput(`line ${this.#startLine}`, 'a value of JSON that ends');
   }
 
-  /** Throws as {@link push}, also for a value or an array without its end. */
+  /** Throws `MalformedFile`, also for a value or an array that does not end, and what `onValue` throws. */
   end(): void {
     if (this.#state === NESTED) throw this.#refusal();
     if (this.#state === WORD) this.#emit(new Uint8Array(0));
@@ -93,7 +93,7 @@ export class JsonValues {
       throw malformedInput(`line ${this.#line}`, 'the end of the array, as a whole file has it,');
   }
 
-  /** Whether the value goes on behind `byte`. */
+  /** Whether the value continues after `byte`. */
   #isNestedAfter(byte: number): boolean {
     if (this.#isInString) {
       if (this.#isEscaped) this.#isEscaped = false;
@@ -133,7 +133,7 @@ export class JsonValues {
     return true;
   }
 
-  /** Also a carriage return alone ends a line. */
+  /** Counts line ends: LF, CRLF, or CR alone. */
   #countLine(byte: number): void {
     if (byte === RETURN || (byte === LINE_FEED && this.#lastByte !== RETURN)) this.#line += 1;
     this.#lastByte = byte;

@@ -1,4 +1,4 @@
-/** Cuts the bytes of a text file into lines. */
+/** Splits the bytes of a text file into lines. */
 import { Buffer } from 'node:buffer';
 
 /** `line` has no line end, and is borrowed for the call; `number` counts from 1. */
@@ -11,14 +11,16 @@ export class Lines {
   readonly #onLine: OnLine;
   #pieces: Uint8Array[] = [];
   #number = 0;
-  /** A line feed, which may have a carriage return before it, or a carriage return alone. */
+  /**
+   * The byte that ends lines: a line feed, optionally after a carriage return, or a carriage return alone.
+   */
   #lineEnd: number | undefined;
 
   constructor(onLine: OnLine) {
     this.#onLine = onLine;
   }
 
-  /** The first chunk, which decides how lines end, is the whole file or has many of its lines. */
+  /** The first chunk decides how lines end, so it must be the whole file or contain many of its lines. */
   push(chunk: Uint8Array): void {
     this.#lineEnd ??= chunk.includes(RETURN) && !chunk.includes(LINE_FEED) ? RETURN : LINE_FEED;
     let start = 0;

@@ -1,4 +1,7 @@
-/** Recognises the form of a file by its first bytes. What cannot be imported is refused with a way to what can. */
+/**
+ * Recognises the form of a file by its first bytes. A file that cannot be imported is refused with advice on
+ * how to convert it.
+ */
 import { Buffer } from 'node:buffer';
 
 import { malformedInput } from './entry-fault.ts';
@@ -18,7 +21,7 @@ export const SOURCE_FORMS = [
 ] as const;
 export type SourceForm = (typeof SOURCE_FORMS)[number];
 
-/** What a file is that begins like this, and what to do with it. */
+/** Files that cannot be imported, by their first bytes, each with advice for the user. */
 const OTHERS: readonly (readonly [start: string | RegExp, what: string])[] = [
   ['htkv-backup 1\n', 'a backup: htkvctl restore makes a store of it'],
   ['htkv-stores 1\n', 'a backup: htkvctl restore makes a folder of it'],
@@ -44,13 +47,13 @@ const OTHERS: readonly (readonly [start: string | RegExp, what: string])[] = [
   [/^[^\n]* ==> /, 'a dump of ldb that does not say where keys end: dump it with --hex'],
 ];
 
-/** The pattern backtracks, so it only sees this much. */
+/** {@link TABLE} backtracks, so it is matched against only this many bytes. */
 const TABLE_BYTES = 2048;
 /** Two lines with a separator each. */
 const TABLE = /^[^\r\n{}]*[,;\t][^\r\n]*[\r\n]+[^\r\n{}]*[,;\t]/;
 
 const FORMS: readonly (readonly [form: SourceForm, start: RegExp])[] = [
-  // In text, no first byte lies there: a map, or an array of maps.
+  // A map, or an array of maps. No UTF-8 text begins with one of these bytes.
   [
     'cbor',
     /^(?:\u00d9\u00d9\u00f7)?(?:[\u0080-\u0097\u009f]|\u0098[^]|\u0099[^]{2}|\u009a[^]{4}|\u009b[^]{8})?[\u00a0-\u00bf]/,
@@ -65,15 +68,15 @@ const FORMS: readonly (readonly [form: SourceForm, start: RegExp])[] = [
 ];
 
 /** Throws `MalformedFile` for a file of another kind. JSON if nothing is recognised: its reader names the line. */
-export function recogniseForm(head: Uint8Array, options: RecordOptions): SourceForm {
-  const start = Buffer.from(head.buffer, head.byteOffset, head.byteLength).toString('latin1');
+export function recogniseForm(sample: Uint8Array, options: RecordOptions): SourceForm {
+  const start = Buffer.from(sample.buffer, sample.byteOffset, sample.byteLength).toString('latin1');
   const form = FORMS.find(([, pattern]) => pattern.test(start))?.[0];
   if (form !== undefined) return form;
   const other = OTHERS.find(([expected]) =>
     typeof expected === 'string' ? start.startsWith(expected) : expected.test(start),
   );
   if (other !== undefined) throw malformedInput(`the first byte, found ${other[1]}`, 'entries');
-  if (findHeader(new TextDecoder().decode(head), options) !== undefined) return 'csv';
+  if (findHeader(new TextDecoder().decode(sample), options) !== undefined) return 'csv';
   if (TABLE.test(start.slice(0, TABLE_BYTES))) throw withoutHeader(options);
   return 'json';
 }

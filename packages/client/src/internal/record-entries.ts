@@ -17,9 +17,9 @@ import {
 export interface RecordOptions {
   /** The member or column that has the key; `key` unless given. */
   readonly key?: string | undefined;
-  /** The one that has the value. */
+  /** The member or column that has the value; `value` unless given. */
   readonly value?: string | undefined;
-  /** Takes a value that is no text as its JSON. */
+  /** Stores a value that is not a string as its JSON. */
   readonly keepsJson?: boolean;
   /** Whether versions and timestamps are used, so that invalid ones must be refused. */
   readonly keepsVersions?: boolean;
@@ -40,7 +40,7 @@ export interface FileRecord {
 /** What an entry may have beside its key and its value. */
 const ATTRIBUTES: ReadonlySet<string> = new Set(['encoding', 'version', 'timestamp', 'expiresAt']);
 
-/** What a header can carry. */
+/** A media type that an HTTP header can carry. */
 const MEDIA_TYPE = /^[\t\x20-\x7e\x80-\xff]{1,16384}$/;
 
 export class RecordEntries {
@@ -72,7 +72,7 @@ export class RecordEntries {
     );
   }
 
-  /** Throws {@link EntryFault}. */
+  /** The entry of a record. Throws {@link EntryFault}. */
   entryOf(record: FileRecord): TransferEntry {
     const { members } = record;
     const keyName = nameIn(members, this.#options.key ?? 'key');
@@ -82,7 +82,7 @@ export class RecordEntries {
     const isPlain = this.#options.key === undefined && !this.#isWhole;
     const key = isPlain || typeof members[keyName] !== 'number' ? members[keyName] : record.jsonOf(keyName);
     if (this.#isWhole) {
-      this.noteCutText(key);
+      this.countUnpairedSurrogate(key);
       return checkedEntry({
         key: bytesOf(key, 'utf8', 'key'),
         value: bytesOf(record.whole(), 'utf8', 'value'),
@@ -123,7 +123,7 @@ export class RecordEntries {
     return isRecord;
   }
 
-  /** The member `name`, as JSON if it is no text and the options ask for that. */
+  /** The member `name`, as JSON if it is not a string and the options ask for that. */
   memberOf(record: FileRecord, name: string): unknown {
     const value = record.members[name];
     return this.#options.keepsJson === true && typeof value !== 'string'
@@ -132,13 +132,13 @@ export class RecordEntries {
   }
 
   #entryFrom(members: Members): TransferEntry {
-    this.noteCutText(members['key'], members['value']);
+    this.countUnpairedSurrogate(members['key'], members['value']);
     return entryFrom(members);
   }
 
   /** Counts an entry whose key or value has an unpaired surrogate. */
-  noteCutText(key: unknown, value?: unknown): void {
-    if (isCut(key) || isCut(value))
+  countUnpairedSurrogate(key: unknown, value?: unknown): void {
+    if (hasUnpairedSurrogate(key) || hasUnpairedSurrogate(value))
       this.#notes.add('entries with half of an emoji, which is stored as U+FFFD');
   }
 
@@ -165,13 +165,13 @@ export class RecordEntries {
   }
 }
 
-/** The name of the member that is `wanted`, whichever letters are capitals. */
+/** The name of the member that is `wanted`, ignoring case. */
 function nameIn(members: Members, wanted: string): string | undefined {
   if (Object.hasOwn(members, wanted)) return wanted;
   return Object.keys(members).find((name) => name.toLowerCase() === wanted.toLowerCase());
 }
 
-function isCut(text: unknown): boolean {
+function hasUnpairedSurrogate(text: unknown): boolean {
   return typeof text === 'string' && !text.isWellFormed();
 }
 

@@ -1,7 +1,7 @@
 /**
- * Entries of Redis and its relatives: commands as people type them, or an append-only file, which has the same commands
- * in the protocol. Later commands change and remove what earlier ones have set, so the entries are known at the end, and
- * are held in memory until then.
+ * Entries of Redis and its relatives: commands as people type them, or an append-only file, which has the
+ * same commands in the protocol. Later commands change and remove what earlier ones have set, so the entries
+ * are known at the end, and are kept in memory until then.
  */
 import { Buffer } from 'node:buffer';
 
@@ -15,7 +15,7 @@ import { type TransferEntry } from './transfer-entry.ts';
 const STAR = 0x2a;
 const LINE_FEED = 0x0a;
 const RETURN = 0x0d;
-/** No line of the protocol is longer; a time between commands has 24 bytes. */
+/** No line of the protocol is longer; a timestamp annotation between commands has 24 bytes. */
 const LINE_BYTES_MAX = 64;
 
 export class RedisEntries implements EntryParser {
@@ -24,7 +24,7 @@ export class RedisEntries implements EntryParser {
   /** The beginning of a command in the protocol. */
   #rest: Uint8Array[] = [];
   #bytes = 0;
-  #worthTrying = 1;
+  #retryAtBytes = 1;
   #offset = 0;
   #isProtocol: boolean | undefined;
 
@@ -50,10 +50,10 @@ export class RedisEntries implements EntryParser {
     }
     this.#rest.push(chunk);
     this.#bytes += chunk.length;
-    if (this.#bytes < this.#worthTrying) return;
+    if (this.#bytes < this.#retryAtBytes) return;
     this.#runWhole();
-    // A long value is not looked at again with each chunk.
-    this.#worthTrying = this.#bytes * 2;
+    // A long value is not scanned again with each chunk.
+    this.#retryAtBytes = this.#bytes * 2;
   }
 
   end(entries: TransferEntry[]): void {
@@ -97,7 +97,10 @@ function commandAt(
   start: number,
 ): { readonly words: readonly Buffer[]; readonly end: number } | undefined {
   let offset = start;
-  /** Ends as in the protocol, or as editors and other systems save it: lengths are of values alone. */
+  /**
+   * The next line. It ends in CRLF as in the protocol, or as editors and other systems save it: lengths count
+   * only the values.
+   */
   const line = (): string | undefined => {
     let end = offset;
     while (end < bytes.length && bytes[end] !== LINE_FEED && bytes[end] !== RETURN) {
@@ -109,11 +112,11 @@ function commandAt(
     offset = end + (bytes[end] === RETURN && bytes[end + 1] === LINE_FEED ? 2 : 1);
     return text;
   };
-  let head = line();
-  // Servers can note the time between commands.
-  while (head === '' || head?.startsWith('#') === true) head = line();
-  if (head === undefined) return undefined;
-  const count = /^\*(\d{1,9})$/.exec(head)?.[1];
+  let header = line();
+  // Servers can write timestamp annotations between commands.
+  while (header === '' || header?.startsWith('#') === true) header = line();
+  if (header === undefined) return undefined;
+  const count = /^\*(\d{1,9})$/.exec(header)?.[1];
   if (count === undefined) throw new EntryFault('a command of Redis');
   const words: Buffer[] = [];
   while (words.length < Number(count)) {

@@ -1,6 +1,6 @@
 /**
- * What commands of Redis leave behind: the keys that hold a text, with their expiry times. Lists, sets, hashes and other
- * kinds of values are counted, because a store has no place for them.
+ * The state that Redis commands produce: the keys that hold a string, with their expiry times. Lists, sets,
+ * hashes and other kinds of values are only counted, because a store cannot represent them.
  */
 import { Buffer } from 'node:buffer';
 
@@ -44,7 +44,7 @@ const EXPIRE: Readonly<Record<string, string>> = {
 export class RedisTexts {
   readonly #notes: ImportNotes;
   readonly #now = Date.now();
-  /** By the key, as one character for each byte. */
+  /** The strings by key; a key has one character for each byte. */
   readonly #texts = new Map<string, Text>();
   readonly #others = new Map<string, string>();
   #database: string | undefined;
@@ -71,7 +71,7 @@ export class RedisTexts {
     }
   }
 
-  /** Whether the command is one that changes texts or any key. */
+  /** Runs the command if it is one that changes strings or any key, and returns whether it is. */
   #change(name: string, words: Words): boolean {
     const [key, value, third] = words;
     switch (name) {

@@ -19,7 +19,7 @@ export interface TransferEntry {
   readonly expiresAt?: number | undefined;
   /** The media type of the value, which a server keeps. */
   readonly contentType?: string | undefined;
-  /** The value lies in object storage, and `value` says where. */
+  /** The value is offloaded to object storage, and `value` is its tier pointer. */
   readonly outside?: true | undefined;
   /** The entry is not written. It keeps its position, so that a resumed import skips the same entries. */
   readonly isLeftOut?: true | undefined;
@@ -30,7 +30,7 @@ export type Members = Readonly<Record<string, unknown>>;
 type ByteEncoding = 'utf8' | 'hex' | 'base64';
 
 const ENCODINGS: ReadonlySet<unknown> = new Set(['utf8', 'hex', 'base64']);
-/** Earlier times in milliseconds are in the first years of the epoch: the number is probably in seconds. */
+/** A smaller time in milliseconds is in the first years of the epoch, so it is probably meant as seconds. */
 const SECONDS_MAX = 100_000_000_000;
 
 export function isObject(value: unknown): value is Members {
@@ -51,7 +51,7 @@ export function entryFrom(members: Members): TransferEntry {
   });
 }
 
-/** Throws {@link EntryFault}. */
+/** The version and timestamp of an entry. Throws {@link EntryFault}. */
 export function stampsOf({ version, timestamp }: Members): Pick<TransferEntry, 'version' | 'timestamp'> {
   const date = typeof timestamp === 'string' ? momentOf(timestamp) : undefined;
   return {
@@ -89,7 +89,7 @@ function isHex(text: string): boolean {
   return text.length % 2 === 0 && !/[^\da-f]/i.test(text);
 }
 
-/** In either alphabet, with or without padding. */
+/** Whether `text` is base64 in either alphabet, with or without padding. */
 function isBase64(text: string): boolean {
   const padding = text.endsWith('==') ? 2 : Number(text.endsWith('='));
   const rest = (text.length - padding) % 4;
@@ -113,7 +113,7 @@ function optionalCount(member: unknown, name: string, least = 0): number | undef
   throw new EntryFault(`${name} to be a whole number${least === 0 ? '' : ` from ${least}`}`);
 }
 
-/** Throws {@link EntryFault}. */
+/** An expiry time in milliseconds since the epoch, from a number or a date. Throws {@link EntryFault}. */
 export function expiryOf(member: unknown): number | undefined {
   if (member instanceof Date) return member.getTime();
   const expected = 'expiresAt to be milliseconds since 1970';

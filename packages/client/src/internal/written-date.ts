@@ -1,4 +1,6 @@
-/** Dates as people, databases and spreadsheets write them, and `2027-01-31` for each of them. */
+/**
+ * Parses dates as people, databases and spreadsheets write them, by converting each to the form `2027-01-31`.
+ */
 import { EntryFault } from './entry-fault.ts';
 
 /** Three parts, of which one may be a word, and what follows a blank or a T. */
@@ -9,7 +11,10 @@ const MONTHS = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', '
 
 const ISO = /^(\d{4}-\d\d-\d\d)(?:T\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:\d\d))?$/;
 
-/** Milliseconds since the epoch; `undefined` if `text` is no date. Throws {@link EntryFault} for one that can be read in two ways. */
+/**
+ * Milliseconds since the epoch; `undefined` if `text` is not a date. Throws {@link EntryFault} for one that
+ * can be read in two ways.
+ */
 export function momentOf(text: string): number | undefined {
   if (/^\d{12,15}$/.test(text)) return Number(text);
   const [iso = '', day = ''] = ISO.exec(isoDate(text)) ?? [];
@@ -18,7 +23,7 @@ export function momentOf(text: string): number | undefined {
   return milliseconds >= 0 && new Date(day).toISOString().startsWith(day) ? milliseconds : undefined;
 }
 
-/** Returns what is no date as it is. */
+/** The date in ISO form; text that is not a date is returned unchanged. */
 function isoDate(text: string): string {
   const [, first, second, third, time] = DATE.exec(text.trim()) ?? [];
   if (first === undefined || second === undefined || third === undefined) return text;
@@ -36,7 +41,7 @@ function dayFirst(first: string, second: string, text: string): string[] {
 }
 
 function isoTime(time: string): string {
-  // Databases write a date alone like this.
+  // Databases write a date without a time as midnight.
   if (MIDNIGHT.test(time)) return '';
   const [, clock, utc, hours, minutes = '00'] = TIME.exec(time) ?? [];
   if (clock === undefined) return `T${time}`;

@@ -1,4 +1,4 @@
-/** Proves what a client does when its server is away, busy, slow, or no store at all. */
+/** Proves what a client does when its server is unreachable, busy, slow, or not a store at all. */
 import { globSync, readFileSync } from 'node:fs';
 import type { RequestListener } from 'node:http';
 import { join } from 'node:path';
@@ -45,7 +45,7 @@ test.for([
   expect(requests).toBe(listeners.length);
 });
 
-test('a write whose answer is lost is sent again with the same key, so that it is made once', async () => {
+test('a write whose response is lost is sent again with the same key, so that it is made once', async () => {
   const keys: (string | undefined)[] = [];
   const url = await answering((request, response) => {
     keys.push(request.headers['idempotency-key']?.toString());
@@ -60,7 +60,7 @@ test('a write whose answer is lost is sent again with the same key, so that it i
   expect(keys[3]).not.toBe(keys[0]);
 });
 
-test('a read whose answer is lost is sent again', async () => {
+test('a read whose response is lost is sent again', async () => {
   let requests = 0;
   const url = await answering((request, response) => {
     requests += 1;
@@ -71,7 +71,7 @@ test('a read whose answer is lost is sent again', async () => {
   expect(await store.count()).toBe(5);
 });
 
-test('a server that never answers ends a call when its time is over', async () => {
+test('a call to a server that never responds times out', async () => {
   const url = await answering(() => undefined);
   await using store = new HttpStore(url, { timeoutMs: 100 });
   await expect(store.get('k')).rejects.toMatchObject({ code: 'CLIENT_UNREACHABLE' });
@@ -101,7 +101,7 @@ test('the token is sent, and closing ends what is running', async () => {
   await expect(store.get('k')).rejects.toMatchObject({ code: 'CLIENT_CLOSED' });
 });
 
-test('what is no URL of a server is refused, and a token that no header can have, without showing it', () => {
+test('an invalid URL is refused, and so is an invalid token, which the error does not show', () => {
   expect(() => new HttpStore('localhost')).toThrow(TypeError);
   expect(() => new HttpStore('localhost:8080')).toThrow(
     'expected a URL with http: or https:, got localhost:',
@@ -123,7 +123,7 @@ test('the package imports nothing of Node, so that browsers can load it', () => 
   expect([...new Set(names)]).toEqual(['@htkv/engine/store']);
 });
 
-test('an answer that breaks off behind its head is asked for again', async () => {
+test('a response that breaks off after its headers is requested again', async () => {
   let requests = 0;
   const url = await answering((request, response) => {
     requests += 1;
@@ -141,7 +141,7 @@ test('a write does not wait for ever for a watch that cannot begin', async () =>
   await expect(store.put('k', 'v')).rejects.toMatchObject({ code: 'CLIENT_UNREACHABLE' });
 });
 
-test('a server that answers everything with a page is no store', async () => {
+test('a server that responds to everything with a web page is not a store', async () => {
   await using store = new HttpStore(await answering((_request, response) => response.end('<html>')));
   await expect(store.count()).rejects.toMatchObject({ code: 'CLIENT_NO_STORE' });
 });

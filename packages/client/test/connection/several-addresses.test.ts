@@ -1,4 +1,7 @@
-/** Proves, against servers that answer as the test says, that a client goes on at another node, and which reads it asks for. */
+/**
+ * Proves, against servers that respond as the test says, that a client fails over to another node, and which
+ * reads it asks for.
+ */
 import type { IncomingHttpHeaders, RequestListener } from 'node:http';
 
 import { HttpStore } from '@htkv/client';
@@ -105,7 +108,7 @@ test('local reads ask for the highest position seen, and writes and other stores
   ]);
 });
 
-test('a watch that a node ends goes on at the next, and local reads show what it has seen', async () => {
+test('a watch that a node ends continues at the next, and local reads show what it has seen', async () => {
   const cutOff = 'event: error\ndata: {"code":"CLUSTER_UNAVAILABLE","error":"cut off"}\n\n';
   const first = await node(events(setEvent(3) + cutOff));
   const second = await node((request, response) =>

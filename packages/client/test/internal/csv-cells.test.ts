@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 
 import { rowsOf } from '../../src/internal/csv-cells.ts';
 
-test('any table comes back cell for cell, with any line ends, wherever its text is cut', async () => {
+test('any table comes back cell for cell, with any line ends, wherever its text is split', async () => {
   const pieces = ['a', ' ', '"', ',', ';', '\r', '\n', '\r\n', ''];
   await forSeeds('tables', 2000, (seed) => {
     let state = numberOf(seed);

@@ -23,7 +23,7 @@ export async function enginesOf(
   const engines = await Promise.all(
     Array.from({ length: count }, async (_, index) => (await open(index)) as SingleNodeEngine),
   );
-  // Closing a part of an engine leaves it open.
+  // Closing a prefixed view of an engine leaves it open.
   onTestFinished(async () => {
     for (const engine of engines) await engine.close();
   });

@@ -1,4 +1,7 @@
-/** Proves that shards are a store like any other: they pass the tests of every store, and so does a part of them. */
+/**
+ * Proves that shards are a store like any other: they pass the tests of every store, and so does a prefixed
+ * view of them.
+ */
 import { IS_FULL_SCALE } from '@htkv/development/trials';
 import { prefixed, type KvStore, type SingleNodeEngine } from '@htkv/engine';
 import { DistantStore, storeSuite } from '@htkv/engine/testing';
@@ -16,7 +19,7 @@ describe('shards over engines', () => {
   storeSuite(() => shardedOf((engine) => engine), test);
 });
 
-describe.runIf(IS_FULL_SCALE)('a part of shards over parts of engines', () => {
+describe.runIf(IS_FULL_SCALE)('a prefixed view of shards over prefixed views', () => {
   storeSuite(async () => {
     const store = await shardedOf((engine) => prefixed(engine, 'one/'));
     await store.put('beside', 'the part');
@@ -24,10 +27,10 @@ describe.runIf(IS_FULL_SCALE)('a part of shards over parts of engines', () => {
   }, test);
 });
 
-describe.runIf(IS_FULL_SCALE)('shards over stores that answer later', () => {
+describe.runIf(IS_FULL_SCALE)('shards over asynchronous stores', () => {
   storeSuite(() => shardedOf((engine) => new DistantStore(engine)), test);
 });
 
-describe.runIf(IS_FULL_SCALE)('the records of a package over shards', () => {
+describe.runIf(IS_FULL_SCALE)('the system keys of a package over shards', () => {
   storeSuite(async () => (await shardedOf((engine) => engine)).system('package'), test);
 });

@@ -18,14 +18,17 @@ export interface Part {
   readonly shard: Shard;
   /** Commands that change something. */
   readonly commands: readonly SingleCommand[];
-  /** What the others remember of it; by default the last write of each key, without conditions. */
+  /**
+   * The commands that the other shards keep in their batch records; by default the last write of each key,
+   * without conditions.
+   */
   readonly remembered?: readonly SingleCommand[] | undefined;
 }
 
 export interface PartWriting {
   readonly board: LayoutBoard;
   readonly slots: BatchSlots;
-  /** By which the keys of the batch were placed. */
+  /** The layout that assigned the keys of the batch to shards. */
   readonly layout: Layout;
 }
 
@@ -39,8 +42,8 @@ export function* applyParts(writing: PartWriting, parts: readonly Part[]): Steps
 }
 
 /**
- * Moves keys: `arriving` sets them in one shard, and `leaving` deletes them in another. Returns the commit of the first; if that has
- * refused a version, nothing is written.
+ * Moves keys: `arriving` sets them in one shard, and `leaving` deletes them in another. Returns the commit of
+ * the first; if that shard refuses a version, nothing is written.
  */
 export function* applyMove(writing: PartWriting, arriving: Part, leaving: Part): Steps<Commit> {
   return (yield* applyAll(writing, [arriving, leaving], true))[0]!;
@@ -79,7 +82,9 @@ function* applyAll(writing: PartWriting, parts: readonly Part[], isMove: boolean
   return commits;
 }
 
-/** Writes one half of a move of keys between `shards` by itself. Its record only tells that they were moved. */
+/**
+ * Writes one half of a move of keys between `shards` by itself. Its record only says that they were moved.
+ */
 export function* applyHalfMove(
   writing: PartWriting,
   shards: readonly Shard[],
@@ -105,8 +110,9 @@ function newBatch(
 }
 
 /**
- * Their versions lose against every later write, so they can be applied at any time. The last one comes first: if a key is
- * written more than once, the others have the same version, and no effect.
+ * The commands of a part as the other shards keep them. Their versions lose against every later write, so
+ * they can be replayed at any time. They are in reverse order: if a key is written more than once, its
+ * earlier writes have the same version and so have no effect.
  */
 function remembered({ shard, commands }: Part): SingleCommand[] {
   const next = shard.nextVersion();

@@ -7,16 +7,16 @@ import type { Shard } from '../shard/shard.ts';
 
 export interface BatchSlot {
   readonly name: string;
-  /** The end of its last batch in each shard. */
+  /** The sequence at which the slot's last batch ends in each shard. */
   readonly ends: readonly (readonly [shard: Shard, sequence: Commit['sequence']])[];
 }
 
-/** Slots at the beginning of the list that are left there although they were taken again. */
+/** How many slots that were taken again may remain at the front of the list before it is trimmed. */
 const TAKEN_MAX = 1024;
 
 export class BatchSlots {
   readonly #board: LayoutBoard;
-  /** In the order of their last batches, from `#next` on. */
+  /** The slots that were given back, from `#next` on, in the order of their last batches. */
   readonly #used: BatchSlot[] = [];
   #next = 0;
 

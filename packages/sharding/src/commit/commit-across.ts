@@ -19,26 +19,29 @@ import { REFUSED } from '../records/records.ts';
 import type { Shard } from '../shard/shard.ts';
 import { applyParts, type Part, type PartWriting } from './apply-parts.ts';
 
-/** What a shard has to do with a batch. */
+/** The commands and conditions of a batch that concern one shard. */
 interface Share {
   readonly shard: Shard;
   readonly commands: SingleCommand[];
-  /** The places of the commands in the batch. */
-  readonly places: number[];
+  /** The index of each command in the batch. */
+  readonly indexes: number[];
   readonly conditions: KeyCondition[];
 }
 
-/** Batches beyond this size are tried first, because a shard may have no room for its part. */
+/** A larger batch gets a dry run first, because a shard may have no space for its part. */
 const UNTRIED_BYTES_MAX = 1_048_576;
 
 export interface ShardedBatch extends BatchCommand {
-  /** The package whose records `ranges` are about; undefined for users' keys. */
+  /** The package whose system keys `ranges` cover; undefined for user keys. */
   readonly rangesOf?: string | undefined;
-  /** As in `CommitOptions`; only for a batch that concerns one shard. */
+  /**
+   * Lets a small write that frees space use the reserve for deletes on a full device; only for a batch of
+   * one shard.
+   */
   readonly freesRoom?: boolean | undefined;
 }
 
-/** The result, but for the place in the commit order, and the shards that have a part of it. */
+/** The result of a batch without its sequence, and the shards that wrote a part of it. */
 export type BatchResult = Omit<Commit, 'sequence'> & { readonly written: readonly Shard[] };
 
 interface Draft {
@@ -47,8 +50,8 @@ interface Draft {
   readonly versions: (number | undefined)[];
 }
 
-/** Where the keys of a batch lie. */
-export interface BatchPlaces {
+/** Which shards hold the keys of a batch. */
+export interface BatchRouting {
   /** All shards that hold keys, in the order in which ranges read them. */
   readonly shards: readonly Shard[];
   readonly home: (key: PlacedKey) => Shard;
@@ -58,7 +61,7 @@ export interface BatchPlaces {
 
 export function* commitAcross(
   writing: PartWriting,
-  { shards, home, left }: BatchPlaces,
+  { shards, home, left }: BatchRouting,
   batch: ShardedBatch,
 ): Steps<BatchResult> {
   if (batch.commands.some((command) => command.type === 'set' && command.move !== undefined)) {
@@ -79,12 +82,12 @@ export function* commitAcross(
     .filter(({ commands }) => commands.length > 0);
   const parts = left === undefined || effective.length < 2 ? effective : withDeletions(effective, left);
   const commits = parts.length === 0 ? [] : yield* applyParts(writing, parts);
-  for (const [index, { places }] of effective.entries()) {
+  for (const [index, { indexes }] of effective.entries()) {
     const { outcomes, existed, versions } = commits[index]!;
-    for (const [at, place] of places.entries()) {
-      draft.outcomes[place] = outcomes[at]!;
-      draft.existed[place] = existed[at]!;
-      draft.versions[place] = versions[at];
+    for (const [at, batchIndex] of indexes.entries()) {
+      draft.outcomes[batchIndex] = outcomes[at]!;
+      draft.existed[batchIndex] = existed[at]!;
+      draft.versions[batchIndex] = versions[at];
     }
   }
   const applied = batch.commands.length === 0 || draft.outcomes.some(changesState);
@@ -96,21 +99,23 @@ function sharesOf({ commands, conditions = [] }: BatchCommand, home: (key: Place
   const shareOf = (key: PlacedKey): Share => {
     const shard = home(key);
     let share = shares.get(shard);
-    if (share === undefined) shares.set(shard, (share = { shard, commands: [], places: [], conditions: [] }));
+    if (share === undefined)
+      shares.set(shard, (share = { shard, commands: [], indexes: [], conditions: [] }));
     return share;
   };
-  for (const [place, command] of commands.entries()) {
+  for (const [batchIndex, command] of commands.entries()) {
     const share = shareOf(command);
     share.commands.push(command);
-    share.places.push(place);
+    share.indexes.push(batchIndex);
   }
   for (const condition of conditions) shareOf(condition).conditions.push(condition);
   return [...shares.values()];
 }
 
 /**
- * Adds to the parts that the keys are deleted where they were moved from. They are gone there, but a crash may undo the move and
- * leave a part of this batch: then completing it has to delete them again.
+ * Adds deletes of the batch's keys in the shards that they were moved from. The keys are already gone there,
+ * but a crash may undo the move and keep a part of this batch; completing the batch must then delete them
+ * again.
  */
 function withDeletions(shares: readonly Share[], left: (key: PlacedKey) => Shard): Part[] {
   const parts = new Map(shares.map(({ shard, commands }) => [shard, [...commands]]));
@@ -143,17 +148,17 @@ function* conditionsHold(
 }
 
 function* refusedAll(shares: readonly Share[], draft: Draft): Steps<BatchResult> {
-  for (const { shard, commands, places } of shares) {
-    for (const [at, place] of places.entries()) {
+  for (const { shard, commands, indexes } of shares) {
+    for (const [at, batchIndex] of indexes.entries()) {
       const [store, key] = findIn(shard.store, commands[at]!);
-      draft.outcomes[place] = 'conflict';
-      draft.existed[place] = yield* wait(store.has(key));
+      draft.outcomes[batchIndex] = 'conflict';
+      draft.existed[batchIndex] = yield* wait(store.has(key));
     }
   }
   return { ...draft, applied: false, written: [] };
 }
 
-/** Whether some command may be refused, or a shard may have no room for its part. */
+/** Whether some command may be refused, or a shard may have no space for its part. */
 function needsTrial({ commands }: BatchCommand): boolean {
   let bytes = 0;
   for (const command of commands) {
@@ -168,21 +173,23 @@ function needsTrial({ commands }: BatchCommand): boolean {
   return bytes > UNTRIED_BYTES_MAX;
 }
 
-/** Asks a shard what its commands would do, with one more that makes it write nothing. */
-function* tryShare({ shard, commands, places }: Share, draft: Draft): Steps<void> {
+/**
+ * A dry run of a shard's commands: one more command, which is always refused, makes the batch write nothing.
+ */
+function* tryShare({ shard, commands, indexes }: Share, draft: Draft): Steps<void> {
   const trial = shard.apply(commands, { atomic: 'allOrNothing', records: [REFUSED] });
   const { outcomes, existed } = yield* wait(trial);
-  for (const [at, place] of places.entries()) {
-    draft.outcomes[place] = outcomes[at]!;
-    draft.existed[place] = existed[at]!;
+  for (const [at, batchIndex] of indexes.entries()) {
+    draft.outcomes[batchIndex] = outcomes[at]!;
+    draft.existed[batchIndex] = existed[at]!;
   }
 }
 
 function withoutRefused(share: Share, outcomes: readonly ApplyOutcome[]): Share {
-  const kept = share.places.map((place) => changesState(outcomes[place]!));
+  const kept = share.indexes.map((batchIndex) => changesState(outcomes[batchIndex]!));
   return {
     ...share,
     commands: share.commands.filter((_, at) => kept[at]),
-    places: share.places.filter((_, at) => kept[at]),
+    indexes: share.indexes.filter((_, at) => kept[at]),
   };
 }

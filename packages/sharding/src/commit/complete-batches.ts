@@ -1,6 +1,6 @@
 /**
- * Completes the batches that some shards have and others have not: after a crash, after the death of a thread, and after a
- * full device took a part back. Requires that nothing else writes to the shards.
+ * Completes the batches that some shards have and others have not: after a crash, after the death of a
+ * thread, and after a full device rolled a part back. Requires that nothing else writes to the shards.
  */
 import type { SingleInput } from '@htkv/engine';
 import type { DeleteCommand, SetCommand, SingleCommand } from '@htkv/state';
@@ -19,7 +19,10 @@ import { setRecord } from '../records/records.ts';
 import { heldIn } from '../shard/held-entry.ts';
 import type { Shard } from '../shard/shard.ts';
 
-/** The name of the record with the run, and the turn in it, up to which a shard lacks no batch; all turns if it names none. */
+/**
+ * The system key that holds the run and turn up to which a shard has every batch; without a turn, the whole
+ * run.
+ */
 const COMPLETE_RUN = 'complete run';
 
 export type BatchTurn = Pick<BatchRecord, 'run' | 'turn'>;
@@ -71,8 +74,8 @@ export function* completeBatches(shards: readonly Shard[]): Steps<{ slots: Set<s
 }
 
 /**
- * The sets of a move once more, with `version`, for keys that are still absent behind them. The move may have met no tombstone
- * only because compaction had just dropped it, and the crash has brought it back.
+ * The sets of a move again, with `version`, for keys that are still absent after the original sets. The move
+ * may have met no tombstone only because compaction had just dropped it, and the crash has brought it back.
  */
 function* withVersion(
   target: Shard,
@@ -105,24 +108,30 @@ function* lostBy(source: Shard, commands: readonly SingleCommand[]): Steps<Delet
   return lost;
 }
 
-/** Writes such keys again where they are now, unless they have changed since. */
+/**
+ * Rewrites the keys that {@link lostBy} found in the shards that now hold them, unless they have changed
+ * since.
+ */
 function* writeAgain(shards: readonly Shard[], lost: readonly DeleteCommand[]): Steps<void> {
   for (const { key, system, ifVersion } of lost) {
     for (const shard of shards) {
       const entry = yield* wait(heldIn(shard, { key, system }));
-      // A value only moves outside when its write is durable, so watches have it.
+      // A value is offloaded only once its write is durable, so watches have reported it.
       if (entry === undefined || entry.version !== ifVersion || entry.outside === true) continue;
       yield* wait(shard.apply([{ type: 'set', key, system, ...entry, version: undefined }]));
     }
   }
 }
 
-/** The condition of a delete only tells what was moved. */
+/** Drops the condition of a delete, which only records the version that was moved. */
 function unconditional(command: SingleCommand): SingleCommand {
   return command.type === 'set' ? command : { ...command, ifVersion: undefined };
 }
 
-/** As {@link completeBatches}, if one of the shards has a batch that was begun and not ended. */
+/**
+ * Completes the batches if one of the shards has a batch that was begun and not ended. Requires that nothing
+ * else writes to the shards.
+ */
 export function* completeIfNeeded(board: LayoutBoard, shards: readonly Shard[]): Steps<void> {
   if (!shards.some(({ index }) => board.isUnfinished(index))) return;
   yield* completeBatches(shards);

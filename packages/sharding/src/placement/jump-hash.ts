@@ -3,7 +3,10 @@
  * stays where it is or moves to a new shard, so growing from n to m moves the fewest keys possible, (m - n) of m.
  */
 
-/** 2862933555777941757, the factor of the generator, as two halves, and the lower half once more as two. */
+/**
+ * 2862933555777941757, the multiplier of the generator, in halves of 32 bits, and its lower half again in
+ * halves of 16 bits.
+ */
 const FACTOR_HIGH = 0x27bb2ee6;
 const FACTOR_LOW = 0x87b0b0fd;
 const FACTOR_UPPER = 0x87b0;

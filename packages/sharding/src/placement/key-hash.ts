@@ -1,7 +1,7 @@
 /**
- * The hash that decides where a key lies: MurmurHash3 (x86, 32 bits, seed 0) of its bytes. If the key has a `{`, and a `}`
- * behind it with something between them, only that part is hashed, so `user:{7}:name` and `user:{7}:mail` lie in one shard.
- * Stores on disk depend on it: it never changes.
+ * The hash that decides a key's shard: MurmurHash3 (x86, 32 bits, seed 0) of its bytes. If the key has a `{`,
+ * and a `}` after it with something between them, only that part is hashed, so `user:{7}:name` and
+ * `user:{7}:mail` are in one shard. Stores on disk depend on it: it never changes.
  */
 
 const OPEN = 0x7b;

@@ -14,7 +14,7 @@ import { Layout, SHARDS_MAX } from './layout.ts';
 const LAYOUT = 0;
 const RUN = 1;
 const SLOTS = 2;
-/** In words of 64 bits. */
+/** The index of the turn counter, in words of 64 bits. */
 const TURNS = 2;
 
 /** A cache line, so that threads that write to different shards do not share one. */
@@ -37,7 +37,7 @@ export class LayoutBoard {
     this.#layout = new Layout(this.#words[LAYOUT]!);
   }
 
-  /** `run` tells the batches of this opening from those of earlier ones. */
+  /** `run` distinguishes the batches of this opening from those of earlier ones. */
   static create(layout: Layout, run: number): LayoutBoard {
     const memory = new SharedArrayBuffer((1 + SHARDS_MAX) * WORDS_PER_SHARD * Int32Array.BYTES_PER_ELEMENT);
     const words = new Int32Array(memory);
@@ -67,8 +67,8 @@ export class LayoutBoard {
   }
 
   /**
-   * Counts a write by the current layout, which stays in use until {@link leave}. `shardOf` gives the shard that it is
-   * counted in.
+   * Registers a write under the current layout, which stays in use until {@link leave}. `shardOf` returns the
+   * shard in which the write is counted.
    */
   enter(shardOf: (layout: Layout) => number): Writer {
     for (;;) {
@@ -86,8 +86,8 @@ export class LayoutBoard {
   }
 
   /**
-   * Changes the layout, and resolves when no write goes by the one before. The count of a thread that has died in a write
-   * is given up after a minute.
+   * Changes the layout, and resolves when no write uses the previous one. The count of a thread that has died
+   * in a write is given up after a minute.
    */
   async change(layout: Layout): Promise<void> {
     const before = this.layout;
@@ -98,7 +98,7 @@ export class LayoutBoard {
       while (Atomics.load(this.#words, word) > 0 && performance.now() < deadline) {
         await new Promise((resolve) => setTimeout(resolve, 1));
       }
-      // Others may be counting themselves out right now, so what is left is subtracted.
+      // Other writers may be leaving right now, so the remainder is subtracted instead of storing zero.
       const left = Atomics.load(this.#words, word);
       if (performance.now() >= deadline && left > 0) Atomics.sub(this.#words, word, left);
     }
@@ -119,7 +119,7 @@ export interface Writer {
   readonly layout: Layout;
   /** The shard that it is counted in. */
   readonly shard: number;
-  /** Where it is counted. */
+  /** The index of the word in which it is counted. */
   readonly word: number;
 }
 

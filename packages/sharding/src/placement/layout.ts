@@ -14,7 +14,7 @@ const SERIAL_MASK: number = (1 << (31 - 2 * BITS)) - 1;
 
 export class Layout {
   readonly word: number;
-  /** The number of shards; while the store is resized, that of before. */
+  /** The number of shards; while the store is resized, the number before the resize. */
   readonly from: number;
   /** The number of shards that the store has or will have. */
   readonly to: number;
@@ -49,7 +49,7 @@ export class Layout {
     return this.from !== this.to;
   }
 
-  /** Layouts that follow each other have different ones. */
+  /** Differs between consecutive layouts. */
   get parity(): 0 | 1 {
     return (this.serial & 1) as 0 | 1;
   }
@@ -59,12 +59,12 @@ export class Layout {
     return Math.max(this.from, this.to);
   }
 
-  /** Where a key with this hash is or was. */
+  /** The shard of a key with this hash before the resize. */
   source(hash: number): number {
     return this.from === 1 ? 0 : jumpHash(hash, this.from);
   }
 
-  /** Where it is or will be. */
+  /** The shard of a key with this hash after the resize. */
   target(hash: number): number {
     return this.to === 1 ? 0 : jumpHash(hash, this.to);
   }

@@ -9,17 +9,20 @@ export interface PlacedKey {
   readonly system?: true | undefined;
 }
 
-/** A key of the package `name`; of users if that is undefined. */
+/** A system key of the package `name`, or a user key if `name` is undefined. */
 export function placedKey(name: string | undefined, key: Uint8Array): PlacedKey {
   return name === undefined ? { key } : { key: systemKey(name, key), system: true };
 }
 
-/** What a package notes of a key lies in the shard of that key. */
+/**
+ * The hash that decides a key's shard. A system key is hashed without its package name, so that metadata
+ * about a key is in the shard of that key.
+ */
 export function placeHash({ key, system }: PlacedKey): number {
   return keyHash(system === true ? splitSystemKey(key).key : key);
 }
 
-/** The store that has the key, of one or all packages, and the key there. */
+/** The key space of `store` that holds the key, the user's or a package's, and the key within it. */
 export function findIn(store: KvStore, { key, system }: PlacedKey): readonly [KvStore, Uint8Array] {
   if (system === undefined) return [store, key];
   const split = splitSystemKey(key);

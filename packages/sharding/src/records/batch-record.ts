@@ -22,27 +22,30 @@ export interface BatchRecord {
   readonly run: number;
   /** Grows from batch to batch of a run. Batches that share a shard have their turns in its commit order. */
   readonly turn: number;
-  /** Where keys lay when it was written. */
+  /** The layout when the batch was written. */
   readonly layout: Layout;
   /** Whether it only moves keys, which changes nothing for users. */
   readonly isMove: boolean;
-  /** Of a move: wins over every earlier write of the shard that the keys go to, and over no later one; 0 if it cannot tell. */
+  /**
+   * For a move: a version that wins over every earlier write of the target shard, and over no later one; 0 if
+   * unknown.
+   */
   readonly targetVersion: number;
   /** The parts of the other shards, by index; empty for the shard that has the record. */
   readonly parts: ReadonlyMap<number, Uint8Array>;
 }
 
-const HEAD_BYTES = 26;
+const HEADER_BYTES = 26;
 const RUN = 0;
 const TURN = 4;
 const LAYOUT = 12;
 const TARGET_VERSION = 16;
 const SHARDS = 24;
-/** In the word of the layout. */
+/** The bit that marks a move, in the word of the layout. */
 const MOVE_BIT = 0x80000000;
-const PART_HEAD_BYTES = 6;
+const PART_HEADER_BYTES = 6;
 
-/** That of a shard that has it, or needs none. */
+/** The part of a shard that already has its part, or needs none. */
 export const NO_PART: Uint8Array = new Uint8Array(0);
 
 export function encodePart(commands: readonly SingleCommand[]): Uint8Array {
@@ -54,13 +57,13 @@ export function decodePart(part: Uint8Array): readonly SingleCommand[] {
   return command.type === 'batch' ? command.commands : [command];
 }
 
-/** For the shard `home`, whose part is left out. */
+/** Encodes the record for the shard `home`, whose own part is left out. */
 export function encodeBatchRecord(
   { run, turn, layout, isMove, targetVersion, parts }: BatchRecord,
   home: number,
 ): Uint8Array {
-  let length = HEAD_BYTES;
-  for (const [shard, part] of parts) length += PART_HEAD_BYTES + (shard === home ? 0 : part.length);
+  let length = HEADER_BYTES;
+  for (const [shard, part] of parts) length += PART_HEADER_BYTES + (shard === home ? 0 : part.length);
   const bytes = Buffer.allocUnsafe(length);
   const view = new DataView(bytes.buffer, bytes.byteOffset, length);
   view.setUint32(RUN, run);
@@ -68,13 +71,13 @@ export function encodeBatchRecord(
   view.setUint32(LAYOUT, isMove ? layout.word + MOVE_BIT : layout.word);
   view.setFloat64(TARGET_VERSION, targetVersion);
   view.setUint16(SHARDS, parts.size);
-  let at = HEAD_BYTES;
+  let at = HEADER_BYTES;
   for (const [shard, whole] of parts) {
     const part = shard === home ? NO_PART : whole;
     view.setUint16(at, shard);
     view.setUint32(at + 2, part.length);
-    bytes.set(part, at + PART_HEAD_BYTES);
-    at += PART_HEAD_BYTES + part.length;
+    bytes.set(part, at + PART_HEADER_BYTES);
+    at += PART_HEADER_BYTES + part.length;
   }
   return bytes;
 }
@@ -83,14 +86,14 @@ export function encodeBatchRecord(
 export function decodeBatchRecord(bytes: Uint8Array): BatchRecord {
   firstForm(bytes, 'the record of a batch');
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-  if (bytes.length < HEAD_BYTES) throw recordCorrupt('the record of a batch');
+  if (bytes.length < HEADER_BYTES) throw recordCorrupt('the record of a batch');
   const parts = new Map<number, Uint8Array>();
-  let at = HEAD_BYTES;
+  let at = HEADER_BYTES;
   for (let left = view.getUint16(SHARDS); left > 0; left -= 1) {
-    if (at + PART_HEAD_BYTES > bytes.length) throw recordCorrupt('the record of a batch');
-    const end = at + PART_HEAD_BYTES + view.getUint32(at + 2);
+    if (at + PART_HEADER_BYTES > bytes.length) throw recordCorrupt('the record of a batch');
+    const end = at + PART_HEADER_BYTES + view.getUint32(at + 2);
     if (end > bytes.length) throw recordCorrupt('the record of a batch');
-    parts.set(view.getUint16(at), bytes.subarray(at + PART_HEAD_BYTES, end));
+    parts.set(view.getUint16(at), bytes.subarray(at + PART_HEADER_BYTES, end));
     at = end;
   }
   if (at !== bytes.length) throw recordCorrupt('the record of a batch');

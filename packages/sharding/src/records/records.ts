@@ -1,10 +1,10 @@
-/** The records that a sharded store keeps in each shard, beside the keys of its users and in the same commits. */
+/** The system keys that a sharded store keeps in each shard, written in the same commits as user keys. */
 import type { SingleInput } from '@htkv/engine';
 
-/** Their name in `KvStore.system`. */
+/** The name of these system keys in `KvStore.system`. */
 export const RECORDS = 'sharding';
 
-/** What the names of the records of batches begin with. */
+/** The prefix of the keys of batch records. */
 export const BATCHES = 'batch/';
 
 export function setRecord(name: string, value: Uint8Array, version?: number): SingleInput {
@@ -15,5 +15,8 @@ export function deleteRecord(name: string): SingleInput {
   return { type: 'delete', key: name };
 }
 
-/** Is always refused, so that an all-or-nothing batch with it tells what would happen, and writes nothing. */
+/**
+ * A command that is always refused. It turns an all-or-nothing batch into a dry run, which reports outcomes
+ * and writes nothing.
+ */
 export const REFUSED: SingleInput = { type: 'delete', key: 'never', ifPresent: true };

@@ -1,6 +1,6 @@
 /**
- * Moves keys from one shard to another, each in the same batch that takes it from where it was. Requires that nothing else
- * writes to the two.
+ * Moves keys from one shard to another, each in the same batch that deletes it in its source. Requires that
+ * nothing else writes to the two shards.
  */
 import type { Commit, Entry } from '@htkv/engine';
 import type { DeleteCommand, SetCommand } from '@htkv/state';
@@ -38,7 +38,7 @@ export function* moveKeys(
     const entry: Entry | undefined = yield* wait(heldIn(source, placed));
     if (entry === undefined) continue;
     bytes += entry.value.length;
-    // It may be a command with more to it.
+    // `placed` may be a whole command, so only its key is copied.
     moving.push({ key: placed.key, system: placed.system, entry });
   }
   if (moving.length === 0) return count;
@@ -65,7 +65,8 @@ function* moveTogether(
 ): Steps<Commit> {
   const [sets, deletes] = commandsOf(moving);
   const version = source.nextVersion();
-  // By the version that was moved, completing this after a crash finds out what the source has lost.
+  // Each delete carries the version that was moved, from which recovery finds the writes that the source lost
+  // in a crash.
   const remembered = deletes.map((command, index) => ({
     ...command,
     version,
@@ -78,7 +79,10 @@ function* moveTogether(
   );
 }
 
-/** A crash in between leaves the same entries in both, and they are moved again. */
+/**
+ * Moves large values in two steps. A crash in between leaves the same entries in both shards, and they are
+ * moved again.
+ */
 function* moveLarge(
   writing: PartWriting,
   source: Shard,

@@ -1,11 +1,13 @@
 /**
- * The changes of all shards as one sequence, which is true for each key:
+ * The changes of all shards as one sequence, in the right order for each key:
  *
- * * Those of one shard come in its commit order.
- * * Those of a batch over several shards come together, when all of them are durable.
- * * A key that moves to another shard makes no change. What that shard has of it later comes behind what the other one had.
+ * * The changes of one shard come in its commit order.
+ * * The changes of a batch over several shards come together, when all of them are durable.
+ * * Moving a key to another shard is not a change. The key's changes in its new shard come after those in the
+ *   old one.
  *
- * The last two are one rule: a part of a batch waits until the other shards of the batch have come to theirs.
+ * The last two follow from one rule: a part of a batch waits until the other shards of the batch have reached
+ * theirs.
  */
 import type { Change, ChangeFilter, ChangeSource, Position } from '@htkv/engine';
 import { CodedError } from '@htkv/state';
@@ -22,7 +24,7 @@ export interface WatchedShards {
   readonly all: readonly EngineShard[];
   /** The number of shards that hold keys, and whether some move. */
   readonly layout: Pick<Layout, 'width' | 'isMoving' | 'serial'>;
-  /** Where the changes of a shard begin that was made part of the store behind the layout with this serial. */
+  /** The sequence at which the changes begin of a shard that was added after the layout with this serial. */
   beginOf(shard: EngineShard, serial: number): number;
   /** Calls `wake` when the store closes; the result stops that. */
   onEnd(wake: () => void): () => void;
@@ -33,19 +35,22 @@ type Item = Change<Position>;
 export class MergedChanges implements ChangeSource<Item, Position> {
   readonly #store: WatchedShards;
   readonly #filter: ChangeFilter;
-  /** By the index of the shard. */
+  /** The changes of each shard, by its index. */
   readonly #shards: ShardChanges[] = [];
-  /** That of the layout whose shards it follows. */
+  /** The serial of the layout whose shards are followed. */
   #serial: number;
 
-  /** Throws `ENGINE_SEQUENCE_COMPACTED` if `since` has shards that are gone, and as the sources of engines. */
+  /**
+   * Throws `ENGINE_SEQUENCE_COMPACTED` if `since` has shards that are gone, and what the change source of an
+   * engine throws.
+   */
   constructor(store: WatchedShards, filter: ChangeFilter, since: ShardPositions) {
     const { serial, places } = since;
     this.#store = store;
     this.#filter = filter;
     this.#serial = serial;
     if (places.length > store.all.length) throw shardsGone(places.length, store.all.length);
-    for (const [index, place] of places.entries()) this.#add(store.all[index]!, Number(place));
+    for (const [index, sequence] of places.entries()) this.#add(store.all[index]!, Number(sequence));
     this.#followLayout();
   }
 
@@ -61,7 +66,7 @@ export class MergedChanges implements ChangeSource<Item, Position> {
     return positionText({ serial: this.#serial, places: this.#shards.map(({ position }) => position) });
   }
 
-  /** A part of a batch that waits for others is behind the end. */
+  /** A part of a batch that waits for other shards counts as past the end. */
   get isAtEnd(): boolean {
     return this.#shards.every((shard) => shard.first !== undefined || shard.isAtEnd);
   }
@@ -82,7 +87,7 @@ export class MergedChanges implements ChangeSource<Item, Position> {
     };
   }
 
-  /** Follows shards that were added, and none any more that hold no keys and have no changes left. */
+  /** Starts to follow shards that were added, and drops those that hold no keys and have no changes left. */
   #followLayout(): void {
     const { all, layout } = this.#store;
     for (const shard of all.slice(this.#shards.length, layout.width)) {
@@ -125,9 +130,9 @@ export class MergedChanges implements ChangeSource<Item, Position> {
   }
 }
 
-/** Whether a shard is at its part of a batch, or has passed it: that lies before `place`. */
-function hasReached(shard: ShardChanges, batch: BatchRecord, place: number): boolean {
-  if (shard.first === undefined) return shard.position >= place;
+/** Whether a shard is at its part of a batch or has passed it; the part is at or before `sequence`. */
+function hasReached(shard: ShardChanges, batch: BatchRecord, sequence: number): boolean {
+  if (shard.first === undefined) return shard.position >= sequence;
   const order = compareBatches(shard.first.batch, batch);
   return order !== undefined && order >= 0;
 }
@@ -140,7 +145,7 @@ function compareBatches(left: BatchRecord | undefined, right: BatchRecord): numb
 function shardsGone(expected: number, found: number): CodedError {
   return new CodedError(
     'ENGINE_SEQUENCE_COMPACTED',
-    `changes of ${expected} shards were asked for, and the store has ${found}: read the present state, and go on from there`,
+    `changes of ${expected} shards were asked for, and the store has ${found}: read the present state, and continue from there`,
     { details: { expected, found } },
   );
 }

@@ -1,9 +1,9 @@
-/** A place in the commit order of each shard, and the text that stands for it: `serial:place.place...` */
+/** A position in the commit order of each shard, and its text form: `serial:position.position...` */
 import type { Position } from '@htkv/engine';
 import { ArgumentTypeError } from '@htkv/state';
 
 export interface ShardPositions {
-  /** That of the layout whose shards these are. */
+  /** The serial of the layout whose shards these are. */
   readonly serial: number;
   readonly places: readonly Position[];
 }
@@ -21,12 +21,12 @@ export function positionsOf(text: unknown): ShardPositions {
   throw new ArgumentTypeError('expected since to be the position of a watch or commit of this store');
 }
 
-/** The text of `positions` with other places for some shards. */
+/** The text of `positions`, with the positions of some shards replaced. */
 export function textBehind(
   { serial, places }: ShardPositions,
-  changed: readonly (readonly [shard: number, place: Position])[],
+  changed: readonly (readonly [shard: number, position: Position])[],
 ): string {
   const all = [...places];
-  for (const [shard, place] of changed) all[shard] = place;
+  for (const [shard, position] of changed) all[shard] = position;
   return positionText({ serial, places: all });
 }

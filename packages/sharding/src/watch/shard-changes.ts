@@ -7,7 +7,7 @@ import type { EngineShard } from '../shard/engine-shard.ts';
 
 export interface ChangeGroup {
   readonly changes: readonly CommittedChange[];
-  /** The place behind it in the commit order of the shard. */
+  /** The sequence of the group's last change, in the commit order of the shard. */
   readonly end: number;
   /** Set if it is the part of a batch over several shards. */
   readonly batch: BatchRecord | undefined;
@@ -19,7 +19,7 @@ export class ShardChanges {
   #groups: readonly ChangeGroup[] = [];
   #next = 0;
   #passed: number;
-  /** For the first group: how far the other shards had come when it was met. */
+  /** The positions of the other shards when the first group was first examined. */
   #others: readonly number[] | undefined;
 
   constructor(shard: EngineShard, filter: ChangeFilter, since: number) {
@@ -32,7 +32,7 @@ export class ShardChanges {
     return this.#groups[this.#next];
   }
 
-  /** Everything up to here was passed. */
+  /** The sequence up to which all changes were passed. */
   get position(): number {
     return this.first === undefined ? Math.max(this.#passed, this.#source.position) : this.#passed;
   }
@@ -46,7 +46,7 @@ export class ShardChanges {
     return this.#source;
   }
 
-  /** Reads on if all groups were passed. */
+  /** Reads more changes if all groups were passed. */
   read(): void {
     if (this.first !== undefined) return;
     this.#groups = groupsOf(this.#source.read(), this.shard);
@@ -59,7 +59,10 @@ export class ShardChanges {
     this.#others = undefined;
   }
 
-  /** Where `shards` were when the first group was met: their parts of its batch lie before that. */
+  /**
+   * The positions of `shards` when the first group was first examined; their parts of its batch are at or
+   * before these.
+   */
   othersAt(shards: readonly ShardChanges[]): readonly number[] {
     return (this.#others ??= shards.map(({ shard }) => shard.position));
   }
@@ -87,7 +90,10 @@ function groupsOf(changes: readonly CommittedChange[], shard: EngineShard): Chan
   return groups;
 }
 
-/** The changes of users: without records, moved keys, and deletions of keys where they no longer lie. */
+/**
+ * The changes that users see: without system keys, moved keys, and deletes of keys in shards that no longer
+ * hold them.
+ */
 function visibleOf(
   changes: readonly CommittedChange[],
   { index, place }: EngineShard,

@@ -6,7 +6,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { freshDirectory } from '../fresh-directory.ts';
 
 const KEYS = Array.from({ length: 12 }, (_, each) => `key ${each}`);
-/** The engine has to find room and fill its reserve first, which takes seconds on a busy machine. */
+/** The engine has to find space and fill its reserve first, which takes seconds on a busy machine. */
 const text = new TextDecoder();
 
 /** A machine whose files take no more bytes while `isFull` says so. */
@@ -27,7 +27,7 @@ function machine(isFull: () => boolean): Environment {
   return { ...environment, fileSystem: wrap(environment.fileSystem) };
 }
 
-test('a part that a full device rolls back comes again', async () => {
+test('a part that a full device rolls back is written again', async () => {
   const directory = freshDirectory();
   let isFull = false;
   const engines = [false, true].map((isLast, index) =>
@@ -37,7 +37,7 @@ test('a part that a full device rolls back comes again', async () => {
     ),
   );
   const store = await ShardedStore.open(engines);
-  // As of an engine: what was not awaited in that shard was lost.
+  // As with an engine, the writes that were not awaited in that shard are lost.
   onTestFinished(() => expect(store.close()).rejects.toMatchObject({ code: 'STORAGE_NO_SPACE' }));
   const valuesOf = async (): Promise<Set<string>> =>
     new Set((await store.getMany(KEYS)).map((value) => text.decode(value)));

@@ -1,6 +1,6 @@
 /**
- * Proves that a batch over several shards survives as a whole or not at all: some shards are put back to before it, as a crash
- * leaves them that had not yet written it.
+ * Proves that a batch over several shards survives as a whole or not at all: some shards are reset to their
+ * state before it, as if they had crashed before writing it.
  */
 import { cpSync, rmSync } from 'node:fs';
 
@@ -20,7 +20,7 @@ async function contentOf(store: ShardedStore): Promise<Record<string, string>> {
   return Object.fromEntries(entries.map(([key, value]) => [text.decode(key), text.decode(value)]));
 }
 
-/** Everything on disk, with no shard closed: the engines of `directory` go on. */
+/** Copies the shards with everything on disk, and closes none: the engines of `directory` keep running. */
 async function copyShards(
   engines: Awaited<ReturnType<typeof enginesOf>>,
   from: string,

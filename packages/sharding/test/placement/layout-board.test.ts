@@ -1,4 +1,4 @@
-/** Proves that a layout changes only when no write goes by the one before, whichever threads write. */
+/** Proves that a layout changes only when no write uses the previous one, whichever threads write. */
 import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { Layout } from '../../src/placement/layout.ts';
@@ -30,7 +30,7 @@ test('a change waits for the writers of the layout before, and for no others', a
   expect(await next).toBe(true);
 });
 
-test('one integer has a layout, and those that follow each other differ in parity', () => {
+test('a layout fits one integer, and consecutive layouts differ in parity', () => {
   let layout = Layout.of(1, 256);
   for (let change = 0; change < 20_000; change += 1) {
     const next = layout.next(256, 1 + (change % 256));

@@ -1,4 +1,7 @@
-/** Proves that keys lie where they always did: by vectors that other implementations of the two hashes have made. */
+/**
+ * Proves that the shard of a key never changes: by vectors that other implementations of the two hashes have
+ * made.
+ */
 import { expect, test } from 'vitest';
 
 import { jumpHash } from '../../src/placement/jump-hash.ts';

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { enginesOf } from '../engines-of.ts';
 import { freshDirectory } from '../fresh-directory.ts';
 
-test('one key, many keys and records of a package expire at the same time', async () => {
+test('one key, many keys and system keys expire at the same time', async () => {
   await using store = await ShardedStore.open(await enginesOf(freshDirectory(), 2, { clock: () => 5_000 }));
   const notes = store.system('notes');
   await store.put('one', 'v', { ttl: 1_000 });

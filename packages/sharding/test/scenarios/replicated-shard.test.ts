@@ -8,7 +8,7 @@ import { DistantStore } from '@htkv/engine/testing';
 import { ShardedStore } from '@htkv/sharding';
 import { expect, onTestFinished, test } from 'vitest';
 
-test('a replicated store is no shard, and neither is a part of one', async () => {
+test('a replicated store cannot be a shard, nor can a prefixed view of one', async () => {
   const dataDir = mkdtempSync(join(tmpdir(), 'htkv-replicated-'));
   onTestFinished(() => rmSync(dataDir, { recursive: true }));
   await using engine = await SingleNodeEngine.open({ dataDir, workerThreads: 0, memoryBudget: 1 << 20 });

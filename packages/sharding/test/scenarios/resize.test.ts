@@ -57,7 +57,7 @@ test('no key is missed while the store grows and shrinks, and no write is lost',
   await store.close();
 });
 
-test('what packages note of keys moves with them, and lies beside them', async () => {
+test('system keys move with the user keys of the same name, and stay in their shard', async () => {
   const store = await storeOf(freshDirectory(), 2);
   const some = KEYS.slice(0, 400);
   await store.commit(
@@ -79,7 +79,7 @@ test('what packages note of keys moves with them, and lies beside them', async (
   await store.close();
 });
 
-test('stores that answer later grow as well', async () => {
+test('asynchronous stores grow as well', async () => {
   const directory = freshDirectory();
   const open = async (index: number): Promise<DistantStore> =>
     new DistantStore((await opener(directory)(index)) as SingleNodeEngine);

@@ -1,4 +1,7 @@
-/** Proves that stores in the wrong place, missing ones and wrong arguments are refused by name, with nothing changed. */
+/**
+ * Proves that stores at the wrong shard index, missing ones and wrong arguments are refused by name, with
+ * nothing changed.
+ */
 import { errorCode, prefixed } from '@htkv/engine';
 import { ShardedStore } from '@htkv/sharding';
 import { expect, test } from 'vitest';
@@ -60,7 +63,7 @@ test('a store that a resize refuses is left alone, and the next resize opens ano
   expect(await codeOf(ShardedStore.open(withOneMore))).toBe('SHARDING_WRONG_SHARD');
 });
 
-test('what are no shards, or too many, is refused before anything is written', async () => {
+test('invalid shards, or too many, are refused before anything is written', async () => {
   const [engine] = await enginesOf(freshDirectory(), 1);
   for (const stores of [undefined, engine, [undefined], [Promise.resolve(engine)]]) {
     expect(await codeOf(ShardedStore.open(stores as never))).toBe('VALIDATION_TYPE');

@@ -1,4 +1,7 @@
-/** Reads watches up to a batch that concerns every shard, and so comes behind everything that was written before. */
+/**
+ * Reads watches up to a batch that concerns every shard, and so comes after everything that was written
+ * before.
+ */
 import type { Position, StoreWatch } from '@htkv/engine';
 import type { ShardedStore } from '@htkv/sharding';
 
@@ -20,7 +23,7 @@ export class Histories {
     return this.#ends === ENDS.length;
   }
 
-  /** Adds up to `count` changes, and returns the position behind them. Ends the watch. */
+  /** Adds up to `count` changes, and returns the position after them. Ends the watch. */
   async follow(watch: StoreWatch, count: number = Number.POSITIVE_INFINITY): Promise<Position> {
     for (let left = count; left > 0 && !this.areComplete; left -= 1) {
       const { value: change } = await watch.next();

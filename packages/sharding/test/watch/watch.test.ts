@@ -1,6 +1,6 @@
 /**
- * Proves that a watch of several shards gives each change once and in an order that is true for its key: while keys move, from any
- * position on, and behind a crash.
+ * Proves that a watch of several shards gives each change once and in the right order for its key: while keys
+ * move, from any position on, and after a crash.
  */
 import { cpSync, rmSync } from 'node:fs';
 
@@ -91,43 +91,46 @@ test('a batch over several shards comes together', async () => {
   expect((await never).done).toBe(true);
 });
 
-test.for([0b0001, 0b0011, 0b0101, 0b1110])('shards %i are put back while keys move', async (lost) => {
-  const directory = freshDirectory();
-  // Nothing is on disk before it is flushed, so that no record of a batch is used again.
-  const open = opener(`${directory}/live`, { fsyncIntervalMs: 60_000 });
-  const store = await ShardedStore.open([await open(0)], { open });
-  const keys = KEYS.slice(0, 50);
-  await store.putMany(Array.from({ length: 20_000 }, (_, each) => [`a ${each}`, 'x']));
-  const since = store.watch().position;
-  await store.putMany(keys.map((key) => [key, 'before']));
-  const resized = store.resize(4).catch(() => undefined);
-  while (store.shardCount < 4) await new Promise((resolve) => setImmediate(resolve));
-  await store.flush();
-  cpSync(`${directory}/live`, `${directory}/old`, { recursive: true });
-  // Each of these takes its key along to the new shard.
-  for (const key of keys) await store.put(key, 'after', { ifVersion: await versionOf(store, key) });
-  await store.putMany(keys.slice(0, 10).map((key) => [key, 'together']));
-  await store.flush();
-  cpSync(`${directory}/live`, `${directory}/torn`, { recursive: true });
-  await store.close();
-  await resized;
-  for (let shard = 0; shard < 4; shard += 1) {
-    if ((lost & (1 << shard)) === 0) continue;
-    rmSync(`${directory}/torn/${shard}`, { recursive: true });
-    cpSync(`${directory}/old/${shard}`, `${directory}/torn/${shard}`, { recursive: true });
-  }
-  const found = await ShardedStore.open(await enginesOf(`${directory}/torn`, 1), {
-    open: opener(`${directory}/torn`),
-  });
-  await writeEnd(found);
-  const histories = new Histories();
-  await histories.follow(found.watch({ since }));
-  for (const key of keys) {
-    const value = await found.get(key);
-    expect([key, histories.ofKeys.get(key)?.at(-1)]).toEqual([key, value && text.decode(value)]);
-  }
-  await found.close();
-});
+test.for([0b0001, 0b0011, 0b0101, 0b1110])(
+  'shards %i are reset to an earlier state while keys move',
+  async (lost) => {
+    const directory = freshDirectory();
+    // Nothing is on disk before it is flushed, so that no record of a batch is used again.
+    const open = opener(`${directory}/live`, { fsyncIntervalMs: 60_000 });
+    const store = await ShardedStore.open([await open(0)], { open });
+    const keys = KEYS.slice(0, 50);
+    await store.putMany(Array.from({ length: 20_000 }, (_, each) => [`a ${each}`, 'x']));
+    const since = store.watch().position;
+    await store.putMany(keys.map((key) => [key, 'before']));
+    const resized = store.resize(4).catch(() => undefined);
+    while (store.shardCount < 4) await new Promise((resolve) => setImmediate(resolve));
+    await store.flush();
+    cpSync(`${directory}/live`, `${directory}/old`, { recursive: true });
+    // Each of these takes its key along to the new shard.
+    for (const key of keys) await store.put(key, 'after', { ifVersion: await versionOf(store, key) });
+    await store.putMany(keys.slice(0, 10).map((key) => [key, 'together']));
+    await store.flush();
+    cpSync(`${directory}/live`, `${directory}/torn`, { recursive: true });
+    await store.close();
+    await resized;
+    for (let shard = 0; shard < 4; shard += 1) {
+      if ((lost & (1 << shard)) === 0) continue;
+      rmSync(`${directory}/torn/${shard}`, { recursive: true });
+      cpSync(`${directory}/old/${shard}`, `${directory}/torn/${shard}`, { recursive: true });
+    }
+    const found = await ShardedStore.open(await enginesOf(`${directory}/torn`, 1), {
+      open: opener(`${directory}/torn`),
+    });
+    await writeEnd(found);
+    const histories = new Histories();
+    await histories.follow(found.watch({ since }));
+    for (const key of keys) {
+      const value = await found.get(key);
+      expect([key, histories.ofKeys.get(key)?.at(-1)]).toEqual([key, value && text.decode(value)]);
+    }
+    await found.close();
+  },
+);
 
 async function versionOf(store: ShardedStore, key: string): Promise<number | undefined> {
   return (await store.getEntry(key))?.version;

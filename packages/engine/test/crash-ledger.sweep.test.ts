@@ -1,8 +1,8 @@
 /**
- * Proves with real processes that are really killed that every acknowledged write is there afterwards: a program
- * writes and prints what was acknowledged, is killed after a random number of lines, and the next one prints what it
- * finds. Over several generations on one directory, with a reader in between or not, with the writes made by a thread
- * of their own and on the spot, and with other threads that write as well.
+ * Proves with real processes that are really killed that every acknowledged write is there afterwards: a
+ * program writes and prints what was acknowledged, is killed after a random number of lines, and the next one
+ * prints what it finds. Over several generations on one directory, with a reader in between or not, with the
+ * writes committed by the commit thread and inline, and with other threads that write as well.
  */
 
 import { spawn } from 'node:child_process';
@@ -94,7 +94,7 @@ test('every acknowledged write survives kill after kill', async () => {
         const { found, acknowledged } = await run({
           dataDir,
           threads: generation % 2,
-          // Every second one that has a thread for its writes.
+          // Every second run that has a commit thread.
           joined: generation % 4 === 1 ? 2 : 0,
           isReaderFirst,
           lines: isLast ? 0 : lines,

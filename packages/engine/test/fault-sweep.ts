@@ -1,8 +1,8 @@
 /**
- * One workload with every level of durability, with rotation and with more open bytes than memory holds, run again
- * and again, each time with another call to the disk failing. Whatever fails, every answer must be true: `applied` at
- * level disk is there after a power loss, `not committed` is nowhere, what was accepted and is gone is told by the
- * next flush or by close, and no call waits for ever.
+ * One workload with every level of durability, with rotation and with more open bytes than memory holds, run
+ * again and again, each time with another call to the disk failing. Whatever fails, every result must be
+ * true: `applied` at level disk is there after a power loss, `not committed` is nowhere, what was accepted
+ * and is gone is reported by the next flush or by close, and no call waits for ever.
  */
 
 import { someNumbers } from '@htkv/development/trials';
@@ -55,7 +55,7 @@ export interface FaultSweep {
   readonly hasThread: boolean;
 }
 
-/** Runs the workload with a fault and checks every answer. Returns whether the fault was met. */
+/** Runs the workload with a fault and checks every result. Returns whether the fault was met. */
 async function runWithFault({ seed, code, effect, hasThread }: FaultSweep, at: number): Promise<boolean> {
   const context = `seed ${seed}, ${code} (${effect}) at call ${at}${hasThread ? ', with a thread' : ''}`;
   const random = new SeededRandom(seed);

@@ -1,8 +1,8 @@
 /**
- * Proves that replicas decide alike whatever each of them has forgotten: three engines whose deletions are as old as the
- * commands say, with clocks years apart, each compacted, swept, opened again and killed at moments of its own, answer every
- * command as the state machine in memory does, which forgets nothing and knows the grace; and end with the same entries.
- * `HTKV_REPLICATION_SEED` chooses other lists of commands.
+ * Proves that replicas decide alike whatever each of them has forgotten: three engines whose deletions are as
+ * old as the commands say, with clocks years apart, each compacted, swept, opened again and killed at moments
+ * of its own, decide every command as the state machine in memory does, which forgets nothing and knows the
+ * grace; and end with the same entries. `HTKV_REPLICATION_SEED` chooses other lists of commands.
  */
 import { scaled } from '@htkv/development/trials';
 import type { SingleNodeEngine, StoreConfig } from '@htkv/engine';
@@ -17,7 +17,7 @@ import { SimulatedMachine } from './simulated-machine.ts';
 const runs = scaled(40);
 const seed = Number(process.env['HTKV_REPLICATION_SEED'] ?? 20_261_129);
 
-/** Of the log's time, which ticks once a command. */
+/** The grace period in the log's time, which ticks once a command. */
 const GRACE = 12;
 const MINUTE = 60_000;
 const CONFIG: StoreConfig = {

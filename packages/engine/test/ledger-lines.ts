@@ -8,12 +8,12 @@ import { ledgerValue, nextCounter } from './ledger-value.ts';
 const STDOUT = 1;
 const pause = new Int32Array(new SharedArrayBuffer(4));
 
-/** Prints lines. Straight to the pipe, from whichever thread, for what is told to another thread is late. */
+/** Prints lines straight to the pipe, from any thread: a message to another thread would arrive too late. */
 export function acknowledge(...lines: readonly string[]): void {
   const text = lines.map((line) => `${line}\n`).join('');
   for (;;) {
     try {
-      // So few bytes go as a whole or not at all.
+      // A write of so few bytes to a pipe is atomic.
       writeSync(STDOUT, text);
       return;
     } catch (error) {

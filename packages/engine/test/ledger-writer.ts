@@ -1,8 +1,9 @@
 /**
- * A program for the crash ledger: prints what it finds in a store, as lines `= key counter`, writes to it from many
- * sides at once, and prints `key counter` for each write that was acknowledged, until it is killed. A key's counter
- * grows with each of its writes. Keys come in pairs that are written by one batch, and some are written alone, at
- * level `os` or with a file of its own. If it is told so, two threads that have joined write keys of their own as well.
+ * A program for the crash ledger: prints what it finds in a store, as lines `= key counter`, writes to it
+ * from many sides at once, and prints `key counter` for each write that was acknowledged, until it is killed.
+ * A key's counter grows with each of its writes. Keys come in pairs that are written by one batch, and some
+ * are written alone, at level `os` or with a file of its own. On request, two threads that have joined write
+ * keys of their own as well.
  */
 
 import { once } from 'node:events';

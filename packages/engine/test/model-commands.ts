@@ -24,7 +24,8 @@ import { viewCommands } from './model-views.ts';
 import { texts } from './text.ts';
 
 /**
- * Little memory, which is quick to have, and little patience: what has expired is swept and forgotten while a life lasts.
+ * A small memory budget, which is quick to allocate, and short intervals: expired entries are swept and
+ * forgotten within a life.
  */
 const CONFIG: StoreConfig = {
   maxSegmentSize: 4096,
@@ -302,7 +303,7 @@ export const lives: fc.Arbitrary<Iterable<ModelCommand>> = fc.commands(
   length,
 );
 
-/** One in which values are moved out of the store and back. */
+/** A random life in which values are also offloaded and made local again. */
 export const livesWithMoves: fc.Arbitrary<Iterable<ModelCommand>> = fc.commands(
   [...basicCommands, ...movingCommands(key)],
   length,

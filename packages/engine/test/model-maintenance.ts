@@ -42,7 +42,7 @@ const verify = command('verify', async (_, real) => {
   agree(findings, []);
 });
 
-/** Writes what expires soon, and waits so long that its grace is over and a sweep has been and gone. */
+/** Writes what expires soon, and waits so long that its grace is over and a sweep has run. */
 const sweep = command('sweep', (model, real) => {
   const { machine, engine } = real;
   agree(engine.putSync('swept', 's', { ttl: 5 }), 'applied');
@@ -82,7 +82,7 @@ const setBack = command('set the clock back and forth', (model, { machine, engin
   machine.now += 1_000;
 });
 
-/** Moves the value of a key out of the store, or back if it is there already. */
+/** Offloads the value of a key, or makes it local again if it is already offloaded. */
 function move(key: string): ModelCommand {
   return command(`move(${key})`, (model, { engine }) => {
     const held = engine.getHeld(key);

@@ -68,7 +68,7 @@ export function agree(given: unknown, expected: unknown): void {
   deepStrictEqual(given, expected);
 }
 
-/** Values that were moved out of a store, by the place that it holds of them. */
+/** The offloaded values, by their tier pointer. */
 export const valuesOutside = new Map<string, string>();
 
 export function visibleIn(engine: SingleNodeEngine): [string, string, number | undefined][] {

@@ -1,6 +1,7 @@
 /**
- * More commands of the model test: snapshots that are kept, read and given back while life goes on, transactions that
- * others get in the way of, and the calls that read and write at once. A restart and a crash end all snapshots.
+ * More commands of the model test: snapshots that are kept, read and released while the life continues,
+ * transactions that conflict with other writes, and the calls that read and write at once. A restart and a
+ * crash end all snapshots.
  */
 import type { KvSnapshot } from '@htkv/engine';
 import * as fc from 'fast-check';
@@ -84,14 +85,14 @@ function transact(from: string, to: string, target: string, other: string, isDel
       if (tx.attempt === 1) {
         engine.putSync(other, 'beside');
         put(model, other, 'beside');
-        // It reads on from its moment.
+        // The transaction keeps reading from its snapshot.
         expect(text(tx.get(from)) ?? '-').toBe(one);
       }
       tx.put(target, `${one} ${range.length}`);
       if (isDelete) tx.delete(to);
       return tx.attempt;
     });
-    // The other write was in the way exactly if it was of what had been read.
+    // The other write conflicts exactly if it changed something that was read.
     expect(attempts).toBe(other === from || (other >= from && other < to) ? 2 : 1);
     const next = new Map(model.state);
     const shown = new Map(shownIn(model));

@@ -1,9 +1,9 @@
 /**
- * Proves by random lives, with restarts and crashes in them, that an engine is a sorted map which after a crash is
- * in a state that it was in before, and not in one from before the last acknowledged write; with snapshots that stay what
- * they are, transactions that others get in the way of, and everything that keeps a store small and whole; half of them with
- * a thread that writes commit groups. See
- * `model-commands.ts`, `model-views.ts` and `model-maintenance.ts`.
+ * Proves by random lives, with restarts and crashes in them, that an engine is a sorted map which after a
+ * crash is in a state that it was in before, and not in one from before the last acknowledged write; with
+ * snapshots that stay what they are, transactions that conflict with other writes, and everything that keeps
+ * a store small and whole; half of them with a thread that writes commit groups. See `model-commands.ts`,
+ * `model-views.ts` and `model-maintenance.ts`.
  */
 
 import { forSeeds, numberOf } from '@htkv/development/trials';
@@ -43,7 +43,7 @@ test('an engine is a sorted map over lives with crashes', async () => {
     ),
   );
   const runs = seeds * LIVES;
-  // A few lives may meet nothing of what they are for.
+  // A small number of lives may not reach the situations that they are meant to test.
   if (runs < 400) return;
   expect(commands).toBeGreaterThan(runs * 10);
   expect(jobs, 'groups that a thread wrote').toBeGreaterThan(runs / 50);
@@ -51,7 +51,7 @@ test('an engine is a sorted map over lives with crashes', async () => {
   expect(dropped, 'keys that were forgotten').toBeGreaterThan(runs / 50);
 });
 
-test('and so it is while values are moved out of it and back', async () => {
+test('an engine is a sorted map while values are offloaded and made local again', async () => {
   await forSeeds('lives with moves', 20, (seed) =>
     fc.assert(
       fc.asyncProperty(livesWithMoves, fc.boolean(), fc.nat(), async (life, hasThread, landingSeed) => {

@@ -45,7 +45,7 @@ export class ReplicatedLog implements ReplicationHandle {
     this.#state = new KvState(new MemoryEntries(), options);
   }
 
-  /** Brings in a store that is empty: filled from a snapshot of the first, and part of every later command. */
+  /** Adds an empty store: it installs a snapshot of the first store, and applies every later command. */
   async join(store: Store): Promise<void> {
     const joined = this.#last.then(() => this.#fill(store));
     this.#last = joined;

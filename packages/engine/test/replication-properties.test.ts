@@ -1,9 +1,9 @@
 /**
- * Proves that the order of the commands decides everything: whatever the commands, two engines and a third that is
- * filled from a snapshot somewhere on the way end in the same state, which is also that of the state machine in memory.
- * The commands come from a log that knows no engine (`replicated-log.ts`); in between, the second engine is opened
- * again, or loses its power after everything was acknowledged. `HTKV_REPLICATION_SEED` chooses other
- * lists of commands.
+ * Proves that the order of the commands decides everything: whatever the commands, two engines and a third
+ * that installs a snapshot somewhere on the way end in the same state, which is also that of the state
+ * machine in memory. The commands come from a log that knows no engine (`replicated-log.ts`); in between, the
+ * second engine is opened again, or loses its power after everything was acknowledged.
+ * `HTKV_REPLICATION_SEED` chooses other lists of commands.
  */
 
 import { scaled } from '@htkv/development/trials';
@@ -70,7 +70,7 @@ test(`the same commands end in the same digest on three engines, ${runs} lists, 
         expect(places).toEqual([places[0], places[0], places[0]]);
         records += third.snapshotState().size;
 
-        // All three go on alike, also those that were opened again.
+        // All three continue alike, also those that were opened again.
         const opened = [
           engines[0],
           losesPower ? restless.afterPowerLoss().open(REMEMBERING) : restless.afterKill().open(REMEMBERING),

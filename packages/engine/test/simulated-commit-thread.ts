@@ -37,7 +37,7 @@ export class SimulatedCommitThread implements CommitRunner {
   /** Whether it stalls right after it has claimed a job; otherwise the seed chooses the moment. */
   stallsOnlyInJobs = false;
   jobs = 0;
-  /** Waits for a job that have timed out. */
+  /** The number of waits for a job that have timed out. */
   timeOuts = 0;
 
   constructor(
@@ -71,7 +71,7 @@ export class SimulatedCommitThread implements CommitRunner {
   }
 
   rest(): void {
-    // As above.
+    // A simulation has no event loop to keep alive.
   }
 
   wait(): void {

@@ -24,7 +24,7 @@ const RUN_TURNS_MAX = 50_000;
 /** The default would make each opening costly. */
 const MEMORY_BUDGET = 16 * 2 ** 20;
 
-/** Where the store of every simulated machine lies. */
+/** The directory of the store on every simulated machine. */
 export const DIRECTORY = '/data/store';
 
 export interface MachineOptions {
@@ -34,8 +34,8 @@ export interface MachineOptions {
   /** Whether `soon` waits for {@link SimulatedMachine.turn}; otherwise the event loop runs it. */
   readonly isManual?: boolean;
   /**
-   * Gives the machine a thread that writes commit groups out: says whether its job has come to its end each time
-   * that it is asked for. Without it, everything is done on the spot.
+   * Gives the machine a thread that writes commit groups out: says whether its job has come to its end each
+   * time that it is asked for. Without it, everything is done inline.
    */
   readonly hasLanded?: () => boolean;
   /**
@@ -157,7 +157,10 @@ export class SimulatedMachine {
     return this.#tasks.length;
   }
 
-  /** Runs what waits, lands what has come to its end, and then runs the continuations of what that settled. */
+  /**
+   * Runs the waiting tasks, applies the result of a finished commit job, and then runs the continuations of
+   * the promises that these settled.
+   */
   async turn(): Promise<void> {
     const tasks = this.#tasks;
     this.#tasks = [];

@@ -1,6 +1,7 @@
 /**
- * A commit thread for simulations: takes a job and brings it to its end when the test says so, or when a caller
- * waits. Each job is lost on the way, so the engine's own thread does it again when it lands, on the simulated disk.
+ * A commit thread for simulations: takes a job and brings it to its end when the test says so, or when a
+ * caller waits. Each job is lost on the way, so the engine's own thread redoes it when it applies the result,
+ * on the simulated disk.
  */
 import type { CommitRunner, StartCommitRunner } from '@htkv/storage';
 import { CommitJobCell, ControlMemory } from '@htkv/storage/testing';

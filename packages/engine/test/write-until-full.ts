@@ -1,6 +1,6 @@
 /**
- * A program for the test of a full device: writes with many puts in flight, goes on where there is no room, and prints
- * `key answer` for each put. The test limits how long its files may be.
+ * A program for the test of a full device: writes with many puts in flight, continues when there is no space,
+ * and prints `key result` for each put. The test limits how long its files may be.
  */
 
 import { argv, stdout } from 'node:process';

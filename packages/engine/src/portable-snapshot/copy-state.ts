@@ -17,7 +17,7 @@ export function copyState(store: LogStore, now: number): KvState {
       for (const [key, record] of view.systemRecords()) state.insertSnapshot(key, record, true);
       return state;
     } catch (error) {
-      // Another thread met a full device, and writes in the copy were rolled back. Copy the current state
+      // Another thread ran out of disk space, and writes in the copy were rolled back. Copy the current state
       // instead.
       if (errorCode(error) !== 'STORAGE_SNAPSHOT_REVOKED') throw error;
     } finally {

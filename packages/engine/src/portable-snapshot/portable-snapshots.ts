@@ -1,4 +1,4 @@
-/** Portable snapshots of an engine: writes one as a stream, and fills a new engine from one. */
+/** Portable snapshots of an engine: writes one as a stream, and installs one in a new engine. */
 import type { SnapshotStream } from '@htkv/replication';
 import {
   ArgumentTypeError,
@@ -49,7 +49,7 @@ export class PortableSnapshots {
 
   /**
    * A snapshot of the current state, once all of it is durable; `whenDurable` resolves when a sequence is.
-   * O(1). Rejects with `STORAGE_BUSY`, and as `whenDurable` does.
+   * O(1). Rejects with `STORAGE_BUSY`, and with the errors of `whenDurable`.
    */
   async take(
     whenDurable: (sequence: number) => Promise<void>,
@@ -68,9 +68,9 @@ export class PortableSnapshots {
   }
 
   /**
-   * Fills a store to which nothing was ever written. Rejects with a `TypeError` if `chunks` is not an iterable,
-   * with `STORAGE_NOT_EMPTY`, `STATE_MALFORMED_SNAPSHOT`, `STATE_SNAPSHOT_UNSUPPORTED`, and with what writing
-   * and `chunks` throw. A failure after the first write leaves the store incomplete.
+   * Installs a snapshot in a store that was never written to. Rejects with a `TypeError` if `chunks` is not
+   * an iterable, with `STORAGE_NOT_EMPTY`, `STATE_MALFORMED_SNAPSHOT`, `STATE_SNAPSHOT_UNSUPPORTED`, and with
+   * what writing and `chunks` throw. A failure after the first write leaves the store incomplete.
    */
   async install(chunks: SnapshotChunks): Promise<SnapshotSummary> {
     requireIterable(chunks);
@@ -100,11 +100,11 @@ export class PortableSnapshots {
   }
 }
 
-/** A portable snapshot, which can tell what it has of the records that packages keep beside users' keys. */
+/** A portable snapshot whose system keys can be read directly. */
 export interface PortableSnapshot extends SnapshotStream {
   /**
-   * The value that `system(name)` of the engine had for `key` at the moment of the snapshot. A replica that notes its place in a log with
-   * each entry finds here which entries the snapshot has.
+   * The value that `system(name)` of the engine had for `key` at the moment of the snapshot. A replica that
+   * stores its log position with each entry reads here which entries the snapshot contains.
    */
   record(name: string, key: BytesLike): Uint8Array | undefined;
 }
@@ -133,17 +133,17 @@ class EngineSnapshot implements PortableSnapshot {
   async *[Symbol.asyncIterator](): AsyncGenerator<Uint8Array, void, undefined> {
     const chunks =
       this.#options === undefined
-        ? serializeSnapshot(this.#held(), this.position)
-        : serializeReplaced(this.#held(), this.#options);
+        ? serializeSnapshot(this.#openView(), this.position)
+        : serializeReplaced(this.#openView(), this.#options);
     for await (const chunk of chunks) {
       yield chunk;
       await yieldTo(this.#soon);
-      this.#held();
+      this.#openView();
     }
   }
 
   record(name: string, key: BytesLike): Uint8Array | undefined {
-    return this.#held().systemEntry(systemKey(name, keyBytes(key)))?.value;
+    return this.#openView().systemEntry(systemKey(name, keyBytes(key)))?.value;
   }
 
   [Symbol.dispose](): void {
@@ -151,7 +151,7 @@ class EngineSnapshot implements PortableSnapshot {
     this.#view = undefined;
   }
 
-  #held(): SnapshotView {
+  #openView(): SnapshotView {
     this.#requireOpen();
     if (this.#view !== undefined) return this.#view;
     throw snapshotDisposed();

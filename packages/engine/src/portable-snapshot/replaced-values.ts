@@ -16,15 +16,15 @@ type HeldValue = Pick<Entry, 'value' | 'outside'>;
 
 export interface TakeSnapshotOptions {
   /**
-   * Returns what the snapshot has for a user's entry, expired ones included: the value, or with `outside` a reference to it.
-   * `entry` is as `getHeld` returns it. Up to 16 calls are under way at a time.
+   * Returns what the snapshot has for a user's entry, expired ones included: the value, or with `outside` its
+   * tier pointer. `entry` is as `getHeld` returns it. Up to 16 calls are under way at a time.
    */
   readonly valueOf: (key: Uint8Array, entry: Entry) => HeldValue | Promise<HeldValue>;
-  /** Whether `valueOf` may return references. False unless given. */
+  /** Whether `valueOf` may return tier pointers. False unless given. */
   readonly hasValuesOutside?: boolean | undefined;
   /**
-   * What the bytes state instead of the engine's own figures, which count writes that a full device has rolled back. Reading
-   * throws a `RangeError` at a record with a higher version.
+   * The position that the snapshot states instead of the engine's own, which counts writes that a full device
+   * has rolled back. Reading throws a `RangeError` at a record with a higher version.
    */
   readonly statedPosition?: Pick<SnapshotPosition, 'lastSequence' | 'latestVersion'> | undefined;
 }
@@ -35,11 +35,11 @@ const CALLS_AT_ONCE = 16;
 /** A record has at least this many bytes in a snapshot besides its key and value. */
 const RECORD_BYTES_MIN = 32;
 
-/** Throws a `TypeError`. */
+/** Throws a `TypeError` for an invalid option. */
 export function checkTakeSnapshotOptions(options: TakeSnapshotOptions): void {
   checkKnownOptions(options, ['valueOf', 'hasValuesOutside', 'statedPosition'], 'options');
   checkKnownOptions(options.statedPosition ?? {}, ['lastSequence', 'latestVersion'], 'statedPosition');
-  // Every object inherits a function of that name.
+  // Every object inherits a `valueOf`, so only an own property counts.
   checkFunction(Object.hasOwn(options, 'valueOf') ? options.valueOf : undefined, 'valueOf');
   if (typeof (options.hasValuesOutside ?? false) === 'boolean') return;
   throw new ArgumentTypeError('expected hasValuesOutside to be a boolean');

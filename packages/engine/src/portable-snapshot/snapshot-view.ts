@@ -10,7 +10,7 @@ import { storedRecords } from './stored-records.ts';
 export interface SnapshotView extends RecordSource {
   readonly position: SnapshotPosition;
   systemRecords(): Iterable<SnapshotRecord>;
-  /** The record of a system key; undefined if there is none, or a delete. */
+  /** The record of a system key; undefined if there is none, or it is a tombstone. */
   systemEntry(key: Uint8Array): StoredEntry | undefined;
   hasValuesOutside(): boolean;
   /** Releases the store's snapshot. Idempotent. */
@@ -23,15 +23,18 @@ export interface SnapshotView extends RecordSource {
  * of them was rolled back since. O(1). Throws `STORAGE_BUSY`.
  */
 export function viewNow(store: LogStore, now: number, requireOpen: () => void): SnapshotView {
-  const shot = store.snapshot(now);
+  const snapshot = store.snapshot(now);
   const position: SnapshotPosition = {
-    lastSequence: shot.sequence,
-    latestVersion: shot.highestVersion,
+    lastSequence: snapshot.sequence,
+    latestVersion: snapshot.highestVersion,
     takenAt: now,
   };
-  /** A rollback may have removed every key whose read would throw. */
-  const whole = <Keys>(keys: Keys): Keys => {
-    shot.requireWhole();
+  /**
+   * Checks for a rollback after a read, which may not notice one: the rollback may have removed every key
+   * whose read would throw.
+   */
+  const checked = <Keys>(keys: Keys): Keys => {
+    snapshot.requireWhole();
     return keys;
   };
   const recordsOf = (
@@ -40,8 +43,8 @@ export function viewNow(store: LogStore, now: number, requireOpen: () => void): 
   ): Iterable<SnapshotRecord> =>
     storedRecords(
       {
-        allKeys: () => whole(keys.allKeys()),
-        collectKeys: (range, reverse, limit) => whole(keys.collectKeys(range, reverse, limit)),
+        allKeys: () => checked(keys.allKeys()),
+        collectKeys: (range, reverse, limit) => checked(keys.collectKeys(range, reverse, limit)),
       },
       (key) => {
         requireOpen();
@@ -49,18 +52,18 @@ export function viewNow(store: LogStore, now: number, requireOpen: () => void): 
       },
     );
   const systemEntry = (key: Uint8Array): StoredEntry | undefined =>
-    whole(store.system.view.entry(key, shot.sequence));
+    checked(store.system.view.entry(key, snapshot.sequence));
   return {
     position,
     latestVersion: () => position.latestVersion,
-    records: () => recordsOf(store, (key) => shot.entry(key)),
-    // The snapshot keeps their records too.
+    records: () => recordsOf(store, (key) => snapshot.entry(key)),
+    // The store's snapshot also keeps the records of system keys.
     systemRecords: () => recordsOf(store.system, systemEntry),
     systemEntry: (key) => {
       const entry = systemEntry(key);
       return entry?.deleted === true ? undefined : entry;
     },
     hasValuesOutside: () => store.stats().hasValuesOutside,
-    release: () => shot.release(),
+    release: () => snapshot.release(),
   };
 }

@@ -33,7 +33,7 @@ function* keysInOrder(
 ): Generator<Uint8Array, void, undefined> {
   let last: Uint8Array | undefined;
   for (;;) {
-    const keys = keysBehind(store, last);
+    const keys = keysAfter(store, last);
     yield* keys;
     if (keys.length !== KEYS_PER_STEP) return;
     last = keys.at(-1)!;
@@ -41,7 +41,7 @@ function* keysInOrder(
 }
 
 /** The next group of keys, or all that are left. */
-function keysBehind(
+function keysAfter(
   store: Pick<LogStore, 'allKeys' | 'collectKeys'>,
   last: Uint8Array | undefined,
 ): readonly Uint8Array[] {

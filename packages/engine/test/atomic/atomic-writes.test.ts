@@ -1,6 +1,6 @@
 /**
- * Proves the calls that read and write at once, and those that do many things at once: their exact results, that
- * nothing comes in between, and their errors; on an engine and over a replicated log.
+ * Proves the read-modify-write calls and the calls on many keys: their exact results, that nothing comes in
+ * between, and their errors; on an engine and over a replicated log.
  */
 import { SubmittedWrites, type SingleNodeEngine } from '@htkv/engine';
 import { digestState } from '@htkv/state';
@@ -19,7 +19,7 @@ beforeEach(() => {
   engine = machine.open();
 });
 
-/** The calls that an engine has, and that there are over a submitter. */
+/** The calls that both an engine and the writes over a submitter have. */
 interface Writes {
   readonly name: string;
   readonly make: () => Pick<SingleNodeEngine, 'increment' | 'update' | 'consume' | 'clear'>;
@@ -37,7 +37,7 @@ const everywhere: readonly Writes[] = [
 ];
 
 describe.for(everywhere)('on $name', ({ make }) => {
-  test('a counter begins at nothing, and counts in digits', async () => {
+  test('a counter begins at zero, and is stored as decimal text', async () => {
     const writes = make();
     expect(await writes.increment('n')).toBe(1);
     expect(await writes.increment('n', 41)).toBe(42);
@@ -48,7 +48,7 @@ describe.for(everywhere)('on $name', ({ make }) => {
     expect(text(engine.get('n'))).toBe('0');
   });
 
-  test('counters that are counted at once lose nothing', async () => {
+  test('concurrent increments lose nothing', async () => {
     const writes = make();
     const sums = await Promise.all(Array.from({ length: 50 }, () => writes.increment('n')));
     expect(sums.toSorted((left, right) => left - right)).toEqual(
@@ -67,7 +67,7 @@ describe.for(everywhere)('on $name', ({ make }) => {
     expect(text(engine.get('k'))).toBe('plain');
   });
 
-  test('of those who consume a key at once, one gets it', async () => {
+  test('of concurrent callers that consume a key, one gets it', async () => {
     const writes = make();
     await writes.increment('k');
     const got = await Promise.all([writes.consume('k'), writes.consume('k'), writes.consume('k')]);
@@ -102,7 +102,7 @@ describe.for(everywhere)('on $name', ({ make }) => {
   });
 });
 
-test('over a replicated log every replica comes to the same', async () => {
+test('over a replicated log every replica reaches the same state', async () => {
   const other = new SimulatedMachine({ now: 1_000 }).open();
   const log = new ReplicatedLog([engine, other]);
   const writes = [
@@ -124,7 +124,7 @@ test('over a replicated log every replica comes to the same', async () => {
   expect(left).toBe(right);
 });
 
-test('what is no counter stays as it is', () => {
+test('a value that is not a counter stays as it is', () => {
   for (const value of [
     '',
     ' 1',
@@ -152,7 +152,7 @@ test('what is no counter stays as it is', () => {
   expect(resultOfSync(() => engine.incrementSync('k', -1))).toBe('ENGINE_COUNTER_RANGE');
 });
 
-test('expiry times stay where nothing else is said, and an expired key is absent', () => {
+test('expiry times stay unless a new one is given, and an expired key is absent', () => {
   engine.putSync('n', '1', { ttl: 100 });
   engine.incrementSync('n');
   engine.updateSync('n', '7');
@@ -187,7 +187,7 @@ test('what a change throws is thrown, and nothing was written', () => {
   };
   expect(errorOf(() => engine.updateSync('k', failing)).message).toBe('of the caller');
   expect(engine.latestSequence()).toBe(1);
-  // The turn has ended: others may write.
+  // The writer lock is released: others may write.
   expect(engine.putSync('k', 'w')).toBe('applied');
 });
 

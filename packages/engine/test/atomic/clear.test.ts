@@ -1,6 +1,6 @@
 /**
- * Proves that a range is cleared as one atomic unit, in memory and on disk, as far as one goes, and that what is larger goes
- * in batches, each of which is one.
+ * Proves that a range is cleared as one atomic unit, in memory and on disk, if it fits one batch, and that a
+ * larger range is cleared in several batches, each of them atomic.
  */
 import type { SingleNodeEngine } from '@htkv/engine';
 import { describe, expect, test } from 'vitest';
@@ -40,11 +40,11 @@ function leftAfterEachWrite(config = {}): Set<number> {
   throw new Error('expected clearing to need less than 100 calls to the disk');
 }
 
-test('all of a range goes at once, and one command is one place on disk', async () => {
+test('a whole range is deleted at once, as one atomic unit on disk', async () => {
   expect([...leftAfterEachWrite()].sort((one, other) => one - other)).toEqual([1, KEYS + 1]);
 });
 
-test('what is larger than a batch can be goes in batches, each of them whole', () => {
+test('a range that is too large for one batch is deleted in several atomic batches', () => {
   const left = [...leftAfterEachWrite(LITTLE_MEMORY)].sort((one, other) => other - one);
   expect([left[0], left.at(-1)]).toEqual([KEYS + 1, 1]);
   const unit = left[0]! - left[1]!;
@@ -56,7 +56,7 @@ describe.for([
   ['as one unit', {}],
   ['in batches', LITTLE_MEMORY],
 ] as const)('%s', ([, config]) => {
-  test('the result is the number of keys, and nothing else goes', async () => {
+  test('the result is the number of keys, and nothing else is deleted', async () => {
     const engine = filled(new SimulatedMachine(), config);
     const before = engine.latestSequence();
     expect(await engine.clear({ prefix: 'k', limit: 7 }, { durability: 'memory' })).toBe(7);
@@ -76,7 +76,7 @@ test('a snapshot sees all of a range or nothing of it', async () => {
   expect(engine.count({ prefix: 'k' })).toBe(1);
 });
 
-test('a signal that was given, and a store that takes no writes, leave the range as it is', async () => {
+test('an aborted signal, and a store that takes no writes, leave the range as it is', async () => {
   const machine = new SimulatedMachine();
   const engine = filled(machine);
   await expect(engine.clear({ signal: AbortSignal.abort() })).rejects.toThrow('aborted');

@@ -1,4 +1,4 @@
-/** Lets the background of a simulated engine do all that is due. */
+/** Runs all background work of a simulated engine that is due. */
 import type { SimulatedMachine } from '../simulated-machine.ts';
 
 /** Two intervals of compaction and of the sweep, and time for their steps. */

@@ -1,6 +1,6 @@
 /**
- * Proves when compaction runs and what it means to those who use the engine: when asked for, by interval, after batches,
- * beside writes, over failures, and to the end of the engine.
+ * Proves when compaction runs and how it affects the engine's users: when asked for, by interval, after
+ * batches, beside writes, over failures, and while the engine closes.
  */
 import { describe, expect, test } from 'vitest';
 
@@ -48,7 +48,7 @@ test('a pass that is asked for leaves what is needed, and says what it did', asy
   expect([again.size, textOf(again, 'counter')]).toEqual([5, '11']);
 });
 
-test('two passes that are asked for at once are made one behind the other', async () => {
+test('two passes that are requested at once run one after the other', async () => {
   const engine = new SimulatedMachine().open({ ...SMALL, compactionIntervalMs: 0 });
   await fill(engine, 12);
   const [first, second] = await Promise.all([engine.runCompactionNow(), engine.runCompactionNow()]);
@@ -56,7 +56,7 @@ test('two passes that are asked for at once are made one behind the other', asyn
   expect(second.recordsRelocated).toBe(0);
 });
 
-test('a pass that is asked for while one rests that keeps no process alive comes to its end without timers', async () => {
+test('a pass that is requested while a background pass rests ends without timers', async () => {
   const machine = new SimulatedMachine({ isManual: true });
   const engine = machine.open(SMALL);
   for (let write = 0; write < 100; write += 1) engine.putSync(`key ${write % 4}`, VALUE);
@@ -70,7 +70,7 @@ test('a pass that is asked for while one rests that keeps no process alive comes
   await pass;
 });
 
-test('writes go on between the steps of a pass, and the newest ones stay', async () => {
+test('writes continue between the steps of a pass, and the newest ones stay', async () => {
   const engine = new SimulatedMachine().open({ maxSegmentSize: 2 ** 21, memoryBudget: 2 ** 22 });
   for (let index = 0; index < 3000; index += 1) engine.putSync(`key ${index}`, VALUE);
   for (let index = 0; index < 3000; index += 2) engine.putSync(`key ${index}`, 'short');
@@ -88,7 +88,7 @@ test('writes go on between the steps of a pass, and the newest ones stay', async
   expect(textOf(engine, 'key 2999').length).toBeGreaterThan(0);
 });
 
-test('room is made between writes, so that none has to make it itself', async () => {
+test('space is freed between writes, so that no write has to compact', async () => {
   const machine = new SimulatedMachine();
   const engine = machine.open({ maxSegmentSize: 2 ** 20, memoryBudget: 2 ** 22, historyMs: 0 });
   const removed = (): number => engine.stats().compaction.segmentsRemoved;
@@ -103,7 +103,7 @@ test('room is made between writes, so that none has to make it itself', async ()
   expect(removed()).toBeGreaterThan(5);
 });
 
-test('a checkpoint and the ballast, which are not awaited, come behind a pass that is', async () => {
+test('a checkpoint and the ballast, which are not awaited, follow an awaited pass', async () => {
   const calls = new Set<string>();
   const onCall = (_: unknown, path: string): void => {
     const name = /checkpoint|BALLAST/.exec(path);
@@ -141,7 +141,7 @@ describe('on its own', () => {
   test('compaction runs when the interval is over', async () => {
     const machine = new SimulatedMachine();
     const engine = machine.open({ ...SMALL, compactionIntervalMs: 5000 });
-    // A full segment, and far from where writes need room.
+    // A full segment, and far from where writes need space.
     for (let write = 0; write < 5; write += 1) await engine.put('key', VALUE);
     await settle(machine);
     expect(engine.stats().compaction.segmentsRemoved).toBe(0);
@@ -183,7 +183,7 @@ test('deletions and what has expired go once the grace has passed, and an older 
   expect(await engine.submit({ type: 'set', key: 'gone', value: 'late', version: 15 })).toBe('applied');
 });
 
-test('a pass that finds no room fails as not committed, and the store goes on', async () => {
+test('a pass that finds no space fails as not committed, and the store stays usable', async () => {
   const machine = new SimulatedMachine();
   const engine = machine.open({ ...SMALL, compactionIntervalMs: 0 });
   await fill(engine, 12);
@@ -195,7 +195,7 @@ test('a pass that finds no room fails as not committed, and the store goes on', 
   expect([engine.size, textOf(engine, 'counter')]).toEqual([5, '11']);
 });
 
-test('a pass that a close overtakes is told, and the next open goes on from there', async () => {
+test('a pass that a close interrupts rejects, and the next open continues from there', async () => {
   const machine = new SimulatedMachine();
   const engine = machine.open({ ...SMALL, compactionIntervalMs: 0 });
   await fill(engine, 12);

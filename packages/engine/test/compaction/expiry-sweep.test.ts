@@ -1,7 +1,7 @@
 /**
- * Proves that entries which have expired make room without being touched, in slices, and that it does not show in versions,
- * outcomes, places in the commit order or digests whether they were swept: not while snapshots are open, not after a
- * crash, not when the clock is set back.
+ * Proves that expired entries free their space without being touched, in slices, and that versions, outcomes,
+ * sequences and digests do not show whether they were swept: not while snapshots are open, not after a crash,
+ * not when the clock is set back.
  */
 import type { SingleNodeEngine, StoreConfig } from '@htkv/engine';
 import { digestState, type StateView } from '@htkv/state';
@@ -99,7 +99,7 @@ test('an entry that is written between two slices is not swept', () => {
   expect(texts(engine.keys({ prefix: 'b' }))).toEqual(['brief 0098', 'brief 0099']);
 });
 
-test('segments that go between two slices are not looked for, nor what has come in their places', async () => {
+test('segments that are removed between two slices are not read, nor are those that reuse their slots', async () => {
   const machine = new SimulatedMachine();
   const engine = machine.open(CONFIG);
   fill(engine, 400);
@@ -124,7 +124,7 @@ test('keys that have left the index are swept, too', () => {
   expect(engine.size).toBe(80_000);
 });
 
-test('versions go on behind what was swept, and a later outcome is the same', async () => {
+test('versions continue after what was swept, and a later outcome is the same', async () => {
   const outcomes = [true, false].map((isSwept) => {
     const machine = new SimulatedMachine();
     const expirySweepIntervalMs = isSwept ? MINUTE : 0;
@@ -219,7 +219,7 @@ test('a clock that goes back before the sweep keeps everything that is visible',
   expect(engine.size).toBe(200);
 });
 
-test('a sweep that finds no room is over, and the next one goes on', () => {
+test('a sweep that finds no space ends, and the next one continues', () => {
   const machine = new SimulatedMachine();
   const engine = machine.open({ ...CONFIG, workerThreads: 0 });
   fill(engine);

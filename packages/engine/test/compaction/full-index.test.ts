@@ -31,7 +31,7 @@ test('what needs no cell is taken', async () => {
 });
 
 test.for<StoreConfig>([{}, { maxSegmentSize: 2 ** 14, compactionIntervalMs: 0 }])(
-  'one delete makes room for one key: %j',
+  'one delete frees a cell for one key: %j',
   async (config) => {
     const { machine, engine } = fill(config);
     engine.deleteSync('key 7');

@@ -10,7 +10,7 @@ const CONFIG: StoreConfig = { maxSegmentSize: SEGMENT_BYTES, memoryBudget: 2 ** 
 /** Records of 4 KiB. */
 const VALUE = new Uint8Array(4096 - 64);
 
-/** Writes nothing but garbage, about so many segments of it. */
+/** Writes about `segments` segments of garbage. */
 function churn(engine: SingleNodeEngine, segments: number): void {
   for (let write = 0; write < 15 * segments; write += 1) engine.putSync('key', VALUE, { durability: 'disk' });
 }
@@ -36,7 +36,7 @@ test.for(['stays open', 'is closed', 'is killed'])(
   },
 );
 
-test('those in the newest historyBytes stay, and the log is within its bound', () => {
+test('changes in the newest historyBytes stay, and the log is within its bound', () => {
   const historyBytes = 5 * SEGMENT_BYTES;
   const engine = new SimulatedMachine({ isManual: true }).open({ ...CONFIG, historyBytes });
   churn(engine, 5);
@@ -60,7 +60,7 @@ test('no single write pays for all the history that has grown old', () => {
   expect(engine.stats().segments.length).toBeLessThanOrEqual(8);
 });
 
-test('a pass that is asked for ignores it', async () => {
+test('a requested pass ignores the history', async () => {
   const machine = new SimulatedMachine({ isManual: true });
   const engine = machine.open(CONFIG);
   churn(engine, 5);
@@ -68,7 +68,7 @@ test('a pass that is asked for ignores it', async () => {
   expect(engine.stats().logBytes).toBeLessThan(SEGMENT_BYTES);
 });
 
-test('it yields before the device is full, so no write is refused', () => {
+test('history is dropped before the device is full, so no write is refused', () => {
   const machine = new SimulatedMachine({ isManual: true });
   const engine = machine.open(CONFIG);
   machine.disk.capacity = 10 * SEGMENT_BYTES;

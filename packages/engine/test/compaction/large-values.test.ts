@@ -1,7 +1,8 @@
 /**
- * Proves that values in files of their own are garbage like any other once they were overwritten or deleted: their files
- * go by themselves, the store stays within its bound, and nothing that a reader, a snapshot, a watch or a recovery needs
- * goes with them. Values of such a length lie in files of their own here.
+ * Proves that values in files of their own are garbage like any other once they were overwritten or deleted:
+ * their files are removed automatically, the store stays within its bound, and nothing that a reader, a
+ * snapshot, a watch or a recovery needs is removed with them. The values of these tests are long enough to
+ * have files of their own.
  */
 import { expect, test } from 'vitest';
 
@@ -59,7 +60,7 @@ test.for([0, 60_000])(
   },
 );
 
-test('deleted ones go, and so do those that a process has left behind, closed or killed', async () => {
+test('the files of deleted values are removed, also those of a process that closed or was killed', async () => {
   for (const ends of ['close', 'kill'] as const) {
     const first = new SimulatedMachine({ isManual: true });
     const engine = first.open({ ...CONFIG, maxSegmentSize: 2 ** 22 });
@@ -72,7 +73,7 @@ test('deleted ones go, and so do those that a process has left behind, closed or
     const second = ends === 'close' ? first : first.afterKill();
     const again = second.open(CONFIG);
     await wait(second);
-    // As much as fits a segment stays for those who follow the log.
+    // Up to a segment's worth stays for readers of the commit log.
     expect(files(second)).toBe(1 + Math.floor(SEGMENT_BYTES / VALUE_BYTES));
     expect(again.get('0')).toEqual(valueOf(0));
     await again.close();
@@ -93,7 +94,7 @@ test('what a snapshot shows stays until it is disposed', async () => {
   await engine.close();
 });
 
-test('who follows the log closely is never overtaken, and who is far behind is told', async () => {
+test('a watcher that keeps up is never overtaken, and one that lags far gets an error', async () => {
   const machine = new SimulatedMachine();
   const engine = machine.open(CONFIG);
   const late = engine.watch({ since: 0 })[Symbol.asyncIterator]();
@@ -156,7 +157,7 @@ async function liveUntil(at: number): Promise<boolean> {
   return true;
 }
 
-test('a crash at any call loses none that is needed, and the next process removes the others', async () => {
+test('a crash at any call loses no value that is needed, and the next process removes the others', async () => {
   let at = 1;
   while (await liveUntil(at)) at += 7;
   expect(at).toBeGreaterThan(100);

@@ -16,7 +16,7 @@ const MINUTE = 60_000;
 const GRACE_MS = MINUTE;
 const ROUNDS = 24;
 const TRAILER_BYTES = 64;
-/** Key and value. */
+/** The bytes of a lasting entry: key and value. */
 const LASTING_BYTES = 8 + 100;
 
 class Service {
@@ -70,7 +70,7 @@ class Service {
     const count = this.#keyBytes > 100 ? 10 : 60;
     const options = { durability: this.#isBatched ? 'memory' : 'disk' } as const;
     this.keep(2);
-    // Its value stays behind in a segment that is not worth compacting.
+    // Its value stays in a segment that is not worth compacting.
     const [old] = this.lasting.splice(random.below(this.lasting.length), 1);
     this.engine.deleteSync(old!, options);
     this.#deleted.push(old!);

@@ -13,7 +13,7 @@ const CONFIG: StoreConfig = {
 };
 const KEYS = Array.from({ length: 500 }, (_, key) => `job ${key}`);
 
-/** A snapshot that shows keys which have ended since. */
+/** A snapshot that shows keys which were deleted or have expired since. */
 function snapshotBefore(end: 'deleted' | 'expired', engine: SingleNodeEngine): KvSnapshot {
   for (const key of KEYS) engine.putSync(key, 'payload', end === 'expired' ? { ttl: 1000 } : {});
   const snapshot = engine.snapshot();
@@ -42,7 +42,7 @@ test.for(['deleted', 'expired'] as const)(
   },
 );
 
-test('beside one that lasts, the background copies nothing for garbage that it has to keep', async () => {
+test('beside a long-lived snapshot, the background copies nothing for garbage that it has to keep', async () => {
   const machine = new SimulatedMachine({ isManual: true });
   const engine = machine.open(CONFIG);
   for (const key of KEYS) engine.putSync(key, 'first');
@@ -97,7 +97,7 @@ test('entries are swept although some snapshot is always open', async () => {
   expect([engine.stats().sweep.keysSwept, snapshot.count()]).toEqual([KEYS.length, 0]);
 });
 
-test('replaced values go when it ends, although nothing more is written', async () => {
+test('replaced values are removed when the snapshot ends, although nothing more is written', async () => {
   const machine = new SimulatedMachine({ isManual: true });
   const engine = machine.open({ ...CONFIG, maxSegmentSize: 2 ** 16 });
   const snapshot = engine.snapshot();

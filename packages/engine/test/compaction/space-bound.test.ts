@@ -1,7 +1,8 @@
 /**
- * Proves how much room a store takes: at no moment more than twice what is live and three segments, whatever is written in
- * whatever order, though the event loop never runs; and at most 1.15 times what is live after a full pass. Counted are all
- * files. No write takes more than a twelfth of a segment: what one takes comes on top.
+ * Proves how much space a store takes: at no moment more than twice what is live and three segments, whatever
+ * is written in whatever order, though the event loop never runs; and at most 1.15 times what is live after a
+ * full pass. Counted are all files. No write takes more than a twelfth of a segment: what one takes comes on
+ * top.
  */
 import { expect, test } from 'vitest';
 
@@ -13,7 +14,7 @@ import { SimulatedMachine } from '../simulated-machine.ts';
 const SEGMENT_BYTES = 64 * 1024;
 const KEYS = 600;
 const ROUNDS = 10;
-/** Of a record: its header, and what it is rounded up to. */
+/** The overhead of a record: its header and padding. */
 const HEADER_BYTES = 48;
 const UNIT_BYTES = 16;
 
@@ -36,13 +37,13 @@ class MeasuredStore {
   put(keys: readonly number[], bytes: number): void {
     const value = new Uint8Array(bytes);
     this.engine.submitBatchSync(keys.map((key) => ({ type: 'set', key: nameOf(key), value })));
-    for (const key of keys) this.#note(key, bytes);
+    for (const key of keys) this.#record(key, bytes);
     this.#measure();
   }
 
   delete(key: number): void {
     this.engine.deleteSync(nameOf(key));
-    this.#note(key, 0);
+    this.#record(key, 0);
     this.#measure();
   }
 
@@ -54,8 +55,8 @@ class MeasuredStore {
     return this.machine.disk.usedBytes;
   }
 
-  /** What a key has of the log; a deletion is live until it may be forgotten. */
-  #note(key: number, valueBytes: number): void {
+  /** Records the bytes that a key takes in the log; a tombstone is live until it may be forgotten. */
+  #record(key: number, valueBytes: number): void {
     const bytes = HEADER_BYTES + nameOf(key).length + valueBytes;
     const rounded = Math.ceil(bytes / UNIT_BYTES) * UNIT_BYTES;
     this.#liveBytes += rounded - (this.#live.get(key) ?? 0);

@@ -1,6 +1,6 @@
 /**
- * Proves that the default budgets together leave the program room in a small container and under `ulimit -v`, by what the
- * system says of its limits.
+ * Proves that the default budgets together leave the program enough memory in a small container and under
+ * `ulimit -v`, by what the system says of its limits.
  */
 import { DEFAULT_CONFIG } from '@htkv/engine';
 import { expect, test, vi } from 'vitest';
@@ -9,7 +9,7 @@ import { budgetsFor } from '../../src/config/memory-budget.ts';
 
 const MEBIBYTE = 1024 * 1024;
 
-/** The budgets for pages and for the order; all in mebibytes. */
+/** The budgets for pages and for the ordered index; all in mebibytes. */
 function budgets(memory: number, addressSpace = Infinity): [pages: number, order: number] {
   const { memoryBudget, orderMemoryBudget } = budgetsFor(memory * MEBIBYTE, addressSpace * MEBIBYTE);
   return [memoryBudget / MEBIBYTE, orderMemoryBudget / MEBIBYTE];
@@ -26,7 +26,7 @@ test('both grow with the memory, to 256 MiB where there is plenty', () => {
   ]);
 });
 
-test('from 512 MiB on, the pages and a full order leave half of the memory, and the pages hold the largest batch', () => {
+test('from 512 MiB on, both budgets leave half of the memory, and the pages hold the largest batch', () => {
   for (let memory = 512; memory <= 4096; memory += 8) {
     const [pages, order] = budgets(memory);
     expect(pages + 2 * order, `${memory} MiB`).toBeLessThanOrEqual(memory / 2);

@@ -80,7 +80,7 @@ async function work(machine: SimulatedMachine): Promise<void> {
   for (let turn = 0; turn < 200 && machine.tasks > 0; turn += 1) await machine.turn();
 }
 
-test.for(devices)('$name: what is deleted makes room', async (device) => {
+test.for(devices)('$name: deletes free space', async (device) => {
   const { megabytes, blockBytes, valueBytes, batch, isRandom, config } = device;
   const disk = new MemoryFileSystem(blockBytes);
   disk.capacity = megabytes * MIB;
@@ -88,7 +88,7 @@ test.for(devices)('$name: what is deleted makes room', async (device) => {
   const options = { memoryBudget: 2 ** 20, ...config };
   const engine = machine.open(options);
   const keys = fill(engine, valueBytes);
-  // What is kept for bad times is little.
+  // The reserve is small.
   expect(keys.length * valueBytes).toBeGreaterThan(0.5 * megabytes * MIB);
   await work(machine);
   const random = new SeededRandom(device.name);

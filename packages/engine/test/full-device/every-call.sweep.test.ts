@@ -8,7 +8,7 @@ import { expect, test } from 'vitest';
 
 import { FullDeviceRun } from './full-device-run.ts';
 
-/** Calls of creating a store, which has no room put aside yet. */
+/** Calls of creating a store, which has no reserve yet. */
 const CREATING = 6;
 
 test('a device may become full at a call to it', async () => {

@@ -1,8 +1,8 @@
 /**
- * One life of a store on a device that becomes full at one call to it: while a store is created, written to, compacted, checkpointed,
- * closed, opened, and recovered. Whatever is answered is true at once and after every end of the process, reads go on,
- * nothing is half applied; and when there is room again, writes are taken by themselves. The device is simulated: it
- * holds so many bytes, and a write takes what fits.
+ * One life of a store on a device that becomes full at one call to it: while a store is created, written to,
+ * compacted, checkpointed, closed, opened, and recovered. Every result is true at once and after every end of
+ * the process, reads continue, nothing is half applied; and when there is space again, writes are taken by
+ * themselves. The device is simulated: it holds so many bytes, and a write takes what fits.
  */
 
 import { deepStrictEqual, strictEqual } from 'node:assert/strict';
@@ -20,24 +20,24 @@ const CONFIG: StoreConfig = {
   tombstoneGraceMs: 0,
 };
 const KEYS = Array.from({ length: 8 }, (_, index) => `key ${index}`);
-/** Nobody waits longer for room that is there: a minute, and some. */
+/** The longest wait for free space to be noticed: a little over a minute. */
 const PATIENCE_MS = 70_000;
 
-/** One run, in which the device is full from one of its calls on, until room is made. */
+/** One run, in which the device is full from one of its calls on, until space is freed. */
 export class FullDeviceRun {
   readonly #fullAt: number;
   readonly #random = new SeededRandom('full at every call');
-  /** What was answered with `applied`, by key. */
+  /** The writes whose outcome was `applied`, by key. */
   readonly #model = new Map<string, string>();
   #disk = new MemoryFileSystem();
   #machine: SimulatedMachine;
   #writes = 0;
   calls = 0;
-  /** Whether room was made. */
-  #hasRoom = false;
+  /** Whether space was freed. */
+  #hasSpace = false;
   /** How often a write was refused. */
   refused = 0;
-  /** Openings that failed for want of room. */
+  /** Openings that failed for lack of space. */
   refusedOpenings = 0;
 
   constructor(fullAt: number) {
@@ -60,12 +60,12 @@ export class FullDeviceRun {
 
     const third = await this.#open();
     for (let step = 0; step < 3; step += 1) this.#write(third);
-    await this.#room(third);
+    await this.#freeSpace(third);
     await this.#end(third);
     this.#check(await this.#open());
   }
 
-  /** Opens the store; where there is no room even for that, once there is. */
+  /** Opens the store; if there is no space even for that, after freeing some. */
   async #open(): Promise<SingleNodeEngine> {
     const machine = this.#machine;
     const opened = resultOfSync(() => machine.open(CONFIG));
@@ -103,15 +103,15 @@ export class FullDeviceRun {
     this.#check(engine);
   }
 
-  /** Lets something that takes its time come to its end. */
+  /** Runs the machine until a slow call has settled. */
   async #wait(answer: Promise<unknown>): Promise<void> {
     await this.#machine.settle();
     const answered = await answer;
     if (typeof answered === 'string') strictEqual(answered, 'STORAGE_NO_SPACE');
   }
 
-  /** There is room again: by itself, the engine takes writes. */
-  async #room(engine: SingleNodeEngine): Promise<void> {
+  /** Frees space; the engine must then take writes again by itself. */
+  async #freeSpace(engine: SingleNodeEngine): Promise<void> {
     this.#makeRoom();
     for (
       let waited = 0;
@@ -148,7 +148,7 @@ export class FullDeviceRun {
   }
 
   #makeRoom(): void {
-    this.#hasRoom = true;
+    this.#hasSpace = true;
     this.#disk.capacity = Infinity;
   }
 
@@ -158,8 +158,8 @@ export class FullDeviceRun {
       isManual: true,
       onCall: (kind) => {
         if (!['create', 'write', 'sync', 'remove', 'truncate', 'syncDirectory'].includes(kind)) return;
-        if (!this.#hasRoom) this.calls += 1;
-        if (this.calls !== this.#fullAt || this.#hasRoom) return;
+        if (!this.#hasSpace) this.calls += 1;
+        if (this.calls !== this.#fullAt || this.#hasSpace) return;
         disk.capacity = disk.usedBytes;
       },
     });

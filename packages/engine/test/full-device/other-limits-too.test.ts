@@ -11,7 +11,7 @@ function put(engine: SingleNodeEngine, key: string, bytes: number): string {
   return resultOfSync(() => engine.putSync(key, new Uint8Array(bytes), { durability: 'disk' }));
 }
 
-test('tombstones after lasting data are dropped when their grace has passed, with no write to tell the time', async () => {
+test('tombstones after lasting data are dropped when their grace has passed, with no write to advance the time', async () => {
   const machine = new SimulatedMachine({ isManual: true });
   const engine = machine.open({ ...CONFIG, compactionIntervalMs: 0 });
   for (let key = 0; key < 100; key += 1) put(engine, `lasting ${key}`, 400);
@@ -33,7 +33,7 @@ test('tombstones after lasting data are dropped when their grace has passed, wit
 test.for([
   { limit: 'the segments', valueBytes: 1500, storeLimits: undefined },
   { limit: 'the index', valueBytes: 400, storeLimits: { indexBytesMax: 2 ** 15 } },
-])('with $limit full too, deletes lead out', async ({ valueBytes, storeLimits }) => {
+])('with $limit full too, deletes free space', async ({ valueBytes, storeLimits }) => {
   const machine = new SimulatedMachine({ isManual: true, storeLimits });
   const engine = machine.open(CONFIG);
   let keys = 0;

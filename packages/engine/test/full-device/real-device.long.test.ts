@@ -1,4 +1,7 @@
-/** As `real-device.test.ts`, on more and larger devices, with blocks of every size. */
+/**
+ * Proves on more and larger real devices than `real-device.test.ts`, with blocks of every size, that a full
+ * device can be emptied and written to again.
+ */
 import { forCases } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 

@@ -12,7 +12,7 @@ import { errorCode, SingleNodeEngine, type StoreConfig } from '@htkv/engine';
 export interface RealDevice {
   readonly kind: 'tmpfs' | 'ext4';
   readonly megabytes: number;
-  /** Of ext4. */
+  /** The block size, for ext4. */
   readonly blockBytes?: number;
 }
 
@@ -80,7 +80,10 @@ export interface Emptying {
 /** Deleting so much has to be enough. */
 const DELETED_SHARE_MAX = 0.45;
 
-/** Puts with many in flight until there is no room, deletes `batch` entries at a time until writes are taken, closes and opens. */
+/**
+ * Puts with many in flight until there is no space, deletes `batch` entries at a time until writes are taken,
+ * closes and opens.
+ */
 export async function fillAndEmpty(
   dataDir: string,
   valueBytes: number,
@@ -104,7 +107,7 @@ export async function fillAndEmpty(
     const answer = await engine.submitBatch(some.map((key) => ({ type: 'delete', key }))).catch(errorCode);
     if (!Array.isArray(answer)) refused.push(String(answer));
     deleted += some.length;
-    // Others have their turns, as in a service.
+    // Yields to the event loop, as a service does.
     if (deleted % 1000 < batch) await jitter(1);
   }
   // How many deletes pass before the background has freed their space depends on the machine's load.

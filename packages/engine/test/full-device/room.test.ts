@@ -1,6 +1,7 @@
 /**
- * Proves what an engine does about room: it keeps some, gives it up for compaction and deletions when the device is full,
- * refuses everything else at once, and takes writes again by itself. The device is simulated and holds so many bytes.
+ * Proves how an engine manages disk space: it keeps a reserve, gives it up for compaction and deletions when
+ * the device is full, refuses everything else at once, and takes writes again by itself. The device is
+ * simulated and holds so many bytes.
  */
 
 import { beforeEach, describe, expect, test } from 'vitest';
@@ -28,7 +29,7 @@ function remove(engine: SingleNodeEngine, key: string): string {
   return resultOfSync(() => engine.deleteSync(key, { durability: 'disk' }));
 }
 
-/** Others take all the room that is left but so much. */
+/** Lets other programs take all free space except `bytes`. */
 function leave(bytes: number): void {
   machine.disk.capacity = machine.disk.usedBytes + bytes;
 }
@@ -131,7 +132,7 @@ describe('the ballast', () => {
     expect(machine.disk.bytesOf(BALLAST)).toHaveLength(BALLAST_BYTES);
   });
 
-  test('is not made where none is wanted, removed where one is left, and writes look for room themselves', async () => {
+  test('is not made where none is wanted, removed where one is left, and writes probe for space themselves', async () => {
     await machine.open(SMALL).close();
     const engine = machine.open({ ...SMALL, ballastBytes: 0 });
     expect(names()).not.toContain('BALLAST');
@@ -142,7 +143,7 @@ describe('the ballast', () => {
     expect(put(engine, 'a')).toBe('applied');
   });
 
-  test('is not touched by who only reads', async () => {
+  test('is not touched by a read-only engine', async () => {
     const writer = machine.open(SMALL);
     put(writer, 'a');
     await writer.close();
@@ -159,7 +160,7 @@ describe('the ballast', () => {
   });
 });
 
-test('a full device is told with its time, and writes are refused without being tried', () => {
+test('a full device is reported with its time, and writes are refused without being tried', () => {
   const engine = machine.open(SMALL);
   put(engine, 'a');
   leave(2000);
@@ -170,7 +171,7 @@ test('a full device is told with its time, and writes are refused without being 
   for (let attempt = 0; attempt < 20; attempt += 1) {
     const before = machine.faults.calls;
     expect(put(engine, 'more')).toBe('STORAGE_NO_SPACE');
-    // Room is looked for behind the ballast, and that is all.
+    // The engine only probes for space, past the end of the ballast.
     expect(machine.faults.calls - before).toBeLessThan(8);
     expect(machine.faults.log.slice(before).every(({ path }) => path === BALLAST)).toBe(true);
   }
@@ -178,7 +179,7 @@ test('a full device is told with its time, and writes are refused without being 
   expect(engine.get('a')).toHaveLength(900);
 });
 
-test('compaction frees what it can with the room of the ballast, and writes are taken again by themselves', async () => {
+test("compaction frees what it can with the ballast's space, and writes are taken again by themselves", async () => {
   const engine = machine.open({ ...SMALL, compactionIntervalMs: 0 });
   const keys = Array.from({ length: 60 }, (_, index) => `key ${index}`);
   for (const key of keys) expect(put(engine, key)).toBe('applied');
@@ -207,7 +208,7 @@ test('compaction frees what it can with the room of the ballast, and writes are 
   expect((await verified).findings).toEqual([]);
 });
 
-test('where everything is live, deletions are taken, and make room for the next writes', async () => {
+test('where everything is live, deletions are taken, and free space for the next writes', async () => {
   const engine = machine.open({ ...SMALL, compactionIntervalMs: 0 });
   for (let index = 0; index < 60; index += 1) put(engine, `key ${index}`);
   leave(0);
@@ -231,7 +232,7 @@ test('where everything is live, deletions are taken, and make room for the next 
   await engine.close();
 });
 
-test('room that others make is noticed without a write', async () => {
+test('space that others free is noticed without a write', async () => {
   const engine = machine.open(SMALL);
   put(engine, 'a');
   leave(0);
@@ -246,7 +247,7 @@ test('room that others make is noticed without a write', async () => {
   expect(engine.stats().readOnlyReason).toBeUndefined();
 });
 
-test('room for the ballast alone is not enough to take writes again', async () => {
+test('space for the ballast alone is not enough to take writes again', async () => {
   const engine = machine.open(SMALL);
   put(engine, 'a');
   leave(0);
@@ -258,7 +259,7 @@ test('room for the ballast alone is not enough to take writes again', async () =
 });
 
 test.for([200_000, 240_000, 280_000, 1_000_000])(
-  'writes that are taken again stay so while compaction goes on, with %i bytes free',
+  'writes that are taken again stay so while compaction continues, with %i bytes free',
   async (freeBytes) => {
     const engine = machine.open({ maxSegmentSize: 2 ** 18, memoryBudget: 2 ** 20, compactionIntervalMs: 0 });
     for (let index = 0; index < 600; index += 1) engine.putSync(`key ${index}`, new Uint8Array(900));
@@ -281,7 +282,7 @@ test.for([200_000, 240_000, 280_000, 1_000_000])(
   },
 );
 
-test('a full device keeps neither from closing nor, after a crash, from opening', async () => {
+test('a full device prevents neither closing nor, after a crash, opening', async () => {
   const engine = machine.open(SMALL);
   put(engine, 'a');
   put(engine, 'b');
@@ -297,7 +298,7 @@ test('a full device keeps neither from closing nor, after a crash, from opening'
   expect(clean.recovery.clean).toBe(true);
 });
 
-test('a checkpoint that finds no room is refused, and writes go on', async () => {
+test('a checkpoint that finds no space is refused, and writes continue', async () => {
   const engine = machine.open(SMALL);
   put(engine, 'a');
   machine.faults.plan({

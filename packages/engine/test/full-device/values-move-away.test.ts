@@ -1,6 +1,6 @@
 /**
- * Proves that values can be moved out of a store on a full device, with what a tier notes of that, until the device has room again
- * and takes writes. The device is simulated.
+ * Proves that values can be offloaded from a store on a full device, with the system keys that a tier writes
+ * for that, until the device has space again and takes writes. The device is simulated.
  */
 import { MemoryFileSystem } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
@@ -32,7 +32,7 @@ test.for([1000, 30_000, 300_000])('values of %i bytes', async (valueBytes) => {
     expect(new Set(engine.submitBatchSync(moves, { durability: 'disk' }))).toEqual(new Set(['applied']));
   }
   await engine.runCompactionNow();
-  // The engine looks for room now and then.
+  // The engine probes for space now and then.
   for (let round = 0; round < 5; round += 1) machine.advance(5000);
   expect(put('another')).toBe('applied');
   const again = machine.afterPowerLoss().open();

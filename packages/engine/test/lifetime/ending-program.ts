@@ -98,7 +98,7 @@ const endings: Record<string, () => Promise<void>> = {
   },
   async 'process.exit with a commit under way'() {
     const engine = await SingleNodeEngine.open({ dataDir });
-    // Until the commit thread takes the commits.
+    // Writes until the commit thread takes over the commits.
     while (engine.stats().commits < 50) await engine.put('0', 'v');
     void engine.put('0', 'v');
     setImmediate(() =>

@@ -40,7 +40,7 @@ async function run(ending: string, dataDir: string, exitCode: number | null): Pr
   return printed;
 }
 
-/** What a program has left behind. */
+/** The number of keys that a program has left in the store. */
 function keysIn(dataDir: string): number {
   const engine = SingleNodeEngine.openSync({ dataDir });
   try {

@@ -1,6 +1,7 @@
 /**
- * Proves in processes of their own that a store takes address space for what it holds, that stores which are closed give theirs
- * back, so that the system goes on starting processes, and that little address space is enough.
+ * Proves in processes of their own that a store takes address space for what it holds, that stores which are
+ * closed give theirs back, so that the system can still start processes, and that little address space is
+ * enough.
  */
 import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -13,7 +14,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 const execute = promisify(execFile);
 /** Without types, because Node needs more address space to take them out than there is. */
 const program = stripTypeScriptTypes(readFileSync(join(import.meta.dirname, 'stores-in-a-row.ts'), 'utf8'));
-/** Of pages of the log: what a store is given from the beginning, in MiB. */
+/** The memory budget for pages of the log, which a store gets from the beginning, in MiB. */
 const BUDGET = 256;
 
 let directory: string;
@@ -44,7 +45,7 @@ async function run(limit: string, stores: number): Promise<Outcome> {
 }
 
 test.runIf(process.platform === 'linux')(
-  'stores that are opened and closed in a row leave room for others, and for processes',
+  'stores that are opened and closed in a row leave address space for others, and for processes',
   async () => {
     // Else the C library reserves 128 MiB for a thread of Node, whenever that first takes memory.
     const { first, most, status, keys } = await run('export MALLOC_ARENA_MAX=1;', 15);

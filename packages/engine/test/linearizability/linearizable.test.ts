@@ -1,7 +1,7 @@
 /**
- * Proves that the check of linearizability accepts what a correct store can answer and refuses each kind of wrong
- * answer: on histories written by hand, and on histories of four simulated threads on a correct register, as they
- * are and with one answer made wrong. The seed is in the message of a failure.
+ * Proves that the check of linearizability accepts what a correct store can return and refuses each kind of
+ * wrong result: on histories written by hand, and on histories of four simulated threads on a correct
+ * register, as they are and with one result made wrong. The seed is in the message of a failure.
  */
 import { scaled } from '@htkv/development/trials';
 import fc from 'fast-check';
@@ -293,7 +293,7 @@ test('a call that returns before it was invoked is a mistake of the recorder', (
 
 const shape = { threads: 4, operationsPerThread: 1000, keys: 50 };
 
-test('four threads of 1,000 calls on 50 keys are legal as a correct register answers, and the search looks at each only a few times', () => {
+test('a correct history of four threads, 1,000 calls and 50 keys is legal, and is searched in few steps', () => {
   let looks = 0;
   const counted = simulateHistory({ ...shape, seed: 1 }).map(
     (operation) =>
@@ -309,7 +309,7 @@ test('four threads of 1,000 calls on 50 keys are legal as a correct register ans
   expect(looks).toBeLessThan(20 * counted.length);
 });
 
-test('a history is the same after its way between threads', () => {
+test('a history is the same after it is sent between threads', () => {
   const operations = simulateHistory({ ...shape, operationsPerThread: 20, seed: 2 });
   expect(structuredClone(operations)).toEqual(operations);
 });

@@ -4,13 +4,13 @@
  * have seen. Wing and Gong's search with Lowe's memory of configurations. Keys are independent of each other, so
  * each is searched by itself; what a batch promises across keys is not looked at.
  *
- * The calls of a key are dealt into lanes in which none overlaps the next. A lane is therefore consumed from its
- * front, the set of calls that already have their place is one number per lane, and a call may come next if it was
- * invoked before any call at the front of a lane has returned.
+ * The calls of a key are dealt into lanes in which none overlaps the next. A lane is therefore consumed from
+ * its front, the set of calls that are already ordered is one number per lane, and a call may come next if it
+ * was invoked before any call at the front of a lane has returned.
  *
- * The state of a key is its value and its version. A write without a version is given one that is not told to its
- * caller: of such a version only a floor is known, until a read names it. A conflict over `ifVersion` is believed
- * while the version is unknown.
+ * The state of a key is its value and its version. A write without a version is given one that is not
+ * returned to its caller: of such a version only a floor is known, until a read names it. A conflict over
+ * `ifVersion` is believed while the version is unknown.
  */
 
 /** What a writer wrote; a history is checked best if no two writes have the same. */
@@ -79,7 +79,7 @@ interface State {
 }
 
 interface Configuration {
-  /** Calls that have their place, by lane. */
+  /** The number of calls that are already ordered, by lane. */
   readonly taken: readonly number[];
   readonly state: State;
   readonly last: Operation | undefined;
@@ -109,7 +109,7 @@ function findKeyViolation(key: Value, operations: readonly Operation[]): Violati
     if (length > longest.length) longest = configuration;
     const fronts = candidates(lanes, taken);
     if (fronts.every(({ operation }) => operation.result === 'unknown')) return undefined;
-    // Whoever returns first is tried first, for that is how it mostly was.
+    // The call that returned first is tried first, because that is usually the real order.
     fronts.sort((left, right) => right.operation.returnedAt - left.operation.returnedAt);
     for (const { lane, operation } of fronts) {
       const after = apply(state, operation);
@@ -139,7 +139,7 @@ function lanesOf(operations: readonly Operation[]): Operation[][] {
   return lanes;
 }
 
-/** The calls that may come next: those that were invoked before any that has no place yet returned. */
+/** The calls that may come next: those that were invoked before any call that is not yet ordered returned. */
 function candidates(
   lanes: readonly Operation[][],
   taken: readonly number[],

@@ -12,7 +12,7 @@ import type { Operation, Seen, WriteResult } from './linearizable.ts';
 /** What a thread needs to make its calls, as data that threads can send each other. */
 export interface CallPlan {
   readonly seed: string;
-  /** Of keys. Two histories never have the same one. */
+  /** The prefix of the keys. Two histories never have the same one. */
   readonly prefix: string;
   readonly thread: number;
   readonly count: number;
@@ -108,7 +108,7 @@ function makeCall(
   } else {
     row[RESULT] = WRITE_RESULTS.indexOf(write(engine, key, kind, value, ifVersion, random));
   }
-  // Not before the result is there: what has no return has no result.
+  // The return is recorded after the result: a call without a return has no result.
   row[RETURNED] = Atomics.add(clock, TICKS, 1) + 1;
 }
 

@@ -7,8 +7,8 @@ import { SeededRandom } from '@htkv/storage/testing';
 import type { Operation, Seen, WriteResult } from './linearizable.ts';
 
 /**
- * `staleRead`: one read in fifty is answered from the state before the last write. `lostWrite`: one write in fifty
- * is acknowledged and not made. `conditionIgnored`: one condition in ten is not looked at.
+ * `staleRead`: one read in fifty is served from the state before the last write. `lostWrite`: one write in
+ * fifty is acknowledged and not made. `conditionIgnored`: one condition in ten is not looked at.
  */
 export type Mistake = 'staleRead' | 'lostWrite' | 'conditionIgnored';
 

@@ -31,7 +31,7 @@ function advanceTo(machine: SimulatedMachine, seconds: number): void {
   for (let second = 0; second < seconds; second += 1) machine.advance(1000);
 }
 
-test('a task goes on after the rest that each step asks for, and ends with a step that asks for none', () => {
+test('a task continues after the rest that each step asks for, and ends with a step that asks for none', () => {
   const { machine, tasks } = newTasks();
   const rests: Rest[] = [5, 20, undefined];
   const task = tasks.add('test', () => rests.shift());

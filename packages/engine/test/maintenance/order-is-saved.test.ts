@@ -1,6 +1,6 @@
 /**
- * Proves that the work of putting keys in order is kept: the first range after opening then reads a block of the saved order,
- * where it would read the whole log without.
+ * Proves that the ordered index is saved: the first range after opening then reads a block of its file,
+ * instead of the whole log.
  */
 import type { SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
@@ -30,7 +30,7 @@ function firstRangeReadsLog(before: SimulatedMachine): boolean {
   return calls.some(({ kind, path }) => kind === 'read' && path.includes('segment-'));
 }
 
-test('checkpoint() puts the keys in order first', async () => {
+test('checkpoint() builds the ordered index first', async () => {
   const machine = new SimulatedMachine();
   const engine = load(machine);
   await engine.checkpoint();
@@ -38,7 +38,7 @@ test('checkpoint() puts the keys in order first', async () => {
   engine.closeSync();
 });
 
-test('closing saves an order that was built, also if nothing was written', () => {
+test('closing saves an ordered index that was built, also if nothing was written', () => {
   const machine = new SimulatedMachine({ isManual: true });
   load(machine).closeSync();
   expect(firstRangeReadsLog(machine)).toBe(true);
@@ -52,7 +52,7 @@ test('closing saves an order that was built, also if nothing was written', () =>
   expect(machine.callsDuring('write', () => again.closeSync())).toBe(0);
 });
 
-test('an order that was built in the background is saved without a close', async () => {
+test('an ordered index that was built in the background is saved without a close', async () => {
   const machine = new SimulatedMachine({ isManual: true });
   load(machine).closeSync();
   const engine = machine.open();
@@ -64,7 +64,7 @@ test('an order that was built in the background is saved without a close', async
   engine.closeSync();
 });
 
-test('checkpoint() ends beside writes that the order cannot follow', async () => {
+test('checkpoint() ends beside writes that the ordered index cannot keep up with', async () => {
   const machine = new SimulatedMachine({ isManual: true });
   const engine = load(machine);
   let isDone = false;

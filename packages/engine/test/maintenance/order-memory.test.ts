@@ -1,6 +1,6 @@
 /**
- * Proves that the keys in order take no more memory than `orderMemoryBudget` allows: an engine takes a checkpoint when
- * they would, and ranges go on with the file beside it.
+ * Proves that the ordered index takes no more memory than `orderMemoryBudget` allows: an engine takes a
+ * checkpoint when it would, and ranges then read the checkpoint's index file.
  */
 import type { SingleNodeEngine } from '@htkv/engine';
 import { SeededRandom } from '@htkv/storage/testing';
@@ -11,7 +11,7 @@ import { SimulatedMachine } from '../simulated-machine.ts';
 const BUDGET = 16 * 2 ** 20;
 const KEY_BYTES = 20_000;
 
-test('more keys than the memory for them holds stay in order', async () => {
+test('ranges work with more keys than the memory of the ordered index holds', async () => {
   const machine = new SimulatedMachine({ isManual: true });
   const engine = machine.open({ orderMemoryBudget: BUDGET });
   const random = new SeededRandom('order memory');

@@ -8,7 +8,7 @@ import { collectGarbage } from '../regressions/memory-of-the-process.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
 import { texts } from '../text.ts';
 
-test('a snapshot that is forgotten is given back, and one that is read from is not', async () => {
+test('a snapshot that is forgotten is released, and one that is read from is not', async () => {
   const engine = new SimulatedMachine({ now: 1_000 }).open();
   engine.putSync('a', '1');
   engine.putSync('b', '2');

@@ -1,6 +1,7 @@
 /**
- * Proves that a portable snapshot holds a moment without copying it: taking one reads nothing, what it shows stays while
- * others write, sweep and compact, and what it holds is given back in every case. Also for a store that keeps no order.
+ * Proves that a portable snapshot holds a moment without copying it: taking one reads nothing, what it shows
+ * stays while others write, sweep and compact, and what it holds is released in every case. Also for a store
+ * that has no ordered index.
  */
 import type { SingleNodeEngine, SnapshotStream, StoreConfig } from '@htkv/engine';
 import { digestState, restoreSnapshot } from '@htkv/state';
@@ -61,7 +62,7 @@ describe.for([{ ordered: true }, { ordered: false }])('with %o', (order) => {
   });
 });
 
-test('a store without order has the same snapshot as one with', async () => {
+test('a store has the same snapshot with and without an ordered index', async () => {
   const bytes = await Promise.all(
     [true, false].map(async (ordered) => {
       const engine = new SimulatedMachine().open({ ...SMALL, ordered });
@@ -85,7 +86,7 @@ test('a stream that is read after close says so, wherever it was', async () => {
   untouched[Symbol.dispose]();
 });
 
-test('what is held is given back: where nothing became durable, and by copies of the state', async () => {
+test('the snapshot is released when nothing became durable, and by copies of the state', async () => {
   const machine = new SimulatedMachine();
   const engine = machine.open({ ...SMALL, workerThreads: 0 });
   engine.putSync('lost', 'v');

@@ -1,6 +1,7 @@
 /**
- * Proves what a snapshot of an engine promises to its user: all reads are of one place in the commit order, with the
- * time and the count of that moment, whatever is written meanwhile; and what it says when it is used too late.
+ * Proves what a snapshot of an engine promises to its user: all reads are of one sequence of the commit
+ * order, with the time and the count of that moment, whatever is written meanwhile; and what it says when it
+ * is used too late.
  */
 import { errorCode, type KvSnapshot, type SingleNodeEngine } from '@htkv/engine';
 import { beforeEach, expect, test } from 'vitest';
@@ -80,7 +81,7 @@ test('a snapshot of an empty store stays empty', () => {
   expect([view.sequence, view.version]).toEqual([0, 0]);
 });
 
-test('expiry times are judged by the time at which it was taken', () => {
+test('expiry times are compared with the time at which it was taken', () => {
   engine.putSync('soon', 's', { ttl: 100 });
   using early = engine.snapshot();
   machine.advance(100);
@@ -101,7 +102,7 @@ test('an expiry time that has come in a snapshot has come for good, even if the 
   expect(machine.open().has('soon')).toBe(false);
 });
 
-test('an iteration of a snapshot goes on over writes and never sees them', async () => {
+test('an iteration of a snapshot continues across writes and never sees them', async () => {
   for (let index = 0; index < 1_000; index += 1) engine.putSync(`k${index}`, 'old');
   using view = engine.snapshot();
   let count = 0;
@@ -192,7 +193,7 @@ test('stats say how many are open, and how old the oldest is', () => {
   expect(engine.stats()).toMatchObject({ openSnapshots: 1, oldestSnapshot: { sequence: 5, takenAt: 1_010 } });
 });
 
-test('writes that a full device took back are not read in a snapshot of them', () => {
+test('writes that a full device rolled back are not read in a snapshot of them', () => {
   engine.putSync('a', '1', { durability: 'disk' });
   using before = engine.snapshot();
   engine.putSync('a', 'lost');

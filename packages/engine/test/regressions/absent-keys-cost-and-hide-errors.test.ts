@@ -8,7 +8,7 @@ import { expect, test } from 'vitest';
 import { errorOf } from '../result-of.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
 
-test('a look for an absent key reads no file, however many segments there are', () => {
+test('a lookup of an absent key reads no file, however many segments there are', () => {
   const machine = new SimulatedMachine();
   const engine = machine.open({ maxSegmentSize: 4096 });
   for (let index = 0; index < 200; index += 1) engine.putSync(`${index}`, new Uint8Array(500));

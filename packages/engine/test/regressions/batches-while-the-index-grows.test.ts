@@ -1,5 +1,6 @@
 /**
- * Making room for a batch could move the cells of the index, after the batch had looked up the first key that it was to replace.
+ * Reserving capacity for a batch could move the cells of the index, after the batch had looked up the first
+ * key that it was to replace.
  */
 import { expect, test } from 'vitest';
 

@@ -1,6 +1,6 @@
 /**
- * An earlier store wrote a snapshot to shorten its recovery, and read every byte of its log three times all the same.
- * Here opening reads the checkpoint and the log behind it, and says how much that was.
+ * An earlier store wrote a snapshot to shorten its recovery, and read every byte of its log three times all
+ * the same. Here opening reads the checkpoint and the log after it, and says how much that was.
  */
 import { expect, test } from 'vitest';
 

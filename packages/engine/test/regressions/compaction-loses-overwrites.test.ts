@@ -1,8 +1,8 @@
 /**
- * An earlier store swapped the places that compaction had copied over entries that were newer by then, and rebuilt its index
- * from files in an order that compaction had changed: acknowledged overwrites were lost, deleted keys came back, and the
- * count was wrong after a reopen. Here the only record that is ever copied is the newest, in a turn, and it takes the
- * place of the very record that it was copied from.
+ * An earlier store installed the addresses of compaction's copies over entries that were newer by then, and
+ * rebuilt its index from files in an order that compaction had changed: acknowledged overwrites were lost,
+ * deleted keys came back, and the count was wrong after a reopen. Here the only record that is ever copied is
+ * the newest, under the writer lock, and it replaces the very record that it was copied from.
  */
 import { expect, test } from 'vitest';
 

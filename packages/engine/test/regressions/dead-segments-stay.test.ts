@@ -1,7 +1,8 @@
 /**
- * An earlier store began each compaction with the oldest segments, and did nothing if no key in them was live: the dead
- * ones stayed for ever, and everything behind them too. Another one cut off the oldest third of its log whatever it
- * held, and deleted live data. Here a segment goes when, and only when, nothing in it is needed.
+ * An earlier store began each compaction with the oldest segments, and did nothing if no key in them was
+ * live: the dead ones stayed for ever, and everything after them too. Another one cut off the oldest third of
+ * its log whatever it held, and deleted live data. Here a segment goes when, and only when, nothing in it is
+ * needed.
  */
 import { expect, test } from 'vitest';
 

@@ -1,6 +1,6 @@
 /**
- * In an earlier system the first record lay at address 0, which also meant "none": its write was acknowledged and it
- * was never found. The same for the first record of a segment and of a store that was opened again.
+ * In an earlier system the first record was at address 0, which also meant "none": its write was acknowledged
+ * and it was never found. The same for the first record of a segment and of a store that was opened again.
  */
 
 import { expect, test } from 'vitest';

@@ -1,7 +1,7 @@
 /**
- * In an earlier system a store that grew beyond its memory used the place of a page again before the page was written,
- * and did not notice that it read another one: of what was put into twice the memory, more than half could not be
- * read, and the file was empty.
+ * In an earlier system a store that grew beyond its memory reused the frame of a page before the page was
+ * written, and did not notice that it read another one: of what was put into twice the memory, more than half
+ * could not be read, and the file was empty.
  */
 
 import { expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-/** A program that opens the store of the directory given to it, writes a key, says so, and goes on living. */
+/** A program that opens the store of the directory given to it, writes a key, says so, and keeps running. */
 
 import { argv } from 'node:process';
 import { SingleNodeEngine } from '@htkv/engine';

@@ -1,7 +1,7 @@
 /**
- * In an earlier system a record whose end was cut off made the store unopenable, a few stray bytes behind the last
- * one made the next acknowledged write unreadable, and a flipped bit of a value was served. Here a torn tail is
- * dropped, reported and not written over, and a flipped bit of what was proven is refused.
+ * In an earlier system a record whose end was cut off made the store unopenable, a few stray bytes after the
+ * last one made the next acknowledged write unreadable, and a flipped bit of a value was served. Here a torn
+ * tail is dropped, reported and not written over, and a flipped bit of what was proven is refused.
  */
 
 import { someNumbers } from '@htkv/development/trials';
@@ -21,7 +21,7 @@ function stopped(): { machine: SimulatedMachine; segment: string; length: number
   return { machine: after, segment, length: after.disk.bytesOf(segment).length };
 }
 
-test('a last group that is cut anywhere is dropped, and the store goes on', () => {
+test('a last group that is cut anywhere is dropped, and the store stays usable', () => {
   const { length } = stopped();
   for (const cut of someNumbers('torn tails', 1)) {
     if (cut > 120) break;
@@ -37,7 +37,7 @@ test('a last group that is cut anywhere is dropped, and the store goes on', () =
   }
 });
 
-test('stray bytes behind the last group do not cost the next write', () => {
+test('stray bytes after the last group do not cost the next write', () => {
   for (const strayBytes of [1, 2, 3, 15, 16, 100, 5_000]) {
     const { machine, segment } = stopped();
     const bytes = machine.disk.bytesOf(segment);

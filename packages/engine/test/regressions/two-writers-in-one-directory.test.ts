@@ -38,7 +38,7 @@ test('a second process is refused while the first lives, and let in when it was 
   }
 });
 
-test('a file that says nothing of ours is no segment and no manifest', () => {
+test('a file without our magic number is neither a segment nor a manifest', () => {
   for (const kind of ['segment', 'manifest']) {
     const machine = new SimulatedMachine();
     const engine = machine.open();

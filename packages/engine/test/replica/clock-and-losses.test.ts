@@ -1,4 +1,7 @@
-/** Proves that an engine goes by the clock that it is given, in all threads, and tells when a full device took writes back. */
+/**
+ * Proves that an engine uses the clock that it is given, in all threads, and reports when a full device has
+ * rolled writes back.
+ */
 import { expect, test } from 'vitest';
 
 import { errorOf, resultOf } from '../result-of.ts';
@@ -31,7 +34,7 @@ test('a write becomes durable in time although the given clock stands still', as
   expect(machine.afterPowerLoss().open().has('k')).toBe(true);
 });
 
-test('a worker thread goes by the time that the main thread has used', async () => {
+test('a worker thread uses the time that the main thread has used', async () => {
   let time = 1_000;
   const shared = await SharedEngine.start(1, { clock: () => time });
   try {
@@ -46,7 +49,7 @@ test('a worker thread goes by the time that the main thread has used', async () 
   }
 });
 
-test('who listens is told what a full device took back, once', async () => {
+test('a listener is notified once of what a full device rolled back', async () => {
   const machine = new SimulatedMachine({ isManual: true });
   const engine = machine.open();
   engine.putSync('kept', '1', { durability: 'disk' });

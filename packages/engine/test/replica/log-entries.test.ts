@@ -48,7 +48,7 @@ test('commands in groups of any size end as they do one by one', async () => {
   );
 });
 
-test('each command of an entry is judged by itself, after those before it', async () => {
+test('each command of an entry is decided by itself, after those before it', async () => {
   const engine = new SimulatedMachine().open({ follower: true });
   const refused = {
     type: 'batch',
@@ -143,7 +143,7 @@ test('a command without version or timestamp is refused', async () => {
   expect(engine.size).toBe(0);
 });
 
-test('a snapshot tells how far the log was applied, while more of it is', async () => {
+test('a snapshot shows how far the log was applied, while more of it is', async () => {
   const engine = new SimulatedMachine().open({ follower: true });
   const apply = (place: number): Promise<unknown> =>
     engine.applyEntry([set('k', String(place), place)], () => [

@@ -1,7 +1,8 @@
 /**
- * Proves that nothing changes for users where a thread of its own writes commit groups out: who waits hears when
- * their group has landed and not before, writes go on meanwhile, a failure is told to all whom it concerns, and
- * no call waits for ever. The thread is simulated and takes as long as the test wants.
+ * Proves that nothing changes for users when the commit thread writes the commit groups: a waiting caller is
+ * notified when its group is committed and not before, writes continue meanwhile, a failure is reported to
+ * every caller that it concerns, and no call waits for ever. The thread is simulated and takes as long as the
+ * test wants.
  */
 
 import type { SingleNodeEngine } from '@htkv/engine';
@@ -13,7 +14,7 @@ import { texts } from '../text.ts';
 
 let machine: SimulatedMachine;
 let engine: SingleNodeEngine;
-/** What the thread says when it is asked whether its group has landed. */
+/** Whether the simulated thread reports its job as finished. */
 let hasLanded: boolean;
 
 beforeEach(() => {
@@ -33,7 +34,7 @@ async function isSettled(promise: Promise<unknown>): Promise<boolean> {
   return first !== nothing;
 }
 
-test('a promise resolves when its group has landed, and writes go on meanwhile', async () => {
+test('a promise resolves when its group is committed, and writes continue meanwhile', async () => {
   const first = engine.put('first', '1');
   await machine.turn();
   expect(machine.runner?.isRunning).toBe(true);
@@ -98,8 +99,8 @@ test('flush, durable and close wait for the group that is under way', async () =
   expect(durableKeys()).toEqual(['first', 'last', 'old']);
 });
 
-describe('a group that does not land well', () => {
-  test('for want of room takes back what is younger, too', async () => {
+describe('a group whose commit fails', () => {
+  test('for lack of space also rolls back later writes', async () => {
     const first = resultOf(engine.put('first', ''));
     await machine.turn();
     const second = resultOf(engine.put('second', ''));
@@ -127,7 +128,7 @@ describe('a group that does not land well', () => {
   });
 
   test.for(['disk', 'os', 'memory'] as const)(
-    'refuses the putSync at level %s that met it, or tells later',
+    'refuses the putSync at level %s that met it, or reports it later',
     async (level) => {
       const first = resultOf(engine.put('first', ''));
       await machine.turn();
@@ -144,7 +145,7 @@ describe('a group that does not land well', () => {
   );
 });
 
-test('a large value that finds no room is refused, and takes no other write with it', async () => {
+test('a large value that finds no space is refused, and takes no other write with it', async () => {
   const first = resultOf(engine.put('first', ''));
   await machine.turn();
   const second = resultOf(engine.put('second', ''));
@@ -155,7 +156,7 @@ test('a large value that finds no room is refused, and takes no other write with
   expect(texts(engine.keys())).toEqual(['first', 'old', 'second']);
 });
 
-test('an engine that is poisoned and closed while a group is under way settles who waits for it', async () => {
+test('an engine that is poisoned and closed while a group is under way settles its waiters', async () => {
   const first = resultOf(engine.put('first', ''));
   await machine.turn();
   machine.faults.plan({ at: 2, kinds: ['write'] });

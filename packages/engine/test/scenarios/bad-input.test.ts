@@ -179,7 +179,7 @@ describe('arguments', () => {
           { type: 'delete', key },
         ]),
     ];
-    // Of a range, a missing bound is no bound.
+    // In a range, a missing bound is valid.
     if (given !== undefined) {
       throwing.push(
         () => engine.getPrefix(key),

@@ -101,7 +101,7 @@ describe.for(Object.keys(kinds))('%s', (kind) => {
     ];
     for (const result of results) {
       expect(Object.getPrototypeOf(result)).toBe(Uint8Array.prototype);
-      // The whole memory behind a result is the result's: nothing else can be reached through it.
+      // A result owns its whole buffer: nothing else can be reached through it.
       expect(result.buffer.byteLength).toBe(result.length);
       result.fill(0);
     }

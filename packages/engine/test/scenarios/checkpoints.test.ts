@@ -1,7 +1,7 @@
 /**
- * Proves what an engine does with checkpoints: one that is asked for resolves when it is durable, and covers what was
- * written before; one is taken by itself when much was written; reads and writes go on meanwhile; a failure is told to
- * the caller that asked and to no other; and a closed engine leaves none half done.
+ * Proves what an engine does with checkpoints: one that is asked for resolves when it is durable, and covers
+ * what was written before; one is taken by itself when much was written; reads and writes continue meanwhile;
+ * a failure is reported to the caller that asked and to no other; and a closed engine leaves none half done.
  */
 import type { SingleNodeEngine } from '@htkv/engine';
 import { beforeEach, expect, test } from 'vitest';
@@ -47,7 +47,7 @@ test('nothing is read again of what was written before one was asked for', async
   expect(recovered.size).toBe(101);
 });
 
-test('reads and writes go on while one is written', async () => {
+test('reads and writes continue while one is written', async () => {
   engine.putSync('before', '1');
   const promised = engine.checkpoint();
   const written = engine.put('meanwhile', '2');
@@ -105,7 +105,7 @@ test('a burst of writes that does not end puts it off by 64 MiB at most', async 
   expect(hasCheckpoint()).toBe(true);
 });
 
-test('a failure is told to who asked, and the engine goes on', async () => {
+test('a failure is reported to the caller that asked, and the engine stays usable', async () => {
   await settled(engine.put('key', '1'));
   machine.faults.plan({ at: 1, kinds: ['create'], code: 'ENOSPC' });
   expect(await resultOf(settled(engine.checkpoint()))).toBe('STORAGE_NO_SPACE');

@@ -21,7 +21,7 @@ beforeEach(() => {
 
 const durableKeys = (): string[] => texts(machine.afterPowerLoss().open().keys());
 
-/** A transaction that waits in its middle, and how to let it go on. */
+/** A transaction that waits in its middle, and how to let it continue. */
 function waitingTransaction(): { done: Promise<unknown>; goOn: () => void } {
   const { promise, resolve } = Promise.withResolvers<void>();
   const done = engine.transaction(async (transaction) => {

@@ -1,6 +1,6 @@
 /**
- * Proves what `commit` tells about each command beyond its outcome: whether its key was there, the version that was
- * written, whether anything was applied, and the place in the commit order.
+ * Proves what `commit` returns about each command beyond its outcome: whether its key was there, the version
+ * that was written, whether anything was applied, and the sequence.
  */
 import type { SingleNodeEngine } from '@htkv/engine';
 import { beforeEach, expect, test } from 'vitest';
@@ -19,7 +19,7 @@ beforeEach(() => {
 const set = (key: string, value = 'v') => ({ type: 'set', key, value }) as const;
 const remove = (key: string) => ({ type: 'delete', key }) as const;
 
-test('it tells which keys were there, in the order of the commands', async () => {
+test('it returns which keys were there, in the order of the commands', async () => {
   await engine.put('a', '1');
   const commit = await engine.commit([set('a'), set('b'), remove('b'), remove('b'), remove('never')]);
   expect(commit.outcomes).toEqual(['applied', 'applied', 'removed', 'removed', 'removed']);
@@ -35,7 +35,7 @@ test('the versions are those of the records, and none where nothing was written'
   expect(removed.versions[0]).toBeGreaterThan(versions[0]!);
 });
 
-test('the sequence is the place behind the last write', async () => {
+test('the sequence is that of the last write', async () => {
   const first = await engine.commit([set('a'), set('b')]);
   expect(first.sequence).toBe(engine.latestSequence());
   engine.putSync('c', '1');
@@ -106,7 +106,7 @@ test('an entry that has expired was not there', () => {
   expect(engine.commitSync([remove('a')]).existed).toEqual([false]);
 });
 
-test('what is no option is refused, with nothing written', () => {
+test('an unknown option is refused, with nothing written', () => {
   const refused: readonly object[] = [
     { ifAbsent: true },
     { conditions: [{ key: 5 }] },

@@ -37,7 +37,7 @@ afterEach(() => {
 const codeOfOpening = (readOnly: boolean): unknown =>
   resultOfSync(() => SingleNodeEngine.openSync({ dataDir: copy, readOnly }));
 
-test('a copy of an open store opens beside it, and both go on', async () => {
+test('a copy of an open store opens beside it, and both stay usable', async () => {
   const engine = await SingleNodeEngine.open({ dataDir });
   await engine.put('key', 'of both');
   cpSync(dataDir, copy, { recursive: true });

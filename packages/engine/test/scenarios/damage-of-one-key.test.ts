@@ -1,7 +1,7 @@
 /**
- * Proves that damage of a record on disk is the trouble of that key alone while the store runs: reading it fails with the
- * file and the offset, every other key is read and written, commits go on. A range gives what comes before the damaged
- * entry and fails when it gets there; it never leaves an entry out.
+ * Proves that damage of a record on disk affects only that key while the store runs: reading it fails with
+ * the file and the offset, every other key is read and written, commits continue. A range gives what comes
+ * before the damaged entry and fails when it gets there; it never leaves an entry out.
  */
 import { CodedError, type SingleNodeEngine } from '@htkv/engine';
 import { beforeEach, expect, test } from 'vitest';
@@ -18,7 +18,7 @@ let engine: SingleNodeEngine;
 
 const nameOf = (index: number): string => `key ${String(index).padStart(4, '0')}`;
 
-/** Where the record of a key begins: records of 4,016 bytes and more lie behind each other in a segment. */
+/** Where the record of a key begins: records of 4,016 bytes and more follow each other in a segment. */
 function damage(index: number, path = FIRST): number {
   const bytes = machine.disk.bytesOf(path);
   const needle = new TextEncoder().encode(nameOf(index));
@@ -58,7 +58,7 @@ test('reading the key fails with file and offset, all others are read', () => {
   }
 });
 
-test('writes and commits of other keys go on, and survive', async () => {
+test('writes and commits of other keys continue, and survive', async () => {
   damage(7);
   expect(failureOf(() => engine.putSync(nameOf(7), 'new')).code).toBe('STORAGE_CORRUPT');
   expect(await engine.put(nameOf(8), 'new')).toBe('applied');
@@ -70,7 +70,7 @@ test('writes and commits of other keys go on, and survive', async () => {
 });
 
 test('a range fails where it meets the entry, and gives everything before it', () => {
-  // The keys are in order before anything happens.
+  // The ordered index is built before the damage.
   expect(engine.keys({ limit: 1 }).toArray()).toHaveLength(1);
   damage(7);
   const seen: string[] = [];
@@ -81,11 +81,11 @@ test('a range fails where it meets the entry, and gives everything before it', (
   expect(seen).toEqual(Array.from({ length: 7 }, (_, index) => nameOf(index)));
   expect(engine.entries({ gte: nameOf(9) }).toArray()).toHaveLength(ENTRIES - 9);
   expect(engine.entries({ lt: nameOf(6) }).toArray()).toHaveLength(6);
-  // The order of the keys needs no record.
+  // The ordered index needs no record.
   expect(engine.entries({ gt: nameOf(7) }).toArray()).toHaveLength(ENTRIES - 8);
 });
 
-test('the keys cannot be put in order without the damaged one: ranges fail then, again and again, and leave nothing out', () => {
+test('the ordered index cannot be built past a damaged record: ranges keep failing, and omit nothing', () => {
   damage(7);
   for (let attempt = 0; attempt < 3; attempt += 1) {
     expect(failureOf(() => engine.entries({ gt: nameOf(300) }).toArray()).code).toBe('STORAGE_CORRUPT');
@@ -107,7 +107,9 @@ test('every key of a damaged stretch is counted by verify, and no other is harme
   expect(failing).toEqual([3, 4, 5, 20]);
 });
 
-/** What memory does not hold stays on disk; what it has room for is taken in afterwards, unless it is damaged. */
+/**
+ * What memory does not hold stays on disk; what it has space for is loaded afterwards, unless it is damaged.
+ */
 test.for([1, 16])('a checkpoint opens the store all the same, with %i MiB of memory', async (mebibytes) => {
   await engine.checkpoint();
   await engine.close();
@@ -121,7 +123,7 @@ test.for([1, 16])('a checkpoint opens the store all the same, with %i MiB of mem
   }
 });
 
-test('behind damage in the page that the log would go on in nothing is written, and other keys are', async () => {
+test('nothing is appended to a last page that is damaged, and other keys are still written', async () => {
   await engine.checkpoint();
   await engine.close();
   const path = `${DIRECTORY}/${machine.disk.list(DIRECTORY).findLast((name) => name.startsWith('segment-'))!}`;

@@ -1,5 +1,6 @@
 /**
- * As `every-answer-is-true.test.ts`, with many more workloads.
+ * Proves with many more workloads than `every-answer-is-true.test.ts` that no failure of the disk makes the
+ * engine report a wrong result.
  */
 
 import { forSeeds, sweep } from '@htkv/development/trials';

@@ -138,7 +138,7 @@ test('expiry times are kept over a restart and a power loss', () => {
   expect(isVisible()).toBe(false);
 });
 
-test('the state that a snapshot holds knows the expiry time and the entry behind it', () => {
+test('the state that a snapshot holds knows the expiry time and the expired entry', () => {
   machine.advance(500);
   const snapshot = engine.snapshotState();
   const key = new TextEncoder().encode('goes');

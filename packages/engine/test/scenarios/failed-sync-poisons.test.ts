@@ -1,7 +1,7 @@
 /**
- * Proves what a failed write or sync of the log does: callers that wait are told that the outcome is unknown, later writes are
- * refused as not committed, reads go on, no call waits for ever, and opening again yields a store that works. The
- * disk fails on request.
+ * Proves what a failed write or sync of the log does: callers that wait learn that the outcome is unknown,
+ * later writes are refused as not committed, reads continue, no call waits for ever, and opening again yields
+ * a store that works. The disk fails on request.
  */
 
 import { beforeEach, describe, expect, test } from 'vitest';
@@ -49,7 +49,7 @@ describe.for(['write', 'sync'] as const)('a %s that fails', (kind) => {
     await expect(engine.put('b', '2')).rejects.toMatchObject(refusal);
   });
 
-  test('is not tried again: flush and durable go on to fail, close gives the directory back', async () => {
+  test('is not retried: flush and durable keep failing, and close releases the directory', async () => {
     engine.putSync('a', '1');
     const sequence = engine.latestSequence();
     machine.faults.plan({ at: 1, kinds: [kind] });
@@ -85,29 +85,29 @@ describe.for(['write', 'sync'] as const)('a %s that fails', (kind) => {
 });
 
 test.for(['memory', 'os'] as const)(
-  'a write at level %s is told to the next who asks',
+  'the loss of a write at level %s is reported to the next caller that asks',
   async (durability) => {
     engine.putSync('a', '1', { durability });
     machine.faults.plan({ at: 1, kinds: ['sync'] });
     machine.advance(25);
     expect(await resultOf(engine.close())).toBe('ENGINE_COMMIT_UNKNOWN');
-    // Once.
+    // The loss is reported only once.
     await expect(engine.close()).resolves.toBeUndefined();
   },
 );
 
-test('close says nothing where all who lost something were told', async () => {
+test('close reports nothing if every loss was already reported', async () => {
   const put = resultOf(engine.put('a', '1'));
   machine.faults.plan({ at: 1, kinds: ['sync'] });
   await machine.turn();
   expect(await put).toBe('ENGINE_COMMIT_UNKNOWN');
-  // No timer is left that would try again and have another caller to tell.
+  // No timer is left that would try again and have another caller to notify.
   machine.advance(1_000);
   expect(machine.timers).toBe(0);
   await expect(engine.close()).resolves.toBeUndefined();
 });
 
-test('who asks a poisoned engine and then closes it hears of it, too', async () => {
+test('a caller that asks a poisoned engine and then closes it gets the error, too', async () => {
   engine.put('a', '1').catch(() => {});
   machine.faults.plan({ at: 1, kinds: ['sync'] });
   await machine.turn();
@@ -141,7 +141,7 @@ test('a segment that cannot be created refuses the write that needed it; what wa
   await small.turn();
   expect(await refused).toBe('STORAGE_IO');
   expect(await Promise.all(group)).toEqual(['applied', 'applied', 'applied']);
-  // Nothing was written, so writing goes on once the cause is gone.
+  // Nothing was written, so writing continues once the cause is gone.
   const next = resultOf(rotating.put('e', new Uint8Array(1000)));
   await small.turn();
   expect(await next).toBe('applied');

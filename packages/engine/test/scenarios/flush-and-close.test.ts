@@ -40,7 +40,7 @@ test('flush of nothing makes no call to the disk', async () => {
   expect(machine.faults.calls).toBe(calls);
 });
 
-test('durable waits for its place in the commit order and no longer', async () => {
+test('durable waits for its sequence and no longer', async () => {
   engine.putSync('a', '');
   const first = engine.latestSequence();
   const [flushed] = [engine.durable(first)];
@@ -57,7 +57,7 @@ test('durable waits for its place in the commit order and no longer', async () =
   expect(durableKeys()).toEqual(['a', 'b']);
 });
 
-test('durable refuses a place that nothing has yet', async () => {
+test('durable refuses a sequence that no write has yet', async () => {
   expect(await resultOf(engine.durable(1))).toBe('VALIDATION_RANGE');
 });
 

@@ -19,7 +19,7 @@ test('no sync comes between a commit and its follow-up', async () => {
   expect(machine.afterPowerLoss().open().getString('record')).toBe(String(versions));
 });
 
-test('nor when earlier writes, whose callers wait for the disk, were written out to make room in memory', async () => {
+test('nor when earlier writes, whose callers wait for the disk, were written out to free memory', async () => {
   const machine = new SimulatedMachine({ isManual: true });
   const engine = machine.open({ memoryBudget: 2 ** 20 });
   const keys = Array.from({ length: 150 }, (_, index) => `key ${index}`);

@@ -1,7 +1,7 @@
 /**
- * Proves on a real file system, with the commit thread and without it, that an engine which runs into the end of a
- * file that may not grow says the truth about every write, and goes on. A limit of the process stands for the full
- * device; the files it leaves are looked at without it.
+ * Proves on a real file system, with the commit thread and without it, that an engine which runs into the end
+ * of a file that may not grow reports every write correctly, and stays usable. A limit of the process stands
+ * for the full device; the files it leaves are looked at without it.
  */
 
 import { execFileSync } from 'node:child_process';

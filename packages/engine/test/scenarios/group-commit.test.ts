@@ -82,14 +82,14 @@ test('a write that comes to nothing waits for what it saw, and for nothing if th
 });
 
 describe('levels of durability', () => {
-  test('memory resolves at once; a crash of the process or of the machine takes it back', async () => {
+  test('memory resolves at once; a crash of the process or of the machine loses it', async () => {
     expect(await engine.put('k', '', { durability: 'memory' })).toBe('applied');
     expect(engine.has('k')).toBe(true);
     expect(afterKill()).toEqual(['first']);
     expect(afterPowerLoss()).toEqual(['first']);
   });
 
-  test('os resolves when the write is in the file; only a crash of the machine takes it back', async () => {
+  test('os resolves when the write is in the file; only a crash of the machine loses it', async () => {
     const syncs = machine.calls('sync');
     const put = engine.put('k', '', { durability: 'os' });
     expect(afterKill()).toEqual(['first']);
@@ -100,7 +100,7 @@ describe('levels of durability', () => {
     expect(afterPowerLoss()).toEqual(['first']);
   });
 
-  test('disk resolves when the write is synced; nothing takes it back', async () => {
+  test('disk resolves when the write is synced; no crash loses it', async () => {
     const put = engine.put('k', '', { durability: 'disk' });
     await machine.turn();
     expect(await put).toBe('applied');

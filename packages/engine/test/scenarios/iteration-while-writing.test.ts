@@ -1,5 +1,5 @@
 /**
- * Proves what an iteration sees of writes that go on meanwhile: what is there for the whole of it is seen once and in
+ * Proves what an iteration sees of concurrent writes: what is there for the whole of it is seen once and in
  * order, whatever is put, deleted or replaced around it, over many more keys than are looked up at a time.
  */
 
@@ -47,7 +47,7 @@ describe.for([false, true])('reverse: %s', (reverse) => {
   });
 });
 
-test('writing behind the iteration does not make it endless, and a limit counts what was seen', () => {
+test('writing during the iteration does not make it endless, and a limit counts what was seen', () => {
   const engine = new SimulatedMachine().open();
   engine.putSync(name(0), '');
   let seen = 0;

@@ -1,6 +1,6 @@
 /**
- * Proves that a value in a file of its own behaves like any other, although the commit syncs it later: it is taken, ordered
- * and visible when the call returns, and its promise tells whether it became durable.
+ * Proves that a value in a file of its own behaves like any other, although the commit syncs it later: it is
+ * taken, ordered and visible when the call returns, and its promise reports whether it became durable.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { expect, test } from 'vitest';
 
-test('a module that is loaded twice has one engine, and another opening is told what to do', async () => {
+test('a module that is loaded twice has one engine, and the error of another opening says what to do', async () => {
   const workerData = mkdtempSync(join(tmpdir(), 'htkv-twice-'));
   const worker = new Worker(new URL('./loaded-twice.ts', import.meta.url), { workerData, execArgv: [] });
   const [seen] = (await once(worker, 'message')) as [{ readonly message: string }];

@@ -1,6 +1,7 @@
 /**
- * Proves what a full device does: what has no room is refused as not committed and rolled back, nothing else is, all
- * who are concerned hear of it, and the engine goes on as soon as there is room. The disk is full on request.
+ * Proves what a full device does: a write that finds no space is refused as not committed and rolled back,
+ * nothing else is, every affected caller is notified, and the engine continues as soon as there is space. The
+ * disk is full on request.
  */
 
 import { beforeEach, describe, expect, test } from 'vitest';
@@ -19,13 +20,13 @@ beforeEach(() => {
   engine.putSync('old', 'value', { durability: 'disk' });
 });
 
-/** The next write finds no room. */
+/** The next write finds no space. */
 function fillOnce(): void {
   machine.faults.plan({ at: 1, kinds: ['write'], code: 'ENOSPC', effect: 'prefix' });
 }
 
 describe.for(['ENOSPC', 'EFBIG'])('a write that ends with %s', (code) => {
-  test('takes back the whole group, and later writes are taken again', async () => {
+  test('rolls back the whole group, and later writes are taken again', async () => {
     const group = [engine.put('a', '1'), engine.put('old', 'newer'), engine.delete('old')];
     machine.faults.plan({ at: 1, kinds: ['write'], code, effect: 'prefix' });
     const results = Promise.all(group.map(resultOf));
@@ -43,7 +44,7 @@ describe.for(['ENOSPC', 'EFBIG'])('a write that ends with %s', (code) => {
   });
 });
 
-test('a device that stays full refuses every write, and reads go on', async () => {
+test('a device that stays full refuses every write, and reads continue', async () => {
   machine.faults.plan({ at: 1, kinds: ['write', 'create'], code: 'ENOSPC', isSticky: true });
   for (let attempt = 0; attempt < 3; attempt += 1) {
     expect(resultOfSync(() => engine.putSync('a', '1', { durability: 'disk' }))).toBe('STORAGE_NO_SPACE');
@@ -55,7 +56,7 @@ test('a device that stays full refuses every write, and reads go on', async () =
   expect(texts(machine.open().keys())).toEqual(['a', 'old']);
 });
 
-test('a flush that fails has told of the loss: the next one, and close, say nothing', async () => {
+test('a flush that fails has reported the loss: the next one, and close, report nothing', async () => {
   engine.putSync('lost', '1');
   fillOnce();
   const flushed = resultOf(engine.flush());
@@ -65,7 +66,7 @@ test('a flush that fails has told of the loss: the next one, and close, say noth
   await expect(engine.close()).resolves.toBeUndefined();
 });
 
-test('a write that was not awaited is told by flush, though others in its group were told', async () => {
+test('flush reports a lost write that was not awaited, though others of its group were reported', async () => {
   engine.putSync('a', '1');
   const put = resultOf(engine.put('b', '2'));
   fillOnce();
@@ -75,7 +76,7 @@ test('a write that was not awaited is told by flush, though others in its group 
   await expect(engine.flush()).resolves.toBeUndefined();
 });
 
-test('flush and close say nothing where all who lost something were told', async () => {
+test('flush and close report nothing if every loss was already reported', async () => {
   const put = resultOf(engine.put('b', '2'));
   fillOnce();
   await machine.turn();
@@ -130,7 +131,7 @@ test('what a full segment made durable on the way is not taken for lost', async 
   expect(keys.map((key) => reopened.has(key))).toEqual(results.map((result) => result === 'applied'));
 });
 
-test('who waits for the disk is not told of a loss that came after the write was in the file', async () => {
+test('a caller that waits for the disk gets no error for a loss after its write was in the file', async () => {
   const before = resultOf(engine.put('a', '1'));
   engine.putSync('b', '2', { durability: 'os' });
   const after = resultOf(engine.put('c', '3'));
@@ -140,7 +141,7 @@ test('who waits for the disk is not told of a loss that came after the write was
   expect(texts(machine.afterPowerLoss().open().keys())).toEqual(['a', 'b', 'old']);
 });
 
-test('no room for the next segment refuses the write that needed it and takes back nothing', async () => {
+test('no space for the next segment refuses the write that needed it and rolls back nothing', async () => {
   await engine.close();
   engine = machine.open({ maxSegmentSize: 4096 });
   const puts = ['a', 'b', 'c'].map((key) => resultOf(engine.put(key, new Uint8Array(1000))));
@@ -165,7 +166,7 @@ test('keys whose only write was rolled back leave no trace in ranges, sizes and 
   expect(engine.snapshotState().size).toBe(1);
 });
 
-test('no room for a value with a file of its own leaves no file behind', async () => {
+test('no space for a value with a file of its own leaves no file behind', async () => {
   const large = new Uint8Array(1024 * 1024);
   const names = machine.disk.list('/data/store').length;
   machine.faults.plan({ at: 2, kinds: ['write'], code: 'ENOSPC', effect: 'prefix' });

@@ -1,6 +1,7 @@
 /**
- * Proves that it makes no difference by which call something is written: two stores are told the same in two ways, one by `putSync` and
- * `putManySync`, the other by commands, with everything else that a store does in between, and their files are the same to the last bit.
+ * Proves that it makes no difference by which call something is written: two stores get the same writes in
+ * two ways, one by `putSync` and `putManySync`, the other by commands, with everything else that a store does
+ * in between, and their files are the same to the last bit.
  */
 import { crc32 } from 'node:zlib';
 

@@ -1,7 +1,7 @@
 /**
- * Proves that a directory which is no store, or whose store is not to be had, is refused with a code that says why,
- * that nothing is created or changed by it, and that what the attempt took is given back. In real directories where
- * the machine decides, on the simulated one where it must fail on request.
+ * Proves that a directory which is not a store, or whose store is unavailable, is refused with a code that
+ * says why, that nothing is created or changed by it, and that what the attempt took is released. In real
+ * directories where the machine decides, on the simulated one where it must fail on request.
  */
 
 import {
@@ -57,7 +57,7 @@ test('a directory is created with everything above it, for its owner only', () =
   if (process.platform !== 'win32') expect(statSync(dataDir).mode & 0o777).toBe(0o700);
 });
 
-test('a store that is missing is not created against the will', () => {
+test('a store that is missing is not created unless that is allowed', () => {
   expect(refusal({ dataDir, createIfMissing: false })).toBe('STORAGE_NOT_FOUND');
   expect(refusal({ dataDir, readOnly: true })).toBe('STORAGE_NOT_FOUND');
   expect(existsSync(dataDir)).toBe(false);
@@ -67,7 +67,7 @@ test('a store that is missing is not created against the will', () => {
   expect(readdirSync(dataDir)).toEqual([]);
 });
 
-test('a store that exists is not opened against the will, and not harmed', () => {
+test('a store that exists is not opened if it has to be new, and is not harmed', () => {
   makeStore();
   expect(refusal({ dataDir, errorIfExists: true })).toBe('STORAGE_EXISTS');
   const engine = SingleNodeEngine.openSync({ dataDir, createIfMissing: false });
@@ -77,7 +77,7 @@ test('a store that exists is not opened against the will, and not harmed', () =>
   SingleNodeEngine.openSync({ dataDir, errorIfExists: true }).closeSync();
 });
 
-test('a second opener is told who is there, and the first goes on', async () => {
+test('the error of a second opener names the first, which stays usable', async () => {
   const first = await SingleNodeEngine.open({ dataDir });
   const error = errorOf(() => SingleNodeEngine.openSync({ dataDir }));
   expect(error).toMatchObject({ code: 'STORAGE_LOCKED', details: { pid: process.pid } });
@@ -103,7 +103,7 @@ test('a directory with a file that no store writes is left alone', () => {
   expect(refusal({ dataDir })).toBe('STORAGE_FOREIGN_FILE');
 });
 
-test.for([{}, { readOnly: true }])('a file in the place of the directory, with %j', (config) => {
+test.for([{}, { readOnly: true }])('a file instead of the directory, with %j', (config) => {
   writeFileSync(dataDir, 'a file');
   const error = errorOf(() => SingleNodeEngine.openSync({ dataDir, ...config }));
   expect(error).toMatchObject({ code: 'STORAGE_IO', cause: { code: 'ENOTDIR' } });

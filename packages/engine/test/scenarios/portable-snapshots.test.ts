@@ -1,7 +1,7 @@
 /**
- * Proves that a portable snapshot of an engine is its state at one moment, all of it durable, and that an engine which
- * is filled from one is the same in every later decision; that nothing is filled which was ever written to; and that
- * an installation which did not come to its end is never taken for a store.
+ * Proves that a portable snapshot of an engine is its state at one moment, all of it durable, and that an
+ * engine which installs one is the same in every later decision; that an engine that was ever written to
+ * refuses the install; and that an installation which did not come to its end is never taken for a store.
  */
 
 import type { SingleNodeEngine, SnapshotStream } from '@htkv/engine';
@@ -40,8 +40,8 @@ async function bytesOf(snapshot: SnapshotStream): Promise<Uint8Array[]> {
   return chunks;
 }
 
-describe('an engine that is filled', () => {
-  test('is the same, goes on where the other one stood, and stays so', async () => {
+describe('an engine that has installed a snapshot', () => {
+  test('has the same state, continues where the source stood, and stays so', async () => {
     const { machine, engine } = filledMachine();
     const other = new SimulatedMachine({ now: NOW });
     const copy = other.open();
@@ -59,7 +59,7 @@ describe('an engine that is filled', () => {
     expect(copy.size).toBe(engine.size);
     expect(text(copy.get(''))).toBe('the empty key');
 
-    // The same write gets the same version and place, and is the same after a power loss.
+    // The same write gets the same version and sequence, and is the same after a power loss.
     for (const each of [engine, copy]) expect(await each.put('next', 'x')).toBe('applied');
     expect(copy.getEntry('next')).toEqual(engine.getEntry('next'));
     expect(copy.latestSequence()).toBe(engine.latestSequence());
@@ -198,7 +198,7 @@ describe('what is refused', () => {
     expect(await resultOf(emptied.installSnapshot(chunks))).toBe('STORAGE_NOT_EMPTY');
   });
 
-  test('what is no snapshot, before anything is touched', async () => {
+  test('input that is not a snapshot, before anything is touched', async () => {
     const engine = new SimulatedMachine().open();
     for (const wrong of [undefined, 'text', 5, new Uint8Array(9), {}]) {
       expect(await resultOf(engine.installSnapshot(wrong as Iterable<Uint8Array>))).toBe('VALIDATION_TYPE');
@@ -249,7 +249,7 @@ describe('what is refused', () => {
     },
   );
 
-  test('every call while it goes on, also a second installation; closing ends it', async () => {
+  test('every call during an install, also a second install; closing ends it', async () => {
     const { engine } = filledMachine();
     const chunks = await bytesOf(await engine.takeSnapshot());
     const machine = new SimulatedMachine();

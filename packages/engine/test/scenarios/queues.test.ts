@@ -96,7 +96,7 @@ test('keys that are read again do not show a job that was rolled back, or droppe
   engine.closeSync();
 });
 
-test('callers of a store that answers later each get another job', async () => {
+test('callers of an asynchronous store each get another job', async () => {
   const engine = new SimulatedMachine().open({ durability: 'memory' });
   const jobs = encoded(new DistantStore(engine), { key: 'tuple', value: 'json' });
   await jobs.putMany([3, 1, 2].map((id) => [[id], { id }]));
@@ -116,7 +116,7 @@ test('a job that cannot be decoded stays, and the error has its key', async () =
   engine.closeSync();
 });
 
-test('a job whose key is no UTF-8 stays', async () => {
+test('a job whose key is not UTF-8 stays', async () => {
   const engine = new SimulatedMachine().open({ durability: 'memory' });
   engine.putSync(Uint8Array.of(0x61, 0xff), '');
   await expect(encoded(engine, TEXT).consumeFirst()).rejects.toMatchObject({ code: 'ENGINE_NOT_DECODABLE' });

@@ -1,7 +1,7 @@
 /**
- * Proves what comes with ranges being read many entries at a time: whatever happens to an entry between the step that
- * read it and the moment it is given out, it is given out as it is then; counting agrees with iterating; an iteration
- * can be aborted; and a store without an order says so.
+ * Proves what comes with ranges being read many entries at a time: whatever happens to an entry between the
+ * step that read it and the moment it is given out, it is given out as it is then; counting agrees with
+ * iterating; an iteration can be aborted; and a store without an ordered index says so.
  */
 import { LogStore } from '@htkv/storage';
 import { SeededRandom } from '@htkv/storage/testing';
@@ -30,7 +30,7 @@ describe.for([false, true])('reverse: %s', (reverse) => {
       expect(text(value)).toBe(model.get(text(key)));
       seen += 1;
       const at = Number(text(key).slice(4));
-      // Most of what is written lies in the same step, some of it just ahead.
+      // Most of what is written is in the same step, some of it just ahead.
       for (let count = random.below(3); count > 0; count -= 1) {
         const other = Math.min(599, Math.max(0, at + random.below(12) - 6));
         write(other, random.chance(0.3) ? undefined : `later ${random.below(1000)}`);
@@ -80,7 +80,7 @@ test('count is how many an iteration gives', () => {
   expect(engine.count({ gt: 'b', lt: 'a' })).toBe(0);
 });
 
-test('keys and values that were given out are the caller’s, and the iteration goes on from its own', () => {
+test('returned keys and values are the caller’s, and the iteration continues from its own copy', () => {
   const engine = new SimulatedMachine().open();
   for (let index = 0; index < 600; index += 1) engine.putSync(name(index), 'value');
   let seen = 0;
@@ -131,7 +131,7 @@ describe('a signal', () => {
   });
 });
 
-test('the keys are in order before a batch with ranges takes the lock, so that other threads can write meanwhile', () => {
+test('the ordered index is built before a batch with ranges takes the lock, so others can write', () => {
   const machine = new SimulatedMachine();
   const engine = machine.open();
   for (let index = 0; index < 5000; index += 1) engine.putSync(name(index), '');
@@ -149,7 +149,7 @@ test('the keys are in order before a batch with ranges takes the lock, so that o
   expect(commit()).toMatchObject({ applied: true });
 });
 
-describe('without an order', () => {
+describe('without an ordered index', () => {
   test('every read of a range says so, and everything else works', async () => {
     const machine = new SimulatedMachine();
     const engine = machine.open({ ordered: false });

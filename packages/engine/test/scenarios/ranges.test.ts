@@ -53,7 +53,7 @@ test('every combination of options gives the keys that satisfy all of them, in o
       (written, deleted, ranges) => {
         const engine = new SimulatedMachine().open();
         for (const each of written) engine.putSync(each, each);
-        // Half of the ranges meet an order that was built before the deletes.
+        // Half of the ranges meet an ordered index that was built before the deletes.
         engine.keys().toArray();
         for (const each of deleted) engine.deleteSync(each);
         const gone = new Set(deleted.map(String));
@@ -115,7 +115,7 @@ describe('by hand', () => {
     expect(textEntries(engine.entries(range))).toEqual(expected.map((each) => [each, `value of ${each}`]));
   });
 
-  test('a range is iterated anew each time, by for and by for await', async () => {
+  test('a range is iterated from its start each time, by for and by for await', async () => {
     const range = engine.keys({ prefix: 'a' });
     expect(texts(range)).toEqual(['a', 'aa', 'ab']);
     expect(texts(range.toArray())).toEqual(['a', 'aa', 'ab']);

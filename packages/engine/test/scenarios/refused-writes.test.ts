@@ -1,5 +1,6 @@
 /**
- * Proves that a write which changes nothing leaves nothing: no record, no version, no file of its value, and no need of room.
+ * Proves that a write which changes nothing leaves nothing: no record, no version, no file of its value, and
+ * no need of space.
  */
 import type { SingleNodeEngine } from '@htkv/engine';
 import { beforeEach, expect, test } from 'vitest';
@@ -56,7 +57,7 @@ test.for([2, 200])('a batch of %i that is refused as a whole leaves nothing', as
   expect([...engine.keys()].map((key) => new TextDecoder().decode(key))).toEqual(['key 1', 'there']);
 });
 
-test('what a condition refuses needs no room on a full device', () => {
+test('what a condition refuses needs no space on a full device', () => {
   machine.disk.capacity = machine.disk.usedBytes;
   expect(resultOfSync(() => engine.putSync('new', LARGE, { durability: 'disk' }))).toBe('STORAGE_NO_SPACE');
   expect(resultOfSync(() => engine.putSync('new', 'value'))).toBe('STORAGE_NO_SPACE');

@@ -1,6 +1,6 @@
 /**
- * Proves that an engine whose directory was removed under it says so soon: the system goes on taking what is written to its
- * files, and forgets it with the process.
+ * Proves that an engine whose directory was removed under it says so soon: the system keeps accepting what is
+ * written to its files, and forgets it with the process.
  */
 import { beforeEach, expect, test } from 'vitest';
 
@@ -18,7 +18,7 @@ function removeFiles(): void {
   for (const name of machine.disk.list(DIRECTORY)) machine.disk.remove(machine.disk.join(DIRECTORY, name));
 }
 
-test('writes are refused within a second, reads go on, and close tells', async () => {
+test('writes are refused within a second, reads continue, and close reports it', async () => {
   const engine = machine.open();
   await engine.put('before', '1');
   machine.advance(1000);

@@ -111,7 +111,7 @@ test('a log that knows no engine drives two of them to the same digest, whatever
     await replay(log.entries, late);
     expect(digest(late), seed).toBe(digest(first));
 
-    // A replica in memory that is filled from a snapshot decides like the engine from then on.
+    // A replica in memory that is restored from a snapshot decides like the engine from then on.
     const filled = KvState.from(first.snapshotState());
     for (let index = 0; index < 50; index += 1) {
       const version = 10_000 + index;

@@ -1,6 +1,6 @@
 /**
- * Proves what a store does with a key whose value was moved out of it: everything but the value is as before, reads of the
- * value say where it is not, and nothing that follows changes hears of the move.
+ * Proves what a store does with a key whose value is offloaded: everything but the value is as before, reads
+ * of the value report that it is offloaded, and no watcher sees the move.
  */
 import type { SingleInput, SingleNodeEngine } from '@htkv/engine';
 import { digestState } from '@htkv/state';
@@ -26,7 +26,7 @@ function moved(key: string, move: 'outside' | 'inside', value: string): SingleIn
   return { type: 'set', key, value, move, ifVersion: versionOf(key) };
 }
 
-test('a value outside is no value for reads, and its key is there as before', async () => {
+test('reads do not return an offloaded value, and its key is present as before', async () => {
   engine.putManySync([
     ['a', 'one'],
     ['b', 'two'],
@@ -99,7 +99,7 @@ test('a move of a key that was never there, or is forgotten, is a conflict', () 
   expect(texts(engine.keys())).toEqual(['b']);
 });
 
-test('a portable snapshot has the places, and a store that is filled from it has them too', async () => {
+test('a portable snapshot has the tier pointers, and so does a store that installs it', async () => {
   engine.putManySync([
     ['a', 'one'],
     ['b', 'two'],
@@ -116,7 +116,7 @@ test('a portable snapshot has the places, and a store that is filled from it has
   expect(again.heldEntries().toArray()).toEqual(engine.heldEntries().toArray());
 });
 
-test('once all values are back and the log was written anew, the store says so', async () => {
+test('once all values are local and the log was rewritten, the store says so', async () => {
   const isKnown = (): boolean => engine.stats().hasValuesOutside;
   engine.putManySync([
     ['a', 'one'],
@@ -142,7 +142,7 @@ test('once all values are back and the log was written anew, the store says so',
   expect(isKnown()).toBe(true);
 });
 
-test('watchers hear of writes, not of moves', async () => {
+test('watchers see writes, not moves', async () => {
   const watch = engine.watch({ since: 0 });
   await engine.put('a', 'one');
   const sequence = engine.latestSequence();
@@ -184,7 +184,7 @@ test('a log entry of a replica moves values too', async () => {
   expect(engine.getHeld('a')).toMatchObject({ version, timestamp: before.timestamp, outside: true });
 });
 
-test('a value with a file of its own frees it when it goes, and gets another when it returns', async () => {
+test('offloading a value removes its file, and making it local creates another', async () => {
   const value = 'x'.repeat(400_000);
   engine.putSync('a', value, { durability: 'disk' });
   engine.submitSync(moved('a', 'outside', 'place'));

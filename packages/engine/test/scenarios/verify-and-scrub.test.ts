@@ -39,7 +39,7 @@ beforeEach(async () => {
   await fill();
 });
 
-test('a store that is whole has no findings, and progress is told on the way', async () => {
+test('an intact store has no findings, and progress is reported on the way', async () => {
   const seen: VerifyProgress[] = [];
   const report = await engine.verify({ onProgress: (progress) => seen.push(progress) });
   expect(report.findings).toEqual([]);
@@ -51,7 +51,7 @@ test('a store that is whole has no findings, and progress is told on the way', a
   );
 });
 
-test('damage is reported with its place and the keys that it takes, and the rest goes on', async () => {
+test('damage is reported with its location and the affected keys, and the check continues', async () => {
   machine.disk.corrupt(FIRST, 150, 1);
   const { findings } = await engine.verify();
   expect(findings).toEqual([
@@ -66,7 +66,7 @@ test('damage is reported with its place and the keys that it takes, and the rest
   expect(await engine.put('another', 'value')).toBe('applied');
 });
 
-test('writes go on between the slices of a check', async () => {
+test('writes continue between the slices of a check', async () => {
   let writes = 0;
   const report = await engine.verify({
     onProgress: () => {
@@ -96,7 +96,7 @@ test('a check ends early by a signal, by an exception of its caller, and when th
   expect(machine.disk.openFileCount).toBe(0);
 });
 
-test('what is no option is refused', async () => {
+test('an unknown or invalid option is refused', async () => {
   // @ts-expect-error -- there is no such option
   expect(await resultOf(engine.verify({ quick: true }))).toBe('VALIDATION_TYPE');
   // @ts-expect-error -- not a signal
@@ -134,7 +134,7 @@ test('the next pass begins an interval after the last, and finds what happened s
   });
 });
 
-test('no pass keeps a process alive, and none goes on when the engine is closed', async () => {
+test('no pass keeps a process alive, and none continues when the engine is closed', async () => {
   expect(machine.timers).toBe(0);
   machine.advance(MINUTE);
   machine.advance(10);

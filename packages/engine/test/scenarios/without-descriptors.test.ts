@@ -1,6 +1,7 @@
 /**
- * Proves that a moment without file descriptors refuses the writes that needed one and nothing else: they have no effect,
- * reads go on, and the next write is taken when there are descriptors again. A failed sync still ends writing.
+ * Proves that a moment without file descriptors refuses the writes that needed one and nothing else: they
+ * have no effect, reads continue, and the next write is taken when there are descriptors again. A failed sync
+ * still ends writing.
  */
 import type { SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';

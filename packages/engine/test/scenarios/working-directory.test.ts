@@ -1,4 +1,4 @@
-/** Proves that a store stays where it was opened when the process goes on to work in another directory. */
+/** Proves that a store stays where it was opened when the process changes its working directory. */
 import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

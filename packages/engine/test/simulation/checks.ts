@@ -23,7 +23,7 @@ export function checkContents(life: Life, isWhole: boolean, engine: SingleNodeEn
     keys.map((key) => [key, ledger.get(key)]),
     isWhole,
   );
-  // The same short ranges after each step, which the engine answers from the keys that it keeps of them.
+  // The same short ranges after each step, which the engine serves from its cache of their keys.
   agree(texts(engine.keys({ limit: 3 })), keys.slice(0, 3));
   agree(texts(engine.keys({ limit: 2, reverse: true })), keys.slice(-2).reverse());
   if (!isWhole) return;

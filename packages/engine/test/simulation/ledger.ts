@@ -81,8 +81,9 @@ export class Ledger {
   }
 
   /**
-   * Takes back as few of the writes after `floor` as give what `read` returns; throws if none do. With `mayKeepLast`,
-   * the last write may have followed a rollback of those before it. Returns the writes that were taken back.
+   * Undoes as few of the writes after `floor` as give what `read` returns; throws if none do. With
+   * `mayKeepLast`, the last write may have followed a rollback of those before it. Returns the writes that
+   * were undone.
    */
   rewindTo(read: (key: string) => string | undefined, floor: number, mayKeepLast: boolean): Write[] {
     const keys = new Set(this.#writes.flatMap(({ changes }) => changes.map(([key]) => key)));

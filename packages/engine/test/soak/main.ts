@@ -1,6 +1,7 @@
 /**
- * The soak as a program: `node main.ts [minutes] [--seed S]` runs for ten minutes unless told otherwise, and prints a table.
- * It fails where anything that was acknowledged is lost, anything is found damaged, or memory or descriptors grow.
+ * The soak as a program: `node main.ts [minutes] [--seed S]` runs for ten minutes by default, and prints a
+ * table. It fails where anything that was acknowledged is lost, anything is found damaged, or memory or
+ * descriptors grow.
  */
 import { stdout } from 'node:process';
 import { parseArgs } from 'node:util';

@@ -1,7 +1,7 @@
 /**
- * What is known of the writes of a soak, kept by the process that survives. The one that writes tells it through a pipe,
- * in entries of eight bytes: `attempted` before a write begins, `acknowledged` when it is on disk. What is in the pipe when
- * the writer is killed is read all the same.
+ * What is known of the writes of a soak, kept by the process that survives. The writing process reports to it
+ * through a pipe, in entries of eight bytes: `attempted` before a write begins, `acknowledged` when it is on
+ * disk. What is in the pipe when the writer is killed is read all the same.
  *
  * Keys and values are those of the stress test: each key has a counter that grows with its writes, the value follows
  * from both, and some counters stand for a delete.
@@ -41,7 +41,7 @@ export class SoakLedger {
     this.#rest = bytes.slice(words.byteLength);
   }
 
-  /** A writer has ended: what it had told only a part of, it had not told. */
+  /** A writer has ended: an incomplete entry in the pipe is discarded. */
   endOfWriter(): void {
     this.#rest = new Uint8Array();
   }
@@ -49,7 +49,7 @@ export class SoakLedger {
 
 const pause = new Int32Array(new SharedArrayBuffer(4));
 
-/** Tells what is attempted, or on disk, before it returns; the descriptor is the pipe's. */
+/** Reports writes as attempted, or as on disk, before it returns; the descriptor is the pipe's. */
 export function tell(descriptor: number, entries: readonly Told[], isAcknowledged: boolean): void {
   const words = new Uint32Array(entries.length * ENTRY_WORDS);
   for (const [place, { index, counter }] of entries.entries()) {

@@ -16,7 +16,7 @@ export interface SoakSample {
   readonly rss: number;
   readonly heapUsed: number;
   readonly arrayBuffers: number;
-  /** Open descriptors; 0 where the system does not tell. */
+  /** Open descriptors; 0 where the system does not report them. */
   readonly descriptors: number;
   readonly writes: number;
   readonly reads: number;
@@ -44,7 +44,7 @@ export const SOAK_CONFIG: StoreConfig = {
   scrubBytesPerSecond: 16 * 1024 * 1024,
 };
 
-/** Where the pipe of the ledger is. */
+/** The file descriptor of the ledger's pipe. */
 const LEDGER = 3;
 const WRITES_PER_ROUND = 64;
 const SAMPLE_MS = 1_000;
@@ -170,10 +170,10 @@ export class SoakWriter {
     this.#held = undefined;
   }
 
-  /** Few keys often, many seldom: the n-th about once where the first is n times. */
+  /** Picks a key by a Zipf distribution: the n-th key is picked 1/n as often as the first. */
   #pick(): number {
     const rank = Math.floor(Math.exp(this.#random.next() * Math.log(KEYS + 1))) - 1;
-    // Neighbours in rank are no neighbours in order.
+    // Keys of neighbouring rank are not neighbours in key order.
     return (Math.min(rank, KEYS - 1) * 7919) % KEYS;
   }
 
@@ -215,7 +215,7 @@ function openDescriptors(): number {
   }
 }
 
-/** To the process that survives. */
+/** Sends a message to the process that survives. */
 export function send(message: SoakMessage): void {
   process.send?.(message);
 }

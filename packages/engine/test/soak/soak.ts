@@ -28,7 +28,7 @@ const YOUNG_GENERATION = '--min-semi-space-size=16';
 const PATIENCE_MS = 120_000;
 /** The beginning of a life is not looked at: memory fills, and code is compiled. */
 const WARM_UP_SHARE = 0.2;
-/** What is flat: no more than so much above, for what the collector of garbage happens to leave. */
+/** Memory counts as flat up to this factor, which allows for what the garbage collector happens to leave. */
 const MEMORY_GROWTH_MAX = 1.1;
 const MEMORY_SLACK_BYTES = 16 * 1024 * 1024;
 const DESCRIPTORS_SLACK = 4;
@@ -43,7 +43,7 @@ export interface SoakReport {
   readonly keys: number;
   readonly logBytes: number;
   readonly bytesVerified: number;
-  /** Slowest commit of each second: the middle one, and the slowest of all; milliseconds. */
+  /** Slowest commit of each second: the median, and the slowest of all; milliseconds. */
   readonly slowestMedian: number;
   readonly slowest: number;
   /** Of the process that ran through: medians of the first half and of the second. */
@@ -114,7 +114,7 @@ class Soak {
     };
   }
 
-  /** A process writes for so long. */
+  /** Lets one process write for `milliseconds`. */
   async #live(milliseconds: number, isKilled: boolean): Promise<Life> {
     const program = fileURLToPath(new URL('./soak-process.ts', import.meta.url));
     const { attempted, acknowledged } = this.#ledger;

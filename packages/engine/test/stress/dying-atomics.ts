@@ -1,15 +1,18 @@
 /**
- * Ends this thread at a chosen instruction: the global atomic operations are counted, and at the chosen one the thread
- * exits, before or after the operation has taken place. No code of the thread runs after that, as if it was killed.
- * Either all operations count, or those of turns only: from when the thread takes the store's lock until it gives it
- * back, where most is half done.
+ * Ends this thread at a chosen instruction: the global atomic operations are counted, and at the chosen one
+ * the thread exits, before or after the operation has taken place. No code of the thread runs after that, as
+ * if it was killed. Either all operations count, or only those under the writer lock: from when the thread
+ * takes the store's lock until it gives it back, where most is half done.
  */
 
 type Operation = (...values: unknown[]) => unknown;
 
 const NAMES = ['add', 'compareExchange', 'exchange', 'load', 'notify', 'store', 'sub', 'wait'] as const;
 
-/** The lock, and how many words the array has that it lies in; nothing else of a round is of that size. */
+/**
+ * The index of the lock's word, and the length of the array that contains it; no other array of a round has
+ * that length.
+ */
 const LOCK_WORD = 16;
 const WORDS = 256;
 

@@ -1,10 +1,10 @@
 /**
  * What the threads of a stress round know of each other's work, in shared memory, so that it outlives them.
  *
- * Each key of a writer has one counter, which grows by one with each of its writes: `attempted` is set before a write
- * begins, `visible` when it has returned, `acknowledged` when it is on disk. Whoever reads the key finds a counter from
- * what was visible before to what was attempted after; opening the store again finds at least what was
- * acknowledged. The value follows from key and counter, and some counters stand for a delete.
+ * Each key of a writer has one counter, which grows by one with each of its writes: `attempted` is set before
+ * a write begins, `visible` when it has returned, `acknowledged` when it is on disk. A read of the key finds
+ * a counter from what was visible before to what was attempted after; opening the store again finds at least
+ * what was acknowledged. The value follows from key and counter, and some counters stand for a delete.
  */
 
 export const WRITERS = 3;
@@ -37,7 +37,7 @@ export interface Ledger {
   readonly tally: Int32Array;
 }
 
-/** Places in `tally`. */
+/** The indexes in `tally`. */
 export const Tally = {
   /** 1 ends the round; 2 lets readers go too. */
   stop: 0,
@@ -123,7 +123,7 @@ export function amountOf(value: Uint8Array): number {
   return new DataView(value.buffer, value.byteOffset).getInt32(0);
 }
 
-/** An amount and bytes behind it. */
+/** A value of an amount followed by `bytes` more bytes. */
 export function amountValue(amount: number, bytes: number): Uint8Array {
   const value = new Uint8Array(4 + bytes);
   new DataView(value.buffer).setInt32(0, amount);

@@ -1,9 +1,9 @@
 /**
- * One round of the stress test: an engine with little memory and small segments, writers and readers in threads that
- * are killed all the time and replaced at once, and a commit thread that is killed as well; beside that it is compacted
- * by several threads, checkpointed, and checked. In the end everybody who
- * lives finishes, every slot is free, and what the ledger says is in the store, in its files, and in the store that is
- * opened from them.
+ * One round of the stress test: an engine with little memory and small segments, writers and readers in
+ * threads that are killed all the time and replaced at once, and a commit thread that is killed as well;
+ * beside that it is compacted by several threads, checkpointed, and checked. In the end every surviving
+ * thread finishes, every slot is free, and what the ledger says is in the store, in its files, and in the
+ * store that is opened from them.
  *
  * Everything that is chosen follows from the seed; what the threads do to each other does not.
  */
@@ -80,7 +80,7 @@ class Round {
     this.#random = new SeededRandom(seed);
     this.#onWorker = (worker) => {
       if (this.#threads.has(worker)) return;
-      // Several in a row that do not even come up are given up.
+      // Kill only commit threads that are up: the engine gives up after several in a row fail to start.
       worker.once('message', () => this.#commitThreads.add(worker));
       worker.on('exit', () => this.#commitThreads.delete(worker));
     };

@@ -1,7 +1,7 @@
 /**
- * What a reader checks while writers write and die: values are of their keys and between what was visible before and
- * attempted after, nothing goes back, the accounts have their sum at every moment, ranges are in order and without
- * doubles. It throws at the first wrong answer, and that ends the round.
+ * What a reader checks while writers write and die: values are of their keys and between what was visible
+ * before and attempted after, nothing goes back, the accounts have their sum at every moment, ranges are in
+ * order and without doubles. It throws at the first wrong result, and that ends the round.
  */
 import type { SingleNodeEngine } from '@htkv/engine';
 import { SeededRandom } from '@htkv/storage/testing';

@@ -17,7 +17,7 @@ export interface StressTask {
   /** The atomic operation at which it ends, counted from when it has joined if it is not one of the first; 0 for never. */
   readonly dieAt: number;
   readonly diesAfter: boolean;
-  /** Whether only operations of turns are counted. */
+  /** Whether only operations under the writer lock are counted. */
   readonly diesInTurn: boolean;
 }
 

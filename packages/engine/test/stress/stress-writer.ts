@@ -1,8 +1,7 @@
 /**
- * What a writer does: overwrites and deletes keys of its own, alone and in batches, waits for some to be on disk,
- * counts up what others count up too, moves amounts between accounts, claims keys, adds new ones, and now and then asks for
- * a pass of compaction. Each step tells
- * the ledger before and after.
+ * What a writer does: overwrites and deletes keys of its own, alone and in batches, waits for some to be on
+ * disk, counts up what others count up too, moves amounts between accounts, claims keys, adds new ones, and
+ * now and then asks for a pass of compaction. Each step updates the ledger before and after.
  */
 import type { SingleNodeEngine } from '@htkv/engine';
 import { SeededRandom } from '@htkv/storage/testing';
@@ -72,7 +71,7 @@ class OwnKeys {
     const counter = this.#begin(index);
     const isDurable = this.#random.chance(0.01);
     const expiry = this.#expiry();
-    // Without options, as most writes are: those go the short way.
+    // Without options, as most writes are: those take the fast path.
     const options = isDurable ? ({ durability: 'disk', ...expiry } as const) : expiry;
     if (isDelete(counter)) this.#engine.deleteSync(ownKey(index), isDurable ? { durability: 'disk' } : {});
     else this.#engine.putSync(ownKey(index), ownValue(index, counter), options);
@@ -89,7 +88,7 @@ class OwnKeys {
         : ({ type: 'set', key: ownKey(index), value: ownValue(index, counter) } as const),
     );
     const sets = writes.filter((write) => write.type === 'set');
-    // Puts alone go the short way.
+    // Puts alone take the fast path.
     if (sets.length === writes.length) this.#engine.putManySync(sets.map(({ key, value }) => [key, value]));
     else this.#engine.submitBatchSync(writes);
     for (const [index, counter] of counters) Atomics.store(this.#ledger.visible, index, counter);

@@ -141,7 +141,7 @@ test.for([
   expect(amounts.reduce((sum, amount) => sum + amount, 0)).toBe(TOTAL);
 });
 
-test('a batch of sets and deletes is one step for who reads keys one after another', async () => {
+test('a batch of sets and deletes is one step for a thread that reads keys one after another', async () => {
   const moving = new Int32Array(new SharedArrayBuffer(4)).fill(2);
   const torn = await JoinedThread.runTogether(
     shared.threads,

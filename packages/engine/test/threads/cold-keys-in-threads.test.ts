@@ -1,6 +1,7 @@
 /**
- * Proves that keys leave the index and come back while real threads read and write them: one reads keys that no thread has
- * written lately and finds each as it was written or newer, the other writes, and the main thread compacts.
+ * Proves that keys leave the index and come back while real threads read and write them: one reads keys that
+ * no thread has written recently and finds each as it was written or newer, the other writes, and the main
+ * thread compacts.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 

@@ -199,7 +199,7 @@ test('what threads wrote is there after they left, and after the engine was open
   expect(shared.engine.keys({ prefix: 'left ' }).toArray()).toHaveLength(200);
 });
 
-test('a thread that leaves takes nothing from the others: commits go on, and others join', async () => {
+test('a thread that leaves takes nothing from the others: commits continue, and others join', async () => {
   const [leaver, stayer] = await shared.join(2);
   expect(await leaver!.run((engine) => engine.put('k', 'v'), undefined)).toBe('applied');
   await leaver!.run(async (engine) => await engine.close(), undefined);

@@ -122,7 +122,7 @@ test('of sets that carry versions the highest stays, in whatever order they come
   expect([entry.version, new TextDecoder().decode(entry.value)]).toEqual([VERSIONS, `${VERSIONS}`]);
 });
 
-test('versions and places in the commit order are given once', async () => {
+test('versions and sequences are assigned once', async () => {
   const before = shared.engine.latestSequence();
   const versions = await JoinedThread.runTogether(
     shared.threads,

@@ -1,6 +1,7 @@
 /**
- * Proves that durability means the same in every thread: who waits for a write hears in bounded time when it is on
- * disk, with whichever thread's group it went, and a second opener that reads the files finds it then.
+ * Proves that durability means the same in every thread: a caller that waits for a write is notified in
+ * bounded time when it is on disk, with whichever thread's group it went, and a second opener that reads the
+ * files finds it then.
  */
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
@@ -142,7 +143,7 @@ test('what a thread left undurable when it was killed becomes durable by itself'
   }
 });
 
-test('after a close every thread is told so', async () => {
+test('after a close every thread gets an error', async () => {
   const [one, two] = shared.threads;
   await one!.run(async (engine) => await engine.close(), undefined);
   expect(await resultOf(one!.run((engine) => engine.get('k'), undefined))).toBe('ENGINE_CLOSED');

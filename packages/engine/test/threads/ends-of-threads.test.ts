@@ -1,7 +1,7 @@
 /**
  * Proves that a thread may end in any way and at any time: killed, by `process.exit`, by an uncaught error,
- * at rest, in the middle of writes or of waiting. The others go on at once, what was acknowledged is kept, and the slot
- * is free again.
+ * at rest, in the middle of writes or of waiting. The others continue at once, what was acknowledged is kept,
+ * and the slot is free again.
  */
 import { someOf } from '@htkv/development/trials';
 import { until } from '@htkv/development/real-time';
@@ -18,7 +18,7 @@ beforeAll(async () => {
 
 afterAll(() => shared.end());
 
-/** What the thread that dies does; it counts in `acknowledged` what it has been told is done. */
+/** What the thread that dies does; it counts in `acknowledged` its acknowledged writes. */
 type Work = (thread: JoinedThread, acknowledged: Int32Array, end: 'none' | 'exit' | 'throw') => void;
 
 const atRest: Work = (thread, acknowledged, end) => {

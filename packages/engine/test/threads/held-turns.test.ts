@@ -1,6 +1,7 @@
 /**
- * Proves what a thread does of itself while another one does not let go of the store: it goes on when it can, and nothing
- * that no caller asked for fails, unless the code is wrong. The minute for which it would wait passes at once.
+ * Proves what a thread's background work does while another thread keeps the writer lock: it continues when
+ * it can, and nothing that no caller asked for fails, unless the code is wrong. The minute for which it would
+ * wait passes at once.
  */
 import { until } from '@htkv/development/real-time';
 import { nodeEnvironment, SingleNodeEngine } from '@htkv/engine';
@@ -23,7 +24,7 @@ const RETRY_MS = 1000;
 let directory: string;
 let engine: SingleNodeEngine;
 let thread: JoinedThread;
-/** Those that wait; they fire when the test says so. */
+/** The pending timers; they fire when the test says so. */
 let timers: Set<Timer>;
 /** What would have ended the process. */
 let uncaught: unknown[];
@@ -61,7 +62,7 @@ afterEach(async () => {
   rmSync(directory, { recursive: true });
 });
 
-/** Runs `step` while the thread has the store for itself. */
+/** Runs `step` while the thread holds the writer lock. */
 async function whileHeld(step: () => void): Promise<void> {
   const gate = new Int32Array(new SharedArrayBuffer(8));
   const held = thread.run((joined, words) => {
@@ -95,7 +96,7 @@ function fire(delayMs: number): void {
   found.task();
 }
 
-test('a look whether compaction is due that cannot be taken is taken the next time', async () => {
+test('a check whether compaction is due that cannot get the lock is repeated the next time', async () => {
   await whileHeld(() => fire(456));
   fire(RETRY_MS);
   await until(() => [...timers].some(({ delayMs }) => delayMs === 456));
@@ -117,7 +118,7 @@ test('figures of the store are read without the lock', async () => {
   expect(engine.stats()).toMatchObject({ lastSequence: 2, size: 1 });
 });
 
-test('an assertion that fails while it is looked whether compaction is due ends writing, and not the process', async () => {
+test('an assertion that fails in the check for due compaction ends writing, not the process', async () => {
   const atomics: { exchange: (this: void, words: Int32Array, index: number, value: number) => number } =
     Atomics;
   const { exchange } = atomics;

@@ -20,7 +20,7 @@ export interface Call {
   readonly gateCount: number;
 }
 
-/** What it answers; `id` 0 is about joining. */
+/** The thread's response; `id` 0 is about joining. */
 export type Answer =
   | { readonly id: number; readonly result: unknown }
   | { readonly id: number; readonly failure: Failure };

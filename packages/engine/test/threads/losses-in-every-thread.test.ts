@@ -1,4 +1,6 @@
-/** Proves that a thread hears of writes of its own that were rolled back when another thread found no room. */
+/**
+ * Proves that a thread hears of writes of its own that were rolled back when another thread found no space.
+ */
 import { afterEach, expect, test } from 'vitest';
 
 import { resultOf } from '../result-of.ts';
@@ -22,7 +24,7 @@ function writeWithoutRoom(shared: SharedEngine): Promise<string> {
   }, undefined);
 }
 
-test('flush and durable tell of a write that was rolled back when another thread found no room', async () => {
+test('flush and durable report a write that was rolled back when another thread found no space', async () => {
   shared = await SharedEngine.start(1, { fsyncIntervalMs: 60_000 });
   const { engine } = shared;
   engine.putSync('old', '1', { durability: 'disk' });
@@ -36,7 +38,7 @@ test('flush and durable tell of a write that was rolled back when another thread
   await expect(engine.durable(lost - 1)).resolves.toBeUndefined();
 });
 
-test('a flush that comes first tells of it, too', async () => {
+test('a flush that comes first reports it, too', async () => {
   shared = await SharedEngine.start(1, { fsyncIntervalMs: 60_000 });
   const { engine } = shared;
   engine.putSync('lost', '1');

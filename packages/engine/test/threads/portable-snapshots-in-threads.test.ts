@@ -1,6 +1,6 @@
 /**
- * Proves that a snapshot is of one moment of the commit order whichever thread takes it and whichever threads write,
- * and that an engine which threads share is filled by one of them for all.
+ * Proves that a snapshot is of one moment of the commit order whichever thread takes it and whichever threads
+ * write, and that a snapshot which one thread installs in a shared engine shows in all of them.
  */
 import { afterEach, expect, test } from 'vitest';
 
@@ -41,7 +41,7 @@ test('a snapshot is of one moment while other threads write', async () => {
   expect(wrong).toEqual([]);
 });
 
-test('an engine that is filled by one thread is the same in all', async () => {
+test('a snapshot that one thread installs is the same in all', async () => {
   const source = await SharedEngine.start(0);
   for (let key = 0; key < 500; key += 1) source.engine.putSync(`key ${key}`, `${key}`);
   const chunks: Uint8Array[] = [];
@@ -64,7 +64,7 @@ test('an engine that is filled by one thread is the same in all', async () => {
   expect(shared.engine.getEntry('next')!.version).toBe(501);
 });
 
-test('a thread that dies while it fills an engine leaves one that says so', async () => {
+test('a thread that dies during a snapshot install leaves an engine that says so', async () => {
   shared = await SharedEngine.start(1);
   const [one] = shared.threads;
   const begun = new Int32Array(new SharedArrayBuffer(4));

@@ -1,7 +1,7 @@
 /**
- * Proves that the transactions of four threads are serialisable: each notes what it has read and writes a key of its own,
- * whose version says where in the order it took effect. Run again one after the other in that order, over a map, each
- * has to read the very same.
+ * Proves that the transactions of four threads are serialisable: each records what it has read and writes a
+ * key of its own, whose version says where in the order it took effect. Run again one after the other in that
+ * order, over a map, each has to read the very same.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 

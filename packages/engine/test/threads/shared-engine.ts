@@ -20,7 +20,7 @@ export class SharedEngine {
     this.handle = this.engine.share();
   }
 
-  /** As the constructor, with `count` threads. */
+  /** Opens an engine, and lets `count` threads join it. */
   static async start(count: number, config?: StoreConfig): Promise<SharedEngine> {
     const shared = new SharedEngine(config);
     await shared.join(count);

@@ -1,6 +1,7 @@
 /**
- * Proves that snapshots are of one place in the commit order across threads: while real threads move amounts between
- * accounts in batches, each snapshot in any thread finds the same sum by every way to read, as often as it asks.
+ * Proves that snapshots are of one sequence of the commit order across threads: while real threads move
+ * amounts between accounts in batches, each snapshot in any thread finds the same sum by every way to read,
+ * as often as it asks.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 

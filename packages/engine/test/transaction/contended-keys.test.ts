@@ -120,7 +120,7 @@ test('a function that never ends holds up others for a second at most, and synch
   expect(text(engine.get('n'))).toBe('7');
 });
 
-test('one that is told how often to try does not wait, and fails after so many attempts', async () => {
+test('one with a limit on attempts does not wait, and fails after so many', async () => {
   await lockForever('n');
   await engine.transaction((tx) => addSlowly(tx, 'n', 0), { attempts: 1 });
   const all = await Promise.all(

@@ -272,7 +272,7 @@ test('expiry times count from the moment of the transaction, and one that comes 
   expect([seen, engine.getEntry('ttl')?.expiresAt]).toEqual([[true, false], 1_015]);
 });
 
-test('so it is for one that puts and nothing more, straight behind another call', () => {
+test('the same holds for one that only puts, directly after another call', () => {
   engine.putSync('kept', 'k');
   engine.putSync('soon', 's', { ttl: 10 });
   const seen: boolean[] = [];
@@ -303,7 +303,7 @@ test('one with more keys than are compared one by one finds each of them, and th
   expect(sequence).toBe(30);
 });
 
-test('writes that a full device took back while they were read are as good as changed', async () => {
+test('writes that a full device rolled back while they were read are as good as changed', async () => {
   engine.putSync('n', '1', { durability: 'disk' });
   engine.putSync('n', 'lost');
   const seen: (string | undefined)[] = [];
@@ -398,7 +398,7 @@ test('one that runs when the engine is closed says so, and its writes are not ma
   expect(machine.open().has('k')).toBe(false);
 });
 
-test('over a replicated log two stores that change the same come to the same', async () => {
+test('over a replicated log two stores that change the same reach the same state', async () => {
   const other = new SimulatedMachine({ now: 1_000 }).open();
   const log = new ReplicatedLog([engine, other]);
   const writers = [engine, other].map((store) => new SubmittedWrites(store, log, () => 1_000));

@@ -93,7 +93,7 @@ test('a thread is woken by a write of another one, over and over', async () => {
   expect(await echo).toBe(30);
 });
 
-test('a thread that is killed while it writes leaves a feed that goes on', async () => {
+test('a thread that is killed while it writes leaves a feed that continues', async () => {
   const { engine } = shared;
   for (let victim = 0; victim < 3; victim += 1) {
     const since = engine.latestSequence();
@@ -104,7 +104,7 @@ test('a thread that is killed while it writes leaves a feed that goes on', async
         for (let write = 0; ; write += 1) {
           // Not faster than a watch can follow on a busy machine.
           if (write % 20 === 0) Atomics.wait(never, 0, 0, 1);
-          // Nothing is overwritten: compaction has no reason to overtake who follows.
+          // Nothing is overwritten: compaction has no reason to overtake a watcher.
           attached.submitBatchSync([
             { type: 'set', key: `first ${write}`, value: 'x' },
             { type: 'set', key: `second ${write}`, value: 'x' },

@@ -1,7 +1,7 @@
 /**
- * A random life of an engine and of those who watch it, from a seed: writes, batches, deletes, flushes, a full device,
- * compaction, checkpoints, reopening and crashes, between steps of slow and quick watchers. What was applied is noted by its
- * place in the commit order, and each watcher compares what comes with what has to come next.
+ * A random life of an engine and of those who watch it, from a seed: writes, batches, deletes, flushes, a
+ * full device, compaction, checkpoints, reopening and crashes, between steps of slow and quick watchers. What
+ * was applied is recorded by its sequence, and each watcher compares what comes with what has to come next.
  */
 import { forSeeds } from '@htkv/development/trials';
 import {
@@ -32,14 +32,14 @@ const PREFIXES = ['', 'a', 'b', 'c', 'none', 'a0', 'c2'];
 interface Noted {
   readonly line: string;
   readonly key: string;
-  /** Writes of one batch have the same. */
+  /** The number of the batch, the same for all its writes. */
   readonly batch: number;
 }
 
 interface Watcher {
   readonly prefix: string;
   watch: Watch;
-  /** Nothing up to here is to come; and where it has begun. */
+  /** The sequence up to which no change may come any more, and the one at which the watcher began. */
   last: number;
   from: number;
   /** Whether it was asked for something that was not looked at yet, and what came of that. */
@@ -140,7 +140,7 @@ export class WatchLife {
       this.#forgetBehind(this.#engine.commitLog.durableSequence);
     }
     this.#machine.faults.heal();
-    // Tells of the writes that were not awaited, once.
+    // Reports the loss of the writes that were not awaited, once.
     await this.#settled(
       this.#engine
         .flush()
@@ -166,7 +166,7 @@ export class WatchLife {
     else this.#watchers[this.#random.below(6)] = watcher;
   }
 
-  /** Has a watcher ask for a change or an array of them, and looks whether there is an answer. */
+  /** Has a watcher ask for a change or an array of them, and checks whether there is a result. */
   async #ask(index: number): Promise<boolean> {
     const watcher = this.#watchers[index]!;
     const { watch } = watcher;
@@ -190,7 +190,7 @@ export class WatchLife {
     if (watcher.answer === undefined) {
       this.counts.waits += 1;
       requireEqual(this.#due(watcher, durableSequence), undefined, 'a change that is durable is given out');
-      // It may differ by places that were rolled back, or that a crash has left nothing at.
+      // It may differ by sequences that were rolled back, or whose writes a crash has lost.
       const [least, most] = [watch.position, durableSequence].sort((one, other) => one - other);
       for (let sequence = least! + 1; sequence <= most!; sequence += 1) {
         requireEqual(this.#noted.get(sequence), undefined, 'the position is the end of what is durable');
@@ -204,7 +204,7 @@ export class WatchLife {
     return true;
   }
 
-  /** Looks at what a watcher was answered, if it was. */
+  /** Checks the result of a watcher's read, if it has one. */
   #takeAnswer(watcher: Watcher): void {
     const { answer } = watcher;
     if (!watcher.isAsked || answer === undefined) return;
@@ -233,7 +233,7 @@ export class WatchLife {
     requireTrue(this.#noted.get(last + 1)?.batch !== this.#noted.get(last)!.batch, 'a batch is not divided');
   }
 
-  /** Compaction was faster. */
+  /** Handles the error of a watcher that compaction has overtaken. */
   #told(watcher: Watcher, error: Error): void {
     requireEqual(errorCode(error), 'ENGINE_SEQUENCE_COMPACTED', error.message);
     const oldest = this.#engine.commitLog.oldestSequence - 1;
@@ -254,7 +254,7 @@ export class WatchLife {
 
   async #reopen(): Promise<void> {
     this.#engine.closeSync();
-    // Those who wait are answered, and who asks afterwards as well.
+    // Pending reads settle, and so do later ones.
     for (const { watch } of this.#watchers)
       requireEqual((await watch.next()).done, true, 'a closed engine ends watches');
     this.#start(this.#machine);
@@ -270,7 +270,7 @@ export class WatchLife {
       requireTrue(last <= reached || watch.position < last, 'a change that was given out is never lost');
     }
     this.#forgetBehind(reached);
-    // Of what was not durable the commit order may have kept the places and nothing else.
+    // Of writes that were not durable, the commit order may have kept only the sequences.
     const found = new Set<number>();
     for (const change of await this.#wholeLog()) found.add(change.sequence);
     for (const sequence of this.#noted.keys()) {
@@ -278,7 +278,7 @@ export class WatchLife {
     }
   }
 
-  /** Everybody goes on from where he was. */
+  /** Every watcher resumes from its position. */
   #start(machine: SimulatedMachine): void {
     this.#machine = machine;
     this.#engine = machine.open(CONFIG);
@@ -328,7 +328,7 @@ export async function liveLives(full: number): Promise<void> {
     await one.live(STEPS);
     for (const count of Object.keys(sum) as (keyof LifeCounts)[]) sum[count] += one.counts[count];
   });
-  // A few lives may meet nothing of what they are for.
+  // A small number of lives may not reach the situations that they are meant to test.
   if (lives < full) return;
   expect(sum.changes).toBeGreaterThan(lives * 50);
   for (const count of ['told', 'crashes', 'waits', 'batches'] as const) {

@@ -1,7 +1,7 @@
 /**
- * Proves by random lives that a watch of an engine gets every change once and in order, whatever it has gone through
- * in between, or is told that compaction was faster; and nothing that a crash takes back.
- * See `watch-life.ts`.
+ * Proves by random lives that a watch of an engine gets every change once and in order, whatever it has gone
+ * through in between, or an error if compaction has overtaken it; and nothing that a crash loses. See
+ * `watch-life.ts`.
  */
 import { test } from 'vitest';
 

@@ -1,6 +1,7 @@
 /**
- * Proves the guarantees of a watch, one by one: ordered, each change once, none left out, batches whole, resumable, with a
- * position that says how far it has come; bounded, ended by close, abort and return, and told when compaction was faster.
+ * Proves the guarantees of a watch, one by one: ordered, each change once, none left out, batches whole,
+ * resumable, with a position that says how far it has come; bounded, ended by close, abort and return, and
+ * ended by an error when compaction overtakes it.
  */
 import { describe, expect, test } from 'vitest';
 
@@ -138,7 +139,7 @@ describe('from where', () => {
     expect(await take(watch, 1)).toEqual(['3 set after = 1']);
   });
 
-  test('since a place: what comes behind it, over reopening', async () => {
+  test('with since: the changes after that sequence, across reopening', async () => {
     const machine = new SimulatedMachine();
     let engine = machine.open(SMALL);
     for (let index = 1; index <= 30; index += 1) await engine.put(`k${index}`, VALUE);
@@ -151,7 +152,7 @@ describe('from where', () => {
     expect(await isWaiting(engine.watch({ since: 30 }).next())).toBe(true);
   });
 
-  test('a snapshot and a watch behind it have every change once', async () => {
+  test('a snapshot and a watch from its sequence have every change once', async () => {
     const engine = new SimulatedMachine().open();
     engine.putSync('a', '1');
     const view = engine.snapshot();
@@ -162,7 +163,7 @@ describe('from where', () => {
     expect(await take(watch, 1)).toEqual(['2 set a = 2']);
   });
 
-  test('the position is what to go on from, with no change that matches too', async () => {
+  test('the position is where to resume from, also if no change matches', async () => {
     const engine = new SimulatedMachine().open();
     const watch = engine.watch({ prefix: 'never' });
     const pending = watch.next();
@@ -190,7 +191,7 @@ describe('from where', () => {
 });
 
 describe('when', () => {
-  test('not before it is durable: what a crash takes back was never given out', async () => {
+  test('not before it is durable: what a crash loses was never given out', async () => {
     const machine = new SimulatedMachine({ isManual: true });
     const engine = machine.open();
     const watch = engine.watch();
@@ -206,7 +207,7 @@ describe('when', () => {
     expect(shown((await pending).value!)).toBe('1 set a = lost');
   });
 
-  test('never what was rolled back for want of room; what comes later comes', async () => {
+  test('never what was rolled back for lack of space; what comes later comes', async () => {
     const machine = new SimulatedMachine();
     const engine = machine.open();
     await engine.put('kept', '1');
@@ -219,7 +220,7 @@ describe('when', () => {
     expect(await take(watch, 1)).toEqual(['4 set later = 1']);
   });
 
-  test('a batch comes whole, also to who waits at the end', async () => {
+  test('a batch comes whole, also to a watcher that waits at the end', async () => {
     const engine = new SimulatedMachine().open(SMALL);
     const batches = engine.watch().batches();
     for (let round = 0; round < 20; round += 1) {
@@ -363,7 +364,7 @@ describe('the end', () => {
     engine.closeSync();
   });
 
-  test('several ask at once, and are answered in their order', async () => {
+  test('concurrent reads resolve in their order', async () => {
     const engine = new SimulatedMachine().open();
     const watch = engine.watch();
     const asked = Array.from({ length: 5 }, () => watch.next());
@@ -374,7 +375,7 @@ describe('the end', () => {
 });
 
 describe('compaction', () => {
-  test('a place that it has passed is refused, the oldest that is left is not, over reopening', async () => {
+  test('a compacted sequence is refused, the oldest that is left is not, across reopening', async () => {
     const machine = new SimulatedMachine();
     let engine = machine.open(SMALL);
     await overwrite(engine, 30);
@@ -399,7 +400,7 @@ describe('compaction', () => {
     }
   });
 
-  test('who has not read what it removes is told, who has goes on without noticing', async () => {
+  test('a watcher that has not read what it removes gets an error, and one that has continues', async () => {
     const engine = new SimulatedMachine().open(SMALL);
     const [slow, quick] = [engine.watch(), engine.watch()];
     for (let time = 0; time < 30; time += 1) {
@@ -409,7 +410,7 @@ describe('compaction', () => {
     }
     await engine.runCompactionNow();
     await engine.put('after', '1');
-    // What it had read together with the first is its own; then it is told.
+    // The watcher still gets the changes that it had read with the first; then it gets the error.
     for (let sequence = 2; sequence <= 3; sequence += 1) {
       expect((await slow.next()).value).toMatchObject({ sequence });
     }
@@ -433,7 +434,7 @@ describe('compaction', () => {
     expect(shown((await pending).value!)).toBe('22 set after = 1');
   });
 
-  test('a store that was filled has no past', async () => {
+  test('a store that has installed a snapshot has no history', async () => {
     const source = new SimulatedMachine().open();
     for (const key of ['a', 'b', 'c', 'a']) await source.put(key, '1');
     const machine = new SimulatedMachine();

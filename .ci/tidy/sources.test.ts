@@ -46,14 +46,11 @@ test('no source file names a package above its own', () => {
 const UNSORTED = [
   'packages/cli',
   // One name to a line, with a line between, so that removals merge.
-  'packages/cluster',
   //
-  'packages/namespaces',
   //
   'packages/server',
   //
 
-  'packages/tiering',
 ];
 /** A package of at most this many files needs no folders. */
 const flatFilesMax = 14;

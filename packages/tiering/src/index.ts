@@ -1,10 +1,10 @@
-export type { GarbageReport } from './garbage.ts';
-export type { MoveReport } from './mover.ts';
+export type { GarbageReport } from './jobs/garbage.ts';
+export type { MoveReport } from './jobs/mover.ts';
 export type { ObjectStore } from './objects/object-store.ts';
 export type { S3Credentials, S3Options } from './objects/s3-options.ts';
-export type { TierSettings, TieringOptions } from './options.ts';
-export { decodePlace } from './place.ts';
-export type { Place } from './place.ts';
-export type { TierCheck, TierJobs, TierStatus } from './tier-jobs.ts';
-export { TieredStore } from './tiered-store.ts';
-export type { ColdHead } from './tiered-store.ts';
+export type { TierSettings, TieringOptions } from './settings/options.ts';
+export { decodePlace } from './format/pointer.ts';
+export type { Place } from './format/pointer.ts';
+export type { TierCheck, TierJobs, TierStatus } from './jobs/tier-jobs.ts';
+export { TieredStore } from './store/tiered-store.ts';
+export type { ColdHead } from './store/tiered-store.ts';

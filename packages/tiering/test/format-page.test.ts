@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
-import { readObject } from '../src/object-format.ts';
-import { PackedObject } from '../src/packed-object.ts';
-import { SpareMemory } from '../src/spare-memory.ts';
-import { decodePlace, encodePlace } from '../src/place.ts';
+import { SpareMemory } from '../src/base/spare-memory.ts';
+import { readObject } from '../src/format/object-format.ts';
+import { PackedObject } from '../src/format/packed-object.ts';
+import { decodePlace, encodePlace } from '../src/format/pointer.ts';
 
 const page = readFileSync(new URL('../../../docs/format.md', import.meta.url), 'utf8');
 const section = page.slice(page.indexOf('## Cold object'));

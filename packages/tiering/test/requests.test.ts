@@ -2,7 +2,7 @@
 import { errorCode } from '@htkv/engine';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
-import { tieringFailure } from '../src/failure.ts';
+import { tieringFailure } from '../src/base/failure.ts';
 import type { ObjectStore } from '../src/objects/object-store.ts';
 import { Requests } from '../src/objects/requests.ts';
 

@@ -1,7 +1,7 @@
 /** Proves that large buffers are used again, never by two at a time, and released when nothing needs them. */
 import { afterEach, expect, test, vi } from 'vitest';
 
-import { SpareMemory } from '../src/spare-memory.ts';
+import { SpareMemory } from '../src/base/spare-memory.ts';
 
 afterEach(() => void vi.useRealTimers());
 

@@ -4,7 +4,7 @@
  */
 import { crc32 } from 'node:zlib';
 
-import { clusterFailure } from '../failure.ts';
+import { clusterFailure } from '../base/failure.ts';
 
 export interface EncodedCommit {
   /** From `encodeCommand`. */

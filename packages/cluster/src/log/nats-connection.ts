@@ -11,7 +11,7 @@ import {
   type NodeConnectionOptions,
 } from '@nats-io/transport-node';
 
-import { clusterFailure, messageOf } from '../failure.ts';
+import { clusterFailure, messageOf } from '../base/failure.ts';
 import type { NatsOptions } from './nats-options.ts';
 import { checkServer } from './nats-stream.ts';
 

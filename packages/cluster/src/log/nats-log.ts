@@ -5,7 +5,7 @@
 import { JetStreamApiCodes, JetStreamApiError, jetstreamManager, type StreamAPI } from '@nats-io/jetstream';
 import { RequestError, type Msg, type NatsConnection } from '@nats-io/transport-node';
 
-import { clusterFailure } from '../failure.ts';
+import { clusterFailure } from '../base/failure.ts';
 import { NotAppended, timeoutFor, type Log, type LogRecord, type LogServers } from './log.ts';
 import type { LogSettings, LogState } from './log.ts';
 import { connectToNats, setupFailure } from './nats-connection.ts';

@@ -2,7 +2,7 @@
 import type { StreamConfig, StreamInfo } from '@nats-io/jetstream';
 import type { ServerInfo } from '@nats-io/transport-node';
 
-import { clusterFailure } from '../failure.ts';
+import { clusterFailure } from '../base/failure.ts';
 import { MESSAGE_BYTES_MAX, type LogSettings, type LogState } from './log.ts';
 
 /** Clients cannot see `sync_interval`. This tag is the operator's word for `always`, and a cluster of servers enforces it. */

@@ -2,7 +2,7 @@
  * Linearizable reads. A barrier is a record that changes nothing: once the replica has applied it, the replica has every write
  * that was acknowledged before it was sent. One barrier is under way at a time, and all who come meanwhile share the next.
  */
-import { clusterFailure } from '../failure.ts';
+import { clusterFailure } from '../base/failure.ts';
 import { BARRIER } from '../log/entry.ts';
 import type { Follower } from './follower.ts';
 import type { Tasks } from './tasks.ts';

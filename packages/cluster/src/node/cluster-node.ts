@@ -1,7 +1,7 @@
 /** A replica with its connection to the log. A node has no vote and no leader: all agreement is the log's. */
 import type { Commit } from '@htkv/engine';
 
-import { clusterFailure } from '../failure.ts';
+import { clusterFailure } from '../base/failure.ts';
 import type { EncodedCommit } from '../log/entry.ts';
 import type { Log } from '../log/log.ts';
 import { writesLost, type Replica } from '../replica/replica.ts';

@@ -1,5 +1,5 @@
 /** Keeps a replica up with the log: applies records in order as they are delivered, and reads those that were missed. */
-import { clusterFailure, LogWentBack } from '../failure.ts';
+import { clusterFailure, LogWentBack } from '../base/failure.ts';
 import { NotAppended, timeoutFor, type Log, type LogRecord } from '../log/log.ts';
 import type { AppliedEntry, Replica } from '../replica/replica.ts';
 import type { Tasks } from './tasks.ts';

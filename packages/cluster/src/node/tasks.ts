@@ -2,7 +2,7 @@
 import type { Environment } from '@htkv/engine';
 import { InvariantError } from '@htkv/state';
 
-import { messageOf } from '../failure.ts';
+import { messageOf } from '../base/failure.ts';
 
 type Timers = Pick<Environment, 'soon' | 'later' | 'monotonicTime'>;
 

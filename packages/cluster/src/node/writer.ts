@@ -5,7 +5,7 @@
  */
 import type { Commit } from '@htkv/engine';
 
-import { clusterFailure } from '../failure.ts';
+import { clusterFailure } from '../base/failure.ts';
 import { commitBytes, encodeEntry, type EncodedCommit } from '../log/entry.ts';
 import { NotAppended } from '../log/log.ts';
 import type { AppliedEntry } from '../replica/replica.ts';

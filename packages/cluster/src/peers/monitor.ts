@@ -1,5 +1,5 @@
 /** What a node learns from its regular roll call: whether it has diverged, whether space is short, and who is absent. */
-import { clusterFailure } from '../failure.ts';
+import { clusterFailure } from '../base/failure.ts';
 import type { ClusterNode } from '../node/cluster-node.ts';
 import type { Members } from './members.ts';
 import { rollCall, type NodeReport } from './roll-call.ts';

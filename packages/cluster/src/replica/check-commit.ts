@@ -11,7 +11,7 @@ import {
   type BatchCommand,
 } from '@htkv/state';
 
-import { clusterFailure } from '../failure.ts';
+import { clusterFailure } from '../base/failure.ts';
 import { MESSAGE_BYTES_MAX } from '../log/log.ts';
 import { CLUSTER, FOLLOWER_ONLY } from './system-records.ts';
 

@@ -5,7 +5,7 @@
  */
 import { errorCode } from '@htkv/state';
 
-import type { ClusterEnvironment } from '../environment.ts';
+import type { ClusterEnvironment } from '../base/environment.ts';
 
 const FILLING = '.filling';
 const REMOVING_OLD = 'REPLACING-1';

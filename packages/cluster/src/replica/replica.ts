@@ -13,7 +13,7 @@ import {
 } from '@htkv/engine';
 import { assert, decodeCommand, type BatchCommand, type Move } from '@htkv/state';
 
-import { clusterFailure } from '../failure.ts';
+import { clusterFailure } from '../base/failure.ts';
 import { decodeEntry, type LogEntry } from '../log/entry.ts';
 import type { LogRecord } from '../log/log.ts';
 import { RecentChains } from './recent-chains.ts';

@@ -5,7 +5,7 @@
 import type { Entry, KvSnapshot, PortableSnapshot } from '@htkv/engine';
 import { isExpired } from '@htkv/state';
 
-import { clusterFailure } from '../failure.ts';
+import { clusterFailure } from '../base/failure.ts';
 import { decodeJson, encodeJson } from '../log/json-message.ts';
 import type { ClusterNode } from '../node/cluster-node.ts';
 import type { Members } from '../peers/members.ts';

@@ -1,7 +1,7 @@
 /** Reads entries from the replica, and fetches the values that it has dropped from the nodes that hold them. */
 import type { Entry, RangeOptions } from '@htkv/engine';
 
-import { clusterFailure } from '../failure.ts';
+import { clusterFailure } from '../base/failure.ts';
 import type { ClusterNode } from '../node/cluster-node.ts';
 import { rollCall } from '../peers/roll-call.ts';
 import type { ShardMap } from './shard-map.ts';

@@ -1,7 +1,7 @@
 /** Finds or creates the log, and checks that this directory and this name may join it. */
 import type { SingleNodeEngine } from '@htkv/engine';
 
-import { clusterFailure, LogWentBack } from '../failure.ts';
+import { clusterFailure, LogWentBack } from '../base/failure.ts';
 import type { Log, LogState } from '../log/log.ts';
 import { VERSION_MAX } from '../replica/check-commit.ts';
 import type { Replica } from '../replica/replica.ts';

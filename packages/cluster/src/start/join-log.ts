@@ -1,5 +1,5 @@
 /** The first half of a start: connects, and returns a replica from which the log continues. */
-import { LogWentBack } from '../failure.ts';
+import { LogWentBack } from '../base/failure.ts';
 import type { Log, LogServers, LogState } from '../log/log.ts';
 import { LOG_WENT_BACK } from '../replica/replica-directory.ts';
 import type { Replica } from '../replica/replica.ts';

@@ -5,7 +5,7 @@
  */
 import { errorCode } from '@htkv/state';
 
-import { clusterFailure } from '../failure.ts';
+import { clusterFailure } from '../base/failure.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Startup } from './startup.ts';
 

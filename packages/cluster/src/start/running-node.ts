@@ -1,7 +1,7 @@
 /** The second half of a start: puts the parts of a node together, catches up, and becomes a member. */
 import { encodeCommand, errorCode } from '@htkv/state';
 
-import type { ClusterEnvironment } from '../environment.ts';
+import type { ClusterEnvironment } from '../base/environment.ts';
 import { ClusterNode } from '../node/cluster-node.ts';
 import { Members } from '../peers/members.ts';
 import { Monitor } from '../peers/monitor.ts';

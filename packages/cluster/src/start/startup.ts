@@ -1,8 +1,8 @@
 /** What the steps of a node's start share, and how they wait for log servers and other nodes. */
 import { errorCode, InvariantError, toHex } from '@htkv/state';
 
-import type { ClusterEnvironment } from '../environment.ts';
-import { LogWentBack, messageOf } from '../failure.ts';
+import type { ClusterEnvironment } from '../base/environment.ts';
+import { LogWentBack, messageOf } from '../base/failure.ts';
 import { Tasks } from '../node/tasks.ts';
 import { ReplicaDirectory } from '../replica/replica-directory.ts';
 import { Replica } from '../replica/replica.ts';

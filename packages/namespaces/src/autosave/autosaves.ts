@@ -1,8 +1,8 @@
 /** The autosaves of a storage: which are configured, and which of these run. */
-import { autosaveExists, autosaveNotFound } from '../failure.ts';
+import { autosaveExists, autosaveNotFound } from '../base/failure.ts';
+import type { ManagerAutosave, NamespaceAutosave, StorageOptions } from '../settings/storage-options.ts';
 import { fileNameOf, matcherOf } from '../snapshots/file-pattern.ts';
 import type { SnapshotFiles } from '../snapshots/snapshot-files.ts';
-import type { ManagerAutosave, NamespaceAutosave, StorageOptions } from '../storage-options.ts';
 import { AutosaveTasks, type AutosaveState } from './autosave-tasks.ts';
 
 interface Saves {

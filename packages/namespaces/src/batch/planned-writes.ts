@@ -2,8 +2,8 @@
 import type { BytesLike, Entry, SingleInput } from '@htkv/engine';
 import { keyText, type CodedError } from '@htkv/state';
 
-import { keyAbsent, namespaceFull, valueTooLarge } from '../failure.ts';
-import type { NamespaceConfig } from '../namespace-config.ts';
+import { keyAbsent, namespaceFull, valueTooLarge } from '../base/failure.ts';
+import type { NamespaceConfig } from '../base/namespace-config.ts';
 
 /** One item of a call. */
 export interface Item {

@@ -1,8 +1,8 @@
 /** Fills new namespaces from a snapshot. They have no names until the caller gives them some, when all is on disk. */
 import type { ShardedStore } from '@htkv/sharding';
 
-import type { CatalogEntry } from '../catalog.ts';
-import type { Room } from '../room/room.ts';
+import type { Room } from '../backing/backing.ts';
+import type { CatalogEntry } from '../backing/catalog.ts';
 import { decodeNamespaces, type SavedNamespace } from './namespace-snapshot.ts';
 
 export interface LoadedNamespace {

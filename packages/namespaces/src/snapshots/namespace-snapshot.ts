@@ -17,8 +17,8 @@ import {
   type SnapshotRecord,
 } from '@htkv/state';
 
-import { snapshotDamaged } from '../failure.ts';
-import type { NamespaceConfig } from '../namespace-config.ts';
+import { snapshotDamaged } from '../base/failure.ts';
+import type { NamespaceConfig } from '../base/namespace-config.ts';
 
 export interface SavedNamespace {
   readonly name: string;

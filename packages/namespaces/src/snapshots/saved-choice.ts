@@ -1,9 +1,9 @@
 /** Decides which namespace of a snapshot is loaded, and with which settings. */
 import { errorCode } from '@htkv/state';
 
-import type { LoadOptions } from '../call-options.ts';
-import { namespaceNotSaved, snapshotDamaged } from '../failure.ts';
-import { checkNamespaceConfig, type NamespaceConfig } from '../namespace-config.ts';
+import type { LoadOptions } from '../base/call-options.ts';
+import { namespaceNotSaved, snapshotDamaged } from '../base/failure.ts';
+import { checkNamespaceConfig, type NamespaceConfig } from '../base/namespace-config.ts';
 import type { SavedNamespace } from './namespace-snapshot.ts';
 
 /** For each namespace of a file the name that it gets, or undefined if it is left out. */

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 
 import { ArgumentRangeError, ArgumentTypeError, errorCode } from '@htkv/state';
 
-import { noSnapshotDir, saveFailed, snapshotNotFound } from '../failure.ts';
+import { noSnapshotDir, saveFailed, snapshotNotFound } from '../base/failure.ts';
 
 export const NAME_CHARACTERS_MAX = 200;
 const UNFINISHED = '.unfinished';

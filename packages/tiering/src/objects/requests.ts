@@ -4,7 +4,7 @@
  */
 import { errorCode } from '@htkv/state';
 
-import { tierClosed } from '../failure.ts';
+import { tierClosed } from '../base/failure.ts';
 import type { ObjectStore } from './object-store.ts';
 
 const READS_MAX = 24;

@@ -9,8 +9,8 @@ import { finished } from 'node:stream/promises';
 import type * as Client from '@aws-sdk/client-s3';
 import { errorCode } from '@htkv/state';
 
-import { tieringFailure } from '../failure.ts';
-import { Slices } from '../slices.ts';
+import { tieringFailure } from '../base/failure.ts';
+import { Slices } from '../base/slices.ts';
 import type { ObjectStore } from './object-store.ts';
 import type { Timeouts } from './requests.ts';
 import { ATTEMPTS_MAX, newClient } from './s3-client.ts';

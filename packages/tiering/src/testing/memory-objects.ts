@@ -1,7 +1,7 @@
 /** An object store in memory, for tests. It fails as real ones do, if it is told to. */
 import { setImmediate, setTimeout } from 'node:timers/promises';
 
-import { tieringFailure } from '../failure.ts';
+import { tieringFailure } from '../base/failure.ts';
 import type { ObjectStore } from '../objects/object-store.ts';
 
 /**

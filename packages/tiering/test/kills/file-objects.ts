@@ -4,7 +4,7 @@ import { join } from 'node:path';
 
 import type { ObjectStore } from '@htkv/tiering';
 
-import { tieringFailure } from '../../src/failure.ts';
+import { tieringFailure } from '../../src/base/failure.ts';
 
 export class FileObjects implements ObjectStore {
   readonly #directory: string;

@@ -1,0 +1,242 @@
+/** The cluster as a `KvStore`: writes go through the log, and reads come from the replica, after a barrier or at once. */
+import {
+  BaseStore,
+  type ApplyOutcome,
+  type Awaitable,
+  type BatchInput,
+  type BytesLike,
+  type CommandInput,
+  type Commit,
+  type CommitOptions,
+  type DurabilityOption,
+  type Entry,
+  type KvStore,
+  type PortableSnapshot,
+  type Position,
+  type RangeOptions,
+  type SingleInput,
+  type StoreRange,
+  type StoreSupport,
+  type StoreWatch,
+  type SyncStore,
+  type WatchOptions,
+} from '@htkv/engine';
+import { allKeyBytes, checkKnownOptions, checkRange, commandFrom } from '@htkv/engine/store';
+import { commitCommand, keyBytes, PartOfStore } from '@htkv/engine/store';
+import { ArgumentTypeError, type BatchCommand } from '@htkv/state';
+
+import { clusterFailure } from '../base/failure.ts';
+import { checkRequestId, encodeCommit } from '../replica/check-commit.ts';
+import type { RunningNode } from '../start/running-node.ts';
+
+export interface ClusterCommitOptions extends Omit<CommitOptions, 'receipt'> {
+  /** Of the commits with one id, at any node and within ten minutes, the first is decided, and all get its result. */
+  readonly requestId?: string | undefined;
+}
+
+/** What {@link ClusterStore} and its `local` have in common. */
+export interface ClusterKvStore extends KvStore {
+  commit(commands: readonly SingleInput[], options?: ClusterCommitOptions): Promise<Commit<number>>;
+  /** A backup: a portable snapshot with all values, also those that this node has dropped. Dispose it when it is read. */
+  takeSnapshot(): Promise<PortableSnapshot>;
+}
+
+export interface ViewParts {
+  readonly running: RunningNode;
+  readonly isLocal: boolean;
+  /** The replica's system keys, in a view of those. */
+  readonly systemKeys?: SyncStore | undefined;
+}
+
+const SUPPORTS: StoreSupport = Object.freeze({
+  writes: true,
+  ranges: true,
+  watch: true,
+  synchronous: false,
+  systemKeys: true,
+  replicated: true,
+});
+
+export class ClusterView extends BaseStore implements ClusterKvStore {
+  readonly supports: StoreSupport = SUPPORTS;
+  readonly #parts: ViewParts;
+  readonly #keys: SyncStore;
+
+  /** Takes {@link ViewParts}. The type does not say so, because the parts of a node are internal. */
+  constructor(parts: object) {
+    super();
+    this.#parts = parts as ViewParts;
+    this.#keys = this.#parts.systemKeys ?? this.#parts.running.node.replica.engine;
+  }
+
+  async getEntry(key: BytesLike): Promise<Entry | undefined> {
+    const bytes = keyBytes(key);
+    return this.#read(() => this.#entryOf(bytes));
+  }
+
+  override async getMany(keys: Iterable<BytesLike>): Promise<(Uint8Array | undefined)[]> {
+    const all = allKeyBytes(keys);
+    return this.#read(() => Promise.all(all.map(async (key) => (await this.#entryOf(key))?.value)));
+  }
+
+  override async has(key: BytesLike): Promise<boolean> {
+    const bytes = keyBytes(key);
+    return this.#read(() => this.#keys.has(bytes));
+  }
+
+  override async hasMany(keys: Iterable<BytesLike>): Promise<boolean[]> {
+    const all = allKeyBytes(keys);
+    return this.#read(() => this.#keys.hasMany(all));
+  }
+
+  override async count(range?: RangeOptions): Promise<number> {
+    checkRange(range);
+    return this.#read(() => this.#keys.count(range));
+  }
+
+  fullEntries(range?: RangeOptions): StoreRange<[key: Uint8Array, entry: Entry]> {
+    const { systemKeys, running } = this.#parts;
+    return this.#range(range, () => systemKeys?.fullEntries(range) ?? running.values.fullEntries(range));
+  }
+
+  override versions(range?: RangeOptions): StoreRange<[key: Uint8Array, version: number]> {
+    return this.#range(range, () => this.#keys.versions(range));
+  }
+
+  async commit(
+    commands: readonly SingleInput[],
+    options: ClusterCommitOptions = {},
+  ): Promise<Commit<number>> {
+    checkKnownOptions(
+      options,
+      ['durability', 'atomic', 'conditions', 'ranges', 'freesRoom', 'requestId'],
+      'options',
+    );
+    const { requestId, ...others } = options;
+    if (requestId !== undefined) checkRequestId(requestId);
+    const { freesRoom = false, ...batch } = commitCommand(commands, others);
+    return this.#submit(batch, requestId, freesRoom);
+  }
+
+  override submit(command: SingleInput, options?: DurabilityOption): Promise<ApplyOutcome>;
+  override submit(command: BatchInput, options?: DurabilityOption): Promise<readonly ApplyOutcome[]>;
+  override submit(
+    command: CommandInput,
+    options?: DurabilityOption,
+  ): Promise<ApplyOutcome | readonly ApplyOutcome[]>;
+  /** Also takes a batch with the digests of ranges, as a `CommandSubmitter` has to. */
+  override async submit(
+    command: CommandInput,
+    options: DurabilityOption = {},
+  ): Promise<ApplyOutcome | readonly ApplyOutcome[]> {
+    if (command?.type !== 'batch' || command.ranges === undefined) return super.submit(command, options);
+    checkKnownOptions(options, ['durability'], 'options');
+    commitCommand([], options);
+    if (command.timestamp !== undefined) {
+      throw new ArgumentTypeError("expected a batch without a timestamp: conditions hold at the log's time");
+    }
+    return (await this.#submit(commandFrom(command) as BatchCommand, undefined, false)).outcomes;
+  }
+
+  /** Positions are the same at every node. For one that another node has returned, call `reach` first. */
+  watch(options?: WatchOptions<Position>): StoreWatch {
+    this.#parts.running.node.requireOpen();
+    return this.#keys.watch(options);
+  }
+
+  override system(name: string): KvStore {
+    this.#parts.running.node.requireOpen();
+    const { store, keys } = (this.#keys.system(name) as unknown as PartOfStore).whole;
+    return new PartOfStore(new ClusterView({ ...this.#parts, systemKeys: store }), keys);
+  }
+
+  async takeSnapshot(): Promise<PortableSnapshot> {
+    await this.#beforeRead();
+    const { backups, node } = this.#parts.running;
+    const snapshot = await backups.take();
+    try {
+      node.requireRunning();
+      return snapshot;
+    } catch (error) {
+      snapshot[Symbol.dispose]();
+      throw error;
+    }
+  }
+
+  /** Does nothing: the node stays open. */
+  async close(): Promise<void> {}
+
+  /** The time of the log in milliseconds since the epoch, by which entries expire and from which a `ttl` counts. */
+  override now(): number {
+    return this.#parts.running.node.now();
+  }
+
+  #submit(batch: BatchCommand, requestId: string | undefined, freesRoom: boolean): Promise<Commit<number>> {
+    const { running, systemKeys } = this.#parts;
+    const bytes = encodeCommit(systemKeys === undefined ? batch : onSystemKeys(batch));
+    const { shortage } = running.monitor;
+    const needsSpace =
+      shortage !== undefined && !freesRoom && batch.commands.some(({ type }) => type === 'set');
+    // A repeated request writes nothing, and must learn that it was applied.
+    if (needsSpace && (requestId === undefined || running.node.replica.resultOf(requestId) === undefined)) {
+      throw clusterFailure('CLUSTER_NO_SPACE', shortage);
+    }
+    return running.node.submit({ batch: bytes, requestId });
+  }
+
+  async #read<Result>(read: () => Awaitable<Result>): Promise<Result> {
+    await this.#beforeRead();
+    const result = await read();
+    this.#parts.running.node.requireRunning();
+    return result;
+  }
+
+  #beforeRead(): Promise<void> | void {
+    const { running, isLocal } = this.#parts;
+    return isLocal ? running.node.requireOpen() : running.node.barrier();
+  }
+
+  #entryOf(key: Uint8Array): Awaitable<Entry | undefined> {
+    const { systemKeys, running } = this.#parts;
+    return systemKeys === undefined ? running.values.getEntry(key) : systemKeys.getEntry(key);
+  }
+
+  /** Each iteration passes a barrier of its own. */
+  #range<Item>(range: RangeOptions | undefined, open: () => AsyncIterable<Item>): StoreRange<Item> {
+    checkRange(range);
+    const { node } = this.#parts.running;
+    const beforeRead = (): Promise<void> | void => this.#beforeRead();
+    async function* items(): AsyncGenerator<Item, void, undefined> {
+      await beforeRead();
+      try {
+        for await (const item of open()) {
+          node.requireRunning();
+          yield item;
+        }
+      } catch (error) {
+        node.requireRunning();
+        throw error;
+      }
+      node.requireRunning();
+    }
+    return {
+      [Symbol.asyncIterator]: items,
+      async toArray() {
+        const all: Item[] = [];
+        for await (const item of items()) all.push(item);
+        return all;
+      },
+    };
+  }
+}
+
+function onSystemKeys(batch: BatchCommand): BatchCommand {
+  const marked = <Item>(item: Item): Item & { readonly system: true } => ({ ...item, system: true });
+  const { commands, conditions, ranges } = batch;
+  return {
+    ...batch,
+    commands: commands.map(marked),
+    conditions: conditions?.map(marked),
+    ranges: ranges?.map(marked),
+  };
+}

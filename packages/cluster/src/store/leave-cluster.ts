@@ -1,0 +1,129 @@
+/** Makes the directory of a stopped node a plain store again, with the cluster's versions and positions. */
+import type { SingleInput } from '@htkv/engine';
+import { checkKnownOptions } from '@htkv/engine/store';
+import { ArgumentTypeError } from '@htkv/state';
+
+import { clusterEnvironment, type ClusterEnvironment } from '../base/environment.ts';
+import { clusterFailure } from '../base/failure.ts';
+import { ReplicaDirectory } from '../replica/replica-directory.ts';
+import { GRACE_MS, Replica } from '../replica/replica.ts';
+import { CLUSTER, FOLLOWER_ONLY, MARK } from '../replica/system-records.ts';
+import { copyValues } from '../shards/copy-values.ts';
+import { droppedKeys } from '../shards/head-pages.ts';
+import { checkPath } from '../start/cluster-options.ts';
+
+export interface LeaveOptions {
+  /** Directories of other nodes, from which values are taken that this one has dropped. They are only read. */
+  readonly others?: readonly string[] | undefined;
+  /** Deletes the keys whose values none of the directories has, instead of rejecting. For values that are lost for good. */
+  readonly deleteMissing?: boolean | undefined;
+}
+
+export interface LeaveReport {
+  /** The cluster's position that the store has. */
+  readonly position: number;
+  /** Values that came from the other directories. */
+  readonly valuesRestored: number;
+  /** Those that `deleteMissing` has deleted. */
+  readonly deletedKeys: readonly Uint8Array[];
+}
+
+const DELETES_PER_COMMIT = 1_000;
+
+/**
+ * A store that has ever dropped a value is compacted as a whole. Rejects with `CLUSTER_NOT_A_REPLICA`, `CLUSTER_VALUE_UNAVAILABLE` if values
+ * are missing, `CLUSTER_WRONG_LOG` or `CLUSTER_BEHIND` if one of `others` is of another cluster or further ahead, and as opening
+ * an engine does. `environment` is for simulations.
+ */
+export async function leaveCluster(
+  dataDir: string,
+  options: LeaveOptions = {},
+  environment: ClusterEnvironment = clusterEnvironment(),
+): Promise<LeaveReport> {
+  checkPath('dataDir', dataDir);
+  checkKnownOptions(options, ['others', 'deleteMissing'], 'options');
+  const { others = [], deleteMissing = false } = options;
+  if (typeof deleteMissing !== 'boolean')
+    throw new ArgumentTypeError('expected deleteMissing to be a boolean');
+  if (!Array.isArray(others)) throw new ArgumentTypeError('expected others to be an array of directories');
+  for (const other of others) checkPath('each of others', other);
+
+  const opened: Replica[] = [];
+  const open = (path: string, readOnly: boolean): Replica => {
+    const replica = new Replica({ dataDir: path, readOnly, createIfMissing: false }, environment);
+    opened.push(replica);
+    if (!replica.hasMark) throw clusterFailure('CLUSTER_NOT_A_REPLICA', path);
+    return replica;
+  };
+  try {
+    const directory = new ReplicaDirectory(dataDir, environment);
+    directory.recover();
+    const replica = open(dataDir, false);
+    directory.discardFilling();
+    const { id, position } = replica.mark;
+    const sources = others.map((path: string) => {
+      const { mark, engine } = open(path, true);
+      if (mark.id !== id)
+        throw clusterFailure('CLUSTER_WRONG_LOG', `${path} is a replica of another cluster`);
+      if (mark.position <= position) return engine;
+      throw clusterFailure('CLUSTER_BEHIND', `${path} has later writes; name that directory first`);
+    });
+    const pause = (): Promise<void> => new Promise(environment.soon);
+    const { copied, missing } = await copyValues(replica, sources, pause);
+    if (missing > 0 && !deleteMissing) {
+      const advice = 'name the directories of the other nodes too, or use --delete-missing if they are lost';
+      throw clusterFailure('CLUSTER_VALUE_UNAVAILABLE', `${missing} values are on other nodes; ${advice}`);
+    }
+    const deletedKeys = missing > 0 ? await deleteDropped(replica, pause) : [];
+    deleteRecords(replica);
+    await removeStubs(replica);
+    await replica.engine.close();
+    return { position, valuesRestored: copied, deletedKeys };
+  } finally {
+    for (const { engine } of opened) await engine.close().catch(() => {});
+  }
+}
+
+function commit({ engine, time }: Replica, commands: readonly SingleInput[]): void {
+  engine.applyCommitsSync([{ type: 'batch', commands }], { now: time });
+}
+
+async function deleteDropped(replica: Replica, pause: () => Promise<void>): Promise<Uint8Array[]> {
+  const deleted: Uint8Array[] = [];
+  for await (const keys of droppedKeys(replica.engine, pause)) {
+    commit(
+      replica,
+      keys.map((key) => ({ type: 'delete', key })),
+    );
+    deleted.push(...keys);
+  }
+  return deleted;
+}
+
+/** The mark goes last, so that the call can be repeated after a crash. */
+function deleteRecords(replica: Replica): void {
+  for (const range of [{ lt: MARK }, { gt: MARK }]) {
+    for (;;) {
+      const keys = replica.records.keys({ ...range, limit: DELETES_PER_COMMIT }).toArray();
+      if (keys.length === 0) break;
+      commit(
+        replica,
+        keys.map((key) => ({ type: 'delete', system: CLUSTER, key })),
+      );
+    }
+  }
+  commit(replica, [
+    { type: 'delete', system: CLUSTER, key: MARK },
+    { type: 'delete', ...FOLLOWER_ONLY },
+  ]);
+}
+
+/** A store counts as having values outside until no record has a stub, not even an expired or overwritten one. */
+async function removeStubs({ engine }: Replica): Promise<void> {
+  if (!engine.stats().hasValuesOutside) return;
+  const snapshot = engine.snapshot();
+  snapshot[Symbol.dispose]();
+  // Lets compaction forget all that has expired by now.
+  engine.applyCommitsSync([], { now: snapshot.timestamp + GRACE_MS });
+  await engine.runCompactionNow({ whole: true });
+}

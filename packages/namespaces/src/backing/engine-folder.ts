@@ -1,0 +1,106 @@
+/** A folder of engines, `0`, `1` and so on. A namespace with n shards lies in the first n of them. */
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { SingleNodeEngine, type KvStore, type StoreConfig } from '@htkv/engine';
+import { clearShard, ShardedStore } from '@htkv/sharding';
+import { errorCode } from '@htkv/state';
+
+import { directoryOfStore } from '../base/failure.ts';
+import type { Room } from './backing.ts';
+import { catalogOf, dataOf, idsOf } from './key-layout.ts';
+
+/** Each engine has a cache of its own. */
+const MEMORY_BUDGET = 67_108_864;
+
+export type EngineOptions = Omit<StoreConfig, 'dataDir' | 'readOnly'>;
+
+export class EngineFolder implements Room {
+  readonly isSharded = true;
+  readonly catalog: KvStore;
+  readonly #directory: string;
+  readonly #options: EngineOptions;
+  readonly #engines: SingleNodeEngine[];
+  /** The engine behind the last one, while it is being opened. */
+  #opening: Promise<unknown> | undefined;
+
+  private constructor(directory: string, options: EngineOptions, first: SingleNodeEngine) {
+    this.#directory = directory;
+    this.#options = options;
+    this.#engines = [first];
+    this.catalog = catalogOf(first);
+  }
+
+  static async open(directory: string, options: EngineOptions = {}): Promise<EngineFolder> {
+    const all = namesIn(directory);
+    if (all.some((name) => name.startsWith('manifest-'))) throw directoryOfStore(directory);
+    const names = all.filter((name) => /^\d+$/.test(name));
+    // A new engine in place of the first one would know no names, and the keys in all others would be deleted.
+    const mustExist = names.some((name) => name !== '0');
+    const first = await openEngine(
+      directory,
+      mustExist ? { ...options, createIfMissing: false } : options,
+      0,
+    );
+    const folder = new EngineFolder(directory, options, first);
+    try {
+      for (let index = 1; index < names.length; index += 1) await folder.#engine(index);
+    } catch (error) {
+      await folder.close();
+      throw error;
+    }
+    return folder;
+  }
+
+  async open(id: string, shardCount: number): Promise<ShardedStore> {
+    const open = async (index: number): Promise<KvStore> => dataOf(await this.#engine(index), id);
+    const shards: KvStore[] = [];
+    for (let index = 0; index < shardCount; index += 1) shards.push(await open(index));
+    return ShardedStore.open(shards, { open });
+  }
+
+  async clear(id: string): Promise<void> {
+    for (const engine of this.#engines) await clearShard(dataOf(engine, id));
+  }
+
+  async ids(): Promise<string[]> {
+    const ids = new Set<string>();
+    for (const engine of this.#engines) for (const id of await idsOf(engine)) ids.add(id);
+    return [...ids];
+  }
+
+  async close(): Promise<void> {
+    await this.#opening?.catch(() => undefined);
+    const closed = await Promise.allSettled(this.#engines.map((engine) => engine.close()));
+    const failed = closed.find(({ status }) => status === 'rejected');
+    if (failed !== undefined) throw (failed as PromiseRejectedResult).reason;
+  }
+
+  /** They are opened in order, so that the folder never has a gap. One that fails is tried again by the next call. */
+  async #engine(index: number): Promise<SingleNodeEngine> {
+    while (this.#engines.length <= index) {
+      this.#opening ??= openEngine(this.#directory, this.#options, this.#engines.length)
+        .then((engine) => this.#engines.push(engine))
+        .finally(() => (this.#opening = undefined));
+      await this.#opening;
+    }
+    return this.#engines[index]!;
+  }
+}
+
+function openEngine(directory: string, options: EngineOptions, index: number): Promise<SingleNodeEngine> {
+  return SingleNodeEngine.open({
+    memoryBudget: MEMORY_BUDGET,
+    ...options,
+    dataDir: join(directory, String(index)),
+  });
+}
+
+function namesIn(directory: string): string[] {
+  try {
+    return readdirSync(directory);
+  } catch (error) {
+    if (errorCode(error) === 'ENOENT') return [];
+    throw error;
+  }
+}

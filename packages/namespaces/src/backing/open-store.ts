@@ -1,0 +1,34 @@
+/** A store that is already open, and stays so. Its namespaces have one shard. */
+import type { KvStore } from '@htkv/engine';
+import { clearShard, ShardedStore } from '@htkv/sharding';
+
+import type { Room } from './backing.ts';
+import { catalogOf, dataOf, idsOf } from './key-layout.ts';
+
+/** They are system keys of the store, so its users see their own keys alone. */
+const PACKAGE = 'namespaces';
+
+export class OpenStore implements Room {
+  readonly isSharded = false;
+  readonly catalog: KvStore;
+  readonly #store: KvStore;
+
+  constructor(store: KvStore) {
+    this.#store = store.system(PACKAGE);
+    this.catalog = catalogOf(this.#store);
+  }
+
+  open(id: string): Promise<ShardedStore> {
+    return ShardedStore.open([dataOf(this.#store, id)]);
+  }
+
+  async clear(id: string): Promise<void> {
+    await clearShard(dataOf(this.#store, id));
+  }
+
+  ids(): Promise<string[]> {
+    return idsOf(this.#store);
+  }
+
+  async close(): Promise<void> {}
+}

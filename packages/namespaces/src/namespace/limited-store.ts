@@ -1,0 +1,177 @@
+/**
+ * A namespace as a store, for whatever works on any store: versions, conditions, ranges, transactions. Its writes keep the limits
+ * of the namespace. It takes no expiry times, because a key that goes by itself would not be counted.
+ */
+import type {
+  Commit,
+  CommitOptions,
+  Entry,
+  Position,
+  RangeOptions,
+  SingleInput,
+  StoreRange,
+  StoreSupport,
+  StoreWatch,
+  WatchOptions,
+} from '@htkv/engine';
+import { BaseStore, commitCommand, keyBytes, valueBytes } from '@htkv/engine/store';
+import type { ShardedStore } from '@htkv/sharding';
+import { keyText, type ApplyOutcome } from '@htkv/state';
+
+import { expiryRefused, namespaceFull, systemKeysRefused, valueTooLarge } from '../base/failure.ts';
+import type { Limits } from '../batch/planned-writes.ts';
+import { readEntries, type CurrentEntries } from './read-entries.ts';
+import type { Totals } from './totals.ts';
+
+export interface LimitedParts {
+  readonly store: ShardedStore;
+  readonly totals: Totals;
+  readonly limits: () => Limits;
+  readonly requireOpen: () => void;
+}
+
+export class LimitedStore extends BaseStore {
+  readonly #parts: LimitedParts;
+
+  constructor(parts: LimitedParts) {
+    super();
+    this.#parts = parts;
+  }
+
+  get supports(): StoreSupport {
+    // They would take room that the limits do not count.
+    return { ...this.#store.supports, systemKeys: false };
+  }
+
+  async getEntry(key: string | Uint8Array): Promise<Entry | undefined> {
+    return this.#store.getEntry(key);
+  }
+
+  fullEntries(range?: RangeOptions): StoreRange<[Uint8Array, Entry]> {
+    return this.#store.fullEntries(range);
+  }
+
+  override versions(range?: RangeOptions): StoreRange<[Uint8Array, number]> {
+    return this.#store.versions(range);
+  }
+
+  override async count(range?: RangeOptions): Promise<number> {
+    return this.#store.count(range);
+  }
+
+  async commit(given: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
+    const { totals, limits } = this.#parts;
+    const store = this.#store;
+    const { receipt: _receipt, ...others } = options;
+    const { commands, conditions = [] } = commitCommand(given, others);
+    if ([...commands, ...conditions].some((each) => each.system !== undefined)) throw systemKeysRefused();
+    this.#checkValues(commands);
+    const keys = commands.map(({ key }) => key);
+    const distinct = new Map(keys.map((key) => [keyText(key), key]));
+    await totals.begin();
+    let taken = 0;
+    try {
+      for (;;) {
+        const read = readEntries(store, keys);
+        const current = read instanceof Promise ? await read : read;
+        const { maxKeys } = limits();
+        const added = Math.max(0, newKeys(commands, current) - deletedKeys(commands, current, options));
+        const room = totals.take(added, maxKeys);
+        if (typeof room !== 'number') {
+          await room;
+          continue;
+        }
+        taken = room;
+        if (room < added) throw namespaceFull(maxKeys);
+        const unchanged = Array.from(distinct, ([name, key]) => ({
+          key,
+          version: current.get(name)?.version,
+        }));
+        const result = await totals.commit(
+          commands,
+          { ...options, conditions: [...conditions, ...unchanged] },
+          ({ outcomes }) => difference(commands, outcomes, current),
+        );
+        // If nothing has changed, a condition of the caller does not hold.
+        if (result.applied || isSame(current, await readEntries(store, keys))) return result;
+        totals.giveBack(taken);
+        taken = 0;
+      }
+    } finally {
+      totals.end(taken);
+    }
+  }
+
+  /** Only in a storage with a `dataDir`. */
+  watch(options?: WatchOptions<Position>): StoreWatch {
+    return this.#store.watch(options);
+  }
+
+  /** The namespace stays open. */
+  async close(): Promise<void> {}
+
+  get #store(): ShardedStore {
+    this.#parts.requireOpen();
+    return this.#parts.store;
+  }
+
+  #checkValues(commands: readonly SingleInput[]): void {
+    const { maxValueSize } = this.#parts.limits();
+    for (const command of commands) {
+      if (command.type !== 'set') continue;
+      if (command.expiresAt !== undefined) throw expiryRefused();
+      const { length } = valueBytes(command.value);
+      if (maxValueSize > 0 && length > maxValueSize) throw valueTooLarge(length, maxValueSize);
+    }
+  }
+}
+
+function isSame(before: CurrentEntries, after: CurrentEntries): boolean {
+  return [...before].every(([name, entry]) => after.get(name)?.version === entry?.version);
+}
+
+/** How many keys the commands may add. Those that need their key add none. */
+function newKeys(commands: readonly SingleInput[], current: CurrentEntries): number {
+  const names = commands
+    .filter(
+      ({ type, ifPresent, ifVersion }) => type === 'set' && ifPresent !== true && ifVersion === undefined,
+    )
+    .map(({ key }) => keyText(keyBytes(key)));
+  return new Set(names.filter((name) => current.get(name) === undefined)).size;
+}
+
+/** How many keys are certain to be gone if any of the commands is applied. */
+function deletedKeys(
+  commands: readonly SingleInput[],
+  current: CurrentEntries,
+  { atomic }: CommitOptions,
+): number {
+  const last = new Map(commands.map((command) => [keyText(keyBytes(command.key)), command]));
+  return [...last].filter(([name, { type, version, ifVersion }]) => {
+    const isCertain = atomic === 'allOrNothing' || (version === undefined && ifVersion === undefined);
+    return type === 'delete' && isCertain && current.get(name) !== undefined;
+  }).length;
+}
+
+/** How many keys and bytes more there are than before. */
+function difference(
+  commands: readonly SingleInput[],
+  outcomes: readonly ApplyOutcome[],
+  current: CurrentEntries,
+): [keys: number, bytes: number] {
+  const after = new Map(Array.from(current, ([name, entry]) => [name, entry?.value.length]));
+  for (const [index, command] of commands.entries()) {
+    const name = keyText(keyBytes(command.key));
+    if (outcomes[index] === 'removed') after.set(name, undefined);
+    else if (outcomes[index] === 'applied' && command.type === 'set') {
+      after.set(name, valueBytes(command.value).length);
+    }
+  }
+  let [keys, bytes] = [0, 0];
+  for (const [name, entry] of current) {
+    const length = after.get(name);
+    keys += Number(length !== undefined) - Number(entry !== undefined);
+    bytes += (length ?? 0) - (entry?.value.length ?? 0);
+  }
+  return [keys, bytes];
+}

@@ -1,0 +1,114 @@
+/** The options of a storage. */
+import { checkKnownOptions, checkReleasedOptions } from '@htkv/engine/store';
+import type { KvStore } from '@htkv/engine';
+import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
+
+import type { EngineOptions } from '../backing/engine-folder.ts';
+import { checkCount } from '../base/namespace-config.ts';
+import { fileNameOf } from '../snapshots/file-pattern.ts';
+import { checkFileName } from '../snapshots/snapshot-files.ts';
+
+/** Saves all namespaces into one file. */
+export interface ManagerAutosave {
+  readonly intervalMs: number;
+  readonly filename: string;
+}
+
+/** Saves one namespace. */
+export interface NamespaceAutosave {
+  readonly namespaceName: string;
+  readonly intervalMs: number;
+  /** `{ns}` stands for the name of the namespace, `{ts}` for the time. */
+  readonly filenamePattern: string;
+  /** How many files of this pattern to keep; the oldest are removed. 0, the default, keeps all. */
+  readonly keep?: number | undefined;
+}
+
+export interface StorageOptions {
+  /** A folder for the data, with one engine for each shard. */
+  readonly dataDir?: string | undefined;
+  /** A store that is already open, instead of `dataDir`; closing the storage leaves it open. */
+  readonly store?: KvStore | undefined;
+  /** Options of the engines in `dataDir`. */
+  readonly engine?: EngineOptions | undefined;
+  /** A folder for snapshots. */
+  readonly snapshotDir?: string | undefined;
+  /** 0, the default, is no limit. */
+  readonly maxNamespaces?: number | undefined;
+  readonly managerAutosave?: ManagerAutosave | undefined;
+  readonly namespaceAutosave?: readonly NamespaceAutosave[] | undefined;
+}
+
+const NAMES = [
+  'dataDir',
+  'store',
+  'engine',
+  'snapshotDir',
+  'maxNamespaces',
+  'managerAutosave',
+  'namespaceAutosave',
+];
+
+const AUTOSAVE_NAMES = ['namespaceName', 'intervalMs', 'filenamePattern', 'keep'];
+
+/** The longest time that a timer takes. */
+const INTERVAL_MS_MAX = 2_147_483_647;
+
+/** Throws a `TypeError` or `RangeError`. */
+export function checkStorageOptions(options: StorageOptions): void {
+  checkKnownOptions(options, NAMES, 'options');
+  const {
+    dataDir,
+    store,
+    engine,
+    snapshotDir,
+    maxNamespaces = 0,
+    managerAutosave,
+    namespaceAutosave = [],
+  } = options;
+  if ((dataDir === undefined) === (store === undefined)) {
+    throw new ArgumentTypeError(`expected dataDir or store, got ${store === undefined ? 'none' : 'both'}`);
+  }
+  if (engine !== undefined && store !== undefined) {
+    throw new ArgumentTypeError('expected engine with a dataDir, got it with a store');
+  }
+  // The catalog and the counts are kept in this process, which other nodes would write past.
+  if (store?.supports?.replicated === true) {
+    throw new ArgumentTypeError('expected a store that is no node of a cluster: a cluster has no namespaces');
+  }
+  // The engines check their other options; each has a folder of its own in the `dataDir` of the storage.
+  checkReleasedOptions(
+    { dataDir: (engine as StorageOptions | undefined)?.dataDir },
+    'the engine of a storage',
+  );
+  for (const [name, path] of Object.entries({ dataDir, snapshotDir })) {
+    if (path !== undefined && typeof path !== 'string')
+      throw new ArgumentTypeError(`expected ${name} to be a path, got ${typeof path}`);
+  }
+  checkCount(maxNamespaces, 'maxNamespaces');
+  if (managerAutosave !== undefined) {
+    checkKnownOptions(managerAutosave, ['intervalMs', 'filename'], 'managerAutosave');
+    checkInterval(managerAutosave.intervalMs);
+    checkFileName(managerAutosave.filename);
+  }
+  for (const each of namespaceAutosave) checkNamespaceAutosave(each);
+  const isSaving = managerAutosave !== undefined || namespaceAutosave.length > 0;
+  if (isSaving && snapshotDir === undefined)
+    throw new ArgumentTypeError('expected a snapshotDir for autosave, got none');
+}
+
+/** Throws a `TypeError` or `RangeError`. */
+export function checkNamespaceAutosave(given: NamespaceAutosave): void {
+  checkKnownOptions(given, AUTOSAVE_NAMES, 'the autosave');
+  const { namespaceName, intervalMs, filenamePattern, keep = 0 } = given;
+  if (typeof namespaceName !== 'string' || typeof filenamePattern !== 'string')
+    throw new ArgumentTypeError('expected namespaceName and filenamePattern to be text');
+  checkInterval(intervalMs);
+  checkCount(keep, 'keep');
+  checkFileName(fileNameOf(filenamePattern, namespaceName, 0));
+}
+
+function checkInterval(intervalMs: unknown): void {
+  checkCount(intervalMs, 'intervalMs', INTERVAL_MS_MAX);
+  if (intervalMs === 0) throw new ArgumentRangeError('expected intervalMs to be at least 1, got 0');
+}

@@ -1,0 +1,74 @@
+/**
+ * Where a value lies: what the engine holds in its place. 24 bytes, little-endian:
+ *
+ * ```
+ *  0        1          4          8          16       20
+ *  | format | reserved | checksum | objectId | offset | valueBytes |
+ * ```
+ */
+import { tieringFailure } from '../base/failure.ts';
+
+export interface Place {
+  /** Names the object: 16 hexadecimal digits. */
+  readonly objectId: string;
+  /** Where the value begins in the object. */
+  readonly offset: number;
+  readonly valueBytes: number;
+  /** CRC-32 of the value. */
+  readonly checksum: number;
+}
+
+const PLACE_BYTES = 24;
+const PLACE_FORMAT = 1;
+
+/** Where places are put together: a view of each would cost more than its bytes. */
+const made = new Uint8Array(PLACE_BYTES);
+const madeView = new DataView(made.buffer);
+
+/** The object of the last place, as text and as numbers: neighbours mostly lie in the same one. */
+let last = idOf('0'.repeat(16));
+
+function idOf(objectId: string): { objectId: string; low: number; high: number } {
+  return {
+    objectId,
+    low: Number.parseInt(objectId.slice(8), 16),
+    high: Number.parseInt(objectId.slice(0, 8), 16),
+  };
+}
+
+function hex(half: number): string {
+  return half.toString(16).padStart(8, '0');
+}
+
+export function encodePlace({ objectId, offset, valueBytes, checksum }: Place): Uint8Array {
+  madeView.setUint32(0, PLACE_FORMAT, true);
+  madeView.setUint32(4, checksum, true);
+  if (objectId !== last.objectId) last = idOf(objectId);
+  madeView.setUint32(8, last.low, true);
+  madeView.setUint32(12, last.high, true);
+  madeView.setUint32(16, offset, true);
+  madeView.setUint32(20, valueBytes, true);
+  return made.slice();
+}
+
+/** The length of the value at an encoded place, without a check of it. */
+export function valueBytesOf(place: Uint8Array): number {
+  return (place[20]! | (place[21]! << 8) | (place[22]! << 16) | (place[23]! << 24)) >>> 0;
+}
+
+/** Throws `TIERING_CORRUPT` if it is not a place that this version knows. */
+export function decodePlace(bytes: Uint8Array): Place {
+  if (bytes.length !== PLACE_BYTES || bytes[0] !== PLACE_FORMAT) {
+    throw tieringFailure('TIERING_CORRUPT', 'expected the place of a value in an object, found other bytes');
+  }
+  made.set(bytes);
+  const low = madeView.getUint32(8, true);
+  const high = madeView.getUint32(12, true);
+  if (low !== last.low || high !== last.high) last = { objectId: hex(high) + hex(low), low, high };
+  return {
+    objectId: last.objectId,
+    offset: madeView.getUint32(16, true),
+    valueBytes: madeView.getUint32(20, true),
+    checksum: madeView.getUint32(4, true),
+  };
+}

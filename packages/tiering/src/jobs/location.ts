@@ -1,0 +1,45 @@
+/** A store knows where its objects are. Values that moved to a second location would split it: no setting would read them all. */
+import { errorCode } from '@htkv/state';
+
+import { tieringFailure } from '../base/failure.ts';
+import { fewAtATime } from '../base/few-at-a-time.ts';
+import { heldPlaces } from './scans.ts';
+import type { TierParts } from './tier-context.ts';
+
+/**
+ * Rejects with `TIERING_WRONG_LOCATION` if the object store is at another location than before, and lacks objects that
+ * are in use; else records the location. If that was not known, it is right if the store `hasClaim` there, or finds any object.
+ */
+export async function requireObjects(parts: TierParts, hasClaim: boolean): Promise<void> {
+  const { objects, records } = parts;
+  const { location } = objects;
+  const known = await records.location();
+  if (location !== undefined && location === known) return;
+  const isKnown = location !== undefined && known !== undefined;
+  if (isKnown || !hasClaim) {
+    const used = new Set<string>();
+    for await (const { place } of heldPlaces(parts)) used.add(place.objectId);
+    const missing = await countMissing(parts, [...used]);
+    if (missing > 0 && (isKnown || missing === used.size)) {
+      throw tieringFailure(
+        'TIERING_WRONG_LOCATION',
+        `${missing} of the store's ${used.size} objects are not in ${location ?? 'this object store'}: ` +
+          `use ${known ?? 'the bucket and prefix that it has used so far'}, or copy them first`,
+      );
+    }
+  }
+  if (location !== undefined) await records.setLocation(location);
+}
+
+async function countMissing({ objects }: TierParts, objectIds: readonly string[]): Promise<number> {
+  let missing = 0;
+  await fewAtATime(objectIds, async (objectId) => {
+    try {
+      await objects.read(objectId, 0, 1);
+    } catch (error) {
+      if (errorCode(error) !== 'TIERING_OBJECT_MISSING') throw error;
+      missing += 1;
+    }
+  });
+  return missing;
+}

@@ -122,9 +122,9 @@ function commandFor({ key, value, version, timestamp, expiresAt, system }: Salva
 }
 
 /** What moves the value of a write that is there already, if that is all that its copy in the log did. */
-function moveFor({ key, value, version, copy }: SalvagedWrite): SingleInput[] {
+function moveFor({ key, value, version, system, copy }: SalvagedWrite): SingleInput[] {
   if (copy === undefined || value === undefined) return [];
-  return [{ type: 'set', key, value, ifVersion: version, move: copy }];
+  return [{ type: 'set', key, value, ifVersion: version, system, move: copy }];
 }
 
 function lossLine(loss: CodedError, words: JsonOption): string {

@@ -1,55 +1,109 @@
 /**
- * Which keys were read lately, roughly, so that a tier can tell which values are in use: each read leaves a stamp in a byte that
- * the hash of its key names. All threads of an engine share the bytes, and write them without a lock: a lost stamp, or one of
- * another key with the same byte, only moves a value too soon or too late.
+ * Which keys were read recently, roughly, so that a tier can tell which values are in use. A read leaves a stamp in two bytes
+ * that the hash of its key selects, as in a Bloom filter; both are in one cache line. All threads of an engine share the bytes,
+ * and write them without a lock: a lost stamp, or those of other keys in the same bytes, only move a value too early or too late.
  */
 
-/** Fewest and most bytes for hashes: few stay in the processor's cache, which is what noting a read costs. */
-const MARKS_LOG2_MIN = 18;
-const MARKS_LOG2_MAX = 24;
+/** With a tenth of all keys read, one unread key in 250 seems read. */
+const BYTES_PER_KEY = 3;
+const BYTES_MIN = 2 ** 18;
+const BYTES_MAX_LOG2 = 26;
+const STAMPS = 255;
+/** The words of the header, which fills a cache line. */
+const Word = { stamp: 0, bytes: 1, returns: 2 } as const;
+const HEADER_BYTES = 64;
 
 export class ReadMarks {
   readonly memory: SharedArrayBuffer;
-  /** A byte for each hash, their number a power of two, and the stamp behind them. */
-  readonly #bytes: Uint8Array;
-  readonly #mask: number;
+  readonly #header: Int32Array;
+  /** Their number is a power of two. Stale after another thread has grown them. */
+  #bytes: Uint8Array;
 
   /** `memory` is that of another thread. */
   constructor(memory: SharedArrayBuffer) {
     this.memory = memory;
-    this.#bytes = new Uint8Array(memory);
-    this.#mask = memory.byteLength - 2;
+    this.#header = new Int32Array(memory, 0, HEADER_BYTES / 4);
+    this.#bytes = new Uint8Array(memory, HEADER_BYTES, 0);
   }
 
   /** For a store with about so many keys. */
   static forKeys(keys: number): ReadMarks {
-    const log2 = Math.min(MARKS_LOG2_MAX, Math.max(MARKS_LOG2_MIN, Math.ceil(Math.log2(keys / 4 + 1))));
-    return new ReadMarks(new SharedArrayBuffer(2 ** log2 + 1));
+    const bytes = bytesFor(keys);
+    const maxByteLength = HEADER_BYTES + 2 ** BYTES_MAX_LOG2;
+    const marks = new ReadMarks(new SharedArrayBuffer(HEADER_BYTES + bytes, { maxByteLength }));
+    marks.#header[Word.bytes] = bytes;
+    return marks;
   }
 
-  /** What reads leave now; 0 for nothing. */
+  /** The stamp that reads leave now: from 1 to 255 and around again, or 0 for none. */
   get stamp(): number {
-    return this.#bytes[this.#mask + 1]!;
+    return this.#header[Word.stamp]!;
   }
 
   set stamp(stamp: number) {
-    this.#bytes[this.#mask + 1] = stamp;
+    this.#header[Word.stamp] = stamp;
+  }
+
+  /** How often {@link countReturn} was called, in any thread. */
+  get returns(): number {
+    return Atomics.load(this.#header, Word.returns);
+  }
+
+  /** Records that an offloaded value is local again. Such a move takes no sequence, so nothing else shows it. */
+  countReturn(): void {
+    Atomics.add(this.#header, Word.returns, 1);
   }
 
   note(hash: number): void {
-    const stamp = this.#bytes[this.#mask + 1]!;
-    if (stamp !== 0) this.#bytes[hash & this.#mask] = stamp;
+    const stamp = this.#header[Word.stamp]!;
+    if (stamp === 0) return;
+    const bytes = this.#current();
+    const index = hash & (bytes.length - 1);
+    bytes[index] = stamp;
+    bytes[secondIndex(index, hash)] = stamp;
   }
 
   /** The stamp of the last read of a key with this hash; 0 for none. */
   of(hash: number): number {
-    return this.#bytes[hash & this.#mask]!;
+    const bytes = this.#current();
+    const index = hash & (bytes.length - 1);
+    const first = bytes[index]!;
+    const second = bytes[secondIndex(index, hash)]!;
+    if (first === 0 || second === 0) return 0;
+    // Other keys can only have made a stamp younger.
+    const { stamp } = this;
+    return (stamp - first + STAMPS) % STAMPS > (stamp - second + STAMPS) % STAMPS ? first : second;
   }
 
   /** Forgets the reads that left `stamp`, or all without one. */
   forget(stamp?: number): void {
-    const bytes = this.#bytes.subarray(0, this.#mask + 1);
+    const bytes = this.#current();
     if (stamp === undefined) bytes.fill(0);
     else for (let at = bytes.indexOf(stamp); at >= 0; at = bytes.indexOf(stamp, at + 1)) bytes[at] = 0;
   }
+
+  /** Grows for a store that has so many keys now, and keeps the stamps. Only one thread may call it. */
+  growFor(keys: number): void {
+    for (let old = this.#current(); old.length < bytesFor(keys); old = this.#current()) {
+      this.memory.grow(HEADER_BYTES + 2 * old.length);
+      new Uint8Array(this.memory, HEADER_BYTES + old.length, old.length).set(old);
+      Atomics.store(this.#header, Word.bytes, 2 * old.length);
+    }
+  }
+
+  #current(): Uint8Array {
+    const length = this.#header[Word.bytes]!;
+    if (length !== this.#bytes.length) this.#bytes = new Uint8Array(this.memory, HEADER_BYTES, length);
+    return this.#bytes;
+  }
+}
+
+function bytesFor(keys: number): number {
+  const log2 = Math.min(BYTES_MAX_LOG2, Math.ceil(Math.log2(keys * BYTES_PER_KEY + 1)));
+  return Math.max(BYTES_MIN, 2 ** log2);
+}
+
+/** From the bits of the hash that no first index uses. */
+function secondIndex(index: number, hash: number): number {
+  return index ^ ((hash >>> BYTES_MAX_LOG2) | 1);
 }

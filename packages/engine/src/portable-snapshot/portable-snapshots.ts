@@ -79,7 +79,7 @@ export class PortableSnapshots {
     try {
       const put = (key: Uint8Array, record: Entry | Tombstone, system?: true): Promise<void> | undefined => {
         filling.apply([writeOf(key, record, system)]);
-        if ('outside' in record) filling.apply([{ type: 'set', key, ...record, move: 'outside' }]);
+        if ('outside' in record) filling.apply([{ type: 'set', key, ...record, system, move: 'outside' }]);
         openBytes += RECORD_BYTES + key.length + ('deleted' in record ? 0 : record.value.length);
         if (openBytes < BYTES_PER_STEP) return undefined;
         openBytes = 0;

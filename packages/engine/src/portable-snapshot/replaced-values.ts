@@ -17,7 +17,8 @@ type HeldValue = Pick<Entry, 'value' | 'outside'>;
 export interface TakeSnapshotOptions {
   /**
    * Returns what the snapshot has for a user's entry, expired ones included: the value, or with `outside` its
-   * tier pointer. `entry` is as `getHeld` returns it. Up to 16 calls are under way at a time.
+   * tier pointer. `entry` is as `getHeld` returns it. It is also called for system keys whose values are
+   * offloaded. Up to 16 calls are under way at a time.
    */
   readonly valueOf: (key: Uint8Array, entry: Entry) => HeldValue | Promise<HeldValue>;
   /** Whether `valueOf` may return tier pointers. False unless given. */
@@ -49,42 +50,67 @@ export async function* serializeReplaced(
   view: SnapshotView,
   { valueOf, hasValuesOutside = false, statedPosition }: TakeSnapshotOptions,
 ): AsyncGenerator<Uint8Array, void, undefined> {
-  const stored = view.records()[Symbol.iterator]();
-  const ready: SnapshotRecord[] = [];
-  let readyBytes = 0;
-  let isAllRead = false;
-
   const replace = async ([key, record]: SnapshotRecord): Promise<SnapshotRecord> => {
     if ('deleted' in record) return [key, record];
     const { value, outside } = await valueOf(key, record);
     return [key, { ...record, value, outside }];
   };
-  const readAhead = async (): Promise<void> => {
-    while (!isAllRead && readyBytes < READ_AHEAD_BYTES) {
-      const group: SnapshotRecord[] = [];
-      for (let bytes = 0; !isAllRead && group.length < CALLS_AT_ONCE && bytes < READ_AHEAD_BYTES;) {
-        const next = stored.next();
-        if (next.done === true) isAllRead = true;
-        else bytes += bytesOf(group[group.push(next.value) - 1]!);
-      }
-      for (const record of await Promise.all(group.map(replace))) {
-        ready.push(record);
-        readyBytes += bytesOf(record);
-      }
-    }
+  const ofUsers = new ReadAhead(view.records(), replace);
+  const ofSystem = new ReadAhead(view.systemRecords(), async (item) =>
+    'outside' in item[1] ? replace(item) : item,
+  );
+  const source = {
+    ...view,
+    records: () => ofUsers.records(),
+    systemRecords: () => ofSystem.records(),
+    hasValuesOutside: () => hasValuesOutside,
   };
-  function* records(): Generator<SnapshotRecord, void, undefined> {
-    for (let record = ready.shift(); record !== undefined; record = ready.shift()) {
-      readyBytes -= bytesOf(record);
-      yield record;
-    }
-    assert(isAllRead, 'records are read ahead of the serializer');
-  }
-
-  const source = { ...view, records, hasValuesOutside: () => hasValuesOutside };
+  // The header says whether there are system keys.
+  await ofSystem.fill();
   for (const chunk of serializeSnapshot(source, { ...view.position, ...statedPosition })) {
     yield chunk;
-    await readAhead();
+    await ofUsers.fill();
+    await ofSystem.fill();
+  }
+}
+
+/** Replaces records asynchronously, ahead of a serializer that takes them synchronously. */
+class ReadAhead {
+  readonly #stored: Iterator<SnapshotRecord>;
+  readonly #replace: (record: SnapshotRecord) => Promise<SnapshotRecord>;
+  readonly #ready: SnapshotRecord[] = [];
+  #readyBytes = 0;
+  #isAllRead = false;
+
+  constructor(
+    stored: Iterable<SnapshotRecord>,
+    replace: (record: SnapshotRecord) => Promise<SnapshotRecord>,
+  ) {
+    this.#stored = stored[Symbol.iterator]();
+    this.#replace = replace;
+  }
+
+  async fill(): Promise<void> {
+    while (!this.#isAllRead && this.#readyBytes < READ_AHEAD_BYTES) {
+      const group: SnapshotRecord[] = [];
+      for (let bytes = 0; !this.#isAllRead && group.length < CALLS_AT_ONCE && bytes < READ_AHEAD_BYTES;) {
+        const next = this.#stored.next();
+        if (next.done === true) this.#isAllRead = true;
+        else bytes += bytesOf(group[group.push(next.value) - 1]!);
+      }
+      for (const record of await Promise.all(group.map(this.#replace))) {
+        this.#ready.push(record);
+        this.#readyBytes += bytesOf(record);
+      }
+    }
+  }
+
+  *records(): Generator<SnapshotRecord, void, undefined> {
+    for (let record = this.#ready.shift(); record !== undefined; record = this.#ready.shift()) {
+      this.#readyBytes -= bytesOf(record);
+      yield record;
+    }
+    assert(this.#isAllRead, 'records are read ahead of the serializer');
   }
 }
 

@@ -53,6 +53,7 @@ describe('the ballast', () => {
     expect(new Set(machine.disk.bytesOf(BALLAST)).size).toBe(256);
     expect(engine.stats().space).toEqual({
       noSpaceSince: undefined,
+      timesFull: 0,
       ballastBytes: BALLAST_BYTES,
       ballastBytesWanted: BALLAST_BYTES,
       ballastFailure: undefined,

@@ -77,7 +77,7 @@ export function* serializeSnapshot(
   yield header;
   const totals = new TotalsCounter();
   for (const [key, record, isSystem] of allRecords(view, system, firstSystemRecord)) {
-    checkRecord(key, record, latestVersion, hasOffloaded && isSystem !== true);
+    checkRecord(key, record, latestVersion, hasOffloaded);
     totals.count(key, record, isSystem);
     const recordHeader = encodeRecordHead(key, record, isSystem);
     const parts = [recordHeader, key, 'deleted' in record ? NOTHING : record.value];

@@ -111,8 +111,8 @@ const TRAILER = {
 export const snapshotTrailerLayout: SnapshotLayout<keyof typeof TRAILER> = new SnapshotLayout(TRAILER);
 
 /**
- * An entry, an entry with an expiry time, and a tombstone; the same of system keys; then entries whose value lies outside of the
- * store.
+ * An entry, an entry with an expiry time, and a tombstone; the same of system keys; then entries whose value is offloaded, of users
+ * and of system keys.
  */
 export const SnapshotRecordKind = {
   entry: 1,
@@ -123,6 +123,8 @@ export const SnapshotRecordKind = {
   systemTombstone: 6,
   outsideEntry: 7,
   outsideEntryWithExpiry: 8,
+  outsideSystemEntry: 10,
+  outsideSystemEntryWithExpiry: 11,
 } as const;
 
 /** What a reader must support: records of system keys, and places of values that lie outside of the store. */

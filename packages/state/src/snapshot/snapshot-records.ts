@@ -27,6 +27,7 @@ interface PendingRecord {
 }
 
 const HEADER_BYTES = snapshotRecordLayout.totalBytes;
+const KINDS: ReadonlySet<number> = new Set(Object.values(SnapshotRecordKind));
 /** Between the kind of a user's record and that of a system key. */
 const SYSTEM = SnapshotRecordKind.systemEntry - SnapshotRecordKind.entry;
 /** Between the kind of an entry and that of one whose value lies outside. */
@@ -99,7 +100,7 @@ export class SnapshotRecordReader {
       throw malformedSnapshot(at, 'a kind of record that the header allows', `kind ${stated}`);
     }
     const outside = stated > OUTSIDE ? true : undefined;
-    const system = outside === undefined && stated > SYSTEM ? true : undefined;
+    const system = stated - (outside === true ? OUTSIDE : 0) > SYSTEM ? true : undefined;
     const kind = stated - (outside === true ? OUTSIDE : 0) - (system === true ? SYSTEM : 0);
     const version = this.#field('version', at);
     if (version === 0 || version > this.#latestVersion) {
@@ -123,10 +124,11 @@ export class SnapshotRecordReader {
   }
 
   #isKind(stated: number): boolean {
-    if (stated > SnapshotRecordKind.outsideEntryWithExpiry) return false;
-    if (stated > OUTSIDE) return (this.#features & SnapshotFeature.outsideValues) !== 0;
-    if (stated > SYSTEM) return (this.#features & SnapshotFeature.systemKeys) !== 0;
-    return stated >= SnapshotRecordKind.entry;
+    const isOutside = stated > OUTSIDE;
+    const isSystem = stated - (isOutside ? OUTSIDE : 0) > SYSTEM;
+    const needed =
+      (isOutside ? SnapshotFeature.outsideValues : 0) | (isSystem ? SnapshotFeature.systemKeys : 0);
+    return KINDS.has(stated) && (needed & ~this.#features) === 0;
   }
 
   #field(field: HeadField, at: number): number {

@@ -5,6 +5,8 @@ export interface SpaceStats {
    * they are accepted.
    */
   readonly noSpaceSince: number | undefined;
+  /** How often the device was found full since the store was opened. Smaller writes may have succeeded since. */
+  readonly timesFull: number;
   readonly ballastBytes: number;
   /** Intended size of the ballast for the current size of the log. */
   readonly ballastBytesWanted: number;

@@ -100,6 +100,7 @@ export class StoreSpace {
     const since = fields[Field.noSpaceSince]!;
     return {
       noSpaceSince: since === 0 ? undefined : since,
+      timesFull: fields[Field.timesFull]!,
       ballastBytes: fields[Field.ballastBytes]!,
       ballastBytesWanted: this.#wantedFor(segments),
       ballastFailure: this.#failure,
@@ -214,6 +215,7 @@ export class StoreSpace {
 
   /** Records that a write has found no room: from now on, writes are refused. */
   note(): void {
+    this.#control.set(Field.timesFull, this.#control.get(Field.timesFull) + 1);
     if (this.#limit === 0) return;
     if (!this.isOut) this.#control.set(Field.noSpaceSince, Math.max(1, this.#context.now()));
     this.#tryFree(this.roomForFiles);

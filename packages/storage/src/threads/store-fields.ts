@@ -147,6 +147,8 @@ export const Field = {
   featuresBefore: 66,
   /** Reads of files by ranges that sorting would have saved, less those that paid for it; see `compaction/key-order.ts`. */
   scatteredReads: 67,
+  /** How often the device was found full, since the store was opened. */
+  timesFull: 68,
 } as const;
 
 /**
@@ -158,4 +160,4 @@ export const FillingState = { none: 0, underWay: 1, ending: 2 } as const;
 export const RECORD_FIELDS = 16;
 
 /** Number of fields in the block. */
-export const STORE_FIELDS = 68;
+export const STORE_FIELDS = 69;

@@ -504,6 +504,9 @@ importers:
       '@htkv/storage':
         specifier: workspace:^
         version: link:../storage
+      '@htkv/tiering':
+        specifier: workspace:^
+        version: link:../tiering
 
   packages/crypto:
     dependencies:
@@ -639,6 +642,9 @@ importers:
       '@aws-sdk/client-s3':
         specifier: 'catalog:'
         version: 3.1191.0
+      '@htkv/namespaces':
+        specifier: workspace:^
+        version: link:../namespaces
       '@htkv/sharding':
         specifier: workspace:^
         version: link:../sharding

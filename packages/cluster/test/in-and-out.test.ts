@@ -63,9 +63,8 @@ test('a plain store becomes a cluster with its versions and positions, and a pla
 test.for<[string, (engine: SingleNodeEngine) => Promise<unknown>]>([
   ['namespaces', (engine) => engine.system('namespaces').put('names/app', '{}')],
   ['shard', (engine) => engine.system('sharding').put('place', '')],
-  ['cold tier', (engine) => engine.system('tiering').put('object/1', '{}')],
   [
-    'cold tier',
+    'pointers',
     (engine) => engine.submit({ type: 'set', key: 'k', value: 'there', move: 'outside', ifVersion: 7 }),
   ],
   ['versions', (engine) => engine.submit({ type: 'delete', key: 'k', version: Number.MAX_SAFE_INTEGER })],

@@ -32,7 +32,7 @@ test('the worked example is what the code writes', () => {
     copyTo: (target, offset) => value.copy(target, offset),
   });
   const [[entry] = []] = packed.groups(1);
-  const place = encodePlace(packed.placeOf(entry!));
+  const place = encodePlace(packed.pointerOf(entry!));
   const written = Buffer.concat([packed.finish(), place]);
   expect(exampleBytes().toString('hex')).toBe(written.toString('hex'));
   const found = decodePlace(exampleBytes().subarray(PLACE_AT));

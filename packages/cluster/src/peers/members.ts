@@ -10,6 +10,8 @@ interface Membership {
   readonly nodes: readonly string[];
   /** The latest nodes that an operator has removed. Such a node stays out until it is started again. */
   readonly retired: readonly string[];
+  /** Set by a cold tier: every node keeps all values that are not offloaded. */
+  readonly keepsAllValues?: true | undefined;
 }
 
 export interface MemberList extends Membership {
@@ -57,14 +59,21 @@ export class Members {
     });
   }
 
+  async keepAllValues(keeps: boolean): Promise<void> {
+    const keepsAllValues = keeps || undefined;
+    await this.#change((list) => (list.keepsAllValues === keepsAllValues ? undefined : { keepsAllValues }));
+  }
+
   /** False if `change` returns undefined. */
-  async #change(change: (list: MemberList) => Membership | undefined): Promise<boolean> {
+  async #change(change: (list: Membership) => Partial<Membership> | undefined): Promise<boolean> {
     for (;;) {
-      const { list } = this;
+      const { version, ...list } = this.list;
       const changed = change(list);
       if (changed === undefined) return false;
-      const conditions = [{ system: CLUSTER, key: MEMBERS, version: list.version }];
-      const batch = encodeCommand(commitCommand([setRecord(MEMBERS, changed)], { conditions }));
+      const conditions = [{ system: CLUSTER, key: MEMBERS, version }];
+      const batch = encodeCommand(
+        commitCommand([setRecord(MEMBERS, { ...list, ...changed })], { conditions }),
+      );
       if ((await this.#node.submit({ batch, requestId: undefined })).applied) return true;
     }
   }

@@ -25,7 +25,7 @@ const REQUEST_ID_LENGTH_MAX = 255;
 const RESERVED = [systemPrefix(CLUSTER), systemPrefix(FOLLOWER_ONLY.system)];
 
 /** The bytes of a caller's batch. Throws a `TypeError`, a `RangeError` or `CLUSTER_COMMIT_TOO_LARGE`. */
-export function encodeCommit(batch: BatchCommand): Uint8Array {
+export function encodeCommit(batch: BatchCommand, allowsMoves = false): Uint8Array {
   const { commands, conditions = [], ranges = [] } = batch;
   const count = commands.length + conditions.length + ranges.length;
   if (count > COMMANDS_MAX) throw tooLarge(`${COMMANDS_MAX} commands and conditions`, count);
@@ -40,7 +40,7 @@ export function encodeCommit(batch: BatchCommand): Uint8Array {
       );
     }
     if (command.type === 'delete') continue;
-    if (command.move !== undefined)
+    if (command.move !== undefined && !allowsMoves)
       throw new ArgumentTypeError('expected no move: a cluster moves values itself');
     payloadBytes += command.value.length;
   }

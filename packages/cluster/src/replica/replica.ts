@@ -58,7 +58,7 @@ export class Replica {
   index = 0;
   time = 0;
   /** Called with each batch of an entry, after it is applied. */
-  onBatch: ((batch: BatchCommand) => void) | undefined;
+  readonly onBatch: Set<(batch: BatchCommand) => void> = new Set();
   #mark: Mark | undefined;
   #markVersion: number | undefined;
 
@@ -135,7 +135,7 @@ export class Replica {
     return entry && { entry, commits };
   }
 
-  /** A move keeps version and sequence, so it is this node's own affair and not in the log. Skips keys that have changed. */
+  /** Drops values, or stores fetched ones. That changes no version and no sequence, so it is not in the log. Skips keys that have changed. */
   async move(move: Move, values: readonly ValueMove[]): Promise<void> {
     const timestamp = this.time;
     await this.engine.applyEntry(
@@ -178,7 +178,7 @@ export class Replica {
     });
     if (engine.latestSequence() !== mark.position) throw writesLost();
     this.#adopt(mark, engine.latestVersion());
-    if (this.onBatch !== undefined) batches.forEach(this.onBatch);
+    for (const listener of this.onBatch) batches.forEach(listener);
     let next = 0;
     return known.map((result) => result ?? commits[next++]!);
   }

@@ -1,5 +1,5 @@
 /**
- * A portable snapshot with all values, taken while clients write. The owners may overwrite a value before it is fetched, so each
+ * A portable snapshot with the values of all shards, taken while clients write. The owners may overwrite a value before it is fetched, so each
  * node first pins its own state. This node keeps every value from then on, and so needs only those that the pins have.
  */
 import type { Entry, KvSnapshot, PortableSnapshot } from '@htkv/engine';
@@ -10,7 +10,9 @@ import { decodeJson, encodeJson } from '../log/json-message.ts';
 import type { ClusterNode } from '../node/cluster-node.ts';
 import type { Members } from '../peers/members.ts';
 import type { Dropper } from './dropper.ts';
+import type { OffloadedValues } from './offloaded-values.ts';
 import type { RemoteValues } from './remote-values.ts';
+import { isStub } from './value-stub.ts';
 
 /** Lists the backups that a node has under way. Pins of its other ones are released. */
 interface PinRequest {
@@ -23,6 +25,7 @@ interface PinResponse {
   readonly index: number;
 }
 
+const TIERING = 'tiering';
 const SUBJECT = 'pin';
 const PIN_MS = 1_000;
 const RENEWAL_MS = 10_000;
@@ -63,6 +66,7 @@ export interface BackupParts {
   readonly node: ClusterNode;
   readonly members: Members;
   readonly values: RemoteValues;
+  readonly offloaded: OffloadedValues;
   readonly dropper: Dropper;
   readonly randomId: () => string;
 }
@@ -76,8 +80,11 @@ export class Backups {
     parts.node.tasks.every(RENEWAL_MS, 'renewing pins', () => this.#ids.size > 0 && this.#pin());
   }
 
-  /** Reading it rejects with `CLUSTER_VALUE_UNAVAILABLE` if a value cannot be fetched. */
-  async take(): Promise<PortableSnapshot> {
+  /**
+   * It has the pointers of a cold tier, or with `withOffloaded` their values. Reading it rejects with
+   * `CLUSTER_VALUE_UNAVAILABLE` if a value cannot be fetched.
+   */
+  async take(withOffloaded = false): Promise<PortableSnapshot> {
     const { node, dropper, randomId } = this.#parts;
     const { replica, follower, tasks } = node;
     const id = randomId();
@@ -95,8 +102,16 @@ export class Backups {
         // A pin that is ahead of the snapshot would lack what was overwritten in between.
         await follower.reach(await this.#pin(), tasks.now() + node.timeoutMs);
       }
+      // A tier that begins during the backup may offload values of the snapshot; those are read back.
+      const keepsPointers =
+        !withOffloaded && replica.engine.system(TIERING).count({ prefix: 'object/', limit: 1 }) > 0;
       const snapshot: PortableSnapshot = await replica.engine.takeSnapshot({
-        valueOf: (key, entry) => this.#valueOf(key, entry, snapshot.position.takenAt),
+        valueOf: (key, entry) => {
+          const isPointer = entry.outside === true && !isStub(entry.outside, entry.value.length);
+          if (isPointer && keepsPointers) return entry;
+          return this.#valueOf(key, entry, snapshot.position.takenAt);
+        },
+        hasValuesOutside: keepsPointers,
       });
       return {
         position: snapshot.position,
@@ -118,6 +133,7 @@ export class Backups {
     if (entry.outside !== true) return entry;
     // Only its version still counts, and its owners do not return it.
     if (isExpired(entry, now)) return { value: new Uint8Array() };
+    if (!isStub(entry.outside, entry.value.length)) return { value: await this.#parts.offloaded.read(entry) };
     const value = await this.#parts.values.fetch(key, entry, () => true);
     if (value === undefined) throw clusterFailure('CLUSTER_VALUE_UNAVAILABLE');
     return { value };

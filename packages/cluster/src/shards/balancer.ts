@@ -7,7 +7,7 @@ import { Dropper } from './dropper.ts';
 import { droppedKeys } from './head-pages.ts';
 import { FETCHES_AT_ONCE, type RemoteValues } from './remote-values.ts';
 import type { ShardLayout, ShardMap } from './shard-map.ts';
-import { isSameStub } from './value-stub.ts';
+import { isStub, isUnchanged } from './value-stub.ts';
 
 /** Scans that are repeated take at most this share of the time. */
 const SCAN_SHARE = 1 / 20;
@@ -93,8 +93,8 @@ export class Balancer {
   async #fetch(key: Uint8Array): Promise<boolean> {
     const { replica } = this.#node;
     const dropped = replica.engine.getHeld(key);
-    if (dropped?.outside !== true) return true;
-    const isNeeded = (): boolean => isSameStub(dropped, replica.engine.getHeld(key));
+    if (dropped === undefined || !isStub(dropped.outside, dropped.value.length)) return true;
+    const isNeeded = (): boolean => isUnchanged(dropped, replica.engine.getHeld(key));
     const value = await this.#values.fetch(key, dropped, isNeeded);
     if (!isNeeded()) return true;
     if (value === undefined) return false;

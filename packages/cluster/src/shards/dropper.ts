@@ -32,7 +32,7 @@ export class Dropper {
   constructor(node: ClusterNode, shards: ShardMap) {
     this.#node = node;
     this.#shards = shards;
-    node.replica.onBatch = (batch) => this.#note(batch);
+    node.replica.onBatch.add((batch) => this.#note(batch));
   }
 
   /** Keeps all values until the result is called. */

@@ -1,6 +1,8 @@
 /** Scans all keys of a replica without their values, a page at a time, so that neither memory nor pauses grow with the store. */
 import type { EntryHead, SingleNodeEngine } from '@htkv/engine';
 
+import { isStub } from './value-stub.ts';
+
 const KEYS_PER_PAGE = 1_024;
 
 /** `pause` lets the event loop run between two pages. */
@@ -24,6 +26,6 @@ export async function* droppedKeys(
 ): AsyncGenerator<Uint8Array[], void, undefined> {
   if (!engine.stats().hasValuesOutside) return;
   for await (const page of headPages(engine, pause)) {
-    yield page.filter(([, { outside }]) => outside === true).map(([key]) => key);
+    yield page.filter(([, { outside, valueBytes }]) => isStub(outside, valueBytes)).map(([key]) => key);
   }
 }

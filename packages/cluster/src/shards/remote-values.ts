@@ -1,12 +1,13 @@
-/** Reads entries from the replica, and fetches the values that it has dropped from the nodes that hold them. */
+/** Reads entries from the replica, and fetches the values that it has dropped from the nodes that hold them, or from the cold tier. */
 import type { Entry, RangeOptions } from '@htkv/engine';
 
 import { clusterFailure } from '../base/failure.ts';
 import type { ClusterNode } from '../node/cluster-node.ts';
 import { rollCall } from '../peers/roll-call.ts';
+import type { OffloadedValues } from './offloaded-values.ts';
 import type { ShardMap } from './shard-map.ts';
 import { askForValue, type ValueResponse } from './value-requests.ts';
-import { isSameStub } from './value-stub.ts';
+import { isStub, isUnchanged } from './value-stub.ts';
 
 /** Limits the bytes on their way to this node. */
 export const FETCHES_AT_ONCE = 16;
@@ -16,18 +17,23 @@ const SUSPECT_MS = 10_000;
 export class RemoteValues {
   readonly #node: ClusterNode;
   readonly #shards: ShardMap;
+  readonly #offloaded: OffloadedValues;
   readonly #suspectUntil = new Map<string, number>();
   readonly #waiting: (() => void)[] = [];
   #fetches = 0;
 
-  constructor(node: ClusterNode, shards: ShardMap) {
+  constructor(node: ClusterNode, shards: ShardMap, offloaded: OffloadedValues) {
     this.#node = node;
+    this.#offloaded = offloaded;
     this.#shards = shards;
   }
 
-  /** Rejects with `CLUSTER_VALUE_UNAVAILABLE`. */
+  /** Rejects with `CLUSTER_VALUE_UNAVAILABLE`, and as the read of an offloaded value does. */
   getEntry(key: Uint8Array): Entry | undefined | Promise<Entry | undefined> {
-    return this.#complete(key, this.#node.replica.engine.getHeld(key));
+    const held = this.#node.replica.engine.getHeld(key);
+    if (held?.outside === true) return this.#fetchEntry(key, held, true);
+    if (held !== undefined) this.#offloaded.reader?.onRead(key, held);
+    return held;
   }
 
   /** The entries of a range. Values are fetched ahead of the reader. */
@@ -35,7 +41,7 @@ export class RemoteValues {
     const ahead: Promise<[Uint8Array, Entry | undefined]>[] = [];
     const complete = async (key: Uint8Array, held: Entry): Promise<[Uint8Array, Entry | undefined]> => [
       key,
-      await this.#complete(key, held),
+      held.outside === true ? await this.#fetchEntry(key, held, false) : held,
     ];
     async function* release(keep: number): AsyncGenerator<[Uint8Array, Entry], void, undefined> {
       while (ahead.length > keep) {
@@ -90,17 +96,20 @@ export class RemoteValues {
     }
   }
 
-  #complete(key: Uint8Array, held: Entry | undefined): Entry | undefined | Promise<Entry | undefined> {
-    return held?.outside === true ? this.#fetchEntry(key, held) : held;
-  }
-
-  async #fetchEntry(key: Uint8Array, dropped: Entry): Promise<Entry | undefined> {
-    const isCurrent = (): boolean => isSameStub(dropped, this.#node.replica.engine.getHeld(key));
-    const value = await this.fetch(key, dropped, isCurrent);
-    const { outside: _, ...entry } = dropped;
-    if (value !== undefined) return { ...entry, value };
-    if (isCurrent()) throw clusterFailure('CLUSTER_VALUE_UNAVAILABLE');
-    return this.getEntry(key);
+  /** Only a read of a single key counts as a use of an offloaded value. */
+  async #fetchEntry(key: Uint8Array, held: Entry, isSingle: boolean): Promise<Entry | undefined> {
+    const { outside, ...entry } = held;
+    const isCurrent = (): boolean => isUnchanged(held, this.#node.replica.engine.getHeld(key));
+    const isDropped = isStub(outside, held.value.length);
+    const value = await (isDropped
+      ? this.fetch(key, held, isCurrent)
+      : this.#offloaded.readCurrent(key, held));
+    if (value === undefined) {
+      if (isDropped && isCurrent()) throw clusterFailure('CLUSTER_VALUE_UNAVAILABLE');
+      return this.getEntry(key);
+    }
+    if (isSingle && !isDropped) this.#offloaded.reader?.onRead(key, held, value);
+    return { ...entry, value };
   }
 
   /** Undefined if the node does not respond. */

@@ -6,6 +6,8 @@ import { Placement } from './placement.ts';
 
 export interface ShardLayout {
   readonly list: MemberList;
+  /** How many nodes keep each value. */
+  readonly copies: number;
   readonly placement: Placement;
 }
 
@@ -22,8 +24,10 @@ export class ShardMap {
   /** The same object until the list changes. */
   get layout(): ShardLayout {
     const { list } = this.#members;
-    if (this.#layout?.list !== list)
-      this.#layout = { list, placement: new Placement(list.nodes, this.#node.copies) };
+    if (this.#layout?.list !== list) {
+      const copies = list.keepsAllValues === true ? Number.POSITIVE_INFINITY : this.#node.copies;
+      this.#layout = { list, copies, placement: new Placement(list.nodes, copies) };
+    }
     return this.#layout;
   }
 

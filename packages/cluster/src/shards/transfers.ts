@@ -81,10 +81,10 @@ export class Transfers {
 
   #begin(id: string, target: string): void {
     this.#end(target);
-    const { replica, copies } = this.#node;
+    const { replica } = this.#node;
     const { layout } = this.#shards;
     const { index } = replica.mark;
-    const joined = new Placement([...new Set([...layout.list.nodes, target])], copies);
+    const joined = new Placement([...new Set([...layout.list.nodes, target])], layout.copies);
     // The target gets only its share, under the rule by which it could drop the rest.
     let mayWithhold = false;
     const valueOf = (key: Uint8Array, entry: Entry): Pick<Entry, 'value' | 'outside'> => {

@@ -9,6 +9,11 @@ import { equalBytes } from '@htkv/state';
 
 const STUB_BYTES = 8;
 
+/** Whether a value is dropped, by its header. A cold tier's pointers also stand in for values, and are longer. */
+export function isStub(outside: true | undefined, valueBytes: number): boolean {
+  return outside === true && valueBytes === STUB_BYTES;
+}
+
 export function stubOf(value: Uint8Array): Uint8Array {
   const view = new DataView(new ArrayBuffer(STUB_BYTES));
   view.setUint32(0, value.length, true);
@@ -26,7 +31,7 @@ export function valueFor(dropped: Entry, held: Entry | undefined): Uint8Array | 
   return equalBytes(stubOf(held.value), dropped.value) ? held.value : undefined;
 }
 
-/** Whether a replica still holds the stub that it held before. */
-export function isSameStub(before: Entry, held: Entry | undefined): boolean {
+/** Whether a replica still has the stub or pointer that it had before. */
+export function isUnchanged(before: Entry, held: Entry | undefined): boolean {
   return held?.outside === true && held.version === before.version && equalBytes(held.value, before.value);
 }

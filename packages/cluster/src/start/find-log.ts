@@ -5,7 +5,7 @@ import { clusterFailure, LogWentBack } from '../base/failure.ts';
 import type { Log, LogState } from '../log/log.ts';
 import { VERSION_MAX } from '../replica/check-commit.ts';
 import type { Replica } from '../replica/replica.ts';
-import { droppedKeys } from '../shards/head-pages.ts';
+import { headPages } from '../shards/head-pages.ts';
 import { randomId, type Startup } from './startup.ts';
 
 const COPIES = 3;
@@ -98,7 +98,9 @@ async function checkPlainStore({ options, tasks }: Startup, engine: SingleNodeEn
     refuse('it is a shard; export the sharded store, and import it into the cluster');
   if (engine.latestVersion() > ADOPTED_VERSION_MAX)
     refuse('its versions are nearly used up; export and import it');
-  const cold = 'it has a cold tier; bring its values back first';
-  if (hasRecords('tiering', 'object/')) refuse(cold);
-  for await (const keys of droppedKeys(engine, () => tasks.nextTurn())) if (keys.length > 0) refuse(cold);
+  if (!engine.stats().hasValuesOutside || hasRecords('tiering', 'object/')) return;
+  for await (const page of headPages(engine, () => tasks.nextTurn())) {
+    if (page.some(([, { outside }]) => outside === true))
+      refuse('it has pointers that are not those of a cold tier of its own; bring their values back first');
+  }
 }

@@ -10,6 +10,7 @@ import { isDeviceNearlyFull, isEngineNearLimits } from '../peers/space.ts';
 import { Trimmer } from '../peers/trimmer.ts';
 import { Backups, Pins } from '../shards/backups.ts';
 import { Balancer } from '../shards/balancer.ts';
+import { OffloadedValues } from '../shards/offloaded-values.ts';
 import { RemoteValues } from '../shards/remote-values.ts';
 import { ShardMap } from '../shards/shard-map.ts';
 import { Transfers } from '../shards/transfers.ts';
@@ -30,6 +31,7 @@ export class RunningNode {
   readonly members: Members;
   readonly trimmer: Trimmer;
   readonly monitor: Monitor;
+  readonly offloaded: OffloadedValues;
   readonly values: RemoteValues;
   readonly balancer: Balancer;
   readonly backups: Backups;
@@ -80,10 +82,11 @@ export class RunningNode {
     this.trimmer = new Trimmer(node, members, state);
     this.monitor = new Monitor(node, members, options.replaceAfterMs);
     this.#shards = new ShardMap(node, members);
-    this.values = new RemoteValues(node, this.#shards);
+    this.offloaded = new OffloadedValues(node);
+    this.values = new RemoteValues(node, this.#shards, this.offloaded);
     this.balancer = new Balancer(node, this.#shards, this.values);
-    const { values, balancer } = this;
-    const parts = { node, members, values, dropper: balancer.dropper };
+    const { values, offloaded, balancer } = this;
+    const parts = { node, members, values, offloaded, dropper: balancer.dropper };
     this.backups = new Backups({ ...parts, randomId: () => randomId(environment) });
   }
 

@@ -14,6 +14,7 @@ import { checkName, checkOptions, type ClusterOptions } from '../start/cluster-o
 import { RunningNode } from '../start/running-node.ts';
 import { randomId } from '../start/startup.ts';
 import { ClusterView, type ClusterKvStore, type ViewParts } from './cluster-view.ts';
+import { TIER_PORT, TierPort } from './tier-port.ts';
 
 export interface NodeStatus {
   readonly node: string;
@@ -54,6 +55,7 @@ export class ClusterStore extends ClusterView implements CommandSubmitter, Repli
   private constructor(running: RunningNode) {
     super({ running, isLocal: false } satisfies ViewParts);
     this.#running = running;
+    Object.defineProperty(this, TIER_PORT, { value: new TierPort(running) });
     this.local = new ClusterView({ running, isLocal: true } satisfies ViewParts);
     const reason = (): Promise<Error> => running.node.tasks.stopped;
     this.ended = running.released.then(reason, reason);

@@ -2,6 +2,8 @@
 import type { KvStore } from '@htkv/engine';
 import type { ShardedStore } from '@htkv/sharding';
 
+import type { SizeOf } from '../namespace/value-sizes.ts';
+
 export interface Room {
   /** Has the names and settings. */
   readonly catalog: KvStore;
@@ -9,6 +11,8 @@ export interface Room {
   readonly isSharded: boolean;
   /** The keys of the namespace `id`. A new one begins with `shardCount` shards, another has those that it had. */
   open(id: string, shardCount: number): Promise<ShardedStore>;
+  /** Only over a cold tier. */
+  sizesOf?(id: string): SizeOf | undefined;
   /** Deletes all keys of `id`. */
   clear(id: string): Promise<void>;
   /** Every `id` that has keys. */

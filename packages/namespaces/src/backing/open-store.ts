@@ -1,7 +1,9 @@
 /** A store that is already open, and stays so. Its namespaces have one shard. */
 import type { KvStore } from '@htkv/engine';
+import type { PartOfStore } from '@htkv/engine/store';
 import { clearShard, ShardedStore } from '@htkv/sharding';
 
+import type { SizeOf } from '../namespace/value-sizes.ts';
 import type { Room } from './backing.ts';
 import { catalogOf, dataOf, idsOf } from './key-layout.ts';
 
@@ -20,6 +22,12 @@ export class OpenStore implements Room {
 
   open(id: string): Promise<ShardedStore> {
     return ShardedStore.open([dataOf(this.#store, id)]);
+  }
+
+  sizesOf(id: string): SizeOf | undefined {
+    const { store, keys } = (dataOf(this.#store, id) as PartOfStore).whole;
+    const { sizeOf } = store as { sizeOf?: SizeOf };
+    return sizeOf && ((key) => sizeOf.call(store, keys.add(key)));
   }
 
   async clear(id: string): Promise<void> {

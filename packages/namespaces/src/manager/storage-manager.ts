@@ -23,6 +23,7 @@ import {
 import { checkName, checkNamespaceConfig, type NamespaceConfig } from '../base/namespace-config.ts';
 import { Namespace } from '../namespace/namespace.ts';
 import { Totals, type NamespaceStats } from '../namespace/totals.ts';
+import { valueSizesOf } from '../namespace/value-sizes.ts';
 import {
   checkNamespaceAutosave,
   checkStorageOptions,
@@ -256,10 +257,12 @@ export class StorageManager {
     const requireOpen = (): void => {
       if (this.#required(name).store !== store) throw namespaceNotFound(name);
     };
-    const totals = new Totals(store, stats);
+    const sizes = valueSizesOf(store, this.#room.sizesOf?.(id));
+    const totals = new Totals(store, sizes, stats);
     const handle = new Namespace(name, {
       store,
       config,
+      sizes,
       totals,
       isSharded: this.#room.isSharded,
       // In turn with deleting and replacing: a late write would give the name back to keys that are gone.

@@ -20,11 +20,15 @@ import { keyText, type ApplyOutcome } from '@htkv/state';
 
 import { expiryRefused, namespaceFull, systemKeysRefused, valueTooLarge } from '../base/failure.ts';
 import type { Limits } from '../batch/planned-writes.ts';
-import { readEntries, type CurrentEntries } from './read-entries.ts';
+import { readEntries } from './read-entries.ts';
 import type { Totals } from './totals.ts';
+import type { SizedEntry, ValueSizes } from './value-sizes.ts';
+
+type CurrentEntries = ReadonlyMap<string, SizedEntry | undefined>;
 
 export interface LimitedParts {
   readonly store: ShardedStore;
+  readonly sizes: ValueSizes;
   readonly totals: Totals;
   readonly limits: () => Limits;
   readonly requireOpen: () => void;
@@ -60,8 +64,8 @@ export class LimitedStore extends BaseStore {
   }
 
   async commit(given: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
-    const { totals, limits } = this.#parts;
-    const store = this.#store;
+    const { sizes, totals, limits, requireOpen } = this.#parts;
+    requireOpen();
     const { receipt: _receipt, ...others } = options;
     const { commands, conditions = [] } = commitCommand(given, others);
     if ([...commands, ...conditions].some((each) => each.system !== undefined)) throw systemKeysRefused();
@@ -72,7 +76,7 @@ export class LimitedStore extends BaseStore {
     let taken = 0;
     try {
       for (;;) {
-        const read = readEntries(store, keys);
+        const read = readEntries(sizes, keys);
         const current = read instanceof Promise ? await read : read;
         const { maxKeys } = limits();
         const added = Math.max(0, newKeys(commands, current) - deletedKeys(commands, current, options));
@@ -93,7 +97,7 @@ export class LimitedStore extends BaseStore {
           ({ outcomes }) => difference(commands, outcomes, current),
         );
         // If nothing has changed, a condition of the caller does not hold.
-        if (result.applied || isSame(current, await readEntries(store, keys))) return result;
+        if (result.applied || isSame(current, await readEntries(sizes, keys))) return result;
         totals.giveBack(taken);
         taken = 0;
       }

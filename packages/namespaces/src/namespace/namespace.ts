@@ -28,11 +28,13 @@ import { countNewKeys, planWrites, type Item, type Plan } from '../batch/planned
 import { LimitedStore } from './limited-store.ts';
 import { readEntries } from './read-entries.ts';
 import type { NamespaceStats, Totals } from './totals.ts';
+import type { ValueSizes } from './value-sizes.ts';
 
 /** What a namespace needs of its storage. */
 export interface NamespaceSurroundings {
   readonly store: ShardedStore;
   readonly config: NamespaceConfig;
+  readonly sizes: ValueSizes;
   readonly totals: Totals;
   /** Whether the store has further shards. */
   readonly isSharded: boolean;
@@ -55,13 +57,14 @@ export class Namespace {
 
   /** Takes `NamespaceSurroundings`. The type does not say so, because they are internal. */
   constructor(name: string, surroundings: object) {
-    const { store, config, totals } = (this.#surroundings = surroundings as NamespaceSurroundings);
+    const { store, config, sizes, totals } = (this.#surroundings = surroundings as NamespaceSurroundings);
     this.name = name;
     this.#store = store;
     this.#config = config;
     this.#totals = totals;
     this.#limited = new LimitedStore({
       store,
+      sizes,
       totals,
       limits: () => this.#config,
       requireOpen: () => this.#surroundings.requireOpen(),

@@ -1,20 +1,17 @@
 /** Reads what the keys of a write have now. */
-import type { Awaitable, Entry, KvStore } from '@htkv/engine';
+import type { Awaitable } from '@htkv/engine';
 import { keyText } from '@htkv/state';
 
-/** By the text of each key. */
-export type CurrentEntries = ReadonlyMap<string, Entry | undefined>;
-
 /**
- * Returns no promise if the store does not. A caller that then commits without awaiting cannot be refused by another writer of
+ * The entries by the texts of their keys. Returns no promise if the store does not. A caller that then commits without awaiting cannot be refused by another writer of
  * its thread, so writes of one key share a sync, in the order of their calls.
  */
-export function readEntries(
-  store: Pick<KvStore, 'getEntry'>,
+export function readEntries<Entry>(
+  store: { getEntry(key: Uint8Array): Awaitable<Entry | undefined> },
   keys: readonly Uint8Array[],
-): Awaitable<CurrentEntries> {
+): Awaitable<ReadonlyMap<string, Entry | undefined>> {
   const entries = new Map<string, Entry | undefined>();
-  const readFrom = (first: number): Awaitable<CurrentEntries> => {
+  const readFrom = (first: number): Awaitable<typeof entries> => {
     for (let index = first; index < keys.length; index += 1) {
       const name = keyText(keys[index]!);
       if (entries.has(name)) continue;

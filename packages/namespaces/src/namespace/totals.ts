@@ -4,6 +4,8 @@
  */
 import type { Commit, CommitOptions, KvStore, SingleInput } from '@htkv/engine';
 
+import type { ValueSizes } from './value-sizes.ts';
+
 export interface NamespaceStats {
   readonly keyCount: number;
   /** Bytes of all values. */
@@ -11,7 +13,8 @@ export interface NamespaceStats {
 }
 
 export class Totals {
-  readonly #store: Pick<KvStore, 'values' | 'commit'>;
+  readonly #store: Pick<KvStore, 'commit'>;
+  readonly #sizes: ValueSizes;
   /** Undefined until they were counted. */
   #stats: NamespaceStats | undefined;
   /** The number of keys; while there are no `#stats`, the most that there can be. */
@@ -25,8 +28,9 @@ export class Totals {
   #ended = Promise.withResolvers<void>();
 
   /** The entries of `store` are counted at the first use, unless there are `stats`. */
-  constructor(store: Pick<KvStore, 'values' | 'commit'>, stats?: NamespaceStats) {
+  constructor(store: Pick<KvStore, 'commit'>, sizes: ValueSizes, stats?: NamespaceStats) {
     this.#store = store;
+    this.#sizes = sizes;
     this.#stats = stats;
     this.#keysMax = stats?.keyCount ?? 0;
   }
@@ -121,7 +125,7 @@ export class Totals {
   async #countAgain(): Promise<void> {
     while (this.#writers > 0) await this.#ended.promise;
     let [keyCount, totalSize] = [0, 0];
-    for await (const value of this.#store.values()) {
+    for await (const value of this.#sizes.values()) {
       keyCount += 1;
       totalSize += value.length;
     }

@@ -16,6 +16,8 @@ export type TieringCode =
   | 'TIERING_PREFIX_TAKEN'
   /** The store's objects are in another bucket, or under another prefix. */
   | 'TIERING_WRONG_LOCATION'
+  /** Another node of the cluster runs a job. */
+  | 'TIERING_OTHER_MOVER'
   | 'TIERING_CLIENT_MISSING'
   | 'TIERING_CLOSED';
 

@@ -23,9 +23,10 @@ export interface MovingValue {
   copyTo(target: Uint8Array, offset: number): number | undefined;
 }
 
-/** Values are at most this long in an object, so that their places fit 32 bits. */
+/** Values are at most this long in an object, so that their offsets fit 32 bits. */
 const BYTES_MAX = 2 ** 32 - 1;
 const INDEX_BYTES_FIRST = 65_536;
+const GROUP_BYTES = 65_536;
 
 export class PackedObject {
   readonly objectId: string;
@@ -50,7 +51,7 @@ export class PackedObject {
     this.#spare.give(this.#bytes);
   }
 
-  /** Adds a value, unless it has changed; false, with nothing done, if there is no room. */
+  /** Adds a value, unless it has changed; false, with nothing done, if it does not fit. */
   add(value: MovingValue): boolean {
     const { key, version, valueBytes } = value;
     const needed = this.#end + this.#indexBytes + bytesInObject(key, valueBytes) + TRAILER_BYTES;
@@ -76,20 +77,20 @@ export class PackedObject {
     return this.#bytes.subarray(0, end);
   }
 
-  /** Its values, up to `most` at a time. */
+  /** Its values, up to `most` at a time, and fewer if their keys are long. */
   *groups(most: number): Generator<readonly IndexEntry[], void, undefined> {
     let group: IndexEntry[] = [];
-    for (let at = 0; at < this.#indexBytes;) {
+    for (let at = 0, start = 0; at < this.#indexBytes;) {
       const entry = readIndexEntry(this.#index, at);
       at += bytesInObject(entry.key, 0);
       group.push(entry);
-      if (group.length < most && at < this.#indexBytes) continue;
+      if (group.length < most && at - start < GROUP_BYTES && at < this.#indexBytes) continue;
       yield group;
-      group = [];
+      [group, start] = [[], at];
     }
   }
 
-  placeOf({ offset, valueBytes, checksum }: IndexEntry): Place {
+  pointerOf({ offset, valueBytes, checksum }: IndexEntry): Place {
     return { objectId: this.objectId, offset, valueBytes, checksum };
   }
 

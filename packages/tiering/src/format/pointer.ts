@@ -1,13 +1,16 @@
 /**
- * Where a value lies: what the engine holds in its place. 24 bytes, little-endian:
+ * A tier pointer: what the engine stores instead of an offloaded value. 24 bytes, little-endian:
  *
  * ```
  *  0        1          4          8          16       20
  *  | format | reserved | checksum | objectId | offset | valueBytes |
  * ```
  */
+import type { Entry } from '@htkv/engine';
+
 import { tieringFailure } from '../base/failure.ts';
 
+/** A decoded pointer. */
 export interface Place {
   /** Names the object: 16 hexadecimal digits. */
   readonly objectId: string;
@@ -18,14 +21,16 @@ export interface Place {
   readonly checksum: number;
 }
 
-const PLACE_BYTES = 24;
-const PLACE_FORMAT = 1;
+export const POINTER_BYTES = 24;
+/** Of the stub that a node of a cluster keeps of a value that only other nodes have. */
+const STUB_BYTES = 8;
+const POINTER_FORMAT = 1;
 
-/** Where places are put together: a view of each would cost more than its bytes. */
-const made = new Uint8Array(PLACE_BYTES);
+/** Scratch memory for a pointer: a view of each would cost more than its bytes. */
+const made = new Uint8Array(POINTER_BYTES);
 const madeView = new DataView(made.buffer);
 
-/** The object of the last place, as text and as numbers: neighbours mostly lie in the same one. */
+/** The object of the last pointer, as text and as numbers: neighbours are mostly in the same one. */
 let last = idOf('0'.repeat(16));
 
 function idOf(objectId: string): { objectId: string; low: number; high: number } {
@@ -41,7 +46,7 @@ function hex(half: number): string {
 }
 
 export function encodePlace({ objectId, offset, valueBytes, checksum }: Place): Uint8Array {
-  madeView.setUint32(0, PLACE_FORMAT, true);
+  madeView.setUint32(0, POINTER_FORMAT, true);
   madeView.setUint32(4, checksum, true);
   if (objectId !== last.objectId) last = idOf(objectId);
   madeView.setUint32(8, last.low, true);
@@ -51,15 +56,20 @@ export function encodePlace({ objectId, offset, valueBytes, checksum }: Place): 
   return made.slice();
 }
 
-/** The length of the value at an encoded place, without a check of it. */
-export function valueBytesOf(place: Uint8Array): number {
-  return (place[20]! | (place[21]! << 8) | (place[22]! << 16) | (place[23]! << 24)) >>> 0;
+/** Whether an entry, as `getHeld` returns it, has a pointer as its value. */
+export function isPointer({ outside, value }: Entry): boolean {
+  return outside === true && value.length !== STUB_BYTES;
 }
 
-/** Throws `TIERING_CORRUPT` if it is not a place that this version knows. */
+/** The length of the value at an encoded pointer, which is not checked. */
+export function valueBytesOf(pointer: Uint8Array): number {
+  return (pointer[20]! | (pointer[21]! << 8) | (pointer[22]! << 16) | (pointer[23]! << 24)) >>> 0;
+}
+
+/** Throws `TIERING_CORRUPT` if it is not a pointer that this version knows. */
 export function decodePlace(bytes: Uint8Array): Place {
-  if (bytes.length !== PLACE_BYTES || bytes[0] !== PLACE_FORMAT) {
-    throw tieringFailure('TIERING_CORRUPT', 'expected the place of a value in an object, found other bytes');
+  if (bytes.length !== POINTER_BYTES || bytes[0] !== POINTER_FORMAT) {
+    throw tieringFailure('TIERING_CORRUPT', 'expected a pointer to a value in an object, found other bytes');
   }
   made.set(bytes);
   const low = madeView.getUint32(8, true);

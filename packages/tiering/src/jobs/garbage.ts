@@ -1,18 +1,19 @@
 /**
- * Garbage collection: removes objects that no entry refers to, and rewrites those that are mostly garbage, or small. An object is only
- * removed if a scan of all entries finds no reference to it, `keepGarbageMs` after the first such scan. So it is safe after
- * a crash, a rollback on a full device, or the restore of a backup.
+ * Garbage collection: removes objects that no entry points to, and rewrites those that are mostly garbage, are small, or have
+ * held a deleted value for `eraseWithinMs`. An object is only removed right after a scan of all entries has found no pointer
+ * to it, `keepGarbageMs` after the first such scan. So it is safe after a crash, a rollback on a full device, or the restore
+ * of a backup.
  */
 import { bytesInObject, HEADER_BYTES, TRAILER_BYTES } from '../format/object-format.ts';
 import { holdersOf } from '../local/holders.ts';
-import type { ObjectRecord } from '../local/records.ts';
-import { LostKeys } from './lost-keys.ts';
+import type { ObjectRecord, ValueCount } from '../local/records.ts';
+import type { LostKeys } from './lost-keys.ts';
 import { moveValues } from './mover.ts';
 import { requireOwnership } from './owner.ts';
-import { heldPlaces, valuesOutside } from './scans.ts';
-import type { TierParts } from './tier-context.ts';
+import { allHolders, allPointers, changesOf, offloadedValues } from './scans.ts';
+import type { TierContext } from './tier-context.ts';
 
-/** An object with less in use is written anew. */
+/** An object with less in use is rewritten. */
 const USED_SHARE_MIN = 0.5;
 /** So many small objects of about one size are merged. Each value is then rewritten only a few times on its way to a full object. */
 const MERGED_OBJECTS = 16;
@@ -21,42 +22,133 @@ const OBJECT_ID = /^[0-9a-f]{16}$/;
 export interface GarbageReport {
   readonly objectsRemoved: number;
   readonly bytesRemoved: number;
-  /** Objects that were mostly garbage or small, and whose values were moved to others. */
+  /** Objects whose values were moved to others: they were mostly garbage, were small, or held deleted values. */
   readonly objectsEmptied: number;
 }
 
-/** The caller lets nothing else move values meanwhile. Rejects as {@link LostKeys.requireNone} throws, once the rest is done. */
-export async function collectGarbage(parts: TierParts): Promise<GarbageReport> {
-  const objects = await parts.records.all();
-  const used = await bytesUsed(parts);
-  let objectsRemoved = 0;
-  let bytesRemoved = 0;
-  const sparse = new Set(smallObjects(parts, objects, used));
-  for (const [objectId, record] of objects) {
-    const inUse = used.get(objectId) ?? 0;
-    if (inUse > 0) {
-      if (record.state === 'garbage') await parts.records.set(objectId, changed(parts, record, 'there'));
-      if (inUse < USED_SHARE_MIN * (record.bytes - HEADER_BYTES - TRAILER_BYTES)) sparse.add(objectId);
-    } else if (record.state === 'there') {
-      await parts.records.set(objectId, changed(parts, record, 'garbage'));
-    } else if (parts.now() - record.since >= parts.settings.keepGarbageMs) {
-      await remove(parts, objectId);
-      objectsRemoved += 1;
-      bytesRemoved += record.bytes;
+/** What a scan of all pointers has found. */
+export interface Usage extends ValueCount {
+  readonly countedAt: number;
+  readonly changes: number;
+  /** When the first offloaded entry expires. */
+  readonly validUntil: number;
+  /** What is in use of each object. */
+  readonly used: ReadonlyMap<string, { readonly values: number; readonly bytes: number }>;
+  /** False if a damaged record may hide a pointer. */
+  readonly isComplete: boolean;
+}
+
+const NOTHING_COLLECTED: GarbageReport = { objectsRemoved: 0, bytesRemoved: 0, objectsEmptied: 0 };
+
+/** The caller lets nothing else move values while one of its calls runs. */
+export class GarbageCollector {
+  readonly #context: TierContext;
+  readonly #onCounted: (count: ValueCount) => void;
+  #usage: Usage | undefined;
+
+  /** `onCounted` is called after each scan. */
+  constructor(context: TierContext, onCounted: (count: ValueCount) => void) {
+    this.#context = context;
+    this.#onCounted = onCounted;
+  }
+
+  /** Scans the store, unless nothing has changed since the last scan; with `restMs`, it does nothing within that time of it. */
+  async collect(lost: LostKeys, restMs = 0): Promise<GarbageReport> {
+    const { records, settings, now } = this.#context;
+    const last = this.#usage;
+    const time = now();
+    if (last !== undefined && last.countedAt <= time && time - last.countedAt < restMs)
+      return NOTHING_COLLECTED;
+    const objects = await records.all();
+    if (objects.size === 0) return NOTHING_COLLECTED;
+    const isCurrent =
+      last?.isComplete === true &&
+      last.changes === changesOf(this.#context) &&
+      time < last.validUntil &&
+      // Only objects that the scan has seen, and none to remove.
+      [...objects].every(([id, { state, since }]) =>
+        state === 'there' ? last.used.has(id) : time - since < settings.keepGarbageMs,
+      );
+    return this.#sweep(objects, isCurrent ? last : await this.scan(lost), settings, lost);
+  }
+
+  /** Rewrites every object that holds a deleted value, and removes all garbage, whatever the settings say. */
+  async erase(lost: LostKeys): Promise<GarbageReport> {
+    let total = NOTHING_COLLECTED;
+    // The objects that the first pass has emptied are garbage in the second.
+    for (const eraseWithinMs of [0, Number.POSITIVE_INFINITY]) {
+      const objects = await this.#context.records.all();
+      const report = await this.#sweep(objects, await this.scan(lost), { eraseWithinMs }, lost);
+      total = {
+        objectsRemoved: total.objectsRemoved + report.objectsRemoved,
+        bytesRemoved: total.bytesRemoved + report.bytesRemoved,
+        objectsEmptied: total.objectsEmptied + report.objectsEmptied,
+      };
     }
+    return total;
   }
-  const lost = new LostKeys();
-  if (sparse.size > 0) {
-    await moveValues(parts, (holder) =>
-      valuesOutside(parts, holder, ({ objectId }) => sparse.has(objectId), lost),
-    );
+
+  /** Counts what is in use. O(entries). */
+  async scan(lost: LostKeys): Promise<Usage> {
+    const context = this.#context;
+    const [countedAt, changes, lostBefore] = [context.now(), changesOf(context), lost.added];
+    const used = new Map<string, { values: number; bytes: number }>();
+    let [values, valueBytes, validUntil] = [0, 0, Number.POSITIVE_INFINITY];
+    for await (const { key, pointer, expiresAt = validUntil } of allPointers(context, lost)) {
+      let ofObject = used.get(pointer.objectId);
+      if (ofObject === undefined) used.set(pointer.objectId, (ofObject = { values: 0, bytes: 0 }));
+      ofObject.values += 1;
+      ofObject.bytes += bytesInObject(key, pointer.valueBytes);
+      values += 1;
+      valueBytes += pointer.valueBytes;
+      validUntil = Math.min(validUntil, expiresAt);
+    }
+    const isComplete = lost.added === lostBefore;
+    this.#usage = { values, valueBytes, countedAt, changes, validUntil, used, isComplete };
+    this.#onCounted({ values, valueBytes, countedAt });
+    return this.#usage;
   }
-  lost.requireNone();
-  return { objectsRemoved, bytesRemoved, objectsEmptied: sparse.size };
+
+  /** Without `keepGarbageMs`, an object goes as soon as it is not in use. */
+  async #sweep(
+    objects: ReadonlyMap<string, ObjectRecord>,
+    usage: Usage,
+    { keepGarbageMs, eraseWithinMs }: { keepGarbageMs?: number; eraseWithinMs: number },
+    lost: LostKeys,
+  ): Promise<GarbageReport> {
+    const context = this.#context;
+    const { records, now } = context;
+    const emptied = new Set(keepGarbageMs === undefined ? [] : smallObjects(context, objects, usage));
+    let [objectsRemoved, bytesRemoved] = [0, 0];
+    for (const [objectId, record] of objects) {
+      const used = usage.used.get(objectId);
+      if (used !== undefined) {
+        const capacity = record.bytes - HEADER_BYTES - TRAILER_BYTES;
+        const staleSince = record.staleSince ?? (used.values < record.values ? now() : undefined);
+        if (record.state !== 'there' || staleSince !== record.staleSince)
+          await records.set(objectId, { ...record, state: 'there', staleSince });
+        const isOverdue = staleSince !== undefined && now() - staleSince >= eraseWithinMs;
+        if (isOverdue || used.bytes < USED_SHARE_MIN * capacity) emptied.add(objectId);
+      } else if (!usage.isComplete) continue;
+      else if (keepGarbageMs !== undefined && record.state === 'there') {
+        await records.set(objectId, { ...record, state: 'garbage', since: now() });
+      } else if (keepGarbageMs === undefined || now() - record.since >= keepGarbageMs) {
+        await remove(context, objectId);
+        objectsRemoved += 1;
+        bytesRemoved += record.bytes;
+      }
+    }
+    if (emptied.size > 0) {
+      await moveValues(context, allHolders(context), (holder) =>
+        offloadedValues(context, holder, ({ objectId }) => emptied.has(objectId), lost),
+      );
+    }
+    return { objectsRemoved, bytesRemoved, objectsEmptied: emptied.size };
+  }
 }
 
 /** Records the objects in the bucket that the store does not know as garbage, and returns their number. */
-export async function adoptOrphans({ objects, records, now }: TierParts): Promise<number> {
+export async function adoptOrphans({ objects, records, now }: TierContext): Promise<number> {
   const known = await records.all();
   let count = 0;
   for await (const [name, bytes] of objects.list()) {
@@ -69,40 +161,28 @@ export async function adoptOrphans({ objects, records, now }: TierParts): Promis
 
 /** Objects in use that are due to be merged: each run of the job writes one, however little has moved. */
 function smallObjects(
-  { settings, store }: TierParts,
+  context: TierContext,
   objects: ReadonlyMap<string, ObjectRecord>,
-  used: ReadonlyMap<string, number>,
+  usage: Usage,
 ): string[] {
   const small = [...objects].filter(
-    ([id, { bytes }]) => used.has(id) && bytes * MERGED_OBJECTS <= settings.objectBytes,
+    ([id, { bytes }]) => usage.used.has(id) && bytes * MERGED_OBJECTS <= context.settings.objectBytes,
   );
   const bySize = Map.groupBy(small, ([, { bytes }]) =>
     Math.floor(Math.log(bytes) / Math.log(MERGED_OBJECTS)),
   );
   // Values of different engines never share an object.
-  const least = MERGED_OBJECTS * [...holdersOf(store)].length;
+  const least = MERGED_OBJECTS * [...holdersOf(context.backend.local)].length;
   return [...bySize.values()].flatMap((alike) => (alike.length < least ? [] : alike.map(([id]) => id)));
 }
 
-async function remove(parts: TierParts, objectId: string): Promise<void> {
-  const { objects, records, onStep } = parts;
-  // A crash must not bring a place back whose object is gone.
-  await records.settle();
+async function remove(context: TierContext, objectId: string): Promise<void> {
+  const { backend, objects, records, onStep } = context;
+  // A crash must not bring a pointer back whose object is gone.
+  await backend.sync();
   onStep('before an object is removed');
-  await requireOwnership(parts);
+  await requireOwnership(context);
   await objects.remove(objectId);
   onStep('before the record of an object is removed');
   await records.remove(objectId);
-}
-
-async function bytesUsed(parts: TierParts): Promise<Map<string, number>> {
-  const used = new Map<string, number>();
-  for await (const { key, place } of heldPlaces(parts)) {
-    used.set(place.objectId, (used.get(place.objectId) ?? 0) + bytesInObject(key, place.valueBytes));
-  }
-  return used;
-}
-
-function changed({ now }: TierParts, record: ObjectRecord, state: ObjectRecord['state']): ObjectRecord {
-  return { ...record, state, since: now() };
 }

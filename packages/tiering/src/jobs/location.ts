@@ -3,23 +3,24 @@ import { errorCode } from '@htkv/state';
 
 import { tieringFailure } from '../base/failure.ts';
 import { fewAtATime } from '../base/few-at-a-time.ts';
-import { heldPlaces } from './scans.ts';
-import type { TierParts } from './tier-context.ts';
+import { LostKeys } from './lost-keys.ts';
+import { allPointers } from './scans.ts';
+import type { TierContext } from './tier-context.ts';
 
 /**
  * Rejects with `TIERING_WRONG_LOCATION` if the object store is at another location than before, and lacks objects that
  * are in use; else records the location. If that was not known, it is right if the store `hasClaim` there, or finds any object.
  */
-export async function requireObjects(parts: TierParts, hasClaim: boolean): Promise<void> {
-  const { objects, records } = parts;
+export async function requireObjects(context: TierContext, hasClaim: boolean): Promise<void> {
+  const { objects, records } = context;
   const { location } = objects;
   const known = await records.location();
   if (location !== undefined && location === known) return;
   const isKnown = location !== undefined && known !== undefined;
   if (isKnown || !hasClaim) {
     const used = new Set<string>();
-    for await (const { place } of heldPlaces(parts)) used.add(place.objectId);
-    const missing = await countMissing(parts, [...used]);
+    for await (const { pointer } of allPointers(context, new LostKeys())) used.add(pointer.objectId);
+    const missing = await countMissing(context, [...used]);
     if (missing > 0 && (isKnown || missing === used.size)) {
       throw tieringFailure(
         'TIERING_WRONG_LOCATION',
@@ -31,7 +32,7 @@ export async function requireObjects(parts: TierParts, hasClaim: boolean): Promi
   if (location !== undefined) await records.setLocation(location);
 }
 
-async function countMissing({ objects }: TierParts, objectIds: readonly string[]): Promise<number> {
+async function countMissing({ objects }: TierContext, objectIds: readonly string[]): Promise<number> {
   let missing = 0;
   await fewAtATime(objectIds, async (objectId) => {
     try {

@@ -1,10 +1,12 @@
-/** The keys whose values a job could not read. It goes on with the others, and reports these at its end. */
-import { errorCode } from '@htkv/state';
-
-import { tieringFailure, type TieringCode } from '../base/failure.ts';
+/** The keys whose values a job could not read. It continues with the others, and reports these at its end. */
+import { CodedError, errorCode, keyText } from '@htkv/state';
 
 /** Codes of errors that say that values are lost. */
-const DAMAGES: ReadonlySet<string | undefined> = new Set(['TIERING_OBJECT_MISSING', 'TIERING_CORRUPT']);
+const DAMAGES: ReadonlySet<string | undefined> = new Set([
+  'TIERING_OBJECT_MISSING',
+  'TIERING_CORRUPT',
+  'STORAGE_CORRUPT',
+]);
 const KEYS_MAX = 10_000;
 
 export function isDamage(error: unknown): boolean {
@@ -12,23 +14,27 @@ export function isDamage(error: unknown): boolean {
 }
 
 export class LostKeys {
-  readonly #keys: Uint8Array[] = [];
-  #count = 0;
+  /** By their texts: several scans of a job may meet the same key. */
+  readonly #keys = new Map<string, Uint8Array>();
   #cause: Error | undefined;
+  /** Calls of {@link add} so far. */
+  added = 0;
 
   /** `cause` is an error for which {@link isDamage} is true. */
   add(key: Uint8Array, cause: Error): void {
     this.#cause ??= cause;
-    this.#count += 1;
-    if (this.#keys.length < KEYS_MAX) this.#keys.push(key);
+    this.added += 1;
+    if (this.#keys.size < KEYS_MAX) this.#keys.set(keyText(key), key);
   }
 
-  /** Throws an error with the code of the first damage, if there was one; see {@link withKeys}. */
-  requireNone(): void {
+  /** An error with the code of the first damage, and with `keys`; undefined if there was none. */
+  get failure(): Error | undefined {
     const cause = this.#cause;
-    if (cause === undefined) return;
-    const message = `${this.#count} values could not be read, and all others were; the first: ${cause.message}`;
-    throw withKeys(tieringFailure(errorCode(cause) as TieringCode, message, cause), this.#keys);
+    if (cause === undefined) return undefined;
+    const { size } = this.#keys;
+    const count = size === KEYS_MAX ? `at least ${size}` : size;
+    const message = `${count} values could not be read, and all others were; the first: ${cause.message}`;
+    return withKeys(new CodedError(errorCode(cause)!, message, { cause }), [...this.#keys.values()]);
   }
 }
 

@@ -1,16 +1,15 @@
 /**
- * Moves values into objects. The steps, each durable before the next begins:
+ * Moves values into objects, and back. The steps into an object, each durable before the next begins:
  *
  * 1. a record names the object that will be written;
  * 2. the object is uploaded, and its end read back and compared;
  * 3. the record says that the object is there;
- * 4. the engine replaces each value by its place, where the key still has the version that was packed.
+ * 4. the engine replaces each value by its pointer, where the key still has the version that was packed.
  *
  * A crash before 3 leaves an object that a record names, and all values here. A crash during 4 leaves some values here
- * and in the object, which is only garbage there. So no value is ever without a home, and no place without its value.
+ * and in the object, which is only garbage there. So every value is always stored, and no pointer lacks its value.
  */
 import { randomBytes } from 'node:crypto';
-import type { SingleNodeEngine } from '@htkv/engine';
 import { equalBytes, type SetCommand } from '@htkv/state';
 
 import { tieringFailure } from '../base/failure.ts';
@@ -18,11 +17,13 @@ import { Slices } from '../base/slices.ts';
 import { TRAILER_BYTES } from '../format/object-format.ts';
 import { PackedObject, type MovingValue } from '../format/packed-object.ts';
 import { encodePlace } from '../format/pointer.ts';
-import { holdersOf, type Holder } from '../local/holders.ts';
-import type { TierParts } from './tier-context.ts';
+import type { Holder } from '../local/holders.ts';
+import type { LostKeys } from './lost-keys.ts';
+import { allHolders, offloadedValues } from './scans.ts';
+import type { TierContext } from './tier-context.ts';
 
 export interface MoveReport {
-  /** Values that lie in objects now. */
+  /** Values that are in objects now. */
   readonly values: number;
   readonly bytes: number;
   readonly objects: number;
@@ -30,6 +31,8 @@ export interface MoveReport {
 
 /** Values replaced under one hold of the writer lock. */
 const VALUES_PER_BATCH = 256;
+/** Of the values that come back together. */
+const BYTES_PER_BATCH = 64 * 1024;
 /** Objects that are packed or uploaded at a time. */
 const UPLOADS_MAX = 2;
 
@@ -48,20 +51,45 @@ export function sumOfMoves(one: MoveReport, other: MoveReport): MoveReport {
 
 /** Moves the values that `choose` names of each holder. Rejects with what an upload rejects with, once all have ended. */
 export async function moveValues(
-  parts: TierParts,
+  context: TierContext,
+  holders: Iterable<Holder>,
   choose: (holder: Holder) => ValueSource,
 ): Promise<MoveReport> {
   let moved = NOTHING_MOVED;
-  for (const holder of holdersOf(parts.store)) {
-    moved = sumOfMoves(moved, await new Mover(parts, holder.engine).move(choose(holder)));
+  for (const holder of holders) {
+    moved = sumOfMoves(moved, await new Mover(context, holder).move(choose(holder)));
   }
   return moved;
 }
 
-/** Moves values of one engine: versions of different engines cannot be compared. */
+/** Brings all values back that can be read. Resolves with their number, once they are durable. */
+export async function fetchAll(context: TierContext, lost: LostKeys): Promise<number> {
+  const slices = new Slices();
+  let count = 0;
+  for (const holder of allHolders(context)) {
+    for await (const group of offloadedValues(context, holder, () => true, lost)) {
+      for (let next = 0; next < group.length;) {
+        const moves: SetCommand[] = [];
+        for (let bytes = 0; next < group.length && moves.length < VALUES_PER_BATCH; next += 1) {
+          const { key, version, value } = group[next]!;
+          bytes += key.length + value.length;
+          if (bytes > BYTES_PER_BATCH && moves.length > 0) break;
+          moves.push({ type: 'set', key, value, ifVersion: version, move: 'inside' });
+        }
+        context.reads.of(holder.engine).countReturn();
+        count += (await context.backend.move(holder, moves)).filter((each) => each === 'applied').length;
+        if (slices.isOver) await slices.pause();
+      }
+    }
+  }
+  await context.backend.sync();
+  return count;
+}
+
+/** Moves values of one holder: versions of different engines cannot be compared. */
 class Mover {
-  readonly #parts: TierParts;
-  readonly #engine: SingleNodeEngine;
+  readonly #context: TierContext;
+  readonly #holder: Holder;
   readonly #slices = new Slices();
   /** Resolves when the object that is being packed is complete. Values are only replaced then, so that uploads go on. */
   #packing = Promise.withResolvers<void>();
@@ -69,9 +97,9 @@ class Mover {
   #bytes = 0;
   #objects = 0;
 
-  constructor(parts: TierParts, engine: SingleNodeEngine) {
-    this.#parts = parts;
-    this.#engine = engine;
+  constructor(context: TierContext, holder: Holder) {
+    this.#context = context;
+    this.#holder = holder;
   }
 
   /** Packs the values in their order, and moves them. */
@@ -100,7 +128,7 @@ class Mover {
         }
         if (failure !== undefined) break;
       }
-      if (packed !== undefined && failure === undefined) await begin(packed);
+      if (packed !== undefined && packed.count > 0 && failure === undefined) await begin(packed);
     } finally {
       this.#packing.resolve();
       await Promise.all(uploads);
@@ -111,11 +139,11 @@ class Mover {
 
   #newObject(): PackedObject {
     const objectId = randomBytes(8).toString('hex');
-    return new PackedObject(objectId, this.#parts.settings.objectBytes, this.#parts.spare);
+    return new PackedObject(objectId, this.#context.settings.objectBytes, this.#context.spare);
   }
 
   async #store(packed: PackedObject): Promise<void> {
-    const { records, objects, now, onStep, requireOpen } = this.#parts;
+    const { records, objects, now, onStep, requireOpen } = this.#context;
     const { objectId, count } = packed;
     const bytes = packed.finish();
     const record = { bytes: bytes.length, values: count };
@@ -135,22 +163,23 @@ class Mover {
     requireOpen();
     await records.set(objectId, { ...record, state: 'there', since: now() });
     this.#objects += 1;
-    // Records may lie in another shard. A write is durable before its value leaves, or a crash could take it from watches.
-    await this.#engine.durable(this.#engine.latestSequence());
+    // Records may be in another shard. A write is durable before its value leaves, or a crash could take it from watches.
+    const { engine } = this.#holder;
+    await engine.durable(engine.latestSequence());
     await this.#packing.promise;
     await this.#replaceValues(packed);
   }
 
   async #replaceValues(packed: PackedObject): Promise<void> {
-    const { onStep, requireOpen } = this.#parts;
+    const { backend, onStep, requireOpen } = this.#context;
     for (const group of packed.groups(VALUES_PER_BATCH)) {
       requireOpen();
       onStep('before values are replaced');
       const commands = group.map((entry): SetCommand => {
-        const value = encodePlace(packed.placeOf(entry));
+        const value = encodePlace(packed.pointerOf(entry));
         return { type: 'set', key: entry.key, value, ifVersion: entry.version, move: 'outside' };
       });
-      this.#engine.submitBatchSync(commands).forEach((outcome, index) => {
+      (await backend.move(this.#holder, commands)).forEach((outcome, index) => {
         if (outcome !== 'applied') return;
         this.#values += 1;
         this.#bytes += group[index]!.valueBytes;

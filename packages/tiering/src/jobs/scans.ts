@@ -1,18 +1,21 @@
-/** What an engine holds of the entries of a store, and the values behind the places, in the order of the keys. */
-import { errorCode, type EntryHead, type SingleNodeEngine } from '@htkv/engine';
+/** Scans of the entries below a tier, in key order: their headers, their pointers, and the values that these point to. */
+import { errorCode, type EntryHead } from '@htkv/engine';
 
 import { Slices } from '../base/slices.ts';
 import type { MovingValue } from '../format/packed-object.ts';
-import { decodePlace, type Place } from '../format/pointer.ts';
-import { holdersOf, type Holder } from '../local/holders.ts';
+import { decodePlace, isPointer, type Place } from '../format/pointer.ts';
+import { enginesOf, holdersOf, namespaceHoldersOf, type Holder, type KeySpace } from '../local/holders.ts';
 import { isDamage, type LostKeys } from './lost-keys.ts';
-import type { TierParts } from './tier-context.ts';
+import type { TierContext } from './tier-context.ts';
 
-export interface HeldPlace {
+export interface OffloadedEntry {
   readonly key: Uint8Array;
   readonly version: number;
-  readonly place: Place;
+  readonly expiresAt: number | undefined;
+  readonly pointer: Place;
 }
+
+type KeyHeader = readonly [key: Uint8Array, header: EntryHead];
 
 /** Entries that are read at once: some may come from the disk. */
 const ENTRIES_PER_GROUP = 64;
@@ -20,39 +23,85 @@ const ENTRIES_PER_GROUP = 64;
 const BYTES_AT_ONCE = 8 * 1024 * 1024;
 const VALUES_AT_ONCE = 4096;
 
-/** Puts all keys in order, which a store may not have done yet, in steps between which the event loop runs. */
-export async function keysInOrder(engine: SingleNodeEngine): Promise<void> {
-  for await (const _ of engine.keys({ limit: 1 })) return;
+/** Changes whenever a scan may find something else than before, unless the tier's own jobs have moved values out. */
+export function changesOf({ backend, reads }: TierContext): number {
+  return enginesOf(backend.local).reduce((sum, engine) => sum + reads.of(engine).returns, backend.writes);
 }
 
-/** What is known of a holder's entries without their values, by their keys in the engine. The event loop runs in between. */
-export async function* headGroups(
-  { requireOpen }: TierParts,
-  { engine, prefix }: Holder,
-): AsyncGenerator<readonly (readonly [key: Uint8Array, head: EntryHead])[], void, undefined> {
+/** Every holder that may have pointers. */
+export function* allHolders({ backend }: TierContext): Generator<Holder, void, undefined> {
+  yield* holdersOf(backend.local);
+  yield* namespaceHoldersOf(backend.local);
+}
+
+/** Builds the ordered index, which a store may not have done yet, in steps between which the event loop runs. */
+export async function buildOrderedIndex(space: KeySpace): Promise<void> {
+  for await (const _ of space.keys({ limit: 1 })) return;
+}
+
+/** The headers of a holder's entries, by their keys in the engine. The keys of damaged records go to `lost`. */
+export async function* headerGroups(
+  { requireOpen }: TierContext,
+  { space, prefix }: Holder,
+  lost: LostKeys,
+): AsyncGenerator<readonly KeyHeader[], void, undefined> {
   const slices = new Slices();
-  await keysInOrder(engine);
+  await buildOrderedIndex(space);
   for (let last: Uint8Array | undefined; ;) {
     requireOpen();
-    const group = engine.heads({ prefix, gt: last, limit: ENTRIES_PER_GROUP }).toArray();
+    const range = { prefix, gt: last, limit: ENTRIES_PER_GROUP };
+    let group: KeyHeader[];
+    let keys: Uint8Array[] | undefined;
+    try {
+      group = space.heads(range).toArray();
+    } catch (error) {
+      if (!isDamage(error)) throw error;
+      keys = space.keys(range).toArray();
+      group = keys.flatMap(
+        (key) => unlessDamaged(key, lost, () => space.heads({ gte: key, lte: key }).toArray()) ?? [],
+      );
+    }
     if (group.length > 0) yield group;
-    if (group.length < ENTRIES_PER_GROUP) return;
-    last = group.at(-1)![0];
+    if ((keys ?? group).length < ENTRIES_PER_GROUP) return;
+    last = keys?.at(-1) ?? group.at(-1)![0];
     if (slices.isOver) await slices.pause();
   }
 }
 
-/** The places of all values that lie outside. That of a key which moves to another shard may come twice. */
-export async function* heldPlaces(parts: TierParts): AsyncGenerator<HeldPlace, void, undefined> {
-  for (const holder of holdersOf(parts.store)) yield* placesIn(parts, holder);
+/** What `read` returns; undefined if the local record of `key` is damaged. */
+export function unlessDamaged<Result>(
+  key: Uint8Array,
+  lost: LostKeys,
+  read: () => Result,
+): Result | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (!isDamage(error)) throw error;
+    lost.add(key, error as Error);
+    return undefined;
+  }
 }
 
-async function* placesIn(parts: TierParts, holder: Holder): AsyncGenerator<HeldPlace, void, undefined> {
-  for await (const group of headGroups(parts, holder)) {
+/** All entries with offloaded values. That of a key which moves to another shard may come twice. */
+export async function* allPointers(
+  context: TierContext,
+  lost: LostKeys,
+): AsyncGenerator<OffloadedEntry, void, undefined> {
+  for (const holder of allHolders(context)) yield* pointersIn(context, holder, lost);
+}
+
+async function* pointersIn(
+  context: TierContext,
+  holder: Holder,
+  lost: LostKeys,
+): AsyncGenerator<OffloadedEntry, void, undefined> {
+  if (!holder.engine.stats().hasValuesOutside) return;
+  for await (const group of headerGroups(context, holder, lost)) {
     for (const [key, { outside }] of group) {
-      const entry = outside === true ? holder.engine.getHeld(key) : undefined;
-      if (entry?.outside !== true) continue;
-      yield { key, version: entry.version, place: decodePlace(entry.value) };
+      const entry = outside === true ? unlessDamaged(key, lost, () => holder.space.getHeld(key)) : undefined;
+      if (entry === undefined || !isPointer(entry)) continue;
+      yield { key, version: entry.version, expiresAt: entry.expiresAt, pointer: decodePlace(entry.value) };
     }
   }
 }
@@ -63,7 +112,7 @@ export class FetchedValue implements MovingValue {
   readonly version: number;
   readonly value: Uint8Array;
 
-  constructor({ key, version }: HeldPlace, value: Uint8Array) {
+  constructor({ key, version }: OffloadedEntry, value: Uint8Array) {
     this.key = key;
     this.version = version;
     this.value = value;
@@ -79,54 +128,50 @@ export class FetchedValue implements MovingValue {
   }
 }
 
-/** The values at the places for which `isWanted` is true, in groups. The keys of missing or damaged ones go to `lost`. */
-export async function* valuesOutside(
-  parts: TierParts,
+/** The offloaded values for whose pointers `isWanted` is true, in groups. The keys of missing or damaged ones go to `lost`. */
+export async function* offloadedValues(
+  context: TierContext,
   holder: Holder,
-  isWanted: (place: Place) => boolean,
+  isWanted: (pointer: Place) => boolean,
   lost: LostKeys,
 ): AsyncGenerator<FetchedValue[], void, undefined> {
-  let held: HeldPlace[] = [];
+  let entries: OffloadedEntry[] = [];
   let bytes = 0;
-  for await (const each of placesIn(parts, holder)) {
-    if (!isWanted(each.place)) continue;
-    held.push(each);
-    bytes += each.place.valueBytes;
-    if (bytes < BYTES_AT_ONCE && held.length < VALUES_AT_ONCE) continue;
-    yield await valuesOf(parts, held, lost);
-    held = [];
+  for await (const entry of pointersIn(context, holder, lost)) {
+    if (!isWanted(entry.pointer)) continue;
+    entries.push(entry);
+    bytes += entry.pointer.valueBytes;
+    if (bytes < BYTES_AT_ONCE && entries.length < VALUES_AT_ONCE) continue;
+    yield await valuesOf(context, entries, lost);
+    entries = [];
     bytes = 0;
   }
-  yield await valuesOf(parts, held, lost);
+  yield await valuesOf(context, entries, lost);
 }
 
 /** After damage, it reads each half by itself, but nothing more of an object that is missing. */
 async function valuesOf(
-  parts: TierParts,
-  held: readonly HeldPlace[],
+  context: TierContext,
+  entries: readonly OffloadedEntry[],
   lost: LostKeys,
 ): Promise<FetchedValue[]> {
   try {
-    const found = await parts.values.readAll(held.map(({ place }) => place));
-    return held.map((each, index) => new FetchedValue(each, found[index]!));
+    const found = await context.values.readAll(entries.map(({ pointer }) => pointer));
+    return entries.map((entry, index) => new FetchedValue(entry, found[index]!));
   } catch (error) {
     if (!isDamage(error)) throw error;
-    const objectIds = [...new Set(held.map(({ place }) => place.objectId))];
-    if (held.length === 1 || (objectIds.length === 1 && errorCode(error) === 'TIERING_OBJECT_MISSING')) {
-      for (const { key } of held) lost.add(key, error as Error);
+    const objectIds = [...new Set(entries.map(({ pointer }) => pointer.objectId))];
+    if (entries.length === 1 || (objectIds.length === 1 && errorCode(error) === 'TIERING_OBJECT_MISSING')) {
+      for (const { key } of entries) lost.add(key, error as Error);
       return [];
     }
     const firstIds = new Set(objectIds.slice(0, objectIds.length / 2));
-    const isFirst = ({ place }: HeldPlace, index: number): boolean =>
-      firstIds.size > 0 ? firstIds.has(place.objectId) : index < held.length / 2;
-    const first = await valuesOf(parts, held.filter(isFirst), lost);
+    const isFirst = ({ pointer }: OffloadedEntry, index: number): boolean =>
+      firstIds.size > 0 ? firstIds.has(pointer.objectId) : index < entries.length / 2;
+    const second = entries.filter((entry, index) => !isFirst(entry, index));
     return [
-      ...first,
-      ...(await valuesOf(
-        parts,
-        held.filter((each, index) => !isFirst(each, index)),
-        lost,
-      )),
+      ...(await valuesOf(context, entries.filter(isFirst), lost)),
+      ...(await valuesOf(context, second, lost)),
     ];
   }
 }

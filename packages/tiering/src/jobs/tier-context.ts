@@ -1,16 +1,14 @@
-/** What the jobs of a tier share. */
-import type { KvStore } from '@htkv/engine';
-
+/** What the reads and the jobs of a tier share. */
 import type { SpareMemory } from '../base/spare-memory.ts';
+import type { Backend } from '../local/backend.ts';
 import type { ReadAges } from '../local/read-ages.ts';
 import type { Records } from '../local/records.ts';
 import type { Requests } from '../objects/requests.ts';
 import type { ColdValues } from '../read/cold-values.ts';
 import type { CheckedSettings } from '../settings/options.ts';
 
-export interface TierParts {
-  /** The store below the tier. */
-  readonly store: KvStore;
+export interface TierContext {
+  readonly backend: Backend;
   readonly reads: ReadAges;
   readonly objects: Requests;
   readonly records: Records;

@@ -1,26 +1,27 @@
 /**
  * The jobs of a tier, which run one after the other: migration by age and by disk usage, fetching everything back, garbage
- * collection, and verification. The last error is kept for {@link TierStatus}; the next run tries again.
+ * collection, and verification. The last error is kept for {@link TierStats}; the next run tries again.
  */
 import { setTimeout } from 'node:timers/promises';
-import { ArgumentTypeError, errorCode, type SetCommand } from '@htkv/state';
+import { isDeepStrictEqual } from 'node:util';
+import { checkKnownOptions } from '@htkv/engine/store';
+import { ArgumentTypeError, errorCode } from '@htkv/state';
 
-import { Slices } from '../base/slices.ts';
-import { readObject } from '../format/object-format.ts';
-import { enginesOf, holdersOf, type Holder } from '../local/holders.ts';
+import { enginesOf } from '../local/holders.ts';
+import { NO_FIGURES, type Figures, type ValueCount } from '../local/records.ts';
 import { TIMER_MS_MAX } from '../objects/requests.ts';
-import { adoptOrphans, collectGarbage, type GarbageReport } from './garbage.ts';
-import { isDamage, LostKeys, withKeys } from './lost-keys.ts';
-import { ageToFreeRoom, migrate } from './migration.ts';
-import { NOTHING_MOVED, sumOfMoves, type MoveReport } from './mover.ts';
-import { claimPrefix, releasePrefix, takePrefix } from './owner.ts';
-import { heldPlaces, valuesOutside, type HeldPlace } from './scans.ts';
-import type { TierParts } from './tier-context.ts';
+import { adoptOrphans, GarbageCollector, type GarbageReport } from './garbage.ts';
+import { LostKeys } from './lost-keys.ts';
+import { Migration } from './migration.ts';
+import { fetchAll, NOTHING_MOVED, sumOfMoves, type MoveReport } from './mover.ts';
+import { claimPrefix, readMarker, releasePrefix, takePrefix } from './owner.ts';
+import type { TierContext } from './tier-context.ts';
+import { verify, type TierCheck } from './verification.ts';
 
 export interface TierStatus {
   readonly objects: number;
   readonly objectBytes: number;
-  /** Keys whose values lie in objects, and the length of these. */
+  /** Keys whose values are in objects, and the length of these. */
   readonly values: number;
   readonly valueBytes: number;
   /** Since the tier was opened. */
@@ -31,45 +32,65 @@ export interface TierStatus {
   readonly failure: { readonly code: string | undefined; readonly message: string } | undefined;
 }
 
-export interface TierCheck {
-  readonly objects: number;
-  readonly values: number;
-  /** What is missing or damaged; empty if all is as written. An error that counts missing values has their `keys`. */
-  readonly damages: readonly Error[];
+/** The figures as of the last job. `values` and `valueBytes` lack the deletes, overwrites and returns since `countedAt`. */
+export interface TierStats extends TierStatus {
+  /** Of `objectBytes`, those of objects that no value is in any more. */
+  readonly garbageBytes: number;
+  /** When a scan has last counted the values, in milliseconds since the epoch. */
+  readonly countedAt: number | undefined;
+  /** When a job that asks the object store has last succeeded. */
+  readonly lastSuccessAt: number | undefined;
+  /** Jobs that have failed since the tier was opened. */
+  readonly failures: number;
 }
 
+const DAY_MS = 86_400_000;
+/** The periodic job scans at most so often in the shortest of its times, and in a day. */
+const SCANS_PER_PERIOD = 8;
+/** On a cluster, the mover keeps its turn for so many intervals. */
+const INTERVALS_PER_TURN = 2.5;
+
 export class TierJobs {
-  readonly #parts: TierParts;
+  readonly #context: TierContext;
+  readonly #migration: Migration;
+  readonly #collector: GarbageCollector;
   readonly #ended = new AbortController();
   #last: Promise<unknown> = Promise.resolve();
   #moved: MoveReport = NOTHING_MOVED;
+  /** As the last job has left them. */
+  #figures: Figures;
+  /** What the running job knows. */
+  #count: ValueCount;
   #failure: unknown;
+  #failures = 0;
+  #lastSuccessAt: number | undefined;
   /** Values that came back because they were read. */
   returned = 0;
 
-  constructor(parts: TierParts) {
-    this.#parts = parts;
-    if (parts.settings.intervalMs > 0) void this.#runPeriodically();
+  constructor(context: TierContext, figures: Figures = NO_FIGURES) {
+    this.#context = context;
+    this.#figures = figures;
+    this.#count = figures.count;
+    this.#migration = new Migration(this.#context);
+    this.#collector = new GarbageCollector(this.#context, (count) => (this.#count = count));
+    if (this.#context.settings.intervalMs > 0) void this.#runPeriodically();
   }
 
   /**
    * Moves the values that were neither written nor read for `ageMs`, by default those that are due, and then as many as it
-   * takes to have room. Rejects with a code of `TIERING_*`; what was moved by then stays there.
+   * takes to have space. Rejects with a code of `TIERING_*`; what was moved by then stays there.
    */
-  migrate(ageMs?: number): Promise<MoveReport> {
-    return this.#next(async () => {
-      // Options in place of the age would compare as NaN.
-      if (typeof ageMs === 'object' && Number.isNaN(Number(ageMs))) {
-        throw new ArgumentTypeError('expected ageMs to be a number, got an object');
-      }
-      await claimPrefix(this.#parts, true);
-      return this.#migrate(ageMs ?? this.#parts.settings.migrationAgeMs);
-    });
+  async migrate(ageMs?: number): Promise<MoveReport> {
+    // Options in place of the age would compare as NaN.
+    if (typeof ageMs === 'object' && Number.isNaN(Number(ageMs))) {
+      throw new ArgumentTypeError('expected ageMs to be a number, got an object');
+    }
+    return this.#asOwner((lost) => this.#migrate(lost, ageMs ?? undefined));
   }
 
   /** Asks the object store. Rejects with a code of `TIERING_*` that says why values cannot move there now. */
   reach(): Promise<void> {
-    return this.#next(() => claimPrefix(this.#parts, false));
+    return this.#next(() => this.#inTurn(() => claimPrefix(this.#context, false)));
   }
 
   /**
@@ -77,18 +98,23 @@ export class TierJobs {
    * and removes nothing from then on. Objects there that this store does not know become garbage; resolves with their number.
    */
   takeOver(): Promise<number> {
-    return this.#next(async () => {
-      await takePrefix(this.#parts);
-      return adoptOrphans(this.#parts);
+    return this.#asMover(async () => {
+      await takePrefix(this.#context);
+      return adoptOrphans(this.#context);
     });
   }
 
-  /** Removes what is garbage in the object store; see `garbage.ts`. */
+  /** Removes objects that have been garbage for `keepGarbageMs`, and rewrites those that are mostly garbage. */
   collectGarbage(): Promise<GarbageReport> {
-    return this.#next(async () => {
-      await claimPrefix(this.#parts, true);
-      return collectGarbage(this.#parts);
-    });
+    return this.#asOwner((lost) => this.#collector.collect(lost));
+  }
+
+  /**
+   * Takes every deleted, overwritten and expired value out of the object store now, whatever `keepGarbageMs` says. Earlier
+   * backups lose the values of all objects that this removes.
+   */
+  erase(): Promise<GarbageReport> {
+    return this.#asOwner((lost) => this.#collector.erase(lost));
   }
 
   /**
@@ -96,56 +122,35 @@ export class TierJobs {
    * it brings back the others, and rejects with an error that has the `keys` of the first 10,000.
    */
   fetchAll(): Promise<number> {
-    return this.#next(() => this.#fetchAll());
+    return this.#asMover((lost) => this.#fetchAll(lost));
   }
 
   /**
-   * As {@link fetchAll}, and then removes the tier's records from the store, and its claim from the bucket. The objects stay, for
-   * backups. After `runCompactionNow({ whole: true })` of the engine, nothing in the log says that there was a tier.
+   * Brings all values back as {@link fetchAll} does, and then removes the tier's system keys from the store, and its claim from
+   * the bucket. The objects stay, for backups. After `runCompactionNow({ whole: true })` of the engine, nothing in the log says
+   * that there was a tier.
    */
   retire(): Promise<number> {
-    return this.#next(async () => {
-      const count = await this.#fetchAll();
+    return this.#asMover(async (lost) => {
+      const count = await this.#fetchAll(lost);
+      if (lost.added > 0) return count;
       // Credentials that only read are enough to leave. A claim that stays is named when the prefix is next used.
-      await releasePrefix(this.#parts).catch(() => undefined);
-      await this.#parts.records.clear();
+      await releasePrefix(this.#context).catch(() => undefined);
+      await this.#context.records.clear();
+      this.#count = await this.#context.records.count();
       return count;
     });
   }
 
   /**
-   * Reads all objects whole, and looks for each place in them. Rejects if the object store cannot be read. O(bytes in the object
-   * store).
+   * Reads all objects whole, and looks for each value in them: O(bytes in the object store). With `quick`, it only asks
+   * whether each object in use is there with its length. Rejects if the object store cannot be read.
    */
-  verify(): Promise<TierCheck> {
-    return this.#next(async () => {
-      const { objects, records } = this.#parts;
-      const damages: Error[] = [];
-      const known = await records.all();
-      const starts = new Map<string, ReadonlySet<number>>();
-      for (const [objectId, { state, bytes }] of known) {
-        if (state !== 'there') continue;
-        try {
-          const object = await objects.read(objectId, 0, bytes + 1);
-          starts.set(objectId, new Set(readObject(object, objectId).map(({ offset }) => offset)));
-        } catch (error) {
-          // An object that cannot be read now is not damaged.
-          if (!isDamage(error)) throw error;
-          damages.push(error as Error);
-        }
-      }
-      let values = 0;
-      const lost: HeldPlace[] = [];
-      for await (const held of heldPlaces(this.#parts)) {
-        values += 1;
-        if (starts.get(held.place.objectId)?.has(held.place.offset) !== true) lost.push(held);
-      }
-      for (const [objectId, held] of Map.groupBy(lost, ({ place }) => place.objectId)) {
-        const keys = held.map(({ key }) => key);
-        damages.push(withKeys(new Error(`object ${objectId}: ${keys.length} values are missing`), keys));
-      }
-      return { objects: starts.size, values, damages };
-    });
+  async verify(options: { readonly quick?: boolean | undefined } = {}): Promise<TierCheck> {
+    checkKnownOptions(options, ['quick'], 'options');
+    const { quick = false } = options;
+    if (typeof quick !== 'boolean') throw new ArgumentTypeError('expected quick to be a boolean');
+    return this.#next(() => verify(this.#context, quick), false);
   }
 
   /** What was moved since the tier was opened. */
@@ -155,26 +160,30 @@ export class TierJobs {
 
   /** Requests for values since then. */
   get requests(): number {
-    return this.#parts.values.requests;
+    return this.#context.values.requests;
   }
 
+  /** Exact figures, by a scan of all entries. Makes no request. */
   async status(): Promise<TierStatus> {
-    const known = [...(await this.#parts.records.all()).values()];
-    let values = 0;
-    let valueBytes = 0;
-    for await (const { place } of heldPlaces(this.#parts)) {
-      values += 1;
-      valueBytes += place.valueBytes;
-    }
+    const { objects, objectBytes } = await this.#context.records.figures();
+    const { values, valueBytes } = await new GarbageCollector(this.#context, () => {}).scan(new LostKeys());
+    const { moved, returned, requests, failure } = this.stats();
+    return { objects, objectBytes, values, valueBytes, moved, returned, requests, failure };
+  }
+
+  /** The figures that the jobs have left. O(1). */
+  stats(): TierStats {
     const failure = this.#failure;
+    const { count, ...objects } = this.#figures;
     return {
-      objects: known.length,
-      objectBytes: known.reduce((bytes, record) => bytes + record.bytes, 0),
-      values,
-      valueBytes,
+      ...objects,
+      countedAt: undefined,
+      ...count,
       moved: this.#moved,
       returned: this.returned,
-      requests: this.#parts.values.requests,
+      requests: this.requests,
+      lastSuccessAt: this.#lastSuccessAt,
+      failures: this.#failures,
       failure:
         failure === undefined ? undefined : { code: errorCode(failure), message: (failure as Error).message },
     };
@@ -186,65 +195,107 @@ export class TierJobs {
     await this.#last;
   }
 
-  async #migrate(ageMs: number): Promise<MoveReport> {
-    let moved = await migrate(this.#parts, ageMs);
-    const age = await ageToFreeRoom(this.#parts);
-    if (age !== undefined) {
-      moved = sumOfMoves(moved, await migrate(this.#parts, age));
-      for (const engine of enginesOf(this.#parts.store)) await engine.runCompactionNow();
-    }
+  async #migrate(lost: LostKeys, ageMs: number | undefined, restMs?: number): Promise<MoveReport> {
+    const { backend, reads } = this.#context;
+    for (const engine of enginesOf(backend.local)) reads.of(engine).fit();
+    const migration = this.#migration;
+    const old = await (ageMs === undefined
+      ? migration.moveDue(lost, restMs)
+      : migration.moveOlder(ageMs, lost));
+    this.#add(old);
+    const underPressure = await migration.relievePressure(lost);
+    this.#add(underPressure);
+    return sumOfMoves(old, underPressure);
+  }
+
+  #add(moved: MoveReport): void {
+    const { values, valueBytes } = this.#count;
     this.#moved = sumOfMoves(this.#moved, moved);
-    return moved;
+    this.#count = { ...this.#count, values: values + moved.values, valueBytes: valueBytes + moved.bytes };
   }
 
-  async #fetchAll(): Promise<number> {
-    let count = 0;
-    const lost = new LostKeys();
-    for (const holder of holdersOf(this.#parts.store)) count += await this.#fetchInto(holder, lost);
-    await this.#parts.records.settle();
-    lost.requireNone();
+  async #fetchAll(lost: LostKeys): Promise<number> {
+    const count = await fetchAll(this.#context, lost);
+    await this.#collector.scan(lost);
     return count;
   }
 
-  async #fetchInto(holder: Holder, lost: LostKeys): Promise<number> {
-    const slices = new Slices();
-    let count = 0;
-    for await (const group of valuesOutside(this.#parts, holder, () => true, lost)) {
-      for (const { key, version, value } of group) {
-        const command: SetCommand = { type: 'set', key, value, ifVersion: version, move: 'inside' };
-        if (holder.engine.submitSync(command) === 'applied') count += 1;
-        if (slices.isOver) await slices.pause();
-      }
+  #asOwner<Result>(job: (lost: LostKeys) => Promise<Result>): Promise<Result> {
+    return this.#asMover(async (lost) => {
+      await claimPrefix(this.#context, true);
+      return job(lost);
+    });
+  }
+
+  #asMover<Result>(job: (lost: LostKeys) => Promise<Result>): Promise<Result> {
+    return this.#next(() => this.#context.backend.asMover(() => this.#writing(job)));
+  }
+
+  /** Runs `job` unless it is the turn of another node. Then this one only sees that it reaches the bucket. */
+  async #inTurn(job: (lost: LostKeys) => Promise<void>): Promise<void> {
+    const { backend, settings } = this.#context;
+    try {
+      await backend.asMover(() => this.#writing(job), INTERVALS_PER_TURN * settings.intervalMs);
+    } catch (error) {
+      if (errorCode(error) !== 'TIERING_OTHER_MOVER') throw error;
+      this.#figures = await this.#context.records.figures();
+      await readMarker(this.#context);
     }
-    return count;
   }
 
-  /** Runs jobs one after the other. */
-  #next<Result>(job: () => Promise<Result>): Promise<Result> {
+  /** Stores the count of values for other programs and nodes. Rejects for the keys that `job` could not read, once it is done. */
+  async #writing<Result>(job: (lost: LostKeys) => Promise<Result>): Promise<Result> {
+    const { records } = this.#context;
+    const lost = new LostKeys();
+    this.#count = await records.count();
+    try {
+      const result = await job(lost);
+      if (!isDeepStrictEqual(this.#count, await records.count())) await records.setCount(this.#count);
+      const { failure } = lost;
+      if (failure !== undefined) throw failure;
+      return result;
+    } finally {
+      this.#figures = await records.figures().catch(() => this.#figures);
+    }
+  }
+
+  /** Runs jobs one after the other. The success of one that only reads does not show that values can move. */
+  #next<Result>(job: () => Promise<Result>, showsHealth = true): Promise<Result> {
     const done = this.#last.then(() => {
-      this.#parts.requireOpen();
+      this.#context.requireOpen();
       return job();
     });
     this.#last = done.then(
-      () => void (this.#failure = undefined),
-      (error: unknown) => void (this.#failure = error),
+      () => {
+        if (!showsHealth) return;
+        this.#failure = undefined;
+        this.#lastSuccessAt = this.#context.now();
+      },
+      (error: unknown) => {
+        if (errorCode(error) === 'TIERING_OTHER_MOVER') return;
+        this.#failure = error;
+        this.#failures += 1;
+      },
     );
     return done;
   }
 
   async #runPeriodically(): Promise<void> {
     const { signal } = this.#ended;
-    const { settings, onFailure } = this.#parts;
+    const { settings, onFailure } = this.#context;
+    const { intervalMs, migrationAgeMs, keepGarbageMs, eraseWithinMs } = settings;
+    const run = async (lost: LostKeys): Promise<void> => {
+      await claimPrefix(this.#context, true);
+      await this.#migrate(lost, undefined, Math.min(migrationAgeMs, DAY_MS) / SCANS_PER_PERIOD);
+      const periodMs = Math.min(migrationAgeMs, keepGarbageMs, eraseWithinMs, DAY_MS);
+      await this.#collector.collect(lost, periodMs / SCANS_PER_PERIOD);
+    };
     while (!signal.aborted) {
       try {
-        for (let left = settings.intervalMs; left > 0; left -= TIMER_MS_MAX) {
+        for (let left = intervalMs; left > 0; left -= TIMER_MS_MAX) {
           await setTimeout(Math.min(left, TIMER_MS_MAX), undefined, { ref: false, signal });
         }
-        await this.#next(async () => {
-          await claimPrefix(this.#parts, true);
-          await this.#migrate(settings.migrationAgeMs);
-          await collectGarbage(this.#parts);
-        });
+        await this.#next(() => this.#inTurn(run));
       } catch (error) {
         // The next run tries again. A listener that throws must not end the runs.
         if (!signal.aborted) queueMicrotask(() => onFailure(error as Error));

@@ -1,20 +1,27 @@
 /**
  * The engines that hold the keys of a store. The tier reads and replaces values in the engine that has the key; all other calls
- * go to the store, which may be an engine, a part of one, shards of either, or a part of those.
+ * go to the store, which may be an engine, a prefixed view of one, shards of either, or a prefixed view of those.
  */
 import type { Entry, KvStore, RangeOptions, RangeReader, SingleNodeEngine } from '@htkv/engine';
 import type { PartOfStore } from '@htkv/engine/store';
 import { ArgumentTypeError, joinBytes } from '@htkv/state';
 
-/** Keys of a store that lie in one engine, behind `prefix`. */
+/** The users' keys of an engine, or its system keys. */
+export type KeySpace = Pick<
+  SingleNodeEngine,
+  'getHeld' | 'getInto' | 'hashOf' | 'heads' | 'heldEntries' | 'keys' | 'submitBatchSync'
+>;
+
+/** The keys of a store that one engine has: those of `space` that begin with `prefix`. */
 export interface Holder {
   readonly engine: SingleNodeEngine;
+  readonly space: KeySpace;
   readonly prefix: Uint8Array;
 }
 
-/** An entry as its engine has it: with the place of its value if that lies outside. */
+/** An entry as its engine has it: with a pointer if its value is offloaded. */
 export interface Held {
-  readonly engine: SingleNodeEngine;
+  readonly holder: Holder;
   /** The key in the engine. */
   readonly key: Uint8Array;
   readonly entry: Entry;
@@ -26,14 +33,23 @@ interface Sharded {
   shardsToRead(key?: Uint8Array): Iterable<KvStore>;
 }
 
+/** The name of the system keys in which `@htkv/namespaces` keeps a storage. */
+export const NAMESPACES = 'namespaces';
+/** What the keys of all namespaces begin with there. The others are the catalog, which stays local. */
+const NAMESPACE_DATA = 'data/';
 const NO_PREFIX = new Uint8Array();
+
+const enginesOfSystemKeys = new WeakMap<object, SingleNodeEngine>();
 
 /** The engines of a store; the first one is always the same. Throws a `TypeError` if it is made of anything else. */
 export function enginesOf(store: KvStore): SingleNodeEngine[] {
-  if (isEngine(store)) return [store];
+  const engine = engineOf(store);
+  if (engine !== undefined) return [engine];
   if (isPart(store)) return enginesOf(store.whole.store);
   if (isSharded(store)) return [...new Set(store.shards.flatMap(enginesOf))];
-  throw new ArgumentTypeError('expected an open engine, a part of one, or shards of these below a tier');
+  throw new ArgumentTypeError(
+    'expected an open engine, a prefixed view of one, shards of these, or a cluster below a tier',
+  );
 }
 
 /**
@@ -41,33 +57,47 @@ export function enginesOf(store: KvStore): SingleNodeEngine[] {
  * another shard meanwhile; it may be met twice.
  */
 export function* holdersOf(store: KvStore, key?: Uint8Array): Generator<Holder, void, undefined> {
-  if (isEngine(store)) yield { engine: store, prefix: NO_PREFIX };
+  const engine = engineOf(store);
+  if (engine !== undefined) yield { engine, space: store as KvStore & KeySpace, prefix: NO_PREFIX };
   else if (isPart(store)) {
     const { store: whole, keys } = store.whole;
-    for (const { engine, prefix } of holdersOf(whole, key && keys.add(key))) {
-      yield { engine, prefix: joinBytes(prefix, keys.bytes) };
+    for (const holder of holdersOf(whole, key && keys.add(key))) {
+      yield { ...holder, prefix: joinBytes(holder.prefix, keys.bytes) };
     }
   } else if (isSharded(store)) {
     for (const shard of store.shardsToRead(key)) yield* holdersOf(shard, key);
   }
 }
 
+/** The system keys in which a store has its namespaces; undefined for shards, whose namespaces stay local. */
+export function namespaceKeysOf(store: KvStore): PartOfStore | undefined {
+  const system = store.system(NAMESPACES);
+  if (!isPart(system) || !has(system.whole.store, 'getHeld')) return undefined;
+  enginesOfSystemKeys.set(system.whole.store, enginesOf(store)[0]!);
+  return system;
+}
+
+export function namespaceHoldersOf(store: KvStore): Holder[] {
+  const system = namespaceKeysOf(store);
+  return system === undefined ? [] : [...holdersOf(system.part(NAMESPACE_DATA))];
+}
+
 /** Undefined if the key is absent. */
 export function findHeld(store: KvStore, key: Uint8Array): Held | undefined {
-  for (const { engine, prefix } of holdersOf(store, key)) {
-    const whole = joinBytes(prefix, key);
-    const entry = engine.getHeld(whole);
-    if (entry !== undefined) return { engine, key: whole, entry };
+  for (const holder of holdersOf(store, key)) {
+    const whole = joinBytes(holder.prefix, key);
+    const entry = holder.space.getHeld(whole);
+    if (entry !== undefined) return { holder, key: whole, entry };
   }
   return undefined;
 }
 
-/** The entries of a range with places for values that lie outside, if the store is one engine or a part of one. */
+/** The entries of a range, with pointers for offloaded values; undefined if several engines have them. */
 export function heldRange(
   store: KvStore,
   range: RangeOptions | undefined,
 ): RangeReader<[key: Uint8Array, entry: Entry]> | undefined {
-  if (isEngine(store)) return store.heldEntries(range);
+  if (engineOf(store) !== undefined) return (store as KvStore & KeySpace).heldEntries(range);
   if (!isPart(store)) return undefined;
   const { store: whole, keys } = store.whole;
   return heldRange(whole, keys.range(range))?.behind?.(keys.bytes);
@@ -78,8 +108,11 @@ function has(store: unknown, name: string): boolean {
   return typeof store === 'object' && store !== null && name in store;
 }
 
-function isEngine(store: KvStore): store is SingleNodeEngine {
-  return has(store, 'getHeld') && has(store, 'stats');
+/** The engine of which `store` is a key space. */
+function engineOf(store: KvStore): SingleNodeEngine | undefined {
+  return has(store, 'getHeld') && has(store, 'stats')
+    ? (store as SingleNodeEngine)
+    : enginesOfSystemKeys.get(store);
 }
 
 function isPart(store: KvStore): store is PartOfStore {

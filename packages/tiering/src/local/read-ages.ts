@@ -1,16 +1,22 @@
 /**
  * When keys were last read, roughly: the engine marks what each thread reads, and a mark says in which eighth of the migration
- * age that was. Keys with the same mark seem read when one of them is, and a restart forgets everything; both cost a move or
+ * age that was. A key may seem read because others were, and a restart forgets everything; both cost a move or
  * a read more, never a value.
  */
 import type { ReadMarks, SingleNodeEngine } from '@htkv/engine';
 
 import { tierClosed } from '../base/failure.ts';
+import { TIMER_MS_MAX } from '../objects/requests.ts';
+import type { KeySpace } from './holders.ts';
 
 const STAMPS = 255;
 /** Stamps in the migration age. */
 const STEPS = 8;
 const STEP_MS_MIN = 1_000;
+/** For a tier that moves values only under pressure. */
+const STEP_MS_WITHOUT_AGE = 3_600_000;
+/** Keys share these counters of reads by their hashes. */
+const COUNTERS = 2 ** 18;
 
 /** An engine has one set of marks, so the tiers over its parts share one clock for them: that of the first. */
 const shared = new WeakMap<SingleNodeEngine, { readonly reads: EngineReads; tiers: number }>();
@@ -27,7 +33,7 @@ export class ReadAges {
     this.#now = now;
   }
 
-  /** Reads are noted from the first call for an engine on. */
+  /** Reads are marked from the first call for an engine on. */
   of(engine: SingleNodeEngine): EngineReads {
     if (this.#isClosed) throw tierClosed();
     const use = shared.get(engine) ?? {
@@ -56,24 +62,29 @@ export class ReadAges {
 export class EngineReads {
   readonly #engine: SingleNodeEngine;
   readonly #marks: ReadMarks;
-  readonly #stepMs: number;
+  readonly stepMs: number;
+  readonly #migrationAgeMs: number;
   readonly #now: () => number;
-  /** Whether no tier of another thread had begun to note reads. */
+  /** Whether no tier of another thread had begun to mark reads. */
   readonly #isFirst: boolean;
   #steps: number;
   readonly #timer: NodeJS.Timeout;
+  #counters: Uint32Array | undefined;
 
   constructor(engine: SingleNodeEngine, migrationAgeMs: number, now: () => number) {
     this.#engine = engine;
     this.#marks = engine.readMarks();
-    this.#stepMs = Math.max(STEP_MS_MIN, migrationAgeMs / STEPS);
+    const stepMs = Number.isFinite(migrationAgeMs) ? migrationAgeMs / STEPS : STEP_MS_WITHOUT_AGE;
+    this.stepMs = Math.min(TIMER_MS_MAX, Math.max(STEP_MS_MIN, stepMs));
+    this.#migrationAgeMs = migrationAgeMs;
     this.#now = now;
     this.#steps = this.#stepsNow();
     // Without a stamp there was no tier that has kept the marks up to date.
     this.#isFirst = this.#marks.stamp === 0;
     if (this.#isFirst) this.#marks.forget();
     this.#marks.stamp = stampOf(this.#steps);
-    this.#timer = setInterval(() => this.advance(), this.#stepMs).unref();
+    this.#timer = setInterval(() => this.advance(), this.stepMs).unref();
+    this.fit();
   }
 
   close(): void {
@@ -91,27 +102,53 @@ export class EngineReads {
     this.#marks.stamp = stampOf(steps);
   }
 
+  /** Makes the marks as many as the keys of the engine call for. */
+  fit(): void {
+    if (this.#isFirst) this.#marks.growFor(this.#engine.stats().indexedKeys);
+  }
+
+  /** How often a value has come back, in any thread. */
+  get returns(): number {
+    return this.#marks.returns;
+  }
+
+  countReturn(): void {
+    this.#marks.countReturn();
+  }
+
   /** At least how long before the last {@link advance} `key` was read, in milliseconds; infinity if that is not known. */
-  ageOf(key: Uint8Array): number {
-    return this.#ageOf(this.#engine.hashOf(key));
+  ageOf(space: KeySpace, key: Uint8Array): number {
+    return this.#ageOf(space.hashOf(key));
   }
 
-  /** Notes a read, and returns whether there was one within the migration age. */
-  note(key: Uint8Array): boolean {
+  mark(space: KeySpace, key: Uint8Array): void {
+    this.#marks.note(space.hashOf(key));
+  }
+
+  /**
+   * Marks a read of an offloaded value, and returns whether it is the `nth`, each within the migration age of the one before.
+   * The marks of all threads show a second read; further ones are counted by this thread.
+   */
+  isNthRead(space: KeySpace, key: Uint8Array, nth: number): boolean {
     this.advance();
-    const hash = this.#engine.hashOf(key);
-    const wasRead = this.#ageOf(hash) <= STEPS * this.#stepMs;
+    const hash = space.hashOf(key);
+    const age = this.#ageOf(hash);
+    const isRepeated = Number.isFinite(age) && age <= Math.max(this.#migrationAgeMs, STEPS * STEP_MS_MIN);
     this.#marks.note(hash);
-    return wasRead;
+    if (nth <= 2) return nth > 0 && (nth <= 1 || isRepeated);
+    const counters = (this.#counters ??= new Uint32Array(COUNTERS));
+    const index = hash & (COUNTERS - 1);
+    counters[index] = isRepeated ? counters[index]! + 1 : 1;
+    return counters[index] >= nth;
   }
 
-  /** As `getInto` of the engine, and no read. */
-  copyUnnoticed(key: Uint8Array, target: Uint8Array, offset: number): number | undefined {
+  /** `getInto` of the key space, without marking a read. */
+  copyUnmarked(space: KeySpace, key: Uint8Array, target: Uint8Array, offset: number): number | undefined {
     const { stamp } = this.#marks;
     // Other threads may lose a mark meanwhile.
     this.#marks.stamp = 0;
     try {
-      return this.#engine.getInto(key, target, offset);
+      return space.getInto(key, target, offset);
     } finally {
       this.#marks.stamp = stamp;
     }
@@ -120,11 +157,11 @@ export class EngineReads {
   #ageOf(hash: number): number {
     const mark = this.#marks.of(hash);
     if (mark === 0) return Number.POSITIVE_INFINITY;
-    return ((stampOf(this.#steps) - mark + STAMPS) % STAMPS) * this.#stepMs;
+    return ((stampOf(this.#steps) - mark + STAMPS) % STAMPS) * this.stepMs;
   }
 
   #stepsNow(): number {
-    return Math.floor(this.#now() / this.#stepMs);
+    return Math.floor(this.#now() / this.stepMs);
   }
 }
 

@@ -1,19 +1,18 @@
 /**
- * What the tier notes of its objects, durable before the next step is taken:
+ * The system keys of a tier. The record of an object is durable before the next step is taken:
  *
  * ```
- * writing -- uploaded, and its end looked at --> there -- no value in use any more --> garbage -- kept long enough --> gone
+ * writing -- uploaded, and its end compared --> there -- no value in use any more --> garbage -- kept long enough --> gone
  * ```
  *
- * So each object that may exist has a record. One that a crash has left `writing` is garbage. On a full device the records go
- * where the store keeps room for deletions, since values have to move for it to have room again.
+ * So each object that may exist has a record. One that a crash has left `writing` is garbage.
  */
-import type { BytesLike, KvStore, SingleInput } from '@htkv/engine';
+import type { KvStore } from '@htkv/engine';
 import { firstForm } from '@htkv/state';
 
 import { tieringFailure } from '../base/failure.ts';
 import type { StoredSettings } from '../settings/options.ts';
-import { enginesOf } from './holders.ts';
+import { deletion, TIERING, type Backend } from './backend.ts';
 
 export interface ObjectRecord {
   readonly state: 'writing' | 'there' | 'garbage';
@@ -22,7 +21,31 @@ export interface ObjectRecord {
   /** Length of the object. */
   readonly bytes: number;
   readonly values: number;
+  /** When a scan first found one of its values deleted, overwritten or local again. */
+  readonly staleSince?: number | undefined;
 }
+
+/** The offloaded values, as the last scan has counted them, with the moves since. */
+export interface ValueCount {
+  readonly values: number;
+  readonly valueBytes: number;
+  readonly countedAt?: number | undefined;
+}
+
+/** What the records say about the objects, without a scan of the entries. */
+export interface Figures {
+  readonly objects: number;
+  readonly objectBytes: number;
+  readonly garbageBytes: number;
+  readonly count: ValueCount;
+}
+
+export const NO_FIGURES: Figures = {
+  objects: 0,
+  objectBytes: 0,
+  garbageBytes: 0,
+  count: { values: 0, valueBytes: 0 },
+};
 
 /** A store's claim on a prefix of a bucket; see `owner.ts`. */
 export interface Claim {
@@ -37,43 +60,39 @@ const CLAIMS = 'claims';
 const OWNER = 'owner';
 const LOCATION = 'location';
 const SETTINGS = 'settings';
-/** Each engine has this record for itself, under a name of its own: writing it makes the engine sync. */
-const SYNC = 'tiering/sync';
-const SETTLED = { type: 'set', key: 'settled', value: '' } as const;
+const COUNT = 'count';
 const DELETIONS_PER_COMMIT = 1_000;
 const text = new TextDecoder();
 
 export class Records {
-  readonly #below: KvStore;
+  readonly #backend: Backend;
   readonly #store: KvStore;
 
   /** `below` is the store below the tier. */
-  constructor(below: KvStore) {
-    this.#below = below;
-    this.#store = below.system('tiering');
+  constructor(below: KvStore, backend: Backend) {
+    this.#backend = backend;
+    this.#store = below.system(TIERING);
+  }
+
+  get(objectId: string): Promise<ObjectRecord | undefined> {
+    return this.#get(`${OBJECTS}${objectId}`, 'the record of a cold object');
   }
 
   set(objectId: string, record: ObjectRecord): Promise<void> {
     return this.#set(`${OBJECTS}${objectId}`, record);
   }
 
-  /** Resolves when everything that was written before is on disk: moves too, which have no place in the commit order. */
-  async settle(): Promise<void> {
-    const engines = enginesOf(this.#below);
-    await Promise.all(engines.map((engine) => write(engine.system(SYNC), SETTLED)));
+  remove(objectId: string): Promise<void> {
+    return this.#backend.writeRecords([deletion(`${OBJECTS}${objectId}`)]);
   }
 
-  async remove(objectId: string): Promise<void> {
-    await write(this.#store, deletion(`${OBJECTS}${objectId}`));
-  }
-
-  /** Removes every record. No value lies outside. */
+  /** Removes every record. The caller has brought all values back. */
   async clear(): Promise<void> {
     const keys = await this.#store.keys().toArray();
     for (let first = 0; first < keys.length; first += DELETIONS_PER_COMMIT) {
-      await write(this.#store, ...keys.slice(first, first + DELETIONS_PER_COMMIT).map(deletion));
+      await this.#backend.writeRecords(keys.slice(first, first + DELETIONS_PER_COMMIT).map(deletion));
     }
-    for (const engine of enginesOf(this.#below)) await write(engine.system(SYNC), deletion(SETTLED.key));
+    await this.#backend.retire();
   }
 
   /** All objects, by id. */
@@ -118,23 +137,38 @@ export class Records {
     return this.#set(SETTINGS, settings);
   }
 
+  /** Lets the values of namespaces move, unless the settings say otherwise. */
+  async enableNamespaces(): Promise<void> {
+    const settings = await this.settings();
+    if (settings.namespaces === undefined) await this.setSettings({ ...settings, namespaces: true });
+  }
+
+  async count(): Promise<ValueCount> {
+    return (await this.#get<ValueCount>(COUNT, 'the count of cold values')) ?? NO_FIGURES.count;
+  }
+
+  setCount(count: ValueCount): Promise<void> {
+    return this.#set(COUNT, count);
+  }
+
+  async figures(): Promise<Figures> {
+    const sum = { ...NO_FIGURES, count: await this.count() };
+    for (const { state, bytes } of (await this.all()).values()) {
+      sum.objects += 1;
+      sum.objectBytes += bytes;
+      if (state !== 'there') sum.garbageBytes += bytes;
+    }
+    return sum;
+  }
+
   async #get<Value>(key: string, what: string): Promise<Value | undefined> {
     const bytes = await this.#store.get(key);
     return bytes === undefined ? undefined : (parsed(bytes, what) as Value);
   }
 
   #set(key: string, value: unknown): Promise<void> {
-    return write(this.#store, { type: 'set', key, value: JSON.stringify(value) });
+    return this.#backend.writeRecords([{ type: 'set', key, value: JSON.stringify(value) }]);
   }
-}
-
-/** No late write can follow, so it is dated to time 0: compaction need not keep its tombstone for `tombstoneGraceMs`. */
-function deletion(key: BytesLike): SingleInput {
-  return { type: 'delete', key, timestamp: 0 };
-}
-
-async function write(store: KvStore, ...commands: SingleInput[]): Promise<void> {
-  await store.commit(commands, { durability: 'disk', freesRoom: true });
 }
 
 function parsed(value: Uint8Array, what: string): unknown {

@@ -17,7 +17,7 @@ export interface TierSettings {
   readonly intervalMs?: number | undefined;
   /** Keys with these prefixes keep their values here. `auth/` unless given, whose readers are synchronous. */
   readonly keep?: readonly string[] | undefined;
-  /** Shorter values stay: a place saves little. 256 unless given. */
+  /** Shorter values stay: a pointer saves little. 256 unless given. */
   readonly valueBytesMin?: number | undefined;
   /** Length of an object. 32 MiB unless given. */
   readonly objectBytes?: number | undefined;
@@ -26,9 +26,16 @@ export interface TierSettings {
    * 35 days unless given.
    */
   readonly keepGarbageMs?: number | undefined;
+  /**
+   * How long a deleted or overwritten value may stay in an object that is still in use. Then the object is rewritten, and
+   * removed `keepGarbageMs` later. 90 days unless given.
+   */
+  readonly eraseWithinMs?: number | undefined;
+  /** Whether values of namespaces move. Unless given, they do once a `StorageManager` has been opened over the tier. */
+  readonly namespaces?: boolean | undefined;
   /** A value comes back at this read since it moved, 0 for never. 2 unless given. */
   readonly returnAtRead?: number | undefined;
-  /** Memory for parts of objects that were read lately, so that neighbours need no request; 0 for none. 64 MiB unless given. */
+  /** Memory for parts of objects that were read recently, so that neighbours need no request; 0 for none. 64 MiB unless given. */
   readonly cacheBytes?: number | undefined;
   /** A read from the object store fails after this time without progress. 10 seconds unless given. */
   readonly readTimeoutMs?: number | undefined;
@@ -53,6 +60,7 @@ export interface CheckedSettings {
   readonly valueBytesMin: number;
   readonly objectBytes: number;
   readonly keepGarbageMs: number;
+  readonly eraseWithinMs: number;
   readonly returnAtRead: number;
   readonly cacheBytes: number;
   readonly readTimeoutMs: number;
@@ -60,7 +68,11 @@ export interface CheckedSettings {
 }
 
 /** The settings that other programs on the same store have to honour: once given, they hold until they are given again. */
-export type StoredSettings = Partial<Pick<CheckedSettings, 'keep' | 'valueBytesMin' | 'keepGarbageMs'>>;
+export type StoredSettings = Partial<Pick<CheckedSettings, 'keep' | (typeof STORED_NUMBERS)[number]>> & {
+  readonly namespaces?: boolean;
+};
+
+const STORED_NUMBERS = ['valueBytesMin', 'keepGarbageMs', 'eraseWithinMs'] as const;
 
 const DAY_MS = 86_400_000;
 
@@ -72,13 +84,14 @@ const DEFAULTS: CheckedSettings = {
   valueBytesMin: 256,
   objectBytes: 32 * 1024 * 1024,
   keepGarbageMs: 35 * DAY_MS,
+  eraseWithinMs: 90 * DAY_MS,
   returnAtRead: 2,
   cacheBytes: 64 * 1024 * 1024,
   readTimeoutMs: 10_000,
   writeTimeoutMs: 60_000,
 };
 
-const SETTING_NAMES = [...Object.keys(DEFAULTS), 'onFailure', 'now', 'onStep'];
+const SETTING_NAMES = [...Object.keys(DEFAULTS), 'namespaces', 'onFailure', 'now', 'onStep'];
 
 /** Warns of unknown options, which beside `objects` are also those of a bucket. */
 export function checkOptionNames(options: TieringOptions): void {
@@ -91,6 +104,9 @@ export function checkOptionNames(options: TieringOptions): void {
 export function checkSettings(options: TierSettings): CheckedSettings {
   if (options.onFailure !== undefined && typeof options.onFailure !== 'function') {
     throw new ArgumentTypeError(`expected onFailure to be a function, got ${typeof options.onFailure}`);
+  }
+  if (options.namespaces !== undefined && typeof options.namespaces !== 'boolean') {
+    throw new ArgumentTypeError(`expected namespaces to be a boolean, got ${typeof options.namespaces}`);
   }
   const checked = { ...DEFAULTS };
   for (const name of Object.keys(DEFAULTS) as (keyof CheckedSettings)[]) {
@@ -111,15 +127,17 @@ export function checkSettings(options: TierSettings): CheckedSettings {
 }
 
 /** `stored` with those of its settings that the checked `options` give. */
-export function withGiven(
-  stored: StoredSettings,
-  { keep, valueBytesMin, keepGarbageMs }: TierSettings,
-): StoredSettings {
-  // JSON has no infinity.
-  return {
+export function withGiven(stored: StoredSettings, options: TierSettings): StoredSettings {
+  const { keep, namespaces } = options;
+  const merged = {
     ...stored,
     ...(keep !== undefined && { keep }),
-    ...(valueBytesMin !== undefined && { valueBytesMin: Math.min(Number.MAX_VALUE, valueBytesMin) }),
-    ...(keepGarbageMs !== undefined && { keepGarbageMs: Math.min(Number.MAX_VALUE, keepGarbageMs) }),
+    ...(namespaces !== undefined && { namespaces }),
   };
+  for (const name of STORED_NUMBERS) {
+    const given = options[name];
+    // JSON has no infinity.
+    if (given !== undefined) Object.assign(merged, { [name]: Math.min(Number.MAX_VALUE, given) });
+  }
+  return merged;
 }

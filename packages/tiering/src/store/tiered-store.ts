@@ -1,86 +1,62 @@
-/**
- * A store whose values live in an object store if they were not used for a while. Keys stay in the store below, with version,
- * timestamp and expiry time: conditions, ranges of keys, writes, deletes and watching are that store's own, and never wait for
- * the network. Only a read of a value that lies outside does.
- */
+/** A store whose values move to an object store when they were not used for a while: puts the parts of a tier together. */
 import { isDeepStrictEqual } from 'node:util';
-import {
-  BaseStore,
-  errorCode,
-  type ApplyOutcome,
-  type Awaitable,
-  type BytesLike,
-  type Commit,
-  type CommitOptions,
-  type DeleteOptions,
-  type DurabilityOption,
-  type Entry,
-  type KvStore,
-  type Position,
-  type PutOptions,
-  type RangeOptions,
-  type SingleInput,
-  type StoreRange,
-  type StoreSupport,
-  type StoreWatch,
-  type WatchOptions,
-} from '@htkv/engine';
-import { allKeyBytes, keyBytes } from '@htkv/engine/store';
+import { errorCode, type Entry, type KvStore, type PortableSnapshot } from '@htkv/engine';
+import { PartOfStore } from '@htkv/engine/store';
+import { ArgumentTypeError, isExpired } from '@htkv/state';
 
 import { tierClosed } from '../base/failure.ts';
 import { SpareMemory } from '../base/spare-memory.ts';
 import { decodePlace } from '../format/pointer.ts';
-import { keysInOrder } from '../jobs/scans.ts';
-import type { TierParts } from '../jobs/tier-context.ts';
+import type { TierContext } from '../jobs/tier-context.ts';
 import { TierJobs } from '../jobs/tier-jobs.ts';
-import { enginesOf, findHeld, heldRange, type Held } from '../local/holders.ts';
+import { EngineBackend } from '../local/backend.ts';
+import { ClusterBackend, tierPortOf, type TierPort } from '../local/cluster-backend.ts';
+import { enginesOf, holdersOf, NAMESPACES, namespaceKeysOf, type Held } from '../local/holders.ts';
 import { ReadAges } from '../local/read-ages.ts';
-import { Records } from '../local/records.ts';
+import { NO_FIGURES, Records, type Figures } from '../local/records.ts';
 import { Requests } from '../objects/requests.ts';
 import { openS3 } from '../objects/s3-objects.ts';
 import { ColdValues } from '../read/cold-values.ts';
-import { TieredRange, type HeldEntry } from '../read/tiered-range.ts';
 import { checkOptionNames, checkSettings, withGiven, type TieringOptions } from '../settings/options.ts';
+import { NamespaceView } from './namespace-view.ts';
+import { TieredView, type ViewContext } from './tiered-view.ts';
 
-type Item = [key: Uint8Array, entry: Entry];
-
-/** An entry without its value. */
-export interface ColdHead {
-  readonly version: number;
-  readonly timestamp: number;
-  readonly expiresAt: number | undefined;
-  readonly valueBytes: number;
-}
-
-/** How often an entry is read again whose value was moved meanwhile. */
-const ATTEMPTS_MAX = 10;
-
-export class TieredStore extends BaseStore {
-  readonly #parts: TierParts;
+export class TieredStore extends TieredView {
+  readonly #context: ViewContext;
   readonly #store: KvStore;
-  /** What moves values: by itself now and then, and when it is told to. */
+  readonly #port: TierPort | undefined;
+  /** What moves values: by itself every `intervalMs`, and when it is called. */
   readonly tier: TierJobs;
+  #namespaces: KvStore | undefined;
   #isClosed = false;
   #closing: Promise<void> | undefined;
 
-  private constructor(made: Omit<TierParts, 'requireOpen'>) {
-    super();
-    this.#parts = { ...made, requireOpen: () => this.#requireOpen() };
-    this.#store = made.store;
-    for (const engine of enginesOf(made.store)) made.reads.of(engine);
-    this.tier = new TierJobs(this.#parts);
+  private constructor(store: KvStore, figures: Figures, made: Omit<TierContext, 'requireOpen'>) {
+    const context: ViewContext = {
+      ...made,
+      requireOpen: () => this.#requireOpen(),
+      onColdRead: (held, value) => this.#onColdRead(held, value),
+    };
+    super(context, store, made.backend.local);
+    this.#context = context;
+    this.#store = store;
+    this.#port = tierPortOf(store);
+    if (this.#port !== undefined) this.#attachTo(this.#port);
+    for (const engine of enginesOf(made.backend.local)) made.reads.of(engine);
+    this.tier = new TierJobs(context, figures);
   }
 
   /**
-   * A tier for an open engine, a part of one, or shards of these, which stay the caller's. Makes no request: an object store
-   * that cannot be reached only fails what needs it. Rejects with a `TypeError` or `RangeError`, and with `TIERING_CLIENT_MISSING`.
+   * A tier for an open engine, a prefixed view of one, shards of these, or a node of a cluster, which stay the caller's. Makes
+   * no request: an object store that cannot be reached only fails what needs it. Rejects with a `TypeError` or `RangeError`,
+   * and with `TIERING_CLIENT_MISSING`.
    */
   static async open(store: KvStore, options: TieringOptions): Promise<TieredStore> {
-    // Throws if it is another kind of store.
-    enginesOf(store);
+    const port = tierPortOf(store);
+    const backend = port === undefined ? new EngineBackend(store) : new ClusterBackend(store, port);
     const given = checkSettings(options);
     checkOptionNames(options);
-    const records = new Records(store);
+    const records = new Records(store, backend);
     const before = await records.settings();
     const stored = withGiven(before, options);
     const settings = { ...given, ...stored };
@@ -94,8 +70,10 @@ export class TieredStore extends BaseStore {
     );
     const spare = new SpareMemory();
     const now = options.now ?? Date.now;
-    const made = {
-      store,
+    // A job meets the same failure, and reports it.
+    const figures = await records.figures().catch(() => NO_FIGURES);
+    return new TieredStore(store, figures, {
+      backend,
       reads: new ReadAges(settings.migrationAgeMs, now),
       objects,
       records,
@@ -105,219 +83,94 @@ export class TieredStore extends BaseStore {
       now,
       onStep: options.onStep ?? ((): void => undefined),
       onFailure,
-    };
-    return new TieredStore(made);
+    });
   }
 
-  get supports(): StoreSupport {
-    return { ...this.#store.supports, synchronous: false };
-  }
-
-  override get(key: BytesLike): Awaitable<Uint8Array | undefined> {
-    this.#requireOpen();
-    try {
-      return this.#store.get(key);
-    } catch {
-      const entry = this.#heldEntry(key);
-      return entry instanceof Promise ? entry.then((found) => found?.value) : entry?.value;
-    }
-  }
-
-  getEntry(key: BytesLike): Awaitable<Entry | undefined> {
-    this.#requireOpen();
-    try {
-      return this.#store.getEntry(key);
-    } catch {
-      return this.#heldEntry(key);
-    }
-  }
-
-  /** What is known without a request about an entry whose value lies outside; undefined for any other key. */
-  coldHead(key: BytesLike): ColdHead | undefined {
-    this.#requireOpen();
-    const entry = findHeld(this.#store, keyBytes(key))?.entry;
-    if (entry?.outside !== true) return undefined;
-    const { version, timestamp, expiresAt } = entry;
-    return { version, timestamp, expiresAt, valueBytes: decodePlace(entry.value).valueBytes };
-  }
-
-  override async getMany(keys: Iterable<BytesLike>): Promise<(Uint8Array | undefined)[]> {
-    this.#requireOpen();
-    const all = allKeyBytes(keys);
-    try {
-      return await this.#store.getMany(all);
-    } catch {
-      // Some lie outside, or this throws again.
-    }
-    const held = all.map((key): [Uint8Array, Entry | undefined] => [key, findHeld(this.#store, key)?.entry]);
-    return (await this.#valuesOf(held)).map((entry) => entry?.value);
-  }
-
-  override has(key: BytesLike): Awaitable<boolean> {
-    this.#requireOpen();
-    return this.#store.has(key);
-  }
-
-  override async hasMany(keys: Iterable<BytesLike>): Promise<boolean[]> {
-    this.#requireOpen();
-    return this.#store.hasMany(keys);
-  }
-
-  fullEntries(range?: RangeOptions): StoreRange<Item> {
-    return this.#range(range, (key, entry) => [key, entry]);
-  }
-
-  override entries(range?: RangeOptions): StoreRange<[key: Uint8Array, value: Uint8Array]> {
-    return this.#range(range, (key, { value }) => [key, value]);
-  }
-
-  override values(range?: RangeOptions): StoreRange<Uint8Array> {
-    return this.#range(range, (_, { value }) => value);
-  }
-
-  override keys(range?: RangeOptions): StoreRange<Uint8Array> {
-    this.#requireOpen();
-    return this.#store.keys(range);
-  }
-
-  override versions(range?: RangeOptions): StoreRange<[key: Uint8Array, version: number]> {
-    this.#requireOpen();
-    return this.#store.versions(range);
-  }
-
-  override async count(range?: RangeOptions): Promise<number> {
-    this.#requireOpen();
-    return this.#store.count(range);
-  }
-
-  async commit(commands: readonly SingleInput[], options?: CommitOptions): Promise<Commit> {
-    this.#requireOpen();
-    return this.#store.commit(commands, options);
-  }
-
-  override async put(key: BytesLike, value: BytesLike, options?: PutOptions): Promise<ApplyOutcome> {
-    this.#requireOpen();
-    return this.#store.put(key, value, options);
-  }
-
-  override async delete(key: BytesLike, options?: DeleteOptions): Promise<ApplyOutcome> {
-    this.#requireOpen();
-    return this.#store.delete(key, options);
-  }
-
-  override async clear(range?: RangeOptions, options?: DurabilityOption): Promise<number> {
-    this.#requireOpen();
-    return this.#store.clear(range, options);
-  }
-
-  watch(options?: WatchOptions<Position>): StoreWatch {
-    this.#requireOpen();
-    return this.#store.watch(options);
-  }
-
+  /** The system keys of a package. Those of namespaces are read through the tier, so their values can move too. */
   override system(name: string): KvStore {
+    const keys = super.system(name);
+    if (name !== NAMESPACES || this.#port !== undefined) return keys;
+    this.#namespaces ??= this.#openNamespaces() ?? keys;
+    return this.#namespaces;
+  }
+
+  /**
+   * A portable snapshot with the offloaded values in it, which needs no bucket when it is restored. Dispose it when it is read.
+   * Reading rejects as a read of a value does. Rejects with a `TypeError` unless the tier is over a whole engine or a cluster.
+   */
+  async takeFullSnapshot(): Promise<PortableSnapshot> {
     this.#requireOpen();
-    return this.#store.system(name);
+    if (this.#port !== undefined) return this.#port.takeFullSnapshot();
+    const [engine] = enginesOf(this.#store);
+    if (engine !== this.#store)
+      throw new ArgumentTypeError('expected a whole engine or a cluster below the tier');
+    const snapshot: PortableSnapshot = await engine.takeSnapshot({
+      valueOf: async (_, entry) => {
+        if (entry.outside !== true) return entry;
+        // Only the version of an expired entry still counts, and its object may be gone.
+        return {
+          value: isExpired(entry, snapshot.position.takenAt) ? new Uint8Array() : await this.#read(entry),
+        };
+      },
+    });
+    return snapshot;
   }
 
   /** Ends the tier after the step that it is at. The store below stays open. Every call resolves when that is done. */
-  close(): Promise<void> {
+  override close(): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;
   }
 
   async #close(): Promise<void> {
+    const { backend, objects, reads } = this.#context;
     this.#isClosed = true;
-    this.#parts.objects.abort();
-    this.#parts.reads.close();
+    backend.close();
+    objects.abort();
+    reads.close();
     await this.tier.close();
-    this.#parts.objects.close();
+    objects.close();
   }
 
-  #range<Each>(
-    range: RangeOptions | undefined,
-    toItem: (key: Uint8Array, entry: Entry) => Each,
-  ): StoreRange<Each> {
-    this.#requireOpen();
-    const held = heldRange(this.#store, range);
-    const keys = this.#store.keys(range);
-    const parts = {
-      held: () => (held === undefined ? this.#heldOf(keys) : [held]),
-      ready: async () => {
-        for (const engine of enginesOf(this.#store)) await keysInOrder(engine);
+  #openNamespaces(): KvStore | undefined {
+    const { records, onFailure } = this.#context;
+    const { store: systemKeys, keys } = namespaceKeysOf(this.#store)?.whole ?? {};
+    if (systemKeys === undefined || keys === undefined) return undefined;
+    // A program that opens its namespaces over the engine itself could not read offloaded values.
+    if (this.supports.writes) records.enableNamespaces().catch(onFailure);
+    return new PartOfStore(new NamespaceView(this.#context, systemKeys), keys);
+  }
+
+  #attachTo(port: TierPort): void {
+    const holder = holdersOf(port.replica).next().value!;
+    const mark = (key: Uint8Array): void => this.#context.reads.of(holder.engine).mark(holder.space, key);
+    port.attach({
+      read: (entry) => this.#read(entry),
+      onRead: (key, entry, value) =>
+        value === undefined ? mark(key) : this.#onColdRead({ holder, key, entry }, value),
+      onReturn: (key) => {
+        mark(key);
+        this.#context.reads.of(holder.engine).countReturn();
       },
-      resolve: (entries: readonly HeldEntry[]) => this.#valuesOf(entries),
-    };
-    return new TieredRange(parts, toItem);
+    });
   }
 
-  /** The entries of keys that lie in several engines. */
-  async *#heldOf(keys: StoreRange<Uint8Array>): AsyncGenerator<HeldEntry[], void, undefined> {
-    for await (const key of keys) {
-      const held = findHeld(this.#store, key);
-      if (held !== undefined) yield [[key, held.entry]];
-    }
+  async #read({ value }: Entry): Promise<Uint8Array> {
+    return (await this.#context.values.readAll([decodePlace(value)]))[0]!;
   }
 
-  /** What the store would not give, since the value lies outside; else this throws again. */
-  #heldEntry(key: BytesLike): Awaitable<Entry | undefined> {
-    const bytes = keyBytes(key);
-    const held = findHeld(this.#store, bytes);
-    return held?.entry.outside === true ? this.#coldEntry(bytes, held) : held?.entry;
-  }
-
-  /** Reads a value that lies outside, and returns it to the engine if that is due. */
-  async #coldEntry(key: Uint8Array, held: Held): Promise<Entry | undefined> {
-    const wasRead = this.#parts.reads.of(held.engine).note(held.key);
-    const [entry] = await this.#valuesOf([[key, held.entry]]);
-    const { returnAtRead } = this.#parts.settings;
-    const isDue = returnAtRead === 1 || (returnAtRead === 2 && wasRead);
-    if (isDue && entry?.version === held.entry.version) this.#return(held, entry);
-    return entry;
-  }
-
-  #return({ engine, key }: Held, { value, version }: Entry): void {
-    if (this.#isClosed || !this.supports.writes) return;
-    try {
-      const outcome = engine.submitSync({ type: 'set', key, value, ifVersion: version, move: 'inside' });
-      if (outcome === 'applied') this.tier.returned += 1;
-    } catch {
-      // The engine takes no writes now; the value stays where it is.
-    }
-  }
-
-  /** The entries with their values. One whose object is gone was moved meanwhile, and is read again. */
-  async #valuesOf(
-    held: readonly (readonly [Uint8Array, Entry | undefined])[],
-  ): Promise<(Entry | undefined)[]> {
-    const entries = held.map(([, entry]) => entry);
-    let cold: number[] = [];
-    for (let index = 0; index < entries.length; index += 1)
-      if (entries[index]?.outside === true) cold.push(index);
-    for (let attempt = 1; cold.length > 0; attempt += 1) {
-      try {
-        const values = await this.#parts.values.readAll(
-          cold.map((index) => decodePlace(entries[index]!.value)),
-        );
-        cold.forEach((index, at) => {
-          const { version, timestamp, expiresAt } = entries[index]!;
-          const entry = { value: values[at]!, version, timestamp };
-          entries[index] = expiresAt === undefined ? entry : { ...entry, expiresAt };
-        });
-        return entries;
-      } catch (error) {
-        if (errorCode(error) !== 'TIERING_OBJECT_MISSING' || attempt === ATTEMPTS_MAX) throw error;
-        const before = cold.map((index) => entries[index]!.value);
-        for (const index of cold) entries[index] = findHeld(this.#store, held[index]![0])?.entry;
-        const isSame = cold.every((index, at) => {
-          const entry = entries[index];
-          return entry?.outside === true && Buffer.compare(entry.value, before[at]!) === 0;
-        });
-        if (isSame) throw error;
-        cold = cold.filter((index) => entries[index]?.outside === true);
-      }
-    }
-    return entries;
+  #onColdRead({ holder, key, entry }: Held, value: Uint8Array): void {
+    if (this.#isClosed) return;
+    const { backend, reads, settings } = this.#context;
+    const ofEngine = reads.of(holder.engine);
+    if (!ofEngine.isNthRead(holder.space, key, settings.returnAtRead) || !this.supports.writes) return;
+    ofEngine.countReturn();
+    // The caller owns `value`, and the move copies it before it returns its promise.
+    backend.move(holder, [{ type: 'set', key, value, ifVersion: entry.version, move: 'inside' }]).then(
+      ([outcome]) => (this.tier.returned += Number(outcome === 'applied')),
+      // The store takes no writes now; the value stays offloaded.
+      () => undefined,
+    );
   }
 
   #requireOpen(): void {

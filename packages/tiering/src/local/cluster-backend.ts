@@ -1,0 +1,166 @@
+/**
+ * A tier on a cluster. Moves and records go through the log, so all nodes have the same pointers. One node at a time runs a
+ * job: the version of the system key `mover` is a condition of all its commits, so a node that was given up writes nothing.
+ * The key `running` expires unless the job renews it, and keeps other nodes from taking over meanwhile.
+ */
+import { crc32 } from 'node:zlib';
+import type { ApplyOutcome, Commit, CommitOptions, Entry, KvStore, SingleInput } from '@htkv/engine';
+import type { PortableSnapshot, SingleNodeEngine } from '@htkv/engine';
+import type { SetCommand } from '@htkv/state';
+
+import { tieringFailure } from '../base/failure.ts';
+import { TIERING, type Backend } from './backend.ts';
+import type { Holder } from './holders.ts';
+
+/** How a node reads offloaded values. */
+export interface ColdReader {
+  /** The value at the pointer of `entry`. */
+  read(entry: Entry): Promise<Uint8Array>;
+  /** Called after each read of a single key; `value` is given if it came from {@link read}. */
+  onRead(key: Uint8Array, entry: Entry, value?: Uint8Array): void;
+  /** Called when the log has brought a value back, which any node may have read. */
+  onReturn(key: Uint8Array): void;
+}
+
+/** What a node of a cluster offers a tier, under {@link TIER_PORT}, so that neither package depends on the other. */
+export interface TierPort {
+  readonly replica: SingleNodeEngine;
+  readonly node: string;
+  readonly logId: string;
+  readonly valueBytesMax: number;
+  /** Commands on users' keys that the replica has applied, without moves. */
+  readonly writes: number;
+  /** The time of the log. */
+  now(): number;
+  every(pauseMs: number, name: string, task: () => unknown): void;
+  /** Undefined detaches the reader. */
+  attach(reader: ColdReader | undefined): void;
+  /** Whether every node keeps all values that are not offloaded, instead of those of its shards. */
+  keepAllValues(keeps: boolean): Promise<void>;
+  /** A commit through the log, which may have moves. */
+  commit(commands: readonly SingleInput[], options: CommitOptions): Promise<Commit>;
+  /** A backup with the offloaded values in it. */
+  takeFullSnapshot(): Promise<PortableSnapshot>;
+}
+
+const TIER_PORT = Symbol.for('htkv.cluster.tier-port');
+const LEASE = 'tiering/lease';
+const MOVER = 'mover';
+const RUNNING = 'running';
+const LEASE_MS = 30_000;
+
+/** Undefined unless `store` is a `ClusterStore`. */
+export function tierPortOf(store: KvStore): TierPort | undefined {
+  return (store as { [TIER_PORT]?: TierPort } | null)?.[TIER_PORT];
+}
+
+export class ClusterBackend implements Backend {
+  readonly local: KvStore;
+  readonly valueBytesMax: number;
+  readonly #port: TierPort;
+  readonly #lease: KvStore;
+  /** The version of `mover`, while a job runs here. */
+  #fence: number | undefined;
+
+  constructor(cluster: KvStore, port: TierPort) {
+    this.local = port.replica;
+    this.valueBytesMax = port.valueBytesMax;
+    this.#port = port;
+    this.#lease = cluster.system(LEASE);
+    port.every(LEASE_MS / 3, 'renewing the lease of the cold tier', () =>
+      this.#fence === undefined ? undefined : this.sync(),
+    );
+  }
+
+  get writes(): number {
+    return this.#port.writes;
+  }
+
+  identityOf(text: string): number {
+    return crc32(`${this.#port.logId} ${text}`);
+  }
+
+  async asMover<Result>(job: () => Promise<Result>, turnMs = 0): Promise<Result> {
+    await this.#acquire(turnMs);
+    let hasFailed = true;
+    try {
+      await this.#port.keepAllValues(true);
+      const result = await job();
+      hasFailed = false;
+      return result;
+    } finally {
+      await this.#release(hasFailed);
+    }
+  }
+
+  async writeRecords(commands: readonly SingleInput[]): Promise<void> {
+    await this.#commit(commands.map((command) => ({ ...command, system: TIERING })));
+  }
+
+  move(_: Holder, moves: readonly SetCommand[]): Promise<readonly ApplyOutcome[]> {
+    return this.#commit(moves);
+  }
+
+  /** The log is durable. This proves that the job has not been fenced off. */
+  async sync(): Promise<void> {
+    await this.#commit([]);
+  }
+
+  retire(): Promise<void> {
+    return this.#port.keepAllValues(false);
+  }
+
+  close(): void {
+    this.#port.attach(undefined);
+  }
+
+  /** Its commit also shows this node all that earlier movers have written. */
+  async #acquire(turnMs: number): Promise<void> {
+    const { node } = this.#port;
+    const last = await this.#lease.getEntry(MOVER);
+    const lastNode = last && new TextDecoder().decode(last.value);
+    const isOther = last !== undefined && lastNode !== node;
+    // A node knows only its own reads. If nodes took turns, a value would have to be read at all of them to stay.
+    if (isOther && this.#port.now() - last.timestamp < turnMs)
+      throw otherMover(`it is the turn of ${lastNode}`);
+    const conditions = [
+      { system: LEASE, key: MOVER, version: last?.version },
+      // A lease of this node is that of its last process, or one whose release has failed.
+      ...(isOther ? [{ system: LEASE, key: RUNNING, version: undefined }] : []),
+    ];
+    const mover = { type: 'set', system: LEASE, key: MOVER, value: node } as const;
+    const { applied, versions } = await this.#port.commit([mover, this.#renewal()], { conditions });
+    if (!applied) throw otherMover(`${isOther ? lastNode : 'another node'} runs one; try again later`);
+    this.#fence = versions[0];
+  }
+
+  /** After a failure any node may have the next turn: it may reach the bucket. */
+  async #release(hasFailed: boolean): Promise<void> {
+    const conditions = [{ system: LEASE, key: MOVER, version: this.#fence }];
+    this.#fence = undefined;
+    const keys = hasFailed ? [RUNNING, MOVER] : [RUNNING];
+    const commands = keys.map((key): SingleInput => ({ type: 'delete', system: LEASE, key }));
+    // If this fails, the lease expires.
+    await this.#port.commit(commands, { conditions }).catch(() => undefined);
+  }
+
+  /** Outside of a job, only settings are written and values brought back, which any node may do. */
+  async #commit(commands: readonly SingleInput[]): Promise<readonly ApplyOutcome[]> {
+    if (this.#fence === undefined) return (await this.#port.commit(commands, {})).outcomes;
+    const conditions = [{ system: LEASE, key: MOVER, version: this.#fence }];
+    const { applied, outcomes } = await this.#port.commit([...commands, this.#renewal()], { conditions });
+    if (!applied) throw otherMover('another node has taken over while this one did not respond');
+    return outcomes.slice(0, -1);
+  }
+
+  #renewal(): SingleInput {
+    return { type: 'set', system: LEASE, key: RUNNING, value: '', expiresAt: this.#port.now() + LEASE_MS };
+  }
+}
+
+function otherMover(reason: string): Error {
+  return tieringFailure(
+    'TIERING_OTHER_MOVER',
+    `one node at a time runs a job of the cold tier, and ${reason}`,
+  );
+}

@@ -1,0 +1,266 @@
+/**
+ * The calls of a store with offloaded values. Keys stay in the store below, with version, timestamp and expiry time:
+ * conditions, ranges of keys, writes, deletes and watching are that store's own, and never wait for the network. Only a read
+ * of an offloaded value does.
+ */
+import {
+  BaseStore,
+  errorCode,
+  type ApplyOutcome,
+  type Awaitable,
+  type BytesLike,
+  type Commit,
+  type CommitOptions,
+  type DeleteOptions,
+  type DurabilityOption,
+  type Entry,
+  type KvStore,
+  type Position,
+  type PutOptions,
+  type RangeOptions,
+  type SingleInput,
+  type StoreRange,
+  type StoreSupport,
+  type StoreWatch,
+  type WatchOptions,
+} from '@htkv/engine';
+import { allKeyBytes, keyBytes } from '@htkv/engine/store';
+
+import { decodePlace, isPointer } from '../format/pointer.ts';
+import { buildOrderedIndex } from '../jobs/scans.ts';
+import type { TierContext } from '../jobs/tier-context.ts';
+import { findHeld, heldRange, holdersOf, type Held } from '../local/holders.ts';
+import { TieredRange, type HeldEntry } from '../read/tiered-range.ts';
+
+type Item = [key: Uint8Array, entry: Entry];
+
+/** An entry without its value. */
+export interface ColdHead {
+  readonly version: number;
+  readonly timestamp: number;
+  readonly expiresAt: number | undefined;
+  readonly valueBytes: number;
+}
+
+/** How often an entry is read again whose value was moved meanwhile. */
+const ATTEMPTS_MAX = 10;
+
+/** What a view needs of its tier. */
+export interface ViewContext extends TierContext {
+  /** Marks a read of an offloaded value, and brings `value` back if that is due. */
+  readonly onColdRead: (held: Held, value: Uint8Array) => void;
+}
+
+export class TieredView extends BaseStore {
+  readonly #context: ViewContext;
+  readonly #store: KvStore;
+  /** The store whose engines have the entries: `#store`, or the replica of a cluster, which reads offloaded values itself. */
+  readonly #local: KvStore;
+
+  /** Takes a {@link ViewContext}. The type does not say so, because that is internal. */
+  constructor(context: object, store: KvStore, local: KvStore = store) {
+    super();
+    this.#context = context as ViewContext;
+    this.#store = store;
+    this.#local = local;
+  }
+
+  get supports(): StoreSupport {
+    return { ...this.#store.supports, synchronous: false };
+  }
+
+  override get(key: BytesLike): Awaitable<Uint8Array | undefined> {
+    this.#requireOpen();
+    try {
+      return this.#store.get(key);
+    } catch {
+      const entry = this.#heldEntry(key);
+      return entry instanceof Promise ? entry.then((found) => found?.value) : entry?.value;
+    }
+  }
+
+  getEntry(key: BytesLike): Awaitable<Entry | undefined> {
+    this.#requireOpen();
+    try {
+      return this.#store.getEntry(key);
+    } catch {
+      return this.#heldEntry(key);
+    }
+  }
+
+  /** What is known without a request about an entry whose value is offloaded; undefined for any other key. */
+  coldHead(key: BytesLike): ColdHead | undefined {
+    this.#requireOpen();
+    const entry = findHeld(this.#local, keyBytes(key))?.entry;
+    if (entry === undefined || !isPointer(entry)) return undefined;
+    const { version, timestamp, expiresAt } = entry;
+    return { version, timestamp, expiresAt, valueBytes: decodePlace(entry.value).valueBytes };
+  }
+
+  override async getMany(keys: Iterable<BytesLike>): Promise<(Uint8Array | undefined)[]> {
+    this.#requireOpen();
+    const all = allKeyBytes(keys);
+    try {
+      return await this.#store.getMany(all);
+    } catch (error) {
+      if (this.#local !== this.#store) throw error;
+      // Some are offloaded, or this throws again.
+    }
+    const held = all.map((key): [Uint8Array, Entry | undefined] => [key, findHeld(this.#store, key)?.entry]);
+    return (await this.#valuesOf(held)).map((entry) => entry?.value);
+  }
+
+  override has(key: BytesLike): Awaitable<boolean> {
+    this.#requireOpen();
+    return this.#store.has(key);
+  }
+
+  override async hasMany(keys: Iterable<BytesLike>): Promise<boolean[]> {
+    this.#requireOpen();
+    return this.#store.hasMany(keys);
+  }
+
+  fullEntries(range?: RangeOptions): StoreRange<Item> {
+    return this.#range(range, (key, entry) => [key, entry]);
+  }
+
+  override entries(range?: RangeOptions): StoreRange<[key: Uint8Array, value: Uint8Array]> {
+    return this.#range(range, (key, { value }) => [key, value]);
+  }
+
+  override values(range?: RangeOptions): StoreRange<Uint8Array> {
+    return this.#range(range, (_, { value }) => value);
+  }
+
+  override keys(range?: RangeOptions): StoreRange<Uint8Array> {
+    this.#requireOpen();
+    return this.#store.keys(range);
+  }
+
+  override versions(range?: RangeOptions): StoreRange<[key: Uint8Array, version: number]> {
+    this.#requireOpen();
+    return this.#store.versions(range);
+  }
+
+  override async count(range?: RangeOptions): Promise<number> {
+    this.#requireOpen();
+    return this.#store.count(range);
+  }
+
+  async commit(commands: readonly SingleInput[], options?: CommitOptions): Promise<Commit> {
+    this.#requireOpen();
+    return this.#store.commit(commands, options);
+  }
+
+  override async put(key: BytesLike, value: BytesLike, options?: PutOptions): Promise<ApplyOutcome> {
+    this.#requireOpen();
+    return this.#store.put(key, value, options);
+  }
+
+  override async delete(key: BytesLike, options?: DeleteOptions): Promise<ApplyOutcome> {
+    this.#requireOpen();
+    return this.#store.delete(key, options);
+  }
+
+  override async clear(range?: RangeOptions, options?: DurabilityOption): Promise<number> {
+    this.#requireOpen();
+    return this.#store.clear(range, options);
+  }
+
+  watch(options?: WatchOptions<Position>): StoreWatch {
+    this.#requireOpen();
+    return this.#store.watch(options);
+  }
+
+  override system(name: string): KvStore {
+    this.#requireOpen();
+    return this.#store.system(name);
+  }
+
+  /** Does nothing: the tier stays open. */
+  async close(): Promise<void> {}
+
+  #range<Each>(
+    range: RangeOptions | undefined,
+    toItem: (key: Uint8Array, entry: Entry) => Each,
+  ): StoreRange<Each> {
+    this.#requireOpen();
+    const isCluster = this.#local !== this.#store;
+    const held = isCluster ? undefined : heldRange(this.#store, range);
+    const keys = this.#store.keys(range);
+    const parts = {
+      held: () => {
+        if (isCluster) return oneByOne(this.#store.fullEntries(range));
+        return held === undefined ? this.#heldOf(keys) : [held];
+      },
+      ready: async () => {
+        for (const { space } of holdersOf(this.#local)) await buildOrderedIndex(space);
+      },
+      resolve: (entries: readonly HeldEntry[]) => this.#valuesOf(entries),
+    };
+    return new TieredRange(parts, toItem);
+  }
+
+  /** The entries of keys that several engines have. */
+  async *#heldOf(keys: StoreRange<Uint8Array>): AsyncGenerator<HeldEntry[], void, undefined> {
+    for await (const key of keys) {
+      const held = findHeld(this.#store, key);
+      if (held !== undefined) yield [[key, held.entry]];
+    }
+  }
+
+  /** After the store has thrown: reads an offloaded value, or throws the same again. */
+  #heldEntry(key: BytesLike): Awaitable<Entry | undefined> {
+    const bytes = keyBytes(key);
+    const held = findHeld(this.#local, bytes);
+    return held?.entry.outside === true ? this.#coldEntry(bytes, held) : held?.entry;
+  }
+
+  async #coldEntry(key: Uint8Array, held: Held): Promise<Entry | undefined> {
+    const [entry] = await this.#valuesOf([[key, held.entry]]);
+    if (entry?.version === held.entry.version) this.#context.onColdRead(held, entry.value);
+    return entry;
+  }
+
+  /** The entries with their values. One whose object is gone was moved meanwhile, and is read again. */
+  async #valuesOf(
+    held: readonly (readonly [Uint8Array, Entry | undefined])[],
+  ): Promise<(Entry | undefined)[]> {
+    const entries = held.map(([, entry]) => entry);
+    let cold: number[] = [];
+    for (let index = 0; index < entries.length; index += 1)
+      if (entries[index]?.outside === true) cold.push(index);
+    for (let attempt = 1; cold.length > 0; attempt += 1) {
+      try {
+        const values = await this.#context.values.readAll(
+          cold.map((index) => decodePlace(entries[index]!.value)),
+        );
+        cold.forEach((index, at) => {
+          const { version, timestamp, expiresAt } = entries[index]!;
+          const entry = { value: values[at]!, version, timestamp };
+          entries[index] = expiresAt === undefined ? entry : { ...entry, expiresAt };
+        });
+        return entries;
+      } catch (error) {
+        if (errorCode(error) !== 'TIERING_OBJECT_MISSING' || attempt === ATTEMPTS_MAX) throw error;
+        const before = cold.map((index) => entries[index]!.value);
+        for (const index of cold) entries[index] = findHeld(this.#store, held[index]![0])?.entry;
+        const isSame = cold.every((index, at) => {
+          const entry = entries[index];
+          return entry?.outside === true && Buffer.compare(entry.value, before[at]!) === 0;
+        });
+        if (isSame) throw error;
+        cold = cold.filter((index) => entries[index]?.outside === true);
+      }
+    }
+    return entries;
+  }
+
+  #requireOpen(): void {
+    this.#context.requireOpen();
+  }
+}
+
+async function* oneByOne(entries: StoreRange<Item>): AsyncGenerator<HeldEntry[], void, undefined> {
+  for await (const entry of entries) yield [entry];
+}

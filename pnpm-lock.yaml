@@ -479,9 +479,9 @@ importers:
 
   packages/client:
     dependencies:
-      '@htkv/engine':
+      '@htkv/store':
         specifier: workspace:^
-        version: link:../engine
+        version: link:../store
 
   packages/cluster:
     dependencies:
@@ -535,6 +535,9 @@ importers:
       '@htkv/storage':
         specifier: workspace:*
         version: link:../storage
+      '@htkv/store':
+        specifier: workspace:*
+        version: link:../store
 
   packages/namespaces:
     dependencies:
@@ -617,6 +620,9 @@ importers:
       '@htkv/state':
         specifier: workspace:^
         version: link:../state
+      '@htkv/store':
+        specifier: workspace:*
+        version: link:../store
 
   packages/state:
     dependencies:
@@ -629,6 +635,15 @@ importers:
       '@htkv/base':
         specifier: workspace:^
         version: link:../base
+
+  packages/store:
+    dependencies:
+      '@htkv/replication':
+        specifier: workspace:^
+        version: link:../replication
+      '@htkv/state':
+        specifier: workspace:^
+        version: link:../state
 
   packages/tiering:
     dependencies:

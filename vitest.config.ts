@@ -32,7 +32,7 @@ const BUILT = '--conditions=built';
 /** Each group has processes of its own, which load its code once and take file after file. So none of them grows large. */
 const GROUPS = {
   storage: /^packages\/(base|replication|state|storage)\//,
-  engine: /^packages\/(adapters|engine|namespaces|sharding)\//,
+  engine: /^packages\/(adapters|engine|namespaces|sharding|store)\//,
   cli: /^(packages\/cli|apps)\//,
   above: /^/,
 };

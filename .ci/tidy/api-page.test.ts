@@ -13,17 +13,21 @@ const named = new Set(
 
 /** Names that lines of a source declare. */
 function declared(file: string, line: RegExp): string[] {
-  return Array.from(read(`packages/engine/src/${file}`).matchAll(line), ([, name = '']) => name);
+  return Array.from(read(`packages/${file}`).matchAll(line), ([, name = '']) => name);
 }
 
 test('every call is there', () => {
   const calls = [
-    ...['store/kv-engine.ts', 'read/kv-reader.ts', 'transaction/kv-transaction.ts'].flatMap((file) =>
-      declared(file, /^ {2}(?:readonly )?(\w+)(?:<\w+>)?\(/gm),
-    ),
-    ...['engine/single-node-engine.ts', 'read/reader.ts', 'engine/key-space.ts'].flatMap((file) =>
-      declared(file, /^ {2}(?:static )?(?:override )?(?:async )?(\w+)\(/gm),
-    ),
+    ...[
+      'store/src/store/kv-engine.ts',
+      'store/src/read/kv-reader.ts',
+      'store/src/transaction/kv-transaction.ts',
+    ].flatMap((file) => declared(file, /^ {2}(?:readonly )?(\w+)(?:<\w+>)?\(/gm)),
+    ...[
+      'engine/src/engine/single-node-engine.ts',
+      'engine/src/read/reader.ts',
+      'engine/src/engine/key-space.ts',
+    ].flatMap((file) => declared(file, /^ {2}(?:static )?(?:override )?(?:async )?(\w+)\(/gm)),
   ].filter((name) => name !== 'constructor');
   expect(calls.length).toBeGreaterThan(60);
   expect(calls.filter((name) => !named.has(name))).toEqual([]);
@@ -31,13 +35,12 @@ test('every call is there', () => {
 
 test('every option is there', () => {
   const options = [
-    'config/store-config.ts',
-    'input/write-options.ts',
-    'input/atomic-options.ts',
-    'range/range.ts',
-    'watch/change.ts',
-    'transaction/kv-transaction.ts',
-    'maintenance/verify.ts',
+    'engine/src/config/store-config.ts',
+    'store/src/input/write-options.ts',
+    'store/src/input/range.ts',
+    'store/src/watch/change.ts',
+    'store/src/transaction/kv-transaction.ts',
+    'engine/src/maintenance/verify.ts',
   ].flatMap((file) => declared(file, /^ {2}readonly (\w+)\?:/gm));
   expect(options.length).toBeGreaterThan(50);
   expect(options.filter((name) => !named.has(name))).toEqual([]);

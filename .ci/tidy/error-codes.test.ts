@@ -61,8 +61,10 @@ test('every code has the prefix of its package', () => {
     const owners = listFiles((each) => isSource(each) && read(each).includes(`'${code}'`));
     const prefix = code.slice(0, code.indexOf('_')).toLowerCase();
     const owner = ['validation', 'invariant'].includes(prefix) ? 'base' : prefix;
+    // The codes that all stores share were released with the engine's prefix.
+    const folders = owner === 'engine' ? [owner, 'store'] : [owner];
     expect(
-      owners.some((each) => each.startsWith(`packages/${owner}/`)),
+      owners.some((each) => folders.some((folder) => each.startsWith(`packages/${folder}/`))),
       `${code} in ${path}`,
     ).toBe(true);
   }

@@ -31,7 +31,8 @@ test('the drawing shows the layers that are promised', () => {
   expect(reaches('storage')).toEqual(['base']);
   expect(reaches('crypto')).toEqual(['base']);
   expect(reaches('replication')).toEqual(['base', 'state']);
-  expect(reaches('engine')).toEqual(['base', 'replication', 'state', 'storage']);
+  expect(reaches('client')).toEqual(['base', 'replication', 'state', 'store']);
+  expect(reaches('engine')).toEqual(['base', 'replication', 'state', 'storage', 'store']);
   expect(reaches('auth')).not.toContain('cli');
 });
 

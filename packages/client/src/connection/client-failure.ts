@@ -1,5 +1,5 @@
 /** The errors of the client. What a server or its store refuses keeps the code that it has there. */
-import { CodedError } from '@htkv/engine/store';
+import { CodedError } from '@htkv/store';
 
 export function clientClosed(): CodedError {
   return new CodedError('CLIENT_CLOSED', 'the store is closed');

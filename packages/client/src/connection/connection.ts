@@ -3,7 +3,7 @@
  * next address, and with growing pauses once all have failed. A write has an `Idempotency-Key`, so it is made once, however often
  * and wherever it comes.
  */
-import { CodedError } from '@htkv/engine/store';
+import { CodedError } from '@htkv/store';
 
 import { toBase64Url } from '../wire/byte-text.ts';
 import { Addresses } from './addresses.ts';

@@ -5,7 +5,7 @@
  */
 import { Buffer } from 'node:buffer';
 
-import { VALUE_BYTES_MAX } from '@htkv/engine';
+import { VALUE_BYTES_MAX } from '@htkv/store';
 
 import { arrayHeaderOf, type ArrayHeader } from './cbor-array.ts';
 import { placed, type EntryParser } from './entry-parser.ts';

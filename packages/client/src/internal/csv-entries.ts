@@ -2,7 +2,7 @@
  * Entries in rows of CSV, with any separator. The first row that names the columns of key and value is the header; what is
  * above it, such as a title, is left out and counted.
  */
-import { VALUE_BYTES_MAX } from '@htkv/engine';
+import { VALUE_BYTES_MAX } from '@htkv/store';
 
 import { rowsOf, textOfCell, type Dialect } from './csv-cells.ts';
 import { EntryFault, malformedInput } from './entry-fault.ts';

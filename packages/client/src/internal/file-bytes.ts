@@ -7,7 +7,7 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
 
-import { errorCode } from '@htkv/engine';
+import { errorCode } from '@htkv/store';
 
 import { MalformedFile } from './entry-fault.ts';
 

@@ -4,7 +4,7 @@
  */
 import { Buffer } from 'node:buffer';
 
-import { VALUE_BYTES_MAX } from '@htkv/engine';
+import { VALUE_BYTES_MAX } from '@htkv/store';
 
 import { malformedInput } from './entry-fault.ts';
 

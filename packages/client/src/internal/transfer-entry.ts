@@ -4,7 +4,7 @@
  */
 import { Buffer } from 'node:buffer';
 
-import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from '@htkv/engine';
+import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from '@htkv/store';
 
 import { EntryFault } from './entry-fault.ts';
 import { momentOf } from './written-date.ts';

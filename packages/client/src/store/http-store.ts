@@ -24,7 +24,7 @@ import {
   type StoreSupport,
   type StoreWatch,
   type WatchOptions,
-} from '@htkv/engine/store';
+} from '@htkv/store';
 
 import { Connection } from '../connection/connection.ts';
 import { fromBase64, toBase64, toBase64Url } from '../wire/byte-text.ts';

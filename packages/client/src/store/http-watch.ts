@@ -2,7 +2,7 @@
  * Changes of a store on a server, each once and in order. A group of changes is returned when all of it has come; if the
  * connection breaks before, the watch asks again for what follows the last group.
  */
-import { CodedError, type Change, type Position, type StoreWatch } from '@htkv/engine/store';
+import { CodedError, type Change, type Position, type StoreWatch } from '@htkv/store';
 
 import { canRetry, type Connection } from '../connection/connection.ts';
 import { pause } from '../connection/pause.ts';

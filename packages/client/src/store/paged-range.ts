@@ -1,5 +1,5 @@
 /** A range that is read page by page, each when the caller gets there. */
-import { checkRange, type RangeOptions, type StoreRange } from '@htkv/engine/store';
+import { checkRange, type RangeOptions, type StoreRange } from '@htkv/store';
 
 import type { Connection } from '../connection/connection.ts';
 import { boundTexts, type JsonEntry } from '../wire/wire.ts';

@@ -1,5 +1,5 @@
 /** Entries, ranges and changes in the JSON and the queries of the server. */
-import { boundsOf, keyBytes, type BytesLike, type Entry, type KeyRange } from '@htkv/engine/store';
+import { boundsOf, keyBytes, type BytesLike, type Entry, type KeyRange } from '@htkv/store';
 
 import { fromBase64, toBase64 } from './byte-text.ts';
 

@@ -120,7 +120,7 @@ test('the package imports nothing of Node, so that browsers can load it', () => 
       ([, from]) => from,
     ),
   );
-  expect([...new Set(names)]).toEqual(['@htkv/engine/store']);
+  expect([...new Set(names)]).toEqual(['@htkv/store']);
 });
 
 test('a response that breaks off after its headers is requested again', async () => {

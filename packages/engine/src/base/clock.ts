@@ -3,8 +3,7 @@
  * machine's clock is set back.
  */
 import { ArgumentRangeError } from '@htkv/state';
-
-import { shown } from './known-options.ts';
+import { shown } from '@htkv/store/internal';
 
 export class Clock {
   readonly #systemTime: () => number;

@@ -14,16 +14,6 @@ export function snapshotDisposed(): CodedError {
   return new CodedError('ENGINE_SNAPSHOT_DISPOSED', 'the snapshot is disposed');
 }
 
-/** The transaction has ended. Nothing was done. */
-export function transactionEnded(): CodedError {
-  return new CodedError('ENGINE_TRANSACTION_ENDED', 'the transaction has ended');
-}
-
-/** The store cannot do what was asked for; `supports` of a store says what it can do. Nothing was done. */
-export function unsupported(what: string): CodedError {
-  return new CodedError('ENGINE_UNSUPPORTED', `this store does not support ${what}`);
-}
-
 /** The engine is a replica. Nothing was done. */
 export function engineFollower(): CodedError {
   return new CodedError(
@@ -38,17 +28,6 @@ export function replicaDirectory(path: string): CodedError {
     'ENGINE_FOLLOWER',
     `the store in ${path} is a replica: open it with readOnly, or make it a plain store with \`htkvctl cluster leave\``,
     { details: { path } },
-  );
-}
-
-/** Each of `attempts` attempts met a change by another writer. Nothing was done. */
-export function tooManyConflicts(attempts: number): CodedError {
-  return new CodedError(
-    'ENGINE_CONFLICT',
-    `not committed: each of ${attempts} attempts met a change by others`,
-    {
-      details: { attempts },
-    },
   );
 }
 

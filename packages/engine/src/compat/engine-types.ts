@@ -1,5 +1,5 @@
 /** The names under which the declarations of the first release describe the calls of `SingleNodeEngine`. */
-import type { KvEngine } from '../store/kv-engine.ts';
+import type { KvEngine } from '@htkv/store';
 
 export interface ConvenientEngine extends KvEngine, AsyncDisposable {
   close(): Promise<void>;

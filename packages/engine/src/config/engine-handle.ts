@@ -4,8 +4,8 @@
  */
 import { ArgumentTypeError } from '@htkv/state';
 import type { StoreHandle } from '@htkv/storage';
+import { shown } from '@htkv/store/internal';
 
-import { shown } from '../base/known-options.ts';
 import type { CheckedConfig } from './store-config.ts';
 
 export const HANDLE_KIND = 'htkv engine';

@@ -2,12 +2,12 @@
  * The options of an engine: names, defaults, ranges. Every option that is accepted does what it says, an unknown one
  * is an error, and a value is checked before anything on disk is touched.
  */
-import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
 import type { Durability } from '@htkv/replication';
+import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
 import { SEGMENT_SIZE_MAX, SEGMENT_SIZE_MIN } from '@htkv/storage';
+import { checkKnownOptions } from '@htkv/store';
+import { checkDurability, shown } from '@htkv/store/internal';
 
-import { checkKnownOptions, shown } from '../base/known-options.ts';
-import { checkDurability } from '../input/write-options.ts';
 import { defaultBudgets, ORDER_BUDGET_MIN } from './memory-budget.ts';
 
 export interface StoreConfig {

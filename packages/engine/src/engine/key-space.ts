@@ -6,8 +6,8 @@
  * resolve when it has the requested durability. Calls that depend on what they change run under the writer lock.
  */
 import {
-  changesState,
   BEFORE_EVERY_EXPIRY,
+  changesState,
   systemPrefix,
   type ApplyOutcome,
   type BatchCommand,
@@ -16,63 +16,79 @@ import {
   type SingleCommand,
 } from '@htkv/state';
 import type { LogStore } from '@htkv/storage';
+import {
+  allKeyBytes,
+  commitCommand,
+  keyBytes,
+  type Awaitable,
+  type BatchInput,
+  type BatchOptions,
+  type BytesLike,
+  type CommandInput,
+  type Commit,
+  type CommitLog,
+  type CommitOptions,
+  type DeleteOptions,
+  type DurabilityOption,
+  type EntryInput,
+  type ExpiryOptions,
+  type KvSnapshot,
+  type KvTransaction,
+  type PutOptions,
+  type RangeOptions,
+  type SingleInput,
+  type StoreSupport,
+  type SyncStore,
+  type TransactionOptions,
+  type ValueChange,
+  type Watch,
+  type WatchOptions,
+} from '@htkv/store';
+import {
+  batchCommand,
+  checkFunction,
+  checkSubmitOptions,
+  checkTransaction,
+  clearAtOnce,
+  clearInBatches,
+  commitWithReceipt,
+  consumeStep,
+  deleteCommand,
+  durabilityOf,
+  encodeInput,
+  firstOf,
+  incrementStep,
+  KeyPrefix,
+  NO_OPTIONS,
+  pooledText,
+  PrefixedSyncStore,
+  putBatch,
+  run,
+  runAtOnce,
+  runStep,
+  runTransaction,
+  setCommand,
+  updateStep,
+  type Applied,
+  type AtomicStep,
+  type KeyLocks,
+  type Steps,
+  type StepTarget,
+  type SubmitDeletes,
+} from '@htkv/store/internal';
 
-import { run, runAtOnce, type Awaitable, type Steps } from '../base/awaitable.ts';
 import type { Clock } from '../base/clock.ts';
-import type { Commit } from '../base/commit.ts';
 import type { Environment } from '../base/environment.ts';
 import { ReadMarks } from '../base/read-marks.ts';
+import { TextScratch } from '../base/text-scratch.ts';
 import type { Committer } from '../commit/committer.ts';
 import type { WritesLost } from '../commit/lost-writes.ts';
 import type { CheckedConfig } from '../config/store-config.ts';
-import type { ExpiryOptions, ValueChange } from '../input/atomic-options.ts';
-import {
-  pooledCommand,
-  type BatchInput,
-  type CommandInput,
-  type SingleInput,
-} from '../input/command-input.ts';
-import type { CommitOptions } from '../input/commit-options.ts';
-import { keyBytes, type BytesLike } from '../input/key-bytes.ts';
-import { allKeyBytes, type EntryInput } from '../input/many-input.ts';
-import { TextScratch } from '../input/text-scratch.ts';
-import { batchCommand, deleteCommand, putBatch, setCommand } from '../input/write-commands.ts';
-import {
-  checkSubmitOptions,
-  durabilityOf,
-  NO_OPTIONS,
-  type BatchOptions,
-  type DeleteOptions,
-  type DurabilityOption,
-  type PutOptions,
-} from '../input/write-options.ts';
-import { EntrySource, type ReadContext } from '../range/entry-source.ts';
-import { firstOf, type RangeOptions } from '../range/range.ts';
-import type { KvSnapshot } from '../read/kv-reader.ts';
-import { checkFunction, readWith } from '../read/read-with.ts';
+import { EntrySource, type ReadContext } from '../read/entry-source.ts';
 import { Reader } from '../read/reader.ts';
-import { Snapshot, type LeakedSnapshots } from '../read/snapshot.ts';
-import { commitCommand, commitWithReceipt } from '../store/commit-command.ts';
-import { KeyPrefix } from '../store/key-prefix.ts';
-import type { StoreSupport } from '../store/kv-store.ts';
-import type { SyncStore } from '../store/sync-store.ts';
-import {
-  consumeStep,
-  incrementStep,
-  runStep,
-  updateStep,
-  type AtomicStep,
-  type StepTarget,
-} from '../transaction/atomic-step.ts';
-import { clearAtOnce, clearInBatches, type SubmitDeletes } from '../transaction/clear.ts';
-import type { KeyLocks } from '../transaction/key-locks.ts';
-import type { KvTransaction, TransactionOptions } from '../transaction/kv-transaction.ts';
-import { checkTransaction, runTransaction, type Applied } from '../transaction/run-transaction.ts';
-import { attemptOn, runTransactionSync } from '../transaction/snapshot-attempt.ts';
-import type { Transaction } from '../transaction/transaction.ts';
-import { PartOfSyncStore } from '../views/part-of-sync-store.ts';
+import { readWith, Snapshot, type LeakedSnapshots } from '../read/snapshot.ts';
+import { attemptOn, runTransactionSync, type Transaction } from '../transaction/transaction.ts';
 import { ChangeFeeds } from '../watch/change-feeds.ts';
-import type { CommitLog, Watch, WatchOptions } from '../watch/change.ts';
 import type { Writes } from '../write/writes.ts';
 import type { Lifetime } from './lifetime.ts';
 
@@ -144,7 +160,7 @@ export class KeySpace extends Reader implements SyncStore {
   system(name: string): SyncStore {
     this.#source.requireOpen();
     this.#system ??= new KeySpace(this.#engine, true);
-    return new PartOfSyncStore(this.#system, new KeyPrefix(systemPrefix(name), 's'));
+    return new PrefixedSyncStore(this.#system, new KeyPrefix(systemPrefix(name), 's'));
   }
 
   get size(): number {
@@ -245,7 +261,7 @@ export class KeySpace extends Reader implements SyncStore {
     options: DurabilityOption = NO_OPTIONS,
   ): Promise<ApplyOutcome | readonly ApplyOutcome[]> {
     checkSubmitOptions(options);
-    const checked = pooledCommand(command);
+    const checked = encodeInput(command, pooledText);
     const outcome = this.#apply(checked);
     await this.#whenDone(options, checked.type === 'batch' ? undefined : checked.key);
     return outcome;
@@ -318,7 +334,7 @@ export class KeySpace extends Reader implements SyncStore {
     options: DurabilityOption = NO_OPTIONS,
   ): ApplyOutcome | readonly ApplyOutcome[] {
     checkSubmitOptions(options);
-    const outcome = this.#apply(pooledCommand(command));
+    const outcome = this.#apply(encodeInput(command, pooledText));
     this.#writes.settle(options.durability ?? 'memory');
     return outcome;
   }

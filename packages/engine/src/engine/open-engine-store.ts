@@ -13,6 +13,9 @@ import type { CheckedConfig } from '../config/store-config.ts';
 /** Limit of the index: two tables of 4 GiB, each enough for 429 million keys, and a header. Memory is taken as it grows. */
 const INDEX_BYTES_MAX = 8 * 1024 * 1024 * 1024 + 2048;
 
+/** The system key with which a replica claims its directory: a store that has it opens only as `follower`, or `readOnly`. */
+export const FOLLOWER_ONLY = { system: 'follower', key: 'only' } as const;
+
 /** Opens or creates the store in `config.dataDir`. Throws what opening throws. */
 export function openEngineStore(config: CheckedConfig, environment: Environment): LogStore {
   const store = openConfiguredStore(config, environment);
@@ -25,9 +28,8 @@ export function openEngineStore(config: CheckedConfig, environment: Environment)
   }
 }
 
-/** A replica claims its directory with the system key `only` of the name `follower`. */
 function isFollowerOnly(store: LogStore): boolean {
-  return store.system.head(systemKey('follower', utf8('only')))?.deleted === false;
+  return store.system.head(systemKey(FOLLOWER_ONLY.system, utf8(FOLLOWER_ONLY.key)))?.deleted === false;
 }
 
 function openConfiguredStore(config: CheckedConfig, environment: Environment): LogStore {

@@ -14,10 +14,19 @@ import {
   type SnapshotSummary,
   type StateView,
 } from '@htkv/state';
-import { type CompactionReport, type LogStore, type VerifyReport } from '@htkv/storage';
+import type { CompactionReport, LogStore, VerifyReport } from '@htkv/storage';
+import {
+  checkReleasedOptions,
+  type BatchInput,
+  type CommandInput,
+  type Commit,
+  type DurabilityOption,
+  type KvEngine,
+  type KvStore,
+} from '@htkv/store';
+import { checkSubmitOptions, KeyLocks, NO_OPTIONS } from '@htkv/store/internal';
 
 import { Clock } from '../base/clock.ts';
-import type { Commit } from '../base/commit.ts';
 import { nodeEnvironment, type Environment } from '../base/environment.ts';
 import { applyFailure, engineFollower } from '../base/failure.ts';
 import { ReadMarks } from '../base/read-marks.ts';
@@ -25,9 +34,6 @@ import { Committer } from '../commit/committer.ts';
 import type { WritingEngine } from '../compat/engine-types.ts';
 import { checkHandle, HANDLE_KIND, type EngineHandle } from '../config/engine-handle.ts';
 import { checkConfig, type CheckedConfig, type StoreConfig } from '../config/store-config.ts';
-import type { BatchInput, CommandInput } from '../input/command-input.ts';
-import { checkReleasedOptions } from '../input/released-options.ts';
-import { checkSubmitOptions, NO_OPTIONS, type DurabilityOption } from '../input/write-options.ts';
 import type { Checkpoint } from '../maintenance/checkpointer.ts';
 import { commandTime, decidedGraceMs } from '../maintenance/command-time.ts';
 import { Maintenance } from '../maintenance/maintenance.ts';
@@ -35,9 +41,6 @@ import { runVerify, type VerifyOptions } from '../maintenance/verify.ts';
 import { PortableSnapshots, type PortableSnapshot } from '../portable-snapshot/portable-snapshots.ts';
 import type { TakeSnapshotOptions } from '../portable-snapshot/replaced-values.ts';
 import { LeakedSnapshots } from '../read/snapshot.ts';
-import type { KvEngine } from '../store/kv-engine.ts';
-import type { KvStore } from '../store/kv-store.ts';
-import { KeyLocks } from '../transaction/key-locks.ts';
 import { entryOfCommits, type ApplyCommitsOptions } from '../write/entry-commits.ts';
 import { entryOfCommands, type AppliedEntry, type ExtraWrites } from '../write/log-entry.ts';
 import { Writes } from '../write/writes.ts';

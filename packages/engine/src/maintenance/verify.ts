@@ -1,9 +1,10 @@
 /** Checks all files of an engine's store on request, in slices, with the event loop running in between. */
 import { ArgumentTypeError, assert } from '@htkv/state';
 import type { LogStore, StoreCheck, VerifyProgress, VerifyReport } from '@htkv/storage';
+import { checkKnownOptions } from '@htkv/store';
+import { shown } from '@htkv/store/internal';
 
 import type { Environment } from '../base/environment.ts';
-import { checkKnownOptions, shown } from '../base/known-options.ts';
 
 export interface VerifyOptions {
   /** Aborting it ends the check, which rejects with the signal's reason. */

@@ -13,11 +13,11 @@ import {
   type Tombstone,
 } from '@htkv/state';
 import type { LogStore, RecordWrite } from '@htkv/storage';
+import { keyBytes, type BytesLike } from '@htkv/store';
 
 import type { Clock } from '../base/clock.ts';
 import type { Environment } from '../base/environment.ts';
 import { applyFailure, snapshotDisposed } from '../base/failure.ts';
-import { keyBytes, type BytesLike } from '../input/key-bytes.ts';
 import { copyState } from './copy-state.ts';
 import { checkTakeSnapshotOptions, serializeReplaced, type TakeSnapshotOptions } from './replaced-values.ts';
 import { viewNow, type SnapshotView } from './snapshot-view.ts';

@@ -7,9 +7,9 @@ import {
   type SnapshotPosition,
   type SnapshotRecord,
 } from '@htkv/state';
+import { checkKnownOptions } from '@htkv/store';
+import { checkFunction } from '@htkv/store/internal';
 
-import { checkKnownOptions } from '../base/known-options.ts';
-import { checkFunction } from '../read/read-with.ts';
 import type { SnapshotView } from './snapshot-view.ts';
 
 type HeldValue = Pick<Entry, 'value' | 'outside'>;

@@ -1,15 +1,20 @@
 /** All reading calls, for the current state of an engine and for a snapshot alike. A read takes no lock. */
 import type { Entry } from '@htkv/state';
 import type { EntryHead, EntryParts } from '@htkv/storage';
+import {
+  allKeyBytes,
+  checkRange,
+  keyBytes,
+  type BytesLike,
+  type RangeOptions,
+  type RangeReader,
+} from '@htkv/store';
+import { checkTarget } from '@htkv/store/internal';
 
 import { entryOf, heldEntryOf, valueOf } from '../base/entry-of.ts';
 import type { ReadMarks } from '../base/read-marks.ts';
-import { checkTarget, keyBytes, type BytesLike } from '../input/key-bytes.ts';
-import { allKeyBytes } from '../input/many-input.ts';
-import { EntryRangeReader, type ToItem } from '../range/entry-range-reader.ts';
-import type { EntrySource, ReadContext } from '../range/entry-source.ts';
-import type { RangeReader } from '../range/range-reader.ts';
-import { checkRange, type RangeOptions } from '../range/range.ts';
+import { EntryRangeReader, type ToItem } from './entry-range-reader.ts';
+import type { EntrySource, ReadContext } from './entry-source.ts';
 
 export class Reader {
   readonly #source: EntrySource;

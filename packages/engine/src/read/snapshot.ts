@@ -6,10 +6,12 @@
  * Reads throw `ENGINE_SNAPSHOT_DISPOSED` once it is disposed, `ENGINE_CLOSED` once the engine is closed, and
  * `STORAGE_SNAPSHOT_REVOKED` if writes that it shows were rolled back since, because the disk was full.
  */
+import { ArgumentTypeError } from '@htkv/state';
 import type { StoreSnapshot } from '@htkv/storage';
+import type { KvSnapshot } from '@htkv/store';
+import { isPromise } from '@htkv/store/internal';
 
-import { EntrySource, type ReadContext } from '../range/entry-source.ts';
-import type { KvSnapshot } from './kv-reader.ts';
+import { EntrySource, type ReadContext } from './entry-source.ts';
 import { Reader } from './reader.ts';
 
 export class Snapshot extends Reader implements KvSnapshot {
@@ -68,6 +70,24 @@ export class Snapshot extends Reader implements KvSnapshot {
   [Symbol.dispose](): void {
     this.#stored.release();
   }
+}
+
+/**
+ * Calls `read` with `view` and disposes it. Throws a `TypeError` if `read` returns a promise, since its later
+ * reads would find the snapshot disposed.
+ */
+export function readWith<Result>(view: KvSnapshot, read: (view: KvSnapshot) => Result): Result {
+  // The oldest supported Node does not know `using` declarations.
+  let result: Result;
+  try {
+    result = read(view);
+  } finally {
+    view[Symbol.dispose]();
+  }
+  if (!isPromise(result)) return result;
+  // The promise will reject at its next read; the caller gets the error here instead.
+  result.then(undefined, () => undefined);
+  throw new ArgumentTypeError('expected a function that returns no promise; use snapshot() to read on later');
 }
 
 /** Releases and counts the snapshots that were garbage collected without being disposed. */

@@ -1,14 +1,18 @@
 /** A store that answers later, as one on another machine does: an engine behind the calls that every store has. */
 import type { Entry } from '@htkv/state';
+import {
+  BaseStore,
+  type Commit,
+  type CommitOptions,
+  type KvStore,
+  type RangeOptions,
+  type SingleInput,
+  type StoreRange,
+  type StoreSupport,
+  type StoreWatch,
+} from '@htkv/store';
 
-import type { Commit } from '../base/commit.ts';
 import type { SingleNodeEngine } from '../engine/single-node-engine.ts';
-import type { SingleInput } from '../input/command-input.ts';
-import type { CommitOptions } from '../input/commit-options.ts';
-import type { RangeOptions } from '../range/range.ts';
-import { BaseStore } from '../store/base-store.ts';
-import type { KvStore, StoreSupport, StoreWatch } from '../store/kv-store.ts';
-import type { StoreRange } from '../store/store-range.ts';
 
 export class DistantStore extends BaseStore {
   readonly #engine: SingleNodeEngine;

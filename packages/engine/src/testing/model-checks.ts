@@ -1,7 +1,8 @@
 /** Random writes beside a map, which must agree after each of them. Every run makes the same ones. */
 import { deepEqual } from 'node:assert/strict';
 
-import type { SingleInput } from '../input/command-input.ts';
+import type { SingleInput } from '@htkv/store';
+
 import { contentOf, type StoreCheck } from './store-check.ts';
 
 const STEPS = 150;

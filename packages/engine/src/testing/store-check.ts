@@ -2,8 +2,7 @@
 import { ok, rejects } from 'node:assert/strict';
 
 import { errorCode } from '@htkv/state';
-
-import type { KvStore } from '../store/kv-store.ts';
+import type { KvStore } from '@htkv/store';
 
 export type StoreCheck = (store: KvStore) => Promise<void>;
 

@@ -5,9 +5,8 @@
 import { equal, ok, rejects } from 'node:assert/strict';
 
 import { errorCode } from '@htkv/state';
+import type { Awaitable, KvStore } from '@htkv/store';
 
-import type { KvStore } from '../store/kv-store.ts';
-import type { Awaitable } from '../store/store-range.ts';
 import { commitChecks } from './commit-checks.ts';
 import { modelChecks } from './model-checks.ts';
 import { rangeChecks } from './range-checks.ts';

@@ -1,7 +1,8 @@
 /** System keys: records of packages beside users' keys, in the same commits and seen by none of the other calls. */
 import { deepEqual, equal } from 'node:assert/strict';
 
-import { prefixed } from '../views/prefixed.ts';
+import { prefixed } from '@htkv/store';
+
 import { contentOf, failsWith, text, type StoreCheck } from './store-check.ts';
 
 export const systemChecks: Record<string, StoreCheck> = {

@@ -1,8 +1,8 @@
 /** Transactions: as if each had run alone. */
 import { deepEqual, equal, rejects } from 'node:assert/strict';
 
-import type { KvStore } from '../store/kv-store.ts';
-import type { StoreTransaction } from '../store/store-transaction.ts';
+import type { KvStore, StoreTransaction } from '@htkv/store';
+
 import { failsWith, text, texts, type StoreCheck } from './store-check.ts';
 
 export const transactionChecks: Record<string, StoreCheck> = {

@@ -1,7 +1,8 @@
 /** Watches: every change once, in order, from any place on. */
 import { deepEqual, equal, ok } from 'node:assert/strict';
 
-import type { KvStore, StoreWatch } from '../store/kv-store.ts';
+import type { KvStore, StoreWatch } from '@htkv/store';
+
 import { failsWith, text, type StoreCheck } from './store-check.ts';
 
 /** Changes as they can be compared: if the store orders only those of each key, sorted by key. */

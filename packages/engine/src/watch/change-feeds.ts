@@ -1,7 +1,5 @@
 /** Watches and the commit log of an engine. */
 import type { LogFeed } from '@htkv/storage';
-
-import type { Environment } from '../base/environment.ts';
 import type {
   Change,
   ChangeSource,
@@ -12,7 +10,9 @@ import type {
   SourceOptions,
   Watch,
   WatchOptions,
-} from './change.ts';
+} from '@htkv/store';
+
+import type { Environment } from '../base/environment.ts';
 import { checkRead, checkSource, checkWatch, type FeedOptions } from './feed-options.ts';
 import { LogSource, type SourceOwner } from './log-source.ts';
 import { SourceStream } from './source-stream.ts';

@@ -1,11 +1,15 @@
 /** Checks the options of watches and of the commit log, and translates them for the log. */
-import { ArgumentRangeError, ArgumentTypeError, checkTimestamp, copyBytes } from '@htkv/state';
+import { ArgumentRangeError, ArgumentTypeError, checkTimestamp } from '@htkv/state';
 import type { ChangeQuery, FeedBounds, KeyRange } from '@htkv/storage';
-
-import { checkKnownOptions, shown } from '../base/known-options.ts';
-import { keyBytes } from '../input/key-bytes.ts';
-import { checkRange } from '../range/range.ts';
-import type { ChangeFilter, CommitLogOptions, SourceOptions, WatchOptions } from './change.ts';
+import {
+  checkFollow,
+  checkKnownOptions,
+  checkRange,
+  type CommitLogOptions,
+  type SourceOptions,
+  type WatchOptions,
+} from '@htkv/store';
+import { BOUND_NAMES, checkFilter, shown } from '@htkv/store/internal';
 
 /** Checked options. */
 export interface FeedOptions {
@@ -21,8 +25,6 @@ export interface FeedOptions {
   readonly space?: 'all' | 'system' | undefined;
 }
 
-const BOUND_NAMES = ['prefix', 'gt', 'gte', 'lt', 'lte'] as const;
-const WATCH_NAMES = ['key', ...BOUND_NAMES, 'since', 'signal', 'persistent'];
 const READ_NAMES = ['key', ...BOUND_NAMES, 'from', 'limit', 'signal', 'system'];
 
 /**
@@ -42,21 +44,6 @@ export function checkWatch(options: WatchOptions, bounds: () => FeedBounds): Fee
     persistent: persistent ?? true,
     marksBatches: false,
   };
-}
-
-/**
- * Checks everything but the position, which only the store can judge, and returns the keys; undefined for all. Throws a
- * `TypeError` or `RangeError`.
- */
-export function checkFollow(options: WatchOptions<number | string>): KeyRange | undefined {
-  checkKnownOptions(options, WATCH_NAMES, 'the watch');
-  const keys = checkFilter(options);
-  const { signal, persistent } = options;
-  checkRange({ signal });
-  if (persistent !== undefined && typeof persistent !== 'boolean') {
-    throw new ArgumentTypeError(`expected persistent to be a boolean, got ${shown(persistent)}`);
-  }
-  return keys;
 }
 
 /** As {@link checkWatch}. */
@@ -88,18 +75,6 @@ export function checkSource(options: SourceOptions, bounds: () => FeedBounds): C
   checkSequence(since, 'since', () => bounds().last);
   const records = system === undefined ? undefined : checkRange({ prefix: system }).keys;
   return { since, keys: checkFilter(filter), records, marksBatches: true };
-}
-
-/** Undefined for all keys. */
-function checkFilter({ key, ...options }: ChangeFilter): KeyRange | undefined {
-  const given = BOUND_NAMES.filter((name) => options[name] !== undefined);
-  if (key === undefined) {
-    const { prefix, gt, gte, lt, lte } = options;
-    return given.length === 0 ? undefined : checkRange({ prefix, gt, gte, lt, lte }).keys;
-  }
-  if (given.length > 0) throw new ArgumentTypeError(`expected key or ${given.join(' and ')}, got both`);
-  const only = copyBytes(keyBytes(key));
-  return { lower: only, lowerInclusive: true, upper: only, upperInclusive: true };
 }
 
 /**

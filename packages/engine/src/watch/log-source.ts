@@ -1,9 +1,8 @@
 /** The log of an engine as a source of changes. */
-import type { ChangeReader, KeyRange, LogSignal } from '@htkv/storage';
+import { CodedError } from '@htkv/state';
+import { HistoryCompacted, type ChangeReader, type KeyRange, type LogSignal } from '@htkv/storage';
+import type { Change, ChangeSource } from '@htkv/store';
 
-import type { Change, ChangeSource } from './change.ts';
-
-import { feedFailure } from './feed-failure.ts';
 import type { WaitingStreams } from './waiting-streams.ts';
 
 /** What the sources of an engine have in common. */
@@ -62,4 +61,16 @@ export class LogSource<Item extends Change> implements ChangeSource<Item> {
       this.#isWaiting = false;
     };
   }
+}
+
+/** Translates a failure of the log for the reader of a stream. */
+function feedFailure(error: unknown): unknown {
+  if (!(error instanceof HistoryCompacted)) return error;
+  const { since, oldest } = error;
+  return new CodedError(
+    'ENGINE_SEQUENCE_COMPACTED',
+    `changes behind sequence ${since} were asked for, and compaction has removed some of those up to ${oldest}: ` +
+      `read the present state from a snapshot, and go on behind its sequence`,
+    { details: { since, oldest }, cause: error },
+  );
 }

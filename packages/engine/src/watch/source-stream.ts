@@ -5,8 +5,9 @@
  * At the end of what is durable it waits for a notification. The timer that keeps the thread alive in the
  * meantime also makes it check again.
  */
+import type { ChangeSource, ChangeStream } from '@htkv/store';
+
 import { nodeEnvironment, type Environment } from '../base/environment.ts';
-import type { ChangeSource, ChangeStream } from './change.ts';
 
 /** Period of the timer that keeps the thread alive. */
 const ALIVE_MS = 30_000;

@@ -5,9 +5,9 @@
  */
 import { keyText } from '@htkv/state';
 import type { ChangeQuery, ChangeReader, KeyRange, LogFeed } from '@htkv/storage';
+import { isInside } from '@htkv/store/internal';
 
 import type { Environment } from '../base/environment.ts';
-import { isInside } from '../range/range.ts';
 
 interface WaitingStream {
   readonly keys: KeyRange;

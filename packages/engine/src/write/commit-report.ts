@@ -1,7 +1,7 @@
 /** What a commit tells beyond the outcomes of its commands; filled in under the writer lock, command by command. */
 import { changesState, isPresent, type ApplyOutcome, type EntryHead } from '@htkv/state';
+import type { Commit } from '@htkv/store';
 
-import type { Commit } from '../base/commit.ts';
 import type { ReceiptRecord } from './receipt-record.ts';
 
 export class CommitReport {

@@ -15,11 +15,9 @@ import {
   type SingleCommand,
   type StampedSingle,
 } from '@htkv/state';
+import { checkKnownOptions, commandFrom, type BatchInput, type Commit, type SingleInput } from '@htkv/store';
+import { checkFunction } from '@htkv/store/internal';
 
-import type { Commit } from '../base/commit.ts';
-import { checkKnownOptions } from '../base/known-options.ts';
-import { commandFrom, type BatchInput, type SingleInput } from '../input/command-input.ts';
-import { checkFunction } from '../read/read-with.ts';
 import type { EntryBase, LogEntry } from './log-entry.ts';
 import { PlannedState } from './planned-state.ts';
 

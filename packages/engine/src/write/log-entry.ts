@@ -10,9 +10,9 @@ import {
   type StampedCommand,
   type StatePort,
 } from '@htkv/state';
+import { commandFrom, type CommandInput } from '@htkv/store';
+import { checkFunction } from '@htkv/store/internal';
 
-import { commandFrom, type CommandInput } from '../input/command-input.ts';
-import { checkFunction } from '../read/read-with.ts';
 import { PlannedState } from './planned-state.ts';
 
 /** The outcome of each command; of a batch, those of its items. */

@@ -10,8 +10,8 @@ import {
   type Mutation,
   type StatePort,
 } from '@htkv/state';
-
-import { checkRange, isInside } from '../range/range.ts';
+import { checkRange } from '@htkv/store';
+import { isInside } from '@htkv/store/internal';
 
 type KeyHead = readonly [key: Uint8Array, head: EntryHead];
 

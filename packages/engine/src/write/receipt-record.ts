@@ -3,12 +3,8 @@
  * is filled in once their outcomes are known.
  */
 import { ArgumentRangeError, type SetCommand } from '@htkv/state';
-
-import type { Commit } from '../base/commit.ts';
-import { commandFrom } from '../input/command-input.ts';
-import type { Receipt } from '../input/commit-options.ts';
-import { checkFunction } from '../read/read-with.ts';
-import type { CommitBatch } from '../store/commit-command.ts';
+import { commandFrom, type Commit, type Receipt } from '@htkv/store';
+import { checkFunction, type CommitBatch } from '@htkv/store/internal';
 
 const SPACE = 0x20;
 const encoder = new TextEncoder();

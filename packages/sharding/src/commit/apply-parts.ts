@@ -4,9 +4,9 @@
  */
 import type { Commit, Durability } from '@htkv/engine';
 import { keyText, type SingleCommand } from '@htkv/state';
+import { wait, type Steps } from '@htkv/store/internal';
 
 import { batchUnfinished } from '../base/failure.ts';
-import { wait, type Steps } from '../base/steps.ts';
 import type { LayoutBoard } from '../placement/layout-board.ts';
 import type { Layout } from '../placement/layout.ts';
 import { encodeBatchRecord, encodePart, NO_PART, type BatchRecord } from '../records/batch-record.ts';

@@ -10,9 +10,9 @@ import {
   type KeyCondition,
   type SingleCommand,
 } from '@htkv/state';
+import { wait, type Steps } from '@htkv/store/internal';
 
 import { notSupported } from '../base/failure.ts';
-import { wait, type Steps } from '../base/steps.ts';
 import { findIn, type PlacedKey } from '../placement/placed-key.ts';
 import { readMerged, versionPairs, type ReadPairs } from '../range/read-merged.ts';
 import { REFUSED } from '../records/records.ts';

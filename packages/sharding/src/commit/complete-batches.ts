@@ -3,10 +3,9 @@
  * thread, and after a full device rolled a part back. Requires that nothing else writes to the shards.
  */
 import type { SingleInput } from '@htkv/engine';
-import type { DeleteCommand, SetCommand, SingleCommand } from '@htkv/state';
-import { firstForm } from '@htkv/state';
+import { firstForm, type DeleteCommand, type SetCommand, type SingleCommand } from '@htkv/state';
+import { wait, type Steps } from '@htkv/store/internal';
 
-import { wait, type Steps } from '../base/steps.ts';
 import type { LayoutBoard } from '../placement/layout-board.ts';
 import {
   decodeBatchRecord,

@@ -1,8 +1,8 @@
 /** Reads a range of several shards as one, in key order. */
 import type { Awaitable, KvStore, RangeOptions } from '@htkv/engine';
 import { compareBytes, equalBytes } from '@htkv/state';
+import { wait, type Steps } from '@htkv/store/internal';
 
-import { wait, type Steps } from '../base/steps.ts';
 import type { Shard } from '../shard/shard.ts';
 
 /** What is read of each key of a store. */

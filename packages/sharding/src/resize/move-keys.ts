@@ -4,8 +4,8 @@
  */
 import type { Commit, Entry } from '@htkv/engine';
 import type { DeleteCommand, SetCommand } from '@htkv/state';
+import { wait, type Steps } from '@htkv/store/internal';
 
-import { wait, type Steps } from '../base/steps.ts';
 import { applyHalfMove, applyMove, type PartWriting } from '../commit/apply-parts.ts';
 import type { PlacedKey } from '../placement/placed-key.ts';
 import { heldIn, setsOf, type MovingEntry } from '../shard/held-entry.ts';

@@ -9,8 +9,8 @@ import type {
   SingleNodeEngine,
   SyncStore,
 } from '@htkv/engine';
+import { PrefixedSnapshot } from '@htkv/store/internal';
 
-import { SnapshotPart } from '../snapshot/snapshot-part.ts';
 import { RECORDS } from '../records/records.ts';
 import type { ApplyOptions, ShardPlace } from './shard-place.ts';
 import type { Shard } from './shard.ts';
@@ -44,7 +44,7 @@ export class EngineShard implements Shard {
 
   snapshot(): KvSnapshot {
     const view = this.engine.snapshot();
-    return this.place.keys === undefined ? view : new SnapshotPart(view, this.place.keys);
+    return this.place.keys === undefined ? view : new PrefixedSnapshot(view, this.place.keys);
   }
 
   nextVersion(): number | undefined {

@@ -1,9 +1,9 @@
 /** The stores of a sharded store, and how calculations that concern several of them keep all other writers out. */
 import type { Awaitable, KvStore, SingleNodeEngine } from '@htkv/engine';
 import { ArgumentTypeError } from '@htkv/state';
+import { run, runAtOnce, type Steps } from '@htkv/store/internal';
 
 import { notSupported } from '../base/failure.ts';
-import { run, runAtOnce, type Steps } from '../base/steps.ts';
 import { EngineShard } from './engine-shard.ts';
 import { Gate } from './gate.ts';
 import { ShardPlace } from './shard-place.ts';

@@ -2,8 +2,7 @@
  * The names of packages that have system keys in the store: a resize has to move those keys too. The first shard has a record of
  * each, from before the first of its keys.
  */
-import type { BatchCommand } from '@htkv/state';
-import { splitSystemKey } from '@htkv/state';
+import { splitSystemKey, type BatchCommand } from '@htkv/state';
 
 import { setRecord } from '../records/records.ts';
 import type { Shard } from './shard.ts';

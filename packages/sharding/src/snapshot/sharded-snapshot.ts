@@ -1,10 +1,10 @@
 /** One state of all shards, unaffected by later writes. It shows each batch as a whole, or nothing of it. */
 import type { BytesLike, Entry, KvSnapshot, RangeOptions, RangeReader } from '@htkv/engine';
 import { allKeyBytes, keyBytes } from '@htkv/engine/store';
+import { mappedReader } from '@htkv/store/internal';
 
 import { keyHash } from '../placement/key-hash.ts';
 import type { Layout } from '../placement/layout.ts';
-import { ConvertedReader } from './converted-reader.ts';
 import { MergedReader } from './merged-reader.ts';
 
 export class ShardedSnapshot implements KvSnapshot {
@@ -74,7 +74,7 @@ export class ShardedSnapshot implements KvSnapshot {
 
   /** Needs the keys to be in order, so it reads them as well. */
   values(range?: RangeOptions): RangeReader<Uint8Array> {
-    return new ConvertedReader(this.entries(range), ([, value]) => value);
+    return mappedReader(this.entries(range), ([, value]) => value);
   }
 
   versions(range?: RangeOptions): RangeReader<[key: Uint8Array, version: number]> {

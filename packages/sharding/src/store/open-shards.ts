@@ -1,9 +1,9 @@
 /** Opens the shards of a store: finds out how many there are, and completes what a crash has interrupted. */
 import type { Awaitable, KvStore } from '@htkv/engine';
-import { firstForm, ArgumentTypeError } from '@htkv/state';
+import { ArgumentTypeError, firstForm } from '@htkv/state';
+import { run } from '@htkv/store/internal';
 
 import { recordCorrupt, shardMissing, wrongShard } from '../base/failure.ts';
-import { run } from '../base/steps.ts';
 import { completeBatches, completeRecord, type BatchTurn } from '../commit/complete-batches.ts';
 import { LayoutBoard } from '../placement/layout-board.ts';
 import { Layout, SHARDS_MAX } from '../placement/layout.ts';

@@ -3,9 +3,9 @@
  * shards. The calls of a store are built on it.
  */
 import type { Awaitable, Commit, CommitOptions, Durability, KvStore, SingleInput } from '@htkv/engine';
+import { run, runAtOnce, wait, type Steps } from '@htkv/store/internal';
 
 import { notSupported } from '../base/failure.ts';
-import { run, runAtOnce, wait, type Steps } from '../base/steps.ts';
 import type { PartWriting } from '../commit/apply-parts.ts';
 import { BatchSlots } from '../commit/batch-slots.ts';
 import { commitAcross, type BatchResult, type ShardedBatch } from '../commit/commit-across.ts';

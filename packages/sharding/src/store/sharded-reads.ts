@@ -4,9 +4,9 @@
  */
 import type { Awaitable, BytesLike, Entry, KvStore, RangeOptions, StoreRange } from '@htkv/engine';
 import { allKeyBytes, BaseStore, keyBytes } from '@htkv/engine/store';
+import type { Steps } from '@htkv/store/internal';
 
 import { storeClosed } from '../base/failure.ts';
-import type { Steps } from '../base/steps.ts';
 import type { Layout } from '../placement/layout.ts';
 import { MergedRange } from '../range/merged-range.ts';
 import { readPart, versionPairs, type MergedPart, type ReadPairs } from '../range/read-merged.ts';
@@ -18,10 +18,10 @@ export abstract class ShardedReads extends BaseStore {
   readonly #group: ShardGroup;
   #isClosed = false;
 
-  /** Takes a {@link ShardGroup}. The type does not say so, because the parts of a store are internal. */
-  constructor(group: object) {
+  /** @internal */
+  constructor(group: ShardGroup) {
     super();
-    this.#group = group as ShardGroup;
+    this.#group = group;
   }
 
   override get(key: BytesLike): Awaitable<Uint8Array | undefined> {

@@ -10,26 +10,26 @@ import {
   type BytesLike,
   type Commit,
   type CommitOptions,
-  type ExpiryOptions,
   type DeleteOptions,
   type DurabilityOption,
   type Entry,
+  type ExpiryOptions,
   type KvStore,
   type Position,
   type PutOptions,
   type SingleInput,
   type StoreSupport,
-  type StoreWatch,
-  type ValueChange,
   type StoreTransaction,
+  type StoreWatch,
   type TransactionOptions,
+  type ValueChange,
   type WatchOptions,
 } from '@htkv/engine';
 import { checkFollow, checkKnownOptions, keyBytes } from '@htkv/engine/store';
 import { ArgumentRangeError, ArgumentTypeError, systemPrefix, type BatchCommand } from '@htkv/state';
+import { runAtOnce, wait } from '@htkv/store/internal';
 
 import { notSupported, storeClosed } from '../base/failure.ts';
-import { runAtOnce, wait } from '../base/steps.ts';
 import { completeBatches } from '../commit/complete-batches.ts';
 import { keyHash } from '../placement/key-hash.ts';
 import { LayoutBoard } from '../placement/layout-board.ts';

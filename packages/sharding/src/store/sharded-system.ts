@@ -24,9 +24,9 @@ export class ShardedSystem extends ShardedReads {
   readonly #parts = new WeakMap<KvStore, KvStore>();
 
   /** `group` is that of `store`; `requireOpen` throws once it is closed. */
-  constructor(group: object, store: KvStore, name: string, requireOpen: () => void) {
+  constructor(group: ShardGroup, store: KvStore, name: string, requireOpen: () => void) {
     super(group);
-    this.#group = group as ShardGroup;
+    this.#group = group;
     this.#store = store;
     this.#name = name;
     this.#requireOpen = requireOpen;

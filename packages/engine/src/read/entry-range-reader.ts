@@ -1,0 +1,292 @@
+/**
+ * Entries of a range, lazily and in key order. An iteration only keeps its last key, so writes may continue in the
+ * meantime. An entry that is present for the whole iteration is returned once; one that is added or removed may
+ * be returned or not. Each is returned in its current state. Entries are read in groups, and each is checked
+ * for a later change before it is returned. Those of a snapshot never change.
+ */
+import { joinBytes } from '@htkv/state';
+import type { CollectedEntries, EntryHead, EntryParts, KeyRange } from '@htkv/storage';
+import type { BytesLike, CheckedRange, RangeReader } from '@htkv/store';
+import { decodeText, rangeAfter } from '@htkv/store/internal';
+
+import { valueOf } from '../base/entry-of.ts';
+import type { EntrySource } from './entry-source.ts';
+
+/** Keys that are read as one group. */
+const KEYS_PER_GROUP = 256;
+const KEYS_FIRST = 16;
+const KEYS_ONLY: EntryParts = { values: false };
+const TEXT_VALUES: EntryParts = { values: true, text: true };
+const TEXT_ENTRIES: EntryParts = { values: true, text: true, textKeys: true };
+
+/** Instead of an item: the entry is not there any more. */
+const GONE = Symbol('gone');
+
+/**
+ * Makes an item of an entry. It owns key and value; what it does not need of an entry is empty. `Key` and `Value` are strings
+ * where the reader asks the store for text.
+ */
+export type ToItem<Item, Key = Uint8Array, Value = Uint8Array> = (
+  key: Key,
+  value: Value,
+  header: EntryHead,
+) => Item;
+
+const NO_BYTES = new Uint8Array();
+const NO_HEADER: EntryHead = Object.freeze({ version: 0, timestamp: 0, expiresAt: undefined, valueBytes: 0 });
+
+export class EntryRangeReader<
+  Item,
+  Key extends BytesLike = Uint8Array,
+  Value extends BytesLike = Uint8Array,
+> implements RangeReader<Item> {
+  readonly #source: EntrySource;
+  readonly #range: CheckedRange;
+  readonly #wanted: EntryParts;
+  readonly #toItem: ToItem<Item, Key, Value>;
+  /** All keys of the range begin with it, and it is left out of those of items. */
+  readonly #prefix: Uint8Array;
+
+  constructor(
+    source: EntrySource,
+    range: CheckedRange,
+    wanted: EntryParts,
+    toItem: ToItem<Item, Key, Value>,
+    prefix: Uint8Array = NO_BYTES,
+  ) {
+    this.#source = source;
+    this.#range = range;
+    this.#wanted = wanted;
+    this.#toItem = toItem;
+    this.#prefix = prefix;
+  }
+
+  behind(prefix: Uint8Array): RangeReader<Item> {
+    return new EntryRangeReader(this.#source, this.#range, this.#wanted, this.#toItem, prefix);
+  }
+
+  mapped<Other>(convert: (item: Item) => Other): RangeReader<Other> {
+    const toItem = this.#toItem;
+    const toOther: ToItem<Other, Key, Value> = (key, value, header) => convert(toItem(key, value, header));
+    return new EntryRangeReader(this.#source, this.#range, this.#wanted, toOther, this.#prefix);
+  }
+
+  asText<Other>(convert: (key: BytesLike, value: string) => Other, textKeys = false): RangeReader<Other> {
+    return new EntryRangeReader(
+      this.#source,
+      this.#range,
+      textKeys ? TEXT_ENTRIES : TEXT_VALUES,
+      convert,
+      this.#prefix,
+    );
+  }
+
+  [Symbol.iterator](): IterableIterator<Item, undefined> {
+    const { limit, signal } = this.#range;
+    const itemAt = (entries: CollectedEntries, index: number): Item | typeof GONE =>
+      this.#itemAt(entries, index);
+    return new ItemIterator(this.#groups(keysAtFirst(limit), this.#wanted), itemAt, limit, signal);
+  }
+
+  async *[Symbol.asyncIterator](): AsyncGenerator<Item, void, undefined> {
+    const { signal } = this.#range;
+    let left = this.#range.limit;
+    await completeOrder(this.#source, this.#range);
+    const groups = this.#groups(keysAtFirst(left), this.#wanted);
+    for (let entries = groups.next(); entries !== undefined; entries = groups.next()) {
+      for (let index = 0; index < entries.count && left > 0; index += 1) {
+        signal?.throwIfAborted();
+        const item = this.#itemAt(entries, index);
+        if (item === GONE) continue;
+        left -= 1;
+        yield item;
+      }
+      if (left <= 0 || this.#range.isEmpty) return;
+      await new Promise((resolve) => setImmediate(resolve));
+    }
+  }
+
+  toArray(): Item[] {
+    const items: Item[] = [];
+    const { limit } = this.#range;
+    const groups = this.#groups(KEYS_PER_GROUP, this.#wanted);
+    for (let entries = groups.next(); entries !== undefined; entries = groups.next()) {
+      for (let index = 0; index < entries.count && items.length < limit; index += 1) {
+        const item = this.#freshItemAt(entries, index);
+        if (item !== GONE) items.push(item);
+      }
+      if (items.length >= limit) break;
+    }
+    return items;
+  }
+
+  count(): number {
+    let count = 0;
+    const { limit } = this.#range;
+    const groups = this.#groups(KEYS_PER_GROUP, KEYS_ONLY);
+    for (let entries = groups.next(); entries !== undefined; entries = groups.next()) {
+      for (let index = 0; index < entries.count && count < limit; index += 1) {
+        if (!this.#isExpiredAt(entries, index)) count += 1;
+      }
+      if (count >= limit) break;
+    }
+    return count;
+  }
+
+  #groups(first: number, wanted: EntryParts): EntryGroups {
+    return new EntryGroups(this.#source, this.#range, wanted, this.#prefix.length, first);
+  }
+
+  #itemAt(entries: CollectedEntries, index: number): Item | typeof GONE {
+    this.#source.requireValid();
+    return entries.isCurrent(index) ? this.#freshItemAt(entries, index) : this.#laterItem(entries, index);
+  }
+
+  /** The item of a collected entry that has not changed since. */
+  #freshItemAt(entries: CollectedEntries, index: number): Item | typeof GONE {
+    if (this.#isExpiredAt(entries, index)) return GONE;
+    const { values, heads = false } = this.#wanted;
+    const value = values ? entries.valueAt(index) : NO_BYTES;
+    if (value === undefined) return this.#laterItem(entries, index);
+    const key = entries.keyOrTextAt(index);
+    return this.#toItem(key as Key, value as Value, heads ? entries.headAt(index) : NO_HEADER);
+  }
+
+  /** The item of a key that has to be looked up again. */
+  #laterItem(entries: CollectedEntries, index: number): Item | typeof GONE {
+    const key = entries.keyAt(index);
+    const whole = entries.omitted === 0 ? key : joinBytes(this.#prefix, key);
+    const { values, text = false } = this.#wanted;
+    const entry = values ? this.#source.liveEntry(whole) : this.#source.liveHeader(whole);
+    if (entry === undefined) return GONE;
+    const value = text ? decodeText(valueOf(entry, entry.value)) : entry.value;
+    return this.#toItem(key as Key, value as Value, entry);
+  }
+
+  #isExpiredAt(entries: CollectedEntries, index: number): boolean {
+    const expiresAt = entries.expiryAt(index);
+    return expiresAt !== undefined && this.#source.hasExpired(expiresAt);
+  }
+}
+
+/** Keys of an iteration's first group: few, as many iterations are left early, unless a small limit says how many are wanted. */
+function keysAtFirst(limit: number): number {
+  return limit <= KEYS_PER_GROUP / 2 ? limit : KEYS_FIRST;
+}
+
+/** Lets the event loop run while the ordered index is completed for a range. */
+async function completeOrder(source: EntrySource, { isEmpty, limit, signal }: CheckedRange): Promise<void> {
+  if (isEmpty || limit === 0) return;
+  while (!source.advanceOrder()) {
+    await new Promise((resolve) => setImmediate(resolve));
+    signal?.throwIfAborted();
+  }
+}
+
+/** One iteration over a range, a group of entries at a time. It keeps only its last key. */
+class EntryGroups {
+  readonly #source: EntrySource;
+  readonly #range: CheckedRange;
+  readonly #query: EntryParts;
+  readonly #omitted: number;
+  /** Keys of the next group. */
+  #most: number;
+  /** The last key of the group before; undefined before the first group. */
+  #lastKey: Uint8Array | undefined;
+  #hasEnded = false;
+
+  /** The first group has up to `first` keys. Keys lack their first `omitted` bytes. */
+  constructor(source: EntrySource, range: CheckedRange, wanted: EntryParts, omitted: number, first: number) {
+    const { values, heads = false, text = false, textKeys = false } = wanted;
+    this.#source = source;
+    this.#range = range;
+    this.#query = { values, heads, text, textKeys, hasExpired: source.hasExpired };
+    this.#omitted = omitted;
+    // An empty range reads nothing, but throws if the store has no ordered index.
+    this.#most = range.isEmpty ? 0 : Math.min(first, range.limit);
+  }
+
+  /** The next group, which may be empty; undefined at the end, and after a call that has thrown. */
+  next(): CollectedEntries | undefined {
+    if (this.#hasEnded) return undefined;
+    this.#hasEnded = true;
+    const { reverse, limit, signal } = this.#range;
+    const most = this.#most;
+    if (most > 0) signal?.throwIfAborted();
+    const entries = this.#source.collect(this.#rest, reverse, most, this.#query);
+    this.#lastKey = entries.lastKey;
+    this.#hasEnded = entries.lastKey === undefined;
+    // A group beyond the limit follows one with expired entries, of which there may be many more.
+    this.#most = Math.min(KEYS_PER_GROUP, Math.max(limit, 2 * most));
+    return entries;
+  }
+
+  end(): void {
+    this.#hasEnded = true;
+  }
+
+  get #rest(): KeyRange {
+    const keys = this.#lastKey === undefined ? this.#range.keys : rangeAfter(this.#range, this.#lastKey);
+    return this.#omitted === 0 ? keys : { ...keys, omitted: this.#omitted };
+  }
+}
+
+/** What iterators of the language inherit from: it makes them iterable, and has their helpers. */
+const IteratorPrototype: object = Object.getPrototypeOf(Object.getPrototypeOf([][Symbol.iterator]()));
+
+type ItemAt<Item> = (entries: CollectedEntries, index: number) => Item | typeof GONE;
+
+/** Iterates over the items of groups of entries. A generator would take twice the time for each item. */
+class ItemIterator<Item> implements Iterator<Item, undefined> {
+  declare readonly [Symbol.iterator]: () => this;
+  readonly #groups: EntryGroups;
+  readonly #itemAt: ItemAt<Item>;
+  readonly #signal: AbortSignal | undefined;
+  #left: number;
+  /** The current group; undefined before the first and after the last one. */
+  #entries: CollectedEntries | undefined;
+  #index = 0;
+  #count = 0;
+
+  constructor(groups: EntryGroups, itemAt: ItemAt<Item>, limit: number, signal: AbortSignal | undefined) {
+    this.#groups = groups;
+    this.#itemAt = itemAt;
+    this.#left = limit;
+    this.#signal = signal;
+  }
+
+  next(): IteratorResult<Item, undefined> {
+    while (this.#index < this.#count || this.#hasMore()) {
+      this.#signal?.throwIfAborted();
+      const item = this.#itemAt(this.#entries!, this.#index);
+      this.#index += 1;
+      if (item === GONE) continue;
+      this.#left -= 1;
+      if (this.#left === 0) this.#end();
+      return { done: false, value: item };
+    }
+    return { done: true, value: undefined };
+  }
+
+  return(): IteratorResult<Item, undefined> {
+    this.#end();
+    return { done: true, value: undefined };
+  }
+
+  #hasMore(): boolean {
+    do {
+      const entries = (this.#entries = this.#groups.next());
+      if (entries === undefined) return false;
+      this.#count = entries.count;
+      this.#index = 0;
+    } while (this.#count === 0);
+    return true;
+  }
+
+  #end(): void {
+    this.#groups.end();
+    this.#index = this.#count;
+  }
+}
+
+Object.setPrototypeOf(ItemIterator.prototype, IteratorPrototype);

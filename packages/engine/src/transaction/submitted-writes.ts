@@ -1,0 +1,110 @@
+/**
+ * Read-modify-write operations over a submitter of commands, such as a replicated log, and the reads of the
+ * store that its commands reach. Each operation is a command with a condition, so it takes effect as decided or
+ * not at all, in every replica alike. One that lost against another command is decided again.
+ */
+import type { CommandSubmitter } from '@htkv/replication';
+import { changesState, type BatchCommand, type Entry } from '@htkv/state';
+import {
+  keyBytes,
+  type Awaitable,
+  type BytesLike,
+  type DurabilityOption,
+  type ExpiryOptions,
+  type KvEngine,
+  type KvReader,
+  type KvTransaction,
+  type RangeOptions,
+  type TransactionOptions,
+  type ValueChange,
+} from '@htkv/store';
+import {
+  checkSubmitOptions,
+  clearInBatches,
+  consumeStep,
+  incrementStep,
+  KeyLocks,
+  NO_OPTIONS,
+  run,
+  runStep,
+  runTransaction,
+  updateStep,
+  type Applied,
+  type AtomicStep,
+  type StepTarget,
+  type SubmitDeletes,
+} from '@htkv/store/internal';
+
+import { attemptOn } from './transaction.ts';
+
+export class SubmittedWrites {
+  readonly #reader: KvReader & Pick<KvEngine, 'snapshot'>;
+  readonly #submitter: CommandSubmitter;
+  readonly #now: () => number;
+  readonly #locks = new KeyLocks();
+
+  /** When a call of `submitter` has resolved, its write is visible in `reader`. A `ttl` counts from `now`. */
+  constructor(
+    reader: KvReader & Pick<KvEngine, 'snapshot'>,
+    submitter: CommandSubmitter,
+    now: () => number = Date.now,
+  ) {
+    this.#reader = reader;
+    this.#submitter = submitter;
+    this.#now = now;
+  }
+
+  /** Runs a serializable transaction, which is submitted as one batch with conditions. */
+  async transaction<Result>(
+    body: (transaction: KvTransaction) => Result | Promise<Result>,
+    options: TransactionOptions = NO_OPTIONS,
+  ): Promise<Result> {
+    const submit = async (command: BatchCommand): Promise<Applied | undefined> => {
+      const outcomes = await this.#submitter.submit(command, { durability: options.durability });
+      return outcomes.every(changesState) ? { whenDone: Promise.resolve() } : undefined;
+    };
+    const attempt = <Value>(
+      each: (transaction: KvTransaction) => Value | Promise<Value>,
+      count: number,
+    ): ReturnType<typeof attemptOn<Value>> => attemptOn(this.#reader.snapshot(), each, count);
+    return runTransaction({ locks: this.#locks, attempt, submit }, body, options);
+  }
+
+  /** Adds to a counter, and returns the sum. */
+  async increment(key: BytesLike, by = 1, options: DurabilityOption = NO_OPTIONS): Promise<number> {
+    return this.#run(key, incrementStep(by), options);
+  }
+
+  /** Replaces the value of a present key, and returns the new one. */
+  async update(
+    key: BytesLike,
+    change: ValueChange,
+    options: ExpiryOptions = NO_OPTIONS,
+  ): Promise<Uint8Array> {
+    return this.#run(key, updateStep(change, options, this.#now), { durability: options.durability });
+  }
+
+  /** Deletes a key, and returns the entry that it had. */
+  async consume(key: BytesLike, options: DurabilityOption = NO_OPTIONS): Promise<Entry | undefined> {
+    return this.#run(key, consumeStep, options);
+  }
+
+  /**
+   * Deletes the keys of a range, always in batches of up to 1,024: the maximum size of a batch depends on each store's
+   * memory, and a batch that only one replica refuses would make that replica differ.
+   */
+  async clear(range?: RangeOptions, options: DurabilityOption = NO_OPTIONS): Promise<number> {
+    checkSubmitOptions(options);
+    const submit: SubmitDeletes = (deletes) => this.#submitter.submitBatch(deletes, options);
+    return run(clearInBatches(this.#reader.keys(range)[Symbol.iterator](), submit));
+  }
+
+  #run<Result>(key: BytesLike, step: AtomicStep<Result>, options: DurabilityOption): Awaitable<Result> {
+    checkSubmitOptions(options);
+    const target: StepTarget = {
+      getEntry: (bytes) => this.#reader.getEntry(bytes),
+      submit: (command) => this.#locks.afterRelease(command.key, this.#submitter.submit(command, options)),
+    };
+    return runStep(target, keyBytes(key), step);
+  }
+}

@@ -1,0 +1,46 @@
+/** Checks the option objects and functions that callers pass: an unknown property is an error, never ignored. */
+import { ArgumentTypeError } from '@htkv/state';
+
+/**
+ * Throws a `TypeError` unless `options` is an object with no other properties than `known`. `name` describes it
+ * in messages.
+ */
+export function checkKnownOptions(
+  options: unknown,
+  known: readonly string[],
+  name: string,
+): asserts options is object {
+  if (typeof options !== 'object' || options === null || Array.isArray(options)) {
+    throw new ArgumentTypeError(`expected ${name} to be an object, got ${kindOf(options)}`);
+  }
+  for (const property of Object.keys(options)) {
+    if (known.includes(property)) continue;
+    throw new ArgumentTypeError(
+      `expected ${name} to have no properties but ${known.join(', ')}, got ${JSON.stringify(property)}`,
+    );
+  }
+}
+
+/** Throws a `TypeError` unless `given` is a function. */
+export function checkFunction(given: unknown, name: string): void {
+  if (typeof given === 'function') return;
+  throw new ArgumentTypeError(
+    `expected ${name} to be a function, got ${given === null ? 'null' : `a ${typeof given}`}`,
+  );
+}
+
+/**
+ * For error messages: strings, numbers and booleans as they are; of anything else only its type, never its
+ * content.
+ */
+export function shown(received: unknown): string {
+  if (typeof received === 'string') return JSON.stringify(received);
+  return typeof received === 'number' || typeof received === 'boolean' ? String(received) : kindOf(received);
+}
+
+/** The type of a value for error messages, without its content. */
+export function kindOf(received: unknown): string {
+  if (received === undefined || received === null) return String(received);
+  if (Array.isArray(received)) return 'an array';
+  return typeof received === 'object' ? 'an object' : `a ${typeof received}`;
+}

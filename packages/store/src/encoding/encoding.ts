@@ -1,0 +1,79 @@
+/** How a program's own keys and values become bytes, and back. */
+import { ArgumentTypeError, CodedError } from '@htkv/state';
+
+import { shown } from '../base/known-options.ts';
+import { decodeText, type BytesLike } from '../input/key-bytes.ts';
+import { jsonText } from './json-text.ts';
+import { decodeTuple, encodeTuple, type Tuple, type TuplePart } from './tuple.ts';
+
+/** `In` is what is written, `Out` what is read. For keys, the order of the bytes is the order of the keys. */
+export interface Encoding<In, Out = In> {
+  encode(item: In): BytesLike;
+  /** Owns the bytes. */
+  decode(bytes: Uint8Array): Out;
+}
+
+/** The encodings that have a name. */
+export interface Encodings {
+  /** As the store has them. */
+  readonly bytes: Encoding<BytesLike, Uint8Array>;
+  /** UTF-8. */
+  readonly text: Encoding<string>;
+  /** Everything that JSON can say. */
+  readonly json: Encoding<unknown>;
+  /** Strings, numbers, bigints, dates and bytes, in their natural order; for keys. */
+  readonly tuple: Encoding<Tuple, TuplePart[]>;
+}
+
+export const encodings: Encodings = Object.freeze({
+  bytes: { encode: (item: BytesLike) => item, decode: (bytes: Uint8Array) => bytes },
+  text: { encode: encodeText, decode: decodeText },
+  json: json(),
+  tuple: { encode: encodeTuple, decode: decodeTuple },
+});
+
+/** JSON with the type that the program gives it; nothing checks that the values are of that type. */
+export function json<Value = unknown>(): Encoding<Value> {
+  return { encode: encodeJson, decode: decodeJson as (bytes: Uint8Array) => Value };
+}
+
+/** Throws a `TypeError` for anything but an encoding or the name of one. */
+export function encodingOf(given: unknown, name: string): Encoding<unknown> {
+  if (given === undefined) return encodings.bytes;
+  if (typeof given === 'string' && Object.hasOwn(encodings, given)) {
+    return encodings[given as keyof Encodings];
+  }
+  if (typeof given === 'object' && given !== null && 'encode' in given && 'decode' in given) {
+    return given as Encoding<unknown>;
+  }
+  const names = Object.keys(encodings).join(', ');
+  throw new ArgumentTypeError(`expected ${name} to be an encoding or one of ${names}, got ${shown(given)}`);
+}
+
+/** What `decode` does after it has made text of the bytes; undefined if it is not known to begin so. */
+export function textParserOf<Out>(encoding: Encoding<never, Out>): ((text: string) => Out) | undefined {
+  if (encoding.decode === decodeJson) return parseJson as (text: string) => Out;
+  return encoding.decode === decodeText ? (text) => text as Out : undefined;
+}
+
+function encodeText(text: string): string {
+  if (typeof text === 'string') return text;
+  throw new ArgumentTypeError(`expected text, got a ${typeof text}`);
+}
+
+function encodeJson(value: unknown): string {
+  return jsonText(value, true);
+}
+
+function decodeJson(bytes: Uint8Array): unknown {
+  return parseJson(decodeText(bytes));
+}
+
+function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    // The error of the parser quotes the value.
+    throw new CodedError('ENGINE_NOT_DECODABLE', 'expected the value to be JSON');
+  }
+}

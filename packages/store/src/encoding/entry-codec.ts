@@ -1,0 +1,149 @@
+/** The two encodings of an encoded store, with the checks that hold for every encoding, a program's own too. */
+import { ArgumentTypeError, CodedError, copyBytes, errorCode } from '@htkv/state';
+
+import { isPromise } from '../base/awaitable.ts';
+import { keyBytes, type BytesLike } from '../input/key-bytes.ts';
+import { encodings, textParserOf, type Encoding } from './encoding.ts';
+import { jsonText } from './json-text.ts';
+
+export class EntryCodec<Key, KeyRead, Value, ValueRead> {
+  readonly #key: Encoding<Key, KeyRead>;
+  readonly #value: Encoding<Value, ValueRead>;
+  readonly #hasJsonKeys: boolean;
+  readonly #mayReuseKeys: boolean;
+  /** Make a key and a value of their text, for encodings whose bytes are UTF-8. A store makes text faster than bytes. */
+  readonly parseKey: ((text: string) => KeyRead) | undefined;
+  readonly parseValue: ((text: string) => ValueRead) | undefined;
+
+  constructor(key: Encoding<Key, KeyRead>, value: Encoding<Value, ValueRead>) {
+    this.#key = key;
+    this.#value = value;
+    this.#hasJsonKeys = key.encode === encodings.json.encode;
+    this.#mayReuseKeys = !Object.values(encodings).includes(key);
+    this.parseKey = textParserOf(key);
+    this.parseValue = textParserOf(value);
+  }
+
+  /** A key to look for. As in tuples, `0` and `-0` are one key. */
+  key(key: Key): BytesLike {
+    return this.#hasJsonKeys ? jsonText(key, false) : this.#ownBytes(key);
+  }
+
+  /** The bytes that all keys with this prefix begin with. */
+  prefix(prefix: Key): BytesLike {
+    if (!this.#hasJsonKeys) return this.#ownBytes(prefix);
+    if (typeof prefix === 'object' && prefix !== null) {
+      throw new ArgumentTypeError(
+        "expected the prefix of 'json' keys to be text; keys with parts are a 'tuple'",
+      );
+    }
+    const text = jsonText(prefix, false);
+    // Longer keys have no quote there.
+    return typeof prefix === 'string' ? text.slice(0, -1) : text;
+  }
+
+  /** Throws a `TypeError` for a key that would not come back as it is. */
+  keyToWrite(key: Key): BytesLike {
+    refusePromise(key, 'key');
+    return whole(this.key(key), this.#key, 'key');
+  }
+
+  /** Throws a `TypeError` for a value that would not come back as it is. */
+  valueToWrite(value: Value): BytesLike {
+    refusePromise(value, 'value');
+    return whole(this.#value.encode(value), this.#value, 'value');
+  }
+
+  /** Text is only for a codec with {@link parseKey}. */
+  decodeKey(key: BytesLike): KeyRead {
+    try {
+      return typeof key === 'string' ? this.parseKey!(key) : this.#key.decode(key);
+    } catch (error) {
+      throw withKey(error, key);
+    }
+  }
+
+  /** A key that is about to be deleted. Throws `ENGINE_NOT_DECODABLE` also for text that is no UTF-8. */
+  decodeKeyExactly(key: Uint8Array): KeyRead {
+    if (this.parseKey === undefined) return this.decodeKey(key);
+    try {
+      return this.parseKey(exactText(key, 'key'));
+    } catch (error) {
+      throw withKey(error, key);
+    }
+  }
+
+  /**
+   * A value that is about to be replaced or deleted. Throws `ENGINE_NOT_DECODABLE` also where reading would round: for
+   * bytes that are no UTF-8, and for integers in JSON that no number holds.
+   */
+  decodeExactly(value: Uint8Array, key?: Uint8Array): ValueRead {
+    const isJson = this.#value.encode === encodings.json.encode;
+    if (!isJson && this.#value.encode !== encodings.text.encode) return this.decodeValue(value, key);
+    try {
+      const text = exactText(value, 'value');
+      const decoded = this.decodeValue(this.parseValue === undefined ? value : text);
+      if (isJson) requireExactIntegers(text);
+      return decoded;
+    } catch (error) {
+      throw withKey(error, key);
+    }
+  }
+
+  /** In a range, `key` is that of the entry. Text is only for a codec with {@link parseValue}. */
+  decodeValue(value: BytesLike, key?: BytesLike): ValueRead {
+    try {
+      return typeof value === 'string' ? this.parseValue!(value) : this.#value.decode(value);
+    } catch (error) {
+      throw withKey(error, key);
+    }
+  }
+
+  /** A program's encoding may reuse its buffer for the next key or for the value, which the same call needs too. */
+  #ownBytes(key: Key): BytesLike {
+    const bytes = this.#key.encode(key);
+    return this.#mayReuseKeys && bytes instanceof Uint8Array ? copyBytes(bytes) : bytes;
+  }
+}
+
+const strictDecoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
+
+function exactText(bytes: Uint8Array, name: string): string {
+  try {
+    return strictDecoder.decode(bytes);
+  } catch (cause) {
+    throw new CodedError('ENGINE_NOT_DECODABLE', `expected the ${name} to be UTF-8`, { cause });
+  }
+}
+
+function requireExactIntegers(json: string): void {
+  if (!/\d{16}/.test(json)) return;
+  JSON.parse(json, (_name, member: unknown, context?: { readonly source?: string }) => {
+    const source = context?.source ?? '';
+    if (!/^-?\d{16,}$/.test(source) || [String(member), exactDigits(member)].includes(source)) return member;
+    throw new CodedError('ENGINE_NOT_DECODABLE', 'expected the integers of the value to fit a number');
+  });
+}
+
+function exactDigits(member: unknown): string {
+  return Number.isFinite(member) ? BigInt(member as number).toString() : '';
+}
+
+function refusePromise(given: unknown, name: string): void {
+  if (!isPromise(given)) return;
+  // The caller gets this error in place of its rejection.
+  if (given instanceof Promise) given.catch(() => undefined);
+  throw new ArgumentTypeError(`expected the ${name} to be no promise: await it first`);
+}
+
+/** UTF-8 has no bytes for half of a surrogate pair. `'bytes'` takes text as the store below does. */
+function whole(bytes: BytesLike, encoding: unknown, name: string): BytesLike {
+  if (typeof bytes !== 'string' || encoding === encodings.bytes || bytes.isWellFormed()) return bytes;
+  throw new ArgumentTypeError(`expected the ${name} to be well-formed text, got half of a surrogate pair`);
+}
+
+/** Adds `key` to `ENGINE_NOT_DECODABLE`. It is not enumerable, so that a logged error does not show it. */
+function withKey(error: unknown, key: BytesLike | undefined): unknown {
+  if (key === undefined || errorCode(error) !== 'ENGINE_NOT_DECODABLE') return error;
+  return Object.defineProperty(error, 'key', { value: keyBytes(key), configurable: true });
+}

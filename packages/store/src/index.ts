@@ -1,0 +1,68 @@
+export type { Awaitable } from './base/awaitable.ts';
+export type { Commit, Position } from './base/commit.ts';
+export type { DeadlineOptions } from './compat/deadline-options.ts';
+export { encodings, json } from './encoding/encoding.ts';
+export type { Encoding, Encodings } from './encoding/encoding.ts';
+export type { Tuple, TuplePart } from './encoding/tuple.ts';
+export type { BatchInput, CommandInput, ConditionInput, SingleInput } from './input/command-input.ts';
+export type { CommitOptions, RangeContent, Receipt } from './input/commit-input.ts';
+export type { BytesLike } from './input/key-bytes.ts';
+export type { EntryInput } from './input/many-input.ts';
+export type { RangeOptions } from './input/range.ts';
+export type {
+  BatchOptions,
+  DeleteOptions,
+  DurabilityOption,
+  ExpiryOptions,
+  PutOptions,
+  ValueChange,
+} from './input/write-options.ts';
+export type { KvReader, KvSnapshot } from './read/kv-reader.ts';
+export type { RangeReader, StoreRange } from './read/ranges.ts';
+export { BaseStore } from './store/base-store.ts';
+export type { KvEngine } from './store/kv-engine.ts';
+export type { KvStore, StoreSupport, StoreWatch, SyncStore } from './store/kv-store.ts';
+export type {
+  KvTransaction,
+  StoreTransaction,
+  TransactionOptions,
+  TransactionPutOptions,
+} from './transaction/kv-transaction.ts';
+export type { TransactionEntry } from './transaction/own-writes.ts';
+export type { TransactionRange } from './transaction/transaction-range.ts';
+export { encoded } from './views/encoded-store.ts';
+export type { EncodedEntry, EncodedRange, EncodedStore, EncodedTransaction } from './views/encoded-store.ts';
+export { prefixed } from './views/prefixed.ts';
+export type { EngineView } from './views/prefixed.ts';
+export type {
+  Change,
+  ChangeFilter,
+  ChangeSource,
+  ChangeStream,
+  CommitLog,
+  CommitLogOptions,
+  CommittedChange,
+  DeleteChange,
+  SetChange,
+  SourceOptions,
+  Watch,
+  WatchOptions,
+} from './watch/change.ts';
+
+// Of the layers below.
+export { CodedError, errorCode, firstForm, KEY_BYTES_MAX, VALUE_BYTES_MAX } from '@htkv/state';
+export type { ApplyOutcome, Entry } from '@htkv/state';
+
+// What stores that are made of others check their arguments with.
+export { checkKnownOptions } from './base/known-options.ts';
+export { commandFrom } from './input/command-input.ts';
+export { commitCommand } from './input/commit-input.ts';
+export { keyBytes, valueBytes } from './input/key-bytes.ts';
+export { allKeyBytes } from './input/many-input.ts';
+export { boundsOf, checkRange } from './input/range.ts';
+export type { CheckedRange, KeyRange } from './input/range.ts';
+export { checkReleasedOptions } from './input/warnings.ts';
+export type { OptionRules } from './input/warnings.ts';
+export type { KeyPrefix } from './views/key-prefix.ts';
+export { PrefixedStore as PartOfStore } from './views/prefixed-store.ts';
+export { checkFollow } from './watch/watch-options.ts';

@@ -1,0 +1,119 @@
+/** What `commit` takes beside its commands, and the checked batch that is made of both. */
+import {
+  ArgumentTypeError,
+  checkVersion,
+  compareBytes,
+  digestVersions,
+  type Atomicity,
+  type BatchCommand,
+  type RangeCondition,
+} from '@htkv/state';
+
+import type { Commit } from '../base/commit.ts';
+import { checkKnownOptions, kindOf } from '../base/known-options.ts';
+import { commandFrom, type ConditionInput, type SingleInput } from './command-input.ts';
+import { keyBytes, type BytesLike } from './key-bytes.ts';
+import { boundsOf, checkRange } from './range.ts';
+import { checkCommitOptions, type DurabilityOption } from './write-options.ts';
+
+/** A range that must have exactly these keys, with these versions. */
+export interface RangeContent {
+  readonly gt?: BytesLike | undefined;
+  readonly gte?: BytesLike | undefined;
+  readonly lt?: BytesLike | undefined;
+  readonly lte?: BytesLike | undefined;
+  readonly prefix?: BytesLike | undefined;
+  /** What `versions` of the store gives for the range. */
+  readonly versions: readonly (readonly [key: BytesLike, version: number])[];
+}
+
+/** A system key that records the result of a commit, in the same atomic unit. */
+export interface Receipt {
+  /** The name that `KvStore.system` takes. */
+  readonly system: string;
+  readonly key: BytesLike;
+  readonly expiresAt?: number | undefined;
+  /**
+   * The value, as text. Called with the longest possible result first, to reserve space, and then under the writer lock with the
+   * real one; that text is padded with spaces. Must not use the store.
+   */
+  readonly describe: (commit: Commit) => string;
+}
+
+export interface CommitOptions extends DurabilityOption {
+  /** `'perItem'` unless given. */
+  readonly atomic?: Atomicity | undefined;
+  /** Versions of keys, which the commands need not write. If one does not hold, nothing is applied. */
+  readonly conditions?: readonly ConditionInput[] | undefined;
+  /** As `conditions`, for everything in a range: nothing was added to it, changed or removed. */
+  readonly ranges?: readonly RangeContent[] | undefined;
+  /**
+   * What is written is little, and needed to free room: on a full device it is taken as deletions are, from the reserve that is
+   * kept for them.
+   */
+  readonly freesRoom?: boolean | undefined;
+  /**
+   * Written if and only if the commit is applied; if the key is present, nothing is applied. So a commit that is repeated takes
+   * effect once. Only in a store with `supports.receipts`.
+   */
+  readonly receipt?: Receipt | undefined;
+}
+
+/** A batch, and what only the store that applies it has to know. */
+export interface CommitBatch extends BatchCommand {
+  /** As in {@link CommitOptions}. */
+  readonly freesRoom?: boolean | undefined;
+  readonly receipt?: Receipt | undefined;
+}
+
+/** Throws a `TypeError` or `RangeError`, also for a `receipt`, which a store has to support. */
+export function commitCommand(commands: readonly SingleInput[], options: CommitOptions): CommitBatch {
+  checkCommitOptions(options);
+  const { atomic, conditions, freesRoom } = options;
+  const ranges = options.ranges === undefined ? undefined : rangeConditions(options.ranges);
+  const batch = commandFrom({ type: 'batch', commands, atomic, conditions, ranges }) as BatchCommand;
+  return freesRoom === true ? { ...batch, freesRoom } : batch;
+}
+
+/** As {@link commitCommand}, for a store that takes receipts. */
+export function commitWithReceipt(commands: readonly SingleInput[], options: CommitOptions): CommitBatch {
+  if (options?.receipt === undefined) return commitCommand(commands, options);
+  const { receipt, ...others } = options;
+  return { ...commitCommand(commands, others), receipt };
+}
+
+const NAMES = ['gt', 'gte', 'lt', 'lte', 'prefix', 'versions'];
+
+type KeyVersion = readonly [key: Uint8Array, version: number];
+
+/** Throws a `TypeError` or `RangeError`. O(keys of the ranges). */
+export function rangeConditions(ranges: readonly RangeContent[]): RangeCondition[] {
+  requireArray(ranges, 'ranges');
+  return ranges.map((range, index) => {
+    const name = `ranges[${index}]`;
+    checkKnownOptions(range, NAMES, name);
+    const { versions, ...bounds } = range;
+    requireArray(versions, `${name}.versions`);
+    const content = versions.map((item) => keyVersion(item, `each item of ${name}.versions`));
+    return { ...boundsOf(checkRange(bounds).keys), digest: digestVersions(inOrder(content)) };
+  });
+}
+
+function keyVersion(item: readonly [key: BytesLike, version: number], name: string): KeyVersion {
+  requireArray(item, name);
+  checkVersion(item[1], `the version of ${name}`);
+  return [keyBytes(item[0], `the key of ${name}`), item[1]];
+}
+
+/** A range that was read in reverse has the same content. */
+function inOrder(content: KeyVersion[]): KeyVersion[] {
+  const isSorted = content.every(
+    ([key], index) => index === 0 || compareBytes(content[index - 1]![0], key) < 0,
+  );
+  return isSorted ? content : content.sort(([left], [right]) => compareBytes(left, right));
+}
+
+function requireArray(given: unknown, name: string): void {
+  if (!Array.isArray(given))
+    throw new ArgumentTypeError(`expected ${name} to be an array, got ${kindOf(given)}`);
+}

@@ -1,0 +1,60 @@
+/**
+ * Makes checked commands from the arguments of the writing calls. Their bytes are borrowed until they are
+ * applied.
+ */
+import type { BatchCommand, SingleCommand } from '@htkv/state';
+
+import { pooledText } from './byte-pool.ts';
+import { encodeInput, type SingleInput } from './command-input.ts';
+import { allSetCommands, type EntryInput } from './many-input.ts';
+import {
+  checkBatchOptions,
+  checkDeleteOptions,
+  checkPutOptions,
+  expiryAfter,
+  expiryOf,
+  NO_OPTIONS,
+  type BatchOptions,
+  type DeleteOptions,
+  type ExpiryOptions,
+  type PutOptions,
+} from './write-options.ts';
+
+interface Clock {
+  now(): number;
+}
+
+/** Key and value are checked already. A `ttl` counts from the clock's time now. Throws a `TypeError` or `RangeError`. */
+export function setCommand(
+  clock: Clock,
+  key: Uint8Array,
+  value: Uint8Array,
+  options: PutOptions,
+): SingleCommand {
+  if (options === NO_OPTIONS) return { type: 'set', key, value };
+  checkPutOptions(options);
+  const { ifVersion, ifAbsent, ifPresent, ttl } = options;
+  const expiresAt = ttl === undefined ? options.expiresAt : expiryAfter(clock.now(), ttl);
+  return { type: 'set', key, value, ifVersion, ifAbsent, ifPresent, expiresAt };
+}
+
+/** Throws a `TypeError` or `RangeError`. */
+export function deleteCommand(key: Uint8Array, options: DeleteOptions): SingleCommand {
+  if (options === NO_OPTIONS) return { type: 'delete', key };
+  checkDeleteOptions(options);
+  const { ifVersion, ifPresent } = options;
+  return { type: 'delete', key, ifVersion, ifPresent };
+}
+
+/** Throws a `TypeError` or `RangeError`. */
+export function batchCommand(commands: readonly SingleInput[], options: BatchOptions): BatchCommand {
+  checkBatchOptions(options);
+  const { atomic } = options;
+  return encodeInput({ type: 'batch', commands, atomic }, pooledText) as BatchCommand;
+}
+
+/** The batch that puts these entries. Throws a `TypeError` or `RangeError`. */
+export function putBatch(entries: Iterable<EntryInput>, options: ExpiryOptions, clock: Clock): BatchCommand {
+  const expiresAt = options === NO_OPTIONS ? undefined : expiryOf(options, () => clock.now());
+  return { type: 'batch', commands: allSetCommands(entries, expiresAt, () => clock.now()) };
+}

@@ -1,0 +1,138 @@
+/** The options and other arguments of writing calls, and their checks. */
+import type { Durability } from '@htkv/replication';
+import {
+  ArgumentRangeError,
+  ArgumentTypeError,
+  checkAtomicity,
+  checkConditions,
+  checkTimestamp,
+  type Atomicity,
+  type Entry,
+} from '@htkv/state';
+
+import { checkKnownOptions, shown } from '../base/known-options.ts';
+import { valueBytes, type BytesLike } from './key-bytes.ts';
+
+/** When a write counts as complete. */
+export interface DurabilityOption {
+  /** The configured durability for promises, `'memory'` for `*Sync` calls, unless given. */
+  readonly durability?: Durability | undefined;
+}
+
+/** Conditions of a write; if one does not hold, the outcome is `conflict`. */
+export interface DeleteOptions extends DurabilityOption {
+  /** The key is present with exactly this version. */
+  readonly ifVersion?: number | undefined;
+  /** The key is present. */
+  readonly ifPresent?: boolean | undefined;
+}
+
+export interface PutOptions extends DeleteOptions {
+  /** The key is absent. */
+  readonly ifAbsent?: boolean | undefined;
+  /** Milliseconds since the epoch from which on the entry is invisible. */
+  readonly expiresAt?: number | undefined;
+  /** Milliseconds until the entry is invisible; instead of `expiresAt`. */
+  readonly ttl?: number | undefined;
+}
+
+export interface ExpiryOptions extends DurabilityOption {
+  /** Milliseconds since the epoch from which on the entry is invisible. */
+  readonly expiresAt?: number | undefined;
+  /** Milliseconds until the entry is invisible; instead of `expiresAt`. */
+  readonly ttl?: number | undefined;
+}
+
+/**
+ * The new value of a present key, or a function that makes it from the old entry and may be called more than
+ * once.
+ */
+export type ValueChange = BytesLike | ((entry: Entry) => BytesLike);
+
+export interface BatchOptions extends DurabilityOption {
+  /** `'perItem'` unless given. */
+  readonly atomic?: Atomicity | undefined;
+}
+
+/** Stands for options that were not given, and needs no check. */
+export const NO_OPTIONS: PutOptions = Object.freeze({});
+
+const PUT_OPTIONS = ['durability', 'ifVersion', 'ifPresent', 'ifAbsent', 'expiresAt', 'ttl'];
+const DELETE_OPTIONS = ['durability', 'ifVersion', 'ifPresent'];
+const BATCH_OPTIONS = ['durability', 'atomic'];
+const COMMIT_OPTIONS = [...BATCH_OPTIONS, 'conditions', 'ranges', 'freesRoom'];
+const SUBMIT_OPTIONS = ['durability'];
+
+export function checkPutOptions(options: PutOptions): void {
+  checkNames(options, PUT_OPTIONS);
+  checkConditions(options);
+  checkExpiry(options);
+}
+
+export function checkExpiry({ expiresAt, ttl }: Pick<PutOptions, 'expiresAt' | 'ttl'>): void {
+  if (expiresAt !== undefined) checkTimestamp(expiresAt, 'expiresAt');
+  if (ttl === undefined) return;
+  checkTimestamp(ttl, 'ttl');
+  if (expiresAt !== undefined) throw new ArgumentTypeError('expected ttl or expiresAt, got both');
+}
+
+export function checkDeleteOptions(options: DeleteOptions): void {
+  checkNames(options, DELETE_OPTIONS);
+  checkConditions(options);
+}
+
+export function checkBatchOptions(options: BatchOptions): void {
+  checkNames(options, BATCH_OPTIONS);
+  checkAtomicity(options.atomic);
+}
+
+/** Conditions are checked with the command. */
+export function checkCommitOptions(options: BatchOptions): void {
+  checkNames(options, COMMIT_OPTIONS);
+}
+
+export function checkSubmitOptions(options: DurabilityOption): void {
+  checkNames(options, SUBMIT_OPTIONS);
+}
+
+function checkNames(options: DurabilityOption, known: readonly string[]): void {
+  checkKnownOptions(options, known, 'options');
+  if (options.durability !== undefined) checkDurability(options.durability);
+}
+
+/** Throws a `TypeError` unless `durability` is one of the three levels. */
+export function checkDurability(durability: unknown): asserts durability is Durability {
+  if (durability === 'memory' || durability === 'os' || durability === 'disk') return;
+  throw new ArgumentTypeError(`expected durability to be 'memory', 'os' or 'disk', got ${shown(durability)}`);
+}
+
+/** The time `ttl` milliseconds after `now`. Throws a `RangeError` if it is not a safe integer. */
+export function expiryAfter(now: number, ttl: number): number {
+  const expiresAt = now + ttl;
+  if (Number.isSafeInteger(expiresAt)) return expiresAt;
+  throw new ArgumentRangeError(`expected ttl to end at a safe integer, got ${ttl}`);
+}
+
+/** Only the durability of `options`. */
+export function durabilityOf({ durability }: DurabilityOption): DurabilityOption {
+  return durability === undefined ? {} : { durability };
+}
+
+/** The expiry time that `options` give; undefined for none. Throws a `TypeError` or `RangeError`. */
+export function expiryOf(options: ExpiryOptions, now: () => number): number | undefined {
+  checkKnownOptions(options, ['durability', 'expiresAt', 'ttl'], 'options');
+  const { durability, expiresAt, ttl } = options;
+  if (durability !== undefined) checkDurability(durability);
+  checkExpiry(options);
+  return ttl === undefined ? expiresAt : expiryAfter(now(), ttl);
+}
+
+/**
+ * Turns a change into a function from the entry to the new bytes. That function throws a `TypeError` or
+ * `RangeError`.
+ */
+export function changeOf(change: ValueChange): (entry: Entry) => Uint8Array {
+  if (typeof change === 'function') return (entry) => valueBytes(change(entry));
+  const value = valueBytes(change);
+  return () => value;
+}

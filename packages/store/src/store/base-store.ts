@@ -1,0 +1,232 @@
+/**
+ * A store made of a few calls: a subclass writes `getEntry`, `fullEntries`, `commit`, `watch`, `close` and
+ * `supports`, and has all others. Those that a store can do better by itself, it overrides.
+ */
+import type { ApplyOutcome, Entry, SingleCommand } from '@htkv/state';
+
+import { run, whenReady, type Awaitable } from '../base/awaitable.ts';
+import type { Commit, Position } from '../base/commit.ts';
+import { unsupported } from '../base/failure.ts';
+import { commandFrom, type BatchInput, type CommandInput, type SingleInput } from '../input/command-input.ts';
+import type { CommitOptions } from '../input/commit-input.ts';
+import { keyBytes, valueBytes, type BytesLike } from '../input/key-bytes.ts';
+import { allKeyBytes, type EntryInput } from '../input/many-input.ts';
+import type { RangeOptions } from '../input/range.ts';
+import { deleteCommand, putBatch, setCommand } from '../input/write-commands.ts';
+import {
+  checkBatchOptions,
+  checkSubmitOptions,
+  durabilityOf,
+  type BatchOptions,
+  type DeleteOptions,
+  type DurabilityOption,
+  type ExpiryOptions,
+  type PutOptions,
+  type ValueChange,
+} from '../input/write-options.ts';
+import { MappedRange, type StoreRange } from '../read/ranges.ts';
+import {
+  consumeStep,
+  incrementStep,
+  runStep,
+  updateStep,
+  type AtomicStep,
+  type StepTarget,
+} from '../transaction/atomic-step.ts';
+import { clearInBatches, type SubmitDeletes } from '../transaction/clear.ts';
+import { KeyLocks } from '../transaction/key-locks.ts';
+import type { StoreTransaction, TransactionOptions } from '../transaction/kv-transaction.ts';
+import { runTransaction, type Applied, type Attempted } from '../transaction/run-transaction.ts';
+import type { WatchOptions } from '../watch/change.ts';
+import type { KvStore, StoreSupport, StoreWatch } from './kv-store.ts';
+import { OptimisticTransaction, type OptimisticCommand } from './optimistic-transaction.ts';
+
+export abstract class BaseStore implements KvStore {
+  /** Callers of this object that change the same key take turns, so that they do not refuse each other. */
+  readonly #locks = new KeyLocks();
+
+  abstract readonly supports: StoreSupport;
+  abstract getEntry(key: BytesLike): Awaitable<Entry | undefined>;
+  abstract fullEntries(range?: RangeOptions): StoreRange<[key: Uint8Array, entry: Entry]>;
+  abstract commit(commands: readonly SingleInput[], options?: CommitOptions): Promise<Commit>;
+  abstract watch(options?: WatchOptions<Position>): StoreWatch;
+  abstract close(): Promise<void>;
+
+  /** For a store that has none. */
+  system(_name: string): KvStore {
+    throw unsupported('system keys');
+  }
+
+  /** The time from which a `ttl` counts, in milliseconds since the epoch. */
+  protected now(): number {
+    return Date.now();
+  }
+
+  get(key: BytesLike): Awaitable<Uint8Array | undefined> {
+    return whenReady(this.getEntry(key), (entry) => entry?.value);
+  }
+
+  has(key: BytesLike): Awaitable<boolean> {
+    return whenReady(this.getEntry(key), (entry) => entry !== undefined);
+  }
+
+  async getMany(keys: Iterable<BytesLike>): Promise<(Uint8Array | undefined)[]> {
+    return Promise.all(allKeyBytes(keys).map(async (key) => this.get(key)));
+  }
+
+  async hasMany(keys: Iterable<BytesLike>): Promise<boolean[]> {
+    return Promise.all(allKeyBytes(keys).map(async (key) => this.has(key)));
+  }
+
+  entries(range?: RangeOptions): StoreRange<[key: Uint8Array, value: Uint8Array]> {
+    return new MappedRange(this.fullEntries(range), ([key, { value }]) => [key, value]);
+  }
+
+  keys(range?: RangeOptions): StoreRange<Uint8Array> {
+    return new MappedRange(this.versions(range), ([key]) => key);
+  }
+
+  values(range?: RangeOptions): StoreRange<Uint8Array> {
+    return new MappedRange(this.entries(range), ([, value]) => value);
+  }
+
+  versions(range?: RangeOptions): StoreRange<[key: Uint8Array, version: number]> {
+    return new MappedRange(this.fullEntries(range), ([key, { version }]) => [key, version]);
+  }
+
+  async count(range?: RangeOptions): Promise<number> {
+    let count = 0;
+    for await (const _ of this.keys(range)) count += 1;
+    return count;
+  }
+
+  async put(key: BytesLike, value: BytesLike, options: PutOptions = {}): Promise<ApplyOutcome> {
+    return this.#outcomeOf(
+      setCommand({ now: () => this.now() }, keyBytes(key), valueBytes(value), options),
+      options,
+    );
+  }
+
+  async delete(key: BytesLike, options: DeleteOptions = {}): Promise<ApplyOutcome> {
+    return this.#outcomeOf(deleteCommand(keyBytes(key), options), options);
+  }
+
+  async putMany(
+    entries: Iterable<EntryInput>,
+    options: ExpiryOptions = {},
+  ): Promise<readonly ApplyOutcome[]> {
+    const { commands } = putBatch(entries, options, { now: () => this.now() });
+    return (await this.commit(commands, durabilityOf(options))).outcomes;
+  }
+
+  submit(command: SingleInput, options?: DurabilityOption): Promise<ApplyOutcome>;
+  submit(command: BatchInput, options?: DurabilityOption): Promise<readonly ApplyOutcome[]>;
+  submit(command: CommandInput, options?: DurabilityOption): Promise<ApplyOutcome | readonly ApplyOutcome[]>;
+  async submit(
+    command: CommandInput,
+    options: DurabilityOption = {},
+  ): Promise<ApplyOutcome | readonly ApplyOutcome[]> {
+    checkSubmitOptions(options);
+    const checked = commandFrom(command);
+    if (checked.type !== 'batch') return this.#outcomeOf(checked, options);
+    const { commands, atomic, conditions, ranges, timestamp } = checked;
+    if (ranges !== undefined) throw unsupported('range conditions of submitted commands; use commit');
+    if (timestamp !== undefined) throw unsupported('a timestamp for the conditions of a batch');
+    return (await this.commit(commands, { ...durabilityOf(options), atomic, conditions })).outcomes;
+  }
+
+  async submitBatch(
+    commands: readonly SingleInput[],
+    options: BatchOptions = {},
+  ): Promise<readonly ApplyOutcome[]> {
+    checkBatchOptions(options);
+    return (await this.commit(commands, options)).outcomes;
+  }
+
+  async increment(key: BytesLike, by = 1, options: DurabilityOption = {}): Promise<number> {
+    return this.#run(key, incrementStep(by), options);
+  }
+
+  async update(key: BytesLike, change: ValueChange, options: ExpiryOptions = {}): Promise<Uint8Array> {
+    const step = updateStep(change, options, () => this.now());
+    return this.#run(key, step, durabilityOf(options));
+  }
+
+  async consume(key: BytesLike, options: DurabilityOption = {}): Promise<Entry | undefined> {
+    return this.#run(key, consumeStep, options);
+  }
+
+  /** Deletes in commits of up to 1,024 keys; keys written in the meantime may be deleted or not. */
+  async clear(range?: RangeOptions, options: DurabilityOption = {}): Promise<number> {
+    checkSubmitOptions(options);
+    const submit: SubmitDeletes = async (deletes) => (await this.commit(deletes, options)).outcomes;
+    return run(clearInBatches(this.keys(range)[Symbol.asyncIterator](), submit, Number.POSITIVE_INFINITY));
+  }
+
+  async transaction<Result>(
+    body: (transaction: StoreTransaction) => Result | Promise<Result>,
+    options: TransactionOptions = {},
+  ): Promise<Result> {
+    const submit = async (command: OptimisticCommand): Promise<Applied | undefined> => {
+      const isApplied = await this.#commitTransaction(command, options);
+      return isApplied ? { whenDone: Promise.resolve() } : undefined;
+    };
+    const attempt = <Value>(
+      each: (transaction: StoreTransaction) => Value | Promise<Value>,
+      count: number,
+    ): Promise<Attempted<Value, OptimisticCommand> | undefined> => this.#attempt(each, count);
+    return runTransaction({ locks: this.#locks, attempt, submit }, body, options);
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  async #attempt<Result>(
+    body: (transaction: StoreTransaction) => Result | Promise<Result>,
+    attempt: number,
+  ): Promise<Attempted<Result, OptimisticCommand> | undefined> {
+    const transaction = new OptimisticTransaction(this, attempt, this.now());
+    try {
+      const result = await body(transaction);
+      return { result, command: await transaction.command() };
+    } catch (error) {
+      // The function may have failed because it saw an inconsistent state.
+      const { conditions, ranges } = await transaction.command();
+      if (await this.#commitTransaction({ commands: [], conditions, ranges }, {})) throw error;
+      return undefined;
+    } finally {
+      transaction.end();
+    }
+  }
+
+  /** False if something that was read has changed. */
+  async #commitTransaction(
+    { commands, conditions, ranges }: OptimisticCommand,
+    options: DurabilityOption,
+  ): Promise<boolean> {
+    // One key by itself was read at one moment.
+    if (commands.length === 0 && conditions.length < 2 && ranges.length === 0) return true;
+    const read = { conditions, ranges, atomic: 'allOrNothing' } as const;
+    return (await this.commit(commands, { ...read, ...durabilityOf(options) })).applied;
+  }
+
+  async #run<Result>(key: BytesLike, step: AtomicStep<Result>, options: DurabilityOption): Promise<Result> {
+    checkSubmitOptions(options);
+    const bytes = keyBytes(key);
+    const release = await this.#locks.lock({ commands: [{ key: bytes }] });
+    const target: StepTarget = {
+      getEntry: () => this.getEntry(bytes),
+      submit: (command) => this.#outcomeOf(command, options),
+    };
+    try {
+      return await runStep(target, bytes, step);
+    } finally {
+      release();
+    }
+  }
+
+  async #outcomeOf(command: SingleCommand, options: DurabilityOption): Promise<ApplyOutcome> {
+    return (await this.commit([command], durabilityOf(options))).outcomes[0]!;
+  }
+}

@@ -1,0 +1,134 @@
+/**
+ * A transaction over a store that has no snapshots. It reads the present state and remembers the versions, and its commit holds
+ * only if all of them are still the same. So what it has read was the state of one moment, or the transaction runs again.
+ */
+import { copyBytes, type Entry } from '@htkv/state';
+
+import { keyBytes, type BytesLike } from '../input/key-bytes.ts';
+import { boundsOf, checkRange, type CheckedRange, type RangeOptions } from '../input/range.ts';
+import type { StoreRange } from '../read/ranges.ts';
+import { ByKey } from '../transaction/by-key.ts';
+import type { StoreTransaction } from '../transaction/kv-transaction.ts';
+import { MergedWrites, shownEntry, type Item, type TransactionEntry } from '../transaction/own-writes.ts';
+import { boundsRead, type RangeRead } from '../transaction/read-set.ts';
+import { WritingTransaction, type CopiedInput } from '../transaction/writing-transaction.ts';
+import type { KvStore } from './kv-store.ts';
+
+export type ReadableStore = Pick<KvStore, 'getEntry' | 'fullEntries'>;
+
+interface KeyRead {
+  readonly key: Uint8Array;
+  /** Read once, so that each read of the key shows the same. */
+  readonly entry: Promise<Entry | undefined>;
+}
+
+interface ContentRead extends RangeRead {
+  readonly versions: [key: Uint8Array, version: number][];
+}
+
+/** What a transaction commits: its writes, and what it has read. */
+export interface OptimisticCommand {
+  readonly commands: readonly CopiedInput[];
+  readonly conditions: { readonly key: Uint8Array; readonly version: number | undefined }[];
+  readonly ranges: (ReturnType<typeof boundsRead> & Pick<ContentRead, 'versions'>)[];
+}
+
+export class OptimisticTransaction extends WritingTransaction implements StoreTransaction {
+  readonly #store: ReadableStore;
+  protected override readonly timestamp: number;
+  readonly #keys = new ByKey<KeyRead>();
+  readonly #ranges: ContentRead[] = [];
+
+  constructor(store: ReadableStore, attempt: number, timestamp: number) {
+    super(attempt);
+    this.#store = store;
+    this.timestamp = timestamp;
+  }
+
+  async get(key: BytesLike): Promise<Uint8Array | undefined> {
+    return (await this.getEntry(key))?.value;
+  }
+
+  async has(key: BytesLike): Promise<boolean> {
+    return (await this.getEntry(key)) !== undefined;
+  }
+
+  async getEntry(key: BytesLike): Promise<TransactionEntry | undefined> {
+    this.requireOpen();
+    const bytes = keyBytes(key);
+    const own = this.writes.find(bytes);
+    if (own !== undefined) return shownEntry(own, this.timestamp);
+    const entry = await this.#read(bytes).entry;
+    return entry === undefined ? undefined : { ...entry, value: copyBytes(entry.value) };
+  }
+
+  entries(range?: RangeOptions): StoreRange<Item> {
+    this.requireOpen();
+    const checked = checkRange(range);
+    const iterate = (): AsyncGenerator<Item, void, undefined> => this.#limited(checked);
+    return {
+      [Symbol.asyncIterator]: iterate,
+      toArray: async () => {
+        const items: Item[] = [];
+        for await (const item of iterate()) items.push(item);
+        return items;
+      },
+    };
+  }
+
+  /** What it has read and written. */
+  async command(): Promise<OptimisticCommand> {
+    const conditions = this.#keys.all.map(async ({ key, entry }) => ({
+      key,
+      version: (await entry)?.version,
+    }));
+    const ranges = this.#ranges.filter(({ isWhole, reached }) => isWhole || reached !== undefined);
+    return {
+      commands: [...this.writes.commands, ...this.systemWrites],
+      conditions: await Promise.all(conditions),
+      ranges: ranges.map((read) => ({ ...boundsRead(read), versions: read.versions })),
+    };
+  }
+
+  protected override keptKey(key: Uint8Array): Uint8Array | undefined {
+    return this.#keys.find(key)?.key;
+  }
+
+  #read(key: Uint8Array): KeyRead {
+    const known = this.#keys.find(key);
+    if (known !== undefined) return known;
+    const owned = copyBytes(key);
+    const read = { key: owned, entry: Promise.resolve(this.#store.getEntry(owned)) };
+    this.#keys.set(read);
+    return read;
+  }
+
+  async *#limited(range: CheckedRange): AsyncGenerator<Item, void, undefined> {
+    let left = range.isEmpty ? 0 : range.limit;
+    if (left <= 0) return;
+    for await (const item of this.#merged(range)) {
+      yield item;
+      left -= 1;
+      if (left <= 0) return;
+    }
+  }
+
+  async *#merged(range: CheckedRange): AsyncGenerator<Item, void, undefined> {
+    const { keys, reverse, signal } = range;
+    const own = new MergedWrites(this.writes, range, this.timestamp);
+    const read: ContentRead = { keys, reverse, reached: undefined, isWhole: false, versions: [] };
+    this.#ranges.push(read);
+    for await (const [key, entry] of this.#store.fullEntries({ ...boundsOf(keys), reverse, signal })) {
+      this.requireOpen();
+      read.reached = copyBytes(key);
+      read.versions.push([read.reached, entry.version]);
+      for (const item of own.upTo([key, entry.value])) yield item;
+      this.requireOpen();
+    }
+    read.isWhole = true;
+    for (const item of own.rest()) {
+      yield item;
+      this.requireOpen();
+    }
+  }
+}

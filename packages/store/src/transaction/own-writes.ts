@@ -1,0 +1,113 @@
+/** The writes of a transaction so far, the last one of each key, and how its reads show them. */
+import { compareBytes, copyBytes, isExpired, type SingleCommand } from '@htkv/state';
+
+import { isInside, type CheckedRange, type KeyRange } from '../input/range.ts';
+import { ByKey } from './by-key.ts';
+
+export interface OwnWrite {
+  readonly key: Uint8Array;
+  /** Undefined for a delete. */
+  readonly value: Uint8Array | undefined;
+  readonly expiresAt: number | undefined;
+}
+
+/** An entry in a transaction. One that the transaction itself has written has no version and no timestamp yet. */
+export interface TransactionEntry {
+  readonly value: Uint8Array;
+  readonly version: number | undefined;
+  readonly timestamp: number | undefined;
+  readonly expiresAt?: number | undefined;
+}
+
+export class OwnWrites {
+  readonly #writes = new ByKey<OwnWrite>();
+
+  /** Takes ownership of the bytes. */
+  add(write: OwnWrite): void {
+    this.#writes.set(write);
+  }
+
+  get isEmpty(): boolean {
+    return this.#writes.all.length === 0;
+  }
+
+  find(key: Uint8Array): OwnWrite | undefined {
+    return this.#writes.find(key);
+  }
+
+  /** The writes in a range, in key order or reversed. O(writes log writes). */
+  within(range: KeyRange, reverse: boolean): OwnWrite[] {
+    const sorted = this.#writes.all
+      .filter(({ key }) => isInside(key, range))
+      .sort((left, right) => compareBytes(left.key, right.key));
+    return reverse ? sorted.reverse() : sorted;
+  }
+
+  /** The writes as commands, which share their bytes. */
+  get commands(): SingleCommand[] {
+    const commands: SingleCommand[] = [];
+    for (const { key, value, expiresAt } of this.#writes.all) {
+      commands.push(value === undefined ? { type: 'delete', key } : { type: 'set', key, value, expiresAt });
+    }
+    return commands;
+  }
+}
+
+/** The value that a write gives its key at time `now`; undefined if the key is absent then. */
+export function shownValue(write: OwnWrite, now: number): Uint8Array | undefined {
+  return isExpired(write, now) ? undefined : write.value;
+}
+
+/** The entry that a write makes, for a read at time `now`; undefined if the key is absent then. */
+export function shownEntry(write: OwnWrite, now: number): TransactionEntry | undefined {
+  const value = shownValue(write, now);
+  if (value === undefined) return undefined;
+  const entry = { value: copyBytes(value), version: undefined, timestamp: undefined };
+  return write.expiresAt === undefined ? entry : { ...entry, expiresAt: write.expiresAt };
+}
+
+export type Item = [key: Uint8Array, value: Uint8Array];
+
+/** The own writes in a range, merged into the entries of the store as these are read. */
+export class MergedWrites {
+  readonly #writes: readonly OwnWrite[];
+  readonly #reverse: boolean;
+  readonly #now: number;
+  #next = 0;
+
+  /** Takes the writes that exist now; `now` decides which of them have expired. */
+  constructor(writes: OwnWrites, { keys, reverse }: CheckedRange, now: number) {
+    this.#writes = writes.within(keys, reverse);
+    this.#reverse = reverse;
+    this.#now = now;
+  }
+
+  /** Whether there is nothing left to merge. */
+  get isOver(): boolean {
+    return this.#next === this.#writes.length;
+  }
+
+  /** The writes before an entry of the store, and the entry, unless a write has replaced it. */
+  *upTo(item: Item): Generator<Item, void, undefined> {
+    for (; !this.isOver; this.#next += 1) {
+      const write = this.#writes[this.#next]!;
+      const order = compareBytes(write.key, item[0]) * (this.#reverse ? -1 : 1);
+      if (order > 0) break;
+      yield* this.#shown(write);
+      if (order < 0) continue;
+      this.#next += 1;
+      return;
+    }
+    yield item;
+  }
+
+  /** The writes after the last entry. */
+  *rest(): Generator<Item, void, undefined> {
+    for (; !this.isOver; this.#next += 1) yield* this.#shown(this.#writes[this.#next]!);
+  }
+
+  *#shown(write: OwnWrite): Generator<Item, void, undefined> {
+    const value = shownValue(write, this.#now);
+    if (value !== undefined) yield [write.key.slice(), value.slice()];
+  }
+}

@@ -1,0 +1,89 @@
+/**
+ * Runs transactions with optimistic concurrency control: an attempt runs the function and makes one command of its writes,
+ * with conditions on what it has read. If any of that was changed in the meantime, the command changes nothing, and there
+ * is another attempt.
+ */
+import { ArgumentRangeError, checkTimestamp } from '@htkv/state';
+
+import { tooManyConflicts } from '../base/failure.ts';
+import { checkFunction, checkKnownOptions } from '../base/known-options.ts';
+import { checkDurability } from '../input/write-options.ts';
+import type { KeyLocks, UsedKeys } from './key-locks.ts';
+import type { TransactionOptions } from './kv-transaction.ts';
+
+const ATTEMPTS = 100;
+
+/** Most conflicts are over by then, and a transaction without a lock delays no other. */
+const ATTEMPTS_WITHOUT_LOCK = 3;
+
+/** A command that was applied. */
+export interface Applied {
+  /** Resolves when it has the requested durability. */
+  readonly whenDone: Promise<unknown>;
+}
+
+/** An attempt whose function has returned. */
+export interface Attempted<Result, Command> {
+  readonly result: Result;
+  /** Undefined if there is nothing to write or to check. */
+  readonly command: Command | undefined;
+}
+
+/** The store that a transaction uses. */
+export interface TransactionTarget<Transaction, Command extends UsedKeys> {
+  /** Shared by all transactions that must wait for each other. */
+  readonly locks: KeyLocks;
+  /** Runs the function; undefined if what it has read was no state of the store. */
+  attempt<Result>(
+    body: (transaction: Transaction) => Result | Promise<Result>,
+    attempt: number,
+  ): Promise<Attempted<Result, Command> | undefined>;
+  /** Undefined if something that the command has conditions on was changed. */
+  submit(command: Command): Applied | undefined | Promise<Applied | undefined>;
+}
+
+/**
+ * Rejects with what `body` throws, with what submitting rejects with, and with `ENGINE_CONFLICT` after the last
+ * attempt. Unless `attempts` is given, it locks the keys and ranges that it uses after a few conflicts, and waits for
+ * the locks of others.
+ */
+export async function runTransaction<Result, Transaction, Command extends UsedKeys>(
+  target: TransactionTarget<Transaction, Command>,
+  body: (transaction: Transaction) => Result | Promise<Result>,
+  options: TransactionOptions,
+): Promise<Result> {
+  const attempts = checkTransaction(body, options);
+  const locks = options.attempts === undefined ? target.locks : undefined;
+  let release: (() => void) | undefined;
+  try {
+    for (let attempt = 1; attempt <= attempts; attempt += 1) {
+      const ended = await target.attempt(body, attempt);
+      if (ended === undefined) continue;
+      const { result, command } = ended;
+      if (command === undefined) return result;
+      if (locks?.concern(command) === true) release ??= await locks.lock(command);
+      const applied = await target.submit(command);
+      if (applied !== undefined) {
+        // Transactions that wait for the lock need not wait for the disk.
+        release?.();
+        await applied.whenDone;
+        return result;
+      }
+      if (attempt >= ATTEMPTS_WITHOUT_LOCK) release ??= await locks?.lock(command);
+    }
+  } finally {
+    release?.();
+  }
+  throw tooManyConflicts(attempts);
+}
+
+/** The number of attempts. Throws a `TypeError` or `RangeError`. */
+export function checkTransaction(body: unknown, options: TransactionOptions): number {
+  checkFunction(body, 'the transaction');
+  checkKnownOptions(options, ['durability', 'attempts'], 'options');
+  const { durability, attempts = ATTEMPTS } = options;
+  if (durability !== undefined) checkDurability(durability);
+  checkTimestamp(attempts, 'attempts');
+  if (attempts > 0) return attempts;
+  throw new ArgumentRangeError(`expected attempts to be at least 1, got ${attempts}`);
+}

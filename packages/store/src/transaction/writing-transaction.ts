@@ -1,0 +1,77 @@
+/** What all transactions do with writes: they keep them until the function has returned, and show them to its reads. */
+import { copyBytes } from '@htkv/state';
+
+import { transactionEnded } from '../base/failure.ts';
+import { checkKnownOptions } from '../base/known-options.ts';
+import { pooledCopy, pooledValue } from '../input/byte-pool.ts';
+import { commandFrom, type SingleInput } from '../input/command-input.ts';
+import { keyBytes, valueBytes, type BytesLike } from '../input/key-bytes.ts';
+import { checkReleasedOptions } from '../input/warnings.ts';
+import { expiryOf } from '../input/write-options.ts';
+import type { TransactionPutOptions } from './kv-transaction.ts';
+import { OwnWrites } from './own-writes.ts';
+
+const NO_OPTIONS: TransactionPutOptions = Object.freeze({});
+const DELETE_RULES = { known: ['system'] };
+
+/** A command whose key belongs to the transaction. */
+export type CopiedInput = SingleInput & { readonly key: Uint8Array };
+
+export abstract class WritingTransaction {
+  readonly attempt: number;
+  protected readonly writes: OwnWrites = new OwnWrites();
+  /** Those of system keys, in order: reads do not show them. */
+  protected readonly systemWrites: CopiedInput[] = [];
+  #hasEnded = false;
+
+  constructor(attempt: number) {
+    this.attempt = attempt;
+  }
+
+  /** The time that the transaction goes by: a `ttl` counts from it. */
+  protected abstract get timestamp(): number;
+  /** The stored bytes of `key` if it was read, so that they are not copied again. */
+  protected abstract keptKey(key: Uint8Array): Uint8Array | undefined;
+
+  put(key: BytesLike, value: BytesLike, options: TransactionPutOptions = NO_OPTIONS): void {
+    this.requireOpen();
+    checkKnownOptions(options, ['expiresAt', 'ttl', 'system'], 'options');
+    const { system, ...expiry } = options;
+    const expiresAt = expiryOf(expiry, () => this.timestamp);
+    const kept = typeof value === 'string' ? pooledValue(value) : pooledCopy(valueBytes(value));
+    if (system === undefined) this.#write(keyBytes(key), kept, expiresAt);
+    else this.#writeSystem({ type: 'set', key: copyBytes(keyBytes(key)), value: kept, expiresAt, system });
+  }
+
+  delete(key: BytesLike, options: Pick<TransactionPutOptions, 'system'> = NO_OPTIONS): void {
+    this.requireOpen();
+    checkReleasedOptions(options, 'delete of a transaction', DELETE_RULES);
+    // `forEach` passes an index here, and any value may have been passed before there were options.
+    const system = (options as TransactionPutOptions | null)?.system;
+    if (system === undefined) this.#write(keyBytes(key), undefined, undefined);
+    else this.#writeSystem({ type: 'delete', key: copyBytes(keyBytes(key)), system });
+  }
+
+  /** From now on every call throws `ENGINE_TRANSACTION_ENDED`. */
+  end(): void {
+    this.#hasEnded = true;
+  }
+
+  get hasWritten(): boolean {
+    return !this.writes.isEmpty || this.systemWrites.length > 0;
+  }
+
+  protected requireOpen(): void {
+    if (this.#hasEnded) throw transactionEnded();
+  }
+
+  #writeSystem(command: CopiedInput): void {
+    // What is wrong with the name is told at once.
+    commandFrom(command);
+    this.systemWrites.push(command);
+  }
+
+  #write(key: Uint8Array, value: Uint8Array | undefined, expiresAt: number | undefined): void {
+    this.writes.add({ key: this.keptKey(key) ?? copyBytes(key), value, expiresAt });
+  }
+}

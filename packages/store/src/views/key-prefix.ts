@@ -1,0 +1,148 @@
+/** Adds the prefix of a part of a store to everything that its callers pass. Wrong arguments are left for the store to refuse. */
+import { copyBytes, joinBytes, splitSystemKey, systemPrefix } from '@htkv/state';
+
+import { unsupported } from '../base/failure.ts';
+import type { CommandInput, ConditionInput, SingleInput } from '../input/command-input.ts';
+import type { CommitOptions, RangeContent } from '../input/commit-input.ts';
+import { bytesFrom, keyBytes, type BytesLike } from '../input/key-bytes.ts';
+import type { EntryInput } from '../input/many-input.ts';
+import { checkRangeNames, type RangeOptions } from '../input/range.ts';
+import { mappedReader, type RangeReader } from '../read/ranges.ts';
+import type { ChangeFilter } from '../watch/change.ts';
+
+type Bounds = Pick<RangeOptions, 'gt' | 'gte' | 'lt' | 'lte' | 'prefix'>;
+
+export class KeyPrefix {
+  readonly bytes: Uint8Array;
+  readonly #mark: string;
+
+  /** `mark` tells parts of system keys from those of users' keys with the same prefix. */
+  constructor(prefix: BytesLike, mark = '') {
+    this.bytes = copyBytes(keyBytes(prefix, 'prefix'));
+    this.#mark = mark;
+  }
+
+  /** For the part whose keys go on with `prefix`. */
+  with(prefix: BytesLike): KeyPrefix {
+    return new KeyPrefix(this.add(prefix, 'prefix'), this.#mark);
+  }
+
+  /** The key in the store. Throws a `TypeError` or `RangeError` for anything that is no key. */
+  add(key: BytesLike, name?: string): Uint8Array {
+    return joinBytes(this.bytes, keyBytes(key, name));
+  }
+
+  /** A copy of the key as the part has it. */
+  strip(key: Uint8Array): Uint8Array {
+    return bytesFrom(key, this.bytes.length);
+  }
+
+  /**
+   * The name under which the store has the system keys of a package that uses this part: with the length of the prefix, so
+   * that no other part has the same.
+   */
+  systemName(name: string): string {
+    // A name that is none would be one behind it.
+    systemPrefix(name);
+    return `${name}:${this.#mark}${this.bytes.length}`;
+  }
+
+  range(range: RangeOptions = {}): RangeOptions {
+    checkRangeNames(range);
+    return { ...range, ...this.#bounds(range) };
+  }
+
+  /** What a watch follows: one key, or a range that ends where the part does. */
+  filter<Options extends ChangeFilter>(options: Options): Options {
+    const { key } = options;
+    if (key === undefined) return { ...options, ...this.#bounds(options) };
+    return { ...options, key: this.add(key) };
+  }
+
+  command(command: CommandInput): CommandInput {
+    if (command?.type !== 'batch') return this.commands([command])[0]!;
+    const { commands, conditions, ranges } = command;
+    // Their digests are those of the store's keys.
+    if (ranges !== undefined) throw unsupported('range conditions of submitted commands; use commit');
+    return {
+      ...command,
+      commands: this.commands(commands),
+      ...(conditions === undefined ? {} : { conditions: this.conditions(conditions) }),
+    };
+  }
+
+  /** Runs with the iteration, so that the store copies what a generator reuses. */
+  *entries(entries: Iterable<EntryInput>): Generator<EntryInput> {
+    for (const entry of entries) {
+      if (!Array.isArray(entry)) yield entry;
+      else yield [this.add(entry[0]), ...entry.slice(1)] as unknown as EntryInput;
+    }
+  }
+
+  commands<Command extends SingleInput>(commands: readonly Command[]): readonly Command[] {
+    return eachOf(commands, (command) => this.#added(command));
+  }
+
+  conditions<Condition extends ConditionInput>(conditions: readonly Condition[]): readonly Condition[] {
+    return eachOf(conditions, (condition) => this.#added(condition));
+  }
+
+  commitOptions(options: CommitOptions): CommitOptions {
+    const { conditions, ranges, receipt } = options;
+    return {
+      ...options,
+      ...(receipt === undefined ? {} : { receipt: this.#added(receipt) }),
+      ...(conditions === undefined ? {} : { conditions: this.conditions(conditions) }),
+      ...(ranges === undefined ? {} : { ranges: eachOf(ranges, (range) => this.#content(range)) }),
+    };
+  }
+
+  #added<Item extends ConditionInput>(item: Item): Item {
+    const added = { ...item, key: this.add(item.key) };
+    if (item.system === undefined) return added;
+    if (typeof item.system === 'string') return { ...added, system: this.systemName(item.system) };
+    const { name, key } = splitSystemKey(keyBytes(item.key));
+    return { ...item, key: this.add(key), system: this.systemName(name) };
+  }
+
+  #content(range: RangeContent): RangeContent {
+    const versions = eachOf(range.versions, (item) =>
+      Array.isArray(item) ? ([this.add(item[0]), item[1]] as const) : item,
+    );
+    return { ...range, ...this.#bounds(range), versions };
+  }
+
+  /** The prefix keeps a range inside, whatever bounds it has. */
+  #bounds(bounds: Bounds): Bounds {
+    const { prefix } = bounds;
+    const added: Record<string, BytesLike> = {
+      prefix: prefix === undefined ? this.bytes : this.add(prefix, 'prefix'),
+    };
+    for (const name of ['gt', 'gte', 'lt', 'lte'] as const) {
+      const key = bounds[name];
+      if (key !== undefined) added[name] = this.add(key, name);
+    }
+    return added;
+  }
+}
+
+/** Pairs of a range, with the prefix taken off their keys. */
+export function strippedReader<Rest>(
+  range: RangeReader<[key: Uint8Array, rest: Rest]>,
+  prefix: KeyPrefix,
+): RangeReader<[key: Uint8Array, rest: Rest]> {
+  return range.behind?.(prefix.bytes) ?? mappedReader(range, ([key, rest]) => [prefix.strip(key), rest]);
+}
+
+/** Keys of a range, with the prefix taken off. */
+export function strippedKeys(keys: RangeReader<Uint8Array>, prefix: KeyPrefix): RangeReader<Uint8Array> {
+  return keys.behind?.(prefix.bytes) ?? mappedReader(keys, (key) => prefix.strip(key));
+}
+
+/** Converts the objects of a list; anything else stays as it is, for the store to refuse. */
+function eachOf<Given, Item>(list: readonly Given[], convert: (item: Given) => Item): readonly Item[] {
+  if (!Array.isArray(list)) return list as never;
+  return list.map((item: Given) =>
+    typeof item === 'object' && item !== null ? convert(item) : (item as never),
+  );
+}

@@ -1,0 +1,127 @@
+/** Makes prefixed views of stores. That of an engine also has its synchronous writes, and its snapshots. */
+import type { ApplyOutcome, Entry } from '@htkv/state';
+
+import type { BatchInput, CommandInput, SingleInput } from '../input/command-input.ts';
+import type { BytesLike } from '../input/key-bytes.ts';
+import type { EntryInput } from '../input/many-input.ts';
+import type { RangeOptions } from '../input/range.ts';
+import type {
+  BatchOptions,
+  DeleteOptions,
+  DurabilityOption,
+  ExpiryOptions,
+  PutOptions,
+  ValueChange,
+} from '../input/write-options.ts';
+import type { KvSnapshot } from '../read/kv-reader.ts';
+import type { KvEngine } from '../store/kv-engine.ts';
+import { checkStore, type KvStore, type SyncStore } from '../store/kv-store.ts';
+import { KeyPrefix } from './key-prefix.ts';
+import { PrefixedSnapshot } from './prefixed-snapshot.ts';
+import { PrefixedStore } from './prefixed-store.ts';
+import { PrefixedSyncStore } from './prefixed-sync-store.ts';
+
+/**
+ * The keys of `store` that begin with `prefix`, as a store of its own: its keys do not have the prefix, and no call reaches
+ * another key. Parts have parts again. O(1). Of an engine, it has the synchronous calls and snapshots too.
+ */
+export function prefixed(store: EngineView, prefix: BytesLike): EngineView;
+export function prefixed(store: SyncStore, prefix: BytesLike): SyncStore;
+export function prefixed(store: KvStore, prefix: BytesLike): KvStore;
+export function prefixed(store: KvStore, prefix: BytesLike): KvStore {
+  if (store instanceof PrefixedStore) return store.part(prefix);
+  checkStore(store);
+  const keys = new KeyPrefix(prefix);
+  if (!isSync(store)) return new PrefixedStore(store, keys);
+  return isEngine(store) ? new PrefixedEngine(store, keys) : new PrefixedSyncStore(store, keys);
+}
+
+function isEngine(store: SyncStore): store is EngineView {
+  return 'consumeFirstSync' in store && 'snapshot' in store;
+}
+
+function isSync(store: KvStore): store is KvStore & SyncStore {
+  return store.supports.synchronous;
+}
+
+type SyncWrite =
+  `${'put' | 'delete' | 'putMany' | 'submit' | 'submitBatch' | 'increment' | 'update' | 'consume' | 'clear'}Sync`;
+
+type KeyEntry = [key: Uint8Array, entry: Entry];
+
+/** An engine, or a prefixed view of one. */
+export interface EngineView extends SyncStore, Pick<KvEngine, SyncWrite | 'snapshot'> {
+  /** Deletes the first entry of a range and returns it, atomically; see `SingleNodeEngine.consumeFirst`. */
+  consumeFirst(range?: RangeOptions, options?: DurabilityOption): Promise<KeyEntry | undefined>;
+  consumeFirstSync(range?: RangeOptions, options?: DurabilityOption): KeyEntry | undefined;
+}
+
+export class PrefixedEngine extends PrefixedSyncStore implements EngineView {
+  readonly #engine: EngineView;
+  readonly #keys: KeyPrefix;
+
+  constructor(engine: EngineView, keys: KeyPrefix) {
+    super(engine, keys);
+    this.#engine = engine;
+    this.#keys = keys;
+  }
+
+  override part(prefix: BytesLike): EngineView {
+    return new PrefixedEngine(this.#engine, this.#keys.with(prefix));
+  }
+
+  snapshot(): KvSnapshot {
+    return new PrefixedSnapshot(this.#engine.snapshot(), this.#keys);
+  }
+
+  putSync(key: BytesLike, value: BytesLike, options?: PutOptions): ApplyOutcome {
+    return this.#engine.putSync(this.#keys.add(key), value, options);
+  }
+
+  deleteSync(key: BytesLike, options?: DeleteOptions): ApplyOutcome {
+    return this.#engine.deleteSync(this.#keys.add(key), options);
+  }
+
+  putManySync(entries: Iterable<EntryInput>, options?: ExpiryOptions): readonly ApplyOutcome[] {
+    return this.#engine.putManySync(this.#keys.entries(entries), options);
+  }
+
+  submitSync(command: SingleInput, options?: DurabilityOption): ApplyOutcome;
+  submitSync(command: BatchInput, options?: DurabilityOption): readonly ApplyOutcome[];
+  submitSync(command: CommandInput, options?: DurabilityOption): ApplyOutcome | readonly ApplyOutcome[];
+  submitSync(command: CommandInput, options?: DurabilityOption): ApplyOutcome | readonly ApplyOutcome[] {
+    return this.#engine.submitSync(this.#keys.command(command), options);
+  }
+
+  submitBatchSync(commands: readonly SingleInput[], options?: BatchOptions): readonly ApplyOutcome[] {
+    return this.#engine.submitBatchSync(this.#keys.commands(commands), options);
+  }
+
+  incrementSync(key: BytesLike, by?: number, options?: DurabilityOption): number {
+    return this.#engine.incrementSync(this.#keys.add(key), by, options);
+  }
+
+  updateSync(key: BytesLike, change: ValueChange, options?: ExpiryOptions): Uint8Array {
+    return this.#engine.updateSync(this.#keys.add(key), change, options);
+  }
+
+  consumeSync(key: BytesLike, options?: DurabilityOption): Entry | undefined {
+    return this.#engine.consumeSync(this.#keys.add(key), options);
+  }
+
+  async consumeFirst(range?: RangeOptions, options?: DurabilityOption): Promise<KeyEntry | undefined> {
+    return this.#stripped(await this.#engine.consumeFirst(this.#keys.range(range), options));
+  }
+
+  consumeFirstSync(range?: RangeOptions, options?: DurabilityOption): KeyEntry | undefined {
+    return this.#stripped(this.#engine.consumeFirstSync(this.#keys.range(range), options));
+  }
+
+  clearSync(range?: RangeOptions, options?: DurabilityOption): number {
+    return this.#engine.clearSync(this.#keys.range(range), options);
+  }
+
+  #stripped(found: KeyEntry | undefined): KeyEntry | undefined {
+    return found && [this.#keys.strip(found[0]), found[1]];
+  }
+}

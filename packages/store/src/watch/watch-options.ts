@@ -1,0 +1,37 @@
+/** Checks the options that the watches of all stores share. */
+import { ArgumentTypeError, copyBytes } from '@htkv/state';
+
+import { checkKnownOptions, shown } from '../base/known-options.ts';
+import { keyBytes } from '../input/key-bytes.ts';
+import { checkRange, type KeyRange } from '../input/range.ts';
+import type { ChangeFilter, WatchOptions } from './change.ts';
+
+export const BOUND_NAMES = ['prefix', 'gt', 'gte', 'lt', 'lte'] as const;
+const WATCH_NAMES = ['key', ...BOUND_NAMES, 'since', 'signal', 'persistent'];
+
+/**
+ * Checks everything but the position, which only the store can validate, and returns the keys; undefined for all. Throws a
+ * `TypeError` or `RangeError`.
+ */
+export function checkFollow(options: WatchOptions<number | string>): KeyRange | undefined {
+  checkKnownOptions(options, WATCH_NAMES, 'the watch');
+  const keys = checkFilter(options);
+  const { signal, persistent } = options;
+  checkRange({ signal });
+  if (persistent !== undefined && typeof persistent !== 'boolean') {
+    throw new ArgumentTypeError(`expected persistent to be a boolean, got ${shown(persistent)}`);
+  }
+  return keys;
+}
+
+/** The keys that a filter selects; undefined for all. Throws a `TypeError` or `RangeError`. */
+export function checkFilter({ key, ...options }: ChangeFilter): KeyRange | undefined {
+  const given = BOUND_NAMES.filter((name) => options[name] !== undefined);
+  if (key === undefined) {
+    const { prefix, gt, gte, lt, lte } = options;
+    return given.length === 0 ? undefined : checkRange({ prefix, gt, gte, lt, lte }).keys;
+  }
+  if (given.length > 0) throw new ArgumentTypeError(`expected key or ${given.join(' and ')}, got both`);
+  const only = copyBytes(keyBytes(key));
+  return { lower: only, lowerInclusive: true, upper: only, upperInclusive: true };
+}

@@ -1,0 +1,19 @@
+/** Proves that a browser can load this package, by following its imports. */
+import { readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect, test } from 'vitest';
+
+test('the entry point needs nothing of Node, and no package but the state machine', () => {
+  const packages = new Set<string>();
+  const files = new Set([join(import.meta.dirname, '../src/index.ts')]);
+  for (const file of files) {
+    const source = readFileSync(file, 'utf8');
+    expect(source, file).not.toMatch(/\b(?:process|Buffer|setImmediate|require)\b[.(]/);
+    for (const [, name = ''] of source.matchAll(/^(?:import|export) (?!type\b)[^;]*? from '([^']+)';/gm)) {
+      if (name.startsWith('.')) files.add(join(dirname(file), name));
+      else packages.add(name);
+    }
+  }
+  expect(files.size).toBeGreaterThan(20);
+  expect([...packages]).toEqual(['@htkv/state']);
+});

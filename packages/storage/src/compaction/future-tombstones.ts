@@ -2,16 +2,14 @@
  * Gives tombstones that are stamped in the future the present time. After a clock that was ahead is reset, they would
  * otherwise stay until their time has come. Each is replaced as an expired entry is, which readers cannot tell.
  */
-import { CodedError } from '@htkv/base';
-
 import type { Steps } from '../base/steps.ts';
-import { decodeRecordHead, itemBytes, recordKey, RecordType, type RecordHead } from '../format/record.ts';
+import { decodeRecordHead, recordKey, RecordType, type RecordHead } from '../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import { RecordGroup } from '../index/walk/record-group.ts';
 import type { LogContext } from '../log/log-context.ts';
+import { PageReader } from '../segment/page-reader.ts';
 import type { Segment } from '../segment/segment.ts';
 import { Field } from '../threads/store-fields.ts';
-import { EvacuatedPage } from './evacuated-page.ts';
 import { replaceExpired } from './replace-expired.ts';
 
 /** Groups of records per step: about a millisecond of work. */
@@ -41,9 +39,9 @@ export function* restampTombstones(context: LogContext): Steps<void> {
 }
 
 function* restampSegment(segment: Segment, context: LogContext): Steps<void> {
-  const { index, ring, identity, clock } = context;
+  const { index, ring, clock } = context;
   const group = new RecordGroup(index.table, ring.addresses);
-  const page = new EvacuatedPage(segment, ring, identity.maxSegmentSize);
+  const page = new PageReader(ring);
   const { bytes } = segment;
   const isInLog = (): boolean => segment.isPresent && !segment.isCondemned;
   for (
@@ -51,12 +49,7 @@ function* restampSegment(segment: Segment, context: LogContext): Steps<void> {
     isInLog() && offset >= 0 && offset < bytes;
     groups += 1
   ) {
-    try {
-      page.load(offset);
-    } catch (error) {
-      if (error instanceof CodedError) return;
-      throw error;
-    }
+    if (!page.tryLoad(segment, offset)) return;
     offset = group.take(page, offset, bytes);
     for (const { address, head, key } of tombstonesAfter(clock.highWater, group, page)) {
       if (!isInLog() || !index.isNewestOfKey(head.keyHash, address)) continue;
@@ -69,12 +62,12 @@ function* restampSegment(segment: Segment, context: LogContext): Steps<void> {
 }
 
 /** Copies of the group's tombstones that are stamped after `time`: appending may evict the page. */
-function tombstonesAfter(time: number, group: RecordGroup, page: EvacuatedPage): Tombstone[] {
+function tombstonesAfter(time: number, group: RecordGroup, page: PageReader): Tombstone[] {
   const { bytes, view } = page.image;
   return [...group.froms.subarray(0, group.count)].flatMap((from, record) => {
     const head = decodeRecordHead(view, from);
     if (head?.type !== RecordType.delete || head.timestamp <= time) return [];
-    if (!page.isSound(from, itemBytes(view, from))) return [];
+    if (!page.isValid(from)) return [];
     return { address: group.addresses[record]! >>> 0, head, key: recordKey(bytes, from, head).slice() };
   });
 }

@@ -11,25 +11,12 @@ import { copyWords } from '../base/copy-words.ts';
 import { COMMIT_TRAILER_BYTES } from '../format/commit-trailer.ts';
 import { UNIT_LOG2 } from '../format/geometry.ts';
 import type { LogImage } from '../format/page-walk.ts';
-import {
-  copiedChecksum,
-  encodePad,
-  RecordFlag,
-  recordLayout,
-  RecordType,
-  type RecordHead,
-} from '../format/record.ts';
+import { encodePad, isDeleteAt, markAsCopy, RecordType, type RecordHead } from '../format/record.ts';
 import { countedRecord } from '../index/expiry/key-counts.ts';
 import { ENDING_BYTES } from '../log/batch-limit.ts';
 import type { LogContext } from '../log/log-context.ts';
 import { offsetBehind, placeRecords, stageRecords } from '../log/log-tail.ts';
 import { Field } from '../threads/store-fields.ts';
-
-const PREVIOUS_WORD = recordLayout.fields.previous.offset / 4;
-const CHECKSUM_WORD = recordLayout.fields.checksum.offset / 4;
-const FLAGS_SHIFT = 24;
-const RELOCATED = RecordFlag.relocated << FLAGS_SHIFT;
-const CONTINUED = RecordFlag.continued << FLAGS_SHIFT;
 
 /** What was copied so far. */
 export interface CopyCounts {
@@ -197,24 +184,12 @@ export class RecordCopier {
     let lastWord = at;
     let deletes = 0;
     for (let index = first; index < end; index += 1) {
-      const head = words[word]!;
-      const bytes = (head & 0xffff) << UNIT_LOG2;
       const address = this.#addresses[index]!;
-      const marked = (head | RELOCATED) & ~CONTINUED;
       const units = (addresses.offsetOf(address) ^ (offset + (word - at) * 4)) >>> UNIT_LOG2;
-      const previous = words[word + PREVIOUS_WORD]! ^ address;
-      words[word] = marked;
-      words[word + PREVIOUS_WORD] = address;
-      words[word + CHECKSUM_WORD] = copiedChecksum(
-        words[word + CHECKSUM_WORD]!,
-        bytes,
-        seeds ^ units,
-        head ^ marked,
-        previous,
-      );
-      if (((head >>> 16) & 0xff) === RecordType.delete) deletes += 1;
+      markAsCopy(words, word, address, seeds ^ units);
+      if (isDeleteAt(words, word)) deletes += 1;
       lastWord = word;
-      word += addresses.aligned(bytes) >>> 2;
+      word += addresses.aligned(this.#lengths[index]!) >>> 2;
     }
     const last = offset + (lastWord - at) * 4;
     const place = control.get(Field.lastSequence);

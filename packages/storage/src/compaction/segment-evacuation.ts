@@ -9,24 +9,24 @@
 import { CodedError } from '@htkv/base';
 
 import { corrupt } from '../base/failure.ts';
-import { UNIT_LOG2 } from '../format/geometry.ts';
 import {
   decodeRecordHead,
+  flagsAt,
+  isDeleteAt,
   isRecordHead,
   itemBytes,
   RecordFlag,
   recordKey,
   recordPointer,
-  RecordType,
   type RecordHead,
 } from '../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import { LiveMarks } from '../index/walk/live-marks.ts';
 import { RecordGroup } from '../index/walk/record-group.ts';
 import type { LogContext } from '../log/log-context.ts';
+import { PageReader } from '../segment/page-reader.ts';
 import type { Segment } from '../segment/segment.ts';
 import { Field } from '../threads/store-fields.ts';
-import { EvacuatedPage } from './evacuated-page.ts';
 import { readsFromDisk } from './key-order.ts';
 import { RecordCopier, type CopyCounts } from './record-copier.ts';
 import { replaceExpired } from './replace-expired.ts';
@@ -44,11 +44,18 @@ export interface EvacuationCounts extends CopyCounts {
  */
 const STEP_RECORDS = 4096;
 const COPY_RECORDS = 4;
-const FLAGS_SHIFT = 24;
+
 /** Id of the first separate value of a store. */
 const FIRST_ID = 1;
 /** Putting a key back into the index takes this many times as long as reading a record. */
 const RETURNING_SHARE = 8;
+/**
+ * More frames than copying the records of a page ever needs, if a segment has at least this number of pages:
+ * three for the records, as any two adjacent pages hold at least one page of them, one for the next segment,
+ * which then has space for all of them, and one for a trailer.
+ */
+const SPARE_FRAMES = 6;
+const SEGMENT_PAGES_MIN = 4;
 
 export class SegmentEvacuation {
   readonly segment: Segment;
@@ -61,7 +68,7 @@ export class SegmentEvacuation {
   /** Whether records are appended in the order of their keys. */
   readonly #isInKeyOrder: boolean;
   /** The page that contains `#offset`. */
-  readonly #page: EvacuatedPage;
+  readonly #page: PageReader;
   #offset = SEGMENT_HEADER_BYTES;
   /** Number of records before `#offset`. */
   #seen = 0;
@@ -87,7 +94,7 @@ export class SegmentEvacuation {
     this.segment = segment;
     this.#context = context;
     this.#group = new RecordGroup(context.index.table, context.ring.addresses);
-    this.#page = new EvacuatedPage(segment, context.ring, context.identity.maxSegmentSize);
+    this.#page = new PageReader(context.ring);
     this.#copier = new RecordCopier(context, segment.seed, this.counts, this.#group.froms.length);
     this.#rollbacksSeen = context.control.get(Field.rollbacks);
     this.#restart();
@@ -95,6 +102,12 @@ export class SegmentEvacuation {
 
   get isDone(): boolean {
     return this.#isWalked && this.#sorted === undefined;
+  }
+
+  /** Whether so many frames are free that appending the copies of a page cannot evict that page. */
+  get #canReadInPlace(): boolean {
+    const { ring, identity } = this.#context;
+    return identity.maxSegmentSize >= SEGMENT_PAGES_MIN * ring.pageBytes && ring.freeFrames >= SPARE_FRAMES;
   }
 
   /** Whether all records were looked at. */
@@ -135,7 +148,7 @@ export class SegmentEvacuation {
     for (let looked = 0; this.#offset < end; looked += group.count) {
       const copied = this.counts.recordsRelocated - copiedBefore;
       if (looked + (COPY_RECORDS - 1) * copied >= STEP_RECORDS) break;
-      this.#page.load(this.#offset);
+      this.#page.loadWhole(this.segment, this.#offset, this.#canReadInPlace);
       const groupEnd =
         marks === undefined
           ? group.take(this.#page, this.#offset, end)
@@ -213,7 +226,7 @@ export class SegmentEvacuation {
       const head = this.#head(from);
       if (index.isNewest(head.keyHash, this.#group.addresses[record]! >>> 0)) continue;
       // The key must be valid before it is looked up.
-      this.#requireSound(from);
+      this.#requireValid(from);
       this.#orKeepSegment(() => index.find(this.#key(from, head), head.system));
     }
   }
@@ -249,22 +262,22 @@ export class SegmentEvacuation {
     this.#group.findNewest();
     for (let record = 0; record < count; record += 1) {
       const from = froms[record]!;
-      const head = words[from >>> 2]!;
+
       if (!isRecordHead(view, from)) throw this.#page.contradiction(from);
       if (newest[record]! < 0) {
         this.#processReplaced(from);
         continue;
       }
-      this.#requireSound(from);
-      const flags = head >>> FLAGS_SHIFT;
-      const isLasting = ((head >>> 16) & 0xff) === RecordType.set && (flags & RecordFlag.expires) === 0;
+      this.#requireValid(from);
+      const flags = flagsAt(words, from >>> 2);
+      const isLasting = !isDeleteAt(words, from >>> 2) && (flags & RecordFlag.expires) === 0;
       if (!isLasting && isOldest && this.#drops(record, horizon)) continue;
       if ((flags & ~this.#flags) !== 0) noteFeatures(this.#context.control, (this.#flags |= flags));
       const isInline = (flags & RecordFlag.separated) === 0;
       if (isLasting && isInline && this.#sorted !== undefined) {
         this.#sorted.add(this.#page.image, from, hashes[record]!, addresses[record]!);
       } else if (isLasting) {
-        copier.add(from, (head & 0xffff) << UNIT_LOG2, hashes[record]!, addresses[record]!);
+        copier.add(from, itemBytes(view, from), hashes[record]!, addresses[record]!);
       } else this.#processExpiring(record, horizon, tombstoneGraceMs);
     }
     copier.copyAdded(this.#page);
@@ -326,12 +339,12 @@ export class SegmentEvacuation {
    */
   #processReplaced(from: number): void {
     const { image, shift } = this.#page;
-    if (!this.#page.isSound(from, itemBytes(image.view, from))) {
+    if (!this.#page.isValid(from)) {
       const offset = from + shift;
-      if (this.#allMarks().next(offset) === offset) throw this.#page.damage(from, 'another checksum');
+      if (this.#allMarks().next(offset) === offset) throw this.#page.damage(from);
       return;
     }
-    const flags = image.words[from >>> 2]! >>> FLAGS_SHIFT;
+    const flags = flagsAt(image.words, from >>> 2);
     if ((flags & RecordFlag.separated) !== 0) this.#noteValue(from, this.#head(from));
   }
 
@@ -371,8 +384,7 @@ export class SegmentEvacuation {
     return head;
   }
 
-  #requireSound(from: number): void {
-    if (this.#page.isSound(from, itemBytes(this.#page.image.view, from))) return;
-    throw this.#page.damage(from, 'another checksum');
+  #requireValid(from: number): void {
+    if (!this.#page.isValid(from)) throw this.#page.damage(from);
   }
 }

@@ -2,13 +2,11 @@
  * Reads a segment once to learn what the garbage counters cannot know: how large its tombstones and expiring entries
  * are, when they end, and how much of it is trailers and padding. A survey only guides compaction, so it verifies nothing.
  */
-import { CodedError } from '@htkv/base';
-
 import type { Steps } from '../base/steps.ts';
 import type { AddressSpace } from '../format/address.ts';
 import {
   decodeRecordHead,
-  isPlainSet,
+  isPlainAt,
   itemBytes,
   recordBytes as bytesOfRecord,
   type RecordHead,
@@ -16,8 +14,8 @@ import {
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import { RecordGroup } from '../index/walk/record-group.ts';
 import type { LogContext } from '../log/log-context.ts';
+import { PageReader } from '../segment/page-reader.ts';
 import type { Segment } from '../segment/segment.ts';
-import { EvacuatedPage } from './evacuated-page.ts';
 import { endingOf, type Ending } from './retention.ts';
 
 /** Records of one kind that end at about the same time. They count as removable when the last of them is. */
@@ -51,11 +49,11 @@ const COHORTS_PER_DOUBLING = 8;
  */
 export function* surveySegment(
   segment: Segment,
-  { index, ring, identity }: LogContext,
+  { index, ring }: LogContext,
   endedBy: number,
 ): Steps<SegmentSurvey | undefined> {
   const group = new RecordGroup(index.table, ring.addresses);
-  const page = new EvacuatedPage(segment, ring, identity.maxSegmentSize);
+  const page = new PageReader(ring);
   const cohorts = new Map<number, GrowingCohort>();
   const { bytes } = segment;
   let unread = bytes - SEGMENT_HEADER_BYTES;
@@ -66,7 +64,7 @@ export function* surveySegment(
       if (!segment.isPresent) return undefined;
       pauseAt = unread - STEP_BYTES;
     }
-    const end = takeGroup(group, page, bytes - unread, bytes);
+    const end = page.tryLoad(segment, bytes - unread) ? group.take(page, bytes - unread, bytes) : -1;
     if (end < 0) break;
     unread = bytes - end;
     const { words, view } = page.image;
@@ -74,7 +72,7 @@ export function* surveySegment(
       const from = group.froms[record]!;
       const length = ring.addresses.aligned(itemBytes(view, from));
       recordBytes += length;
-      const head = isPlainSet(words[from >>> 2]!) ? undefined : decodeRecordHead(view, from);
+      const head = isPlainAt(words, from >>> 2) ? undefined : decodeRecordHead(view, from);
       if (head === undefined) continue;
       // The index may have evicted the key. A replaced record then counts twice, which only makes a pass come early.
       const isLive = index.cold !== undefined || index.isNewest(head.keyHash, group.addresses[record]! >>> 0);
@@ -82,17 +80,6 @@ export function* surveySegment(
     }
   }
   return { bytes, recordBytes: recordBytes + unread, cohorts: [...cohorts.values()] };
-}
-
-/** As {@link RecordGroup.take}; negative too if the page cannot be read. */
-function takeGroup(group: RecordGroup, page: EvacuatedPage, offset: number, end: number): number {
-  try {
-    page.load(offset);
-  } catch (error) {
-    if (error instanceof CodedError) return -1;
-    throw error;
-  }
-  return group.take(page, offset, end);
 }
 
 function enrol(

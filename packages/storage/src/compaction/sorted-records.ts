@@ -5,16 +5,14 @@
  * Their keys are sorted in short runs as they come, and the runs are merged as records are taken, so that no step takes
  * long.
  */
-import { newImage, type LogImage } from '../format/page-walk.ts';
+import { copyWords } from '../base/copy-words.ts';
 import type { AddressSpace } from '../format/address.ts';
-import { itemBytes, RECORD_HEADER_BYTES, recordLayout } from '../format/record.ts';
+import { newImage, type LogImage } from '../format/page-walk.ts';
+import { itemBytes, keyLengthAt, keyWordAt } from '../format/record.ts';
 import { KeyRuns } from '../index/ordered/key-runs.ts';
 import type { RecordGroup } from '../index/walk/record-group.ts';
-import { copyWords } from '../base/copy-words.ts';
 import type { Segment } from '../segment/segment.ts';
 import type { CopySource, RecordCopier } from './record-copier.ts';
-
-const KEY_BYTES = recordLayout.fields.keyBytes.offset;
 
 export class SortedRecords implements CopySource {
   /** Each record is where it is in the segment. */
@@ -54,8 +52,13 @@ export class SortedRecords implements CopySource {
     // A step that failed is repeated.
     if (image.words[at >>> 2] !== 0) return;
     copyWords(words, from >>> 2, image.words, at >>> 2, itemBytes(view, from) >>> 2);
-    const length = image.view.getUint16(at + KEY_BYTES, true);
-    this.#keys.add(image.words, (at + RECORD_HEADER_BYTES) >>> 2, length, hash, address);
+    this.#keys.add(
+      image.words,
+      keyWordAt(image.words, at >>> 2),
+      keyLengthAt(words, from >>> 2),
+      hash,
+      address,
+    );
   }
 
   /** None is added any more. */

@@ -9,8 +9,8 @@
 import { assert, CodedError, errorCode } from '@htkv/base';
 
 import { corrupt } from '../base/failure.ts';
-import { COMMIT_TRAILER_BYTES, commitTrailerLayout, decodeCommitTrailer } from '../format/commit-trailer.ts';
-import { PageWalk } from '../format/page-walk.ts';
+import { commitTrailerLayout, decodeCommitTrailer } from '../format/commit-trailer.ts';
+import { PageWalk, type LogImage } from '../format/page-walk.ts';
 import {
   checkRecord,
   decodeRecordHead,
@@ -18,21 +18,15 @@ import {
   RecordFlag,
   recordPointer,
   RecordType,
+  sequenceAt,
+  systemAt,
+  valueLengthAt,
 } from '../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import type { KeyRange } from '../index/ordered/key-tree/key-range.ts';
 import { Field, FillingState } from '../threads/store-fields.ts';
 import { LogCursor, type CursorPlace, type FeedContext, type LogSlice } from './log-cursor.ts';
-import {
-  deleteAt,
-  isKeyInside,
-  keyInPlace,
-  sequenceAt,
-  setAt,
-  valueBytesAt,
-  type RecordPlace,
-  type StoredChange,
-} from './stored-change.ts';
+import { changeAt, isKeyInside, keyAt, type StoredChange } from './stored-change.ts';
 
 /** Approximate size of the separate values loaded per call. A batch is always loaded whole. */
 const SEPARATED_BYTES = 1024 * 1024;
@@ -171,7 +165,7 @@ export class ChangeReader {
   }
 
   #changesOf(slice: LogSlice): StoredChange[] {
-    const { view } = this.#context;
+    const { view, words } = this.#context.image;
     const changes = this.#changes;
     let separatedBytes = 0;
     const walk = new PageWalk(view, 0, slice.bytes);
@@ -184,9 +178,9 @@ export class ChangeReader {
         const { at, type, flags } = walk;
         if (walk.isRecord) {
           if (slice.isCold) this.#requireSound(slice, at, walk.bytes);
-          if ((flags & RecordFlag.relocated) === 0) this.#takeRecord(slice, at, type, flags);
+          if ((flags & RecordFlag.relocated) === 0) this.#takeRecord(slice, at, flags);
           this.#groupRecords += 1;
-          if ((flags & RecordFlag.separated) !== 0) separatedBytes += valueBytesAt(view, at);
+          if ((flags & RecordFlag.separated) !== 0) separatedBytes += valueLengthAt(words, at >>> 2);
         } else if (type === RecordType.commit) {
           this.#endGroup(slice, at);
         } else if (!walk.isFiller) {
@@ -207,14 +201,14 @@ export class ChangeReader {
   }
 
   /** If this throws, the reader stays before the record. */
-  #takeRecord(slice: LogSlice, at: number, type: number, flags: number): void {
-    const { image, view } = this.#context;
+  #takeRecord(slice: LogSlice, at: number, flags: number): void {
+    const { image } = this.#context;
     const { marksBatches } = this.#query;
     const changes = this.#changes;
-    const sequence = sequenceAt(view, at);
-    const place: RecordPlace = { image, view, at, flags };
-    if (sequence > this.#since && isWanted(place, this.#query)) {
-      const change = this.#changeAt(slice, place, type);
+    const sequence = sequenceAt(image.words, at >>> 2);
+    if (sequence > this.#since && isWanted(image, at >>> 2, this.#query)) {
+      const isSeparated = (flags & RecordFlag.separated) !== 0;
+      const change = changeAt(image, at >>> 2, isSeparated ? this.#separatedValue(slice, at) : undefined);
       if (marksBatches) change.endsBatch = false;
       if ((flags & RecordFlag.system) !== 0) change.system = true;
       changes.push(change);
@@ -226,13 +220,8 @@ export class ChangeReader {
     this.#position = Math.max(this.#position, sequence);
   }
 
-  #changeAt(slice: LogSlice, place: RecordPlace, type: number): StoredChange {
-    if (type === RecordType.delete) return deleteAt(place);
-    const isSeparated = (place.flags & RecordFlag.separated) !== 0;
-    return setAt(place, isSeparated ? this.#separatedValue(slice, place) : undefined);
-  }
-
-  #separatedValue(slice: LogSlice, { view, at }: RecordPlace): Uint8Array {
+  #separatedValue(slice: LogSlice, at: number): Uint8Array {
+    const { view } = this.#context.image;
     const head = decodeRecordHead(view, at);
     if (head === undefined) throw damaged(slice, at, 'lengths that contradict each other');
     try {
@@ -252,8 +241,8 @@ export class ChangeReader {
   }
 
   #requireSound(slice: LogSlice, at: number, length: number): void {
-    const { image, view } = this.#context;
-    const isSound = checkRecord(image, view, length, slice.segment.seed, slice.offset + at, at);
+    const { bytes, view } = this.#context.image;
+    const isSound = checkRecord(bytes, view, length, slice.segment.seed, slice.offset + at, at);
     if (!isSound) throw damaged(slice, at, 'another checksum');
     if (!isRecordHead(view, at)) throw damaged(slice, at, 'lengths that contradict each other');
   }
@@ -264,10 +253,9 @@ export class ChangeReader {
    */
   #endGroup(slice: LogSlice, at: number): void {
     const records = this.#groupRecords;
-    const { image, view } = this.#context;
+    const { bytes, view } = this.#context.image;
     if (slice.isCold) {
-      const bytes = image.subarray(at, at + COMMIT_TRAILER_BYTES);
-      const trailer = decodeCommitTrailer(bytes, 0, slice.offset + at, slice.segment.seed);
+      const trailer = decodeCommitTrailer(bytes, at, slice.offset + at, slice.segment.seed);
       if (trailer === undefined) throw damaged(slice, at, 'a trailer that does not match its checksum');
     }
     const stated = view.getUint32(at + commitTrailerLayout.fields.recordCount.offset, true);
@@ -276,12 +264,16 @@ export class ChangeReader {
   }
 }
 
-function isWanted(place: RecordPlace, { keys, wants, records, space }: Omit<ChangeQuery, 'since'>): boolean {
-  const isSystem = (place.flags & RecordFlag.system) !== 0;
-  if (isSystem && records !== undefined) return isKeyInside(place, records);
+function isWanted(
+  image: LogImage,
+  at: number,
+  { keys, wants, records, space }: Omit<ChangeQuery, 'since'>,
+): boolean {
+  const isSystem = systemAt(image.words, at) === true;
+  if (isSystem && records !== undefined) return isKeyInside(image, at, records);
   if (space !== 'all' && isSystem !== (space === 'system')) return false;
-  if (keys !== undefined && !isKeyInside(place, keys)) return false;
-  return wants === undefined || wants(keyInPlace(place));
+  if (keys !== undefined && !isKeyInside(image, at, keys)) return false;
+  return wants === undefined || wants(keyAt(image, at));
 }
 
 function damaged({ segment, offset }: LogSlice, at: number, actual: string): Error {

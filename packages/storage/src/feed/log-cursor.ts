@@ -7,6 +7,7 @@
  * so never inside a batch.
  */
 import { corrupt, wrapFailure } from '../base/failure.ts';
+import type { LogImage } from '../format/page-walk.ts';
 import { itemBytes } from '../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import type { IndexContext } from '../index/index-context.ts';
@@ -18,9 +19,8 @@ const SLICE_BYTES = 256 * 1024;
 
 /** What the cursors of a thread share. */
 export interface FeedContext extends IndexContext {
-  /** A buffer for one page, and a view of it; valid until another cursor takes a slice. */
-  readonly image: Uint8Array;
-  readonly view: DataView;
+  /** A buffer for one page; valid until another cursor takes a slice. */
+  readonly image: LogImage;
 }
 
 /** Position of a cursor. */
@@ -124,7 +124,7 @@ export class LogCursor {
     const at = ring.findOffset(segment.slot, offset);
     if (at < 0) return { segment, offset, bytes: Math.min(bytesMax, SLICE_BYTES), bytesMax, isCold: true };
     const bytes = Math.min(bytesMax, Math.max(SLICE_BYTES, itemBytes(ring.view, at)));
-    image.set(ring.bytes.subarray(at, at + bytes), 0);
+    image.bytes.set(ring.bytes.subarray(at, at + bytes), 0);
     return { segment, offset, bytes, bytesMax, isCold: false };
   }
 
@@ -137,16 +137,16 @@ export class LogCursor {
 
   /** Fills the image from the file, including the whole first item; undefined if the segment was removed. */
   #read(slice: FoundSlice): LogSlice | undefined {
-    const { image, view } = this.#context;
+    const { image } = this.#context;
     const { segment, offset, bytes, bytesMax } = slice;
     const readUpTo = (count: number): void => {
-      const read = segment.file.read(image.subarray(0, count), offset);
+      const read = segment.file.read(image.bytes.subarray(0, count), offset);
       if (read < count)
         throw corrupt(segment.path, offset, `${count} bytes of the log`, 'the end of the file');
     };
     try {
       readUpTo(bytes);
-      const whole = Math.min(bytesMax, Math.max(bytes, itemBytes(view, 0)));
+      const whole = Math.min(bytesMax, Math.max(bytes, itemBytes(image.view, 0)));
       if (whole > bytes) readUpTo(whole);
       return segment.isPresent ? { ...slice, bytes: whole } : undefined;
     } catch (error) {

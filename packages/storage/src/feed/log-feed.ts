@@ -1,6 +1,7 @@
 /** The log as a feed of changes: readers, and a signal for those that have reached its end. */
 import { assert } from '@htkv/base';
 
+import { newImage } from '../format/page-walk.ts';
 import type { IndexContext } from '../index/index-context.ts';
 import { appliedSequenceIn } from '../log/store-progress.ts';
 import type { LogSignal } from '../threads/log-signal.ts';
@@ -60,10 +61,6 @@ export class LogFeed {
 
   /** All readers of the thread share one buffer, since none of them uses it beyond a call. */
   #shared(): FeedContext {
-    if (this.#readerContext === undefined) {
-      const image = new Uint8Array(this.#context.ring.pageBytes);
-      this.#readerContext = { ...this.#context, image, view: new DataView(image.buffer) };
-    }
-    return this.#readerContext;
+    return (this.#readerContext ??= { ...this.#context, image: newImage(this.#context.ring.pageBytes) });
   }
 }

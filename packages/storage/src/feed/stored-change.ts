@@ -1,5 +1,17 @@
 /** Changes as the log stores them, decoded from their records. */
-import { getUint64, RECORD_HEADER_BYTES, recordLayout, RecordFlag } from '../format/record.ts';
+import type { LogImage } from '../format/page-walk.ts';
+import {
+  expiryAt,
+  isDeleteAt,
+  keyLengthAt,
+  keyWordAt,
+  sequenceAt,
+  timestampAt,
+  valueLengthAt,
+  valueStartAt,
+  versionAt,
+} from '../format/record.ts';
+import { compareKeys } from '../index/ordered/key-tree/compare-keys.ts';
 import type { KeyRange } from '../index/ordered/key-tree/key-range.ts';
 
 interface ChangeHead {
@@ -27,93 +39,44 @@ export interface StoredDelete extends ChangeHead {
 
 export type StoredChange = StoredSet | StoredDelete;
 
-const { keyBytes, sequence, timestamp, valueBytes, version } = recordLayout.fields;
-const WORD_MASK = 7;
-
-/** Part of a page, and the offset and flags of a record in it. */
-export interface RecordPlace {
-  readonly image: Uint8Array;
-  readonly view: DataView;
-  readonly at: number;
-  readonly flags: number;
+/** The change of the record at word `at`. `separated` is its value if that has a file of its own. */
+export function changeAt(
+  { bytes, words }: LogImage,
+  at: number,
+  separated: Uint8Array | undefined,
+): StoredChange {
+  const sequence = sequenceAt(words, at);
+  const keyStart = keyWordAt(words, at) * 4;
+  const key = bytes.slice(keyStart, keyStart + keyLengthAt(words, at));
+  const version = versionAt(words, at);
+  const timestamp = timestampAt(words, at);
+  if (isDeleteAt(words, at)) return { type: 'delete', sequence, key, version, timestamp };
+  const start = valueStartAt(words, at);
+  const value = separated ?? bytes.slice(start, start + valueLengthAt(words, at));
+  const expiresAt = expiryAt(words, at);
+  if (expiresAt === undefined) return { type: 'set', sequence, key, value, version, timestamp };
+  return { type: 'set', sequence, key, value, version, timestamp, expiresAt };
 }
 
-function keyStart({ at, flags }: RecordPlace): number {
-  return at + RECORD_HEADER_BYTES + ((flags & RecordFlag.expires) === 0 ? 0 : 8);
+/** The key of the record at word `at`; borrowed. */
+export function keyAt({ bytes, words }: LogImage, at: number): Uint8Array {
+  const start = keyWordAt(words, at) * 4;
+  return bytes.subarray(start, start + keyLengthAt(words, at));
 }
 
-export function sequenceAt(view: DataView, at: number): number {
-  return getUint64(view, at + sequence.offset);
-}
-
-/** Length of the record's value, inline or separate. */
-export function valueBytesAt(view: DataView, at: number): number {
-  return view.getUint32(at + valueBytes.offset, true);
-}
-
-export function deleteAt(place: RecordPlace): StoredDelete {
-  const { view, at } = place;
-  return {
-    type: 'delete',
-    sequence: sequenceAt(view, at),
-    key: keyAt(place),
-    version: getUint64(view, at + version.offset),
-    timestamp: getUint64(view, at + timestamp.offset),
-  };
-}
-
-/** `separated` is the value if it has a file of its own. */
-export function setAt(place: RecordPlace, separated: Uint8Array | undefined): StoredSet {
-  const { view, at, flags } = place;
-  const type = 'set';
-  const place64 = sequenceAt(view, at);
-  const key = keyAt(place);
-  const value = separated ?? valueAt(place, key.length);
-  const itsVersion = getUint64(view, at + version.offset);
-  const itsTimestamp = getUint64(view, at + timestamp.offset);
-  if ((flags & RecordFlag.expires) === 0) {
-    return { type, sequence: place64, key, value, version: itsVersion, timestamp: itsTimestamp };
-  }
-  const expiresAt = getUint64(view, at + RECORD_HEADER_BYTES);
-  return { type, sequence: place64, key, value, version: itsVersion, timestamp: itsTimestamp, expiresAt };
-}
-
-function keyAt(place: RecordPlace): Uint8Array {
-  const start = keyStart(place);
-  return place.image.slice(start, start + place.view.getUint16(place.at + keyBytes.offset, true));
-}
-
-/** The key of the record; borrowed. */
-export function keyInPlace(place: RecordPlace): Uint8Array {
-  const start = keyStart(place);
-  return place.image.subarray(start, start + place.view.getUint16(place.at + keyBytes.offset, true));
-}
-
-function valueAt(place: RecordPlace, keyLength: number): Uint8Array {
-  const start = keyStart(place) + ((keyLength + WORD_MASK) & ~WORD_MASK);
-  return place.image.slice(start, start + valueBytesAt(place.view, place.at));
-}
-
-/** Whether the key of the record lies in a range. Allocates nothing. */
-export function isKeyInside(place: RecordPlace, range: KeyRange): boolean {
+/** Whether the key of the record at word `at` is in a range. Allocates nothing. */
+export function isKeyInside({ bytes, words }: LogImage, at: number, range: KeyRange): boolean {
   const { lower, upper } = range;
-  const start = keyStart(place);
-  const end = start + place.view.getUint16(place.at + keyBytes.offset, true);
-  if (lower !== undefined) {
-    const order = compareWithin(place.image, start, end, lower);
-    if (order < 0 || (order === 0 && !range.lowerInclusive)) return false;
+  const start = keyWordAt(words, at) * 4;
+  const length = keyLengthAt(words, at);
+  if (
+    lower !== undefined &&
+    compareKeys(bytes, start, length, lower, 0, lower.length) < (range.lowerInclusive ? 0 : 1)
+  ) {
+    return false;
   }
-  if (upper === undefined) return true;
-  const order = compareWithin(place.image, start, end, upper);
-  return order < 0 || (order === 0 && range.upperInclusive);
-}
-
-/** Compares `image[start..end)` with `bytes`. */
-function compareWithin(image: Uint8Array, start: number, end: number, bytes: Uint8Array): number {
-  const common = Math.min(end - start, bytes.length);
-  for (let index = 0; index < common; index += 1) {
-    const difference = image[start + index]! - bytes[index]!;
-    if (difference !== 0) return difference;
-  }
-  return end - start - bytes.length;
+  return (
+    upper === undefined ||
+    compareKeys(bytes, start, length, upper, 0, upper.length) <= (range.upperInclusive ? 0 : -1)
+  );
 }

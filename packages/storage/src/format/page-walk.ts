@@ -4,11 +4,12 @@
  * up to the caller.
  */
 import { UNIT_BYTES, UNIT_LOG2 } from './geometry.ts';
-import { RecordType } from './record.ts';
+import { recordLayout, RecordType } from './record.ts';
 
 /** Local constants, since the compiler does not treat imported ones as constant. */
 const { set: SET, delete: DELETE, pad: PAD, invalid: INVALID } = RecordType;
 const UNIT = UNIT_BYTES;
+const PREVIOUS = recordLayout.fields.previous.offset;
 const UNIT_SHIFT = UNIT_LOG2;
 
 /** Bytes of the log, and two views of them. */
@@ -82,6 +83,11 @@ export class PageWalk {
 
   get flags(): number {
     return this.#first >>> 24;
+  }
+
+  /** Whether the item, a record, replaces no other one. */
+  get isFirstOfKey(): boolean {
+    return this.#view.getInt32(this.at + PREVIOUS, true) === 0;
   }
 
   get isRecord(): boolean {

@@ -7,9 +7,8 @@
  * read of a damaged record reports it. Pages are read without the writer lock and loaded with it.
  */
 import type { IndexContext } from '../index/index-context.ts';
-import { readBack } from '../segment/read-back.ts';
+import { PageReader } from '../segment/page-reader.ts';
 import type { Segment } from '../segment/segment.ts';
-import { isPageSound } from '../segment/sound-page.ts';
 
 /**
  * A page of a segment that is still on disk, or the written part of its last page; its bytes do not change
@@ -24,20 +23,20 @@ interface LeftPage {
 export class LogPreload {
   readonly #context: IndexContext;
 
-  readonly #page: Uint8Array;
+  readonly #pages: PageReader;
   /** Pages still to be read, in reverse log order; undefined before the first step. */
   #left: LeftPage[] | undefined;
 
   constructor(context: IndexContext) {
     this.#context = context;
 
-    this.#page = new Uint8Array(context.ring.pageBytes);
+    this.#pages = new PageReader(context.ring);
   }
 
   /** Reads up to about `bytes` more; false when nothing is left to do. Throws `STORAGE_BUSY`. */
   step(bytes: number): boolean {
     this.#left ??= this.#context.session.run(() => this.#plan()).reverse();
-    for (let done = 0; done < bytes; done += this.#page.length) {
+    for (let done = 0; done < bytes; done += this.#context.ring.pageBytes) {
       const page = this.#left.pop();
       if (page === undefined)
         return this.#context.session.run(() => this.#context.index.counts.learnExpiryTimes());
@@ -68,8 +67,12 @@ export class LogPreload {
   }
 
   #read({ segment, start, end }: LeftPage): Uint8Array | undefined {
-    const image = readBack(segment, this.#page.subarray(0, end - start), start);
-    return image !== undefined && isPageSound(image, start, segment.seed) ? image : undefined;
+    try {
+      return this.#pages.readVerified(segment, start, end);
+    } catch {
+      // A reader that needs the data reports the error; or compaction has just removed the segment.
+      return undefined;
+    }
   }
 
   /** Returns false if too few frames are free for this or any other page. */

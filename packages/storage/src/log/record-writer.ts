@@ -17,13 +17,22 @@ import { COMMIT_TRAILER_BYTES } from '../format/commit-trailer.ts';
 import { IncompatibleFeature } from '../format/file-header.ts';
 import { inlineValueBytesMax, UNIT_LOG2 } from '../format/geometry.ts';
 import {
+  alignKey,
+  encodeRecordHeader,
   encodeValuePointer,
+  expiryAt,
   firstWordOf,
-  RECORD_HEADER_BYTES,
+  flagBits,
+  isDeleteAt,
   recordBytes,
   RecordFlag,
-  recordLayout,
   RecordType,
+  sequenceAt,
+  timestampAt,
+  typeBits,
+  UNITS_MASK,
+  valueLengthAt,
+  versionAt,
   type RecordHead,
   type ValuePointer,
 } from '../format/record.ts';
@@ -39,33 +48,18 @@ import { placeRecords } from './log-tail.ts';
 import { stageRecord } from './stage-record.ts';
 import { WriteReadiness } from './write-readiness.ts';
 
-const WORD = 2 ** 32;
 /** Local constants, since the compiler does not treat imported ones as constant. */
 const { tail: TAIL, active: ACTIVE, lastSequence: LAST_SEQUENCE, highestVersion: HIGHEST_VERSION } = Field;
 
-function wordOf(name: keyof typeof recordLayout.fields): number {
-  return recordLayout.fields[name].offset / 4;
-}
-
-const KEY_BYTES = wordOf('keyBytes');
-const VALUE_BYTES = wordOf('valueBytes');
-const KEY_HASH = wordOf('keyHash');
-const PREVIOUS = wordOf('previous');
-const SEQUENCE = wordOf('sequence');
-const VERSION = wordOf('version');
-const TIMESTAMP = wordOf('timestamp');
-const HEADER_WORDS = RECORD_HEADER_BYTES / 4;
-/** Parts of a record's first word. */
-const UNITS_MASK = 0xffff;
-const TYPE_MASK = 0xff0000;
-const SET = RecordType.set << 16;
-const DELETE = RecordType.delete << 16;
-const EXPIRES = RecordFlag.expires << 24;
-const SEPARATED = RecordFlag.separated << 24;
-const CONTINUED = RecordFlag.continued << 24;
-const SYSTEM = RecordFlag.system << 24;
-const RELOCATED = RecordFlag.relocated << 24;
-const OUTSIDE = RecordFlag.outside << 24;
+/** Bits of a record's first word. */
+const SET = typeBits(RecordType.set);
+const DELETE = typeBits(RecordType.delete);
+const EXPIRES = flagBits(RecordFlag.expires);
+const SEPARATED = flagBits(RecordFlag.separated);
+const CONTINUED = flagBits(RecordFlag.continued);
+const SYSTEM = flagBits(RecordFlag.system);
+const RELOCATED = flagBits(RecordFlag.relocated);
+const OUTSIDE = flagBits(RecordFlag.outside);
 
 export class RecordWriter {
   readonly #control: ControlBlock;
@@ -177,7 +171,7 @@ export class RecordWriter {
     this.#previous = this.#index.direct.address;
     this.#word = found;
     this.#first = words[found]!;
-    return (words[found + VERSION]! >>> 0) + words[found + VERSION + 1]! * WORD;
+    return versionAt(words, found);
   }
 
   /** As {@link find}, for a key whose newest record is known to be at `address`. */
@@ -190,12 +184,14 @@ export class RecordWriter {
   /** The newest record of the key looked up last; undefined if it has none. */
   get head(): StoredHead | undefined {
     if (this.#previous === 0) return undefined;
+    const words = this.#found;
+    const at = this.#word;
     return {
-      deleted: (this.#first & TYPE_MASK) === DELETE,
-      version: this.#number(VERSION),
-      timestamp: this.#number(TIMESTAMP),
-      expiresAt: this.#expiresAt(),
-      sequence: this.#number(SEQUENCE),
+      deleted: isDeleteAt(words, at),
+      version: versionAt(words, at),
+      timestamp: timestampAt(words, at),
+      expiresAt: expiryAt(words, at),
+      sequence: sequenceAt(words, at),
     };
   }
 
@@ -274,24 +270,19 @@ export class RecordWriter {
     assert(at >= 0, 'a page that is being written is in memory');
 
     const { words } = ring;
-    words[at + KEY_BYTES] = lookup.bytes;
-    words[at + VALUE_BYTES] = valueBytes;
-    words[at + KEY_HASH] = lookup.hash;
-    words[at + PREVIOUS] = previous;
-    words[at + SEQUENCE] = sequence;
-    words[at + SEQUENCE + 1] = sequence / WORD;
-    words[at + VERSION] = version;
-    words[at + VERSION + 1] = version / WORD;
-    words[at + TIMESTAMP] = timestamp;
-    words[at + TIMESTAMP + 1] = timestamp / WORD;
-    let keyAt = at + HEADER_WORDS;
-    if (expiresAt !== undefined) {
-      words[keyAt] = expiresAt;
-      words[keyAt + 1] = expiresAt / WORD;
-      keyAt += 2;
-    }
+    const keyAt = encodeRecordHeader(
+      words,
+      at,
+      lookup,
+      valueBytes,
+      previous,
+      sequence,
+      version,
+      timestamp,
+      expiresAt,
+    );
     lookup.copyTo(words, keyAt);
-    const valueAt = keyAt * 4 + ((lookup.bytes + 7) & ~7);
+    const valueAt = keyAt * 4 + alignKey(lookup.bytes);
     if (isSeparated) encodeValuePointer(ring.view, valueAt, value as ValuePointer);
     else if (value !== undefined) ring.bytes.set(value as Uint8Array, valueAt);
     // The first word is written last: the record does not exist without it.
@@ -300,7 +291,8 @@ export class RecordWriter {
     const first = this.#first;
     stageRecord(control, kind, first, tail, tail + bytes, sequence, place, version);
     if (((kind | first) & EXPIRES) !== 0) {
-      this.#index.counts.stageExpiry(address, expiresAt, previous, this.#expiresAt(), lookup.system);
+      const expiryBefore = previous === 0 ? undefined : expiryAt(this.#found, this.#word);
+      this.#index.counts.stageExpiry(address, expiresAt, previous, expiryBefore, lookup.system);
     }
     control.publish();
 
@@ -334,7 +326,7 @@ export class RecordWriter {
   /** As {@link find}, for a key whose record is not in memory, or that has none. */
   #findElsewhere(key: Uint8Array, system: true | undefined, found: number): number {
     this.#stand(found === DirectResult.absent ? 0 : this.#index.find(key, system));
-    return this.#previous === 0 ? 0 : this.#number(VERSION);
+    return this.#previous === 0 ? 0 : versionAt(this.#found, this.#word);
   }
 
   /** Notes that the record which is replaced next is at `address`, where the reader stands; 0 for none. */
@@ -346,16 +338,9 @@ export class RecordWriter {
     this.#first = address === 0 ? 0 : reader.words[reader.word]!;
   }
 
-  /** The 64-bit number at a word of the record that was found; valid until the next lookup. */
-  #number(word: number): number {
-    const image = this.#isDirect ? this.#ring.words : this.#context.reader.words;
-    const at = this.#word + word;
-    return (image[at]! >>> 0) + (image[at + 1]! >>> 0) * WORD;
-  }
-
-  /** Expiry time of the record that was found; undefined if it has none. */
-  #expiresAt(): number | undefined {
-    return (this.#first & EXPIRES) === 0 ? undefined : this.#number(HEADER_WORDS);
+  /** The memory that holds the record that was found; valid until the next lookup. */
+  get #found(): Int32Array {
+    return this.#isDirect ? this.#ring.words : this.#context.reader.words;
   }
 
   /** Writes a value that is too large for the log to a file of its own. */
@@ -376,7 +361,7 @@ export class RecordWriter {
   /** Notes the size of a new separate value, and of the one in the replaced record. */
   #noteValues(bytes: number): void {
     this.#valueBytes += bytes;
-    if ((this.#first & SEPARATED) !== 0) this.#valueGarbage += this.#number(VALUE_BYTES) % WORD;
+    if ((this.#first & SEPARATED) !== 0) this.#valueGarbage += valueLengthAt(this.#found, this.#word);
   }
 
   /** Counts the separate values that were written and replaced. */

@@ -3,16 +3,15 @@
  * a call for each would take a fifth of the time of a put. `stageRecords` and `KeyCounts.stage` do the same for compaction's
  * runs of copies and for rollbacks.
  */
-import { RecordFlag, RecordType } from '../format/record.ts';
+import { flagBits, RecordFlag, RecordType, TYPE_MASK, typeBits } from '../format/record.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
 
 /** Local constants, since the compiler does not treat imported ones as constant. */
 const { tail, lastRecord, groupRecords, groupDeletes, groupFirstSequence, groupLastSequence } = Field;
 const { lastSequence, highestVersion, keys, deletedKeys, keyChanges, systemKeys } = Field;
-const TYPE_MASK = 0xff0000;
-const DELETE = RecordType.delete << 16;
-const SYSTEM = RecordFlag.system << 24;
+const DELETE = typeBits(RecordType.delete);
+const SYSTEM = flagBits(RecordFlag.system);
 
 /**
  * Begins the transition for a record from offset `start` to `end`. `first` is its first word, `replaced` that of the record

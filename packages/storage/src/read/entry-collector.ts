@@ -6,7 +6,16 @@
  */
 import { CodedError } from '@htkv/base';
 
-import { RECORD_HEADER_BYTES, RecordFlag, recordLayout, RecordType } from '../format/record.ts';
+import {
+  expiryAt,
+  flagsAt,
+  isDeleteAt,
+  RecordFlag,
+  timestampAt,
+  valueLengthAt,
+  valueStartAt,
+  versionAt,
+} from '../format/record.ts';
 import type { IndexContext } from '../index/index-context.ts';
 import type { KeyRange } from '../index/ordered/key-tree/key-range.ts';
 import type { PackedKeys } from '../index/ordered/key-tree/packed-keys.ts';
@@ -18,12 +27,6 @@ import { BY_ITSELF, GROUP, GroupLookup, hasKey } from './group-lookup.ts';
 import { KeyTexts } from './key-texts.ts';
 import { RangeHeads } from './range-heads.ts';
 import { copiedText, copyForText } from './text-copy.ts';
-
-const { valueBytes, version: VERSION, timestamp: TIMESTAMP } = recordLayout.fields;
-const VALUE_BYTES = valueBytes.offset / 4;
-const VERSION_WORD = VERSION.offset / 4;
-const TIMESTAMP_WORD = TIMESTAMP.offset / 4;
-const HEADER = RECORD_HEADER_BYTES / 4;
 
 /** Records of the log that the ordered index follows in one step: a few milliseconds, if all keys are new. */
 export const RECORDS_PER_STEP = 1024;
@@ -167,26 +170,19 @@ export class EntryCollector {
     const { ring } = this.#context;
     const { words } = ring;
     const { places, hashes, addresses } = this.#lookup;
-    const place = places[member]!;
-    const head = words[place]!;
-    if (((head >>> 16) & 0xff) === RecordType.delete) return;
-    const flags = head >>> 24;
-    const expires = (flags & RecordFlag.expires) !== 0;
-    if (expires || this.#wantsHeads) {
-      const expiry = expires ? numberAt(words, place + HEADER) : undefined;
-      const [version, timestamp] = [
-        numberAt(words, place + VERSION_WORD),
-        numberAt(words, place + TIMESTAMP_WORD),
-      ];
+    const at = places[member]!;
+    if (isDeleteAt(words, at)) return;
+    const flags = flagsAt(words, at);
+    const length = valueLengthAt(words, at);
+    if ((flags & RecordFlag.expires) !== 0 || this.#wantsHeads) {
       const outside = (flags & RecordFlag.outside) !== 0;
-      entries.note(version, timestamp, expiry, words[place + VALUE_BYTES]!, outside);
+      entries.note(versionAt(words, at), timestampAt(words, at), expiryAt(words, at), length, outside);
     }
     let value: Uint8Array | string | undefined;
-    // What has no head would take a place for a value.
+    // Without headers, the caller would mistake a tier pointer for the value.
     const others = this.#wantsHeads ? RecordFlag.separated : RecordFlag.separated | RecordFlag.outside;
     if (this.#wantsValues && (flags & others) === 0) {
-      const start = (place + HEADER) * 4 + (expires ? 8 : 0) + ((keys.lengths[index]! + 7) & ~7);
-      const length = words[place + VALUE_BYTES]!;
+      const start = valueStartAt(words, at);
       value = this.#wantsText ? ring.textAt(start, length) : ring.bytes.slice(start, start + length);
     }
     entries.add(this.#key(entries, keys, index), value, hashes[member]!, addresses[member]!);
@@ -237,9 +233,4 @@ export class EntryCollector {
       keys.keyAt(index, omitted)
     );
   }
-}
-
-/** The 64-bit number at word `at`; a safe integer. */
-function numberAt(words: Int32Array, at: number): number {
-  return (words[at]! >>> 0) + words[at + 1]! * 2 ** 32;
 }

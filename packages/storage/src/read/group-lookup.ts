@@ -6,17 +6,11 @@
  * has moved to another table, or if another key has the same hash. Without the writer lock,
  * the caller validates afterwards that no page was evicted and nothing became visible meanwhile.
  */
-import { RECORD_HEADER_BYTES, RecordFlag, recordLayout } from '../format/record.ts';
-import type { KeyIndex } from '../index/key-index.ts';
+import { keyLengthAt, keyWordAt, previousAt, sequenceAt } from '../format/record.ts';
 import { NO_CANDIDATE } from '../index/hash/table-cells.ts';
+import type { KeyIndex } from '../index/key-index.ts';
 import type { PackedKeys } from '../index/ordered/key-tree/packed-keys.ts';
 import type { PageRing } from '../segment/page-ring.ts';
-
-const KEY_BYTES = recordLayout.fields.keyBytes.offset / 4;
-const PREVIOUS = recordLayout.fields.previous.offset / 4;
-const SEQUENCE = recordLayout.fields.sequence.offset / 4;
-const HEADER = RECORD_HEADER_BYTES / 4;
-const EXPIRES_BIT = RecordFlag.expires << 24;
 
 /** Number of keys that are looked up together. */
 export const GROUP = 64;
@@ -71,10 +65,8 @@ export class GroupLookup {
       isMoving = false;
       for (let index = 0; index < count; index += 1) {
         const place = places[index]!;
-        if (place < 0) continue;
-        const sequence = words[place + SEQUENCE + 1]! * 2 ** 32 + (words[place + SEQUENCE]! >>> 0);
-        if (sequence <= upTo) continue;
-        const previous = words[place + PREVIOUS]! >>> 0;
+        if (place < 0 || sequenceAt(words, place) <= upTo) continue;
+        const previous = previousAt(words, place);
         places[index] = previous === 0 ? NOWHERE : this.#placeOf(previous);
         isMoving = true;
       }
@@ -113,10 +105,10 @@ export class GroupLookup {
 export function hasKey(image: Int32Array, at: number, keys: PackedKeys, index: number): boolean {
   const { words } = keys;
   const length = keys.lengths[index]!;
-  if ((image[at + KEY_BYTES]! & 0xffff) !== length) return false;
+  if (keyLengthAt(image, at) !== length) return false;
   const from = keys.starts[index]!;
   const end = from + ((length + 3) >>> 2);
-  const shift = at + HEADER + ((image[at]! & EXPIRES_BIT) === 0 ? 0 : 2) - from;
+  const shift = keyWordAt(image, at) - from;
   for (let word = from; word < end; word += 1) if (image[shift + word] !== words[word]) return false;
   return true;
 }

@@ -4,15 +4,11 @@
  * It takes no lock. Instead of validating each record, it validates once per group that no page was evicted
  * and nothing became visible meanwhile. Values that are not in the log are read one by one.
  */
-import { RECORD_HEADER_BYTES, RecordFlag, recordLayout, RecordType } from '../format/record.ts';
+import { expiryAt, flagsAt, isDeleteAt, RecordFlag, valueLengthAt, valueStartAt } from '../format/record.ts';
 import type { IndexContext } from '../index/index-context.ts';
 import { PackedKeys } from '../index/ordered/key-tree/packed-keys.ts';
 import { BY_ITSELF, GROUP, GroupLookup } from './group-lookup.ts';
 import type { RecordView } from './record-view.ts';
-
-const KEY_BYTES = recordLayout.fields.keyBytes.offset / 4;
-const VALUE_BYTES = recordLayout.fields.valueBytes.offset / 4;
-const HEADER = RECORD_HEADER_BYTES / 4;
 
 export class ManyReader {
   readonly #context: IndexContext;
@@ -73,22 +69,16 @@ export class ManyReader {
   /** The value of the record that was found; the caller validates it later. */
   #take(index: number, hasExpired: (expiresAt: number) => boolean): Uint8Array | undefined {
     const { words, bytes } = this.#context.ring;
-    const place = this.#lookup.places[index]!;
-    if (place < 0) return undefined;
-    const head = words[place]!;
-    const flags = head >>> 24;
-    const length = words[place + KEY_BYTES]! & 0xffff;
-    const keyAt = place + HEADER + ((flags & RecordFlag.expires) === 0 ? 0 : 2);
-    if ((flags & (RecordFlag.separated | RecordFlag.outside)) !== 0) {
+    const at = this.#lookup.places[index]!;
+    if (at < 0) return undefined;
+    if ((flagsAt(words, at) & (RecordFlag.separated | RecordFlag.outside)) !== 0) {
       this.#lookup.places[index] = BY_ITSELF;
       return undefined;
     }
-    if (((head >>> 16) & 0xff) === RecordType.delete) return undefined;
-    if ((flags & RecordFlag.expires) !== 0) {
-      const expiry = (words[keyAt - 2]! >>> 0) + words[keyAt - 1]! * 2 ** 32;
-      if (hasExpired(expiry)) return undefined;
-    }
-    const start = keyAt * 4 + ((length + 7) & ~7);
-    return bytes.slice(start, start + words[place + VALUE_BYTES]!);
+    if (isDeleteAt(words, at)) return undefined;
+    const expiry = expiryAt(words, at);
+    if (expiry !== undefined && hasExpired(expiry)) return undefined;
+    const start = valueStartAt(words, at);
+    return bytes.slice(start, start + valueLengthAt(words, at));
   }
 }

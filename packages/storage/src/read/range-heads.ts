@@ -7,7 +7,7 @@
 import { CodedError, equalBytes } from '@htkv/base';
 
 import type { LogImage } from '../format/page-walk.ts';
-import { RECORD_HEADER_BYTES, RecordFlag, recordLayout, RecordType } from '../format/record.ts';
+import { isDeleteAt, keyLengthAt, keyWordAt, systemAt } from '../format/record.ts';
 import type { IndexContext } from '../index/index-context.ts';
 import { compareKeys } from '../index/ordered/key-tree/compare-keys.ts';
 import { copyOfRange, type KeyRange } from '../index/ordered/key-tree/key-range.ts';
@@ -27,10 +27,6 @@ const BYTES_MAX = 256 * 1024;
 const RECORDS_MAX = 1024;
 /** The keys are listed again after so many writes, which bounds what the ordered index then has to follow. */
 const WRITES_MAX = 4 * KEYS_MAX;
-
-const KEY_BYTES = recordLayout.fields.keyBytes.offset;
-const TYPE = recordLayout.fields.type.offset;
-const FLAGS = recordLayout.fields.flags.offset;
 
 export class RangeHeads {
   readonly #context: IndexContext;
@@ -158,12 +154,12 @@ class RangeHead {
   }
 
   /** Adds or removes the key of a record that is its newest. */
-  #apply({ bytes, view }: LogImage, at: number): void {
-    const flags = bytes[at + FLAGS]!;
-    if (((flags & RecordFlag.system) !== 0) !== (this.#range.system === true)) return;
-    const from = at + RECORD_HEADER_BYTES + ((flags & RecordFlag.expires) === 0 ? 0 : 8);
-    const length = view.getUint16(at + KEY_BYTES, true);
-    const isDelete = bytes[at + TYPE] === RecordType.delete;
+  #apply({ bytes, words }: LogImage, offset: number): void {
+    const at = offset >>> 2;
+    if (systemAt(words, at) !== this.#range.system) return;
+    const from = keyWordAt(words, at) * 4;
+    const length = keyLengthAt(words, at);
+    const isDelete = isDeleteAt(words, at);
     if (!isDelete && !this.#covers(bytes, from, length)) return;
     const keys = this.#keys;
     const sign = this.#reverse ? -1 : 1;

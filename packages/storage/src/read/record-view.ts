@@ -9,9 +9,9 @@
 import { copyBytes, valueOutside } from '@htkv/base';
 
 import {
-  isPlainSet,
+  isPlainAt,
   plainValueOffset,
-  recordLayout,
+  valueLengthAt,
   type RecordHead,
   type ValuePointer,
 } from '../format/record.ts';
@@ -32,7 +32,6 @@ type Look = (typeof Look)[keyof typeof Look];
 const EMPTY = new Uint8Array();
 /** Instead of a value: the fast path cannot tell. */
 const UNKNOWN = new Uint8Array();
-const VALUE_BYTES_WORD = recordLayout.fields.valueBytes.offset / 4;
 
 /** Place in the commit order that selects the newest record. */
 const NEWEST = Number.POSITIVE_INFINITY;
@@ -125,9 +124,9 @@ export class RecordView {
     const word = this.#index.findDirectly(key, this.system);
     if (word < 0) return word === DirectResult.absent && this.#isDirectValid(version) ? undefined : UNKNOWN;
     const { words, bytes, pageBytes } = this.#ring;
-    const length = words[word + VALUE_BYTES_WORD]!;
+    const length = valueLengthAt(words, word);
     // If the page was evicted meanwhile, this may be no length.
-    if (!isPlainSet(words[word]!) || length >>> 0 > pageBytes) return UNKNOWN;
+    if (!isPlainAt(words, word) || length > pageBytes) return UNKNOWN;
     const start = word * 4 + plainValueOffset(key.length);
     if (asText && !this.#ring.isShared) return this.#ring.textAt(start, length);
     if (asText) copyForText(words, start >>> 2, length);

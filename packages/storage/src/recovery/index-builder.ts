@@ -17,11 +17,14 @@ import { UNIT_BYTES } from '../format/geometry.ts';
 import type { LogImage } from '../format/page-walk.ts';
 import {
   decodeRecordHead,
-  getUint64,
-  RECORD_HEADER_BYTES,
+  expiryAt,
+  flagsAt,
+  isDeleteAt,
+  keyHashAt,
+  previousAt,
   RecordFlag,
   recordKey,
-  RecordType,
+  unitsAt,
 } from '../format/record.ts';
 import { ExpiryTimes, keptExpiry } from '../index/expiry/expiry-times.ts';
 import type { RecoveredCounts } from '../index/expiry/key-counts.ts';
@@ -37,14 +40,10 @@ export interface ExpectedCheckpoint extends RecoveredCounts {
   readonly isPartial: number;
 }
 
-/** Offsets in a record, in words. */
-const HASH = 4;
-const PREVIOUS = 5;
 /** Instead of a cell's word: there is no cell. */
 const NOWHERE = -1;
 const WORD = 2 ** 32;
-/** Part of a record's first word. */
-const UNITS_OF_RECORD = 0xffff;
+
 /** Number of records prefetched at a time. */
 const GROUP = 32;
 
@@ -148,12 +147,12 @@ export class IndexBuilder {
       const { cells } = loader;
       const offset = offsets[index]!;
       const at = offset >>> 2;
-      const hash = words[at + HASH]!;
+      const hash = keyHashAt(words, at);
       const address = addresses.addressOf(slot, offset) | 0;
       let word = loader.start(hash);
       while (cells[word] !== 0 && cells[word] !== hash) word = loader.after(word);
-      const isNew = cells[word] === 0 && words[at + PREVIOUS] === 0 && markOf(words[at]!) === 0;
-      if (isNew && loader.fill(word, hash, address, words[at]! & UNITS_OF_RECORD)) continue;
+      const isNew = cells[word] === 0 && previousAt(words, at) === 0 && markOf(words, at) === 0;
+      if (isNew && loader.fill(word, hash, address, unitsAt(words, at))) continue;
       this.#takeOne(image, offset, address);
     }
   }
@@ -164,9 +163,9 @@ export class IndexBuilder {
     const loader = this.#loader;
     const { cells } = loader;
     const at = offset >>> 2;
-    const hash = words[at + HASH]!;
-    const previous = words[at + PREVIOUS]!;
-    const mark = markOf(words[at]!);
+    const hash = keyHashAt(words, at);
+    const previous = previousAt(words, at) | 0;
+    const mark = markOf(words, at);
     let isShared = false;
     let cell = NOWHERE;
     for (let word = loader.start(hash); cells[word] !== 0; word = loader.after(word)) {
@@ -178,7 +177,7 @@ export class IndexBuilder {
       isShared = true;
     }
     if (cell === NOWHERE && isShared) cell = this.#cellOfKey(image, offset, hash);
-    const units = words[at]! & UNITS_OF_RECORD;
+    const units = unitsAt(words, at);
     if (cell === NOWHERE) {
       if (previous !== 0 && this.#outside !== undefined) this.#takeFromOutside(previous >>> 0);
       loader.insert(hash, address, mark, units);
@@ -194,7 +193,7 @@ export class IndexBuilder {
     const end = Math.min(from + GROUP, offsets.length);
     let prefetched = 0;
     for (let index = from; index < end; index += 1) {
-      prefetched ^= this.#loader.prefetch(words[(offsets[index]! >>> 2) + HASH]!);
+      prefetched ^= this.#loader.prefetch(keyHashAt(words, offsets[index]! >>> 2));
     }
     this.#prefetched[0] = prefetched;
   }
@@ -220,10 +219,10 @@ export class IndexBuilder {
     const unmatched = this.#unmatched;
     for (const offset of offsets) {
       const at = offset >>> 2;
-      const hash = words[at + HASH]!;
-      const previous = words[at + PREVIOUS]!;
+      const hash = keyHashAt(words, at);
+      const previous = previousAt(words, at) | 0;
       const address = this.#segments.addresses.addressOf(slot, offset) | 0;
-      const mark = markOf(words[at]!);
+      const mark = markOf(words, at);
       let cell = NOWHERE;
       for (let word = loader.start(hash); cells[word] !== 0; word = loader.after(word)) {
         if (cells[word] !== hash) continue;
@@ -234,7 +233,7 @@ export class IndexBuilder {
       }
       unmatched.delete(previous);
       if (cell === NOWHERE) unmatched.set(address, (hash >>> 0) + mark * WORD);
-      else loader.replace(cell, address, mark, words[at]! & UNITS_OF_RECORD);
+      else loader.replace(cell, address, mark, unitsAt(words, at));
     }
   }
 
@@ -294,7 +293,7 @@ export class IndexBuilder {
   }
 
   /** Updates the counts for a record that replaces the one of `cell`, if there is one. */
-  #count({ view }: LogImage, offset: number, address: number, mark: number, cell: number): void {
+  #count({ words }: LogImage, offset: number, address: number, mark: number, cell: number): void {
     const expiryTimes = this.#expiryTimes;
     if (cell !== NOWHERE) {
       const replaced = this.#loader.cells[cell + 1]! >>> 0;
@@ -311,7 +310,7 @@ export class IndexBuilder {
     if (system === true) this.#systemKeys += 1;
     if ((mark & Mark.hasExpiry) !== 0) {
       this.#keysWithDeadline += 1;
-      const expiry = getUint64(view, offset + RECORD_HEADER_BYTES);
+      const expiry = expiryAt(words, offset >>> 2)!;
       expiryTimes?.set(address >>> 0, keptExpiry(expiry, system));
     }
   }
@@ -327,11 +326,10 @@ export class IndexBuilder {
   }
 }
 
-/** Mark of a record with the first word `first`. A delete has no expiry time. */
-function markOf(first: number): number {
-  const isDelete = ((first >>> 16) & 0xff) === RecordType.delete;
-  if (isDelete) return Mark.isDelete;
-  const flags = first >>> 24;
+/** Mark of the record at word `at`. A delete has no expiry time. */
+function markOf(words: Int32Array, at: number): number {
+  if (isDeleteAt(words, at)) return Mark.isDelete;
+  const flags = flagsAt(words, at);
   const spaceMark = (flags & RecordFlag.system) === 0 ? 0 : Mark.isSystem;
   return spaceMark | ((flags & RecordFlag.expires) === 0 ? 0 : Mark.hasExpiry);
 }

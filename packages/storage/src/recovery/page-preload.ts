@@ -6,22 +6,22 @@
  * (`log/log-preload.ts`).
  */
 import { SegmentState, type ManifestEntry } from '../format/manifest.ts';
-import { wrapFailure } from '../base/failure.ts';
+import { PageReader } from '../segment/page-reader.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 import type { Segment } from '../segment/segment.ts';
-import { isPageSound } from '../segment/sound-page.ts';
 
 /** Fills frames as long as the segments still to be read leave some free. */
 export class PagePreload {
   readonly #ring: PageRing;
   /** Bytes of the segments that are still to come. */
   #bytesBehind: number;
-  #page: Uint8Array | undefined;
+  readonly #pages: PageReader;
   /** Bytes read only for this purpose. */
   bytesRead = 0;
 
   constructor(ring: PageRing, segments: readonly ManifestEntry[]) {
     this.#ring = ring;
+    this.#pages = new PageReader(ring);
     this.#bytesBehind = segments.reduce((sum, segment) => sum + segment.bytes, 0);
   }
 
@@ -38,23 +38,11 @@ export class PagePreload {
       const end = Math.min(segment.bytes, start + pageBytes);
       const isContinued = end === segment.bytes && entry.state === SegmentState.active;
       if (start < from && !isContinued) continue;
-      const page = start >= from ? bytes.subarray(start, end) : this.#readPage(segment, start, end);
+      if (start < from) this.bytesRead += end - start;
+      const page = start < from ? this.#pages.readVerified(segment, start, end) : bytes.subarray(start, end);
       if (page === undefined) continue;
       this.#ring.evict(1, () => true);
       this.#ring.fill(this.#ring.addresses.addressAround(segment.slot, start), page);
     }
-  }
-
-  /** The page as it was written; undefined if it is damaged. */
-  #readPage(segment: Segment, start: number, end: number): Uint8Array | undefined {
-    const page = (this.#page ??= new Uint8Array(this.#ring.pageBytes)).subarray(0, end - start);
-    let read: number;
-    try {
-      read = segment.file.read(page, start);
-    } catch (error) {
-      throw wrapFailure(segment.path, 'read', error);
-    }
-    this.bytesRead += read;
-    return read === page.length && isPageSound(page, start, segment.seed) ? page : undefined;
   }
 }

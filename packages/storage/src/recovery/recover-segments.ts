@@ -13,7 +13,7 @@ import { corrupt, foreignFile, wrapFailure } from '../base/failure.ts';
 import type { CheckpointHeader } from '../format/checkpoint.ts';
 import { SegmentState, type Manifest, type ManifestEntry } from '../format/manifest.ts';
 import { imageOf, type LogImage } from '../format/page-walk.ts';
-import { decodeRecordHead, RecordFlag, recordPointer, type ValuePointer } from '../format/record.ts';
+import { decodeRecordHead, flagsAt, RecordFlag, recordPointer, type ValuePointer } from '../format/record.ts';
 import { SEGMENT_FOOTER_BYTES } from '../format/segment-footer.ts';
 import { chainStart, decodeSegmentHeader, SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import { pathOf } from '../fs/checked-io.ts';
@@ -320,7 +320,7 @@ function separatedValues(
   if (!hasSeparated) return NO_VALUES;
   const values: SeparatedValue[] = [];
   for (const offset of records) {
-    if (((words[offset >>> 2]! >>> 24) & RecordFlag.separated) === 0) continue;
+    if ((flagsAt(words, offset >>> 2) & RecordFlag.separated) === 0) continue;
     const head = decodeRecordHead(view, offset);
     assert(head !== undefined, 'a record that checks out has a head');
     const { keyHash, valueBytes } = head;

@@ -3,12 +3,10 @@
  * only examines bytes; `segment/verdict.ts` decides what an invalid one means.
  */
 import { crc32 } from '../base/crc32.ts';
-import { PageWalk } from '../format/page-walk.ts';
 import { COMMIT_TRAILER_BYTES, decodeCommitTrailer, type CommitTrailer } from '../format/commit-trailer.ts';
 import { UNIT_BYTES } from '../format/geometry.ts';
-import { isRecordHead, itemBytes, RecordFlag, recordLayout, RecordType } from '../format/record.ts';
-
-const PREVIOUS = recordLayout.fields.previous.offset;
+import { PageWalk } from '../format/page-walk.ts';
+import { isRecordHead, itemBytes, RecordFlag, RecordType } from '../format/record.ts';
 
 /** A valid group, as offsets into its segment. */
 export interface CommittedGroup {
@@ -103,7 +101,7 @@ function passRecords(view: DataView, walk: PageWalk, found: FoundRecords): boole
     if (!isRecordHead(view, at, end)) return true;
     found.offsets.push(at);
     if (walk.type === RecordType.delete) found.deleteCount += 1;
-    if (view.getUint32(at + PREVIOUS, true) === 0) found.newKeyCount += 1;
+    if (walk.isFirstOfKey) found.newKeyCount += 1;
     found.flags |= walk.flags;
   }
   return false;

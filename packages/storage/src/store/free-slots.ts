@@ -5,7 +5,6 @@
  */
 import { CodedError } from '@htkv/base';
 
-import { EvacuatedPage } from '../compaction/evacuated-page.ts';
 import { SLOT_BYTES, UNIT_BYTES } from '../format/geometry.ts';
 import { decodeRecordHead, itemBytes, recordKey } from '../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
@@ -14,6 +13,7 @@ import type { LogContext } from '../log/log-context.ts';
 import type { UnprovenGroup } from '../recovery/recover-segments.ts';
 import { rewrittenRecord, type TakenRecords } from '../recovery/settle-tail.ts';
 import type { RewrittenRecord } from '../recovery/tail-rewriter.ts';
+import { PageReader } from '../segment/page-reader.ts';
 import type { Segment } from '../segment/segment.ts';
 import { roomToEmpty } from '../space/room-policy.ts';
 import { Field } from '../threads/store-fields.ts';
@@ -59,13 +59,13 @@ function chooseSegments({ segments, shared, space }: LogContext, hasUnproven: bo
 }
 
 /** The records that are the newest of their keys, as copies. Throws `STORAGE_CORRUPT` or `STORAGE_IO`. */
-function liveRecordsOf(segment: Segment, { index, ring, identity }: LogContext): RewrittenRecord[] {
-  const page = new EvacuatedPage(segment, ring, identity.maxSegmentSize);
+function liveRecordsOf(segment: Segment, { index, ring }: LogContext): RewrittenRecord[] {
+  const page = new PageReader(ring);
   const group = new RecordGroup(index.table, ring.addresses);
   const records: RewrittenRecord[] = [];
   let seen = 0;
   for (let offset = SEGMENT_HEADER_BYTES; offset < segment.bytes; seen += group.count) {
-    page.load(offset);
+    page.loadWhole(segment, offset);
     offset = group.take(page, offset, segment.bytes);
     if (offset < 0) throw page.contradiction(~offset - page.shift);
     const { bytes, view } = page.image;
@@ -73,12 +73,13 @@ function liveRecordsOf(segment: Segment, { index, ring, identity }: LogContext):
       const from = group.froms[record]!;
       const head = decodeRecordHead(view, from);
       const length = itemBytes(view, from);
-      if (head === undefined || !page.isSound(from, length)) throw page.damage(from, 'another checksum');
+      if (head === undefined || !page.isValid(from)) throw page.damage(from);
       if (index.find(recordKey(bytes, from, head), head.system) !== group.addresses[record]! >>> 0) continue;
       const copy = rewrittenRecord(bytes.slice(from, from + length), 0);
       records.push({ ...copy, head: { ...head, relocated: true, continued: undefined } });
     }
   }
-  if (seen !== segment.recordCount) throw page.damage(page.at, 'fewer records than were written');
+  if (seen !== segment.recordCount)
+    throw page.damage(page.end - ring.pageBytes, 'fewer records than were written');
   return records;
 }

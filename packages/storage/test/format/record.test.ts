@@ -10,7 +10,6 @@ import {
   checkRecord,
   decodeRecordHead,
   encodePad,
-  inlineValueOffset,
   itemBytes,
   itemType,
   recordBytes,
@@ -19,6 +18,7 @@ import {
   RecordType,
   recordValue,
   sealRecord,
+  valueStartAt,
   type RecordHead,
 } from '../../src/format/record.ts';
 import { encodeRecord } from './encode-record.ts';
@@ -78,7 +78,9 @@ describe.for(shapes)('%s', ([, shape]) => {
       });
     } else {
       expect(toHex(recordValue(bytes, 0, head))).toBe('76'.repeat(head.valueBytes));
-      expect(inlineValueOffset(view, 0)).toBe(recordValue(bytes, 0, head).byteOffset);
+      expect(valueStartAt(new Int32Array(view.buffer, view.byteOffset), 0)).toBe(
+        recordValue(bytes, 0, head).byteOffset,
+      );
     }
   });
 

@@ -19,11 +19,11 @@
  */
 import { expect, test } from 'vitest';
 
-import { PLAIN_SET, plainValueOffset, recordLayout } from '../../src/format/record.ts';
+import { plainValueOffset, recordLayout, RecordType, typeBits } from '../../src/format/record.ts';
 import { HashIndex, type KeyMatcher } from '../../src/index/hash/hash-index.ts';
-import { indexMemoryIn } from '../index/hash/index-memory-in.ts';
 import type { LookupKey } from '../../src/index/hash/lookup-key.ts';
 import type { PageRing } from '../../src/segment/page-ring.ts';
+import { indexMemoryIn } from '../index/hash/index-memory-in.ts';
 import { alteredSource, type Change } from './altered-source.ts';
 import { explore, replay, type Scenario } from './explore.ts';
 import { failureOf } from './failure-of.ts';
@@ -121,7 +121,7 @@ class Store {
 
   #lay(address: number): void {
     const at = address * RECORD_WORDS;
-    this.#words[at] = PLAIN_SET;
+    this.#words[at] = typeBits(RecordType.set);
     this.#words[at + VALUE_BYTES_WORD] = 1;
     this.ring.bytes[at * 4 + plainValueOffset(1)] = this.at(address).value;
   }

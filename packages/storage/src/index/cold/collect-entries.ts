@@ -6,18 +6,15 @@
  * A record is not the newest of its key if a later record of the segment names it as its predecessor, so no
  * keys need to be compared or even read.
  */
-import { PageWalk } from '../../format/page-walk.ts';
+import { ENTRIES_PER_STEP, inParts, type Steps } from '../../base/steps.ts';
 import { UNIT_LOG2 } from '../../format/geometry.ts';
-import { checkRecord, recordLayout } from '../../format/record.ts';
+import { PageWalk } from '../../format/page-walk.ts';
+import { keyHashAt, previousAt } from '../../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../../format/segment-header.ts';
 import type { IndexEntries } from '../../format/sparse-index.ts';
+import { PageReader } from '../../segment/page-reader.ts';
 import type { PageRing } from '../../segment/page-ring.ts';
-import { readBack } from '../../segment/read-back.ts';
 import type { Segment } from '../../segment/segment.ts';
-import { ENTRIES_PER_STEP, inParts, type Steps } from '../../base/steps.ts';
-
-const KEY_HASH = recordLayout.fields.keyHash.offset;
-const PREVIOUS = recordLayout.fields.previous.offset;
 
 /** Approximate number of pages per step. */
 const PAGES_PER_STEP = 2;
@@ -45,12 +42,12 @@ class NewestRecords {
   #count = 0;
   /** One bit per unit: whether the record there was replaced by a later one of the segment. */
   readonly #replaced: Uint32Array;
-  /** Buffer for pages read from the file. */
-  #page: Uint8Array | undefined;
+  readonly #page: PageReader;
 
   constructor(segment: Segment, ring: PageRing) {
     this.#segment = segment;
     this.#ring = ring;
+    this.#page = new PageReader(ring);
     this.#hashes = new Uint32Array(segment.recordCount);
     this.#units = new Uint32Array(segment.recordCount);
     this.#replaced = new Uint32Array(((segment.bytes >>> UNIT_LOG2) >>> 5) + 1);
@@ -58,30 +55,20 @@ class NewestRecords {
 
   /** Adds the records between two offsets of one page; false if they are not as written. */
   visitPage(start: number, end: number): boolean {
-    const first = Math.max(start, SEGMENT_HEADER_BYTES);
-    const at = this.#ring.findOffset(this.#segment.slot, first);
-    if (at >= 0) return this.#visit(this.#ring.view, at - first, first, end, undefined);
-    const page = this.#readBack(start, end);
-    if (page === undefined) return false;
-    const view = new DataView(page.buffer, page.byteOffset, page.length);
-    return this.#visit(view, -start, first, end, page);
-  }
-
-  /**
-   * `shift` is the position in `view` at which the segment would start. With `cold`, checksums are verified.
-   */
-  #visit(view: DataView, shift: number, first: number, end: number, cold: Uint8Array | undefined): boolean {
-    const { slot, seed } = this.#segment;
-    const walk = new PageWalk(view, shift + first, shift + end);
+    const page = this.#page;
+    if (!page.tryLoad(this.#segment, start)) return false;
+    const { slot } = this.#segment;
+    const { shift } = page;
+    const { view, words } = page.image;
+    const walk = new PageWalk(view, Math.max(start, SEGMENT_HEADER_BYTES) - shift, end - shift);
     while (walk.nextRecord()) {
-      const { at, bytes } = walk;
-      const offset = at - shift;
-      if (cold !== undefined && !checkRecord(cold, view, bytes, seed, offset, at)) return false;
-      if (this.#count === this.#hashes.length) return false;
-      this.#hashes[this.#count] = view.getUint32(at + KEY_HASH, true);
+      const { at } = walk;
+      const offset = at + shift;
+      if (!page.isValid(at) || this.#count === this.#hashes.length) return false;
+      this.#hashes[this.#count] = keyHashAt(words, at >>> 2);
       this.#units[this.#count] = offset >>> UNIT_LOG2;
       this.#count += 1;
-      const previous = view.getUint32(at + PREVIOUS, true);
+      const previous = previousAt(words, at >>> 2);
       if (previous !== 0 && this.#ring.addresses.slotOf(previous) === slot)
         this.#replace(this.#ring.addresses.offsetOf(previous), offset);
     }
@@ -92,11 +79,6 @@ class NewestRecords {
     if (offset >= by) return;
     const unit = offset >>> UNIT_LOG2;
     this.#replaced[unit >>> 5]! |= 1 << (unit & 31);
-  }
-
-  #readBack(start: number, end: number): Uint8Array | undefined {
-    this.#page ??= new Uint8Array(this.#ring.pageBytes);
-    return readBack(this.#segment, this.#page.subarray(0, end - start), start);
   }
 
   /** The records that were not replaced; undefined unless every record of the segment was seen. */

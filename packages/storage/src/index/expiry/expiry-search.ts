@@ -4,14 +4,19 @@
  * applied to the result.
  */
 import { PageWalk } from '../../format/page-walk.ts';
-import { getUint64, RECORD_HEADER_BYTES, RecordFlag, recordLayout, RecordType } from '../../format/record.ts';
+import {
+  expiryAt,
+  keyHashAt,
+  RECORD_HEADER_BYTES,
+  RecordFlag,
+  RecordType,
+  systemAt,
+} from '../../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../../format/segment-header.ts';
-import { readBack } from '../../segment/read-back.ts';
+import { PageReader } from '../../segment/page-reader.ts';
 import type { Segment } from '../../segment/segment.ts';
 import { endOf, type WalkContext } from '../walk/log-walk.ts';
 import { ExpiryTimes, keptExpiry } from './expiry-times.ts';
-
-const KEY_HASH = recordLayout.fields.keyHash.offset;
 
 /** Bytes of a segment between two offsets in one of its pages. */
 interface Part {
@@ -25,11 +30,12 @@ export class ExpirySearch {
   readonly found: ExpiryTimes = new ExpiryTimes();
   readonly #context: WalkContext;
   readonly #left: Part[];
-  #page: Uint8Array | undefined;
+  readonly #page: PageReader;
 
   /** Plans a scan of the log as it is now. The caller holds the writer lock. */
   constructor(context: WalkContext) {
     this.#context = context;
+    this.#page = new PageReader(context.ring);
     this.#left = context.segments.inLog.flatMap((segment) => this.#partsOf(segment));
   }
 
@@ -37,15 +43,10 @@ export class ExpirySearch {
   step(): boolean {
     const part = this.#left.pop();
     if (part === undefined) return false;
-    const { segment, start, end } = part;
+    const { segment, start } = part;
     // The live records of a removed segment were copied since, and those changes were noted.
     if (!segment.isPresent || segment.isCondemned) return true;
-    const at = this.#context.ring.findOffset(segment.slot, start);
-    if (at >= 0) this.#visit(this.#context.ring.view, at - start, part);
-    else {
-      const page = this.#read(part);
-      if (page !== undefined) this.#visit(new DataView(page.buffer, 0, end - start), -start, part);
-    }
+    if (this.#page.tryLoad(segment, start)) this.#visit(part);
     return this.#left.length > 0;
   }
 
@@ -60,26 +61,19 @@ export class ExpirySearch {
     return parts;
   }
 
-  /**
-   * `shift` is the position in `view` at which the segment would start. Damage ends the page: its remaining
-   * keys count as live.
-   */
-  #visit(view: DataView, shift: number, { segment, start, end }: Part): void {
-    const { table } = this.#context;
-    for (const walk = new PageWalk(view, shift + start, shift + end); walk.next();) {
-      const { at, type, flags } = walk;
-      if (type !== RecordType.set || (flags & RecordFlag.expires) === 0) continue;
+  /** Damage ends the page: its remaining keys count as live. */
+  #visit({ segment, start, end }: Part): void {
+    const { table, ring } = this.#context;
+    const { image, shift } = this.#page;
+    const { view, words } = image;
+    for (const walk = new PageWalk(view, start - shift, end - shift); walk.next();) {
+      if (walk.type !== RecordType.set || (walk.flags & RecordFlag.expires) === 0) continue;
       if (walk.bytes <= RECORD_HEADER_BYTES) return;
-      // After a damaged length, `at` may not be aligned.
-      const address = this.#context.ring.addresses.addressAround(segment.slot, at - shift);
-      if (!table.holds(view.getInt32(at + KEY_HASH, true), address)) continue;
-      const system = (flags & RecordFlag.system) === 0 ? undefined : true;
-      this.found.set(address, keptExpiry(getUint64(view, at + RECORD_HEADER_BYTES), system));
+      // After a damaged length, the record may not be aligned.
+      const address = ring.addresses.addressAround(segment.slot, walk.at + shift);
+      const at = walk.at >>> 2;
+      if (table.holds(keyHashAt(words, at), address))
+        this.found.set(address, keptExpiry(expiryAt(words, at)!, systemAt(words, at)));
     }
-  }
-
-  #read({ segment, start, end }: Part): Uint8Array | undefined {
-    this.#page ??= new Uint8Array(this.#context.ring.pageBytes);
-    return readBack(segment, this.#page.subarray(0, end - start), start);
   }
 }

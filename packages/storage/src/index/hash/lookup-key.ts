@@ -11,17 +11,10 @@
  */
 import { assert } from '@htkv/base';
 
-import { RECORD_HEADER_BYTES, RecordFlag, recordLayout } from '../../format/record.ts';
+import { keyHashAt, keyLengthAt, keyWordAt } from '../../format/record.ts';
 
 /** Words of the longest key, 65,535 bytes. */
 const WORDS_MAX = 16_384;
-
-/** Offsets in a record, in words. */
-const KEY_HASH_WORD = recordLayout.fields.keyHash.offset / 4;
-const KEY_BYTES_WORD = recordLayout.fields.keyBytes.offset / 4;
-const HEADER_WORDS = RECORD_HEADER_BYTES / 4;
-/** The flags are the highest byte of the first word. */
-const EXPIRES_BIT = RecordFlag.expires << 24;
 
 /** What the hash of a system key is combined with. */
 const SYSTEM_HASH = 0x53595354;
@@ -85,10 +78,9 @@ export class LookupKey {
 
   /** Whether the record at word `at` of `image` holds this key. */
   isKeyAt(image: Int32Array, at: number): boolean {
-    if (image[at + KEY_HASH_WORD] !== this.hash) return false;
-    if ((image[at + KEY_BYTES_WORD]! & 0xffff) !== this.bytes) return false;
+    if (keyHashAt(image, at) !== this.hash || keyLengthAt(image, at) !== this.bytes) return false;
     const { words, wordCount } = this;
-    const key = at + HEADER_WORDS + ((image[at]! & EXPIRES_BIT) === 0 ? 0 : 2);
+    const key = keyWordAt(image, at);
     for (let index = 0; index < wordCount; index += 1) {
       if (image[key + index] !== words[index]) return false;
     }

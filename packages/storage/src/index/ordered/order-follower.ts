@@ -5,7 +5,17 @@
  * (`key-runs.ts`): each leaf is written once, which takes a third to half of the time of doing so one by one.
  */
 import type { LogImage } from '../../format/page-walk.ts';
-import { getUint64, RECORD_HEADER_BYTES, RecordFlag, recordLayout, RecordType } from '../../format/record.ts';
+import {
+  flagsAt,
+  isDeleteAt,
+  isSetAt,
+  keyHashAt,
+  keyLengthAt,
+  keyWordAt,
+  previousAt,
+  RecordFlag,
+  sequenceAt,
+} from '../../format/record.ts';
 import { Field } from '../../threads/store-fields.ts';
 import type { LogPlace, LogWalk, VisitRecord, WalkContext } from '../walk/log-walk.ts';
 import { KEY_HEADER } from './key-run.ts';
@@ -17,14 +27,6 @@ import { NewestKeys } from './newest-keys.ts';
 import type { OrderProgress } from './order-progress.ts';
 import type { OrderStorage } from './order-storage.ts';
 import type { RecentDeletes } from './recent-deletes.ts';
-
-const {
-  type: TYPE,
-  keyBytes: KEY_BYTES,
-  previous: PREVIOUS,
-  sequence: SEQUENCE,
-  keyHash: KEY_HASH,
-} = recordLayout.fields;
 
 /** Keys take at most so many bytes while they are collected, and this part of the memory for the trees. */
 const COLLECTED_BYTES_MAX = 2 ** 26;
@@ -162,18 +164,18 @@ export class OrderFollower {
    * With `collected`, a key of users is only collected.
    */
   #apply(
-    { bytes, words, view }: LogImage,
+    { bytes, words }: LogImage,
     from: number,
     sequence: number,
     known: number,
     collected: Collected | undefined,
     address: number,
   ): void {
-    const first = view.getUint32(from, true);
-    const flags = first >>> 24;
-    const isDelete = ((first >>> 16) & 0xff) === RecordType.delete;
-    const previous = view.getUint32(from + PREVIOUS.offset, true);
-    const place = getUint64(view, from + SEQUENCE.offset);
+    const at = from >>> 2;
+    const flags = flagsAt(words, at);
+    const isDelete = isDeleteAt(words, at);
+    const previous = previousAt(words, at);
+    const place = sequenceAt(words, at);
     if (isDelete) this.deletedAt = Math.max(this.deletedAt, place);
     else {
       // Neither a copy nor a new value changes which keys there are.
@@ -181,14 +183,14 @@ export class OrderFollower {
       if (isCopy && place <= sequence) return;
       if (!isCopy && previous !== 0 && this.#wasLive(previous, known)) return;
     }
-    const length = view.getUint16(from + KEY_BYTES.offset, true);
-    const start = from + RECORD_HEADER_BYTES + ((flags & RecordFlag.expires) === 0 ? 0 : 8);
+    const length = keyLengthAt(words, at);
+    const start = keyWordAt(words, at) * 4;
     const isOfUser = (flags & RecordFlag.system) === 0;
     this.#stepBytes += 4 * KEY_HEADER + length;
     const isCollected = collected !== undefined && isOfUser;
     if (isCollected) {
       const runs = isDelete ? (collected.deleted ??= new KeyRuns()) : (collected.live ??= new KeyRuns());
-      runs.add(words, start >>> 2, length, view.getInt32(from + KEY_HASH.offset, true), address);
+      runs.add(words, start >>> 2, length, keyHashAt(words, at), address);
       if (isDelete || previous === 0) return;
     }
     const key = this.#key;
@@ -202,8 +204,7 @@ export class OrderFollower {
   /** Whether the replaced record at `address` is known to be a set that was taken into account. */
   #wasLive(address: number, known: number): boolean {
     const { ring } = this.#context;
-    const at = ring.find(address);
-    if (at < 0 || getUint64(ring.view, at + SEQUENCE.offset) > known) return false;
-    return ring.view.getUint8(at + TYPE.offset) === RecordType.set;
+    const at = ring.findWord(address);
+    return at >= 0 && sequenceAt(ring.words, at) <= known && isSetAt(ring.words, at);
   }
 }

@@ -11,28 +11,32 @@ import { assert } from '@htkv/base';
 import { corrupt } from '../../base/failure.ts';
 import {
   decodeRecordHead,
-  getUint64,
-  inlineValueOffset,
+  expiryAt,
+  flagsAt,
+  isDeleteAt,
   itemBytes,
-  RECORD_HEADER_BYTES,
+  keyHashAt,
+  keyLengthAt,
+  keyWordAt,
+  previousAt,
   RecordFlag,
   recordKey,
-  recordLayout,
   recordPointer,
-  RecordType,
   recordValue,
+  sequenceAt,
+  systemAt,
+  valueLengthAt,
+  valueStartAt,
   type RecordHead,
   type ValuePointer,
 } from '../../format/record.ts';
+import type { PageRing } from '../../segment/page-ring.ts';
+import type { SegmentTable } from '../../segment/segment-table.ts';
+import { countedRecord, type CountedRecord } from '../expiry/key-counts.ts';
+import type { KeyMatcher } from '../hash/hash-index.ts';
+import type { LookupKey } from '../hash/lookup-key.ts';
 import { ColdReader } from './cold-reader.ts';
 import type { ReadCache } from './read-cache.ts';
-import type { KeyMatcher } from '../hash/hash-index.ts';
-import { countedRecord, type CountedRecord } from '../expiry/key-counts.ts';
-import type { LookupKey } from '../hash/lookup-key.ts';
-import type { SegmentTable } from '../../segment/segment-table.ts';
-import type { PageRing } from '../../segment/page-ring.ts';
-
-const { keyBytes, keyHash, previous, sequence, valueBytes } = recordLayout.fields;
 
 export class LogReader implements KeyMatcher {
   readonly cache: ReadCache;
@@ -165,11 +169,11 @@ export class LogReader implements KeyMatcher {
 
   /** Address of the version that the record replaces, 0 for none. */
   get previous(): number {
-    return this.#view.getUint32(this.#at + previous.offset, true);
+    return previousAt(this.#words, this.#at >>> 2);
   }
 
   get sequence(): number {
-    return getUint64(this.#view, this.#at + sequence.offset);
+    return sequenceAt(this.#words, this.#at >>> 2);
   }
 
   /** What the key counts need of the record. */
@@ -178,31 +182,27 @@ export class LogReader implements KeyMatcher {
   }
 
   get isDelete(): boolean {
-    return this.#view.getUint8(this.#at + 2) === RecordType.delete;
+    return isDeleteAt(this.#words, this.#at >>> 2);
   }
 
   /** Whether the key is a system key. */
   get system(): true | undefined {
-    return (this.#view.getUint8(this.#at + 3) & RecordFlag.system) === 0 ? undefined : true;
+    return systemAt(this.#words, this.#at >>> 2);
   }
 
   /** Whether the value has a file of its own. */
   get isSeparated(): boolean {
-    return (this.#view.getUint8(this.#at + 3) & RecordFlag.separated) !== 0;
+    return (flagsAt(this.#words, this.#at >>> 2) & RecordFlag.separated) !== 0;
   }
 
   /** Whether the value lies outside of the store. */
   get isOutside(): boolean {
-    return (this.#view.getUint8(this.#at + 3) & RecordFlag.outside) !== 0;
+    return (flagsAt(this.#words, this.#at >>> 2) & RecordFlag.outside) !== 0;
   }
 
   /** Milliseconds since the epoch; undefined for a record without an expiry time. */
   get expiresAt(): number | undefined {
-    if ((this.#view.getUint8(this.#at + 3) & RecordFlag.expires) === 0) return undefined;
-    const at = this.#at + RECORD_HEADER_BYTES;
-    // The flag can be set without an expiry time behind it only in a page that was evicted meanwhile.
-    if (at + 8 > this.#view.byteLength) return undefined;
-    return getUint64(this.#view, at);
+    return expiryAt(this.#words, this.#at >>> 2);
   }
 
   /** The memory that the cursor stands in; borrowed as {@link key} is. */
@@ -212,17 +212,16 @@ export class LogReader implements KeyMatcher {
 
   /** Where the key begins in {@link image}. */
   get keyStart(): number {
-    const expires = (this.#view.getUint8(this.#at + 3) & RecordFlag.expires) !== 0;
-    return this.#at + RECORD_HEADER_BYTES + (expires ? 8 : 0);
+    return keyWordAt(this.#words, this.#at >>> 2) * 4;
   }
 
   get keyLength(): number {
-    return this.#view.getUint16(this.#at + keyBytes.offset, true);
+    return keyLengthAt(this.#words, this.#at >>> 2);
   }
 
   /** Hash of the key, signed as in the index. */
   get keyHash(): number {
-    return this.#view.getInt32(this.#at + keyHash.offset, true);
+    return keyHashAt(this.#words, this.#at >>> 2);
   }
 
   /** The key, owned by the caller. */
@@ -233,11 +232,11 @@ export class LogReader implements KeyMatcher {
 
   /** Where the inline value begins in {@link image}. */
   get valueStart(): number {
-    return inlineValueOffset(this.#view, this.#at);
+    return valueStartAt(this.#words, this.#at >>> 2);
   }
 
   get valueLength(): number {
-    return this.#view.getUint32(this.#at + valueBytes.offset, true);
+    return valueLengthAt(this.#words, this.#at >>> 2);
   }
 
   /** The inline value, owned by the caller; as {@link copyValue}, without a decoded header. */

@@ -17,10 +17,10 @@
  * | hits, misses | head and lap of each queue | table: buckets of eight cells | probation queue | main queue |
  * ```
  */
+import { copyWords } from '../../base/copy-words.ts';
 import { UNIT_LOG2 } from '../../format/geometry.ts';
 import { newImage, type LogImage } from '../../format/page-walk.ts';
-import { checkRecord } from '../../format/record.ts';
-import { copyWords } from '../../base/copy-words.ts';
+import { checkRecord, UNITS_MASK } from '../../format/record.ts';
 import type { Segment } from '../../segment/segment.ts';
 
 /** Figures of the read cache, of all threads, since the store was opened. */
@@ -201,5 +201,5 @@ export class ReadCache {
 
 /** Length in words of the record that begins with the word `first`. */
 function recordWords(first: number): number {
-  return (first & 0xffff) << (UNIT_LOG2 - 2);
+  return (first & UNITS_MASK) << (UNIT_LOG2 - 2);
 }

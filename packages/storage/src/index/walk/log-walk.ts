@@ -6,10 +6,9 @@
  * other. There the hash index tells which records to look at, so damage to a length or a type hides none, and
  * each is verified by checksum.
  */
-import { corrupt, wrapFailure } from '../../base/failure.ts';
-import { newImage, type LogImage } from '../../format/page-walk.ts';
-import { checkRecord, isRecordHead, itemBytes } from '../../format/record.ts';
+import type { LogImage } from '../../format/page-walk.ts';
 import { SEGMENT_HEADER_BYTES } from '../../format/segment-header.ts';
+import { PageReader } from '../../segment/page-reader.ts';
 import type { SegmentContext } from '../../segment/segment-context.ts';
 import type { Segment } from '../../segment/segment.ts';
 import type { ControlBlock } from '../../threads/control-block.ts';
@@ -28,7 +27,6 @@ const FAR_BYTES = 2 ** 18;
 /** Segments whose live records are marked together; each takes half a megabyte for that. */
 const SEGMENTS_MARKED = 32;
 const NO_MARKS: ReadonlyMap<number, LiveMarks> = new Map();
-const NO_PAGE: LogPlace = { segmentId: 0, offset: 0 };
 
 /** Gets a record that is the newest of its key: it begins at byte `from` of `image`, which is borrowed. */
 export type VisitRecord = (image: LogImage, from: number, address: number) => void;
@@ -40,19 +38,15 @@ export interface WalkContext extends SegmentContext {
 
 export class LogWalk {
   readonly #context: WalkContext;
-  /** The page read from a file last, the segment that it is of, and its offset there. */
-  #page: LogImage | undefined;
-  #pageOf = NO_PAGE;
+  readonly #page: PageReader;
   /** By segment: the live records of those in which the walk has met an evicted page, or soon will. */
   #marks: ReadonlyMap<number, LiveMarks> = NO_MARKS;
   readonly #group: RecordGroup;
-  /** The memory that holds the current group. */
-  #image: LogImage;
 
   constructor(context: WalkContext) {
     this.#context = context;
     this.#group = new RecordGroup(context.table, context.ring.addresses);
-    this.#image = context.ring;
+    this.#page = new PageReader(context.ring);
   }
 
   /** End of the log. The caller holds the writer lock. */
@@ -132,12 +126,9 @@ export class LogWalk {
   }
 
   /** Takes the next records of a page in memory. Returns the offset behind them, negative if it was not written. */
-  #takeGroup({ slot }: Segment, start: number, end: number): number {
-    const { ring } = this.#context;
-    this.#image = ring;
-    const at = ring.atOffset(slot, start);
-    const pageEnd = at - (at % ring.pageBytes) + ring.pageBytes;
-    return this.#group.take({ image: ring, slot, shift: start - at, end: pageEnd }, start, end);
+  #takeGroup(segment: Segment, start: number, end: number): number {
+    this.#page.load(segment, start);
+    return this.#group.take(this.#page, start, end);
   }
 
   /**
@@ -148,26 +139,21 @@ export class LogWalk {
     let marks = this.#marks.get(segment.segmentId);
     if (marks === undefined || start >= marks.bytes) {
       marks = this.#markFrom(segment);
-      // The segment may have grown since.
-      this.#pageOf = NO_PAGE;
+      this.#page.forget();
     }
     const group = this.#group;
     group.count = 0;
     if (!marks.isComplete && !marks.advance()) return start;
-    const { pageBytes } = this.#context.ring;
+
     const offset = marks.next(start);
     if (offset >= marks.bytes || this.#isInMemory(segment, offset)) return offset;
-    const shift = offset - (offset % pageBytes);
-    const image = (this.#image = this.#load(segment, shift));
-    const { bytes, view } = image;
-    const damaged = (at: number): Error =>
-      corrupt(segment.path, at, 'a record that matches its checksum', 'another checksum');
-    const page = { image, slot: segment.slot, shift, end: pageBytes };
-    const next = group.takeMarked(page, marks, offset, marks.bytes, (from) => {
-      const isSound = checkRecord(bytes, view, itemBytes(view, from), segment.seed, from + shift, from);
-      if (!isSound || !isRecordHead(view, from)) throw damaged(from + shift);
-    });
-    if (next < 0) throw damaged(~next);
+    const page = this.#page;
+    page.load(segment, offset);
+    const next = group.takeMarked(page, marks, offset, marks.bytes);
+    for (let record = 0; record < group.count; record += 1) {
+      if (!page.isValid(group.froms[record]!)) throw page.damage(group.froms[record]!);
+    }
+    if (next < 0) throw page.damage(~next - page.shift);
     return next;
   }
 
@@ -186,24 +172,8 @@ export class LogWalk {
     const { newest, addresses, count } = this.#group;
     this.#group.findNewest();
     for (let record = 0; record < count; record += 1) {
-      if (newest[record]! >= 0) visit(this.#image, newest[record]!, addresses[record]!);
+      if (newest[record]! >= 0) visit(this.#page.image, newest[record]!, addresses[record]!);
     }
-  }
-
-  /** Reads the page of the file that begins at `start`. */
-  #load(segment: Segment, start: number): LogImage {
-    const { segmentId, path } = segment;
-    const page = (this.#page ??= newImage(this.#context.ring.pageBytes));
-    if (this.#pageOf.segmentId === segmentId && this.#pageOf.offset === start) return page;
-    this.#pageOf = NO_PAGE;
-    try {
-      const bytes = Math.min(page.bytes.length, segment.bytes - start);
-      page.bytes.fill(0, segment.file.read(page.bytes.subarray(0, bytes), start));
-    } catch (error) {
-      throw wrapFailure(path, 'read', error);
-    }
-    this.#pageOf = { segmentId, offset: start };
-    return page;
   }
 }
 

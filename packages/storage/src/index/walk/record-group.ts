@@ -2,10 +2,11 @@
  * The next records of a page, taken and looked up together, so that their cache misses overlap. This is how
  * compaction and the ordered index walk over the log.
  */
-import { PageWalk, type LogImage } from '../../format/page-walk.ts';
 import type { AddressSpace } from '../../format/address.ts';
 import { UNIT_BYTES } from '../../format/geometry.ts';
-import { recordLayout } from '../../format/record.ts';
+import { PageWalk } from '../../format/page-walk.ts';
+import { keyHashAt } from '../../format/record.ts';
+import type { PageReader } from '../../segment/page-reader.ts';
 import type { HashIndex } from '../hash/hash-index.ts';
 import type { LiveMarks } from './live-marks.ts';
 
@@ -17,16 +18,6 @@ const PREFETCHED_BYTES_MAX = GROUP * 512;
 const LINE_WORDS = 64 / 4;
 /** Sink for prefetch reads, so that the JIT does not remove them. */
 const PREFETCHED = new Int32Array(1);
-
-const HASH_WORD = recordLayout.fields.keyHash.offset / 4;
-
-/** A page of the segment in `slot`: byte `at + shift` of the segment is byte `at` of `image`, up to byte `end`. */
-export interface PageImage {
-  readonly image: LogImage;
-  readonly slot: number;
-  readonly shift: number;
-  readonly end: number;
-}
 
 export class RecordGroup {
   /** For each record: its first byte in the image, the hash of its key, and its address. */
@@ -48,7 +39,7 @@ export class RecordGroup {
    * Takes the records from byte `offset` of the segment up to byte `end`, and returns where they end; if an
    * item has an impossible length, the complement of its offset.
    */
-  take(page: PageImage, offset: number, end: number): number {
+  take(page: PageReader, offset: number, end: number): number {
     const { shift } = page;
     const stop = Math.min(end - shift, page.end);
     const walk = new PageWalk(page.image.view, offset - shift, page.end);
@@ -63,15 +54,9 @@ export class RecordGroup {
 
   /**
    * As {@link take}, but only the marked records; returns the offset of the next one. Marks are followed
-   * instead of record lengths. `check` is called before a record is taken.
+   * instead of record lengths.
    */
-  takeMarked(
-    page: PageImage,
-    marks: LiveMarks,
-    offset: number,
-    end: number,
-    check?: (at: number) => void,
-  ): number {
+  takeMarked(page: PageReader, marks: LiveMarks, offset: number, end: number): number {
     const stop = Math.min(end, page.end + page.shift);
     const walk = new PageWalk(page.image.view, 0, page.end);
     let next = offset;
@@ -79,7 +64,7 @@ export class RecordGroup {
     while (next < stop && this.count < GROUP) {
       walk.seek(next - page.shift);
       if (!walk.next()) return ~next;
-      check?.(walk.at);
+
       this.#add(page, walk.at);
       next = marks.next(next + UNIT_BYTES);
     }
@@ -105,8 +90,8 @@ export class RecordGroup {
     PREFETCHED[0] = loaded;
   }
 
-  #add({ image, slot, shift }: PageImage, at: number): void {
-    const hash = image.words[(at >>> 2) + HASH_WORD]!;
+  #add({ image, slot, shift }: PageReader, at: number): void {
+    const hash = keyHashAt(image.words, at >>> 2);
     this.froms[this.count] = at;
     this.hashes[this.count] = hash;
     // Not verified yet: after a damaged length, `at` may not be aligned.

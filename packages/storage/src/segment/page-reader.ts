@@ -1,0 +1,167 @@
+/**
+ * Reads the pages of segments for code that walks the log: from the ring if they are there, else from the file into a
+ * buffer of its own. Data in memory needs no check, as readers use it too; data from the file has to be verified.
+ */
+import { assert, CodedError } from '@htkv/base';
+
+import { corrupt, wrapFailure } from '../base/failure.ts';
+import { decodeCommitTrailer } from '../format/commit-trailer.ts';
+import { newImage, PageWalk, type LogImage } from '../format/page-walk.ts';
+import { isValidRecord, RecordType } from '../format/record.ts';
+import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
+import type { PageRing } from './page-ring.ts';
+import type { Segment } from './segment.ts';
+
+export class PageReader {
+  /** The memory that holds the current page. Byte `from` of it is byte `from + shift` of the segment. */
+  image: LogImage;
+  shift = 0;
+  /** End of the page in the image. */
+  end = 0;
+  isFromMemory = false;
+  readonly #ring: PageRing;
+  #segment: Segment | undefined;
+  /** The buffer, allocated on first use, and what it holds. */
+  #buffer: LogImage | undefined;
+  #buffered: BufferedPage | undefined;
+
+  constructor(ring: PageRing) {
+    this.#ring = ring;
+    this.image = ring;
+  }
+
+  /** The slot of the current page's segment. */
+  get slot(): number {
+    return this.#segment!.slot;
+  }
+
+  /**
+   * Makes the page with byte `offset` of a segment the current one, and returns the bytes that its file lacks, which read
+   * as zeros. Without `isInPlace`, a page in memory is copied, so that it survives its eviction. The caller holds the
+   * writer lock. Throws `STORAGE_IO`.
+   */
+  load(segment: Segment, offset: number, isInPlace = true): number {
+    const ring = this.#ring;
+    const start = offset & -ring.pageBytes;
+    const frame = ring.findOffset(segment.slot, start);
+    this.#segment = segment;
+    if (frame >= 0 && isInPlace) {
+      this.#select(ring, frame, start, true);
+      return 0;
+    }
+    const length = Math.min(ring.pageBytes, segment.bytes - start);
+    assert(length > 0, 'there is more of the segment');
+    let page = this.#buffered;
+    if (page?.segment !== segment || page.start !== start || page.length !== length) {
+      page = this.#fill(segment, start, length, frame);
+    }
+    this.#select(this.#buffer!, 0, start, page.isFromMemory);
+    return length - page.filled;
+  }
+
+  /** As {@link load}; throws `STORAGE_CORRUPT` if the file ends too early. */
+  loadWhole(segment: Segment, offset: number, isInPlace = true): void {
+    if (this.load(segment, offset, isInPlace) === 0) return;
+    const { start, filled } = this.#buffered!;
+    this.forget();
+    throw corrupt(segment.path, start + filled, 'a record', 'the end of the file');
+  }
+
+  /** As {@link load}, for a caller that can do without the page: false if it cannot be read in full. */
+  tryLoad(segment: Segment, offset: number): boolean {
+    try {
+      return this.load(segment, offset) === 0;
+    } catch (error) {
+      // A reader that needs the data reports the error.
+      if (error instanceof CodedError) return false;
+      throw error;
+    }
+  }
+
+  /**
+   * Bytes `start` to `end` of a segment, a page or the written part of one, from the file; borrowed. Undefined unless
+   * every item matches its checksum. Needs no lock. Throws `STORAGE_IO`.
+   */
+  readVerified(segment: Segment, start: number, end: number): Uint8Array | undefined {
+    const { filled } = this.#fill(segment, start, end - start, -1);
+    const { bytes, view } = this.#buffer!;
+    const walk = new PageWalk(view, start === 0 ? SEGMENT_HEADER_BYTES : 0, filled);
+    while (walk.next()) if (!isValidItem(bytes, view, walk, segment.seed, start + walk.at)) return undefined;
+    return walk.at === end - start ? bytes.subarray(0, filled) : undefined;
+  }
+
+  /** Makes the next {@link load} read the file again. */
+  forget(): void {
+    this.#buffered = undefined;
+  }
+
+  /** Whether the record at byte `from` of the image is as written. */
+  isValid(from: number): boolean {
+    const { bytes, view } = this.image;
+    return this.isFromMemory || isValidRecord(bytes, view, from, this.#segment!.seed, from + this.shift);
+  }
+
+  /** Asserts that the image still holds the page: reserving space for copies must not evict it. */
+  requirePresent(): void {
+    if (this.image !== this.#ring) return;
+    const frame = this.end - this.#ring.pageBytes;
+    assert(
+      this.#ring.findOffset(this.slot, frame + this.shift) === frame,
+      'a page that is copied from stays in memory',
+    );
+  }
+
+  /** The error for the record at byte `from` of the image; `actual` is what was found instead of a valid one. */
+  damage(from: number, actual = 'another checksum'): Error {
+    return corrupt(this.#segment!.path, from + this.shift, 'a record that matches its checksum', actual);
+  }
+
+  /** The error for a record whose lengths are inconsistent. */
+  contradiction(from: number): Error {
+    return this.damage(from, 'lengths that contradict each other');
+  }
+
+  #select(image: LogImage, at: number, start: number, isFromMemory: boolean): void {
+    this.image = image;
+    this.shift = start - at;
+    this.end = at + this.#ring.pageBytes;
+    this.isFromMemory = isFromMemory;
+  }
+
+  /** Fills the buffer from byte `frame` of the ring, or from the file if that is negative. */
+  #fill(segment: Segment, start: number, length: number, frame: number): BufferedPage {
+    const { bytes } = (this.#buffer ??= newImage(this.#ring.pageBytes));
+    let filled = length;
+    this.forget();
+    try {
+      if (frame >= 0) bytes.set(this.#ring.bytes.subarray(frame, frame + length));
+      else filled = segment.file.read(bytes.subarray(0, length), start);
+    } catch (error) {
+      throw wrapFailure(segment.path, 'read', error);
+    }
+    bytes.fill(0, filled);
+    return (this.#buffered = { segment, start, length, filled, isFromMemory: frame >= 0 });
+  }
+}
+
+/** Of the `length` bytes of a segment from `start` on, `filled` were there. */
+interface BufferedPage {
+  readonly segment: Segment;
+  readonly start: number;
+  readonly length: number;
+  readonly filled: number;
+  readonly isFromMemory: boolean;
+}
+
+function isValidItem(
+  bytes: Uint8Array,
+  view: DataView,
+  item: PageWalk,
+  seed: number,
+  position: number,
+): boolean {
+  if (item.isRecord) return isValidRecord(bytes, view, item.at, seed, position);
+  if (item.type === RecordType.commit)
+    return decodeCommitTrailer(bytes, item.at, position, seed) !== undefined;
+  return item.type === RecordType.pad && !item.isDamagedPad;
+}

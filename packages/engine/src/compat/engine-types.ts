@@ -4,6 +4,7 @@ import type { KvEngine } from '@htkv/store';
 export interface ConvenientEngine extends KvEngine, AsyncDisposable {
   close(): Promise<void>;
   closeSync(): void;
+  [Symbol.asyncDispose](): Promise<void>;
 }
 
 export interface WritingEngine extends ConvenientEngine {}

@@ -222,7 +222,7 @@ importers:
         specifier: 1.6.32
         version: 1.6.32
 
-  .ci/development:
+  packages/repo-tests/development:
     devDependencies:
       '@arethetypeswrong/cli':
         specifier: 'catalog:'

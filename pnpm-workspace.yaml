@@ -3,7 +3,7 @@ packages:
   - apps/*
   - benchmarks
   - examples
-  - .ci/development
+  - packages/repo-tests/development
 
 # What the repository is developed with is found from the root, whose own manifest is that of the package `hightower-kv`.
 publicHoistPattern:

@@ -5,15 +5,15 @@ import { join } from 'node:path';
 
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 
-import { CpuTimeReporter } from './.ci/cpu-time-reporter.ts';
-import { reachesSources } from './.ci/reaches-sources.ts';
+import { CpuTimeReporter } from './packages/repo-tests/runner/cpu-time-reporter.ts';
+import { reachesSources } from './packages/repo-tests/runner/reaches-sources.ts';
 
 /** Tests that replace modules by others, or measure the memory of their process. */
 const ALONE = '{packages,apps}/*/test/**/*.isolated.test.ts';
 
 /** Modes that run something else than the tests of packages and apps. */
 const OTHERS: Readonly<Record<string, string>> = {
-  tidy: '.ci/tidy/**/*.test.ts',
+  tidy: 'packages/repo-tests/tidy/**/*.test.ts',
   benchmarks: 'benchmarks/test/**/*.test.ts',
 };
 
@@ -45,11 +45,11 @@ const KINDS: Readonly<Record<string, string>> = {
 };
 
 /**
- * One run covers every package and every app. `HTKV_SCALE` says how much the simulations try; see `.ci/development/trials.ts`.
+ * One run covers every package and every app. `HTKV_SCALE` says how much the simulations try; see `packages/repo-tests/development/trials.ts`.
  *
- * `--mode all`      runs on `dist` the tests that import no source by its path; `.ci/run-tests.ts` builds it first.
+ * `--mode all`      runs on `dist` the tests that import no source by its path; `packages/repo-tests/runner/run-tests.ts` builds it first.
  * `--mode tidy`     runs the tests of the repository itself instead, and `--mode benchmarks` those of the benchmarks.
- * `--mode long`     runs the files named `*.long.test.ts` and `*.sweep.test.ts` in the same way; `.ci/run-long.ts` gives each its time.
+ * `--mode long`     runs the files named `*.long.test.ts` and `*.sweep.test.ts` in the same way; `packages/repo-tests/runner/run-long.ts` gives each its time.
  * `--mode release`  runs those named `*.release.test.ts`, one after the other: they take minutes, or need a quiet machine.
  * `--mode browser`  runs those named `*.browser.test.ts` on `dist`: they need Chromium.
  * `--mode built`    runs all tests with `dist` behind the names of the packages, so that what is published is what
@@ -91,7 +91,10 @@ export default defineConfig(({ mode }) => {
       expect: { poll: { timeout: timeoutMs, interval: 5 } },
       // Only the verbose one tells of a failed test before its file has ended.
       reporters: [new CpuTimeReporter(), mode === 'long' ? 'verbose' : 'default'],
-      setupFiles: ['.ci/measure-file.ts', '.ci/compare-bytes.ts'],
+      setupFiles: [
+        'packages/repo-tests/runner/measure-file.ts',
+        'packages/repo-tests/runner/compare-bytes.ts',
+      ],
       projects: mode in OTHERS ? [shared(mode, [OTHERS[mode]!], false)] : [...groups, isolated],
     },
   };
@@ -104,7 +107,7 @@ function shared(name: string, include: string[], isBuilt: boolean): TestProjectI
       name,
       include,
       isolate: false,
-      setupFiles: ['.ci/free-memory.ts'],
+      setupFiles: ['packages/repo-tests/runner/free-memory.ts'],
       // Node's own loader: that of Vite turns each use of an import into a call of a getter.
       ...(RUNS_TESTS_ITSELF && { experimental: { viteModuleRunner: false, nodeLoader: false } }),
       ...(isBuilt && { execArgv: [BUILT], env: { NODE_OPTIONS: BUILT, MODE: 'built' } }),
@@ -116,7 +119,7 @@ function hasOption(option: string): boolean {
   return spawnSync(process.execPath, ['--v8-options'], { encoding: 'utf8' }).stdout.includes(`${option} `);
 }
 
-/** What chooses the crashes that are tried; see `.ci/development/trials.ts`. */
+/** What chooses the crashes that are tried; see `packages/repo-tests/development/trials.ts`. */
 function commit(): string {
   const { stdout } = spawnSync('git', ['rev-parse', '--short=12', 'HEAD'], { encoding: 'utf8' });
   return stdout?.trim() || 'no commit';

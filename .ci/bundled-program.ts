@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 
 import type { NodeRuntime } from './node-runtimes.ts';
-import { runCommand } from './run-command.ts';
+import { runCommand } from '../packages/repo-tests/runner/run-command.ts';
 
 const PROGRAM = `
 import { BcryptSecretHasher } from '@htkv/crypto';

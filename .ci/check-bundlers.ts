@@ -13,7 +13,7 @@ import { runBundle, THREADS_RUN, writeProgram } from './bundled-program.ts';
 import { installPacked, packAll } from './install-packed.ts';
 import { installTools } from './install-tools.ts';
 import { nodeRuntimes } from './node-runtimes.ts';
-import { runCommand, runScript } from './run-command.ts';
+import { runCommand, runScript } from '../packages/repo-tests/runner/run-command.ts';
 
 const runtime = nodeRuntimes()[0]!;
 const tools = installTools('bundlers');

@@ -21,8 +21,8 @@ import { promisify } from 'node:util';
 
 import { installTools } from './install-tools.ts';
 import { nodeRuntimes } from './node-runtimes.ts';
-import { root, runCommand, runScript, runTool } from './run-command.ts';
-import { listFiles, read } from './tidy/repository.ts';
+import { root, runCommand, runScript, runTool } from '../packages/repo-tests/runner/run-command.ts';
+import { listFiles, read } from '../packages/repo-tests/tidy/repository.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'htkv-install-'));
 const { path: node, environment: ofNode, version } = nodeRuntimes()[0]!;

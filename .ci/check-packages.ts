@@ -7,7 +7,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type PackedPackage, packPackages } from './pack-packages.ts';
-import { runCommand, runScript, runTool } from './run-command.ts';
+import { runCommand, runScript, runTool } from '../packages/repo-tests/runner/run-command.ts';
 
 /** A library of source files has no business being larger; a fixture or a binary has slipped in. */
 const tarballBytesMax = 1024 * 1024;

@@ -1,15 +1,15 @@
 /**
- * Gate: programs and data of the released versions work with what is built. Runs the checks of `.ci/released`, whose READMEs
+ * Gate: programs and data of the released versions work with what is built. Runs the checks of `packages/repo-tests/released`, whose READMEs
  * say what each of them holds. They wait for the disk most of the time, so they run side by side.
  */
 
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { root, runScript } from './run-command.ts';
+import { root, runScript } from '../packages/repo-tests/runner/run-command.ts';
 import { runSideBySide } from './side-by-side.ts';
 
 const LANES = 6;
-const folder = '.ci/released';
+const folder = 'packages/repo-tests/released';
 const SECOND_RELEASE = [
   'data/check.mjs',
   'api/package.mjs',

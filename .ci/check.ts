@@ -38,7 +38,12 @@ const gates: readonly Gate[] = [
   { name: 'format', of: 'sources', command: ['pnpm', 'format:check'] },
   { name: 'start', of: 'sources', command: ['pnpm', 'start'] },
 
-  { name: 'nats', of: 'sources', isForRelease: true, command: ['node', '.ci/install-nats-server.ts'] },
+  {
+    name: 'nats',
+    of: 'sources',
+    isForRelease: true,
+    command: ['node', 'packages/repo-tests/runner/install-nats-server.ts'],
+  },
   {
     name: 'slow',
     of: 'sources',

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import type { NodeRuntime } from './node-runtimes.ts';
 import { packDependencies } from './pack-dependencies.ts';
 import { type PackedPackage, packPackages } from './pack-packages.ts';
-import { runCommand } from './run-command.ts';
+import { runCommand } from '../packages/repo-tests/runner/run-command.ts';
 
 export interface Tarballs {
   readonly packed: readonly PackedPackage[];

@@ -13,7 +13,7 @@
  */
 
 import { join } from 'node:path';
-import { root, runCommand } from './run-command.ts';
+import { root, runCommand } from '../packages/repo-tests/runner/run-command.ts';
 
 export function installTools(name: string): string {
   const folder = join(root, '.ci/tools', name);

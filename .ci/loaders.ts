@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { runBundle, writeProgram } from './bundled-program.ts';
 import { installTools } from './install-tools.ts';
 import type { NodeRuntime } from './node-runtimes.ts';
-import { runCommand } from './run-command.ts';
+import { runCommand } from '../packages/repo-tests/runner/run-command.ts';
 
 /** `project` has the packages; `names` are all of their entry points. Throws where one of the loaders fails. */
 export function useLoaders(project: string, names: readonly string[], runtime: NodeRuntime): void {

@@ -5,7 +5,7 @@
 
 import { delimiter, dirname, join } from 'node:path';
 import { installTools } from './install-tools.ts';
-import { root, runCommand } from './run-command.ts';
+import { root, runCommand } from '../packages/repo-tests/runner/run-command.ts';
 
 export interface NodeRuntime {
   /** Such as `v22.23.3`. */

@@ -5,8 +5,8 @@
 
 import { cpSync, existsSync, mkdirSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { root, runCommand } from './run-command.ts';
-import { type Manifest, workspacePackages } from './tidy/repository.ts';
+import { root, runCommand } from '../packages/repo-tests/runner/run-command.ts';
+import { type Manifest, workspacePackages } from '../packages/repo-tests/tidy/repository.ts';
 
 /** Packs into the folder `target` and returns the paths of the tarballs, each dependency once. */
 export function packDependencies(target: string): string[] {

@@ -5,8 +5,8 @@
 
 import { join } from 'node:path';
 
-import { runCommand } from './run-command.ts';
-import { type Manifest, workspacePackages } from './tidy/repository.ts';
+import { runCommand } from '../packages/repo-tests/runner/run-command.ts';
+import { type Manifest, workspacePackages } from '../packages/repo-tests/tidy/repository.ts';
 
 export interface PackedPackage {
   readonly directory: string;

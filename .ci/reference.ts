@@ -2,11 +2,11 @@
  * Makes the API reference from the declarations and their comments: every export of the packages that programs use, in `dist/reference/index.html`.
  * Fails if a link in a comment leads nowhere.
  */
-import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { packageFolders, readManifest } from '../packages/build/manifest.ts';
 import { installTools } from './install-tools.ts';
-import { root, runCommand, runScript } from './run-command.ts';
+import { root, runCommand, runScript } from '../packages/repo-tests/runner/run-command.ts';
 
 /** Packages of which others are made, and no program. */
 const INNER = new Set(['cli', 'storage']);
@@ -32,11 +32,10 @@ await runScript(() => {
 
 /** The sources that the packages export. */
 function entryPoints(): string[] {
-  const names = readdirSync(join(root, 'packages')).filter((name) => !INNER.has(name));
+  const names = packageFolders(join(root, 'packages')).filter((name) => !INNER.has(name));
   return names.flatMap((name) => {
-    const manifest = readFileSync(join(root, 'packages', name, 'package.json'), 'utf8');
-    const { exports = {} } = JSON.parse(manifest) as { exports?: Record<string, unknown> };
-    const sources = JSON.stringify(exports).match(/(?<=")\.\/src\/[\w./-]+\.ts(?=")/g) ?? [];
-    return Array.from(new Set(sources), (source) => join('packages', name, source));
+    const { exports = {} } = readManifest(join(root, 'packages', name));
+    const entries = Object.entries(exports).filter(([key]) => key !== './internal');
+    return entries.map(([, source]) => join('packages', name, source.default));
   });
 }

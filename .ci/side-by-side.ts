@@ -4,8 +4,8 @@
  */
 
 import { spawn } from 'node:child_process';
-import { cpuSecondsOfChildren } from './cpu-time.ts';
-import { root } from './run-command.ts';
+import { cpuSecondsOfChildren } from '../packages/repo-tests/runner/cpu-time.ts';
+import { root } from '../packages/repo-tests/runner/run-command.ts';
 
 export interface Program {
   readonly name: string;

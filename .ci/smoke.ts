@@ -10,7 +10,7 @@ import { installPacked, packAll } from './install-packed.ts';
 import { useLoaders } from './loaders.ts';
 import { nodeRuntimes, type NodeRuntime } from './node-runtimes.ts';
 import type { PackedPackage } from './pack-packages.ts';
-import { root, runCommand, runScript, runTool } from './run-command.ts';
+import { root, runCommand, runScript, runTool } from '../packages/repo-tests/runner/run-command.ts';
 
 /** The types of Level take those of Node. */
 const LEVEL = '@htkv/adapters/level';

@@ -3,9 +3,9 @@
  * of errors across packages, the code of worker threads, the files of the console, and the programs. With the argument
  * `everywhere` it runs all tests on every supported Node.
  */
-import { testFilesOf } from './dear-tests.ts';
+import { testFilesOf } from '../packages/repo-tests/runner/dear-tests.ts';
 import { nodeRuntimes } from './node-runtimes.ts';
-import { runCommand, runScript } from './run-command.ts';
+import { runCommand, runScript } from '../packages/repo-tests/runner/run-command.ts';
 
 /** Below `packages` and `apps`. Each has to match a file. */
 const BREAKABLE = [

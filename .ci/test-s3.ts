@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 
-import { runCommand, runScript, runTool } from './run-command.ts';
+import { runCommand, runScript, runTool } from '../packages/repo-tests/runner/run-command.ts';
 
 const VERSION = 'v1.8.0';
 

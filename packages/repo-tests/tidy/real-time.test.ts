@@ -1,6 +1,6 @@
 /**
  * Proves that no test reads the real clock, sets a timer or has a time-out of its own, except through
- * `.ci/development/real-time.ts`: such a test fails when the machine is busy.
+ * `packages/repo-tests/development/real-time.ts`: such a test fails when the machine is busy.
  */
 import { expect, test } from 'vitest';
 
@@ -25,8 +25,8 @@ function usesIn(text: string): string[] {
 test('tests leave real time to one helper', () => {
   const tests = listFiles(
     (path) =>
-      /^((packages|apps)\/[^/]+\/test|benchmarks\/test|\.ci\/tidy)\/.*\.ts$/.test(path) &&
-      path !== '.ci/tidy/real-time.test.ts' &&
+      /^((packages|apps)\/[^/]+\/test|benchmarks\/test|packages\/repo-tests\/tidy)\/.*\.ts$/.test(path) &&
+      path !== 'packages/repo-tests/tidy/real-time.test.ts' &&
       !MEASURES.some((pattern) => pattern.test(path)),
   );
   expect(tests.length).toBeGreaterThan(400);

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { NATS_FOLDER, NATS_VERSION } from './development/nats-servers.ts';
+import { NATS_FOLDER, NATS_VERSION } from '../development/nats-servers.ts';
 import { runCommand, runScript } from './run-command.ts';
 
 await runScript(() => {

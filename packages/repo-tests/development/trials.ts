@@ -1,7 +1,7 @@
 /**
  * How much a simulation or a sweep tries, and which of its cases. The seed is the commit, so that every change tries
  * something else, and the same commit always the same. The amount is a count in the default run and in CI, and a time in the
- * long run. `vitest.config.ts` and `.ci/run-long.ts` set the variables.
+ * long run. `vitest.config.ts` and `packages/repo-tests/runner/run-long.ts` set the variables.
  */
 import { createHash } from 'node:crypto';
 

@@ -28,12 +28,12 @@ function objections(path: string, text: string): string[] {
 
 test('no file names a registry, a machine, or work left for later', () => {
   // This file has to spell out what it looks for.
-  const found = listFiles((path) => path !== '.ci/tidy/text.test.ts').flatMap((path) => {
+  const found = listFiles((path) => path !== 'packages/repo-tests/tidy/text.test.ts').flatMap((path) => {
     const text = read(path);
     return text.includes('\0') ? [] : objections(path, text);
   });
   // The checks of a release are never changed, and these start a bucket on a free port.
-  const frozen = /^\.ci\/released\/5900646\/.*: a local server$/;
+  const frozen = /^packages\/repo-tests\/released\/5900646\/.*: a local server$/;
   expect(found.filter((each) => !frozen.test(each))).toEqual([]);
 });
 

@@ -1,5 +1,5 @@
 /**
- * A test's part in the long run. `.ci/run-long.ts` tells each file when to end, and the tests of the file share that time:
+ * A test's part in the long run. `packages/repo-tests/runner/run-long.ts` tells each file when to end, and the tests of the file share that time:
  * what one leaves over goes to those behind it.
  */
 import { appendFileSync } from 'node:fs';

@@ -1,5 +1,5 @@
 /**
- * All that tests may do with real time; `.ci/tidy/real-time.test.ts` keeps clocks and timers out of their own code. Nothing
+ * All that tests may do with real time; `packages/repo-tests/tidy/real-time.test.ts` keeps clocks and timers out of their own code. Nothing
  * here can fail a test because the machine is slow: only the time-out of the test itself ends a wait that hangs.
  */
 import { setTimeout } from 'node:timers/promises';

@@ -11,7 +11,7 @@ import { until } from './real-time.ts';
 
 export const NATS_VERSION = 'v2.15.3';
 
-/** Where `.ci/install-nats-server.ts` puts it. */
+/** Where `packages/repo-tests/runner/install-nats-server.ts` puts it. */
 export const NATS_FOLDER: string = join(
   process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'),
   `htkv/nats-server-${NATS_VERSION}`,

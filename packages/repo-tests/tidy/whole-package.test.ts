@@ -49,7 +49,7 @@ test('what a package imports by condition, the root imports by the same conditio
 test.for(['keyv', 'unstorage'])('the adapter for %s bundles for a browser', async (name) => {
   const ofNode: string[] = [];
   await using bundle = await rolldown({
-    input: join(import.meta.dirname, `../../packages/adapters/src/${name}/index.ts`),
+    input: join(import.meta.dirname, `../../adapters/src/${name}/index.ts`),
     platform: 'browser',
     external: (id) => isBuiltin(id) && ofNode.push(id) > 0,
   });
@@ -57,7 +57,7 @@ test.for(['keyv', 'unstorage'])('the adapter for %s bundles for a browser', asyn
   expect(ofNode).toEqual([]);
 });
 
-test('the root has what making the package takes, and everything else is in `.ci/development`', () => {
+test('the root has what making the package takes, and everything else is in `packages/repo-tests/development`', () => {
   const fromOutside = published.flatMap(
     ({ directory, manifest: { dependencies, devDependencies, ...rest } }) =>
       Object.entries({ ...dependencies, ...devDependencies })
@@ -68,7 +68,7 @@ test('the root has what making the package takes, and everything else is in `.ci
   );
   const needed = [...new Set([...fromOutside, 'rolldown'])].toSorted();
   expect(Object.keys(manifest.devDependencies ?? {})).toEqual(needed);
-  const development = parseJson(read('.ci/development/package.json')) as Manifest;
+  const development = parseJson(read('packages/repo-tests/development/package.json')) as Manifest;
   const hoisted = /^publicHoistPattern:\n((?: {2}- .+\n)+)/m.exec(read('pnpm-workspace.yaml'))?.[1] ?? '';
   expect(Array.from(hoisted.matchAll(/- '?([^'\n]+)/g), ([, name]) => name)).toEqual(
     [development.name, ...Object.keys(development.devDependencies ?? {})].toSorted(),

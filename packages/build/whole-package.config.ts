@@ -2,23 +2,23 @@
  * Makes the package that the root of this repository is, `hightower-kv`: every package of the workspace, and what they take
  * from outside, in one. Installing the repository's git address gives it, and so does packing the root.
  *
- *     rolldown --config .ci/whole-package.config.ts     as `prepare` and `prepack`
+ *     rolldown --config packages/build/whole-package.config.ts     as `prepare` and `prepack`
  *
  * npm runs this in a clone that has the development dependencies of the root and nothing else: no links between the
  * packages, no compiler, and whichever Node there is. So rolldown runs this file, which it can on each, the names of the
  * packages are resolved here, and rolldown makes the types as well.
  */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { cwd, env } from 'node:process';
 
 import { build, type ModuleFormat, type OutputBundle, type PluginContext } from 'rolldown';
 import { isolatedDeclarationSync } from 'rolldown/experimental';
 
-import { licencesOf } from './bundle/licences.ts';
-import { lateNames, nodeCheck } from './bundle/node-check.ts';
-import { filesInside } from './bundle/files-inside.ts';
-import type { Manifest } from './tidy/repository.ts';
+import { packageFolders, readManifest } from './manifest.ts';
+import { filesInside } from './files-inside.ts';
+import { licencesOf } from './licences.ts';
+import { lateNames, nodeCheck } from './node-check.ts';
 
 const packages = join(cwd(), 'packages');
 const manifest = readManifest(cwd());
@@ -27,7 +27,7 @@ const peers = Object.keys(manifest.peerDependencies ?? {});
 
 /** What the packages export, by the names that other packages have for it. */
 const sources: Readonly<Record<string, string>> = Object.fromEntries(
-  readdirSync(packages).flatMap((folder) => {
+  packageFolders(packages).flatMap((folder) => {
     const { name, exports = {} } = readManifest(join(packages, folder));
     return Object.entries(exports).map(([key, source]) => [
       join(name, key),
@@ -37,7 +37,7 @@ const sources: Readonly<Record<string, string>> = Object.fromEntries(
 );
 
 /** The sources that `imports` of a package chooses from. */
-const byCondition: readonly string[] = readdirSync(packages).flatMap((folder) =>
+const byCondition: readonly string[] = packageFolders(packages).flatMap((folder) =>
   Object.values(readManifest(join(packages, folder)).imports ?? {})
     .flatMap((each) => Object.values(each))
     .map((source) => join(packages, folder, source.default)),
@@ -65,10 +65,6 @@ if (env['npm_lifecycle_event'] !== 'prepare' || !isPrepared) {
 
 /** Nothing is left for rolldown to do. */
 export default [];
-
-function readManifest(directory: string): Manifest {
-  return JSON.parse(readFileSync(join(directory, 'package.json'), 'utf8')) as Manifest;
-}
 
 /** Node takes the modules, for `import` and `require` alike; CommonJS is for tools that cannot load a module by `require`. */
 async function make(input: Record<string, string>, format: ModuleFormat, ending: string): Promise<void> {

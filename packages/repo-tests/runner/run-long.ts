@@ -50,7 +50,7 @@ for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => interrupted
 
 runCommand('pnpm', ['build']);
 if (filters.length === 0 || filters.some((filter) => filter.includes('cluster')))
-  runCommand('node', ['.ci/install-nats-server.ts']);
+  runCommand('node', ['packages/repo-tests/runner/install-nats-server.ts']);
 const verdicts: Verdict[] = [];
 const plantedSaid = filters.length === 0 ? await plantFaults() : '';
 await runFiles();
@@ -60,7 +60,7 @@ rmSync(folder, { recursive: true });
 /** Returns the last line that it prints. */
 async function plantFaults(): Promise<string> {
   const durationMs = budgetMs * PLANTED_SHARE;
-  const words = ['.ci/plant-faults.ts', '--minutes', String(durationMs / MINUTE_MS)];
+  const words = ['packages/repo-tests/planted/plant-faults.ts', '--minutes', String(durationMs / MINUTE_MS)];
   const said = await run('planted', words, Date.now() + durationMs, {});
   console.log(said);
   return said.trimEnd().split('\n').at(-1)!;

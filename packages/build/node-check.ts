@@ -4,7 +4,7 @@
  */
 import type { Plugin } from 'rolldown';
 
-import type { Manifest } from '../tidy/repository.ts';
+import type { Manifest } from './manifest.ts';
 
 /** The code of the check. A library throws the sentence; a binary prints it, and ends. */
 export function nodeCheck({ name, engines }: Manifest, isBinary: boolean): string {

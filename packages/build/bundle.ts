@@ -4,23 +4,23 @@
  * compiled better. Packages stay apart: each imports the others by their names. A binary has the packages of this workspace
  * inside; what comes from outside stays a dependency, with its own licence and its own updates.
  *
- *     node ../../.ci/bundle.ts     in the folder of the package, after `tsc -b`; `npx -y pnpm@12 build` does both for all
+ *     node ../build/bundle.ts     in the folder of the package, after `tsc -b`; `npx -y pnpm@12 build` does both for all
  */
-import { existsSync, globSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, globSync, rmSync, writeFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { isAbsolute, join } from 'node:path';
 import { cwd } from 'node:process';
 
 import { rolldown, type RolldownOutput } from 'rolldown';
 
-import { writeCommonJs } from './bundle/common-js.ts';
-import { lateNames, nodeCheck } from './bundle/node-check.ts';
-import { filesInside } from './bundle/files-inside.ts';
-import type { Manifest } from './tidy/repository.ts';
+import { readManifest } from './manifest.ts';
+import { writeCommonJs } from './common-js.ts';
+import { filesInside } from './files-inside.ts';
+import { lateNames, nodeCheck } from './node-check.ts';
 
 const directory = cwd();
 const dist = join(directory, 'dist');
-const manifest = JSON.parse(readFileSync(join(directory, 'package.json'), 'utf8')) as Manifest;
+const manifest = readManifest(directory);
 const isBinary = manifest.bin !== undefined;
 
 const entries = publishedEntries();

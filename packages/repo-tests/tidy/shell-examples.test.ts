@@ -96,7 +96,7 @@ test.for(pages)('the shell lines of $path work', ({ blocks }) => {
     const steps = blocks.flatMap(stepsOf);
     if (steps.length === 0) return;
     const commands = steps.map(({ command }) => `${command}\nmark\n`);
-    const setup = join(root, '.ci/tidy/shell-examples.sh');
+    const setup = join(root, 'packages/repo-tests/tidy/shell-examples.sh');
     const { stdout } = run('-c', `source '${setup}'\n${commands.join('')}`);
     const results = String(stdout).split(/^<(\d+)>\n/m);
     for (const [index, { command, shown }] of steps.entries()) {

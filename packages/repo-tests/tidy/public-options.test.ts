@@ -9,15 +9,15 @@ import { join } from 'node:path';
 
 import { afterAll, expect, test, vi } from 'vitest';
 
-import { HtkvKeyv } from '../../packages/adapters/src/keyv/index.ts';
-import { HtkvLevel } from '../../packages/adapters/src/level/index.ts';
-import { htkvDriver } from '../../packages/adapters/src/unstorage/index.ts';
-import { HttpStore } from '../../packages/client/src/index.ts';
-import { prefixed, SingleNodeEngine } from '../../packages/engine/src/index.ts';
-import { StorageManager } from '../../packages/namespaces/src/index.ts';
-import { ShardedStore } from '../../packages/sharding/src/index.ts';
-import { TieredStore } from '../../packages/tiering/src/index.ts';
-import { MemoryObjects } from '../../packages/tiering/src/testing/index.ts';
+import { HtkvKeyv } from '../../adapters/src/keyv/index.ts';
+import { HtkvLevel } from '../../adapters/src/level/index.ts';
+import { htkvDriver } from '../../adapters/src/unstorage/index.ts';
+import { HttpStore } from '../../client/src/index.ts';
+import { prefixed, SingleNodeEngine } from '../../engine/src/index.ts';
+import { StorageManager } from '../../namespaces/src/index.ts';
+import { ShardedStore } from '../../sharding/src/index.ts';
+import { TieredStore } from '../../tiering/src/index.ts';
+import { MemoryObjects } from '../../tiering/src/testing/index.ts';
 import { workspacePackages } from './repository.ts';
 
 type Call = (...args: unknown[]) => unknown;
@@ -121,7 +121,7 @@ for (const { directory: folder, manifest } of workspacePackages().filter((each) 
 )) {
   for (const [path, entry] of Object.entries(manifest.exports ?? {})) {
     if (path === './internal') continue;
-    const module = (await import(join(import.meta.dirname, '../..', folder, entry.default))) as object;
+    const module = (await import(join(import.meta.dirname, '../../..', folder, entry.default))) as object;
     for (const value of Object.values(module) as Call[]) exported.set(value.name, value);
   }
 }

@@ -15,7 +15,7 @@ type Variables = Readonly<Record<string, string>>;
 
 const PROGRAM = [
   '--disable-warning=ExperimentalWarning',
-  join(import.meta.dirname, '../../apps/htkv-server/src/bin.ts'),
+  join(import.meta.dirname, '../../../apps/htkv-server/src/bin.ts'),
 ];
 
 /** Resolves when the node serves, on a free loopback port. */

@@ -1,13 +1,13 @@
 /**
  * Runs a program and waits for it. A failure is an error that carries everything the program said, so that the
- * scripts beside this file need no handling of their own.
+ * scripts that use it need no handling of their own.
  */
 
 import { spawnSync } from 'node:child_process';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-export const root: string = join(dirname(fileURLToPath(import.meta.url)), '..');
+export const root: string = join(dirname(fileURLToPath(import.meta.url)), '../../..');
 
 export interface CommandOptions {
   /** Where to run it; the root of the repository unless told otherwise. */

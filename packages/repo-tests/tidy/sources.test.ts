@@ -50,7 +50,6 @@ const UNSORTED = [
   //
   'packages/server',
   //
-
 ];
 /** A package of at most this many files needs no folders. */
 const flatFilesMax = 14;

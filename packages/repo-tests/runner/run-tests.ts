@@ -4,8 +4,8 @@
  */
 import { spawnSync } from 'node:child_process';
 
+import { NATS_SERVER } from '../development/nats-servers.ts';
 import { dearTests } from './dear-tests.ts';
-import { NATS_SERVER } from './development/nats-servers.ts';
 import { root, runCommand, runScript } from './run-command.ts';
 
 /** The arguments of vitest for all tests, after a build. */

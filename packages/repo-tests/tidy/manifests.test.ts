@@ -59,7 +59,7 @@ test.for(published.map((each) => [label(each), each] as const))(
       publishConfig: { access: 'public' },
       files: ['dist', '!dist/**/*.tsbuildinfo', 'src', 'README.md'],
       scripts: {
-        build: 'tsc -b && node ../../.ci/bundle.ts',
+        build: `tsc -b && node ${posix.relative(directory, 'packages/build/bundle.ts')}`,
         test: `vitest run --root ../.. --passWithNoTests ${directory}/`,
       },
     });
@@ -157,7 +157,7 @@ test('versions come from the workspace or from the catalog, which is exact', () 
 
   const manifests = [
     ...packages.map(({ manifest }) => manifest),
-    parseJson(read('.ci/development/package.json')) as Manifest,
+    parseJson(read('packages/repo-tests/development/package.json')) as Manifest,
   ];
   const used = new Set<string>();
   for (const manifest of manifests) {

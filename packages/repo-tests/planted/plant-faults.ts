@@ -1,5 +1,5 @@
 /**
- * Proves that the tests find things: runs them with each fault of `planted/` in turn, at the scale of CI, and expects a
+ * Proves that the tests find things: runs them with each fault of this folder in turn, at the scale of CI, and expects a
  * failure. Words as arguments choose the faults whose names contain one; `--minutes` stops in time, and begins with other
  * faults for each commit. Ends with 1 if a fault survives.
  */
@@ -8,8 +8,8 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 
-import { plantedFaults, type PlantedFault } from './planted/faults.ts';
-import { root, runCommand } from './run-command.ts';
+import { root, runCommand } from '../runner/run-command.ts';
+import { plantedFaults, type PlantedFault } from './faults.ts';
 
 const { values, positionals: words } = parseArgs({
   options: { minutes: { type: 'string', default: 'Infinity' } },
@@ -20,7 +20,7 @@ if (!(endsAt > Date.now())) throw new RangeError(`expected --minutes above 0, go
 
 /** The first test that fails; undefined if none does before the time is up. */
 function firstFailure({ name, tests }: PlantedFault): string | undefined {
-  const loader = pathToFileURL(join(root, '.ci/planted/load-with-fault.ts'));
+  const loader = pathToFileURL(join(root, 'packages/repo-tests/planted/load-with-fault.ts'));
   const vitest = join(root, 'node_modules/vitest/vitest.mjs');
   const { stdout, stderr } = spawnSync(process.execPath, [vitest, 'run', '--bail=1', ...tests], {
     cwd: root,

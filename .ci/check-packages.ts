@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { type PackedPackage, packPackages } from './pack-packages.ts';
 import { runCommand, runScript, runTool } from '../packages/repo-tests/runner/run-command.ts';
 
-/** A library of source files has no business being larger; a fixture or a binary has slipped in. */
+/** A bundled library has no business being larger; a fixture or a binary has slipped in. */
 const tarballBytesMax = 1024 * 1024;
 
 await runScript(() => {
@@ -33,11 +33,7 @@ function check({ manifest, tarball, bytes, files }: PackedPackage): void {
     if (!files.includes(file)) problems.push(`${file} is missing`);
   }
   for (const file of files) {
-    if (
-      !/^(package\.json|README\.md|CHANGELOG\.md|LICENSE|(dist|src)\/.+\.(ts|cts|js|cjs|map|css)|src\/.+\/tsconfig\.json)$/.test(
-        file,
-      )
-    ) {
+    if (!/^(package\.json|README\.md|CHANGELOG\.md|LICENSE|dist\/.+\.(d\.ts|d\.cts|js|cjs))$/.test(file)) {
       problems.push(`${file} does not belong into the package`);
     }
   }

@@ -36,7 +36,7 @@ const bundle = await rolldown({
   },
 });
 // Pieces of an earlier bundle have other names, and would be published with these.
-for (const name of globSync('**/*.{js,js.map,cjs,d.cts}', { cwd: dist })) rmSync(join(dist, name));
+for (const name of globSync('**/*.{js,map,cjs,d.cts}', { cwd: dist })) rmSync(join(dist, name));
 removeTypesWithoutSource();
 requireDeclared(
   await bundle.write({
@@ -44,10 +44,8 @@ requireDeclared(
     entryFileNames: '[name].js',
     chunkFileNames: '[name]-[hash].js',
     banner: ({ isEntry }) => (isEntry ? check : ''),
-    // The sources are published too, and they and the types have the documentation.
+    // The types have the documentation. Names and layout stay, so that a stack trace can be followed without a source map.
     comments: { legal: true, annotation: true, jsdoc: false },
-    sourcemap: !isBinary,
-    sourcemapExcludeSources: true,
     // Names stay, so that stack traces can be read; what Node need not read at every command goes.
     minify: isBinary && { mangle: false, compress: false, codegen: { removeWhitespace: true } },
   }),
@@ -72,8 +70,8 @@ function publishedEntries(): Record<string, string> {
 
 /** `tsc -b` never deletes: the types of a source that is gone would still be published. */
 function removeTypesWithoutSource(): void {
-  for (const name of globSync('**/*.d.ts{,.map}', { cwd: dist })) {
-    const source = join(directory, 'src', name.replace(/\.d\.ts(\.map)?$/, '.ts'));
+  for (const name of globSync('**/*.d.ts', { cwd: dist })) {
+    const source = join(directory, 'src', name.replace(/\.d\.ts$/, '.ts'));
     if (!existsSync(source)) rmSync(join(dist, name));
   }
 }
@@ -86,7 +84,7 @@ function leaveOutUnreachedTypes(): void {
   const unreached = globSync('**/*.d.ts', { cwd: dist })
     .filter((name) => !existsSync(join(dist, name.replace(/\.ts$/, '.cts'))))
     .map((name) => `/${name.replaceAll('\\', '/')}`);
-  writeFileSync(join(dist, '.npmignore'), unreached.map((path) => `${path}\n${path}.map\n`).join(''));
+  writeFileSync(join(dist, '.npmignore'), unreached.map((path) => `${path}\n`).join(''));
 }
 
 /** What is imported from outside is what the manifest declares; a library may need more for its types. */

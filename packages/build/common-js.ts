@@ -70,5 +70,5 @@ function writeTypes(path: string, written: Set<string>): void {
       return `${specifier}.cjs${quote}`;
     },
   );
-  writeFileSync(path.replace(/\.ts$/, '.cts'), types.replace(/^\/\/# sourceMappingURL=.*$/m, ''));
+  writeFileSync(path.replace(/\.ts$/, '.cts'), types);
 }

@@ -57,7 +57,7 @@ test.for(published.map((each) => [label(each), each] as const))(
       engines: { node: '>=22.12' },
       repository: { type: 'git', directory },
       publishConfig: { access: 'public' },
-      files: ['dist', '!dist/**/*.tsbuildinfo', 'src', 'README.md'],
+      files: ['dist', '!dist/**/*.tsbuildinfo', 'README.md'],
       scripts: {
         build: `tsc -b && node ${posix.relative(directory, 'packages/build/bundle.ts')}`,
         test: `vitest run --root ../.. --passWithNoTests ${directory}/`,

@@ -3,6 +3,7 @@
  * that the hash of its key selects, as in a Bloom filter; both are in one cache line. All threads of an engine share the bytes,
  * and write them without a lock: a lost stamp, or those of other keys in the same bytes, only move a value too early or too late.
  */
+import { VALUE_BYTES_MAX } from '@htkv/state';
 
 /** With a tenth of all keys read, one unread key in 250 seems read. */
 const BYTES_PER_KEY = 3;
@@ -10,7 +11,7 @@ const BYTES_MIN = 2 ** 18;
 const BYTES_MAX_LOG2 = 26;
 const STAMPS = 255;
 /** The words of the header, which fills a cache line. */
-const Word = { stamp: 0, bytes: 1, returns: 2 } as const;
+const Word = { stamp: 0, bytes: 1, returns: 2, valueBytesMin: 3 } as const;
 const HEADER_BYTES = 64;
 
 export class ReadMarks {
@@ -44,6 +45,15 @@ export class ReadMarks {
     this.#header[Word.stamp] = stamp;
   }
 
+  /** Reads of shorter values leave no stamp: they cannot move, and would only make others seem read. */
+  get valueBytesMin(): number {
+    return this.#header[Word.valueBytesMin]!;
+  }
+
+  set valueBytesMin(bytes: number) {
+    this.#header[Word.valueBytesMin] = Math.min(bytes, VALUE_BYTES_MAX);
+  }
+
   /** How often {@link countReturn} was called, in any thread. */
   get returns(): number {
     return Atomics.load(this.#header, Word.returns);
@@ -54,9 +64,9 @@ export class ReadMarks {
     Atomics.add(this.#header, Word.returns, 1);
   }
 
-  note(hash: number): void {
+  note(hash: number, valueBytes: number = VALUE_BYTES_MAX): void {
     const stamp = this.#header[Word.stamp]!;
-    if (stamp === 0) return;
+    if (stamp === 0 || valueBytes < this.#header[Word.valueBytesMin]!) return;
     const bytes = this.#current();
     const index = hash & (bytes.length - 1);
     bytes[index] = stamp;

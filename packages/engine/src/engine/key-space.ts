@@ -113,8 +113,8 @@ export interface EngineContext {
   readonly committer: Committer;
   readonly locks: KeyLocks;
   readonly leaks: LeakedSnapshots;
-  /** In an attached thread, the read marks of the thread that opened the engine. */
-  readonly marks: ReadMarks | undefined;
+  /** The read marks of both key spaces. In an attached thread, those of the thread that opened the engine. */
+  marks: ReadMarks | undefined;
 }
 
 type WriteCalls = Pick<Writes, 'single' | 'batch' | 'commit' | 'settle' | 'settled'>;
@@ -179,7 +179,8 @@ export class KeySpace extends Reader implements SyncStore {
 
   /** The marks that reads of single values leave, in every thread, by the {@link hashOf} their keys. For a tier. */
   readMarks(): ReadMarks {
-    return (this.marks ??= ReadMarks.forKeys(this.#reads.keys.liveKeys(BEFORE_EVERY_EXPIRY)));
+    this.#engine.marks ??= ReadMarks.forKeys(this.#reads.keys.liveKeys(BEFORE_EVERY_EXPIRY));
+    return (this.marks = this.#engine.marks);
   }
 
   /** A number for `key` with 32 bits, the same as long as the store exists. */
@@ -194,7 +195,8 @@ export class KeySpace extends Reader implements SyncStore {
     const all = allKeyBytes(keys);
     const values = many.values(all, this.#source.hasExpired);
     const { marks } = this;
-    if (marks !== undefined && marks.stamp !== 0) for (const key of all) marks.note(view.hashOf(key));
+    if (marks !== undefined && marks.stamp !== 0)
+      values.forEach((value, index) => value && marks.note(view.hashOf(all[index]!), value.length));
     return values;
   }
 

@@ -32,7 +32,7 @@ export class Reader {
     const source = this.#source;
     source.requireOpen();
     const value = source.records.value(this.#context.scratch.key(key), source.hasExpired);
-    if (this.marks !== undefined) this.marks.note(this.#context.keys.view.lastHash);
+    if (value !== undefined) this.marks?.note(this.#context.keys.view.lastHash, value.length);
     return value;
   }
 
@@ -40,7 +40,8 @@ export class Reader {
     const source = this.#source;
     source.requireOpen();
     const text = source.records.text(this.#context.scratch.key(key), source.hasExpired);
-    if (this.marks !== undefined) this.marks.note(this.#context.keys.view.lastHash);
+    // A code unit has three bytes at most.
+    if (text !== undefined) this.marks?.note(this.#context.keys.view.lastHash, 3 * text.length);
     return text;
   }
 
@@ -54,7 +55,7 @@ export class Reader {
       target,
       offset,
     );
-    this.marks?.note(this.#context.keys.view.lastHash);
+    this.marks?.note(this.#context.keys.view.lastHash, length);
     return length < 0 ? undefined : length;
   }
 
@@ -78,7 +79,7 @@ export class Reader {
     const found = this.#source.liveEntry(this.#context.scratch.key(key));
     if (found === undefined) return undefined;
     const entry = entryOf(found, found.value);
-    this.marks?.note(this.#context.keys.view.lastHash);
+    this.marks?.note(this.#context.keys.view.lastHash, entry.value.length);
     return entry;
   }
 

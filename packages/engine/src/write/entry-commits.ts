@@ -19,7 +19,7 @@ import { checkKnownOptions, commandFrom, type BatchInput, type Commit, type Sing
 import { checkFunction } from '@htkv/store/internal';
 
 import type { EntryBase, LogEntry } from './log-entry.ts';
-import { PlannedState } from './planned-state.ts';
+import { isMove, PlannedState } from './planned-state.ts';
 
 export interface ApplyCommitsOptions {
   /** The time of the entry in the log, which never goes back. A command's own timestamp is only stored. */
@@ -57,9 +57,6 @@ function batchFrom(input: BatchInput): BatchCommand {
   if (batch.type !== 'batch' || batch.timestamp !== undefined) {
     throw new ArgumentTypeError('expected a commit of a log entry to be a batch without a timestamp');
   }
-  if (batch.commands.some((command) => command.type === 'set' && command.move !== undefined)) {
-    throw new ArgumentTypeError('expected a commit of a log entry to move no value');
-  }
   return batch;
 }
 
@@ -87,7 +84,7 @@ class CommitPlan {
     let highest = this.#highestVersion;
     for (const command of batch.commands) {
       const head = own.head(command.key, command.system);
-      const version = command.version ?? highest + 1;
+      const version = isMove(command) ? command.ifVersion! : (command.version ?? highest + 1);
       const stamped: StampedSingle = { ...command, version, timestamp: now };
       const outcome = holds ? decide(stamped, head, this.#base.graceMs) : 'conflict';
       const isWritten = changesState(outcome) && !deletesNothing(command, head, now);
@@ -108,7 +105,7 @@ class CommitPlan {
       this.#highestVersion = highest;
     }
     const applied = !isRefused && (outcomes.length === 0 || outcomes.some(changesState));
-    const sequence = this.#base.lastSequence + this.state.mutations.length;
+    const sequence = this.#base.lastSequence + this.state.sequences;
     return { applied, outcomes, existed, versions, sequence };
   }
 }

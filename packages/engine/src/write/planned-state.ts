@@ -8,6 +8,7 @@ import {
   type EntryHead,
   type KeyBounds,
   type Mutation,
+  type SingleCommand,
   type StatePort,
 } from '@htkv/state';
 import { checkRange } from '@htkv/store';
@@ -15,11 +16,18 @@ import { isInside } from '@htkv/store/internal';
 
 type KeyHead = readonly [key: Uint8Array, head: EntryHead];
 
+/** A move replaces a value by its tier pointer, or the reverse. It changes no header, and takes no sequence. */
+export function isMove(write: Mutation | SingleCommand): boolean {
+  return write.type === 'set' && write.move !== undefined;
+}
+
 export class PlannedState implements StatePort {
   readonly #below: Pick<StatePort, 'head' | 'headsIn'>;
   readonly #planned = new Map<string, readonly [...KeyHead, system: true | undefined]>();
   /** In the order in which they were decided. */
   readonly mutations: Mutation[] = [];
+  /** How many of them take a sequence. */
+  sequences = 0;
 
   constructor(below: Pick<StatePort, 'head' | 'headsIn'>) {
     this.#below = below;
@@ -48,12 +56,14 @@ export class PlannedState implements StatePort {
 
   commit(mutations: readonly Mutation[]): void {
     for (const mutation of mutations) {
+      this.mutations.push(mutation);
+      if (isMove(mutation)) continue;
+      this.sequences += 1;
       const { key, version, timestamp, system } = mutation;
       const deleted = mutation.type === 'delete';
       const expiresAt = deleted ? undefined : mutation.expiresAt;
       const head = { version, timestamp, expiresAt, deleted };
       this.#planned.set(keyText(key, system), [key, head, system]);
-      this.mutations.push(mutation);
     }
   }
 }

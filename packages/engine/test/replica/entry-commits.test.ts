@@ -63,6 +63,23 @@ test("`now` decides, and a command's own timestamp is only stored", async () => 
   expect(engine.getEntry('k')?.timestamp).toBe(1);
 });
 
+test('a move takes no version and no sequence, and keeps the header of its entry', async () => {
+  await using engine = new SimulatedMachine().open(FOLLOWER);
+  const move = { type: 'set', key: 'k', value: 'pointer', move: 'outside', ifVersion: 1 } as const;
+  const set = batch({ type: 'set', key: 'k', value: 'v', expiresAt: 10 });
+  const other = batch({ type: 'set', key: 'other', value: 'v' });
+  const commits = engine.applyCommitsSync([set, batch(move, { ...move, ifVersion: 2 }), other], { now: 1 });
+  expect(commits.map(({ outcomes, versions, sequence }) => [outcomes, versions, sequence])).toEqual([
+    [['applied'], [1], 1],
+    [['applied', 'conflict'], [1, undefined], 1],
+    [['applied'], [2], 2],
+  ]);
+  expect([engine.latestSequence(), engine.getHeld('k')]).toEqual([
+    2,
+    { value: utf8('pointer'), version: 1, timestamp: 1, expiresAt: 10, outside: true },
+  ]);
+});
+
 test('a wrong entry changes nothing', async () => {
   await using engine = new SimulatedMachine().open(FOLLOWER);
   const set = { type: 'set', key: 'k', value: 'v' } as const;
@@ -71,9 +88,6 @@ test('a wrong entry changes nothing', async () => {
     'durability',
   );
   expect(() => engine.applyCommitsSync([set] as never, { now: 1 })).toThrow('a batch');
-  expect(() =>
-    engine.applyCommitsSync([batch({ ...set, move: 'inside', ifVersion: 1 })], { now: 1 }),
-  ).toThrow('move');
   expect(() => engine.applyCommitsSync([batch(set)], { now: 1, extraWrites: () => [{}] as never })).toThrow(
     TypeError,
   );

@@ -89,6 +89,60 @@ test('objects that nothing needs are removed after their time, and sparse ones a
   expect((await store.tier.verify()).damages).toEqual([]);
 });
 
+const isInBucket = (text: string): boolean =>
+  [...trial.objects.objects.values()].some((bytes) => Buffer.from(bytes).includes(text));
+
+test('a deleted value leaves the bucket within 90 days and the time for garbage, though its object is in use', async () => {
+  await fill('a', 10);
+  await store.put('a secret', 'hunter2'.repeat(20));
+  await store.tier.migrate(0);
+  await store.delete('a secret');
+  const days: number[] = [];
+  for (let day = 0; day < 95; day += 1, trial.now += 24 * HOUR) {
+    await store.tier.collectGarbage();
+    if (isInBucket('hunter2')) days.push(day);
+  }
+  expect([days.length, trial.objectCount]).toEqual([92, 1]);
+  expect(await store.values().toArray()).toHaveLength(10);
+});
+
+test('erasing takes deleted and overwritten values out of the bucket now, and rewrites no other object', async () => {
+  await fill('a', 10);
+  await store.tier.migrate(0);
+  await fill('b', 5);
+  for (const key of ['deleted', 'overwritten']) await store.put(key, 'hunter2'.repeat(20));
+  await store.tier.migrate(0);
+  await store.delete('deleted');
+  await store.put('overwritten', 'other');
+  expect(await store.tier.erase()).toMatchObject({ objectsEmptied: 1, objectsRemoved: 1 });
+  expect([isInBucket('hunter2'), isInBucket('deleted')]).toEqual([false, false]);
+  expect(await store.tier.verify()).toEqual({ objects: 2, values: 15, damages: [] });
+});
+
+test('the figures of the last job are there for the next program, without a scan', async () => {
+  await fill('a', 10);
+  await store.tier.migrate(0);
+  await store.delete('a0');
+  await store.tier.collectGarbage();
+  const { objectBytes } = await store.tier.status();
+  await using next = await trial.open();
+  const figures = { values: 9, valueBytes: 9_000, objects: 1, objectBytes, countedAt: trial.now };
+  expect(next.tier.stats()).toMatchObject({ ...figures, lastSuccessAt: undefined });
+});
+
+test('a quick check finds missing and truncated objects with one short request each', async () => {
+  await fill('a', 60);
+  await store.tier.migrate(0);
+  const { objects } = trial.objects;
+  const [missing, truncated] = [...objects.keys()].filter((name) => name !== 'owner');
+  objects.delete(missing!);
+  objects.set(truncated!, objects.get(truncated!)!.subarray(0, -1));
+  const { bytesRead } = trial.objects;
+  const { damages } = await store.tier.verify({ quick: true });
+  expect(damages.flatMap((damage) => (damage as { keys?: unknown[] }).keys ?? [])).toHaveLength(38);
+  expect(trial.objects.bytesRead - bytesRead).toBeLessThan(4);
+});
+
 test('the small objects of many runs are merged, and the result is left alone', async () => {
   await store.close();
   store = await trial.open({ keepGarbageMs: 0 });

@@ -95,6 +95,28 @@ const LONG_FAULTS: typeof FAULTS = {
   },
 };
 
+/** For a cluster with a cold tier. The steps are those of writing an object, replacing its values, and removing another. */
+const MOVER_FAULTS: typeof FAULTS = {
+  async 'the mover is killed early in its job'({ cluster, node, progress }) {
+    await cluster.kill(await cluster.mover(1 + node));
+    await progress();
+  },
+  async 'the mover is killed late in its job'({ cluster, node, progress }) {
+    await cluster.kill(await cluster.mover(5 + node));
+    await progress();
+  },
+};
+
+/** Takes as long as the lease. */
+const LONG_MOVER_FAULTS: typeof FAULTS = {
+  async 'the mover is stopped until another has taken over'({ cluster, node }) {
+    const process = cluster.nodes.get(await cluster.mover(1 + node))!;
+    process.signal('SIGSTOP');
+    await cluster.mover(20);
+    process.signal('SIGCONT');
+  },
+};
+
 function impatient(node: ReachedNode): ReachedNode {
   const giveUp = async (): Promise<never> => {
     await jitter(PATIENCE_MS);
@@ -106,7 +128,7 @@ function impatient(node: ReachedNode): ReachedNode {
   };
 }
 
-async function play(cluster: ProcessCluster, random: SeededRandom): Promise<Clients> {
+async function play(cluster: ProcessCluster, faults: typeof FAULTS, random: SeededRandom): Promise<Clients> {
   const clients = new Clients({
     random: random.fork('clients'),
     nodes: () => [...cluster.nodes.values()].filter(({ isOpen }) => isOpen).map(impatient),
@@ -131,8 +153,8 @@ async function play(cluster: ProcessCluster, random: SeededRandom): Promise<Clie
     clients.run(() => isOver).catch(cluster.failure.reject),
   );
   try {
-    for (const fault of random.shuffle(Object.values({ ...FAULTS, ...(IS_LONG_RUN && LONG_FAULTS) }))) {
-      played.push(`${fault.name} at ${clients.history.at(-1)!.returnedAt}`);
+    for (const [name, fault] of random.shuffle(Object.entries(faults))) {
+      played.push(`${name} at ${clients.history.at(-1)!.returnedAt}`);
       await Promise.race([fault({ cluster, node: random.pick(NODES), progress }), cluster.failure.promise]);
       cluster.network.heal();
       await Promise.race([cluster.startAll().then(progress), cluster.failure.promise]);
@@ -164,21 +186,31 @@ function expectTransient(error: unknown): false {
   return false;
 }
 
-test.runIf(IS_FULL_SCALE && NATS_SERVER !== undefined && HAS_NAMESPACES)(
+async function expectLinearizable(seed: string, faults: typeof FAULTS, hasTier: boolean): Promise<void> {
+  await using cluster = await ProcessCluster.start(hasTier);
+  const { history } = await Promise.race([
+    play(cluster, faults, new SeededRandom(seed)),
+    cluster.failure.promise,
+  ]);
+  const violation = findViolation(history);
+  expect(violation, violation && callsBefore(violation, history)).toBeUndefined();
+  if (IS_LONG_RUN) expect(porcupineAccepts(history)).toBe(true);
+}
+
+const canRun = IS_FULL_SCALE && NATS_SERVER !== undefined && HAS_NAMESPACES;
+
+test.runIf(canRun)(
   'kills, stops, wiped and full disks and partitions leave a linearizable history',
   async () => {
-    await forSeeds('processes', 1, async (seed) => {
-      await using cluster = await ProcessCluster.start();
-      const { history } = await Promise.race([
-        play(cluster, new SeededRandom(seed)),
-        cluster.failure.promise,
-      ]);
-      const violation = findViolation(history);
-      expect(violation, violation && callsBefore(violation, history)).toBeUndefined();
-      if (IS_LONG_RUN) expect(porcupineAccepts(history)).toBe(true);
-    });
+    const faults = { ...FAULTS, ...(IS_LONG_RUN && LONG_FAULTS) };
+    await forSeeds('processes', 1, (seed) => expectLinearizable(seed, faults, false));
   },
 );
+
+test.runIf(canRun)('so does killing the mover of a cold tier while it works', async () => {
+  const faults = { ...MOVER_FAULTS, ...(IS_LONG_RUN && LONG_MOVER_FAULTS) };
+  await forSeeds('processes with a tier', 1, (seed) => expectLinearizable(seed, faults, true));
+});
 
 test.runIf(process.env['HTKV_SKIP_NOTHING'] === '1')('CI has what the tests of a cluster need', () => {
   expect({ hasNatsServer: NATS_SERVER !== undefined, HAS_NAMESPACES }).toEqual({

@@ -1,6 +1,13 @@
 /** A node as a process of its own: opens a store with the options in its argument, and makes the calls that its parent sends. */
 import { ClusterStore, type ClusterOptions } from '@htkv/cluster';
+import { FileObjects } from '@htkv/development/file-objects';
 import { errorCode } from '@htkv/engine';
+import { TieredStore } from '@htkv/tiering';
+
+export interface NodeOptions extends ClusterOptions {
+  /** The directory of a cold tier that moves every long value, and keeps no garbage. */
+  readonly bucket?: string | undefined;
+}
 
 export interface Call {
   readonly id: number;
@@ -16,6 +23,7 @@ export interface Failure {
 export type Report =
   | { readonly id: number; readonly result?: unknown; readonly failure?: Failure }
   | { readonly event: 'open' }
+  | { readonly event: 'step' }
   | { readonly event: 'wait'; readonly reason: string }
   | { readonly event: 'end'; readonly failure: Failure };
 
@@ -28,11 +36,27 @@ function failureOf(error: unknown): Failure {
 }
 
 async function serve(): Promise<Error> {
+  const { bucket, ...options } = JSON.parse(process.argv[2]!) as NodeOptions;
   const store = await ClusterStore.open({
-    ...(JSON.parse(process.argv[2]!) as ClusterOptions),
+    ...options,
     onWait: (reason) => void send({ event: 'wait', reason }),
     onWarning: () => {},
   });
+  if (bucket !== undefined) {
+    await TieredStore.open(store, {
+      objects: new FileObjects(bucket),
+      ...{
+        intervalMs: 200,
+        migrationAgeMs: 0,
+        keepGarbageMs: 0,
+        eraseWithinMs: 0,
+        objectBytes: 2 ** 20,
+        cacheBytes: 0,
+      },
+      onStep: (name) => void (name.includes('claim') || send({ event: 'step' })),
+      onFailure: () => {},
+    });
+  }
   const make = async ({ method, words }: Call): Promise<unknown> =>
     method === 'peakBytes'
       ? process.resourceUsage().maxRSS * 1024

@@ -3,14 +3,15 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 
-import type { ClusterOptions } from '@htkv/cluster';
 import { CodedError, type Commit, type Entry } from '@htkv/engine';
 
 import type { ReachedNode } from '../history/clients.ts';
-import type { Call, Failure, Report } from './node-main.ts';
+import type { Call, Failure, NodeOptions, Report } from './node-main.ts';
 
 export class NodeProcess implements ReachedNode {
   isOpen = false;
+  /** Called when its cold tier is about to write or remove something. */
+  onTierStep: (() => void) | undefined;
   /** The reasons for which its start has waited. */
   readonly waits: string[] = [];
   /** Resolves when the process has exited: with its reason, or undefined if it was killed. */
@@ -19,7 +20,7 @@ export class NodeProcess implements ReachedNode {
   readonly #calls = new Map<number, PromiseWithResolvers<unknown>>();
   #lastId = 0;
 
-  constructor(options: ClusterOptions, prefix: readonly string[] = []) {
+  constructor(options: NodeOptions, prefix: readonly string[] = []) {
     const main = join(import.meta.dirname, 'node-main.ts');
     const [command, ...words] = [...prefix, process.execPath, main, JSON.stringify(options)];
     this.#child = spawn(command, words, {
@@ -30,6 +31,7 @@ export class NodeProcess implements ReachedNode {
     this.#child.on('message', (report: Report) => {
       if ('id' in report) this.#settle(report.id, report.result, report.failure);
       else if (report.event === 'open') this.isOpen = true;
+      else if (report.event === 'step') this.onTierStep?.();
       else if (report.event === 'wait') this.waits.push(report.reason);
       else reason = report.failure;
     });

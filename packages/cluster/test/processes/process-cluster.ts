@@ -25,14 +25,20 @@ export class ProcessCluster implements AsyncDisposable {
   /** Rejects if a node ends for a reason that no fault explains. */
   readonly failure = Promise.withResolvers<never>();
   readonly #directory = mkdtempSync(join(tmpdir(), 'htkv-processes-'));
+  readonly #bucket: string | undefined;
   #isDiskFull = false;
 
-  static async start(): Promise<ProcessCluster> {
+  static async start(hasTier = false): Promise<ProcessCluster> {
     const network = await Network.create(SERVERS + NODES.length);
-    return new ProcessCluster(network, await startNatsServers({ count: SERVERS, hosts: network.hosts }));
+    return new ProcessCluster(
+      network,
+      await startNatsServers({ count: SERVERS, hosts: network.hosts }),
+      hasTier,
+    );
   }
 
-  private constructor(network: Network, nats: NatsServers) {
+  private constructor(network: Network, nats: NatsServers, hasTier: boolean) {
+    this.#bucket = hasTier ? mkdtempSync(join(this.#directory, 'bucket-')) : undefined;
     this.network = network;
     this.nats = nats;
     mkdirSync(this.#dataDir(SMALL_NODE));
@@ -57,6 +63,14 @@ export class ProcessCluster implements AsyncDisposable {
     const process = this.nodes.get(node);
     this.nodes.delete(node);
     await process?.kill();
+  }
+
+  /** Resolves with the node whose cold tier takes the `steps`-th step from now. */
+  mover(steps: number): Promise<number> {
+    return new Promise((resolve) => {
+      for (const [node, process] of this.nodes)
+        process.onTierStep = () => (steps -= 1) === 0 && resolve(node);
+    });
   }
 
   /** The node is not running. */
@@ -86,6 +100,7 @@ export class ProcessCluster implements AsyncDisposable {
   #start(node: number): void {
     const options = {
       dataDir: this.#dataDir(node),
+      bucket: this.#bucket,
       servers: this.nats.urls,
       node: `node-${node}`,
       create: { logBytes: 32 * MEBIBYTE },

@@ -20,6 +20,10 @@ export class SimulatedCluster {
   readonly log: MemoryLog;
   readonly random: SeededRandom;
   readonly warnings: string[] = [];
+  /** The objects of a cold tier, and the least time that a request takes each way. */
+  readonly bucket = new Map<string, Uint8Array>();
+  bucketDelayMs = 0;
+  objectsWritten = 0;
   readonly #hosts = new Map<string, SimulatedHost>();
 
   constructor({ seed = RUN_SEED, logBytes }: SimulationOptions) {

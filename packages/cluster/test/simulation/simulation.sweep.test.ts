@@ -8,7 +8,11 @@ import { expect, test } from 'vitest';
 import { runTrial } from './trial.ts';
 
 test('histories are linearizable, and every value is kept', async () => {
-  await forSeeds('cluster', 30, runTrial);
+  await forSeeds('cluster', 30, (seed) => runTrial(seed));
+});
+
+test('the same holds with a cold tier whose movers are killed and stopped', async () => {
+  await forSeeds('cluster with a tier', 6, (seed) => runTrial(seed, true));
 });
 
 test('a seed repeats its run', async () => {

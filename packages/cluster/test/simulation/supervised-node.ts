@@ -3,10 +3,12 @@ import { ok } from 'node:assert/strict';
 
 import type { ClusterOptions, ClusterStore } from '@htkv/cluster';
 import { CodedError, errorCode } from '@htkv/engine';
+import type { TieredStore } from '@htkv/tiering';
 
 import type { ReachedNode } from '../history/clients.ts';
 import type { SimulatedCluster } from './simulated-cluster.ts';
 import type { SimulatedHost } from './simulated-host.ts';
+import { openTier } from './simulated-tier.ts';
 
 export class SupervisedNode {
   readonly name: string;
@@ -15,7 +17,13 @@ export class SupervisedNode {
   store: ClusterStore | undefined;
   /** Whether its disk was full since its last start, which excuses errors of storage. */
   hasHadFullDisk = false;
+  /** Whether it opens a cold tier, and runs its jobs again and again. */
+  hasTier = false;
+  /** Called before each step of those jobs. */
+  onTierStep: (() => void) | undefined;
   readonly #cluster: SimulatedCluster;
+  #tier: TieredStore | undefined;
+  #jobs: Promise<void> | undefined;
   readonly #options: Partial<ClusterOptions>;
   readonly #fail: (error: unknown) => void;
   /** Rejects when the process is killed. Undefined while there is none. */
@@ -62,11 +70,60 @@ export class SupervisedNode {
     this.#death = undefined;
     this.store = undefined;
     this.host.crash(how);
+    this.closeTier();
+  }
+
+  /** Resolves when its tier runs no more jobs. */
+  async endJobs(): Promise<void> {
+    this.hasTier = false;
+    await this.#jobs;
+  }
+
+  /** Releases the real timers of the tier. A job of a dead process never ends. */
+  closeTier(): void {
+    void this.#tier?.close();
+    this.#tier = undefined;
+  }
+
+  async #runJobs(store: ClusterStore, death: PromiseWithResolvers<never>): Promise<void> {
+    const { random, time } = this.#cluster;
+    const onFailure = (): void => {};
+    const tiered = await openTier(this.#cluster, store, { onFailure, onStep: () => this.onTierStep?.() });
+    if (this.#death !== death) return tiered.close();
+    this.#tier = tiered;
+    const { tier } = tiered;
+    const jobs = [
+      () => tier.migrate(0),
+      () => tier.migrate(0),
+      () => tier.collectGarbage(),
+      () => tier.erase(),
+    ];
+    const run = async (): Promise<void> => {
+      while (this.#tier === tiered && this.hasTier) {
+        await random
+          .pick<() => Promise<unknown>>(jobs)()
+          .catch((error: unknown) => {
+            const isExcused = this.#tier !== tiered || this.hasHadFullDisk;
+            ok(
+              isExcused || /^(CLUSTER_|TIERING_OTHER_MOVER|ENGINE_CLOSED)/.test(errorCode(error) ?? ''),
+              error as Error,
+            );
+          });
+        await time.sleep(random.below(6_000));
+      }
+    };
+    this.#jobs = run().catch(this.#fail);
   }
 
   async #supervise(death: PromiseWithResolvers<never>): Promise<void> {
     const run = async (): Promise<Error> => {
       const store = await this.#cluster.open(this.name, this.#options);
+      while (this.hasTier && this.#tier === undefined && this.#death === death) {
+        // The log may be out of reach.
+        await this.#runJobs(store, death).catch((error: unknown) => {
+          if (!/^CLUSTER_(UNAVAILABLE|OUTCOME_UNKNOWN)$/.test(errorCode(error) ?? '')) throw error;
+        });
+      }
       if (this.#death === death) this.store = store;
       return store.ended;
     };
@@ -75,6 +132,7 @@ export class SupervisedNode {
       const reason = await run().catch((error: unknown) => error as Error);
       if (this.#death !== death) return;
       this.store = undefined;
+      this.closeTier();
       const allowed = ['CLUSTER_BEHIND', 'CLUSTER_CLOSED'];
       if (this.hasHadFullDisk) allowed.push('CLUSTER_DIVERGED', 'STORAGE_NO_SPACE');
       ok(allowed.includes(errorCode(reason) ?? ''), reason);

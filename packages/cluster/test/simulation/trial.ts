@@ -15,14 +15,16 @@ const CLIENTS = 4;
 const STEPS = 14;
 const NAMES = ['a', 'b', 'c', 'd', 'e'];
 
-export function runTrial(seed: string): Promise<readonly Operation[]> {
+/** `hasTier` gives every node a cold tier. That takes its object ids and its pauses from the machine, so such a run may not repeat. */
+export function runTrial(seed: string, hasTier = false): Promise<readonly Operation[]> {
   const cluster = new SimulatedCluster({ seed, logBytes: 24 * 1024 });
-  return cluster.time.run(() => new Trial(cluster).run());
+  return cluster.time.run(() => new Trial(cluster, hasTier).run());
 }
 
 class Trial {
   readonly #cluster: SimulatedCluster;
   readonly #copies: number;
+  readonly #hasTier: boolean;
   readonly #nodes: readonly SupervisedNode[];
   /** Those that should be members. */
   readonly #wanted: Set<SupervisedNode>;
@@ -32,12 +34,14 @@ class Trial {
   #mayWipe = false;
   #isOver = false;
 
-  constructor(cluster: SimulatedCluster) {
+  constructor(cluster: SimulatedCluster, hasTier: boolean) {
     const { random, time } = cluster;
     this.#cluster = cluster;
     this.#copies = random.pick([1, 2, 2, 3, 3]);
     const options = { copies: this.#copies, timeoutMs: 4_000, replaceAfterMs: random.pick([5_000, 600_000]) };
     this.#nodes = NAMES.map((name) => new SupervisedNode(cluster, name, options, this.#failure.reject));
+    this.#hasTier = hasTier;
+    for (const node of this.#nodes) node.hasTier = hasTier;
     this.#wanted = new Set(this.#nodes.slice(0, 3));
     this.#clients = new Clients({
       random: random.fork('clients'),
@@ -49,7 +53,9 @@ class Trial {
   }
 
   run(): Promise<readonly Operation[]> {
-    return Promise.race([this.#play(), this.#failure.promise]);
+    return Promise.race([this.#play(), this.#failure.promise]).finally(() => {
+      for (const node of this.#nodes) node.closeTier();
+    });
   }
 
   async #play(): Promise<readonly Operation[]> {
@@ -61,7 +67,8 @@ class Trial {
       clients.run(() => this.#isOver).catch(this.#failure.reject),
     );
     for (let step = 0; step < STEPS; step += 1) {
-      await random.pick(Object.values(this.#steps))(random.pick([...this.#wanted]));
+      if (this.#hasTier && random.chance(0.4)) await this.#interruptMover();
+      else await random.pick(Object.values(this.#steps))(random.pick([...this.#wanted]));
       await time.sleep(random.below(random.pick([100, 3_000, 8_000])));
     }
     this.#isOver = true;
@@ -126,6 +133,23 @@ class Trial {
     reviveAgain: () => this.#revive(),
   };
 
+  /** Kills the next mover at one of its steps, or stops it until the others have taken over. */
+  async #interruptMover(): Promise<void> {
+    const { random, time } = this.#cluster;
+    let steps = random.below(12);
+    this.#revive();
+    for (const node of this.#nodes) {
+      node.onTierStep = () => {
+        if ((steps -= 1) !== -1) return;
+        if (random.chance(0.5)) node.host.suspend();
+        else time.soon(() => node.crash(random.pick(['kill', 'power'])));
+      };
+    }
+    await time.sleep(random.pick([10_000, 50_000]));
+    steps = Infinity;
+    this.#revive();
+  }
+
   #wipe(node: SupervisedNode): void {
     if (!this.#mayWipe) return;
     this.#mayWipe = false;
@@ -166,8 +190,9 @@ class Trial {
     this.#mayWipe = this.#copies > 1;
   }
 
-  /** Whether each long value is with `copies` members, and no others. Clients may be writing the latest ones. */
+  /** Whether each long value is with `copies` members, and no others; with a tier, with all. Clients may be writing the latest ones. */
   #isPlaced(members: readonly ClusterStore[], others: readonly ClusterStore[]): boolean {
+    if (this.#hasTier) return members.every((store) => droppedKeys(store).length === 0);
     const held = members.flatMap((store) => heldKeys(store));
     const heldByOthers = new Set(others.flatMap((store) => heldKeys(store)));
     const { replica } = members[0]!;
@@ -190,7 +215,10 @@ class Trial {
     await this.#cluster.time.sleep(5_000);
     await this.#repair();
     for (const { reached } of nodes) await this.#clients.readAll(reached!);
+    await Promise.all(nodes.map((node) => node.endJobs()));
+    await this.#cluster.time.sleep(2_000);
     await expectSame(...nodes.map(({ store }) => store!));
+    ok(!this.#hasTier || this.#cluster.objectsWritten > 1, 'values have moved');
     const { history } = this.#clients;
     const violation = findViolation(history);
     const near = history.filter(
@@ -205,4 +233,10 @@ class Trial {
     );
     ok(history.length > this.#clients.keys.length * (1 + nodes.length), 'the clients have done something');
   }
+}
+
+/** A stub has 8 bytes, and the pointer of a tier 24. */
+function droppedKeys({ replica }: ClusterStore): unknown[] {
+  const heads = replica.heads().toArray();
+  return heads.filter(([, { outside, valueBytes }]) => outside === true && valueBytes === 8);
 }

@@ -9,7 +9,7 @@ import { ArgumentTypeError, joinBytes } from '@htkv/state';
 /** The users' keys of an engine, or its system keys. */
 export type KeySpace = Pick<
   SingleNodeEngine,
-  'getHeld' | 'getInto' | 'hashOf' | 'heads' | 'heldEntries' | 'keys' | 'submitBatchSync'
+  'getHeld' | 'getInto' | 'hashOf' | 'heads' | 'heldEntries' | 'keys' | 'readMarks' | 'submitBatchSync'
 >;
 
 /** The keys of a store that one engine has: those of `space` that begin with `prefix`. */

@@ -7,6 +7,7 @@ import type { ReadMarks, SingleNodeEngine } from '@htkv/engine';
 
 import { tierClosed } from '../base/failure.ts';
 import { TIMER_MS_MAX } from '../objects/requests.ts';
+import type { CheckedSettings } from '../settings/options.ts';
 import type { KeySpace } from './holders.ts';
 
 const STAMPS = 255;
@@ -18,18 +19,20 @@ const STEP_MS_WITHOUT_AGE = 3_600_000;
 /** Keys share these counters of reads by their hashes. */
 const COUNTERS = 2 ** 18;
 
+type ReadSettings = Pick<CheckedSettings, 'migrationAgeMs' | 'valueBytesMin'>;
+
 /** An engine has one set of marks, so the tiers over its parts share one clock for them: that of the first. */
 const shared = new WeakMap<SingleNodeEngine, { readonly reads: EngineReads; tiers: number }>();
 
 /** The reads of all engines below a tier. */
 export class ReadAges {
-  readonly #migrationAgeMs: number;
+  readonly #settings: ReadSettings;
   readonly #now: () => number;
   readonly #engines = new Set<SingleNodeEngine>();
   #isClosed = false;
 
-  constructor(migrationAgeMs: number, now: () => number) {
-    this.#migrationAgeMs = migrationAgeMs;
+  constructor(settings: ReadSettings, now: () => number) {
+    this.#settings = settings;
     this.#now = now;
   }
 
@@ -37,14 +40,20 @@ export class ReadAges {
   of(engine: SingleNodeEngine): EngineReads {
     if (this.#isClosed) throw tierClosed();
     const use = shared.get(engine) ?? {
-      reads: new EngineReads(engine, this.#migrationAgeMs, this.#now),
+      reads: new EngineReads(engine, this.#settings, this.#now),
       tiers: 0,
     };
     if (this.#engines.has(engine)) return use.reads;
     this.#engines.add(engine);
     use.tiers += 1;
+    use.reads.include(this.#settings.valueBytesMin);
     shared.set(engine, use);
     return use.reads;
+  }
+
+  /** Gives the reads from now on the stamp of this time. */
+  advance(): void {
+    for (const engine of this.#engines) shared.get(engine)!.reads.advance();
   }
 
   close(): void {
@@ -71,7 +80,7 @@ export class EngineReads {
   readonly #timer: NodeJS.Timeout;
   #counters: Uint32Array | undefined;
 
-  constructor(engine: SingleNodeEngine, migrationAgeMs: number, now: () => number) {
+  constructor(engine: SingleNodeEngine, { migrationAgeMs, valueBytesMin }: ReadSettings, now: () => number) {
     this.#engine = engine;
     this.#marks = engine.readMarks();
     const stepMs = Number.isFinite(migrationAgeMs) ? migrationAgeMs / STEPS : STEP_MS_WITHOUT_AGE;
@@ -81,7 +90,10 @@ export class EngineReads {
     this.#steps = this.#stepsNow();
     // Without a stamp there was no tier that has kept the marks up to date.
     this.#isFirst = this.#marks.stamp === 0;
-    if (this.#isFirst) this.#marks.forget();
+    if (this.#isFirst) {
+      this.#marks.forget();
+      this.#marks.valueBytesMin = valueBytesMin;
+    }
     this.#marks.stamp = stampOf(this.#steps);
     this.#timer = setInterval(() => this.advance(), this.stepMs).unref();
     this.fit();
@@ -100,6 +112,11 @@ export class EngineReads {
     else for (let step = this.#steps + 1; step <= steps; step += 1) this.#marks.forget(stampOf(step));
     this.#steps = steps;
     this.#marks.stamp = stampOf(steps);
+  }
+
+  /** Marks reads of values from this length on too. */
+  include(valueBytesMin: number): void {
+    this.#marks.valueBytesMin = Math.min(this.#marks.valueBytesMin, valueBytesMin);
   }
 
   /** Makes the marks as many as the keys of the engine call for. */

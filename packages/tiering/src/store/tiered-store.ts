@@ -7,7 +7,6 @@ import { ArgumentTypeError, isExpired } from '@htkv/state';
 import { tierClosed } from '../base/failure.ts';
 import { SpareMemory } from '../base/spare-memory.ts';
 import { decodePlace } from '../format/pointer.ts';
-import type { TierContext } from '../jobs/tier-context.ts';
 import { TierJobs } from '../jobs/tier-jobs.ts';
 import { EngineBackend } from '../local/backend.ts';
 import { ClusterBackend, tierPortOf, type TierPort } from '../local/cluster-backend.ts';
@@ -31,7 +30,11 @@ export class TieredStore extends TieredView {
   #isClosed = false;
   #closing: Promise<void> | undefined;
 
-  private constructor(store: KvStore, figures: Figures, made: Omit<TierContext, 'requireOpen'>) {
+  private constructor(
+    store: KvStore,
+    figures: Figures,
+    made: Omit<ViewContext, 'requireOpen' | 'onColdRead'>,
+  ) {
     const context: ViewContext = {
       ...made,
       requireOpen: () => this.#requireOpen(),
@@ -74,7 +77,7 @@ export class TieredStore extends TieredView {
     const figures = await records.figures().catch(() => NO_FIGURES);
     return new TieredStore(store, figures, {
       backend,
-      reads: new ReadAges(settings.migrationAgeMs, now),
+      reads: new ReadAges(settings, now),
       objects,
       records,
       values: new ColdValues(objects, settings.cacheBytes, spare),
@@ -83,6 +86,7 @@ export class TieredStore extends TieredView {
       now,
       onStep: options.onStep ?? ((): void => undefined),
       onFailure,
+      hasOwnClock: options.now !== undefined,
     });
   }
 

@@ -47,6 +47,8 @@ const ATTEMPTS_MAX = 10;
 
 /** What a view needs of its tier. */
 export interface ViewContext extends TierContext {
+  /** Whether `now` is the caller's. A timer does not follow such a clock, so each read asks it. */
+  readonly hasOwnClock: boolean;
   /** Marks a read of an offloaded value, and brings `value` back if that is due. */
   readonly onColdRead: (held: Held, value: Uint8Array) => void;
 }
@@ -70,7 +72,7 @@ export class TieredView extends BaseStore {
   }
 
   override get(key: BytesLike): Awaitable<Uint8Array | undefined> {
-    this.#requireOpen();
+    this.#beforeRead();
     try {
       return this.#store.get(key);
     } catch {
@@ -80,7 +82,7 @@ export class TieredView extends BaseStore {
   }
 
   getEntry(key: BytesLike): Awaitable<Entry | undefined> {
-    this.#requireOpen();
+    this.#beforeRead();
     try {
       return this.#store.getEntry(key);
     } catch {
@@ -98,7 +100,7 @@ export class TieredView extends BaseStore {
   }
 
   override async getMany(keys: Iterable<BytesLike>): Promise<(Uint8Array | undefined)[]> {
-    this.#requireOpen();
+    this.#beforeRead();
     const all = allKeyBytes(keys);
     try {
       return await this.#store.getMany(all);
@@ -254,6 +256,11 @@ export class TieredView extends BaseStore {
       }
     }
     return entries;
+  }
+
+  #beforeRead(): void {
+    this.#requireOpen();
+    if (this.#context.hasOwnClock) this.#context.reads.advance();
   }
 
   #requireOpen(): void {

@@ -17,11 +17,10 @@ import { join } from 'node:path';
 import { argv, exit, kill, pid, stdout } from 'node:process';
 import { setImmediate } from 'node:timers/promises';
 
+import { FileObjects } from '@htkv/development/file-objects';
 import { SingleNodeEngine } from '@htkv/engine';
 import { ShardedStore } from '@htkv/sharding';
 import { TieredStore } from '@htkv/tiering';
-
-import { FileObjects } from './file-objects.ts';
 
 const [directory, seed, endAt, below] = argv.slice(2) as [string, string, string, string];
 const KEYS = 120;

@@ -1,12 +1,8 @@
-/** An object store in a directory, which outlives the process that is killed. An object appears whole or not at all. */
-import { open, readFile, rename, rm, writeFile } from 'node:fs/promises';
+/** An `ObjectStore` in a directory, which outlives the process that is killed. An object appears whole or not at all. */
+import { open, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
-import type { ObjectStore } from '@htkv/tiering';
-
-import { tieringFailure } from '../../src/base/failure.ts';
-
-export class FileObjects implements ObjectStore {
+export class FileObjects {
   readonly #directory: string;
 
   constructor(directory: string) {
@@ -15,14 +11,18 @@ export class FileObjects implements ObjectStore {
 
   async put(name: string, bytes: Uint8Array): Promise<void> {
     const path = join(this.#directory, name);
-    await writeFile(`${path}.new`, bytes);
-    await rename(`${path}.new`, path);
+    await writeFile(`${path}.${process.pid}.new`, bytes);
+    await rename(`${path}.${process.pid}.new`, path);
+  }
+
+  replace(name: string, bytes: Uint8Array): Promise<void> {
+    return this.put(name, bytes);
   }
 
   async read(name: string, offset: number, length: number): Promise<Uint8Array> {
     const path = join(this.#directory, name);
     const file = await open(path).catch((error: unknown) => {
-      throw tieringFailure('TIERING_OBJECT_MISSING', name, error);
+      throw Object.assign(new Error(name, { cause: error }), { code: 'TIERING_OBJECT_MISSING' });
     });
     try {
       const { buffer, bytesRead } = await file.read(new Uint8Array(length), 0, length, offset);
@@ -37,9 +37,4 @@ export class FileObjects implements ObjectStore {
   }
 
   close(): void {}
-
-  /** The whole object. */
-  whole(name: string): Promise<Uint8Array> {
-    return readFile(join(this.#directory, name));
-  }
 }

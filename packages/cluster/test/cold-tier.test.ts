@@ -15,7 +15,7 @@ import { openTier } from './simulation/simulated-tier.ts';
 
 const KEYS = Array.from({ length: 20 }, (_, index) => `key ${String(index).padStart(2, '0')}`);
 const valueOf = (key: string): Uint8Array => new TextEncoder().encode(key.repeat(100));
-const codeOf = (call: Promise<unknown>): Promise<unknown> => call.then(() => 'done', errorCode);
+const codeOf = (call: unknown): Promise<unknown> => Promise.resolve(call).then(() => 'done', errorCode);
 
 async function tierOf(...call: Parameters<typeof openTier>): Promise<TieredStore> {
   const tiered = await openTier(...call);

@@ -185,6 +185,13 @@ test('settings that were given hold for a program that gives none', async () => 
   expect(trial.objectCount).toBe(2);
 });
 
+test('values that moved before `keep` had their prefix come back', async () => {
+  const { tier } = await tierOver(trial.engine, { keep: ['key 1'] });
+  await tier.migrate();
+  expect(trial.engine.values({ prefix: 'key 1' }).toArray()).toHaveLength(11);
+  expect((await tier.status()).values).toBe(9);
+});
+
 test('over weeks beside copies and backups, the owner keeps every value, and each backup for 35 days', () =>
   forSeeds('weeks with copies', 20, async (seed) => {
     let draws = 0;

@@ -20,7 +20,7 @@ afterEach(() => trial.close());
 
 async function fill(storage: StorageManager): Promise<void> {
   await storage.createNamespace('shop', { maxKeys: 4 });
-  for (const key of ['a', 'b', 'c']) await (await storage.namespace('shop')).set(key, valueOf(key));
+  for (const key of ['a', 'b', 'c']) await storage.namespace('shop').set(key, valueOf(key));
 }
 
 test.for(['an engine', 'a prefixed view'])(
@@ -32,7 +32,7 @@ test.for(['an engine', 'a prefixed view'])(
     );
     await using storage = await StorageManager.open({ store });
     await fill(storage);
-    const shop = await storage.namespace('shop');
+    const shop = storage.namespace('shop');
     trial.now += 2 * DAY;
     await store.tier.migrate(Infinity);
     await shop.get('b');
@@ -56,6 +56,9 @@ test('namespaces that were opened over the engine, or are excluded, stay local',
   expect((await excluding.tier.migrate(0)).values).toBe(0);
   await using including = await trial.open({ namespaces: true });
   expect((await including.tier.migrate(0)).values).toBe(3);
+  await using excludingAgain = await trial.open({ namespaces: false });
+  await excludingAgain.tier.migrate();
+  expect(await storage.namespace('shop').get('a')).toEqual(valueOf('a'));
 });
 
 test('after a crash a namespace is counted, and written as a store, without the bucket', async () => {
@@ -64,7 +67,7 @@ test('after a crash a namespace is counted, and written as a store, without the 
   await store.tier.migrate(0);
   trial.objects.fault = 'busy';
   await using storage = await StorageManager.open({ store });
-  const shop = await storage.namespace('shop');
+  const shop = storage.namespace('shop');
   await shop.store.put('a', 'short');
   await shop.store.delete('b');
   expect(await shop.stats()).toEqual({ keyCount: 2, totalSize: 505 });
@@ -89,7 +92,7 @@ test.for(['pointers', 'values'])('a snapshot with their %s restores them', async
   await using tiered = await trial.open({}, engine);
   const restored = kind === 'values' ? engine : tiered;
   await using again = await StorageManager.open({ store: restored });
-  expect([await (await again.namespace('shop')).get('b'), await restored.get('plain')]).toEqual([
+  expect([await again.namespace('shop').get('b'), await restored.get('plain')]).toEqual([
     valueOf('b'),
     valueOf('plain'),
   ]);

@@ -2,6 +2,7 @@
  * Refuses what must not reach the log. An entry that an engine cannot apply would stop every node, at every start, so all
  * limits are checked here, and are the same on every node.
  */
+import { FOLLOWER_ONLY } from '@htkv/engine';
 import {
   ArgumentRangeError,
   ArgumentTypeError,
@@ -13,7 +14,7 @@ import {
 
 import { clusterFailure } from '../base/failure.ts';
 import { MESSAGE_BYTES_MAX } from '../log/log.ts';
-import { CLUSTER, FOLLOWER_ONLY } from './system-records.ts';
+import { CLUSTER } from './system-records.ts';
 
 /** Leaves space for the header of the entry, and for the longest request id. */
 export const COMMIT_BYTES_MAX: number = MESSAGE_BYTES_MAX - 2_048;

@@ -5,6 +5,7 @@
 import { crc32 } from 'node:zlib';
 
 import {
+  FOLLOWER_ONLY,
   SingleNodeEngine,
   type Commit,
   type Environment,
@@ -17,16 +18,7 @@ import { clusterFailure } from '../base/failure.ts';
 import { decodeEntry, type LogEntry } from '../log/entry.ts';
 import type { LogRecord } from '../log/log.ts';
 import { RecentChains } from './recent-chains.ts';
-import {
-  CLUSTER,
-  decodeRecord,
-  FOLLOWER_ONLY,
-  MARK,
-  resultKey,
-  setRecord,
-  writerKey,
-  type Mark,
-} from './system-records.ts';
+import { CLUSTER, decodeRecord, MARK, resultKey, setRecord, writerKey, type Mark } from './system-records.ts';
 
 export interface AppliedEntry {
   readonly entry: LogEntry;

@@ -23,9 +23,6 @@ export interface Mark {
 export const MARK = 'mark';
 export const MEMBERS = 'members';
 
-/** The engine opens a store with this key only as a follower. */
-export const FOLLOWER_ONLY = { system: 'follower', key: 'only' } as const;
-
 /** Holds the epoch and serial of the node's last applied entry. */
 export function writerKey(node: string): string {
   return `writer/${node}`;

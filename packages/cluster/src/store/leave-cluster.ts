@@ -1,5 +1,5 @@
 /** Makes the directory of a stopped node a plain store again, with the cluster's versions and positions. */
-import type { SingleInput } from '@htkv/engine';
+import { FOLLOWER_ONLY, type SingleInput } from '@htkv/engine';
 import { checkKnownOptions } from '@htkv/engine/store';
 import { ArgumentTypeError } from '@htkv/state';
 
@@ -7,7 +7,7 @@ import { clusterEnvironment, type ClusterEnvironment } from '../base/environment
 import { clusterFailure } from '../base/failure.ts';
 import { ReplicaDirectory } from '../replica/replica-directory.ts';
 import { GRACE_MS, Replica } from '../replica/replica.ts';
-import { CLUSTER, FOLLOWER_ONLY, MARK } from '../replica/system-records.ts';
+import { CLUSTER, MARK } from '../replica/system-records.ts';
 import { copyValues } from '../shards/copy-values.ts';
 import { droppedKeys } from '../shards/head-pages.ts';
 import { checkPath } from '../start/cluster-options.ts';

@@ -45,14 +45,12 @@ async function serve(): Promise<Error> {
   if (bucket !== undefined) {
     await TieredStore.open(store, {
       objects: new FileObjects(bucket),
-      ...{
-        intervalMs: 200,
-        migrationAgeMs: 0,
-        keepGarbageMs: 0,
-        eraseWithinMs: 0,
-        objectBytes: 2 ** 20,
-        cacheBytes: 0,
-      },
+      intervalMs: 200,
+      migrationAgeMs: 0,
+      keepGarbageMs: 0,
+      eraseWithinMs: 0,
+      objectBytes: 2 ** 20,
+      cacheBytes: 0,
       onStep: (name) => void (name.includes('claim') || send({ event: 'step' })),
       onFailure: () => {},
     });

@@ -140,7 +140,7 @@ export class GarbageCollector {
     }
     if (emptied.size > 0) {
       await moveValues(context, allHolders(context), (holder) =>
-        offloadedValues(context, holder, ({ objectId }) => emptied.has(objectId), lost),
+        offloadedValues(context, holder, ({ pointer }) => emptied.has(pointer.objectId), lost),
       );
     }
     return { objectsRemoved, bytesRemoved, objectsEmptied: emptied.size };

@@ -6,7 +6,7 @@ import type { MovingValue } from '../format/packed-object.ts';
 import { POINTER_BYTES } from '../format/pointer.ts';
 import { enginesOf, holdersOf, namespaceHoldersOf, type Holder } from '../local/holders.ts';
 import type { LostKeys } from './lost-keys.ts';
-import { moveValues, NOTHING_MOVED, type MoveReport } from './mover.ts';
+import { fetchValues, moveValues, NOTHING_MOVED, type MoveReport } from './mover.ts';
 import { changesOf, headerGroups, unlessDamaged } from './scans.ts';
 import type { TierContext } from './tier-context.ts';
 
@@ -35,6 +35,7 @@ export class Migration {
   #exhaustedAt: number | undefined;
   #timesFull = 0;
   #hasCompacted = false;
+  #hasFetchedKept = false;
 
   constructor(context: TierContext) {
     this.#context = context;
@@ -56,6 +57,21 @@ export class Migration {
         return NOTHING_MOVED;
     }
     return this.moveOlder(settings.migrationAgeMs, lost);
+  }
+
+  /** Brings back values that moved before the settings said that they stay. The settings do not change, so once is enough. */
+  async fetchKept(lost: LostKeys): Promise<void> {
+    if (this.#hasFetchedKept) return;
+    const context = this.#context;
+    const { local } = context.backend;
+    const lostBefore = lost.added;
+    for (const holder of holdersOf(local)) {
+      for (const kept of context.settings.keep)
+        await fetchValues(context, { ...holder, prefix: joinBytes(holder.prefix, utf8(kept)) }, lost);
+    }
+    if ((await context.records.settings()).namespaces === false)
+      for (const holder of namespaceHoldersOf(local)) await fetchValues(context, holder, lost);
+    this.#hasFetchedKept = lost.added === lostBefore;
   }
 
   /** Moves all values that are at least `ageMs` old, except those that expire within that time. */

@@ -19,7 +19,7 @@ import { PackedObject, type MovingValue } from '../format/packed-object.ts';
 import { encodePlace } from '../format/pointer.ts';
 import type { Holder } from '../local/holders.ts';
 import type { LostKeys } from './lost-keys.ts';
-import { allHolders, offloadedValues } from './scans.ts';
+import { offloadedValues } from './scans.ts';
 import type { TierContext } from './tier-context.ts';
 
 export interface MoveReport {
@@ -62,27 +62,24 @@ export async function moveValues(
   return moved;
 }
 
-/** Brings all values back that can be read. Resolves with their number, once they are durable. */
-export async function fetchAll(context: TierContext, lost: LostKeys): Promise<number> {
+/** Brings the values of a holder back, and resolves with their number. */
+export async function fetchValues(context: TierContext, holder: Holder, lost: LostKeys): Promise<number> {
   const slices = new Slices();
   let count = 0;
-  for (const holder of allHolders(context)) {
-    for await (const group of offloadedValues(context, holder, () => true, lost)) {
-      for (let next = 0; next < group.length;) {
-        const moves: SetCommand[] = [];
-        for (let bytes = 0; next < group.length && moves.length < VALUES_PER_BATCH; next += 1) {
-          const { key, version, value } = group[next]!;
-          bytes += key.length + value.length;
-          if (bytes > BYTES_PER_BATCH && moves.length > 0) break;
-          moves.push({ type: 'set', key, value, ifVersion: version, move: 'inside' });
-        }
-        context.reads.of(holder.engine).countReturn();
-        count += (await context.backend.move(holder, moves)).filter((each) => each === 'applied').length;
-        if (slices.isOver) await slices.pause();
+  for await (const group of offloadedValues(context, holder, () => true, lost)) {
+    for (let next = 0; next < group.length;) {
+      const moves: SetCommand[] = [];
+      for (let bytes = 0; next < group.length && moves.length < VALUES_PER_BATCH; next += 1) {
+        const { key, version, value } = group[next]!;
+        bytes += key.length + value.length;
+        if (bytes > BYTES_PER_BATCH && moves.length > 0) break;
+        moves.push({ type: 'set', key, value, ifVersion: version, move: 'inside' });
       }
+      context.reads.of(holder.engine).countReturn();
+      count += (await context.backend.move(holder, moves)).filter((each) => each === 'applied').length;
+      if (slices.isOver) await slices.pause();
     }
   }
-  await context.backend.sync();
   return count;
 }
 

@@ -128,17 +128,17 @@ export class FetchedValue implements MovingValue {
   }
 }
 
-/** The offloaded values for whose pointers `isWanted` is true, in groups. The keys of missing or damaged ones go to `lost`. */
+/** The offloaded values of the entries for which `isWanted` is true, in groups. The keys of missing or damaged ones go to `lost`. */
 export async function* offloadedValues(
   context: TierContext,
   holder: Holder,
-  isWanted: (pointer: Place) => boolean,
+  isWanted: (entry: OffloadedEntry) => boolean,
   lost: LostKeys,
 ): AsyncGenerator<FetchedValue[], void, undefined> {
   let entries: OffloadedEntry[] = [];
   let bytes = 0;
   for await (const entry of pointersIn(context, holder, lost)) {
-    if (!isWanted(entry.pointer)) continue;
+    if (!isWanted(entry)) continue;
     entries.push(entry);
     bytes += entry.pointer.valueBytes;
     if (bytes < BYTES_AT_ONCE && entries.length < VALUES_AT_ONCE) continue;

@@ -8,13 +8,14 @@ import { checkKnownOptions } from '@htkv/engine/store';
 import { ArgumentTypeError, errorCode } from '@htkv/state';
 
 import { enginesOf } from '../local/holders.ts';
-import { NO_FIGURES, type Figures, type ValueCount } from '../local/records.ts';
+import type { Figures, ValueCount } from '../local/records.ts';
 import { TIMER_MS_MAX } from '../objects/requests.ts';
 import { adoptOrphans, GarbageCollector, type GarbageReport } from './garbage.ts';
 import { LostKeys } from './lost-keys.ts';
 import { Migration } from './migration.ts';
-import { fetchAll, NOTHING_MOVED, sumOfMoves, type MoveReport } from './mover.ts';
+import { fetchValues, NOTHING_MOVED, sumOfMoves, type MoveReport } from './mover.ts';
 import { claimPrefix, readMarker, releasePrefix, takePrefix } from './owner.ts';
+import { allHolders } from './scans.ts';
 import type { TierContext } from './tier-context.ts';
 import { verify, type TierCheck } from './verification.ts';
 
@@ -67,7 +68,8 @@ export class TierJobs {
   /** Values that came back because they were read. */
   returned = 0;
 
-  constructor(context: TierContext, figures: Figures = NO_FIGURES) {
+  /** @internal */
+  constructor(context: TierContext, figures: Figures) {
     this.#context = context;
     this.#figures = figures;
     this.#count = figures.count;
@@ -199,6 +201,7 @@ export class TierJobs {
     const { backend, reads } = this.#context;
     for (const engine of enginesOf(backend.local)) reads.of(engine).fit();
     const migration = this.#migration;
+    await migration.fetchKept(lost);
     const old = await (ageMs === undefined
       ? migration.moveDue(lost, restMs)
       : migration.moveOlder(ageMs, lost));
@@ -215,7 +218,10 @@ export class TierJobs {
   }
 
   async #fetchAll(lost: LostKeys): Promise<number> {
-    const count = await fetchAll(this.#context, lost);
+    const context = this.#context;
+    let count = 0;
+    for (const holder of allHolders(context)) count += await fetchValues(context, holder, lost);
+    await context.backend.sync();
     await this.#collector.scan(lost);
     return count;
   }
@@ -265,18 +271,16 @@ export class TierJobs {
       this.#context.requireOpen();
       return job();
     });
-    this.#last = done.then(
-      () => {
-        if (!showsHealth) return;
-        this.#failure = undefined;
-        this.#lastSuccessAt = this.#context.now();
-      },
-      (error: unknown) => {
-        if (errorCode(error) === 'TIERING_OTHER_MOVER') return;
-        this.#failure = error;
-        this.#failures += 1;
-      },
-    );
+    const recordSuccess = (): void => {
+      this.#failure = undefined;
+      this.#lastSuccessAt = this.#context.now();
+    };
+    const recordFailure = (error: unknown): void => {
+      if (errorCode(error) === 'TIERING_OTHER_MOVER') return;
+      this.#failure = error;
+      this.#failures += 1;
+    };
+    this.#last = done.then(showsHealth ? recordSuccess : undefined, recordFailure);
     return done;
   }
 

@@ -61,7 +61,12 @@ export async function verify(context: TierContext, isQuick: boolean): Promise<Ti
     damages.push(withKeys(new Error(`object ${objectId}: ${keys.length} values are missing`), keys));
   }
   for (const holder of unrecorded.size === 0 ? [] : allHolders(context)) {
-    for await (const _ of offloadedValues(context, holder, ({ objectId }) => unrecorded.has(objectId), lost));
+    for await (const _ of offloadedValues(
+      context,
+      holder,
+      ({ pointer }) => unrecorded.has(pointer.objectId),
+      lost,
+    ));
   }
   const { failure } = lost;
   if (failure !== undefined) damages.push(failure);

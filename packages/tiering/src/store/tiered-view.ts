@@ -59,10 +59,10 @@ export class TieredView extends BaseStore {
   /** The store whose engines have the entries: `#store`, or the replica of a cluster, which reads offloaded values itself. */
   readonly #local: KvStore;
 
-  /** Takes a {@link ViewContext}. The type does not say so, because that is internal. */
-  constructor(context: object, store: KvStore, local: KvStore = store) {
+  /** @internal */
+  constructor(context: ViewContext, store: KvStore, local: KvStore = store) {
     super();
-    this.#context = context as ViewContext;
+    this.#context = context;
     this.#store = store;
     this.#local = local;
   }

@@ -38,7 +38,7 @@ test('neither a rejected change nor an assignment changes settings or numbers', 
   expect(await app.stats()).toEqual({ keyCount: 2, totalSize: 2 });
 });
 
-test('limits are taken back if the new shard cannot be opened', async () => {
+test('limits are restored if the new shard cannot be opened', async () => {
   const dataDir = freshDirectory();
   const app = await (await storageOf({ dataDir })).createNamespace('app', { shardCount: 1 });
   writeFileSync(`${dataDir}/1`, 'no folder');
@@ -50,7 +50,7 @@ test('a name that would come back as another is refused', async () => {
   await expect((await storageOf()).createNamespace('😀'.slice(0, 1))).rejects.toThrow(RangeError);
 });
 
-test('a number or text in the place of options gives a warning, and the index of `map` none', async () => {
+test('a number or text instead of options gives a warning, and the index of `map` none', async () => {
   const app = await (await storageOf()).createNamespace('app', { shardCount: 1 });
   const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   onTestFinished(() => warn.mockRestore());

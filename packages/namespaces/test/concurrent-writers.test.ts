@@ -7,7 +7,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { freshDirectory } from './fresh-directory.ts';
 import { storageOf, text } from './storage-of.ts';
 
-/** Its records answer later too, and namespaces are such records. */
+/** A store whose system keys are asynchronous too; namespaces are system keys. */
 class DistantRecords extends DistantStore {
   override system(name: string): KvStore {
     return new DistantStore(super.system(name) as SingleNodeEngine);
@@ -51,7 +51,7 @@ test('a limit is not set below the keys that are being written', async () => {
   expect(app.config.maxKeys).toBe(0);
 });
 
-test('a key that is seen to be deleted has made room', async () => {
+test('a key that is seen to be deleted has freed capacity', async () => {
   const app = await (await storageOf()).createNamespace('app', { maxKeys: 1 });
   await app.set('a', 'v');
   delayCommits();
@@ -61,7 +61,7 @@ test('a key that is seen to be deleted has made room', async () => {
   expect(await deleted).toBe(true);
 });
 
-test('a commit that fails gives other writers no more room', async () => {
+test('a commit that fails gives other writers no extra capacity', async () => {
   const app = await (await storageOf()).createNamespace('app', { maxKeys: 2 });
   await app.set('a', 'v');
   spyOnCommits().mockRejectedValueOnce(new Error('of the device'));
@@ -86,7 +86,7 @@ test('a full namespace takes a commit that deletes as many keys as it adds', asy
   expect((await app.listKeys()).map(text)).toEqual(['b']);
 });
 
-test('limits hold over a store whose records answer later', async () => {
+test('limits hold over a store whose system keys are asynchronous', async () => {
   await using engine = await SingleNodeEngine.open({ dataDir: freshDirectory(), workerThreads: 0 });
   await using storage = await storageOf({ store: new DistantRecords(engine) });
   const app = await storage.createNamespace('app', { maxKeys: 3 });
@@ -113,7 +113,7 @@ test('a generator may reuse its buffer', async () => {
   expect((await app.deleteMultiple(keys(), 'allOrNothing')).isSuccess).toBe(true);
 });
 
-test('a node of a cluster is refused, since other nodes would write past the catalog in this process', async () => {
+test('a node of a cluster is refused, since other nodes would bypass the catalog', async () => {
   const node = { supports: { replicated: true } } as KvStore;
   await expect(storageOf({ store: node })).rejects.toThrow('a cluster has no namespaces');
 });

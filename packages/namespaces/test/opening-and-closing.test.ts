@@ -16,7 +16,7 @@ test('a folder without its first engine is refused, and the others keep their ke
   await first.close();
   renameSync(`${dataDir}/0`, `${away}/0`);
   await expect(storageOf({ dataDir })).rejects.toMatchObject({ code: 'STORAGE_NOT_FOUND' });
-  // As a volume that is not mounted.
+  // Like a volume that is not mounted.
   mkdirSync(`${dataDir}/0`);
   await expect(storageOf({ dataDir })).rejects.toMatchObject({ code: 'STORAGE_NOT_FOUND' });
   rmSync(`${dataDir}/0`, { recursive: true });

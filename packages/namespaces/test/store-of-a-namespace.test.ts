@@ -58,7 +58,7 @@ test('a watch shows the changes of the namespace alone, until it is deleted', as
   expect((await never).done).toBe(true);
 });
 
-test('records of a package are refused: the limits would not count them', async () => {
+test('system keys are refused: the limits would not count them', async () => {
   const storage = await storageOf();
   const namespace = await storage.createNamespace('app', { maxKeys: 1 });
   const record = { type: 'set', key: 'a', value: '1', system: 'package' } as const;

@@ -1,4 +1,4 @@
-/** Tasks that save again and again, each with a name. The first time is after the first interval. */
+/** Named tasks that save periodically. A task first runs after one interval. */
 
 export interface AutosaveState {
   /** Milliseconds since the epoch of the last snapshot that was written whole; undefined before the first. */
@@ -30,7 +30,7 @@ export class AutosaveTasks {
     return task && { ...task.state };
   }
 
-  /** Starts a task in place of one with the same name. It does not keep the process alive. */
+  /** Starts a task, replacing one with the same name. It does not keep the process alive. */
   async start(name: string, intervalMs: number, save: () => Promise<void>): Promise<void> {
     const stopped = this.stop(name);
     const timer = setInterval(() => this.#run(task, save), intervalMs).unref();

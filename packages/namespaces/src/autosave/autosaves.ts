@@ -43,7 +43,10 @@ export class Autosaves {
     });
   }
 
-  /** Rejects with `NAMESPACES_AUTOSAVE_EXISTS` or `NAMESPACES_AUTOSAVE_NOT_FOUND`. */
+  /**
+   * Starts the task of a namespace. Rejects with `NAMESPACES_AUTOSAVE_EXISTS` or
+   * `NAMESPACES_AUTOSAVE_NOT_FOUND`.
+   */
   async start(name: string): Promise<void> {
     if (this.#tasks.has(NAMESPACE_TASK + name)) throw autosaveExists(name);
     if (!this.#ofNamespaces.has(name)) throw autosaveNotFound(name);
@@ -70,7 +73,7 @@ export class Autosaves {
     return { manager: this.#tasks.stateOf(MANAGER_TASK), namespaces: Object.fromEntries(running) };
   }
 
-  /** Resolves with whether the task ran. */
+  /** Stops the task of a namespace, and resolves with whether it was running. */
   stop(name: string): Promise<boolean> {
     return this.#tasks.stop(NAMESPACE_TASK + name);
   }

@@ -8,14 +8,17 @@ import type { NamespaceStats } from '../namespace/totals.ts';
 export interface CatalogEntry {
   readonly id: string;
   readonly config: NamespaceConfig;
-  /** Only while the storage is closed, if it was closed in order. */
+  /** The totals of the namespace; present only while the storage is closed, after a clean close. */
   readonly stats?: NamespaceStats | undefined;
 }
 
 /** A byte order mark is part of a name. */
 const text = new TextDecoder('utf-8', { ignoreBOM: true });
 
-/** Whatever durability the engines have: keys without a name are deleted, and saved numbers are believed. */
+/**
+ * The catalog is synced whatever durability the engines have, because opening deletes keys that have no name
+ * in it, and trusts its totals.
+ */
 const ON_DISK = { durability: 'disk' } as const;
 
 export class Catalog {

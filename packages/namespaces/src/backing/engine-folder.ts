@@ -1,4 +1,4 @@
-/** A folder of engines, `0`, `1` and so on. A namespace with n shards lies in the first n of them. */
+/** A folder of engines, `0`, `1` and so on. A namespace with n shards is stored in the first n of them. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -7,7 +7,7 @@ import { clearShard, ShardedStore } from '@htkv/sharding';
 import { errorCode } from '@htkv/state';
 
 import { directoryOfStore } from '../base/failure.ts';
-import type { Room } from './backing.ts';
+import type { Backing } from './backing.ts';
 import { catalogOf, dataOf, idsOf } from './key-layout.ts';
 
 /** Each engine has a cache of its own. */
@@ -15,13 +15,13 @@ const MEMORY_BUDGET = 67_108_864;
 
 export type EngineOptions = Omit<StoreConfig, 'dataDir' | 'readOnly'>;
 
-export class EngineFolder implements Room {
+export class EngineFolder implements Backing {
   readonly isSharded = true;
   readonly catalog: KvStore;
   readonly #directory: string;
   readonly #options: EngineOptions;
   readonly #engines: SingleNodeEngine[];
-  /** The engine behind the last one, while it is being opened. */
+  /** The next engine, while it is being opened. */
   #opening: Promise<unknown> | undefined;
 
   private constructor(directory: string, options: EngineOptions, first: SingleNodeEngine) {
@@ -35,7 +35,8 @@ export class EngineFolder implements Room {
     const all = namesIn(directory);
     if (all.some((name) => name.startsWith('manifest-'))) throw directoryOfStore(directory);
     const names = all.filter((name) => /^\d+$/.test(name));
-    // A new engine in place of the first one would know no names, and the keys in all others would be deleted.
+    // A newly created first engine would have an empty catalog, and the keys in all other engines would be
+    // deleted.
     const mustExist = names.some((name) => name !== '0');
     const first = await openEngine(
       directory,
@@ -76,7 +77,10 @@ export class EngineFolder implements Room {
     if (failed !== undefined) throw (failed as PromiseRejectedResult).reason;
   }
 
-  /** They are opened in order, so that the folder never has a gap. One that fails is tried again by the next call. */
+  /**
+   * The engine at `index`. Engines are opened in order, so that the folder never has a gap. One that fails is
+   * tried again by the next call.
+   */
   async #engine(index: number): Promise<SingleNodeEngine> {
     while (this.#engines.length <= index) {
       this.#opening ??= openEngine(this.#directory, this.#options, this.#engines.length)

@@ -1,4 +1,7 @@
-/** How the namespaces of a storage share a store: each has the keys behind `data/<id>/`, and `names/` has the catalog. */
+/**
+ * How the namespaces of a storage share a store: each has the keys that begin with `data/<id>/`, and `names/`
+ * has the catalog.
+ */
 import { prefixed, type KvStore } from '@htkv/engine';
 
 const DATA = 'data/';
@@ -20,7 +23,7 @@ export async function idsOf(store: KvStore): Promise<string[]> {
     if (key === undefined) return ids;
     const id = text.decode(key.subarray(DATA.length, key.indexOf(0x2f, DATA.length)));
     ids.push(id);
-    // '0' is the character behind '/'.
+    // '0' is the character after '/'.
     gte = `${DATA}${id}0`;
   }
 }

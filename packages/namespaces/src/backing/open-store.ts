@@ -1,16 +1,16 @@
-/** A store that is already open, and stays so. Its namespaces have one shard. */
+/** A backing over a store that is already open, and is left open. Its namespaces have one shard. */
 import type { KvStore } from '@htkv/engine';
 import type { PartOfStore } from '@htkv/engine/store';
 import { clearShard, ShardedStore } from '@htkv/sharding';
 
 import type { SizeOf } from '../namespace/value-sizes.ts';
-import type { Room } from './backing.ts';
+import type { Backing } from './backing.ts';
 import { catalogOf, dataOf, idsOf } from './key-layout.ts';
 
-/** They are system keys of the store, so its users see their own keys alone. */
+/** The namespaces are system keys of the store, so its users see only their own keys. */
 const PACKAGE = 'namespaces';
 
-export class OpenStore implements Room {
+export class OpenStore implements Backing {
   readonly isSharded = false;
   readonly catalog: KvStore;
   readonly #store: KvStore;

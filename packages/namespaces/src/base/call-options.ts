@@ -3,7 +3,7 @@ import { checkReleasedOptions, type RangeOptions } from '@htkv/engine/store';
 import { ArgumentTypeError } from '@htkv/state';
 
 export interface SetOptions {
-  /** Leaves a value that is there as it is. */
+  /** Keeps an existing value instead of replacing it. */
   readonly ifAbsent?: boolean | undefined;
 }
 
@@ -31,20 +31,23 @@ const REFUSED = {
 const RANGE_NAMES = ['prefix', 'gt', 'gte', 'lt', 'lte', 'reverse', 'limit', 'signal'] as const;
 
 /**
- * For a call that has no options, and is given some all the same. Such calls pass an item of `arguments`: a declared
- * parameter would keep `keys.map(namespace.get, namespace)` from compiling.
+ * Checks the surplus argument of a call that has no options. Such calls pass an item of `arguments`: a
+ * declared parameter would keep `keys.map(namespace.get, namespace)` from compiling.
  */
 export function checkNoOptions(options: unknown, call: string): void {
   if (options !== undefined) checkReleasedOptions(options, call, { refused: REFUSED });
 }
 
-/** `update` has no options either. A number behind its value is a time to live, and no index of `map`. */
+/**
+ * `update` has no options either. A number after its value is taken for a time to live, not for the index
+ * that `map` passes.
+ */
 export function checkUpdateOptions(options: unknown): void {
   if (options === undefined) return;
   checkReleasedOptions(options, 'update', { refused: REFUSED, insteadOfValue: NO_EXPIRY });
 }
 
-/** Returns `ifAbsent`. */
+/** Checks the options of `set`, and returns `ifAbsent`. */
 export function checkSetOptions(options: SetOptions | undefined): boolean {
   if (options === undefined) return false;
   checkReleasedOptions(options, 'set', { known: ['ifAbsent'], refused: REFUSED, insteadOfValue: NO_EXPIRY });

@@ -1,12 +1,12 @@
 /** The operating errors of namespaces. */
 import { CodedError } from '@htkv/state';
 
-/** Nothing was done. */
+/** The storage is closed; nothing was done. */
 export function storageClosed(): CodedError {
   return new CodedError('NAMESPACES_CLOSED', 'the storage is closed');
 }
 
-/** Engines in it would keep that store from opening. */
+/** `dataDir` is the directory of a store, which would no longer open with engines inside it. */
 export function directoryOfStore(path: string): CodedError {
   return new CodedError(
     'STORAGE_FOREIGN_FILE',
@@ -19,7 +19,10 @@ export function namespaceNotFound(name: string): CodedError {
   return new CodedError('NAMESPACES_NOT_FOUND', `expected a namespace ${JSON.stringify(name)}, found none`);
 }
 
-/** The file is sound, and nothing was loaded. `name` is undefined if the caller has not chosen among several. */
+/**
+ * The file is valid but lacks the namespace; nothing was loaded. `name` is undefined if the caller has not
+ * chosen among several.
+ */
 export function namespaceNotSaved(name: string | undefined, path: string, count: number): CodedError {
   const expected = name === undefined ? 'one namespace' : `a namespace ${JSON.stringify(name)}`;
   return new CodedError(
@@ -65,7 +68,7 @@ export function systemKeysRefused(): CodedError {
   return new CodedError('ENGINE_UNSUPPORTED', 'expected keys of users: a namespace has no system keys');
 }
 
-/** Resizing, of a storage over one open store. */
+/** A storage over one open store was asked for more than one shard. */
 export function notSharded(): CodedError {
   return new CodedError(
     'NAMESPACES_NOT_SHARDED',
@@ -96,7 +99,7 @@ export function snapshotDamaged(path: string, found: string, cause?: unknown): C
   );
 }
 
-/** A snapshot that was there under this name before is still there. */
+/** A save has failed. An earlier snapshot of this name is still there. */
 export function saveFailed(path: string, cause: unknown): CodedError {
   return new CodedError('NAMESPACES_SAVE_FAILED', `cannot write ${path}`, { details: { path }, cause });
 }

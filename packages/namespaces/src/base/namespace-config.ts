@@ -7,16 +7,17 @@ export interface NamespaceConfig {
   readonly maxKeys: number;
   /** The maximum size of a value in bytes; 0 for no limit. */
   readonly maxValueSize: number;
-  /** In how many engines its keys lie. */
+  /** The number of engines over which its keys are spread. */
   readonly shardCount: number;
 }
 
 const SHARDS_MAX = 256;
 
-/** Throws a `TypeError` or `RangeError`. */
+/** Throws a `TypeError` or `RangeError` for an invalid namespace name. */
 export function checkName(name: unknown): void {
   if (typeof name !== 'string') throw new ArgumentTypeError(`expected a name, got ${typeof name}`);
-  // Two such names would share one record of the catalog, and the keys of one of them would be removed.
+  // Two names with unpaired surrogates could share one record of the catalog, and the keys of one of them
+  // would be removed.
   if (!name.isWellFormed()) throw new ArgumentRangeError('expected a name without half of a surrogate pair');
   keyBytes(name, 'a name');
 }
@@ -42,7 +43,7 @@ export function checkCount(count: unknown, name: string, max: number = Number.MA
   throw new ArgumentRangeError(`expected ${name} to be a whole number from 0 to ${max}, got ${count}`);
 }
 
-/** Settings that were given as undefined were not given. */
+/** The settings without those that are `undefined`, which count as not given. */
 function definedOf<Settings extends object>(given: Settings): Partial<Settings> {
   return Object.fromEntries(
     Object.entries(given).filter(([, value]) => value !== undefined),

@@ -20,7 +20,10 @@ export function entriesOf(
   });
 }
 
-/** What an iterable yields is copied if it runs code between two items: a generator may reuse its buffer. */
+/**
+ * Returns a function that copies each item if `given` runs code between two items: a generator may reuse its
+ * buffer.
+ */
 function keeperFor(given: unknown, name: string): (item: BytesLike) => BytesLike {
   // Text is iterable too, and each of its characters would be a key.
   if (typeof given !== 'object' || given === null || !(Symbol.iterator in given)) {

@@ -11,17 +11,17 @@ export interface BatchError {
   readonly key: string | Uint8Array;
   readonly operation: BatchOperation;
   readonly message: string;
-  /** Its place in what was passed. */
+  /** The index of the item in the call. */
   readonly index: number;
 }
 
 export interface BatchResult {
   /**
-   * The items that succeeded, in the order in which they were passed, each with its key and the value that it had before or
-   * has. Undefined if nothing was done because an item failed.
+   * The items that succeeded, in the order in which they were passed, each with its key and its previous
+   * value, or for a read its current one. Undefined if nothing was done because an item failed.
    */
   readonly data: readonly (readonly [key: string | Uint8Array, value: Uint8Array | undefined])[] | undefined;
-  /** Undefined if there are none. */
+  /** The items that failed; undefined if there are none. */
   readonly errors: readonly BatchError[] | undefined;
   /** The number of items that were passed. */
   readonly totalProcessed: number;
@@ -43,7 +43,7 @@ export function batchResult(
   };
 }
 
-/** Throws a `TypeError`. */
+/** Throws a `TypeError` for an unknown mode. */
 export function checkMode(mode: unknown): void {
   if (mode === 'allOrNothing' || mode === 'bestEffort') return;
   throw new ArgumentTypeError(`expected the mode to be 'allOrNothing' or 'bestEffort', got ${String(mode)}`);

@@ -1,4 +1,4 @@
-/** Decides what a call that writes does, from what the keys have now. It writes nothing itself. */
+/** Plans a writing call from the current entries of its keys. It writes nothing itself. */
 import type { BytesLike, Entry, SingleInput } from '@htkv/engine';
 import { keyText, type CodedError } from '@htkv/state';
 
@@ -7,14 +7,14 @@ import type { NamespaceConfig } from '../base/namespace-config.ts';
 
 /** One item of a call. */
 export interface Item {
-  /** As the caller has passed it. */
+  /** The key as the caller has passed it. */
   readonly key: BytesLike;
   readonly bytes: Uint8Array;
   /** Undefined to delete the key. */
   readonly value: Uint8Array | undefined;
   /** Whether the key has to be there. */
   readonly needsKey: boolean;
-  /** Whether a value that is there stays. */
+  /** Whether an existing value is kept. */
   readonly ifAbsent?: boolean;
 }
 
@@ -27,7 +27,7 @@ export interface Plan {
   /** The value before, for each item that succeeds. */
   readonly rows: readonly (readonly [key: BytesLike, before: Uint8Array | undefined])[];
   readonly failed: readonly FailedItem[];
-  /** Each has the condition that its key is as it was read. */
+  /** The writes, each with the condition that its key is unchanged since it was read. */
   readonly commands: readonly SingleInput[];
   readonly addedKeys: number;
   readonly addedBytes: number;
@@ -35,7 +35,7 @@ export interface Plan {
 
 export type Limits = Pick<NamespaceConfig, 'maxKeys' | 'maxValueSize'>;
 
-/** The number of keys that are not there, and would be. */
+/** The number of absent keys that the items would add. */
 export function countNewKeys(
   items: readonly Item[],
   current: ReadonlyMap<string, Entry | undefined>,
@@ -48,17 +48,20 @@ export function countNewKeys(
   return new Set(added.map(({ bytes }) => keyText(bytes))).size;
 }
 
-/** Later items see what earlier ones do. `room` is the number of keys that may be added. */
+/**
+ * Plans the items in order; later ones see the effects of earlier ones. `capacity` is the number of keys that
+ * may be added.
+ */
 export function planWrites(
   items: readonly Item[],
   current: ReadonlyMap<string, Entry | undefined>,
   limits: Limits,
-  room: number,
+  capacity: number,
 ): Plan {
   const rows: [key: BytesLike, before: Uint8Array | undefined][] = [];
   const failed: FailedItem[] = [];
   const after = new Map<string, { readonly bytes: Uint8Array; readonly value: Uint8Array | undefined }>();
-  let left = room;
+  let left = capacity;
   for (const [index, { key, bytes, value, needsKey, ifAbsent }] of items.entries()) {
     const name = keyText(bytes);
     const before = after.has(name) ? after.get(name)!.value : current.get(name)?.value;

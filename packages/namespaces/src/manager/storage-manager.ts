@@ -6,7 +6,7 @@ import type { ShardedStore } from '@htkv/sharding';
 
 import type { AutosaveState } from '../autosave/autosave-tasks.ts';
 import { Autosaves } from '../autosave/autosaves.ts';
-import type { Room } from '../backing/backing.ts';
+import type { Backing } from '../backing/backing.ts';
 import { Catalog, type CatalogEntry } from '../backing/catalog.ts';
 import { EngineFolder } from '../backing/engine-folder.ts';
 import { OpenStore } from '../backing/open-store.ts';
@@ -46,7 +46,7 @@ interface OpenNamespace {
 }
 
 export class StorageManager {
-  readonly #room: Room;
+  readonly #backing: Backing;
   readonly #catalog: Catalog;
   readonly #files: SnapshotFiles;
   readonly #options: StorageOptions;
@@ -58,9 +58,9 @@ export class StorageManager {
   #isClosed = false;
   #closing: Promise<void> | undefined;
 
-  private constructor(room: Room, options: StorageOptions) {
-    this.#room = room;
-    this.#catalog = new Catalog(room.catalog);
+  private constructor(backing: Backing, options: StorageOptions) {
+    this.#backing = backing;
+    this.#catalog = new Catalog(backing.catalog);
     this.#files = new SnapshotFiles(options.snapshotDir);
     this.#options = options;
     this.#autosaves = new Autosaves(this, this.#files, options);
@@ -69,12 +69,12 @@ export class StorageManager {
   static async open(options: StorageOptions): Promise<StorageManager> {
     checkStorageOptions(options);
     const { dataDir, store, engine } = options;
-    const room = store === undefined ? await EngineFolder.open(dataDir!, engine) : new OpenStore(store);
-    const storage = new StorageManager(room, options);
+    const backing = store === undefined ? await EngineFolder.open(dataDir!, engine) : new OpenStore(store);
+    const storage = new StorageManager(backing, options);
     try {
       await storage.#load();
     } catch (error) {
-      await room.close();
+      await backing.close();
       throw error;
     }
     await storage.#files.removeAbandoned(Date.now());
@@ -82,16 +82,16 @@ export class StorageManager {
     return storage;
   }
 
-  /** Rejects with `NAMESPACES_EXISTS` or `NAMESPACES_TOO_MANY`. */
+  /** Creates an empty namespace. Rejects with `NAMESPACES_EXISTS` or `NAMESPACES_TOO_MANY`. */
   async createNamespace(name: string, config: Partial<NamespaceConfig> = {}): Promise<Namespace> {
     checkNoOptions(arguments[2], 'createNamespace');
     checkName(name);
     const checked = checkNamespaceConfig(config, this.#defaults);
-    if (!this.#room.isSharded && checked.shardCount !== 1) throw notSharded();
+    if (!this.#backing.isSharded && checked.shardCount !== 1) throw notSharded();
     return this.#serially(async () => {
-      this.#requireRoomFor([name]);
+      this.#requireCanAdd([name]);
       const entry = { id: crypto.randomUUID(), config: checked };
-      const store = await this.#room.open(entry.id, checked.shardCount);
+      const store = await this.#backing.open(entry.id, checked.shardCount);
       await this.#catalog.write([[name, entry]]);
       const handle = this.#add(name, { ...entry, stats: { keyCount: 0, totalSize: 0 } }, store);
       await this.#autosaves.restart(name);
@@ -99,7 +99,7 @@ export class StorageManager {
     });
   }
 
-  /** Throws `NAMESPACES_NOT_FOUND`. */
+  /** The namespace of that name. Throws `NAMESPACES_NOT_FOUND`. */
   namespace(name: string): Namespace {
     checkNoOptions(arguments[1], 'namespace');
     return this.#required(name).handle;
@@ -123,7 +123,7 @@ export class StorageManager {
     });
   }
 
-  /** By name, what `stats` of the namespace returns. */
+  /** The `stats` of each namespace, by name. */
   async stats(): Promise<Record<string, NamespaceStats>> {
     checkNoOptions(arguments[0], 'stats');
     const all = this.listNamespaces().map(
@@ -144,9 +144,10 @@ export class StorageManager {
   }
 
   /**
-   * Makes a namespace from one of a file, and resolves with its name, which is the saved one unless given. Rejects with
-   * `NAMESPACES_SNAPSHOT_NOT_FOUND`, `NAMESPACES_SNAPSHOT_DAMAGED`, `NAMESPACES_NOT_FOUND` if the file lacks it, and as
-   * {@link createNamespace}; then nothing has changed. The object of a namespace that was replaced is as that of a deleted one.
+   * Makes a namespace from one of a file, and resolves with its name, which is the saved one unless given.
+   * Rejects with `NAMESPACES_SNAPSHOT_NOT_FOUND`, `NAMESPACES_SNAPSHOT_DAMAGED`, `NAMESPACES_NOT_FOUND` if
+   * the file lacks it, `NAMESPACES_EXISTS` or `NAMESPACES_TOO_MANY`; then nothing has changed. The object of
+   * a namespace that was replaced behaves like that of a deleted one.
    */
   async loadNamespace(filename: string, name?: string, options?: LoadOptions): Promise<string> {
     if (name !== undefined) checkName(name);
@@ -159,13 +160,17 @@ export class StorageManager {
     return names[0]!;
   }
 
-  /** Makes all namespaces of a file, or none, and resolves with their names. Rejects as {@link loadNamespace}. */
+  /**
+   * Loads all namespaces of a file, or none, and resolves with their names. Rejects with
+   * `NAMESPACES_SNAPSHOT_NOT_FOUND`, `NAMESPACES_SNAPSHOT_DAMAGED`, `NAMESPACES_EXISTS` or
+   * `NAMESPACES_TOO_MANY`; then nothing has changed.
+   */
   async loadAll(filename: string): Promise<string[]> {
     checkNoOptions(arguments[1], 'loadAll');
     return this.#loadFile(filename, (saved) => saved.map(({ name }) => name));
   }
 
-  /** Saves a namespace regularly until the storage is closed, instead of how it was saved before. */
+  /** Saves a namespace regularly until the storage is closed, replacing its previous autosave. */
   async addNamespaceAutosaveTask(autosave: NamespaceAutosave): Promise<void> {
     checkNamespaceAutosave(autosave);
     const { namespaceName } = autosave;
@@ -175,7 +180,10 @@ export class StorageManager {
     await this.#autosaves.restart(namespaceName);
   }
 
-  /** Rejects with `NAMESPACES_AUTOSAVE_EXISTS`, or `NAMESPACES_AUTOSAVE_NOT_FOUND` if none is configured. */
+  /**
+   * Starts the configured autosave of a namespace. Rejects with `NAMESPACES_AUTOSAVE_EXISTS`, or
+   * `NAMESPACES_AUTOSAVE_NOT_FOUND` if none is configured.
+   */
   async startNamespaceAutosaveTask(name: string): Promise<void> {
     this.#required(name);
     await this.#autosaves.start(name);
@@ -187,7 +195,7 @@ export class StorageManager {
     await this.#autosaves.startMissing(this.#namespaces.keys());
   }
 
-  /** What runs, with the time of the last snapshot and why the last attempt failed. */
+  /** The running tasks, each with the time of the last snapshot and why the last attempt failed. */
   listRunningAutosaveTasks(): {
     manager: AutosaveState | undefined;
     namespaces: Record<string, AutosaveState>;
@@ -195,7 +203,7 @@ export class StorageManager {
     return this.#autosaves.running(this.listNamespaces());
   }
 
-  /** Rejects with `NAMESPACES_AUTOSAVE_NOT_FOUND` if it does not run. */
+  /** Stops the autosave of a namespace. Rejects with `NAMESPACES_AUTOSAVE_NOT_FOUND` if it does not run. */
   async stopNamespaceAutosave(name: string): Promise<void> {
     if (!(await this.#autosaves.stop(name))) throw autosaveNotFound(name);
   }
@@ -220,13 +228,13 @@ export class StorageManager {
       });
       const entries = await Promise.all(closing);
       for (const { store } of this.#namespaces.values()) {
-        // The numbers must not be on disk before the keys are.
+        // The totals must not be on disk before the keys are.
         await store.flush();
         await store.close();
       }
       await this.#catalog.write(entries);
     } finally {
-      await this.#room.close();
+      await this.#backing.close();
     }
   }
 
@@ -235,19 +243,19 @@ export class StorageManager {
   }
 
   get #defaults(): NamespaceConfig {
-    return { maxKeys: 0, maxValueSize: 0, shardCount: this.#room.isSharded ? DEFAULT_SHARDS : 1 };
+    return { maxKeys: 0, maxValueSize: 0, shardCount: this.#backing.isSharded ? DEFAULT_SHARDS : 1 };
   }
 
   /** Opens all namespaces, and removes keys of those that were being made or deleted when the process ended. */
   async #load(): Promise<void> {
     const found = await this.#catalog.read();
     const known = new Set(Array.from(found.values(), ({ id }) => id));
-    for (const id of await this.#room.ids()) if (!known.has(id)) await this.#room.clear(id);
-    // From now on the numbers of keys on disk are out of date.
+    for (const id of await this.#backing.ids()) if (!known.has(id)) await this.#backing.clear(id);
+    // Drops the saved totals, which the next write makes stale.
     const counted = [...found].filter(([, { stats }]) => stats !== undefined);
     await this.#catalog.write(counted.map(([name, { id, config }]) => [name, { id, config }]));
     for (const [name, entry] of found) {
-      this.#add(name, entry, await this.#room.open(entry.id, 1));
+      this.#add(name, entry, await this.#backing.open(entry.id, 1));
     }
   }
 
@@ -257,15 +265,15 @@ export class StorageManager {
     const requireOpen = (): void => {
       if (this.#required(name).store !== store) throw namespaceNotFound(name);
     };
-    const sizes = valueSizesOf(store, this.#room.sizesOf?.(id));
+    const sizes = valueSizesOf(store, this.#backing.sizesOf?.(id));
     const totals = new Totals(store, sizes, stats);
     const handle = new Namespace(name, {
       store,
       config,
       sizes,
       totals,
-      isSharded: this.#room.isSharded,
-      // In turn with deleting and replacing: a late write would give the name back to keys that are gone.
+      isSharded: this.#backing.isSharded,
+      // Serialised with deleting and replacing: a late write would give the name back to keys that are gone.
       saveConfig: (changed: NamespaceConfig) =>
         this.#serially(async () => {
           requireOpen();
@@ -306,14 +314,14 @@ export class StorageManager {
   ): Promise<string[]> {
     return this.#serially(async () => {
       const path = this.#files.pathOf(filename);
-      const loaded = await loadNamespaces(this.#room, this.#files.read(filename), path, (saved) => {
+      const loaded = await loadNamespaces(this.#backing, this.#files.read(filename), path, (saved) => {
         const names = choose(saved, path);
         const chosen = names.filter((name) => name !== undefined);
-        this.#requireRoomFor(chosen.filter((name) => !replace || !this.#namespaces.has(name)));
+        this.#requireCanAdd(chosen.filter((name) => !replace || !this.#namespaces.has(name)));
         return names.map((name, number) => {
           if (name === undefined) return undefined;
           const checked = checkSaved(saved[number]!.config, this.#defaults, path);
-          const shardCount = this.#room.isSharded ? checked.shardCount : 1;
+          const shardCount = this.#backing.isSharded ? checked.shardCount : 1;
           return { name, config: { ...checked, shardCount }, id: crypto.randomUUID() };
         });
       });
@@ -323,7 +331,7 @@ export class StorageManager {
         const replaced = this.#namespaces.get(name);
         this.#add(name, entry, store);
         if (replaced === undefined) await this.#autosaves.restart(name);
-        // The load has succeeded, and the next opening removes what stays here.
+        // A failure is ignored: the load has succeeded, and the next opening removes the old keys.
         else await this.#discard(replaced).catch(() => undefined);
       }
       return loaded.map(({ name }) => name);
@@ -332,7 +340,7 @@ export class StorageManager {
 
   async #discard({ entry, store }: OpenNamespace): Promise<void> {
     await store.close();
-    await this.#room.clear(entry.id);
+    await this.#backing.clear(entry.id);
   }
 
   async #serially<Result>(call: () => Promise<Result>): Promise<Result> {
@@ -347,7 +355,7 @@ export class StorageManager {
     return turn;
   }
 
-  #requireRoomFor(names: readonly string[]): void {
+  #requireCanAdd(names: readonly string[]): void {
     const { maxNamespaces = 0 } = this.#options;
     const taken = names.find((name, index) => this.#namespaces.has(name) || names.indexOf(name) !== index);
     if (taken !== undefined) throw namespaceExists(taken);

@@ -1,6 +1,7 @@
 /**
- * A namespace as a store, for whatever works on any store: versions, conditions, ranges, transactions. Its writes keep the limits
- * of the namespace. It takes no expiry times, because a key that goes by itself would not be counted.
+ * A namespace as a store, for whatever works on any store: versions, conditions, ranges, transactions. Its
+ * writes keep the limits of the namespace. It takes no expiry times, because the totals would miss a key that
+ * expires.
  */
 import type {
   Commit,
@@ -26,7 +27,7 @@ import type { SizedEntry, ValueSizes } from './value-sizes.ts';
 
 type CurrentEntries = ReadonlyMap<string, SizedEntry | undefined>;
 
-export interface LimitedParts {
+export interface LimitedContext {
   readonly store: ShardedStore;
   readonly sizes: ValueSizes;
   readonly totals: Totals;
@@ -35,15 +36,15 @@ export interface LimitedParts {
 }
 
 export class LimitedStore extends BaseStore {
-  readonly #parts: LimitedParts;
+  readonly #context: LimitedContext;
 
-  constructor(parts: LimitedParts) {
+  constructor(context: LimitedContext) {
     super();
-    this.#parts = parts;
+    this.#context = context;
   }
 
   get supports(): StoreSupport {
-    // They would take room that the limits do not count.
+    // System keys would take space that the limits do not count.
     return { ...this.#store.supports, systemKeys: false };
   }
 
@@ -64,7 +65,7 @@ export class LimitedStore extends BaseStore {
   }
 
   async commit(given: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
-    const { sizes, totals, limits, requireOpen } = this.#parts;
+    const { sizes, totals, limits, requireOpen } = this.#context;
     requireOpen();
     const { receipt: _receipt, ...others } = options;
     const { commands, conditions = [] } = commitCommand(given, others);
@@ -80,13 +81,13 @@ export class LimitedStore extends BaseStore {
         const current = read instanceof Promise ? await read : read;
         const { maxKeys } = limits();
         const added = Math.max(0, newKeys(commands, current) - deletedKeys(commands, current, options));
-        const room = totals.take(added, maxKeys);
-        if (typeof room !== 'number') {
-          await room;
+        const granted = totals.take(added, maxKeys);
+        if (typeof granted !== 'number') {
+          await granted;
           continue;
         }
-        taken = room;
-        if (room < added) throw namespaceFull(maxKeys);
+        taken = granted;
+        if (granted < added) throw namespaceFull(maxKeys);
         const unchanged = Array.from(distinct, ([name, key]) => ({
           key,
           version: current.get(name)?.version,
@@ -106,21 +107,21 @@ export class LimitedStore extends BaseStore {
     }
   }
 
-  /** Only in a storage with a `dataDir`. */
+  /** Watches the namespace. Only in a storage with a `dataDir`. */
   watch(options?: WatchOptions<Position>): StoreWatch {
     return this.#store.watch(options);
   }
 
-  /** The namespace stays open. */
+  /** Does nothing: the namespace stays open. */
   async close(): Promise<void> {}
 
   get #store(): ShardedStore {
-    this.#parts.requireOpen();
-    return this.#parts.store;
+    this.#context.requireOpen();
+    return this.#context.store;
   }
 
   #checkValues(commands: readonly SingleInput[]): void {
-    const { maxValueSize } = this.#parts.limits();
+    const { maxValueSize } = this.#context.limits();
     for (const command of commands) {
       if (command.type !== 'set') continue;
       if (command.expiresAt !== undefined) throw expiryRefused();
@@ -157,7 +158,7 @@ function deletedKeys(
   }).length;
 }
 
-/** How many keys and bytes more there are than before. */
+/** The number of keys and of bytes that the commit has added; negative if it has removed some. */
 function difference(
   commands: readonly SingleInput[],
   outcomes: readonly ApplyOutcome[],

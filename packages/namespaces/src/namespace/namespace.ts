@@ -1,6 +1,6 @@
 /**
- * Keys and values of their own, with limits. Each call is atomic, and what it has written is on disk when it resolves. All calls
- * reject with `NAMESPACES_NOT_FOUND` once the namespace was deleted.
+ * A namespace: a separate key space with limits. Each call is atomic, and what it has written is on disk when
+ * it resolves. All calls reject with `NAMESPACES_NOT_FOUND` once the namespace was deleted.
  */
 import type { BytesLike, Entry, KvStore, RangeOptions } from '@htkv/engine';
 import { keyBytes, valueBytes } from '@htkv/engine/store';
@@ -31,14 +31,14 @@ import type { NamespaceStats, Totals } from './totals.ts';
 import type { ValueSizes } from './value-sizes.ts';
 
 /** What a namespace needs of its storage. */
-export interface NamespaceSurroundings {
+export interface NamespaceContext {
   readonly store: ShardedStore;
   readonly config: NamespaceConfig;
   readonly sizes: ValueSizes;
   readonly totals: Totals;
   /** Whether the store has further shards. */
   readonly isSharded: boolean;
-  /** Rejects as `requireOpen` throws. */
+  /** Writes the settings to the catalog. Rejects unless the namespace exists and the storage is open. */
   saveConfig(config: NamespaceConfig): Promise<void>;
   /** Throws unless the namespace exists and the storage is open. */
   requireOpen(): void;
@@ -46,18 +46,18 @@ export interface NamespaceSurroundings {
 
 export class Namespace {
   readonly name: string;
-  readonly #surroundings: NamespaceSurroundings;
+  readonly #context: NamespaceContext;
   readonly #store: ShardedStore;
   readonly #totals: Totals;
-  /** One for all callers: it holds the locks by which changes of one key take turns. */
+  /** The store that all callers share: it holds the locks that serialise changes of one key. */
   readonly #limited: LimitedStore;
   #config: NamespaceConfig;
   /** Settles when the last change of the settings has ended. */
   #changing: Promise<unknown> = Promise.resolve();
 
-  /** Takes `NamespaceSurroundings`. The type does not say so, because they are internal. */
+  /** `surroundings` is a `NamespaceContext`. The signature does not say so, because that type is internal. */
   constructor(name: string, surroundings: object) {
-    const { store, config, sizes, totals } = (this.#surroundings = surroundings as NamespaceSurroundings);
+    const { store, config, sizes, totals } = (this.#context = surroundings as NamespaceContext);
     this.name = name;
     this.#store = store;
     this.#config = config;
@@ -67,7 +67,7 @@ export class Namespace {
       sizes,
       totals,
       limits: () => this.#config,
-      requireOpen: () => this.#surroundings.requireOpen(),
+      requireOpen: () => this.#context.requireOpen(),
     });
   }
 
@@ -82,11 +82,11 @@ export class Namespace {
   /** The receipt that a commit of {@link store} has left under the system `name`. Receipts do not count against the limits. */
   async getReceipt(name: string, key: BytesLike): Promise<Entry | undefined> {
     checkNoOptions(arguments[2], 'getReceipt');
-    this.#surroundings.requireOpen();
+    this.#context.requireOpen();
     return this.#store.system(name).getEntry(key);
   }
 
-  /** A copy; {@link updateConfig} changes the settings. */
+  /** A copy of the settings; {@link updateConfig} changes them. */
   get config(): NamespaceConfig {
     return { ...this.#config };
   }
@@ -94,18 +94,21 @@ export class Namespace {
   /** The number of keys, and the bytes of all values. Counted at the first call after a crash, else O(1). */
   async stats(): Promise<NamespaceStats> {
     checkNoOptions(arguments[0], 'stats');
-    this.#surroundings.requireOpen();
+    this.#context.requireOpen();
     return { ...(await this.#totals.read()) };
   }
 
   /** The number of keys in each shard. O(keys). While keys move, one may be counted twice or not at all. */
   async shardKeyCounts(): Promise<number[]> {
     checkNoOptions(arguments[0], 'shardKeyCounts');
-    this.#surroundings.requireOpen();
+    this.#context.requireOpen();
     return Promise.all(this.#store.shards.map(async (shard) => shard.count()));
   }
 
-  /** Returns the value before, which with `ifAbsent` stays. Rejects with `NAMESPACES_VALUE_TOO_LARGE` or `NAMESPACES_FULL`. */
+  /**
+   * Sets a key and returns its previous value, which `ifAbsent` keeps. Rejects with
+   * `NAMESPACES_VALUE_TOO_LARGE` or `NAMESPACES_FULL`.
+   */
   async set(key: BytesLike, value: BytesLike, options?: SetOptions): Promise<Uint8Array | undefined> {
     const ifAbsent = checkSetOptions(options);
     return this.#writeOne({ ...itemOf(key, valueBytes(value), false), ifAbsent });
@@ -113,11 +116,14 @@ export class Namespace {
 
   async get(key: BytesLike): Promise<Uint8Array | undefined> {
     checkNoOptions(arguments[1], 'get');
-    this.#surroundings.requireOpen();
+    this.#context.requireOpen();
     return this.#store.get(key);
   }
 
-  /** Replaces a value, and returns the one before. Rejects with `NAMESPACES_KEY_ABSENT`, and as {@link set}. */
+  /**
+   * Replaces a value, and returns the previous one. Rejects with `NAMESPACES_KEY_ABSENT` or
+   * `NAMESPACES_VALUE_TOO_LARGE`.
+   */
   async update(key: BytesLike, value: BytesLike): Promise<Uint8Array> {
     checkUpdateOptions(arguments[2]);
     return (await this.#writeOne(itemOf(key, valueBytes(value), true)))!;
@@ -125,7 +131,7 @@ export class Namespace {
 
   async exists(key: BytesLike): Promise<boolean> {
     checkNoOptions(arguments[1], 'exists');
-    this.#surroundings.requireOpen();
+    this.#context.requireOpen();
     return this.#store.has(key);
   }
 
@@ -135,13 +141,13 @@ export class Namespace {
     return this.#writeOne(itemOf(key, undefined, false));
   }
 
-  /** Returns whether the key was there. */
+  /** Deletes a key, and returns whether it was present. */
   async delete(key: BytesLike): Promise<boolean> {
     checkNoOptions(arguments[1], 'delete');
     return (await this.#writeOne(itemOf(key, undefined, false))) !== undefined;
   }
 
-  /** The result has the values before. */
+  /** Sets several keys. The result has their previous values. */
   async setMultiple(
     entries: Iterable<readonly [key: BytesLike, value: BytesLike]>,
     mode: BatchMode,
@@ -151,10 +157,10 @@ export class Namespace {
     return this.#writeAll(items, mode, 'set');
   }
 
-  /** All values are of the same moment. */
+  /** Reads several keys, all at the same moment. */
   async getMultiple(keys: Iterable<BytesLike>, mode: BatchMode): Promise<BatchResult> {
     checkNoOptions(arguments[2], 'getMultiple');
-    this.#surroundings.requireOpen();
+    this.#context.requireOpen();
     checkMode(mode);
     const given = keysOf(keys);
     const values = await this.#store.getMany(given);
@@ -166,13 +172,16 @@ export class Namespace {
     return batchResult(mode, found, errors, given.length);
   }
 
-  /** The result has the values before. A key that is named twice is missing the second time. */
+  /**
+   * Deletes several keys. The result has their previous values. A key that is named twice is missing the
+   * second time.
+   */
   async deleteMultiple(keys: Iterable<BytesLike>, mode: BatchMode): Promise<BatchResult> {
     checkNoOptions(arguments[2], 'deleteMultiple');
     return this.#writeAll(removalsOf(keys), mode, 'delete');
   }
 
-  /** As {@link deleteMultiple}. */
+  /** Deletes several keys and returns their values. A key that is named twice is missing the second time. */
   async consumeMultiple(keys: Iterable<BytesLike>, mode: BatchMode): Promise<BatchResult> {
     checkNoOptions(arguments[2], 'consumeMultiple');
     return this.#writeAll(removalsOf(keys), mode, 'consume');
@@ -180,13 +189,13 @@ export class Namespace {
 
   /** All keys, or those of a range, in the order of their bytes. */
   async listKeys(range?: RangeOptions): Promise<Uint8Array[]> {
-    this.#surroundings.requireOpen();
+    this.#context.requireOpen();
     return this.#store.keys(checkListOptions(range)).toArray();
   }
 
   /**
-   * Spreads the keys over more engines; reads and writes go on. Rejects with a `RangeError` unless there are more than now, and
-   * with `NAMESPACES_NOT_SHARDED`.
+   * Spreads the keys over more engines; reads and writes continue. Rejects with a `RangeError` unless there
+   * are more than now, and with `NAMESPACES_NOT_SHARDED`.
    */
   async resizeShards(shardCount: number): Promise<void> {
     checkNoOptions(arguments[1], 'resizeShards');
@@ -213,19 +222,20 @@ export class Namespace {
   }
 
   /**
-   * Changes the settings that are given, all or none. Rejects with a `RangeError` for fewer keys than there are. If keys have
-   * begun to move to their new shards when it fails, as with `NAMESPACES_CLOSED`, the change stands, and the next opening ends it.
+   * Changes the settings that are given, all or none. Rejects with a `RangeError` for fewer keys than there
+   * are. If keys have begun to move to their new shards when it fails, as with `NAMESPACES_CLOSED`, the
+   * change stands, and the next opening completes it.
    */
   async updateConfig(changes: Partial<NamespaceConfig>): Promise<void> {
     checkNoOptions(arguments[1], 'updateConfig');
-    this.#surroundings.requireOpen();
+    this.#context.requireOpen();
     const before = this.#config;
     const { shardCount } = checkNamespaceConfig(changes, before);
-    if (!this.#surroundings.isSharded && shardCount !== 1) throw notSharded();
+    if (!this.#context.isSharded && shardCount !== 1) throw notSharded();
     const given = { ...changes };
-    // Limits come first: they can be refused and taken back, and a resize cannot.
+    // Limits come first: they can be refused and undone, and a resize cannot.
     await this.#changeInTurn(given);
-    if (given.shardCount === undefined || !this.#surroundings.isSharded) return;
+    if (given.shardCount === undefined || !this.#context.isSharded) return;
     try {
       // Resizing takes long, so it does not delay other changes.
       await this.#store.resize(shardCount);
@@ -259,7 +269,7 @@ export class Namespace {
           `expected maxKeys to be at least the number of keys, ${keyCount}, got ${maxKeys}`,
         );
       }
-      await this.#surroundings.saveConfig(next);
+      await this.#context.saveConfig(next);
     } catch (error) {
       this.#config = { ...before, shardCount: next.shardCount };
       throw error;
@@ -284,7 +294,7 @@ export class Namespace {
 
   /** Reads, decides and writes, again if another writer has changed a key in between. */
   async #write(items: readonly Item[], mode: BatchMode): Promise<Plan> {
-    this.#surroundings.requireOpen();
+    this.#context.requireOpen();
     const keys = items.map(({ bytes }) => bytes);
     await this.#totals.begin();
     let taken = 0;
@@ -293,13 +303,13 @@ export class Namespace {
         const read = readEntries(this.#store, keys);
         const current = read instanceof Promise ? await read : read;
         const limits = this.#config;
-        const room = this.#totals.take(countNewKeys(items, current, limits), limits.maxKeys);
-        if (typeof room !== 'number') {
-          await room;
+        const granted = this.#totals.take(countNewKeys(items, current, limits), limits.maxKeys);
+        if (typeof granted !== 'number') {
+          await granted;
           continue;
         }
-        taken = room;
-        const plan = planWrites(items, current, limits, room);
+        taken = granted;
+        const plan = planWrites(items, current, limits, granted);
         if (plan.commands.length === 0 || (mode === 'allOrNothing' && plan.failed.length > 0)) return plan;
         const added = () => [plan.addedKeys, plan.addedBytes] as const;
         if ((await this.#totals.commit(plan.commands, { atomic: 'allOrNothing' }, added)).applied)

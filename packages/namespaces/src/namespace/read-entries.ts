@@ -1,4 +1,4 @@
-/** Reads what the keys of a write have now. */
+/** Reads the current entries of the keys of a write. */
 import type { Awaitable } from '@htkv/engine';
 import { keyText } from '@htkv/state';
 

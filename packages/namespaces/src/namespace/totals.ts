@@ -1,6 +1,6 @@
 /**
- * Counts the keys of a namespace and the bytes of their values. Room for new keys is taken before they are written, so writers
- * at the same time cannot exceed a limit together.
+ * Counts the keys of a namespace and the bytes of their values. Capacity for new keys is reserved before they
+ * are written, so concurrent writers cannot exceed a limit together.
  */
 import type { Commit, CommitOptions, KvStore, SingleInput } from '@htkv/engine';
 
@@ -15,9 +15,9 @@ export interface NamespaceStats {
 export class Totals {
   readonly #store: Pick<KvStore, 'commit'>;
   readonly #sizes: ValueSizes;
-  /** Undefined until they were counted. */
+  /** The totals; undefined until the keys were counted. */
   #stats: NamespaceStats | undefined;
-  /** The number of keys; while there are no `#stats`, the most that there can be. */
+  /** The number of keys; while `#stats` is undefined, an upper bound on it. */
   #keysMax: number;
   #counting: Promise<void> | undefined;
   #writers = 0;
@@ -50,25 +50,25 @@ export class Totals {
     }
   }
 
-  /** Resolves when no write is under way; with undefined if they would have to be counted. */
+  /** The totals once no write is under way; undefined if the keys would have to be counted. */
   async final(): Promise<NamespaceStats | undefined> {
     while (this.#writers > 0) await this.#ended.promise;
     return this.#stats;
   }
 
-  /** Every write begins with this, so nothing changes while they are counted. */
+  /** Every write begins with this, so that nothing changes while the keys are counted. */
   async begin(): Promise<void> {
     while (this.#stats === undefined) await this.#known();
     this.#writers += 1;
   }
 
-  /** `taken` is the room that the write has had. */
+  /** Ends a write, and releases the capacity `taken` that it had reserved. */
   end(taken: number): void {
     this.#writers -= 1;
     this.giveBack(taken);
   }
 
-  /** Gives back room that {@link take} has returned. */
+  /** Releases capacity that {@link take} has reserved. */
   giveBack(taken: number): void {
     this.#taken -= taken;
     const { resolve } = this.#ended;
@@ -77,18 +77,19 @@ export class Totals {
   }
 
   /**
-   * Takes room for `count` new keys, or for as many as there is room for. While others have taken some that they may not
-   * need, or may be making some, returns a promise instead, after which the caller looks again.
+   * Reserves capacity for `count` new keys, or for as many as fit, and returns their number. While other
+   * writers hold reservations that they may not need, or may be deleting keys, it returns a promise instead,
+   * after which the caller tries again.
    */
   take(count: number, maxKeys: number): number | Promise<void> {
-    const room = maxKeys === 0 ? count : Math.max(0, maxKeys - this.#keysMax - this.#taken);
-    if (room < count && (this.#taken > 0 || this.#deleting > 0)) return this.#ended.promise;
-    const taken = Math.min(count, room);
+    const available = maxKeys === 0 ? count : Math.max(0, maxKeys - this.#keysMax - this.#taken);
+    if (available < count && (this.#taken > 0 || this.#deleting > 0)) return this.#ended.promise;
+    const taken = Math.min(count, available);
     this.#taken += taken;
     return taken;
   }
 
-  /** Commits, and counts the keys and bytes that `added` finds there are more if that is applied. */
+  /** Commits and, if the commit is applied, adds the keys and bytes that `added` returns to the totals. */
   async commit(
     commands: readonly SingleInput[],
     options: CommitOptions,
@@ -101,7 +102,7 @@ export class Totals {
       if (commit.applied) this.#add(...added(commit));
       return commit;
     } catch (error) {
-      // It may have been written or not, so they are counted again before the next write begins.
+      // The commit may have been written or not, so the keys are counted again before the next write begins.
       this.#keysMax += commands.filter(({ type }) => type === 'set').length;
       this.#stats = undefined;
       throw error;

@@ -51,10 +51,10 @@ const NAMES = [
 
 const AUTOSAVE_NAMES = ['namespaceName', 'intervalMs', 'filenamePattern', 'keep'];
 
-/** The longest time that a timer takes. */
+/** The longest delay that a timer accepts. */
 const INTERVAL_MS_MAX = 2_147_483_647;
 
-/** Throws a `TypeError` or `RangeError`. */
+/** Throws a `TypeError` or `RangeError` for an invalid option. */
 export function checkStorageOptions(options: StorageOptions): void {
   checkKnownOptions(options, NAMES, 'options');
   const {
@@ -72,9 +72,11 @@ export function checkStorageOptions(options: StorageOptions): void {
   if (engine !== undefined && store !== undefined) {
     throw new ArgumentTypeError('expected engine with a dataDir, got it with a store');
   }
-  // The catalog and the counts are kept in this process, which other nodes would write past.
+  // The catalog and the counts are kept in this process, and writes at other nodes would bypass them.
   if (store?.supports?.replicated === true) {
-    throw new ArgumentTypeError('expected a store that is no node of a cluster: a cluster has no namespaces');
+    throw new ArgumentTypeError(
+      'expected a store that is not a node of a cluster: a cluster has no namespaces',
+    );
   }
   // The engines check their other options; each has a folder of its own in the `dataDir` of the storage.
   checkReleasedOptions(
@@ -97,7 +99,7 @@ export function checkStorageOptions(options: StorageOptions): void {
     throw new ArgumentTypeError('expected a snapshotDir for autosave, got none');
 }
 
-/** Throws a `TypeError` or `RangeError`. */
+/** Throws a `TypeError` or `RangeError` for an invalid autosave. */
 export function checkNamespaceAutosave(given: NamespaceAutosave): void {
   checkKnownOptions(given, AUTOSAVE_NAMES, 'the autosave');
   const { namespaceName, intervalMs, filenamePattern, keep = 0 } = given;

@@ -3,7 +3,10 @@ import { createHash } from 'node:crypto';
 
 import { NAME_CHARACTERS_MAX } from './snapshot-files.ts';
 
-/** Characters that a file name may not have become `=` and the two digits of each byte. */
+/**
+ * The file name for a namespace at a time. Characters that a file name may not have become `=` and two hex
+ * digits for each byte.
+ */
 export function fileNameOf(pattern: string, namespace: string, now: number): string {
   return withNamespace(pattern, namespace).replaceAll('{ts}', () => timeName(now));
 }
@@ -16,7 +19,10 @@ export function matcherOf(pattern: string, namespace: string): (name: string) =>
   return (name) => matching.test(name);
 }
 
-/** A name that makes the file name too long is cut, and its hash follows behind `==`, which no plain name has. */
+/**
+ * Substitutes `{ns}`. A name that makes the file name too long is truncated and followed by `==`, which no
+ * plain name has, and its hash.
+ */
 function withNamespace(pattern: string, namespace: string): string {
   const plain = plainName(namespace);
   const whole = pattern.replaceAll('{ns}', () => plain);
@@ -29,12 +35,12 @@ function withNamespace(pattern: string, namespace: string): string {
 const KEPT_CHARACTERS = 30;
 const HASH_DIGITS = 32;
 
-/** The flag `u` forbids a backslash before any other character. */
+/** The characters to escape in a regular expression. The flag `u` forbids a backslash before any other. */
 const SYNTAX = /[$()*+.?[\\\]^{|}]/g;
 
 const TIME = String.raw`\d{4}-\d\d-\d\dT\d\d-\d\d-\d\d-\d{3}Z`;
 
-/** In the order of time, and without the colons that Windows refuses. */
+/** The time as text that sorts chronologically, without the colons that Windows refuses. */
 function timeName(now: number): string {
   return new Date(now).toISOString().replaceAll(/[:.]/g, '-');
 }

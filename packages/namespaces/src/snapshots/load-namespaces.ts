@@ -1,7 +1,10 @@
-/** Fills new namespaces from a snapshot. They have no names until the caller gives them some, when all is on disk. */
+/**
+ * Loads a snapshot into new namespaces. They have no names until the caller writes them to the catalog, when
+ * all is on disk.
+ */
 import type { ShardedStore } from '@htkv/sharding';
 
-import type { Room } from '../backing/backing.ts';
+import type { Backing } from '../backing/backing.ts';
 import type { CatalogEntry } from '../backing/catalog.ts';
 import { decodeNamespaces, type SavedNamespace } from './namespace-snapshot.ts';
 
@@ -29,14 +32,14 @@ const BATCH_BYTES = 1_048_576;
  * undefined to leave it out. The whole file is checked in any case. If it fails, nothing is left.
  */
 export async function loadNamespaces(
-  room: Room,
+  backing: Backing,
   chunks: AsyncIterable<Uint8Array>,
   path: string,
   accept: (
     saved: readonly SavedNamespace[],
   ) => readonly ((SavedNamespace & { readonly id: string }) | undefined)[],
 ): Promise<LoadedNamespace[]> {
-  /** By the number of the namespace in the file. */
+  /** The namespaces that are being loaded, by their number in the file. */
   const drafts = new Map<number, Draft>();
   let batch: [key: Uint8Array, value: Uint8Array][] = [];
   let [batchOf, bytes] = [0, 0];
@@ -50,7 +53,7 @@ export async function loadNamespaces(
         for (const [number, accepted] of accept(saved).entries()) {
           if (accepted === undefined) continue;
           const { name, config, id } = accepted;
-          const store = await room.open(id, config.shardCount);
+          const store = await backing.open(id, config.shardCount);
           drafts.set(number, { name, id, config, store, keyCount: 0, totalSize: 0 });
         }
       },
@@ -70,7 +73,7 @@ export async function loadNamespaces(
   } catch (error) {
     for (const { id, store } of drafts.values()) {
       await store.close();
-      await room.clear(id);
+      await backing.clear(id);
     }
     throw error;
   }

@@ -1,6 +1,7 @@
 /**
- * The content of a snapshot file: a portable snapshot, which has checksums and tells whether it is whole. Its keys are those of
- * the namespaces, behind one byte for the kind of record and two for the number of the namespace:
+ * The content of a snapshot file: a portable snapshot, which has checksums and proves its own completeness.
+ * Its keys are those of the namespaces, after one byte for the kind of record and two for the number of the
+ * namespace:
  *
  * ```
  * 0, number                 name and settings of a namespace, as JSON
@@ -26,25 +27,25 @@ export interface SavedNamespace {
 }
 
 export interface NamespaceSource extends SavedNamespace {
-  /** In the order of their keys. */
+  /** The entries, in key order. */
   entries(): Iterable<[key: Uint8Array, value: Uint8Array]>;
 }
 
-/** Receives what a file has, namespace by namespace. Only when reading it has ended is that whole. */
+/** Receives what a file has, namespace by namespace. The content is complete only when reading has ended. */
 export interface NamespaceSink {
   begin(namespaces: readonly SavedNamespace[]): Promise<void>;
   put(namespace: number, key: Uint8Array, value: Uint8Array): Promise<void>;
 }
 
-const HEAD_BYTES = 3;
+const PREFIX_BYTES = 3;
 const HEADER = 0;
 const ENTRY = 1;
 
 export function encodeNamespaces(namespaces: readonly NamespaceSource[], now: number): Iterable<Uint8Array> {
   const record = (kind: number, number: number, key: Uint8Array, value: Uint8Array): SnapshotRecord => {
-    const joined = new Uint8Array(HEAD_BYTES + key.length);
+    const joined = new Uint8Array(PREFIX_BYTES + key.length);
     joined.set([kind, number >>> 8, number & 0xff]);
-    joined.set(key, HEAD_BYTES);
+    joined.set(key, PREFIX_BYTES);
     return [joined, { value, version: 1, timestamp: now }];
   };
   const records = function* (): Generator<SnapshotRecord, void, undefined> {
@@ -59,7 +60,7 @@ export function encodeNamespaces(namespaces: readonly NamespaceSource[], now: nu
   return serializeSnapshot({ records, latestVersion: () => 1 }, { takenAt: now });
 }
 
-/** Rejects with `NAMESPACES_SNAPSHOT_DAMAGED`, and as the sink. */
+/** Decodes a file into `sink`. Rejects with `NAMESPACES_SNAPSHOT_DAMAGED`, and with the sink's errors. */
 export async function decodeNamespaces(
   chunks: SnapshotChunks,
   path: string,
@@ -73,13 +74,13 @@ export async function decodeNamespaces(
   };
   const put = async (key: Uint8Array, { value }: Entry): Promise<void> => {
     const number = (key[1]! << 8) | key[2]!;
-    if (key[0] === HEADER && key.length === HEAD_BYTES && number === namespaces.length && !hasBegun) {
+    if (key[0] === HEADER && key.length === PREFIX_BYTES && number === namespaces.length && !hasBegun) {
       namespaces.push(headerOf(value, path));
       return;
     }
     if (key[0] !== ENTRY || number >= namespaces.length) throw snapshotDamaged(path, 'one of another kind');
     await begin();
-    await sink.put(number, key.subarray(HEAD_BYTES), value);
+    await sink.put(number, key.subarray(PREFIX_BYTES), value);
   };
   try {
     await restoreSnapshot(chunks, { put: (key, record) => put(key, record as Entry) });

@@ -1,4 +1,4 @@
-/** The entries of namespaces as they are at one moment, while writes go on. */
+/** The entries of namespaces as they are at one moment, while writes continue. */
 import type { ShardedStore } from '@htkv/sharding';
 
 type Entries = Iterable<[key: Uint8Array, value: Uint8Array]>;

@@ -1,6 +1,6 @@
 /**
- * The files of snapshots: in one folder, which no name leads out of. A file is written beside, synced, and renamed when it is
- * complete, so the one that had the name before is there until then.
+ * The files of snapshots: in one folder, which no name can escape. A file is written under a temporary name,
+ * synced, and renamed when it is complete, so the one that had the name before is there until then.
  */
 import { createReadStream } from 'node:fs';
 import { mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises';
@@ -25,7 +25,10 @@ export class SnapshotFiles {
     this.#directory = directory;
   }
 
-  /** Throws `NAMESPACES_NO_SNAPSHOT_DIR`, and a `TypeError` or `RangeError` for what is no plain file name. */
+  /**
+   * Throws `NAMESPACES_NO_SNAPSHOT_DIR`, and a `TypeError` or `RangeError` for anything but a plain file
+   * name.
+   */
   pathOf(name: string): string {
     checkFileName(name);
     return join(this.#required, name);
@@ -64,10 +67,13 @@ export class SnapshotFiles {
     }
   }
 
-  /** Removes what saves have left when their process ended. The folder may be shared, so only files that no save has touched for long. */
+  /**
+   * Removes the unfinished files of saves whose process ended. The folder may be shared, so it removes only
+   * files that no save has touched for an hour.
+   */
   async removeAbandoned(now: number): Promise<void> {
     if (this.#directory === undefined) return;
-    // They only take room, so nothing fails because of them.
+    // These files only waste space, so errors are ignored.
     const names = await readdir(this.#directory).catch(() => []);
     for (const name of names.filter((each) => UNFINISHED_NAME.test(each))) {
       const path = join(this.#directory, name);

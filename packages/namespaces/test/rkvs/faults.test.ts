@@ -208,7 +208,7 @@ test('13: writers at the same time could exceed the number of keys', async () =>
   const kept = new Set((await app.listKeys()).map((key) => text(key)));
   expect(kept.size).toBe(50);
   expect((await app.stats()).keyCount).toBe(50);
-  // Whoever was refused had a key for which there was no room.
+  // Every refused writer had a new key, for which there was no capacity.
   for (const [index, { status }] of results.entries()) {
     expect(status, `key ${index % 80}`).toBe(kept.has(`key ${index % 80}`) ? 'fulfilled' : 'rejected');
   }

@@ -103,7 +103,7 @@ test('a commit that a node could not apply, or that would harm the cluster, neve
   }));
 
 test.runIf(IS_FULL_SCALE)(
-  'the most extreme commits that are accepted are applied by every node, also by one that is filled',
+  'the most extreme commits that are accepted are applied by every node, also after a snapshot install',
   () =>
     simulate(
       async (cluster) => {

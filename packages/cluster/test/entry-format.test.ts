@@ -28,7 +28,7 @@ test('the example of the page is what a node writes and reads', () => {
   expect(decodeEntry(Buffer.from(example, 'hex'))).toMatchObject(ENTRY);
 });
 
-test('every flipped bit and every cut is noticed', () => {
+test('every flipped bit and every truncation is noticed', () => {
   const bytes = new Uint8Array(encodeEntry(ENTRY));
   const flipped = Array.from({ length: 8 * bytes.length }, (_, bit) =>
     bytes.with(bit >> 3, bytes[bit >> 3]! ^ (1 << (bit & 7))),

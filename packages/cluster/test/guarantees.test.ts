@@ -14,7 +14,7 @@ const ABC = ['a', 'b', 'c'] as const;
 const SMALL_LOG = { logBytes: 32 * 1024 };
 
 describe('a node is killed, stopped or wiped', () => {
-  test.for(['kill', 'power', 'wipe'] as const)('after %s the others go on, and it catches up', (how) =>
+  test.for(['kill', 'power', 'wipe'] as const)('after %s the others continue, and it catches up', (how) =>
     simulate(async (cluster) => {
       const [a, b, c] = await cluster.openAll(ABC);
       await c.put('before', '1');
@@ -56,7 +56,7 @@ describe('a node is killed, stopped or wiped', () => {
     }, SMALL_LOG));
 });
 
-test('a node that is cut off refuses after 15 s, and its local reads go on, old', () =>
+test('a node that is cut off refuses after 15 s, and its local reads continue, stale', () =>
   simulate(async (cluster) => {
     const { time, log } = cluster;
     const [a, b, c] = await cluster.openAll(ABC);
@@ -76,7 +76,7 @@ test('a node that is cut off refuses after 15 s, and its local reads go on, old'
   }));
 
 describe('a full disk', () => {
-  test('ends its node; the others go on, and so does the node once it has space', () =>
+  test('ends its node; the others continue, and so does the node once it has space', () =>
     simulate(async (cluster) => {
       const [a, b, c] = await cluster.openAll(ABC);
       const { disk } = cluster.host('c');
@@ -99,7 +99,7 @@ describe('a full disk', () => {
     ['takeSnapshot', (store) => store.takeSnapshot()],
   ])('never makes %s miss an acknowledged write that the replica has just rolled back', ([, read]) =>
     simulate(async (cluster) => {
-      // The engine tells of a rollback later; here, never.
+      // The engine reports a rollback later; here, never.
       const onWritesLost = vi.spyOn(SingleNodeEngine.prototype, 'onWritesLost').mockReturnValue(() => {});
       const a = await cluster.open('a').finally(() => onWritesLost.mockRestore());
       await a.replica.flush();
@@ -156,7 +156,7 @@ test('while the log elects a leader, calls wait, and then succeed once', () =>
     expect([await counted, text(await read), await b.increment('count')]).toEqual([1, 'old', 2]);
   }));
 
-test('without a quorum of log servers only local reads go on, and nothing expires', () =>
+test('without a quorum of log servers only local reads continue, and nothing expires', () =>
   simulate(async (cluster) => {
     const { log } = cluster;
     const [a] = await cluster.openAll(ABC);
@@ -180,7 +180,7 @@ test('after every node has lost power, all return with every acknowledged write'
     await expectSame(...again);
   }, SMALL_LOG));
 
-test('a single node writes until the log is full; a second one lets it go on', () =>
+test('a single node writes until the log is full; a second one lets it continue', () =>
   simulate(async (cluster) => {
     const a = await cluster.open('a');
     await expect(writeLongValues(a, 200)).rejects.toMatchObject({ code: 'CLUSTER_UNAVAILABLE' });

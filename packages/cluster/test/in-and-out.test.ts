@@ -110,7 +110,7 @@ test('`leaveCluster` takes missing values from other directories, or changes not
     expect([plain.has('lasting'), plain.stats().hasValuesOutside]).toEqual([true, false]);
   }));
 
-test('`leaveCluster` deletes and lists the keys whose values are lost, if it is told to', () =>
+test('`leaveCluster` deletes and lists the keys whose values are lost, on request', () =>
   simulate(async (cluster) => {
     const stores = await cluster.openAll(['a', 'b'], { copies: 1 });
     const keys = await writeLongValues(stores[0], 30);

@@ -215,7 +215,7 @@ test('values that no node has any more are reported, and can be overwritten', ()
     await expectValues(a, keys);
   }));
 
-test('a temporary replica is no member, and does not count for trimming', () =>
+test('a temporary replica is not a member, and does not count for trimming', () =>
   simulate(async (cluster) => {
     const temporary = await cluster.open('t', { member: false });
     await temporary.put('first', 'v');

@@ -62,7 +62,7 @@ test('a second process of a name is refused, unless the first does not respond; 
     expect(text(await second.get('k'))).toBe('first');
   }));
 
-test("a node's directory opens only for reading, and a write behind the cluster's back is noticed", () =>
+test("a node's directory opens only for reading, and a write that bypasses the cluster is noticed", () =>
   simulate(async (cluster) => {
     await (await cluster.open('a')).close();
     const open = (config: object) =>
@@ -76,7 +76,7 @@ test("a node's directory opens only for reading, and a write behind the cluster'
     await expect(cluster.open('a')).rejects.toMatchObject({ code: 'CLUSTER_REPLICA_CHANGED' });
   }));
 
-test('a replica that has decided otherwise ends and does not start again; the others go on', () =>
+test('a replica that has decided otherwise ends and does not start again; the others continue', () =>
   simulate(async (cluster) => {
     const [a, b, c] = await cluster.openAll(['a', 'b', 'c']);
     await a.put('k', 'v', { ttl: 60_000 });
@@ -131,7 +131,7 @@ test.for(['stopped', 'cut off'])(
     }),
 );
 
-test('a node refuses a log that has begun anew, although a server still has the old records', () =>
+test('a node refuses a log that has restarted from empty, although a server still has the old records', () =>
   simulate(async (cluster) => {
     await (await cluster.open('a')).close();
     const connection = await cluster.log.connect('htkv', 'operator');
@@ -197,7 +197,7 @@ test('a power loss at any step of the replacement leaves the old store or the ne
     const directory = new ReplicaDirectory(DATA_DIR, environment);
     for (const [dataDir, value] of [
       [DATA_DIR, 'old'],
-      [directory.filling, 'new'],
+      [directory.staging, 'new'],
     ] as const) {
       await using engine = await SingleNodeEngine.open({ dataDir, ballastBytes: 0 }, environment);
       await engine.putMany([
@@ -217,7 +217,7 @@ test('a power loss at any step of the replacement leaves the old store or the ne
     // A rename is atomic, and here it takes several calls.
     const moveFile = (source: string, target: string): void => {
       environment.moveFile(source, target);
-      for (const path of [DATA_DIR, directory.filling]) disk.syncDirectory(path);
+      for (const path of [DATA_DIR, directory.staging]) disk.syncDirectory(path);
     };
     new ReplicaDirectory(DATA_DIR, { ...environment, fileSystem: crashing, moveFile }).replace();
     const found = new Set<string>();

@@ -11,7 +11,7 @@ const MESSAGES = {
   CLUSTER_CONFIG: 'the log servers or the log are not set up as this node needs',
   CLUSTER_WRONG_LOG: 'the directory does not belong to this log',
   CLUSTER_UNSUPPORTED_STORE: 'this store cannot become a cluster',
-  CLUSTER_NOT_A_REPLICA: 'the directory is no replica of a cluster',
+  CLUSTER_NOT_A_REPLICA: 'the directory is not a replica of a cluster',
   CLUSTER_REPLICA_CHANGED: 'the directory was written to outside of the cluster',
   CLUSTER_NAME_TAKEN: 'another process runs under the name of this node',
   CLUSTER_BEHIND: 'this replica is too far behind',

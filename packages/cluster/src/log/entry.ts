@@ -1,13 +1,14 @@
 /**
- * The records of the log, format 1: a barrier, or an entry with the commits of one node. `docs/format.md` has the bytes.
- * The format number also covers the rules that decide outcomes, so a node ends at a number that it does not know.
+ * The records of the log, format 1: a barrier, or an entry with the commits of one node. `docs/format.md` has
+ * the bytes. The format number also covers the rules that decide outcomes, so a node stops at a number that
+ * it does not know.
  */
 import { crc32 } from 'node:zlib';
 
 import { clusterFailure } from '../base/failure.ts';
 
 export interface EncodedCommit {
-  /** From `encodeCommand`. */
+  /** The batch, as `encodeCommand` returns it. */
   readonly batch: Uint8Array;
   readonly requestId: string | undefined;
 }
@@ -56,7 +57,10 @@ export function encodeEntry({ node, epoch, serial, commits }: LogEntry): Uint8Ar
   return bytes;
 }
 
-/** Undefined for a barrier. The batches are views of `data`. Throws `CLUSTER_LOG_UNREADABLE`. */
+/**
+ * Decodes an entry; undefined for a barrier. The batches are views of `data`. Throws
+ * `CLUSTER_LOG_UNREADABLE`.
+ */
 export function decodeEntry(data: Uint8Array): (LogEntry & { readonly checksum: number }) | undefined {
   if (data.length === 1 && data[0] === BARRIER[0]) return undefined;
   if (data[0] !== FORMAT) {

@@ -1,16 +1,16 @@
 /** All that a node uses of the log servers: one ordered log, and requests between the nodes. */
 
 export interface LogRecord {
-  /** Consecutive, from 1. */
+  /** The index in the log: consecutive, from 1. */
   readonly index: number;
   /** The clock of the log's leader, stored with the record and so the same for every reader. It may go back. */
   readonly time: number;
   readonly data: Uint8Array;
 }
 
-/** Fixed by the node that creates the log. */
+/** The settings of a log, fixed by the node that creates it. */
 export interface LogSettings {
-  /** Random, so that a later log of the same name is another log. */
+  /** A random id, so that a later log of the same name is another log. */
   readonly id: string;
   readonly copies: number;
   /** Names the store that is the state before the first record, which then has index 2. Empty for an empty state. */
@@ -18,11 +18,11 @@ export interface LogSettings {
   readonly bytesMax: number;
 }
 
-/** May be out of date, since a deposed leader reports it too. No read relies on it. */
+/** The state of a log. It may be out of date, since a deposed leader reports it too. No read relies on it. */
 export interface LogState extends LogSettings {
   /** The oldest index that is not trimmed. */
   readonly first: number;
-  /** The time of that record; at most 0 without one. */
+  /** The time of the record at `first`; at most 0 if the log is empty. */
   readonly firstTime: number;
   readonly last: number;
   readonly bytes: number;
@@ -33,9 +33,9 @@ export class NotAppended extends Error {}
 
 /** One node's connection. Calls reject with `CLUSTER_CONFIG` if trying again cannot help. */
 export interface Log {
-  /** Undefined if there is no log of this name. */
+  /** The state of the log; undefined if there is no log of this name. */
   state(): Promise<LogState | undefined>;
-  /** Does nothing if the log exists. */
+  /** Creates the log, unless it exists. */
   create(settings: LogSettings, replicas: number): Promise<void>;
   /** Restricts all calls below to the log with this id, and to its nodes. */
   bind(id: string): void;
@@ -51,9 +51,12 @@ export interface Log {
 
   /** Responds to the requests of a subject. If `respond` rejects, the request times out. */
   serve(subject: string, respond: (request: Uint8Array) => Promise<Uint8Array>): void;
-  /** The first response. Rejects at once if no node serves the subject. */
+  /** Sends a request and resolves with the first response. Rejects at once if no node serves the subject. */
   ask(subject: string, request: Uint8Array, timeoutMs: number): Promise<Uint8Array>;
-  /** Passes each response to `receive`, until that returns true or the time is up. */
+  /**
+   * Sends a request to all nodes, and passes each response to `receive`, until that returns true or the time
+   * is up.
+   */
   askAll(
     subject: string,
     request: Uint8Array,
@@ -66,7 +69,7 @@ export interface Log {
   close(): void;
 }
 
-/** Where the logs are. */
+/** The servers that keep the logs. */
 export interface LogServers {
   /** Connects a node to the servers of a cluster. Rejects if none responds. */
   connect(cluster: string, node: string): Promise<Log>;

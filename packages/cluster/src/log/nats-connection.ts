@@ -1,4 +1,4 @@
-/** Connects to a NATS server, and tells errors of the setup from those that waiting may cure. */
+/** Connects to a NATS server, and distinguishes setup errors from those that waiting may cure. */
 import { errorCode, utf8 } from '@htkv/state';
 import {
   AuthorizationError,

@@ -186,7 +186,7 @@ class NatsLog implements Log {
   }
 }
 
-/** Undefined for a status message, such as the end of a batch. */
+/** The record in a message; undefined for a status message, such as the end of a batch. */
 function recordOf({ headers, data }: Msg): LogRecord | undefined {
   if (headers === undefined || data.length === 0) return undefined;
   const index = Number(headers.last('Nats-Sequence'));

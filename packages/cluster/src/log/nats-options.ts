@@ -1,4 +1,4 @@
-/** How a node proves itself to the log servers. The types are our own, so that programs need none of NATS. */
+/** How a node authenticates to the log servers. The types are our own, so that programs need none of NATS. */
 
 export interface NatsOptions {
   readonly user?: string | undefined;
@@ -11,7 +11,7 @@ export interface NatsOptions {
   readonly tls?: NatsTlsOptions | undefined;
 }
 
-/** Each of the three as PEM text, or as the path of a file. */
+/** The authority, certificate and key, each as PEM text or as the path of a file. */
 export interface NatsTlsOptions {
   readonly ca?: string | undefined;
   readonly caFile?: string | undefined;

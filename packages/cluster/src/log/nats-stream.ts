@@ -75,7 +75,7 @@ export function stateOfStream(cluster: string, { config, state }: StreamInfo): L
   return { ...settings, first, firstTime, last: state.last_seq, bytes: state.bytes };
 }
 
-/** Throws `CLUSTER_CONFIG`. */
+/** Throws `CLUSTER_CONFIG` for a server that is too old, lacks JetStream, or takes only small messages. */
 export function checkServer(info: Pick<ServerInfo, 'version' | 'jetstream' | 'max_payload'>): void {
   const [major = 0, minor = 0] = info.version.split('.').map(Number);
   if (major < VERSION_MIN[0] || (major === VERSION_MIN[0] && minor < VERSION_MIN[1])) {

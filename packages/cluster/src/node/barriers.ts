@@ -1,6 +1,7 @@
 /**
- * Linearizable reads. A barrier is a record that changes nothing: once the replica has applied it, the replica has every write
- * that was acknowledged before it was sent. One barrier is under way at a time, and all who come meanwhile share the next.
+ * Linearizable reads. A barrier is a record that changes nothing: once the replica has applied it, the
+ * replica has every write that was acknowledged before it was sent. One barrier is under way at a time, and
+ * all reads that arrive meanwhile share the next.
  */
 import { clusterFailure } from '../base/failure.ts';
 import { BARRIER } from '../log/entry.ts';
@@ -12,7 +13,7 @@ export class Barriers {
   readonly #tasks: Tasks;
   /** Settles when no barrier is under way. */
   #last: Promise<unknown> = Promise.resolve();
-  /** Not sent yet. */
+  /** The next barrier, which has not been sent yet. */
   #next: Promise<number> | undefined;
 
   constructor(follower: Follower, tasks: Tasks) {

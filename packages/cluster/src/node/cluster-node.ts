@@ -10,7 +10,7 @@ import { Follower } from './follower.ts';
 import type { Tasks } from './tasks.ts';
 import { Writer } from './writer.ts';
 
-export interface NodeParts {
+export interface NodeContext {
   readonly name: string;
   readonly log: Log;
   readonly replica: Replica;
@@ -24,7 +24,7 @@ const HEARTBEAT_MS = 500;
 /** A server may respond to pings although it is cut off from the other servers. */
 const RECONNECT_AFTER_MS = 5_000;
 
-export class ClusterNode implements NodeParts {
+export class ClusterNode implements NodeContext {
   readonly name: string;
   readonly log: Log;
   readonly replica: Replica;
@@ -36,7 +36,7 @@ export class ClusterNode implements NodeParts {
   readonly #barriers: Barriers;
   #isClosing = false;
 
-  constructor({ name, log, replica, tasks, copies, timeoutMs }: NodeParts) {
+  constructor({ name, log, replica, tasks, copies, timeoutMs }: NodeContext) {
     this.name = name;
     this.log = log;
     this.replica = replica;
@@ -93,15 +93,16 @@ export class ClusterNode implements NodeParts {
     this.tasks.stop(clusterFailure('CLUSTER_CLOSED'));
   }
 
-  /** For new calls. Throws `CLUSTER_CLOSED`. */
+  /** The check for new calls: throws `CLUSTER_CLOSED` once the node is closing or has stopped. */
   requireOpen(): void {
     this.requireRunning();
     if (this.#isClosing) throw clusterFailure('CLUSTER_CLOSED');
   }
 
   /**
-   * For calls under way, and after each read: another thread may roll the replica back at any moment. Throws `CLUSTER_CLOSED`,
-   * with the reason as its cause if the node has ended by itself.
+   * The check for calls under way, also made after each read, because another thread may roll the replica
+   * back at any moment. Throws `CLUSTER_CLOSED`, with the reason as its cause if the node has ended by
+   * itself.
    */
   requireRunning(): void {
     if (this.tasks.reason === undefined && this.replica.isRolledBack) this.tasks.stop(writesLost());

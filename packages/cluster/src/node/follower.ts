@@ -7,7 +7,10 @@ import type { Tasks } from './tasks.ts';
 /** How long a record that is known to exist may take to be delivered, before it is read. */
 const DELIVERY_MS = 20;
 const RETRY_MS = 100;
-/** Records that wait for an earlier one. Without them, a node might never close the gap to a busy log. */
+/**
+ * How many bytes of records may wait for an earlier one. Without this buffer, a node might never close the
+ * gap to a busy log.
+ */
 const EARLY_BYTES_MAX = 16 * 1024 * 1024;
 const EARLY_RECORD_BYTES = 256;
 /** A node that has had no record for so long may have missed that the log went back. */
@@ -26,7 +29,7 @@ export class Follower {
   #earlyBytes = 0;
   #progress: PromiseWithResolvers<void> | undefined;
   #isReading = false;
-  /** When the log last continued from the replica, in monotonic time. */
+  /** When the log was last seen to agree with the replica, in monotonic time. */
   #agreedAt = -Infinity;
 
   constructor(log: Log, replica: Replica, tasks: Tasks) {
@@ -97,7 +100,7 @@ export class Follower {
   async #readMissing(): Promise<void> {
     const replica = this.#replica;
     if (this.#mustCompare) {
-      // From the last applied record, so that it is compared.
+      // Reads from the last applied record on, so that it is compared.
       const records = await this.#log.read(Math.max(1, replica.index));
       if (records.length === 0) return;
       this.#agreedAt = this.#tasks.now();
@@ -134,7 +137,10 @@ export class Follower {
     }
   }
 
-  /** The replica's time is the highest of its records. A later one at an applied index is of a log that went back and grew again. */
+  /**
+   * Detects a log that went back and grew again. The replica's time is the highest of its records, so a
+   * record at an applied index cannot have a later one.
+   */
   #compare({ index, time }: LogRecord): void {
     if (time > this.#replica.time) this.#tasks.stop(logWentBack(index, this.#replica.index));
   }

@@ -6,7 +6,7 @@ import { messageOf } from '../base/failure.ts';
 
 type Timers = Pick<Environment, 'soon' | 'later' | 'monotonicTime'>;
 
-/** Fewer failures in a row are usual during an election. */
+/** How many failures in a row are reported; fewer are usual during an election. */
 const FAILURES_REPORTED = 10;
 
 export class Tasks {
@@ -28,7 +28,7 @@ export class Tasks {
     return this.#reason;
   }
 
-  /** Only the first reason counts. */
+  /** Stops the node. Only the first reason counts. */
   stop(reason: Error): void {
     if (this.#reason !== undefined) return;
     this.#reason = reason;

@@ -48,7 +48,7 @@ export class Writer {
     this.#follower = follower;
     this.#tasks = tasks;
     this.#timeoutMs = timeoutMs;
-    follower.onEntry = (applied) => this.#noteEntry(applied);
+    follower.onEntry = (applied) => this.#handleEntry(applied);
   }
 
   get waitingCommits(): number {
@@ -60,7 +60,10 @@ export class Writer {
     this.#epoch = epoch;
   }
 
-  /** Rejects with `CLUSTER_UNAVAILABLE` or `CLUSTER_CLOSED` if nothing was written, else with `CLUSTER_OUTCOME_UNKNOWN`. */
+  /**
+   * Queues a commit. Rejects with `CLUSTER_UNAVAILABLE` or `CLUSTER_CLOSED` if nothing was written, else with
+   * `CLUSTER_OUTCOME_UNKNOWN`.
+   */
   submit({ batch, requestId }: EncodedCommit): Promise<Commit<number>> {
     if (this.#queuedBytes + WAITING_BYTES + batch.length > QUEUE_BYTES_MAX) {
       return Promise.reject(clusterFailure('CLUSTER_UNAVAILABLE', 'too many writes wait at this node'));
@@ -143,7 +146,7 @@ export class Writer {
     this.#sent = undefined;
   }
 
-  /** Returns the commits that still wait. */
+  /** Rejects the commits whose deadline is near or past, and returns the others. */
   #rejectExpired(
     commits: readonly Waiting[],
     code: 'CLUSTER_OUTCOME_UNKNOWN' | 'CLUSTER_UNAVAILABLE',
@@ -161,7 +164,7 @@ export class Writer {
     for (const { batch } of commits) this.#queuedBytes += WAITING_BYTES + batch.length;
   }
 
-  #noteEntry({ entry, commits }: AppliedEntry): void {
+  #handleEntry({ entry, commits }: AppliedEntry): void {
     if (entry.node !== this.#node || this.#epoch === 0) return;
     if (entry.epoch > this.#epoch) return this.#tasks.stop(this.#nameTaken());
     const sent = this.#sent;

@@ -6,7 +6,7 @@ import type { ClusterNode } from '../node/cluster-node.ts';
 import { CLUSTER, decodeRecord, MEMBERS, setRecord } from '../replica/system-records.ts';
 
 interface Membership {
-  /** Sorted. */
+  /** The names of the members, sorted. */
   readonly nodes: readonly string[];
   /** The latest nodes that an operator has removed. Such a node stays out until it is started again. */
   readonly retired: readonly string[];
@@ -15,7 +15,7 @@ interface Membership {
 }
 
 export interface MemberList extends Membership {
-  /** Of the system key; undefined before the first node has joined. */
+  /** The version of the system key; undefined before the first node has joined. */
   readonly version: number | undefined;
 }
 
@@ -29,7 +29,7 @@ export class Members {
     this.#node = node;
   }
 
-  /** As far as the replica has applied the log. The same object until the list changes. */
+  /** The member list, as far as the replica has applied the log. The same object until the list changes. */
   get list(): MemberList {
     if (this.#node.tasks.reason !== undefined) return this.#list;
     const entry = this.#node.replica.records.getEntry(MEMBERS);
@@ -47,7 +47,10 @@ export class Members {
     });
   }
 
-  /** False if it was no member. Loses no value: a node drops one only after all its new owners have it. */
+  /**
+   * Removes a member; false if the node was not one. Loses no value: a node drops one only after all its new
+   * owners have it.
+   */
   remove(name: string, why: 'absent' | 'retired'): Promise<boolean> {
     return this.#change(({ nodes, retired }) => {
       if (!nodes.includes(name)) return undefined;
@@ -64,7 +67,7 @@ export class Members {
     await this.#change((list) => (list.keepsAllValues === keepsAllValues ? undefined : { keepsAllValues }));
   }
 
-  /** False if `change` returns undefined. */
+  /** Commits a change of the list, and retries after a conflict. False if `change` returns undefined. */
   async #change(change: (list: Membership) => Partial<Membership> | undefined): Promise<boolean> {
     for (;;) {
       const { version, ...list } = this.list;

@@ -43,7 +43,7 @@ export class Monitor {
 
   async run(): Promise<void> {
     const { name, tasks } = this.#node;
-    // Its own report shows that the roll call works, also while it is no member.
+    // Its own report shows that the roll call works, also while it is not a member.
     const reports = await this.compare([...this.#members.list.nodes, name]);
     const present = new Set(reports.map(({ node }) => node));
     if (!present.has(name) || this.#node.silenceMs > SILENCE_MS_MAX) return this.#absent.clear();

@@ -5,7 +5,7 @@ import type { ClusterNode } from '../node/cluster-node.ts';
 
 /** What other parts of a node add to its report. */
 export interface ReportDetails {
-  /** The oldest index that a node which fills itself from this one continues from. */
+  /** The oldest index from which a node continues that is installing a snapshot of this one. */
   readonly transferIndex?: number | undefined;
   /** The version of the member list for which the node has all values of its shards on disk. */
   readonly whole?: number | undefined;
@@ -15,7 +15,7 @@ export interface ReportDetails {
 
 export interface NodeReport extends ReportDetails {
   readonly node: string;
-  /** Of the node's last mark, which is on disk. */
+  /** The log index of the node's last mark, which is on disk. */
   readonly index: number;
   readonly position: number;
   /** The node's chain at the index of the question, if it knows that. */

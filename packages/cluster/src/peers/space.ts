@@ -22,8 +22,8 @@ export function isEngineNearLimits(
   return segments.length > segmentsMax * FULL_SHARE || indexedKeys > KEYS_MAX * FULL_SHARE;
 }
 
-export function isDeviceNearlyFull(room: { totalBytes: number; freeBytes: number } | undefined): boolean {
-  return room !== undefined && room.freeBytes < Math.min(FREE_BYTES, room.totalBytes * FREE_SHARE);
+export function isDeviceNearlyFull(space: { totalBytes: number; freeBytes: number } | undefined): boolean {
+  return space !== undefined && space.freeBytes < Math.min(FREE_BYTES, space.totalBytes * FREE_SHARE);
 }
 
 /**

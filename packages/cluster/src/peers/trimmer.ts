@@ -1,6 +1,6 @@
 /**
- * Trims the log. The replicas are its only snapshots, so a record goes only after a majority of `copies` nodes has just
- * confirmed to have it on disk. Every node does this; none coordinates.
+ * Trims the log. The replicas are its only snapshots, so a record is removed only after a majority of
+ * `copies` nodes has just confirmed to have it on disk. Every node does this; none coordinates.
  */
 import type { LogState } from '../log/log.ts';
 import type { ClusterNode } from '../node/cluster-node.ts';
@@ -8,11 +8,14 @@ import type { Members } from './members.ts';
 import { rollCall, type NodeReport } from './roll-call.ts';
 
 const TRIM_FROM = 1 / 2;
-/** From here on, a slow node or a transfer no longer holds the log back. It has to fill itself again. */
+/**
+ * From this share of the log's size on, a slow node or a transfer no longer holds trimming back; such a node
+ * has to install a new snapshot.
+ */
 const URGENT_FROM = 3 / 4;
 
 export class Trimmer {
-  /** As last seen. */
+  /** The state of the log as last seen. */
   state: LogState;
   readonly #node: ClusterNode;
   readonly #members: Members;
@@ -30,7 +33,7 @@ export class Trimmer {
       const { nodes } = this.#members.list;
       // A full log keeps a new node from becoming a member, so its report has to be waited for.
       const reports = await rollCall(log, replica.mark.index, nodes.length >= copies ? nodes : undefined);
-      // Trimming goes by the name of the log, so its id is checked at the last moment.
+      // Trimming addresses the log by its name, so its id is checked at the last moment.
       await this.#refresh();
       const index = trimIndex(this.state, reports, copies);
       if (index < this.state.first) return;

@@ -16,9 +16,12 @@ import { clusterFailure } from '../base/failure.ts';
 import { MESSAGE_BYTES_MAX } from '../log/log.ts';
 import { CLUSTER } from './system-records.ts';
 
-/** Leaves space for the header of the entry, and for the longest request id. */
+/**
+ * The maximum size of an encoded commit. It leaves space for the header of the entry, and for the longest
+ * request id.
+ */
 export const COMMIT_BYTES_MAX: number = MESSAGE_BYTES_MAX - 2_048;
-/** Of versions that callers choose, so that the cluster's counter cannot run out. */
+/** The highest version that a caller may choose, so that the cluster's counter cannot run out. */
 export const VERSION_MAX: number = 2 ** 52;
 
 const COMMANDS_MAX = 100_000;
@@ -52,7 +55,7 @@ export function encodeCommit(batch: BatchCommand, allowsMoves = false): Uint8Arr
   return bytes;
 }
 
-/** Throws a `TypeError` or `RangeError`. */
+/** Throws a `TypeError` or `RangeError` for an invalid request id. */
 export function checkRequestId(requestId: unknown): asserts requestId is string {
   if (typeof requestId !== 'string' || !requestId.isWellFormed()) {
     throw new ArgumentTypeError('expected requestId to be well-formed text');

@@ -11,7 +11,7 @@ export class RecentChains {
     this.#newer.set(index, chain);
   }
 
-  /** Undefined if there was no mark at `index`, or too long ago. */
+  /** The chain at `index`; undefined if there was no mark there, or it is too old. */
   at(index: number): number | undefined {
     return this.#newer.get(index) ?? this.#older.get(index);
   }

@@ -1,13 +1,13 @@
 /**
- * Replaces the store in a directory by the one that was filled inside it. The directory may be a mount point, so files are
- * moved one by one. An empty file names the step under way: after a crash the next start completes it, and until then its
- * name, which no store has, keeps engines out.
+ * Replaces the store in a directory by the one that was built in its staging subdirectory. The directory may
+ * be a mount point, so files are moved one by one. An empty file names the step under way: after a crash the
+ * next start completes it, and until then its name, which no store has, keeps engines out.
  */
 import { errorCode } from '@htkv/state';
 
 import type { ClusterEnvironment } from '../base/environment.ts';
 
-const FILLING = '.filling';
+const STAGING = '.filling';
 const REMOVING_OLD = 'REPLACING-1';
 const MOVING_NEW = 'REPLACING-2';
 export const LOG_WENT_BACK = '.log-went-back';
@@ -15,26 +15,29 @@ export const LOG_WENT_BACK = '.log-went-back';
 const KEPT = /^(\.|LOCK($|\.)|lost\+found$|REPLACING-[12]$)/;
 
 export class ReplicaDirectory {
-  /** Where a new replica is built. */
-  readonly filling: string;
+  /** The staging directory, in which a new replica is built. */
+  readonly staging: string;
   readonly #path: string;
   readonly #environment: ClusterEnvironment;
 
   constructor(path: string, environment: ClusterEnvironment) {
-    this.filling = environment.fileSystem.join(path, FILLING);
+    this.staging = environment.fileSystem.join(path, STAGING);
     this.#path = path;
     this.#environment = environment;
   }
 
-  /** Removes what an interrupted fill has left. The caller has the old store open, and so the lock. */
-  discardFilling(): void {
+  /** Removes what an interrupted build has left. The caller has the old store open, and so holds the lock. */
+  discardStaging(): void {
     const { fileSystem, removeDirectory } = this.#environment;
-    if (!this.#list(this.#path).includes(FILLING)) return;
-    for (const name of this.#list(this.filling)) fileSystem.remove(fileSystem.join(this.filling, name));
-    removeDirectory(this.filling);
+    if (!this.#list(this.#path).includes(STAGING)) return;
+    for (const name of this.#list(this.staging)) fileSystem.remove(fileSystem.join(this.staging, name));
+    removeDirectory(this.staging);
   }
 
-  /** Whether the replica has found that its log lost records. It lasts, since the servers of such a log may disagree. */
+  /**
+   * Whether the replica has found that its log lost records. The flag is persistent, since the servers of
+   * such a log may disagree.
+   */
   get logWentBack(): boolean {
     return this.#list(this.#path).includes(LOG_WENT_BACK);
   }
@@ -46,7 +49,10 @@ export class ReplicaDirectory {
     else fileSystem.remove(fileSystem.join(this.#path, LOG_WENT_BACK));
   }
 
-  /** Both stores are closed, and the new one is complete and durable. Throws `STORAGE_LOCKED`, and errors of the file system. */
+  /**
+   * Replaces the old store by the staged one. Requires that both are closed, and the new one is complete and
+   * durable. Throws `STORAGE_LOCKED`, and errors of the file system.
+   */
   replace(): void {
     this.#locked(() => {
       this.#createEmpty(REMOVING_OLD);
@@ -62,18 +68,18 @@ export class ReplicaDirectory {
 
   #complete(): void {
     const { fileSystem, moveFile } = this.#environment;
-    const inside = (name: string): string => fileSystem.join(this.#path, name);
+    const pathOf = (name: string): string => fileSystem.join(this.#path, name);
     const has = (name: string): boolean => this.#list(this.#path).includes(name);
     if (has(REMOVING_OLD)) {
-      for (const name of this.#storeFiles(this.#path)) fileSystem.remove(inside(name));
+      for (const name of this.#storeFiles(this.#path)) fileSystem.remove(pathOf(name));
       if (!has(MOVING_NEW)) this.#createEmpty(MOVING_NEW);
       this.#endStep(REMOVING_OLD);
     }
     if (!has(MOVING_NEW)) return;
-    for (const name of this.#storeFiles(this.filling))
-      moveFile(fileSystem.join(this.filling, name), inside(name));
+    for (const name of this.#storeFiles(this.staging))
+      moveFile(fileSystem.join(this.staging, name), pathOf(name));
     this.#endStep(MOVING_NEW);
-    this.discardFilling();
+    this.discardStaging();
   }
 
   #createEmpty(name: string): void {
@@ -85,7 +91,7 @@ export class ReplicaDirectory {
   #endStep(name: string): void {
     const { fileSystem } = this.#environment;
     fileSystem.syncDirectory(this.#path);
-    fileSystem.syncDirectory(this.filling);
+    fileSystem.syncDirectory(this.staging);
     fileSystem.remove(fileSystem.join(this.#path, name));
     fileSystem.syncDirectory(this.#path);
   }
@@ -103,7 +109,9 @@ export class ReplicaDirectory {
     return this.#list(path).filter((name) => !KEPT.test(name));
   }
 
-  /** Empty if there is no such directory; the engine reports that in its own terms. */
+  /**
+   * The names in a directory. Empty if there is no such directory; the engine reports that in its own terms.
+   */
   #list(path: string): string[] {
     try {
       return this.#environment.fileSystem.list(path);

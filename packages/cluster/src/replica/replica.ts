@@ -22,7 +22,10 @@ import { CLUSTER, decodeRecord, MARK, resultKey, setRecord, writerKey, type Mark
 
 export interface AppliedEntry {
   readonly entry: LogEntry;
-  /** Undefined if the entry is a duplicate, or a later one of its node came first. */
+  /**
+   * The results of the entry's commits; undefined if the entry is a duplicate, or a later one of its node
+   * came first.
+   */
   readonly commits: readonly Commit<number>[] | undefined;
 }
 
@@ -36,7 +39,7 @@ export interface ValueMove {
 /** How long a deletion or an expired entry is remembered. */
 export const GRACE_MS = 300_000;
 
-/** They decide outcomes, so they are part of the log's format. */
+/** These engine options decide outcomes, so they are part of the log's format. */
 const FIXED = { follower: true, tombstoneGraceBy: 'commands', tombstoneGraceMs: GRACE_MS } as const;
 const RESULT_MS = 10 * 60_000;
 /** A barrier writes nothing, except one in so many: otherwise a log of barriers could never be trimmed. */
@@ -155,7 +158,7 @@ export class Replica {
     const commits = engine.applyCommitsSync(batches, {
       now: time,
       extraWrites: (results) => {
-        // Nothing may be built on the gap.
+        // Nothing may be written after writes that were rolled back.
         if (this.isRolledBack) throw writesLost();
         const writes = fresh.flatMap(({ requestId }, at) =>
           requestId === undefined ? [] : setRecord(resultKey(requestId), results[at], time + RESULT_MS),

@@ -4,12 +4,12 @@ import { firstForm } from '@htkv/state';
 
 import { decodeJson, encodeJson } from '../log/json-message.ts';
 
-/** Their name in `KvStore.system`. */
+/** The name of these system keys in `KvStore.system`. */
 export const CLUSTER = 'cluster';
 
 /** How far the log is applied. Written in the same atomic unit as each entry. */
 export interface Mark {
-  /** Of the log. */
+  /** The id of the log. */
   readonly id: string;
   readonly index: number;
   /** The highest time of any record up to `index`. */

@@ -62,7 +62,7 @@ export class Pins {
   }
 }
 
-export interface BackupParts {
+export interface BackupContext {
   readonly node: ClusterNode;
   readonly members: Members;
   readonly values: RemoteValues;
@@ -72,20 +72,20 @@ export interface BackupParts {
 }
 
 export class Backups {
-  readonly #parts: BackupParts;
+  readonly #context: BackupContext;
   readonly #ids = new Set<string>();
 
-  constructor(parts: BackupParts) {
-    this.#parts = parts;
-    parts.node.tasks.every(RENEWAL_MS, 'renewing pins', () => this.#ids.size > 0 && this.#pin());
+  constructor(context: BackupContext) {
+    this.#context = context;
+    context.node.tasks.every(RENEWAL_MS, 'renewing pins', () => this.#ids.size > 0 && this.#pin());
   }
 
   /**
-   * It has the pointers of a cold tier, or with `withOffloaded` their values. Reading it rejects with
-   * `CLUSTER_VALUE_UNAVAILABLE` if a value cannot be fetched.
+   * Takes a backup. It has the pointers of a cold tier, or with `withOffloaded` their values. Reading it
+   * rejects with `CLUSTER_VALUE_UNAVAILABLE` if a value cannot be fetched.
    */
   async take(withOffloaded = false): Promise<PortableSnapshot> {
-    const { node, dropper, randomId } = this.#parts;
+    const { node, dropper, randomId } = this.#context;
     const { replica, follower, tasks } = node;
     const id = randomId();
     const endHold = dropper.hold();
@@ -131,17 +131,18 @@ export class Backups {
 
   async #valueOf(key: Uint8Array, entry: Entry, now: number): Promise<{ value: Uint8Array }> {
     if (entry.outside !== true) return entry;
-    // Only its version still counts, and its owners do not return it.
+    // Only the version of an expired entry still counts, and its owners do not return its value.
     if (isExpired(entry, now)) return { value: new Uint8Array() };
-    if (!isStub(entry.outside, entry.value.length)) return { value: await this.#parts.offloaded.read(entry) };
-    const value = await this.#parts.values.fetch(key, entry, () => true);
+    if (!isStub(entry.outside, entry.value.length))
+      return { value: await this.#context.offloaded.read(entry) };
+    const value = await this.#context.values.fetch(key, entry, () => true);
     if (value === undefined) throw clusterFailure('CLUSTER_VALUE_UNAVAILABLE');
     return { value };
   }
 
-  /** Resolves with the highest index of the nodes that respond. */
+  /** Asks all nodes to pin their state, and resolves with the highest index of the nodes that respond. */
   async #pin(): Promise<number> {
-    const { node, members } = this.#parts;
+    const { node, members } = this.#context;
     const missing = new Set(members.list.nodes);
     let highest = 0;
     const receive = (response: Uint8Array): boolean => {

@@ -4,7 +4,7 @@
  */
 import type { ClusterNode } from '../node/cluster-node.ts';
 import { Dropper } from './dropper.ts';
-import { droppedKeys } from './head-pages.ts';
+import { droppedKeys } from './header-pages.ts';
 import { FETCHES_AT_ONCE, type RemoteValues } from './remote-values.ts';
 import type { ShardLayout, ShardMap } from './shard-map.ts';
 import { isStub, isUnchanged } from './value-stub.ts';
@@ -32,7 +32,7 @@ export class Balancer {
     this.#values = values;
   }
 
-  /** Values that were overwritten or deleted count until the next scan. */
+  /** The number of dropped values. Those that were overwritten or deleted count until the next scan. */
   get valuesElsewhere(): number {
     return this.#scan.elsewhere + this.dropper.valuesDropped - this.#scan.dropped;
   }

@@ -2,7 +2,7 @@
 import type { SingleNodeEngine } from '@htkv/engine';
 
 import type { Replica } from '../replica/replica.ts';
-import { droppedKeys } from './head-pages.ts';
+import { droppedKeys } from './header-pages.ts';
 import { valueFor } from './value-stub.ts';
 
 /** Counts the values that were copied, and those that are still missing. */

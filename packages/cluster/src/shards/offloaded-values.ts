@@ -15,7 +15,7 @@ export interface ColdReader {
 export class OffloadedValues {
   /** Undefined while no tier is open on this node. */
   reader: ColdReader | undefined;
-  /** Commands on users' keys that the replica has applied, without moves. */
+  /** The number of commands on user keys that the replica has applied, without moves. */
   writes = 0;
   readonly #node: ClusterNode;
 
@@ -30,7 +30,10 @@ export class OffloadedValues {
     return this.reader.read(entry);
   }
 
-  /** As {@link read}; undefined if the object is gone because the entry has changed since. */
+  /**
+   * The value at the pointer of `entry`; undefined if the object is gone because the entry has changed since.
+   * Rejects with a code of the tier, or `STORAGE_VALUE_OUTSIDE` without one.
+   */
   async readCurrent(key: Uint8Array, entry: Entry): Promise<Uint8Array | undefined> {
     try {
       return await this.read(entry);

@@ -9,7 +9,7 @@ import { startsWith, utf8 } from '@htkv/state';
 import { COMMIT_BYTES_MAX } from '../replica/check-commit.ts';
 
 const SHARDS = 1_024;
-/** Below this, a stub saves too little. */
+/** A shorter value stays on every node: a stub would save too little. */
 const VALUE_BYTES_MIN = 256;
 /** Users and API keys are read synchronously, from the replica. */
 const EVERYWHERE = utf8('auth/');

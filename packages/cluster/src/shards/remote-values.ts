@@ -28,20 +28,23 @@ export class RemoteValues {
     this.#shards = shards;
   }
 
-  /** Rejects with `CLUSTER_VALUE_UNAVAILABLE`, and as the read of an offloaded value does. */
+  /**
+   * The entry with its value, fetched if necessary. Rejects with `CLUSTER_VALUE_UNAVAILABLE`, and with the
+   * errors of the cold tier.
+   */
   getEntry(key: Uint8Array): Entry | undefined | Promise<Entry | undefined> {
-    const held = this.#node.replica.engine.getHeld(key);
-    if (held?.outside === true) return this.#fetchEntry(key, held, true);
-    if (held !== undefined) this.#offloaded.reader?.onRead(key, held);
-    return held;
+    const stored = this.#node.replica.engine.getHeld(key);
+    if (stored?.outside === true) return this.#fetchEntry(key, stored, true);
+    if (stored !== undefined) this.#offloaded.reader?.onRead(key, stored);
+    return stored;
   }
 
   /** The entries of a range. Values are fetched ahead of the reader. */
   async *fullEntries(range: RangeOptions | undefined): AsyncGenerator<[Uint8Array, Entry], void, undefined> {
     const ahead: Promise<[Uint8Array, Entry | undefined]>[] = [];
-    const complete = async (key: Uint8Array, held: Entry): Promise<[Uint8Array, Entry | undefined]> => [
+    const complete = async (key: Uint8Array, stored: Entry): Promise<[Uint8Array, Entry | undefined]> => [
       key,
-      held.outside === true ? await this.#fetchEntry(key, held, false) : held,
+      stored.outside === true ? await this.#fetchEntry(key, stored, false) : stored,
     ];
     async function* release(keep: number): AsyncGenerator<[Uint8Array, Entry], void, undefined> {
       while (ahead.length > keep) {
@@ -49,12 +52,12 @@ export class RemoteValues {
         if (entry !== undefined) yield [key, entry];
       }
     }
-    for await (const [key, held] of this.#node.replica.engine.heldEntries(range)) {
-      if (ahead.length === 0 && held.outside !== true) {
-        yield [key, held];
+    for await (const [key, stored] of this.#node.replica.engine.heldEntries(range)) {
+      if (ahead.length === 0 && stored.outside !== true) {
+        yield [key, stored];
         continue;
       }
-      const completed = complete(key, held);
+      const completed = complete(key, stored);
       // The reader may stop before it comes to this one.
       completed.catch(() => {});
       ahead.push(completed);
@@ -74,14 +77,15 @@ export class RemoteValues {
     else await new Promise<void>((resolve) => this.#waiting.push(resolve));
     try {
       const { placement, list } = this.#shards.layout;
-      // While shards move, the value may be with a node that is no member any more. A roll call takes a second, so it comes last.
+      // While shards move, the value may be with a node that is no longer a member. A roll call takes a
+      // second, so it comes last.
       const known = [...placement.ranking(key), ...list.retired.toReversed()];
       for (const listNodes of [() => known, async () => (await rollCall(log, 0)).map(({ node }) => node)]) {
         if (tasks.now() >= deadline) break;
         for (const node of this.#inOrderOfAsking(await listNodes())) {
           const response = await this.#ask(node, key, dropped);
           if (response !== undefined && 'value' in response) return response.value;
-          // It may have applied a later write. Then so will this node.
+          // The other node may have applied a later write, which this node then waits for.
           if (response !== undefined)
             await follower.reach(response.index, Math.min(deadline, tasks.now() + 1_000));
           if (!isNeeded()) return undefined;
@@ -97,22 +101,22 @@ export class RemoteValues {
   }
 
   /** Only a read of a single key counts as a use of an offloaded value. */
-  async #fetchEntry(key: Uint8Array, held: Entry, isSingle: boolean): Promise<Entry | undefined> {
-    const { outside, ...entry } = held;
-    const isCurrent = (): boolean => isUnchanged(held, this.#node.replica.engine.getHeld(key));
-    const isDropped = isStub(outside, held.value.length);
+  async #fetchEntry(key: Uint8Array, stored: Entry, isSingle: boolean): Promise<Entry | undefined> {
+    const { outside, ...entry } = stored;
+    const isCurrent = (): boolean => isUnchanged(stored, this.#node.replica.engine.getHeld(key));
+    const isDropped = isStub(outside, stored.value.length);
     const value = await (isDropped
-      ? this.fetch(key, held, isCurrent)
-      : this.#offloaded.readCurrent(key, held));
+      ? this.fetch(key, stored, isCurrent)
+      : this.#offloaded.readCurrent(key, stored));
     if (value === undefined) {
       if (isDropped && isCurrent()) throw clusterFailure('CLUSTER_VALUE_UNAVAILABLE');
       return this.getEntry(key);
     }
-    if (isSingle && !isDropped) this.#offloaded.reader?.onRead(key, held, value);
+    if (isSingle && !isDropped) this.#offloaded.reader?.onRead(key, stored, value);
     return { ...entry, value };
   }
 
-  /** Undefined if the node does not respond. */
+  /** Asks one node for the value; undefined if it does not respond. */
   async #ask(node: string, key: Uint8Array, dropped: Entry): Promise<ValueResponse | undefined> {
     const { log, tasks } = this.#node;
     try {

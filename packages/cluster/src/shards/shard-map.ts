@@ -21,7 +21,7 @@ export class ShardMap {
     this.#members = members;
   }
 
-  /** The same object until the list changes. */
+  /** The layout of the current member list; the same object until the list changes. */
   get layout(): ShardLayout {
     const { list } = this.#members;
     if (this.#layout?.list !== list) {

@@ -1,6 +1,7 @@
 /**
- * Sends this node's state to one that fills itself: a portable snapshot, in pieces that the receiver asks for one by one, so
- * that memory stays bounded on both sides. A piece whose response was lost is sent again.
+ * Sends this node's state to one that needs a snapshot install: a portable snapshot, in pieces that the
+ * receiver asks for one by one, so that memory stays bounded on both sides. A piece whose response was lost
+ * is sent again.
  */
 import type { Entry, PortableSnapshot } from '@htkv/engine';
 
@@ -13,10 +14,10 @@ import type { ShardMap } from './shard-map.ts';
 import { stubOf } from './value-stub.ts';
 
 interface PieceRequest {
-  /** Of one attempt of the target. */
+  /** The id of one attempt of the target. */
   readonly id: string;
   readonly target: string;
-  /** From 0. */
+  /** The number of the piece, from 0. */
   readonly piece: number;
 }
 
@@ -35,14 +36,17 @@ interface Transfer {
 const Status = { piece: 0, lastPiece: 1, failed: 2 } as const;
 const FAILED = Uint8Array.of(Status.failed);
 const PIECE_BYTES = 1024 * 1024;
-/** Also the time that a target has after the last piece to start following the log. */
+/**
+ * How long an idle transfer is kept. It is also the time that a target has after the last piece to start
+ * following the log.
+ */
 const IDLE_MS = 30_000;
 const ATTEMPTS_PER_PIECE = 4;
 
 export class Transfers {
   readonly #node: ClusterNode;
   readonly #shards: ShardMap;
-  /** By target, so that its next attempt ends the one before. */
+  /** The transfers by target, so that its next attempt ends the one before. */
   readonly #transfers = new Map<string, Transfer>();
 
   constructor(node: ClusterNode, shards: ShardMap) {
@@ -56,7 +60,7 @@ export class Transfers {
     });
   }
 
-  /** The log should keep the records after this one. */
+  /** The lowest index of the transfers under way; the log should keep the records after it. */
   get oldestIndex(): number | undefined {
     if (this.#transfers.size === 0) return undefined;
     return Math.min(...Array.from(this.#transfers.values(), ({ index }) => index));

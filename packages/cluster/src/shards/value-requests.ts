@@ -14,8 +14,8 @@ const NUMBER_BYTES = 8;
 export function serveValues(node: ClusterNode, pinned: () => Iterable<KvSnapshot>): void {
   const { name, log, replica, tasks } = node;
   const find = (key: Uint8Array, version: number): Uint8Array | undefined => {
-    const held = replica.engine.getHeld(key);
-    if (held?.version === version && held.outside !== true) return held.value;
+    const stored = replica.engine.getHeld(key);
+    if (stored?.version === version && stored.outside !== true) return stored.value;
     for (const snapshot of pinned()) {
       const entry = entryIn(snapshot, key);
       if (entry?.version === version) return entry.value;
@@ -24,7 +24,7 @@ export function serveValues(node: ClusterNode, pinned: () => Iterable<KvSnapshot
   };
   log.serve(`value.${name}`, async (request) => {
     tasks.throwIfStopped();
-    // No value that moves is as short as a number.
+    // The two kinds of response differ in length: no sharded value is as short as a number.
     return find(request.subarray(NUMBER_BYTES), decodeNumber(request)) ?? encodeNumber(replica.index);
   });
 }

@@ -25,13 +25,15 @@ export function valueBytesOf(stub: Uint8Array): number {
   return new DataView(stub.buffer, stub.byteOffset, stub.length).getUint32(0, true);
 }
 
-/** The value of `held`, an entry of another replica, if it is the one that `dropped` has the stub of. */
-export function valueFor(dropped: Entry, held: Entry | undefined): Uint8Array | undefined {
-  if (held === undefined || held.outside === true || held.version !== dropped.version) return undefined;
-  return equalBytes(stubOf(held.value), dropped.value) ? held.value : undefined;
+/** The value of `stored`, an entry of another replica, if it is the one that `dropped` has the stub of. */
+export function valueFor(dropped: Entry, stored: Entry | undefined): Uint8Array | undefined {
+  if (stored === undefined || stored.outside === true || stored.version !== dropped.version) return undefined;
+  return equalBytes(stubOf(stored.value), dropped.value) ? stored.value : undefined;
 }
 
 /** Whether a replica still has the stub or pointer that it had before. */
-export function isUnchanged(before: Entry, held: Entry | undefined): boolean {
-  return held?.outside === true && held.version === before.version && equalBytes(held.value, before.value);
+export function isUnchanged(before: Entry, stored: Entry | undefined): boolean {
+  return (
+    stored?.outside === true && stored.version === before.version && equalBytes(stored.value, before.value)
+  );
 }

@@ -9,7 +9,9 @@ import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
 import type { LogServers } from '../log/log.ts';
 import type { NatsOptions } from '../log/nats-options.ts';
 
-/** They decide outcomes, or what an entry may hold, and so have to be the same on every node. */
+/**
+ * These engine options decide outcomes, or what an entry may hold, and so have to be the same on every node.
+ */
 const FIXED_CONFIG = [
   'dataDir',
   'maxSegmentSize',
@@ -42,9 +44,9 @@ export interface ClusterOptions {
   readonly nats?: NatsOptions | undefined;
   /** A `MemoryLog` instead of `servers`, for tests. */
   readonly log?: LogServers | undefined;
-  /** Of the cluster: up to 64 letters, digits, `_` and `-`. `htkv` unless given. */
+  /** The name of the cluster: up to 64 letters, digits, `_` and `-`. `htkv` unless given. */
   readonly name?: string | undefined;
-  /** Of this node, in the same form. The host name unless given. */
+  /** The name of this node, in the same form. The host name unless given. */
   readonly node?: string | undefined;
   /** Lets this node create the log if there is none. A plain store in `dataDir` becomes the cluster's state. */
   readonly create?: CreateOptions | undefined;
@@ -99,7 +101,10 @@ const MEMORY_BUDGET_MIN = 64 * MEBIBYTE;
 const NAME = /^[\w-]{1,64}$/;
 const SERVER_URL = /^((nats|tls):\/\/)?([\w.-]+|\[[\d:a-f.]+\])(:\d{1,5})?\/?$/i;
 
-/** Throws a `TypeError` or `RangeError`. `randomId` names a temporary replica. */
+/**
+ * Checks the options and fills in their defaults. Throws a `TypeError` or `RangeError`. `randomId` names a
+ * temporary replica.
+ */
 export function checkOptions(options: ClusterOptions, randomId: () => string): CheckedOptions {
   checkKnownOptions(options, OPTIONS, 'options');
   const { name = 'htkv', timeoutMs = 15_000, replaceAfterMs = 600_000, member = true } = options;
@@ -192,7 +197,7 @@ function checkCreate(create: CreateOptions): CheckedOptions['create'] {
   return { logReplicas, logBytes };
 }
 
-/** The engine checks the rest. */
+/** Checks the engine options that concern a cluster; the engine checks the rest. */
 function checkEngine(config: StoreConfig = {}): StoreConfig {
   checkKnownOptions(config, Object.keys(DEFAULT_CONFIG), 'engine');
   const fixed = FIXED_CONFIG.find((option) => config[option] !== undefined);
@@ -206,7 +211,7 @@ function checkEngine(config: StoreConfig = {}): StoreConfig {
   return { ...config, memoryBudget };
 }
 
-/** Undefined passes. */
+/** Throws a `TypeError` unless `value` is of the type, or undefined. */
 function checkType(option: string, value: unknown, type: 'boolean' | 'function' | 'string'): void {
   if (value === undefined || typeof value === type) return;
   throw new ArgumentTypeError(`expected ${option} to be a ${type}, got ${typeof value}`);

@@ -1,6 +1,6 @@
 /**
- * Fills a node from a running one, when the log no longer reaches back to its replica. The new replica is built beside the
- * old one, which may hold the only copy of some values.
+ * Installs a snapshot of a running node, when the log no longer reaches back to its replica. The new replica
+ * is built beside the old one, which may hold the only copy of some values.
  */
 import type { Log } from '../log/log.ts';
 import { rollCall } from '../peers/roll-call.ts';
@@ -9,7 +9,10 @@ import { copyValues } from '../shards/copy-values.ts';
 import { receiveSnapshot } from '../shards/transfers.ts';
 import { randomId, type Startup } from './startup.ts';
 
-/** Leaves the new replica closed, in `directory.filling`. Waits until a node has the state before the log's first record. */
+/**
+ * Leaves the new replica closed, in `directory.staging`. Waits until a node has the state before the log's
+ * first record.
+ */
 export function fill(startup: Startup, log: Log, old: Replica): Promise<void> {
   const { options, environment, tasks } = startup;
   return startup.retry(async () => {

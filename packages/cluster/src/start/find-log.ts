@@ -5,13 +5,13 @@ import { clusterFailure, LogWentBack } from '../base/failure.ts';
 import type { Log, LogState } from '../log/log.ts';
 import { VERSION_MAX } from '../replica/check-commit.ts';
 import type { Replica } from '../replica/replica.ts';
-import { headPages } from '../shards/head-pages.ts';
+import { headerPages } from '../shards/header-pages.ts';
 import { randomId, type Startup } from './startup.ts';
 
 const COPIES = 3;
 const NAME_CHECK_MS = 1_000;
 const NOTHING = new Uint8Array();
-/** Leaves the counter 2^51 versions. */
+/** The highest version that an adopted store may have; it leaves the counter 2^51 versions. */
 const ADOPTED_VERSION_MAX = 1.5 * VERSION_MAX;
 
 /** Binds `log` to the log that it finds. Waits while there is none. */
@@ -20,7 +20,8 @@ export async function findLog(startup: Startup, log: Log, replica: Replica): Pro
   const { name, node, create, copies = COPIES } = options;
   const isPlain = !replica.hasMark && replica.engine.latestSequence() > 0;
   if (isPlain) await checkPlainStore(startup, replica.engine);
-  // With its position, so that a store which was written to after a failed start is not taken for the same.
+  // The founder includes the store's position, so that a store which was written to after a failed start is
+  // not taken for the same.
   const founder = isPlain ? `${node}@${replica.engine.latestSequence()}` : '';
   const state = await startup.retry(async () => {
     let found = await tasks.unlessStopped(log.state());
@@ -99,7 +100,7 @@ async function checkPlainStore({ options, tasks }: Startup, engine: SingleNodeEn
   if (engine.latestVersion() > ADOPTED_VERSION_MAX)
     refuse('its versions are nearly used up; export and import it');
   if (!engine.stats().hasValuesOutside || hasRecords('tiering', 'object/')) return;
-  for await (const page of headPages(engine, () => tasks.nextTurn())) {
+  for await (const page of headerPages(engine, () => tasks.nextTurn())) {
     if (page.some(([, { outside }]) => outside === true))
       refuse('it has pointers that are not those of a cold tier of its own; bring their values back first');
   }

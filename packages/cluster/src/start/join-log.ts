@@ -21,7 +21,7 @@ export async function joinLog(startup: Startup): Promise<Joined> {
   let replica = startup.openReplica();
   let log: Log | undefined;
   try {
-    directory.discardFilling();
+    directory.discardStaging();
     if (!replica.hasMark) directory.logWentBack = false;
     if (directory.logWentBack)
       throw new LogWentBack(`an earlier start has recorded that in ${LOG_WENT_BACK}`);

@@ -23,7 +23,7 @@ export async function hasLostWrites(replica: Replica): Promise<boolean> {
   throw replicaChanged();
 }
 
-/** Leaves the copy closed, in `directory.filling`. */
+/** Leaves the copy closed, in `directory.staging`. */
 export async function rebuild(startup: Startup, old: Replica): Promise<void> {
   const { tasks } = startup;
   startup.report('rebuilding the store, which has lost writes on a full device');

@@ -57,7 +57,7 @@ export class RunningNode {
         startup.tasks.stop(error as Error);
         await running?.released.catch(() => {});
         signal?.throwIfAborted();
-        // The log was trimmed during the start, so the next one fills the replica.
+        // The log was trimmed during the start, so the next one installs a snapshot.
         if (errorCode(error) !== 'CLUSTER_BEHIND') throw error;
       } finally {
         signal?.removeEventListener('abort', abort);
@@ -86,8 +86,8 @@ export class RunningNode {
     this.values = new RemoteValues(node, this.#shards, this.offloaded);
     this.balancer = new Balancer(node, this.#shards, this.values);
     const { values, offloaded, balancer } = this;
-    const parts = { node, members, values, offloaded, dropper: balancer.dropper };
-    this.backups = new Backups({ ...parts, randomId: () => randomId(environment) });
+    const context = { node, members, values, offloaded, dropper: balancer.dropper };
+    this.backups = new Backups({ ...context, randomId: () => randomId(environment) });
   }
 
   async #catchUp(): Promise<void> {

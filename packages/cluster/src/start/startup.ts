@@ -35,20 +35,23 @@ export class Startup {
     return new Replica({ ...this.options.engine, dataDir }, this.environment);
   }
 
-  /** Makes a new replica beside the old one, and leaves it closed in `directory.filling`. If that fails, nothing is left. */
+  /**
+   * Makes a new replica beside the old one, and leaves it closed in `directory.staging`. If that fails,
+   * nothing is left.
+   */
   async buildReplica(build: (replica: Replica) => Promise<void>): Promise<void> {
-    const replica = this.openReplica(this.directory.filling);
+    const replica = this.openReplica(this.directory.staging);
     try {
       await build(replica);
       await replica.engine.close();
     } catch (error) {
       await replica.engine.close().catch(() => {});
-      this.directory.discardFilling();
+      this.directory.discardStaging();
       throw error;
     }
   }
 
-  /** Tells the caller of `open` why it waits, unless it knows. */
+  /** Reports to the caller of `open` why it waits, if the reason has changed. */
   report(reason: string): void {
     if (reason !== this.#reason) this.options.onWait?.(reason);
     this.#reason = reason;

@@ -13,20 +13,20 @@ import { checkRequestId } from '../replica/check-commit.ts';
 import { checkName, checkOptions, type ClusterOptions } from '../start/cluster-options.ts';
 import { RunningNode } from '../start/running-node.ts';
 import { randomId } from '../start/startup.ts';
-import { ClusterView, type ClusterKvStore, type ViewParts } from './cluster-view.ts';
+import { ClusterView, type ClusterKvStore, type ViewContext } from './cluster-view.ts';
 import { TIER_PORT, TierPort } from './tier-port.ts';
 
 export interface NodeStatus {
   readonly node: string;
   /** `running` once it holds all values of its shards, `fetching` until then, and `removed` after {@link ClusterStore.removeNode}. */
   readonly state: 'running' | 'fetching' | 'removed';
-  /** What the node has on disk. */
+  /** The position up to which the node has the cluster's writes on disk. */
   readonly position: number;
   /** Long values that only other nodes hold. Overwritten ones may still count for a while. */
   readonly valuesElsewhere: number;
 }
 
-/** Of one node, without asking the others. */
+/** The figures of one node, read without asking the others. */
 export interface ClusterStats {
   readonly position: number;
   readonly silenceMs: number;
@@ -53,19 +53,20 @@ export class ClusterStore extends ClusterView implements CommandSubmitter, Repli
   readonly #running: RunningNode;
 
   private constructor(running: RunningNode) {
-    super({ running, isLocal: false } satisfies ViewParts);
+    super({ running, isLocal: false } satisfies ViewContext);
     this.#running = running;
     Object.defineProperty(this, TIER_PORT, { value: new TierPort(running) });
-    this.local = new ClusterView({ running, isLocal: true } satisfies ViewParts);
+    this.local = new ClusterView({ running, isLocal: true } satisfies ViewContext);
     const reason = (): Promise<Error> => running.node.tasks.stopped;
     this.ended = running.released.then(reason, reason);
   }
 
   /**
-   * Resolves when this node has caught up, and waits for log servers and other nodes as long as that takes. Rejects with a
-   * `TypeError` or `RangeError` for wrong options, as opening an engine does, and with `CLUSTER_CONFIG`, `CLUSTER_WRONG_LOG`,
-   * `CLUSTER_UNSUPPORTED_STORE`, `CLUSTER_NAME_TAKEN`, `CLUSTER_REPLICA_CHANGED`, `CLUSTER_DIVERGED` or
-   * `CLUSTER_LOG_UNREADABLE`. `environment` is for simulations.
+   * Resolves when this node has caught up, and waits for log servers and other nodes as long as that takes.
+   * Rejects with a `TypeError` or `RangeError` for wrong options, with the errors of opening an engine, and
+   * with `CLUSTER_CONFIG`, `CLUSTER_WRONG_LOG`, `CLUSTER_UNSUPPORTED_STORE`, `CLUSTER_NAME_TAKEN`,
+   * `CLUSTER_REPLICA_CHANGED`, `CLUSTER_DIVERGED` or `CLUSTER_LOG_UNREADABLE`. `environment` is for
+   * simulations.
    */
   static async open(
     options: ClusterOptions,
@@ -124,8 +125,8 @@ export class ClusterStore extends ClusterView implements CommandSubmitter, Repli
   }
 
   /**
-   * The nodes that respond within a second, sorted by name. A node that was removed is among them while it runs. Rejects with
-   * `CLUSTER_UNAVAILABLE` at a member that is cut off, which cannot tell who is absent.
+   * The nodes that respond within a second, sorted by name. A node that was removed is among them while it
+   * runs. Rejects with `CLUSTER_UNAVAILABLE` at a member that is cut off, which cannot know who is absent.
    */
   async nodes(): Promise<NodeStatus[]> {
     const { log, replica } = this.#running.node;
@@ -143,8 +144,9 @@ export class ClusterStore extends ClusterView implements CommandSubmitter, Repli
   }
 
   /**
-   * Takes a node off the member list, so that the others take over its shards; false if it was no member. If it runs, it serves
-   * on, and hands its values over. It is a member again after its next start. Rejects with a `RangeError` for the last member.
+   * Takes a node off the member list, so that the others take over its shards; false if it was not a member.
+   * If it runs, it keeps serving, and hands its values over. It is a member again after its next start.
+   * Rejects with a `RangeError` for the last member.
    */
   async removeNode(node: string): Promise<boolean> {
     checkName('node', node);
@@ -183,7 +185,7 @@ export class ClusterStore extends ClusterView implements CommandSubmitter, Repli
   /** Waits for the writes under way, and releases the directory. The node stays a member. Idempotent. */
   override async close(): Promise<void> {
     await this.#running.node.close();
-    // A node that has ended by itself has told why through `ended`.
+    // A node that has ended by itself has reported why through `ended`.
     if (errorCode(await this.ended) === 'CLUSTER_CLOSED') await this.#running.released;
   }
 }

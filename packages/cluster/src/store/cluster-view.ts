@@ -41,10 +41,10 @@ export interface ClusterKvStore extends KvStore {
   takeSnapshot(): Promise<PortableSnapshot>;
 }
 
-export interface ViewParts {
+export interface ViewContext {
   readonly running: RunningNode;
   readonly isLocal: boolean;
-  /** The replica's system keys, in a view of those. */
+  /** The replica's system keys, if this is a view of system keys. */
   readonly systemKeys?: SyncStore | undefined;
 }
 
@@ -59,14 +59,14 @@ const SUPPORTS: StoreSupport = Object.freeze({
 
 export class ClusterView extends BaseStore implements ClusterKvStore {
   readonly supports: StoreSupport = SUPPORTS;
-  readonly #parts: ViewParts;
+  readonly #context: ViewContext;
   readonly #keys: SyncStore;
 
-  /** Takes {@link ViewParts}. The type does not say so, because the parts of a node are internal. */
+  /** `parts` is a {@link ViewContext}. The signature does not say so, because that type is internal. */
   constructor(parts: object) {
     super();
-    this.#parts = parts as ViewParts;
-    this.#keys = this.#parts.systemKeys ?? this.#parts.running.node.replica.engine;
+    this.#context = parts as ViewContext;
+    this.#keys = this.#context.systemKeys ?? this.#context.running.node.replica.engine;
   }
 
   async getEntry(key: BytesLike): Promise<Entry | undefined> {
@@ -95,7 +95,7 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
   }
 
   fullEntries(range?: RangeOptions): StoreRange<[key: Uint8Array, entry: Entry]> {
-    const { systemKeys, running } = this.#parts;
+    const { systemKeys, running } = this.#context;
     return this.#range(range, () => systemKeys?.fullEntries(range) ?? running.values.fullEntries(range));
   }
 
@@ -140,19 +140,19 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
 
   /** Positions are the same at every node. For one that another node has returned, call `reach` first. */
   watch(options?: WatchOptions<Position>): StoreWatch {
-    this.#parts.running.node.requireOpen();
+    this.#context.running.node.requireOpen();
     return this.#keys.watch(options);
   }
 
   override system(name: string): KvStore {
-    this.#parts.running.node.requireOpen();
+    this.#context.running.node.requireOpen();
     const { store, keys } = (this.#keys.system(name) as unknown as PartOfStore).whole;
-    return new PartOfStore(new ClusterView({ ...this.#parts, systemKeys: store }), keys);
+    return new PartOfStore(new ClusterView({ ...this.#context, systemKeys: store }), keys);
   }
 
   async takeSnapshot(): Promise<PortableSnapshot> {
     await this.#beforeRead();
-    const { backups, node } = this.#parts.running;
+    const { backups, node } = this.#context.running;
     const snapshot = await backups.take();
     try {
       node.requireRunning();
@@ -168,11 +168,11 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
 
   /** The time of the log in milliseconds since the epoch, by which entries expire and from which a `ttl` counts. */
   override now(): number {
-    return this.#parts.running.node.now();
+    return this.#context.running.node.now();
   }
 
   #submit(batch: BatchCommand, requestId: string | undefined, freesRoom: boolean): Promise<Commit<number>> {
-    const { running, systemKeys } = this.#parts;
+    const { running, systemKeys } = this.#context;
     const bytes = encodeCommit(systemKeys === undefined ? batch : onSystemKeys(batch));
     const { shortage } = running.monitor;
     const needsSpace =
@@ -187,24 +187,24 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
   async #read<Result>(read: () => Awaitable<Result>): Promise<Result> {
     await this.#beforeRead();
     const result = await read();
-    this.#parts.running.node.requireRunning();
+    this.#context.running.node.requireRunning();
     return result;
   }
 
   #beforeRead(): Promise<void> | void {
-    const { running, isLocal } = this.#parts;
+    const { running, isLocal } = this.#context;
     return isLocal ? running.node.requireOpen() : running.node.barrier();
   }
 
   #entryOf(key: Uint8Array): Awaitable<Entry | undefined> {
-    const { systemKeys, running } = this.#parts;
+    const { systemKeys, running } = this.#context;
     return systemKeys === undefined ? running.values.getEntry(key) : systemKeys.getEntry(key);
   }
 
   /** Each iteration passes a barrier of its own. */
   #range<Item>(range: RangeOptions | undefined, open: () => AsyncIterable<Item>): StoreRange<Item> {
     checkRange(range);
-    const { node } = this.#parts.running;
+    const { node } = this.#context.running;
     const beforeRead = (): Promise<void> | void => this.#beforeRead();
     async function* items(): AsyncGenerator<Item, void, undefined> {
       await beforeRead();

@@ -9,7 +9,7 @@ import { ReplicaDirectory } from '../replica/replica-directory.ts';
 import { GRACE_MS, Replica } from '../replica/replica.ts';
 import { CLUSTER, MARK } from '../replica/system-records.ts';
 import { copyValues } from '../shards/copy-values.ts';
-import { droppedKeys } from '../shards/head-pages.ts';
+import { droppedKeys } from '../shards/header-pages.ts';
 import { checkPath } from '../start/cluster-options.ts';
 
 export interface LeaveOptions {
@@ -24,16 +24,17 @@ export interface LeaveReport {
   readonly position: number;
   /** Values that came from the other directories. */
   readonly valuesRestored: number;
-  /** Those that `deleteMissing` has deleted. */
+  /** The keys that `deleteMissing` has deleted. */
   readonly deletedKeys: readonly Uint8Array[];
 }
 
 const DELETES_PER_COMMIT = 1_000;
 
 /**
- * A store that has ever dropped a value is compacted as a whole. Rejects with `CLUSTER_NOT_A_REPLICA`, `CLUSTER_VALUE_UNAVAILABLE` if values
- * are missing, `CLUSTER_WRONG_LOG` or `CLUSTER_BEHIND` if one of `others` is of another cluster or further ahead, and as opening
- * an engine does. `environment` is for simulations.
+ * Turns a node's directory into a plain store. A store that has ever dropped a value is compacted as a whole.
+ * Rejects with `CLUSTER_NOT_A_REPLICA`, `CLUSTER_VALUE_UNAVAILABLE` if values are missing,
+ * `CLUSTER_WRONG_LOG` or `CLUSTER_BEHIND` if one of `others` is of another cluster or further ahead, and with
+ * the errors of opening an engine. `environment` is for simulations.
  */
 export async function leaveCluster(
   dataDir: string,
@@ -59,7 +60,7 @@ export async function leaveCluster(
     const directory = new ReplicaDirectory(dataDir, environment);
     directory.recover();
     const replica = open(dataDir, false);
-    directory.discardFilling();
+    directory.discardStaging();
     const { id, position } = replica.mark;
     const sources = others.map((path: string) => {
       const { mark, engine } = open(path, true);
@@ -100,7 +101,7 @@ async function deleteDropped(replica: Replica, pause: () => Promise<void>): Prom
   return deleted;
 }
 
-/** The mark goes last, so that the call can be repeated after a crash. */
+/** Deletes the cluster's system keys. The mark goes last, so that the call can be repeated after a crash. */
 function deleteRecords(replica: Replica): void {
   for (const range of [{ lt: MARK }, { gt: MARK }]) {
     for (;;) {
@@ -118,7 +119,10 @@ function deleteRecords(replica: Replica): void {
   ]);
 }
 
-/** A store counts as having values outside until no record has a stub, not even an expired or overwritten one. */
+/**
+ * Compacts the stubs away: `hasValuesOutside` stays true until no record has a stub, not even an expired or
+ * overwritten one.
+ */
 async function removeStubs({ engine }: Replica): Promise<void> {
   if (!engine.stats().hasValuesOutside) return;
   const snapshot = engine.snapshot();

@@ -136,7 +136,7 @@ export class MemoryConnection implements Log {
     return [...this.#servers.connections].filter((each) => each.#id === this.#id);
   }
 
-  /** Returns the number of responders. */
+  /** Sends a request to all responders, and returns their number. */
   #publish(subject: string, request: Uint8Array, receive: (response: Uint8Array) => void): number {
     const responders = this.#peers.filter((peer) => peer.#responders.has(subject));
     for (const peer of responders) {

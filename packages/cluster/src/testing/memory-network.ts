@@ -35,7 +35,7 @@ export class MemoryNetwork {
     }
   }
 
-  /** From 0 to below 1: a counter, mixed with the finalizer of MurmurHash3. */
+  /** A random number from 0 to below 1: a counter, mixed with the finalizer of MurmurHash3. */
   random(): number {
     this.#state = (this.#state + 0x9e3779b9) | 0;
     let hash = Math.imul(this.#state ^ (this.#state >>> 16), 0x85ebca6b);

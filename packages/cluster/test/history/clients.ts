@@ -1,4 +1,7 @@
-/** Clients that read, write and swap at random nodes, and record what they were told. For simulated nodes and real ones. */
+/**
+ * Clients that read, write and swap at random nodes, and record their results. For simulated nodes and real
+ * ones.
+ */
 import { equal, ok } from 'node:assert/strict';
 
 import type { ClusterCommitOptions } from '@htkv/cluster';
@@ -22,9 +25,9 @@ export interface ClientSetting {
 }
 
 const HOT_KEYS = 3;
-/** Seldom written, so that their values have time to move. */
+/** The number of keys that are seldom written, so that their values have time to move. */
 const COLD_KEYS = 40;
-/** Each one doubles the work of the checker. */
+/** The limit on writes of unknown outcome for one key: each one doubles the work of the checker. */
 const UNKNOWN_PER_KEY = 3;
 const NOT_WRITTEN = ['CLUSTER_UNAVAILABLE', 'CLUSTER_CLOSED', 'CLUSTER_NO_SPACE'];
 
@@ -32,7 +35,7 @@ export class Clients {
   readonly history: Operation[] = [];
   readonly keys: readonly string[] = Array.from({ length: HOT_KEYS + COLD_KEYS }, (_, index) => `k${index}`);
   readonly #setting: ClientSetting;
-  /** Of each value that was written. A second version means that its write was applied twice. */
+  /** The version of each value that was written. A second version means that its write was applied twice. */
   readonly #versions = new Map<string, number>();
   readonly #lastRead = new Map<string, string>();
   /** Writes without a request id that are under way or unknown. */

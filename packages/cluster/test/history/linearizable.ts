@@ -1,7 +1,7 @@
 /**
- * Checks that a history is linearizable: that its calls can be put into one order which respects their real-time order, and
- * which one register for each key could have produced. Lowe's just-in-time linearization: it keeps every possible state, and
- * gives a call its place only when it returns.
+ * Checks that a history is linearizable: that its calls can be put into one order which respects their
+ * real-time order, and which one register for each key could have produced. Lowe's just-in-time
+ * linearization: it keeps every possible state, and linearizes a call only when it returns.
  */
 
 /** Plain data, which Porcupine reads as JSON. The empty value stands for an absent key. */
@@ -20,8 +20,8 @@ export interface Operation {
 
 interface Configuration {
   readonly value: string;
-  /** The calls under way that already have their place, in ascending order of invocation. */
-  readonly placed: readonly number[];
+  /** The calls under way that are already linearized, in ascending order of invocation. */
+  readonly linearized: readonly number[];
 }
 
 /** The first call that no order explains; undefined if the history is linearizable. */
@@ -41,41 +41,41 @@ function violationOfKey(operations: readonly Operation[]): Operation | undefined
     ])
     .sort((left, right) => left.at - right.at);
   const pending = new Set<Operation>();
-  let configurations: Configuration[] = [{ value: '', placed: [] }];
+  let configurations: Configuration[] = [{ value: '', linearized: [] }];
   for (const { operation } of events) {
     if (!pending.has(operation)) {
       pending.add(operation);
       continue;
     }
-    configurations = place(operation, pending, configurations);
+    configurations = linearize(operation, pending, configurations);
     pending.delete(operation);
     if (configurations.length === 0) return operation;
   }
   return undefined;
 }
 
-/** All configurations in which `returning` has its place, after any of the other pending calls. */
-function place(
+/** All configurations in which `returning` is linearized, after any of the other pending calls. */
+function linearize(
   returning: Operation,
   pending: ReadonlySet<Operation>,
   from: Configuration[],
 ): Configuration[] {
-  const nameOf = ({ value, placed }: Configuration): string => `${value} ${placed.join()}`;
+  const nameOf = ({ value, linearized }: Configuration): string => `${value} ${linearized.join()}`;
   const reached = new Map(from.map((each) => [nameOf(each), each]));
   const results = new Map<string, Configuration>();
   // What is added on the way is visited too.
-  for (const { value, placed } of reached.values()) {
-    if (placed.includes(returning.invokedAt)) {
-      const result = { value, placed: placed.filter((each) => each !== returning.invokedAt) };
+  for (const { value, linearized } of reached.values()) {
+    if (linearized.includes(returning.invokedAt)) {
+      const result = { value, linearized: linearized.filter((each) => each !== returning.invokedAt) };
       results.set(nameOf(result), result);
       continue;
     }
     for (const operation of pending) {
-      const after = placed.includes(operation.invokedAt) ? undefined : step(value, operation);
+      const after = linearized.includes(operation.invokedAt) ? undefined : step(value, operation);
       if (after === undefined) continue;
       const next = {
         value: after,
-        placed: [...placed, operation.invokedAt].sort((left, right) => left - right),
+        linearized: [...linearized, operation.invokedAt].sort((left, right) => left - right),
       };
       if (!reached.has(nameOf(next))) reached.set(nameOf(next), next);
     }

@@ -42,7 +42,7 @@ describe.runIf(NATS_SERVER !== undefined)('three log servers', () => {
     await Promise.all(stores.map((store) => store.close()));
   });
 
-  test('a write waits for the next leader and is applied once; without a quorum only local reads go on', async () => {
+  test('a write waits for the next leader and is applied once; without a quorum only local reads work', async () => {
     const { nats } = cluster;
     const a = await cluster.open('a');
     const b = await cluster.open('b', { timeoutMs: 500 });

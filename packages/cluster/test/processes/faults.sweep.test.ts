@@ -23,7 +23,7 @@ const PATIENCE_MS = 500;
 
 interface Scene {
   readonly cluster: ProcessCluster;
-  /** A random one. */
+  /** A random node. */
   readonly node: number;
   /** Resolves when clients have had more writes acknowledged. */
   readonly progress: () => Promise<void>;
@@ -78,7 +78,7 @@ const FAULTS: Readonly<Record<string, (scene: Scene) => Promise<void>>> = {
   },
 };
 
-/** Each takes an election more. */
+/** Faults that each take an extra election. */
 const LONG_FAULTS: typeof FAULTS = {
   async 'the leader is cut off from the other servers only'({ cluster, progress }) {
     const leader = cluster.serverHosts[await cluster.nats.leaderOf('htkv')]!;

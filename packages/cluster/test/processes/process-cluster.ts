@@ -13,14 +13,14 @@ import { NodeProcess } from './node-process.ts';
 const SERVERS = 3;
 const MEBIBYTE = 1024 * 1024;
 
-/** Its directory is the mount point of a small device. */
+/** The node whose directory is the mount point of a small device. */
 export const SMALL_NODE = 0;
 export const NODES = [0, 1, 2, 3] as const;
 
 export class ProcessCluster implements AsyncDisposable {
   readonly network: Network;
   readonly nats: NatsServers;
-  /** Those that should be running. */
+  /** The nodes that should be running. */
   readonly nodes = new Map<number, NodeProcess>();
   /** Rejects if a node ends for a reason that no fault explains. */
   readonly failure = Promise.withResolvers<never>();
@@ -73,7 +73,7 @@ export class ProcessCluster implements AsyncDisposable {
     });
   }
 
-  /** The node is not running. */
+  /** Empties the directory of a node that is not running. */
   wipe(node: number): void {
     this.network.run('find "$1" -mindepth 1 -delete', this.#dataDir(node));
   }

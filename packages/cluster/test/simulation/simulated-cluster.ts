@@ -48,7 +48,7 @@ export class SimulatedCluster {
     );
   }
 
-  /** One after the other. */
+  /** Starts the nodes one after the other. */
   async openAll<const Names extends readonly string[]>(
     names: Names,
     options: Partial<ClusterOptions> = {},

@@ -56,7 +56,7 @@ export class SupervisedNode {
     };
   }
 
-  /** Does nothing if it runs. */
+  /** Starts the node, unless it runs. */
   start(): void {
     if (this.#death !== undefined) return;
     const death = Promise.withResolvers<never>();

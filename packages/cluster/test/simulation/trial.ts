@@ -26,7 +26,7 @@ class Trial {
   readonly #copies: number;
   readonly #hasTier: boolean;
   readonly #nodes: readonly SupervisedNode[];
-  /** Those that should be members. */
+  /** The nodes that should be members. */
   readonly #wanted: Set<SupervisedNode>;
   readonly #failure = Promise.withResolvers<never>();
   readonly #clients: Clients;

@@ -1,15 +1,18 @@
-/** Scans all keys of a replica without their values, a page at a time, so that neither memory nor pauses grow with the store. */
+/**
+ * Scans all keys of a replica without their values, a page at a time, so that neither memory nor pauses grow
+ * with the store.
+ */
 import type { EntryHead, SingleNodeEngine } from '@htkv/engine';
 
 import { isStub } from './value-stub.ts';
 
 const KEYS_PER_PAGE = 1_024;
 
-/** `pause` lets the event loop run between two pages. */
-export async function* headPages(
+/** The keys with their headers, in pages. `pause` lets the event loop run between two pages. */
+export async function* headerPages(
   engine: SingleNodeEngine,
   pause: () => Promise<void>,
-): AsyncGenerator<(readonly [key: Uint8Array, head: EntryHead])[], void, undefined> {
+): AsyncGenerator<(readonly [key: Uint8Array, header: EntryHead])[], void, undefined> {
   for (let after: Uint8Array | undefined; ;) {
     const page = engine.heads({ gt: after, limit: KEYS_PER_PAGE }).toArray();
     yield page;
@@ -25,7 +28,7 @@ export async function* droppedKeys(
   pause: () => Promise<void>,
 ): AsyncGenerator<Uint8Array[], void, undefined> {
   if (!engine.stats().hasValuesOutside) return;
-  for await (const page of headPages(engine, pause)) {
+  for await (const page of headerPages(engine, pause)) {
     yield page.filter(([, { outside, valueBytes }]) => isStub(outside, valueBytes)).map(([key]) => key);
   }
 }

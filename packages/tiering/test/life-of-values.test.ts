@@ -102,7 +102,7 @@ test('a deleted value leaves the bucket within 90 days and the time for garbage,
     await store.tier.collectGarbage();
     if (isInBucket('hunter2')) days.push(day);
   }
-  expect([days.length, trial.objectCount]).toEqual([92, 1]);
+  expect([days.length, trial.objectCount]).toEqual([91, 1]);
   expect(await store.values().toArray()).toHaveLength(10);
 });
 

@@ -139,9 +139,13 @@ export class GarbageCollector {
       }
     }
     if (emptied.size > 0) {
+      const lostBefore = lost.added;
       await moveValues(context, allHolders(context), (holder) =>
         offloadedValues(context, holder, ({ pointer }) => emptied.has(pointer.objectId), lost),
       );
+      // Their time as garbage begins now. The scan before their removal still decides.
+      for (const objectId of lost.added === lostBefore ? emptied : [])
+        await records.set(objectId, { ...objects.get(objectId)!, state: 'garbage', since: now() });
     }
     return { objectsRemoved, bytesRemoved, objectsEmptied: emptied.size };
   }

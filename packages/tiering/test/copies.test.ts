@@ -43,7 +43,7 @@ async function tierOver(
   return tiered;
 }
 
-/** Another engine, with a copy of the directory or filled from a backup. */
+/** Another engine, with a copy of the directory or restored from a backup. */
 async function another(kind: 'copy' | 'backup'): Promise<TieredStore> {
   const dataDir = join(trial.directory, `${kind} ${(made += 1)}`);
   await trial.engine.flush();
@@ -113,7 +113,7 @@ test('deleting `owner` hands the prefix over, also to a copy that is behind', as
   expect(await codeOf(store.tier.migrate())).toBe('TIERING_PREFIX_TAKEN');
 });
 
-test('a claim that was not uploaded, or arrives late, locks nobody out', async () => {
+test('a claim that was not uploaded, or arrives late, locks no store out', async () => {
   const { objects } = trial.objects;
   const first = objects.get('owner')!;
   const crash = (step: string): void => {

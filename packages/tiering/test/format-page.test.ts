@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { SpareMemory } from '../src/base/spare-memory.ts';
 import { readObject } from '../src/format/object-format.ts';
 import { PackedObject } from '../src/format/packed-object.ts';
-import { decodePlace, encodePlace } from '../src/format/pointer.ts';
+import { decodePlace, encodePointer } from '../src/format/pointer.ts';
 
 const page = readFileSync(new URL('../../../docs/format.md', import.meta.url), 'utf8');
 const section = page.slice(page.indexOf('## Cold object'));
@@ -32,11 +32,11 @@ test('the worked example is what the code writes', () => {
     copyTo: (target, offset) => value.copy(target, offset),
   });
   const [[entry] = []] = packed.groups(1);
-  const place = encodePlace(packed.pointerOf(entry!));
+  const place = encodePointer(packed.pointerOf(entry!));
   const written = Buffer.concat([packed.finish(), place]);
   expect(exampleBytes().toString('hex')).toBe(written.toString('hex'));
   const found = decodePlace(exampleBytes().subarray(PLACE_AT));
   expect(found).toMatchObject({ objectId: packed.objectId, offset: 32, valueBytes: 4 });
-  expect(encodePlace(found)).toEqual(place);
+  expect(encodePointer(found)).toEqual(place);
   expect(readObject(exampleBytes().subarray(0, PLACE_AT), packed.objectId)).toHaveLength(1);
 });

@@ -71,7 +71,7 @@ test('what another thread reads stays as well', async () => {
   await shared.close();
 });
 
-test('objects that nothing needs are removed after their time, and sparse ones are written anew', async () => {
+test('objects that nothing needs are removed after their time, and sparse ones are rewritten', async () => {
   await fill('a', 60);
   await store.tier.migrate(0);
   const written = trial.objectCount;
@@ -161,7 +161,7 @@ test('an upload that a crash has cut short is removed with its object', async ()
   await fill('a', 3);
   await store.close();
   store = await trial.open({ writeTimeoutMs: 50, readTimeoutMs: 50 });
-  await expect(store.tier.migrate(0)).rejects.toThrow('no answer');
+  await expect(store.tier.migrate(0)).rejects.toThrow('no response');
   trial.objects.fault = undefined;
   await expect(store.tier.migrate(0)).resolves.toMatchObject({ values: 3 });
   trial.now += 25 * HOUR;
@@ -169,7 +169,7 @@ test('an upload that a crash has cut short is removed with its object', async ()
   expect(trial.objectCount).toBe(1);
 });
 
-test('a store that is too large moves its oldest values, until it has room again', async () => {
+test('a store that is too large moves its oldest values, until it has space again', async () => {
   await store.close();
   store = await trial.open({ diskBytesMax: 1_000_000, objectBytes: 200_000 });
   for (let batch = 0; batch < 4; batch += 1) {

@@ -1,4 +1,4 @@
-/** Stores whose values are all outside after each write, or move out and back under the calls of a test. */
+/** Stores whose values are all offloaded after each write, or move out and back under the calls of a test. */
 import { errorCode, type KvStore } from '@htkv/engine';
 import type { TieredStore } from '@htkv/tiering';
 import { onTestFinished } from 'vitest';
@@ -21,7 +21,7 @@ export interface Moves {
   readonly ends: Set<unknown>;
 }
 
-/** Calls `move` after each commit of `store`, before its caller goes on. */
+/** Calls `move` after each commit of `store`, before its caller continues. */
 function afterCommits(store: KvStore, move: () => Promise<unknown>): void {
   for (const name of ['commit', 'put', 'delete', 'clear'] as const) {
     const call = store[name].bind(store) as (...words: unknown[]) => Promise<unknown>;

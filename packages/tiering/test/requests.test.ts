@@ -91,7 +91,7 @@ function reads(requests: Requests, count: number, bytes: number): Promise<unknow
   return Array.from({ length: count }, () => requests.read('object', 0, bytes));
 }
 
-test('any number of reads is answered, a few at a time', async () => {
+test('any number of reads succeeds, a few at a time', async () => {
   const link = new Link(1000, false);
   const codes = await codesAfter(100_000, reads(new Requests(link, TIMEOUTS), 1000, 1));
   expect([codes.length, new Set(codes), link.mostUnderWay]).toEqual([1000, new Set(['done']), 24]);

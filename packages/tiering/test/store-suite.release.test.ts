@@ -1,4 +1,7 @@
-/** Proves the same as the short run of parts of a tiered store, and of shards with everything cold. */
+/**
+ * Proves that prefixed views of a tiered store, and shards with every value offloaded, pass the suite of
+ * stores.
+ */
 import { prefixed } from '@htkv/engine';
 import { storeSuite } from '@htkv/engine/testing';
 import { ShardedStore } from '@htkv/sharding';

@@ -1,6 +1,7 @@
 /**
- * Proves that a tiered store is a store, with all values outside after every write, and while they move out and back under
- * its calls; over an engine, a part of one and shards; and that shards of such stores are one.
+ * Proves that a tiered store is a store, with all values offloaded after every write, and while they move out
+ * and back under its calls; over an engine, a prefixed view of one and shards; and that shards of such stores
+ * are one.
  */
 import { someOf } from '@htkv/development/trials';
 import { prefixed } from '@htkv/engine';
@@ -29,7 +30,7 @@ describe.each(
 )('a tier over %s with everything cold', (_, shape) => {
   const moves: Moves = { moved: 0, returned: 0, ends: new Set() };
   storeSuite(() => coldStore(shape, moves), test);
-  test('and it was cold', () => expect(moves.moved).toBeGreaterThan(500));
+  test('values were offloaded', () => expect(moves.moved).toBeGreaterThan(500));
 });
 
 describe.each(
@@ -41,7 +42,7 @@ describe.each(
 )('%s move all the time', (_, shape) => {
   const moves: Moves = { moved: 0, returned: 0, ends: new Set() };
   storeSuite(() => movingStore(shape, moves), test);
-  test('and they did', () => {
+  test('values were offloaded and came back', () => {
     expect(moves.moved).toBeGreaterThan(500);
     expect(moves.returned).toBeGreaterThan(10);
     expect([...moves.ends]).toEqual(['TIERING_CLOSED']);

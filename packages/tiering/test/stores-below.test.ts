@@ -1,4 +1,7 @@
-/** Proves that a tier over a part leaves the rest of the engine alone, and that one over shards keeps every value through resizes. */
+/**
+ * Proves that a tier over a prefixed view leaves the rest of the engine alone, and that one over shards keeps
+ * every value through resizes.
+ */
 import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
@@ -33,8 +36,8 @@ async function expectAll(store: KvStore, keys = KEYS): Promise<void> {
   expect((await store.getMany(keys)).map((value) => text.decode(value))).toEqual(keys.map(valueOf));
 }
 
-describe('over a part', () => {
-  test('only its values move, and keep names keys of the part', async () => {
+describe('over a prefixed view', () => {
+  test('only its values move, and keep names keys of the view', async () => {
     const trial = newTrial();
     const { engine } = trial;
     await engine.putMany(['a', 'photos/1', 'photos/kept', 'photos0'].map((key) => [key, valueOf(key)]));
@@ -47,7 +50,7 @@ describe('over a part', () => {
     expect(engine.getString('photos/1')).toBe(valueOf('photos/1'));
   });
 
-  test('reads go on counting when the tier of another part closes', async () => {
+  test('reads still count when the tier of another view closes', async () => {
     const trial = newTrial();
     const other = await trial.open({}, prefixed(trial.engine, 'other/'));
     await using store = await trial.open({ migrationAgeMs: 60_000 }, prefixed(trial.engine, 'own/'));
@@ -63,7 +66,7 @@ describe('over a part', () => {
 });
 
 describe('over shards', () => {
-  test('keys move with their places, without a request, and keep versions and expiry times', async () => {
+  test('keys move with their pointers, without a request, and keep versions and expiry times', async () => {
     const trial = newTrial();
     const shards = await trial.shards(2);
     await using store = await trial.open({ returnAtRead: 0, migrationAgeMs: 0 }, shards);
@@ -113,7 +116,7 @@ describe('over shards', () => {
     await expectAll(store);
   });
 
-  test('fetchAll beside a resize leaves no value outside', async () => {
+  test('fetchAll beside a resize leaves no value offloaded', async () => {
     const trial = newTrial();
     const shards = await trial.shards(4);
     await using store = await trial.open({}, shards);
@@ -129,8 +132,8 @@ describe('over shards', () => {
     await expectAll(shards);
   });
 
-  test.for([0, 1])('a crash that takes the moves of shard %i back loses no place', async (lost) => {
-    // No shard syncs while they move: a crash cannot take back what is durable.
+  test.for([0, 1])('a crash that undoes the moves of shard %i loses no pointer', async (lost) => {
+    // No shard syncs while they move: a crash cannot undo what is durable.
     const trial = newTrial({ fsyncIntervalMs: 60_000 });
     const shards = await trial.shards(1, 'live');
     await using store = await trial.open({ returnAtRead: 0 }, shards);
@@ -141,7 +144,8 @@ describe('over shards', () => {
     const resized = shards.resize(2);
     while (shards.shardCount < 2) await Promise.race([setImmediate(), resized]);
     cpSync(at('live'), at('old'), { recursive: true });
-    // A commit moves its keys first. The event loop gets no turn up to the second copy, so the resize does not go on.
+    // A commit moves its keys first. The event loop gets no turn up to the second copy, so the resize does
+    // not continue.
     await store.commit([], { conditions: keys.map((key) => ({ key })), durability: 'memory' });
     for (const shard of shards.shards) (shard as SingleNodeEngine).commitSync([], { durability: 'disk' });
     expect(await shards.shards[1]!.count()).toBeGreaterThan(10);

@@ -1,7 +1,7 @@
 /**
- * Proves what happens when the object store is slow, busy, hangs, loses answers or has lost an object: writes and reads of
- * what is here go on, reads of values there fail in time with a code that names the cause, and nothing is ever absent because
- * it cannot be reached.
+ * Proves what happens when the object store is slow, busy, hangs, loses responses or has lost an object:
+ * writes and reads of local values continue, reads of offloaded values fail in time with a code that names
+ * the cause, and nothing is ever absent because it cannot be reached.
  */
 import { until } from '@htkv/development/real-time';
 import { errorCode, type SingleInput } from '@htkv/engine';
@@ -80,7 +80,7 @@ test('a lost object is an error for its keys, and for no others', async () => {
   expect(text(await store.get('cold 1'))).toBe('again');
 });
 
-test('bulk work goes on after a lost object and a damaged value, and names their keys', async () => {
+test('bulk work continues after a lost object and a damaged value, and names their keys', async () => {
   await store.clear();
   await store.close();
   store = await trial.open({ objectBytes: 11_000, cacheBytes: 0 });
@@ -140,7 +140,7 @@ test('a flipped bit is never a wrong value, wherever it is', async () => {
   }
 });
 
-test('a second store on the same prefix is refused, and the first one goes on', async () => {
+test('a second store on the same prefix is refused, and the first one continues', async () => {
   const other = new TrialTier();
   const second = await other.open({ objects: trial.objects } as never);
   await second.put('k', 'v');

@@ -2,7 +2,7 @@
 import { CodedError } from '@htkv/state';
 
 export type TieringCode =
-  /** The object store does not answer in time, or answers that it cannot now. */
+  /** The object store does not respond in time, or responds that it is unavailable. */
   | 'TIERING_UNAVAILABLE'
   | 'TIERING_DENIED'
   /** The object store rejects the request itself, so repeating it does not help. */

@@ -12,7 +12,7 @@ export class SpareMemory {
   /** Memory of `length` bytes, with any content. */
   take(length: number): Uint8Array {
     const index = this.#buffers.findIndex(({ byteLength }) => byteLength >= length);
-    // Filling it with zeros first would be a pause of several milliseconds.
+    // Not zeroed: that would be a pause of several milliseconds.
     const buffer = this.#buffers.splice(index, index < 0 ? 0 : 1)[0] ?? Buffer.allocUnsafeSlow(length).buffer;
     return new Uint8Array(buffer, 0, length);
   }

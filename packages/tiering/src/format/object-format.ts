@@ -1,6 +1,7 @@
 /**
- * An object of the cold tier: many values, in the order of their keys, and an index that says whose they are, so that
- * an object can be checked, and read, without the store that wrote it. `docs/format.md` describes the bytes.
+ * An object of the cold tier: many values, in the order of their keys, and an index that has their keys, so
+ * that an object can be checked, and read, without the store that wrote it. `docs/format.md` describes the
+ * bytes.
  *
  * ```
  * | header | value | value | ... | entry of the index | ... | trailer |
@@ -12,7 +13,7 @@ import { tieringFailure } from '../base/failure.ts';
 
 export const HEADER_BYTES = 32;
 export const TRAILER_BYTES = 32;
-const ENTRY_HEAD_BYTES = 24;
+const ENTRY_HEADER_BYTES = 24;
 const WORD = 2 ** 32;
 const FORMAT_VERSION = 1;
 const MAGIC = new TextEncoder().encode('HTKVCOLD');
@@ -28,7 +29,7 @@ export interface IndexEntry {
 
 /** Bytes that a value takes in an object, its entry of the index included. */
 export function bytesInObject(key: Uint8Array, valueBytes: number): number {
-  return valueBytes + ENTRY_HEAD_BYTES + key.length;
+  return valueBytes + ENTRY_HEADER_BYTES + key.length;
 }
 
 export function writeHeader(target: Uint8Array, objectId: string): void {
@@ -41,10 +42,10 @@ export function writeHeader(target: Uint8Array, objectId: string): void {
   view.setUint32(28, crc32(target.subarray(0, 28)), true);
 }
 
-/** Writes what the index says of a value at `at`, and returns where the next entry begins. */
+/** Writes the index entry of a value at `at`, and returns where the next entry begins. */
 export function writeIndexEntry(index: DataView, at: number, entry: IndexEntry): number {
   const { key, version } = entry;
-  const keyAt = at + ENTRY_HEAD_BYTES;
+  const keyAt = at + ENTRY_HEADER_BYTES;
   index.setUint32(at, version >>> 0, true);
   index.setUint32(at + 4, Math.floor(version / WORD), true);
   index.setUint32(at + 8, entry.offset, true);
@@ -55,10 +56,10 @@ export function writeIndexEntry(index: DataView, at: number, entry: IndexEntry):
   return keyAt + key.length;
 }
 
-/** What {@link writeIndexEntry} has written; the next entry follows its key. */
+/** Reads the index entry at `at`; the next entry follows its key. */
 export function readIndexEntry(index: DataView, at: number): IndexEntry {
   const key = new Uint8Array(index.getUint16(at + 20, true));
-  const keyAt = at + ENTRY_HEAD_BYTES;
+  const keyAt = at + ENTRY_HEADER_BYTES;
   for (let byte = 0; byte < key.length; byte += 1) key[byte] = index.getUint8(keyAt + byte);
   return {
     key,
@@ -69,7 +70,10 @@ export function readIndexEntry(index: DataView, at: number): IndexEntry {
   };
 }
 
-/** Writes the trailer behind the index, which lies from `start` to `end`; returns the length of the whole object. */
+/**
+ * Writes the trailer after the index, which extends from `start` to `end`; returns the length of the whole
+ * object.
+ */
 export function writeTrailer(target: Uint8Array, start: number, end: number, values: number): number {
   const view = viewOf(target);
   target.fill(0, end, end + TRAILER_BYTES);

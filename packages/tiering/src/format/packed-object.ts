@@ -35,7 +35,10 @@ export class PackedObject {
   readonly #spare: SpareMemory;
   #bytes: Uint8Array;
   #end = HEADER_BYTES;
-  /** What follows the values: written with them, so that finishing takes no time, and nothing else is kept of them. */
+  /**
+   * The index that follows the values. It is written as they are added, so that finishing takes no time and
+   * nothing else is kept about them.
+   */
   #index = new DataView(new ArrayBuffer(INDEX_BYTES_FIRST));
   #indexBytes = 0;
 
@@ -77,7 +80,7 @@ export class PackedObject {
     return this.#bytes.subarray(0, end);
   }
 
-  /** Its values, up to `most` at a time, and fewer if their keys are long. */
+  /** The index entries of the values, up to `most` at a time, and fewer if their keys are long. */
   *groups(most: number): Generator<readonly IndexEntry[], void, undefined> {
     let group: IndexEntry[] = [];
     for (let at = 0, start = 0; at < this.#indexBytes;) {
@@ -94,7 +97,7 @@ export class PackedObject {
     return { objectId: this.objectId, offset, valueBytes, checksum };
   }
 
-  /** The index, with room for another entry. */
+  /** The index, with capacity for another entry. */
   #indexFor(key: Uint8Array): DataView {
     const needed = this.#indexBytes + bytesInObject(key, 0);
     if (needed > this.#index.byteLength) {

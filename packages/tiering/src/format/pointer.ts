@@ -22,13 +22,13 @@ export interface Place {
 }
 
 export const POINTER_BYTES = 24;
-/** Of the stub that a node of a cluster keeps of a value that only other nodes have. */
+/** The length of the stub that a node of a cluster keeps of a value that only other nodes have. */
 const STUB_BYTES = 8;
 const POINTER_FORMAT = 1;
 
 /** Scratch memory for a pointer: a view of each would cost more than its bytes. */
-const made = new Uint8Array(POINTER_BYTES);
-const madeView = new DataView(made.buffer);
+const scratch = new Uint8Array(POINTER_BYTES);
+const scratchView = new DataView(scratch.buffer);
 
 /** The object of the last pointer, as text and as numbers: neighbours are mostly in the same one. */
 let last = idOf('0'.repeat(16));
@@ -45,15 +45,15 @@ function hex(half: number): string {
   return half.toString(16).padStart(8, '0');
 }
 
-export function encodePlace({ objectId, offset, valueBytes, checksum }: Place): Uint8Array {
-  madeView.setUint32(0, POINTER_FORMAT, true);
-  madeView.setUint32(4, checksum, true);
+export function encodePointer({ objectId, offset, valueBytes, checksum }: Place): Uint8Array {
+  scratchView.setUint32(0, POINTER_FORMAT, true);
+  scratchView.setUint32(4, checksum, true);
   if (objectId !== last.objectId) last = idOf(objectId);
-  madeView.setUint32(8, last.low, true);
-  madeView.setUint32(12, last.high, true);
-  madeView.setUint32(16, offset, true);
-  madeView.setUint32(20, valueBytes, true);
-  return made.slice();
+  scratchView.setUint32(8, last.low, true);
+  scratchView.setUint32(12, last.high, true);
+  scratchView.setUint32(16, offset, true);
+  scratchView.setUint32(20, valueBytes, true);
+  return scratch.slice();
 }
 
 /** Whether an entry, as `getHeld` returns it, has a pointer as its value. */
@@ -71,14 +71,14 @@ export function decodePlace(bytes: Uint8Array): Place {
   if (bytes.length !== POINTER_BYTES || bytes[0] !== POINTER_FORMAT) {
     throw tieringFailure('TIERING_CORRUPT', 'expected a pointer to a value in an object, found other bytes');
   }
-  made.set(bytes);
-  const low = madeView.getUint32(8, true);
-  const high = madeView.getUint32(12, true);
+  scratch.set(bytes);
+  const low = scratchView.getUint32(8, true);
+  const high = scratchView.getUint32(12, true);
   if (low !== last.low || high !== last.high) last = { objectId: hex(high) + hex(low), low, high };
   return {
     objectId: last.objectId,
-    offset: madeView.getUint32(16, true),
-    valueBytes: madeView.getUint32(20, true),
-    checksum: madeView.getUint32(4, true),
+    offset: scratchView.getUint32(16, true),
+    valueBytes: scratchView.getUint32(20, true),
+    checksum: scratchView.getUint32(4, true),
   };
 }

@@ -13,7 +13,7 @@ import { requireOwnership } from './owner.ts';
 import { allHolders, allPointers, changesOf, offloadedValues } from './scans.ts';
 import type { TierContext } from './tier-context.ts';
 
-/** An object with less in use is rewritten. */
+/** An object with less than this share in use is rewritten. */
 const USED_SHARE_MIN = 0.5;
 /** So many small objects of about one size are merged. Each value is then rewritten only a few times on its way to a full object. */
 const MERGED_OBJECTS = 16;
@@ -109,7 +109,9 @@ export class GarbageCollector {
     return this.#usage;
   }
 
-  /** Without `keepGarbageMs`, an object goes as soon as it is not in use. */
+  /**
+   * Removes and rewrites objects. Without `keepGarbageMs`, an object is removed as soon as it is not in use.
+   */
   async #sweep(
     objects: ReadonlyMap<string, ObjectRecord>,
     usage: Usage,

@@ -14,7 +14,7 @@ export function isDamage(error: unknown): boolean {
 }
 
 export class LostKeys {
-  /** By their texts: several scans of a job may meet the same key. */
+  /** The keys by their texts, because several scans of a job may meet the same key. */
   readonly #keys = new Map<string, Uint8Array>();
   #cause: Error | undefined;
   /** Calls of {@link add} so far. */

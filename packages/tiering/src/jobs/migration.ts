@@ -24,14 +24,14 @@ interface AgeScan {
   readonly at: number;
   readonly changes: number;
   readonly movesNamespaces: boolean;
-  /** No value that it has left, and that may move, was last used before this time. */
+  /** No value that the scan left local, and that may move, was last used before this time. */
   readonly oldestUse: number;
 }
 
 export class Migration {
   readonly #context: TierContext;
   #ageScan: AgeScan | undefined;
-  /** The changes at the last scan that left nothing that could move under pressure. */
+  /** The change count at the last scan that left nothing that could move under pressure. */
   #exhaustedAt: number | undefined;
   #timesFull = 0;
   #hasCompacted = false;
@@ -112,7 +112,7 @@ export class Migration {
     const changes = changesOf(context);
     if (changes === this.#exhaustedAt) return NOTHING_MOVED;
     await this.#compact(engines);
-    // Garbage that a snapshot or a watch still needs goes by itself.
+    // Garbage that a snapshot or a watch still needs is removed later without help.
     const excess = spaceOf(engines).liveBytes - LOW_WATER * Math.min(bytes, diskBytesMax);
     const moved = excess > 0 ? await this.#moveLeastRecent(excess, lost) : NOTHING_MOVED;
     if (moved.values > 0) await this.#compact(engines);

@@ -6,8 +6,9 @@
  * 3. the record says that the object is there;
  * 4. the engine replaces each value by its pointer, where the key still has the version that was packed.
  *
- * A crash before 3 leaves an object that a record names, and all values here. A crash during 4 leaves some values here
- * and in the object, which is only garbage there. So every value is always stored, and no pointer lacks its value.
+ * A crash before 3 leaves an object that a record names, and all values local. A crash during 4 leaves some
+ * values both local and in the object, which is only garbage there. So every value is always stored, and no
+ * pointer lacks its value.
  */
 import { randomBytes } from 'node:crypto';
 import { equalBytes, type SetCommand } from '@htkv/state';
@@ -16,7 +17,7 @@ import { tieringFailure } from '../base/failure.ts';
 import { Slices } from '../base/slices.ts';
 import { TRAILER_BYTES } from '../format/object-format.ts';
 import { PackedObject, type MovingValue } from '../format/packed-object.ts';
-import { encodePlace } from '../format/pointer.ts';
+import { encodePointer } from '../format/pointer.ts';
 import type { Holder } from '../local/holders.ts';
 import type { LostKeys } from './lost-keys.ts';
 import { offloadedValues } from './scans.ts';
@@ -31,7 +32,7 @@ export interface MoveReport {
 
 /** Values replaced under one hold of the writer lock. */
 const VALUES_PER_BATCH = 256;
-/** Of the values that come back together. */
+/** The bytes of values that are made local in one batch. */
 const BYTES_PER_BATCH = 64 * 1024;
 /** Objects that are packed or uploaded at a time. */
 const UPLOADS_MAX = 2;
@@ -88,7 +89,10 @@ class Mover {
   readonly #context: TierContext;
   readonly #holder: Holder;
   readonly #slices = new Slices();
-  /** Resolves when the object that is being packed is complete. Values are only replaced then, so that uploads go on. */
+  /**
+   * Resolves when the object that is being packed is complete. Values are only replaced then, so that uploads
+   * continue.
+   */
   #packing = Promise.withResolvers<void>();
   #values = 0;
   #bytes = 0;
@@ -160,7 +164,8 @@ class Mover {
     requireOpen();
     await records.set(objectId, { ...record, state: 'there', since: now() });
     this.#objects += 1;
-    // Records may be in another shard. A write is durable before its value leaves, or a crash could take it from watches.
+    // The tier's records may be in another shard, so this engine is synced itself: a write must be durable
+    // before its value is offloaded, or a crash could hide it from watches.
     const { engine } = this.#holder;
     await engine.durable(engine.latestSequence());
     await this.#packing.promise;
@@ -173,7 +178,7 @@ class Mover {
       requireOpen();
       onStep('before values are replaced');
       const commands = group.map((entry): SetCommand => {
-        const value = encodePlace(packed.pointerOf(entry));
+        const value = encodePointer(packed.pointerOf(entry));
         return { type: 'set', key: entry.key, value, ifVersion: entry.version, move: 'outside' };
       });
       (await backend.move(this.#holder, commands)).forEach((outcome, index) => {

@@ -35,20 +35,26 @@ export async function claimPrefix(context: TierContext, advances: boolean): Prom
   }
 }
 
-/** Makes this store the owner, whichever store is the owner now. Rejects as {@link claimPrefix} does. */
+/**
+ * Makes this store the owner, whichever store is the owner now. Rejects with `TIERING_WRONG_LOCATION`, and
+ * with the errors of requests.
+ */
 export async function takePrefix(context: TierContext): Promise<void> {
   await requireObjects(context, false);
   await context.objects.replace(MARKER, await record(context, newClaim(context)));
 }
 
-/** Fresh proof for the removal of an object. Rejects with `TIERING_PREFIX_TAKEN`, also if `owner` was deleted. */
+/**
+ * Checks the ownership again, right before an object is removed. Rejects with `TIERING_PREFIX_TAKEN`, also if
+ * `owner` was deleted.
+ */
 export async function requireOwnership(context: TierContext): Promise<void> {
   const found = await readMarker(context);
   if (found === undefined) throw taken(`its object ${MARKER} was deleted`);
   await requireOwnClaim(context, found);
 }
 
-/** Removes the marker if it has this store's claim. Rejects as {@link requireOwnership} does otherwise. */
+/** Removes the marker if it has this store's claim. Rejects with `TIERING_PREFIX_TAKEN` otherwise. */
 export async function releasePrefix(context: TierContext): Promise<void> {
   if ((await ownClaims(context)).length === 0) return;
   await requireOwnership(context);
@@ -64,7 +70,10 @@ async function requireOwnClaim(context: TierContext, found: Claim): Promise<Clai
   throw taken('another copy of this store has used it since this one did');
 }
 
-/** A name ends with the store's hash of it, which differs in a store that was filled from a backup. */
+/**
+ * The claims that this store has made itself. A name ends with the store's hash of it, which differs in a
+ * store that was restored from a backup.
+ */
 async function ownClaims({ backend, records }: TierContext): Promise<Claim[]> {
   return (await records.claims()).filter(({ name }) => {
     const [id = ''] = name.split(' ');
@@ -77,7 +86,7 @@ function newClaim({ backend }: TierContext): Claim {
   return nextClaim(`${id} ${backend.identityOf(id)}`, 0);
 }
 
-/** The nonce tells two copies apart that advance at the same time. */
+/** The nonce distinguishes two copies that advance at the same time. */
 function nextClaim(name: string, generation: number): Claim {
   return { name, generation: generation + 1, nonce: randomBytes(8).toString('hex') };
 }

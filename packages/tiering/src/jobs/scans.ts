@@ -83,7 +83,7 @@ export function unlessDamaged<Result>(
   }
 }
 
-/** All entries with offloaded values. That of a key which moves to another shard may come twice. */
+/** All entries with offloaded values. The entry of a key that moves to another shard may come twice. */
 export async function* allPointers(
   context: TierContext,
   lost: LostKeys,
@@ -149,7 +149,10 @@ export async function* offloadedValues(
   yield await valuesOf(context, entries, lost);
 }
 
-/** After damage, it reads each half by itself, but nothing more of an object that is missing. */
+/**
+ * Reads the values of `entries`. After damage it bisects them, but reads nothing more of an object that is
+ * missing.
+ */
 async function valuesOf(
   context: TierContext,
   entries: readonly OffloadedEntry[],

@@ -22,10 +22,10 @@ import { verify, type TierCheck } from './verification.ts';
 export interface TierStatus {
   readonly objects: number;
   readonly objectBytes: number;
-  /** Keys whose values are in objects, and the length of these. */
+  /** The number of offloaded values, and their total length. */
   readonly values: number;
   readonly valueBytes: number;
-  /** Since the tier was opened. */
+  /** What has moved and returned, and the number of requests, since the tier was opened. */
   readonly moved: MoveReport;
   readonly returned: number;
   readonly requests: number;
@@ -58,9 +58,9 @@ export class TierJobs {
   readonly #ended = new AbortController();
   #last: Promise<unknown> = Promise.resolve();
   #moved: MoveReport = NOTHING_MOVED;
-  /** As the last job has left them. */
+  /** The figures as the last job has left them. */
   #figures: Figures;
-  /** What the running job knows. */
+  /** The count of offloaded values, as the running job knows it. */
   #count: ValueCount;
   #failure: unknown;
   #failures = 0;
@@ -160,7 +160,7 @@ export class TierJobs {
     return this.#moved;
   }
 
-  /** Requests for values since then. */
+  /** The number of requests for values since the tier was opened. */
   get requests(): number {
     return this.#context.values.requests;
   }
@@ -237,7 +237,9 @@ export class TierJobs {
     return this.#next(() => this.#context.backend.asMover(() => this.#writing(job)));
   }
 
-  /** Runs `job` unless it is the turn of another node. Then this one only sees that it reaches the bucket. */
+  /**
+   * Runs `job` unless it is the turn of another node. Then this one only checks that it reaches the bucket.
+   */
   async #inTurn(job: (lost: LostKeys) => Promise<void>): Promise<void> {
     const { backend, settings } = this.#context;
     try {

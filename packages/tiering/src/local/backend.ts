@@ -14,7 +14,7 @@ export interface Backend {
   readonly valueBytesMax: number;
   /** Changes with each write but the tier's own, and may change without one. */
   readonly writes: number;
-  /** A hash of `text` that differs in a store that was filled from a backup. */
+  /** A hash of `text` that differs in a store that was restored from a backup. */
   identityOf(text: string): number;
   /**
    * Runs a job that moves or removes anything. With `turnMs`, another mover that has begun a job within that time keeps its
@@ -23,7 +23,7 @@ export interface Backend {
   asMover<Result>(job: () => Promise<Result>, turnMs?: number): Promise<Result>;
   /** Writes system keys of {@link TIERING} durably, also on a full device. */
   writeRecords(commands: readonly SingleInput[]): Promise<void>;
-  /** Applies moves, by their keys in the holder's engine. Only a job may move values out. */
+  /** Applies moves, by their keys in the holder's engine. Only a job may offload values. */
   move(holder: Holder, moves: readonly SetCommand[]): Promise<readonly ApplyOutcome[]>;
   /** Resolves when all that was written before is durable: moves too, which take no sequence. */
   sync(): Promise<void>;
@@ -32,7 +32,7 @@ export interface Backend {
   close(): void;
 }
 
-/** Each engine has this record for itself: writing it makes the engine sync. */
+/** A system key of each single engine: writing it makes the engine sync. */
 const SYNC = 'tiering/sync';
 const SYNC_KEY = 'settled';
 
@@ -87,7 +87,10 @@ export class EngineBackend implements Backend {
   }
 }
 
-/** No late write can follow, so it is dated to time 0: compaction need not keep its tombstone for `tombstoneGraceMs`. */
+/**
+ * A delete of a system key. No late write can follow, so it is dated to time 0: compaction need not keep its
+ * tombstone for `tombstoneGraceMs`.
+ */
 export function deletion(key: string | Uint8Array): SingleInput {
   return { type: 'delete', key, timestamp: 0 };
 }

@@ -28,7 +28,7 @@ export interface TierPort {
   readonly node: string;
   readonly logId: string;
   readonly valueBytesMax: number;
-  /** Commands on users' keys that the replica has applied, without moves. */
+  /** The number of commands on user keys that the replica has applied, without moves. */
   readonly writes: number;
   /** The time of the log. */
   now(): number;
@@ -49,7 +49,7 @@ const MOVER = 'mover';
 const RUNNING = 'running';
 const LEASE_MS = 30_000;
 
-/** Undefined unless `store` is a `ClusterStore`. */
+/** The port of a node; undefined unless `store` is a `ClusterStore`. */
 export function tierPortOf(store: KvStore): TierPort | undefined {
   return (store as { [TIER_PORT]?: TierPort } | null)?.[TIER_PORT];
 }
@@ -114,7 +114,7 @@ export class ClusterBackend implements Backend {
     this.#port.attach(undefined);
   }
 
-  /** Its commit also shows this node all that earlier movers have written. */
+  /** Takes the lease. The commit also shows this node all that earlier movers have written. */
   async #acquire(turnMs: number): Promise<void> {
     const { node } = this.#port;
     const last = await this.#lease.getEntry(MOVER);
@@ -134,7 +134,7 @@ export class ClusterBackend implements Backend {
     this.#fence = versions[0];
   }
 
-  /** After a failure any node may have the next turn: it may reach the bucket. */
+  /** Releases the lease. After a failure any node may have the next turn: it may reach the bucket. */
   async #release(hasFailed: boolean): Promise<void> {
     const conditions = [{ system: LEASE, key: MOVER, version: this.#fence }];
     this.#fence = undefined;

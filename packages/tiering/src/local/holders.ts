@@ -20,7 +20,7 @@ export interface Holder {
 }
 
 /** An entry as its engine has it: with a pointer if its value is offloaded. */
-export interface Held {
+export interface LocatedEntry {
   readonly holder: Holder;
   /** The key in the engine. */
   readonly key: Uint8Array;
@@ -45,7 +45,7 @@ const enginesOfSystemKeys = new WeakMap<object, SingleNodeEngine>();
 export function enginesOf(store: KvStore): SingleNodeEngine[] {
   const engine = engineOf(store);
   if (engine !== undefined) return [engine];
-  if (isPart(store)) return enginesOf(store.whole.store);
+  if (isPrefixedView(store)) return enginesOf(store.whole.store);
   if (isSharded(store)) return [...new Set(store.shards.flatMap(enginesOf))];
   throw new ArgumentTypeError(
     'expected an open engine, a prefixed view of one, shards of these, or a cluster below a tier',
@@ -59,7 +59,7 @@ export function enginesOf(store: KvStore): SingleNodeEngine[] {
 export function* holdersOf(store: KvStore, key?: Uint8Array): Generator<Holder, void, undefined> {
   const engine = engineOf(store);
   if (engine !== undefined) yield { engine, space: store as KvStore & KeySpace, prefix: NO_PREFIX };
-  else if (isPart(store)) {
+  else if (isPrefixedView(store)) {
     const { store: whole, keys } = store.whole;
     for (const holder of holdersOf(whole, key && keys.add(key))) {
       yield { ...holder, prefix: joinBytes(holder.prefix, keys.bytes) };
@@ -72,7 +72,7 @@ export function* holdersOf(store: KvStore, key?: Uint8Array): Generator<Holder, 
 /** The system keys in which a store has its namespaces; undefined for shards, whose namespaces stay local. */
 export function namespaceKeysOf(store: KvStore): PartOfStore | undefined {
   const system = store.system(NAMESPACES);
-  if (!isPart(system) || !has(system.whole.store, 'getHeld')) return undefined;
+  if (!isPrefixedView(system) || !has(system.whole.store, 'getHeld')) return undefined;
   enginesOfSystemKeys.set(system.whole.store, enginesOf(store)[0]!);
   return system;
 }
@@ -82,8 +82,8 @@ export function namespaceHoldersOf(store: KvStore): Holder[] {
   return system === undefined ? [] : [...holdersOf(system.part(NAMESPACE_DATA))];
 }
 
-/** Undefined if the key is absent. */
-export function findHeld(store: KvStore, key: Uint8Array): Held | undefined {
+/** The entry of `key` as its engine stores it; undefined if the key is absent. */
+export function findStored(store: KvStore, key: Uint8Array): LocatedEntry | undefined {
   for (const holder of holdersOf(store, key)) {
     const whole = joinBytes(holder.prefix, key);
     const entry = holder.space.getHeld(whole);
@@ -93,17 +93,20 @@ export function findHeld(store: KvStore, key: Uint8Array): Held | undefined {
 }
 
 /** The entries of a range, with pointers for offloaded values; undefined if several engines have them. */
-export function heldRange(
+export function storedRange(
   store: KvStore,
   range: RangeOptions | undefined,
 ): RangeReader<[key: Uint8Array, entry: Entry]> | undefined {
   if (engineOf(store) !== undefined) return (store as KvStore & KeySpace).heldEntries(range);
-  if (!isPart(store)) return undefined;
+  if (!isPrefixedView(store)) return undefined;
   const { store: whole, keys } = store.whole;
-  return heldRange(whole, keys.range(range))?.behind?.(keys.bytes);
+  return storedRange(whole, keys.range(range))?.behind?.(keys.bytes);
 }
 
-/** Two copies of a package may be installed side by side, so classes do not tell what a store is. */
+/**
+ * Recognises a store by its members: two copies of a package may be installed side by side, so `instanceof`
+ * is unreliable.
+ */
 function has(store: unknown, name: string): boolean {
   return typeof store === 'object' && store !== null && name in store;
 }
@@ -115,7 +118,7 @@ function engineOf(store: KvStore): SingleNodeEngine | undefined {
     : enginesOfSystemKeys.get(store);
 }
 
-function isPart(store: KvStore): store is PartOfStore {
+function isPrefixedView(store: KvStore): store is PartOfStore {
   return has(store, 'whole');
 }
 

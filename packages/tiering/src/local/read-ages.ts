@@ -21,7 +21,10 @@ const COUNTERS = 2 ** 18;
 
 type ReadSettings = Pick<CheckedSettings, 'migrationAgeMs' | 'valueBytesMin'>;
 
-/** An engine has one set of marks, so the tiers over its parts share one clock for them: that of the first. */
+/**
+ * An engine has one set of marks, so the tiers over its prefixed views share one clock for them: that of the
+ * first.
+ */
 const shared = new WeakMap<SingleNodeEngine, { readonly reads: EngineReads; tiers: number }>();
 
 /** The reads of all engines below a tier. */
@@ -74,7 +77,7 @@ export class EngineReads {
   readonly stepMs: number;
   readonly #migrationAgeMs: number;
   readonly #now: () => number;
-  /** Whether no tier of another thread had begun to mark reads. */
+  /** Whether no tier of another thread had begun to mark reads before this one. */
   readonly #isFirst: boolean;
   #steps: number;
   readonly #timer: NodeJS.Timeout;
@@ -104,7 +107,10 @@ export class EngineReads {
     if (this.#isFirst) this.#marks.stamp = 0;
   }
 
-  /** Gives reads from now on the stamp of this time. The reads that have it are the oldest of all. */
+  /**
+   * Gives reads from now on the stamp of this time, and forgets the marks that still have it, which are the
+   * oldest of all.
+   */
   advance(): void {
     const steps = this.#stepsNow();
     if (steps === this.#steps) return;
@@ -119,7 +125,7 @@ export class EngineReads {
     this.#marks.valueBytesMin = Math.min(this.#marks.valueBytesMin, valueBytesMin);
   }
 
-  /** Makes the marks as many as the keys of the engine call for. */
+  /** Grows the table of marks to fit the number of keys in the engine. */
   fit(): void {
     if (this.#isFirst) this.#marks.growFor(this.#engine.stats().indexedKeys);
   }

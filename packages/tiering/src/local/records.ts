@@ -107,7 +107,7 @@ export class Records {
     return records;
   }
 
-  /** The latest first. */
+  /** The store's claims, the latest first. */
   async claims(): Promise<Claim[]> {
     const claims = await this.#get<Claim[]>(CLAIMS, 'the claims of a cold tier');
     if (claims !== undefined) return claims;

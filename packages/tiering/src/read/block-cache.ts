@@ -1,13 +1,13 @@
 /**
- * Parts of objects in memory, so that a read of a short value brings its neighbours along. Those that were not used for longest
- * make room for others. Objects never change, so nothing here gets old.
+ * Parts of objects in memory, so that a read of a short value brings its neighbours along. The least recently
+ * used blocks are evicted. Objects never change, so no block becomes stale.
  */
 
 export const BLOCK_BYTES = 65_536;
 
 export class BlockCache {
   readonly #blocksMax: number;
-  /** By object and number of the block, the least recently used first. A failed read does not stay. */
+  /** The blocks by object and block number, the least recently used first. A failed read does not stay. */
   readonly #blocks = new Map<string, Promise<Uint8Array>>();
 
   constructor(bytesMax: number) {

@@ -1,7 +1,7 @@
 /**
- * Reads values from objects. Values that lie close to each other in one object are read together, so that a range over
- * values that were packed in the order of their keys costs few requests. A short value that is read by itself comes with its
- * neighbours, which stay in memory for a while.
+ * Reads values from objects. Values that are close to each other in one object are read together, so that a
+ * range over values that were packed in the order of their keys costs few requests. A short value that is
+ * read by itself comes with its neighbours, which stay in memory for a while.
  */
 import { crc32 } from 'node:zlib';
 
@@ -23,7 +23,7 @@ const SPARE_BYTES_MIN = 1024 * 1024;
 /** Values are checked together up to this size, which {@link behindZeros} can take. */
 const BYTES_CHECKED = 512 * 1024;
 
-/** Values that are read with one request: `order[first..end)`, which lie in `start..stop` of an object. */
+/** Values that are read with one request: `order[first..end)`, which are in `start..stop` of an object. */
 interface Run {
   readonly objectId: string;
   readonly start: number;
@@ -36,7 +36,7 @@ export class ColdValues {
   readonly #objects: Requests;
   readonly #cache: BlockCache;
   readonly #spare: SpareMemory;
-  /** Of all reads, since several may end at once. */
+  /** One time slice for all reads, since several may end at once. */
   readonly #slices = new Slices();
   /** Requests so far. */
   requests = 0;
@@ -47,35 +47,38 @@ export class ColdValues {
     this.#spare = spare;
   }
 
-  /** The values at `places`, in their order, owned by the caller. Rejects with a code of `TIERING_*`, in time. */
-  async readAll(places: readonly Place[]): Promise<Uint8Array[]> {
-    const [only] = places;
-    if (only !== undefined && places.length === 1 && this.#cache.takes(only.valueBytes)) {
+  /**
+   * The values at `pointers`, in their order, owned by the caller. Rejects with a code of `TIERING_*`, in
+   * time.
+   */
+  async readAll(pointers: readonly Place[]): Promise<Uint8Array[]> {
+    const [only] = pointers;
+    if (only !== undefined && pointers.length === 1 && this.#cache.takes(only.valueBytes)) {
       return [await this.#readCached(only)];
     }
     const values: Uint8Array[] = [];
-    const order = orderOf(places);
-    await fewAtATime(runsOf(places, order), (run) => this.#readRun(run, places, order, values));
+    const order = orderOf(pointers);
+    await fewAtATime(runsOf(pointers, order), (run) => this.#readRun(run, pointers, order, values));
     return values;
   }
 
-  async #readCached(place: Place): Promise<Uint8Array> {
-    const { objectId, offset, valueBytes } = place;
+  async #readCached(pointer: Place): Promise<Uint8Array> {
+    const { objectId, offset, valueBytes } = pointer;
     const first = Math.floor(offset / BLOCK_BYTES);
     const last = Math.max(first, Math.floor((offset + valueBytes - 1) / BLOCK_BYTES));
     if (this.#cache.get(objectId, first) === undefined || this.#cache.get(objectId, last) === undefined) {
       this.#load(objectId, first, last);
     }
     const blocks = [first, last].map((block) => this.#cache.get(objectId, block)!);
-    const [head, tail] = await Promise.all(blocks);
+    const [firstBlock, lastBlock] = await Promise.all(blocks);
     const from = offset - first * BLOCK_BYTES;
     const value = new Uint8Array(valueBytes);
-    const begun = head!.subarray(from, from + valueBytes);
+    const begun = firstBlock!.subarray(from, from + valueBytes);
     value.set(begun);
-    if (last > first) value.set(tail!.subarray(0, valueBytes - begun.length), begun.length);
-    if (crc32(value) === place.checksum) return value;
+    if (last > first) value.set(lastBlock!.subarray(0, valueBytes - begun.length), begun.length);
+    if (crc32(value) === pointer.checksum) return value;
     for (const block of [first, last]) this.#cache.remove(objectId, block);
-    throw damaged(place);
+    throw damaged(pointer);
   }
 
   /** Reads one block, or two neighbours, with one request. */
@@ -93,21 +96,22 @@ export class ColdValues {
 
   async #readRun(
     { objectId, start, stop, first, end }: Run,
-    places: readonly Place[],
+    pointers: readonly Place[],
     order: Uint32Array,
     values: Uint8Array[],
   ): Promise<void> {
     this.requests += 1;
     const length = stop - start;
-    // Values are copied out of what several have in common. A failed read may still write to its memory, which is left to it.
+    // A run of several values is read into spare memory, and they are copied out. After a failure that memory
+    // is not reused, because the read may still write to it.
     const shared = end > first + 1 && length >= SPARE_BYTES_MIN ? this.#spare.take(length) : undefined;
     const bytes = length === 0 ? new Uint8Array() : await this.#objects.read(objectId, start, length, shared);
     for (let next = first; next < end;) {
-      const group = neighbours(places, order, next, end);
+      const group = neighbours(pointers, order, next, end);
       requireIntact(bytes, start, group);
       for (const { offset, valueBytes } of group) {
         const from = offset - start;
-        // A value by itself is all that was read.
+        // A single value is the whole response, and needs no copy.
         values[order[next]!] = end === first + 1 ? bytes : bytes.slice(from, from + valueBytes);
         next += 1;
       }
@@ -117,31 +121,32 @@ export class ColdValues {
   }
 }
 
-/** The places from `order[first]` on whose values follow each other without a gap. */
-function neighbours(places: readonly Place[], order: Uint32Array, first: number, end: number): Place[] {
-  const group = [places[order[first]!]!];
+/** The pointers from `order[first]` on whose values follow each other without a gap. */
+function neighbours(pointers: readonly Place[], order: Uint32Array, first: number, end: number): Place[] {
+  const group = [pointers[order[first]!]!];
   const { offset: start, valueBytes } = group[0]!;
   let stop = start + valueBytes;
   for (let at = first + 1; at < end; at += 1) {
-    const place = places[order[at]!]!;
-    if (place.offset !== stop || stop + place.valueBytes - start > BYTES_CHECKED) break;
-    stop += place.valueBytes;
-    group.push(place);
+    const pointer = pointers[order[at]!]!;
+    if (pointer.offset !== stop || stop + pointer.valueBytes - start > BYTES_CHECKED) break;
+    stop += pointer.valueBytes;
+    group.push(pointer);
   }
   return group;
 }
 
 /**
- * Throws `TIERING_CORRUPT` unless the values at `places`, which follow each other, are as written. `bytes` begins at byte `start` of
- * the object. One checksum of them all is compared with the combination of theirs: a call for each takes longer than its bytes.
+ * Throws `TIERING_CORRUPT` unless the values at `pointers`, which follow each other, are as written. `bytes`
+ * begins at byte `start` of the object. One checksum of them all is compared with the combination of theirs:
+ * a call for each takes longer than its bytes.
  */
-function requireIntact(bytes: Uint8Array, start: number, places: readonly Place[]): void {
-  const [first] = places;
+function requireIntact(bytes: Uint8Array, start: number, pointers: readonly Place[]): void {
+  const [first] = pointers;
   const from = first!.offset - start;
   let end = from + first!.valueBytes;
   let expected = first!.checksum;
-  for (let index = 1; index < places.length; index += 1) {
-    const { valueBytes, checksum } = places[index]!;
+  for (let index = 1; index < pointers.length; index += 1) {
+    const { valueBytes, checksum } = pointers[index]!;
     end += valueBytes;
     expected = behindZeros(expected, valueBytes) ^ checksum;
   }
@@ -150,22 +155,22 @@ function requireIntact(bytes: Uint8Array, start: number, places: readonly Place[
     const value = bytes.subarray(offset - start, offset - start + valueBytes);
     return value.length !== valueBytes || crc32(value) !== checksum;
   };
-  throw damaged(places.find(isDamaged) ?? places[0]!);
+  throw damaged(pointers.find(isDamaged) ?? pointers[0]!);
 }
 
 function damaged({ objectId, offset }: Place): Error {
   return tieringFailure('TIERING_CORRUPT', `object ${objectId}: the value at byte ${offset} is damaged`);
 }
 
-/** The numbers of the places, sorted by object and offset. Those of a range mostly are. */
-function orderOf(places: readonly Place[]): Uint32Array {
-  const order = new Uint32Array(places.length);
+/** The indexes of the pointers, sorted by object and offset. Those of a range are mostly sorted already. */
+function orderOf(pointers: readonly Place[]): Uint32Array {
+  const order = new Uint32Array(pointers.length);
   let isSorted = true;
   for (let index = 1; index < order.length; index += 1) {
     order[index] = index;
-    isSorted &&= compare(places[index - 1]!, places[index]!) <= 0;
+    isSorted &&= compare(pointers[index - 1]!, pointers[index]!) <= 0;
   }
-  return isSorted ? order : order.sort((one, other) => compare(places[one]!, places[other]!));
+  return isSorted ? order : order.sort((one, other) => compare(pointers[one]!, pointers[other]!));
 }
 
 function compare(one: Place, other: Place): number {
@@ -173,11 +178,11 @@ function compare(one: Place, other: Place): number {
   return one.offset - other.offset;
 }
 
-function runsOf(places: readonly Place[], order: Uint32Array): Run[] {
+function runsOf(pointers: readonly Place[], order: Uint32Array): Run[] {
   const runs: Run[] = [];
   let last: Run | undefined;
   for (let at = 0; at < order.length; at += 1) {
-    const { objectId, offset, valueBytes } = places[order[at]!]!;
+    const { objectId, offset, valueBytes } = pointers[order[at]!]!;
     const stop = offset + valueBytes;
     const joins =
       last?.objectId === objectId &&

@@ -15,23 +15,26 @@ const BYTES_PER_GROUP = 8 * 1024 * 1024;
 /** Groups that are prefetched. */
 const GROUPS_AHEAD = 2;
 
-export type HeldEntry = readonly [key: Uint8Array, entry: Entry];
+export type StoredItem = readonly [key: Uint8Array, entry: Entry];
 
-export interface RangeParts {
-  /** The entries with places for values that lie outside, in their order, in runs that are read without waiting. */
-  held(): Iterable<Iterable<HeldEntry>> | AsyncIterable<Iterable<HeldEntry>>;
-  /** Lets the event loop run until all keys are in order. */
+export interface RangeSource {
+  /**
+   * The entries as they are stored, with pointers for offloaded values, in order, in runs that are read
+   * without waiting.
+   */
+  stored(): Iterable<Iterable<StoredItem>> | AsyncIterable<Iterable<StoredItem>>;
+  /** Resolves when the ordered index is built; the event loop runs meanwhile. */
   ready(): Promise<void>;
-  /** Puts values in the place of places; undefined for a key that is gone. */
-  resolve(entries: readonly HeldEntry[]): Promise<readonly (Entry | undefined)[]>;
+  /** Replaces pointers by their values; undefined for a key that is gone. */
+  resolve(entries: readonly StoredItem[]): Promise<readonly (Entry | undefined)[]>;
 }
 
 export class TieredRange<Item> implements StoreRange<Item> {
-  readonly #parts: RangeParts;
+  readonly #source: RangeSource;
   readonly #toItem: (key: Uint8Array, entry: Entry) => Item;
 
-  constructor(parts: RangeParts, toItem: (key: Uint8Array, entry: Entry) => Item) {
-    this.#parts = parts;
+  constructor(source: RangeSource, toItem: (key: Uint8Array, entry: Entry) => Item) {
+    this.#source = source;
     this.#toItem = toItem;
   }
 
@@ -48,7 +51,7 @@ export class TieredRange<Item> implements StoreRange<Item> {
   async *#resolved(): AsyncGenerator<Item[], void, undefined> {
     const ahead: Promise<Item[]>[] = [];
     const slices = new Slices();
-    await this.#parts.ready();
+    await this.#source.ready();
     for await (const group of this.#groups()) {
       const items = this.#itemsOf(group);
       // A failure is thrown when the iteration reaches this group.
@@ -60,8 +63,8 @@ export class TieredRange<Item> implements StoreRange<Item> {
     for (const items of ahead) yield await items;
   }
 
-  async #itemsOf(group: readonly HeldEntry[]): Promise<Item[]> {
-    const entries = await this.#parts.resolve(group);
+  async #itemsOf(group: readonly StoredItem[]): Promise<Item[]> {
+    const entries = await this.#source.resolve(group);
     const items: Item[] = [];
     for (let index = 0; index < entries.length; index += 1) {
       const entry = entries[index];
@@ -70,11 +73,11 @@ export class TieredRange<Item> implements StoreRange<Item> {
     return items;
   }
 
-  async *#groups(): AsyncGenerator<HeldEntry[], void, undefined> {
-    let group: HeldEntry[] = [];
+  async *#groups(): AsyncGenerator<StoredItem[], void, undefined> {
+    let group: StoredItem[] = [];
     let bytes = 0;
     let most = ENTRIES_FIRST;
-    for await (const run of this.#parts.held()) {
+    for await (const run of this.#source.stored()) {
       for (const each of run) {
         group.push(each);
         const { value, outside } = each[1];

@@ -15,7 +15,9 @@ export interface TierSettings {
   readonly diskBytesMax?: number | undefined;
   /** How often the tier looks for values to move; 0 for never, then only `tier.migrate` moves any. */
   readonly intervalMs?: number | undefined;
-  /** Keys with these prefixes keep their values here. `auth/` unless given, whose readers are synchronous. */
+  /**
+   * Keys with these prefixes keep their values local. `auth/` unless given, whose readers are synchronous.
+   */
   readonly keep?: readonly string[] | undefined;
   /** Shorter values stay: a pointer saves little. 256 unless given. */
   readonly valueBytesMin?: number | undefined;
@@ -39,7 +41,7 @@ export interface TierSettings {
   readonly cacheBytes?: number | undefined;
   /** A read from the object store fails after this time without progress. 10 seconds unless given. */
   readonly readTimeoutMs?: number | undefined;
-  /** The same of an upload. A minute unless given. */
+  /** An upload fails after this time without progress. A minute unless given. */
   readonly writeTimeoutMs?: number | undefined;
   /** Called with failures that no call reports, such as those of the job that runs every `intervalMs`. A warning of the process unless given. */
   readonly onFailure?: ((error: Error) => void) | undefined;
@@ -96,7 +98,7 @@ const SETTING_NAMES = [...Object.keys(DEFAULTS), 'namespaces', 'onFailure', 'now
 /** Warns of unknown options, which beside `objects` are also those of a bucket. */
 export function checkOptionNames(options: TieringOptions): void {
   const known = [...SETTING_NAMES, ...('objects' in options ? ['objects'] : S3_OPTION_NAMES)];
-  // The objects that a store has written so far have no prefix, and it has to go on reading them.
+  // The objects that a store has written so far have no prefix, and it must still read them.
   checkReleasedOptions(options, 'TieredStore.open', { known, tolerated: ['prefix'] });
 }
 

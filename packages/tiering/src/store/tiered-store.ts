@@ -10,7 +10,7 @@ import { decodePlace } from '../format/pointer.ts';
 import { TierJobs } from '../jobs/tier-jobs.ts';
 import { EngineBackend } from '../local/backend.ts';
 import { ClusterBackend, tierPortOf, type TierPort } from '../local/cluster-backend.ts';
-import { enginesOf, holdersOf, NAMESPACES, namespaceKeysOf, type Held } from '../local/holders.ts';
+import { enginesOf, holdersOf, NAMESPACES, namespaceKeysOf, type LocatedEntry } from '../local/holders.ts';
 import { ReadAges } from '../local/read-ages.ts';
 import { NO_FIGURES, Records, type Figures } from '../local/records.ts';
 import { Requests } from '../objects/requests.ts';
@@ -38,7 +38,7 @@ export class TieredStore extends TieredView {
     const context: ViewContext = {
       ...made,
       requireOpen: () => this.#requireOpen(),
-      onColdRead: (held, value) => this.#onColdRead(held, value),
+      onColdRead: (located, value) => this.#onColdRead(located, value),
     };
     super(context, store, made.backend.local);
     this.#context = context;
@@ -99,8 +99,9 @@ export class TieredStore extends TieredView {
   }
 
   /**
-   * A portable snapshot with the offloaded values in it, which needs no bucket when it is restored. Dispose it when it is read.
-   * Reading rejects as a read of a value does. Rejects with a `TypeError` unless the tier is over a whole engine or a cluster.
+   * A portable snapshot with the offloaded values in it, which needs no bucket when it is restored. Dispose
+   * it when it is read. Reading rejects with a code of `TIERING_*` if a value cannot be fetched. Rejects with
+   * a `TypeError` unless the tier is over a whole engine or a cluster.
    */
   async takeFullSnapshot(): Promise<PortableSnapshot> {
     this.#requireOpen();
@@ -163,7 +164,7 @@ export class TieredStore extends TieredView {
     return (await this.#context.values.readAll([decodePlace(value)]))[0]!;
   }
 
-  #onColdRead({ holder, key, entry }: Held, value: Uint8Array): void {
+  #onColdRead({ holder, key, entry }: LocatedEntry, value: Uint8Array): void {
     if (this.#isClosed) return;
     const { backend, reads, settings } = this.#context;
     const ofEngine = reads.of(holder.engine);

@@ -29,8 +29,8 @@ import { allKeyBytes, keyBytes } from '@htkv/engine/store';
 import { decodePlace, isPointer } from '../format/pointer.ts';
 import { buildOrderedIndex } from '../jobs/scans.ts';
 import type { TierContext } from '../jobs/tier-context.ts';
-import { findHeld, heldRange, holdersOf, type Held } from '../local/holders.ts';
-import { TieredRange, type HeldEntry } from '../read/tiered-range.ts';
+import { findStored, storedRange, holdersOf, type LocatedEntry } from '../local/holders.ts';
+import { TieredRange, type StoredItem } from '../read/tiered-range.ts';
 
 type Item = [key: Uint8Array, entry: Entry];
 
@@ -50,7 +50,7 @@ export interface ViewContext extends TierContext {
   /** Whether `now` is the caller's. A timer does not follow such a clock, so each read asks it. */
   readonly hasOwnClock: boolean;
   /** Marks a read of an offloaded value, and brings `value` back if that is due. */
-  readonly onColdRead: (held: Held, value: Uint8Array) => void;
+  readonly onColdRead: (stored: LocatedEntry, value: Uint8Array) => void;
 }
 
 export class TieredView extends BaseStore {
@@ -76,7 +76,7 @@ export class TieredView extends BaseStore {
     try {
       return this.#store.get(key);
     } catch {
-      const entry = this.#heldEntry(key);
+      const entry = this.#storedEntry(key);
       return entry instanceof Promise ? entry.then((found) => found?.value) : entry?.value;
     }
   }
@@ -86,14 +86,14 @@ export class TieredView extends BaseStore {
     try {
       return this.#store.getEntry(key);
     } catch {
-      return this.#heldEntry(key);
+      return this.#storedEntry(key);
     }
   }
 
   /** What is known without a request about an entry whose value is offloaded; undefined for any other key. */
   coldHead(key: BytesLike): ColdHead | undefined {
     this.#requireOpen();
-    const entry = findHeld(this.#local, keyBytes(key))?.entry;
+    const entry = findStored(this.#local, keyBytes(key))?.entry;
     if (entry === undefined || !isPointer(entry)) return undefined;
     const { version, timestamp, expiresAt } = entry;
     return { version, timestamp, expiresAt, valueBytes: decodePlace(entry.value).valueBytes };
@@ -106,10 +106,13 @@ export class TieredView extends BaseStore {
       return await this.#store.getMany(all);
     } catch (error) {
       if (this.#local !== this.#store) throw error;
-      // Some are offloaded, or this throws again.
+      // Some values are offloaded. For any other error, the reads below throw it again.
     }
-    const held = all.map((key): [Uint8Array, Entry | undefined] => [key, findHeld(this.#store, key)?.entry]);
-    return (await this.#valuesOf(held)).map((entry) => entry?.value);
+    const stored = all.map((key): [Uint8Array, Entry | undefined] => [
+      key,
+      findStored(this.#store, key)?.entry,
+    ]);
+    return (await this.#valuesOf(stored)).map((entry) => entry?.value);
   }
 
   override has(key: BytesLike): Awaitable<boolean> {
@@ -188,47 +191,47 @@ export class TieredView extends BaseStore {
   ): StoreRange<Each> {
     this.#requireOpen();
     const isCluster = this.#local !== this.#store;
-    const held = isCluster ? undefined : heldRange(this.#store, range);
+    const stored = isCluster ? undefined : storedRange(this.#store, range);
     const keys = this.#store.keys(range);
-    const parts = {
-      held: () => {
+    const source = {
+      stored: () => {
         if (isCluster) return oneByOne(this.#store.fullEntries(range));
-        return held === undefined ? this.#heldOf(keys) : [held];
+        return stored === undefined ? this.#storedItemsOf(keys) : [stored];
       },
       ready: async () => {
         for (const { space } of holdersOf(this.#local)) await buildOrderedIndex(space);
       },
-      resolve: (entries: readonly HeldEntry[]) => this.#valuesOf(entries),
+      resolve: (entries: readonly StoredItem[]) => this.#valuesOf(entries),
     };
-    return new TieredRange(parts, toItem);
+    return new TieredRange(source, toItem);
   }
 
   /** The entries of keys that several engines have. */
-  async *#heldOf(keys: StoreRange<Uint8Array>): AsyncGenerator<HeldEntry[], void, undefined> {
+  async *#storedItemsOf(keys: StoreRange<Uint8Array>): AsyncGenerator<StoredItem[], void, undefined> {
     for await (const key of keys) {
-      const held = findHeld(this.#store, key);
-      if (held !== undefined) yield [[key, held.entry]];
+      const stored = findStored(this.#store, key);
+      if (stored !== undefined) yield [[key, stored.entry]];
     }
   }
 
-  /** After the store has thrown: reads an offloaded value, or throws the same again. */
-  #heldEntry(key: BytesLike): Awaitable<Entry | undefined> {
+  /** The slow path after the store has thrown: reads an offloaded value, or throws the same error again. */
+  #storedEntry(key: BytesLike): Awaitable<Entry | undefined> {
     const bytes = keyBytes(key);
-    const held = findHeld(this.#local, bytes);
-    return held?.entry.outside === true ? this.#coldEntry(bytes, held) : held?.entry;
+    const stored = findStored(this.#local, bytes);
+    return stored?.entry.outside === true ? this.#coldEntry(bytes, stored) : stored?.entry;
   }
 
-  async #coldEntry(key: Uint8Array, held: Held): Promise<Entry | undefined> {
-    const [entry] = await this.#valuesOf([[key, held.entry]]);
-    if (entry?.version === held.entry.version) this.#context.onColdRead(held, entry.value);
+  async #coldEntry(key: Uint8Array, stored: LocatedEntry): Promise<Entry | undefined> {
+    const [entry] = await this.#valuesOf([[key, stored.entry]]);
+    if (entry?.version === stored.entry.version) this.#context.onColdRead(stored, entry.value);
     return entry;
   }
 
   /** The entries with their values. One whose object is gone was moved meanwhile, and is read again. */
   async #valuesOf(
-    held: readonly (readonly [Uint8Array, Entry | undefined])[],
+    stored: readonly (readonly [Uint8Array, Entry | undefined])[],
   ): Promise<(Entry | undefined)[]> {
-    const entries = held.map(([, entry]) => entry);
+    const entries = stored.map(([, entry]) => entry);
     let cold: number[] = [];
     for (let index = 0; index < entries.length; index += 1)
       if (entries[index]?.outside === true) cold.push(index);
@@ -246,7 +249,7 @@ export class TieredView extends BaseStore {
       } catch (error) {
         if (errorCode(error) !== 'TIERING_OBJECT_MISSING' || attempt === ATTEMPTS_MAX) throw error;
         const before = cold.map((index) => entries[index]!.value);
-        for (const index of cold) entries[index] = findHeld(this.#store, held[index]![0])?.entry;
+        for (const index of cold) entries[index] = findStored(this.#store, stored[index]![0])?.entry;
         const isSame = cold.every((index, at) => {
           const entry = entries[index];
           return entry?.outside === true && Buffer.compare(entry.value, before[at]!) === 0;
@@ -268,6 +271,6 @@ export class TieredView extends BaseStore {
   }
 }
 
-async function* oneByOne(entries: StoreRange<Item>): AsyncGenerator<HeldEntry[], void, undefined> {
+async function* oneByOne(entries: StoreRange<Item>): AsyncGenerator<StoredItem[], void, undefined> {
   for await (const entry of entries) yield [entry];
 }

@@ -1,4 +1,4 @@
-/** An object store in memory, for tests. It fails as real ones do, if it is told to. */
+/** An object store in memory, for tests. It fails as real ones do, on request. */
 import { setImmediate, setTimeout } from 'node:timers/promises';
 
 import { tieringFailure } from '../base/failure.ts';
@@ -7,8 +7,8 @@ import type { ObjectStore } from '../objects/object-store.ts';
 /**
  * - `slow`: requests take 30 milliseconds more.
  * - `busy`: requests are refused.
- * - `hanging`: requests get no answer.
- * - `answers lost`: requests are executed, and get no answer.
+ * - `hanging`: requests get no response.
+ * - `answers lost`: requests are executed, and get no response.
  */
 export type ObjectStoreFault = 'slow' | 'busy' | 'hanging' | 'answers lost';
 
@@ -31,7 +31,7 @@ export class MemoryObjects implements ObjectStore {
     this.writes += 1;
     // The caller may reuse its buffer after a time-out.
     const copy = bytes.slice();
-    await this.#answer(signal, () => {
+    await this.#respond(signal, () => {
       if (this.objects.has(name)) throw tieringFailure('TIERING_PREFIX_TAKEN', name);
       this.objects.set(name, copy);
     });
@@ -39,7 +39,7 @@ export class MemoryObjects implements ObjectStore {
 
   async read(name: string, offset: number, length: number, signal: AbortSignal): Promise<Uint8Array> {
     this.reads += 1;
-    return this.#answer(signal, () => {
+    return this.#respond(signal, () => {
       const object = this.objects.get(name);
       if (object === undefined) throw tieringFailure('TIERING_OBJECT_MISSING', name);
       const part = object.slice(offset, offset + length);
@@ -50,18 +50,18 @@ export class MemoryObjects implements ObjectStore {
 
   async remove(name: string, signal: AbortSignal): Promise<void> {
     this.removals += 1;
-    await this.#answer(signal, () => void this.objects.delete(name));
+    await this.#respond(signal, () => void this.objects.delete(name));
   }
 
   async replace(name: string, bytes: Uint8Array, signal: AbortSignal): Promise<void> {
     this.writes += 1;
     const copy = bytes.slice();
-    await this.#answer(signal, () => void this.objects.set(name, copy));
+    await this.#respond(signal, () => void this.objects.set(name, copy));
   }
 
   async list(after: string, signal: AbortSignal): Promise<(readonly [name: string, bytes: number])[]> {
     this.reads += 1;
-    return this.#answer(signal, () => {
+    return this.#respond(signal, () => {
       const names = [...this.objects.keys()].filter((name) => name > after).sort();
       return names.slice(0, NAMES_PER_PAGE).map((name) => [name, this.objects.get(name)!.length] as const);
     });
@@ -81,7 +81,7 @@ export class MemoryObjects implements ObjectStore {
     return resolve;
   }
 
-  async #answer<Result>(signal: AbortSignal, execute: () => Result): Promise<Result> {
+  async #respond<Result>(signal: AbortSignal, execute: () => Result): Promise<Result> {
     const { fault } = this;
     await setImmediate();
     await this.#held;
@@ -90,6 +90,6 @@ export class MemoryObjects implements ObjectStore {
     const result = fault === 'hanging' ? undefined : execute();
     if (fault !== 'hanging' && fault !== 'answers lost') return result!;
     await setTimeout(HANGING_MS, undefined, { signal }).catch(() => undefined);
-    throw tieringFailure('TIERING_UNAVAILABLE', 'no answer', signal.reason);
+    throw tieringFailure('TIERING_UNAVAILABLE', 'no response', signal.reason);
   }
 }

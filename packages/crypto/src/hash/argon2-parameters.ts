@@ -24,7 +24,7 @@ export interface Argon2Costs {
 
 /** A decoded hash. */
 export interface Argon2Hash extends Argon2Costs {
-  readonly keyId: string | undefined;
+  readonly keyId?: string | undefined;
   readonly salt: Uint8Array;
   readonly tag: Uint8Array;
 }

@@ -15,7 +15,7 @@ export interface ScryptCosts {
 
 /** A decoded hash. */
 export interface ScryptHash extends ScryptCosts {
-  readonly keyId: string | undefined;
+  readonly keyId?: string | undefined;
   readonly salt: Uint8Array;
   readonly tag: Uint8Array;
 }

@@ -1,6 +1,8 @@
 /** Checks the arguments of API key calls: ids, labels, scopes, expiry times. */
+import { checkKnownOptions } from '@htkv/engine/store';
+
 import { kindOf, outOfRange, wrongType } from '../base/failure.ts';
-import { checkNames, checkWhole } from '../base/option-checks.ts';
+import { checkWhole } from '../base/option-checks.ts';
 import type { StoredApiKey } from '../records/api-key-record.ts';
 
 export const LABEL_BYTES_MAX = 256;
@@ -42,7 +44,7 @@ export interface CheckedApiKeyOptions {
 const encoder = new TextEncoder();
 
 export function checkApiKeyOptions(options: ApiKeyOptions): CheckedApiKeyOptions {
-  checkNames(options, ['scopes', 'expiresAt'], 'options');
+  checkKnownOptions(options, ['scopes', 'expiresAt'], 'options');
   const { expiresAt } = options;
   // A time in the past makes a key that has expired.
   if (expiresAt !== undefined) checkWhole(expiresAt, 'expiresAt');
@@ -54,7 +56,7 @@ export function checkApiKeyChanges(
   changes: ApiKeyChanges,
   now: number,
 ): Partial<Pick<StoredApiKey, 'label' | 'scopes' | 'expiresAt'>> & Pick<ApiKeyChanges, 'metadata'> {
-  checkNames(changes, ['label', 'scopes', 'expiresAt', 'metadata'], 'changes');
+  checkKnownOptions(changes, ['label', 'scopes', 'expiresAt', 'metadata'], 'changes');
   const { label, scopes, expiresAt, metadata } = changes;
   if (expiresAt !== undefined && expiresAt !== 'never') checkExpiry(expiresAt, now);
   return {
@@ -67,13 +69,13 @@ export function checkApiKeyChanges(
 
 /** Returns the overlap. Throws a `TypeError` or `RangeError`. */
 export function checkRotateOptions(options: RotateOptions, overlapMs: number): number {
-  checkNames(options, ['overlapMs'], 'options');
+  checkKnownOptions(options, ['overlapMs'], 'options');
   return checkWhole(options.overlapMs ?? overlapMs, 'overlapMs');
 }
 
 /** Returns the required scopes. Throws a `TypeError` or `RangeError`. */
 export function checkAuthenticateOptions(options: AuthenticateOptions): readonly string[] {
-  checkNames(options, ['scopes'], 'options');
+  checkKnownOptions(options, ['scopes'], 'options');
   return options.scopes === undefined ? [] : checkScopes(options.scopes);
 }
 

@@ -1,10 +1,12 @@
 /** The options of an `AuthService`, checked when it is created. An unknown option is an error. */
 import { randomBytes } from 'node:crypto';
 
+import { checkKnownOptions } from '@htkv/engine/store';
+
 import type { AuthEvent } from '../base/event.ts';
 import { kindOf, wrongType } from '../base/failure.ts';
 import type { RandomBytes } from '../base/identifier.ts';
-import { checkNames, checkWhole } from '../base/option-checks.ts';
+import { checkWhole } from '../base/option-checks.ts';
 import type { IsKnownBadPassword, PasswordPolicy } from '../rules/password-policy.ts';
 import type { PasswordForm } from '../rules/password.ts';
 
@@ -111,7 +113,7 @@ const THROTTLE_OPTIONS = ['freeAttempts', 'delayMs', 'delayMsMax', 'forgetAfterM
 
 /** The options with their defaults. Throws a `TypeError` or `RangeError`. */
 export function checkOptions(options: AuthOptions): CheckedOptions {
-  checkNames(options, OPTIONS, 'options');
+  checkKnownOptions(options, OPTIONS, 'options');
   const { passwordPolicy = 'any' } = options;
   if (passwordPolicy !== 'any' && passwordPolicy !== 'nist') {
     throw wrongType("expected passwordPolicy to be 'any' or 'nist', got something else");
@@ -150,7 +152,7 @@ function exactly(source: RandomBytes): RandomBytes {
 }
 
 function checkThrottle(options: ThrottleOptions): CheckedThrottle {
-  checkNames(options, THROTTLE_OPTIONS, 'throttle');
+  checkKnownOptions(options, THROTTLE_OPTIONS, 'throttle');
   const freeAttempts = checkWhole(options.freeAttempts ?? 5, 'throttle.freeAttempts', 1);
   const delayMs = checkWhole(options.delayMs ?? 1_000, 'throttle.delayMs', 1);
   const delayMsMax = checkWhole(options.delayMsMax ?? 300_000, 'throttle.delayMsMax', delayMs);

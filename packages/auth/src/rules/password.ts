@@ -3,8 +3,9 @@
  * work that grows with them. Bytes are taken as they are. Text is only normalised on request, and each record says
  * how its password was normalised, so that changing the option locks no user out.
  */
+import { checkKnownOptions } from '@htkv/engine/store';
+
 import { kindOf, outOfRange, wrongType } from '../base/failure.ts';
-import { checkNames } from '../base/option-checks.ts';
 
 /** Maximum length of a password, in bytes as they are hashed. */
 export const PASSWORD_BYTES_MAX = 1024;
@@ -43,7 +44,7 @@ export function checkPasswordOptions(
   options: ChangePasswordOptions,
   known: readonly (keyof ChangePasswordOptions)[],
 ): CheckedChangeOptions {
-  checkNames(options, known, 'options');
+  checkKnownOptions(options, known, 'options');
   const { source, revokeApiKeys = false } = options;
   if (typeof revokeApiKeys !== 'boolean')
     throw wrongType(`expected revokeApiKeys to be a boolean, got ${kindOf(revokeApiKeys)}`);

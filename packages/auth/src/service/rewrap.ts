@@ -5,10 +5,10 @@
  */
 import type { EnvelopeEncryptor } from '@htkv/crypto';
 import { errorCode } from '@htkv/engine';
+import { checkKnownOptions } from '@htkv/engine/store';
 
 import type { AuthStore } from '../base/auth-store.ts';
 import { change } from '../base/change.ts';
-import { checkNames } from '../base/option-checks.ts';
 import type { ServiceContext } from '../login/service-context.ts';
 import { decodeApiKey } from '../records/api-key-record.ts';
 import {
@@ -108,7 +108,7 @@ export async function rewrapAll(
   { store, encryptor, secret }: ServiceContext,
   options: RewrapOptions,
 ): Promise<RewrapReport> {
-  checkNames(options, ['discardLost'], 'options');
+  checkKnownOptions(options, ['discardLost'], 'options');
   const discardLost = options.discardLost === true;
   const failures: RewrapFailure[] = [];
   const discardedKeys = discardLost ? await replaceLostSecret(store, secret) : 0;

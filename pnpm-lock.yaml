@@ -222,54 +222,6 @@ importers:
         specifier: 1.6.32
         version: 1.6.32
 
-  packages/repo-tests/development:
-    devDependencies:
-      '@arethetypeswrong/cli':
-        specifier: 'catalog:'
-        version: 0.18.5
-      '@changesets/cli':
-        specifier: 'catalog:'
-        version: 3.0.3
-      '@seriousme/openapi-schema-validator':
-        specifier: 'catalog:'
-        version: 2.11.0
-      '@types/node':
-        specifier: 'catalog:'
-        version: 24.13.6
-      classic-level:
-        specifier: 'catalog:'
-        version: 3.0.0
-      fast-check:
-        specifier: 'catalog:'
-        version: 4.10.2
-      node:
-        specifier: 'catalog:'
-        version: 24.21.0
-      oxfmt:
-        specifier: 'catalog:'
-        version: 0.78.0
-      oxlint:
-        specifier: 'catalog:'
-        version: 1.94.0(oxlint-tsgolint@7.0.2007)
-      oxlint-tsgolint:
-        specifier: 'catalog:'
-        version: 7.0.2007
-      publint:
-        specifier: 'catalog:'
-        version: 0.3.25
-      redis:
-        specifier: 'catalog:'
-        version: 6.4.0(@opentelemetry/api@1.10.0)
-      turbo:
-        specifier: 'catalog:'
-        version: 2.11.11
-      typescript:
-        specifier: 'catalog:'
-        version: 7.0.2
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.0(@opentelemetry/api@1.10.0)(@types/node@24.13.6)(vite@8.3.8(@types/node@24.13.6)(yaml@2.9.1))
-
   apps/htkv-server:
     dependencies:
       '@aws-sdk/client-s3':
@@ -480,7 +432,7 @@ importers:
   packages/client:
     dependencies:
       '@htkv/store':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../store
 
   packages/cluster:
@@ -556,6 +508,54 @@ importers:
       '@htkv/state':
         specifier: workspace:^
         version: link:../state
+
+  packages/repo-tests/development:
+    devDependencies:
+      '@arethetypeswrong/cli':
+        specifier: 'catalog:'
+        version: 0.18.5
+      '@changesets/cli':
+        specifier: 'catalog:'
+        version: 3.0.3
+      '@seriousme/openapi-schema-validator':
+        specifier: 'catalog:'
+        version: 2.11.0
+      '@types/node':
+        specifier: 'catalog:'
+        version: 24.13.6
+      classic-level:
+        specifier: 'catalog:'
+        version: 3.0.0
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
+      node:
+        specifier: 'catalog:'
+        version: 24.21.0
+      oxfmt:
+        specifier: 'catalog:'
+        version: 0.78.0
+      oxlint:
+        specifier: 'catalog:'
+        version: 1.94.0(oxlint-tsgolint@7.0.2007)
+      oxlint-tsgolint:
+        specifier: 'catalog:'
+        version: 7.0.2007
+      publint:
+        specifier: 'catalog:'
+        version: 0.3.25
+      redis:
+        specifier: 'catalog:'
+        version: 6.4.0(@opentelemetry/api@1.10.0)
+      turbo:
+        specifier: 'catalog:'
+        version: 2.11.11
+      typescript:
+        specifier: 'catalog:'
+        version: 7.0.2
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.0(@opentelemetry/api@1.10.0)(@types/node@24.13.6)(vite@8.3.8(@types/node@24.13.6)(yaml@2.9.1))
 
   packages/server:
     dependencies:

@@ -34,7 +34,7 @@ export type { VerifyOptions } from './maintenance/verify.ts';
 export { SourceStream } from './watch/source-stream.ts';
 export type { StreamOptions } from './watch/source-stream.ts';
 export type { AppliedEntry, EntryOutcomes, ExtraWrites } from './write/log-entry.ts';
-export type { ApplyCommitsOptions } from './write/entry-commits.ts';
+export type { ApplyCommitsOptions } from './write/log-entry.ts';
 export type { FollowUp } from './engine/key-space.ts';
 export type { WritesLost } from './commit/lost-writes.ts';
 export { SubmittedWrites } from './transaction/submitted-writes.ts';

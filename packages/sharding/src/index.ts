@@ -1,5 +1,5 @@
 export type { OpenShard } from './store/open-shards.ts';
-export { clearShard } from './records/clear-shard.ts';
+export { clearShard } from './records/records.ts';
 export { ShardedStore } from './store/sharded-store.ts';
 export type { ShardedOptions } from './store/sharded-store.ts';
 export { ShardedSnapshot } from './snapshot/sharded-snapshot.ts';

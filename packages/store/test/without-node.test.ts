@@ -3,9 +3,11 @@ import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 
-test('the entry point needs nothing of Node, and no package but the state machine', () => {
+test('its entry points need nothing of Node, and no package but the state machine', () => {
   const packages = new Set<string>();
-  const files = new Set([join(import.meta.dirname, '../src/index.ts')]);
+  const files = new Set(
+    ['index.ts', 'internal/index.ts'].map((path) => join(import.meta.dirname, '../src', path)),
+  );
   for (const file of files) {
     const source = readFileSync(file, 'utf8');
     expect(source, file).not.toMatch(/\b(?:process|Buffer|setImmediate|require)\b[.(]/);

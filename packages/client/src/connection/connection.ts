@@ -5,10 +5,8 @@
  */
 import { CodedError } from '@htkv/store';
 
-import { toBase64Url } from '../wire/byte-text.ts';
-import { Addresses } from './addresses.ts';
+import { toBase64Url } from '../wire/wire.ts';
 import { clientClosed, commitUnknown, refused, unreachable } from './client-failure.ts';
-import { pause } from './pause.ts';
 
 export interface ConnectionOptions {
   readonly token: string | undefined;
@@ -216,4 +214,51 @@ function mayHaveWritten(error: unknown): boolean {
   const { cause } = error as { cause?: { code?: unknown } };
   const neverConnected = ['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN', 'UND_ERR_CONNECT_TIMEOUT'];
   return !neverConnected.includes(String(cause?.code));
+}
+
+/** The addresses of a server, or of the nodes of one cluster. Requests go to one of them until it fails, and then to the next. */
+class Addresses {
+  /** Each ends with a slash. */
+  readonly #urls: readonly string[];
+  #index = 0;
+
+  /** Throws a `TypeError` for what is no URL of a server, and for an empty list. */
+  constructor(given: string | URL | readonly (string | URL)[]) {
+    this.#urls = [given].flat().map(baseOf);
+    if (this.#urls.length === 0) throw new TypeError('expected the URL of at least one server, got none');
+  }
+
+  get count(): number {
+    return this.#urls.length;
+  }
+
+  get current(): string {
+    return this.#urls[this.#index]!;
+  }
+
+  /** Moves on, unless another request that failed at `url` has done so already. */
+  leave(url: string): void {
+    if (url === this.current) this.#index = (this.#index + 1) % this.#urls.length;
+  }
+}
+
+function baseOf(url: string | URL): string {
+  const { href, protocol } = new URL(url);
+  if (!/^https?:$/.test(protocol))
+    throw new TypeError(`expected a URL with http: or https:, got ${protocol}`);
+  return href.endsWith('/') ? href : `${href}/`;
+}
+
+/** Resolves after a while, or as soon as `signal` aborts. */
+export function pause(milliseconds: number, signal: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    const end = (): void => {
+      clearTimeout(timer);
+      signal.removeEventListener('abort', end);
+      resolve();
+    };
+    const timer = setTimeout(end, milliseconds);
+    signal.addEventListener('abort', end);
+    if (signal.aborted) end();
+  });
 }

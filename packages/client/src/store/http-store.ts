@@ -27,8 +27,15 @@ import {
 } from '@htkv/store';
 
 import { Connection } from '../connection/connection.ts';
-import { fromBase64, toBase64, toBase64Url } from '../wire/byte-text.ts';
-import { boundTexts, entryOf, keyText, type JsonEntry } from '../wire/wire.ts';
+import {
+  boundTexts,
+  entryOf,
+  fromBase64,
+  keyText,
+  toBase64,
+  toBase64Url,
+  type JsonEntry,
+} from '../wire/wire.ts';
 import { HttpWatch } from './http-watch.ts';
 import { PagedRange } from './paged-range.ts';
 

@@ -2,20 +2,19 @@
  * Changes of a store on a server, each once and in order. A group of changes is returned when all of it has come; if the
  * connection breaks before, the watch asks again for what follows the last group.
  */
-import { CodedError, type Change, type Position, type StoreWatch } from '@htkv/store';
+import { CodedError, type Change, type Position } from '@htkv/store';
+import { BufferedStream } from '@htkv/store/internal';
 
-import { canRetry, type Connection } from '../connection/connection.ts';
-import { pause } from '../connection/pause.ts';
-import { fromBase64 } from '../wire/byte-text.ts';
+import { canRetry, pause, type Connection } from '../connection/connection.ts';
 import { readEvents, type EventBlock } from '../wire/event-reader.ts';
-import type { JsonEntry } from '../wire/wire.ts';
+import { fromBase64, type JsonEntry } from '../wire/wire.ts';
 
 type Item = Change<Position>;
 
-/** Changes that the store has made visible together, and the place behind them. */
+/** Changes that the store has made visible together, and the position after them. */
 interface Group {
   readonly items: readonly Item[];
-  readonly place: Position;
+  readonly position: Position;
 }
 
 export interface WatchQuery {
@@ -25,13 +24,12 @@ export interface WatchQuery {
   readonly signal: AbortSignal | undefined;
 }
 
-const OVER: IteratorReturnResult<undefined> = { done: true, value: undefined };
 const PAUSE_MS = 500;
 /** A node ends a watch with these if it cannot continue, and another node may. */
 const CODES_OF_ONE_NODE = new Set(['CLUSTER_CLOSED', 'CLUSTER_UNAVAILABLE', 'CLUSTER_VALUE_UNAVAILABLE']);
 
-export class HttpWatch implements StoreWatch {
-  /** Resolves when the server has told where the watch begins, or that it does not. */
+export class HttpWatch extends BufferedStream<Item, Position> {
+  /** Resolves when the server has reported where the watch begins, or has refused it. */
   readonly begun: Promise<void>;
   readonly #connection: Connection;
   readonly #query: WatchQuery;
@@ -40,19 +38,11 @@ export class HttpWatch implements StoreWatch {
   /** The group that is being read. The first one is asked for at once, so that the watch begins where it was made. */
   #coming: Promise<IteratorResult<Group, void>> | undefined;
   #begin: () => void = () => undefined;
-  /** Changes that were read; those from `#next` on have not been returned yet. */
-  #items: readonly Item[] = [];
-  #next = 0;
-  #position: Position;
-  /** The position once all of `#items` was returned. */
-  #positionBehind: Position;
-  #lastCall: Promise<unknown> = Promise.resolve();
 
   constructor(connection: Connection, query: WatchQuery) {
+    super(query.since ?? '');
     this.#connection = connection;
     this.#query = query;
-    this.#position = query.since ?? '';
-    this.#positionBehind = this.#position;
     this.begun = new Promise((resolve) => {
       this.#begin = resolve;
     });
@@ -62,68 +52,24 @@ export class HttpWatch implements StoreWatch {
     this.#coming.catch(this.#begin);
   }
 
-  get position(): Position {
-    return this.#position;
+  protected override get isLive(): boolean {
+    return !this.#isOver && this.#query.signal?.aborted !== true;
   }
 
-  next(): Promise<IteratorResult<Item, undefined>> {
-    return this.#inOrder(async () => {
-      if (!(await this.#fill())) return OVER;
-      const value = this.#items[this.#next]!;
-      this.#next += 1;
-      this.#position = this.#next < this.#items.length ? value.sequence : this.#positionBehind;
-      return { done: false, value };
-    });
-  }
-
-  batches(): AsyncIterableIterator<readonly Item[], undefined> {
-    const iterator: AsyncIterableIterator<readonly Item[], undefined> = {
-      next: () =>
-        this.#inOrder(async () => {
-          if (!(await this.#fill())) return OVER;
-          const value = this.#items.slice(this.#next);
-          this.#next = this.#items.length;
-          this.#position = this.#positionBehind;
-          return { done: false, value };
-        }),
-      return: () => this.return(),
-      [Symbol.asyncIterator]: () => iterator,
-    };
-    return iterator;
-  }
-
-  async return(): Promise<IteratorReturnResult<undefined>> {
+  protected override end(): void {
     this.#ending.abort();
-    return OVER;
   }
 
-  [Symbol.asyncIterator](): this {
-    return this;
-  }
-
-  async [Symbol.asyncDispose](): Promise<void> {
-    await this.return();
-  }
-
-  #inOrder<Result>(step: () => Promise<Result>): Promise<Result> {
-    const call = this.#lastCall.then(step);
-    this.#lastCall = call.catch(() => undefined);
-    return call;
-  }
-
-  /** Fills the buffer if it is empty; false if the watch has ended. */
-  async #fill(): Promise<boolean> {
+  protected override async fill(): Promise<boolean> {
     this.#query.signal?.throwIfAborted();
     if (this.#isOver) return false;
-    if (this.#next < this.#items.length) return true;
+    if (this.hasBuffered) return true;
     const coming = this.#coming ?? this.#groups.next();
     this.#coming = undefined;
     const { done, value } = await coming;
     this.#query.signal?.throwIfAborted();
     if (done === true || this.#isOver) return false;
-    this.#items = value.items;
-    this.#next = 0;
-    this.#positionBehind = value.place;
+    this.buffer(value.items, value.position);
     return true;
   }
 
@@ -147,8 +93,8 @@ export class HttpWatch implements StoreWatch {
           since = positionOf(block.id);
           if (typeof since === 'number') this.#connection.notePosition(since);
           this.#begin();
-          if (items.length > 0) yield { items, place: since };
-          else this.#position = since;
+          if (items.length > 0) yield { items, position: since };
+          else this.buffer([], since);
           items = [];
         }
       } catch (error) {

@@ -1,8 +1,6 @@
 /** Entries, ranges and changes in the JSON and the queries of the server. */
 import { boundsOf, keyBytes, type BytesLike, type Entry, type KeyRange } from '@htkv/store';
 
-import { fromBase64, toBase64 } from './byte-text.ts';
-
 export interface JsonEntry {
   readonly key: string;
   readonly value: string;
@@ -24,4 +22,28 @@ export function keyText(key: BytesLike): string {
 export function boundTexts(range: KeyRange | undefined): Record<string, string> {
   const bounds = Object.entries(range === undefined ? {} : boundsOf(range));
   return Object.fromEntries(bounds.map(([name, key]) => [name, toBase64(key as Uint8Array)]));
+}
+
+/** Arguments of a call are on the stack, so long arrays are converted in pieces. */
+const PIECE = 0x8000;
+
+/** Bytes as base64, with what every runtime has. */
+export function toBase64(bytes: Uint8Array): string {
+  let text = '';
+  for (let start = 0; start < bytes.length; start += PIECE) {
+    text += String.fromCharCode(...bytes.subarray(start, start + PIECE));
+  }
+  return btoa(text);
+}
+
+/** In the alphabet for URLs, without padding. */
+export function toBase64Url(bytes: Uint8Array): string {
+  return toBase64(bytes).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+}
+
+export function fromBase64(text: string): Uint8Array {
+  const characters = atob(text);
+  const bytes = new Uint8Array(characters.length);
+  for (let index = 0; index < bytes.length; index += 1) bytes[index] = characters.charCodeAt(index);
+  return bytes;
 }

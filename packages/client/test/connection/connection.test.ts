@@ -120,7 +120,7 @@ test('the package imports nothing of Node, so that browsers can load it', () => 
       ([, from]) => from,
     ),
   );
-  expect([...new Set(names)]).toEqual(['@htkv/store']);
+  expect(new Set(names)).toEqual(new Set(['@htkv/store', '@htkv/store/internal']));
 });
 
 test('a response that breaks off after its headers is requested again', async () => {

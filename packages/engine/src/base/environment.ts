@@ -3,8 +3,6 @@ import { randomBytes } from 'node:crypto';
 
 import { CommitThread, NodeFileSystem, type FileSystem, type StartCommitRunner } from '@htkv/storage';
 
-import { atExit } from './at-exit.ts';
-
 export interface Environment {
   readonly fileSystem: FileSystem;
   /** Milliseconds since the epoch. */
@@ -49,4 +47,32 @@ export function nodeEnvironment(): Environment {
     },
     atExit,
   };
+}
+
+/** All engines of a thread share one exit listener; there is none while no engine is open. */
+const tasks = new Set<() => void>();
+
+/**
+ * Runs `task`, which must be synchronous, when the thread's program ends: by `process.exit`, by an uncaught error, or because no
+ * work is left. The result cancels it.
+ */
+function atExit(task: () => void): () => void {
+  if (tasks.size === 0) process.on('exit', runTasks);
+  tasks.add(task);
+  return () => {
+    tasks.delete(task);
+    if (tasks.size === 0) process.off('exit', runTasks);
+  };
+}
+
+function runTasks(): void {
+  for (const task of tasks) {
+    try {
+      task();
+    } catch (error) {
+      // A thrown error would keep other listeners from being called. The process still prints a warning at this
+      // point.
+      process.emit('warning', error as Error);
+    }
+  }
 }

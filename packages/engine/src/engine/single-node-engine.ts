@@ -41,8 +41,13 @@ import { runVerify, type VerifyOptions } from '../maintenance/verify.ts';
 import { PortableSnapshots, type PortableSnapshot } from '../portable-snapshot/portable-snapshots.ts';
 import type { TakeSnapshotOptions } from '../portable-snapshot/replaced-values.ts';
 import { LeakedSnapshots } from '../read/snapshot.ts';
-import { entryOfCommits, type ApplyCommitsOptions } from '../write/entry-commits.ts';
-import { entryOfCommands, type AppliedEntry, type ExtraWrites } from '../write/log-entry.ts';
+import {
+  entryOfCommands,
+  entryOfCommits,
+  type AppliedEntry,
+  type ApplyCommitsOptions,
+  type ExtraWrites,
+} from '../write/log-entry.ts';
 import { Writes } from '../write/writes.ts';
 import type { EngineStats } from './engine-stats.ts';
 import { KeySpace } from './key-space.ts';

@@ -1,19 +1,36 @@
-/** An entry of a replicated log, as a store applies it. */
+/** The entries of a replicated log: each is decided as a whole, and then applied as one atomic unit. */
 import {
   ArgumentTypeError,
+  batchConditionsHold,
+  changesState,
+  checkTimestamp,
+  compareBytes,
+  decide,
+  isPresent,
   isStamped,
+  keyText,
   StateMachine,
   type ApplyOutcome,
   type BatchCommand,
   type Command,
+  type EntryHead,
+  type KeyBounds,
   type Mutation,
+  type SingleCommand,
   type StampedCommand,
+  type StampedSingle,
   type StatePort,
 } from '@htkv/state';
-import { commandFrom, type CommandInput } from '@htkv/store';
-import { checkFunction } from '@htkv/store/internal';
-
-import { PlannedState } from './planned-state.ts';
+import {
+  checkKnownOptions,
+  checkRange,
+  commandFrom,
+  type BatchInput,
+  type CommandInput,
+  type Commit,
+  type SingleInput,
+} from '@htkv/store';
+import { checkFunction, isInside } from '@htkv/store/internal';
 
 /** The outcome of each command; of a batch, those of its items. */
 export type EntryOutcomes = readonly (ApplyOutcome | readonly ApplyOutcome[])[];
@@ -76,4 +93,160 @@ function entryCommands(commands: readonly CommandInput[]): StampedCommand[] {
     // Replicas that filled them in would differ.
     throw new ArgumentTypeError('expected a command of a log entry to have a version and a timestamp');
   });
+}
+
+export interface ApplyCommitsOptions {
+  /** The time of the entry in the log, which never goes back. A command's own timestamp is only stored. */
+  readonly now: number;
+  /** Makes more writes from the results, such as a record of how far the log was applied. */
+  readonly extraWrites?: ((commits: readonly Commit<number>[]) => readonly SingleInput[]) | undefined;
+}
+
+/**
+ * The commits of one entry of a replicated log, stamped and decided at the time of the log. Every result follows from the
+ * entry and from the keys that are present, so it does not depend on which tombstones a replica has compacted.
+ * Throws a `TypeError` or `RangeError`.
+ */
+export function entryOfCommits(
+  inputs: readonly BatchInput[],
+  options: ApplyCommitsOptions,
+): LogEntry<Commit<number>[]> {
+  if (!Array.isArray(inputs)) throw new ArgumentTypeError('expected batches to be an array');
+  checkKnownOptions(options, ['now', 'extraWrites'], 'options');
+  const { now, extraWrites } = options;
+  checkTimestamp(now, 'now');
+  if (extraWrites !== undefined) checkFunction(extraWrites, 'extraWrites');
+  const batches = inputs.map(batchFrom);
+  return {
+    commands: batches,
+    // Only `now` ages tombstones: a timestamp in the future must not make compaction forget them.
+    timed: [{ type: 'batch', commands: [{ type: 'delete', key: new Uint8Array(), timestamp: now }] }],
+    plan(base) {
+      const plan = new CommitPlan(base, now);
+      const result = batches.map((batch) => plan.add(batch));
+      if (extraWrites !== undefined) plan.add(batchFrom({ type: 'batch', commands: extraWrites(result) }));
+      return { mutations: plan.state.mutations, result };
+    },
+  };
+}
+
+function batchFrom(input: BatchInput): BatchCommand {
+  const batch = commandFrom(input);
+  if (batch.type !== 'batch' || batch.timestamp !== undefined) {
+    throw new ArgumentTypeError('expected a commit of a log entry to be a batch without a timestamp');
+  }
+  return batch;
+}
+
+/** Decides one batch after the other. Nothing is written. */
+class CommitPlan {
+  readonly state: PlannedState;
+  readonly #base: EntryBase;
+  readonly #now: number;
+  #highestVersion: number;
+
+  constructor(base: EntryBase, now: number) {
+    this.state = new PlannedState(base.heads);
+    this.#base = base;
+    this.#now = now;
+    this.#highestVersion = base.highestVersion;
+  }
+
+  add(batch: BatchCommand): Commit<number> {
+    const now = this.#now;
+    const holds = batchConditionsHold({ ...batch, timestamp: now }, this.state);
+    const own = new PlannedState(this.state);
+    const outcomes: ApplyOutcome[] = [];
+    const existed: boolean[] = [];
+    const versions: (number | undefined)[] = [];
+    let highest = this.#highestVersion;
+    for (const command of batch.commands) {
+      const head = own.head(command.key, command.system);
+      const version = isMove(command) ? command.ifVersion! : (command.version ?? highest + 1);
+      const stamped: StampedSingle = { ...command, version, timestamp: now };
+      const outcome = holds ? decide(stamped, head, this.#base.graceMs) : 'conflict';
+      const isWritten = changesState(outcome) && !deletesNothing(command, head, now);
+      if (isWritten) {
+        own.commit([
+          command.timestamp === undefined ? stamped : { ...stamped, timestamp: command.timestamp },
+        ]);
+        highest = Math.max(highest, version);
+      }
+      outcomes.push(outcome);
+      existed.push(isPresent(head, now));
+      versions.push(isWritten ? version : undefined);
+    }
+    const isRefused = !holds || (batch.atomic === 'allOrNothing' && !outcomes.every(changesState));
+    if (isRefused) versions.fill(undefined);
+    else {
+      this.state.commit(own.mutations);
+      this.#highestVersion = highest;
+    }
+    const applied = !isRefused && (outcomes.length === 0 || outcomes.some(changesState));
+    const sequence = this.#base.lastSequence + this.state.sequences;
+    return { applied, outcomes, existed, versions, sequence };
+  }
+}
+
+/** A delete with a version of its own needs its tombstone, to win over an older set that comes later. */
+function deletesNothing(command: SingleCommand, head: EntryHead | undefined, now: number): boolean {
+  return command.type === 'delete' && command.version === undefined && !isPresent(head, now);
+}
+
+type KeyHead = readonly [key: Uint8Array, head: EntryHead];
+
+/** A move replaces a value by its tier pointer, or the reverse. It changes no header, and takes no sequence. */
+export function isMove(write: Mutation | SingleCommand): boolean {
+  return write.type === 'set' && write.move !== undefined;
+}
+
+/**
+ * The records of a store with writes over them that are decided, and not made yet: so the commands of one log entry see each
+ * other, and still become one atomic unit.
+ */
+class PlannedState implements StatePort {
+  readonly #below: Pick<StatePort, 'head' | 'headsIn'>;
+  readonly #planned = new Map<string, readonly [...KeyHead, system: true | undefined]>();
+  /** In the order in which they were decided. */
+  readonly mutations: Mutation[] = [];
+  /** How many of them take a sequence. */
+  sequences = 0;
+
+  constructor(below: Pick<StatePort, 'head' | 'headsIn'>) {
+    this.#below = below;
+  }
+
+  head(key: Uint8Array, system?: true): EntryHead | undefined {
+    return this.#planned.get(keyText(key, system))?.[1] ?? this.#below.head(key, system);
+  }
+
+  *headsIn(range: KeyBounds): Generator<KeyHead, void, undefined> {
+    const { gt, gte, lt, lte, system } = range;
+    const { keys } = checkRange({ gt, gte, lt, lte });
+    const planned = [...this.#planned.values()]
+      .filter(([key, , itsSpace]) => itsSpace === system && isInside(key, keys))
+      .map(([key, head]): KeyHead => [key, head])
+      .sort(([left], [right]) => compareBytes(left, right));
+    let next = 0;
+    for (const found of this.#below.headsIn(range)) {
+      for (; next < planned.length && compareBytes(planned[next]![0], found[0]) < 0; next += 1) {
+        yield planned[next]!;
+      }
+      if (!this.#planned.has(keyText(found[0], system))) yield found;
+    }
+    yield* planned.slice(next);
+  }
+
+  commit(mutations: readonly Mutation[]): void {
+    for (const mutation of mutations) {
+      this.mutations.push(mutation);
+      if (isMove(mutation)) continue;
+      this.sequences += 1;
+      const { key, version, timestamp, system } = mutation;
+      const deleted = mutation.type === 'delete';
+      const expiresAt = deleted ? undefined : mutation.expiresAt;
+      const head = { version, timestamp, expiresAt, deleted };
+      this.#planned.set(keyText(key, system), [key, head, system]);
+    }
+  }
 }

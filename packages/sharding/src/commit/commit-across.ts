@@ -14,7 +14,7 @@ import { wait, type Steps } from '@htkv/store/internal';
 
 import { notSupported } from '../base/failure.ts';
 import { findIn, type PlacedKey } from '../placement/placed-key.ts';
-import { readMerged, versionPairs, type ReadPairs } from '../range/read-merged.ts';
+import { readMerged, versionPairs, type ReadPairs } from '../range/merged-range.ts';
 import { REFUSED } from '../records/records.ts';
 import type { Shard } from '../shard/shard.ts';
 import { applyParts, type Part, type PartWriting } from './apply-parts.ts';

@@ -1,5 +1,5 @@
 /** The system keys that a sharded store keeps in each shard, written in the same commits as user keys. */
-import type { SingleInput } from '@htkv/engine';
+import type { KvStore, SingleInput } from '@htkv/engine';
 
 /** The name of these system keys in `KvStore.system`. */
 export const RECORDS = 'sharding';
@@ -20,3 +20,12 @@ export function deleteRecord(name: string): SingleInput {
  * and writes nothing.
  */
 export const REFUSED: SingleInput = { type: 'delete', key: 'never', ifPresent: true };
+
+/**
+ * Deletes all keys of a store that was a shard, and the system keys of sharding, after the sharded store was
+ * closed. System keys of other packages stay.
+ */
+export async function clearShard(store: KvStore): Promise<void> {
+  await store.system(RECORDS).clear();
+  await store.clear();
+}

@@ -3,8 +3,7 @@ import type { Awaitable, Entry } from '@htkv/engine';
 import type { SetCommand } from '@htkv/state';
 
 import { findIn, type PlacedKey } from '../placement/placed-key.ts';
-import { EngineShard } from './engine-shard.ts';
-import type { Shard } from './shard.ts';
+import { EngineShard, type Shard } from './shard.ts';
 
 /** Without a version, the shard that it goes to chooses one. */
 export type MovingEntry = Omit<Entry, 'version'> & { readonly version: number | undefined };

@@ -4,11 +4,7 @@ import { ArgumentTypeError } from '@htkv/state';
 import { run, runAtOnce, type Steps } from '@htkv/store/internal';
 
 import { notSupported } from '../base/failure.ts';
-import { EngineShard } from './engine-shard.ts';
-import { Gate } from './gate.ts';
-import { ShardPlace } from './shard-place.ts';
-import type { Shard } from './shard.ts';
-import { StoreShard } from './store-shard.ts';
+import { EngineShard, ShardPlace, StoreShard, type Shard } from './shard.ts';
 
 export class Shards {
   readonly #shards: Shard[] = [];
@@ -95,4 +91,36 @@ function isEngine(store: KvStore): store is SingleNodeEngine {
 function locked<Result>(shards: readonly EngineShard[], next: number, call: () => Result): Result {
   if (next === shards.length) return call();
   return shards[next]!.engine.transactionSync(() => locked(shards, next + 1, call));
+}
+
+/** Lets calls through side by side, or one alone: a readers-writer lock for calls that return promises. */
+class Gate {
+  readonly #passing = new Set<Promise<unknown>>();
+  /** Resolves when the call that is alone has ended. */
+  #closed: Promise<void> | undefined;
+
+  async pass<Result>(call: () => Promise<Result>): Promise<Result> {
+    while (this.#closed !== undefined) await this.#closed;
+    const passing = call();
+    this.#passing.add(passing);
+    try {
+      return await passing;
+    } finally {
+      this.#passing.delete(passing);
+    }
+  }
+
+  /** Runs `call` when all others have ended, and lets none through until it has. */
+  async alone<Result>(call: () => Promise<Result>): Promise<Result> {
+    while (this.#closed !== undefined) await this.#closed;
+    const { promise, resolve } = Promise.withResolvers<void>();
+    this.#closed = promise;
+    try {
+      await Promise.allSettled(this.#passing);
+      return await call();
+    } finally {
+      this.#closed = undefined;
+      resolve();
+    }
+  }
 }

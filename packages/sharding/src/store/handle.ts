@@ -4,7 +4,7 @@ import { BroadcastChannel, receiveMessageOnPort } from 'node:worker_threads';
 import { SingleNodeEngine, type EngineHandle } from '@htkv/engine';
 import { ArgumentTypeError, CodedError } from '@htkv/state';
 
-import type { EngineShard } from '../shard/engine-shard.ts';
+import type { EngineShard } from '../shard/shard.ts';
 import type { Shards } from '../shard/shards.ts';
 
 const KIND = 'htkv sharded store';

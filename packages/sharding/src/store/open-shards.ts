@@ -9,8 +9,7 @@ import { LayoutBoard } from '../placement/layout-board.ts';
 import { Layout, SHARDS_MAX } from '../placement/layout.ts';
 import { BATCHES, deleteRecord, RECORDS, setRecord } from '../records/records.ts';
 import { nextTurn } from '../resize/pace.ts';
-import type { EngineShard } from '../shard/engine-shard.ts';
-import type { Shard } from '../shard/shard.ts';
+import type { EngineShard, Shard } from '../shard/shard.ts';
 import { checkShardStore, isStore, type Shards } from '../shard/shards.ts';
 
 /** Opens the shard with this index, which may be new. */

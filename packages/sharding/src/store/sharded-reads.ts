@@ -8,8 +8,13 @@ import type { Steps } from '@htkv/store/internal';
 
 import { storeClosed } from '../base/failure.ts';
 import type { Layout } from '../placement/layout.ts';
-import { MergedRange } from '../range/merged-range.ts';
-import { readPart, versionPairs, type MergedPart, type ReadPairs } from '../range/read-merged.ts';
+import {
+  MergedRange,
+  readPart,
+  versionPairs,
+  type MergedPart,
+  type ReadPairs,
+} from '../range/merged-range.ts';
 import type { ShardGroup } from './shard-group.ts';
 
 const fullPairs: ReadPairs<Entry> = (store, range) => store.fullEntries(range).toArray();

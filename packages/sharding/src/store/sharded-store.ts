@@ -34,7 +34,7 @@ import { completeBatches } from '../commit/complete-batches.ts';
 import { keyHash } from '../placement/key-hash.ts';
 import { LayoutBoard } from '../placement/layout-board.ts';
 import { SHARDS_MAX, type Layout } from '../placement/layout.ts';
-import type { EngineShard } from '../shard/engine-shard.ts';
+import type { EngineShard } from '../shard/shard.ts';
 import { Shards } from '../shard/shards.ts';
 import { ShardedSnapshot } from '../snapshot/sharded-snapshot.ts';
 import { MergedChanges } from '../watch/merged-changes.ts';
@@ -324,7 +324,7 @@ export class ShardedStore extends ShardedReads {
       this.requireOpen();
       return this.#group.write(keyBytes(key), call);
     } catch (error) {
-      return Promise.reject(asError(error));
+      return Promise.reject(error as Error);
     }
   }
 
@@ -347,8 +347,4 @@ export class ShardedStore extends ShardedReads {
     await saveLayout(shards, next);
     await board.change(next);
   }
-}
-
-function asError(thrown: unknown): Error {
-  return thrown as Error;
 }

@@ -14,7 +14,7 @@ import { CodedError } from '@htkv/state';
 
 import type { Layout } from '../placement/layout.ts';
 import type { BatchRecord } from '../records/batch-record.ts';
-import type { EngineShard } from '../shard/engine-shard.ts';
+import type { EngineShard } from '../shard/shard.ts';
 import { positionText, type ShardPositions } from './position-text.ts';
 import { ShardChanges } from './shard-changes.ts';
 

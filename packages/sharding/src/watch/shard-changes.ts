@@ -3,7 +3,7 @@ import type { ChangeFilter, ChangeSource, CommittedChange } from '@htkv/engine';
 
 import { keyHash } from '../placement/key-hash.ts';
 import { decodeBatchRecord, type BatchRecord } from '../records/batch-record.ts';
-import type { EngineShard } from '../shard/engine-shard.ts';
+import type { EngineShard } from '../shard/shard.ts';
 
 export interface ChangeGroup {
   readonly changes: readonly CommittedChange[];

@@ -1,4 +1,4 @@
-// For the engine and the sharded store of exactly this version. No promise is made about these names.
+// For the engine, the sharded store and the client of exactly this version. No promise is made about these names.
 export { isPromise, run, runAtOnce, wait } from '../base/awaitable.ts';
 export type { Steps } from '../base/awaitable.ts';
 export { tooManyConflicts } from '../base/failure.ts';
@@ -27,4 +27,5 @@ export { WritingTransaction } from '../transaction/writing-transaction.ts';
 export { KeyPrefix } from '../views/key-prefix.ts';
 export { PrefixedSnapshot } from '../views/prefixed-snapshot.ts';
 export { PrefixedSyncStore } from '../views/prefixed-sync-store.ts';
+export { BufferedStream } from '../watch/buffered-stream.ts';
 export { BOUND_NAMES, checkFilter } from '../watch/watch-options.ts';

@@ -59,7 +59,7 @@ test('results say what they are', () => {
   expectTypeOf<KvEngine['get']>().parameter(0).toEqualTypeOf<BytesLike>();
 });
 
-test('submit tells a batch from a single command', () => {
+test('submit distinguishes a batch from a single command', () => {
   const submit = (engine: KvEngine): void => {
     expectTypeOf(engine.submit({ type: 'delete', key: 'k' })).resolves.toEqualTypeOf<ApplyOutcome>();
     const batch = { type: 'batch', commands: [] } as const;

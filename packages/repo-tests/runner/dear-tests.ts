@@ -26,7 +26,7 @@ const PATTERNS = [
   // A suite of stores once more.
   'adapters/test/level/abstract-level',
   'cluster/test/store-suite',
-  'engine/test/store/parts-are-stores',
+  'engine/test/store/views-are-stores',
   'server/test/http-store',
   'tiering/test/{store-suite,stores-below}',
   // Much data, or very many cases.

@@ -7,25 +7,25 @@ export function clientClosed(): CodedError {
 
 /** Nothing was changed. */
 export function unreachable(url: string, cause: unknown): CodedError {
-  return new CodedError('CLIENT_UNREACHABLE', `no answer from ${url}`, { cause });
+  return new CodedError('CLIENT_UNREACHABLE', `no response from ${url}`, { cause });
 }
 
 /** The connection broke, or the time was over, after a write had been sent. */
 export function commitUnknown(url: string, cause: unknown): CodedError {
   return new CodedError(
     'CLIENT_COMMIT_UNKNOWN',
-    `no answer from ${url} to a write: it may have been made, or not`,
+    `no response from ${url} to a write: it may have been made, or not`,
     { cause },
   );
 }
 
-/** What the server answered with an error status. */
+/** The error of a response with an error status. */
 export function refused(status: number, body: unknown): CodedError {
   const { error, code } = (typeof body === 'object' && body !== null ? body : {}) as Record<string, unknown>;
   const isOurs = typeof error === 'string' && typeof code === 'string';
   return isOurs
     ? new CodedError(code, error, { details: { status } })
-    : new CodedError('CLIENT_NO_STORE', `expected the answer of a store, got HTTP status ${status}`, {
+    : new CodedError('CLIENT_NO_STORE', `expected the response of a store, got HTTP status ${status}`, {
         details: { status },
       });
 }

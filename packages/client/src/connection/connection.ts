@@ -15,8 +15,8 @@ export interface ConnectionOptions {
   readonly readsLocally: boolean;
 }
 
-/** An answer that has come whole. */
-export interface Answer {
+/** A response whose body has arrived completely. */
+export interface Reply {
   readonly headers: Headers;
   readonly body: Uint8Array;
 }
@@ -33,11 +33,11 @@ const PAUSE_MS_FIRST = 50;
 const PAUSE_MS_MAX = 2000;
 /** With several addresses, one has this share of a call's time to begin its response: a node that hangs leaves time for others. */
 const ATTEMPT_SHARE = 1 / 3;
-/** Random bytes that tell one write from all others. */
+/** Random bytes that distinguish one write from all others. */
 const KEY_BYTES = 16;
 /** A server knows a write for ten minutes. Sent again later, it might be made twice. */
 const REPEATABLE_MS = 9 * 60 * 1000;
-/** What a server answers if it does not know itself whether a write was made. */
+/** The codes that a server returns if it does not know itself whether a write was made. */
 const UNKNOWN_CODES = new Set([
   'CLUSTER_OUTCOME_UNKNOWN',
   'ENGINE_COMMIT_UNKNOWN',
@@ -86,7 +86,7 @@ export class Connection {
   }
 
   /** Undefined if there is nothing at `path`. */
-  async get(path: string): Promise<Answer | undefined> {
+  async get(path: string): Promise<Reply | undefined> {
     try {
       return await this.#retrying({ path });
     } catch (error) {
@@ -95,17 +95,17 @@ export class Connection {
     }
   }
 
-  /** A read that answers with JSON. `body` is for a question that is too long for a URL. */
+  /** A read whose response is JSON. `body` is for a query that is too long for a URL. */
   async ask(path: string, body?: unknown): Promise<unknown> {
     return jsonOf(await this.#retrying({ path, body: JSON.stringify(body) }));
   }
 
-  /** Rejects with `CLIENT_COMMIT_UNKNOWN` if the server may have made the change and has never answered. */
+  /** Rejects with `CLIENT_COMMIT_UNKNOWN` if the server may have made the change and has never responded. */
   async change(path: string, body: unknown): Promise<unknown> {
     const idempotencyKey = toBase64Url(crypto.getRandomValues(new Uint8Array(KEY_BYTES)));
-    const answer = await this.#retrying({ path, body: JSON.stringify(body), idempotencyKey });
+    const reply = await this.#retrying({ path, body: JSON.stringify(body), idempotencyKey });
     try {
-      return jsonOf(answer);
+      return jsonOf(reply);
     } catch (error) {
       throw commitUnknown(this.url, error);
     }
@@ -119,14 +119,14 @@ export class Connection {
     if (!waiting.signal.aborted) throw unreachable(this.url, undefined);
   }
 
-  /** An answer that goes on until `signal` aborts. */
+  /** A response that continues until `signal` aborts. */
   async follow(path: string, signal: AbortSignal): Promise<ReadableStream<Uint8Array>> {
     if (this.isClosed) throw clientClosed();
     const { body } = await this.#attempt(this.url, { path }, AbortSignal.any([signal, this.#closing.signal]));
     return body!;
   }
 
-  async #retrying(call: Call): Promise<Answer> {
+  async #retrying(call: Call): Promise<Reply> {
     const limit = AbortSignal.timeout(this.#options.timeoutMs);
     const signal = AbortSignal.any([limit, this.#closing.signal]);
     const beganAt = Date.now();
@@ -189,7 +189,7 @@ export class Connection {
   }
 }
 
-function jsonOf({ body }: Answer): unknown {
+function jsonOf({ body }: Reply): unknown {
   try {
     return JSON.parse(new TextDecoder().decode(body));
   } catch {

@@ -47,7 +47,7 @@ export interface HttpStoreOptions {
   /** Sends the requests; the `fetch` of the runtime unless given. */
   readonly fetch?: typeof fetch | undefined;
   /**
-   * Of reads in a cluster; `linearizable` unless given. With `local` a node answers from its replica at once: that has all that this
+   * Of reads in a cluster; `linearizable` unless given. With `local` a node responds from its replica at once: that has all that this
    * store has written or read, and may lack the latest writes of others.
    */
   readonly consistency?: 'linearizable' | 'local' | undefined;
@@ -78,7 +78,7 @@ const URL_KEY_BYTES_MAX = 4096;
 /** Entries of one request for many keys. */
 const KEYS_AT_ONCE = 1000;
 
-interface CommitAnswer {
+interface CommitReply {
   readonly applied: boolean;
   readonly outcomes: readonly ApplyOutcome[];
   readonly existed: readonly boolean[];
@@ -151,7 +151,7 @@ export class HttpStore extends BaseStore {
     return Math.min(count, limit);
   }
 
-  /** Rejects with `CLIENT_COMMIT_UNKNOWN` if no answer has come in time: the writes may have been made. */
+  /** Rejects with `CLIENT_COMMIT_UNKNOWN` if no response has arrived in time: the writes may have been made. */
   override async commit(commands: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
     const { commands: checked, atomic, conditions = [] } = commitCommand(commands, options);
     const { ranges = [], durability } = options;
@@ -168,11 +168,11 @@ export class HttpStore extends BaseStore {
       ranges: ranges.map(contentTexts),
     };
     if (this.#beginning.size > 0) await this.#connection.waitFor(Promise.all(this.#beginning));
-    const answer = (await this.#connection.change('batch', body)) as CommitAnswer;
-    return { ...answer, versions: answer.versions.map((version) => version ?? undefined) };
+    const reply = (await this.#connection.change('batch', body)) as CommitReply;
+    return { ...reply, versions: reply.versions.map((version) => version ?? undefined) };
   }
 
-  /** Reconnects by itself, and goes on where it was. */
+  /** Reconnects by itself, and continues where it was. */
   override watch(options: WatchOptions<Position> = {}): StoreWatch {
     const keys = checkFollow(options);
     const { since, signal, persistent } = options;
@@ -206,8 +206,8 @@ export class HttpStore extends BaseStore {
     for (let count = KEYS_AT_ONCE; found.length < keys.length;) {
       const part = keys.slice(found.length, found.length + count).map(toBase64);
       try {
-        const answer = await this.#connection.ask('read', { keys: part, encoding: 'base64' });
-        const { entries } = answer as { readonly entries: readonly (JsonEntry | null)[] };
+        const reply = await this.#connection.ask('read', { keys: part, encoding: 'base64' });
+        const { entries } = reply as { readonly entries: readonly (JsonEntry | null)[] };
         for (const entry of entries) found.push(entry === null ? undefined : entryOf(entry));
       } catch (error) {
         const isTooMuch = error instanceof CodedError && error.code === 'SERVER_BODY_TOO_LARGE';

@@ -1,10 +1,10 @@
 /**
- * Reads the server-sent events of a watch. The server ends each group of changes with an id that has no data: the place behind
+ * Reads the server-sent events of a watch. The server ends each group of changes with an id that has no data: the position after
  * the group. Libraries for such streams drop it, as their standard says.
  */
 export interface EventBlock {
   readonly id: string;
-  /** Undefined for a place. */
+  /** Undefined for a block that only has a position. */
   readonly event: string | undefined;
   readonly data: string;
 }
@@ -29,7 +29,7 @@ export async function* readEvents(
       if (done) return;
       const text = decoder.decode(value, { stream: true });
       rest += text;
-      // A long value comes in many chunks, and is not searched anew for each.
+      // A long value comes in many chunks, and is not searched again for each.
       const blocks = text.includes('\n') ? rest.split('\n\n') : [rest];
       rest = blocks.pop() ?? '';
       // The caller may take its time.

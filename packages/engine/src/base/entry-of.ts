@@ -2,22 +2,22 @@
 import { valueOutside, type Entry } from '@htkv/state';
 import type { EntryHead } from '@htkv/storage';
 
-/** Throws `STORAGE_VALUE_OUTSIDE` if the value lies outside of the store. */
-export function entryOf(head: EntryHead, value: Uint8Array): Entry {
-  const { version, timestamp, expiresAt } = head;
-  valueOf(head, value);
+/** Throws `STORAGE_VALUE_OUTSIDE` if the value was offloaded to a tier. */
+export function entryOf(header: EntryHead, value: Uint8Array): Entry {
+  const { version, timestamp, expiresAt } = header;
+  valueOf(header, value);
   return expiresAt === undefined ? { value, version, timestamp } : { value, version, timestamp, expiresAt };
 }
 
-/** As {@link entryOf}; of a value that lies outside of the store, its place. */
-export function heldEntryOf(head: EntryHead, value: Uint8Array): Entry {
-  const { outside, version, timestamp, expiresAt } = head;
-  if (outside !== true) return entryOf(head, value);
+/** The entry as it is stored locally: where the value was offloaded, with the tier's pointer and `outside`. */
+export function heldEntryOf(header: EntryHead, value: Uint8Array): Entry {
+  const { outside, version, timestamp, expiresAt } = header;
+  if (outside !== true) return entryOf(header, value);
   const entry = { value, version, timestamp, outside };
   return expiresAt === undefined ? entry : { ...entry, expiresAt };
 }
 
-/** The value of an entry. Throws as {@link entryOf} does. */
+/** The value of an entry. Throws `STORAGE_VALUE_OUTSIDE` if it was offloaded. */
 export function valueOf({ outside }: EntryHead, value: Uint8Array): Uint8Array {
   if (outside === true) throw valueOutside();
   return value;

@@ -17,7 +17,7 @@ export interface Environment {
   readonly soon: (task: () => void) => void;
   /** Runs `task` after `delayMs` and keeps the process alive until then; the result cancels. */
   readonly later: (delayMs: number, task: () => void) => () => void;
-  /** As {@link later}, but does not keep the process alive. */
+  /** Runs `task` after `delayMs` without keeping the process alive; the result cancels. */
   readonly whenever: (delayMs: number, task: () => void) => () => void;
   /**
    * Runs `task` when the program ends, for whatever reason; the result cancels it. Without it only closing

@@ -1,5 +1,5 @@
 /**
- * Which keys were read recently, roughly, so that a tier can tell which values are in use. A read leaves a stamp in two bytes
+ * Which keys were read recently, roughly, so that a tier knows which values are in use. A read leaves a stamp in two bytes
  * that the hash of its key selects, as in a Bloom filter; both are in one cache line. All threads of an engine share the bytes,
  * and write them without a lock: a lost stamp, or those of other keys in the same bytes, only move a value too early or too late.
  */

@@ -18,7 +18,7 @@ export class TextScratch {
   readonly #keyViews = viewsUpTo(KEY_CHARACTERS_MAX);
   #valueViews = viewsUpTo(0);
 
-  /** As `keyBytes`; valid until the next call. */
+  /** The checked bytes of a key, valid until the next call. */
   key(key: BytesLike): Uint8Array {
     if (typeof key !== 'string' || key.length > KEY_CHARACTERS_MAX) return keyBytes(key);
     const { length } = key;
@@ -32,7 +32,7 @@ export class TextScratch {
     return codes > 0x7f ? keyBytes(key) : (this.#keyViews[length] ??= bytes.subarray(0, length));
   }
 
-  /** As `valueBytes`; valid until the next call. */
+  /** The checked bytes of a value, valid until the next call. */
   value(value: BytesLike): Uint8Array {
     if (typeof value !== 'string' || value.length > VALUE_CHARACTERS_MAX) return pooledValue(value);
     const bytes = this.#value ?? this.#allocate();

@@ -56,7 +56,7 @@ export interface StoreConfig {
    * What the age of a deletion, or of an expired entry, is measured by. `'clock'`: the engine's clock; it is
    * forgotten when compaction reaches it. `'commands'`: the timestamps of the commands; it is forgotten at the
    * first command whose timestamp is later by `tombstoneGraceMs`, whether or not compaction has removed it. So
-   * engines behind a replicated log, whose timestamps never go back, decide alike whenever each is compacted.
+   * the engines of a replicated log, whose timestamps never go back, decide alike whenever each is compacted.
    * They need the same `tombstoneGraceMs`. `'clock'` unless given.
    */
   readonly tombstoneGraceBy?: 'clock' | 'commands' | undefined;
@@ -110,7 +110,7 @@ export interface StoreConfig {
   readonly expirySweepKeysPerSecond?: number | undefined;
   /**
    * Memory for the index in bytes, 1 MiB to 1 GiB: half for its table, and half for segment filters, of which
-   * each thread that looks up evicted keys has its own. Keys that were not written lately are evicted; a lookup
+   * each thread that looks up evicted keys has its own. Keys that were not written recently are evicted; a lookup
    * finds them with a read or two in the footers of their segments, and loads them again. Implies `ordered:
    * false`. All keys stay in the index unless given.
    */
@@ -128,7 +128,7 @@ export interface StoreConfig {
   readonly ordered?: boolean | undefined;
   /**
    * The time by which entries expire and commands without a timestamp are stamped, in milliseconds since the epoch; it need
-   * not go on by itself. Replicas with the time of their log agree on what has expired. Worker threads go by the time that the
+   * not advance by itself. Replicas with the time of their log agree on what has expired. Worker threads go by the time that the
    * main thread has used last. The system's clock unless given.
    */
   readonly clock?: (() => number) | undefined;
@@ -268,7 +268,7 @@ export function checkConfig(config: StoreConfig = {}): CheckedConfig {
     checkInteger('indexMemoryBudget', checked.indexMemoryBudget, 1024 * 1024, 1024 * 1024 * 1024);
     if (checked.ordered) {
       throw new ArgumentTypeError(
-        'expected indexMemoryBudget without ordered, got both: the order needs every key',
+        'expected indexMemoryBudget without ordered, got both: the ordered index needs every key',
       );
     }
   }

@@ -117,7 +117,7 @@ export interface EngineContext {
   marks: ReadMarks | undefined;
 }
 
-type WriteCalls = Pick<Writes, 'single' | 'batch' | 'commit' | 'settle' | 'settled'>;
+type WriteCalls = Pick<Writes, 'single' | 'batch' | 'commit' | 'finishSync' | 'whenDone'>;
 
 export class KeySpace extends Reader implements SyncStore {
   readonly #engine: EngineContext;
@@ -299,7 +299,7 @@ export class KeySpace extends Reader implements SyncStore {
     followUp?: FollowUp,
   ): Commit<number> {
     const result = this.#commit(commands, options, followUp);
-    this.#writes.settle(options.durability ?? 'memory');
+    this.#writes.finishSync(options.durability ?? 'memory');
     return result;
   }
 
@@ -314,7 +314,7 @@ export class KeySpace extends Reader implements SyncStore {
 
   putSync(key: BytesLike, value: BytesLike, options: PutOptions = NO_OPTIONS): ApplyOutcome {
     const outcome = this.#writes.single(this.#setCommand(key, value, options));
-    this.#writes.settle(options.durability ?? 'memory');
+    this.#writes.finishSync(options.durability ?? 'memory');
     return outcome;
   }
 
@@ -324,7 +324,7 @@ export class KeySpace extends Reader implements SyncStore {
 
   deleteSync(key: BytesLike, options: DeleteOptions = NO_OPTIONS): ApplyOutcome {
     const outcome = this.#writes.single(deleteCommand(this.#scratch.key(key), options));
-    this.#writes.settle(options.durability ?? 'memory');
+    this.#writes.finishSync(options.durability ?? 'memory');
     return outcome;
   }
 
@@ -337,7 +337,7 @@ export class KeySpace extends Reader implements SyncStore {
   ): ApplyOutcome | readonly ApplyOutcome[] {
     checkSubmitOptions(options);
     const outcome = this.#apply(encodeInput(command, pooledText));
-    this.#writes.settle(options.durability ?? 'memory');
+    this.#writes.finishSync(options.durability ?? 'memory');
     return outcome;
   }
 
@@ -465,7 +465,7 @@ export class KeySpace extends Reader implements SyncStore {
         writes.commit(commitCommand(followUp(result), NO_OPTIONS));
       } catch (error) {
         // The first commit stays, and has to become durable.
-        writes.settle('memory');
+        writes.finishSync('memory');
         throw error;
       }
       return result;
@@ -479,7 +479,7 @@ export class KeySpace extends Reader implements SyncStore {
 
   #batchSync(command: BatchCommand, options: DurabilityOption): readonly ApplyOutcome[] {
     const outcomes = this.#writes.batch(command);
-    this.#writes.settle(options.durability ?? 'memory');
+    this.#writes.finishSync(options.durability ?? 'memory');
     return outcomes;
   }
 
@@ -488,7 +488,7 @@ export class KeySpace extends Reader implements SyncStore {
     { durability = this.#engine.config.durability }: DurabilityOption,
     key?: Uint8Array,
   ): Promise<void> {
-    const done = this.#writes.settled(durability);
+    const done = this.#writes.whenDone(durability);
     return key === undefined ? done : this.#engine.locks.afterRelease(key, done);
   }
 
@@ -548,8 +548,8 @@ function systemWrites(writes: WriteCalls): WriteCalls {
     single: (command) => writes.single(marked(command)),
     batch: (batch) => writes.batch(markedBatch(batch)),
     commit: (batch, isFollowed) => writes.commit(markedBatch(batch), isFollowed),
-    settle: (level) => writes.settle(level),
-    settled: (level) => writes.settled(level),
+    finishSync: (level) => writes.finishSync(level),
+    whenDone: (level) => writes.whenDone(level),
   };
 }
 

@@ -33,16 +33,16 @@ import { SingleNodeEngine } from './single-node-engine.ts';
  * `STORAGE_NOT_FOUND`, `STORAGE_FOREIGN_FILE`, `STORAGE_FORMAT_UNSUPPORTED` or `STORAGE_IO`. O(bytes).
  */
 export function* checkFiles(dataDir: string): Generator<CheckStep, CheckTotals, undefined> {
-  let isSound = true;
+  let isValid = true;
   const steps = checkStore(new NodeFileSystem(), dataDir);
   let step = steps.next();
   for (; step.done !== true; step = steps.next()) {
-    if (step.value.findings.some(({ severity }) => severity === 'damage')) isSound = false;
+    if (step.value.findings.some(({ severity }) => severity === 'damage')) isValid = false;
     yield step.value;
   }
   const totals = step.value;
   // A damaged store does not open; trying would only report the same damage again.
-  const finding = isSound ? openingFinding(dataDir) : undefined;
+  const finding = isValid ? openingFinding(dataDir) : undefined;
   const findings = finding === undefined ? [] : [finding];
   yield { path: dataDir, doneBytes: totals.bytes, totalBytes: totals.bytes, findings };
   return totals;

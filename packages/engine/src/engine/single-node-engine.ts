@@ -180,7 +180,7 @@ export class SingleNodeEngine
   ): Promise<AppliedEntry> {
     checkSubmitOptions(options);
     const [outcomes, sequence] = this.#writes.entry(entryOfCommands(commands, extraWrites));
-    await this.#writes.settled(options.durability ?? this.#config.durability);
+    await this.#writes.whenDone(options.durability ?? this.#config.durability);
     return { outcomes, sequence };
   }
 
@@ -190,7 +190,7 @@ export class SingleNodeEngine
    */
   applyCommitsSync(batches: readonly BatchInput[], options: ApplyCommitsOptions): Commit<number>[] {
     const [commits] = this.#writes.entry(entryOfCommits(batches, options));
-    this.#writes.settle('memory');
+    this.#writes.finishSync('memory');
     return commits;
   }
 

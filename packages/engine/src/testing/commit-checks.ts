@@ -1,4 +1,4 @@
-/** `commit`: one atomic unit, and everything that it tells. */
+/** `commit`: one atomic unit, and everything that it reports. */
 import { deepEqual, equal, ok } from 'node:assert/strict';
 
 import { failsWith, text, type StoreCheck } from './store-check.ts';

@@ -1,4 +1,4 @@
-/** A store that answers later, as one on another machine does: an engine behind the calls that every store has. */
+/** A store that responds asynchronously, as one on another machine does: an engine with only the calls that every store has. */
 import type { Entry } from '@htkv/state';
 import {
   BaseStore,

@@ -24,7 +24,7 @@ type Part = 'ranges' | 'watch' | 'systemKeys';
 export type RegisterTest = (name: string, body: () => Promise<void>) => void;
 
 /**
- * Registers all tests. `open` makes an empty store; what lies below it, such as a directory, is for hooks of the test runner.
+ * Registers all tests. `open` makes an empty store; what is below it, such as a directory, is for hooks of the test runner.
  *
  * ```ts
  * storeSuite(() => prefixed(engine, 'part/'), test);

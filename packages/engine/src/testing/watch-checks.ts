@@ -1,4 +1,4 @@
-/** Watches: every change once, in order, from any place on. */
+/** Watches: every change once, in order, from any position on. */
 import { deepEqual, equal, ok } from 'node:assert/strict';
 
 import type { KvStore, StoreWatch } from '@htkv/store';
@@ -19,7 +19,7 @@ async function take(watch: StoreWatch, count: number): Promise<string[]> {
   const changes: string[] = [];
   while (changes.length < count) {
     const { value: change } = await watch.next();
-    ok(change !== undefined, 'expected the watch to go on');
+    ok(change !== undefined, 'expected the watch to continue');
     const key = text(change.key)!;
     changes.push(change.type === 'set' ? `+${key}=${text(change.value)}` : `-${key}`);
   }

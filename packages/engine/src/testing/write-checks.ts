@@ -1,4 +1,4 @@
-/** The convenient writes: each does one thing, atomically, and tells how it ended. */
+/** The convenient writes: each does one thing, atomically, and reports how it ended. */
 import { deepEqual, equal, rejects } from 'node:assert/strict';
 
 import { failsWith, text, type StoreCheck } from './store-check.ts';

@@ -14,7 +14,7 @@ import type {
 
 import type { Environment } from '../base/environment.ts';
 import { checkRead, checkSource, checkWatch, type FeedOptions } from './feed-options.ts';
-import { LogSource, type SourceOwner } from './log-source.ts';
+import { LogSource, type SourceContext } from './log-source.ts';
 import { SourceStream } from './source-stream.ts';
 import { WaitingStreams } from './waiting-streams.ts';
 
@@ -28,7 +28,7 @@ export class ChangeFeeds implements CommitLog {
   readonly #feed: LogFeed;
   readonly #lifetime: Lifetime;
   readonly #environment: Environment;
-  readonly #sources: SourceOwner;
+  readonly #sources: SourceContext;
   readonly #space: 'system' | undefined;
 
   /** Of the system keys with `space`, else of those of users. */

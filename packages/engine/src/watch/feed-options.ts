@@ -46,7 +46,7 @@ export function checkWatch(options: WatchOptions, bounds: () => FeedBounds): Fee
   };
 }
 
-/** As {@link checkWatch}. */
+/** Checks the options of a read of the commit log. Throws a `TypeError` or `RangeError`. */
 export function checkRead(options: CommitLogOptions, bounds: () => FeedBounds): FeedOptions {
   checkKnownOptions(options, READ_NAMES, 'the options');
   const { from, limit, signal, system, ...filter } = options;
@@ -68,7 +68,7 @@ export function checkRead(options: CommitLogOptions, bounds: () => FeedBounds): 
   };
 }
 
-/** As {@link checkWatch}. */
+/** Checks the options of a source of changes. Throws a `TypeError` or `RangeError`. */
 export function checkSource(options: SourceOptions, bounds: () => FeedBounds): ChangeQuery {
   const { since, system, ...filter } = options;
   checkKnownOptions(filter, ['key', ...BOUND_NAMES], 'the options');

@@ -6,22 +6,22 @@ import type { Change, ChangeSource } from '@htkv/store';
 import type { WaitingStreams } from './waiting-streams.ts';
 
 /** What the sources of an engine have in common. */
-export interface SourceOwner {
+export interface SourceContext {
   readonly signal: LogSignal;
   readonly waiting: WaitingStreams;
   isOpen(): boolean;
 }
 
 export class LogSource<Item extends Change> implements ChangeSource<Item> {
-  readonly #owner: SourceOwner;
+  readonly #context: SourceContext;
   readonly #reader: ChangeReader;
   readonly #keys: KeyRange | undefined;
   /** Whether it waits in {@link WaitingStreams}, which then keeps its position. */
   #isWaiting = false;
 
   /** `keys` are those that `reader` returns; undefined if it returns others too. */
-  constructor(owner: SourceOwner, reader: ChangeReader, keys: KeyRange | undefined) {
-    this.#owner = owner;
+  constructor(context: SourceContext, reader: ChangeReader, keys: KeyRange | undefined) {
+    this.#context = context;
     this.#reader = reader;
     this.#keys = keys;
   }
@@ -36,7 +36,7 @@ export class LogSource<Item extends Change> implements ChangeSource<Item> {
 
   get position(): number {
     const { position } = this.#reader;
-    return this.#isWaiting ? Math.max(position, this.#owner.waiting.position) : position;
+    return this.#isWaiting ? Math.max(position, this.#context.waiting.position) : position;
   }
 
   get isAtEnd(): boolean {
@@ -44,15 +44,15 @@ export class LogSource<Item extends Change> implements ChangeSource<Item> {
   }
 
   get isOpen(): boolean {
-    return this.#owner.isOpen();
+    return this.#context.isOpen();
   }
 
   get news(): number {
-    return this.#owner.signal.count;
+    return this.#context.signal.count;
   }
 
   listen(wake: () => void): () => void {
-    const { signal, waiting } = this.#owner;
+    const { signal, waiting } = this.#context;
     if (this.#keys === undefined) return signal.listen(wake);
     const stopWaiting = waiting.add(this.#reader, this.#keys, wake);
     this.#isWaiting = true;
@@ -69,8 +69,8 @@ function feedFailure(error: unknown): unknown {
   const { since, oldest } = error;
   return new CodedError(
     'ENGINE_SEQUENCE_COMPACTED',
-    `changes behind sequence ${since} were asked for, and compaction has removed some of those up to ${oldest}: ` +
-      `read the present state from a snapshot, and go on behind its sequence`,
+    `changes after sequence ${since} were asked for, and compaction has removed some of those up to ${oldest}: ` +
+      `read the present state from a snapshot, and continue after its sequence`,
     { details: { since, oldest }, cause: error },
   );
 }

@@ -23,11 +23,11 @@ export interface StreamOptions {
   readonly persistent?: boolean | undefined;
 }
 
-export class SourceStream<Item extends { readonly sequence: Place }, Place = number> extends BufferedStream<
+export class SourceStream<Item extends { readonly sequence: At }, At = number> extends BufferedStream<
   Item,
-  Place
+  At
 > {
-  readonly #source: ChangeSource<Item, Place>;
+  readonly #source: ChangeSource<Item, At>;
   readonly #options: StreamOptions;
   readonly #environment: Pick<Environment, 'soon' | 'later' | 'whenever'>;
   /** How many more changes may be read under the limit. */
@@ -39,7 +39,7 @@ export class SourceStream<Item extends { readonly sequence: Place }, Place = num
   #wake: (() => void) | undefined;
 
   constructor(
-    source: ChangeSource<Item, Place>,
+    source: ChangeSource<Item, At>,
     options: StreamOptions = {},
     environment: Pick<Environment, 'soon' | 'later' | 'whenever'> = nodeEnvironment(),
   ) {
@@ -50,7 +50,7 @@ export class SourceStream<Item extends { readonly sequence: Place }, Place = num
     this.#left = options.limit ?? Number.POSITIVE_INFINITY;
   }
 
-  override get position(): Place {
+  override get position(): At {
     // While it waits, others may move the source past changes that do not concern it.
     return this.#wake === undefined ? super.position : this.#source.position;
   }

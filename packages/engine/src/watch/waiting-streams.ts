@@ -45,7 +45,7 @@ export class WaitingStreams {
   }
 
   /**
-   * Calls `wake` when there may be a change of `keys` behind the position of `reader`, which is at the end of
+   * Calls `wake` when there may be a change of `keys` after the position of `reader`, which is at the end of
    * the log. The returned function ends the wait, and moves `reader` past the changes that do not concern it.
    */
   add(reader: ChangeReader, keys: KeyRange, wake: () => void): () => void {

@@ -1,4 +1,4 @@
-/** What a commit tells beyond the outcomes of its commands; filled in under the writer lock, command by command. */
+/** What a commit reports beyond the outcomes of its commands; filled in under the writer lock, command by command. */
 import {
   ArgumentRangeError,
   changesState,
@@ -27,11 +27,11 @@ export class CommitReport {
   }
 
   /**
-   * The next command was decided: `head` is the record that its key had at time `now`, and `version` is that of the
+   * The next command was decided: `header` is the record that its key had at time `now`, and `version` is that of the
    * new record, 0 for none.
    */
-  add(head: EntryHead | undefined, now: number, version: number): void {
-    this.#existed.push(isPresent(head, now));
+  add(header: EntryHead | undefined, now: number, version: number): void {
+    this.#existed.push(isPresent(header, now));
     this.#versions.push(version === 0 ? undefined : version);
   }
 

@@ -40,7 +40,7 @@ export type ExtraWrites = (outcomes: EntryOutcomes) => readonly CommandInput[];
 
 export interface AppliedEntry {
   readonly outcomes: EntryOutcomes;
-  /** The place behind the entry in the engine's own commit order. */
+  /** The sequence after the entry in the engine's own commit order. */
   readonly sequence: number;
 }
 
@@ -161,11 +161,11 @@ class CommitPlan {
     const versions: (number | undefined)[] = [];
     let highest = this.#highestVersion;
     for (const command of batch.commands) {
-      const head = own.head(command.key, command.system);
+      const header = own.head(command.key, command.system);
       const version = isMove(command) ? command.ifVersion! : (command.version ?? highest + 1);
       const stamped: StampedSingle = { ...command, version, timestamp: now };
-      const outcome = holds ? decide(stamped, head, this.#base.graceMs) : 'conflict';
-      const isWritten = changesState(outcome) && !deletesNothing(command, head, now);
+      const outcome = holds ? decide(stamped, header, this.#base.graceMs) : 'conflict';
+      const isWritten = changesState(outcome) && !deletesNothing(command, header, now);
       if (isWritten) {
         own.commit([
           command.timestamp === undefined ? stamped : { ...stamped, timestamp: command.timestamp },
@@ -173,7 +173,7 @@ class CommitPlan {
         highest = Math.max(highest, version);
       }
       outcomes.push(outcome);
-      existed.push(isPresent(head, now));
+      existed.push(isPresent(header, now));
       versions.push(isWritten ? version : undefined);
     }
     const isRefused = !holds || (batch.atomic === 'allOrNothing' && !outcomes.every(changesState));
@@ -189,11 +189,11 @@ class CommitPlan {
 }
 
 /** A delete with a version of its own needs its tombstone, to win over an older set that comes later. */
-function deletesNothing(command: SingleCommand, head: EntryHead | undefined, now: number): boolean {
-  return command.type === 'delete' && command.version === undefined && !isPresent(head, now);
+function deletesNothing(command: SingleCommand, header: EntryHead | undefined, now: number): boolean {
+  return command.type === 'delete' && command.version === undefined && !isPresent(header, now);
 }
 
-type KeyHead = readonly [key: Uint8Array, head: EntryHead];
+type KeyHead = readonly [key: Uint8Array, header: EntryHead];
 
 /** A move replaces a value by its tier pointer, or the reverse. It changes no header, and takes no sequence. */
 export function isMove(write: Mutation | SingleCommand): boolean {
@@ -225,7 +225,7 @@ class PlannedState implements StatePort {
     const { keys } = checkRange({ gt, gte, lt, lte });
     const planned = [...this.#planned.values()]
       .filter(([key, , itsSpace]) => itsSpace === system && isInside(key, keys))
-      .map(([key, head]): KeyHead => [key, head])
+      .map(([key, header]): KeyHead => [key, header])
       .sort(([left], [right]) => compareBytes(left, right));
     let next = 0;
     for (const found of this.#below.headsIn(range)) {
@@ -245,8 +245,8 @@ class PlannedState implements StatePort {
       const { key, version, timestamp, system } = mutation;
       const deleted = mutation.type === 'delete';
       const expiresAt = deleted ? undefined : mutation.expiresAt;
-      const head = { version, timestamp, expiresAt, deleted };
-      this.#planned.set(keyText(key, system), [key, head, system]);
+      const header = { version, timestamp, expiresAt, deleted };
+      this.#planned.set(keyText(key, system), [key, header, system]);
     }
   }
 }

@@ -28,7 +28,7 @@ export class StoreHeads implements Pick<StatePort, 'head' | 'headsIn'> {
     return writer.head;
   }
 
-  *headsIn(range: KeyBounds): Generator<readonly [key: Uint8Array, head: EntryHead], void, undefined> {
+  *headsIn(range: KeyBounds): Generator<readonly [key: Uint8Array, header: EntryHead], void, undefined> {
     const upper = range.lt ?? range.lte;
     const upperInclusive = range.lt === undefined;
     let lower = range.gt ?? range.gte;
@@ -38,8 +38,8 @@ export class StoreHeads implements Pick<StatePort, 'head' | 'headsIn'> {
       const bounds: KeyRange = { lower, lowerInclusive, upper, upperInclusive, system };
       const keys = this.#store.collectKeys(bounds, false, KEYS_PER_STEP, Number.POSITIVE_INFINITY);
       for (const key of keys) {
-        const head = this.head(key, system);
-        if (head !== undefined) yield [key, head];
+        const header = this.head(key, system);
+        if (header !== undefined) yield [key, header];
       }
       if (keys.length < KEYS_PER_STEP) return;
       lower = keys.at(-1)!;

@@ -74,7 +74,7 @@ test('bytes begin with those of another tuple only if the tuple does', () => {
   );
 });
 
-test('numbers count, and extremes have their place', () => {
+test('numbers count, and extremes are in order', () => {
   const ordered = [-Infinity, -1e300, -10, -2, -0.5, 0, 5e-324, 2, 10, 2 ** 53, Infinity].map((each) => [
     each,
   ]);

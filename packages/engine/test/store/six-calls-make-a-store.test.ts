@@ -1,5 +1,5 @@
 /**
- * Proves that a store which has only the six calls of its own passes the suite, over an engine that answers later, and that
+ * Proves that a store which has only the six calls of its own passes the suite, over an engine that responds asynchronously, and that
  * what stores share runs without Node.
  */
 import { readFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-/** The program of a {@link SuiteThread}: runs the test that it is told, and answers with its error. */
+/** The program of a {@link SuiteThread}: runs the test that it is sent, and replies with its error. */
 import { parentPort, workerData } from 'node:worker_threads';
 
 import { loadEngine } from '../threads/load-engine.ts';

@@ -50,7 +50,7 @@ export function* readPart<Content>(
   const most = Math.min(KEYS_PER_PART, limit);
   const sign = reverse ? -1 : 1;
   const found: [key: Uint8Array, content: Content][] = [];
-  /** What lies behind this key may have been read of some shards only. */
+  /** Keys after this one may have been read from some shards only. */
   let last: Uint8Array | undefined;
   for (const { store } of shards) {
     const pairs = yield* wait(read(store, { ...range, limit: most }));

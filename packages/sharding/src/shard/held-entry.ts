@@ -1,4 +1,4 @@
-/** Entries as a shard holds them. A key whose value a tier has moved outside goes to another shard with the place of the value. */
+/** Entries as a shard stores them locally. A key whose value was offloaded moves to another shard with the tier's pointer. */
 import type { Awaitable, Entry } from '@htkv/engine';
 import type { SetCommand } from '@htkv/state';
 
@@ -8,16 +8,16 @@ import { EngineShard, type Shard } from './shard.ts';
 /** Without a version, the shard that it goes to chooses one. */
 export type MovingEntry = Omit<Entry, 'version'> & { readonly version: number | undefined };
 
-/** As `getHeld` of an engine. */
+/** The entry of a key, with the tier's pointer where its value was offloaded. */
 export function heldIn(shard: Shard, placed: PlacedKey): Awaitable<Entry | undefined> {
   if (shard instanceof EngineShard && placed.system === undefined) {
-    return shard.engine.getHeld(shard.place.keyInBase(placed.key));
+    return shard.engine.getHeld(shard.location.keyInBase(placed.key));
   }
   const [store, key] = findIn(shard.store, placed);
   return store.getEntry(key);
 }
 
-/** The commands that make such an entry in another shard, in one batch: only an entry that is there can get a place. */
+/** The commands that make such an entry in another shard, in one batch: only an entry that is there can get a pointer. */
 export function setsOf({ key, system }: PlacedKey, { outside, ...entry }: MovingEntry): SetCommand[] {
   const set: SetCommand = { type: 'set', key, system, ...entry };
   if (outside !== true) return [set];

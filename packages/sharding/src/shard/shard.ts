@@ -22,30 +22,30 @@ import { BATCHES, RECORDS } from '../records/records.ts';
 export interface Shard {
   readonly index: number;
   readonly store: KvStore;
-  /** The records of the sharded store in it. */
+  /** The system keys of the sharded store in this shard. */
   readonly records: KvStore;
-  readonly place: ShardPlace;
+  readonly location: ShardLocation;
   /** Whether a write has taken effect when its call has returned the promise, as in an engine. */
   readonly isImmediate: boolean;
-  /** As `commit` of the store, without waiting for the disk. */
+  /** Commits to the store without waiting for the disk. */
   apply(commands: readonly SingleInput[], options?: ApplyOptions): Awaitable<Commit>;
-  /** A version that wins over every write so far, and over none that comes later; undefined if the store cannot tell. */
+  /** A version that wins over every write so far, and over none that comes later; undefined if the store does not know. */
   nextVersion(): number | undefined;
-  /** The last place in its commit order; of another store than an engine, that of this object's last batch. */
+  /** The last position in its commit order; of another store than an engine, that of this object's last batch. */
   readonly position: Position;
   /** Resolves when everything that {@link apply} has written has the durability, that of the store unless given. */
   settled(durability: Durability | undefined): Promise<unknown>;
-  /** Whether everything up to a place that {@link apply} has returned is on disk; false if the store cannot tell. */
+  /** Whether everything up to a position that {@link apply} has returned is on disk; false if the store does not know. */
   isDurable(sequence: Position): boolean;
 }
 
 export interface ApplyOptions extends CommitOptions {
-  /** Commands for the records of the sharded store, in the same commit and behind the others. */
+  /** Commands for the system keys of the sharded store, in the same commit and after the others. */
   readonly records?: readonly SingleInput[] | undefined;
 }
 
-/** Where a shard lies: it may be a part of a store, and what concerns several of its keys is asked of the store below. */
-export class ShardPlace {
+/** Where the keys of a shard are. It may be a prefixed view; then calls that concern several keys go to the store below. */
+export class ShardLocation {
   readonly store: KvStore;
   /** The store below, or the shard itself. */
   readonly base: KvStore;
@@ -82,22 +82,22 @@ export class ShardPlace {
   }
 }
 
-/** An engine, or a part of one, as a shard: everything but the disk answers at once, in every thread that has it open. */
+/** An engine, or a prefixed view of one, as a shard: all but waiting for the disk is synchronous, in every thread that has it open. */
 export class EngineShard implements Shard {
   readonly index: number;
   readonly store: KvStore;
   readonly records: SyncStore;
   readonly engine: SingleNodeEngine;
-  readonly place: ShardPlace;
+  readonly location: ShardLocation;
   readonly isImmediate = true;
 
   /** `engine` is the store below. */
-  constructor(index: number, place: ShardPlace, engine: SingleNodeEngine) {
+  constructor(index: number, location: ShardLocation, engine: SingleNodeEngine) {
     this.index = index;
-    this.store = place.store;
-    this.records = place.store.system(RECORDS) as SyncStore;
+    this.store = location.store;
+    this.records = location.store.system(RECORDS) as SyncStore;
     this.engine = engine;
-    this.place = place;
+    this.location = location;
   }
 
   /** Takes no lock. */
@@ -107,12 +107,12 @@ export class EngineShard implements Shard {
 
   apply(commands: readonly SingleInput[], options: ApplyOptions = {}): Commit {
     const given = { durability: 'memory', ...options } as const;
-    return this.engine.commitSync(...this.place.inBase(commands, given));
+    return this.engine.commitSync(...this.location.inBase(commands, given));
   }
 
   snapshot(): KvSnapshot {
     const view = this.engine.snapshot();
-    return this.place.keys === undefined ? view : new PrefixedSnapshot(view, this.place.keys);
+    return this.location.keys === undefined ? view : new PrefixedSnapshot(view, this.location.keys);
   }
 
   nextVersion(): number | undefined {
@@ -134,20 +134,20 @@ export class StoreShard implements Shard {
   readonly index: number;
   readonly store: KvStore;
   readonly records: KvStore;
-  readonly place: ShardPlace;
+  readonly location: ShardLocation;
   readonly isImmediate = false;
   /** That of its last batch. */
   position: Position = 0;
 
-  constructor(index: number, place: ShardPlace) {
+  constructor(index: number, location: ShardLocation) {
     this.index = index;
-    this.store = place.store;
-    this.records = place.store.system(RECORDS);
-    this.place = place;
+    this.store = location.store;
+    this.records = location.store.system(RECORDS);
+    this.location = location;
   }
 
   async apply(commands: readonly SingleInput[], options: ApplyOptions = {}): Promise<Commit> {
-    const commit = await this.place.base.commit(...this.place.inBase(commands, options));
+    const commit = await this.location.base.commit(...this.location.inBase(commands, options));
     this.position = commit.sequence;
     return commit;
   }

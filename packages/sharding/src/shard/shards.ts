@@ -4,12 +4,12 @@ import { ArgumentTypeError } from '@htkv/state';
 import { run, runAtOnce, type Steps } from '@htkv/store/internal';
 
 import { notSupported } from '../base/failure.ts';
-import { EngineShard, ShardPlace, StoreShard, type Shard } from './shard.ts';
+import { EngineShard, ShardLocation, StoreShard, type Shard } from './shard.ts';
 
 export class Shards {
   readonly #shards: Shard[] = [];
   readonly #gate = new Gate();
-  /** Whether all of them are engines, which answer at once and can take snapshots. */
+  /** Whether all of them are engines, which are synchronous and can take snapshots. */
   areEngines = true;
   /** Whether other threads may write to them. */
   isShared = false;
@@ -17,9 +17,9 @@ export class Shards {
   add(store: KvStore): void {
     const index = this.#shards.length;
     checkShardStore(store);
-    const place = new ShardPlace(store);
-    const { base } = place;
-    const shard = isEngine(base) ? new EngineShard(index, place, base) : new StoreShard(index, place);
+    const location = new ShardLocation(store);
+    const { base } = location;
+    const shard = isEngine(base) ? new EngineShard(index, location, base) : new StoreShard(index, location);
     if (index === 0) this.areEngines = shard.isImmediate;
     if (shard.isImmediate !== this.areEngines) {
       throw new ArgumentTypeError('expected the shards to be engines, or other stores, got both');
@@ -37,10 +37,10 @@ export class Shards {
 
   /** Whether their changes can be followed: those of system keys cannot. */
   get areWatched(): boolean {
-    return this.areEngines && this.#shards.every(({ place }) => 'takeSnapshot' in place.base);
+    return this.areEngines && this.#shards.every(({ location }) => 'takeSnapshot' in location.base);
   }
 
-  /** Whether they are engines, and not parts of some. */
+  /** Whether they are engines, and not prefixed views of some. */
   get areWholeEngines(): boolean {
     return this.#shards.every(({ store }) => isEngine(store));
   }
@@ -82,7 +82,7 @@ export function checkShardStore(store: KvStore): void {
     throw notSupported('expected shards that are no nodes of a cluster');
 }
 
-/** Two copies of the package may be installed side by side, so the class does not tell. */
+/** Two copies of the package may be installed side by side, so `instanceof` would not work. */
 function isEngine(store: KvStore): store is SingleNodeEngine {
   return 'commitSync' in store && 'transactionSync' in store;
 }

@@ -14,15 +14,15 @@ export interface ShardedHandle {
   readonly kind: typeof KIND;
   readonly shards: readonly EngineHandle[];
   readonly board: SharedArrayBuffer;
-  /** Where the thread that opened the store answers with the handles of all shards. */
+  /** Where the thread that opened the store replies with the handles of all shards. */
   readonly channel: string;
 }
 
-/** How long a thread waits for an answer; the other one has to run its event loop within it. */
+/** How long a thread waits for a reply; the other one has to run its event loop within it. */
 const PATIENCE_MS = 10_000;
 const SLICE_MS = 1;
 
-interface Answer {
+interface Reply {
   readonly shards: readonly EngineHandle[];
 }
 
@@ -38,8 +38,8 @@ export class ShardedHandles {
     this.#board = board;
     this.#channel = new BroadcastChannel(`htkv-sharding-${crypto.randomUUID()}`);
     this.#channel.unref();
-    const answer = (): void => this.#channel.postMessage({ shards: this.#all } satisfies Answer);
-    this.#channel.addEventListener('message', answer);
+    const reply = (): void => this.#channel.postMessage({ shards: this.#all } satisfies Reply);
+    this.#channel.addEventListener('message', reply);
   }
 
   get handle(): ShardedHandle {
@@ -93,6 +93,6 @@ function askFor(channelName: string, count: number): readonly EngineHandle[] {
   }
   throw new CodedError(
     'SHARDING_NOT_REACHED',
-    `expected the thread that opened the store to answer within ${PATIENCE_MS} ms; it has closed it, or is busy`,
+    `expected the thread that opened the store to reply within ${PATIENCE_MS} ms; it has closed it, or is busy`,
   );
 }

@@ -19,9 +19,9 @@ export type OpenShard = (index: number) => Awaitable<KvStore>;
 const LAYOUT = 'layout';
 /**
  * In each shard: the store that it belongs to, its index there, and each time that it was made part of the store, the serial of the
- * layout and the place in its commit order.
+ * layout and the position in its commit order.
  */
-const PLACE = 'place';
+const IDENTITY = 'place';
 
 const text = new TextDecoder();
 const bytes = new TextEncoder();
@@ -36,7 +36,7 @@ export async function openShards(shards: Shards, open: OpenShard | undefined): P
     await claimShards(shards, 0, layout, { run: 0, turn: 0 });
     await saveLayout(shards, layout);
   } else {
-    await checkPlaces(shards, layout.width);
+    await checkIdentities(shards, layout.width);
     // Those beyond wait for a resize, but snapshots and the completion of batches already read them.
     for (const { store, index } of shards.all.slice(layout.width)) await checkClaimable(first, store, index);
   }
@@ -56,7 +56,7 @@ export async function addShards(shards: Shards, count: number, open: OpenShard |
   }
 }
 
-/** As `open`, for a resize: a store that cannot become a shard is closed again, and never gets among them. */
+/** Wraps `open` for a resize: a store that cannot become a shard is closed again, and never gets among them. */
 export function openingClaimable({ all }: Shards, open: OpenShard): OpenShard {
   return async (index) => {
     const store = await open(index);
@@ -77,7 +77,7 @@ export async function saveLayout({ all }: Shards, { from, to, serial }: Layout):
 }
 
 /**
- * Makes shards part of the store. Their next versions are higher than all before, so that a key that moves or is made anew
+ * Makes shards part of the store. Their next versions are higher than all before, so that a key that moves or is created again
  * never has a version a second time. No batch up to `last` is incomplete in them.
  */
 export async function claimShards(
@@ -86,11 +86,11 @@ export async function claimShards(
   { serial }: Layout,
   last: BatchTurn,
 ): Promise<void> {
-  const store = (await placeOf(all[0]!))?.store ?? crypto.randomUUID();
+  const store = (await identityOf(all[0]!))?.store ?? crypto.randomUUID();
   for (const shard of all.slice(from)) {
-    const place = await checkClaimable(all[0]!, shard.store, shard.index);
+    const identity = await checkClaimable(all[0]!, shard.store, shard.index);
     const version = Math.max(...all.map((each) => each.nextVersion() ?? 0));
-    const claims = [...(place?.claims ?? []), `${serial}:${shard.position}`];
+    const claims = [...(identity?.claims ?? []), `${serial}:${shard.position}`];
     const record = bytes.encode(`${store} ${shard.index} ${claims.join(',')}`);
     // One that was a shard before has records of batches of that time, and others still have its parts of them. These must not
     // be applied again: they would delete keys that come back.
@@ -98,7 +98,7 @@ export async function claimShards(
     const commands = [
       ...batches.map((name) => deleteRecord(text.decode(name))),
       completeRecord(last),
-      setRecord(PLACE, record, version === 0 ? undefined : version),
+      setRecord(IDENTITY, record, version === 0 ? undefined : version),
     ];
     await shard.records.commit(commands, { durability: 'disk' });
   }
@@ -130,46 +130,51 @@ async function readNumbers(first: Shard): Promise<Layout | undefined> {
 }
 
 /** Throws `SHARDING_WRONG_SHARD` unless `store` is empty, or had this index beside `first`; then it returns that record. */
-async function checkClaimable(first: Shard, store: KvStore, index: number): Promise<ShardRecord | undefined> {
-  const place = readPlace(await store.system(RECORDS).get(PLACE));
-  if (place === undefined) {
+async function checkClaimable(
+  first: Shard,
+  store: KvStore,
+  index: number,
+): Promise<ShardIdentity | undefined> {
+  const identity = readIdentity(await store.system(RECORDS).get(IDENTITY));
+  if (identity === undefined) {
     if ((await store.keys({ limit: 1 }).toArray()).length === 0) return undefined;
     throw wrongShard(index, 'a store that has keys of its own');
   }
-  const isOurs = place.store === (await placeOf(first))?.store;
-  if (isOurs && place.index === index) return place;
-  throw wrongShard(index, `shard ${place.index} of ${isOurs ? 'it' : 'another'}`);
+  const isOurs = identity.store === (await identityOf(first))?.store;
+  if (isOurs && identity.index === index) return identity;
+  throw wrongShard(index, `shard ${identity.index} of ${isOurs ? 'it' : 'another'}`);
 }
 
-async function checkPlaces({ all }: Shards, count: number): Promise<void> {
-  const first = await placeOf(all[0]!);
+async function checkIdentities({ all }: Shards, count: number): Promise<void> {
+  const first = await identityOf(all[0]!);
   for (const shard of all.slice(0, count)) {
-    const place = await placeOf(shard);
-    if (place === undefined) throw wrongShard(shard.index, 'a store that never was one');
-    if (place.store !== first?.store) throw wrongShard(shard.index, 'one of another store');
-    if (place.index !== shard.index) throw wrongShard(shard.index, `shard ${place.index}`);
+    const identity = await identityOf(shard);
+    if (identity === undefined) throw wrongShard(shard.index, 'a store that never was one');
+    if (identity.store !== first?.store) throw wrongShard(shard.index, 'one of another store');
+    if (identity.index !== shard.index) throw wrongShard(shard.index, `shard ${identity.index}`);
   }
 }
 
-/** Where the changes of a shard begin that was made part of the store behind the layout with this serial. */
+/** Where the changes of a shard begin that was made part of the store after the layout with this serial. */
 export function beginOf({ records }: EngineShard, serial: number): number {
-  const claims = readPlace(records.get(PLACE))?.claims.map((claim) => claim.split(':').map(Number)) ?? [];
+  const claims =
+    readIdentity(records.get(IDENTITY))?.claims.map((claim) => claim.split(':').map(Number)) ?? [];
   return claims.find(([claimed = 0]) => Layout.isLater(claimed, serial))?.[1] ?? 0;
 }
 
-async function placeOf({ records }: Shard): Promise<ShardRecord | undefined> {
-  return readPlace(await records.get(PLACE));
+async function identityOf({ records }: Shard): Promise<ShardIdentity | undefined> {
+  return readIdentity(await records.get(IDENTITY));
 }
 
-interface ShardRecord {
+interface ShardIdentity {
   readonly store: string;
   readonly index: number;
   readonly claims: readonly string[];
 }
 
-function readPlace(record: Uint8Array | undefined): ShardRecord | undefined {
+function readIdentity(record: Uint8Array | undefined): ShardIdentity | undefined {
   if (record === undefined) return undefined;
   const [store, index, claims] = text.decode(firstForm(record, 'the identity of a shard')).split(' ');
-  if (store === undefined || index === undefined) throw recordCorrupt('the place of a shard');
+  if (store === undefined || index === undefined) throw recordCorrupt('the identity of a shard');
   return { store, index: Number(index), claims: claims?.split(',') ?? [] };
 }

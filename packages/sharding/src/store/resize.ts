@@ -13,7 +13,7 @@ import type { ShardGroup } from './shard-group.ts';
 const KEYS_PER_STEP = 256;
 
 /**
- * Moves every key that has to, and resolves when that is on disk. `isOver` tells whether the store closes; then the rest is
+ * Moves every key that has to, and resolves when that is on disk. `isOver` returns whether the store closes; then the rest is
  * moved when it is opened again.
  */
 export async function moveAll(group: ShardGroup, layout: Layout, isOver: () => boolean): Promise<boolean> {

@@ -1,5 +1,5 @@
 /**
- * The shards of a store with everything that their threads share: where keys lie, running writes, and batches over several
+ * The shards of a store with everything that their threads share: the layout of keys, running writes, and batches over several
  * shards. The calls of a store are built on it.
  */
 import type { Awaitable, Commit, CommitOptions, Durability, KvStore, SingleInput } from '@htkv/engine';
@@ -48,7 +48,7 @@ export class ShardGroup implements WatchedShards {
 
   /**
    * Follows the rollbacks of engines whose device is full: the parts of batches that were rolled back are written again from
-   * the records in other shards, at once, or before the next batch if there is no room.
+   * the records in other shards, at once, or before the next batch if there is no space.
    */
   repairLosses(): void {
     for (const { index, engine } of this.all.slice(this.#stops.length)) {
@@ -133,19 +133,19 @@ export class ShardGroup implements WatchedShards {
     const writer = this.#enter(hash);
     const { layout } = writer;
     const shard = this.shards.at(writer.shard);
-    const { place } = shard;
+    const { location } = shard;
     if (!shard.isImmediate || layout.isMoving) {
-      const write = (): Promise<Result> => call(place.base, place.keyInBase(key));
+      const write = (): Promise<Result> => call(location.base, location.keyInBase(key));
       return this.#writeLater(key, shard, write, layout).finally(() => this.board.leave(writer));
     }
     try {
-      return call(place.base, place.keyInBase(key));
+      return call(location.base, location.keyInBase(key));
     } finally {
       this.board.leave(writer);
     }
   }
 
-  /** As {@link write}, for a batch. One that concerns a single shard costs what it costs there. */
+  /** Commits a batch. One that concerns a single shard costs what it costs there. */
   async commit(batch: ShardedBatch, durability: Durability | undefined): Promise<Commit> {
     const { commands, conditions = [], ranges = [], atomic, freesRoom } = batch;
     const noted = this.#names.note(this.shards.at(0), batch);
@@ -216,7 +216,7 @@ export class ShardGroup implements WatchedShards {
     }
   }
 
-  /** As {@link alone}, for all shards, with the layout by which keys lie then. */
+  /** Runs steps while nothing else writes to any shard, with the layout of that moment. */
   *still<Result>(steps: (layout: Layout) => Steps<Result>): Steps<Result> {
     const { board } = this;
     for (;;) {
@@ -231,7 +231,7 @@ export class ShardGroup implements WatchedShards {
 
   get positions(): ShardPositions {
     const { width, serial } = this.layout;
-    return { serial, places: this.shards.all.slice(0, width).map(({ position }) => position) };
+    return { serial, sequences: this.shards.all.slice(0, width).map(({ position }) => position) };
   }
 
   writingBy(layout: Layout): PartWriting {

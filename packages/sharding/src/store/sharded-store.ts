@@ -1,5 +1,5 @@
 /**
- * Several stores as one. Each key lies in one of them, chosen by a hash, so threads that write to different keys rarely wait
+ * Several stores as one. Each key is stored in one of them, chosen by a hash, so threads that write to different keys rarely wait
  * for each other. It grows while it is in use.
  */
 import {
@@ -87,8 +87,8 @@ export class ShardedStore extends ShardedReads {
   }
 
   /**
-   * Opens stores as one. They are always the same ones in the same order; `close` closes them. A resize that was interrupted goes
-   * on by itself.
+   * Opens stores as one. They are always the same ones in the same order; `close` closes them. A resize that was interrupted
+   * continues by itself.
    */
   static async open(stores: readonly KvStore[], options: ShardedOptions = {}): Promise<ShardedStore> {
     checkKnownOptions(options, ['open'], 'options');
@@ -154,7 +154,7 @@ export class ShardedStore extends ShardedReads {
   }
 
   override system(name: string): KvStore {
-    // What is wrong with the name is told at once.
+    // Validates the name now, so that the error comes from this call.
     systemPrefix(name);
     const system =
       this.#systems.get(name) ?? new ShardedSystem(this.#group, this, name, () => this.requireOpen());
@@ -213,8 +213,8 @@ export class ShardedStore extends ShardedReads {
   }
 
   /**
-   * Changes the number of shards, and resolves when every key is where it belongs. Reads and writes go on. If it fails, or the
-   * process ends, the store works as before, and the next `open` or `resize` goes on. Rejects with `SHARDING_CLOSED` if the store is
+   * Changes the number of shards, and resolves when every key is where it belongs. Reads and writes continue. If it fails, or the
+   * process ends, the store works as before, and the next `open` or `resize` continues. Rejects with `SHARDING_CLOSED` if the store is
    * closed before the end.
    */
   async resize(count: number): Promise<void> {
@@ -279,7 +279,7 @@ export class ShardedStore extends ShardedReads {
     await Promise.all(this.#group.shards.all.map((shard) => shard.settled('disk')));
   }
 
-  /** Only if the shards are engines, or parts of users' keys in some; else throws `ENGINE_UNSUPPORTED`. */
+  /** Only if the shards are engines, or prefixed views of users' keys in some; else throws `ENGINE_UNSUPPORTED`. */
   watch(options: WatchOptions<Position> = {}): StoreWatch {
     this.requireOpen();
     const group = this.#group;
@@ -324,7 +324,7 @@ export class ShardedStore extends ShardedReads {
       this.requireOpen();
       return this.#group.write(keyBytes(key), call);
     } catch (error) {
-      return Promise.reject(error as Error);
+      return Promise.reject(asError(error));
     }
   }
 
@@ -347,4 +347,8 @@ export class ShardedStore extends ShardedReads {
     await saveLayout(shards, next);
     await board.change(next);
   }
+}
+
+function asError(thrown: unknown): Error {
+  return thrown as Error;
 }

@@ -1,5 +1,5 @@
 /**
- * The system keys of a package in a sharded store. What is noted of a key lies in the shard of that key, so that one commit to
+ * The system keys of a package in a sharded store. A system key is stored in the shard of the same user key, so that one commit to
  * both concerns one shard.
  */
 import {

@@ -45,12 +45,12 @@ export class MergedChanges implements ChangeSource<Item, Position> {
    * engine throws.
    */
   constructor(store: WatchedShards, filter: ChangeFilter, since: ShardPositions) {
-    const { serial, places } = since;
+    const { serial, sequences } = since;
     this.#store = store;
     this.#filter = filter;
     this.#serial = serial;
-    if (places.length > store.all.length) throw shardsGone(places.length, store.all.length);
-    for (const [index, sequence] of places.entries()) this.#add(store.all[index]!, Number(sequence));
+    if (sequences.length > store.all.length) throw shardsGone(sequences.length, store.all.length);
+    for (const [index, sequence] of sequences.entries()) this.#add(store.all[index]!, Number(sequence));
     this.#followLayout();
   }
 
@@ -63,7 +63,7 @@ export class MergedChanges implements ChangeSource<Item, Position> {
   }
 
   get position(): Position {
-    return positionText({ serial: this.#serial, places: this.#shards.map(({ position }) => position) });
+    return positionText({ serial: this.#serial, sequences: this.#shards.map(({ position }) => position) });
   }
 
   /** A part of a batch that waits for other shards counts as past the end. */
@@ -113,18 +113,18 @@ export class MergedChanges implements ChangeSource<Item, Position> {
       this.#take(shard, items);
       return true;
     }
-    const places = shard.othersAt(this.#shards);
+    const sequences = shard.othersAt(this.#shards);
     const others = [...batch.parts.keys()].flatMap((index) => this.#shards[index] ?? []);
-    if (!others.every((other) => hasReached(other, batch, places[other.shard.index]!))) return false;
+    if (!others.every((other) => hasReached(other, batch, sequences[other.shard.index]!))) return false;
     for (const other of others) if (compareBatches(other.first?.batch, batch) === 0) this.#take(other, items);
     return true;
   }
 
   #take(shard: ShardChanges, items: Item[]): void {
-    const places = this.#shards.map(({ position }) => position);
+    const sequences = this.#shards.map(({ position }) => position);
     for (const { endsBatch: _, ...change } of shard.first!.changes) {
-      places[shard.shard.index] = change.sequence;
-      items.push({ ...change, sequence: positionText({ serial: this.#serial, places }) });
+      sequences[shard.shard.index] = change.sequence;
+      items.push({ ...change, sequence: positionText({ serial: this.#serial, sequences }) });
     }
     shard.pass();
   }

@@ -5,28 +5,28 @@ import { ArgumentTypeError } from '@htkv/state';
 export interface ShardPositions {
   /** The serial of the layout whose shards these are. */
   readonly serial: number;
-  readonly places: readonly Position[];
+  readonly sequences: readonly Position[];
 }
 
-export function positionText({ serial, places }: ShardPositions): string {
-  return `${serial}:${places.join('.')}`;
+export function positionText({ serial, sequences }: ShardPositions): string {
+  return `${serial}:${sequences.join('.')}`;
 }
 
 /** Throws a `TypeError` for anything but a text that {@link positionText} has made of numbers. */
 export function positionsOf(text: unknown): ShardPositions {
   if (typeof text === 'string' && /^\d+:\d+(\.\d+)*$/.test(text)) {
-    const [serial = '', places = ''] = text.split(':');
-    return { serial: Number(serial), places: places.split('.').map(Number) };
+    const [serial = '', sequences = ''] = text.split(':');
+    return { serial: Number(serial), sequences: sequences.split('.').map(Number) };
   }
   throw new ArgumentTypeError('expected since to be the position of a watch or commit of this store');
 }
 
 /** The text of `positions`, with the positions of some shards replaced. */
 export function textBehind(
-  { serial, places }: ShardPositions,
+  { serial, sequences }: ShardPositions,
   changed: readonly (readonly [shard: number, position: Position])[],
 ): string {
-  const all = [...places];
+  const all = [...sequences];
   for (const [shard, position] of changed) all[shard] = position;
-  return positionText({ serial, places: all });
+  return positionText({ serial, sequences: all });
 }

@@ -24,7 +24,7 @@ export class ShardChanges {
 
   constructor(shard: EngineShard, filter: ChangeFilter, since: number) {
     this.shard = shard;
-    this.#source = shard.engine.commitLog.source(shard.place.changesOf(filter, since));
+    this.#source = shard.engine.commitLog.source(shard.location.changesOf(filter, since));
     this.#passed = since;
   }
 
@@ -96,11 +96,11 @@ function groupsOf(changes: readonly CommittedChange[], shard: EngineShard): Chan
  */
 function visibleOf(
   changes: readonly CommittedChange[],
-  { index, place }: EngineShard,
+  { index, location }: EngineShard,
   batch: BatchRecord | undefined,
 ): readonly CommittedChange[] {
   if (batch?.isMove === true) return [];
-  const { keys } = place;
+  const { keys } = location;
   const visible = changes.filter(({ system }) => system === undefined);
   const own =
     keys === undefined ? visible : visible.map((change) => ({ ...change, key: keys.strip(change.key) }));

@@ -1,14 +1,14 @@
-/** What `commit` tells about the writes that it has made. */
+/** What `commit` reports about the writes that it has made. */
 import type { ApplyOutcome } from '@htkv/state';
 
 /**
- * A place in the commit order of a store. An engine has numbers that grow. A store that is made of several has a text
- * that stands for the places in all of them; only the store that returned it can read it.
+ * A position in the commit order of a store. An engine has numbers that grow. A store that is made of several has a text
+ * that stands for the positions in all of them; only the store that returned it can read it.
  */
 export type Position = number | string;
 
 /** The result of a commit. The arrays have one item per command, in order. */
-export interface Commit<Place extends Position = Position> {
+export interface Commit<At extends Position = Position> {
   /**
    * Whether the commands took effect. False if nothing was written because a condition did not hold, because one
    * command of an all-or-nothing batch was refused, or because all commands were.
@@ -23,6 +23,6 @@ export interface Commit<Place extends Position = Position> {
    * or deletes a key that was never there.
    */
   readonly versions: readonly (number | undefined)[];
-  /** The place behind the writes: a watch with this as `since` begins with the next change. */
-  readonly sequence: Place;
+  /** The position after the writes: a watch with this as `since` begins with the next change. */
+  readonly sequence: At;
 }

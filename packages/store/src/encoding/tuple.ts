@@ -109,15 +109,15 @@ function numberAt(key: Uint8Array, at: number): number {
 
 function addBigint(bytes: number[], value: bigint): void {
   const isNegative = value < 0n;
-  const digits = value === 0n ? '' : (isNegative ? -value : value).toString(16);
-  const length = Math.ceil(digits.length / 2);
+  const hex = value === 0n ? '' : (isNegative ? -value : value).toString(16);
+  const length = Math.ceil(hex.length / 2);
   if (length > BIGINT_BYTES_MAX) {
     throw new ArgumentRangeError(
       `expected a bigint in a key to have at most ${BIGINT_BYTES_MAX} bytes, got ${length}`,
     );
   }
   bytes.push(PartType.bigint, isNegative ? ZERO - length : ZERO + length);
-  const padded = digits.padStart(2 * length, '0');
+  const padded = hex.padStart(2 * length, '0');
   for (let at = 0; at < padded.length; at += 2) {
     const byte = Number.parseInt(padded.slice(at, at + 2), 16);
     bytes.push(isNegative ? byte ^ 0xff : byte);

@@ -17,15 +17,15 @@ const encoder = new TextEncoder();
 let chunk = new ArrayBuffer(0);
 let used = 0;
 
-/** As `valueBytes`. */
+/** The checked bytes of a value; those made of text are pooled. */
 export function pooledValue(value: BytesLike): Uint8Array {
   return valueBytes(typeof value === 'string' ? pooledText(value) : value);
 }
 
-/** As `textBytes`. */
+/** UTF-8 bytes of `text`, pooled if that is cheaper. */
 export function pooledText(text: string): Uint8Array {
   if (!isPooled(text.length)) return textBytes(text);
-  makeRoom(BYTES_PER_CHARACTER * text.length);
+  reserve(BYTES_PER_CHARACTER * text.length);
   // Most text is ASCII, and then this view is the only one.
   const bytes = new Uint8Array(chunk, used, text.length);
   if (encoder.encodeInto(text, bytes).read === text.length) return taken(bytes);
@@ -33,10 +33,10 @@ export function pooledText(text: string): Uint8Array {
   return taken(new Uint8Array(chunk, used, written));
 }
 
-/** As `copyBytes`. */
+/** A copy of `bytes`, pooled if that is cheaper. */
 export function pooledCopy(bytes: Uint8Array): Uint8Array {
   if (!isPooled(bytes.length)) return copyBytes(bytes);
-  makeRoom(bytes.length);
+  reserve(bytes.length);
   const copy = new Uint8Array(chunk, used, bytes.length);
   copy.set(bytes);
   return taken(copy);
@@ -46,7 +46,7 @@ function isPooled(length: number): boolean {
   return length > HEAP_BYTES_MAX && length <= POOLED_LENGTH_MAX;
 }
 
-function makeRoom(bytes: number): void {
+function reserve(bytes: number): void {
   if (used + bytes <= chunk.byteLength) return;
   chunk = new ArrayBuffer(CHUNK_BYTES);
   used = 0;

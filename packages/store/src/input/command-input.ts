@@ -13,7 +13,7 @@ import { keyBytes, keyTextBytes, textBytes, type BytesLike } from './key-bytes.t
 
 interface SpaceInput {
   /**
-   * The key is one of the records that the package of this name keeps beside users' keys; see `KvStore.system`. `true` for
+   * The key is a system key of the package with this name; see `KvStore.system`. `true` for
    * a command of a log, whose key names the package itself.
    */
   readonly system?: string | true | undefined;

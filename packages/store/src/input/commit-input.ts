@@ -45,10 +45,10 @@ export interface CommitOptions extends DurabilityOption {
   readonly atomic?: Atomicity | undefined;
   /** Versions of keys, which the commands need not write. If one does not hold, nothing is applied. */
   readonly conditions?: readonly ConditionInput[] | undefined;
-  /** As `conditions`, for everything in a range: nothing was added to it, changed or removed. */
+  /** Conditions on whole ranges: nothing was added to them, changed or removed. */
   readonly ranges?: readonly RangeContent[] | undefined;
   /**
-   * What is written is little, and needed to free room: on a full device it is taken as deletions are, from the reserve that is
+   * What is written is little, and needed to free space: on a full device it is taken as deletions are, from the reserve that is
    * kept for them.
    */
   readonly freesRoom?: boolean | undefined;
@@ -61,7 +61,7 @@ export interface CommitOptions extends DurabilityOption {
 
 /** A batch, and what only the store that applies it has to know. */
 export interface CommitBatch extends BatchCommand {
-  /** As in {@link CommitOptions}. */
+  /** Whether it may use the reserve that is kept for deletions. */
   readonly freesRoom?: boolean | undefined;
   readonly receipt?: Receipt | undefined;
 }
@@ -75,7 +75,7 @@ export function commitCommand(commands: readonly SingleInput[], options: CommitO
   return freesRoom === true ? { ...batch, freesRoom } : batch;
 }
 
-/** As {@link commitCommand}, for a store that takes receipts. */
+/** The checked batch of a commit with its receipt, for a store that takes receipts. */
 export function commitWithReceipt(commands: readonly SingleInput[], options: CommitOptions): CommitBatch {
   if (options?.receipt === undefined) return commitCommand(commands, options);
   const { receipt, ...others } = options;

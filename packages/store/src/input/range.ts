@@ -122,7 +122,7 @@ export function rangeAfter(range: CheckedRange, key: Uint8Array): KeyRange {
   return { ...range.keys, lower: key, lowerInclusive: false };
 }
 
-/** Whether a key lies in a range. */
+/** Whether a key is in a range. */
 export function isInside(key: Uint8Array, range: KeyRange): boolean {
   const { lower, lowerInclusive, upper, upperInclusive } = range;
   if (lower !== undefined && compareBytes(key, lower) < (lowerInclusive ? 0 : 1)) return false;

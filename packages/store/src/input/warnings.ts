@@ -11,7 +11,7 @@ export interface OptionRules {
   readonly refused?: Readonly<Record<string, string>>;
   /** Those that only give a warning, although they change results elsewhere: a layer above may have honoured them. */
   readonly tolerated?: readonly string[];
-  /** Where a number or text in the place of the options is a likely mistake: what the warning of it advises. */
+  /** Where a number or text instead of the options is a likely mistake: what the warning of it advises. */
   readonly insteadOfValue?: string;
 }
 
@@ -30,7 +30,7 @@ const CHANGING_RESULTS: ReadonlySet<string> = new Set(
  */
 export function checkReleasedOptions(options: unknown, call: string, rules: OptionRules = {}): void {
   if (rules.insteadOfValue !== undefined && (typeof options === 'number' || typeof options === 'string')) {
-    const ignored = `${call} ignores a ${typeof options} in the place of its options`;
+    const ignored = `${call} ignores a ${typeof options} instead of its options`;
     warnOnce('HTKV_UNKNOWN_OPTION', `${ignored}; ${rules.insteadOfValue}`);
   }
   if (typeof options !== 'object' || options === null) return;

@@ -1,5 +1,5 @@
 /**
- * The interface of every store: an engine, a part of a store, several stores as one, a store on another machine. What is
+ * The interface of every store: an engine, a prefixed view, several stores as one, a store on another machine. What is
  * written against it works on all of them.
  *
  * Reads may return a promise or the result itself, so callers await them. Keys and values are bytes, or text that stands for
@@ -122,12 +122,12 @@ export interface KvStore extends KvWriter, AsyncDisposable {
 
   watch(options?: WatchOptions<Position>): StoreWatch;
   /**
-   * The records that the package of this name keeps in the store, as a store of their own. No other call shows them: neither
+   * The system keys of the package with this name, as a store of their own. No other call shows them: neither
    * ranges nor counts, watches or exports. A command with the same name as `system` writes one of them in the same commit as
    * users' keys. The name has letters, digits and the characters `./@_-`; name and key have at most 65,534 bytes together.
    */
   system(name: string): KvStore;
-  /** Idempotent. Closing a part of a store leaves that store open. */
+  /** Idempotent. Closing a prefixed view leaves the store below open. */
   close(): Promise<void>;
 }
 

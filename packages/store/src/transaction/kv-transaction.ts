@@ -11,7 +11,7 @@ import type { TransactionRange } from './transaction-range.ts';
 export interface TransactionPutOptions {
   readonly expiresAt?: number | undefined;
   readonly ttl?: number | undefined;
-  /** As in a command: a record of the package with this name. The transaction does not read it. */
+  /** Writes a system key of the package with this name. The transaction does not read it. */
   readonly system?: string | undefined;
 }
 
@@ -36,7 +36,7 @@ export interface KvTransaction {
   has(key: BytesLike): boolean;
   getEntry(key: BytesLike): TransactionEntry | undefined;
   getPrefix(prefix: BytesLike): [key: Uint8Array, value: Uint8Array][];
-  /** As `entries` of an engine. Writes that the transaction makes during an iteration are not in it. */
+  /** Entries of a range, lazily, in key order. Writes that the transaction makes during an iteration are not in it. */
   entries(range?: RangeOptions): TransactionRange;
   put(key: BytesLike, value: BytesLike, options?: TransactionPutOptions): void;
   delete(key: BytesLike, options?: Pick<TransactionPutOptions, 'system'>): void;

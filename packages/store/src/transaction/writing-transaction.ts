@@ -66,7 +66,7 @@ export abstract class WritingTransaction {
   }
 
   #writeSystem(command: CopiedInput): void {
-    // What is wrong with the name is told at once.
+    // Validates the name now, so that the error comes from this call.
     commandFrom(command);
     this.systemWrites.push(command);
   }

@@ -185,8 +185,8 @@ export class EncodedStore<Store extends KvStore | SyncStore, Key, KeyRead, Value
   }
 
   /**
-   * As {@link consume}, for the first entry of a range, or with `reverse` the last; undefined if the range is empty. An entry
-   * that cannot be decoded stays, and the error has its `key`.
+   * Deletes the first entry of a range, or with `reverse` the last, and returns it; undefined if the range is empty. Of several
+   * concurrent callers, one gets each entry. One that cannot be decoded stays, and the error has its `key`.
    */
   async consumeFirst(
     range?: EncodedRange<Key>,

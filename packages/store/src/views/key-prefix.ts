@@ -1,4 +1,4 @@
-/** Adds the prefix of a part of a store to everything that its callers pass. Wrong arguments are left for the store to refuse. */
+/** Adds the prefix of a prefixed view to everything that its callers pass. Wrong arguments are left for the store to refuse. */
 import { copyBytes, joinBytes, splitSystemKey, systemPrefix } from '@htkv/state';
 
 import { unsupported } from '../base/failure.ts';
@@ -16,13 +16,13 @@ export class KeyPrefix {
   readonly bytes: Uint8Array;
   readonly #mark: string;
 
-  /** `mark` tells parts of system keys from those of users' keys with the same prefix. */
+  /** `mark` distinguishes views of system keys from views of users' keys with the same prefix. */
   constructor(prefix: BytesLike, mark = '') {
     this.bytes = copyBytes(keyBytes(prefix, 'prefix'));
     this.#mark = mark;
   }
 
-  /** For the part whose keys go on with `prefix`. */
+  /** The prefix of the nested view whose keys continue with `prefix`. */
   with(prefix: BytesLike): KeyPrefix {
     return new KeyPrefix(this.add(prefix, 'prefix'), this.#mark);
   }
@@ -32,17 +32,17 @@ export class KeyPrefix {
     return joinBytes(this.bytes, keyBytes(key, name));
   }
 
-  /** A copy of the key as the part has it. */
+  /** A copy of the key without the prefix. */
   strip(key: Uint8Array): Uint8Array {
     return bytesFrom(key, this.bytes.length);
   }
 
   /**
-   * The name under which the store has the system keys of a package that uses this part: with the length of the prefix, so
-   * that no other part has the same.
+   * The name under which the store has the system keys of a package that uses this view: with the length of the prefix, so
+   * that no other view has the same.
    */
   systemName(name: string): string {
-    // A name that is none would be one behind it.
+    // Validate first: the suffix would make an empty name valid.
     systemPrefix(name);
     return `${name}:${this.#mark}${this.bytes.length}`;
   }
@@ -52,7 +52,7 @@ export class KeyPrefix {
     return { ...range, ...this.#bounds(range) };
   }
 
-  /** What a watch follows: one key, or a range that ends where the part does. */
+  /** What a watch follows: one key, or a range that ends where the view does. */
   filter<Options extends ChangeFilter>(options: Options): Options {
     const { key } = options;
     if (key === undefined) return { ...options, ...this.#bounds(options) };

@@ -45,17 +45,17 @@ export class PrefixedStore implements KvStore {
     return this.#store.supports;
   }
 
-  /** The store that it is a part of, and how its keys are found there. */
+  /** The store below, and the prefix that this view's keys have there. */
   get whole(): { readonly store: KvStore; readonly keys: KeyPrefix } {
     return { store: this.#store, keys: this.#keys };
   }
 
-  /** The part of this part whose keys begin with `prefix`. */
+  /** The view of this view's keys that begin with `prefix`. */
   part(prefix: BytesLike): KvStore {
     return new PrefixedStore(this.#store, this.#keys.with(prefix));
   }
 
-  /** A part has records of its own: under another name, and with its prefix too. */
+  /** A view has system keys of its own: under another name, and with its prefix too. */
   system(name: string): KvStore {
     const all = this.#store.system(this.#keys.systemName(name));
     return all instanceof PrefixedStore ? all.part(this.#keys.bytes) : new PrefixedStore(all, this.#keys);

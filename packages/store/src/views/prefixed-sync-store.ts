@@ -1,6 +1,6 @@
 /**
- * A part of a store whose reads return at once. For a read of one key, its prefix and key are joined in a buffer that is used
- * again, so that the part allocates nothing.
+ * A prefixed view of a store whose reads are synchronous. For a read of one key, its prefix and key are joined in a buffer that is used
+ * again, so that the view allocates nothing.
  */
 import type { Entry } from '@htkv/state';
 
@@ -108,7 +108,7 @@ export class PrefixedSyncStore extends PrefixedStore implements SyncStore {
     return this.#store.count(this.#keys.range(range));
   }
 
-  /** As {@link #joined}, for several keys. */
+  /** The keys in the store, valid until the next call. */
   #joinedAll(keys: Iterable<BytesLike>): Uint8Array[] {
     const start = this.#prefixBytes;
     return allKeyBytes(keys).map((key, index) => {

@@ -23,7 +23,7 @@ import { PrefixedSyncStore } from './prefixed-sync-store.ts';
 
 /**
  * The keys of `store` that begin with `prefix`, as a store of its own: its keys do not have the prefix, and no call reaches
- * another key. Parts have parts again. O(1). Of an engine, it has the synchronous calls and snapshots too.
+ * another key. Views can be nested. O(1). Of an engine, it has the synchronous calls and snapshots too.
  */
 export function prefixed(store: EngineView, prefix: BytesLike): EngineView;
 export function prefixed(store: SyncStore, prefix: BytesLike): SyncStore;

@@ -1,11 +1,11 @@
 /**
- * The changes of an engine as watches and the commit log return them. `Place` is the type of positions in the commit order:
+ * The changes of an engine as watches and the commit log return them. `At` is the type of positions in the commit order:
  * numbers for an engine.
  */
 import type { BytesLike } from '../input/key-bytes.ts';
 
 interface ChangeOfKey {
-  /** Position in the commit order; pass it as `since` to continue behind this change. */
+  /** Position in the commit order; pass it as `since` to continue after this change. */
   readonly sequence: number;
   /** Owned by the caller, as the value is. */
   readonly key: Uint8Array;
@@ -28,11 +28,11 @@ export interface DeleteChange extends ChangeOfKey {
 }
 
 /** One applied write. Writes that were ignored or in conflict make no change. */
-export type Change<Place = number> = ChangeAt<SetChange, Place> | ChangeAt<DeleteChange, Place>;
+export type Change<At = number> = ChangeAt<SetChange, At> | ChangeAt<DeleteChange, At>;
 
-type ChangeAt<Item extends ChangeOfKey, Place> = [Place] extends [number]
+type ChangeAt<Item extends ChangeOfKey, At> = [At] extends [number]
   ? Item
-  : Omit<Item, 'sequence'> & { readonly sequence: Place };
+  : Omit<Item, 'sequence'> & { readonly sequence: At };
 
 /** A change, and whether it is the last requested one of its batch. A single write is a batch of its own. */
 export type CommittedChange = Change & { readonly endsBatch: boolean };
@@ -50,9 +50,9 @@ export interface ChangeFilter {
   readonly lte?: BytesLike | undefined;
 }
 
-export interface WatchOptions<Place = number> extends ChangeFilter {
-  /** The position behind which to begin: the `sequence` of a change, or a `position`. Now by default. */
-  readonly since?: Place | undefined;
+export interface WatchOptions<At = number> extends ChangeFilter {
+  /** The position after which to begin: the `sequence` of a change, or a `position`. Now by default. */
+  readonly since?: At | undefined;
   /** Aborting it ends the iteration, which throws the signal's reason. */
   readonly signal?: AbortSignal | undefined;
   /** Whether waiting for a change keeps the thread alive; true by default. */
@@ -76,19 +76,19 @@ export interface CommitLogOptions extends ChangeFilter {
  * removed the next change, the reason of an aborted signal, and `STORAGE_CORRUPT` or `STORAGE_IO` if the log
  * cannot be read.
  */
-export interface ChangeStream<Item, Place = number> extends AsyncDisposable {
+export interface ChangeStream<Item, At = number> extends AsyncDisposable {
   /** Resolves with the next change, in the order of the calls. */
   next(): Promise<IteratorResult<Item, undefined>>;
   /** Ends the stream; pending calls of {@link next} resolve with no change. Idempotent. */
   return(): Promise<IteratorReturnResult<undefined>>;
-  [Symbol.asyncIterator](): ChangeStream<Item, Place>;
+  [Symbol.asyncIterator](): ChangeStream<Item, At>;
   /**
    * The same changes in arrays: each has at least one change, and all that were read together. A batch is never
    * split between two arrays.
    */
   batches(): AsyncIterableIterator<readonly Item[], undefined>;
   /** Every requested change up to this sequence was returned: pass it as `since` to continue later. */
-  readonly position: Place;
+  readonly position: At;
 }
 
 /** A stream that waits for more changes when it has reached the end of the log. */
@@ -107,14 +107,14 @@ export interface CommitLog {
 }
 
 /** What a stream reads from: the log of an engine, or those of several as one. It never waits. */
-export interface ChangeSource<Item, Place = number> {
+export interface ChangeSource<Item, At = number> {
   /**
    * The next durable changes, in order, with whole batches only; none at the end, and where the next part of the log has no
    * requested change.
    */
   read(): readonly Item[];
   /** Every requested change up to here was read. */
-  readonly position: Place;
+  readonly position: At;
   /** Whether the last {@link read} reached the end of what is durable. */
   readonly isAtEnd: boolean;
   /** False once nothing may be returned any more. */
@@ -126,7 +126,7 @@ export interface ChangeSource<Item, Place = number> {
 }
 
 export interface SourceOptions extends ChangeFilter {
-  /** The position behind which to begin. */
+  /** The position after which to begin. */
   readonly since: number;
   /** Changes of system keys that begin with this are there too, marked; `systemKey` of `@htkv/state` makes such keys. */
   readonly system?: BytesLike | undefined;

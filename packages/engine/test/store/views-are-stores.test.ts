@@ -1,5 +1,5 @@
 /**
- * Proves that a part of a store is a store: it passes the suite, beside keys of others that it must neither show nor change,
+ * Proves that a prefixed view of a store is a store: it passes the suite, beside keys of others that it must neither show nor change,
  * and over an engine it reads synchronously.
  */
 import { prefixed, type KvStore, type SingleNodeEngine, type SyncStore } from '@htkv/engine';
@@ -29,19 +29,19 @@ function testBesideOthers(name: string, body: () => Promise<void>): void {
   });
 }
 
-describe('a part of an engine', () => {
+describe('a prefixed view of an engine', () => {
   storeSuite(() => prefixed(engine, 'app/'), testBesideOthers);
 });
 
-describe('a part of a part', () => {
+describe('a view of a view', () => {
   storeSuite(() => prefixed(prefixed(engine, 'app/'), new Uint8Array([0, 255])), testBesideOthers);
 });
 
-describe('a part of a store whose reads are promises', () => {
+describe('a prefixed view of a store whose reads are promises', () => {
   storeSuite(() => prefixed(slow(engine), 'app/'), testBesideOthers);
 });
 
-/** The engine, as a store that answers later. */
+/** The engine, as a store that responds asynchronously. */
 function slow(store: KvStore): KvStore {
   const later = new Set(['get', 'getEntry', 'getMany', 'has', 'hasMany', 'count']);
   return new Proxy(store, {
@@ -57,7 +57,7 @@ function slow(store: KvStore): KvStore {
   });
 }
 
-test('a part of an engine has its synchronous reads', () => {
+test('a prefixed view of an engine has its synchronous reads', () => {
   const part = prefixed(engine, 'app/');
   expectTypeOf(part).toExtend<SyncStore>();
   engine.putSync('app/a', '1');
@@ -74,7 +74,7 @@ test('a part of an engine has its synchronous reads', () => {
 });
 
 test.each([{ reverse: false }, { reverse: true }])(
-  'long ranges of a part go on where they were: %o',
+  'long ranges of a view continue where they were: %o',
   ({ reverse }) => {
     const names = Array.from({ length: 600 }, (_, index) => String(index).padStart(3, '0'));
     engine.putManySync(names.map((name) => [`app/${name}`, name]));

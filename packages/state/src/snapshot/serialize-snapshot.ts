@@ -25,7 +25,7 @@ import {
   SnapshotFeature,
   snapshotHeaderLayout,
 } from './snapshot-layout.ts';
-import { encodeRecordHead, type MarkedRecord } from './snapshot-records.ts';
+import { encodeRecordHeader, type MarkedRecord } from './snapshot-records.ts';
 import { TotalsCounter } from './snapshot-totals.ts';
 
 /** A source whose entries and tombstones already come merged in key order. */
@@ -79,7 +79,7 @@ export function* serializeSnapshot(
   for (const [key, record, isSystem] of allRecords(view, system, firstSystemRecord)) {
     checkRecord(key, record, latestVersion, hasOffloaded);
     totals.count(key, record, isSystem);
-    const recordHeader = encodeRecordHead(key, record, isSystem);
+    const recordHeader = encodeRecordHeader(key, record, isSystem);
     const parts = [recordHeader, key, 'deleted' in record ? NOTHING : record.value];
     for (const part of parts) {
       for (let offset = blocks.add(part, 0); blocks.isFull; offset = blocks.add(part, offset)) {

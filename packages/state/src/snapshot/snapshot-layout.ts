@@ -127,5 +127,5 @@ export const SnapshotRecordKind = {
   outsideSystemEntryWithExpiry: 11,
 } as const;
 
-/** What a reader must support: records of system keys, and places of values that lie outside of the store. */
+/** The features that a reader must support: records of system keys, and tier pointers of offloaded values. */
 export const SnapshotFeature = { systemKeys: 1, outsideValues: 2 } as const;

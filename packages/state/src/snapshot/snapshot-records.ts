@@ -10,10 +10,10 @@ import type { SnapshotRecord } from '../machine/state-view.ts';
 import { malformedSnapshot } from './malformed-snapshot.ts';
 import { SnapshotFeature, SnapshotRecordKind, snapshotRecordLayout } from './snapshot-layout.ts';
 
-/** As they are in a snapshot: users' and those of system keys. */
+/** A record of a snapshot, with a mark for that of a system key. */
 export type MarkedRecord = readonly [...SnapshotRecord, system: true | undefined];
 
-type HeadField = keyof typeof snapshotRecordLayout.sizes;
+type HeaderField = keyof typeof snapshotRecordLayout.sizes;
 
 interface PendingRecord {
   readonly kind: number;
@@ -28,13 +28,13 @@ interface PendingRecord {
 
 const HEADER_BYTES = snapshotRecordLayout.totalBytes;
 const KINDS: ReadonlySet<number> = new Set(Object.values(SnapshotRecordKind));
-/** Between the kind of a user's record and that of a system key. */
+/** The difference between the kind of a system key's record and that of a user key's. */
 const SYSTEM = SnapshotRecordKind.systemEntry - SnapshotRecordKind.entry;
-/** Between the kind of an entry and that of one whose value lies outside. */
-const OUTSIDE = SnapshotRecordKind.outsideEntry - SnapshotRecordKind.entry;
+/** The difference between the kind of an entry with an offloaded value and that of a local one. */
+const OFFLOADED = SnapshotRecordKind.outsideEntry - SnapshotRecordKind.entry;
 
-/** The bytes before the key, in a new array. */
-export function encodeRecordHead(
+/** The record header, which precedes the key, in a new array. */
+export function encodeRecordHeader(
   key: Uint8Array,
   record: Entry | Tombstone,
   system: true | undefined,
@@ -55,9 +55,9 @@ export function encodeRecordHead(
 export class SnapshotRecordReader {
   readonly #latestVersion: number;
   readonly #features: number;
-  readonly #head: Uint8Array = new Uint8Array(HEADER_BYTES);
-  readonly #headView: DataView = new DataView(this.#head.buffer);
-  #headBytes = 0;
+  readonly #header: Uint8Array = new Uint8Array(HEADER_BYTES);
+  readonly #headerView: DataView = new DataView(this.#header.buffer);
+  #headerBytes = 0;
   /** The current record, once its header is complete. */
   #pending: PendingRecord | undefined;
 
@@ -69,19 +69,22 @@ export class SnapshotRecordReader {
 
   /** Whether no record is incomplete. */
   get isBetweenRecords(): boolean {
-    return this.#headBytes === 0;
+    return this.#headerBytes === 0;
   }
 
-  /** The records that end in `payload`, which lies at `at` of the snapshot. Throws `STATE_MALFORMED_SNAPSHOT`. */
+  /**
+   * The records that end in `payload`, which is at offset `at` of the snapshot. Throws
+   * `STATE_MALFORMED_SNAPSHOT`.
+   */
   *read(payload: Uint8Array, at: number): Generator<MarkedRecord, void, undefined> {
     for (let offset = 0; offset < payload.length || this.#pending !== undefined;) {
       if (this.#pending === undefined) {
-        const count = Math.min(HEADER_BYTES - this.#headBytes, payload.length - offset);
-        this.#head.set(payload.subarray(offset, offset + count), this.#headBytes);
-        this.#headBytes += count;
+        const count = Math.min(HEADER_BYTES - this.#headerBytes, payload.length - offset);
+        this.#header.set(payload.subarray(offset, offset + count), this.#headerBytes);
+        this.#headerBytes += count;
         offset += count;
-        if (this.#headBytes < HEADER_BYTES) return;
-        this.#pending = this.#readHead(at + offset - HEADER_BYTES);
+        if (this.#headerBytes < HEADER_BYTES) return;
+        this.#pending = this.#readHeader(at + offset - HEADER_BYTES);
       }
       const { key, value } = this.#pending;
       offset += key.take(payload, offset);
@@ -89,19 +92,19 @@ export class SnapshotRecordReader {
       if (!key.isFull || !value.isFull) return;
       yield [key.bytes, recordOf(this.#pending), this.#pending.system];
       this.#pending = undefined;
-      this.#headBytes = 0;
+      this.#headerBytes = 0;
     }
   }
 
   /** `at` is the approximate offset of the header in the snapshot. */
-  #readHead(at: number): PendingRecord {
+  #readHeader(at: number): PendingRecord {
     const stated = this.#field('kind', at);
     if (!this.#isKind(stated)) {
       throw malformedSnapshot(at, 'a kind of record that the header allows', `kind ${stated}`);
     }
-    const outside = stated > OUTSIDE ? true : undefined;
-    const system = stated - (outside === true ? OUTSIDE : 0) > SYSTEM ? true : undefined;
-    const kind = stated - (outside === true ? OUTSIDE : 0) - (system === true ? SYSTEM : 0);
+    const outside = stated > OFFLOADED ? true : undefined;
+    const system = stated - (outside === true ? OFFLOADED : 0) > SYSTEM ? true : undefined;
+    const kind = stated - (outside === true ? OFFLOADED : 0) - (system === true ? SYSTEM : 0);
     const version = this.#field('version', at);
     if (version === 0 || version > this.#latestVersion) {
       throw malformedSnapshot(at, `a version from 1 to ${this.#latestVersion}`, String(version));
@@ -124,15 +127,15 @@ export class SnapshotRecordReader {
   }
 
   #isKind(stated: number): boolean {
-    const isOutside = stated > OUTSIDE;
-    const isSystem = stated - (isOutside ? OUTSIDE : 0) > SYSTEM;
+    const isOffloaded = stated > OFFLOADED;
+    const isSystem = stated - (isOffloaded ? OFFLOADED : 0) > SYSTEM;
     const needed =
-      (isOutside ? SnapshotFeature.outsideValues : 0) | (isSystem ? SnapshotFeature.systemKeys : 0);
+      (isOffloaded ? SnapshotFeature.outsideValues : 0) | (isSystem ? SnapshotFeature.systemKeys : 0);
     return KINDS.has(stated) && (needed & ~this.#features) === 0;
   }
 
-  #field(field: HeadField, at: number): number {
-    const integer = snapshotRecordLayout.read(this.#headView, 0, field);
+  #field(field: HeaderField, at: number): number {
+    const integer = snapshotRecordLayout.read(this.#headerView, 0, field);
     if (integer !== undefined) return integer;
     throw malformedSnapshot(
       at + snapshotRecordLayout.offsets[field],
@@ -144,13 +147,13 @@ export class SnapshotRecordReader {
 
 function recordOf({ kind, outside, version, timestamp, expiresAt, value }: PendingRecord): Entry | Tombstone {
   if (kind === SnapshotRecordKind.tombstone) return { deleted: true, version, timestamp };
-  const place = outside === true ? { outside } : undefined;
-  const entry = { value: value.bytes, version, timestamp, ...place };
+  const offloaded = outside === true ? { outside } : undefined;
+  const entry = { value: value.bytes, version, timestamp, ...offloaded };
   return kind === SnapshotRecordKind.entry ? entry : { ...entry, expiresAt };
 }
 
 function kindOf(record: Entry | Tombstone): number {
   if ('deleted' in record) return SnapshotRecordKind.tombstone;
   const kind = record.expiresAt === undefined ? SnapshotRecordKind.entry : SnapshotRecordKind.entryWithExpiry;
-  return record.outside === true ? kind + OUTSIDE : kind;
+  return record.outside === true ? kind + OFFLOADED : kind;
 }

@@ -36,7 +36,7 @@ export interface SnapshotSummary extends SnapshotPosition {
   readonly entriesDigest: string;
   /** The same hash over the tombstones alone. */
   readonly tombstonesDigest: string;
-  /** How many entries have an offloaded value, and so hold only its tier pointer; absent if none has. */
+  /** How many entries, system keys included, have an offloaded value, and so hold only its tier pointer; absent if none has. */
   readonly valuesOutside?: number | undefined;
 }
 

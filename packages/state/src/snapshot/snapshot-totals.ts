@@ -24,18 +24,18 @@ export class TotalsCounter {
     return this.#previousKey === undefined || compareBytes(this.#previousKey, key) < 0;
   }
 
-  /** Adds a record to the totals. System keys are only checked for their order. */
+  /** Adds a record to the totals. Of system keys, only offloaded values count: a restore needs those too. */
   count(key: Uint8Array, record: Entry | Tombstone, system: true | undefined): void {
     assert(this.isInOrder(key, system), 'the keys of a snapshot ascend');
     this.#previousKey = copyBytes(key);
     this.#previousSystem = system;
+    if (!('deleted' in record) && record.outside === true) this.#offloadedCount += 1;
     if (system === true) return;
     if ('deleted' in record) {
       this.#tombstones += 1;
       this.#tombstonesDigest.addTombstone(key, record);
     } else {
       this.#entries += 1;
-      if (record.outside === true) this.#offloadedCount += 1;
       this.#entriesDigest.addEntry(key, record);
     }
   }

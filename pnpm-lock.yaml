@@ -417,7 +417,7 @@ importers:
         specifier: workspace:^
         version: link:../engine
       '@htkv/tiering':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../tiering
       cbor-x:
         specifier: 'catalog:'
@@ -581,7 +581,7 @@ importers:
         specifier: workspace:^
         version: link:../namespaces
       '@htkv/tiering':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../tiering
       '@opentelemetry/api':
         specifier: 'catalog:'

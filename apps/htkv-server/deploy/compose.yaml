@@ -7,8 +7,19 @@ services:
       context: ../../..
       dockerfile: apps/htkv-server/deploy/Dockerfile
     command: --master-key-file /run/secrets/master_key
-    # For the cold tier; taken from the shell, if it has them.
-    environment: [S3_ENDPOINT, S3_BUCKET, S3_REGION, S3_PREFIX, AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY]
+    # For the cold tier; taken from the shell, if it has them. docs/buckets.md lists more.
+    environment:
+      - S3_BUCKET
+      - S3_ENDPOINT
+      - S3_REGION
+      - S3_PREFIX
+      - S3_CREDENTIALS
+      - S3_ADDRESSING
+      - S3_CONDITIONAL_WRITES
+      - S3_KMS_KEY_ID
+      - AWS_ACCESS_KEY_ID
+      - AWS_SECRET_ACCESS_KEY
+      - AWS_SESSION_TOKEN
     ports: ['127.0.0.1:8080:8080']
     volumes: ['data:/data']
     secrets: [master_key]

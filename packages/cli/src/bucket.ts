@@ -1,64 +1,73 @@
-/** The bucket in which values of a store lie: from options and the environment, and never looked for elsewhere. */
-import type { Command } from 'commander';
+/** The bucket that has values of a store: named by flags and variables, and searched for nowhere else. */
+import { Option, type Command } from 'commander';
 import type { SingleNodeEngine } from '@htkv/engine';
-import type { S3Options, TieredStore } from '@htkv/tiering';
+import type { S3Options, TieredStore, TierSettings } from '@htkv/tiering';
+import { bucketFrom, flagName, NO_BUCKET, TIER_VARIABLES, type TierVariable } from '@htkv/tiering/internal';
 
 import { usage } from './failure.ts';
 import type { Io } from './io.ts';
 
-export interface BucketWords {
-  readonly endpoint?: string;
-  readonly region?: string;
-  readonly bucket?: string;
-  readonly prefix?: string;
-}
+export type Bucket = S3Options & TierSettings;
+/** A command that only reads has no options of jobs, so it changes no stored setting. */
+export type BucketUse = 'read' | 'write';
 
 export const BUCKET_HELP: string =
-  'The bucket is also read from S3_ENDPOINT, S3_REGION, S3_BUCKET and S3_PREFIX, and its credentials only from ' +
-  'AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN. The package @aws-sdk/client-s3 has to be installed.';
+  'Each option of the bucket has a variable, which its help names. Credentials come from AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY ' +
+  'and AWS_SESSION_TOKEN, unless --credentials is given. The package @aws-sdk/client-s3 has to be installed.';
 
-export function addBucketOptions(command: Command): Command {
-  return command
-    .option('--endpoint <url>', 'address of the object store')
-    .option('--region <name>', 'region of the bucket')
-    .option('--bucket <name>', 'bucket')
-    .option('--prefix <text>', 'what the names of all objects begin with');
+export function addBucketOptions(command: Command, use: BucketUse = 'read'): Command {
+  for (const variable of variablesFor(use)) command.addOption(optionOf(variable));
+  return command;
 }
 
-/** Throws `CLI_USAGE` if a part is missing; `expected` names what was expected instead of endpoint and bucket. */
-export function bucketOf(
-  words: BucketWords,
-  env: Io['env'],
-  expected = 'expected --endpoint and --bucket',
-): S3Options {
-  const { AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_SESSION_TOKEN } = env;
-  const endpoint = words.endpoint ?? env['S3_ENDPOINT'];
-  const region = words.region ?? env['S3_REGION'] ?? 'us-east-1';
-  const bucket = words.bucket ?? env['S3_BUCKET'];
-  const prefix = words.prefix ?? env['S3_PREFIX'];
-  if (endpoint === undefined || bucket === undefined) throw usage(expected);
-  if (AWS_ACCESS_KEY_ID === undefined || AWS_SECRET_ACCESS_KEY === undefined) {
-    throw usage('expected AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY in the environment');
-  }
-  const credentials = {
-    accessKeyId: AWS_ACCESS_KEY_ID,
-    secretAccessKey: AWS_SECRET_ACCESS_KEY,
-    sessionToken: AWS_SESSION_TOKEN,
-  };
-  return { endpoint, region, bucket, prefix, credentials };
+/** Whether the command line has a flag of {@link addBucketOptions}. */
+export function hasBucketFlags(command: Command): boolean {
+  return TIER_VARIABLES.some((variable) => flagText(command, variable) !== undefined);
 }
 
-/** Runs `use` on `engine` with the values that lie in the bucket. Nothing moves by itself. */
+/** Undefined unless a bucket and credentials are named. `command` is one with the bucket's options. Throws `CLI_USAGE`. */
+export function findBucket(env: Io['env'], command?: Command, use: BucketUse = 'read'): Bucket | undefined {
+  const flag = (variable: TierVariable): string | undefined => command && flagText(command, variable);
+  const wrong = (name: string, expected: string): Error => usage(`expected ${name} to be ${expected}`);
+  const bucket = bucketFrom({ env, flag, wrong }, variablesFor(use));
+  if (bucket === undefined && command !== undefined && hasBucketFlags(command)) throw noBucket();
+  return bucket;
+}
+
+export function noBucket(): Error {
+  return usage(`expected --bucket or ${NO_BUCKET}`);
+}
+
+/** Runs `use` on `engine` with the values in the bucket. Nothing moves by itself. */
 export async function withBucket<Result>(
   engine: SingleNodeEngine,
-  bucket: S3Options,
+  bucket: Bucket,
   use: (store: TieredStore) => Promise<Result>,
 ): Promise<Result> {
-  const { TieredStore } = await import('@htkv/tiering');
-  const store = await TieredStore.open(engine, { ...bucket, intervalMs: 0, returnAtRead: 0 });
+  const store = await openBucket(engine, bucket);
   try {
     return await use(store);
   } finally {
     await store.close();
   }
+}
+
+export async function openBucket(engine: SingleNodeEngine, bucket: Bucket): Promise<TieredStore> {
+  const { TieredStore } = await import('@htkv/tiering');
+  return TieredStore.open(engine, { ...bucket, intervalMs: 0, returnAtRead: 0 });
+}
+
+function variablesFor(use: BucketUse): readonly TierVariable[] {
+  return TIER_VARIABLES.filter(
+    ({ concerns }) => concerns === 'bucket' || (concerns === 'jobs' && use === 'write'),
+  );
+}
+
+function optionOf(variable: TierVariable): Option {
+  const { syntax, help, name } = variable;
+  return new Option(`${flagName(variable)} <${syntax.placeholder}>`, `${help} (${name})`);
+}
+
+function flagText(command: Command, variable: TierVariable): string | undefined {
+  return command.getOptionValue(optionOf(variable).attributeName()) as string | undefined;
 }

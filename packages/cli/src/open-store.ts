@@ -32,7 +32,8 @@ export async function readStore<Result>(
   }
 }
 
-function isFileGone(error: unknown): boolean {
+/** Whether {@link readStore} opens the store again after this error. */
+export function isFileGone(error: unknown): boolean {
   return (
     error instanceof CodedError && error.code === 'STORAGE_CORRUPT' && error.details['actual'] === 'no file'
   );

@@ -1,7 +1,8 @@
 /** Reads a store with all its values: those that a tier has moved come from the bucket that the environment names. */
 import { CodedError, errorCode, SingleNodeEngine, type KvStore } from '@htkv/engine';
+import { NO_BUCKET } from '@htkv/tiering/internal';
 
-import { bucketOf, withBucket } from './bucket.ts';
+import { findBucket, withBucket } from './bucket.ts';
 import type { Io } from './io.ts';
 import { isNodeDirectory, valuesAtOtherNodes } from './node-directory.ts';
 import { readPlace, type StorePlace } from './store-place.ts';
@@ -15,16 +16,15 @@ export function readValues<Result>(
   return readPlace(place, async (store) => {
     if (!(store instanceof SingleNodeEngine) || !store.stats().hasValuesOutside) return use(store);
     const isNode = isNodeDirectory(store);
-    if (!isNode && env['S3_ENDPOINT'] !== undefined && env['S3_BUCKET'] !== undefined) {
-      return withBucket(store, bucketOf({}, env), use);
-    }
+    const bucket = isNode ? undefined : findBucket(env);
+    if (bucket !== undefined) return withBucket(store, bucket, use);
     try {
       return await use(store);
     } catch (error) {
       const code = errorCode(error);
       if (code?.endsWith('_VALUE_OUTSIDE') !== true) throw error;
       if (isNode) throw valuesAtOtherNodes();
-      const message = 'a value lies in object storage: expected S3_ENDPOINT and S3_BUCKET in the environment';
+      const message = `a value is in object storage: expected ${NO_BUCKET}, and S3_ENDPOINT unless it is AWS`;
       throw new CodedError(code, message, { cause: error });
     }
   });

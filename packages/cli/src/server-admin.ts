@@ -26,14 +26,19 @@ export async function askCluster(place: ServerPlace, method: Method, path: strin
   }
 }
 
-/** The request may not be one that can be made twice. */
-async function sendOnce(
+/** Resolves with the response to `path` below `/admin/`, whatever its status. */
+export function requestAdmin(place: ServerPlace, method: Method, path: string): Promise<Response> {
+  return request(place, method, `/admin/${path}`);
+}
+
+/** Sends it once, since it may not be idempotent. */
+function request(
   { url, token }: ServerPlace,
   method: Method,
   path: string,
   body?: object,
 ): Promise<Response> {
-  const response = await impatientFetch(url)(url.replace(/\/$/, '') + path, {
+  return impatientFetch(url)(url.replace(/\/$/, '') + path, {
     method,
     headers: {
       ...(token === undefined ? {} : { authorization: `Bearer ${token}` }),
@@ -41,14 +46,18 @@ async function sendOnce(
     },
     ...(body === undefined ? {} : { body: JSON.stringify(body) }),
   });
+}
+
+async function sendOnce(...parts: Parameters<typeof request>): Promise<Response> {
+  const response = await request(...parts);
   if (response.ok) return response;
   const failure = (await response.json().catch(() => ({}))) as { error?: string; code?: string };
   const { error = `expected the answer of a store, got HTTP status ${response.status}`, code } = failure;
   throw new CodedError(code ?? 'CLIENT_NO_STORE', error);
 }
 
-export async function askJson<Answer>(...request: Parameters<typeof askServer>): Promise<Answer> {
-  return (await (await askServer(...request)).json()) as Answer;
+export async function askJson<Answer>(...parts: Parameters<typeof askServer>): Promise<Answer> {
+  return (await (await askServer(...parts)).json()) as Answer;
 }
 
 /** The users of a server, as an `AuthService` has those of a directory. */

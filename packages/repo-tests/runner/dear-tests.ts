@@ -17,7 +17,7 @@ const PATTERNS = [
   'engine/test/threads/{atomic-in-every-thread,batches-are-seen-whole,cold-keys-in-threads,coming-and-going}',
   'engine/test/threads/{portable-snapshots-in-threads,serialisable-transactions,snapshots-in-every-thread}',
   'htkv-server/test/cluster/{demo,deployment,in-and-out}',
-  'htkv-server/test/scenarios/{htkvctl,sent-again}',
+  'htkv-server/test/scenarios/{cold-tier,htkvctl,sent-again}',
   'htkvctl/test/scenarios/{broken-output,cut-imports,interrupted,terminal,threads,trouble}',
   'server/test/threads/threads',
   'sharding/test/{crash/killed,threads/threads}',

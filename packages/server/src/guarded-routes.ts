@@ -30,6 +30,7 @@ import { addKvRoutes } from './routes/kv-routes.ts';
 import { addNamespaceRoutes } from './routes/namespace-routes.ts';
 import { addRangeRoutes } from './routes/range-routes.ts';
 import { addStatsRoutes } from './routes/stats-routes.ts';
+import { addTierRoutes } from './routes/tier-routes.ts';
 import { addBackupRoute, addTransferRoutes } from './routes/transfer-routes.ts';
 import { addTreeRoutes } from './routes/tree-routes.ts';
 import { addUserRoutes } from './routes/user-routes.ts';
@@ -95,7 +96,7 @@ export async function addGuardedRoutes(
     memory,
     bodies: new RequestBodies(memory, limits.bodyBytes, access),
     onStop: stopListeners(server),
-    tiers: new TierCount(store, counts),
+    tiers: new TierCount(store, counts, cluster !== undefined),
     watches: new Quota(counts, 'watches', limits.watches),
     dataFor: (request) =>
       new UserData(
@@ -131,6 +132,7 @@ export async function addGuardedRoutes(
   addStatsRoutes(server, context);
   addSessionRoute(server, namespaces, cluster !== undefined);
   addAdminRoutes(server, context);
+  addTierRoutes(server, context);
   addBackupRoute(server, context);
   if (cluster !== undefined) addClusterRoutes(server, cluster);
   if (auth !== undefined) addUserRoutes(server, auth, access);

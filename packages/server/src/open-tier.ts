@@ -1,18 +1,23 @@
 /** The store of a server whose unused values live in object storage: a tiered store, with the calls of its engine. */
-import type { SingleNodeEngine } from '@htkv/engine';
-import { TieredStore, type S3Credentials, type S3Options, type TieringOptions } from '@htkv/tiering';
+import { errorCode, type KvStore, type SingleNodeEngine } from '@htkv/engine';
+import {
+  TieredStore,
+  type S3Options,
+  type TieringOptions,
+  type TierSettings as Settings,
+} from '@htkv/tiering';
 
 import type { ServedStore } from './served-store.ts';
 
 /** A bucket for values that are not used, and when they go there. As plain data, for the threads of a server. */
-export type TierSettings = Omit<S3Options, 'credentials'> & {
-  readonly credentials: S3Credentials;
-  readonly migrationAgeMs: number | undefined;
-  readonly diskBytesMax: number | undefined;
-};
+export type TierSettings = S3Options & Settings;
+
+export function openTieredStore(store: KvStore, options: TieringOptions): Promise<TieredStore> {
+  return TieredStore.open(store, { onFailure, ...options });
+}
 
 export async function openTier(engine: SingleNodeEngine, options: TieringOptions): Promise<ServedStore> {
-  const store = await TieredStore.open(engine, options);
+  const store = await openTieredStore(engine, options);
   const calls = {
     checkpoint: () => engine.checkpoint(),
     commitSync: engine.commitSync.bind(engine),
@@ -26,4 +31,18 @@ export async function openTier(engine: SingleNodeEngine, options: TieringOptions
   };
   Object.defineProperty(store, 'coldReads', { get: () => engine.coldReads });
   return Object.assign(store, calls);
+}
+
+/** Finds a wrong setting at the start, and not at the first job. Nothing waits for it: what is on disk is served meanwhile. */
+export function probeBucket({ tier }: Pick<ServedStore, 'tier'>, warn: (message: string) => void): void {
+  tier?.reach().catch((error: Error) => {
+    if (errorCode(error) !== 'TIERING_CLOSED') warn(`no values move to the bucket: ${error.message}`);
+  });
+}
+
+/** The server's log has the failures of jobs, from `tier.stats()`. A failure to store a setting is not among them. */
+function onFailure(error: Error): void {
+  const code = errorCode(error);
+  if (code?.startsWith('TIERING_') !== true)
+    process.emitWarning(`the cold tier has failed: ${error.message}`, { code });
 }

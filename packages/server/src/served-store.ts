@@ -19,4 +19,6 @@ type EngineCalls = Pick<
   | 'takeSnapshot'
 >;
 
-export type ServedStore = KvStore & Partial<EngineCalls> & Partial<Pick<TieredStore, 'coldHead' | 'tier'>>;
+export type ServedStore = KvStore &
+  Partial<EngineCalls> &
+  Partial<Pick<TieredStore, 'coldHead' | 'takeFullSnapshot' | 'tier'>>;

@@ -2,6 +2,7 @@
 import type { AuthService } from '@htkv/auth';
 import type { ClusterStore } from '@htkv/cluster';
 import type { StorageManager } from '@htkv/namespaces';
+import type { TieredStore } from '@htkv/tiering';
 
 import type { ServedStore } from './served-store.ts';
 
@@ -27,6 +28,8 @@ export interface ServerLimits {
 export interface ServerOptions {
   /** The server never closes it. A `ClusterStore` makes the server a node of that cluster. */
   readonly store: ServedStore | ClusterStore;
+  /** The cold tier that is open over `store`, if that is a `ClusterStore`; the server never closes it. Any other tier is passed as `store`. */
+  readonly tiered?: TieredStore | undefined;
   /** Checks the tokens of API keys. Needed for a store that has any. */
   readonly auth?: AuthService | undefined;
   /** Serves the namespaces of this storage below `/ns/`. If it is over `store`, no other route shows their keys. */

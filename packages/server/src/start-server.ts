@@ -10,12 +10,13 @@ import { closeAtFirstKey } from './access/first-key.ts';
 import { DEFAULT_LIMITS, type CheckedLimits } from './access/limits.ts';
 import { isLoopback } from './access/request-source.ts';
 import { reloadCertificate } from './certificate-files.ts';
-import { isCluster, NodeStore } from './cluster/node-store.ts';
+import { isCluster, NodeStore, tierCallsOf } from './cluster/node-store.ts';
 import { openSockets, unusedConnections } from './connections.ts';
 import { addConsoleRoutes } from './console/console-routes.ts';
 import { describeRoutes } from './description.ts';
 import { addGuardedRoutes } from './guarded-routes.ts';
 import { createHttpServer, METHODS } from './http-server.ts';
+import { logTier } from './observation/tier-log.ts';
 import { refuseNamespaces } from './routes/cluster-routes.ts';
 import { addHealthRoutes } from './routes/health-routes.ts';
 import type { HttpServer } from './schema-types.ts';
@@ -73,6 +74,9 @@ export async function startServer(
   await placeholder?.[Symbol.asyncDispose]();
   await server.listen(place);
   reloadCertificate(server, tls);
+  // Only the main thread runs jobs.
+  if (store.tier !== undefined && thread.handOn === undefined)
+    server.server.once('close', logTier(store.tier, server.log));
   if (cluster !== undefined && !isOpen && !access.isClosed)
     server.server.once('close', closeAtFirstKey(cluster, access, since));
 
@@ -89,11 +93,21 @@ export async function startServer(
 }
 
 function resolved(options: ServerOptions): ResolvedOptions {
-  const { store, namespaces } = options;
-  if (!isCluster(store)) return { ...options, store, cluster: undefined };
+  const { store, tiered, namespaces } = options;
+  if (!isCluster(store)) {
+    if (tiered === undefined) return { ...options, store, cluster: undefined };
+    throw new CodedError(
+      'SERVER_CONFIG',
+      'expected tiered only beside a cluster: pass any other tier as store',
+    );
+  }
   if (namespaces !== undefined)
     throw new CodedError('SERVER_CONFIG', 'expected no namespaces: a cluster has none');
-  return { ...options, store: new NodeStore(store), cluster: store };
+  return {
+    ...options,
+    store: Object.assign(new NodeStore(store), tiered && tierCallsOf(tiered)),
+    cluster: store,
+  };
 }
 
 /**

@@ -5,24 +5,31 @@
 import type { ServedStore } from './served-store.ts';
 import type { SharedCounts, Tier } from './observation/shared-counts.ts';
 
-export class TierCount {
-  readonly #store: Pick<ServedStore, 'coldReads' | 'tier'>;
-  readonly #counts: SharedCounts;
+type Counted = Pick<ServedStore, 'coldHead' | 'coldReads' | 'tier'>;
 
-  constructor(store: Pick<ServedStore, 'coldReads' | 'tier'>, counts: SharedCounts) {
+export class TierCount {
+  readonly #store: Counted;
+  readonly #counts: SharedCounts;
+  readonly #isNode: boolean;
+
+  constructor(store: Counted, counts: SharedCounts, isNode = false) {
+    this.#isNode = isNode;
     this.#store = store;
     this.#counts = counts;
   }
 
   /** `read` starts the read before it returns its promise. */
   async read<Result>(
+    key: Uint8Array,
     read: () => Promise<Result | undefined>,
   ): Promise<{ found: Result | undefined; tier: Tier }> {
     const { coldReads, tier: bucket } = this.#store;
     const requests = bucket?.requests;
+    // A node of a cluster begins its read later.
+    const isOffloaded = this.#isNode && this.#store.coldHead?.(key) !== undefined;
     const reading = read();
     let tier: Tier = this.#store.coldReads === coldReads ? 'memory' : 'disk';
-    if (bucket?.requests !== requests) tier = 'object';
+    if (isOffloaded || bucket?.requests !== requests) tier = 'object';
     const found = await reading;
     if (found !== undefined) this.#counts.add(tier, 1);
     return { found, tier };

@@ -1,11 +1,13 @@
 /** Proves that a server gives values that lie in object storage, says that it does, and answers 503 when it cannot reach them. */
+import { until } from '@htkv/development/real-time';
 import { runServer } from '@htkv/server';
 import { MemoryObjects } from '@htkv/tiering/testing';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { freshDirectory } from './fresh-directory.ts';
 import { request, sendJson } from './request.ts';
 import { servedOver } from './tiered.ts';
+import { servedWithKeys } from './with-keys.ts';
 
 test('values move, and are answered from where they are', async () => {
   const objects = new MemoryObjects();
@@ -77,4 +79,54 @@ test('a start without the bucket that has values says so', async () => {
   const env = { DATA_DIR, HTTP_PORT: '0' };
   await runServer([], { env, stdout: output, stderr: output, once: (_signal, stop) => stop() }, '1.2.3');
   expect(said).toContain('warning: values of this store lie in a bucket');
+});
+
+test.for([
+  ['succeeds', undefined, { values: 1, damages: [] }],
+  ['fails', 'busy', { code: 'TIERING_UNAVAILABLE' }],
+] as const)('a long job keeps its connection alive, and %s in the body', async ([, fault, expected]) => {
+  const objects = new MemoryObjects();
+  await using server = await servedOver(objects, freshDirectory());
+  await server.engine.put('old', 'v'.repeat(1000));
+  await until(async () =>
+    (await request(`${server.url}/admin/tier/migrate`, { method: 'POST' })).text.includes('"values":1'),
+  );
+  const [reached, released] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  const read = objects.read.bind(objects);
+  objects.read = async (...all) => {
+    reached.resolve();
+    await released.promise;
+    return read(...all);
+  };
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const responding = fetch(`${server.url}/admin/tier/verify`, { method: 'POST' });
+  await reached.promise;
+  vi.advanceTimersByTime(30_000);
+  const response = await responding;
+  objects.fault = fault;
+  released.resolve();
+  const text = await response.text();
+  vi.useRealTimers();
+  expect([response.status, text.slice(0, 4), JSON.parse(text)]).toMatchObject([200, '   {', expected]);
+});
+
+test('only an administrator runs jobs, and only where there is a tier', async () => {
+  await using server = await servedWithKeys();
+  const writer = await server.keyWith('read', 'write');
+  const jobs = ['verify', 'migrate', 'collect', 'erase', 'take-over'].map((job) => `POST /admin/tier/${job}`);
+  for (const line of ['GET /admin/tier', ...jobs]) {
+    expect([(await writer.send(line)).status, (await server.admin.send(line)).status], line).toEqual([
+      403, 501,
+    ]);
+  }
+});
+
+test('the size on disk includes values in files of their own', async () => {
+  await using server = await servedOver(new MemoryObjects(), freshDirectory());
+  await server.engine.put('long', new Uint8Array(20_000_000));
+  const { disk_size_bytes: bytes } = (await request(`${server.url}/stats`)).json as {
+    disk_size_bytes: number;
+  };
+  expect(bytes).toBeGreaterThanOrEqual(20_000_000);
 });

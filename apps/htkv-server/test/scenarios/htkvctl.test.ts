@@ -105,8 +105,8 @@ describe('a server without API keys', () => {
   test('figures are those of the server', async () => {
     const { code, stdout } = await at(['stats', '--json']);
     expect(code).toBe(0);
-    const { size, logBytes } = server.engine.stats();
-    expect(JSON.parse(stdout)).toMatchObject({ keys: size, logBytes });
+    const { size, logBytes, valueBytes } = server.engine.stats();
+    expect(JSON.parse(stdout)).toMatchObject({ keys: size, logBytes: logBytes + valueBytes });
     expect((await at(['stats'])).stdout).toContain('pages in memory');
   });
 

@@ -21,9 +21,10 @@ type Summary = Pick<VerifiedFile, 'entries' | 'valuesOutside'>;
 
 const LENGTH_BYTES = 4;
 
-/** The bytes of the backup, each piece owned by the caller. */
+/** The bytes of the backup, each piece owned by the caller. `snapshotOf` yields the portable snapshot of a store. */
 export async function* folderBackup(
   engines: readonly SingleNodeEngine[],
+  snapshotOf: (engine: SingleNodeEngine) => AsyncIterable<Uint8Array>,
 ): AsyncGenerator<Uint8Array | string, void, undefined> {
   const digest = backupDigest().update(FOLDER_START);
   const frameOf = (bytes: Uint8Array): Uint8Array => {
@@ -34,7 +35,7 @@ export async function* folderBackup(
   };
   yield FOLDER_START;
   for (const engine of engines) {
-    for await (const chunk of await engine.takeSnapshot()) if (chunk.length > 0) yield frameOf(chunk);
+    for await (const chunk of snapshotOf(engine)) if (chunk.length > 0) yield frameOf(chunk);
     yield frameOf(new Uint8Array(0));
   }
   yield backupEnd(engines.length, digest);

@@ -20,6 +20,14 @@ import {
 import { folderBackup, verifyFolderBackup } from '../backup/folder-backup.ts';
 import { readFolder } from '../backup/folder-moment.ts';
 import {
+  addBucketOptions,
+  findBucket,
+  hasBucketFlags,
+  noBucket,
+  openBucket,
+  type Bucket,
+} from '../bucket.ts';
+import {
   addAnyStoreCommand,
   jsonOption,
   placeOrFolderOf,
@@ -42,6 +50,17 @@ import { folderAt, partNote } from '../store-folder.ts';
 import type { ServerPlace, StorePlace } from '../store-place.ts';
 import { TargetFile } from '../transfer/target-file.ts';
 
+interface BackupWords extends JsonOption {
+  readonly withValues?: boolean;
+}
+
+interface BackupSource {
+  readonly place: StorePlace;
+  /** Whether the values in object storage are saved too. Those of a directory come from `bucket`. */
+  readonly withValues: boolean;
+  readonly bucket: Bucket | undefined;
+}
+
 interface BackupTarget {
   readonly write: (piece: Uint8Array | string) => Promise<void> | void;
 }
@@ -50,24 +69,34 @@ const EXAMPLE = `htkvctl backup --data-dir ./kv-data kv-2026-11-28.backup
 htkvctl restore kv-2026-11-28.backup ./kv-restored`;
 
 export const addBackup: CommandDefinition = (program, context) => {
-  addAnyStoreCommand(program, 'backup', EXAMPLE)
+  addBucketOptions(addAnyStoreCommand(program, 'backup', EXAMPLE))
     .summary('save all entries of a store, also of one in use, to one file')
     .description(
       'Write all entries, with versions and times, to FILE, as they are at the moment the command opens the store; a ' +
         'service may go on writing. FILE appears when it is complete, on disk, and was read back and verified. Of values in ' +
-        'object storage it has the places: keep what lies there for as long as the backup. A folder of namespaces or shards is ' +
+        'object storage it only has pointers, unless --with-values is given. A folder of namespaces or shards is ' +
         'saved whole, at a moment when nothing writes to it.',
     )
     .argument('<file>', "a new file, or '-' for standard output, which is not read back")
+    .option('--with-values', 'also save the values in object storage, so that a restore needs no bucket')
     .addOption(jsonOption('{"entries":7,"bytes":640}'))
-    .action(async (name: string, words: JsonOption, command: Command) => {
+    .action(async (name: string, words: BackupWords, command: Command) => {
       const place = placeOrFolderOf(command, context);
+      const withValues = words.withValues === true;
+      const readsBucket = withValues && typeof place === 'string';
+      if (!readsBucket && hasBucketFlags(command))
+        throw usage('expected a bucket only with --with-values and a directory');
+      const source = {
+        place,
+        withValues,
+        bucket: readsBucket ? findBucket(context.io.env, command) : undefined,
+      };
       if (name === STANDARD_STREAM) {
         if (words.json === true)
           throw usage('expected a file with --json, for standard output has the backup');
         const { stdout } = context;
         const entries = await interruptible(context.io, (signal) =>
-          save(context, place, signal, (write) => write(stdout)),
+          save(context, source, signal, (write) => write(stdout)),
         );
         await stdout.flush();
         const written = entries === undefined ? 'the backup is' : counted(entries, 'entries');
@@ -77,7 +106,9 @@ export const addBackup: CommandDefinition = (program, context) => {
       const file = pathOf(name, context.io.env);
       if (existsSync(file)) throw targetTaken(file, 'the name of a new file');
       if (typeof place === 'string') requireOutsideStores(file, place);
-      const written = await interruptible(context.io, (signal) => backupToFile(context, place, file, signal));
+      const written = await interruptible(context.io, (signal) =>
+        backupToFile(context, source, file, signal),
+      );
       if (words.json === true) await context.stdout.writeJson(written);
       else {
         const { entries, bytes, stores, valuesOutside = 0 } = written;
@@ -94,13 +125,13 @@ export const addBackup: CommandDefinition = (program, context) => {
 /** Writes the backup beside `file`, and renames it when it is verified. */
 async function backupToFile(
   context: CommandContext,
-  place: StorePlace,
+  source: BackupSource,
   file: string,
   signal: AbortSignal,
 ): Promise<VerifiedFile> {
   const partial = `${file}.partial`;
   try {
-    await save(context, place, signal, async (write) => {
+    await save(context, source, signal, async (write) => {
       removePartial(partial);
       const target = TargetFile.create(partial);
       try {
@@ -112,6 +143,9 @@ async function backupToFile(
       }
     });
     const verified = await verify(context, partial, signal);
+    // An earlier version ignores the parameter.
+    if (source.withValues && (verified.valuesOutside ?? 0) > 0)
+      throw new CodedError('SERVER_NOT_SUPPORTED', 'the server has not sent the values in object storage');
     moveIntoPlace(partial, file);
     return verified;
   } finally {
@@ -122,22 +156,33 @@ async function backupToFile(
 /** Writes a backup to a target, and returns the number of entries if it is known. */
 type Write = (target: BackupTarget) => Promise<number | undefined>;
 
-/** Opens what `place` has, and calls `withTarget`, again if a store must be opened again. */
+/** Opens what `source` names, and calls `withTarget`, again if a store must be opened again. */
 async function save(
   context: CommandContext,
-  place: StorePlace,
+  source: BackupSource,
   signal: AbortSignal,
   withTarget: (write: Write) => Promise<number | undefined>,
 ): Promise<number | undefined> {
-  if (typeof place !== 'string') return withTarget((target) => copyBackup(place, target, signal));
+  const { place, withValues } = source;
+  if (typeof place !== 'string') return withTarget((target) => copyBackup(place, withValues, target, signal));
   const folder = folderAt(place);
   if (folder === undefined) {
     const note = partNote(place);
     if (note !== undefined) await say(context, note);
-    return readStore(place, (engine) => withTarget((target) => writeBackup(context, engine, target, signal)));
+    return readStore(place, (engine) =>
+      withTarget((target) => writeBackup(context, source, engine, target, signal)),
+    );
   }
   for (const name of folder.others) await say(context, `${name} is no store of the folder, and is left out`);
-  return readFolder(folder, (engines) => withTarget((target) => copy(folderBackup(engines), target, signal)));
+  return readFolder(folder, (engines) =>
+    withTarget((target) =>
+      copy(
+        folderBackup(engines, (engine) => snapshotOf(source, engine)),
+        target,
+        signal,
+      ),
+    ),
+  );
 }
 
 async function copy(
@@ -157,8 +202,17 @@ function removePartial(path: string): void {
 }
 
 /** What a server sends is a portable snapshot. */
-async function copyBackup(place: ServerPlace, target: BackupTarget, signal: AbortSignal): Promise<undefined> {
-  return copy(piecesOf(await askServer(place, 'GET', 'backup'), place), target, signal);
+async function copyBackup(
+  place: ServerPlace,
+  withValues: boolean,
+  target: BackupTarget,
+  signal: AbortSignal,
+): Promise<undefined> {
+  return copy(
+    piecesOf(await askServer(place, 'GET', withValues ? 'backup?withValues=true' : 'backup'), place),
+    target,
+    signal,
+  );
 }
 
 /** A server that fails after it has begun to send can only close the connection. */
@@ -174,6 +228,7 @@ async function* piecesOf({ body }: Response, { url }: ServerPlace): AsyncGenerat
 /** Returns the number of entries. */
 async function writeBackup(
   context: CommandContext,
+  source: BackupSource,
   engine: SingleNodeEngine,
   target: BackupTarget,
   signal: AbortSignal,
@@ -181,7 +236,10 @@ async function writeBackup(
   // Only a portable snapshot has the places of values outside, and the records of packages.
   const { hasValuesOutside, hasSystemKeys } = engine.stats();
   if (hasValuesOutside && isNodeDirectory(engine)) throw valuesAtOtherNodes();
-  if (hasValuesOutside || hasSystemKeys) return writeSnapshot(engine, target, signal);
+  if (hasValuesOutside || hasSystemKeys) {
+    await copy(snapshotOf(source, engine), target, signal);
+    return engine.size;
+  }
   const { encodeCborEntry } = await import('../transfer/cbor-sequence.ts');
   const progress = progressOf(context);
   const digest = backupDigest().update(BACKUP_START);
@@ -207,13 +265,21 @@ async function writeBackup(
   }
 }
 
-async function writeSnapshot(
+async function* snapshotOf(
+  { withValues, bucket }: BackupSource,
   engine: SingleNodeEngine,
-  target: BackupTarget,
-  signal: AbortSignal,
-): Promise<number> {
-  await copy(await engine.takeSnapshot(), target, signal);
-  return engine.size;
+): AsyncGenerator<Uint8Array, void, undefined> {
+  if (!withValues || !engine.stats().hasValuesOutside) {
+    yield* await engine.takeSnapshot();
+    return;
+  }
+  if (bucket === undefined) throw noBucket();
+  const store = await openBucket(engine, bucket);
+  try {
+    yield* await store.takeFullSnapshot();
+  } finally {
+    await store.close();
+  }
 }
 
 async function verify(context: CommandContext, path: string, signal: AbortSignal): Promise<VerifiedFile> {

@@ -1,9 +1,10 @@
 /** `export`: writes any number of entries as JSON, CSV or CBOR, for `import` or other programs. */
 import type { Command } from 'commander';
-import { SingleNodeEngine, type Entry, type KvStore, type RangeOptions } from '@htkv/engine';
+import { CodedError, SingleNodeEngine, type KvStore, type RangeOptions } from '@htkv/engine';
+import { entriesPastLoss, LostValues, NO_BUCKET, type EntrySource } from '@htkv/tiering/internal';
 
 import { counted } from '../counted.ts';
-import { bucketOf, withBucket } from '../bucket.ts';
+import { findBucket, withBucket } from '../bucket.ts';
 import {
   addEncodingOptions,
   addAnyStoreCommand,
@@ -15,11 +16,13 @@ import {
   type EncodingOptions,
   type JsonOption,
 } from '../command-context.ts';
-import { targetTaken, usage } from '../failure.ts';
+import { reportedCode, targetTaken, usage } from '../failure.ts';
 import { pathOf, STANDARD_STREAM } from '../file-argument.ts';
 import { interruptible } from '../interruption.ts';
+import { printLostKeys } from '../lost-keys.ts';
 import { isNodeDirectory, valuesAtOtherNodes } from '../node-directory.ts';
 import { countNamespaces } from '../namespace-count.ts';
+import { isFileGone } from '../open-store.ts';
 import { requireOutsideStores } from '../output-place.ts';
 import { progressOf } from '../progress.ts';
 import { addBoundOptions, rangeBehind, rangeOf, type RangeWords } from '../range-options.ts';
@@ -48,8 +51,9 @@ interface Target {
   readonly write: (piece: Uint8Array | string) => Promise<void> | void;
 }
 
-interface ReadEntries {
-  fullEntries(range: RangeOptions): AsyncIterable<[key: Uint8Array, entry: Entry]>;
+/** What the steps of one export share. */
+interface ExportRun extends ExportWords {
+  readonly lost: LostValues;
 }
 
 const EXAMPLE = `htkvctl export --data-dir ./kv-data --output entries.jsonl.gz
@@ -63,7 +67,7 @@ export const addExport: CommandDefinition = (program, context) => {
       'Write entries in the order of their keys, as import takes them: each with version and times, but for CSV, which is ' +
         'for spreadsheets. Works beside a service that writes meanwhile; each entry is as it was when its turn came. Values ' +
         'that lie in object storage are read from there, by the variables that the command tier takes. Namespaces are left ' +
-        'out; backup has them.',
+        'out; backup has them. A value that is lost or damaged is skipped: its key is printed, and the command fails at its end.',
     )
     .addOption(exportFormatOption())
     .option(
@@ -94,16 +98,28 @@ export const addExport: CommandDefinition = (program, context) => {
       }
       const range = rangeOf(words, encodingOf(words));
       const encoder = await encoderOf(format);
+      const run = { ...words, lost: new LostValues(isFileGone) };
       await interruptible(context.io, async (signal) => {
         if (output === undefined) {
           const { stdout } = context;
           await stdout.write(encoder.start ?? '');
-          await writeAll(context, place, range, encoder, () => stdout, words, signal);
+          await writeAll(context, place, range, encoder, () => stdout, run, signal);
           await stdout.write(encoder.end ?? '');
-        } else await exportToFile(context, place, range, encoder, output, words, signal);
+        } else await exportToFile(context, place, range, encoder, output, run, signal);
+        await requireNoLoss(context, run.lost);
       });
     });
 };
+
+async function requireNoLoss(
+  { stdout, stderr }: CommandContext,
+  { cause, keys, message }: LostValues,
+): Promise<void> {
+  if (cause === undefined) return;
+  await stdout.flush();
+  await printLostKeys(stderr, keys);
+  throw new CodedError(reportedCode(cause), `${message}; the first: ${cause.message}`, { cause });
+}
 
 async function exportToFile(
   context: CommandContext,
@@ -111,7 +127,7 @@ async function exportToFile(
   range: RangeOptions,
   encoder: EntryEncoder,
   path: string,
-  words: ExportWords,
+  words: ExportRun,
   signal: AbortSignal,
 ): Promise<void> {
   requireOutsideStores(path, directoryOf(place));
@@ -168,7 +184,8 @@ async function begunExport(
     // Entries may have been changed and deleted since, but hardly all of them.
     const isSame = await readPlace(place, async (store) => {
       for (const { key, version, timestamp } of begun.last) {
-        const entry = await store.getEntry(key);
+        // The value may be in object storage, and is not needed.
+        const entry = store instanceof SingleNodeEngine ? store.getHeld(key) : await store.getEntry(key);
         if (entry?.version === version && entry?.timestamp === timestamp) return true;
       }
       return false;
@@ -183,14 +200,22 @@ async function withValues(
   { io }: CommandContext,
   store: KvStore,
   { places }: ExportWords,
-  use: (entries: ReadEntries) => Promise<void>,
+  use: (entries: EntrySource) => Promise<void>,
 ): Promise<void> {
   if (!(store instanceof SingleNodeEngine) || !store.stats().hasValuesOutside) return use(store);
   if (isNodeDirectory(store)) throw valuesAtOtherNodes();
-  if (places === true) return use({ fullEntries: (range) => store.heldEntries(range) });
-  const expected =
-    'values lie in object storage: expected S3_ENDPOINT and S3_BUCKET in the environment, or --places';
-  return withBucket(store, bucketOf({}, io.env, expected), use);
+  if (places === true) {
+    return use({
+      fullEntries: (range) => store.heldEntries(range),
+      keys: (range) => store.keys(range),
+      getEntry: (key) => store.getHeld(key),
+    });
+  }
+  const bucket = findBucket(io.env);
+  if (bucket !== undefined) return withBucket(store, bucket, use);
+  throw usage(
+    `values are in object storage: expected --places, or ${NO_BUCKET}, and S3_ENDPOINT unless it is AWS`,
+  );
 }
 
 /** Returns how many entries were written. */
@@ -200,7 +225,7 @@ async function writeAll(
   range: RangeOptions,
   encoder: EntryEncoder,
   openTarget: () => Target,
-  words: ExportWords,
+  words: ExportRun,
   signal: AbortSignal,
 ): Promise<number> {
   const progress = progressOf(context);
@@ -208,9 +233,13 @@ async function writeAll(
   let written = 0;
   let namespaces: number;
   try {
-    const write = async (store: ReadEntries, total: number | undefined): Promise<void> => {
+    const write = async (store: EntrySource, total: number | undefined): Promise<void> => {
       const target = openTarget();
-      for await (const [key, entry] of store.fullEntries(rangeBehind(range, lastKey, written))) {
+      for await (const [key, entry] of entriesPastLoss(
+        store,
+        rangeBehind(range, lastKey, written),
+        words.lost,
+      )) {
         if (signal.aborted) break;
         if (written > 0 && encoder.between !== undefined) await target.write(encoder.between);
         await target.write(encoder.encode({ ...entry, key }));

@@ -2,12 +2,15 @@
 import { createReadStream, mkdtempSync, rmSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 
+import type { Command } from 'commander';
 import { CborEntries, entriesOf } from '@htkv/client/internal';
-import type { SingleNodeEngine } from '@htkv/engine';
+import { CodedError, type SingleNodeEngine } from '@htkv/engine';
 
 import { counted } from '../counted.ts';
 import { beginsSnapshot, isFolderBackup, verifyBackup, type VerifiedFile } from '../backup/backup-file.ts';
 import { readFolderBackup } from '../backup/folder-backup.ts';
+import { checkRestoredObjects } from '../backup/restored-objects.ts';
+import { addBucketOptions, findBucket } from '../bucket.ts';
 import { buildDirectory, buildStore, fillStore, requireEmptyTarget, type NewStore } from '../build-store.ts';
 import {
   addCommand,
@@ -27,35 +30,48 @@ import { say } from '../say.ts';
 import { importEntries } from '../transfer/import-entries.ts';
 import { TargetFile } from '../transfer/target-file.ts';
 
+type Restored = Pick<VerifiedFile, 'entries' | 'valuesOutside'>;
+
 const EXAMPLE = `htkvctl restore kv-2026-11-28.backup ./kv-restored`;
 
 const SAVED_NAMESPACES =
   'the file is one of saveAll or saveNamespace: this store has its raw records, and no namespaces; loadAll of a StorageManager restores those';
 
 export const addRestore: CommandDefinition = (program, context) => {
-  addCommand(program, 'restore', EXAMPLE)
+  addBucketOptions(addCommand(program, 'restore', EXAMPLE))
     .summary('make a store from a backup')
     .description(
       'Make a new store, or folder of namespaces or shards, in DIR from a backup. The backup is verified first, the new store is checked, and DIR appears ' +
-        'when it is complete. A directory that is not empty is refused.',
+        'when it is complete. A directory that is not empty is refused. If values are in a bucket, and that is named as for the ' +
+        'command tier, their objects are looked for: exit code 5 if any is missing, and DIR has everything else.',
     )
     .argument('<file>', "what backup or a server has written; '-' is standard input")
     .argument('<dir>', 'directory that is empty or not there yet')
     .addOption(logSizeOption('64, or twice the size of the backup if that is more'))
-    .addOption(jsonOption('{"entries":7}'))
-    .action(async (name: string, directory: string, words: JsonOption & LogSizeOption) => {
+    .addOption(jsonOption('{"entries":7}; with a bucket that was checked also "objectsSound":true'))
+    .action(async (name: string, directory: string, words: JsonOption & LogSizeOption, command: Command) => {
       const { env, stdin } = context.io;
       const target = pathOf(directory, env);
       requireEmptyTarget(target);
-      const entries = await interruptible(context.io, (signal) =>
+      const bucket = findBucket(env, command);
+      const { entries, valuesOutside = 0 } = await interruptible(context.io, (signal) =>
         name === STANDARD_STREAM
           ? withFileOf(stdin, dirname(resolve(target)), signal, (file) =>
               restore(context, file, target, words, signal),
             )
           : restore(context, pathOf(name, env), target, words, signal),
       );
-      if (words.json === true) await context.stdout.writeJson({ entries });
-      else await say(context, counted(entries, `entries in ${target}, checked, on disk`));
+      const damages =
+        valuesOutside === 0 ? undefined : await checkRestoredObjects(context, target, valuesOutside, bucket);
+      const isWhole = valuesOutside === 0 || damages === 0;
+      if (words.json === true)
+        await context.stdout.writeJson({ entries, ...(damages !== undefined && { objectsSound: isWhole }) });
+      else await say(context, counted(entries, `entries in ${target}, ${isWhole ? 'checked, ' : ''}on disk`));
+      if ((damages ?? 0) > 0) {
+        const message =
+          'objects of the backup are missing or damaged, or the bucket or prefix is wrong; the rest is restored';
+        throw new CodedError('CLI_DAMAGE_FOUND', message);
+      }
     });
 };
 
@@ -94,23 +110,18 @@ async function restore(
   dataDir: string,
   words: LogSizeOption,
   signal: AbortSignal,
-): Promise<number> {
+): Promise<Restored> {
   if (isFolderBackup(file))
     return restoreFolder(context, file, { dataDir, maxLogSize: logSizeOf(words) }, signal);
   // Records take more space in a log than in a backup.
   const target = { dataDir, maxLogSize: logSizeOf(words, 2 * statSync(file).size) };
   if (beginsSnapshot(file)) {
-    const {
-      entries,
-      valuesOutside = 0,
-      isOfNamespaces,
-    } = await buildStore(target, signal, async (engine) => ({
+    const { entries, valuesOutside, isOfNamespaces } = await buildStore(target, signal, async (engine) => ({
       ...(await engine.installSnapshot(createReadStream(file))),
       isOfNamespaces: holdsSavedNamespaces(engine),
     }));
     if (isOfNamespaces) await say(context, SAVED_NAMESPACES);
-    if (valuesOutside > 0) await say(context, `${valuesOutside} of the values are in object storage`);
-    return entries;
+    return { entries, valuesOutside };
   }
   const { cborCodec } = await import('../transfer/cbor-sequence.ts');
   const progress = progressOf(context);
@@ -130,7 +141,7 @@ async function restore(
       // The digest is valid, so the file was written with a wrong number of entries.
       if (done !== backup.entries && !signal.aborted) throw damageFound(1);
       await progress.end();
-      return done;
+      return { entries: done };
     });
   } finally {
     await progress.end();
@@ -150,7 +161,7 @@ async function restoreFolder(
   file: string,
   { dataDir: target, maxLogSize }: NewStore,
   signal: AbortSignal,
-): Promise<number> {
+): Promise<Restored> {
   const progress = progressOf(context);
   const onBytes = async (done: number, total: number): Promise<void> => {
     if (signal.aborted) throw interrupted();
@@ -168,8 +179,6 @@ async function restoreFolder(
   } finally {
     await progress.end();
   }
-  const { entries, stores = 0, valuesOutside = 0 } = restored;
-  await say(context, `a folder of ${counted(stores, 'stores')}`);
-  if (valuesOutside > 0) await say(context, `${valuesOutside} of the values are in object storage`);
-  return entries;
+  await say(context, `a folder of ${counted(restored.stores ?? 0, 'stores')}`);
+  return restored;
 }

@@ -1,10 +1,21 @@
 /** `tier`: moves values of a store to object storage and back, and checks what is there. */
-import { type Command, Option } from 'commander';
-import type { SingleNodeEngine } from '@htkv/engine';
-import type { TieredStore } from '@htkv/tiering';
+import { Buffer } from 'node:buffer';
+
+import { type Command, InvalidArgumentError, Option } from 'commander';
+import { errorCode, type SingleNodeEngine } from '@htkv/engine';
+import type { GarbageReport, MoveReport, TieredStore, TierStats } from '@htkv/tiering';
+import { parseBytes } from '@htkv/tiering/internal';
 
 import { counted } from '../counted.ts';
-import { addBucketOptions, BUCKET_HELP, bucketOf, withBucket, type BucketWords } from '../bucket.ts';
+import {
+  addBucketOptions,
+  BUCKET_HELP,
+  findBucket,
+  hasBucketFlags,
+  noBucket,
+  withBucket,
+  type BucketUse,
+} from '../bucket.ts';
 import {
   addAnyStoreCommand,
   addCommand,
@@ -17,21 +28,49 @@ import {
   type JsonOption,
 } from '../command-context.ts';
 import { damageFound, usage } from '../failure.ts';
+import { printDamages, printLostKeys, type Damage } from '../lost-keys.ts';
 import { maintainStore } from '../maintain-store.ts';
-import { factsOf, grouped, readableBytes } from '../plain-table.ts';
-import { printable, withoutControls } from '../printable.ts';
+import { isNodeDirectory } from '../node-directory.ts';
+import { readStore } from '../open-store.ts';
+import { factsOf, grouped, readableBytes, readableTime } from '../plain-table.ts';
+import { withoutControls } from '../printable.ts';
+import { confirmOrRefuse } from '../prompts.ts';
+import { say } from '../say.ts';
 import { askJson } from '../server-admin.ts';
-import type { ServerPlace } from '../store-place.ts';
+import { askTier, keysOf } from '../server-tier.ts';
+import type { ServerPlace, StorePlace } from '../store-place.ts';
 import { duration, type Duration } from '../time-argument.ts';
 
-interface TierWords extends BucketWords, JsonOption {}
-
-interface MigrateWords extends TierWords {
-  readonly olderThan: Duration;
+interface TierWords extends JsonOption {
+  readonly olderThan?: Duration;
+  readonly diskMax?: number;
+  readonly quick?: boolean;
+  readonly yes?: boolean;
 }
 
-const BUCKET = '--endpoint https://s3.eu-central-1.amazonaws.com --region eu-central-1 --bucket cold';
-const EXAMPLE = `htkvctl tier migrate ${BUCKET} --older-than 7d ./kv-data`;
+/** One run of a subcommand. */
+interface Run {
+  readonly context: CommandContext;
+  readonly command: Command;
+  readonly place: StorePlace;
+  readonly words: TierWords;
+}
+
+interface Check {
+  readonly objects: number;
+  readonly values: number;
+  readonly damages: readonly Damage[];
+}
+
+/** Only a server has a history of jobs. */
+type Status = Pick<TierStats, 'objects' | 'objectBytes' | 'values' | 'valueBytes'> &
+  Partial<Pick<TierStats, 'garbageBytes' | 'lastSuccessAt' | 'failures' | 'failure'>>;
+
+const BUCKET = '--region eu-central-1 --bucket cold';
+const EXAMPLE = `htkvctl tier migrate ${BUCKET} --older-than 7d ./kv-data
+htkvctl tier status --url http://127.0.0.1:8080`;
+const GARBAGE_JSON = '{"objectsRemoved":2,"bytesRemoved":48530,"objectsEmptied":1}';
+const BACKUPS_LOSE_VALUES = 'earlier backups lose values, unless they were made with --with-values';
 
 export const addTier: CommandDefinition = (program, context) => {
   const tier = addCommand(program, 'tier', EXAMPLE)
@@ -39,7 +78,24 @@ export const addTier: CommandDefinition = (program, context) => {
     .description(
       `Move values of a store to a bucket of S3 and back, and check what is there. ${BUCKET_HELP}`,
     );
-  addBucketCommand(tier, 'migrate', addAnyStoreCommand)
+  const add = (name: string, use: BucketUse, action: (run: Run) => Promise<void>): Command => {
+    // A server would move the values out again.
+    const isLocal = name === 'fetch';
+    const example = `htkvctl tier ${name} ${isLocal ? '--all ' : ''}${BUCKET} ./kv-data`;
+    return addBucketOptions((isLocal ? addStoreCommand : addAnyStoreCommand)(tier, name, example), use)
+      .argument('[dir]', 'directory of the store, in place of --data-dir')
+      .action(async (directory: string | undefined, words: TierWords, command: Command) => {
+        const place = (isLocal ? dataDirOf : storePlaceOf)(command, context, directory);
+        if (typeof place !== 'string') requireNoSettings(command);
+        try {
+          await action({ context, command, place, words });
+        } catch (error) {
+          await printLostKeys(context.stderr, (error as Damage).keys);
+          throw error;
+        }
+      });
+  };
+  add('migrate', 'write', migrate)
     .summary('move values that are old')
     .description('Move values to the bucket that were not written for some time. Done when they are there.')
     .addOption(
@@ -47,117 +103,217 @@ export const addTier: CommandDefinition = (program, context) => {
         .default(duration('1d'), '1d')
         .argParser(duration),
     )
-    .addOption(jsonOption('{"values":12,"bytes":48211,"objects":1}'))
-    .action(async (directory: string | undefined, words: MigrateWords, command: Command) => {
-      const place = storePlaceOf(command, context, directory);
-      if (typeof place !== 'string') return migrateOnServer(context, command, place, words);
-      const ageMs = words.olderThan.milliseconds;
-      const moved = await withTier(context, command, directory, words, (store) => store.tier.migrate(ageMs));
-      const text = counted(grouped(moved.values), `values moved, ${readableBytes(moved.bytes)}\n`);
-      return words.json === true ? context.stdout.writeJson(moved) : context.stdout.write(text);
-    });
-  addBucketCommand(tier, 'fetch')
+    .option('--disk-max <size>', 'above this size on disk, as 50GiB, younger values move too', size)
+    .addOption(jsonOption('{"values":12,"bytes":48211,"objects":1}'));
+  add('fetch', 'write', fetchAll)
     .summary('bring all values back')
     .description(
-      'Bring all values back from the bucket, and write the store anew, as one without a tier. Done when they are on disk.',
+      'Bring all values back from the bucket, and rewrite the store as one without a tier. Done when they are on disk.',
     )
     .addOption(new Option('--all', 'all values').makeOptionMandatory())
-    .addOption(jsonOption('{"values":12}'))
-    .action(async (directory: string | undefined, words: TierWords, command: Command) => {
-      const values = await withTier(context, command, directory, words, async (store, engine) => {
-        const count = await store.tier.retire();
-        await engine.runCompactionNow({ whole: true });
-        return count;
-      });
-      const text = `${counted(grouped(values), 'values')} brought back\n`;
-      await (words.json === true ? context.stdout.writeJson({ values }) : context.stdout.write(text));
-    });
-  addBucketCommand(tier, 'take-over')
+    .addOption(jsonOption('{"values":12}'));
+  add('take-over', 'write', takeOver)
     .summary('make this store the owner of its objects')
     .description(
       'Make a restored backup, or a copy of a store, the owner of its prefix in the bucket. Only if the original is gone: ' +
         'objects that this store does not need are removed in time.',
     )
-    .addOption(jsonOption('{"orphans":3}'))
-    .action(async (directory: string | undefined, words: TierWords, command: Command) => {
-      const orphans = await withTier(context, command, directory, words, (store) => store.tier.takeOver());
-      const text = `taken over; objects that this store does not know: ${grouped(orphans)}\n`;
-      await (words.json === true ? context.stdout.writeJson({ orphans }) : context.stdout.write(text));
-    });
-  addBucketCommand(tier, 'verify')
+    .addOption(jsonOption('{"orphans":3}'));
+  add('collect', 'write', collect)
+    .summary('remove objects that nothing needs')
+    .description(
+      'Remove objects that have been unused for --keep-garbage, and rewrite those that are mostly garbage. A server also does this by itself.',
+    )
+    .addOption(jsonOption(GARBAGE_JSON));
+  add('erase', 'write', erase)
+    .summary('remove deleted values from the bucket now')
+    .description(
+      `Remove every deleted, expired or overwritten value from the bucket now, whatever --keep-garbage says: ${BACKUPS_LOSE_VALUES}.`,
+    )
+    .option('-y, --yes', 'do not ask')
+    .addOption(jsonOption(GARBAGE_JSON));
+  add('verify', 'read', verify)
     .summary('check every value in the bucket')
     .description(
       'Read everything that the store has in the bucket, and check each byte. Exit code 5 if there is damage.',
     )
-    .addOption(jsonOption('{"objects":1,"values":12,"damages":[]}'))
-    .action(async (directory: string | undefined, words: TierWords, command: Command) => {
-      const check = await withTier(context, command, directory, words, (store) => store.tier.verify());
-      const damages = check.damages.map(({ message }) => message);
-      if (words.json === true) await context.stdout.writeJson({ ...check, damages });
-      else {
-        for (const damage of check.damages) {
-          await context.stdout.write(`damage ${withoutControls(damage.message)}\n`);
-          for (const key of keysOf(damage)) await context.stdout.write(`  key ${printable(key)}\n`);
-        }
-        await context.stdout.write(`${grouped(check.objects)} objects, ${grouped(check.values)} values\n`);
-      }
-      if (damages.length > 0) throw damageFound(damages.length);
-    });
-  addBucketCommand(tier, 'status')
-    .summary('what lies in the bucket')
-    .description('Print how many values lie in the bucket, by what the store knows of them.')
-    .addOption(jsonOption('{"objects":1,"objectBytes":48530,"values":12,"valueBytes":48211}'))
-    .action(async (directory: string | undefined, words: TierWords, command: Command) => {
-      const status = await withTier(context, command, directory, words, (store) => store.tier.status());
-      const { objects, objectBytes, values, valueBytes } = status;
-      if (words.json === true) return context.stdout.writeJson({ objects, objectBytes, values, valueBytes });
-      const facts: [string, string][] = [
-        ['values outside', grouped(values)],
-        ['their size', readableBytes(valueBytes)],
-        ['objects', grouped(objects)],
-        ['their size', readableBytes(objectBytes)],
-      ];
-      return context.stdout.write(factsOf(facts, context.style));
-    });
+    .option('--quick', 'only check that each object is there, with its length')
+    .addOption(jsonOption('{"objects":1,"values":12,"damages":[]}'));
+  add('status', 'read', status)
+    .summary('what is in the bucket')
+    .description(
+      'Print how many values are in the bucket, without a request to it; of a server, also how its jobs ended.',
+    )
+    .addOption(jsonOption('{"objects":1,"objectBytes":48530,"values":12,"valueBytes":48211}'));
 };
 
-function keysOf(damage: Error): readonly Uint8Array[] {
-  return 'keys' in damage ? (damage.keys as Uint8Array[]) : [];
+async function migrate(run: Run): Promise<void> {
+  const { place, words } = run;
+  const moved: Partial<MoveReport> & Pick<MoveReport, 'values'> =
+    typeof place === 'string'
+      ? await change(run, place, (store) => store.tier.migrate(words.olderThan?.milliseconds))
+      : await migrateOnServer(place);
+  const bytes = moved.bytes === undefined ? '' : `, ${readableBytes(moved.bytes)}`;
+  await print(run, moved, counted(grouped(moved.values), `values moved${bytes}\n`));
 }
 
-/** A server has its own bucket and age, and tells only the number of values. */
-async function migrateOnServer(
-  { stdout }: CommandContext,
-  command: Command,
-  place: ServerPlace,
-  words: JsonOption,
-): Promise<void> {
-  const settings = ['olderThan', 'endpoint', 'region', 'bucket', 'prefix'];
-  if (settings.some((name) => command.getOptionValueSource(name) === 'cli')) {
-    throw usage('expected no bucket and no --older-than with --url: the server has its own');
+async function migrateOnServer(place: ServerPlace): Promise<Pick<MoveReport, 'values'>> {
+  try {
+    return await askTier<MoveReport>(place, 'POST', '/migrate');
+  } catch (error) {
+    // A server of an earlier version, or one without a tier, only has the route of TieredKV.
+    if (errorCode(error) !== 'SERVER_ROUTE_NOT_FOUND' && errorCode(error) !== 'SERVER_NOT_SUPPORTED')
+      throw error;
+    return { values: (await askJson<{ migrated: number }>(place, 'POST', 'migrate')).migrated };
   }
-  const { migrated: values } = await askJson<{ migrated: number }>(place, 'POST', 'migrate');
-  await (words.json === true
-    ? stdout.writeJson({ values })
-    : stdout.write(counted(grouped(values), 'values moved\n')));
 }
 
-function addBucketCommand(tier: Command, name: string, add = addStoreCommand): Command {
-  const example = `htkvctl tier ${name} ${name === 'fetch' ? '--all ' : ''}${BUCKET} ./kv-data`;
-  return addBucketOptions(
-    add(tier, name, example).argument('[dir]', 'directory of the store, in place of --data-dir'),
+async function fetchAll(run: Run): Promise<void> {
+  const values = await change(run, run.place as string, async (store, engine) => {
+    const count = await store.tier.retire();
+    await engine.runCompactionNow({ whole: true });
+    return count;
+  });
+  await print(run, { values }, `${counted(grouped(values), 'values')} brought back\n`);
+}
+
+async function takeOver(run: Run): Promise<void> {
+  const result = await asOwner(run, async ({ tier }) => ({ orphans: await tier.takeOver() }));
+  await print(run, result, `taken over; objects that this store does not know: ${grouped(result.orphans)}\n`);
+}
+
+async function collect(run: Run): Promise<void> {
+  await printGarbage(run, await asOwner(run, ({ tier }) => tier.collectGarbage()));
+}
+
+async function erase(run: Run): Promise<void> {
+  const { context, words } = run;
+  await confirmOrRefuse(
+    context,
+    `Erase deleted values now? Then ${BACKUPS_LOSE_VALUES}.`,
+    words.yes === true,
   );
+  await printGarbage(run, await asOwner(run, ({ tier }) => tier.erase()));
+  await say(context, `${BACKUPS_LOSE_VALUES}: make a new one`);
 }
 
-function withTier<Result>(
-  context: CommandContext,
-  command: Command,
-  directory: string | undefined,
-  words: BucketWords,
+async function verify(run: Run): Promise<void> {
+  const { context, place, words } = run;
+  const quick = words.quick === true;
+  const { objects, values, damages }: Check =
+    typeof place === 'string'
+      ? await read(run, place, ({ tier }) => tier.verify({ quick }))
+      : await verifyOnServer(place, quick);
+  if (words.json !== true) await printDamages(context.stdout, damages);
+  const keys = damages
+    .flatMap((damage) => damage.keys ?? [])
+    .map((key) => Buffer.from(key).toString('base64'));
+  await print(
+    run,
+    { objects, values, damages: damages.map(({ message }) => message), ...(keys.length > 0 && { keys }) },
+    `${counted(grouped(objects), 'objects')}, ${counted(grouped(values), 'values')}\n`,
+  );
+  if (damages.length > 0) throw damageFound(damages.length);
+}
+
+async function verifyOnServer(place: ServerPlace, quick: boolean): Promise<Check> {
+  type Sent = Omit<Check, 'damages'> & { readonly damages: readonly { message: string; keys: string[] }[] };
+  const check = await askTier<Sent>(place, 'POST', `/verify?quick=${quick}`);
+  return { ...check, damages: check.damages.map((each) => ({ message: each.message, keys: keysOf(each) })) };
+}
+
+async function status(run: Run): Promise<void> {
+  const { context, place } = run;
+  const found: Status =
+    typeof place === 'string'
+      ? await read(run, place, async ({ tier }) => {
+          const { objects, objectBytes, values, valueBytes } = await tier.status();
+          return { objects, objectBytes, values, valueBytes };
+        })
+      : await askTier(place, 'GET', '');
+  const { garbageBytes = 0, lastSuccessAt, failures, failure } = found;
+  const facts: [string, string][] = [
+    ['values outside', grouped(found.values)],
+    ['their size', readableBytes(found.valueBytes)],
+    ['objects', grouped(found.objects)],
+    ['their size', readableBytes(found.objectBytes)],
+  ];
+  if (failures !== undefined) {
+    facts.push(
+      ['garbage', readableBytes(garbageBytes)],
+      ['last success', lastSuccessAt === undefined ? 'none since the start' : readableTime(lastSuccessAt)],
+      ['failed jobs', grouped(failures)],
+    );
+  }
+  if (failure !== undefined) facts.push(['failing', withoutControls(`${failure.message} (${failure.code})`)]);
+  await print(run, found, factsOf(facts, context.style));
+}
+
+async function print({ context: { stdout }, words }: Run, json: object, text: string): Promise<void> {
+  await (words.json === true ? stdout.writeJson(json) : stdout.write(text));
+}
+
+function printGarbage(run: Run, report: GarbageReport): Promise<void> {
+  const removed = counted(
+    grouped(report.objectsRemoved),
+    `objects removed, ${readableBytes(report.bytesRemoved)}`,
+  );
+  return print(run, report, `${removed}; ${grouped(report.objectsEmptied)} rewritten\n`);
+}
+
+/** Runs a job that decides which objects are garbage, and so has to see every key of the tier. */
+function asOwner<Result>(run: Run, job: (store: TieredStore) => Promise<Result>): Promise<Result> {
+  const { command, place } = run;
+  if (typeof place !== 'string') return askTier(place, 'POST', `/${command.name()}`);
+  return change(run, place, (store, engine) => {
+    if (!engine.system('sharding').has('place')) return job(store);
+    throw usage(
+      'this store is a shard, and other shards may need its objects: run the job in the program that opens them all',
+    );
+  });
+}
+
+function change<Result>(
+  { context, command, words }: Run,
+  dataDir: string,
   work: (store: TieredStore, engine: SingleNodeEngine) => Promise<Result>,
 ): Promise<Result> {
-  const bucket = bucketOf(words, context.io.env);
-  return maintainStore(context, dataDirOf(command, context, directory), (engine) =>
-    withBucket(engine, bucket, (store) => work(store, engine)),
-  );
+  const bucket = findBucket(context.io.env, command, 'write');
+  if (bucket === undefined) throw noBucket();
+  return maintainStore(context, dataDir, (engine) => {
+    requireNoNode(engine);
+    return withBucket(engine, { ...bucket, diskBytesMax: words.diskMax }, (store) => work(store, engine));
+  });
+}
+
+/** Works beside a program that has the store open. */
+function read<Result>(
+  { context, command }: Run,
+  dataDir: string,
+  work: (store: TieredStore) => Promise<Result>,
+): Promise<Result> {
+  const bucket = findBucket(context.io.env, command);
+  if (bucket === undefined) throw noBucket();
+  return readStore(dataDir, (engine) => {
+    requireNoNode(engine);
+    return withBucket(engine, bucket, work);
+  });
+}
+
+/** The tier of a cluster writes through the log, and a node may lack values. */
+function requireNoNode(engine: SingleNodeEngine): void {
+  if (isNodeDirectory(engine))
+    throw usage('this is the directory of a node: expected --url with the address of a node');
+}
+
+function requireNoSettings(command: Command): void {
+  const hasLimits = ['olderThan', 'diskMax'].some((name) => command.getOptionValueSource(name) === 'cli');
+  if (hasLimits || hasBucketFlags(command))
+    throw usage('expected no settings of the tier with --url: the server has its own');
+}
+
+function size(text: string): number {
+  const bytes = parseBytes(text);
+  if (bytes !== undefined) return bytes;
+  throw new InvalidArgumentError('Expected a size, as 512MiB or 50GiB.');
 }

@@ -1,6 +1,7 @@
 /** Proves what `tier` refuses without making a request, and that the store stays as it is when the bucket cannot be reached. */
 import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
+import { SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
@@ -8,12 +9,23 @@ import { storeOf } from '../fresh-directory.ts';
 
 const env = { AWS_ACCESS_KEY_ID: 'id', AWS_SECRET_ACCESS_KEY: 'secret' };
 
+/** Names a port on loopback on which nothing listens any more. */
+async function closedBucket(): Promise<Record<string, string>> {
+  const server = createServer().listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const place = new URL('http://127.0.0.1:8080');
+  place.port = String((server.address() as AddressInfo).port);
+  server.close();
+  await once(server, 'close');
+  return { ...env, S3_ENDPOINT: place.origin, S3_BUCKET: 'cold' };
+}
+
 test('a bucket and its credentials have to be given', async () => {
   const dataDir = await storeOf([['k', 'v'.repeat(1000)]]);
   const bucket = ['--endpoint', 'https://s3.example', '--bucket', 'cold'];
   expect(await runCommand(['tier', 'migrate', dataDir], { env })).toMatchObject({
     code: 2,
-    stderr: 'error: expected --endpoint and --bucket (CLI_USAGE)\n',
+    stderr: expect.stringMatching(/^error: expected --bucket or S3_BUCKET .*CLI_USAGE/) as string,
   });
   expect(await runCommand(['tier', 'status', ...bucket, dataDir], { env: {} })).toMatchObject({ code: 2 });
   expect((await runCommand(['tier', 'fetch', ...bucket, dataDir], { env })).stderr).toContain('--all');
@@ -21,13 +33,7 @@ test('a bucket and its credentials have to be given', async () => {
 
 test('a bucket that does not answer leaves the store as it is', async () => {
   const dataDir = await storeOf([['k', 'v'.repeat(1000)]]);
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const place = new URL('http://127.0.0.1:8080');
-  place.port = String((server.address() as AddressInfo).port);
-  server.close();
-  await once(server, 'close');
-  const bucket = { ...env, S3_ENDPOINT: place.origin, S3_BUCKET: 'cold' };
+  const bucket = await closedBucket();
   const { code, stderr } = await runCommand(['tier', 'migrate', '--older-than', '0s', dataDir], {
     env: bucket,
   });
@@ -37,4 +43,17 @@ test('a bucket that does not answer leaves the store as it is', async () => {
     '{"objects":0,"objectBytes":0,"values":0,"valueBytes":0}\n',
   );
   expect((await runCommand(['get', '-d', dataDir, 'k'])).stdout).toContain('vvvv');
+});
+
+test('a single shard does not decide which objects are garbage', async () => {
+  const dataDir = await storeOf([['k', 'v']]);
+  {
+    await using engine = await SingleNodeEngine.open({ dataDir });
+    await engine.system('sharding').put('place', '{}');
+  }
+  const bucket = await closedBucket();
+  for (const words of [['collect'], ['erase', '--yes'], ['take-over']]) {
+    const { code, stderr } = await runCommand(['tier', ...words, dataDir], { env: bucket });
+    expect([code, stderr]).toEqual([2, expect.stringContaining('this store is a shard')]);
+  }
 });

@@ -57,6 +57,7 @@ export interface HttpStoreOptions {
 export interface ServerStats {
   /** Number of keys, those of users and API keys included. */
   readonly size: number;
+  /** Size on disk: the log, and the values that it keeps in files of their own. */
   readonly logBytes: number;
   /** Memory for the newest part of the log. */
   readonly residentBytes: number;

@@ -5,6 +5,7 @@
 import type { ClusterStore } from '@htkv/cluster';
 import type { KvStore, SingleNodeEngine, StoreSupport } from '@htkv/engine';
 import { BaseStore } from '@htkv/engine/store';
+import type { TieredStore } from '@htkv/tiering';
 
 import type { ServedStore } from '../served-store.ts';
 
@@ -15,6 +16,17 @@ type Arguments<Call extends keyof KvStore> = KvStore[Call] extends (...all: infe
 /** By its members: a server without a cluster does not load the class. */
 export function isCluster(store: ServedStore | ClusterStore): store is ClusterStore {
   return 'replica' in store && 'reach' in store;
+}
+
+/** What a cold tier adds to a node. Reads need nothing of it: a node with a tier fetches offloaded values by itself. */
+export function tierCallsOf(
+  tiered: TieredStore,
+): Pick<TieredStore, 'coldHead' | 'takeFullSnapshot' | 'tier'> {
+  return {
+    tier: tiered.tier,
+    coldHead: (key) => tiered.coldHead(key),
+    takeFullSnapshot: () => tiered.takeFullSnapshot(),
+  };
 }
 
 export class NodeStore extends BaseStore implements ServedStore {

@@ -19,6 +19,7 @@ import type {
 } from '@htkv/engine';
 import { errorCode } from '@htkv/engine';
 import type { ColdHead } from '@htkv/tiering';
+import { entriesPastLoss, type LostValues } from '@htkv/tiering/internal';
 
 import { HttpFailure } from '../http-failure.ts';
 import type { ServedStore } from '../served-store.ts';
@@ -68,6 +69,8 @@ export interface Page<Item> {
   readonly next: Uint8Array | undefined;
 }
 
+/** What an export reads at a time. */
+const PAGE: PageOptions = { limit: 1000, bytesMax: 1024 * 1024 };
 const RESERVED =
   ': they are reserved for users and API keys, which only htkvctl with a directory, or a backup, moves';
 
@@ -156,20 +159,28 @@ export class UserData {
     );
   }
 
-  /** All entries of a range with their media types, each once it is on disk. `beforePage` may end them by throwing. */
+  /**
+   * All entries of a range with their media types, each once it is on disk. Keys whose values are lost go to `lost`. `beforePage`
+   * may end them by throwing.
+   */
   async *entries(
     range: RangeOptions,
     beforePage: () => Promise<void>,
+    lost: LostValues,
   ): AsyncGenerator<readonly [Uint8Array, TypedEntry], void, undefined> {
-    for (let rest = range; ;) {
-      await beforePage();
-      const { items, next } = await this.page(rest, { limit: 1000, bytesMax: 1024 * 1024 });
-      for (const [key, entry] of items) {
-        const contentType = await this.typeOf(key, entry);
-        yield [key, contentType === undefined ? entry : { ...entry, contentType }];
-      }
-      if (next === undefined) return;
-      rest = { ...range, gt: next };
+    const keyPage = this.keyPage.bind(this);
+    const source = {
+      fullEntries: (rest: RangeOptions) => itemsOfPages(rest, this.page.bind(this), beforePage),
+      getEntry: (key: Uint8Array) => this.getEntry(key),
+      async *keys({ limit = PAGE.limit, ...rest }: RangeOptions): AsyncGenerator<Uint8Array> {
+        await beforePage();
+        const { items } = await keyPage(rest, { limit, bytesMax: Number.POSITIVE_INFINITY });
+        for (const [key] of items) yield key;
+      },
+    };
+    for await (const [key, entry] of entriesPastLoss(source, range, lost)) {
+      const contentType = await this.typeOf(key, entry);
+      yield [key, contentType === undefined ? entry : { ...entry, contentType }];
     }
   }
 
@@ -305,6 +316,20 @@ export class UserData {
       ...part,
       versions: versions.filter(([key]) => partOf(bytesOf(key)) === index),
     }));
+  }
+}
+
+async function* itemsOfPages<Item>(
+  range: RangeOptions,
+  read: (range: RangeOptions, options: PageOptions) => Promise<Page<Item>>,
+  beforePage: () => Promise<void>,
+): AsyncGenerator<Item, void, undefined> {
+  for (let rest = range; ;) {
+    await beforePage();
+    const { items, next } = await read(rest, PAGE);
+    for (const item of items) yield item;
+    if (next === undefined) return;
+    rest = { ...range, gt: next };
   }
 }
 

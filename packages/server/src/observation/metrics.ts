@@ -1,6 +1,7 @@
 /** Figures for Prometheus: of the process, of requests in all threads, and of the store. */
 import type { ClusterStats, ClusterStore } from '@htkv/cluster';
 import type { SingleNodeEngine } from '@htkv/engine';
+import type { TierStats } from '@htkv/tiering';
 import { collectDefaultMetrics, Counter, Gauge, Registry } from '@prometheus-io/client';
 
 import type { ServedStore } from '../served-store.ts';
@@ -15,6 +16,7 @@ type Figure<Source> = readonly [name: string, help: string, value: (source: Sour
 const OF_ENGINE: readonly Figure<EngineStats>[] = [
   ['htkv_keys', 'Keys that are present', ({ size }) => size],
   ['htkv_log_bytes', 'Size of the log on disk', ({ logBytes }) => logBytes],
+  ['htkv_value_file_bytes', 'Values in files of their own', ({ valueBytes }) => valueBytes],
   ['htkv_log_garbage_bytes', 'Bytes of the log that compaction can free', garbageOf],
   ['htkv_segments', 'Files of the log', ({ segments }) => segments.length],
   ['htkv_resident_bytes', 'Pages of the log in memory', ({ residentBytes }) => residentBytes],
@@ -77,6 +79,23 @@ const OF_NODE: readonly Figure<ClusterStats>[] = [
   ],
 ];
 
+const OF_TIER: readonly Figure<TierStats>[] = [
+  ['htkv_tier_values', 'Values in the bucket', ({ values }) => values],
+  ['htkv_tier_value_bytes', 'Size of those values', ({ valueBytes }) => valueBytes],
+  ['htkv_tier_objects', 'Objects in the bucket', ({ objects }) => objects],
+  ['htkv_tier_object_bytes', 'Size of those objects', ({ objectBytes }) => objectBytes],
+  ['htkv_tier_garbage_bytes', 'Bytes of the objects that no key needs', ({ garbageBytes }) => garbageBytes],
+  ['htkv_tier_moved_values_total', 'Values moved to the bucket', ({ moved }) => moved.values],
+  ['htkv_tier_moved_bytes_total', 'Size of the moved values', ({ moved }) => moved.bytes],
+  ['htkv_tier_failures_total', 'Jobs that failed', ({ failures }) => failures],
+  ['htkv_tier_failing', '1 if the last job failed', ({ failure }) => Number(failure !== undefined)],
+  [
+    'htkv_tier_last_success_timestamp_seconds',
+    'When a job last succeeded; 0 before the first',
+    ({ lastSuccessAt = 0 }) => lastSuccessAt / 1000,
+  ],
+];
+
 const OF_SERVER: readonly Figure<SharedCounts>[] = [
   ['http_requests_in_flight', 'Requests that are not answered yet', (counts) => counts.sum('requests')],
   ['htkv_watches', 'Clients that follow changes', (counts) => counts.sum('watches')],
@@ -107,6 +126,7 @@ export class Metrics {
     this.#update(OF_SERVER, counts);
     const stats = this.#store.stats?.();
     if (stats !== undefined) this.#update(OF_ENGINE, stats);
+    if (this.#store.tier !== undefined) this.#update(OF_TIER, this.#store.tier.stats());
     if (this.#cluster !== undefined) this.#update(OF_NODE, this.#cluster.stats());
     const all = [await durations.figures(), ...(await otherDurations())];
     return `${await this.#registry.metrics()}\n${await RequestDurations.textOf(all)}`;

@@ -5,7 +5,8 @@
 import { isIP } from 'node:net';
 import { createSecureContext, type SecureContextOptions } from 'node:tls';
 
-import { DEFAULT_CONFIG, type StoreConfig } from '@htkv/engine';
+import { DEFAULT_CONFIG, errorCode, type StoreConfig } from '@htkv/engine';
+import { bucketFrom, NO_BUCKET, TIER_VARIABLES } from '@htkv/tiering/internal';
 
 import type { TierSettings } from '../open-tier.ts';
 import type { LogLevel, ServerOptions } from '../server-options.ts';
@@ -39,15 +40,8 @@ const WITHOUT_EFFECT: Readonly<Record<string, string>> = {
   TTL_RULES: 'give each value its ttl',
 };
 
-export const BUCKET_VARIABLES = [
-  'S3_ENDPOINT',
-  'S3_BUCKET',
-  'AWS_ACCESS_KEY_ID',
-  'AWS_SECRET_ACCESS_KEY',
-] as const;
-const NO_BUCKET = 'everything stays on disk, unless a bucket is given with its address and credentials';
-const OF_TIER = ['DISK_MIGRATION_AGE_HOURS', 'S3_BUCKET', 'S3_REGION', 'S3_ENDPOINT', 'S3_PREFIX'].map(
-  (name) => [name, NO_BUCKET] as const,
+const OF_TIER = ['DISK_MIGRATION_AGE_HOURS', ...TIER_VARIABLES.map(({ name }) => name)].map(
+  (name) => [name, `everything stays on disk without ${NO_BUCKET}`] as const,
 );
 
 /** `isInit` says that they are for the command `init`. Throws `SERVER_CONFIG`. */
@@ -59,8 +53,6 @@ export function settingsOf(environment: Environment, isInit = false): Settings {
   const cluster = clusterOf(env, isInit);
   if (cluster !== undefined && threads > 1)
     throw configFailure('expected HTTP_THREADS to be 1 with CLUSTER_SERVERS; start more nodes instead');
-  if (cluster !== undefined && tier !== undefined)
-    throw configFailure('expected no S3_BUCKET with CLUSTER_SERVERS: a cluster has no cold tier');
   return {
     tier,
     cluster,
@@ -114,24 +106,16 @@ function isOrigin(text: string): boolean {
   return URL.canParse(text) && new URL(text).origin === text;
 }
 
-/** Nothing of it is looked for elsewhere. */
 function tierOf(env: Environment): TierSettings | undefined {
-  const [endpoint, bucket, accessKeyId, secretAccessKey] = BUCKET_VARIABLES.map((name) => env[name]);
-  const hours = numberOf(env, 'DISK_MIGRATION_AGE_HOURS', 0, 1_000_000);
-  if (endpoint === undefined || bucket === undefined) return undefined;
-  if (accessKeyId === undefined || secretAccessKey === undefined) return undefined;
-  if (!URL.canParse(endpoint) || !/^https?:$/.test(new URL(endpoint).protocol))
-    throw wrong('S3_ENDPOINT', 'a URL such as https://s3.example.com', endpoint);
-  if (!/^[\w.-]+$/.test(bucket)) throw wrong('S3_BUCKET', 'the name of a bucket', bucket);
-  return {
-    endpoint,
-    bucket,
-    region: env['S3_REGION'] ?? 'us-east-1',
-    prefix: env['S3_PREFIX'],
-    credentials: { accessKeyId, secretAccessKey, sessionToken: env['AWS_SESSION_TOKEN'] },
-    migrationAgeMs: scaled(hours, HOUR_MS),
-    diskBytesMax: scaled(numberOf(env, 'DISK_MAX_SIZE_GB', 1, 1024 * 1024), GIB),
-  };
+  const migrationAgeMs = scaled(numberOf(env, 'DISK_MIGRATION_AGE_HOURS', 0, 1_000_000), HOUR_MS);
+  const diskBytesMax = scaled(numberOf(env, 'DISK_MAX_SIZE_GB', 1, 1024 * 1024), GIB);
+  try {
+    const bucket = bucketFrom({ env, wrong });
+    return bucket && { ...bucket, migrationAgeMs, diskBytesMax };
+  } catch (error) {
+    if (errorCode(error) !== 'VALIDATION_RANGE') throw error;
+    throw configFailure(`the S3_* variables do not fit together: ${(error as Error).message}`);
+  }
 }
 
 function tlsOf(env: Environment): ServerOptions['tls'] {

@@ -2,17 +2,18 @@
 import { parseArgs, type ParseArgsOptionsConfig } from 'node:util';
 
 import { createArgon2AesGcmAuth } from '@htkv/auth';
-import { errorCode } from '@htkv/engine';
+import { errorCode, type SingleNodeEngine } from '@htkv/engine';
 import { StorageManager } from '@htkv/namespaces';
+import { NO_BUCKET } from '@htkv/tiering/internal';
 
-import { openTier } from '../open-tier.ts';
+import { openTier, probeBucket, type TierSettings } from '../open-tier.ts';
 import { serveStore } from '../serve-store.ts';
 import type { ServedStore } from '../served-store.ts';
 import { httpThreadData, runHttpThread } from '../threads/http-thread.ts';
 import { serveInThreads } from '../threads/serve-in-threads.ts';
 import { createFirstKey } from './create-first-key.ts';
 import { openEngine } from './open-engine.ts';
-import { BUCKET_VARIABLES, settingsOf, type Settings } from './environment.ts';
+import { settingsOf, type Settings } from './environment.ts';
 import { masterKeyOf } from './master-key.ts';
 import { serveNode } from './serve-node.ts';
 import { stopRequestOf, type Surroundings } from './surroundings.ts';
@@ -42,7 +43,8 @@ Environment:
   HTTP_HOST               address to listen on, 127.0.0.1 unless given
   LOG_LEVEL               fatal, error, warn, info, debug, trace or silent; info unless given
   CLUSTER_SERVERS         URLs of NATS servers, with commas: makes this server a node of a cluster
-  and more in docs/server.md and docs/cluster.md
+  S3_BUCKET               a bucket to which unused values move
+  and more in docs/server.md, docs/buckets.md and docs/cluster.md
 
 Exit codes: 0 it was told to stop, 1 it failed, 2 a setting is wrong
 `;
@@ -106,7 +108,7 @@ export async function runServer(
 }
 
 async function serve(
-  { store, server, tier, threads: count }: Settings,
+  { store, server, tier: wanted, threads: count }: Settings,
   masterKey: Uint8Array | undefined,
   surroundings: Surroundings,
   program: URL | undefined,
@@ -117,14 +119,12 @@ async function serve(
   const engine = await openEngine({ ...store, wrapVersions: true }, warn);
   try {
     const auth = masterKey === undefined ? undefined : createArgon2AesGcmAuth(engine, masterKey);
-    const served: ServedStore = tier === undefined ? engine : await openTier(engine, tier);
+    const served = await withTier(engine, wanted, warn);
+    const tier = served === engine ? undefined : wanted;
     if (tier === undefined && engine.stats().hasValuesOutside) {
-      warn(`values of this store lie in a bucket, and cannot be read without ${BUCKET_VARIABLES.join(', ')}`);
+      warn(`values of this store lie in a bucket, and cannot be read without ${NO_BUCKET}`);
     }
-    // Nothing waits for it: what is on disk is served meanwhile.
-    served.tier?.reach().catch((error: Error) => {
-      if (errorCode(error) !== 'TIERING_CLOSED') warn(`no values move to the bucket: ${error.message}`);
-    });
+    probeBucket(served, warn);
     const namespaces = await StorageManager.open({ store: served });
     const options = { ...server, store: served, auth, namespaces };
     const running =
@@ -139,5 +139,22 @@ async function serve(
     if (served !== engine) await served.close();
   } finally {
     await engine.close();
+  }
+}
+
+async function withTier(
+  engine: SingleNodeEngine,
+  tier: TierSettings | undefined,
+  warn: (message: string) => void,
+): Promise<ServedStore> {
+  if (tier === undefined) return engine;
+  try {
+    return await openTier(engine, tier);
+  } catch (error) {
+    // Released versions ignored a bucket with keys and no endpoint, so a server that has these and no S3 client still starts.
+    const wasIgnored = tier.endpoint === undefined && tier.credentials !== 'default-chain';
+    if (!wasIgnored || errorCode(error) !== 'TIERING_CLIENT_MISSING') throw error;
+    warn(`S3_BUCKET has no effect: ${(error as Error).message}`);
+    return engine;
   }
 }

@@ -1,9 +1,11 @@
 /** The program as a node of a cluster: listens at once, serves when it has caught up, and ends if the node does. */
 import { createArgon2AesGcmAuth } from '@htkv/auth';
 import type { ClusterStore } from '@htkv/cluster';
+import type { TieredStore } from '@htkv/tiering';
 
 import { API_KEYS } from '../access/access-control.ts';
 import { isLoopback } from '../access/request-source.ts';
+import { openTieredStore, probeBucket } from '../open-tier.ts';
 import { DEFAULT_HOST } from '../server-options.ts';
 import { startServer } from '../start-server.ts';
 import { onlyThread } from '../thread-part.ts';
@@ -16,7 +18,7 @@ import { configFailure } from './variables.ts';
 
 /** Resolves when it was told to stop. Rejects with the reason if the node has ended by itself. */
 export async function serveNode(
-  { store: { dataDir, ...engine }, server }: Settings,
+  { store: { dataDir, ...engine }, server, tier }: Settings,
   settings: ClusterSettings,
   masterKey: Uint8Array | undefined,
   surroundings: Surroundings,
@@ -28,12 +30,17 @@ export async function serveNode(
   const { signal, stopped } = stopRequestOf(surroundings);
   const placeholder = await listenWhileStarting(server);
   let cluster: ClusterStore | undefined;
+  let tiered: TieredStore | undefined;
   try {
     cluster = await openCluster({ ...settings, dataDir, engine, signal }, surroundings);
     const over = Promise.race([stopped, cluster.ended]);
     if (needsKey && !(await awaitFirstKey(cluster, over, surroundings))) return rethrow(await over);
     const auth = masterKey === undefined ? undefined : createArgon2AesGcmAuth(cluster, masterKey);
-    const options = { ...server, port: placeholder.port, store: cluster, auth };
+    if (tier !== undefined) {
+      tiered = await openTieredStore(cluster, tier);
+      probeBucket(tiered, (message) => surroundings.stderr.write(`warning: ${message}\n`));
+    }
+    const options = { ...server, port: placeholder.port, store: cluster, tiered, auth };
     const running = await startServer(options, onlyThread(), placeholder);
     surroundings.stdout.write(`${dataDir} is served at ${running.url}\n`);
     const failure = await over;
@@ -44,6 +51,7 @@ export async function serveNode(
     if (cluster !== undefined || !signal.aborted) throw error;
   } finally {
     await placeholder[Symbol.asyncDispose]();
+    await tiered?.close();
     await cluster?.close();
   }
 }

@@ -7,7 +7,14 @@ import type { HttpServer } from '../schema-types.ts';
 import type { ServerContext } from '../server-context.ts';
 import { FailureSchema } from './route-schemas.ts';
 
-const HealthAnswer = Type.Object({ status: Type.String(), version: Type.String() }, { title: 'Health' });
+const HealthAnswer = Type.Object(
+  {
+    status: Type.String({ description: '`healthy`, or `degraded` while the jobs of the cold tier fail.' }),
+    version: Type.String(),
+    tier: Type.Optional(Type.String({ description: 'The code of that failure.' })),
+  },
+  { title: 'Health' },
+);
 const tags = ['status'];
 
 export function addHealthRoutes(
@@ -41,8 +48,12 @@ export function addHealthRoutes(
         if (cluster !== undefined && isCutOff(cluster))
           throw new HttpFailure(503, 'SERVER_NOT_READY', CUT_OFF);
         const reason = store.stats?.().readOnlyReason;
-        if (reason === undefined || reason === 'openedReadOnly') return { status: 'healthy', version };
-        throw new HttpFailure(503, 'SERVER_NOT_READY', `the store takes no writes: ${reason}`);
+        if (reason !== undefined && reason !== 'openedReadOnly')
+          throw new HttpFailure(503, 'SERVER_NOT_READY', `the store takes no writes: ${reason}`);
+        // Still 200: all servers share the bucket, and they serve everything else while it is down.
+        const failure = store.tier?.stats().failure;
+        if (failure === undefined) return { status: 'healthy', version };
+        return { status: 'degraded', version, tier: failure.code ?? 'INTERNAL_ERROR' };
       },
     });
   }

@@ -60,7 +60,7 @@ export function addKvRoutes(server: HttpServer, { dataFor, tiers, clock }: Serve
     handler: async (request, reply) => {
       const bytes = keyOf(request);
       const key = textOfBytes(bytes, 'utf8');
-      const { found, tier } = await tiers.read(() => dataFor(request).getEntry(bytes));
+      const { found, tier } = await tiers.read(bytes, () => dataFor(request).getEntry(bytes));
       const verdict = judgeRead(request.headers, found?.version);
       if (verdict === 'failed') throw conditionFailed();
       if (found === undefined) throw keyNotFound(key);

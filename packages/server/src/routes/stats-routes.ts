@@ -1,4 +1,5 @@
 /** How much the store has, and where. */
+import type { TierStats } from '@htkv/tiering';
 import { Type } from 'typebox';
 
 import { notSupported } from '../http-failure.ts';
@@ -7,6 +8,23 @@ import type { HttpServer } from '../schema-types.ts';
 import type { ServerContext } from '../server-context.ts';
 import { FailureSchema } from './route-schemas.ts';
 
+const Time = Type.Optional(Type.Integer({ description: 'In milliseconds since the epoch.' }));
+const TierFigures = Type.Object(
+  {
+    entries: Type.Integer({ description: 'Entries whose values are in the bucket, as of `counted_at`.' }),
+    value_bytes: Type.Integer(),
+    objects: Type.Integer(),
+    object_bytes: Type.Integer(),
+    garbage_bytes: Type.Integer(),
+    counted_at: Time,
+    last_success_at: Time,
+    failures: Type.Integer({ description: 'Of jobs, since the server started.' }),
+    failure: Type.Optional(
+      Type.String({ description: 'The code of the last failure, until a job succeeds.' }),
+    ),
+  },
+  { title: 'TierStats', description: 'Absent without a cold tier.' },
+);
 const StatsAnswer = Type.Object(
   {
     memory_entries: Type.Integer({
@@ -15,9 +33,10 @@ const StatsAnswer = Type.Object(
     memory_size_bytes: Type.Integer(),
     memory_hit_rate: Type.Number({ description: 'Share of the reads that needed no file.' }),
     disk_entries: Type.Integer(),
-    disk_size_bytes: Type.Integer(),
+    disk_size_bytes: Type.Integer({ description: 'The log, and values in files of their own.' }),
     disk_usage_percent: Type.Number({ description: 'Of `DISK_MAX_SIZE_GB`.' }),
     migrations_completed: Type.Integer(),
+    tier: Type.Optional(TierFigures),
   },
   { title: 'Stats' },
 );
@@ -44,7 +63,8 @@ export function addStatsRoutes(server: HttpServer, context: ServerContext): void
       exchange.caller.requireRole('read');
       const stats = store.stats?.();
       if (stats === undefined) throw notSupported('statistics');
-      const { size, logBytes } = stats;
+      const { size, logBytes, valueBytes } = stats;
+      const diskBytes = logBytes + valueBytes;
       const residentBytes = stats.residentBytes + stats.readCache.bytes;
       const residentShare = logBytes === 0 ? 0 : Math.min(1, residentBytes / logBytes);
       return {
@@ -52,9 +72,10 @@ export function addStatsRoutes(server: HttpServer, context: ServerContext): void
         memory_size_bytes: residentBytes,
         memory_hit_rate: tiers.hitRate,
         disk_entries: size,
-        disk_size_bytes: logBytes,
-        disk_usage_percent: (logBytes / diskBytesMax) * 100,
+        disk_size_bytes: diskBytes,
+        disk_usage_percent: (diskBytes / diskBytesMax) * 100,
         migrations_completed: store.tier?.moved.values ?? 0,
+        ...(store.tier !== undefined && { tier: figuresOf(store.tier.stats()) }),
       };
     },
   });
@@ -74,4 +95,20 @@ export function addStatsRoutes(server: HttpServer, context: ServerContext): void
       return reply.type(metrics.contentType).send(await metrics.text());
     },
   });
+}
+
+/** The message of a failure may name accounts of the provider, so only administrators get it. */
+function figuresOf(stats: TierStats): Type.Static<typeof TierFigures> {
+  const { countedAt, lastSuccessAt, failure } = stats;
+  return {
+    entries: stats.values,
+    value_bytes: stats.valueBytes,
+    objects: stats.objects,
+    object_bytes: stats.objectBytes,
+    garbage_bytes: stats.garbageBytes,
+    failures: stats.failures,
+    ...(countedAt !== undefined && { counted_at: countedAt }),
+    ...(lastSuccessAt !== undefined && { last_success_at: lastSuccessAt }),
+    ...(failure !== undefined && { failure: failure.code ?? 'INTERNAL_ERROR' }),
+  };
 }

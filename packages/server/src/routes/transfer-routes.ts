@@ -2,6 +2,7 @@
 import { Readable } from 'node:stream';
 
 import { ImportNotes, SOURCE_FORMS, type SourceForm } from '@htkv/client/internal';
+import { LostValues } from '@htkv/tiering/internal';
 import type { FastifyReply } from 'fastify';
 import { Type } from 'typebox';
 
@@ -67,6 +68,11 @@ const Entries = {
     [BYTES]: { schema: stream },
   },
 };
+const BackupQuery = Type.Object({
+  withValues: Type.Optional(
+    Type.Boolean({ description: 'With the values of the cold tier, so that a restore needs no bucket.' }),
+  ),
+});
 const Snapshot = {
   description: 'The whole store, as `htkvctl restore` takes it.',
   content: { [BYTES]: { schema: stream } },
@@ -90,7 +96,8 @@ export function addTransferRoutes(
       tags: ['ranges'],
       summary: 'Read a range of any length',
       description:
-        'Each entry is as it is when its turn comes. Namespaces are left out, which the header `htkv-left-out` says.',
+        'Each entry is as it is when its turn comes. Namespaces are left out, which the header `htkv-left-out` says. ' +
+        'If values are lost, the last record has `error`, `code` and their `keys`, and the response is cut off after it.',
       sends: ['Htkv-Sequence', 'Htkv-Left-Out'],
       querystring: rangeQuery({ format: Format }),
       response: { 200: Entries, '4xx': FailureSchema },
@@ -106,8 +113,16 @@ export function addTransferRoutes(
       void reply.type(request.headers.accept === BYTES ? BYTES : MEDIA_TYPES[format]);
       // Fastify would read all of a stream that it does not send.
       if (request.method === 'HEAD') return reply.send(Readable.from([]));
-      const entries = data.entries(range, () => access.recheck(request, check));
-      return sendWhilePermitted(reply, writtenEntries(entries, format), access, check);
+      const lost = new LostValues();
+      const entries = data.entries(range, () => access.recheck(request, check), lost);
+      const body = Readable.from(writtenEntries(entries, format, lost), { objectMode: false });
+      body.once('end', () => {
+        if (lost.count === 0) return;
+        request.log.error({ reqId: request.id, lost: lost.count, err: lost.cause }, 'an export lacks values');
+        // All of the body is sent, but not the chunk that ends it: the status has gone, and clients must still see a failure.
+        request.raw.socket.destroySoon();
+      });
+      return sendWhilePermitted(reply, body, access, check);
     },
   });
 
@@ -189,12 +204,11 @@ function interruptible(chunks: AsyncIterator<Uint8Array>): {
 /** Breaks the response off if `check` throws, since its status is sent by then. */
 function sendWhilePermitted<Reply extends FastifyReply>(
   reply: Reply,
-  chunks: AsyncIterable<Uint8Array>,
+  body: Readable,
   access: ServerContext['access'],
   check: () => void,
 ): Reply {
   const { request, raw } = reply;
-  const body = Readable.from(chunks, { objectMode: false });
   request.exchange.onEnd(() => body.destroy());
   access.follow(request, { check, fail: () => raw.destroy() });
   void (reply as FastifyReply).send(body);
@@ -205,6 +219,13 @@ async function drain(chunks: AsyncIterator<Uint8Array>): Promise<void> {
   while ((await chunks.next()).done !== true);
 }
 
+/** Whether a cold tier has recorded objects in the store. */
+async function hasObjects(store: ServerContext['store']): Promise<boolean> {
+  return (
+    store.supports.systemKeys && (await store.system('tiering').count({ prefix: 'object/', limit: 1 })) > 0
+  );
+}
+
 export function addBackupRoute(server: HttpServer, { store, access }: ServerContext): void {
   server.route({
     method: 'GET',
@@ -213,17 +234,27 @@ export function addBackupRoute(server: HttpServer, { store, access }: ServerCont
       operationId: 'backUp',
       tags: ['admin'],
       summary: 'Back up the whole store while it is in use',
-      description: 'A snapshot of one moment, with users and API keys.',
+      description:
+        'A snapshot of one moment, with users and API keys. Values of the cold tier stay in the bucket, unless `withValues` is given.',
+      querystring: BackupQuery,
       response: { 200: Snapshot, '5xx': FailureSchema },
     },
     exposeHeadRoute: false,
-    handler: async ({ exchange }, reply) => {
-      const snapshot = await store.takeSnapshot?.();
+    handler: async ({ exchange, query: { withValues = false } }, reply) => {
+      const isFull = withValues && store.takeFullSnapshot !== undefined;
+      if (withValues && !isFull && (await hasObjects(store)))
+        throw notSupported('settings for the bucket that has its values');
+      const snapshot = await (isFull ? store.takeFullSnapshot?.() : store.takeSnapshot?.());
       if (snapshot === undefined) throw notSupported('snapshots');
       // Until then it keeps the space of what is replaced meanwhile.
       exchange.onEnd(() => snapshot[Symbol.dispose]());
       const check = (): void => exchange.caller.requireRole('admin');
-      return sendWhilePermitted(reply.type(BYTES), snapshot, access, check);
+      return sendWhilePermitted(
+        reply.type(BYTES),
+        Readable.from(snapshot, { objectMode: false }),
+        access,
+        check,
+      );
     },
   });
 }

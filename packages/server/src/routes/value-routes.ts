@@ -80,7 +80,7 @@ export function addValueRoutes(server: HttpServer, context: ServerContext): void
       const { headers, method } = request;
       const mayNeedNoValue = method === 'HEAD' || 'if-none-match' in headers || 'if-match' in headers;
       const head = mayNeedNoValue ? await sufficientHead(data, key, request) : undefined;
-      const found = head ?? (await tiers.read(() => data.getEntry(key))).found;
+      const found = head ?? (await tiers.read(key, () => data.getEntry(key))).found;
       const verdict = judgeRead(headers, found?.version);
       if (verdict === 'failed') throw conditionFailed();
       if (found === undefined) throw keyNotFound(pathKey(request));

@@ -1,9 +1,12 @@
 /** Entries as `htkvctl export` writes them: lines of JSON, or a sequence of CBOR maps (RFC 8742). */
 import { Buffer } from 'node:buffer';
 
+import { errorCode } from '@htkv/engine';
+import type { LostValues } from '@htkv/tiering/internal';
 import { Encoder } from 'cbor-x';
 
 import type { TypedEntry } from '../data/user-data.ts';
+import { encodingFor, textOfBytes } from '../wire/byte-text.ts';
 import { entryPieces } from '../wire/json-entry.ts';
 
 export type TransferFormat = 'jsonl' | 'cbor';
@@ -22,10 +25,11 @@ const LINE_FEED = Buffer.from('\n');
 /** The first byte of a map, plus its size; that of a byte string whose length has 32 bits. */
 const [CBOR_MAP, CBOR_BYTES_32] = [0xa0, 0x5a];
 
-/** The bytes of `entries`, in pieces. */
+/** The bytes of `entries`, in pieces. If reading them has filled `lost`, a last record names those keys. */
 export async function* writtenEntries(
   entries: AsyncIterable<readonly [key: Uint8Array, entry: TypedEntry]>,
   format: TransferFormat,
+  lost: LostValues,
 ): AsyncGenerator<Uint8Array, void, undefined> {
   let pieces: Uint8Array[] = [];
   let bytes = 0;
@@ -45,6 +49,15 @@ export async function* writtenEntries(
     }
   }
   if (bytes > 0) yield Buffer.concat(pieces, bytes);
+  if (lost.count > 0) yield lossRecord(lost, format);
+}
+
+function lossRecord({ message, keys, cause }: LostValues, format: TransferFormat): Uint8Array {
+  const failure = { error: message, code: errorCode(cause) };
+  if (format === 'cbor') return encoder.encode({ ...failure, keys: keys.map((key) => Buffer.from(key)) });
+  const encoding = encodingFor('utf8', ...keys);
+  const texts = keys.map((key) => textOfBytes(key, encoding));
+  return Buffer.from(`${JSON.stringify({ ...failure, keys: texts, encoding })}\n`);
 }
 
 function* linePieces(key: Uint8Array, entry: TypedEntry): Generator<Uint8Array, void, undefined> {

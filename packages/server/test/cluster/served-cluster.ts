@@ -3,6 +3,7 @@ import { createArgon2AesGcmAuth, type AuthService } from '@htkv/auth';
 import { ClusterStore, type ClusterOptions } from '@htkv/cluster';
 import { MemoryLog } from '@htkv/cluster/testing';
 import { serveStore } from '@htkv/server';
+import { TieredStore, type TieringOptions } from '@htkv/tiering';
 import { onTestFinished } from 'vitest';
 
 import { freshDirectory } from '../fresh-directory.ts';
@@ -24,6 +25,7 @@ export async function servedNode(
   log: MemoryLog,
   node: string,
   options: Partial<ClusterOptions> = {},
+  tier?: TieringOptions,
 ): Promise<ServedNode> {
   const engine = { memoryBudget: 2 ** 26 };
   const cluster = await ClusterStore.open({
@@ -35,10 +37,12 @@ export async function servedNode(
     ...options,
   });
   const auth = createArgon2AesGcmAuth(cluster, new Uint8Array(32));
-  const server = await serveStore({ store: cluster, auth, port: 0, logLevel: 'silent' });
+  const tiered = tier && (await TieredStore.open(cluster, tier));
+  const server = await serveStore({ store: cluster, tiered, auth, port: 0, logLevel: 'silent' });
   const stop = async (): Promise<void> => {
     await server.close();
     await auth.settled();
+    await tiered?.close();
     await cluster.close();
   };
   onTestFinished(async () => {

@@ -37,7 +37,6 @@ test('each variable reaches the node', () => {
   );
 });
 
-const BUCKET = { S3_ENDPOINT: 'https://s3.invalid', AWS_ACCESS_KEY_ID: 'a', AWS_SECRET_ACCESS_KEY: 'b' };
 test.for<[string, string, object?]>([
   ['CLUSTER_SERVERS', 'log-0.invalid:4222'],
   ['CLUSTER_SERVERS', 'nats://log-0.invalid,'],
@@ -55,7 +54,6 @@ test.for<[string, string, object?]>([
   ['CLUSTER_CERT_FILE', FILE],
   ['MEMORY_MAX_SIZE_MB', '63'],
   ['HTTP_THREADS', '2'],
-  ['S3_BUCKET', 'cold', BUCKET],
 ])('%s is refused (%#)', ([name, value, more]) => {
   expect(() => settingsOf({ CLUSTER_SERVERS, ...more, [name]: value })).toThrow(
     expect.objectContaining({

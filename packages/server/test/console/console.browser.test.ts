@@ -4,10 +4,13 @@
  */
 import { readFile } from 'node:fs/promises';
 
+import { MemoryObjects } from '@htkv/tiering/testing';
 import type { Browser, Locator, Page, Route } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 
+import { freshDirectory } from '../fresh-directory.ts';
 import { served, type Served } from '../served.ts';
+import { servedOver } from '../tiered.ts';
 import { send, servedWithKeys, type Key, type ServedWithKeys } from '../with-keys.ts';
 import { launchBrowser, openConsole } from './browser.ts';
 
@@ -347,4 +350,25 @@ test('requests, latency and errors have plots, also in a browser whose system ha
   await expect.poll(() => figures('Requests')).toEqual(['3']);
   expect(await figures('Errors')).toEqual(['1', '0']);
   expect((await figures('Latency')).join()).toMatch(/^[\d.]+ ms,[\d.]+ ms$/);
+});
+
+test('the statistics show what is in the bucket, and that its jobs fail', async () => {
+  const objects = new MemoryObjects();
+  const server = await servedOver(objects, freshDirectory());
+  onTestFinished(async () => server[Symbol.asyncDispose]());
+  await send(server.url, 'PUT /values/old', 'v'.repeat(1000));
+  await expect
+    .poll(async () => (await send(server.url, 'POST /admin/tier/migrate')).json)
+    .toMatchObject({ values: 1 });
+  await send(server.url, 'POST /admin/tier/collect');
+  objects.fault = 'busy';
+  await send(server.url, 'POST /admin/tier/migrate');
+  const page = await openConsole(browser, server.url);
+  await page.getByRole('link', { name: 'Statistics' }).click();
+  expect(await page.getByRole('status', { name: 'Cold tier' }).innerText()).toMatch(
+    /TIERING_UNAVAILABLE.*Failed jobs: 1/,
+  );
+  expect(
+    await page.getByRole('figure', { name: 'In the bucket' }).locator('strong').first().innerText(),
+  ).toMatch(/^1,?000 /);
 });

@@ -19,6 +19,15 @@ interface StoreFigures {
   readonly disk_size_bytes: number;
   readonly memory_size_bytes: number;
   readonly memory_hit_rate: number;
+  readonly tier?: TierFigures;
+}
+
+interface TierFigures {
+  readonly value_bytes: number;
+  readonly object_bytes: number;
+  readonly last_success_at?: number;
+  readonly failures: number;
+  readonly failure?: string;
 }
 
 /** Rates need two samples, so the first has none. */
@@ -62,6 +71,13 @@ const PLOTTED: readonly Plotted[] = [
     shown: (value) => `${value.toFixed(0)} %`,
   },
 ];
+const IN_BUCKET: Plotted = {
+  name: 'In the bucket',
+  lines: ['values', 'objects'],
+  of: ({ tier }) => [tier?.value_bytes, tier?.object_bytes],
+  shown: shownBytes,
+  steps: POWERS_OF_TWO,
+};
 const INTERVAL_MS = 2000;
 /** An hour. */
 const POINTS_MAX = 1800;
@@ -71,6 +87,8 @@ const BEFORE = 60;
 
 export function statisticsView(signal: AbortSignal): HTMLElement {
   const panels = PLOTTED.map((plotted) => new Panel(plotted));
+  const grid = element('div', { className: 'panels' }, ...panels.map(({ root }) => root));
+  const tierState = element('p', { role: 'status', ariaLabel: 'Cold tier', hidden: true });
   let before: { readonly time: number; readonly totals: RequestTotals } | undefined;
   const update = async (): Promise<void> => {
     const store = await askJson<StoreFigures>('stats');
@@ -78,16 +96,29 @@ export function statisticsView(signal: AbortSignal): HTMLElement {
     const time = Date.now() / 1000;
     const requests = before && requestsBetween(before.totals, totals, time - before.time);
     before = { time, totals };
+    if (store.tier !== undefined) {
+      if (panels.length === PLOTTED.length) {
+        panels.push(new Panel(IN_BUCKET));
+        grid.append(panels.at(-1)!.root);
+      }
+      showTier(tierState, store.tier);
+    }
     for (const panel of panels) panel.add(time, { ...store, ...requests });
   };
   const state = element('p', { className: 'quiet', role: 'status' });
   void keepUpdated(update, state, INTERVAL_MS, signal);
-  return element(
-    'section',
-    {},
-    state,
-    element('div', { className: 'panels' }, ...panels.map(({ root }) => root)),
-  );
+  return element('section', {}, state, tierState, grid);
+}
+
+function showTier(state: HTMLElement, { last_success_at: at, failures, failure }: TierFigures): void {
+  const last = at === undefined ? 'none since the start' : new Date(at).toLocaleString();
+  const summary =
+    failure === undefined ? 'Cold tier.' : `The cold tier fails with ${failure}; the server's log says why.`;
+  const text = `${summary} Last successful job: ${last}. Failed jobs: ${failures}.`;
+  // A screen reader announces each assignment.
+  if (state.textContent !== text) state.textContent = text;
+  state.className = failure === undefined ? 'quiet' : 'danger';
+  state.hidden = false;
 }
 
 class Panel {

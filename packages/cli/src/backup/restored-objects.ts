@@ -1,0 +1,39 @@
+/** A backup of a tiered store only has pointers, so a restored store is whole only if their objects are still in the bucket. */
+import { errorCode } from '@htkv/engine';
+
+import { withBucket, type Bucket } from '../bucket.ts';
+import type { CommandContext } from '../command-context.ts';
+import { printDamages, type Damage } from '../lost-keys.ts';
+import { readStore } from '../open-store.ts';
+import { say } from '../say.ts';
+import { folderAt } from '../store-folder.ts';
+
+/** Prints what is missing, and returns the number of damages; undefined if it could not look. */
+export async function checkRestoredObjects(
+  context: CommandContext,
+  target: string,
+  values: number,
+  bucket: Bucket | undefined,
+): Promise<number | undefined> {
+  const summary = `${values} of the values are in object storage`;
+  const notChecked = async (reason: string): Promise<undefined> => {
+    await say(context, `${summary}, and were NOT checked: ${reason}; htkvctl tier verify checks them`);
+  };
+  if (bucket === undefined) return notChecked('no bucket with credentials is named');
+  const damages: Damage[] = [];
+  try {
+    for (const dataDir of folderAt(target)?.stores ?? [target]) {
+      const check = await readStore(dataDir, (engine) =>
+        withBucket(engine, bucket, ({ tier }) => tier.verify({ quick: true })),
+      );
+      damages.push(...check.damages);
+    }
+  } catch (error) {
+    // The store is restored all the same, which matters most while the bucket is down.
+    if (errorCode(error)?.startsWith('TIERING_') !== true) throw error;
+    return notChecked(`${(error as Error).message} (${errorCode(error)})`);
+  }
+  await printDamages(context.stderr, damages);
+  if (damages.length === 0) await say(context, `${summary}, and all their objects are there`);
+  return damages.length;
+}

@@ -1,0 +1,20 @@
+/** Names the keys whose values are lost. An error's message never has a key, so they get lines of their own. */
+import type { Output } from './output.ts';
+import { printable, withoutControls } from './printable.ts';
+
+/** An error of a tier, or what a server has reported of one. */
+export interface Damage {
+  readonly message: string;
+  readonly keys?: readonly Uint8Array[] | undefined;
+}
+
+export async function printLostKeys(output: Output, keys: readonly Uint8Array[] = []): Promise<void> {
+  for (const key of keys) await output.write(`lost key ${printable(key)}\n`);
+}
+
+export async function printDamages(output: Output, damages: readonly Damage[]): Promise<void> {
+  for (const { message, keys = [] } of damages) {
+    await output.write(`damage ${withoutControls(message)}\n`);
+    for (const key of keys) await output.write(`  key ${printable(key)}\n`);
+  }
+}

@@ -1,0 +1,185 @@
+/** The jobs of the cold tier, for administrators. */
+import { errorCode } from '@htkv/engine';
+import type { TierJobs } from '@htkv/tiering';
+import type { FastifyReply } from 'fastify';
+import { Type } from 'typebox';
+
+import { notSupported } from '../http-failure.ts';
+import type { HttpServer } from '../schema-types.ts';
+import type { ServerContext } from '../server-context.ts';
+import { answerTo } from '../server-failure.ts';
+import { textOfBytes } from '../wire/byte-text.ts';
+import { sendWhenDone, type JobResponse } from './long-response.ts';
+import { FailureSchema } from './route-schemas.ts';
+
+const Count = Type.Integer();
+const Status = Type.Object(
+  {
+    objects: Count,
+    objectBytes: Count,
+    garbageBytes: Count,
+    values: Count,
+    valueBytes: Count,
+    lastSuccessAt: Type.Optional(Type.Integer({ description: 'In milliseconds since the epoch.' })),
+    failures: Type.Integer({ description: 'Of jobs, since the server started.' }),
+    failure: Type.Optional(Type.Object({ code: Type.Optional(Type.String()), message: Type.String() })),
+  },
+  { title: 'TierStatus' },
+);
+const Damage = Type.Object(
+  { message: Type.String(), keys: Type.Array(Type.String(), { description: 'In base64.' }) },
+  { title: 'TierDamage' },
+);
+const Check = Type.Object(
+  { objects: Count, values: Count, damages: Type.Array(Damage) },
+  { title: 'TierCheck' },
+);
+const Moved = Type.Object({ values: Count, bytes: Count, objects: Count }, { title: 'TierMove' });
+const Collected = Type.Object(
+  { objectsRemoved: Count, bytesRemoved: Count, objectsEmptied: Count },
+  { title: 'TierGarbage' },
+);
+const TakenOver = Type.Object({ orphans: Count }, { title: 'TierTakeOver' });
+const VerifyQuery = Type.Object(
+  { quick: Type.Optional(Type.Boolean({ description: 'Only checks that each object is there.' })) },
+  { additionalProperties: false },
+);
+
+const COMMON = {
+  tags: ['admin'],
+  description:
+    'After 10 seconds the status is 200, and blanks precede the result. A failure after that is a body with `error` and `code`.',
+};
+const FAILURES = { '4xx': FailureSchema, '5xx': FailureSchema };
+/** Any other failure of the tier is 502. */
+const STATUS_OF_CODE: Readonly<Record<string, number>> = {
+  TIERING_CLOSED: 503,
+  TIERING_OTHER_MOVER: 409,
+  TIERING_PREFIX_TAKEN: 409,
+  TIERING_UNAVAILABLE: 503,
+  TIERING_WRONG_LOCATION: 409,
+};
+
+export function addTierRoutes(server: HttpServer, { store, access }: ServerContext): void {
+  const run = <Reply extends FastifyReply>(
+    reply: Reply,
+    job: (tier: TierJobs) => Promise<object>,
+  ): Promise<Reply> => {
+    if (store.tier === undefined) throw notSupported('cold tier');
+    const { request, raw } = reply;
+    // The result may name keys.
+    access.follow(request, {
+      check: () => request.exchange.caller.requireRole('admin'),
+      fail: () => raw.destroy(),
+    });
+    const response = job(store.tier).then(
+      (body) => ({ status: 200, body }),
+      (error: Error) => {
+        const failure = failureOf(error);
+        if (failure.status >= 500) request.log.error({ reqId: request.id, err: error }, 'request failed');
+        return failure;
+      },
+    );
+    return sendWhenDone(reply, response);
+  };
+
+  server.route({
+    method: 'GET',
+    url: '/admin/tier',
+    schema: {
+      ...COMMON,
+      operationId: 'getTierStatus',
+      summary: 'Count what is in the bucket, and show the last failure',
+      response: { 200: Status, ...FAILURES },
+    },
+    handler: async (_request, reply) =>
+      run(reply, async (tier) => {
+        const { objects, objectBytes, values, valueBytes } = await tier.status();
+        const { garbageBytes, lastSuccessAt, failures, failure } = tier.stats();
+        return { objects, objectBytes, garbageBytes, values, valueBytes, lastSuccessAt, failures, failure };
+      }),
+  });
+
+  server.route({
+    method: 'POST',
+    url: '/admin/tier/verify',
+    schema: {
+      ...COMMON,
+      operationId: 'verifyTier',
+      summary: 'Check every value in the bucket',
+      querystring: VerifyQuery,
+      response: { 200: Check, ...FAILURES },
+    },
+    handler: async ({ query: { quick = false } }, reply) =>
+      run(reply, async (tier) => {
+        const { objects, values, damages } = await tier.verify({ quick });
+        return {
+          objects,
+          values,
+          damages: damages.map((each) => ({ message: each.message, keys: keysOf(each) ?? [] })),
+        };
+      }),
+  });
+
+  server.route({
+    method: 'POST',
+    url: '/admin/tier/migrate',
+    schema: {
+      ...COMMON,
+      operationId: 'migrateTier',
+      summary: 'Move the values that are due to the bucket',
+      response: { 200: Moved, ...FAILURES },
+    },
+    handler: async (_request, reply) => run(reply, (tier) => tier.migrate()),
+  });
+
+  server.route({
+    method: 'POST',
+    url: '/admin/tier/collect',
+    schema: {
+      ...COMMON,
+      operationId: 'collectTier',
+      summary: 'Remove the objects that neither the store nor a recent backup needs',
+      response: { 200: Collected, ...FAILURES },
+    },
+    handler: async (_request, reply) => run(reply, (tier) => tier.collectGarbage()),
+  });
+
+  server.route({
+    method: 'POST',
+    url: '/admin/tier/erase',
+    schema: {
+      ...COMMON,
+      operationId: 'eraseTier',
+      summary: 'Remove all deleted values from the bucket now; earlier backups lose values',
+      response: { 200: Collected, ...FAILURES },
+    },
+    handler: async (_request, reply) => run(reply, (tier) => tier.erase()),
+  });
+
+  server.route({
+    method: 'POST',
+    url: '/admin/tier/take-over',
+    schema: {
+      ...COMMON,
+      operationId: 'takeOverTier',
+      summary: 'Make this store the owner of its prefix in the bucket',
+      response: { 200: TakenOver, ...FAILURES },
+    },
+    handler: async (_request, reply) => run(reply, async (tier) => ({ orphans: await tier.takeOver() })),
+  });
+}
+
+/** An administrator may see the provider's text, which other callers do not. */
+function failureOf(error: Error): JobResponse {
+  const code = errorCode(error);
+  if (code?.startsWith('TIERING_') === true) {
+    return { status: STATUS_OF_CODE[code] ?? 502, body: { error: error.message, code, keys: keysOf(error) } };
+  }
+  const answer = answerTo(error);
+  return { status: answer.status, body: { error: answer.message, code: answer.code, keys: keysOf(error) } };
+}
+
+function keysOf({ keys }: Error & { readonly keys?: readonly Uint8Array[] }): string[] | undefined {
+  return keys?.map((key) => textOfBytes(key, 'base64'));
+}

@@ -1,0 +1,98 @@
+/** Reads a range whose values may be missing or damaged: an export saves everything else, and names the keys. */
+import type { Awaitable, Entry, RangeOptions } from '@htkv/engine';
+import { errorCode } from '@htkv/state';
+
+/** A store, or what a caller may read of one. */
+export interface EntrySource<Item = Entry> {
+  fullEntries(range: RangeOptions): AsyncIterable<readonly [key: Uint8Array, entry: Item]>;
+  keys(range: RangeOptions): AsyncIterable<Uint8Array>;
+  getEntry(key: Uint8Array): Awaitable<Item | undefined>;
+}
+
+const LOSSES: ReadonlySet<string | undefined> = new Set([
+  'STORAGE_CORRUPT',
+  'TIERING_ARCHIVED',
+  'TIERING_CORRUPT',
+  'TIERING_OBJECT_MISSING',
+]);
+const KEYS_MAX = 10_000;
+/** After so many single reads without a loss, a range is tried again. */
+const KEYS_PER_ROUND = 256;
+const READS_AT_ONCE = 16;
+
+/** The values that could not be read. */
+export class LostValues {
+  count = 0;
+  /** The first 10,000. */
+  readonly keys: Uint8Array[] = [];
+  /** The error of the first. */
+  cause: Error | undefined;
+  readonly #isTransient: ((error: unknown) => boolean) | undefined;
+
+  /** `isTransient` names errors that look like a loss, but that the caller recovers from. */
+  constructor(isTransient?: (error: unknown) => boolean) {
+    this.#isTransient = isTransient;
+  }
+
+  /** Whether `error` means that a value is lost, and not that reading fails for now. */
+  isLoss(error: unknown): boolean {
+    return LOSSES.has(errorCode(error)) && this.#isTransient?.(error) !== true;
+  }
+
+  get message(): string {
+    return `${this.count} of the values could not be read, and all others were`;
+  }
+
+  add(key: Uint8Array, cause: Error): void {
+    this.cause ??= cause;
+    this.count += 1;
+    if (this.keys.length < KEYS_MAX) this.keys.push(key);
+  }
+}
+
+/** The readable entries of an ascending range without a limit. Throws every error that is not a loss. */
+export async function* entriesPastLoss<Item>(
+  source: EntrySource<Item>,
+  range: RangeOptions,
+  lost: LostValues,
+): AsyncGenerator<readonly [key: Uint8Array, entry: Item], void, undefined> {
+  let last: Uint8Array | undefined;
+  const rest = (): RangeOptions => (last === undefined ? range : { ...range, gt: last });
+  for (;;) {
+    try {
+      for await (const item of source.fullEntries(rest())) {
+        yield item;
+        last = item[0];
+      }
+      return;
+    } catch (error) {
+      if (!lost.isLoss(error)) throw error;
+    }
+    // A range reads ahead, so its error does not say which key is lost.
+    for (let countBefore = -1; lost.count > countBefore;) {
+      countBefore = lost.count;
+      const keys: Uint8Array[] = [];
+      for await (const key of source.keys({ ...rest(), limit: KEYS_PER_ROUND })) keys.push(key);
+      yield* singleEntries(source, keys, lost);
+      if (keys.length < KEYS_PER_ROUND) return;
+      last = keys.at(-1);
+    }
+  }
+}
+
+async function* singleEntries<Item>(
+  source: EntrySource<Item>,
+  keys: readonly Uint8Array[],
+  lost: LostValues,
+): AsyncGenerator<readonly [key: Uint8Array, entry: Item], void, undefined> {
+  for (let first = 0; first < keys.length; first += READS_AT_ONCE) {
+    const group = keys.slice(first, first + READS_AT_ONCE);
+    const reads = await Promise.allSettled(group.map(async (key) => source.getEntry(key)));
+    for (const [index, read] of reads.entries()) {
+      if (read.status === 'rejected') {
+        if (!lost.isLoss(read.reason)) throw read.reason;
+        lost.add(group[index]!, read.reason as Error);
+      } else if (read.value !== undefined) yield [group[index]!, read.value];
+    }
+  }
+}

@@ -7,8 +7,8 @@ import { CodedError } from '@htkv/base';
 import { keysSet } from '../index/expiry/key-counts.ts';
 import type { IndexContext } from '../index/index-context.ts';
 import type { OrderReader } from '../index/ordered/order-reader.ts';
+import { damageOf, type Damage } from '../segment/checked-file.ts';
 import { Field } from '../threads/store-fields.ts';
-import { damageOf, type Damage } from './verify-report.ts';
 
 const KEYS_PER_STEP = 4096;
 /** If keys come and go during a count, it says nothing, and is repeated. */

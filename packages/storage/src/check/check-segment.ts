@@ -4,31 +4,26 @@
  */
 import { equalBytes } from '@htkv/base';
 
-import { storeFileName } from '../format/file-names.ts';
 import type { AddressSpace } from '../format/address.ts';
 import { SegmentState, type ManifestEntry } from '../format/manifest.ts';
 import { recordPointer, type ValuePointer } from '../format/record.ts';
-import {
-  decodeSegmentFooter,
-  sectionSeed,
-  sectionsFit,
-  SEGMENT_FOOTER_BYTES,
-} from '../format/segment-footer.ts';
+import { SEGMENT_FOOTER_BYTES } from '../format/segment-footer.ts';
 import {
   chainStart,
   decodeSegmentHeader,
   SEGMENT_HEADER_BYTES,
   segmentSeed,
 } from '../format/segment-header.ts';
-import { damagedSection } from '../index/cold/segment-ending.ts';
+import { pathOf } from '../fs/checked-io.ts';
+import { validateFooter, validateSections } from '../index/cold/segment-ending.ts';
+import { CheckedFile, type CheckContext } from '../segment/checked-file.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
-import { CheckedFile, type CheckPlace } from './checked-file.ts';
 import { PageCheck, type CheckedRecord } from './page-check.ts';
 
 /** What was known of a segment at one moment; anything written since is not checked. */
 export type SegmentExtentSeen = Pick<ManifestEntry, 'segmentId' | 'slot' | 'state' | 'bytes' | 'chain'>;
 
-export interface SegmentCheckPlace extends CheckPlace {
+export interface SegmentCheckContext extends CheckContext {
   readonly addresses: AddressSpace;
   readonly pageBytes: number;
   readonly onRecord: (record: CheckedRecord) => void;
@@ -68,10 +63,10 @@ export function extentsOf({ inOrder }: SegmentTable): SegmentExtentSeen[] {
 
 /** Yields the number of bytes checked, page by page; returns the number of groups. */
 export function* checkSegment(
-  place: SegmentCheckPlace,
+  place: SegmentCheckContext,
   seen: SegmentExtentSeen,
 ): Generator<number, number, undefined> {
-  const path = place.fileSystem.join(place.directory, storeFileName('segment', seen.segmentId));
+  const path = pathOf(place, 'segment', seen.segmentId);
   const file = CheckedFile.open(place.fileSystem, path, (damage) => {
     // Without the file, none of its records can be read.
     const isAll = damage.offset === 0 && damage.expected === 'a file';
@@ -94,7 +89,11 @@ export function* checkSegment(
         onRecord: place.onRecord,
       }),
     );
-    if (seen.state === SegmentState.sealed) yield* checkEnding(seen, seed, file);
+    const footer =
+      seen.state === SegmentState.sealed ? validateFooter(file, seed, seen.bytes, seen.chain) : undefined;
+    if (footer === undefined) return groups;
+    yield* validateSections(file, seed, footer);
+    yield SEGMENT_FOOTER_BYTES;
     return groups;
   } finally {
     file.close();
@@ -102,7 +101,7 @@ export function* checkSegment(
 }
 
 function* checkGroups(
-  { pageBytes }: SegmentCheckPlace,
+  { pageBytes }: SegmentCheckContext,
   seen: SegmentExtentSeen,
   file: CheckedFile,
   check: PageCheck,
@@ -137,32 +136,9 @@ function seedOf(
   return undefined;
 }
 
-function* checkEnding(
-  seen: SegmentExtentSeen,
-  seed: number,
-  file: CheckedFile,
-): Generator<number, void, undefined> {
-  const footerOffset = Math.max(seen.bytes, file.size() - SEGMENT_FOOTER_BYTES);
-  const bytes = file.read(new Uint8Array(SEGMENT_FOOTER_BYTES), footerOffset);
-  if (bytes === undefined) return;
-  const footer = decodeSegmentFooter(bytes, seed);
-  if (footer?.bodyBytes !== seen.bytes || footer.chain !== seen.chain || !sectionsFit(footer, footerOffset)) {
-    file.damaged(footerOffset, 'the footer of a sealed segment', 'other bytes');
-    return;
-  }
-  for (const section of footer.sections) {
-    const end = section.offset + section.bytes;
-    const checksum = yield* file.checksum(section.offset, end, sectionSeed(seed, section.offset));
-    if (checksum === undefined || checksum === section.checksum) continue;
-    const damage = damagedSection(section);
-    file.damaged(damage.offset, damage.expected, damage.actual);
-  }
-  yield SEGMENT_FOOTER_BYTES;
-}
-
 /** The addresses of the records that begin between two offsets. */
 function addressesOf(
-  { addresses }: SegmentCheckPlace,
+  { addresses }: SegmentCheckContext,
   { slot }: SegmentExtentSeen,
   offset: number,
   end: number,

@@ -1,5 +1,7 @@
 /** Reads a whole checkpoint file for tools that show it: header, blocks of cells and segments. */
 import { corrupt, wrapFailure } from '../base/failure.ts';
+import { finished } from '../base/steps.ts';
+import { readCheckpointBlocks, readCheckpointSegments } from '../checkpoint/checkpoint-validator.ts';
 import {
   CHECKPOINT_BLOCK_CELLS,
   CHECKPOINT_HEADER_BYTES,
@@ -7,11 +9,10 @@ import {
   type CheckpointHeader,
   type CheckpointSegment,
 } from '../format/checkpoint.ts';
+import { requireValid } from '../format/file-header.ts';
 import { storeFileName } from '../format/file-names.ts';
 import type { FileSystem } from '../fs/file-system.ts';
-import { finished } from '../base/steps.ts';
-import { checkCheckpointBody } from './check-checkpoint.ts';
-import { CheckedFile } from './checked-file.ts';
+import { CheckedFile } from '../segment/checked-file.ts';
 
 /** An invalid part. */
 export interface CheckpointDamage {
@@ -42,9 +43,10 @@ export function readCheckpoint(
     try {
       const bytes = file.size();
       const start = new Uint8Array(CHECKPOINT_HEADER_BYTES);
-      const reading = decodeCheckpointHeader(start.subarray(0, file.read(start, 0)), bytes);
-      if (reading.kind === 'damaged') throw corrupt(path, 0, reading.expected, reading.actual);
-      const { header } = reading;
+      const { header } = requireValid(
+        path,
+        decodeCheckpointHeader(start.subarray(0, file.read(start, 0)), bytes),
+      );
       if (header.checkpointId !== checkpointId) {
         throw corrupt(path, 0, `checkpoint ${checkpointId}`, `checkpoint ${header.checkpointId}`);
       }
@@ -52,7 +54,8 @@ export function readCheckpoint(
       const checked = new CheckedFile(file, ({ offset, expected, actual }) => {
         damages.push({ offset, expected, actual });
       });
-      const segments = finished(checkCheckpointBody(checked, header)) ?? [];
+      finished(readCheckpointBlocks(checked, header));
+      const segments = finished(readCheckpointSegments(checked, header)) ?? [];
       const blocks = Math.ceil(header.cellCount / CHECKPOINT_BLOCK_CELLS);
       return { path, bytes, header, blocks, segments, damages };
     } finally {

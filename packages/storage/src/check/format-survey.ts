@@ -6,7 +6,13 @@ import { errorCode } from '@htkv/base';
 
 import { corrupt, wrapFailure } from '../base/failure.ts';
 import { CHECKPOINT_HEADER_BYTES, decodeCheckpointHeader } from '../format/checkpoint.ts';
-import { fileHeaderLayout, FORMAT_MAJOR, FORMAT_MINOR, type Reading } from '../format/file-header.ts';
+import {
+  fileHeaderLayout,
+  FORMAT_MAJOR,
+  FORMAT_MINOR,
+  requireValid,
+  type Reading,
+} from '../format/file-header.ts';
 import type { StoreFileKind } from '../format/file-names.ts';
 import { LayoutView } from '../format/layout.ts';
 import { decodeManifest, type Manifest } from '../format/manifest.ts';
@@ -80,8 +86,7 @@ function versionOf(fileSystem: FileSystem, { path, kind, bytes: fileBytes }: Sur
   const known = kind as StoreFileKind;
   try {
     const bytes = readWhole(fileSystem, path, HEADER_BYTES[known]);
-    const reading = DECODERS[known](bytes, fileBytes);
-    if (reading.kind === 'damaged') throw corrupt(path, 0, reading.expected, reading.actual);
+    requireValid(path, DECODERS[known](bytes, fileBytes));
     const view = new LayoutView(fileHeaderLayout, bytes);
     return { major: view.get('formatMajor'), minor: view.get('formatMinor') };
   } catch (error) {

@@ -4,18 +4,10 @@
  * finding is one contiguous damaged run.
  */
 import { crc32Range } from '../base/crc32.ts';
-import { PageWalk } from '../format/page-walk.ts';
 import { COMMIT_TRAILER_BYTES, decodeCommitTrailer, type CommitTrailer } from '../format/commit-trailer.ts';
 import { UNIT_BYTES } from '../format/geometry.ts';
-import {
-  checkRecord,
-  decodeRecordHead,
-  isRecordHead,
-  itemBytes,
-  itemType,
-  RecordType,
-  type RecordHead,
-} from '../format/record.ts';
+import { PageWalk } from '../format/page-walk.ts';
+import { decodeRecordHead, isValidRecord, itemType, RecordType, type RecordHead } from '../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 
 /** A run of bytes of a segment that are not as written. */
@@ -86,7 +78,7 @@ export class PageCheck {
         this.#running = crc32Range(bytes, from, at, this.#running);
         this.#endGroup(trailer, start + at);
         from = at + COMMIT_TRAILER_BYTES;
-      } else if (walk.bytes === 0 || !(walk.isFiller || this.#isRecord(bytes, view, at, start, walk.bytes))) {
+      } else if (walk.bytes === 0 || !(walk.isFiller || this.#isRecord(bytes, view, at, start))) {
         walk.seek(this.#nextGood(bytes, view, at + UNIT_BYTES, start));
         this.#isGroupBad = true;
         const [expected, actual] = ['a record that matches its checksum', 'other bytes'];
@@ -136,10 +128,9 @@ export class PageCheck {
     return decodeCommitTrailer(bytes, at, start + at, this.#seed);
   }
 
-  #isRecord(bytes: Uint8Array, view: DataView, at: number, start: number, length: number): boolean {
-    const head = decodeRecordHead(view, at);
-    if (head === undefined) return false;
-    if (!checkRecord(bytes, view, length, this.#seed, start + at, at)) return false;
+  #isRecord(bytes: Uint8Array, view: DataView, at: number, start: number): boolean {
+    if (!isValidRecord(bytes, view, at, this.#seed, start + at)) return false;
+    const head = decodeRecordHead(view, at)!;
     this.#groupRecords += 1;
     this.#sink.onRecord({ head, offset: start + at, bytes, view, at });
     return true;
@@ -149,8 +140,7 @@ export class PageCheck {
   #nextGood(bytes: Uint8Array, view: DataView, from: number, start: number): number {
     for (let at = from; at + UNIT_BYTES <= bytes.length; at += UNIT_BYTES) {
       if (this.#trailerAt(bytes, view, at, start) !== undefined) return at;
-      if (!isRecordHead(view, at)) continue;
-      if (checkRecord(bytes, view, itemBytes(view, at), this.#seed, start + at, at)) return at;
+      if (isValidRecord(bytes, view, at, this.#seed, start + at)) return at;
     }
     return bytes.length;
   }

@@ -1,15 +1,17 @@
 /** Reads a whole segment file for tools that show or check it: header, groups, records and footer. */
-import { corrupt, wrapFailure } from '../base/failure.ts';
+import { wrapFailure } from '../base/failure.ts';
+import { requireValid } from '../format/file-header.ts';
 import { storeFileName } from '../format/file-names.ts';
 import { UNIT_BYTES } from '../format/geometry.ts';
 import {
   decodeRecordHead,
+  isValidRecord,
   itemBytes,
   RECORD_HEADER_BYTES,
   recordKey,
   recordPointer,
-  recordValue,
   RecordType,
+  recordValue,
   type RecordHead,
   type ValuePointer,
 } from '../format/record.ts';
@@ -23,7 +25,7 @@ import {
 } from '../format/segment-header.ts';
 import type { FileSystem } from '../fs/file-system.ts';
 import { readWhole } from '../fs/read-whole.ts';
-import { isSoundRecord, walkSegment, type SegmentWalk } from './segment-walk.ts';
+import { walkSegment, type SegmentWalk } from './segment-walk.ts';
 
 /** A record in its segment. Key and value are borrowed from the bytes of the segment. */
 export interface PlacedRecord {
@@ -57,9 +59,7 @@ export function readSegment(fileSystem: FileSystem, directory: string, segmentId
   } catch (error) {
     throw wrapFailure(path, 'read', error);
   }
-  const reading = decodeSegmentHeader(bytes);
-  if (reading.kind === 'damaged') throw corrupt(path, 0, reading.expected, reading.actual);
-  const { header } = reading;
+  const { header } = requireValid(path, decodeSegmentHeader(bytes));
   const seed = segmentSeed(header);
   const footer = decodeSegmentFooter(bytes.subarray(-SEGMENT_FOOTER_BYTES), seed);
   // The footer is not part of the log, and would look like damage at its end.
@@ -83,7 +83,7 @@ export function recordAt({ bytes, seed }: SegmentReading, offset: number): Place
     key: recordKey(bytes, offset, head),
     value: isInline ? recordValue(bytes, offset, head) : undefined,
     pointer: head.separated ? recordPointer(view, offset, head) : undefined,
-    isSound: isSoundRecord(bytes, view, seed, offset),
+    isSound: isValidRecord(bytes, view, offset, seed, offset),
   };
 }
 

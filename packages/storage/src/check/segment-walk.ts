@@ -3,16 +3,10 @@
  * trailer with a valid checksum, and verifies the records in between one by one. For tools that examine a
  * store from outside; a running store stops at the first invalid byte.
  */
-import { COMMIT_TRAILER_BYTES, decodeCommitTrailer, type CommitTrailer } from '../format/commit-trailer.ts';
+import { COMMIT_TRAILER_BYTES } from '../format/commit-trailer.ts';
 import { UNIT_BYTES } from '../format/geometry.ts';
-import {
-  checkRecord,
-  decodeRecordHead,
-  itemBytes,
-  RECORD_HEADER_BYTES,
-  RecordType,
-} from '../format/record.ts';
-import { scanGroups, type CommittedGroup, type ScanEnd } from '../segment/group-scanner.ts';
+import { isValidRecord, itemBytes } from '../format/record.ts';
+import { findTrailers, scanGroups, type CommittedGroup, type ScanEnd } from '../segment/group-scanner.ts';
 
 /** Bytes from `start` up to `end` that are not part of an unbroken chain of groups. */
 export interface BrokenStretch {
@@ -40,33 +34,15 @@ export function walkSegment(bytes: Uint8Array, seed: number, start: number, chai
   const broken: BrokenStretch[] = [];
   let end = scanGroups(bytes, seed, start, chain, (group) => groups.push(group));
   while (end.kind === 'bad') {
-    const next = nextTrailer(bytes, seed, end.end);
+    const [next] = findTrailers(bytes, seed, end.end, 1);
     if (next === undefined) break;
     const behind = next.offset + COMMIT_TRAILER_BYTES;
     const { expected, actual } = end;
     const records = soundRecords(bytes, seed, end.end, next.offset);
     broken.push({ start: end.end, end: behind, expected, actual, records });
-    end = scanGroups(bytes, seed, behind, next.trailer.chain, (group) => groups.push(group));
+    end = scanGroups(bytes, seed, behind, next.chain, (group) => groups.push(group));
   }
   return { groups, broken, end, strayRecords: soundRecords(bytes, seed, end.end, bytes.length) };
-}
-
-/** Whether the record at `offset` matches its own checksum. */
-export function isSoundRecord(bytes: Uint8Array, view: DataView, seed: number, offset: number): boolean {
-  return checkRecord(bytes, view, itemBytes(view, offset), seed, offset, offset);
-}
-
-function nextTrailer(
-  bytes: Uint8Array,
-  seed: number,
-  from: number,
-): { readonly offset: number; readonly trailer: CommitTrailer } | undefined {
-  for (let offset = from; offset + COMMIT_TRAILER_BYTES <= bytes.length; offset += UNIT_BYTES) {
-    if (bytes[offset + 2] !== RecordType.commit) continue;
-    const trailer = decodeCommitTrailer(bytes, offset, offset, seed);
-    if (trailer !== undefined) return { offset, trailer };
-  }
-  return undefined;
 }
 
 /** Checks every unit, because lengths cannot be trusted, but skips over valid records. */
@@ -74,13 +50,9 @@ function soundRecords(bytes: Uint8Array, seed: number, from: number, end: number
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const found: number[] = [];
   for (let offset = from; offset + UNIT_BYTES <= end;) {
-    const isRecord = decodes(view, offset) && isSoundRecord(bytes, view, seed, offset);
+    const isRecord = isValidRecord(bytes, view, offset, seed, offset);
     if (isRecord) found.push(offset);
     offset += isRecord ? itemBytes(view, offset) : UNIT_BYTES;
   }
   return found;
-}
-
-function decodes(view: DataView, offset: number): boolean {
-  return offset + RECORD_HEADER_BYTES <= view.byteLength && decodeRecordHead(view, offset) !== undefined;
 }

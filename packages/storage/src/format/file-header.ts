@@ -9,6 +9,7 @@
 import { CodedError } from '@htkv/base';
 
 import { crc32 } from '../base/crc32.ts';
+import { corrupt } from '../base/failure.ts';
 import { defineLayout, LayoutView, type Layout, type Numbers } from './layout.ts';
 
 export const FORMAT_MAJOR = 1;
@@ -83,6 +84,12 @@ export function encodeHeader<Name extends string>(
 export type Reading<Decoded> =
   | ({ readonly kind: 'ok' } & Decoded)
   | { readonly kind: 'damaged'; readonly expected: string; readonly actual: string };
+
+/** What was decoded from the start of the file at `path`. Throws `STORAGE_CORRUPT`. */
+export function requireValid<Decoded>(path: string, reading: Reading<Decoded>): Decoded {
+  if (reading.kind === 'damaged') throw corrupt(path, 0, reading.expected, reading.actual);
+  return reading;
+}
 
 export interface CommonHeader {
   readonly identity: FileIdentity;

@@ -2,35 +2,20 @@
  * Reads a checkpoint: validates it, checks that it belongs to the log that the manifest names, and loads its
  * cells into the index. Any mismatch is thrown as corruption, and the caller reads the log instead.
  */
-import { equalBytes } from '@htkv/base';
-
 import { corrupt, wrapFailure } from '../base/failure.ts';
-import { AddressSpace } from '../format/address.ts';
+import { finished } from '../base/steps.ts';
 import {
-  checkCheckpointBlock,
-  checkpointBlocks,
-  CHECKPOINT_BLOCK_CELLS,
-  CHECKPOINT_BLOCK_END_BYTES,
-  CHECKPOINT_CELL_BYTES,
-  CHECKPOINT_HEADER_BYTES,
-  checkpointCellsBytes,
-  checkpointSeed,
-  decodeCheckpointHeader,
-  decodeCheckpointSegments,
-  type CheckpointHeader,
-  type CheckpointSegment,
-} from '../format/checkpoint.ts';
-import { storeFileName } from '../format/file-names.ts';
+  readCheckpointBlocks,
+  readCheckpointHeader,
+  readCheckpointSegments,
+} from '../checkpoint/checkpoint-validator.ts';
+import { AddressSpace } from '../format/address.ts';
+import type { CheckpointHeader, CheckpointSegment } from '../format/checkpoint.ts';
 import type { Manifest, ManifestEntry } from '../format/manifest.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
-import type { File, FileSystem } from '../fs/file-system.ts';
+import { pathOf, type StoreDirectory } from '../fs/checked-io.ts';
+import { CheckedFile } from '../segment/checked-file.ts';
 import type { IndexBuilder } from './index-builder.ts';
-
-export interface CheckpointSource {
-  readonly fileSystem: FileSystem;
-  readonly directory: string;
-  readonly manifest: Manifest;
-}
 
 /** A loaded checkpoint, apart from its cells. */
 export interface LoadedCheckpoint {
@@ -46,22 +31,28 @@ export interface LoadedCheckpoint {
  * `STORAGE_IO`.
  */
 export function loadCheckpoint(
-  source: CheckpointSource,
+  source: StoreDirectory,
+  manifest: Manifest,
   checkpointId: number,
   index: IndexBuilder,
 ): LoadedCheckpoint {
-  const path = source.fileSystem.join(source.directory, storeFileName('checkpoint', checkpointId));
-  let file: File | undefined;
+  const path = pathOf(source, 'checkpoint', checkpointId);
+  let file: CheckedFile | undefined;
   try {
-    file = source.fileSystem.open(path, 'read');
+    file = new CheckedFile(source.fileSystem.open(path, 'read'));
     const fileBytes = file.size();
-    const header = readHeader(file, fileBytes, checkpointId, source.manifest);
-    const segments = readSegments(file, header);
-    requireSameLog(path, header, segments, source.manifest);
+    const header = readCheckpointHeader(file, checkpointId, manifest.identity.storeId)!;
+    const segments = finished(readCheckpointSegments(file, header))!;
+    requireSameLog(path, header, segments, manifest);
     index.expectCheckpoint(header);
     for (const { slot, garbageUnits } of segments) index.expectGarbage(slot, garbageUnits);
-    readCells(file, header, limitsOf(segments, source.manifest), index);
-    const present = new Set(source.manifest.segments.map(({ segmentId }) => segmentId));
+    const limits = limitsOf(segments, manifest);
+    const addCells = (words: Int32Array, cells: number, offset: number): void => {
+      if (areInLog(words, cells, limits)) index.addCells(words, cells);
+      else throw corrupt(path, offset, 'cells that point into the log', 'one that points past its end');
+    };
+    finished(readCheckpointBlocks(file, header, addCells));
+    const present = new Set(manifest.segments.map(({ segmentId }) => segmentId));
     const isCompactedSince = segments.some(({ segmentId }) => !present.has(segmentId));
     return { header, path, fileBytes, isCompactedSince };
   } catch (error) {
@@ -69,37 +60,6 @@ export function loadCheckpoint(
   } finally {
     file?.close();
   }
-}
-
-function readHeader(
-  file: File,
-  fileBytes: number,
-  checkpointId: number,
-  manifest: Manifest,
-): CheckpointHeader {
-  const bytes = new Uint8Array(Math.min(fileBytes, CHECKPOINT_HEADER_BYTES));
-  const reading = decodeCheckpointHeader(bytes.subarray(0, file.read(bytes, 0)), fileBytes);
-  if (reading.kind === 'damaged') throw corrupt(file.path, 0, reading.expected, reading.actual);
-  const { header } = reading;
-  if (
-    header.checkpointId !== checkpointId ||
-    !equalBytes(header.identity.storeId, manifest.identity.storeId)
-  ) {
-    throw corrupt(file.path, 0, 'a checkpoint of this store and name', 'another one');
-  }
-  return header;
-}
-
-function readSegments(file: File, header: CheckpointHeader): CheckpointSegment[] {
-  const offset = CHECKPOINT_HEADER_BYTES + checkpointCellsBytes(header.cellCount);
-  const bytes = new Uint8Array(file.size() - offset);
-  const read = file.read(bytes, offset);
-  const seed = checkpointSeed(header.identity, header.checkpointId);
-  const segments = decodeCheckpointSegments(bytes.subarray(0, read), seed, header.segmentsChecksum);
-  if (segments?.length !== header.segmentCount) {
-    throw corrupt(file.path, offset, 'segments that match their checksum', 'another checksum');
-  }
-  return segments;
 }
 
 /**
@@ -157,29 +117,6 @@ function limitsOf(segments: readonly CheckpointSegment[], manifest: Manifest): L
   const bytesBySlot = new Int32Array(addresses.slotCount);
   for (const { segmentId, slot, bytes } of segments) if (present.has(segmentId)) bytesBySlot[slot] = bytes;
   return { addresses, bytesBySlot };
-}
-
-/** Reads one block at a time, and verifies it before use. */
-function readCells(file: File, header: CheckpointHeader, limits: Limits, index: IndexBuilder): void {
-  const seed = checkpointSeed(header.identity, header.checkpointId);
-  const cellsMax = Math.min(header.cellCount, CHECKPOINT_BLOCK_CELLS);
-  const buffer = new Uint8Array(cellsMax * CHECKPOINT_CELL_BYTES + CHECKPOINT_BLOCK_END_BYTES);
-  const words = new Int32Array(buffer.buffer);
-  for (const { block, cells, offset, bytes: length } of checkpointBlocks(header.cellCount)) {
-    const bytes = buffer.subarray(0, length);
-    if (file.read(bytes, offset) !== bytes.length || !checkCheckpointBlock(bytes, seed, block)) {
-      throw corrupt(file.path, offset, 'a block of cells that matches its checksum', 'another checksum');
-    }
-    if (!addCells(words, cells, limits, index)) {
-      throw corrupt(file.path, offset, 'cells that point into the log', 'one that points behind its end');
-    }
-  }
-}
-
-function addCells(words: Int32Array, cells: number, limits: Limits, index: IndexBuilder): boolean {
-  if (!areInLog(words, cells, limits)) return false;
-  index.addCells(words, cells);
-  return true;
 }
 
 /** Whether all cells have a key, and point between the header of their segment and its limit. */

@@ -94,11 +94,11 @@ export function recoverIndex(source: RecoverySource): RecoveredIndex {
 /** Tries the checkpoint that the manifest names, and then older ones that still exist. */
 function fromCheckpoint(source: RecoverySource, index: IndexBuilder): RecoveredIndex | undefined {
   const { context, scan, manifest } = source;
-  const { fileSystem, directory } = context;
+
   let refusal: string | undefined;
   for (const checkpointId of candidates(manifest, scan)) {
     try {
-      const checkpoint = loadCheckpoint({ fileSystem, directory, manifest }, checkpointId, index);
+      const checkpoint = loadCheckpoint(context, manifest, checkpointId, index);
       const isPartial = checkpoint.header.isPartial === 1;
       if (isPartial && source.context.index.cold === undefined) {
         throw corrupt(

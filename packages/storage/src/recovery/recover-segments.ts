@@ -7,10 +7,12 @@
  * end; their records are verified when they are read.
  */
 
-import { assert, equalBytes } from '@htkv/base';
+import { assert, equalBytes, errorCode } from '@htkv/base';
 
 import { corrupt, foreignFile, wrapFailure } from '../base/failure.ts';
+import { finished } from '../base/steps.ts';
 import type { CheckpointHeader } from '../format/checkpoint.ts';
+import { requireValid } from '../format/file-header.ts';
 import { SegmentState, type Manifest, type ManifestEntry } from '../format/manifest.ts';
 import { imageOf, type LogImage } from '../format/page-walk.ts';
 import { decodeRecordHead, flagsAt, RecordFlag, recordPointer, type ValuePointer } from '../format/record.ts';
@@ -18,7 +20,8 @@ import { SEGMENT_FOOTER_BYTES } from '../format/segment-footer.ts';
 import { chainStart, decodeSegmentHeader, SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import { pathOf } from '../fs/checked-io.ts';
 import type { File, FileSystem } from '../fs/file-system.ts';
-import { judgeEnding, judgeFooter } from '../index/cold/segment-ending.ts';
+import { validateFooter, validateSections } from '../index/cold/segment-ending.ts';
+import { CheckedFile } from '../segment/checked-file.ts';
 import { scanGroups, type CommittedGroup, type ScanEnd } from '../segment/group-scanner.ts';
 import type { SegmentContext } from '../segment/segment-context.ts';
 import type { Segment } from '../segment/segment.ts';
@@ -239,13 +242,11 @@ function openSegment(
     read = readPart(context.fileSystem, path, from, entry.bytes, buffer);
   } catch (error) {
     const failure = wrapFailure(path, 'read', error);
-    if ((failure.cause as { code?: unknown } | undefined)?.code !== 'ENOENT') throw failure;
+    if (errorCode(failure.cause) !== 'ENOENT') throw failure;
     throw corrupt(path, 0, 'a segment that the manifest names', 'no file', error);
   }
   const { bytes } = read;
-  const reading = decodeSegmentHeader(bytes);
-  if (reading.kind === 'damaged') throw corrupt(path, 0, reading.expected, reading.actual);
-  const { header } = reading;
+  const { header } = requireValid(path, decodeSegmentHeader(bytes));
   if (!equalBytes(header.identity.storeId, manifest.identity.storeId)) {
     throw foreignFile(path, 'it is a segment of another store');
   }
@@ -270,9 +271,10 @@ function requireWhole(segment: Segment, entry: ManifestEntry, bytes: Uint8Array,
   if (end.end !== entry.bytes || end.chain !== entry.chain) {
     throw corrupt(segment.path, end.end, end.expected, end.actual);
   }
-  const damage =
-    entry.state === SegmentState.sealed ? judgeEnding(bytes, entry.bytes, segment.seed) : undefined;
-  if (damage !== undefined) throw corrupt(segment.path, damage.offset, damage.expected, damage.actual);
+  if (entry.state === SegmentState.sealed) {
+    const file = CheckedFile.over(segment.path, bytes, 0);
+    finished(validateSections(file, segment.seed, validateFooter(file, segment.seed, entry.bytes)!));
+  }
   const behind = bytes.length - entry.bytes;
   if (entry.state === SegmentState.active && behind > 0) {
     throw corrupt(segment.path, entry.bytes, 'the end of a log that was closed', `${behind} more bytes`);
@@ -284,9 +286,9 @@ function requireEnd(segment: Segment, entry: ManifestEntry, { end, endOffset }: 
   if (end === undefined) {
     throw corrupt(segment.path, 0, `${entry.bytes} bytes of a segment`, 'a shorter file');
   }
-  const damage =
-    entry.state === SegmentState.sealed ? judgeFooter(end, endOffset, entry.bytes, segment.seed) : undefined;
-  if (damage !== undefined) throw corrupt(segment.path, damage.offset, damage.expected, damage.actual);
+  // Sections are verified when they are read.
+  if (entry.state === SegmentState.sealed)
+    validateFooter(CheckedFile.over(segment.path, end, endOffset), segment.seed, entry.bytes);
 }
 
 function accept(segment: Segment, group: CommittedGroup): void {

@@ -128,16 +128,23 @@ function compareGroup(
   return undefined;
 }
 
+type FoundTrailer = CommitTrailer & { readonly offset: number };
+
 /**
- * All trailers behind `from` whose own checksum is valid, whether or not their groups are: they prove what
+ * Up to `limit` trailers after `from` whose own checksum is valid, whether or not their groups are: they prove what
  * had been synced when they were written. Checks every unit. O(bytes).
  */
-export function findTrailers(bytes: Uint8Array, seed: number, from: number): CommitTrailer[] {
-  const found: CommitTrailer[] = [];
+export function findTrailers(
+  bytes: Uint8Array,
+  seed: number,
+  from: number,
+  limit = Infinity,
+): FoundTrailer[] {
+  const found: FoundTrailer[] = [];
   for (let offset = from; offset + COMMIT_TRAILER_BYTES <= bytes.length; offset += UNIT_BYTES) {
     if (bytes[offset + 2] !== RecordType.commit) continue;
     const trailer = decodeCommitTrailer(bytes, offset, offset, seed);
-    if (trailer !== undefined) found.push(trailer);
+    if (trailer !== undefined && found.push({ ...trailer, offset }) === limit) break;
   }
   return found;
 }

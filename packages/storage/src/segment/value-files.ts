@@ -3,9 +3,12 @@
  * file and its name in the directory are synced before the record's group is written. So a valid group has all
  * its values.
  */
+import { equalBytes, errorCode } from '@htkv/base';
+
 import { crc32 } from '../base/crc32.ts';
-import { storeFileName } from '../format/file-names.ts';
+import { corrupt, wrapFailure } from '../base/failure.ts';
 import type { FileIdentity } from '../format/file-header.ts';
+import { storeFileName } from '../format/file-names.ts';
 import type { ValuePointer } from '../format/record.ts';
 import {
   decodeValueHeader,
@@ -14,11 +17,10 @@ import {
   type ValueHeader,
   type ValueWrite,
 } from '../format/value-header.ts';
-import { corrupt, wrapFailure } from '../base/failure.ts';
-import { createFile, removeSoon, syncFile, writeFile } from '../fs/checked-io.ts';
+import { createFile, removeQuietly, removeSoon, syncFile, writeFile } from '../fs/checked-io.ts';
 import type { File, FileSystem } from '../fs/file-system.ts';
+import { CheckedFile } from './checked-file.ts';
 import { ValueSync } from './value-sync.ts';
-import { equalBytes, errorCode } from '@htkv/base';
 
 /** Limits for values that are left to the commit; beyond them, each is synced as it is written. */
 const UNSYNCED_FILES_MAX = 32;
@@ -32,6 +34,26 @@ export type ValueSyncer = 'call' | 'commit' | 'commitWithoutFile';
 /** The checksum of a value, bound to its id. */
 function valueChecksum(value: Uint8Array, valueId: number): number {
   return crc32(value, valueId >>> 0);
+}
+
+/** Whether a file has the header and the length of the value that a record describes. */
+export function validateValueHeader(
+  file: CheckedFile,
+  storeId: Uint8Array,
+  pointer: ValuePointer,
+  valueBytes: number,
+): boolean {
+  const bytes = file.read(new Uint8Array(VALUE_HEADER_BYTES), 0);
+  const header = bytes && file.decoded(() => decodeValueHeader(bytes))?.header;
+  if (header === undefined) return false;
+  const isOwn =
+    header.valueId === pointer.valueId &&
+    header.valueBytes === valueBytes &&
+    header.valueChecksum === pointer.checksum &&
+    equalBytes(header.identity.storeId, storeId) &&
+    file.size() === VALUE_HEADER_BYTES + valueBytes;
+  if (!isOwn) file.damaged(0, 'the value that its record describes', 'another value');
+  return isOwn;
 }
 
 export class ValueFiles {
@@ -76,7 +98,7 @@ export class ValueFiles {
       if (syncer !== 'commitWithoutFile') syncFile(file);
     } catch (error) {
       file.close();
-      this.#removeQuietly(valueId);
+      removeQuietly(this.#fileSystem, this.path(valueId));
       throw error;
     }
     file.close();
@@ -100,20 +122,26 @@ export class ValueFiles {
   discard(first: number, end: number): void {
     for (let valueId = first; valueId < end; valueId += 1) {
       this.#close(valueId);
-      this.#removeQuietly(valueId);
+      removeQuietly(this.#fileSystem, this.path(valueId));
     }
   }
 
   /** The value behind a pointer, owned by the caller. Throws `STORAGE_CORRUPT` or `STORAGE_IO`. */
   read(pointer: ValuePointer, valueBytes: number): Uint8Array {
-    return this.#withFile(pointer, valueBytes, (file) => {
+    const file = this.#open(this.path(pointer.valueId));
+    try {
+      this.#checkHeader(file, pointer, valueBytes);
       const value = new Uint8Array(valueBytes);
       const read = file.read(value, VALUE_HEADER_BYTES);
       if (read !== valueBytes || valueChecksum(value, pointer.valueId) !== pointer.checksum) {
         throw corrupt(file.path, VALUE_HEADER_BYTES, 'a value that matches its checksum', 'another checksum');
       }
       return value;
-    });
+    } catch (error) {
+      throw wrapFailure(file.path, 'read', error);
+    } finally {
+      file.close();
+    }
   }
 
   /**
@@ -158,24 +186,6 @@ export class ValueFiles {
     removeSoon(this.#fileSystem, this.path(valueId));
   }
 
-  /** Removes a file that no record refers to. */
-  remove(valueId: number): void {
-    this.#fileSystem.remove(this.path(valueId));
-  }
-
-  /** Opens the file behind a pointer, checks its header, and closes it after `use`. */
-  #withFile<Result>(pointer: ValuePointer, valueBytes: number, use: (file: File) => Result): Result {
-    const file = this.#open(this.path(pointer.valueId));
-    try {
-      this.#checkHeader(file, pointer, valueBytes);
-      return use(file);
-    } catch (error) {
-      throw wrapFailure(file.path, 'read', error);
-    } finally {
-      file.close();
-    }
-  }
-
   #open(path: string): File {
     try {
       return this.#fileSystem.open(path, 'read');
@@ -186,18 +196,7 @@ export class ValueFiles {
   }
 
   #checkHeader(file: File, pointer: ValuePointer, valueBytes: number): void {
-    const bytes = new Uint8Array(VALUE_HEADER_BYTES);
-    const read = file.read(bytes, 0);
-    const reading = decodeValueHeader(bytes.subarray(0, read));
-    if (reading.kind === 'damaged') throw corrupt(file.path, 0, reading.expected, reading.actual);
-    const { header } = reading;
-    const matches =
-      header.valueId === pointer.valueId &&
-      header.valueChecksum === pointer.checksum &&
-      header.valueBytes === valueBytes &&
-      equalBytes(header.identity.storeId, this.#identity.storeId) &&
-      file.size() === VALUE_HEADER_BYTES + valueBytes;
-    if (!matches) throw corrupt(file.path, 0, 'the value that its record describes', 'another value');
+    validateValueHeader(new CheckedFile(file), this.#identity.storeId, pointer, valueBytes);
   }
 
   #hasRoomFor(valueBytes: number): boolean {
@@ -209,13 +208,5 @@ export class ValueFiles {
   #close(valueId: number): void {
     this.#unsynced.get(valueId)?.file.close();
     this.#unsynced.delete(valueId);
-  }
-
-  #removeQuietly(valueId: number): void {
-    try {
-      this.remove(valueId);
-    } catch {
-      // No record refers to the file, so the next open removes it.
-    }
   }
 }

@@ -13,7 +13,7 @@
  */
 import { assert, type CodedError } from '@htkv/base';
 
-import { StoreCheck } from '../check/store-check.ts';
+import { StoreCheck } from '../check/online-check.ts';
 import { CheckpointKeeper } from '../checkpoint/checkpoint-keeper.ts';
 import type { CheckpointRun } from '../checkpoint/checkpoint-run.ts';
 import { BackgroundCommit, type BegunCommit, type StartRunner } from '../commit/background-commit.ts';

@@ -6,6 +6,7 @@
  * without sections, which only makes lookups slower.
  */
 import { crc32 } from '../../base/crc32.ts';
+import { ENTRIES_PER_STEP, inParts, type Steps } from '../../base/steps.ts';
 import { addToBloomFilter, beginBloomFilter, bloomFilterBytes } from '../../format/bloom-filter.ts';
 import {
   decodeSegmentFooter,
@@ -18,11 +19,11 @@ import {
   type SegmentFooter,
 } from '../../format/segment-footer.ts';
 import { sparseIndexBytes, SparseIndexWriter } from '../../format/sparse-index.ts';
+import type { CheckedFile } from '../../segment/checked-file.ts';
 import type { PageRing } from '../../segment/page-ring.ts';
-import { collectEntries } from './collect-entries.ts';
 import type { Segment } from '../../segment/segment.ts';
+import { collectEntries } from './collect-entries.ts';
 import { sortedByHash } from './sort-entries.ts';
-import { ENTRIES_PER_STEP, inParts, type Steps } from '../../base/steps.ts';
 
 export interface EndingOptions {
   /** Entries per block of the sparse index; a lookup reads one block. */
@@ -98,56 +99,35 @@ function sectionOf(kind: SectionKind, offset: number, bytes: Uint8Array, seed: n
   return { kind, offset, bytes: bytes.length, checksum: crc32(bytes, sectionSeed(seed, offset)) };
 }
 
-/** What is invalid in a file. `offset` is in bytes. */
-export interface EndingDamage {
-  readonly offset: number;
-  readonly expected: string;
-  readonly actual: string;
-}
-
 /**
- * Checks sections and footer of a sealed segment, whose whole file is `bytes` and whose groups end at
- * `bodyBytes`.
+ * Validates the footer of a sealed segment whose groups end at `bytes`, with the chain value `chain` if that is given.
+ * Returns the footer; undefined if it is invalid.
  */
-export function judgeEnding(bytes: Uint8Array, bodyBytes: number, seed: number): EndingDamage | undefined {
-  const footerOffset = Math.max(bodyBytes, bytes.length - SEGMENT_FOOTER_BYTES);
-  const footer = footerOf(bytes.subarray(footerOffset), footerOffset, bodyBytes, seed);
-  if (footer === undefined) return damagedFooter(footerOffset);
-  for (const section of footer.sections) {
-    const { offset, checksum } = section;
-    const found = crc32(bytes.subarray(offset, offset + section.bytes), sectionSeed(seed, offset));
-    if (found !== checksum) return damagedSection(section);
-  }
+export function validateFooter(
+  file: CheckedFile,
+  seed: number,
+  bytes: number,
+  chain?: number,
+): SegmentFooter | undefined {
+  const offset = Math.max(bytes, file.size() - SEGMENT_FOOTER_BYTES);
+  const found = file.read(new Uint8Array(SEGMENT_FOOTER_BYTES), offset);
+  if (found === undefined) return undefined;
+  const footer = decodeSegmentFooter(found, seed);
+  if (footer?.bodyBytes === bytes && footer.chain === (chain ?? footer.chain) && sectionsFit(footer, offset))
+    return footer;
+  file.damaged(offset, 'the footer of a sealed segment', 'other bytes');
   return undefined;
 }
 
-/**
- * As {@link judgeEnding}, but checks only the footer: `end` is the last 128 bytes of the file, which start at
- * `endOffset`. Sections are verified when they are read.
- */
-export function judgeFooter(
-  end: Uint8Array,
-  endOffset: number,
-  bodyBytes: number,
+/** Validates the sections of a valid footer; yields the number of bytes checked. */
+export function* validateSections(
+  file: CheckedFile,
   seed: number,
-): EndingDamage | undefined {
-  return footerOf(end, endOffset, bodyBytes, seed) === undefined ? damagedFooter(endOffset) : undefined;
-}
-
-function footerOf(
-  bytes: Uint8Array,
-  offset: number,
-  bodyBytes: number,
-  seed: number,
-): SegmentFooter | undefined {
-  const footer = decodeSegmentFooter(bytes, seed);
-  return footer?.bodyBytes === bodyBytes && sectionsFit(footer, offset) ? footer : undefined;
-}
-
-function damagedFooter(offset: number): EndingDamage {
-  return { offset, expected: 'the footer of a sealed segment', actual: 'other bytes' };
-}
-
-export function damagedSection({ offset }: FooterSection): EndingDamage {
-  return { offset, expected: 'a section that matches its checksum', actual: 'another checksum' };
+  footer: SegmentFooter,
+): Generator<number, void, undefined> {
+  for (const { offset, bytes, checksum } of footer.sections) {
+    const found = yield* file.checksum(offset, offset + bytes, sectionSeed(seed, offset));
+    if (found === undefined || found === checksum) continue;
+    file.damaged(offset, 'a section that matches its checksum', 'another checksum');
+  }
 }

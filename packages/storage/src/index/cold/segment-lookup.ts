@@ -9,9 +9,10 @@
 import { equalBytes } from '@htkv/base';
 
 import { crc32 } from '../../base/crc32.ts';
-import type { AddressSpace } from '../../format/address.ts';
 import { corrupt, wrapFailure } from '../../base/failure.ts';
+import type { AddressSpace } from '../../format/address.ts';
 import { decodeBloomFilter, type BloomFilter } from '../../format/bloom-filter.ts';
+import { requireValid } from '../../format/file-header.ts';
 import {
   checkRecord,
   decodeRecordHead,
@@ -92,9 +93,7 @@ export class SegmentLookup {
    */
   static open(source: RangedReads, addresses: AddressSpace): SegmentLookup | undefined {
     const { path } = source;
-    const reading = decodeSegmentHeader(readExactly(source, 0, SEGMENT_HEADER_BYTES));
-    if (reading.kind === 'damaged') throw corrupt(path, 0, reading.expected, reading.actual);
-    const { header } = reading;
+    const { header } = requireValid(path, decodeSegmentHeader(readExactly(source, 0, SEGMENT_HEADER_BYTES)));
     const seed = segmentSeed(header);
     const footer = readFooter(source, seed, header.segmentId);
     const bloomPlace = footer.sections.find(({ kind }) => kind === SectionKind.bloomFilter);

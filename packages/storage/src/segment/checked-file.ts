@@ -1,18 +1,17 @@
 /**
- * Reads a file for a check: in slices, and with a handle of its own, so that other code can open, close or
- * remove the file meanwhile. Anything that cannot be read is reported as damage.
+ * A file that a validator reads. There is one validator for each kind of file, and it reports to this class: a check
+ * collects all findings, and counts what cannot be read among them; recovery and reads throw the first.
  */
-import { errorCode } from '@htkv/base';
+import { CodedError, errorCode } from '@htkv/base';
 
 import { crc32 } from '../base/crc32.ts';
-import type { Reading } from '../format/file-header.ts';
+import { corrupt } from '../base/failure.ts';
+import { requireValid, type Reading } from '../format/file-header.ts';
+import type { StoreDirectory } from '../fs/checked-io.ts';
 import type { File, FileSystem } from '../fs/file-system.ts';
-import { damageAt, type Damage } from './verify-report.ts';
 
 /** Where the files of a store are, and what is called for each damage in them. */
-export interface CheckPlace {
-  readonly fileSystem: FileSystem;
-  readonly directory: string;
+export interface CheckContext extends StoreDirectory {
   readonly storeId: Uint8Array;
   readonly found: (damage: Damage) => void;
 }
@@ -28,18 +27,31 @@ export function isMissing({ expected, actual }: Damage): boolean {
   return expected === A_FILE && actual === NO_FILE;
 }
 
+type ReadFile = Pick<File, 'path' | 'size' | 'read' | 'close'>;
+
 export class CheckedFile {
   readonly path: string;
-  readonly #file: File;
-  readonly #found: (damage: Damage) => void;
+  readonly #file: ReadFile;
+  readonly #found: ((damage: Damage) => void) | undefined;
 
-  constructor(file: File, found: (damage: Damage) => void) {
+  /** Without `found`, damage is thrown as `STORAGE_CORRUPT`, other errors pass, and no result is undefined. */
+  constructor(file: ReadFile, found?: (damage: Damage) => void) {
     this.#file = file;
     this.path = file.path;
     this.#found = found;
   }
 
-  /** Opens a file that must exist. If that fails, it reports damage and returns undefined. */
+  /** The `bytes` from `offset` to the end of the file at `path`, which were read before. Throws damage. */
+  static over(path: string, bytes: Uint8Array, offset: number): CheckedFile {
+    const read = (target: Uint8Array, at: number): number => {
+      const part = bytes.subarray(at - offset, at - offset + target.length);
+      target.set(part);
+      return part.length;
+    };
+    return new CheckedFile({ path, size: () => offset + bytes.length, read, close: () => undefined });
+  }
+
+  /** Opens a file that must exist, with a handle of its own, so that other code can close or remove it meanwhile. If that fails, it reports damage and returns undefined. */
   static open(
     fileSystem: FileSystem,
     path: string,
@@ -55,6 +67,7 @@ export class CheckedFile {
 
   /** Size of the file; 0 if it cannot be determined, which is reported. */
   size(): number {
+    if (this.#found === undefined) return this.#file.size();
     try {
       return this.#file.size();
     } catch (error) {
@@ -65,6 +78,8 @@ export class CheckedFile {
 
   /** Fills `target` from `offset` on; undefined, and reported, if not all of it can be read. */
   read(target: Uint8Array, offset: number): Uint8Array | undefined {
+    // Validating a short result finds the damage.
+    if (this.#found === undefined) return target.subarray(0, this.#file.read(target, offset));
     try {
       const read = this.#file.read(target, offset);
       if (read === target.length) return target;
@@ -93,6 +108,7 @@ export class CheckedFile {
 
   /** What `decode` reads from the start of the file; undefined, and reported, if it is damaged. */
   decoded<Decoded>(decode: () => Reading<Decoded>): Decoded | undefined {
+    if (this.#found === undefined) return requireValid(this.path, decode());
     try {
       const reading = decode();
       if (reading.kind === 'ok') return reading;
@@ -105,6 +121,7 @@ export class CheckedFile {
 
   /** Reports damage that affects no records. */
   damaged(offset: number, expected: string, actual: string): void {
+    if (this.#found === undefined) throw corrupt(this.path, offset, expected, actual);
     this.#found(damageAt(this.path, offset, expected, actual));
   }
 
@@ -116,4 +133,31 @@ export class CheckedFile {
 function reasonOf(error: unknown): string {
   const code = errorCode(error) ?? 'an unknown failure';
   return code === 'ENOENT' ? NO_FILE : `one that cannot be read: ${code}`;
+}
+
+/** Damage as found, before the affected keys are known. */
+export interface Damage {
+  readonly path: string;
+  readonly offset: number;
+  readonly expected: string;
+  readonly actual: string;
+  /** Range of log addresses that are affected, without `end`; empty unless `from` is below `end`. */
+  readonly from: number;
+  readonly end: number;
+}
+
+/** Damage that affects no records. */
+export function damageAt(path: string, offset: number, expected: string, actual: string): Damage {
+  return { path, offset, expected, actual, from: 0, end: 0 };
+}
+
+/** The damage that an error describes; `path` if it names no file. */
+export function damageOf({ details, message }: CodedError, path: string): Damage {
+  const { offset, expected, actual } = details;
+  return damageAt(
+    typeof details['path'] === 'string' ? details['path'] : path,
+    typeof offset === 'number' ? offset : 0,
+    typeof expected === 'string' ? expected : 'a file that can be read',
+    typeof actual === 'string' ? actual : message,
+  );
 }

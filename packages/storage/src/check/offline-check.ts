@@ -1,35 +1,34 @@
 /**
  * Checks every byte of a store from outside, without changing anything, and reports what is invalid and
- * where. The files are checked as those of a store in use are (`store-check.ts`); only the manifest tells what
+ * where. The files are checked as those of a store in use are (`online-check.ts`); only the manifest tells what
  * belongs to the store, and a key has its newest record where no other one follows.
  */
 import { CodedError } from '@htkv/base';
 
-import { storeFileName } from '../format/file-names.ts';
+import { finished } from '../base/steps.ts';
 import { AddressSpace } from '../format/address.ts';
+import { storeFileName } from '../format/file-names.ts';
 import { SegmentState, type ManifestEntry } from '../format/manifest.ts';
 import { recordKey } from '../format/record.ts';
 import { chainStart } from '../format/segment-header.ts';
 import type { FileSystem } from '../fs/file-system.ts';
 import { OrderReader } from '../index/ordered/order-reader.ts';
-import { judgeTail } from '../segment/verdict.ts';
+import { damageAt, damageOf, isMissing, type CheckContext, type Damage } from '../segment/checked-file.ts';
 import type { ScanEnd } from '../segment/group-scanner.ts';
-import { finished } from '../base/steps.ts';
+import { judgeTail } from '../segment/verdict.ts';
 import { checkCheckpoint } from './check-checkpoint.ts';
 import { checkSavedOrder } from './check-order.ts';
 import {
   checkSegment,
   separatedValueOf,
-  type SegmentCheckPlace,
+  type SegmentCheckContext,
   type SegmentExtentSeen,
 } from './check-segment.ts';
 import { checkValue } from './check-value.ts';
-import { isMissing, type CheckPlace } from './checked-file.ts';
 import { MissingValues } from './missing-values.ts';
 import type { CheckedRecord } from './page-check.ts';
 import { readSegment } from './segment-reading.ts';
 import { surveyStore } from './store-survey.ts';
-import { damageAt, damageOf, type Damage } from './verify-report.ts';
 
 /**
  * `damage`: the store has lost data, or refuses to open. `note`: no acknowledged write is affected, for
@@ -70,7 +69,7 @@ export function* checkStore(
   const totals = { files: 0, bytes: 0, groups: 0, records: 0, values: 0 };
   let findings: CheckFinding[] = [];
   const reportAs =
-    (severity: CheckFinding['severity']): CheckPlace['found'] =>
+    (severity: CheckFinding['severity']): CheckContext['found'] =>
     ({ path, offset, expected, actual }) =>
       void findings.push({ severity, path, offset, expected, actual });
   const step = (path: string, bytes: number): CheckStep => {
@@ -120,14 +119,14 @@ export function* checkStore(
 
 /** Checks segments, in log order, and the separate values of their records. */
 class LogCheck {
-  readonly #place: Omit<SegmentCheckPlace, 'onRecord'>;
+  readonly #place: Omit<SegmentCheckContext, 'onRecord'>;
   readonly #totals: { groups: number; records: number; values: number };
   /** Ids of the values that records name. */
   readonly values: Set<number> = new Set();
   readonly missing: MissingValues<Damage> = new MissingValues();
 
   constructor(
-    place: Omit<SegmentCheckPlace, 'onRecord'>,
+    place: Omit<SegmentCheckContext, 'onRecord'>,
     totals: { groups: number; records: number; values: number },
   ) {
     this.#place = place;
@@ -166,7 +165,7 @@ function extentOfOpen(
   entry: ManifestEntry,
   fileSystem: FileSystem,
   directory: string,
-  note: CheckPlace['found'],
+  note: CheckContext['found'],
 ): SegmentExtentSeen {
   const { segmentId } = entry;
   const reading = unlessDamaged(() => readSegment(fileSystem, directory, segmentId));
@@ -197,7 +196,7 @@ function unlessDamaged<Result>(read: () => Result): Result | undefined {
 }
 
 /** Checks a checkpoint and the ordered index beside it, unless a writer has replaced them by newer ones meanwhile. */
-function checkSavedIndex(place: CheckPlace, checkpointId: number): void {
+function checkSavedIndex(place: CheckContext, checkpointId: number): void {
   const found = (damage: Damage): void => void (isMissing(damage) || place.found(damage));
   finished(checkCheckpoint({ ...place, found }, checkpointId));
   const order = new OrderReader(place, checkpointId);

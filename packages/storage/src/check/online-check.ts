@@ -8,10 +8,11 @@
  */
 import { CodedError } from '@htkv/base';
 
-import { storeFileName } from '../format/file-names.ts';
 import { decodeManifest } from '../format/manifest.ts';
+import { pathOf } from '../fs/checked-io.ts';
 import type { IndexContext } from '../index/index-context.ts';
 import { OrderReader } from '../index/ordered/order-reader.ts';
+import { CheckedFile, damageAt, isMissing, type CheckContext, type Damage } from '../segment/checked-file.ts';
 import { Field } from '../threads/store-fields.ts';
 import { checkCheckpoint } from './check-checkpoint.ts';
 import { checkOrder, checkSavedOrder } from './check-order.ts';
@@ -23,15 +24,8 @@ import {
   type SeparatedValueSeen,
 } from './check-segment.ts';
 import { checkValue } from './check-value.ts';
-import { CheckedFile, isMissing, type CheckPlace } from './checked-file.ts';
 import type { CheckedRecord } from './page-check.ts';
-import {
-  damageAt,
-  type Damage,
-  type VerifyFinding,
-  type VerifyProgress,
-  type VerifyReport,
-} from './verify-report.ts';
+import type { VerifyFinding, VerifyProgress, VerifyReport } from './verify-report.ts';
 
 /** Beyond this number, findings are only counted. */
 const FINDINGS_MAX = 1000;
@@ -110,18 +104,17 @@ export class StoreCheck {
     if (isThere) this.#keep(found);
   }
 
-  #place(found: Damage[]): CheckPlace {
-    const { fileSystem, identity } = this.#context;
-    const { directory, storeId } = identity;
+  #place(found: Damage[]): CheckContext {
+    const { fileSystem, directory, storeId } = this.#context;
     return { fileSystem, directory, storeId, found: (damage) => void found.push(damage) };
   }
 
   /** Starts over if a newer manifest replaces the one being read. */
   *#checkManifest(): Generator<number, void, undefined> {
-    const { fileSystem, identity, control } = this.#context;
+    const { fileSystem, control } = this.#context;
     for (;;) {
       const generation = control.peek(Field.publishedGeneration);
-      const path = fileSystem.join(identity.directory, storeFileName('manifest', generation));
+      const path = pathOf(this.#context, 'manifest', generation);
       const found: Damage[] = [];
       const file = CheckedFile.open(fileSystem, path, (damage) => void found.push(damage));
       if (file !== undefined) {

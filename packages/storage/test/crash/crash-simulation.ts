@@ -43,7 +43,9 @@ export function simulateCrashes(least: number): void {
     rewrittenGroups: 0,
     segmentsMost: 0,
   };
-  for (let life = 0; time?.hasRoomFor(1, life) ?? tally.crashes < least; life += 1) {
+  // Torn tails are rare and come in clusters, so a short run continues until it has met enough of them.
+  const needsMore = (): boolean => tally.crashes < (tally.tornTails > least / 50 ? least : 3 * least);
+  for (let life = 0; time?.hasRoomFor(1, life) ?? needsMore(); life += 1) {
     const seed = `crash ${RUN_SEED} ${life}`;
     tryWithSeed(seed, () => simulateSeed(seed, tally));
   }
@@ -52,7 +54,7 @@ export function simulateCrashes(least: number): void {
   // The simulation met what it is for.
   expect(tally.kills).toBeGreaterThan(crashes / 50);
   expect(tally.deathsInRecovery).toBeGreaterThan(crashes / 200);
-  expect(tally.tornTails).toBeGreaterThan(crashes / 50);
+  expect(tally.tornTails).toBeGreaterThan((time === undefined ? least : crashes) / 50);
   expect(tally.rewrittenGroups).toBeGreaterThan(crashes / 10);
   expect(tally.segmentsMost).toBeGreaterThan(5);
 }

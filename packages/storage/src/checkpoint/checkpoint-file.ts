@@ -14,7 +14,7 @@ import {
 } from '../format/checkpoint.ts';
 import { createFile, writeFile } from '../fs/checked-io.ts';
 import type { File, FileSystem } from '../fs/file-system.ts';
-import type { StepSyncs } from '../fs/step-syncs.ts';
+import type { StepSyncs } from '../fs/stepped-task.ts';
 
 const NO_WORDS: Int32Array<ArrayBuffer> = new Int32Array();
 

@@ -8,6 +8,7 @@
 import { Buffer } from 'node:buffer';
 
 import { crc32 } from '../base/crc32.ts';
+import type { FileIdentity } from '../format/file-header.ts';
 import {
   encodeOrderBlock,
   encodeOrderHeader,
@@ -19,16 +20,13 @@ import {
   orderSeed,
   putOrderLeaf,
 } from '../format/order.ts';
-import type { FileIdentity } from '../format/file-header.ts';
-import { storeFileName } from '../format/file-names.ts';
-import { createFile, removeQuietly, writeFile } from '../fs/checked-io.ts';
+import { createFile, pathOf, removeQuietly, writeFile, type StoreDirectory } from '../fs/checked-io.ts';
 import type { File, FileSystem } from '../fs/file-system.ts';
-import type { StepSyncs } from '../fs/step-syncs.ts';
+import type { StepSyncs } from '../fs/stepped-task.ts';
 import { firstKeyAt } from '../index/ordered/key-tree/key-entries.ts';
 import type { NodeImage } from '../index/ordered/key-tree/node-image.ts';
 import type { OrderProgress } from '../index/ordered/order-progress.ts';
 import type { SavableOrder } from '../index/ordered/order-storage.ts';
-import type { OrderFilePlace } from '../index/ordered/order-reader.ts';
 
 /** Bytes that are copied in one step. There is room for the largest leaf, of two keys of 65,535 bytes. */
 const STEP_BYTES = 2 ** 18;
@@ -36,8 +34,6 @@ const STEP_BYTES = 2 ** 18;
 const BLOCK_BYTES = 2 ** 15;
 
 const NO_KEY = new Uint8Array();
-
-type SavePlace = Pick<OrderFilePlace, 'fileSystem' | 'directory'>;
 
 export class OrderSave {
   readonly #fileSystem: FileSystem;
@@ -67,19 +63,18 @@ export class OrderSave {
   #isClosed = false;
 
   private constructor(
-    { fileSystem, directory }: SavePlace,
+    store: StoreDirectory,
     index: SavableOrder,
     progress: OrderProgress,
     identity: FileIdentity,
     checkpointId: number,
   ) {
-    const name = storeFileName('checkpoint', orderFileId(checkpointId));
-    this.#fileSystem = fileSystem;
+    this.#fileSystem = store.fileSystem;
     this.#index = index;
     this.progress = progress;
     this.#identity = identity;
     this.checkpointId = checkpointId;
-    this.#file = createFile(fileSystem, fileSystem.join(directory, name));
+    this.#file = createFile(store.fileSystem, pathOf(store, 'checkpoint', orderFileId(checkpointId)));
   }
 
   /**
@@ -87,13 +82,13 @@ export class OrderSave {
    * writer lock. `identity` is that of the checkpoint's file.
    */
   static begin(
-    place: SavePlace,
+    store: StoreDirectory,
     index: SavableOrder,
     identity: FileIdentity,
     checkpointId: number,
   ): OrderSave | undefined {
     const progress = index.beginSave();
-    return progress === undefined ? undefined : new OrderSave(place, index, progress, identity, checkpointId);
+    return progress === undefined ? undefined : new OrderSave(store, index, progress, identity, checkpointId);
   }
 
   /**

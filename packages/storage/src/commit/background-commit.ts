@@ -4,17 +4,14 @@
  * writer lock.
  */
 import { ioFailure, noSpace, storeEnded } from '../base/failure.ts';
-import { syncFile } from '../fs/checked-io.ts';
 import { systemError } from '../fs/system-error.ts';
-import type { ClosedGroup } from '../log/group-writer.ts';
 import type { HybridLog } from '../log/hybrid-log.ts';
 import type { LogContext } from '../log/log-context.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
-import type { Segment } from '../segment/segment.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
 import { handleEvent } from '../threads/event-handler.ts';
 import { Field } from '../threads/store-fields.ts';
-import { CommitJobCell } from './commit-job.ts';
+import { applyResult, CommitJobCell, postJob, type JobContext } from './commit-job.ts';
 import type { CommitRunner } from './commit-runner.ts';
 import { SyncSoon, type OnSettled } from './sync-soon.ts';
 
@@ -41,7 +38,7 @@ export interface CommitThreadStats {
 export type StartRunner = (onDone: () => void) => CommitRunner;
 
 interface Waiting {
-  /** Number of the awaited job, and the last sequence that it writes. */
+  /** Number of the awaited job, and the last sequence that it writes; 0 for another thread's job. */
   readonly job: number;
   readonly lastSequence: number;
   readonly onSettled: OnSettled;
@@ -53,6 +50,7 @@ export class BackgroundCommit {
   readonly #control: ControlBlock;
   readonly #context: LogContext;
   readonly cell: CommitJobCell;
+  readonly #jobs: JobContext;
   readonly #start: StartRunner | undefined;
   #runner: CommitRunner | undefined;
   /** The job that this thread waits for, if there is one. */
@@ -68,6 +66,12 @@ export class BackgroundCommit {
     this.#control = context.control;
     this.#log = context.log;
     this.cell = new CommitJobCell(context.shared);
+    this.#jobs = {
+      control: context.control,
+      segments: context.segments,
+      groups: context.log.groups,
+      cell: this.cell,
+    };
     this.#start = start;
     this.#soon = new SyncSoon(context);
     if (start !== undefined) context.log.background = this;
@@ -111,16 +115,17 @@ export class BackgroundCommit {
     const runner = this.#available();
     if (segment === undefined || this.#waiting !== undefined) return false;
     if (runner === undefined) return returns && durable && this.#soon.begin(onSettled) && 'synced';
-    if (!this.cell.isIdle) return this.#join(runner, onSettled);
-    const group = this.#log.groups.closed ?? this.#log.groups.close();
-    if (group === undefined && !durable) return false;
-    const job = this.#control.get(Field.jobsBegun) + 1;
-    this.#control.set(Field.jobsBegun, job);
-    this.#waiting = { job, lastSequence: group?.lastSequence ?? segment.lastSequence, onSettled };
-    // Called before the job is posted, since the job may end at once.
+    // Called before the job is posted or looked at, since it may end at once.
     runner.begin();
-    this.cell.post({ segmentId: segment.segmentId, group, durable });
-    return true;
+    const isOwn = this.cell.isIdle;
+    const ofOther = !isOwn && this.cell.isPosted ? 0 : undefined;
+    const lastSequence = isOwn ? postJob(this.#jobs, durable) : ofOther;
+    if (lastSequence === undefined) {
+      runner.rest();
+      return false;
+    }
+    this.#waiting = { job: this.#control.get(Field.jobsBegun), lastSequence, onSettled };
+    return isOwn || 'busy';
   }
 
   /** The runner, if it will do a job that is posted now; it is started if commits come often. */
@@ -132,23 +137,10 @@ export class BackgroundCommit {
     return runner.isUp || (hasOpenValues && runner.failure === undefined) ? runner : undefined;
   }
 
-  /** Waits for the job of another thread. */
-  #join(runner: CommitRunner, onSettled: OnSettled): false | 'busy' {
-    runner.begin();
-    if (!this.cell.isPosted) {
-      runner.rest();
-      return false;
-    }
-    this.#waiting = { job: this.#control.get(Field.jobsBegun), lastSequence: 0, onSettled };
-    return 'busy';
-  }
-
   /** Applies the result of a job that has ended, if there is one, and notifies this thread's waiter. */
   land(): void {
     this.#soon.land();
-    let failure: Error | undefined;
-    if (this.cell.isDone) failure = this.#applyResult();
-    this.#notify(failure);
+    this.#notify(this.cell.isDone ? this.#applyResult() : undefined);
   }
 
   /** Waits for the running job, if there is one, and applies its result. Throws if it failed. */
@@ -203,37 +195,17 @@ export class BackgroundCommit {
     return failure;
   }
 
+  /** Returns the failure of the job, after it was handled. */
   #applyResult(): Error | undefined {
-    const { group, durable } = this.cell.job();
-    const segment = this.#segments.active;
-    let problem: unknown;
     try {
-      if (segment !== undefined) this.#complete(segment, group, durable);
+      applyResult(this.#jobs, this.#log);
+      return undefined;
     } catch (error) {
-      problem = error;
-    }
-    this.#control.set(Field.jobsLanded, this.#control.get(Field.jobsBegun));
-    this.cell.clear();
-    if (problem === undefined) return undefined;
-    this.#isSettling = true;
-    try {
-      return this.#context.guard.handleFailure(problem);
+      this.#isSettling = true;
+      return this.#context.guard.handleFailure(error);
     } finally {
       this.#isSettling = false;
     }
-  }
-
-  #complete(segment: Segment, group: ClosedGroup | undefined, durable: boolean): void {
-    const result = this.cell.result(segment.path);
-    if (result !== undefined && 'failure' in result) throw result.failure;
-    // A lost job is done again, which writes the same bytes to the same place. If a thread died while it
-    // applied the result, the group may already be in the log.
-    if (group !== undefined && this.#log.groups.closed?.trailerOffset === group.trailerOffset) {
-      this.#log.groups.finish(group, result?.chain ?? this.#log.write(segment, group));
-    }
-    if (!durable) return;
-    if (result === undefined) syncFile(segment.writableFile);
-    this.#log.groups.finishSync();
   }
 
   #notify(failure: Error | undefined): void {

@@ -1,6 +1,6 @@
 /**
  * The commit mailbox of a store: one closed group that is being written, and perhaps synced, in the
- * background. The job and its result lie in the control memory. Any thread can do the job, and any thread
+ * background. The job and its result are in the control memory. Any thread can do the job, and any thread
  * that holds the writer lock can apply the result, even if the thread that posted it is gone.
  *
  * ```
@@ -18,11 +18,17 @@
  */
 import { assert, type CodedError } from '@htkv/base';
 
+import { ioFailure } from '../base/failure.ts';
+import { syncFile } from '../fs/checked-io.ts';
+import { isSystemThreadGone } from '../fs/node-system-thread.ts';
+import type { CommitGroups } from '../log/commit-groups.ts';
+import type { ClosedGroup } from '../log/group-writer.ts';
+import type { HybridLog } from '../log/hybrid-log.ts';
+import type { SegmentTable } from '../segment/segment-table.ts';
+import type { ControlBlock } from '../threads/control-block.ts';
 import { loadAcquire } from '../threads/memory-order.ts';
 import { JOB_NUMBERS, Word, type ControlMemory } from '../threads/shared-memory.ts';
-import { ioFailure } from '../base/failure.ts';
-import { isSystemThreadGone } from '../fs/node-system-thread.ts';
-import type { ClosedGroup } from '../log/group-writer.ts';
+import { Field } from '../threads/store-fields.ts';
 
 /** How long a thread waits for a job before it checks whether the commit thread has abandoned it. */
 const JOB_PATIENCE_MS = 1000;
@@ -51,6 +57,28 @@ const POSTS = Word.job + 4;
 const ERRNO = Word.job + 5;
 const ERRNO_LENGTH_MAX = 32;
 const RUNNER_SLEEPS = Word.runnerSleeps;
+
+/** The job as doubles: segment id, whether it syncs, whether it has a group, whether that is rewritten, and then these. */
+const GROUP_AT = 4;
+const GROUP_NUMBERS = Object.keys({
+  slot: 0,
+  seed: 0,
+  start: 0,
+  trailerOffset: 0,
+  previousChain: 0,
+  recordCount: 0,
+  deleteCount: 0,
+  firstSequence: 0,
+  lastSequence: 0,
+  highestVersion: 0,
+  durableSegmentId: 0,
+  durableBytes: 0,
+  firstValueId: 0,
+  endValueId: 0,
+  newGeneration: 0,
+} satisfies Record<GroupNumber, 0>) as GroupNumber[];
+type GroupNumber = Exclude<keyof ClosedGroup, 'rewritten'>;
+assert(GROUP_AT + GROUP_NUMBERS.length <= JOB_NUMBERS, 'a job fits its space');
 
 const IDLE = 0;
 const POSTED = 1;
@@ -87,6 +115,11 @@ export class CommitJobCell {
     return (this.#state & STATE_BITS) >= DONE;
   }
 
+  /** Whether a job has ended with its group written, and synced if it was to be. */
+  get isWritten(): boolean {
+    return (this.#state & STATE_BITS) === DONE && OUTCOMES[this.#words[OUTCOME]!] === 'written';
+  }
+
   /** Number of the current job, for {@link end}. */
   get number(): number {
     return this.#state & -NUMBER_STEP;
@@ -96,16 +129,10 @@ export class CommitJobCell {
   post(job: CommitJob): void {
     assert(this.isIdle, 'one job at a time');
     const { group } = job;
-    const numbers = [job.segmentId, job.durable ? 1 : 0, group === undefined ? 0 : 1];
-    if (group !== undefined) {
-      numbers.push(group.slot, group.seed, group.start, group.trailerOffset, group.previousChain);
-      numbers.push(group.rewritten ? 1 : 0, group.recordCount, group.deleteCount);
-      numbers.push(group.firstSequence, group.lastSequence, group.highestVersion);
-      numbers.push(group.durableSegmentId, group.durableBytes, group.firstValueId, group.endValueId);
-      numbers.push(group.newGeneration);
-    }
-    assert(numbers.length <= JOB_NUMBERS, 'a job fits its place');
-    this.#numbers.set(numbers);
+    const numbers = this.#numbers;
+    numbers.set([job.segmentId, Number(job.durable), Number(group !== undefined), Number(group?.rewritten)]);
+    if (group !== undefined)
+      GROUP_NUMBERS.forEach((name, index) => (numbers[GROUP_AT + index] = group[name]));
     Atomics.store(this.#words, STATE, (this.number + NUMBER_STEP) | POSTED);
     this.wake();
   }
@@ -129,31 +156,14 @@ export class CommitJobCell {
 
   /** The job that was posted last. */
   job(): CommitJob {
-    const [segmentId, durable, hasGroup, ...rest] = this.#numbers as unknown as number[];
-    if (hasGroup === 0) return { segmentId: segmentId!, durable: durable === 1, group: undefined };
-    const [slot, seed, start, trailerOffset, previousChain, rewritten, recordCount, deleteCount, ...more] =
-      rest;
-    const [first, last, highest, durableSegmentId, durableBytes, firstValueId, endValueId, newGeneration] =
-      more;
-    const group: ClosedGroup = {
-      slot: slot!,
-      seed: seed!,
-      start: start!,
-      trailerOffset: trailerOffset!,
-      previousChain: previousChain!,
-      rewritten: rewritten === 1,
-      recordCount: recordCount!,
-      deleteCount: deleteCount!,
-      firstSequence: first!,
-      lastSequence: last!,
-      highestVersion: highest!,
-      durableSegmentId: durableSegmentId!,
-      durableBytes: durableBytes!,
-      firstValueId: firstValueId!,
-      endValueId: endValueId!,
-      newGeneration: newGeneration!,
+    const numbers = this.#numbers;
+    const job = { segmentId: numbers[0]!, durable: numbers[1] === 1 };
+    if (numbers[2] === 0) return { ...job, group: undefined };
+    const group = { rewritten: numbers[3] === 1 } as {
+      -readonly [Name in keyof ClosedGroup]: ClosedGroup[Name];
     };
-    return { segmentId: segmentId!, durable: durable === 1, group };
+    GROUP_NUMBERS.forEach((name, index) => (group[name] = numbers[GROUP_AT + index]!));
+    return { ...job, group };
   }
 
   /** For the commit thread: takes the posted job; false if there is none, or it was taken back. */
@@ -206,7 +216,7 @@ export class CommitJobCell {
     for (;;) {
       const state = this.#state;
       if ((state & STATE_BITS) !== POSTED) return true;
-      // The wake-up may be a late one for the previous job; only the state tells whether this job has ended.
+      // The wake-up may be a late one for the previous job; only the state says whether this job has ended.
       if (Atomics.wait(this.#words, STATE, state, timeoutMs) === 'timed-out') return false;
     }
   }
@@ -287,5 +297,55 @@ export class CommitJobCell {
 
   get #state(): number {
     return Atomics.load(this.#words, STATE);
+  }
+}
+
+/** What it takes to post a job and to apply its result. Writers and the commit thread have it, under the writer lock. */
+export interface JobContext {
+  readonly control: ControlBlock;
+  readonly segments: SegmentTable;
+  readonly groups: CommitGroups;
+  readonly cell: CommitJobCell;
+}
+
+/**
+ * Closes the open group and posts a job for it to the idle mailbox. Returns the last sequence that the job covers;
+ * undefined if there is nothing to do.
+ */
+export function postJob(
+  { control, segments, groups, cell }: JobContext,
+  durable: boolean,
+): number | undefined {
+  const segment = segments.active;
+  if (segment === undefined) return undefined;
+  const group = groups.closed ?? groups.close();
+  if (group === undefined && (!durable || segment.durableBytes === segment.bytes)) return undefined;
+  control.set(Field.jobsBegun, control.get(Field.jobsBegun) + 1);
+  cell.post({ segmentId: segment.segmentId, group, durable });
+  return group?.lastSequence ?? segment.lastSequence;
+}
+
+/**
+ * Applies the result of the job that has ended to the log, and makes the mailbox idle. Unless the job `isWritten`, it takes
+ * the `log`, to do a lost job again, and throws why the job failed.
+ */
+export function applyResult({ control, segments, groups, cell }: JobContext, log?: HybridLog): void {
+  const segment = segments.active;
+  try {
+    if (segment === undefined) return;
+    const { group, durable } = cell.job();
+    const result = cell.result(segment.path);
+    if (result !== undefined && 'failure' in result) throw result.failure;
+    // A lost job is done again, which writes the same bytes to the same offsets. If a thread died while it
+    // applied the result, the group may already be in the log.
+    if (group !== undefined && groups.closed?.trailerOffset === group.trailerOffset) {
+      groups.finish(group, result?.chain ?? log!.write(segment, group));
+    }
+    if (!durable) return;
+    if (result === undefined) syncFile(segment.writableFile);
+    groups.finishSync();
+  } finally {
+    control.set(Field.jobsLanded, control.get(Field.jobsBegun));
+    cell.clear();
   }
 }

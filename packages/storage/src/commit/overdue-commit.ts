@@ -9,16 +9,14 @@
  * first, and checks the log once more a moment later: as in `threads/lock-bias.ts`, a write that has missed the
  * announcement is visible by then, so writers need no fence.
  */
+import { systemThread } from '../fs/node-system-thread.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
+import { revokeBias, SETTLE_MS } from '../threads/lock-bias.ts';
 import { COMMIT_SLOT, Word, type ControlMemory } from '../threads/shared-memory.ts';
 import { Field, FillingState } from '../threads/store-fields.ts';
-import { systemThread } from '../fs/node-system-thread.ts';
-import type { CommitGroups } from '../log/commit-groups.ts';
-import type { SegmentTable } from '../segment/segment-table.ts';
-import { revokeBias, SETTLE_MS } from '../threads/lock-bias.ts';
 import { StoreLock } from '../threads/store-lock.ts';
 import type { ThreadSlots } from '../threads/thread-slots.ts';
-import type { CommitJobCell } from './commit-job.ts';
+import { applyResult, postJob, type JobContext } from './commit-job.ts';
 
 /** How much later than the writers' own timers. */
 const GRACE_MS = 5;
@@ -32,13 +30,9 @@ export interface OverdueClock {
 }
 
 /** The views of shared memory that the commit thread has. */
-export interface RunnerContext {
+export interface RunnerContext extends JobContext {
   readonly shared: ControlMemory;
-  readonly control: ControlBlock;
   readonly slots: ThreadSlots;
-  readonly segments: SegmentTable;
-  readonly groups: CommitGroups;
-  readonly cell: CommitJobCell;
 }
 
 export class OverdueCommit {
@@ -121,37 +115,15 @@ export class OverdueCommit {
   }
 
   #post(): boolean {
-    const { cell, segments, groups } = this.#context;
+    const { cell, segments } = this.#context;
     const control = this.#control;
     const isWritable = control.get(Field.isClosed) === 0 && control.get(Field.filling) === FillingState.none;
     if (!isWritable || this.#context.shared.words[Word.poison] !== 0) return false;
-    // Failures are handled by a writer, which has the index that a rollback needs.
-    if (cell.isDone && !this.#applyResult()) return false;
-    const segment = segments.active;
-    if (segment === undefined || !cell.isIdle) return cell.isPosted;
-    const group = groups.closed ?? groups.close();
-    if (group === undefined && segment.durableBytes === segment.bytes) return false;
-    control.set(Field.jobsBegun, control.get(Field.jobsBegun) + 1);
-    cell.post({ segmentId: segment.segmentId, group, durable: true });
-    return true;
-  }
-
-  /** Applies the result of the last job to the log; false if there is no result, or it is a failure. */
-  #applyResult(): boolean {
-    const { cell, segments, groups } = this.#context;
-    const segment = segments.active;
-    if (segment !== undefined) {
-      const { group, durable } = cell.job();
-      const result = cell.result(segment.path);
-      if (result === undefined || 'failure' in result) return false;
-      // A thread that died while it applied the result may have finished the group without recording that.
-      if (group !== undefined && groups.closed?.trailerOffset === group.trailerOffset) {
-        groups.finish(group, result.chain);
-      }
-      if (durable) groups.finishSync();
+    if (cell.isDone) {
+      // Failures are handled by a writer, which has the index that a rollback needs.
+      if (!cell.isWritten && segments.active !== undefined) return false;
+      applyResult(this.#context);
     }
-    this.#control.set(Field.jobsLanded, this.#control.get(Field.jobsBegun));
-    cell.clear();
-    return true;
+    return cell.isIdle ? postJob(this.#context, true) !== undefined : cell.isPosted;
   }
 }

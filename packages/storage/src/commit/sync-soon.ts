@@ -1,16 +1,18 @@
 /**
  * Commits while there is no commit thread: the calling thread writes the open group, and the system syncs the file in
- * the background, so the event loop does not wait for the disk. A new segment is named in the same way first.
+ * the background, so the event loop does not wait for the disk. The manifest that lists a new segment is completed in the same way first.
  *
  * The sync has a file handle of its own, opened before the group is written. So it reports every error that the
  * system meets from then on, whatever is synced through other handles meanwhile.
  */
 import { storeEnded } from '../base/failure.ts';
 import { openFile, syncFileSoon } from '../fs/checked-io.ts';
+import { SteppedTask } from '../fs/stepped-task.ts';
 import type { HybridLog } from '../log/hybrid-log.ts';
 import type { LogContext } from '../log/log-context.ts';
-import { nameSegmentSoon, newHeaderChain } from '../segment/name-segment.ts';
+import { listSegment, newHeaderChain } from '../segment/name-segment.ts';
 import type { Segment } from '../segment/segment.ts';
+import type { File } from '../fs/file-system.ts';
 import { handleEvent } from '../threads/event-handler.ts';
 import { Field } from '../threads/store-fields.ts';
 
@@ -58,23 +60,14 @@ export class SyncSoon {
   }
 
   #start(segment: Segment, newGeneration: number, onSettled: OnSettled): void {
-    const { fileSystem, directory } = this.#context;
-    const file = openFile(fileSystem, segment.path, 'write');
+    const file = openFile(this.#context.fileSystem, segment.path, 'write');
     try {
       if (newGeneration === 0) this.#log.commit(false);
       const { segmentId, bytes, lastSequence, chain } = segment;
       const sync =
         newGeneration === 0
           ? syncFileSoon(file)
-          : nameSegmentSoon(
-              fileSystem,
-              directory,
-              file,
-              newHeaderChain(bytes, chain),
-              newGeneration,
-              // After closing, the directory may belong to another writer.
-              () => this.#running !== undefined,
-            );
+          : this.#listSegment(file, newHeaderChain(bytes, chain), newGeneration);
       const written = { segmentId, newGeneration, bytes, lastSequence };
       const running = { ...written, onSettled, hasEnded: false, problem: undefined };
       this.#running = running;
@@ -82,6 +75,13 @@ export class SyncSoon {
     } finally {
       file.close();
     }
+  }
+
+  async #listSegment(file: File, chain: number | undefined, generation: number): Promise<void> {
+    const task = new SteppedTask((syncs) => listSegment(this.#context, syncs, file, chain, generation));
+    // After closing, the directory may belong to another writer.
+    while ((await task.inBackground(() => task.step())) && this.#running !== undefined);
+    task.stop();
   }
 
   async #end(running: RunningSync, sync: Promise<void> | undefined): Promise<void> {
@@ -121,7 +121,7 @@ export class SyncSoon {
     running.onSettled(failure);
   }
 
-  /** Writes the group next. If its segment could not be named, that is tried again with it, and reports why. */
+  /** Writes the group next. If its segment could not be listed, that is tried again with it, and reports why. */
   #landNaming({ problem, newGeneration, onSettled }: RunningSync): void {
     const { active } = this.#context.segments;
     const poison = this.#context.poison.failure;

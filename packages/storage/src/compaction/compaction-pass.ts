@@ -2,7 +2,7 @@
 import type { CodedError } from '@htkv/base';
 
 import type { CompactionReport } from './compaction-report.ts';
-import { StepSyncs } from '../fs/step-syncs.ts';
+import { StepSyncs } from '../fs/stepped-task.ts';
 import type { Steps } from '../base/steps.ts';
 import type { SegmentEvacuation } from './segment-evacuation.ts';
 

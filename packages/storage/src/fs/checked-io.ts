@@ -83,7 +83,10 @@ export function syncDirectory(fileSystem: Files, directory: string): void {
 }
 
 /** As {@link syncDirectory}, but in the background if the file system supports it; otherwise synced on return. */
-export function syncDirectorySoon(fileSystem: FileSystem, directory: string): Promise<void> | undefined {
+export function syncDirectorySoon(
+  fileSystem: Files & Pick<FileSystem, 'syncDirectorySoon'>,
+  directory: string,
+): Promise<void> | undefined {
   if (fileSystem.syncDirectorySoon === undefined) {
     syncDirectory(fileSystem, directory);
     return undefined;

@@ -5,6 +5,7 @@
  */
 import { crc32 } from '../base/crc32.ts';
 import { ioFailure } from '../base/failure.ts';
+import { finished } from '../base/steps.ts';
 import { COMMIT_TRAILER_BYTES, encodeCommitTrailer } from '../format/commit-trailer.ts';
 import { PageWalk } from '../format/page-walk.ts';
 import {
@@ -27,8 +28,9 @@ import {
   type StoreDirectory,
 } from '../fs/checked-io.ts';
 import type { File, Files } from '../fs/file-system.ts';
+import { StepSyncs } from '../fs/stepped-task.ts';
 import { systemError } from '../fs/system-error.ts';
-import { nameSegment, newHeaderChain } from '../segment/name-segment.ts';
+import { listSegment, newHeaderChain } from '../segment/name-segment.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 import { ValueSync } from '../segment/value-sync.ts';
 
@@ -73,7 +75,7 @@ export function performGroup(context: CommitContext, file: File, group: ClosedGr
   const { fileSystem, directory, ring } = context;
   if (group.newGeneration !== 0) {
     const chain = newHeaderChain(group.start, group.previousChain);
-    nameSegment(fileSystem, directory, file, chain, group.newGeneration);
+    finished(listSegment(context, new StepSyncs(), file, chain, group.newGeneration));
   }
   if (group.endValueId > group.firstValueId) {
     syncValues(context, group);

@@ -138,7 +138,7 @@ export function findTrailers(
   bytes: Uint8Array,
   seed: number,
   from: number,
-  limit = Infinity,
+  limit: number = Infinity,
 ): FoundTrailer[] {
   const found: FoundTrailer[] = [];
   for (let offset = from; offset + COMMIT_TRAILER_BYTES <= bytes.length; offset += UNIT_BYTES) {

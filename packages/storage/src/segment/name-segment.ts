@@ -1,5 +1,5 @@
 /**
- * Completes a manifest before the next group is written: the one that names a new segment, or says that a store which
+ * Completes a manifest before the next group is written: the one that lists a new segment, or says that a store which
  * was closed is written to again. The thread that needed it has written it, and the header of a new segment, without a
  * single sync, and it does not count yet: its checksum is inverted. In this order:
  *
@@ -11,73 +11,35 @@
  */
 import { crc32 } from '../base/crc32.ts';
 import { ioFailure } from '../base/failure.ts';
-import { storeFileName } from '../format/file-names.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
-import {
-  openFile,
-  readFile,
-  syncDirectory,
-  syncDirectorySoon,
-  syncFile,
-  syncFileSoon,
-  writeFile,
-} from '../fs/checked-io.ts';
-import type { File, Files, FileSystem } from '../fs/file-system.ts';
+import { openFile, pathOf, readFile, writeFile, type StoreDirectory } from '../fs/checked-io.ts';
+import type { File, Files } from '../fs/file-system.ts';
+import type { StepSyncs, Task } from '../fs/stepped-task.ts';
 import { systemError } from '../fs/system-error.ts';
 
 /**
- * `file` is the segment's, open for writing, `chain` the checksum of its header if that is new, and `generation` that of
- * the manifest. Throws `STORAGE_NO_SPACE` or `STORAGE_IO`.
+ * `file` is the segment's, open for writing, and may be closed after the first step. `chain` is the checksum of its header
+ * if that is new, and `generation` that of the manifest. Throws `STORAGE_NO_SPACE` or `STORAGE_IO`.
  */
-export function nameSegment(
-  fileSystem: Files,
-  directory: string,
+export function* listSegment(
+  store: StoreDirectory<Files>,
+  syncs: StepSyncs,
   file: File,
   chain: number | undefined,
   generation: number,
-): void {
-  for (const unsynced of namingSteps(fileSystem, directory, file, chain, generation)) {
-    if (typeof unsynced === 'string') syncDirectory(fileSystem, unsynced);
-    else syncFile(unsynced);
-  }
-}
-
-/**
- * As {@link nameSegment}, with syncs in the background. The file may be closed meanwhile. Stops without another step
- * once `isWanted` returns false.
- */
-export async function nameSegmentSoon(
-  fileSystem: FileSystem,
-  directory: string,
-  file: File,
-  chain: number | undefined,
-  generation: number,
-  isWanted: () => boolean,
-): Promise<void> {
-  for (const unsynced of namingSteps(fileSystem, directory, file, chain, generation)) {
-    await (typeof unsynced === 'string' ? syncDirectorySoon(fileSystem, unsynced) : syncFileSoon(unsynced));
-    if (!isWanted()) return;
-  }
-}
-
-/** Yields what has to be durable before the next step: a file, or the directory. */
-function* namingSteps(
-  fileSystem: Files,
-  directory: string,
-  file: File,
-  chain: number | undefined,
-  generation: number,
-): Generator<File | string, void, undefined> {
+): Task {
   if (chain !== undefined) {
     writeHeaderAgain(file, chain);
-    yield file;
+    syncs.file(file);
+    yield;
   }
-  yield directory;
-  const path = fileSystem.join(directory, storeFileName('manifest', generation));
-  const manifest = openFile(fileSystem, path, 'write');
+  syncs.directory(store.fileSystem, store.directory);
+  yield;
+  const manifest = openFile(store.fileSystem, pathOf(store, 'manifest', generation), 'write');
   try {
     completeManifest(manifest);
-    yield manifest;
+    syncs.file(manifest);
+    yield;
   } finally {
     manifest.close();
   }

@@ -12,7 +12,7 @@ import { UNIT_BYTES } from '../../format/geometry.ts';
 import { SegmentState } from '../../format/manifest.ts';
 import { writeFile } from '../../fs/checked-io.ts';
 import type { File } from '../../fs/file-system.ts';
-import { StepSyncs } from '../../fs/step-syncs.ts';
+import { SteppedTask, type Task } from '../../fs/stepped-task.ts';
 import type { SegmentContext } from '../../segment/segment-context.ts';
 import type { Segment } from '../../segment/segment.ts';
 import { encodeEnding, sectionsOf, type EncodedSections } from './segment-ending.ts';
@@ -29,14 +29,13 @@ interface Ending {
 export class SegmentSealing {
   readonly #context: SegmentContext;
 
-  /** The work on the current segment, if there is one; its result is whether the segment was sealed. */
-  #steps: Steps<boolean> | undefined;
+  readonly #task = new SteppedTask(() => this.#sealAll());
+  /** The segment that is being sealed. */
   #segmentId = 0;
   /** Ids of segments that could not be sealed. Only lookups through the segment's file need the footer. */
   readonly #left = new Set<number>();
   /** Whether any segment was sealed. */
   hasSealed = false;
-  readonly #syncs = new StepSyncs();
 
   constructor(context: SegmentContext) {
     this.#context = context;
@@ -44,35 +43,31 @@ export class SegmentSealing {
 
   /** Does the next step; false if no segment is left to seal. Throws `STORAGE_BUSY`. */
   step(): boolean {
-    if (this.#steps === undefined) {
-      const segment = this.#context.session.run(() => this.#next());
-      if (segment === undefined) return false;
-      this.#segmentId = segment.segmentId;
-      this.#steps = this.#seal(segment);
-    }
-    const steps = this.#steps;
-    this.#steps = undefined;
-    // If this throws, the next call starts over.
-    const { done, value } = steps.next();
-    if (done !== true) this.#steps = steps;
-    else if (value) this.hasSealed = true;
-    else this.#left.add(this.#segmentId);
-    return true;
+    return this.#task.step();
   }
 
   /**
    * As {@link step}, but syncs run in the background. If it returns a promise, the next step has to wait for it.
    */
   stepSoon(): boolean | Promise<boolean> {
-    const step = this.#syncs.run(() => this.step());
-    return typeof step === 'boolean' ? step : step.catch(() => this.#leave());
+    const step = this.#task.inBackground(() => this.step());
+    if (typeof step === 'boolean') return step;
+    return step.catch(() => {
+      // The segment stays without a footer, after its sync has failed.
+      this.#left.add(this.#segmentId);
+      return true;
+    });
   }
 
-  /** Leaves the current segment without a footer, after its sync has failed. */
-  #leave(): true {
-    this.#steps = undefined;
-    this.#left.add(this.#segmentId);
-    return true;
+  *#sealAll(): Task {
+    for (;;) {
+      const segment = this.#context.session.run(() => this.#next());
+      if (segment === undefined) return;
+      this.#segmentId = segment.segmentId;
+      if (yield* this.#seal(segment)) this.hasSealed = true;
+      else this.#left.add(segment.segmentId);
+      yield;
+    }
   }
 
   /** The next segment to seal. Those that are mostly garbage are left to compaction. */
@@ -123,7 +118,7 @@ export class SegmentSealing {
       // A failed attempt may have left more than will be written now.
       if (done === 0) file.truncate(offset);
       writeFile(file, bytes.subarray(done, done + BYTES_PER_STEP), offset + done);
-      this.#syncs.file(file);
+      this.#task.syncs.file(file);
       return true;
     } catch {
       // The segment stays without a footer, but the space may be needed.

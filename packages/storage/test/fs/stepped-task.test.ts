@@ -1,7 +1,7 @@
 /** Proves when a step is complete: at once, with its syncs, or never, if one of them or the step fails. */
 import { expect, test } from 'vitest';
 
-import { StepSyncs } from '../../src/fs/step-syncs.ts';
+import { SteppedTask, StepSyncs, type Task } from '../../src/fs/stepped-task.ts';
 
 test('a step without syncs has its result at once', () => {
   const syncs = new StepSyncs();
@@ -38,4 +38,24 @@ test('a sync that fails makes the step fail, unless that has failed already', as
   // An unhandled rejection would fail this test.
   await new Promise((resolve) => setImmediate(resolve));
   expect(syncs.isRunning).toBe(false);
+});
+
+test('a task announces its commits, is stopped by a failed sync, and then begins again', async () => {
+  const events: string[] = [];
+  const task = new SteppedTask(function* (syncs): Task {
+    try {
+      events.push('begun');
+      yield 'commit';
+      syncs.add(Promise.reject(new Error('the sync failed')));
+      yield;
+      events.push('not reached');
+    } finally {
+      events.push('cleaned up');
+    }
+  });
+  expect([task.step(), task.commitsNext]).toEqual([true, true]);
+  await expect(task.inBackground(() => task.step())).rejects.toThrow('the sync failed');
+  expect([events, task.commitsNext]).toEqual([['begun', 'cleaned up'], false]);
+  task.step();
+  expect(events).toEqual(['begun', 'cleaned up', 'begun']);
 });

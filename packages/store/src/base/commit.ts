@@ -14,7 +14,10 @@ export interface Commit<At extends Position = Position> {
    * command of an all-or-nothing batch was refused, or because all commands were.
    */
   readonly applied: boolean;
-  /** In an all-or-nothing batch that was refused, the others have the outcome that they would have had. */
+  /**
+   * The outcome of each command. In a refused all-or-nothing batch, the commands that were not at fault have
+   * the outcome that they would have had.
+   */
   readonly outcomes: readonly ApplyOutcome[];
   /** Whether the key was present when its command was decided, which is after the commands before it. */
   readonly existed: readonly boolean[];

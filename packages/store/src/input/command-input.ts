@@ -45,7 +45,10 @@ export function commandFrom(input: CommandInput | CommitInput): Command {
   return encodeInput(input, textBytes);
 }
 
-/** The same with another encoder of values, such as `pooledText` for a command that is applied and not handed on. */
+/**
+ * {@link commandFrom} with another encoder of values, such as `pooledText` for a command that is applied and
+ * not handed on.
+ */
 export function encodeInput(
   input: CommandInput | CommitInput,
   valueBytes: (text: string) => Uint8Array,

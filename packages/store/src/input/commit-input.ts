@@ -48,8 +48,8 @@ export interface CommitOptions extends DurabilityOption {
   /** Conditions on whole ranges: nothing was added to them, changed or removed. */
   readonly ranges?: readonly RangeContent[] | undefined;
   /**
-   * What is written is little, and needed to free space: on a full device it is taken as deletions are, from the reserve that is
-   * kept for them.
+   * Marks a small write that is needed to free space: on a full device it is accepted as deletions are, from
+   * the reserve that is kept for them.
    */
   readonly freesRoom?: boolean | undefined;
   /**
@@ -66,7 +66,10 @@ export interface CommitBatch extends BatchCommand {
   readonly receipt?: Receipt | undefined;
 }
 
-/** Throws a `TypeError` or `RangeError`, also for a `receipt`, which a store has to support. */
+/**
+ * The checked batch of a commit. Throws a `TypeError` or `RangeError`, also for a `receipt`, which a store
+ * has to support.
+ */
 export function commitCommand(commands: readonly SingleInput[], options: CommitOptions): CommitBatch {
   checkCommitOptions(options);
   const { atomic, conditions, freesRoom } = options;
@@ -86,7 +89,10 @@ const NAMES = ['gt', 'gte', 'lt', 'lte', 'prefix', 'versions'];
 
 type KeyVersion = readonly [key: Uint8Array, version: number];
 
-/** Throws a `TypeError` or `RangeError`. O(keys of the ranges). */
+/**
+ * The conditions for `ranges`, with a digest of each. Throws a `TypeError` or `RangeError`. O(keys of the
+ * ranges).
+ */
 export function rangeConditions(ranges: readonly RangeContent[]): RangeCondition[] {
   requireArray(ranges, 'ranges');
   return ranges.map((range, index) => {
@@ -105,7 +111,7 @@ function keyVersion(item: readonly [key: BytesLike, version: number], name: stri
   return [keyBytes(item[0], `the key of ${name}`), item[1]];
 }
 
-/** A range that was read in reverse has the same content. */
+/** Sorts the content by key, so that a range that was read in reverse has the same digest. */
 function inOrder(content: KeyVersion[]): KeyVersion[] {
   const isSorted = content.every(
     ([key], index) => index === 0 || compareBytes(content[index - 1]![0], key) < 0,

@@ -63,7 +63,7 @@ function ownExpiry(expiry: NonNullable<EntryInput[2]>, now: () => number): numbe
   return expiryOf(expiry, now);
 }
 
-/** Throws a `TypeError`. */
+/** Throws a `TypeError` unless `given` is iterable. */
 export function checkIterable(given: unknown, name: string): void {
   const isIterable = given !== undefined && given !== null && Symbol.iterator in Object(given);
   if (!isIterable) throw new ArgumentTypeError(`expected ${name} to be iterable, got ${kindOf(given)}`);

@@ -141,7 +141,7 @@ function bound(key: BytesLike | undefined, name: string, inclusive: boolean): Bo
   return key === undefined ? undefined : { key: ownKey(key, name), inclusive };
 }
 
-/** A range is read after its call has returned, so it cannot borrow its bounds. */
+/** Copies a bound: a range is read after its call has returned, so it cannot borrow it. */
 function ownKey(key: BytesLike, name: string): Uint8Array {
   const bytes = keyBytes(key, name);
   return bytes === key ? copyBytes(bytes) : bytes;

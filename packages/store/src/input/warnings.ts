@@ -7,11 +7,16 @@ import { ArgumentTypeError } from '@htkv/state';
 export interface OptionRules {
   /** The options that the call honours. */
   readonly known?: readonly string[];
-  /** Those that would change the result and cannot be honoured, each with what to do instead. */
+  /** The options that would change the result and cannot be honoured, each with what to do instead. */
   readonly refused?: Readonly<Record<string, string>>;
-  /** Those that only give a warning, although they change results elsewhere: a layer above may have honoured them. */
+  /**
+   * The options that only give a warning, although they change results elsewhere: a layer above may have
+   * honoured them.
+   */
   readonly tolerated?: readonly string[];
-  /** Where a number or text instead of the options is a likely mistake: what the warning of it advises. */
+  /**
+   * The advice in the warning for a number or text instead of the options, where that is a likely mistake.
+   */
   readonly insteadOfValue?: string;
 }
 
@@ -24,9 +29,10 @@ const CHANGING_RESULTS: ReadonlySet<string> = new Set(
 );
 
 /**
- * Throws a `TypeError` for an option that is refused, or that changes results elsewhere, is not known here and is not
- * `false`. Any other unknown one gives a process warning, `HTKV_UNKNOWN_OPTION`, once for each call and name. What is no
- * plain object, such as the index that `forEach` passes, holds no options; nor does a member that is `undefined`.
+ * Throws a `TypeError` for an option that is refused, or that changes results elsewhere, is not known here
+ * and is not `false`. Any other unknown one gives a process warning, `HTKV_UNKNOWN_OPTION`, once for each
+ * call and name. Anything but a plain object, such as the index that `forEach` passes, holds no options; nor
+ * does a member that is `undefined`.
  */
 export function checkReleasedOptions(options: unknown, call: string, rules: OptionRules = {}): void {
   if (rules.insteadOfValue !== undefined && (typeof options === 'number' || typeof options === 'string')) {
@@ -49,7 +55,10 @@ export function checkReleasedOptions(options: unknown, call: string, rules: Opti
   }
 }
 
-/** A program that passes data as options would otherwise fill both this set and its log. */
+/**
+ * The most warnings that are emitted: a program that passes data as options would otherwise fill both `given`
+ * and its log.
+ */
 const WARNINGS_MAX = 1000;
 
 const given = new Set<string>();

@@ -38,7 +38,7 @@ export function setCommand(
   return { type: 'set', key, value, ifVersion, ifAbsent, ifPresent, expiresAt };
 }
 
-/** Throws a `TypeError` or `RangeError`. */
+/** The command of a `delete`. Throws a `TypeError` or `RangeError`. */
 export function deleteCommand(key: Uint8Array, options: DeleteOptions): SingleCommand {
   if (options === NO_OPTIONS) return { type: 'delete', key };
   checkDeleteOptions(options);
@@ -46,7 +46,7 @@ export function deleteCommand(key: Uint8Array, options: DeleteOptions): SingleCo
   return { type: 'delete', key, ifVersion, ifPresent };
 }
 
-/** Throws a `TypeError` or `RangeError`. */
+/** The command of a `submitBatch`. Throws a `TypeError` or `RangeError`. */
 export function batchCommand(commands: readonly SingleInput[], options: BatchOptions): BatchCommand {
   checkBatchOptions(options);
   const { atomic } = options;

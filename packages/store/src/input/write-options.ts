@@ -86,7 +86,7 @@ export function checkBatchOptions(options: BatchOptions): void {
   checkAtomicity(options.atomic);
 }
 
-/** Conditions are checked with the command. */
+/** Checks the names and the durability; the conditions are checked with the command. */
 export function checkCommitOptions(options: BatchOptions): void {
   checkNames(options, COMMIT_OPTIONS);
 }

@@ -52,7 +52,7 @@ export abstract class BaseStore implements KvStore {
   abstract watch(options?: WatchOptions<Position>): StoreWatch;
   abstract close(): Promise<void>;
 
-  /** For a store that has none. */
+  /** Throws `ENGINE_UNSUPPORTED`; a store that has system keys overrides it. */
   system(_name: string): KvStore {
     throw unsupported('system keys');
   }
@@ -200,12 +200,12 @@ export abstract class BaseStore implements KvStore {
     }
   }
 
-  /** False if something that was read has changed. */
+  /** Commits the writes of an attempt; false if something that it has read has changed. */
   async #commitTransaction(
     { commands, conditions, ranges }: OptimisticCommand,
     options: DurabilityOption,
   ): Promise<boolean> {
-    // One key by itself was read at one moment.
+    // A read of a single key is consistent by itself, and needs no commit.
     if (commands.length === 0 && conditions.length < 2 && ranges.length === 0) return true;
     const read = { conditions, ranges, atomic: 'allOrNothing' } as const;
     return (await this.commit(commands, { ...read, ...durabilityOf(options) })).applied;

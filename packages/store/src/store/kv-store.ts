@@ -48,7 +48,7 @@ export interface StoreSupport {
   readonly replicated?: boolean | undefined;
 }
 
-/** As the stream of an engine's watch, with positions of any store. */
+/** A stream of changes like an engine's watch, with the positions of any store. */
 export type StoreWatch = ChangeStream<Change<Position>, Position>;
 
 /** The writing calls that every store has. Each resolves when its write has the requested durability. */
@@ -58,7 +58,10 @@ export interface KvWriter {
    * `STORAGE_NO_SPACE` or `ENGINE_POISONED` (not committed) or `ENGINE_COMMIT_UNKNOWN`.
    */
   put(key: BytesLike, value: BytesLike, options?: PutOptions): Promise<ApplyOutcome>;
-  /** Deletes `key`: `removed` whether or not it was there. Rejects as {@link put} does. */
+  /**
+   * Deletes `key`: `removed` whether or not it was there. Rejects with `STORAGE_NO_SPACE` or
+   * `ENGINE_POISONED` (not committed) or `ENGINE_COMMIT_UNKNOWN`.
+   */
   delete(key: BytesLike, options?: DeleteOptions): Promise<ApplyOutcome>;
   /** Applies a command; a missing version or timestamp is filled in. A batch has one outcome per item. */
   submit(command: SingleInput, options?: DurabilityOption): Promise<ApplyOutcome>;

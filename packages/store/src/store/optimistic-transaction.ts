@@ -18,7 +18,7 @@ export type ReadableStore = Pick<KvStore, 'getEntry' | 'fullEntries'>;
 
 interface KeyRead {
   readonly key: Uint8Array;
-  /** Read once, so that each read of the key shows the same. */
+  /** The entry, read once so that each read of the key shows the same. */
   readonly entry: Promise<Entry | undefined>;
 }
 

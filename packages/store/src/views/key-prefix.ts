@@ -27,7 +27,7 @@ export class KeyPrefix {
     return new KeyPrefix(this.add(prefix, 'prefix'), this.#mark);
   }
 
-  /** The key in the store. Throws a `TypeError` or `RangeError` for anything that is no key. */
+  /** The key in the store. Throws a `TypeError` or `RangeError` for anything that is not a key. */
   add(key: BytesLike, name?: string): Uint8Array {
     return joinBytes(this.bytes, keyBytes(key, name));
   }
@@ -62,7 +62,7 @@ export class KeyPrefix {
   command(command: CommandInput): CommandInput {
     if (command?.type !== 'batch') return this.commands([command])[0]!;
     const { commands, conditions, ranges } = command;
-    // Their digests are those of the store's keys.
+    // A digest covers the keys with their prefix, so the caller's digests would not match.
     if (ranges !== undefined) throw unsupported('range conditions of submitted commands; use commit');
     return {
       ...command,
@@ -71,7 +71,7 @@ export class KeyPrefix {
     };
   }
 
-  /** Runs with the iteration, so that the store copies what a generator reuses. */
+  /** Adds the prefix to entries lazily, so that the store copies a buffer before a generator reuses it. */
   *entries(entries: Iterable<EntryInput>): Generator<EntryInput> {
     for (const entry of entries) {
       if (!Array.isArray(entry)) yield entry;
@@ -112,7 +112,10 @@ export class KeyPrefix {
     return { ...range, ...this.#bounds(range), versions };
   }
 
-  /** The prefix keeps a range inside, whatever bounds it has. */
+  /**
+   * The bounds with the prefix added. The `prefix` option keeps the range within the view, whatever bounds it
+   * has.
+   */
   #bounds(bounds: Bounds): Bounds {
     const { prefix } = bounds;
     const added: Record<string, BytesLike> = {

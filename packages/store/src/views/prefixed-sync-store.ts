@@ -20,7 +20,7 @@ const KEPT_MAX = 1024;
 export class PrefixedSyncStore extends PrefixedStore implements SyncStore {
   readonly #store: SyncStore;
   readonly #keys: KeyPrefix;
-  /** Begins with the prefix. */
+  /** The buffer in which keys are joined; it begins with the prefix. */
   readonly #buffer = new Uint8Array(BUFFER_BYTES);
   /** Views of the buffer's beginning, by their length: making one takes as long as a lookup. */
   readonly #views: (Uint8Array | undefined)[] = [];

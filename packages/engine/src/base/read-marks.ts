@@ -17,17 +17,19 @@ const HEADER_BYTES = 64;
 export class ReadMarks {
   readonly memory: SharedArrayBuffer;
   readonly #header: Int32Array;
-  /** Their number is a power of two. Stale after another thread has grown them. */
+  /**
+   * The stamps; their number is a power of two. This view is stale after another thread has grown the memory.
+   */
   #bytes: Uint8Array;
 
-  /** `memory` is that of another thread. */
+  /** Attaches to the `memory` of marks, which may come from another thread. */
   constructor(memory: SharedArrayBuffer) {
     this.memory = memory;
     this.#header = new Int32Array(memory, 0, HEADER_BYTES / 4);
     this.#bytes = new Uint8Array(memory, HEADER_BYTES, 0);
   }
 
-  /** For a store with about so many keys. */
+  /** New marks for a store with about so many keys. */
   static forKeys(keys: number): ReadMarks {
     const bytes = bytesFor(keys);
     const maxByteLength = HEADER_BYTES + 2 ** BYTES_MAX_LOG2;
@@ -113,7 +115,7 @@ function bytesFor(keys: number): number {
   return Math.max(BYTES_MIN, 2 ** log2);
 }
 
-/** From the bits of the hash that no first index uses. */
+/** The second byte of a key, chosen by the bits of the hash that no first index uses. */
 function secondIndex(index: number, hash: number): number {
   return index ^ ((hash >>> BYTES_MAX_LOG2) | 1);
 }

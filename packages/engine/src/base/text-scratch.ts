@@ -14,7 +14,7 @@ const VALUE_CHARACTERS_MAX = 1024;
 export class TextScratch {
   readonly #key = new Uint8Array(KEY_CHARACTERS_MAX);
   #value: Buffer | undefined;
-  /** Views of both by their length: making one takes as long as filling it. */
+  /** Views of both buffers, cached by length: making one takes as long as filling it. */
   readonly #keyViews = viewsUpTo(KEY_CHARACTERS_MAX);
   #valueViews = viewsUpTo(0);
 

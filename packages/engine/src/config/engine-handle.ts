@@ -16,7 +16,7 @@ export interface EngineHandle {
   /** Whether the engine has a clock of its own, which stays in its thread. */
   readonly hasClock: boolean;
   readonly store: StoreHandle;
-  /** That of its marks of reads. */
+  /** The shared memory of the engine's read marks. */
   readonly marks: SharedArrayBuffer;
 }
 

@@ -10,16 +10,25 @@ export const ORDER_BUDGET_MIN: number = 16 * MEBIBYTE;
 export const ORDER_SPACE = 2;
 const BUDGET_MAX = 256 * MEBIBYTE;
 
-/** The program, and its garbage, of which V8 allows more the more memory there is. */
+/** The share of memory for the program and its garbage, of which V8 allows more the more memory there is. */
 const PROGRAM_SHARE = 1 / 4;
-/** Six million keys for each 512 MiB, while their table grows or is recovered. */
+/**
+ * The share of memory for the hash index: six million keys for each 512 MiB, while their table grows or is
+ * recovered.
+ */
 const INDEX_SHARE = 3 / 16;
-/** Node, the commit thread, and buffers that wait for the garbage collector. */
+/** The memory for Node, the commit thread, and buffers that wait for the garbage collector. */
 const RUNTIME_BYTES = 160 * MEBIBYTE;
-/** Pages that hold the largest batch. Only where that is more than the second share of all memory are there fewer. */
+/**
+ * The pages get at least enough to hold the largest batch, unless that exceeds `PAGES_SHARE_MAX` of all
+ * memory.
+ */
 const BATCH_BYTES = 66 * MEBIBYTE;
 const PAGES_SHARE_MAX = 1 / 4;
-/** Small, because Node reserves some hundred MiB of address space for the commit thread. */
+/**
+ * The share of address space for one budget. It is small, because Node reserves some hundred MiB for the
+ * commit thread.
+ */
 const SHARE_OF_ADDRESS_SPACE = 1 / 8;
 
 /** Whole mebibytes. */

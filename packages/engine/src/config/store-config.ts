@@ -127,9 +127,9 @@ export interface StoreConfig {
    */
   readonly ordered?: boolean | undefined;
   /**
-   * The time by which entries expire and commands without a timestamp are stamped, in milliseconds since the epoch; it need
-   * not advance by itself. Replicas with the time of their log agree on what has expired. Worker threads go by the time that the
-   * main thread has used last. The system's clock unless given.
+   * The time by which entries expire and commands without a timestamp are stamped, in milliseconds since the
+   * epoch; it need not advance by itself. Replicas with the time of their log agree on what has expired.
+   * Worker threads use the time that the main thread has used last. The system's clock unless given.
    */
   readonly clock?: (() => number) | undefined;
   /**
@@ -145,15 +145,15 @@ export interface StoreConfig {
   readonly wrapVersions?: boolean | undefined;
   /** Opens without the lock, also while another process writes, and refuses writes. False unless given. */
   readonly readOnly?: boolean | undefined;
-  /** True unless given. */
+  /** Whether a store is created if the directory has none. True unless given. */
   readonly createIfMissing?: boolean | undefined;
-  /** False unless given. */
+  /** Whether opening fails if the store exists. False unless given. */
   readonly errorIfExists?: boolean | undefined;
 }
 
 /** Segments of history unless `historyBytes` is given. */
 const HISTORY_SEGMENTS = 16;
-/** Of a store with the coarsest alignment of the format. */
+/** The most segments of a store, with the coarsest alignment of the format. */
 const SEGMENTS_MAX = 16_384;
 const BALLAST_BYTES_MAX = 1024 * 1024 * 1024;
 

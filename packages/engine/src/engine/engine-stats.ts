@@ -18,7 +18,7 @@ export type {
 
 export interface EngineStats extends StoreStats {
   readonly latestVersion: number;
-  /** Of this engine object: threads that have joined another one's store run no scrubber. */
+  /** The background checks of this engine object; attached threads run no scrubber. */
   readonly scrub: ScrubStats;
   readonly sweep: SweepStats;
   /** Errors of compaction, checkpoints and other background tasks that no call has thrown. */

@@ -125,7 +125,10 @@ export class KeySpace extends Reader implements SyncStore {
   readonly #reads: ReadContext;
   readonly #writes: WriteCalls;
   readonly #feeds: ChangeFeeds;
-  /** Apart from that of reads: the configured clock may read in the middle of a write. */
+  /**
+   * The scratch memory of writes. Reads have their own, because the configured clock may read in the middle
+   * of a write.
+   */
   readonly #scratch = new TextScratch();
   #system: KeySpace | undefined;
 

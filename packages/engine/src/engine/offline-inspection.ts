@@ -62,12 +62,18 @@ function openingFinding(dataDir: string): CheckFinding | undefined {
   }
 }
 
-/** Every write that can still be read, segment by segment. Throws as {@link checkFiles} does. O(bytes). */
+/**
+ * Every write that can still be read, segment by segment. Throws `STORAGE_NOT_FOUND`, `STORAGE_FOREIGN_FILE`,
+ * `STORAGE_FORMAT_UNSUPPORTED` or `STORAGE_IO`. O(bytes).
+ */
 export function salvageWrites(dataDir: string): Generator<SalvageStep, void, undefined> {
   return salvageRecords(new NodeFileSystem(), dataDir);
 }
 
-/** The files of a store and what its manifest says. Throws as {@link checkFiles} does. */
+/**
+ * The files of a store and what its manifest says. Throws `STORAGE_NOT_FOUND`, `STORAGE_FOREIGN_FILE`,
+ * `STORAGE_FORMAT_UNSUPPORTED` or `STORAGE_IO`.
+ */
 export function surveyFiles(dataDir: string): StoreSurvey {
   return surveyStore(new NodeFileSystem(), dataDir);
 }

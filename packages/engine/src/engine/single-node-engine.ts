@@ -141,7 +141,8 @@ export class SingleNodeEngine
     checkHandle(handle);
     const environment = nodeEnvironment();
     const store = attachEngineStore(handle, environment);
-    // It goes by the latest time that the store has noted.
+    // The configured clock stays in its thread; with a clock at 0, this one uses the latest time that the
+    // store has recorded.
     const config = handle.hasClock ? { ...handle.config, clock: () => 0 } : handle.config;
     const engine = new SingleNodeEngine(config, store, environment, new ReadMarks(handle.marks));
     engine.#writes.isShared = true;
@@ -212,8 +213,9 @@ export class SingleNodeEngine
   }
 
   /**
-   * Saves the index beside the log, so that the next opening reads only the log after it. Resolves when that is
-   * durable; reads and writes continue. Rejects with `STORAGE_NOT_OPENER` in an attached thread, and as `flush`.
+   * Saves the index beside the log, so that the next opening reads only the log after it. Resolves when that
+   * is durable; reads and writes continue. Rejects with `STORAGE_NOT_OPENER` in an attached thread, and with
+   * the errors of `flush`.
    */
   async checkpoint(): Promise<Checkpoint> {
     this.#lifetime.requireOpen();
@@ -237,9 +239,10 @@ export class SingleNodeEngine
   }
 
   /**
-   * Sets the engine's time back to that of its clock, after a clock that was ahead has moved it into the future; see
-   * `stats().clockAheadMs`. Entries that only the wrong time had expired are present again, unless they were removed
-   * meanwhile. Resolves with the milliseconds that it went back, when that is durable. Rejects as {@link checkpoint}.
+   * Sets the engine's time back to that of its clock, after a clock that was ahead has moved it into the
+   * future; see `stats().clockAheadMs`. Entries that only the wrong time had expired are present again,
+   * unless they were removed meanwhile. Resolves with the milliseconds that it went back, when that is
+   * durable. Rejects with `STORAGE_NOT_OPENER` in an attached thread, and with the errors of `flush`.
    */
   async resetClock(): Promise<number> {
     this.#lifetime.requireOpen();
@@ -255,7 +258,7 @@ export class SingleNodeEngine
     this.#lifetime.requireOpen();
     this.#store.refresh();
     const committer = this.#committer;
-    // Writes that a full device has rolled back before are no part of the snapshot.
+    // Writes that a full device has rolled back before are not part of the snapshot.
     const isRolledBack = committer.lost.failureOf(this.#store.progress.lastSequence) !== undefined;
     const rolledBackAt = isRolledBack ? this.#store.progress.lastSequence : undefined;
     if (isRolledBack && this.#store.progress.isDirty) committer.commitNow('disk');
@@ -327,7 +330,7 @@ export class SingleNodeEngine
     if (loss !== undefined) throw loss;
   }
 
-  /** Writes of later exit listeners are committed call by call. */
+  /** Commits everything when the program ends. Writes of later exit listeners are committed call by call. */
   #endWithProgram(): void {
     this.#writes.end();
     this.#committer.end();

@@ -19,7 +19,7 @@ const KEYS_ONLY: EntryParts = { values: false };
 const TEXT_VALUES: EntryParts = { values: true, text: true };
 const TEXT_ENTRIES: EntryParts = { values: true, text: true, textKeys: true };
 
-/** Instead of an item: the entry is not there any more. */
+/** The marker for an entry that is no longer present, returned instead of an item. */
 const GONE = Symbol('gone');
 
 /**
@@ -44,7 +44,7 @@ export class EntryRangeReader<
   readonly #range: CheckedRange;
   readonly #wanted: EntryParts;
   readonly #toItem: ToItem<Item, Key, Value>;
-  /** All keys of the range begin with it, and it is left out of those of items. */
+  /** The prefix of all keys of the range, which is removed from the keys of items. */
   readonly #prefix: Uint8Array;
 
   constructor(
@@ -189,7 +189,7 @@ class EntryGroups {
   readonly #range: CheckedRange;
   readonly #query: EntryParts;
   readonly #omitted: number;
-  /** Keys of the next group. */
+  /** The maximum number of keys in the next group. */
   #most: number;
   /** The last key of the group before; undefined before the first group. */
   #lastKey: Uint8Array | undefined;

@@ -36,7 +36,7 @@ export function storeSuite(open: () => Awaitable<KvStore>, test: RegisterTest): 
       test(name, async () => {
         const store = await open();
         try {
-          // What the tests of system keys say needs ranges.
+          // The tests of system keys use ranges.
           if (part === 'systemKeys' && !store.supports.ranges) return;
           if (part === undefined || store.supports[part]) await check(store);
           else await refuses(store, part);

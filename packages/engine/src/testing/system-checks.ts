@@ -1,4 +1,4 @@
-/** System keys: records of packages beside users' keys, in the same commits and seen by none of the other calls. */
+/** System keys: metadata of packages, in the same commits as user keys and hidden from the other calls. */
 import { deepEqual, equal } from 'node:assert/strict';
 
 import { prefixed } from '@htkv/store';

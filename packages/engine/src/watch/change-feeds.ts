@@ -31,7 +31,7 @@ export class ChangeFeeds implements CommitLog {
   readonly #sources: SourceContext;
   readonly #space: 'system' | undefined;
 
-  /** Of the system keys with `space`, else of those of users. */
+  /** The feeds of the system keys if `space` is given, else of the user keys. */
   constructor(feed: LogFeed, environment: Environment, lifetime: Lifetime, space?: 'system') {
     this.#space = space;
     this.#feed = feed;

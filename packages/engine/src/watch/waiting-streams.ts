@@ -29,8 +29,8 @@ export class WaitingStreams {
   #stopListening: (() => void) | undefined;
 
   /**
-   * `isOpen` returns false once the engine is closed, by this thread or by the one that opened the store. `space` is that of
-   * the keys.
+   * `isOpen` returns false once the engine is closed, by this thread or by the one that opened the store.
+   * `space` selects user keys or system keys.
    */
   constructor(feed: LogFeed, soon: Environment['soon'], isOpen: () => boolean, space?: ChangeQuery['space']) {
     this.#space = space;

@@ -35,13 +35,13 @@ export class CommitReport {
     this.#versions.push(version === 0 ? undefined : version);
   }
 
-  /** Nothing of the batch was written. */
+  /** Records that nothing of the batch was written. */
   refuse(): void {
     this.#applied = false;
     this.#versions = this.#versions.map(() => undefined);
   }
 
-  /** The last write of the store is that of `sequence`. */
+  /** Records `sequence` as that of the store's last write. */
   end(sequence: number): void {
     this.#sequence = sequence;
   }
@@ -91,7 +91,7 @@ export class ReceiptRecord {
     return true;
   }
 
-  /** The result of the caller's commands. */
+  /** The result of the caller's commands, without that of the receipt. */
   without(commit: Commit<number>): Commit<number> {
     const count = this.batch.commands.length - 1;
     const { outcomes, existed, versions } = commit;

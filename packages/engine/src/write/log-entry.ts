@@ -35,7 +35,7 @@ import { checkFunction, isInside } from '@htkv/store/internal';
 /** The outcome of each command; of a batch, those of its items. */
 export type EntryOutcomes = readonly (ApplyOutcome | readonly ApplyOutcome[])[];
 
-/** Makes more writes from the outcomes, such as a note of how far the log was applied. */
+/** Makes more writes from the outcomes, such as a record of how far the log was applied. */
 export type ExtraWrites = (outcomes: EntryOutcomes) => readonly CommandInput[];
 
 export interface AppliedEntry {
@@ -207,9 +207,9 @@ export function isMove(write: Mutation | SingleCommand): boolean {
 class PlannedState implements StatePort {
   readonly #below: Pick<StatePort, 'head' | 'headsIn'>;
   readonly #planned = new Map<string, readonly [...KeyHead, system: true | undefined]>();
-  /** In the order in which they were decided. */
+  /** The planned writes, in the order in which they were decided. */
   readonly mutations: Mutation[] = [];
-  /** How many of them take a sequence. */
+  /** How many of the planned writes take a sequence. */
   sequences = 0;
 
   constructor(below: Pick<StatePort, 'head' | 'headsIn'>) {

@@ -14,7 +14,7 @@ describe('an engine', () => {
   storeSuite(() => new SimulatedMachine().open(), test);
 });
 
-describe.runIf(IS_FULL_SCALE)('an engine without order', () => {
+describe.runIf(IS_FULL_SCALE)('an engine without an ordered index', () => {
   storeSuite(() => new SimulatedMachine().open({ ordered: false }), test);
 });
 

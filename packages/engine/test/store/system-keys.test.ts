@@ -114,7 +114,7 @@ test('a snapshot carries them to another store, and hides them from others', asy
   expect(count).toBe(2);
 });
 
-test('a transaction of a package runs again if its records change', async () => {
+test('a transaction runs again if the system keys it read change', async () => {
   const engine = new SimulatedMachine().open();
   const own = engine.system('one');
   await own.put('n', '1');

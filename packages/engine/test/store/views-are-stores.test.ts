@@ -10,7 +10,7 @@ import { errorOf } from '../result-of.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
 import { text, textEntries, texts } from '../text.ts';
 
-/** Keys around those of the part `app/`. */
+/** Keys around those of the prefixed view `app/`. */
 const OTHERS = ['', 'app', 'app.', 'app0', 'b', '\u{10ffff}'];
 
 let engine: SingleNodeEngine;

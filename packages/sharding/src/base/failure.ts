@@ -33,7 +33,7 @@ export function notSupported(expected: string): CodedError {
   return new CodedError('ENGINE_UNSUPPORTED', expected);
 }
 
-/** Nothing was done. */
+/** The store is closed; nothing was done. */
 export function storeClosed(): CodedError {
   return new CodedError('SHARDING_CLOSED', 'the store is closed');
 }

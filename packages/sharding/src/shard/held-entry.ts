@@ -5,7 +5,7 @@ import type { SetCommand } from '@htkv/state';
 import { findIn, type PlacedKey } from '../placement/placed-key.ts';
 import { EngineShard, type Shard } from './shard.ts';
 
-/** Without a version, the shard that it goes to chooses one. */
+/** An entry that moves between shards. Without a version, the target shard chooses one. */
 export type MovingEntry = Omit<Entry, 'version'> & { readonly version: number | undefined };
 
 /** The entry of a key, with the tier's pointer where its value was offloaded. */

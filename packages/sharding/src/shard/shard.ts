@@ -49,7 +49,7 @@ export class ShardLocation {
   readonly store: KvStore;
   /** The store below, or the shard itself. */
   readonly base: KvStore;
-  /** How its keys are found there; undefined if they are the same. */
+  /** The prefix of the shard's keys in `base`; undefined if there is none. */
   readonly keys: KeyPrefix | undefined;
 
   constructor(store: KvStore) {
@@ -100,7 +100,7 @@ export class EngineShard implements Shard {
     this.location = location;
   }
 
-  /** Takes no lock. */
+  /** The engine's latest sequence; reading it takes no lock. */
   get position(): number {
     return this.engine.latestSequence();
   }
@@ -136,7 +136,7 @@ export class StoreShard implements Shard {
   readonly records: KvStore;
   readonly location: ShardLocation;
   readonly isImmediate = false;
-  /** That of its last batch. */
+  /** The position of the last batch that this object has committed. */
   position: Position = 0;
 
   constructor(index: number, location: ShardLocation) {
@@ -152,7 +152,7 @@ export class StoreShard implements Shard {
     return commit;
   }
 
-  /** Its commits resolve when they are durable. */
+  /** Does nothing: the commits of such a store resolve when they are durable. */
   async settled(): Promise<void> {}
 
   nextVersion(): undefined {

@@ -1,4 +1,7 @@
-/** The stores of a sharded store, and how calculations that concern several of them keep all other writers out. */
+/**
+ * The stores of a sharded store, and the locking that keeps other writers out of operations on several of
+ * them.
+ */
 import type { Awaitable, KvStore, SingleNodeEngine } from '@htkv/engine';
 import { ArgumentTypeError } from '@htkv/state';
 import { run, runAtOnce, type Steps } from '@htkv/store/internal';
@@ -35,12 +38,12 @@ export class Shards {
     return this.#shards[index]!;
   }
 
-  /** Whether their changes can be followed: those of system keys cannot. */
+  /** Whether the shards can be watched; shards that consist of system keys cannot. */
   get areWatched(): boolean {
     return this.areEngines && this.#shards.every(({ location }) => 'takeSnapshot' in location.base);
   }
 
-  /** Whether they are engines, and not prefixed views of some. */
+  /** Whether the shards are whole engines, not prefixed views. */
   get areWholeEngines(): boolean {
     return this.#shards.every(({ store }) => isEngine(store));
   }
@@ -73,7 +76,7 @@ export function isStore(given: unknown): given is KvStore {
   return typeof (given as Partial<KvStore> | undefined)?.commit === 'function';
 }
 
-/** Throws a `TypeError`, or `ENGINE_UNSUPPORTED`. */
+/** Throws a `TypeError` for anything but a store, and `ENGINE_UNSUPPORTED` for one that cannot be a shard. */
 export function checkShardStore(store: KvStore): void {
   if (!isStore(store)) throw new ArgumentTypeError('expected each shard to be an open store');
   if (!store.supports.systemKeys) throw notSupported('expected shards that have system keys');

@@ -1,6 +1,6 @@
 /**
- * The names of packages that have system keys in the store: a resize has to move those keys too. The first shard has a record of
- * each, from before the first of its keys.
+ * The names of packages that have system keys in the store: a resize has to move those keys too. The first
+ * shard records each name before its first key is written.
  */
 import { splitSystemKey, type BatchCommand } from '@htkv/state';
 
@@ -13,7 +13,10 @@ const NOTHING = new Uint8Array(0);
 export class SystemNames {
   readonly #known = new Set<string>();
 
-  /** Resolves when all names in a batch are noted; undefined if they are. */
+  /**
+   * Records the package names that a batch uses, and resolves when they are durable; undefined if all are
+   * known.
+   */
   note(first: Shard, { commands }: BatchCommand): Promise<void> | undefined {
     const unknown = new Set<string>();
     for (const { key, system } of commands) {
@@ -34,7 +37,7 @@ export class SystemNames {
 export async function systemNamesIn({ records }: Shard): Promise<string[]> {
   const text = new TextDecoder();
   const names: string[] = [];
-  // Not at once: the first range may have to put all keys in order.
+  // Iterates asynchronously, because the first range may have to build the ordered index.
   for await (const key of records.keys({ prefix: PREFIX })) names.push(text.decode(key).slice(PREFIX.length));
   return names;
 }

@@ -72,7 +72,7 @@ export class ShardedSnapshot implements KvSnapshot {
     return new MergedReader(readers, (key) => key, range);
   }
 
-  /** Needs the keys to be in order, so it reads them as well. */
+  /** The values in key order. Merging needs the keys, so they are read as well. */
   values(range?: RangeOptions): RangeReader<Uint8Array> {
     return mappedReader(this.entries(range), ([, value]) => value);
   }
@@ -95,7 +95,7 @@ export class ShardedSnapshot implements KvSnapshot {
     return this.#views.reduce((sum, view) => sum + countOf(view), 0);
   }
 
-  /** While keys move, a key is where it was or where it will be. */
+  /** The snapshot of the shard that has `key`; during a resize, that is its old shard or its new one. */
   #viewOf(key: BytesLike): KvSnapshot {
     const bytes = keyBytes(key);
     const hash = keyHash(bytes);

@@ -81,7 +81,7 @@ function askFor(channelName: string, count: number): readonly EngineHandle[] {
   try {
     channel.postMessage('shards');
     for (let leftMs = PATIENCE_MS; leftMs > 0; leftMs -= SLICE_MS) {
-      // The types do not say that it takes the channel, the documentation does.
+      // `receiveMessageOnPort` is documented to take a `BroadcastChannel`, although its types do not say so.
       const received = receiveMessageOnPort(channel as never);
       if (received !== undefined && typeof received.message === 'object') {
         if (received.message.shards.length >= count) return received.message.shards;

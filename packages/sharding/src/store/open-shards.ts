@@ -15,11 +15,14 @@ import { checkShardStore, isStore, type Shards } from '../shard/shards.ts';
 /** Opens the shard with this index, which may be new. */
 export type OpenShard = (index: number) => Awaitable<KvStore>;
 
-/** In the first shard: the numbers of shards, of which the second is different while keys move, and the serial of the layout. */
+/**
+ * The system key in the first shard that holds the layout: the old and the new number of shards, which differ
+ * while keys move, and the serial.
+ */
 const LAYOUT = 'layout';
 /**
- * In each shard: the store that it belongs to, its index there, and each time that it was made part of the store, the serial of the
- * layout and the position in its commit order.
+ * The system key in each shard that holds its identity: the id of the sharded store, the shard's index, and
+ * for each time that it was added, the serial of the layout and its position in its commit order.
  */
 const IDENTITY = 'place';
 
@@ -37,7 +40,7 @@ export async function openShards(shards: Shards, open: OpenShard | undefined): P
     await saveLayout(shards, layout);
   } else {
     await checkIdentities(shards, layout.width);
-    // Those beyond wait for a resize, but snapshots and the completion of batches already read them.
+    // Surplus shards wait for a resize, but snapshots and the completion of batches already read them.
     for (const { store, index } of shards.all.slice(layout.width)) await checkClaimable(first, store, index);
   }
   const { slots, run: lastRun } = await run(completeBatches(shards.all));
@@ -92,8 +95,8 @@ export async function claimShards(
     const version = Math.max(...all.map((each) => each.nextVersion() ?? 0));
     const claims = [...(identity?.claims ?? []), `${serial}:${shard.position}`];
     const record = bytes.encode(`${store} ${shard.index} ${claims.join(',')}`);
-    // One that was a shard before has records of batches of that time, and others still have its parts of them. These must not
-    // be applied again: they would delete keys that come back.
+    // A store that was a shard before has batch records of that time, and other shards still have its parts
+    // of those batches. These must not be applied again: they would delete keys that come back.
     const batches = await shard.records.keys({ prefix: BATCHES }).toArray();
     const commands = [
       ...batches.map((name) => deleteRecord(text.decode(name))),
@@ -104,7 +107,10 @@ export async function claimShards(
   }
 }
 
-/** Forgets batches that are complete. First each shard notes that they are, in case a crash leaves some of the records. */
+/**
+ * Forgets batches that are complete. First each shard records that they are complete, in case a crash leaves
+ * some of the records.
+ */
 export async function forgetBatches(
   shards: readonly Shard[],
   slots: ReadonlySet<string>,

@@ -42,7 +42,7 @@ async function moveFrom(
     if (isOver()) return false;
     const range = gt === undefined ? { limit: KEYS_PER_STEP } : { gt, limit: KEYS_PER_STEP };
     const keys: Uint8Array[] = [];
-    // Not at once: the first range may have to put all keys in order.
+    // Iterates asynchronously, because the first range may have to build the ordered index.
     for await (const key of store.keys(range)) keys.push(key);
     for (const [index, moving] of Map.groupBy(keys, (key) => layout.target(keyHash(key)))) {
       if (index === source.index) continue;

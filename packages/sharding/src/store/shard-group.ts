@@ -33,10 +33,10 @@ export class ShardGroup implements WatchedShards {
   readonly slots: BatchSlots;
   readonly #names = new SystemNames();
   readonly #waiting = new Set<() => void>();
-  /** End the calls for losses of each shard. */
+  /** The functions that remove the `onWritesLost` listener of each shard. */
   readonly #stops: (() => void)[] = [];
   isOpen = true;
-  /** Gets the shards that a layout has and this thread has not. */
+  /** Attaches the shards that a layout has and this thread lacks. */
   readonly #reach: (count: number) => void;
 
   constructor(shards: Shards, board: LayoutBoard, reach: (count: number) => void) {
@@ -72,7 +72,7 @@ export class ShardGroup implements WatchedShards {
     return () => void this.#waiting.delete(wake);
   }
 
-  /** Only for shards that are engines. */
+  /** All shards; only valid if they are engines. */
   get all(): readonly EngineShard[] {
     return this.shards.all as readonly EngineShard[];
   }
@@ -107,7 +107,10 @@ export class ShardGroup implements WatchedShards {
     return isMissing(found) && target !== source ? yield* wait(read(this.shards.at(target).store)) : found;
   }
 
-  /** A key is only missing if it was looked for by one layout all the time. */
+  /**
+   * Looks a key up until the layout has not changed during the search; only then is a key known to be
+   * missing.
+   */
   *#search<Found>(key: Uint8Array, read: (store: KvStore) => Awaitable<Found>): Steps<Found> {
     for (;;) {
       const { layout } = this;
@@ -122,8 +125,8 @@ export class ShardGroup implements WatchedShards {
   }
 
   /**
-   * Writes to the shard of `key`: `call` gets the store below it, and the key there. In an engine that has taken effect when this
-   * returns.
+   * Writes to the shard of `key`: `call` gets the store below it, and the key there. In an engine, the write
+   * has taken effect when this returns.
    */
   write<Result>(
     key: Uint8Array,
@@ -258,7 +261,7 @@ export class ShardGroup implements WatchedShards {
     return this.shards.write(shard, call, () => undefined);
   }
 
-  /** `before` are the positions from which the batch was begun. */
+  /** Commits a batch over several shards. `before` are the positions at which it began. */
   *#commitAcross(
     batch: ShardedBatch,
     keys: readonly PlacedKey[],
@@ -305,13 +308,16 @@ export class ShardGroup implements WatchedShards {
     const settled = await Promise.allSettled(shards.map((shard) => shard.settled(durability)));
     const failed = settled.find(({ status }) => status === 'rejected');
     if (failed === undefined) return;
-    // A shard may have taken its part back, and others not.
+    // A shard may have rolled its part back, and others not.
     for (const { index } of shards) this.board.markUnfinished(index, true);
     throw (failed as PromiseRejectedResult).reason;
   }
 }
 
-/** Batches that are made at the same time most likely wait for the same shard, and share its sync. */
+/**
+ * The shard with the lowest index, so that concurrent batches most likely wait for the same one, and share
+ * its sync.
+ */
 function lowestOf(shards: readonly Shard[]): readonly Shard[] {
   return shards.toSorted((left, right) => left.index - right.index).slice(0, 1);
 }

@@ -77,7 +77,7 @@ export abstract class ShardedReads extends BaseStore {
     return shards.areEngines ? all[0]!.engine.readWith(({ timestamp }) => timestamp) : super.now();
   }
 
-  /** What is read of a shard. */
+  /** The key space of a shard that is read: its user keys, unless a subclass overrides this. */
   protected partOf(shard: KvStore): KvStore {
     return shard;
   }
@@ -124,7 +124,7 @@ export abstract class ShardedReads extends BaseStore {
   ): StoreRange<Item> {
     this.requireOpen();
     const group = this.#group;
-    // Throws what is wrong with the range.
+    // Validates the range, so that the error comes from this call.
     group.shards.at(0).store.keys(range);
     const readPartOf: ReadPairs<Content> = (store, part) => read(this.partOf(store), part);
     const steps = function* (rest: RangeOptions): Steps<MergedPart<Content>> {

@@ -61,11 +61,13 @@ export interface ShardedOptions {
 
 export class ShardedStore extends ShardedReads {
   readonly #group: ShardGroup;
-  /** Undefined in a thread that has joined. */
+  /** Opens further shards; undefined in an attached thread. */
   readonly #open: OpenShard | undefined;
   readonly #isOpener: boolean;
   readonly #transactions: SubmittedWrites;
-  /** One for each name: it holds the locks by which changes of one key take turns. */
+  /**
+   * The system keys of each name, cached because the store holds the locks that serialise changes of one key.
+   */
   readonly #systems = new Map<string, KvStore>();
   #handles: ShardedHandles | undefined;
   /** Settles when the last resize has ended. */
@@ -102,7 +104,7 @@ export class ShardedStore extends ShardedReads {
     const shards = new Shards();
     for (const store of stores) shards.add(store);
     const board = await openShards(shards, options.open).catch(async (error: unknown) => {
-      // The caller has no others to close.
+      // Closes the shards that were opened here, which the caller cannot reach.
       for (const { store } of shards.all.slice(stores.length)) await store.close();
       throw error;
     });
@@ -128,7 +130,10 @@ export class ShardedStore extends ShardedReads {
     return new ShardedStore(group, false, undefined);
   }
 
-  /** The handle for {@link attach}. Throws `ENGINE_UNSUPPORTED` unless the shards are engines, and as their `share`. */
+  /**
+   * The handle for {@link attach}. Throws `ENGINE_UNSUPPORTED` unless the shards are engines, and what their
+   * `share` throws.
+   */
   share(): ShardedHandle {
     this.requireOpen();
     const { shards, board } = this.#group;
@@ -183,7 +188,10 @@ export class ShardedStore extends ShardedReads {
     return runAtOnce(group.still((layout) => wait(take(layout))));
   }
 
-  /** The stores that it is made of, by index. For packages above it: a write past the sharded store may be lost. */
+  /**
+   * The stores that it is made of, by index. For packages above it: a write that bypasses the sharded store
+   * may be lost.
+   */
   get shards(): readonly KvStore[] {
     const { width } = this.#group.layout;
     return this.#group.shards.all.slice(0, width).map(({ store }) => store);
@@ -328,7 +336,7 @@ export class ShardedStore extends ShardedReads {
     }
   }
 
-  /** From now on keys have two numbers of shards. */
+  /** Begins a resize: from now on the layout has an old and a new number of shards. */
   async #begin(count: number): Promise<void> {
     const { shards, layout, board } = this.#group;
     await addShards(shards, count, this.#open && openingClaimable(shards, this.#open));

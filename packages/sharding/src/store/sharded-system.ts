@@ -54,7 +54,7 @@ export class ShardedSystem extends ShardedReads {
     throw notSupported('expected the keys of users: system keys of several shards cannot be watched');
   }
 
-  /** The store stays open. */
+  /** Does nothing: the store stays open. */
   async close(): Promise<void> {}
 
   protected override partOf(shard: KvStore): KvStore {

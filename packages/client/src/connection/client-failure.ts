@@ -5,7 +5,7 @@ export function clientClosed(): CodedError {
   return new CodedError('CLIENT_CLOSED', 'the store is closed');
 }
 
-/** Nothing was changed. */
+/** The server could not be reached; nothing was changed. */
 export function unreachable(url: string, cause: unknown): CodedError {
   return new CodedError('CLIENT_UNREACHABLE', `no response from ${url}`, { cause });
 }

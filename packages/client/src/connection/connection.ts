@@ -1,7 +1,7 @@
 /**
- * Requests to a server, or to the nodes of a cluster. Each has a time limit, and until then is tried again after a failure: at the
- * next address, and with growing pauses once all have failed. A write has an `Idempotency-Key`, so it is made once, however often
- * and wherever it comes.
+ * Requests to a server, or to the nodes of a cluster. Each has a time limit, and until then is tried again
+ * after a failure: at the next address, and with growing pauses once all have failed. A write has an
+ * `Idempotency-Key`, so it is made once, however often it is sent, and to whichever node.
  */
 import { CodedError } from '@htkv/store';
 
@@ -23,9 +23,9 @@ export interface Reply {
 
 interface Call {
   readonly path: string;
-  /** JSON, which makes it a `POST`. */
+  /** The JSON body, which makes the request a `POST`. */
   readonly body?: string | undefined;
-  /** Only a write has one. */
+  /** The `Idempotency-Key` header, which only a write has. */
   readonly idempotencyKey?: string;
 }
 
@@ -35,7 +35,10 @@ const PAUSE_MS_MAX = 2000;
 const ATTEMPT_SHARE = 1 / 3;
 /** Random bytes that distinguish one write from all others. */
 const KEY_BYTES = 16;
-/** A server knows a write for ten minutes. Sent again later, it might be made twice. */
+/**
+ * How long a write may be retried. A server remembers its key for ten minutes; after that it might be applied
+ * twice.
+ */
 const REPEATABLE_MS = 9 * 60 * 1000;
 /** The codes that a server returns if it does not know itself whether a write was made. */
 const UNKNOWN_CODES = new Set([
@@ -53,10 +56,10 @@ export class Connection {
   /** The highest position that a node has reported. Local reads ask for it, so that they never go back in time. */
   #position = 0;
 
-  /** Throws a `TypeError` for what is no URL of a server, and for a token that no header can have. */
+  /** Throws a `TypeError` for an invalid server URL, and for a token that is not valid in a header. */
   constructor(urls: string | URL | readonly (string | URL)[], options: ConnectionOptions) {
     this.#addresses = new Addresses(urls);
-    // The message of a header that is refused would have the token in it.
+    // Checked here, because the error of `Headers` would quote the token.
     if (!/^[\x21-\x7e]+$/.test(options.token ?? '-')) throw new TypeError('expected token to be an API key');
     this.#options = options;
   }
@@ -75,7 +78,7 @@ export class Connection {
     this.#addresses.leave(url);
   }
 
-  /** Later reads show at least this position. */
+  /** Records a position that later reads must show. */
   notePosition(position: number): void {
     if (position > this.#position) this.#position = position;
   }
@@ -85,7 +88,7 @@ export class Connection {
     this.#closing.abort(clientClosed());
   }
 
-  /** Undefined if there is nothing at `path`. */
+  /** The response to a `GET`; undefined if there is no key at `path`. */
   async get(path: string): Promise<Reply | undefined> {
     try {
       return await this.#retrying({ path });
@@ -100,7 +103,10 @@ export class Connection {
     return jsonOf(await this.#retrying({ path, body: JSON.stringify(body) }));
   }
 
-  /** Rejects with `CLIENT_COMMIT_UNKNOWN` if the server may have made the change and has never responded. */
+  /**
+   * Sends a write. Rejects with `CLIENT_COMMIT_UNKNOWN` if the server may have made the change and has never
+   * responded.
+   */
   async change(path: string, body: unknown): Promise<unknown> {
     const idempotencyKey = toBase64Url(crypto.getRandomValues(new Uint8Array(KEY_BYTES)));
     const reply = await this.#retrying({ path, body: JSON.stringify(body), idempotencyKey });
@@ -218,11 +224,11 @@ function mayHaveWritten(error: unknown): boolean {
 
 /** The addresses of a server, or of the nodes of one cluster. Requests go to one of them until it fails, and then to the next. */
 class Addresses {
-  /** Each ends with a slash. */
+  /** The base URLs, each ending with a slash. */
   readonly #urls: readonly string[];
   #index = 0;
 
-  /** Throws a `TypeError` for what is no URL of a server, and for an empty list. */
+  /** Throws a `TypeError` for an invalid server URL, and for an empty list. */
   constructor(given: string | URL | readonly (string | URL)[]) {
     this.#urls = [given].flat().map(baseOf);
     if (this.#urls.length === 0) throw new TypeError('expected the URL of at least one server, got none');
@@ -236,7 +242,7 @@ class Addresses {
     return this.#urls[this.#index]!;
   }
 
-  /** Moves on, unless another request that failed at `url` has done so already. */
+  /** Moves to the next address, unless another request that failed at `url` has done so already. */
   leave(url: string): void {
     if (url === this.current) this.#index = (this.#index + 1) % this.#urls.length;
   }

@@ -47,13 +47,14 @@ export interface HttpStoreOptions {
   /** Sends the requests; the `fetch` of the runtime unless given. */
   readonly fetch?: typeof fetch | undefined;
   /**
-   * Of reads in a cluster; `linearizable` unless given. With `local` a node responds from its replica at once: that has all that this
-   * store has written or read, and may lack the latest writes of others.
+   * The consistency of reads in a cluster; `linearizable` unless given. With `local` a node responds from its
+   * replica at once: that has all that this store has written or read, and may lack the latest writes of
+   * others.
    */
   readonly consistency?: 'linearizable' | 'local' | undefined;
 }
 
-/** How much the store on a server has. */
+/** The figures of the store on a server. */
 export interface ServerStats {
   /** Number of keys, those of users and API keys included. */
   readonly size: number;

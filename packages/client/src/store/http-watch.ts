@@ -117,7 +117,7 @@ export class HttpWatch extends BufferedStream<Item, Position> {
   }
 }
 
-/** Throws the error of the watch, which ends the events. */
+/** The change in an event. Throws the error of an `error` event, which ends the watch. */
 function changeOf({ id, event, data }: EventBlock): Item {
   if (event === 'error') {
     const { code, error } = JSON.parse(data) as { code: string; error: string };

@@ -9,7 +9,7 @@ export interface EventBlock {
   readonly data: string;
 }
 
-/** The server says something every 15 seconds. */
+/** How long a connection may be silent; the server sends something every 15 seconds. */
 const SILENCE_MS = 45_000;
 
 /** `connect` gets a signal that aborts when nothing has come for too long. */
@@ -32,7 +32,7 @@ export async function* readEvents(
       // A long value comes in many chunks, and is not searched again for each.
       const blocks = text.includes('\n') ? rest.split('\n\n') : [rest];
       rest = blocks.pop() ?? '';
-      // The caller may take its time.
+      // The silence timer does not run while the caller processes the events.
       for (const block of blocks) yield eventOf(block);
       silence = wait();
     }

@@ -36,7 +36,7 @@ export function toBase64(bytes: Uint8Array): string {
   return btoa(text);
 }
 
-/** In the alphabet for URLs, without padding. */
+/** Bytes as base64url, without padding. */
 export function toBase64Url(bytes: Uint8Array): string {
   return toBase64(bytes).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }

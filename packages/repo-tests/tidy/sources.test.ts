@@ -88,6 +88,21 @@ test.each([folderOf, topFolderOf])('no folders of a package import each other, b
   );
 });
 
+test('the tables of folders in docs/architecture.md are complete, and in the order of their imports', () => {
+  const graph = folderGraph(new Map(sources.map((path) => [path, read(path)])), topFolderOf);
+  const tables = [...read('docs/architecture.md').matchAll(/^### `(.+)`\n\n((?:\|.*\n)+)/gm)];
+  expect(tables.length).toBeGreaterThanOrEqual(3);
+  for (const [, src = '', table = ''] of tables) {
+    const listed = Array.from(table.matchAll(/^\| `(.+?)` /gm), ([, name]) => `${src}/${name}`);
+    const inside = sources.filter((path) => path.startsWith(`${src}/`) && !path.endsWith('/index.ts'));
+    expect(new Set(listed)).toEqual(new Set(inside.map(topFolderOf)));
+    const upward = listed.flatMap((folder, index) =>
+      listed.slice(index).flatMap((later) => (graph.get(folder)?.has(later) ? `${folder} -> ${later}` : [])),
+    );
+    expect(upward).toEqual([]);
+  }
+});
+
 test('only index.ts is at the root of src, unless the package is small', () => {
   const isSmall = (path: string): boolean =>
     sources.filter((each) => each.startsWith(`${dirname(path)}/`)).length <= flatFilesMax;

@@ -1,15 +1,32 @@
 /**
- * Checks a checkpoint by its checksums: header, blocks of cells, and segments. Damage affects no key, since
- * the log is complete without it, but the next open has to read the whole log.
+ * Checks the saved indexes by their checksums: a checkpoint, and the ordered index beside it. Damage affects no key, since
+ * the log is complete without them, but the next open has to read the whole log.
  */
+import { CodedError } from '@htkv/base';
+
+import { corrupt, wrapFailure } from '../base/failure.ts';
+import { finished } from '../base/steps.ts';
 import {
   readCheckpointBlocks,
   readCheckpointHeader,
   readCheckpointSegments,
 } from '../checkpoint/checkpoint-validator.ts';
-import { CHECKPOINT_HEADER_BYTES } from '../format/checkpoint.ts';
+import {
+  CHECKPOINT_BLOCK_CELLS,
+  CHECKPOINT_HEADER_BYTES,
+  decodeCheckpointHeader,
+  type CheckpointHeader,
+  type CheckpointSegment,
+} from '../format/checkpoint.ts';
+import { requireValid } from '../format/file-header.ts';
+import { storeFileName } from '../format/file-names.ts';
 import { pathOf } from '../fs/checked-io.ts';
-import { CheckedFile, type CheckContext } from '../segment/checked-file.ts';
+import type { FileSystem } from '../fs/file-system.ts';
+import { keysSet } from '../index/expiry/key-counts.ts';
+import type { IndexContext } from '../index/index-context.ts';
+import type { OrderReader } from '../index/ordered/order-reader.ts';
+import { CheckedFile, damageOf, type CheckContext, type Damage } from '../segment/checked-file.ts';
+import { Field } from '../threads/store-fields.ts';
 
 /** Yields the number of bytes checked. */
 export function* checkCheckpoint(
@@ -30,5 +47,121 @@ export function* checkCheckpoint(
     yield* readCheckpointSegments(file, header);
   } finally {
     file.close();
+  }
+}
+
+const KEYS_PER_STEP = 4096;
+/** If keys come and go during a count, it says nothing, and is repeated. */
+const COUNTS_MAX = 3;
+
+/** Checks the file of the ordered index. Yields the number of bytes checked. */
+export function* checkSavedOrder(
+  reader: OrderReader,
+  found: (damage: Damage) => void,
+): Generator<number, void, undefined> {
+  try {
+    for (const [index, { bytes }] of reader.blocks.entries()) {
+      reader.read(index, () => true);
+      yield bytes;
+    }
+  } catch (error) {
+    if (!(error instanceof CodedError)) throw error;
+    found(damageOf(error, reader.path));
+  } finally {
+    reader.close();
+  }
+}
+
+/**
+ * Compares users' keys in order with the hash index: their number, of those whose hash it has. A key that ranges do not
+ * show would be the only fault that no read reports. An index that differs is built again. Yields after each step; says nothing if keys come and go all the
+ * time.
+ */
+export function* checkOrder({
+  index,
+  control,
+  session,
+}: IndexContext): Generator<void, Pick<Damage, 'expected' | 'actual'> | undefined, undefined> {
+  for (let count = 0; count < COUNTS_MAX && index.ordered.bytes > 0; count += 1) {
+    const changes = control.peek(Field.keyChanges);
+    let after: Uint8Array | undefined;
+    let found = 0;
+    let unknown = 0;
+    for (;;) {
+      const range = { lower: after, lowerInclusive: false, upper: undefined, upperInclusive: true };
+      const keys = session.run(() => {
+        const listed = index.ordered.list(range, false, KEYS_PER_STEP, Number.POSITIVE_INFINITY).toArray();
+        unknown += listed.length - index.countKnown(listed);
+        return listed;
+      });
+      found += keys.length;
+      after = keys.at(-1);
+      yield;
+      if (keys.length < KEYS_PER_STEP) break;
+    }
+    const expected = session.run(() =>
+      control.get(Field.keyChanges) === changes ? keysSet(control, undefined) : undefined,
+    );
+    if (expected === undefined) continue;
+    if (expected === found && unknown === 0) return undefined;
+    session.run(() => index.ordered.forget());
+    const more = unknown === 0 ? '' : `, ${unknown} of which do not exist`;
+    return { expected: `${expected} keys in order`, actual: `${found}${more}` };
+  }
+  return undefined;
+}
+
+/** An invalid part. */
+export interface CheckpointDamage {
+  readonly offset: number;
+  readonly expected: string;
+  readonly actual: string;
+}
+
+export interface CheckpointReading {
+  readonly path: string;
+  readonly bytes: number;
+  readonly header: CheckpointHeader;
+  readonly blocks: number;
+  /** Empty if they do not match their checksum. */
+  readonly segments: readonly CheckpointSegment[];
+  readonly damages: readonly CheckpointDamage[];
+}
+
+/**
+ * Reads a whole checkpoint file for tools that show it: header, blocks of cells and segments.
+ * Throws `STORAGE_CORRUPT` if its header is invalid, or `STORAGE_IO`.
+ */
+export function readCheckpoint(
+  fileSystem: FileSystem,
+  directory: string,
+  checkpointId: number,
+): CheckpointReading {
+  const path = fileSystem.join(directory, storeFileName('checkpoint', checkpointId));
+  try {
+    const file = fileSystem.open(path, 'read');
+    try {
+      const bytes = file.size();
+      const start = new Uint8Array(CHECKPOINT_HEADER_BYTES);
+      const { header } = requireValid(
+        path,
+        decodeCheckpointHeader(start.subarray(0, file.read(start, 0)), bytes),
+      );
+      if (header.checkpointId !== checkpointId) {
+        throw corrupt(path, 0, `checkpoint ${checkpointId}`, `checkpoint ${header.checkpointId}`);
+      }
+      const damages: CheckpointDamage[] = [];
+      const checked = new CheckedFile(file, ({ offset, expected, actual }) => {
+        damages.push({ offset, expected, actual });
+      });
+      finished(readCheckpointBlocks(checked, header));
+      const segments = finished(readCheckpointSegments(checked, header)) ?? [];
+      const blocks = Math.ceil(header.cellCount / CHECKPOINT_BLOCK_CELLS);
+      return { path, bytes, header, blocks, segments, damages };
+    } finally {
+      file.close();
+    }
+  } catch (error) {
+    throw wrapFailure(path, 'read', error);
   }
 }

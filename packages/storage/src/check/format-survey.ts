@@ -18,8 +18,8 @@ import { LayoutView } from '../format/layout.ts';
 import { decodeManifest, type Manifest } from '../format/manifest.ts';
 import { decodeSegmentHeader, SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import { decodeValueHeader, VALUE_HEADER_BYTES } from '../format/value-header.ts';
+import { readWhole } from '../fs/checked-io.ts';
 import type { FileSystem } from '../fs/file-system.ts';
-import { readWhole } from '../fs/read-whole.ts';
 import { surveyStore, type SurveyedFile } from './store-survey.ts';
 
 export interface FormatVersion {

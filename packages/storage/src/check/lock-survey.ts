@@ -5,10 +5,10 @@
 import { ioFailure } from '../base/failure.ts';
 import { LOCK_FILE_NAME } from '../format/file-names.ts';
 import type { FileSystem } from '../fs/file-system.ts';
+import { probeLock } from '../fs/lock/directory-lock.ts';
 import { judgeLockHolder, type LockVerdict } from '../fs/lock/lock-verdict.ts';
-import { probeLock } from '../fs/lock/node-lock-probe.ts';
+import { readLockFile } from '../fs/lock/node-lock-file.ts';
 import { isProcessAlive } from '../fs/lock/node-process-identity.ts';
-import { readLockFile } from '../fs/lock/read-lock-file.ts';
 
 export interface LockSurvey {
   readonly path: string;

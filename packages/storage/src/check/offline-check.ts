@@ -14,19 +14,17 @@ import { chainStart } from '../format/segment-header.ts';
 import type { FileSystem } from '../fs/file-system.ts';
 import { OrderReader } from '../index/ordered/order-reader.ts';
 import { damageAt, damageOf, isMissing, type CheckContext, type Damage } from '../segment/checked-file.ts';
-import type { ScanEnd } from '../segment/group-scanner.ts';
-import { judgeTail } from '../segment/verdict.ts';
-import { checkCheckpoint } from './check-checkpoint.ts';
-import { checkSavedOrder } from './check-order.ts';
+import { judgeTail, type ScanEnd } from '../segment/group-scanner.ts';
+import { checkCheckpoint, checkSavedOrder } from './check-checkpoint.ts';
 import {
   checkSegment,
+  checkValue,
   separatedValueOf,
+  type CheckedRecord,
   type SegmentCheckContext,
   type SegmentExtentSeen,
 } from './check-segment.ts';
-import { checkValue } from './check-value.ts';
 import { MissingValues } from './missing-values.ts';
-import type { CheckedRecord } from './page-check.ts';
 import { readSegment } from './segment-reading.ts';
 import { surveyStore } from './store-survey.ts';
 

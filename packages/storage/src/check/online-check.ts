@@ -14,18 +14,16 @@ import type { IndexContext } from '../index/index-context.ts';
 import { OrderReader } from '../index/ordered/order-reader.ts';
 import { CheckedFile, damageAt, isMissing, type CheckContext, type Damage } from '../segment/checked-file.ts';
 import { Field } from '../threads/store-fields.ts';
-import { checkCheckpoint } from './check-checkpoint.ts';
-import { checkOrder, checkSavedOrder } from './check-order.ts';
+import { checkCheckpoint, checkOrder, checkSavedOrder } from './check-checkpoint.ts';
 import {
   checkSegment,
+  checkValue,
   extentsOf,
   separatedValueOf,
+  type CheckedRecord,
   type SegmentExtentSeen,
   type SeparatedValueSeen,
 } from './check-segment.ts';
-import { checkValue } from './check-value.ts';
-import type { CheckedRecord } from './page-check.ts';
-import type { VerifyFinding, VerifyProgress, VerifyReport } from './verify-report.ts';
 
 /** Beyond this number, findings are only counted. */
 const FINDINGS_MAX = 1000;
@@ -238,4 +236,36 @@ function lastFrom(ranges: readonly Damage[], address: number): number {
     else high = middle;
   }
   return low - 1;
+}
+
+/** Bytes that are not as written. Here and below, offsets and sizes are in bytes. */
+export interface VerifyFinding {
+  readonly path: string;
+  /** Where the damage begins. */
+  readonly offset: number;
+  readonly expected: string;
+  readonly actual: string;
+  /**
+   * Keys whose newest record lies in the damaged part: reading them from the file fails. All others are
+   * unharmed.
+   */
+  readonly affectedKeys: number;
+}
+
+export interface VerifyReport {
+  readonly filesChecked: number;
+  readonly bytesChecked: number;
+  /** In the order in which they were found, at most a thousand. */
+  readonly findings: readonly VerifyFinding[];
+  /** Number of further findings that `findings` does not hold. */
+  readonly findingsOmitted: number;
+}
+
+/** Progress of a check. */
+export interface VerifyProgress {
+  readonly filesChecked: number;
+  readonly bytesChecked: number;
+  /** Segments still to be checked, including the current one. */
+  readonly segmentsLeft: number;
+  readonly findings: number;
 }

@@ -26,7 +26,10 @@ import type { StepSyncs } from '../fs/stepped-task.ts';
 import { firstKeyAt } from '../index/ordered/key-tree/key-entries.ts';
 import type { NodeImage } from '../index/ordered/key-tree/node-image.ts';
 import type { OrderProgress } from '../index/ordered/order-progress.ts';
-import type { SavableOrder } from '../index/ordered/order-storage.ts';
+import { OrderReader } from '../index/ordered/order-reader.ts';
+import type { OrderStorage, SavableOrder, Spill } from '../index/ordered/order-storage.ts';
+import type { SegmentContext } from '../segment/segment-context.ts';
+import { Field } from '../threads/store-fields.ts';
 
 /** Bytes that are copied in one step. There is room for the largest leaf, of two keys of 65,535 bytes. */
 const STEP_BYTES = 2 ** 18;
@@ -180,5 +183,31 @@ export class OrderSave {
     this.#blocks.push(encodeOrderBlock({ bytes: block.length, checksum, separator: this.#separator }));
     this.#blockStart = this.#used;
     this.#blocksOf[ORDER_BLOCKS[this.#tree]!] += 1;
+  }
+}
+
+/** The files of the ordered index: opens saved ones, and creates and removes those that it spills to. */
+export class OrderFiles implements OrderStorage {
+  readonly #context: SegmentContext;
+
+  constructor(context: SegmentContext) {
+    this.#context = context;
+  }
+
+  open(checkpointId: number): OrderReader {
+    return new OrderReader(this.#context, checkpointId);
+  }
+
+  beginSpill(index: SavableOrder): Spill | undefined {
+    const { control, storeId, randomBytes, isReadOnly, poison } = this.#context;
+    if (isReadOnly || poison.failure !== undefined) return undefined;
+    // The ids of a checkpoint that is never written.
+    const checkpointId = control.get(Field.nextGeneration);
+    control.set(Field.nextGeneration, orderFileId(checkpointId) + 1);
+    return OrderSave.begin(this.#context, index, { storeId, salt: randomBytes(16) }, checkpointId);
+  }
+
+  removeSpill(checkpointId: number): void {
+    removeQuietly(this.#context.fileSystem, pathOf(this.#context, 'checkpoint', orderFileId(checkpointId)));
   }
 }

@@ -9,7 +9,7 @@ import type { HybridLog } from '../log/hybrid-log.ts';
 import type { LogContext } from '../log/log-context.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
-import { handleEvent } from '../threads/event-handler.ts';
+import { handleEvent } from '../threads/poison.ts';
 import { Field } from '../threads/store-fields.ts';
 import { applyResult, CommitJobCell, postJob, type JobContext } from './commit-job.ts';
 import type { CommitRunner } from './commit-runner.ts';

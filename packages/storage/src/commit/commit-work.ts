@@ -2,19 +2,23 @@
  * The work of the commit thread, without its event loop: claims the posted job or posts an overdue one, does it with
  * its own file handle for the segment, and reports its end.
  */
+import { CodedError, errorCode } from '@htkv/base';
+import type { MessagePort } from 'node:worker_threads';
+
+import { isBeforeWriting, isNoSpaceFailure, wrapFailure } from '../base/failure.ts';
+import { pathOf, syncFile } from '../fs/checked-io.ts';
 import type { File, Files } from '../fs/file-system.ts';
 import { CommitGroups } from '../log/commit-groups.ts';
-import type { CommitContext } from '../log/group-writer.ts';
+import { performGroup, type CommitContext } from '../log/group-writer.ts';
 import { PageRing } from '../segment/page-ring.ts';
 import { SegmentTable } from '../segment/segment-table.ts';
+import { wholeArray } from '../threads/allocate.ts';
 import { LogSignal } from '../threads/log-signal.ts';
-import { wholeArray } from '../threads/shared-arrays.ts';
 import { controlMemoryOf } from '../threads/shared-memory.ts';
 import { ThreadSlots } from '../threads/thread-slots.ts';
-import { CommitJobCell } from './commit-job.ts';
+import { CommitJobCell, type CommitJob, type CommitOutcome } from './commit-job.ts';
 import type { CommitMemory } from './commit-runner.ts';
 import { OverdueCommit, type OverdueClock } from './overdue-commit.ts';
-import { performCommit, type PerformedCommit } from './perform-commit.ts';
 
 /** Node keeps the timer of a wait until it is due, even if the wait was woken, so long time-outs would pile up. */
 const WAIT_MS_MAX = 1000;
@@ -79,5 +83,72 @@ export class CommitWork {
     this.#file = undefined;
     this.#file = this.#context.fileSystem.open(path, 'write');
     return this.#file;
+  }
+}
+
+/** The outcome of a job, as {@link CommitJobCell.end} takes it. */
+export interface PerformedCommit {
+  readonly outcome: CommitOutcome;
+  readonly chain: number;
+  readonly errno: string;
+}
+
+/**
+ * Does a commit job: makes its values durable, writes the group, and syncs it. It needs only shared memory and
+ * files, so any thread can do it, and doing it again writes the same bytes to the same offsets. Never throws.
+ */
+export function performCommit(
+  context: CommitContext,
+  job: CommitJob,
+  openFile: (path: string) => File,
+): PerformedCommit {
+  const path = pathOf(context, 'segment', job.segmentId);
+  let isWritten = false;
+  try {
+    const file = opened(path, openFile);
+    const chain = job.group === undefined ? 0 : performGroup(context, file, job.group);
+    isWritten = true;
+    if (job.durable) syncFile(file);
+    return { outcome: 'written', chain, errno: '' };
+  } catch (error) {
+    const errno = errorCode((error as Error).cause) ?? errorCode(error) ?? 'UNKNOWN';
+    if (isNoSpaceFailure(error)) return { outcome: 'noSpace', chain: 0, errno };
+    if (error instanceof CodedError && isBeforeWriting(error))
+      return { outcome: 'notBegun', chain: 0, errno };
+    return { outcome: isWritten ? 'syncFailed' : 'writeFailed', chain: 0, errno };
+  }
+}
+
+function opened(path: string, openFile: (path: string) => File): File {
+  try {
+    return openFile(path);
+  } catch (error) {
+    throw wrapFailure(path, 'open', error);
+  }
+}
+
+type Port = Pick<MessagePort, 'postMessage'>;
+
+/** The threads that have attached to a store, as the commit thread knows them: it tells them when a job has ended. */
+export class AttachedThreads {
+  readonly #slots: Pick<ThreadSlots, 'isWaiting'>;
+  /** By port, not by slot: a slot may have its next thread before the port of the last one is reported closed. */
+  readonly #slotOf = new Map<Port, number>();
+
+  constructor(slots: Pick<ThreadSlots, 'isWaiting'>) {
+    this.#slots = slots;
+  }
+
+  add(slot: number, port: Port): void {
+    this.#slotOf.set(port, slot);
+  }
+
+  remove(port: Port): void {
+    this.#slotOf.delete(port);
+  }
+
+  /** Has each thread that waits for a job check whether it has ended. */
+  notifyWaiting(): void {
+    for (const [port, slot] of this.#slotOf) if (this.#slots.isWaiting(slot)) port.postMessage('done');
   }
 }

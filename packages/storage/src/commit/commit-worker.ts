@@ -1,14 +1,12 @@
 /** The program of the commit thread: waits for jobs, does them one at a time, and notifies the threads that wait. */
 import { parentPort, threadId, workerData } from 'node:worker_threads';
-
 import { assert } from '@htkv/base';
 
 import { NodeFiles } from '../fs/node-files.ts';
 import { systemThread } from '../fs/node-system-thread.ts';
 import { watchThreads } from '../threads/registration.ts';
-import { AttachedThreads } from './attached-threads.ts';
 import type { CommitMemory } from './commit-runner.ts';
-import { CommitWork } from './commit-work.ts';
+import { AttachedThreads, CommitWork } from './commit-work.ts';
 
 assert(parentPort !== null, 'the commit thread has a parent');
 const port = parentPort;

@@ -6,15 +6,15 @@
  * waits a little longer than they do. Between two calls it keeps only a time and a place in the commit order.
  *
  * While everything is durable it sleeps without a timeout, and the next write wakes it. It announces that
- * first, and checks the log once more a moment later: as in `threads/lock-bias.ts`, a write that has missed the
+ * first, and checks the log once more a moment later: as in `threads/store-session.ts`, a write that has missed the
  * announcement is visible by then, so writers need no fence.
  */
 import { systemThread } from '../fs/node-system-thread.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
-import { revokeBias, SETTLE_MS } from '../threads/lock-bias.ts';
 import { COMMIT_SLOT, Word, type ControlMemory } from '../threads/shared-memory.ts';
 import { Field, FillingState } from '../threads/store-fields.ts';
 import { StoreLock } from '../threads/store-lock.ts';
+import { revokeBias, SETTLE_MS } from '../threads/store-session.ts';
 import type { ThreadSlots } from '../threads/thread-slots.ts';
 import { applyResult, postJob, type JobContext } from './commit-job.ts';
 

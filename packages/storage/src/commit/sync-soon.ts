@@ -7,13 +7,13 @@
  */
 import { storeEnded } from '../base/failure.ts';
 import { openFile, syncFileSoon } from '../fs/checked-io.ts';
+import type { File } from '../fs/file-system.ts';
 import { SteppedTask } from '../fs/stepped-task.ts';
 import type { HybridLog } from '../log/hybrid-log.ts';
 import type { LogContext } from '../log/log-context.ts';
 import { listSegment, newHeaderChain } from '../segment/name-segment.ts';
 import type { Segment } from '../segment/segment.ts';
-import type { File } from '../fs/file-system.ts';
-import { handleEvent } from '../threads/event-handler.ts';
+import { handleEvent } from '../threads/poison.ts';
 import { Field } from '../threads/store-fields.ts';
 
 /** Called when a commit has ended, with the error if it failed. */

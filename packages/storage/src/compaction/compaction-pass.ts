@@ -1,9 +1,13 @@
 /** A pass of compaction: the interface for its caller, and what its steps share. */
 import type { CodedError } from '@htkv/base';
 
-import type { CompactionReport } from './compaction-report.ts';
-import { StepSyncs } from '../fs/stepped-task.ts';
 import type { Steps } from '../base/steps.ts';
+import { IncompatibleFeature } from '../format/file-header.ts';
+import { RecordFlag } from '../format/record.ts';
+import { StepSyncs } from '../fs/stepped-task.ts';
+import type { LogContext } from '../log/log-context.ts';
+import type { ControlBlock } from '../threads/control-block.ts';
+import { Field } from '../threads/store-fields.ts';
 import type { SegmentEvacuation } from './segment-evacuation.ts';
 
 /** A pass over the log. */
@@ -26,7 +30,7 @@ export interface CompactionPass {
 
 /** What a pass takes beside segments with garbage. */
 export interface PassExtent {
-  /** Those that are not in key order yet, where ranges read from disk; see `key-order.ts`. */
+  /** Those that are not in key order yet, where ranges read from disk; see `sorted-records.ts`. */
   readonly sorts?: boolean;
   /** Every segment; only for a forced pass. */
   readonly isWhole?: boolean;
@@ -102,4 +106,54 @@ export class PassState implements CompactionPass {
       damages: this.damages,
     };
   }
+}
+
+/** What a pass of compaction has done; plain data. Sizes are in bytes. */
+export interface CompactionReport {
+  /** Segments whose files were removed. */
+  readonly segmentsRemoved: number;
+  /** Obsolete segments that are kept for readers of an older state. */
+  readonly segmentsRetained: number;
+  /** Size of the removed segments and values, minus the copied records. */
+  readonly bytesReclaimed: number;
+  readonly recordsRelocated: number;
+  readonly bytesRelocated: number;
+  /** Deleted or expired keys that were removed from the index. */
+  readonly keysDropped: number;
+  /** Why segments could not be compacted: live records in them cannot be read. */
+  readonly damages: readonly CodedError[];
+}
+
+/**
+ * A compaction pass that rewrites every segment collects the features that the remaining records use, and then clears the other
+ * feature bits of the manifest, so that versions without these features can open the store again.
+ *
+ * During the pass, `features` has the bits that were found so far and those of new writes, and `featuresBefore` the old ones.
+ * Manifests contain both.
+ *
+ * The caller holds the writer lock, here and below.
+ */
+export function beginFeatures(control: ControlBlock): void {
+  const found = control.get(Field.features);
+  control.stage(Field.featuresBefore, control.get(Field.featuresBefore) | found);
+  control.stage(Field.features, 0);
+  control.publish();
+}
+
+/** Notes records that are copied next; `flags` are those of all of them. */
+export function noteFeatures(control: ControlBlock, flags: number): void {
+  const found =
+    ((flags & RecordFlag.system) === 0 ? 0 : IncompatibleFeature.systemKeys) |
+    ((flags & RecordFlag.outside) === 0 ? 0 : IncompatibleFeature.outsideValues);
+  const before = control.get(Field.features);
+  if ((found & ~before) !== 0) control.set(Field.features, before | found);
+}
+
+/** Publishes what was found, if no segment is left that was there when the pass began, up to `lastSegmentId`. */
+export function endFeatures({ control, segments, catalog, log }: LogContext, lastSegmentId: number): void {
+  const isWhole = segments.inLog.every(({ segmentId }) => segmentId > lastSegmentId);
+  if (!isWhole || control.get(Field.featuresBefore) === 0) return;
+  log.commit(true);
+  control.set(Field.featuresBefore, 0);
+  catalog.publish(false);
 }

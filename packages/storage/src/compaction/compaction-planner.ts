@@ -4,16 +4,16 @@
  */
 import { SLOT_BYTES } from '../format/geometry.ts';
 import { SegmentState } from '../format/manifest.ts';
-import { ENDING_BYTES } from '../log/batch-limit.ts';
 import type { LogContext } from '../log/log-context.ts';
+import { ENDING_BYTES } from '../log/log-tail.ts';
 import type { Segment } from '../segment/segment.ts';
 import { Field } from '../threads/store-fields.ts';
 import type { PassState } from './compaction-pass.ts';
 import { chooseOldest, chooseVictim, isWorthEmptying, termsOf, type Terms } from './compaction-policy.ts';
-import { holdsHistory } from './history.ts';
-import { unsortedSegment } from './key-order.ts';
 import type { LogLedger, SegmentAccount } from './log-ledger.ts';
-import { countedGarbage, mayHideGarbage } from './segment-garbage.ts';
+import { holdsHistory } from './retention.ts';
+import { countedGarbage, mayHideGarbage } from './segment-survey.ts';
+import { unsortedSegment } from './sorted-records.ts';
 
 export interface Move {
   /** `sort` empties a segment for the order of its records, not for its garbage. */

@@ -3,7 +3,7 @@
  * gathers the figures, and `compactor.ts` carries it out.
  */
 import type { CompactionOptions } from '../base/store-identity.ts';
-import type { SegmentGarbage } from './segment-garbage.ts';
+import type { SegmentGarbage } from './segment-survey.ts';
 
 /** What a pass asks in return for its copies. */
 export interface Terms {

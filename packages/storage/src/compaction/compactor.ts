@@ -19,14 +19,19 @@ import type { Segment } from '../segment/segment.ts';
 import { stepBytesOf } from '../space/room-policy.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
-import { PassState, type CompactionPass, type PassExtent } from './compaction-pass.ts';
+import {
+  beginFeatures,
+  endFeatures,
+  PassState,
+  type CompactionPass,
+  type PassExtent,
+} from './compaction-pass.ts';
 import { CompactionPlanner } from './compaction-planner.ts';
 import { ExpirySweep } from './expiry-sweep.ts';
-import { payForSorting } from './key-order.ts';
 import { LogLedger } from './log-ledger.ts';
 import { SegmentEvacuation } from './segment-evacuation.ts';
+import { payForSorting } from './sorted-records.ts';
 import { ValueSweep } from './value-sweep.ts';
-import { beginFeatures, endFeatures } from './whole-pass.ts';
 
 /** The urgency at a limit other than the size of the log: a pass is wanted, and may rest between its steps. */
 const URGENCY_AT_LIMIT = 1 / 8;

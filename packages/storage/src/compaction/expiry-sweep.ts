@@ -8,10 +8,9 @@
  */
 import { CodedError } from '@htkv/base';
 
-import type { RecordHead } from '../format/record.ts';
+import { recordBytes, RecordType, type RecordHead } from '../format/record.ts';
 import type { LogContext } from '../log/log-context.ts';
 import { Field } from '../threads/store-fields.ts';
-import { replaceExpired } from './replace-expired.ts';
 import { endingOf, fateOf, type Horizon } from './retention.ts';
 
 /** Maximum number of entries per sweep, which limits its memory; the next one continues. */
@@ -100,4 +99,31 @@ export class ExpirySweep {
       throw error;
     }
   }
+}
+
+/**
+ * Replaces an entry that expired long ago, the newest record of `key` at `address`, by a delete with its version and
+ * sequence, which takes less space and is removed in time. Throws what reserving room throws, with nothing appended.
+ */
+export function replaceExpired(
+  { control, log, writer }: LogContext,
+  address: number,
+  head: RecordHead,
+  key: Uint8Array,
+): void {
+  const bytes = recordBytes(head.keyBytes, 0, false, false);
+  log.reserveOne(bytes);
+  writer.findAt(address, key, head.system);
+  const deletion: RecordHead = {
+    ...head,
+    type: RecordType.delete,
+    valueBytes: 0,
+    timestamp: head.expiresAt ?? head.timestamp,
+    expiresAt: undefined,
+    separated: false,
+    relocated: true,
+    continued: undefined,
+  };
+  writer.rewrite(deletion, undefined, control.get(Field.lastSequence));
+  control.set(Field.bytesRelocated, control.get(Field.bytesRelocated) + bytes);
 }

@@ -13,16 +13,16 @@ import { SlotReserve } from '../segment/segment-table.ts';
 import type { Segment } from '../segment/segment.ts';
 import { Field } from '../threads/store-fields.ts';
 import { bytesOverBound, endingBytesOf, type Pressure } from './compaction-policy.ts';
-import { historyOf, type History } from './history.ts';
-import { horizonAt, type Forgetting, type Horizon } from './retention.ts';
+import { historyOf, horizonAt, type Forgetting, type History, type Horizon } from './retention.ts';
 import {
   countedGarbage,
   estimatedGarbage,
   surveyedGarbage,
+  surveySegment,
   type SegmentCounts,
   type SegmentGarbage,
-} from './segment-garbage.ts';
-import { surveySegment, type SegmentSurvey } from './segment-survey.ts';
+  type SegmentSurvey,
+} from './segment-survey.ts';
 
 export interface SegmentAccount extends SegmentGarbage {
   readonly segment: Segment;

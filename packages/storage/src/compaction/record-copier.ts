@@ -13,9 +13,8 @@ import { UNIT_LOG2 } from '../format/geometry.ts';
 import type { LogImage } from '../format/page-walk.ts';
 import { encodePad, isDeleteAt, markAsCopy, RecordType, type RecordHead } from '../format/record.ts';
 import { countedRecord } from '../index/expiry/key-counts.ts';
-import { ENDING_BYTES } from '../log/batch-limit.ts';
 import type { LogContext } from '../log/log-context.ts';
-import { offsetBehind, placeRecords, stageRecords } from '../log/log-tail.ts';
+import { ENDING_BYTES, offsetBehind, placeRecords, stageRecords } from '../log/log-tail.ts';
 import { Field } from '../threads/store-fields.ts';
 
 /** What was copied so far. */

@@ -27,12 +27,11 @@ import type { LogContext } from '../log/log-context.ts';
 import { PageReader } from '../segment/page-reader.ts';
 import type { Segment } from '../segment/segment.ts';
 import { Field } from '../threads/store-fields.ts';
-import { readsFromDisk } from './key-order.ts';
+import { noteFeatures } from './compaction-pass.ts';
+import { replaceExpired } from './expiry-sweep.ts';
 import { RecordCopier, type CopyCounts } from './record-copier.ts';
-import { replaceExpired } from './replace-expired.ts';
 import { endingOf, fateOf, horizonAt, type Forgetting, type Horizon } from './retention.ts';
-import { SortedRecords } from './sorted-records.ts';
-import { noteFeatures } from './whole-pass.ts';
+import { readsFromDisk, SortedRecords } from './sorted-records.ts';
 
 /** What was done so far. */
 export interface EvacuationCounts extends CopyCounts {

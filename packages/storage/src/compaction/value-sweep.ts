@@ -7,18 +7,18 @@
  * that: a record whose file is missing is then known to be replaced, not half written.
  *
  * Readers that follow the log also read replaced values. So the newest ones are kept, up to the size of a
- * segment and beyond that as history (`history.ts`), unless the space is needed. When one is removed, the history up to its write is given up, as with
+ * segment and beyond that as history (`retention.ts`), unless the space is needed. When one is removed, the history up to its write is given up, as with
  * a segment.
  */
 import { CodedError } from '@htkv/base';
 
 import type { Steps } from '../base/steps.ts';
-import { writesOfValues } from '../check/writes-of-values.ts';
+import { writesOfValues } from '../check/check-segment.ts';
 import { parseStoreFileName } from '../format/file-names.ts';
 import type { ValueHeader, ValueWrite } from '../format/value-header.ts';
 import type { LogContext } from '../log/log-context.ts';
 import { Field } from '../threads/store-fields.ts';
-import type { History } from './history.ts';
+import type { History } from './retention.ts';
 
 /** Files whose headers are read per step; about a millisecond of work. */
 const HEADERS_PER_STEP = 32;

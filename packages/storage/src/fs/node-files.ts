@@ -25,9 +25,8 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 
-import { checkFilePosition } from './file-range.ts';
 import type { AskForRoom, DeviceRoom, File, Files } from './file-system.ts';
-import { systemError } from './system-error.ts';
+import { checkFilePosition, systemError } from './system-error.ts';
 
 const attemptsMax = 100;
 /** Maximum number of bytes per call; Linux, and so Node, limits a call to just below 2 GiB. */

@@ -1,9 +1,8 @@
 /**
- * Errors in the form of Node's own, for conditions that an implementation of {@link FileSystem} detects
+ * The errors of implementations of {@link FileSystem}. They have the form of Node's own, for conditions that an implementation detects
  * itself: a closed file, a directory instead of a file, a fault that a test requested. Callers cannot
  * distinguish them from errors of the operating system, and need not.
  */
-
 import { getSystemErrorMap } from 'node:util';
 
 /** An `Error` as `node:fs` throws it. */
@@ -25,4 +24,15 @@ export function systemError(code: string, syscall: string, path: string, note?: 
   const [errno, [, words]] = known;
   const error = new Error(`${code}: ${note ?? words}, ${syscall} '${path}'`);
   return Object.assign(error, { code, errno, syscall, path });
+}
+
+/**
+ * Validates offsets and lengths for every implementation of {@link FileSystem}. Some system calls take a
+ * negative or fractional offset as "the current position"; here it is always a mistake of the caller.
+ *
+ * Throws a `RangeError` unless `value` is a safe, non-negative integer. `name` is the name of the argument.
+ */
+export function checkFilePosition(name: 'offset' | 'length', value: number): void {
+  if (Number.isSafeInteger(value) && value >= 0) return;
+  throw new RangeError(`expected ${name} to be a non-negative safe integer, got ${value}`);
 }

@@ -1,11 +1,10 @@
 /** The context of the index layer: the hash index, the ordered index, and the reader of the records that they point to. */
 import type { SegmentContext } from '../segment/segment-context.ts';
-import { wholeArray } from '../threads/shared-arrays.ts';
+import { wholeArray } from '../threads/allocate.ts';
 import { Field } from '../threads/store-fields.ts';
 import { ColdKeys } from './cold/cold-keys.ts';
-import { ExpiryChanges } from './expiry/expiry-changes.ts';
 import { ExpirySearch } from './expiry/expiry-search.ts';
-import { KeyCounts } from './expiry/key-counts.ts';
+import { ExpiryChanges, KeyCounts } from './expiry/key-counts.ts';
 import { DirectLookup } from './hash/direct-lookup.ts';
 import { HashIndex } from './hash/hash-index.ts';
 import { capacityLog2Max, indexMemory } from './hash/index-memory.ts';

@@ -4,17 +4,16 @@
  * open. Before others attach, both get all the memory that they can ever use (`store/store-sharing.ts`).
  * Unused reserved memory only takes address space: the system allocates a page when it is first touched.
  */
-import { newControlMemory } from '../threads/shared-memory.ts';
-import { AddressSpace } from '../format/address.ts';
 import { notShared } from '../base/failure.ts';
+import { AddressSpace } from '../format/address.ts';
 import { PAGE_LOG2_MAX, PAGES_MIN } from '../format/geometry.ts';
+import { allocateOrRefuse, arrayOver, type Allocate } from '../threads/allocate.ts';
+import { newControlMemory } from '../threads/shared-memory.ts';
 import { capacityLog2Max, INDEX_WORDS, wordsOfTable, type IndexTables } from './hash/index-memory.ts';
 import { TREE_BYTES_MIN } from './ordered/key-tree/tree-nodes.ts';
-import { allocateOrRefuse, type Allocate } from '../threads/allocate.ts';
-import { arrayOver } from '../threads/shared-arrays.ts';
 
 /**
- * The memory that is handed to other threads; see `shared-arrays.ts` for the arrays. Both indexes are
+ * The memory that is handed to other threads; see `allocate.ts` for the arrays. Both indexes are
  * replaced when the store is first shared, and all but the control memory is dropped when it is closed.
  */
 export interface StoreMemory {

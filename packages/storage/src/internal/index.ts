@@ -2,4 +2,4 @@ export type { CommitThreadStats } from '../commit/background-commit.ts';
 export { addressSpaceLeft, memoryLimit } from '../fs/node-memory-limits.ts';
 export { EVERY_KEY } from '../index/ordered/key-tree/key-range.ts';
 export { CommitWork } from '../commit/commit-work.ts';
-export type { PerformedCommit } from '../commit/perform-commit.ts';
+export type { PerformedCommit } from '../commit/commit-work.ts';

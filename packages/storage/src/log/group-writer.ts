@@ -32,7 +32,7 @@ import { StepSyncs } from '../fs/stepped-task.ts';
 import { systemError } from '../fs/system-error.ts';
 import { listSegment, newHeaderChain } from '../segment/name-segment.ts';
 import type { PageRing } from '../segment/page-ring.ts';
-import { ValueSync } from '../segment/value-sync.ts';
+import { ValueSync } from '../segment/value-files.ts';
 
 /** A group that accepts no more records; plain data. Offsets are bytes from the start of the segment. */
 export interface ClosedGroup {
@@ -88,7 +88,7 @@ export function performGroup(context: CommitContext, file: File, group: ClosedGr
  * Writes a group whose pages are in memory and returns the chain value after it. Throws `STORAGE_NO_SPACE` or
  * `STORAGE_IO`; part of the group may then be in the file.
  */
-export function writeGroup(ring: PageRing, file: File, group: ClosedGroup): number {
+function writeGroup(ring: PageRing, file: File, group: ClosedGroup): number {
   const { slot, start, trailerOffset } = group;
   let chain = group.previousChain;
   for (const piece of pieces(ring.pageBytes, start, trailerOffset)) {
@@ -162,7 +162,7 @@ interface UnsyncedValue {
  *
  * Syncs the values that were written with the records of a group. Throws `STORAGE_NO_SPACE` or `STORAGE_IO`.
  */
-export function syncValues(context: CommitContext, group: ClosedGroup): void {
+function syncValues(context: CommitContext, group: ClosedGroup): void {
   const { fileSystem } = context;
   for (const value of unsyncedValues(context.ring, group)) {
     const path = pathOf(context, 'value', value.valueId);

@@ -27,12 +27,16 @@ import type { Segment } from '../segment/segment.ts';
 import type { StoreSpace } from '../space/store-space.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
-import { ENDING_BYTES, framesForBatch } from './batch-limit.ts';
-import { CommitGroups } from './commit-groups.ts';
-import { stageEmptyGroup } from './group-fields.ts';
+import { CommitGroups, stageEmptyGroup } from './commit-groups.ts';
 import { groupEnd, isFreeing, performGroup, type ClosedGroup } from './group-writer.ts';
-import { endBehind, offsetBehind } from './log-tail.ts';
-import { recordsBetween, zeroBetween } from './unwritten-records.ts';
+import {
+  endBehind,
+  ENDING_BYTES,
+  framesForBatch,
+  offsetBehind,
+  recordsBetween,
+  zeroBetween,
+} from './log-tail.ts';
 
 export class HybridLog {
   readonly #ring: PageRing;

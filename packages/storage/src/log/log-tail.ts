@@ -3,14 +3,18 @@
  * but padding comes first if an item would cross the end of a page, or a record would not be aligned. Offsets and
  * lengths are bytes.
  */
-import { assert } from '@htkv/base';
+import { assert, CodedError } from '@htkv/base';
 
-import { SLOT_BYTES } from '../format/geometry.ts';
 import { COMMIT_TRAILER_BYTES } from '../format/commit-trailer.ts';
+import { SLOT_BYTES } from '../format/geometry.ts';
+import { PageWalk } from '../format/page-walk.ts';
 import { encodePad } from '../format/record.ts';
+import { SEGMENT_FOOTER_BYTES } from '../format/segment-footer.ts';
+import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
+import { pieces } from './group-writer.ts';
 
 const { tail, lastRecord, groupRecords, groupDeletes, groupFirstSequence, groupLastSequence } = Field;
 
@@ -69,4 +73,48 @@ export function stageRecords(
   control.stage(groupLastSequence, place);
   if (before === 0) control.stage(groupFirstSequence, place);
   if (deletes > 0) control.stage(groupDeletes, control.get(groupDeletes) + deletes);
+}
+
+/** Bytes that a segment keeps free for its end: trailer, the padding before it, and footer. */
+export const ENDING_BYTES: number = 2 * COMMIT_TRAILER_BYTES + SEGMENT_FOOTER_BYTES;
+
+/** Frames beyond a batch's size: it begins inside a page, and its trailer may begin another. */
+const SPARE_FRAMES = 2;
+
+/**
+ * Limits the size of a batch: it lies in one segment, and all its pages stay in memory until it is written.
+ *
+ * The frames that one batch needs for records of the given sizes. Throws `STORAGE_BATCH_TOO_LARGE` if they cannot be
+ * one batch.
+ */
+export function framesForBatch(sizes: readonly number[], ring: PageRing): number {
+  const bytes = endBehind(SEGMENT_HEADER_BYTES, sizes, ring) + ENDING_BYTES;
+  const limit = Math.min(SLOT_BYTES, (ring.framesMax - SPARE_FRAMES) * ring.pageBytes);
+  if (bytes <= limit) return Math.ceil(bytes / ring.pageBytes) + SPARE_FRAMES;
+  throw new CodedError(
+    'STORAGE_BATCH_TOO_LARGE',
+    `the writes of one batch take ${bytes} bytes of the log, and at most ${limit} fit its memory`,
+    { details: { limit, bytes } },
+  );
+}
+
+/**
+ * Addresses of the sets and deletes between two offsets of the segment in `slot`, whose pages are in memory.
+ */
+export function recordsBetween(ring: PageRing, slot: number, start: number, end: number): number[] {
+  const addresses: number[] = [];
+  for (const { offset, bytes } of pieces(ring.pageBytes, start, end)) {
+    const at = ring.atOffset(slot, offset);
+    const walk = new PageWalk(ring.view, at, at + bytes);
+    while (walk.nextRecord()) addresses.push(ring.addresses.addressOf(slot, offset + walk.at - at));
+  }
+  return addresses;
+}
+
+/** Zeroes a range of the segment in `slot` that was rolled back, so that it reads as never written. */
+export function zeroBetween(ring: PageRing, slot: number, start: number, end: number): void {
+  for (const { offset, bytes } of pieces(ring.pageBytes, start, end)) {
+    const at = ring.atOffset(slot, offset);
+    ring.bytes.fill(0, at, at + bytes);
+  }
 }

@@ -29,6 +29,7 @@ import {
   RecordType,
   sequenceAt,
   timestampAt,
+  TYPE_MASK,
   typeBits,
   UNITS_MASK,
   valueLengthAt,
@@ -41,12 +42,10 @@ import { DirectResult } from '../index/hash/direct-lookup.ts';
 import type { IndexContext } from '../index/index-context.ts';
 import type { KeyIndex } from '../index/key-index.ts';
 import type { PageRing } from '../segment/page-ring.ts';
-import { beginBatch, endBatch } from '../threads/batch-marks.ts';
+import type { BatchSeqlock } from '../threads/batch-seqlock.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
-import { Field } from '../threads/store-fields.ts';
+import { Field, RECORD_FIELDS } from '../threads/store-fields.ts';
 import { placeRecords } from './log-tail.ts';
-import { stageRecord } from './stage-record.ts';
-import { WriteReadiness } from './write-readiness.ts';
 
 /** Local constants, since the compiler does not treat imported ones as constant. */
 const { tail: TAIL, active: ACTIVE, lastSequence: LAST_SEQUENCE, highestVersion: HIGHEST_VERSION } = Field;
@@ -376,5 +375,125 @@ export class RecordWriter {
     control.stage(Field.valueGarbageBytes, control.get(Field.valueGarbageBytes) + garbage);
     control.publish();
     this.#index.garbageMade += garbage;
+  }
+}
+
+const { lastRecord, groupRecords, groupDeletes, groupFirstSequence, groupLastSequence } = Field;
+const { keys, deletedKeys, keyChanges, systemKeys } = Field;
+
+/**
+ * Stages everything that one appended record changes in the control block, but for expiry times. It writes the fields directly:
+ * a call for each would take a fifth of the time of a put. `stageRecords` and `KeyCounts.stage` do the same for compaction's
+ * runs of copies and for rollbacks.
+ *
+ * Begins the transition for a record from offset `start` to `end`. `first` is its first word, `replaced` that of the record
+ * that it replaces, 0 for none. `groupSequence` is its sequence, or for a copy the last one that the log has reached.
+ */
+function stageRecord(
+  control: ControlBlock,
+  first: number,
+  replaced: number,
+  start: number,
+  end: number,
+  sequence: number,
+  groupSequence: number,
+  version: number,
+): void {
+  const fields = control.values;
+  const at = control.stageLeading();
+  fields[at + TAIL] = end;
+  fields[at + lastRecord] = start;
+  if (fields[at + groupRecords] === 0) fields[at + groupFirstSequence] = groupSequence;
+  fields[at + groupRecords]! += 1;
+  fields[at + groupLastSequence] = groupSequence;
+  if (sequence > fields[at + LAST_SEQUENCE]!) fields[at + LAST_SEQUENCE] = sequence;
+  if (version > fields[at + HIGHEST_VERSION]!) fields[at + HIGHEST_VERSION] = version;
+
+  const deletes = (first & TYPE_MASK) === DELETE ? 1 : 0;
+  fields[at + groupDeletes]! += deletes;
+  const added = replaced === 0 ? 1 : 0;
+  const deleted = deletes - ((replaced & TYPE_MASK) === DELETE ? 1 : 0);
+  if (added === 0 && deleted === 0) return;
+  fields[at + keys]! += added;
+  fields[at + deletedKeys]! += deleted;
+  fields[at + keyChanges]! += 1;
+  if ((first & SYSTEM) !== 0) fields[at + systemKeys]! += added - deleted;
+}
+
+/** From now on, appended records are pending: readers skip them, and if the writer dies, they are rolled back. */
+export function beginBatch(control: ControlBlock, seqlock: BatchSeqlock): void {
+  const lastSequence = control.get(Field.lastSequence);
+  control.stage(Field.batch, 1);
+  control.stage(Field.batchTail, control.get(Field.tail));
+  control.stage(Field.batchLastSequence, lastSequence);
+  control.publish();
+  seqlock.begin(lastSequence + 1);
+}
+
+/** Makes all records of the batch visible. */
+export function endBatch(control: ControlBlock, seqlock: BatchSeqlock): void {
+  control.set(Field.batch, 0);
+  seqlock.end();
+}
+
+/** Besides the leading fields, those that batches and commits change. */
+const ROUTINE: ReadonlySet<number> = new Set([
+  Field.closedTrailer,
+  Field.closedRecords,
+  Field.closedDeletes,
+  Field.closedFirstSequence,
+  Field.closedLastSequence,
+  Field.closedHighestVersion,
+  Field.closedDurableBytes,
+  Field.closedValues,
+  Field.openValues,
+  Field.batchTail,
+  Field.batchLastSequence,
+  Field.writtenSequence,
+  Field.durableSequence,
+  Field.commits,
+  Field.jobsBegun,
+  Field.jobsLanded,
+]);
+
+/** A change of any other field ends the readiness. */
+const WATCHED = Int32Array.from(
+  Object.values(Field).filter((field) => field >= RECORD_FIELDS && !ROUTINE.has(field)),
+);
+
+/**
+ * Remembers that everything an append depends on was checked, so that the next appends need no check: the store is writable,
+ * and has the space, the slots and the page for them. Appending and committing records change none of that.
+ */
+class WriteReadiness {
+  readonly #control: ControlBlock;
+  /** The watched fields at the last check, and the `restVersion` at which they were last found unchanged. */
+  readonly #checked = new Float64Array(WATCHED.length).fill(Number.NaN);
+  #unchangedAt: number | undefined;
+
+  constructor(control: ControlBlock) {
+    this.#control = control;
+  }
+
+  /** Records that everything was checked just now. The caller holds the writer lock, here and below. */
+  note(): void {
+    const control = this.#control;
+    for (let index = 0; index < WATCHED.length; index += 1)
+      this.#checked[index] = control.get(WATCHED[index]!);
+    this.#unchangedAt = control.restVersion;
+  }
+
+  /** Whether the last check still holds. */
+  get holds(): boolean {
+    return this.#control.restVersion === this.#unchangedAt || this.#isUnchanged();
+  }
+
+  #isUnchanged(): boolean {
+    const control = this.#control;
+    for (let index = 0; index < WATCHED.length; index += 1) {
+      if (this.#checked[index] !== control.get(WATCHED[index]!)) return false;
+    }
+    this.#unchangedAt = control.restVersion;
+    return true;
   }
 }

@@ -12,11 +12,10 @@ import type { Manifest } from '../format/manifest.ts';
 import { orderFileId } from '../format/order.ts';
 import { decodeSegmentHeader, SEGMENT_HEADER_BYTES, segmentSeed } from '../format/segment-header.ts';
 import { VALUE_HEADER_BYTES } from '../format/value-header.ts';
-import { removeQuietly } from '../fs/checked-io.ts';
+import { readWhole, removeQuietly } from '../fs/checked-io.ts';
 import type { FileSystem } from '../fs/file-system.ts';
-import { readWhole } from '../fs/read-whole.ts';
-import { findTrailers } from '../segment/group-scanner.ts';
 import type { DirectoryScan } from '../segment/directory-scan.ts';
+import { findTrailers } from '../segment/group-scanner.ts';
 
 export interface OrphanSearch {
   readonly fileSystem: FileSystem;

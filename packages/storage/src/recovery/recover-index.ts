@@ -6,18 +6,20 @@
 import { CodedError } from '@htkv/base';
 
 import { corrupt } from '../base/failure.ts';
+import type { AddressSpace } from '../format/address.ts';
 import type { LogPosition } from '../format/checkpoint.ts';
 import type { Manifest } from '../format/manifest.ts';
 import { orderFileId } from '../format/order.ts';
-import { IndexLoader } from '../index/hash/index-loader.ts';
+import type { ColdKeys } from '../index/cold/cold-keys.ts';
+import { IndexLoader, Mark } from '../index/hash/index-loader.ts';
 import type { IndexContext } from '../index/index-context.ts';
 import { OrderReader } from '../index/ordered/order-reader.ts';
+import { PagePreload } from '../log/log-preload.ts';
 import type { DirectoryScan } from '../segment/directory-scan.ts';
+import type { ControlMemory } from '../threads/shared-memory.ts';
 import { Field } from '../threads/store-fields.ts';
 import { loadCheckpoint, type LoadedCheckpoint } from './checkpoint-reader.ts';
 import { IndexBuilder } from './index-builder.ts';
-import { keepHotCells } from './keep-hot-cells.ts';
-import { PagePreload } from './page-preload.ts';
 import { NOTHING_RECOVERED, recoverSegments, type RecoveredSegments } from './recover-segments.ts';
 
 export interface RecoveredIndex {
@@ -188,4 +190,50 @@ function scanSegments(
     onSegment: (segment, entry, bytes, from) => preload.take(segment, entry, bytes, from),
   });
   return { ...recovered, bytes: recovered.bytes + preload.bytesRead };
+}
+
+const NONE: ReadonlySet<number> = new Set();
+
+/**
+ * Ends a recovery into an index with a memory budget. Recovery temporarily needs every key, in memory of its
+ * own. Then the index takes the keys of the newest segments, as far as it has room; the other keys are found
+ * through the footers of their segments. O(keys). Throws `STORAGE_FULL`.
+ */
+function keepHotCells(
+  recovered: IndexLoader,
+  kept: IndexLoader,
+  loadFactor: number,
+  cold: ColdKeys,
+  { block: control, addresses }: ControlMemory,
+): void {
+  const most = 2 ** cold.capacityLog2Goal * loadFactor;
+  const leaving =
+    recovered.used < most
+      ? NONE
+      : cold.leavingSlots(recovered.used, most / 2, keysBySlot(recovered, addresses));
+  const hasExpiryTimes = control.get(Field.keysWithDeadline) > 0;
+  kept.expect(Math.min(recovered.used, Math.floor(most / 2)));
+  for (const { hash, address, mark } of cellsOf(recovered)) {
+    const isStaying =
+      !leaving.has(addresses.slotOf(address)) || (hasExpiryTimes && mayHaveExpiry(cold, address, mark));
+    if (isStaying) kept.insert(hash, address | 0, 0, 0);
+  }
+}
+
+function mayHaveExpiry(cold: ColdKeys, address: number, mark: number): boolean {
+  return (mark & Mark.isUnknown) === 0 ? (mark & Mark.hasExpiry) !== 0 : !cold.isLeaving(address);
+}
+
+function keysBySlot(loader: IndexLoader, addresses: AddressSpace): Int32Array {
+  const counts = new Int32Array(addresses.slotCount);
+  for (const { address } of cellsOf(loader)) counts[addresses.slotOf(address)]! += 1;
+  return counts;
+}
+
+function* cellsOf(loader: IndexLoader): Generator<{ hash: number; address: number; mark: number }> {
+  const { cells, mask } = loader;
+  for (let word = loader.start(0), count = 0; count <= mask; word = loader.after(word), count += 1) {
+    const hash = cells[word]!;
+    if (hash !== 0) yield { hash, address: cells[word + 1]! >>> 0, mark: loader.markAt(word) };
+  }
 }

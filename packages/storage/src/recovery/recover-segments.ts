@@ -6,8 +6,8 @@
  * With a checkpoint, it starts where the checkpoint began. Of earlier segments, it only checks header and
  * end; their records are verified when they are read.
  */
-
 import { assert, equalBytes, errorCode } from '@htkv/base';
+import { Buffer } from 'node:buffer';
 
 import { corrupt, foreignFile, wrapFailure } from '../base/failure.ts';
 import { finished } from '../base/steps.ts';
@@ -22,12 +22,16 @@ import { pathOf } from '../fs/checked-io.ts';
 import type { File, FileSystem } from '../fs/file-system.ts';
 import { validateFooter, validateSections } from '../index/cold/segment-ending.ts';
 import { CheckedFile } from '../segment/checked-file.ts';
-import { scanGroups, type CommittedGroup, type ScanEnd } from '../segment/group-scanner.ts';
+import {
+  judgeTail,
+  scanGroups,
+  type CommittedGroup,
+  type ScanEnd,
+  type TailVerdict,
+} from '../segment/group-scanner.ts';
 import type { SegmentContext } from '../segment/segment-context.ts';
 import type { Segment } from '../segment/segment.ts';
-import { judgeTail, type TailVerdict } from '../segment/verdict.ts';
 import type { IndexBuilder } from './index-builder.ts';
-import { SegmentBuffer } from './segment-buffer.ts';
 
 /** A valid group that may not be on disk, as offsets into `bytes`. */
 export interface UnprovenGroup {
@@ -394,4 +398,26 @@ function readPart(
 function readRange(file: File, offset: number, count: number): Uint8Array {
   const bytes = new Uint8Array(count);
   return bytes.subarray(0, file.read(bytes, offset));
+}
+
+/**
+ * Reuses one buffer for segments that are read one after the other. With a new buffer for each, several would
+ * stay in memory until V8 collects them, which is too much for a small container.
+ */
+class SegmentBuffer {
+  #bytes = new Uint8Array();
+
+  /**
+   * A buffer for a segment of `size` bytes, valid until the next call. It is not zeroed, since that would
+   * take as long as reading; the caller only uses what it has read.
+   */
+  take(size: number): Uint8Array {
+    if (this.#bytes.length < size) this.#bytes = new Uint8Array(Buffer.allocUnsafeSlow(size).buffer);
+    return this.#bytes.subarray(0, size);
+  }
+
+  /** Leaves the last buffer to the caller for good. */
+  keep(): void {
+    this.#bytes = new Uint8Array();
+  }
 }

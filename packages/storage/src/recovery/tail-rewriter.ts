@@ -1,10 +1,28 @@
 /**
- * Rewrites records that recovery found but that are not proven durable. They keep their sequences, and are
+ * Repairs the end of the log after an unclean stop: the active segment is closed at its last proven byte, and the valid
+ * groups after it are rewritten. The page cache may contain bytes that never reached the disk, so nothing is ever appended
+ * after them.
+ *
+ * Rewritten records keep their sequences, and are
  * written in as many groups and segments as necessary. All of them become part of the store together, when a
  * manifest names their segments.
  */
-import { recordBytes, type RecordHead, type ValuePointer } from '../format/record.ts';
+import { storeFileName } from '../format/file-names.ts';
+import { SegmentState } from '../format/manifest.ts';
+import {
+  decodeRecordHead,
+  recordBytes,
+  recordKey,
+  recordPointer,
+  RecordType,
+  recordValue,
+  type RecordHead,
+  type ValuePointer,
+} from '../format/record.ts';
 import type { LogContext } from '../log/log-context.ts';
+import type { PageRing } from '../segment/page-ring.ts';
+import type { SegmentTable } from '../segment/segment-table.ts';
+import type { UnprovenGroup } from './recover-segments.ts';
 
 /** A record to rewrite unchanged, including its sequence. */
 export interface RewrittenRecord {
@@ -49,4 +67,51 @@ export class TailRewriter {
     log.groups.rewriteSequence = 0;
     catalog.publish(false);
   }
+}
+
+/** Live records of segments that have left the table, and the sequence that their copies follow. */
+export interface TakenRecords {
+  readonly records: readonly RewrittenRecord[];
+  readonly sequence: number;
+}
+
+/**
+ * Makes everything recovered durable. Returns the names of files that the new manifest no longer needs.
+ * Throws what writing throws; the directory then still has all its files, and another open can start again.
+ */
+export function settleTail(
+  rewriter: TailRewriter,
+  { segments, ring }: { readonly segments: SegmentTable; readonly ring: PageRing },
+  unproven: readonly UnprovenGroup[],
+  taken?: TakenRecords,
+): string[] {
+  const unneeded = endLastSegment(segments, ring);
+  if (taken !== undefined) rewriter.rewrite(taken.records, taken.sequence);
+  for (const group of unproven) rewriter.rewrite(rewrittenRecords(group), group.firstSequence);
+  rewriter.finish();
+  return unneeded;
+}
+
+function endLastSegment(segments: SegmentTable, ring: PageRing): string[] {
+  const { last } = segments;
+  if (last?.state !== SegmentState.active) return [];
+  last.end(SegmentState.cut);
+  if (last.recordCount > 0) return [];
+  ring.forgetSlot(last.slot);
+  segments.removeLast();
+  return [storeFileName('segment', last.segmentId)];
+}
+
+function rewrittenRecords({ bytes, records }: UnprovenGroup): RewrittenRecord[] {
+  return records.map((offset) => rewrittenRecord(bytes, offset));
+}
+
+/** The valid record at `offset`; its value is borrowed from `bytes`. */
+export function rewrittenRecord(bytes: Uint8Array, offset: number): RewrittenRecord {
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  const head = decodeRecordHead(view, offset)!;
+  // A copy: the index keeps the key of its last lookup, which would keep the whole segment in memory.
+  const key = recordKey(bytes, offset, head).slice();
+  if (head.separated) return { head, key, value: recordPointer(view, offset, head) };
+  return { head, key, value: head.type === RecordType.set ? recordValue(bytes, offset, head) : undefined };
 }

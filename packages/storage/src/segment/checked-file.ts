@@ -2,7 +2,7 @@
  * A file that a validator reads. There is one validator for each kind of file, and it reports to this class: a check
  * collects all findings, and counts what cannot be read among them; recovery and reads throw the first.
  */
-import { CodedError, errorCode } from '@htkv/base';
+import { errorCode, type CodedError } from '@htkv/base';
 
 import { crc32 } from '../base/crc32.ts';
 import { corrupt } from '../base/failure.ts';

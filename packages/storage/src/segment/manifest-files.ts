@@ -7,9 +7,8 @@ import { equalBytes, type CodedError } from '@htkv/base';
 import { corrupt, foreignFile, ioFailure } from '../base/failure.ts';
 import { storeFileName } from '../format/file-names.ts';
 import { decodeManifest, encodeManifest, type Manifest, type ManifestReading } from '../format/manifest.ts';
-import { createFile, removeQuietly, syncFile, syncFileSoon, writeFile } from '../fs/checked-io.ts';
+import { createFile, readWhole, removeQuietly, syncFile, syncFileSoon, writeFile } from '../fs/checked-io.ts';
 import type { File, FileSystem } from '../fs/file-system.ts';
-import { readWhole } from '../fs/read-whole.ts';
 import { invertChecksum, isUnfinished } from './name-segment.ts';
 
 /** Result of reading the manifest files of a directory. */
@@ -183,4 +182,23 @@ export function removeManifests(
   for (const generation of generations) {
     removeQuietly(fileSystem, fileSystem.join(directory, storeFileName('manifest', generation)));
   }
+}
+
+/**
+ * The last place of the commit order up to which the log may lack writes; 0 if it is complete. If the
+ * manifest does not record it, it is the end of the last gap between segments: there are gaps only where
+ * compaction removed segments, or writes were rolled back on a full device.
+ */
+export function compactedSequenceOf(
+  manifest: Pick<Manifest, 'historyFrom' | 'segments' | 'lastSequence'> | undefined,
+): number {
+  if (manifest === undefined) return 0;
+  if (manifest.historyFrom > 0) return manifest.historyFrom - 1;
+  let compacted = 0;
+  let reached = 0;
+  for (const { firstSequence, lastSequence } of manifest.segments) {
+    if (firstSequence > reached + 1) compacted = firstSequence - 1;
+    reached = Math.max(reached, lastSequence);
+  }
+  return manifest.lastSequence > reached ? manifest.lastSequence : compacted;
 }

@@ -20,7 +20,6 @@ import {
 import { createFile, removeQuietly, removeSoon, syncFile, writeFile } from '../fs/checked-io.ts';
 import type { File, FileSystem } from '../fs/file-system.ts';
 import { CheckedFile } from './checked-file.ts';
-import { ValueSync } from './value-sync.ts';
 
 /** Limits for values that are left to the commit; beyond them, each is synced as it is written. */
 const UNSYNCED_FILES_MAX = 32;
@@ -210,3 +209,12 @@ export class ValueFiles {
     this.#unsynced.delete(valueId);
   }
 }
+
+/**
+ * What the record of a separate value notes in memory, until it is written: how the commit of its group makes the
+ * value durable.
+ *
+ * `writeAgain`: no open file is known, so it is written again and synced. `nothing`: it is synced. Numbers from
+ * `descriptor` on are that plus the descriptor of the open file that wrote it.
+ */
+export const ValueSync = { writeAgain: 0, nothing: 1, descriptor: 2 } as const;

@@ -5,10 +5,10 @@
  * 2. The newest valid manifest names the segments; an empty directory gets its first manifest.
  * 3. The index is loaded from a checkpoint, or starts empty. From there on, segments are read in order, every
  *    group is verified, and the index is built (`recovery/recover-index.ts`).
- * 4. After an unclean stop, the end of the log is rewritten to a new segment (`recovery/settle-tail.ts`).
+ * 4. After an unclean stop, the end of the log is rewritten to a new segment (`recovery/tail-rewriter.ts`).
  * 5. Unreferenced files are removed (`recovery/orphans.ts`), once a manifest without them is known to be durable.
  */
-import { CodedError, toHex } from '@htkv/base';
+import { assert, CodedError, toHex } from '@htkv/base';
 
 import {
   corrupt,
@@ -21,21 +21,21 @@ import {
   wrapFailure,
 } from '../base/failure.ts';
 import type { StartRunner } from '../commit/background-commit.ts';
+import { AddressSpace } from '../format/address.ts';
 import { FORMAT_MAJOR, formatUnsupported } from '../format/file-header.ts';
 import { storeFileName } from '../format/file-names.ts';
 import { pageLog2For } from '../format/geometry.ts';
 import type { Manifest } from '../format/manifest.ts';
 import type { FileSystem, Lock } from '../fs/file-system.ts';
-import { hasCopiedLock } from '../fs/lock/read-lock-file.ts';
+import { hasCopiedLock } from '../fs/lock/node-lock-file.ts';
 import { ExpiryTimes } from '../index/expiry/expiry-times.ts';
 import { NO_KEYS } from '../index/expiry/key-counts.ts';
 import { planMemory, readCacheOf } from '../index/store-memory.ts';
 import { findOrphans, removeOrphans } from '../recovery/orphans.ts';
 import { NOTHING_FOUND, recoverIndex, type RecoveredIndex } from '../recovery/recover-index.ts';
 import type { RecoveryReport } from '../recovery/recovery-report.ts';
-import { settleTail } from '../recovery/settle-tail.ts';
+import { settleTail } from '../recovery/tail-rewriter.ts';
 import type { Catalog } from '../segment/catalog.ts';
-import { compactedSequenceOf } from '../segment/compacted-sequence.ts';
 import {
   holdsNoStore,
   isSameScan,
@@ -43,16 +43,21 @@ import {
   scanDirectory,
   type DirectoryScan,
 } from '../segment/directory-scan.ts';
-import { scanFinishedManifests, scanManifests, type ManifestScan } from '../segment/manifest-files.ts';
+import {
+  compactedSequenceOf,
+  scanFinishedManifests,
+  scanManifests,
+  type ManifestScan,
+} from '../segment/manifest-files.ts';
+import { HOW_TO_ENLARGE } from '../segment/segment-table.ts';
 import { Ballast } from '../space/ballast.ts';
 import { segmentBytesOn } from '../space/room-policy.ts';
+import { NO_ARRAY } from '../threads/allocate.ts';
 import { leftMemory } from '../threads/left-memory.ts';
-import { NO_ARRAY } from '../threads/shared-arrays.ts';
 import { Field } from '../threads/store-fields.ts';
-import { chooseAddresses } from './choose-addresses.ts';
+import { releaseMemory } from './close-store.ts';
 import { freeSlots } from './free-slots.ts';
 import { LogStore, type OpenedStore } from './log-store.ts';
-import { releaseMemory } from './release-memory.ts';
 import { storeContext, type StoreContext } from './store-context.ts';
 import type { StoreOptions } from './store-options.ts';
 
@@ -372,4 +377,25 @@ function reportOf(
     rewrittenGroups: orphans === undefined ? 0 : unproven.length,
     orphans: orphans?.length ?? 0,
   };
+}
+
+/**
+ * Chooses the address space of a store: its own, or for a new store the smallest that holds `maxLogSize`.
+ * Throws `STORAGE_TOO_SMALL` if an existing store cannot hold `maxLogSize`.
+ */
+function chooseAddresses(
+  { directory, maxLogSize = 1, maxSegmentSize }: StoreOptions,
+  manifest: Manifest | undefined,
+): AddressSpace {
+  const needed = AddressSpace.withSlots(Math.ceil(maxLogSize / maxSegmentSize));
+  assert(needed !== undefined, 'maxLogSize was checked');
+  if (manifest === undefined) return needed;
+  const own = new AddressSpace(manifest.alignmentLog2);
+  if (own.slotCount >= needed.slotCount) return own;
+  const limit = own.slotCount * maxSegmentSize;
+  throw new CodedError(
+    'STORAGE_TOO_SMALL',
+    `the store in ${directory} was made for a log of ${limit} bytes with segments of ${maxSegmentSize}, and maxLogSize is ${maxLogSize}; ${HOW_TO_ENLARGE}`,
+    { details: { path: directory, limit } },
+  );
 }

@@ -1,14 +1,14 @@
 /** Builds the contexts of all layers for one thread, from the memory of the store. Reads nothing of the log. */
 import type { StoreIdentity } from '../base/store-identity.ts';
+import { OrderFiles } from '../checkpoint/order-save.ts';
 import { indexContext } from '../index/index-context.ts';
 import type { MemoryGrowth, StoreMemory } from '../index/store-memory.ts';
 import { logContext, type LogContext } from '../log/log-context.ts';
-import { OrderFiles } from '../recovery/order-files.ts';
 import { Catalog } from '../segment/catalog.ts';
 import { PageRing } from '../segment/page-ring.ts';
 import { SegmentTable } from '../segment/segment-table.ts';
 import { ValueFiles } from '../segment/value-files.ts';
-import { wholeArray } from '../threads/shared-arrays.ts';
+import { wholeArray } from '../threads/allocate.ts';
 import { controlMemoryOf } from '../threads/shared-memory.ts';
 import { threadContext, type ThreadRole } from '../threads/thread-context.ts';
 import type { ThreadSurroundings } from './store-options.ts';

@@ -10,7 +10,7 @@ import type { KeyIndex } from '../index/key-index.ts';
 import type { ReadCacheStats } from '../index/reader/read-cache.ts';
 import { appliedSequenceIn } from '../log/store-progress.ts';
 import type { RecoveryReport } from '../recovery/recovery-report.ts';
-import type { SpaceStats } from '../space/space-stats.ts';
+import type { SpaceStats } from '../space/store-space.ts';
 import type { OldestSnapshot } from '../threads/snapshot-pins.ts';
 import { Field } from '../threads/store-fields.ts';
 import type { StoreContext } from './store-context.ts';

@@ -3,10 +3,9 @@ import type { StoredEntry, StoredValueHead } from '../format/stored-record.ts';
 import type { KeyRange } from '../index/ordered/key-tree/key-range.ts';
 import type { CollectedEntries } from '../read/collected-entries.ts';
 import type { EntryQuery } from '../read/entry-collector.ts';
-import { ManyReader } from '../read/many-reader.ts';
-import type { OpenSnapshots } from '../read/open-snapshots.ts';
+import { ManyReader } from '../read/group-lookup.ts';
 import { RecordView } from '../read/record-view.ts';
-import type { StoreSnapshot } from '../read/store-snapshot.ts';
+import type { OpenSnapshots, StoreSnapshot } from '../read/store-snapshot.ts';
 import type { LogStore } from './log-store.ts';
 import type { StoreContext } from './store-context.ts';
 

@@ -8,14 +8,12 @@
  */
 
 import { CodedError } from '@htkv/base';
-import { checkFilePosition } from '../fs/file-range.ts';
+
 import type { AskForRoom, DeviceRoom, File, FileSystem, Lock } from '../fs/file-system.ts';
-import { systemError } from '../fs/system-error.ts';
-import { CrashSurvival } from './crash-survival.ts';
-import type { CrashOptions, PendingOperation } from './crash-survival.ts';
+import { checkFilePosition, systemError } from '../fs/system-error.ts';
+import { CrashSurvival, type CrashOptions, type PendingOperation } from './crash-survival.ts';
 import type { FileCallKind } from './file-call.ts';
-import { checkRunning, createMachine, MemoryFile } from './memory-file.ts';
-import type { Machine } from './memory-file.ts';
+import { checkRunning, createMachine, MemoryFile, type Machine } from './memory-file.ts';
 import { DirectoryNode, FileNode } from './memory-node.ts';
 
 const stalePagesMax = 64;

@@ -4,11 +4,9 @@
  * crashes.
  */
 
-import { checkFilePosition } from '../fs/file-range.ts';
 import type { File } from '../fs/file-system.ts';
-import { systemError } from '../fs/system-error.ts';
-import { fileCallKinds } from './file-call.ts';
-import type { FileCallKind } from './file-call.ts';
+import { checkFilePosition, systemError } from '../fs/system-error.ts';
+import { fileCallKinds, type FileCallKind } from './file-call.ts';
 import type { FileNode, PendingTruncate, PendingWrite } from './memory-node.ts';
 
 const fileBytesMax = 2 ** 32;

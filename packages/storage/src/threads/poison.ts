@@ -1,7 +1,8 @@
 /**
  * The failure that ended writing for good. All threads of the store see it, until the store is opened again.
+ * Event handlers, which have no caller to throw to, report here.
  */
-import { CodedError, utf8, type ErrorDetails } from '@htkv/base';
+import { CodedError, InvariantError, utf8, type ErrorDetails } from '@htkv/base';
 
 import { Word, type ControlMemory } from './shared-memory.ts';
 
@@ -53,4 +54,28 @@ export class Poison {
     };
     return new CodedError(code, message, details === undefined ? {} : { details });
   }
+}
+
+/** Milliseconds until a step that has to succeed is tried again. */
+const RETRY_MS = 100;
+
+/**
+ * Runs work that an event starts, where no caller could catch an error and it would end the process.
+ *
+ * Returns false if `step` threw. A failed assertion ends writing. Any other error, such as `STORAGE_BUSY`, has changed
+ * nothing, and the next call that takes the writer lock meets it again.
+ */
+export function handleEvent(poison: Pick<Poison, 'setByCause'>, step: () => void): boolean {
+  try {
+    step();
+    return true;
+  } catch (error) {
+    if (error instanceof InvariantError) poison.setByCause(error);
+    return false;
+  }
+}
+
+/** Calls `attempt` now, and then from a timer that does not keep the process alive, until it returns true. */
+export function retryUntil(attempt: () => boolean): void {
+  if (!attempt()) setTimeout(() => retryUntil(attempt), RETRY_MS).unref();
 }

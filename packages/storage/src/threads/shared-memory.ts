@@ -27,7 +27,7 @@ export const Word = {
   lock: 16,
   /** 1 from the moment the lock is taken over from a dead thread until its changes are repaired. */
   repairDue: 17,
-  /** 1 while the only writer appends a record without the lock; see `threads/lock-bias.ts`. */
+  /** 1 while the only writer appends a record without the lock; see `threads/store-session.ts`. */
   appending: 24,
   /**
    * Version counter for batches and rollbacks, odd while one is in progress; see `threads/batch-seqlock.ts`.
@@ -90,7 +90,7 @@ export const POISON_TEXT_BYTES: number = SLOTS_BYTES - POISON_BYTES;
 const PINS_BYTES = SLOTS_BYTES + (THREAD_SLOTS + 1) * THREAD_SLOT_WORDS * 4;
 /** Numbers per thread that describe its open snapshots; see `threads/snapshot-pins.ts`. */
 export const PIN_NUMBERS = 3;
-/** Number of changes of expiry times that are kept; see `index/expiry/expiry-changes.ts`. */
+/** Number of changes of expiry times that are kept; see `index/expiry/key-counts.ts`. */
 export const EXPIRY_CHANGES = 65_536;
 const EXPIRY_BYTES: number = PINS_BYTES + THREAD_SLOTS * PIN_NUMBERS * 8;
 const SEGMENT_BLOCKS_BYTES: number = EXPIRY_BYTES + EXPIRY_CHANGES * 16;
@@ -143,7 +143,7 @@ export class ControlMemory {
   readonly pins: Float64Array;
   /** For each slot, whether keys of its segment may be missing in the index; see `index/cold/cold-keys.ts`. */
   readonly coldStates: Int32Array;
-  /** Two numbers for each change of an expiry time; see `index/expiry/expiry-changes.ts`. */
+  /** Two numbers for each change of an expiry time; see `index/expiry/key-counts.ts`. */
   readonly deadlineChanges: Float64Array;
   /** Page numbers by frame. */
   readonly pageOrder: Int32Array;

@@ -143,9 +143,9 @@ export const Field = {
   newGeneration: 64,
   /** What manifests say in `featuresIncompatible`. */
   features: 65,
-  /** What they say besides while a pass finds out what records still use; see `compaction/whole-pass.ts`. */
+  /** What they say besides while a pass finds out what records still use; see `compaction/compaction-pass.ts`. */
   featuresBefore: 66,
-  /** Reads of files by ranges that sorting would have saved, less those that paid for it; see `compaction/key-order.ts`. */
+  /** Reads of files by ranges that sorting would have saved, less those that paid for it; see `compaction/sorted-records.ts`. */
   scatteredReads: 67,
   /** How often the device was found full, since the store was opened. */
   timesFull: 68,

@@ -46,7 +46,7 @@ export function repairStore(context: LogContext, cell: CommitJobCell): void {
  * Repairs the store after a thread died while it was writing: the last record is in the index afterwards, and
  * an unfinished batch is rolled back.
  */
-export function repairWrites(context: LogContext): void {
+function repairWrites(context: LogContext): void {
   const { control, index } = context;
   completeLast(context);
   if (control.get(Field.droppingKeys) === 1) {

@@ -1,7 +1,7 @@
 /** Proves that the commit thread tells exactly the threads that wait, in whatever order it learns who has come and gone. */
 import { expect, test } from 'vitest';
 
-import { AttachedThreads } from '../../src/commit/attached-threads.ts';
+import { AttachedThreads } from '../../src/commit/commit-work.ts';
 
 test('a thread is told although the last one in its slot is reported gone after it has come', () => {
   const told: string[] = [];

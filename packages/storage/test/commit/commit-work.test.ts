@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 
 import { CommitWork } from '../../src/commit/commit-work.ts';
 import { systemThread } from '../../src/fs/node-system-thread.ts';
-import { NO_ARRAY } from '../../src/threads/shared-arrays.ts';
+import { NO_ARRAY } from '../../src/threads/allocate.ts';
 import { controlBytes } from '../../src/threads/shared-memory.ts';
 
 /** Above the largest id that Linux gives a thread. */

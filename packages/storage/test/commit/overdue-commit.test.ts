@@ -9,8 +9,8 @@ import { SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
 import type { CommitJobCell } from '../../src/commit/commit-job.ts';
+import { performCommit } from '../../src/commit/commit-work.ts';
 import { OverdueCommit } from '../../src/commit/overdue-commit.ts';
-import { performCommit } from '../../src/commit/perform-commit.ts';
 import { COMMIT_SLOT, Word } from '../../src/threads/shared-memory.ts';
 import { DyingThread } from '../threads/dying-thread.ts';
 import { SharedStoreTemplate, type SharedStore } from '../threads/shared-store.ts';

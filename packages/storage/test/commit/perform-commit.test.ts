@@ -3,7 +3,6 @@
  * each failure.
  */
 import { beforeEach, expect, test } from 'vitest';
-
 import {
   FaultyFileSystem,
   MemoryFileSystem,
@@ -12,15 +11,15 @@ import {
   type Fault,
 } from '@htkv/storage/testing';
 
-import { ControlMemory, controlBytes } from '../../src/threads/shared-memory.ts';
-import { recordBytes, RecordType } from '../../src/format/record.ts';
-import { performCommit, type PerformedCommit } from '../../src/commit/perform-commit.ts';
 import type { CommitJob } from '../../src/commit/commit-job.ts';
+import { performCommit, type PerformedCommit } from '../../src/commit/commit-work.ts';
+import { recordBytes, RecordType } from '../../src/format/record.ts';
 import type { ClosedGroup } from '../../src/log/group-writer.ts';
-import { PageRing } from '../../src/segment/page-ring.ts';
 import { scanGroups, type CommittedGroup } from '../../src/segment/group-scanner.ts';
-import { encodeRecord } from '../format/encode-record.ts';
+import { PageRing } from '../../src/segment/page-ring.ts';
+import { controlBytes, ControlMemory } from '../../src/threads/shared-memory.ts';
 import { ADDRESSES } from '../default-addresses.ts';
+import { encodeRecord } from '../format/encode-record.ts';
 
 const DIRECTORY = '/data';
 const PATH = '/data/segment-0000000000000009';

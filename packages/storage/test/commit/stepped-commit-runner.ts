@@ -5,11 +5,11 @@
  */
 import { CommitJobCell } from '../../src/commit/commit-job.ts';
 import type { CommitMemory, CommitRunner } from '../../src/commit/commit-runner.ts';
-import { performCommit, type PerformedCommit } from '../../src/commit/perform-commit.ts';
+import { performCommit, type PerformedCommit } from '../../src/commit/commit-work.ts';
 import type { FileSystem } from '../../src/fs/file-system.ts';
 import type { CommitContext } from '../../src/log/group-writer.ts';
 import { PageRing } from '../../src/segment/page-ring.ts';
-import { wholeArray } from '../../src/threads/shared-arrays.ts';
+import { wholeArray } from '../../src/threads/allocate.ts';
 import { ControlMemory } from '../../src/threads/shared-memory.ts';
 
 export class SteppedCommitRunner implements CommitRunner {

@@ -1,8 +1,8 @@
 /** Proves how far back a manifest says that its log goes, and what is taken for that where it does not say. */
 import { expect, test } from 'vitest';
 
-import { compactedSequenceOf } from '../../src/segment/compacted-sequence.ts';
 import { SegmentState, type ManifestEntry } from '../../src/format/manifest.ts';
+import { compactedSequenceOf } from '../../src/segment/manifest-files.ts';
 
 function segments(...ranges: readonly (readonly [first: number, last: number])[]): ManifestEntry[] {
   return ranges.map(([firstSequence, lastSequence], index) => ({

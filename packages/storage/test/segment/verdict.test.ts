@@ -5,15 +5,18 @@ import { CodedError } from '@htkv/base';
 import { MemoryFileSystem } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
-import { ControlBlock } from '../../src/threads/control-block.ts';
-import { SEGMENT_FIELDS } from '../../src/threads/shared-memory.ts';
-import type { CommitTrailer } from '../../src/format/commit-trailer.ts';
-import { encodeCommitTrailer } from '../../src/format/commit-trailer.ts';
+import { encodeCommitTrailer, type CommitTrailer } from '../../src/format/commit-trailer.ts';
 import { encodeSegmentFooter } from '../../src/format/segment-footer.ts';
 import { chainStart, encodeSegmentHeader, type SegmentHeader } from '../../src/format/segment-header.ts';
-import { judgeTail, type TailVerdict } from '../../src/segment/verdict.ts';
+import {
+  judgeTail,
+  scanGroups,
+  type CommittedGroup,
+  type TailVerdict,
+} from '../../src/segment/group-scanner.ts';
 import { Segment } from '../../src/segment/segment.ts';
-import { scanGroups, type CommittedGroup } from '../../src/segment/group-scanner.ts';
+import { ControlBlock } from '../../src/threads/control-block.ts';
+import { SEGMENT_FIELDS } from '../../src/threads/shared-memory.ts';
 
 const header: SegmentHeader = {
   identity: { storeId: new Uint8Array(16).fill(1), salt: new Uint8Array(16).fill(2) },

@@ -1,7 +1,7 @@
 /** Proves that threads find all that a store can ever take reserved, and on small machines a part that leaves room for others. */
 import { expect, test } from 'vitest';
 
-import { furtherIndexBytes, sharedReserve } from '../../src/store/shared-reserve.ts';
+import { furtherIndexBytes, sharedReserve } from '../../src/store/store-sharing.ts';
 
 const GIBIBYTE = 2 ** 30;
 const most = { indexBytesMax: GIBIBYTE, orderedBytesMax: GIBIBYTE / 2 };

@@ -14,7 +14,7 @@ import { scanManifests } from '../../src/segment/manifest-files.ts';
 import { LogStore, type OpenedStore } from '../../src/store/log-store.ts';
 import { storeContext, type StoreContext } from '../../src/store/store-context.ts';
 import type { ThreadSurroundings } from '../../src/store/store-options.ts';
-import { arrayOver } from '../../src/threads/shared-arrays.ts';
+import { arrayOver } from '../../src/threads/allocate.ts';
 import { controlMemoryOf, THREAD_SLOTS } from '../../src/threads/shared-memory.ts';
 import { ThreadSlots } from '../../src/threads/thread-slots.ts';
 import { SteppedCommitRunner } from '../commit/stepped-commit-runner.ts';

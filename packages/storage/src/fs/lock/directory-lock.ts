@@ -7,20 +7,20 @@
  *
  * 1. An abstract unix socket (`node-kernel-lock.ts`), named by device and inode of the directory, so that
  *    every path to it means the same lock. Linux only, and within one network namespace; all versions of the
- *    store use it. On macOS, a lock on the directory takes its place (`node-flock.ts`).
+ *    store use it. On macOS, a lock on the directory takes its place (`node-kernel-lock.ts`).
  * 2. A file that the kernel keeps locked (`node-file-lock.ts`). It works across the containers of a machine.
  * 3. The file `LOCK` (`node-lock-file.ts`), for people, and for holders that the first two do not reach:
  *    those on other machines, and, in other containers, those of earlier versions or of runtimes without file
  *    locks. `lock-verdict.ts` decides whether its holder is still alive.
  */
-
 import { randomBytes } from 'node:crypto';
+
 import type { Lock } from '../file-system.ts';
 import type { LockHolder } from './lock-holder.ts';
-import { directoryPlace, type DirectoryPlace } from './node-directory-place.ts';
-import { acquireFileLock, type FileLock } from './node-file-lock.ts';
-import { acquireFlock } from './node-flock.ts';
-import { acquireKernelLock, type KernelLock } from './node-kernel-lock.ts';
+import type { LockObserver } from './lock-verdict.ts';
+import { directoryPlace, findDirectoryPlace, type DirectoryPlace } from './node-directory-place.ts';
+import { acquireFileLock, probeFileLock, type FileLock } from './node-file-lock.ts';
+import { acquireFlock, acquireKernelLock, probeKernelLock, type KernelLock } from './node-kernel-lock.ts';
 import { LockFile, type LivenessCheck } from './node-lock-file.ts';
 import { isProcessAlive, processIdentity, type ProcessIdentity } from './node-process-identity.ts';
 
@@ -83,6 +83,40 @@ export function lockDirectory(path: string, context: LockContext = machineContex
         // Released last: the next process that takes them must not find our file.
         releaseKernelLocks();
       }
+    },
+  };
+}
+
+export interface LockProbe {
+  /** Whether the kernel says that a process has the lock. */
+  readonly isBusy: boolean;
+  readonly observer: LockObserver;
+}
+
+/**
+ * Examines the lock of a directory without taking it, so that no writer that starts meanwhile is refused.
+ *
+ * What this process can find out about the lock of the directory `path`; nothing if it cannot access the
+ * directory.
+ */
+export function probeLock(path: string): LockProbe {
+  const place = findDirectoryPlace(path);
+  if (place === undefined) {
+    const nothing = { directory: undefined, isLocal: false, kernelLock: undefined, lockedFile: undefined };
+    return { isBusy: false, observer: { ...processIdentity(), ...nothing } };
+  }
+  const { name, isLocal } = place;
+  const socket = probeKernelLock(name);
+  const file = probeFileLock(path);
+  return {
+    isBusy: socket === 'busy' || file === 'busy',
+    observer: {
+      ...processIdentity(),
+      directory: name,
+      isLocal,
+      keepsFileLocks: process.platform === 'win32',
+      kernelLock: socket === 'free' ? name : undefined,
+      lockedFile: typeof file === 'object' ? file.inode : undefined,
     },
   };
 }

@@ -11,12 +11,13 @@
  * `fs.cp` does when it copies the directory. SQLite still refuses it within the process. So nothing here
  * opens the file directly.
  */
-
 import { chmodSync, rmSync, statSync } from 'node:fs';
 import type { DatabaseSync } from 'node:sqlite';
 import { join } from 'node:path';
+
 import { KERNEL_LOCK_FILE_NAME } from '../../format/file-names.ts';
-import { loadSqlite } from './node-sqlite.ts';
+
+import type * as Sqlite from 'node:sqlite';
 
 /** Held until `release`, or until the thread that took it ends in any way. */
 export interface FileLock {
@@ -119,4 +120,38 @@ function hasLocks(path: string): boolean {
 
 function inodeOf(file: string): string | undefined {
   return statSync(file, { bigint: true, throwIfNoEntry: false })?.ino.toString();
+}
+
+/**
+ * Loads Node's own SQLite, whose file locks are used here. It is loaded only when a lock is taken: Node 22.12
+ * has it only behind a flag, and other runtimes may not have it at all.
+ *
+ * `undefined` if the runtime has none.
+ */
+export function loadSqlite(): typeof Sqlite | undefined {
+  try {
+    return withoutItsWarning(() => process.getBuiltinModule('node:sqlite') as typeof Sqlite | undefined);
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * Suppresses the warning of Node 22 that SQLite is experimental, which does not concern the user of a store.
+ * Loading is synchronous, so no other code of this thread sees the replaced function; other warnings are
+ * passed on.
+ */
+function withoutItsWarning<Result>(load: () => Result): Result {
+  const original = Object.getOwnPropertyDescriptor(process, 'emitWarning');
+  if (typeof original?.value !== 'function') return load();
+  const emit = original.value as (...values: unknown[]) => void;
+  const value = (...values: unknown[]): void => {
+    if (!String(values[0]).startsWith('SQLite is')) Reflect.apply(emit, process, values);
+  };
+  Object.defineProperty(process, 'emitWarning', { ...original, value });
+  try {
+    return load();
+  } finally {
+    Object.defineProperty(process, 'emitWarning', original);
+  }
 }

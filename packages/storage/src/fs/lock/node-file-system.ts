@@ -2,16 +2,15 @@
  * The machine's file system: its files, and directories that are durable when they are made, and locked by one
  * writer.
  */
-import { errorCode } from '@htkv/base';
-import { constants, mkdirSync, statSync } from 'node:fs';
+import { CodedError, errorCode } from '@htkv/base';
+import { constants, fdatasyncSync, mkdirSync, statSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { dirname } from 'node:path';
 
-import { lockDirectory } from './directory-lock.ts';
 import type { FileSystem, Lock } from '../file-system.ts';
 import { NodeFiles } from '../node-files.ts';
-import { requireSyncPermission } from './node-permission.ts';
 import { systemError } from '../system-error.ts';
+import { lockDirectory } from './directory-lock.ts';
 
 /** Stateless; all instances are equivalent, and {@link nodeFileSystem} is one. */
 export class NodeFileSystem extends NodeFiles implements FileSystem {
@@ -71,3 +70,27 @@ export class NodeFileSystem extends NodeFiles implements FileSystem {
 
 /** The shared instance of {@link NodeFileSystem}. */
 export const nodeFileSystem: FileSystem = new NodeFileSystem();
+
+/** A descriptor that no process has. */
+const NONE = 2 ** 31 - 1;
+
+/**
+ * Node's permission model, `node --permission`, refuses to sync files in most versions, whatever else it
+ * allows. Without a sync nothing is durable, so a store is not opened for writing there.
+ *
+ * Throws `STORAGE_NOT_PERMITTED`, with nothing changed.
+ */
+function requireSyncPermission(directory: string): void {
+  if (process.permission === undefined) return;
+  try {
+    fdatasyncSync(NONE);
+  } catch (cause) {
+    // If syncs are permitted, the error is that there is no such file.
+    if (errorCode(cause) !== 'ERR_ACCESS_DENIED') return;
+    throw new CodedError(
+      'STORAGE_NOT_PERMITTED',
+      `expected to be permitted to sync files in ${directory}, which node --permission forbids; readOnly: true needs no sync`,
+      { details: { path: directory }, cause },
+    );
+  }
+}

@@ -8,8 +8,8 @@
  *
  * `node:net` is loaded only when a lock is taken, since readers need none.
  */
-
-import { readFileSync } from 'node:fs';
+import { closeSync, constants, openSync, readFileSync } from 'node:fs';
+import { errorCode } from '@htkv/base';
 
 /** A name that is held until `release`, or until the thread that took it ends in any way. */
 export interface KernelLock {
@@ -47,4 +47,43 @@ export function probeKernelLock(name: string): 'busy' | 'free' | 'unavailable' {
   // The kernel prints the zero bytes of a name as @, and some versions of the runtime pad the name with them.
   const bound = new RegExp(` @${name}@*$`, 'm');
   return bound.test(sockets) ? 'busy' : 'free';
+}
+
+/** From `<sys/fcntl.h>`; Node passes it on, but does not name it. */
+const O_EXLOCK = 0x20;
+
+/** The calls of the system that this needs. */
+export interface FlockCalls {
+  open(path: string, flags: number): number;
+  close(descriptor: number): void;
+}
+
+/**
+ * On macOS, the counterpart of Linux's abstract socket: a `flock` on the directory itself, which `open` takes there by a
+ * flag. Unlike the lock of `node-file-lock.ts`, it stays when its process copies the directory, so finding it free proves
+ * that a holder which had it is gone, whichever process has its pid now.
+ *
+ * It is only evidence for `lock-verdict.ts`, and refuses no writer by itself: other programs lock directories too.
+ *
+ * Locks the directory `path`; `'unavailable'` if it is locked, or its file system has no such locks.
+ */
+export function acquireFlock(
+  path: string,
+  calls: FlockCalls = { open: openSync, close: closeSync },
+): KernelLock | 'unavailable' {
+  const attempt = (): number | 'busy' | 'unavailable' => {
+    try {
+      return calls.open(path, constants.O_RDONLY | constants.O_NONBLOCK | O_EXLOCK);
+    } catch (error) {
+      return errorCode(error) === 'EAGAIN' ? 'busy' : 'unavailable';
+    }
+  };
+  const descriptor = attempt();
+  if (typeof descriptor !== 'number') return 'unavailable';
+  // A file system may ignore the flag. Only a lock that refuses a second one counts.
+  const second = attempt();
+  if (second === 'busy') return { release: () => calls.close(descriptor) };
+  if (typeof second === 'number') calls.close(second);
+  calls.close(descriptor);
+  return 'unavailable';
 }

@@ -16,15 +16,29 @@
  * Nothing here is synced: after a power loss the boot id differs, and a missing, empty or old lock file means
  * the same.
  */
-
-import { errorCode, type CodedError } from '@htkv/base';
-import { constants, fstatSync, linkSync, openSync, readdirSync, readFileSync, renameSync } from 'node:fs';
-import { closeSync, unlinkSync, writeFileSync } from 'node:fs';
+import { errorCode, CodedError } from '@htkv/base';
+import {
+  closeSync,
+  constants,
+  fstatSync,
+  linkSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  unlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
+
+import { ioFailure } from '../../base/failure.ts';
 import { LOCK_FILE_NAME } from '../../format/file-names.ts';
+import { readWhole } from '../checked-io.ts';
+import type { FileSystem } from '../file-system.ts';
 import { decodeLockHolder, encodeLockHolder, type LockHolder } from './lock-holder.ts';
-import { lockRefusal } from './lock-refusal.ts';
-import { judgeLockHolder, type LockObserver, type LockVerdict } from './lock-verdict.ts';
+import { inodeOfDirectory, judgeLockHolder, type LockObserver, type LockVerdict } from './lock-verdict.ts';
+import { findDirectoryPlace } from './node-directory-place.ts';
+import type { ProcessIdentity } from './node-process-identity.ts';
 
 const attemptsMax = 100;
 /** Without kernel locks and hard links, the file is empty for the moment in which it is written. */
@@ -213,4 +227,66 @@ export class LockFile {
   #refusal(holder: LockHolder | undefined, verdict: LockVerdict): CodedError {
     return lockRefusal(this.#path, join(this.#path, LOCK_FILE_NAME), { holder, verdict, self: this.#holder });
   }
+}
+
+export interface LockFinding {
+  /** `undefined` if no file names it. */
+  readonly holder: LockHolder | undefined;
+  readonly verdict: LockVerdict;
+  /** The process that wanted the lock. */
+  readonly self: ProcessIdentity;
+}
+
+/**
+ * The error for a directory that another writer has locked: names the holder, as far as it is known, and what
+ * to do.
+ *
+ * `STORAGE_LOCKED` with `details` `{ path, pid, host, since }`. `lockFile` is the path of the file `LOCK`.
+ */
+function lockRefusal(path: string, lockFile: string, finding: LockFinding): CodedError {
+  const { holder } = finding;
+  const details = { path, pid: holder?.pid, host: holder?.host, since: holder?.since };
+  return new CodedError('STORAGE_LOCKED', `directory ${path} ${explain(finding, lockFile)}`, { details });
+}
+
+function explain({ holder, verdict, self }: LockFinding, lockFile: string): string {
+  if (holder === undefined) return 'is being opened or held by another process that has not said who it is';
+  const isSelf = holder.pid === self.pid && holder.startTime === self.startTime;
+  if (isSelf && holder.host === self.host && holder.pidNamespace === self.pidNamespace) {
+    const advice =
+      'use what is open there, and keep it on globalThis where a module is loaded again, as by hot reload';
+    return `is already open in this process (${holder.pid}, since ${holder.since}): ${advice}`;
+  }
+  const who = `process ${holder.pid} on host ${holder.host} since ${holder.since}`;
+  const isProven = holder.kernelLock !== undefined || holder.lockedFile !== undefined;
+  if (verdict === 'held' && isProven) return `is in use by ${who}`;
+  const doubt = verdict === 'unknown' ? ', which cannot be checked from here' : '';
+  return `is in use by ${who}${doubt}; once that process is known to be gone, ${lockFile} may be removed`;
+}
+
+/**
+ * Reads the file `LOCK` of a directory without taking the lock.
+ *
+ * The content of the file, if there is one; `holder` is `undefined` if it is incomplete. Throws `STORAGE_IO`.
+ */
+export function readLockFile(
+  fileSystem: FileSystem,
+  directory: string,
+): { readonly holder: LockHolder | undefined } | undefined {
+  const path = fileSystem.join(directory, LOCK_FILE_NAME);
+  try {
+    return { holder: decodeLockHolder(new TextDecoder().decode(readWhole(fileSystem, path))) };
+  } catch (error) {
+    if (errorCode(error) === 'ENOENT') return undefined;
+    throw ioFailure(path, 'read', error);
+  }
+}
+
+/** Whether the file was written for another directory, and was copied here. Throws `STORAGE_IO`. */
+export function hasCopiedLock(fileSystem: FileSystem, directory: string): boolean {
+  const written = readLockFile(fileSystem, directory)?.holder?.directory;
+  const own = findDirectoryPlace(directory)?.name;
+  if (written === undefined || own === undefined) return false;
+  // Only the inode is compared, as the device may have another number after a reboot.
+  return inodeOfDirectory(written) !== inodeOfDirectory(own);
 }

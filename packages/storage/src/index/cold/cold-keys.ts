@@ -27,7 +27,7 @@ import type { Segment } from '../../segment/segment.ts';
 import { fence } from '../../threads/memory-order.ts';
 import { Word } from '../../threads/shared-memory.ts';
 import { Field } from '../../threads/store-fields.ts';
-import type { CellKeeper } from '../hash/cell-keeper.ts';
+import type { CellKeeper } from '../hash/index-memory.ts';
 import type { LogReader } from '../reader/log-reader.ts';
 import { FooterCache, type AskedSegment, type FooterStats } from './footer-cache.ts';
 

@@ -22,8 +22,7 @@ import { sparseIndexBytes, SparseIndexWriter } from '../../format/sparse-index.t
 import type { CheckedFile } from '../../segment/checked-file.ts';
 import type { PageRing } from '../../segment/page-ring.ts';
 import type { Segment } from '../../segment/segment.ts';
-import { collectEntries } from './collect-entries.ts';
-import { sortedByHash } from './sort-entries.ts';
+import { collectEntries, sortedByHash } from './collect-entries.ts';
 
 export interface EndingOptions {
   /** Entries per block of the sparse index; a lookup reads one block. */

@@ -11,12 +11,20 @@
  */
 import { assert } from '@htkv/base';
 
-import type { Allocate } from '../../threads/allocate.ts';
 import type { AddressSpace } from '../../format/address.ts';
-import type { CellKeeper } from './cell-keeper.ts';
+import type { Allocate } from '../../threads/allocate.ts';
+import { fence, loadAcquire } from '../../threads/memory-order.ts';
 import { CellWriter } from './cell-writer.ts';
 import type { IndexLoader } from './index-loader.ts';
-import { capacityLog2Of, cellsOf, IndexWord, type IndexMemory, type IndexTables } from './index-memory.ts';
+import {
+  capacityLog2Of,
+  cellsOf,
+  IndexWord,
+  type CellKeeper,
+  type IndexMemory,
+  type IndexTables,
+} from './index-memory.ts';
+import { Probe, tableAfter } from './probe.ts';
 import {
   addressesIn,
   copyTable,
@@ -29,8 +37,6 @@ import {
   PENDING,
   prefetchCells,
 } from './table-cells.ts';
-import { fence, loadAcquire } from '../../threads/memory-order.ts';
-import { Probe, tableAfter } from './probe.ts';
 import { TableRebuild } from './table-rebuild.ts';
 
 /** Tells whether the record at an address holds the lookup key. */

@@ -15,9 +15,8 @@
 import { assert, errorCode } from '@htkv/base';
 
 import type { Allocate } from '../../threads/allocate.ts';
-import type { CellKeeper } from './cell-keeper.ts';
 import type { CellWriter } from './cell-writer.ts';
-import { capacityLog2Of, cellsOf, IndexWord, type IndexMemory } from './index-memory.ts';
+import { capacityLog2Of, cellsOf, IndexWord, type CellKeeper, type IndexMemory } from './index-memory.ts';
 import { EMPTY, FROZEN, MOVED, PENDING } from './table-cells.ts';
 import { indexFull, nextCapacityLog2, TableSpace } from './table-space.ts';
 

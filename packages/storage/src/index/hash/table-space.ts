@@ -11,7 +11,6 @@
 import { assert, CodedError } from '@htkv/base';
 
 import { noMemory, type Allocate } from '../../threads/allocate.ts';
-import type { CellKeeper } from './cell-keeper.ts';
 import {
   CAPACITY_LOG2_MIN,
   capacityLog2Of,
@@ -21,6 +20,7 @@ import {
   placeOf,
   tableAt,
   wordsOfTable,
+  type CellKeeper,
   type IndexMemory,
 } from './index-memory.ts';
 

@@ -16,6 +16,7 @@ import {
   RecordFlag,
   sequenceAt,
 } from '../../format/record.ts';
+import type { ControlBlock } from '../../threads/control-block.ts';
 import { Field } from '../../threads/store-fields.ts';
 import type { LogPlace, LogWalk, VisitRecord, WalkContext } from '../walk/log-walk.ts';
 import { KEY_HEADER } from './key-run.ts';
@@ -24,9 +25,8 @@ import type { KeySpace } from './key-space.ts';
 import { KEY_BYTES_MAX } from './key-tree/key-entries.ts';
 import type { TreeNodes } from './key-tree/tree-nodes.ts';
 import { NewestKeys } from './newest-keys.ts';
-import type { OrderProgress } from './order-progress.ts';
+import type { OrderProgress, ProgressRecord } from './order-progress.ts';
 import type { OrderStorage } from './order-storage.ts';
-import type { RecentDeletes } from './recent-deletes.ts';
 
 /** Keys take at most so many bytes while they are collected, and this part of the memory for the trees. */
 const COLLECTED_BYTES_MAX = 2 ** 26;
@@ -206,5 +206,37 @@ export class OrderFollower {
     const { ring } = this.#context;
     const at = ring.findWord(address);
     return at >= 0 && sequenceAt(ring.words, at) <= known && isSetAt(ring.words, at);
+  }
+}
+
+/** Keys that were deleted recently, before they join the other deleted keys. */
+const RECENT_MAX = 256;
+
+/** Keeps the trees of recently deleted keys small; `ordered-index.ts` says what they are for. */
+export class RecentDeletes {
+  readonly #spaces: readonly KeySpace[];
+  readonly #progress: ProgressRecord;
+  readonly #control: ControlBlock;
+  /** Keys that this thread has added since it last emptied the trees. */
+  #count = 0;
+
+  constructor(spaces: readonly KeySpace[], progress: ProgressRecord, control: ControlBlock) {
+    this.#spaces = spaces;
+    this.#progress = progress;
+    this.#control = control;
+  }
+
+  /** Must be called when there is one more. */
+  note(): void {
+    this.#count += 1;
+    if (this.#count >= RECENT_MAX) this.settle();
+  }
+
+  /** Moves them to the other deleted keys, where all snapshots until now look from then on. */
+  settle(): void {
+    const recentFrom = this.#control.get(Field.lastSequence);
+    this.#progress.write({ ...this.#progress.read(), recentFrom });
+    for (const space of this.#spaces) space.settleRecent();
+    this.#count = 0;
   }
 }

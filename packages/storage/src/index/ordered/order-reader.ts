@@ -18,8 +18,8 @@ import {
   type OrderBlock,
   type OrderHeader,
 } from '../../format/order.ts';
+import { readWhole } from '../../fs/checked-io.ts';
 import type { File, FileSystem } from '../../fs/file-system.ts';
-import { readWhole } from '../../fs/read-whole.ts';
 import type { SavedLeaf, SavedOrder } from './order-loader.ts';
 
 export interface OrderFilePlace {

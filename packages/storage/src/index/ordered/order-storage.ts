@@ -1,4 +1,4 @@
-/** What the ordered index and its files (`recovery/order-files.ts`) need of each other. */
+/** What the ordered index and its files (`checkpoint/order-save.ts`) need of each other. */
 import type { VisitLeaf } from './key-tree/key-lister.ts';
 import type { SavedOrder } from './order-loader.ts';
 import type { OrderProgress } from './order-progress.ts';

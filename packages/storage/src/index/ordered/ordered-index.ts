@@ -25,12 +25,11 @@ import { isEmptyRange, type KeyRange } from './key-tree/key-range.ts';
 import { NodeImage } from './key-tree/node-image.ts';
 import { PackedKeys } from './key-tree/packed-keys.ts';
 import { TreeNodes, TreeWord } from './key-tree/tree-nodes.ts';
-import { OrderFollower, type OrderContext } from './order-follower.ts';
+import { OrderFollower, RecentDeletes, type OrderContext } from './order-follower.ts';
 import { OrderLoader } from './order-loader.ts';
 import { OrderOverflow } from './order-overflow.ts';
 import { ProgressRecord, UNKNOWN, type OrderProgress } from './order-progress.ts';
 import type { SavableOrder } from './order-storage.ts';
-import { RecentDeletes } from './recent-deletes.ts';
 
 /**
  * Word of the memory that is 0 until a range is read. Each range sets it to the second number; commits follow the log, and

@@ -13,8 +13,8 @@ import { utf8 } from '@htkv/base';
 import { removeLock, surveyLock } from '@htkv/storage';
 
 import { lockDirectory } from '../../../src/fs/lock/directory-lock.ts';
+import { loadSqlite } from '../../../src/fs/lock/node-file-lock.ts';
 import { nodeFileSystem } from '../../../src/fs/lock/node-file-system.ts';
-import { loadSqlite } from '../../../src/fs/lock/node-sqlite.ts';
 import { openTrialStore } from '../../trial-store.ts';
 import { forkInContainer, killContainer, whyNoContainers } from './container.ts';
 

@@ -26,8 +26,8 @@ import { errorCode, type CodedError } from '@htkv/base';
 
 import { lockDirectory, machineContext, type LockContext } from '../../../src/fs/lock/directory-lock.ts';
 import { decodeLockHolder, encodeLockHolder, type LockHolder } from '../../../src/fs/lock/lock-holder.ts';
+import { loadSqlite } from '../../../src/fs/lock/node-file-lock.ts';
 import { processIdentity } from '../../../src/fs/lock/node-process-identity.ts';
-import { loadSqlite } from '../../../src/fs/lock/node-sqlite.ts';
 
 const isLinux = process.platform === 'linux';
 /** What stays in a directory: the file that the kernel keeps locked, where the runtime can lock one. */

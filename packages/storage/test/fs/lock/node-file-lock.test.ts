@@ -9,8 +9,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 
-import { acquireFileLock, probeFileLock, type FileLock } from '../../../src/fs/lock/node-file-lock.ts';
-import { loadSqlite } from '../../../src/fs/lock/node-sqlite.ts';
+import {
+  acquireFileLock,
+  loadSqlite,
+  probeFileLock,
+  type FileLock,
+} from '../../../src/fs/lock/node-file-lock.ts';
 
 const hasSqlite = loadSqlite() !== undefined;
 let directory: string;

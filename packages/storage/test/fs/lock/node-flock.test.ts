@@ -1,7 +1,7 @@
 /** Proves that the lock on a directory only counts where the system enforces it, and leaves no descriptor open. */
 import { expect, test } from 'vitest';
 
-import { acquireFlock, type FlockCalls } from '../../../src/fs/lock/node-flock.ts';
+import { acquireFlock, type FlockCalls } from '../../../src/fs/lock/node-kernel-lock.ts';
 
 /** A system whose `open` fails with `code` while a descriptor is open, or always; without a code it never fails. */
 function system(

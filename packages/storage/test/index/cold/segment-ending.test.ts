@@ -6,13 +6,13 @@ import { utf8 } from '@htkv/base';
 import { FaultyFileSystem, MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
+import { finished } from '../../../src/base/steps.ts';
 import { decodeSegmentFooter, encodeSegmentFooter } from '../../../src/format/segment-footer.ts';
 import { decodeSegmentHeader, segmentSeed } from '../../../src/format/segment-header.ts';
-import { sortedByHash } from '../../../src/index/cold/sort-entries.ts';
-import { finished } from '../../../src/base/steps.ts';
+import { sortedByHash } from '../../../src/index/cold/collect-entries.ts';
 import { SegmentLookup } from '../../../src/index/cold/segment-lookup.ts';
-import { DIRECTORY, openTrialStore } from '../../trial-store.ts';
 import { ADDRESSES } from '../../default-addresses.ts';
+import { DIRECTORY, openTrialStore } from '../../trial-store.ts';
 
 const PATH = `${DIRECTORY}/segment-0000000000000001`;
 const options = { maxSegmentSize: 2 ** 22 };

@@ -4,18 +4,18 @@
  */
 import { expect, test } from 'vitest';
 
-import { ControlBlock } from '../../../src/threads/control-block.ts';
-import { EXPIRY_CHANGES } from '../../../src/threads/shared-memory.ts';
-import { Field, STORE_FIELDS } from '../../../src/threads/store-fields.ts';
-import { ExpiryChanges } from '../../../src/index/expiry/expiry-changes.ts';
 import { ExpiryTimes } from '../../../src/index/expiry/expiry-times.ts';
 import {
   countedRecord,
+  ExpiryChanges,
   KeyCounts,
   NO_KEYS,
   type CountedRecord,
   type Search,
 } from '../../../src/index/expiry/key-counts.ts';
+import { ControlBlock } from '../../../src/threads/control-block.ts';
+import { EXPIRY_CHANGES } from '../../../src/threads/shared-memory.ts';
+import { Field, STORE_FIELDS } from '../../../src/threads/store-fields.ts';
 
 /** Newest records by address, counted by one of several censuses over one control block. */
 class Counted {

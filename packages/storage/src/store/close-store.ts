@@ -3,9 +3,11 @@ import type { CheckpointKeeper } from '../checkpoint/checkpoint-keeper.ts';
 import type { BackgroundCommit } from '../commit/background-commit.ts';
 import type { CommitJobCell } from '../commit/commit-job.ts';
 import type { SegmentSealing } from '../index/cold/segment-sealing.ts';
-import { handleEvent, retryUntil } from '../threads/event-handler.ts';
+import { readCacheOf, tablesOf } from '../index/store-memory.ts';
+import { NO_ARRAY } from '../threads/allocate.ts';
+import { leftMemory } from '../threads/left-memory.ts';
+import { handleEvent, retryUntil } from '../threads/poison.ts';
 import { Field } from '../threads/store-fields.ts';
-import { releaseMemory } from './release-memory.ts';
 import type { StoreContext } from './store-context.ts';
 import type { StoreSharing } from './store-sharing.ts';
 
@@ -73,4 +75,34 @@ function endWriting({ control, session }: StoreContext, cell: CommitJobCell): bo
     session.leave();
   }
   return !cell.isPosted;
+}
+
+/**
+ * Drops the memory of a closed store: the log pages, the read cache and both indexes. A program may keep a reference to a
+ * closed engine, or to what it handed to its threads, and that should not keep the memory alive. The control
+ * memory stays, since it records that the store is closed; nothing else may be used afterwards.
+ */
+export function releaseMemory(context: StoreContext): void {
+  const { memory, ring, index, reader } = context;
+  const { first, second } = tablesOf(memory);
+  const left = [
+    memory.ring,
+    readCacheOf(memory),
+    memory.pageTable.buffer,
+    first,
+    second,
+    memory.ordered.buffer,
+  ];
+  for (const buffer of left) leftMemory.add(buffer);
+  const nothing = new ArrayBuffer(0);
+  memory.ring = nothing;
+  memory.readCache = nothing;
+  memory.pageTable = NO_ARRAY;
+  memory.indexTables = { first: nothing, second: nothing };
+  memory.ordered = NO_ARRAY;
+  ring.release();
+  reader.release();
+  index.cold?.release();
+  index.table.release();
+  index.ordered.release(context.growth !== undefined);
 }

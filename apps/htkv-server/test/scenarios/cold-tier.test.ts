@@ -178,5 +178,8 @@ test('jobs, backups and exports of a running server, before and after an object 
     if (file !== ofServer) continue;
     const again = await addressOf(start([], { DATA_DIR: plain }));
     expect(await (await fetch(`${again}/ns/shop/values/n`)).text()).toBe(valueOf('n'));
+    expect(await htkvctl(['backup', '--with-values', '--url', again, path('again')])).toMatchObject({
+      code: 0,
+    });
   }
 });

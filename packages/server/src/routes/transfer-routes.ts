@@ -219,10 +219,11 @@ async function drain(chunks: AsyncIterator<Uint8Array>): Promise<void> {
   while ((await chunks.next()).done !== true);
 }
 
-/** Whether a cold tier has recorded objects in the store. */
-async function hasObjects(store: ServerContext['store']): Promise<boolean> {
+/** Either sign alone misleads: a node also has stubs, and a restored backup with values still has the records of objects. */
+async function hasTierPointers(store: ServerContext['store']): Promise<boolean> {
   return (
-    store.supports.systemKeys && (await store.system('tiering').count({ prefix: 'object/', limit: 1 })) > 0
+    store.stats?.().hasValuesOutside === true &&
+    (await store.system('tiering').count({ prefix: 'object/', limit: 1 })) > 0
   );
 }
 
@@ -242,7 +243,7 @@ export function addBackupRoute(server: HttpServer, { store, access }: ServerCont
     exposeHeadRoute: false,
     handler: async ({ exchange, query: { withValues = false } }, reply) => {
       const isFull = withValues && store.takeFullSnapshot !== undefined;
-      if (withValues && !isFull && (await hasObjects(store)))
+      if (withValues && !isFull && (await hasTierPointers(store)))
         throw notSupported('settings for the bucket that has its values');
       const snapshot = await (isFull ? store.takeFullSnapshot?.() : store.takeSnapshot?.());
       if (snapshot === undefined) throw notSupported('snapshots');

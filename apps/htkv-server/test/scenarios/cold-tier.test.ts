@@ -1,6 +1,6 @@
 /** Proves with the real server in two threads, `htkvctl` and a bucket on loopback that an operator sees the cold tier, and can run and back it up. */
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
+import { existsSync, globSync, readFileSync, writeFileSync } from 'node:fs';
 import { get, type IncomingMessage } from 'node:http';
 import { join } from 'node:path';
 
@@ -71,6 +71,17 @@ function keysIn(lines: string): unknown[] {
     .trim()
     .split('\n')
     .map((line) => (JSON.parse(line) as { key?: string }).key);
+}
+
+/** The body of an export that is cut off at its end. */
+async function brokenExport(url: string): Promise<string> {
+  const [response] = (await once(get(`${url}/export`), 'response')) as [IncomingMessage];
+  let lines = '';
+  await once(
+    response.on('data', (chunk) => (lines += String(chunk))),
+    'error',
+  );
+  return lines;
 }
 
 test('a failing job shows everywhere, and so does its recovery', async () => {
@@ -154,12 +165,7 @@ test('jobs, backups and exports of a running server, before and after an object 
   ]) {
     expect([code, keysIn(stdout), stderr]).toEqual([1, ['a', 'b', 'e'], lostKeys]);
   }
-  const [response] = (await once(get(`${url}/export`), 'response')) as [IncomingMessage];
-  let lines = '';
-  await once(
-    response.on('data', (chunk) => (lines += String(chunk))),
-    'error',
-  );
+  const lines = await brokenExport(url);
   expect(keysIn(lines)).toEqual(['a', 'b', 'e', undefined]);
   expect(lines).toContain('"code":"TIERING_OBJECT_MISSING","keys":["c","d"]');
   expect(await (await fetch(`${url}/ns/shop/export`)).text()).toContain(valueOf('n'));
@@ -182,4 +188,23 @@ test('jobs, backups and exports of a running server, before and after an object 
       code: 0,
     });
   }
+});
+
+test('a damaged local value costs an export only its own key', async () => {
+  const dataDir = freshDirectory();
+  const keys = Array.from({ length: 600 }, (_, index) => String(1000 + index));
+  {
+    await using engine = await SingleNodeEngine.open({ dataDir });
+    await engine.putMany(keys.map((key) => [key, valueOf(key)]));
+    await engine.checkpoint();
+  }
+  const segment = globSync(join(dataDir, 'segment-*')).toSorted()[0]!;
+  const bytes = readFileSync(segment);
+  bytes[bytes.indexOf('value 1077;')]! ^= 1;
+  writeFileSync(segment, bytes);
+  const sound = keys.filter((key) => key !== '1077');
+  const url = await addressOf(start([], { DATA_DIR: dataDir }));
+  expect(keysIn(await brokenExport(url))).toEqual([...sound, undefined]);
+  const { code, stdout, stderr } = await htkvctl(['export', '-d', dataDir]);
+  expect([code, stderr, keysIn(stdout)]).toEqual([5, expect.stringContaining('lost key 1077\n'), sound]);
 });

@@ -168,15 +168,10 @@ export class UserData {
     beforePage: () => Promise<void>,
     lost: LostValues,
   ): AsyncGenerator<readonly [Uint8Array, TypedEntry], void, undefined> {
-    const keyPage = this.keyPage.bind(this);
     const source = {
       fullEntries: (rest: RangeOptions) => itemsOfPages(rest, this.page.bind(this), beforePage),
       getEntry: (key: Uint8Array) => this.getEntry(key),
-      async *keys({ limit = PAGE.limit, ...rest }: RangeOptions): AsyncGenerator<Uint8Array> {
-        await beforePage();
-        const { items } = await keyPage(rest, { limit, bytesMax: Number.POSITIVE_INFINITY });
-        for (const [key] of items) yield key;
-      },
+      keys: (rest: RangeOptions) => this.#keys(rest, beforePage),
     };
     for await (const [key, entry] of entriesPastLoss(source, range, lost)) {
       const contentType = await this.typeOf(key, entry);
@@ -271,6 +266,21 @@ export class UserData {
   /** The changes of a watch that may be shown. */
   visible(changes: readonly Change<Position>[]): readonly Change<Position>[] {
     return changes.filter(({ key }) => !this.#hidden.has(key));
+  }
+
+  /** Up to the range's limit. Unlike a page of keys it needs no versions, which a damaged record does not give. */
+  async *#keys(
+    range: RangeOptions,
+    before: () => Promise<void>,
+  ): AsyncGenerator<Uint8Array, void, undefined> {
+    await before();
+    this.requireRange('read', range);
+    let limit = range.limit ?? PAGE.limit;
+    for (const part of this.#hidden.partsOf(range)) {
+      const keys = await this.#store.keys({ ...part, limit }).toArray();
+      yield* keys;
+      limit -= keys.length;
+    }
   }
 
   #held(entry: Entry | undefined): Entry | undefined {

@@ -34,7 +34,7 @@ const NO_SPACE = new Set(['ENOSPC', 'EDQUOT', 'EFBIG']);
 /** `EDQUOT` on Linux and macOS: Node has no name for it, and reports `Unknown system error`. */
 const QUOTA_ERRNOS = new Set([-122, -69]);
 
-/** Whether an error of the file system says that there is no room. */
+/** Whether an error of the file system says that there is no space left. */
 export function isNoSpace(error: unknown): boolean {
   return NO_SPACE.has(errorCode(error) ?? '') || QUOTA_ERRNOS.has(errnoOf(error) ?? 0);
 }
@@ -135,7 +135,7 @@ export function storeExists(directory: string): CodedError {
   });
 }
 
-/** The store was being filled, and holds only part of its data. */
+/** A snapshot install did not finish, so the store holds only part of its data. */
 export function storeIncomplete(directory: string): CodedError {
   return new CodedError(
     'STORAGE_INCOMPLETE',
@@ -144,7 +144,7 @@ export function storeIncomplete(directory: string): CodedError {
   );
 }
 
-/** A store that is to be filled was written to before. */
+/** The target of a snapshot install is not empty. */
 export function storeNotEmpty(directory: string, lastSequence: number): CodedError {
   return new CodedError(
     'STORAGE_NOT_EMPTY',

@@ -1,6 +1,6 @@
 /** The identity and the settings of an open store, which all its layers and threads share. */
 
-/** What every thread of a store has to know about it; plain data. */
+/** What every thread needs to know about the store; plain data. */
 export interface StoreIdentity {
   /** Identifies the opened store within the process. */
   readonly name: string;
@@ -25,6 +25,6 @@ export interface CompactionOptions {
   readonly tombstoneGraceMs: number;
   /** How long passes that are not forced leave writes in the log for its readers; milliseconds. 0 unless given. */
   readonly historyMs?: number | undefined;
-  /** How many of the newest bytes of the log that applies to. 0 unless given. */
+  /** How many of the newest bytes of the log `historyMs` applies to. 0 unless given. */
   readonly historyBytes?: number | undefined;
 }

@@ -1,5 +1,5 @@
 /**
- * Reads the writes of a store in commit order, from a given place on: sets and deletes as they are in the
+ * Reads the writes of a store in commit order, from a given sequence on: sets and deletes as they are in the
  * log, without the copies made by compaction. Only durable writes are read, so nothing that was read is ever
  * rolled back.
  *
@@ -33,15 +33,15 @@ const SEPARATED_BYTES = 1024 * 1024;
 
 /** What a reader should return. */
 export interface ChangeQuery {
-  /** The last place of the commit order to skip; undefined to read only future writes. */
+  /** The last sequence to skip; undefined to read only future writes. */
   readonly since: number | undefined;
   /** Undefined for all keys. */
   readonly keys: KeyRange | undefined;
   /** A filter for keys, whose bytes are borrowed. By default, all keys of the range are returned. */
   readonly wants?: ((key: Uint8Array) => boolean) | undefined;
-  /** System keys whose changes are returned too, marked. */
+  /** System keys whose changes are returned too, marked as such. */
   readonly records?: KeyRange | undefined;
-  /** The key space: that of users unless given; `all` marks the changes of system keys. */
+  /** The key space: user keys unless given; `all` marks the changes of system keys. */
   readonly space?: 'system' | 'all' | undefined;
   /** Whether to mark, in each change, whether it is the last one returned from its batch. */
   readonly marksBatches: boolean;
@@ -58,13 +58,13 @@ export interface ReaderPlace {
  * What should come next is no longer in the log. Not a `CodedError`: the caller turns it into one that fits.
  */
 export class HistoryCompacted extends Error {
-  /** The last place of the commit order that was read or skipped. */
+  /** The last sequence that was read or skipped. */
   readonly since: number;
-  /** The log is complete behind this place of the commit order. */
+  /** The log is complete after this sequence. */
   readonly oldest: number;
 
   constructor(since: number, oldest: number) {
-    super(`the log has every write behind ${oldest}, and those behind ${since} are asked for`);
+    super(`the log has every write after ${oldest}, but those after ${since} were requested`);
     this.since = since;
     this.oldest = oldest;
   }
@@ -74,10 +74,10 @@ export class ChangeReader {
   readonly #context: FeedContext;
   readonly #query: Omit<ChangeQuery, 'since'>;
   readonly #cursor: LogCursor;
-  /** Place of the commit order up to which everything is skipped. */
+  /** The sequence up to which everything is skipped. */
   readonly #since: number;
   #position: number;
-  #place: ReaderPlace;
+  #lastPosition: ReaderPlace;
   /** Changes that were read but not returned yet: between two calls, those of an incomplete batch. */
   #changes: StoredChange[] = [];
   /** Index of the first change of the incomplete batch. */
@@ -96,10 +96,10 @@ export class ChangeReader {
     this.#position = Math.min(this.#since, control.get(Field.durableSequence));
     const start = query.since === undefined ? LogCursor.end(context) : { segmentId: 0, offset: 0 };
     this.#cursor = new LogCursor(context, start);
-    this.#place = this.#placeNow();
+    this.#lastPosition = this.#currentPosition();
   }
 
-  /** Place of the commit order up to which every change was returned or skipped; all of them are durable. */
+  /** The sequence up to which every change was returned or skipped; all of them are durable. */
   get position(): number {
     if (this.#position >= this.#since) return this.#position;
     // Writes up to `since` are skipped as soon as they are durable, also while another reader reads for this one.
@@ -109,18 +109,18 @@ export class ChangeReader {
 
   /** Position after the last {@link read} that did not end inside a batch. */
   get place(): ReaderPlace {
-    return this.#place;
+    return this.#lastPosition;
   }
 
   /**
-   * Moves to `place`, a position of another reader, unless that is behind this one. Anything in between is
+   * Moves to `place`, a position of another reader, unless that is before this one. Anything in between is
    * skipped.
    */
   moveForward(place: ReaderPlace): void {
     if (!this.#cursor.moveForward(place.cursor)) return;
     this.#position = Math.max(this.#position, place.position);
     this.#groupRecords = place.groupRecords;
-    this.#place = place;
+    this.#lastPosition = place;
     this.#changes = [];
     this.#batchStart = 0;
     this.#isInBatch = false;
@@ -132,9 +132,9 @@ export class ChangeReader {
   }
 
   /**
-   * The changes of the next part of the log, in order; may be empty, and is at the end. Throws
-   * {@link HistoryCompacted}, `STORAGE_CORRUPT`, `STORAGE_IO` or `STORAGE_BUSY`; the reader must not be used
-   * after that.
+   * The changes of the next part of the log, in order; may be empty, and always is at the end of the log.
+   * Throws {@link HistoryCompacted}, `STORAGE_CORRUPT`, `STORAGE_IO` or `STORAGE_BUSY`; the reader must not
+   * be used after that.
    */
   read(): StoredChange[] {
     const slice = this.#cursor.take(
@@ -147,11 +147,11 @@ export class ChangeReader {
     this.#isAtEnd = slice === undefined;
     assert(!this.#isAtEnd || !this.#isInBatch, 'what is durable does not end inside a batch');
     const changes = slice === undefined ? [] : this.#changesOf(slice);
-    if (!this.#isInBatch) this.#place = this.#placeNow();
+    if (!this.#isInBatch) this.#lastPosition = this.#currentPosition();
     return changes;
   }
 
-  #placeNow(): ReaderPlace {
+  #currentPosition(): ReaderPlace {
     return { cursor: this.#cursor.place, position: this.#position, groupRecords: this.#groupRecords };
   }
 
@@ -159,7 +159,7 @@ export class ChangeReader {
     const { control } = this.#context;
     const compacted = control.get(Field.compactedSequence);
     const seen = Math.max(this.#since, this.#position);
-    // The data with which a store is filled does not count as changes.
+    // The data of a snapshot install does not count as changes.
     const isFilled = control.get(Field.filling) !== FillingState.none;
     if (isFilled || compacted > seen) throw new HistoryCompacted(seen, compacted);
   }
@@ -169,7 +169,7 @@ export class ChangeReader {
     const changes = this.#changes;
     let separatedBytes = 0;
     const walk = new PageWalk(view, 0, slice.bytes);
-    // A group lies in one segment. If the group before was incomplete, its segment was removed, and only
+    // A group is within one segment. If the group before was incomplete, its segment was removed, and only
     // copies were left to read.
     if (slice.offset === SEGMENT_HEADER_BYTES) this.#groupRecords = 0;
     try {
@@ -177,7 +177,7 @@ export class ChangeReader {
       while (walk.next() && (separatedBytes < SEPARATED_BYTES || this.#isInBatch)) {
         const { at, type, flags } = walk;
         if (walk.isRecord) {
-          if (slice.isCold) this.#requireSound(slice, at, walk.bytes);
+          if (slice.isCold) this.#requireValid(slice, at, walk.bytes);
           if ((flags & RecordFlag.relocated) === 0) this.#takeRecord(slice, at, flags);
           this.#groupRecords += 1;
           if ((flags & RecordFlag.separated) !== 0) separatedBytes += valueLengthAt(words, at >>> 2);
@@ -190,7 +190,7 @@ export class ChangeReader {
         }
       }
     } catch (error) {
-      // Changes before the failed record are returned first; the next call meets the failure again.
+      // Changes before the failed record are returned first; the next call gets the failure again.
       if (walk.at === 0) throw error;
     }
     if (walk.at === 0 && !walk.isComplete) throw damaged(slice, 0, 'an impossible length');
@@ -200,7 +200,7 @@ export class ChangeReader {
     return changes;
   }
 
-  /** If this throws, the reader stays before the record. */
+  /** Adds the change of a record. If this throws, the reader stays before the record. */
   #takeRecord(slice: LogSlice, at: number, flags: number): void {
     const { image } = this.#context;
     const { marksBatches } = this.#query;
@@ -240,10 +240,10 @@ export class ChangeReader {
     }
   }
 
-  #requireSound(slice: LogSlice, at: number, length: number): void {
+  #requireValid(slice: LogSlice, at: number, length: number): void {
     const { bytes, view } = this.#context.image;
-    const isSound = checkRecord(bytes, view, length, slice.segment.seed, slice.offset + at, at);
-    if (!isSound) throw damaged(slice, at, 'another checksum');
+    const isValid = checkRecord(bytes, view, length, slice.segment.seed, slice.offset + at, at);
+    if (!isValid) throw damaged(slice, at, 'another checksum');
     if (!isRecordHead(view, at)) throw damaged(slice, at, 'lengths that contradict each other');
   }
 
@@ -259,7 +259,7 @@ export class ChangeReader {
       if (trailer === undefined) throw damaged(slice, at, 'a trailer that does not match its checksum');
     }
     const stated = view.getUint32(at + commitTrailerLayout.fields.recordCount.offset, true);
-    if (stated !== records) throw damaged(slice, at, `the trailer of ${stated} records behind ${records}`);
+    if (stated !== records) throw damaged(slice, at, `the trailer of ${stated} records after ${records}`);
     this.#groupRecords = 0;
   }
 }

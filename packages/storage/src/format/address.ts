@@ -1,7 +1,7 @@
 /**
- * A 32-bit address names a record of the log: the slot of its segment, and its offset there in multiples of the store's
- * alignment. A coarser alignment leaves more bits for the slot, and so allows a longer log. 0 is no address, because
- * every segment begins with its header.
+ * A 32-bit address identifies a record of the log: the slot of its segment, and its offset there in multiples
+ * of the store's alignment. A coarser alignment leaves more bits for the slot, and so allows a longer log. 0
+ * is never a record's address, because every segment begins with its header.
  */
 import { assert } from '@htkv/base';
 
@@ -28,7 +28,7 @@ export class AddressSpace {
     this.slotCount = 1 << (32 - this.#slotShift);
   }
 
-  /** The smallest one with `slots` slots; undefined if there is none. */
+  /** The smallest address space with `slots` slots; undefined if there is none. */
   static withSlots(slots: number): AddressSpace | undefined {
     const alignmentLog2 = Math.max(UNIT_LOG2, Math.ceil(Math.log2(slots)) + SLOT_LOG2 - 32);
     return alignmentLog2 > ALIGNMENT_LOG2_MAX ? undefined : new AddressSpace(alignmentLog2);
@@ -57,7 +57,10 @@ export class AddressSpace {
     return (address & this.#positionMask) << this.alignmentLog2;
   }
 
-  /** An offset or length below 2 GiB, rounded up to the alignment. Of a record's length, it is the space that it takes. */
+  /**
+   * Rounds an offset or length below 2 GiB up to the alignment. For a record's length, the result is the
+   * space that the record takes.
+   */
   aligned(bytes: number): number {
     return (bytes + this.#alignmentMask) & ~this.#alignmentMask;
   }

@@ -115,7 +115,7 @@ function blockOf(hash: number, blockCount: number): number {
   return Math.floor((hash * blockCount) / HASHES);
 }
 
-/** The words behind the header; copied if they are not aligned in their buffer. */
+/** The words after the header; copied if they are not aligned in their buffer. */
 function wordsOf(section: Uint8Array): Int32Array {
   const { buffer, byteOffset } = section.byteOffset % 4 === 0 ? section : section.slice();
   return new Int32Array(buffer, byteOffset + HEADER_BYTES, (section.length - HEADER_BYTES) / 4);

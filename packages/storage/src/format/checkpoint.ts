@@ -1,8 +1,8 @@
 /**
- * A checkpoint: the index at one place of the log, so that recovery only reads what follows. It consists of a
- * header, the index cells in blocks, and the state of each segment. The header is written last, so a file
- * with a valid header is complete. Each part has its own checksum, and lengths are compared with that of the
- * file before memory is allocated.
+ * A checkpoint: the index at one position of the log, so that recovery only reads what follows. It consists
+ * of a header, the index cells in blocks, and the state of each segment. The header is written last, so a
+ * file with a valid header is complete. Each part has its own checksum, and lengths are compared with that of
+ * the file before memory is allocated.
  */
 import { crc32 } from '../base/crc32.ts';
 import { decodeHeader, encodeHeader, FileKind, type FileIdentity, type Reading } from './file-header.ts';
@@ -68,7 +68,7 @@ export interface LogPosition {
   readonly segmentId: number;
   /** Bytes of the segment before it. */
   readonly bytes: number;
-  /** Chain value there. */
+  /** Chain value at this position. */
   readonly chain: number;
 }
 
@@ -87,9 +87,9 @@ export interface CheckpointHeader {
   readonly segmentsChecksum: number;
   /** For every record before this position, the cells have that record or a newer one of its key. */
   readonly begin: CheckpointBegin;
-  /** The cells point at no record behind this position; the counts below are those at it. */
+  /** The cells point at no record past this position; the counts below are as of this position. */
   readonly end: LogPosition;
-  /** Deleted keys included. */
+  /** Number of keys, deleted ones included. */
   readonly keys: number;
   readonly deletedKeys: number;
   readonly keysWithDeadline: number;
@@ -120,7 +120,7 @@ export function checkpointSeed(identity: FileIdentity, checkpointId: number): nu
   return crc32(identity.salt, checkpointId >>> 0);
 }
 
-/** Size of the blocks that hold so many cells. */
+/** Size of the blocks that hold `cellCount` cells. */
 export function checkpointCellsBytes(cellCount: number): number {
   const blocks = Math.ceil(cellCount / CHECKPOINT_BLOCK_CELLS);
   return cellCount * CHECKPOINT_CELL_BYTES + blocks * CHECKPOINT_BLOCK_END_BYTES;
@@ -194,7 +194,7 @@ export function decodeCheckpointHeader(
 }
 
 /**
- * Writes the end of a block behind its cells. `bytes` is the whole block, `seed` that of the checkpoint, and
+ * Writes the end of a block after its cells. `bytes` is the whole block, `seed` that of the checkpoint, and
  * `block` its index.
  */
 export function sealCheckpointBlock(bytes: Uint8Array, seed: number, block: number): void {
@@ -204,7 +204,7 @@ export function sealCheckpointBlock(bytes: Uint8Array, seed: number, block: numb
   view.set('checksum', blockChecksum(bytes, seed, block));
 }
 
-/** Whether a block is as {@link sealCheckpointBlock} has sealed it. */
+/** Whether a block matches the cell count and checksum that {@link sealCheckpointBlock} wrote. */
 export function checkCheckpointBlock(bytes: Uint8Array, seed: number, block: number): boolean {
   const cellBytes = bytes.length - CHECKPOINT_BLOCK_END_BYTES;
   if (cellBytes < 0) return false;

@@ -89,7 +89,7 @@ export function decodeCommitTrailer(
   const stored = view.get('checksum');
   view.set('checksum', 0);
   if (trailerCrc(bytes, seed, position) !== stored) return undefined;
-  // One by one, which takes half the time: recovery decodes one for each commit.
+  // Field by field, which takes half the time of `view.numbers`: recovery decodes a trailer per commit.
   return {
     rewritten: (view.get('flags') & CommitFlag.rewritten) !== 0,
     recordCount: view.get('recordCount'),

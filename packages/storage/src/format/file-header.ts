@@ -65,7 +65,7 @@ export function encodeFileHeader(
   view.setBytes('salt', identity.salt);
 }
 
-/** Returns a new buffer with the whole header of a file: the common one, and the `numbers` behind it. */
+/** Returns a new buffer with the whole header of a file: the common one, and the `numbers` after it. */
 export function encodeHeader<Name extends string>(
   kind: FileKind,
   layout: Layout<Name>,
@@ -85,7 +85,7 @@ export type Reading<Decoded> =
   | ({ readonly kind: 'ok' } & Decoded)
   | { readonly kind: 'damaged'; readonly expected: string; readonly actual: string };
 
-/** What was decoded from the start of the file at `path`. Throws `STORAGE_CORRUPT`. */
+/** Returns what was decoded from the start of the file at `path`, or throws `STORAGE_CORRUPT`. */
 export function requireValid<Decoded>(path: string, reading: Reading<Decoded>): Decoded {
   if (reading.kind === 'damaged') throw corrupt(path, 0, reading.expected, reading.actual);
   return reading;
@@ -97,7 +97,7 @@ export interface CommonHeader {
   readonly readOnlyFeatures: number;
 }
 
-/** Decodes what {@link encodeHeader} wrote. Throws as {@link decodeFileHeader} does. */
+/** Decodes what {@link encodeHeader} wrote. Throws `STORAGE_FORMAT_UNSUPPORTED`. */
 export function decodeHeader<Name extends string>(
   kind: FileKind,
   layout: Layout<Name>,

@@ -15,17 +15,17 @@ export interface Field {
 export interface Layout<Name extends string> {
   readonly totalBytes: number;
   readonly fields: Readonly<Record<Name, Field>>;
-  /** Names of the numbers that it describes. */
+  /** Names of the numeric fields, without those that frame the structure. */
   readonly own: readonly OwnName<Name>[];
 }
 
-/** Fields that frame a structure; the others tell what it describes, in numbers. */
+/** Fields that frame a structure; all others are its content, and are numbers. */
 const FRAME = ['fileHeader', 'magic', 'sections', 'reserved', 'checksum'] as const;
 const FRAME_NAMES: ReadonlySet<string> = new Set(FRAME);
 
 type OwnName<Name extends string> = Exclude<Name, (typeof FRAME)[number]>;
 
-/** The numbers that a structure describes. */
+/** The numeric content of a structure. */
 export type Numbers<Name extends string> = Readonly<Record<OwnName<Name>, number>>;
 
 /** Builds a layout from the widths of its fields; asserts that they add up to `totalBytes`. */
@@ -54,7 +54,7 @@ export class LayoutView<Name extends string> {
   readonly bytes: Uint8Array;
 
   constructor(layout: Layout<Name>, bytes: Uint8Array) {
-    assert(bytes.length >= layout.totalBytes, 'a structure lies inside its buffer');
+    assert(bytes.length >= layout.totalBytes, 'a structure fits inside its buffer');
     this.#fields = layout.fields;
     this.#own = layout.own;
     this.bytes = bytes;

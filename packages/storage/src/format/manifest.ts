@@ -58,13 +58,14 @@ const MANIFEST_HEADER_BYTES = manifestLayout.totalBytes;
 const ENTRY_BYTES = manifestEntryLayout.totalBytes;
 
 /**
- * `clean`: the store was closed properly. `incomplete`: it is being filled, and holds only part of its data.
+ * `clean`: the store was closed properly. `incomplete`: a snapshot install is under way, and it holds only
+ * part of its data.
  */
 export const ManifestFlag = { clean: 1, incomplete: 2 } as const;
 
 /**
- * `active`: being appended to; the first `bytes` are proven durable. `sealed`: complete, with a footer behind
- * `bytes`. `cut`: closed without footer; anything behind `bytes` is not part of the log.
+ * `active`: being appended to; the first `bytes` are proven durable. `sealed`: complete, with a footer after
+ * `bytes`. `cut`: closed without footer; anything past `bytes` is not part of the log.
  */
 export const SegmentState = { active: 1, sealed: 2, cut: 3 } as const;
 export type SegmentState = (typeof SegmentState)[keyof typeof SegmentState];
@@ -92,7 +93,7 @@ export interface Manifest {
   readonly pageLog2: number;
   /** The store was closed properly: the log ends exactly where the entries say. */
   readonly clean: boolean;
-  /** The store was being filled, and holds only part of its data. */
+  /** A snapshot install did not finish, so the store holds only part of its data. */
   readonly incomplete: boolean;
   /** In log order; at most one, the last, is active. */
   readonly segments: readonly ManifestEntry[];
@@ -105,11 +106,11 @@ export interface Manifest {
   /** The checkpoint with which recovery begins; 0 for none. */
   readonly checkpointId: number;
   /**
-   * The log is complete from this place of the commit order on; 0 if that is not known, in manifests of
-   * versions that did not record it.
+   * The log is complete from this sequence on; 0 if that is not known, in manifests of versions that did not
+   * record it.
    */
   readonly historyFrom: number;
-  /** What the store has used of `IncompatibleFeature`. */
+  /** The bits of `IncompatibleFeature` that the store has used. */
   readonly features: number;
 }
 

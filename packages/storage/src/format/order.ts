@@ -32,11 +32,11 @@ const HEADER = {
 } as const;
 export const orderHeaderLayout: Layout<keyof typeof HEADER> = defineLayout(128, HEADER);
 
-const LEAF_HEAD = { bytes: 4, keys: 2, separatorBytes: 2 } as const;
-export const orderLeafLayout: Layout<keyof typeof LEAF_HEAD> = defineLayout(8, LEAF_HEAD);
+const LEAF_HEADER = { bytes: 4, keys: 2, separatorBytes: 2 } as const;
+export const orderLeafLayout: Layout<keyof typeof LEAF_HEADER> = defineLayout(8, LEAF_HEADER);
 
-const BLOCK_HEAD = { bytes: 4, checksum: 4, separatorBytes: 4 } as const;
-export const orderBlockLayout: Layout<keyof typeof BLOCK_HEAD> = defineLayout(12, BLOCK_HEAD);
+const BLOCK_HEADER = { bytes: 4, checksum: 4, separatorBytes: 4 } as const;
+export const orderBlockLayout: Layout<keyof typeof BLOCK_HEADER> = defineLayout(12, BLOCK_HEADER);
 
 export const ORDER_HEADER_BYTES: number = orderHeaderLayout.totalBytes;
 export const ORDER_LEAF_BYTES: number = orderLeafLayout.totalBytes;
@@ -52,7 +52,7 @@ export interface OrderHeader {
   readonly identity: FileIdentity;
   /** The checkpoint that the file belongs to. */
   readonly checkpointId: number;
-  /** Blocks with the keys that exist, behind them those with deleted keys, and then the same for system keys. */
+  /** Blocks with the keys that exist, followed by those with deleted keys, then the same for system keys. */
   readonly liveBlocks: number;
   readonly deletedBlocks: number;
   readonly systemBlocks: number;
@@ -62,7 +62,7 @@ export interface OrderHeader {
   readonly offset: number;
   readonly sequence: number;
   readonly fileBytes: number;
-  /** Of the directory, at the end of the file. */
+  /** Length of the directory, which is at the end of the file. */
   readonly directoryBytes: number;
   readonly directoryChecksum: number;
 }
@@ -83,7 +83,7 @@ export function encodeOrderHeader(header: OrderHeader): Uint8Array {
   return bytes;
 }
 
-/** Whether the writer of a valid header vouches for the keys. */
+/** Whether a valid header has the {@link EXACT_KEYS} bit. */
 export function hasExactKeys(header: Uint8Array): boolean {
   return (new LayoutView(fileHeaderLayout, header).get('featuresCompatible') & EXACT_KEYS) !== 0;
 }
@@ -100,8 +100,8 @@ export function decodeOrderHeader(
   return { kind: 'damaged', expected: `an ordered index of ${expected} bytes`, actual: `${fileBytes} bytes` };
 }
 
-/** What precedes the entries of a leaf. */
-export type OrderLeaf = Readonly<Record<keyof typeof LEAF_HEAD, number>>;
+/** The header that precedes the entries of a leaf. */
+export type OrderLeaf = Readonly<Record<keyof typeof LEAF_HEADER, number>>;
 
 const LEAF = orderLeafLayout.fields;
 
@@ -128,11 +128,11 @@ export function orderSeed({ salt }: FileIdentity): number {
 export interface OrderBlock {
   readonly bytes: number;
   readonly checksum: number;
-  /** Not before any key of the block before, and not behind the first of this one. */
+  /** A key that is at least every key of the previous block, and at most the first key of this one. */
   readonly separator: Uint8Array;
 }
 
-/** `index` is the number of blocks before it. */
+/** `index` is the block's position in the file, from 0. */
 export function orderBlockChecksum(block: Uint8Array, seed: number, index: number): number {
   return crc32(block, (seed ^ index) >>> 0);
 }

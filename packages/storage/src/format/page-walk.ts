@@ -42,7 +42,7 @@ export class PageWalk {
   readonly #view: DataView;
   readonly #end: number;
 
-  /** Stands before the item at byte `from` of `view`; no item may reach beyond `end`. */
+  /** Starts before the item at byte `from` of `view`; no item may reach beyond `end`. */
   constructor(view: DataView, from: number, end: number) {
     this.#view = view;
     this.#end = end;
@@ -59,19 +59,19 @@ export class PageWalk {
     return this.bytes !== 0;
   }
 
-  /** As {@link next}, but passes over items that are neither sets nor deletes. */
+  /** Moves to the next set or delete, skipping other items; false if there is none. */
   nextRecord(): boolean {
     while (this.next()) if (this.isRecord) return true;
     return false;
   }
 
-  /** Goes on before the item at `at`. */
+  /** Continues the walk before the item at `at`. */
   seek(at: number): void {
     this.at = at;
     this.bytes = 0;
   }
 
-  /** Whether the walk has come to its end, and not to an impossible length. */
+  /** Whether the walk has reached its end, as opposed to stopping at an impossible length. */
   get isComplete(): boolean {
     return this.at >= this.#end;
   }
@@ -85,7 +85,7 @@ export class PageWalk {
     return this.#first >>> 24;
   }
 
-  /** Whether the item, a record, replaces no other one. */
+  /** Whether the current item, a record, replaces no earlier record of its key. */
   get isFirstOfKey(): boolean {
     return this.#view.getInt32(this.at + PREVIOUS, true) === 0;
   }

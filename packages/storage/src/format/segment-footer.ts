@@ -2,8 +2,8 @@
  * The last 128 bytes of a sealed segment: a summary of its content, and the positions of its sections. A
  * reader needs no other file, and can use ranged reads.
  *
- * The sections lie between the groups and the footer. They contain nothing that the groups do not: without
- * them, a segment is complete too, but lookups in it are slower.
+ * The sections are between the groups and the footer. They contain nothing that the groups do not: without
+ * them, a segment is still complete, but lookups in it are slower.
  */
 import { assert } from '@htkv/base';
 
@@ -76,7 +76,7 @@ export function encodeSegmentFooter(footer: SegmentFooter, seed: number): Uint8A
   const view = new LayoutView(segmentFooterLayout, bytes);
   view.setBytes('magic', FOOTER_MAGIC);
   view.numbers = { ...footer, sectionCount: footer.sections.length };
-  assert(footer.sections.length <= SECTIONS_MAX, 'a footer has room for three sections');
+  assert(footer.sections.length <= SECTIONS_MAX, 'a footer has space for three sections');
   footer.sections.forEach((section, index) => {
     const entry = sectionView(view.slice('sections'), index);
     entry.numbers = section;

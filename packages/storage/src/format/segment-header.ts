@@ -39,7 +39,7 @@ export interface SegmentHeader {
   readonly predecessorChain: number;
   /** A lower bound for the sequences of the records first written to this segment. */
   readonly firstSequence: number;
-  /** By the store's clock, in milliseconds since the epoch; only compaction goes by it. */
+  /** By the store's clock, in milliseconds since the epoch; only compaction uses it. */
   readonly createdAt: number;
 }
 

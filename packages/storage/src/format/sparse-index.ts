@@ -122,7 +122,7 @@ export function decodeSparseIndexHeader(
   return header;
 }
 
-/** The sparse level in memory: tells which blocks can have a hash, and verifies blocks. */
+/** The sparse level in memory: finds the blocks that may hold a hash, and verifies blocks. */
 export class SparseLevel {
   readonly header: SparseIndexHeader;
   readonly #lowest: Uint32Array;

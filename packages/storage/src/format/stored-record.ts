@@ -12,7 +12,9 @@ export type RecordWrite =
       readonly timestamp: number;
       readonly expiresAt?: number | undefined;
       readonly system?: true | undefined;
-      /** As in {@link WriteDraft}. */
+      /**
+       * See `move` of {@link WriteDraft}: offloads the value (`outside`), or makes it local again (`inside`).
+       */
       readonly move?: 'outside' | 'inside' | undefined;
     }
   | {
@@ -31,14 +33,17 @@ export type WriteDraft =
       readonly value: Uint8Array;
       readonly expiresAt?: number | undefined;
       readonly system?: true | undefined;
-      /** The value of the newest record moves `outside` of the store, or back `inside`; all else stays. */
+      /**
+       * Offloads the value of the newest record (`outside`), or makes it local again (`inside`); the record's
+       * other fields stay.
+       */
       readonly move?: 'outside' | 'inside' | undefined;
     }
   | {
       readonly type: 'delete';
       readonly key: Uint8Array;
       readonly system?: true | undefined;
-      /** Without either of these, a key that the index does not have gets no tombstone. */
+      /** Without `version` or `ifVersion`, a key that the index does not have gets no tombstone. */
       readonly version?: number | undefined;
       readonly ifVersion?: number | undefined;
     };
@@ -52,15 +57,15 @@ export interface StoredHead {
   readonly sequence: number;
 }
 
-/** The same, with what is known of the value. */
+/** The newest record of a key, with the length and location of its value. */
 export interface StoredValueHead extends StoredHead {
-  /** Length of the value, or of what says where it lies. */
+  /** Length of the value, or of its tier pointer. */
   readonly valueBytes: number;
-  /** The value lies outside of the store. */
+  /** The value is offloaded. */
   readonly outside?: true | undefined;
 }
 
-/** The same, writable, for code that reuses one object for many records. */
+/** A writable {@link StoredHead}, for code that reuses one object for many records. */
 export type StoredHeadFields = { -readonly [Name in keyof StoredHead]: StoredHead[Name] };
 
 /** The newest record of a key, with its value: empty for a delete, owned by the caller. */
@@ -81,7 +86,7 @@ export function storedHead(head: RecordHead): StoredValueHead {
   };
 }
 
-/** As {@link storedHead}, with the record's value. */
+/** Converts a record header and its value for callers. */
 export function storedEntry(head: RecordHead, value: Uint8Array): StoredEntry {
   return {
     deleted: head.type === RecordType.delete,
@@ -103,7 +108,9 @@ export function bytesOfWrite(write: WriteDraft, separated: boolean): number {
   return recordBytes(write.key.length, write.value.length, mayExpire, separated);
 }
 
-/** Space that writes take in a log, or more: a value that gets a file of its own counts too. */
+/**
+ * An upper bound of the space that writes take in the log: it includes values that get a file of their own.
+ */
 export function bytesOfWrites(writes: readonly WriteDraft[], addresses: AddressSpace): number {
   return writes.reduce((sum, write) => sum + addresses.aligned(bytesOfWrite(write, false)), 0);
 }

@@ -25,7 +25,7 @@ export interface ValueHeader {
   readonly valueBytes: number;
   /** CRC-32 of the value, seeded with the low half of its id. */
   readonly valueChecksum: number;
-  /** The write that the value belongs to; undefined if the file does not name it. */
+  /** The write that the value belongs to; undefined if the file does not record it. */
   readonly write: ValueWrite | undefined;
 }
 
@@ -33,7 +33,7 @@ export interface ValueHeader {
 export interface ValueWrite {
   /** The key hash, as in its record. */
   readonly keyHash: number;
-  /** Its place in the commit order. */
+  /** The sequence of the write. */
   readonly sequence: number;
 }
 

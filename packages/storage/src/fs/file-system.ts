@@ -38,8 +38,8 @@ export interface File {
    */
   sync(): void;
   /**
-   * As {@link sync}, but in the background, for files that no write waits for. The file may be closed
-   * meanwhile. If it is missing, `sync` is called.
+   * Does a {@link sync} in the background, for files that no write waits for. The file may be closed
+   * meanwhile. If this method is missing, `sync` is called.
    */
   syncSoon?(): Promise<void>;
   /** Truncates the file to `length` bytes, or extends it with zeros. Not synced, like a write. */
@@ -53,7 +53,7 @@ export interface Lock {
   release(): void;
 }
 
-/** Capacity of the device with a directory. Sizes are in bytes. */
+/** Capacity of the device that holds a directory. Sizes are in bytes. */
 export interface DeviceRoom {
   readonly totalBytes: number;
   /** Bytes that files can still use. */
@@ -82,19 +82,20 @@ export interface Files {
   /** Removes the name of a file; open handles stay valid. Durable after `syncDirectory`. */
   remove(path: string): void;
   /**
-   * As {@link remove}, but does not wait until the file's space is free, which takes long for a large file.
+   * Removes the name of a file without waiting until its space is free, which takes long for a large file.
    */
   removeSoon(path: string): void;
   /**
-   * As `sync` of the open file with this {@link File.descriptor}, which another thread may have opened; `path` is
-   * its path. If it is missing, a file that another thread has written is written again before it is synced.
+   * Syncs the open file with this {@link File.descriptor}, which another thread may have opened; `path` is
+   * its path. If this method is missing, a file that another thread has written is written again before it is
+   * synced.
    */
   syncDescriptor?(descriptor: number, path: string): void;
   /** Makes creations and removals in the directory durable. */
   syncDirectory(path: string): void;
   /**
-   * The space for files in the directory; undefined if it is not known. Without it, a store uses space until
-   * a write fails.
+   * Returns the space for files in the directory; undefined if it is not known. Without this method, a store
+   * uses space until a write fails.
    */
   readonly room?: AskForRoom;
   /** Joins names with the separator of this file system. */
@@ -102,7 +103,7 @@ export interface Files {
 }
 
 export interface FileSystem extends Files {
-  /** As `syncDirectory`, but in the background. If it is missing, `syncDirectory` is called. */
+  /** Syncs a directory in the background. If this method is missing, `syncDirectory` is called. */
   syncDirectorySoon?(path: string): Promise<void>;
   /**
    * Creates the directory and missing parents, with mode 0700; all of them are durable when this returns.

@@ -8,7 +8,9 @@ import type { File, Files } from './file-system.ts';
 /** Yields `'commit'` before a step that makes the log durable, so that the caller can let the commit thread do that first. */
 export type Task<Result = void> = Generator<'commit' | undefined, Result, undefined>;
 
-/** After the task has ended, failed or was stopped, the next step begins it again. */
+/**
+ * Runs a task step by step. After the task has ended, failed or was stopped, the next step begins it again.
+ */
 export class SteppedTask {
   readonly syncs: StepSyncs = new StepSyncs();
   /** Whether the next step makes the log durable. */
@@ -53,7 +55,10 @@ export class SteppedTask {
   }
 }
 
-/** The syncs of a task: each step waits for its own, or the caller does, before the next one. */
+/**
+ * The syncs of a task. Either each step blocks on its own syncs, or the caller awaits them before the next
+ * step.
+ */
 export class StepSyncs {
   /** Whether syncs may continue after the step. */
   canWait = false;
@@ -79,7 +84,7 @@ export class StepSyncs {
     }
   }
 
-  /** Adds what the step has begun; undefined if it has ended. */
+  /** Adds a sync that the step has begun; `undefined` stands for one that is already done. */
   add(sync: Promise<unknown> | undefined): void {
     if (sync !== undefined) this.#running.push(sync);
   }

@@ -89,7 +89,7 @@ export class LogGuard {
     });
   }
 
-  /** See `LogStore.commit`. */
+  /** Writes the open group to the file, and syncs it if `durable`; see `LogStore.commit`. */
   commit(durable: boolean): void {
     this.#context.session.run(() => {
       this.requireWritable();
@@ -183,7 +183,7 @@ export class LogGuard {
     this.#context.index.recount();
   }
 
-  /** Rolls back the open group. `isInFile` says whether some of it may be in the file. */
+  /** Rolls back the open group. `isInFile` is whether some of it may be in the file. */
   #rollBack(isInFile: boolean): void {
     try {
       // A group that is being written is not rolled back: it is completed first, and only later writes are

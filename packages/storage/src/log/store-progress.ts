@@ -1,7 +1,7 @@
 /**
- * A thread's view of how far a store has come in its commit order. If other threads can change the store, it
- * is the state at the end of this thread's last locked section, so that the figures are consistent with each
- * other and with the thread's own writes; otherwise it is the current state.
+ * A thread's view of a store's sequences: applied, written and durable. If other threads can change the
+ * store, it is the state at the end of this thread's last locked section, so that the figures are consistent
+ * with each other and with the thread's own writes; otherwise it is the current state.
  */
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field, STORE_FIELDS } from '../threads/store-fields.ts';
@@ -20,12 +20,15 @@ const KEPT = [
   Field.highestVersion,
 ] as const;
 
-/** Place of the last write in a copy of the control block; nothing of a batch counts before all of it. */
+/** Sequence of the last write in a copy of the control block; nothing of a batch counts before all of it. */
 export function appliedSequenceIn(fields: Float64Array): number {
   return fields[fields[Field.batch] === 1 ? Field.batchLastSequence : Field.lastSequence]!;
 }
 
-/** Writing as much takes some fifty microseconds, waking another thread a tenth of a millisecond. */
+/**
+ * Writing this many bytes takes some fifty microseconds; waking another thread takes a tenth of a
+ * millisecond.
+ */
 const QUICK_BYTES = 256 * 1024;
 
 export class StoreProgress {
@@ -49,12 +52,12 @@ export class StoreProgress {
     this.#session = session;
   }
 
-  /** Place of the last applied write in the commit order; 0 before the first. */
+  /** Sequence of the last applied write; 0 before the first. */
   get lastSequence(): number {
     return this.#get(Field.lastSequence);
   }
 
-  /** As {@link lastSequence}, of all threads until now. Takes no lock. */
+  /** Sequence of the last write that any thread has applied so far. Takes no lock. */
   get appliedSequence(): number {
     const control = this.#control;
     for (;;) {
@@ -65,12 +68,12 @@ export class StoreProgress {
     }
   }
 
-  /** Everything up to this place has been handed to the operating system. */
+  /** Everything up to this sequence has been handed to the operating system. */
   get writtenSequence(): number {
     return this.#get(Field.writtenSequence);
   }
 
-  /** Everything up to this place survives a power failure. */
+  /** Everything up to this sequence survives a power failure. */
   get durableSequence(): number {
     return this.#get(Field.durableSequence);
   }
@@ -80,7 +83,7 @@ export class StoreProgress {
     return this.#get(Field.rollbacks);
   }
 
-  /** The last writes that were rolled back: those behind `rolledBackAfter`, up to `rolledBackSequence`. */
+  /** The last writes that were rolled back: those after `rolledBackAfter`, up to `rolledBackSequence`. */
   get rolledBackAfter(): number {
     return this.#get(Field.rolledBackAfter);
   }
@@ -89,7 +92,7 @@ export class StoreProgress {
     return this.#get(Field.rolledBackSequence);
   }
 
-  /** The same as {@link rollbacks}, {@link rolledBackAfter} and {@link rolledBackSequence}. */
+  /** Aliases of {@link rollbacks}, {@link rolledBackAfter} and {@link rolledBackSequence}. */
   get revocations(): number {
     return this.rollbacks;
   }
@@ -139,7 +142,7 @@ export class StoreProgress {
     else this.#keepAll();
   }
 
-  /** For when only records were appended since all figures were kept. */
+  /** Updates the kept figures if only records were appended since all of them were kept. */
   #keepRecords(): void {
     const control = this.#control;
     this.#kept[Field.lastSequence] = control.get(Field.lastSequence);

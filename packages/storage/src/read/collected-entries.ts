@@ -14,24 +14,24 @@ export interface EntryHead {
   readonly timestamp: number;
   /** Milliseconds since the epoch; undefined without an expiry time. */
   readonly expiresAt: number | undefined;
-  /** Length of the value, or of what says where it lies. */
+  /** Length of the value, or of its tier pointer. */
   readonly valueBytes: number;
-  /** The value lies outside of the store, and what is read of it says where. */
+  /** The value is offloaded, and a read returns its tier pointer. */
   readonly outside?: true | undefined;
 }
 
 /**
- * Numbers that are kept of each entry: version, timestamp, expiry time, and length of the value, which is inverted
- * if that is outside of the store.
+ * Numbers that are kept of each entry: version, timestamp, expiry time, and length of the value, which is
+ * inverted for an offloaded value.
  */
 const NUMBERS = 4;
-/** Not 0, which is an expiry time. */
+/** Not 0, since 0 is a valid expiry time. */
 const NO_EXPIRY = -1;
 
 /** What else is kept of each entry. Key hash and address are signed, and 0 unless its record was looked up. */
 const Item = { key: 0, value: 1, hash: 2, address: 3 } as const;
 const ITEMS = 4;
-/** Copying a part of this is the fastest way to an array of a given length. */
+/** Slicing this is the fastest way to create an array of a given length. */
 const BLANK: readonly unknown[] = Array.from({ length: 256 * ITEMS }, () => undefined);
 
 /** Keys and values are owned by the caller. */
@@ -44,7 +44,7 @@ export class CollectedEntries {
    */
   lastKey: Uint8Array | undefined;
   count = 0;
-  /** Only if heads were requested, or an entry has an expiry time. */
+  /** The {@link NUMBERS} of each entry; only if headers were requested, or an entry has an expiry time. */
   #numbers: number[] | undefined;
   readonly #canChange: boolean;
   /** For each entry, the items of {@link Item}. One array, since making each takes as long as reading an entry. */
@@ -57,7 +57,7 @@ export class CollectedEntries {
   readonly #rollbacks: number;
   readonly #segmentsVersion: number;
 
-  /** For up to `most` entries. Without `canChange`, they are of a snapshot. */
+  /** For up to `most` entries. Without `canChange`, they belong to a snapshot. */
   constructor(most: number, canChange: boolean, table: HashIndex, control: ControlMemory) {
     this.#items = BLANK.slice(0, most * ITEMS);
     this.#canChange = canChange;
@@ -97,7 +97,7 @@ export class CollectedEntries {
     return this;
   }
 
-  /** Notes the numbers of the entry that is added next. */
+  /** Records the numbers of the entry that is added next. */
   note(
     version: number,
     timestamp: number,
@@ -132,17 +132,17 @@ export class CollectedEntries {
     return expiry === NO_EXPIRY ? undefined : expiry;
   }
 
-  /** As {@link expiryAt}, with 0 for none. */
+  /** Expiry time in milliseconds since the epoch; 0 for none. */
   expiresAt(index: number): number {
     return this.expiryAt(index) ?? 0;
   }
 
-  /** The same as {@link expiresAt}. */
+  /** An alias of {@link expiresAt}. */
   deadlineAt(index: number): number {
     return this.expiresAt(index);
   }
 
-  /** Only if heads were requested. */
+  /** The header of the entry at `index`; only if headers were requested. */
   headAt(index: number): EntryHead {
     const numbers = this.#numbers!;
     const at = index * NUMBERS;

@@ -1,6 +1,6 @@
 /**
- * Lets ranges jump over expired entries. Their keys stay in the ordered index until the sweep replaces them by deletes, and a
- * queue or a time series would pass all of them in each query.
+ * Lets ranges jump over expired entries. Their keys stay in the ordered index until the sweep replaces them
+ * by deletes, and a queue or a time series would scan all of them in each query.
  *
  * A run is a range in which this thread has found only expired entries. Before it is used again, the log since then is checked
  * for a write into it. The caller holds the writer lock.
@@ -26,18 +26,18 @@ type HasExpired = (expiresAt: number) => boolean;
 
 interface Run {
   readonly reverse: boolean;
-  /** From the start of the query that found it, up to {@link last}. */
+  /** The keys from the start of the query that found the run up to {@link last}. */
   readonly keys: KeyRange;
   readonly last: Uint8Array;
   readonly count: number;
-  /** All of its entries have expired at this time. */
+  /** All entries of the run have expired at this time. */
   readonly expiredAt: number;
   readonly rollbacks: number;
-  /** Up to here, the log has no write into it. */
+  /** Up to this position, the log has no write into the run. */
   checked: LogPlace;
 }
 
-/** The shortest run makes room for a new one. */
+/** Beyond this number of runs, the shortest is evicted. */
 const RUNS_MAX = 16;
 
 export class ExpiredRuns {
@@ -50,7 +50,10 @@ export class ExpiredRuns {
     this.#control = control;
   }
 
-  /** What `collect` returns of the range as it is now, behind the expired entries that it is known to begin with. */
+  /**
+   * What `collect` returns of the range as it is now, after the expired entries that it is known to begin
+   * with.
+   */
   collect(
     range: KeyRange,
     reverse: boolean,
@@ -72,7 +75,7 @@ export class ExpiredRuns {
       range.lower?.subarray(0, entries.omitted) ?? new Uint8Array(),
       entries.keyAt(count - 1),
     );
-    this.#makeRoom(known);
+    this.#evict(known);
     this.#runs.add({
       reverse,
       keys: rangeUpTo(known?.keys ?? copyOfRange(range), last, reverse),
@@ -94,7 +97,10 @@ export class ExpiredRuns {
     return undefined;
   }
 
-  /** False too if checking would take longer than finding the run again. */
+  /**
+   * Whether the log has no write into the run. Also false if checking would take longer than finding the run
+   * again.
+   */
   #isUnchanged(run: Run): boolean {
     if (run.rollbacks !== this.#control.get(Field.rollbacks)) return false;
     let isUnchanged = true;
@@ -112,7 +118,7 @@ export class ExpiredRuns {
     }
   }
 
-  #makeRoom(replaced: Run | undefined): void {
+  #evict(replaced: Run | undefined): void {
     const runs = this.#runs;
     if (replaced !== undefined) runs.delete(replaced);
     if (runs.size < RUNS_MAX) return;
@@ -130,7 +136,10 @@ function writesInto({ keys, expiredAt }: Run, { bytes, view }: LogImage, from: n
   return !isEmptyRange(rangeUpTo(keys, key, false)) && !isEmptyRange(rangeUpTo(keys, key, true));
 }
 
-/** Whether the keys of `range` up to the run's last one all lie in the run, and the range begins no later than there. */
+/**
+ * Whether the keys of `range` up to the run's last one are all in the run, and the range begins no later than
+ * there.
+ */
 function startsIn(range: KeyRange, { keys, last, reverse }: Run): boolean {
   if (range.system !== keys.system) return false;
   const [start, isInclusive] = startOf(range, reverse);

@@ -1,6 +1,7 @@
 /**
- * The first keys of ranges that this thread reads again and again, as the consumer of a queue does. Each head follows the log
- * by itself, so the ordered index can follow later and in bulk, at a fraction of the cost for each key.
+ * Caches the heads of ranges, their first keys, for ranges that this thread reads again and again, as the
+ * consumer of a queue does. Each head follows the log by itself, so the ordered index can follow later and in
+ * bulk, at a fraction of the cost for each key.
  *
  * Heads are private to a thread, so its death leaves nothing to repair. The caller holds the writer lock.
  */
@@ -16,16 +17,18 @@ import type { LogPlace, VisitRecord } from '../index/walk/log-walk.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
 
-/** Only reads of so few keys get a head. */
+/** Only reads of at most this many keys get a head. */
 const LIMIT_MAX = 16;
-/** The oldest head makes room for a new one. */
+/** Beyond this number of heads, the oldest is evicted. */
 const HEADS_MAX = 8;
-/** A head holds about so many keys at most, and so many bytes of them. */
+/** Approximate limits for the keys of a head, and for their bytes. */
 const KEYS_MAX = 4096;
 const BYTES_MAX = 256 * 1024;
 /** Following more records takes longer than listing the keys again. */
 const RECORDS_MAX = 1024;
-/** The keys are listed again after so many writes, which bounds what the ordered index then has to follow. */
+/**
+ * The keys are listed again after this many writes, which bounds what the ordered index then has to follow.
+ */
 const WRITES_MAX = 4 * KEYS_MAX;
 
 export class RangeHeads {
@@ -37,13 +40,18 @@ export class RangeHeads {
     this.#context = context;
   }
 
-  /** As `OrderedIndex.list`, for the keys that exist now; undefined if that takes the ordered index. */
+  /**
+   * Up to `limit` live keys of the range, in order, from its head; undefined if that takes the ordered index.
+   */
   known(range: KeyRange, reverse: boolean, limit: number): PackedKeys | undefined {
     const head = limit <= LIMIT_MAX ? this.#find(range, reverse) : undefined;
     return head?.has(limit) === true ? head.first(limit, this.#keys) : undefined;
   }
 
-  /** As `OrderedIndex.list`, for the keys that exist now and are not {@link known}. */
+  /**
+   * Up to `limit` live keys of the range, in order, from the ordered index. Creates or refills the range's
+   * head.
+   */
   list(range: KeyRange, reverse: boolean, limit: number): PackedKeys {
     const isShort = limit > 0 && limit <= LIMIT_MAX;
     const head = isShort ? this.#find(range, reverse) : undefined;
@@ -69,7 +77,10 @@ class RangeHead {
   readonly #context: IndexContext;
   readonly #range: KeyRange;
   readonly #reverse: boolean;
-  /** All keys of the range up to `#last`, or all if that is undefined. The first one stands at the end, where taking it is cheap. */
+  /**
+   * All keys of the range up to `#last`, or all if that is undefined. The first one is at the end, where
+   * taking it is cheap.
+   */
   #keys: Uint8Array[] = [];
   #last: Uint8Array | undefined;
   /** Keys that were removed since they were listed, and bytes of those that were listed or added. */
@@ -108,7 +119,7 @@ class RangeHead {
     return packed;
   }
 
-  /** Lists twice as many keys as were taken of the last ones. */
+  /** Lists the keys again: twice as many as were removed from the previous list. */
   fill(limit: number): void {
     const { index, walk, control } = this.#context;
     const { ordered } = index;
@@ -125,7 +136,7 @@ class RangeHead {
     this.#listedAt = control.get(Field.lastSequence);
   }
 
-  /** By the average length of the keys so far. */
+  /** How many keys a head can hold, by the average length of the keys so far. */
   get #keysThatFit(): number {
     const count = this.#keys.length + this.#removed;
     return Math.min(KEYS_MAX, Math.floor((BYTES_MAX * count) / (this.#bytes + 1)));

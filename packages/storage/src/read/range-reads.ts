@@ -20,8 +20,8 @@ export class RangeReads {
   }
 
   /**
-   * Up to `limit` keys of the range, in byte order: those that exist, and those that were deleted behind place
-   * `since` of the commit order; 0 for all that the store still has a record of. Throws as {@link entries}.
+   * Up to `limit` keys of the range, in byte order: those that exist, and those that were deleted after
+   * sequence `since`; 0 for all that the store still has a record of. Throws what {@link entries} throws.
    */
   keys(range: KeyRange, reverse: boolean, limit: number, since: number): readonly Uint8Array[] {
     const { ordered } = this.#context.index;
@@ -41,9 +41,9 @@ export class RangeReads {
   }
 
   /**
-   * Brings the ordered index closer to the end of the log, for a few milliseconds at most. Returns whether it is
-   * complete, so that a range has nothing left to do; with `settles`, whether nothing is left that would make ranges
-   * faster. Throws as {@link entries}.
+   * Brings the ordered index closer to the end of the log, for a few milliseconds at most. Returns whether it
+   * is complete, so that a range has nothing left to do; with `settles`, whether nothing is left that would
+   * make ranges faster. Throws what {@link entries} throws.
    */
   advance(settles: boolean): boolean {
     const { ordered } = this.#context.index;

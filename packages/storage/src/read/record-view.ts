@@ -1,10 +1,10 @@
 /**
  * Reads the newest visible record of a key without a lock, while other threads write.
  *
- * A read notes the seqlock's version counter, finds the record, copies what it needs, and validates: if
+ * A read loads the seqlock's version counter, finds the record, copies what it needs, and validates: if
  * nothing became visible and the record's page was not evicted, the copy is valid; otherwise it reads again.
- * Pending records are skipped by following their `previous` links; so are records behind the requested place
- * of the commit order, when a snapshot reads.
+ * Pending records are skipped by following their `previous` links; so are records after the requested
+ * sequence, when a snapshot reads.
  */
 import { copyBytes, valueOutside } from '@htkv/base';
 
@@ -30,10 +30,10 @@ const Look = { absent: 0, found: 1, again: 2 } as const;
 type Look = (typeof Look)[keyof typeof Look];
 
 const EMPTY = new Uint8Array();
-/** Instead of a value: the fast path cannot tell. */
+/** Instead of a value: the fast path cannot decide. */
 const UNKNOWN = new Uint8Array();
 
-/** Place in the commit order that selects the newest record. */
+/** The sequence that selects the newest record. */
 const NEWEST = Number.POSITIVE_INFINITY;
 
 export class RecordView {
@@ -44,7 +44,7 @@ export class RecordView {
   readonly #ring: PageRing;
   readonly system: true | undefined;
 
-  /** Of the system keys with `system`, else of those of users. */
+  /** A view of the system keys with `system`, otherwise of the user keys. */
   constructor(context: IndexContext, system?: true) {
     this.system = system;
     this.#ring = context.ring;
@@ -71,10 +71,7 @@ export class RecordView {
     return this.#reader.coldReads;
   }
 
-  /**
-   * Header of the record of `key`. Here and below, `upTo` selects the newest record up to that place of the
-   * commit order.
-   */
+  /** Header of the record of `key`. Here and below, `upTo` selects the newest record up to that sequence. */
   head(key: Uint8Array, upTo: number = NEWEST): StoredValueHead | undefined {
     for (;;) {
       const version = this.#seqlock.version;
@@ -87,8 +84,8 @@ export class RecordView {
 
   /**
    * Value of the newest record of `key`, owned by the caller; undefined if there is none, if it is a delete,
-   * or if it has an expiry time that has passed according to `hasExpired`. O(value). Throws `STORAGE_CORRUPT`,
-   * `STORAGE_IO`, and `STORAGE_VALUE_OUTSIDE` if the value lies outside of the store.
+   * or if it has an expiry time that has passed according to `hasExpired`. O(value). Throws
+   * `STORAGE_CORRUPT`, `STORAGE_IO`, and `STORAGE_VALUE_OUTSIDE` if the value is offloaded.
    */
   value(
     key: Uint8Array,
@@ -98,7 +95,7 @@ export class RecordView {
     return this.#read(key, hasExpired, upTo, false) as Uint8Array | undefined;
   }
 
-  /** As {@link value}, decoded as UTF-8. */
+  /** The value of {@link value}, decoded as UTF-8. */
   text(
     key: Uint8Array,
     hasExpired: (expiresAt: number) => boolean,
@@ -125,7 +122,7 @@ export class RecordView {
     if (word < 0) return word === DirectResult.absent && this.#isDirectValid(version) ? undefined : UNKNOWN;
     const { words, bytes, pageBytes } = this.#ring;
     const length = valueLengthAt(words, word);
-    // If the page was evicted meanwhile, this may be no length.
+    // If the page was evicted meanwhile, `length` may be garbage.
     if (!isPlainAt(words, word) || length > pageBytes) return UNKNOWN;
     const start = word * 4 + plainValueOffset(key.length);
     if (asText && !this.#ring.isShared) return this.#ring.textAt(start, length);
@@ -169,8 +166,8 @@ export class RecordView {
   }
 
   /**
-   * As {@link value}, but copies to `offset` of `target` if the value fits. Returns its length in either
-   * case, -1 if there is no value.
+   * Copies the value of `key` to `offset` of `target` if it fits. Returns its length in either case, -1 if
+   * there is no value.
    */
   valueInto(
     key: Uint8Array,
@@ -198,7 +195,7 @@ export class RecordView {
     }
   }
 
-  /** The record of `key`; of a value that lies outside of the store, its place. */
+  /** The record of `key`; for an offloaded value, with its tier pointer as the value. */
   entry(key: Uint8Array, upTo: number = NEWEST): StoredEntry | undefined {
     for (;;) {
       const version = this.#seqlock.version;
@@ -214,7 +211,9 @@ export class RecordView {
     }
   }
 
-  /** As {@link value}, for a key whose value was separate a moment ago, with that expiry time, and may not be any more. */
+  /**
+   * The value of a key whose value was separate a moment ago, with that expiry time, and may not be any more.
+   */
   #separatedValue(
     borrowed: Uint8Array,
     expiresAt: number | undefined,
@@ -251,7 +250,7 @@ export class RecordView {
     return isPending || upTo !== NEWEST ? this.#skipInvisible(isPending, upTo) : Look.found;
   }
 
-  /** Goes back to the newest record that is neither pending nor behind `upTo`. */
+  /** Goes back to the newest record that is neither pending nor after `upTo`. */
   #skipInvisible(isPending: boolean, upTo: number): Look {
     const reader = this.#reader;
     for (;;) {

@@ -1,6 +1,6 @@
 /**
- * Makes text of a value in the log without an array in between: an array of more than 64 bytes is allocated outside of the
- * JavaScript heap, which takes twice as long as decoding it.
+ * Decodes a value in the log to text without an array in between: an array of more than 64 bytes is allocated
+ * outside of the JavaScript heap, which takes twice as long as decoding it.
  *
  * A reader whose page another thread may evict copies the value, validates its read, and only then decodes. It never
  * decodes from the log itself: a decoder may read its input twice, and an evicted page changes in between.
@@ -34,7 +34,7 @@ export function copiedText(): string {
   return bytes.toString(undefined, 0, copiedBytes);
 }
 
-/** The same for bytes that do not change. */
+/** Decodes bytes that do not change as UTF-8, without a copy. */
 export function textOf({ buffer, byteOffset, length }: Uint8Array): string {
   return Buffer.from(buffer, byteOffset, length).toString();
 }

@@ -1,6 +1,6 @@
 /**
  * Keeps track of the files that make up the store: creates segments and updates the manifest. A segment is
- * part of the store once a durable manifest names it; until then it is an orphan that the next open removes.
+ * part of the store once a durable manifest lists it; until then it is an orphan that the next open removes.
  */
 import { isNoSpaceFailure, isRefusal } from '../base/failure.ts';
 import type { StoreIdentity } from '../base/store-identity.ts';
@@ -30,8 +30,8 @@ import type { SegmentTable } from './segment-table.ts';
 import type { Segment } from './segment.ts';
 
 /**
- * When a manifest names a new segment: before the call returns; with the commit of the segment's first group; or when
- * the caller publishes one.
+ * When a manifest lists a new segment: before the call returns; with the commit of the segment's first group;
+ * or when the caller publishes one.
  */
 export type Naming = 'now' | 'byCommit' | 'byCaller';
 
@@ -52,7 +52,10 @@ export class Catalog {
   readonly #generations: readonly number[];
   /** Generations of manifest files that are removed once a newer one is durable. */
   #replaced: number[];
-  /** Names of files that opening could not remove, because it had no space for a manifest. They go with those manifests. */
+  /**
+   * Names of files that opening could not remove, because it had no space for a manifest. They are removed
+   * together with the replaced manifests.
+   */
   orphans: readonly string[] = [];
 
   constructor(context: CatalogContext, generations: readonly number[]) {
@@ -77,8 +80,9 @@ export class Catalog {
   }
 
   /**
-   * As {@link publish}, but the syncs run in the background while the store is in use. `withLock` runs the last step
-   * under the writer lock, and handles a failed sync. Resolves when the manifest is durable.
+   * Writes a manifest of the current segments, and syncs it in the background while the store is in use.
+   * `withLock` runs the last step under the writer lock, and handles a failed sync. Resolves when the
+   * manifest is durable.
    */
   publishSoon(withLock: (step: () => void) => void): Promise<void> {
     const { control } = this.#context;
@@ -98,7 +102,7 @@ export class Catalog {
     );
   }
 
-  /** Writes a manifest by `publish`, and returns its generation and the result. */
+  /** Writes a manifest with `publish`, and returns its generation and the result. */
   #write<Result>(
     clean: boolean,
     publish: (fileSystem: FileSystem, directory: string, manifest: Manifest) => Result,
@@ -162,13 +166,13 @@ export class Catalog {
   }
 
   /**
-   * Creates an empty segment behind the last one, for records from `firstSequence` on, and adds it to the table.
-   * Unless the commit of its first group names it, it is durable on return. Throws `STORAGE_NO_SPACE`, with nothing
+   * Creates an empty segment after the last one, for records from `firstSequence` on, and adds it to the
+   * table. Unless `naming` is `byCommit`, it is durable on return. Throws `STORAGE_NO_SPACE`, with nothing
    * created, `STORAGE_FULL` or `STORAGE_IO`.
    */
   createSegment(firstSequence: number, naming: Naming): Segment {
     const { fileSystem, directory, segments, control } = this.#context;
-    // The segment before was ended without a group.
+    // The previous segment was ended before its first group, so its manifest is still unfinished.
     if (control.get(Field.newGeneration) !== 0) this.publish(false);
     const slot = segments.freeSlot();
     const segmentId = control.get(Field.nextSegmentId);
@@ -192,7 +196,7 @@ export class Catalog {
       file.close();
       const { last } = segments;
       if (last?.segmentId === segmentId) segments.remove(last);
-      // After any other failure, the manifest may be on disk and name the segment.
+      // After any other failure, the manifest may be on disk and list the segment.
       if (isRefusal(error)) removeQuietly(fileSystem, path);
       throw error;
     }
@@ -203,8 +207,8 @@ export class Catalog {
     const { fileSystem, directory, control } = this.#context;
     const manifest = this.#nextManifest(false);
     writeNewManifest(fileSystem, directory, manifest);
-    // The new one may never be completed, so the current one stays until then. If that was found at opening, it may
-    // not be durable, and the older ones stay too.
+    // The new manifest may never be completed, so the current one stays until then. If the current one was
+    // found at opening, it may not be durable, and the older ones stay too.
     const current = control.get(Field.publishedGeneration);
     if (!this.#generations.includes(current)) {
       this.#remove(this.#replaced.filter((older) => older < current));

@@ -1,13 +1,14 @@
 /**
- * Completes a manifest before the next group is written: the one that lists a new segment, or says that a store which
- * was closed is written to again. The thread that needed it has written it, and the header of a new segment, without a
- * single sync, and it does not count yet: its checksum is inverted. In this order:
+ * Completes a manifest before the next group is written: the one that lists a new segment, or records that a
+ * closed store is written to again. The thread that needed it has written it, and the header of a new
+ * segment, without a single sync, and it is still unfinished: its checksum is inverted. The steps, in this
+ * order:
  *
  * 1. the header of the segment is durable, and so are the names of both files;
  * 2. the manifest gets its checksum, and is durable.
  *
- * Everything is read, checked and written again before it is synced, since a sync does not report every error that
- * the system has met with what another file handle wrote. So it can also be repeated, by several threads at once.
+ * Everything is read, checked and written again before it is synced, since a sync does not report every error
+ * of writes through another file handle. So it can also be repeated, by several threads at once.
  */
 import { crc32 } from '../base/crc32.ts';
 import { ioFailure } from '../base/failure.ts';
@@ -18,8 +19,9 @@ import type { StepSyncs, Task } from '../fs/stepped-task.ts';
 import { systemError } from '../fs/system-error.ts';
 
 /**
- * `file` is the segment's, open for writing, and may be closed after the first step. `chain` is the checksum of its header
- * if that is new, and `generation` that of the manifest. Throws `STORAGE_NO_SPACE` or `STORAGE_IO`.
+ * `file` is the segment's file, open for writing, and may be closed after the first step. `chain` is the
+ * checksum of its header if that is new, and `generation` that of the manifest. Throws `STORAGE_NO_SPACE` or
+ * `STORAGE_IO`.
  */
 export function* listSegment(
   store: StoreDirectory<Files>,
@@ -50,7 +52,7 @@ export function newHeaderChain(bytes: number, chain: number): number | undefined
   return bytes === SEGMENT_HEADER_BYTES ? chain : undefined;
 }
 
-/** Writes the header of a segment again that another thread may have written, and that is synced next. */
+/** Writes the header of a segment again before a sync, since another thread may have written it. */
 export function writeHeaderAgain(file: File, chain: number): void {
   const header = new Uint8Array(SEGMENT_HEADER_BYTES);
   readFile(file, header, 0);
@@ -66,13 +68,13 @@ function completeManifest(file: File): void {
   writeFile(file, bytes, 0);
 }
 
-/** Makes a valid manifest one that does not count, or the reverse. */
+/** Turns a valid manifest into an unfinished one, or the reverse. */
 export function invertChecksum(manifest: Uint8Array): void {
   const checksum = lastWord(manifest);
   checksum.setUint32(0, ~checksum.getUint32(0, true), true);
 }
 
-/** Whether these are the bytes of a manifest that does not count. */
+/** Whether the bytes are an unfinished manifest: one whose checksum is inverted. */
 export function isUnfinished(manifest: Uint8Array): boolean {
   const inverted = manifest.slice();
   if (inverted.length >= 4) invertChecksum(inverted);

@@ -36,9 +36,9 @@ export class PageReader {
   }
 
   /**
-   * Makes the page with byte `offset` of a segment the current one, and returns the bytes that its file lacks, which read
-   * as zeros. Without `isInPlace`, a page in memory is copied, so that it survives its eviction. The caller holds the
-   * writer lock. Throws `STORAGE_IO`.
+   * Makes the page with byte `offset` of a segment the current one, and returns the number of bytes that its
+   * file lacks, which read as zeros. Without `isInPlace`, a page in memory is copied, so that it survives its
+   * eviction. The caller holds the writer lock. Throws `STORAGE_IO`.
    */
   load(segment: Segment, offset: number, isInPlace = true): number {
     const ring = this.#ring;
@@ -59,7 +59,7 @@ export class PageReader {
     return length - page.filled;
   }
 
-  /** As {@link load}; throws `STORAGE_CORRUPT` if the file ends too early. */
+  /** Loads a page that must be complete: throws `STORAGE_CORRUPT` if the file ends too early. */
   loadWhole(segment: Segment, offset: number, isInPlace = true): void {
     if (this.load(segment, offset, isInPlace) === 0) return;
     const { start, filled } = this.#buffered!;
@@ -67,7 +67,7 @@ export class PageReader {
     throw corrupt(segment.path, start + filled, 'a record', 'the end of the file');
   }
 
-  /** As {@link load}, for a caller that can do without the page: false if it cannot be read in full. */
+  /** Loads a page for a caller that can do without it; false if it cannot be read in full. */
   tryLoad(segment: Segment, offset: number): boolean {
     try {
       return this.load(segment, offset) === 0;
@@ -144,7 +144,7 @@ export class PageReader {
   }
 }
 
-/** Of the `length` bytes of a segment from `start` on, `filled` were there. */
+/** The page in the buffer: of the `length` bytes of the segment from `start` on, `filled` could be read. */
 interface BufferedPage {
   readonly segment: Segment;
   readonly start: number;

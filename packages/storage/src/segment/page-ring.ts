@@ -2,16 +2,16 @@
  * The pages of the log that are in memory: a ring of frames, each the image of one page of a file, and a
  * table that maps every page number of the address space to its frame.
  *
- * Pages are loaded in log order, except those that are preloaded after opening. When all frames are taken, the page
- * that was looked up least recently goes, so a queue or a log of events does not push out a table that is being read.
- * A page is evicted only once it is written, and its frame is zeroed before its next use, so bytes that were never
- * written read as zero.
+ * Pages are loaded in log order, except those that are preloaded after opening. When all frames are taken,
+ * the page that was looked up least recently is evicted, so a queue or a log of events does not push out a
+ * table that is being read. A page is evicted only once it is written, and its frame is zeroed before its
+ * next use, so bytes that were never written read as zero.
  *
  * The last frames are lent to the read cache: they are never touched, so the system gives them no memory, and ring and
  * cache together stay within the memory budget. Only a batch that needs all frames takes them back.
  *
  * One thread at a time loads and evicts pages. Readers take no lock; they validate an eviction counter (as
- * with a seqlock): note {@link evictions}, look up the frame, copy what they need, and ask {@link isAt}
+ * with a seqlock): read {@link evictions}, look up the frame, copy what they need, and ask {@link isAt}
  * whether the page stayed. An evicted page's table entry is cleared before its frame is touched. The entry
  * alone would not do: a page number can be reused for another segment, and be loaded into the same frame.
  */
@@ -101,13 +101,19 @@ export class PageRing {
     return this.framesMax - this.#counts[Word.framesLent]!;
   }
 
-  /** Leaves the last `bytes` of the ring unused. The ring is empty, as its length decides which frame a page has. */
+  /**
+   * Leaves the last `bytes` of the ring unused. The ring is empty, as its length determines the frame of each
+   * page.
+   */
   lend(bytes: number): void {
     assert(this.freeFrames === this.frames, 'only an empty ring changes its length');
     Atomics.store(this.#counts, Word.framesLent, bytes / this.pageBytes);
   }
 
-  /** Evicts all pages, which are written, and takes back the lent frames if there are fewer than `wanted` without. */
+  /**
+   * Evicts all pages, which are written, and takes back the lent frames if the others are fewer than
+   * `wanted`.
+   */
   clear(wanted: number): void {
     this.evict(this.frames, () => true);
     if (wanted > this.frames) this.lend(0);
@@ -130,13 +136,13 @@ export class PageRing {
     return (frame - 1) * this.pageBytes + ((address & this.#inPageMask) << this.#alignmentLog2);
   }
 
-  /** As {@link find}, for any byte of the segment in `slot`: only records have addresses. */
+  /** Byte offset in the ring of any byte of the segment in `slot`, or -1: only records have addresses. */
   findOffset(slot: number, offset: number): number {
     const frame = this.#table[this.addresses.addressAround(slot, offset) >>> this.#pageShift]!;
     return frame === 0 ? -1 : (frame - 1) * this.pageBytes + (offset & (this.pageBytes - 1));
   }
 
-  /** As {@link find}, in words. */
+  /** Word offset in the ring of the record at `address`, or -1 if its page is not in memory. */
   findWord(address: number): number {
     const frame = this.#table[address >>> this.#pageShift]!;
     if (frame === 0) return -1;
@@ -176,14 +182,16 @@ export class PageRing {
     return (frame - 1) * this.pageBytes + ((address & this.#inPageMask) << this.#alignmentLog2) === at;
   }
 
-  /** As {@link find}, for a page that is being written and therefore in memory. */
+  /**
+   * Byte offset in the ring of the record at `address`, whose page is being written and therefore in memory.
+   */
   at(address: number): number {
     const offset = this.find(address);
     assert(offset >= 0, 'a page that is being written is in memory');
     return offset;
   }
 
-  /** As {@link findOffset}, for a page that is being written. */
+  /** Byte offset in the ring of any byte of the segment in `slot`, in a page that is being written. */
   atOffset(slot: number, offset: number): number {
     const at = this.findOffset(slot, offset);
     assert(at >= 0, 'a page that is being written is in memory');
@@ -218,7 +226,7 @@ export class PageRing {
     }
   }
 
-  /** As {@link forget}, for all pages of the segment in `slot`. */
+  /** Drops all pages of the segment in `slot`. */
   forgetSlot(slot: number): void {
     this.forget(this.addresses.addressAround(slot, 0), SLOT_BYTES / this.pageBytes);
   }
@@ -268,8 +276,9 @@ export class PageRing {
   }
 
   /**
-   * Turns the ring, which is full, so that the next page to go is a forgotten one, or else the written one that was used
-   * least recently. That is a single store, so a thread that dies leaves nothing to repair. O(frames).
+   * Rotates the ring, which is full, so that the next page to evict is a forgotten one, or else the written
+   * one that was used least recently. That is a single store, so a thread that dies leaves nothing to repair.
+   * O(frames).
    */
   #skipToLeastUsed(isWritten: (pageAddress: number) => boolean): void {
     const { frames } = this;
@@ -302,8 +311,8 @@ export class PageRing {
     } else {
       this.#counts[Word.framesTouched] = frame + 1;
     }
-    // Filled before the table names it: readers find the whole page, and if this thread dies here, nothing
-    // was loaded.
+    // The frame is filled before the table points to it: readers find the whole page, and if this thread dies
+    // here, nothing was loaded.
     if (bytes !== undefined) this.bytes.set(bytes, frame * this.pageBytes);
     this.#order[frame] = page;
     this.#uses[frame] = entered + Math.floor(this.frames * NEW_SHARE);

@@ -1,6 +1,6 @@
 /**
  * The segments of a store, in log order and by slot, as this thread knows them. Threads share only the
- * control blocks of the slots: a slot is free if its block names no segment.
+ * control blocks of the slots: a slot is free if its block has no segment id.
  */
 import { assert, CodedError } from '@htkv/base';
 
@@ -13,9 +13,9 @@ import type { Files } from '../fs/file-system.ts';
 import { Segment } from './segment.ts';
 
 /**
- * The last free slots are kept for what leads out of a full log. Writes of new keys are refused with fewer free slots
- * than `newKeys`, and overwrites with fewer than `overwrites`. A delete compacts first with fewer than `compaction`, and
- * the background compacts whatever it can with fewer than `background`.
+ * The last free slots are reserved for the operations that shrink a full log. Writes of new keys are refused
+ * with fewer free slots than `newKeys`, and overwrites with fewer than `overwrites`. A delete compacts first
+ * with fewer than `compaction`, and background compaction takes whatever it can with fewer than `background`.
  */
 export const SlotReserve = { background: 40, newKeys: 32, overwrites: 16, compaction: 4 } as const;
 
@@ -57,13 +57,13 @@ export class SegmentTable {
     return this.#inOrder;
   }
 
-  /** As {@link inOrder}, but any thread may call it at any time. */
+  /** All segments with a slot, in log order. Unlike {@link inOrder}, any thread may call it at any time. */
   list(): readonly Segment[] {
     const { block } = this.#control;
     const version = block.peek(Field.segmentsVersion);
     if (version === this.#version) return this.#inOrder;
     const found = this.#scan();
-    // Every change of a slot is followed by a change of the version, so this is read again then.
+    // Every change of a slot is followed by a change of the version, so the next call scans again.
     if (block.peek(Field.segmentsVersion) === version) {
       this.#version = version;
       this.#inOrder = found;
@@ -71,7 +71,7 @@ export class SegmentTable {
     return found;
   }
 
-  /** O(slots). */
+  /** Reads the segments from all slots. O(slots). */
   #scan(): Segment[] {
     const found: Segment[] = [];
     for (let slot = 0; slot < this.addresses.slotCount; slot += 1) {
@@ -97,7 +97,7 @@ export class SegmentTable {
     return active === 0 ? undefined : this.at(active - 1);
   }
 
-  /** Adds an empty segment behind all others. `chain` is the chain value of its header. */
+  /** Adds an empty segment after all others. `chain` is the chain value of its header. */
   add(header: SegmentHeader, chain: number): Segment {
     const { slot } = header;
     const block = this.#control.segmentBlock(slot);
@@ -131,7 +131,7 @@ export class SegmentTable {
   }
 
   /**
-   * The segment in a slot that an address names, and which therefore exists. The caller holds the writer
+   * The segment in a slot that an address refers to, and which therefore exists. The caller holds the writer
    * lock.
    */
   at(slot: number): Segment {

@@ -1,6 +1,6 @@
 /**
  * A segment of the log: its position, how much of it belongs to the log, and this thread's open file. If the
- * segment is not active, anything in the file behind `bytes` is not part of the log.
+ * segment is not active, anything in the file past `bytes` is not part of the log.
  *
  * All threads share the numbers, in the segment's block of the control memory. Each thread opens the file for
  * itself, because a file is closed when the thread that opened it ends.
@@ -33,7 +33,7 @@ const Field = {
   createdAt: 12,
 } as const;
 
-/** Figures of a segment, of one moment. */
+/** A consistent snapshot of a segment's figures. */
 export interface SegmentFigures {
   readonly state: SegmentState;
   readonly bytes: number;
@@ -140,7 +140,10 @@ export class Segment {
     return this.#block.get(Field.deleteCount);
   }
 
-  /** Undefined if the slot no longer holds this segment. Any thread may call it at any time. */
+  /**
+   * The segment's figures; undefined if the slot no longer holds this segment. Any thread may call it at any
+   * time.
+   */
   figures(): SegmentFigures | undefined {
     const values = this.#block.copy();
     if (values[Field.segmentId] !== this.segmentId) return undefined;
@@ -178,8 +181,8 @@ export class Segment {
   }
 
   /**
-   * Marks the segment as obsolete: since place `sequence` of the commit order it has no newest record of any
-   * key, and manifests from `generation` on do not name it.
+   * Marks the segment as obsolete: since `sequence` it has no newest record of any key, and manifests from
+   * `generation` on do not list it.
    */
   condemn(sequence: number, generation: number): void {
     this.#block.drop();
@@ -195,12 +198,12 @@ export class Segment {
     return this.goneWithGeneration !== 0;
   }
 
-  /** Place of the commit order from which on the segment is not needed. */
+  /** The sequence from which the segment is no longer needed. */
   get emptiedAt(): number {
     return this.#block.get(Field.emptiedAt);
   }
 
-  /** The first manifest that does not name the segment; 0 while it is part of the log. */
+  /** The first manifest that does not list the segment; 0 while it is part of the log. */
   get goneWithGeneration(): number {
     return this.#block.get(Field.goneWithGeneration);
   }
@@ -248,7 +251,7 @@ export class Segment {
 
   /** The manifest entry of the segment; everything that it covers is durable. */
   entry(): ManifestEntry {
-    assert(this.durableBytes === this.bytes, 'the manifest speaks of durable bytes only');
+    assert(this.durableBytes === this.bytes, 'the manifest covers durable bytes only');
     return {
       segmentId: this.segmentId,
       slot: this.slot,

@@ -61,8 +61,8 @@ export class Ballast {
   }
 
   /**
-   * Checks whether `bytes` more fit behind the `held` ones, by writing and removing them. Throws as
-   * {@link extend} does.
+   * Checks whether `bytes` more fit after the first `held`, by writing and removing them. Throws what the
+   * file system throws.
    */
   probe(held: number, bytes: number): void {
     void this.extend(held, bytes);

@@ -4,7 +4,7 @@
  */
 import { manifestEntryLayout } from '../format/manifest.ts';
 
-/** Overhead of copying records: padding, and what follows the groups of a segment. */
+/** Overhead of copying records: padding, and the sections and footer of a segment. */
 const COPY_SHARE = 1 / 16;
 /**
  * Space for a new segment, manifests, and partly used blocks: a segment and this number of blocks, up to a
@@ -12,10 +12,10 @@ const COPY_SHARE = 1 / 16;
  */
 const FILES_BLOCKS = 16;
 const FILES_BYTES_MAX = 64 * 1024;
-/** Manifests are allowed for in steps of so many segments, so that the ballast rarely grows. */
+/** Space for manifests is reserved in steps of this many segments, so that the ballast rarely grows. */
 const MANIFEST_SEGMENTS_STEP = 32;
 
-/** Share of the log reserved for deletes: enough for so many of them that emptying segments pays off. */
+/** Share of the log reserved for deletes: enough of them that emptying segments pays off. */
 const DELETIONS_SHARE = 1 / 32;
 const DELETIONS_BYTES_MAX = 64 * 1024 * 1024;
 
@@ -31,7 +31,10 @@ export function roomForFiles(maxSegmentSize: number, blockBytes: number): number
   return Math.min(FILES_BYTES_MAX, maxSegmentSize + FILES_BLOCKS * blockBytes);
 }
 
-/** Space for two more manifests of so many segments, beyond what {@link roomForFiles} has for short ones. */
+/**
+ * Space for two more manifests that list `segments` segments, beyond what {@link roomForFiles} reserves for
+ * short ones.
+ */
 export function roomForManifests(segments: number): number {
   return 2 * manifestEntryLayout.totalBytes * (segments - (segments % MANIFEST_SEGMENTS_STEP));
 }

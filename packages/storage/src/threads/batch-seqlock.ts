@@ -2,9 +2,9 @@
  * A seqlock that makes the records of a batch visible at once, although the index is updated one by one.
  *
  * The version counter is odd while records from a certain sequence on are pending: readers skip them and
- * follow `previous` to the version before. A reader notes the counter, reads, and validates that the counter
- * is unchanged; otherwise it may have mixed old and new records, and reads again. Rollbacks are hidden in the
- * same way.
+ * follow `previous` to the version before. A reader loads the counter, reads its data, and validates that the
+ * counter is unchanged; otherwise it may have mixed old and new records, and reads again. Rollbacks are
+ * hidden in the same way.
  */
 import { assert } from '@htkv/base';
 
@@ -54,8 +54,8 @@ export class BatchSeqlock {
   }
 
   /**
-   * Ordered before all later writes: rolled back records are overwritten, and the next batch begins
-   * elsewhere.
+   * Increments the counter before all later writes: rolled back records are overwritten, and the next batch
+   * begins at another sequence.
    */
   #count(): void {
     Atomics.add(this.#words, Word.seqlock, 1);

@@ -62,8 +62,8 @@ export class ControlBlock {
   }
 
   /**
-   * A version counter, modulo 2^32, that only changes with transitions that may have changed other than
-   * leading fields. Only for the thread that may stage.
+   * A version counter, modulo 2^32, that only changes with transitions that may have changed fields other
+   * than the leading ones. Only for the thread that may stage.
    */
   get restVersion(): number {
     return (this.#flips[this.#flipsAt]! - this.get(this.#leading - 1)) | 0;
@@ -92,7 +92,7 @@ export class ControlBlock {
       const before = Atomics.load(this.#flips, this.#flipsAt);
       const from = (before & 1) * this.#fields;
       for (let field = 0; field < copy.length; field += 1) copy[field] = this.#values[from + field]!;
-      // As in `peek`.
+      // Validates the copy: the old values are only overwritten after the counter has changed.
       fence();
       if (Atomics.load(this.#flips, this.#flipsAt) === before) return copy;
     }
@@ -104,8 +104,8 @@ export class ControlBlock {
   }
 
   /**
-   * Begins a transition that only changes leading fields, up to {@link publish}. Returns the index of {@link values} from
-   * which on they are staged, as copies of the published ones.
+   * Begins a transition that only changes leading fields, up to {@link publish}. Returns the index of
+   * {@link values} at which they are staged, as copies of the published ones.
    */
   stageLeading(): number {
     assert(this.#stagedCount === 0, 'one transition at a time');

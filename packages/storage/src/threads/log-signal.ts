@@ -16,7 +16,7 @@ export class LogSignal {
   /** Whether this thread is already waiting for the others. */
   #isWaiting = false;
   /** The counter when the listeners were last called. */
-  #heard = 0;
+  #lastCount = 0;
 
   constructor(words: Int32Array) {
     this.#words = words;
@@ -38,9 +38,9 @@ export class LogSignal {
   }
 
   /**
-   * Calls `listener` for every notification from now on, perhaps more often; the returned function stops it.
-   * The caller of the listener may hold the writer lock, so the listener should only set a flag or schedule
-   * work.
+   * Calls `listener` for every notification from now on, and possibly spuriously; the returned function stops
+   * it. The caller of the listener may hold the writer lock, so the listener should only set a flag or
+   * schedule work.
    */
   listen(listener: () => void): () => void {
     this.#listeners.add(listener);
@@ -64,20 +64,20 @@ export class LogSignal {
       return;
     }
     this.#isWaiting = true;
-    void this.#hear(waiting.value);
+    void this.#awaitNotification(waiting.value);
   }
 
-  async #hear(news: Promise<unknown>): Promise<void> {
-    await news;
+  async #awaitNotification(woken: Promise<unknown>): Promise<void> {
+    await woken;
     this.#isWaiting = false;
     Atomics.sub(this.#words, Word.signalWaiters, 1);
     // Waits first, so that a notification during the calls wakes this thread again.
     this.#wait();
-    if (this.count !== this.#heard) this.#callListeners();
+    if (this.count !== this.#lastCount) this.#callListeners();
   }
 
   #callListeners(): void {
-    this.#heard = this.count;
+    this.#lastCount = this.count;
     for (const listener of this.#listeners) listener();
   }
 }

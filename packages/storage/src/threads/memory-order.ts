@@ -6,7 +6,7 @@
  * the stores of the writer stay in order, which x86 processors guarantee and others do not.
  *
  * `Atomics` is sufficient everywhere: later accesses do not move before an atomic load, earlier ones do not
- * move behind an atomic store, and all atomic accesses have one order. So an atomic store followed by an
+ * move after an atomic store, and all atomic accesses have one order. So an atomic store followed by an
  * atomic load is a full fence. For the compiler each is a call, across which it moves no memory access. On
  * x86 a plain access has the same effect in a tenth of the time.
  */
@@ -18,8 +18,8 @@ const REORDERS = arch !== 'x64' && arch !== 'ia32';
 const word = new Int32Array(new SharedArrayBuffer(4));
 
 /**
- * Keeps accesses before the call from moving behind it, and the reverse. On x86, a store may still move
- * behind a later load.
+ * Keeps memory accesses from being reordered across the call. On x86, a store may still move past a later
+ * load.
  */
 export function fence(): void {
   if (!REORDERS) return;
@@ -27,7 +27,7 @@ export function fence(): void {
   Atomics.load(word, 0);
 }
 
-/** Loads a word before all accesses behind the call. */
+/** Loads a word before all accesses that follow the call. */
 export function loadAcquire(words: Int32Array, index: number): number {
   return REORDERS ? Atomics.load(words, index) : words[index]!;
 }

@@ -1,7 +1,7 @@
 /**
  * Registers a thread with a store that another thread has opened, so that its end is noticed however it ends.
  * The commit thread and the thread that opened the store each get a message port; when a port closes, the
- * thread at its other end is gone. The commit thread answers with a slot.
+ * thread at its other end is gone. The commit thread responds with a slot.
  *
  * ```
  * reply, 32-bit words: | 0 waiting, 1 claimed, 2 refused, 3 given up | slot | claim |
@@ -34,7 +34,7 @@ const SLICE_MS = 50;
 /** The message to both threads. */
 interface Registration {
   readonly htkv: 'attach';
-  /** Names the store among those of the process. */
+  /** Identifies the store within the process. */
   readonly store: string;
   readonly reply: SharedArrayBuffer;
   /**
@@ -51,7 +51,7 @@ export interface Registered {
   readonly commits: MessagePort;
   /** Id of the commit thread at the other end. */
   readonly commitThread: number;
-  /** Tells both threads that this one leaves. */
+  /** Notifies both threads that this one leaves. */
   leave(): void;
 }
 
@@ -66,7 +66,7 @@ export function requireThreadMessages(): void {
 
 /**
  * Registers this thread with the two threads. `commitThread` waits until there is a commit thread and returns
- * its id; it is called again if that thread dies before it answers. Throws `STORAGE_TOO_MANY_THREADS`,
+ * its id; it is called again if that thread dies before it responds. Throws `STORAGE_TOO_MANY_THREADS`,
  * `STORAGE_NOT_SHARED`.
  */
 export function registerThread(
@@ -92,7 +92,7 @@ export function registerThread(
   }
 }
 
-/** One attempt; undefined if no answer comes while `keepsWaiting` returns true. */
+/** One attempt to register; undefined if no response comes while `keepsWaiting` returns true. */
 function register(
   store: string,
   targets: readonly number[],
@@ -105,7 +105,7 @@ function register(
     const { port1: sender, port2: envelope } = new MessageChannel();
     sender.postMessage(port2, [port2]);
     const registration: Registration = { htkv: 'attach', store, reply, envelope };
-    // If the thread is gone, no answer comes, and the loop below ends.
+    // If the thread is gone, no response comes, and the loop below ends.
     threads.postMessageToThread(target, registration, [envelope]).catch(() => undefined);
     port1.unref();
     return port1;
@@ -115,7 +115,7 @@ function register(
     opener!.close();
   };
   while (Atomics.wait(words, OUTCOME, WAITING, SLICE_MS) === 'timed-out' && keepsWaiting());
-  // A later answer fails its compare-and-swap, and the commit thread frees the slot again.
+  // A late response fails its compare-and-swap, and the commit thread frees the slot again.
   const outcome = Atomics.compareExchange(words, OUTCOME, WAITING, GIVEN_UP);
   if (outcome === CLAIMED) return { slot: words[SLOT]!, commits: commits!, commitThread: targets[0]!, leave };
   leave();
@@ -123,15 +123,15 @@ function register(
   throw new CodedError('STORAGE_TOO_MANY_THREADS', 'expected a free thread slot of the store, found none');
 }
 
-/** How one of the two threads handles threads that come and go. */
+/** How the commit thread, or the thread that opened the store, handles threads that attach and leave. */
 export interface ThreadWatcher {
   readonly store: string;
   readonly slots: ThreadSlots;
   /** Whether this thread gives out the slots. */
   readonly claims: boolean;
-  /** Called when a thread has come; messages may be posted to its port. */
+  /** Called when a thread has registered; messages may be posted to its port. */
   onCome?(slot: number, port: MessagePort): void;
-  /** Called when a thread is gone. Its slot is marked as dead unless it had left in order. */
+  /** Called when a thread is gone. Its slot is marked as dead unless it had left cleanly. */
   onGone(slot: number, port: MessagePort): void;
 }
 

@@ -2,8 +2,9 @@
  * The latest time that any thread has used, kept across restarts, so that an expired entry never comes back
  * when the system clock is set back. Milliseconds since the epoch; it only grows, unless it is reset.
  *
- * A thread may have read the time before a reset, and note it afterwards. So resets are counted as in a seqlock, the
- * count being odd during one, and a time is only noted under the count that the thread has seen last.
+ * A thread may have read the time before a reset, and record it afterwards. So resets are counted as in a
+ * seqlock, the count being odd during one, and a time is only recorded under the count that the thread has
+ * seen last.
  */
 import { Word, type ControlMemory } from './shared-memory.ts';
 
@@ -23,7 +24,10 @@ export class SharedClock {
     return this.#time[0]!;
   }
 
-  /** A number that changes with each reset. The caller has to forget the times that it has read under another one. */
+  /**
+   * A number that changes with each reset. The caller has to discard the times that it has read under another
+   * one.
+   */
   readResets(): number {
     return (this.#resetsSeen = Atomics.load(this.#words, Word.clockResets));
   }

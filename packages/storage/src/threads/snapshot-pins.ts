@@ -16,7 +16,7 @@ const TAKEN_AT = 2;
 
 /** The oldest snapshot of all threads. */
 export interface OldestSnapshot {
-  /** Sequence of the last write that it shows. */
+  /** Sequence of the last write that the snapshot sees. */
   readonly sequence: number;
   /** Milliseconds since the epoch. */
   readonly takenAt: number;
@@ -29,7 +29,7 @@ export class SnapshotPins {
     this.#numbers = control.pins;
   }
 
-  /** Sets that the thread of `slot` has `count` snapshots open, the oldest being `oldest`. */
+  /** Records that the thread of `slot` has `count` snapshots open, the oldest being `oldest`. */
   set(slot: number, count: number, oldest: OldestSnapshot): void {
     const at = slot * PIN_NUMBERS;
     this.#numbers[at + SEQUENCE] = oldest.sequence;
@@ -37,7 +37,7 @@ export class SnapshotPins {
     this.#numbers[at + COUNT] = count;
   }
 
-  /** Sets that the thread of `slot` has no snapshots open, or is gone. */
+  /** Records that the thread of `slot` has no snapshots open, or is gone. */
   clear(slot: number): void {
     this.#numbers[slot * PIN_NUMBERS + COUNT] = 0;
   }

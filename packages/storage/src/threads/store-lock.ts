@@ -9,8 +9,8 @@
  *
  * A thread that finds the lock taken spins a little, then sets `WANTED` and sleeps. The holder wakes one
  * waiter when it releases the lock, and that thread takes it with `WANTED` set, since others may still be
- * waiting. If the holder died, which its thread slot tells, the next thread takes the lock over and learns
- * that a change may be half done.
+ * waiting. If the holder died, as its thread slot shows, the next thread takes the lock over and learns that
+ * a change may be half done.
  */
 import { assert, CodedError } from '@htkv/base';
 
@@ -66,7 +66,7 @@ export class StoreLock {
     return (Atomics.load(this.#words, Word.lock) & ~WANTED) === this.#self;
   }
 
-  /** As {@link release}, for a store where no thread ever sleeps for the lock; it costs a plain store. */
+  /** Releases the lock with a plain store. Only for a store in which no thread ever sleeps for the lock. */
   releaseAlone(): void {
     storeRelease(this.#words, Word.lock, FREE);
   }

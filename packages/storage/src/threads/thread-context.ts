@@ -38,7 +38,7 @@ export interface ThreadContext extends ThreadRole {
   readonly signal: LogSignal;
 }
 
-/** Claims a slot, unless the thread has got `givenSlot` by registering. */
+/** Claims a slot, unless the thread received `givenSlot` when it registered. */
 export function threadContext(shared: ControlMemory, role: ThreadRole, givenSlot?: number): ThreadContext {
   const slots = new ThreadSlots(shared.threadSlots);
   const slot = givenSlot ?? slots.claim();

@@ -1,6 +1,6 @@
 /**
  * The threads that have a store open, one slot each. Slot 0 belongs to the thread that opened the store; the
- * commit thread has a slot behind all others, which is not counted.
+ * commit thread has a slot after all others, which is not counted.
  *
  * ```
  *   free -- claim --> live -- the thread leaves --> free
@@ -91,7 +91,7 @@ export class ThreadSlots {
   }
 
   /**
-   * Marks the thread of a slot as dead if the operating system says that it is gone. Returns whether it is
+   * Marks the thread of a slot as dead if the operating system reports that it is gone. Returns whether it is
    * dead now.
    */
   buryIfGone(slot: number): boolean {

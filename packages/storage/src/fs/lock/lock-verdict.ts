@@ -2,11 +2,11 @@
  * Decides whether the process that wrote the file `LOCK` still holds the lock. It only depends on its
  * arguments, so that dead, restarted, reused and unreachable processes can be tested without any.
  *
- * The process that asks has already taken the two kernel locks, where they exist; if another process has one
- * of them, the store is in use, and this is not asked. But having them does not prove that the holder is
- * gone: the socket only counts within one network namespace, the locked file is also free if its holder has
- * copied the directory (`node-file-lock.ts`), and holders of earlier versions only have the socket. So the
- * first matching row decides:
+ * The calling process has already taken the two kernel locks, where they exist; if another process has one of
+ * them, the store is in use, and this module is not consulted. But having them does not prove that the holder
+ * is gone: the socket only counts within one network namespace, the locked file is also free if its holder
+ * has copied the directory (`node-file-lock.ts`), and holders of earlier versions only have the socket. So
+ * the first matching row decides:
  *
  * ```
  * the file was written                                               | verdict
@@ -45,7 +45,10 @@ export interface LockObserver extends ProcessIdentity {
 /** `'unknown'`: the holder is on another machine, or in a container that is not visible from here. */
 export type LockVerdict = 'held' | 'gone' | 'unknown';
 
-/** See the module comment. `isAlive` is asked about processes in the observer's pid namespace. */
+/**
+ * Returns the verdict by the table in the module comment. `isAlive` is only called for processes in the
+ * observer's pid namespace.
+ */
 export function judgeLockHolder(
   holder: LockHolder,
   observer: LockObserver,
@@ -60,7 +63,7 @@ export function judgeLockHolder(
   }
   if (isCopied(holder, observer)) return 'gone';
   const isSameNetwork = isSameAndKnown(holder.networkNamespace, observer.networkNamespace);
-  // The thread that had the socket has ended then, even if its process still runs.
+  // The holder's socket is free, so the thread that had it has ended, even if its process still runs.
   if (isSameNetwork && isSameAndKnown(holder.kernelLock, observer.kernelLock)) return 'gone';
 
   const hasFile = isSameAndKnown(holder.lockedFile, observer.lockedFile);
@@ -76,8 +79,8 @@ export function judgeLockHolder(
   // has ended.
   if (holder.pid === observer.pid && holder.startTime === observer.startTime) return 'gone';
   if (holder.startTime !== undefined) return 'held';
-  // Either another process has reused the pid, or the holder has copied the directory. A lock that copying does not free
-  // tells which.
+  // Either another process has reused the pid, or the holder has copied the directory. A lock that copying
+  // does not free distinguishes the two.
   const hasKernelLock = holder.kernelLock !== undefined && observer.kernelLock !== undefined;
   return hasKernelLock || observer.keepsFileLocks === true ? 'gone' : 'unknown';
 }

@@ -1,4 +1,4 @@
-/** Identifies the directory behind a path, and tells whether other machines can use it as well. */
+/** Identifies the directory that a path leads to, and whether other machines can use it as well. */
 
 import { statfsSync, statSync } from 'node:fs';
 
@@ -26,7 +26,7 @@ const LOCAL_TYPES: ReadonlySet<number> = new Set([
   0x794c7630, // overlayfs, whose upper layer is one of these
 ]);
 
-/** The place of an accessible directory, or `undefined`. */
+/** The identity of a directory; `undefined` if it is not accessible. */
 export function findDirectoryPlace(path: string): DirectoryPlace | undefined {
   try {
     return directoryPlace(path);

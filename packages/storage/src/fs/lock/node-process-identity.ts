@@ -3,8 +3,8 @@
  * the start time of the process, the boot of the machine, and the namespaces in which pid and sockets are
  * valid.
  *
- * On systems without `/proc`, only host name and pid are known. There, the locks of the kernel tell a dead
- * holder from a process that has reused its pid (`lock-verdict.ts`).
+ * On systems without `/proc`, only host name and pid are known. There, the locks of the kernel distinguish a
+ * dead holder from a process that has reused its pid (`lock-verdict.ts`).
  */
 
 import { errorCode } from '@htkv/base';

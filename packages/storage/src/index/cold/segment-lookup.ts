@@ -72,15 +72,15 @@ export class SegmentLookup {
   private constructor(
     source: RangedReads,
     addresses: AddressSpace,
-    place: { readonly header: SegmentHeader; readonly seed: number; readonly bodyBytes: number },
+    body: { readonly header: SegmentHeader; readonly seed: number; readonly bodyBytes: number },
     bloom: BloomFilter,
     index: { readonly level: SparseLevel; readonly offset: number },
   ) {
     this.#source = source;
     this.#addresses = addresses;
-    this.#slot = place.header.slot;
-    this.#seed = place.seed;
-    this.#bodyBytes = place.bodyBytes;
+    this.#slot = body.header.slot;
+    this.#seed = body.seed;
+    this.#bodyBytes = body.bodyBytes;
     this.#bloom = bloom;
     this.#level = index.level;
     this.#indexOffset = index.offset;
@@ -96,13 +96,13 @@ export class SegmentLookup {
     const { header } = requireValid(path, decodeSegmentHeader(readExactly(source, 0, SEGMENT_HEADER_BYTES)));
     const seed = segmentSeed(header);
     const footer = readFooter(source, seed, header.segmentId);
-    const bloomPlace = footer.sections.find(({ kind }) => kind === SectionKind.bloomFilter);
-    const indexPlace = footer.sections.find(({ kind }) => kind === SectionKind.sparseIndex);
-    if (bloomPlace === undefined || indexPlace === undefined) return undefined;
-    const bloom = readBloomFilter(source, bloomPlace, seed);
-    const level = readSparseLevel(source, indexPlace, seed);
-    const place = { header, seed, bodyBytes: footer.bodyBytes };
-    return new SegmentLookup(source, addresses, place, bloom, { level, offset: indexPlace.offset });
+    const bloomSection = footer.sections.find(({ kind }) => kind === SectionKind.bloomFilter);
+    const indexSection = footer.sections.find(({ kind }) => kind === SectionKind.sparseIndex);
+    if (bloomSection === undefined || indexSection === undefined) return undefined;
+    const bloom = readBloomFilter(source, bloomSection, seed);
+    const level = readSparseLevel(source, indexSection, seed);
+    const body = { header, seed, bodyBytes: footer.bodyBytes };
+    return new SegmentLookup(source, addresses, body, bloom, { level, offset: indexSection.offset });
   }
 
   /** Bytes kept in memory. */
@@ -130,7 +130,10 @@ export class SegmentLookup {
     return newest;
   }
 
-  /** Addresses of the records that the index has for a hash, among them the newest of each key. Throws as {@link find}. */
+  /**
+   * Addresses of the records that the index has for a hash, among them the newest of each key. Throws
+   * `STORAGE_CORRUPT` or `STORAGE_IO`.
+   */
   addressesOf(keyHash: number): number[] {
     const hash = keyHash >>> 0;
     const addresses: number[] = [];
@@ -182,26 +185,26 @@ function readFooter(source: RangedReads, seed: number, segmentId: number): Segme
   throw corrupt(source.path, Math.max(0, offset), 'the footer of a sealed segment', 'other bytes');
 }
 
-function readBloomFilter(source: RangedReads, place: FooterSection, seed: number): BloomFilter {
-  const bytes = readExactly(source, place.offset, place.bytes);
-  const isIntact = crc32(bytes, sectionSeed(seed, place.offset)) === place.checksum;
+function readBloomFilter(source: RangedReads, section: FooterSection, seed: number): BloomFilter {
+  const bytes = readExactly(source, section.offset, section.bytes);
+  const isIntact = crc32(bytes, sectionSeed(seed, section.offset)) === section.checksum;
   const bloom = isIntact ? decodeBloomFilter(bytes) : undefined;
-  if (bloom === undefined) throw damaged(source, place.offset, 'a Bloom filter');
+  if (bloom === undefined) throw damaged(source, section.offset, 'a Bloom filter');
   return bloom;
 }
 
-function readSparseLevel(source: RangedReads, place: FooterSection, seed: number): SparseLevel {
-  const first = readExactly(source, place.offset, Math.min(place.bytes, SPARSE_INDEX_HEADER_BYTES));
-  const header = decodeSparseIndexHeader(first, place.bytes);
+function readSparseLevel(source: RangedReads, section: FooterSection, seed: number): SparseLevel {
+  const first = readExactly(source, section.offset, Math.min(section.bytes, SPARSE_INDEX_HEADER_BYTES));
+  const header = decodeSparseIndexHeader(first, section.bytes);
   const level =
     header === undefined
       ? undefined
       : decodeSparseLevel(
           header,
-          readExactly(source, place.offset, sparseLevelBytes(header.blockCount)),
+          readExactly(source, section.offset, sparseLevelBytes(header.blockCount)),
           seed,
         );
-  if (level === undefined) throw damaged(source, place.offset, 'a sparse index');
+  if (level === undefined) throw damaged(source, section.offset, 'a sparse index');
   return level;
 }
 
@@ -210,7 +213,7 @@ function readExactly(source: RangedReads, offset: number, bytes: number): Uint8A
   return readInto(new Uint8Array(bytes), source, offset);
 }
 
-/** As {@link readExactly}, for all of `target`, which it returns. */
+/** Fills `target` with bytes that must exist, and returns it. */
 function readInto(target: Uint8Array, source: RangedReads, offset: number): Uint8Array {
   const bytes = target.length;
   let read: number;

@@ -1,7 +1,7 @@
 /**
  * Adds sections and footers to segments that were closed without them: for a large segment that takes a tenth
  * of a second, which no write should wait for. Until then the manifest marks the segment as closed without
- * footer, and anything behind its groups is ignored, such as the half-written end left by a thread that died.
+ * footer, and anything past its groups is ignored, such as the half-written end left by a thread that died.
  *
  * Only the thread that opened the store does this. It reads the segment while holding the writer lock, since
  * pages may be evicted, and writes the file without it.
@@ -20,7 +20,7 @@ import { encodeEnding, sectionsOf, type EncodedSections } from './segment-ending
 /** Bytes written and synced per step. */
 const BYTES_PER_STEP = 512 * 1024;
 
-/** Bytes to write behind the groups of a segment, at `offset` of its file. */
+/** Sections and footer, to write after the groups of a segment, at `offset` of its file. */
 interface Ending {
   readonly bytes: Uint8Array;
   readonly offset: number;
@@ -47,7 +47,8 @@ export class SegmentSealing {
   }
 
   /**
-   * As {@link step}, but syncs run in the background. If it returns a promise, the next step has to wait for it.
+   * Does the next step with its syncs in the background. If it returns a promise, the next step has to wait
+   * for it.
    */
   stepSoon(): boolean | Promise<boolean> {
     const step = this.#task.inBackground(() => this.step());
@@ -108,8 +109,8 @@ export class SegmentSealing {
   }
 
   /**
-   * Writes the next part of an ending, of which `done` bytes are written. Returns false if that fails:
-   * another thread may have removed the segment, or the device is full.
+   * Writes the next part of the sections and footer, of which `done` bytes are written. Returns false if that
+   * fails: another thread may have removed the segment, or the device is full.
    */
   #write(path: string, { bytes, offset }: Ending, done: number): boolean {
     let file: File | undefined;
@@ -135,7 +136,10 @@ export class SegmentSealing {
   }
 }
 
-/** Undefined if the last trailer cannot be read back; a reader of the segment will report the error. */
+/**
+ * Encodes the sections and footer of a segment. Undefined if the last trailer cannot be read back; a reader
+ * of the segment will report the error.
+ */
 function endingOf(segment: Segment, sections: EncodedSections): Ending | undefined {
   const { bytes: offset, seed, file } = segment;
   const trailer = new Uint8Array(COMMIT_TRAILER_BYTES);
@@ -155,6 +159,6 @@ function truncateQuietly(file: File, bytes: number): void {
   try {
     file.truncate(bytes);
   } catch {
-    // Anything behind the groups is ignored.
+    // Anything past the groups is ignored.
   }
 }

@@ -1,7 +1,7 @@
 /**
  * Finds the expiry times of all keys by scanning the log page by page, which takes a fifth of the time of
- * reading the record of each key. Writes may happen between pages: their changes are noted elsewhere, and
- * applied to the result.
+ * reading the record of each key. Writes may happen between pages: their changes are recorded in
+ * `ExpiryChanges`, and applied to the result.
  */
 import { PageWalk } from '../../format/page-walk.ts';
 import {
@@ -44,7 +44,7 @@ export class ExpirySearch {
     const part = this.#left.pop();
     if (part === undefined) return false;
     const { segment, start } = part;
-    // The live records of a removed segment were copied since, and those changes were noted.
+    // The live records of a removed segment were copied since, and those changes were recorded.
     if (!segment.isPresent || segment.isCondemned) return true;
     if (this.#page.tryLoad(segment, start)) this.#visit(part);
     return this.#left.length > 0;
@@ -61,7 +61,7 @@ export class ExpirySearch {
     return parts;
   }
 
-  /** Damage ends the page: its remaining keys count as live. */
+  /** Adds the expiry times of a page. Damage ends the page: its remaining keys count as live. */
   #visit({ segment, start, end }: Part): void {
     const { table, ring } = this.#context;
     const { image, shift } = this.#page;

@@ -3,7 +3,7 @@
  * per 65,536 addresses, so that none takes long to grow. An entry takes 12 to 20 bytes; in a `Map` it
  * takes 67, and a `Map` is copied as a whole when it grows and holds at most 2^24.
  *
- * Those of system keys are kept as negative numbers, so that users' keys can be counted alone.
+ * The times of system keys are kept as negative numbers, so that user keys can be counted alone.
  */
 
 export function keptExpiry(expiry: number, system: true | undefined): number {
@@ -60,7 +60,7 @@ export class ExpiryTimes implements Iterable<readonly [address: number, expiry: 
     }
   }
 
-  /** In no order. */
+  /** All entries, in no order. */
   *[Symbol.iterator](): Generator<readonly [address: number, expiry: number], void, undefined> {
     for (const [name, part] of this.#parts) {
       for (const [unit, expiry] of part.entries()) yield [name * 2 ** PART_LOG2 + unit, expiry];
@@ -68,7 +68,7 @@ export class ExpiryTimes implements Iterable<readonly [address: number, expiry: 
   }
 }
 
-const FIRST_PLACES = 16;
+const FIRST_SLOTS = 16;
 const GROWTH = 1.5;
 const LOAD_MAX = 0.8;
 /**
@@ -83,45 +83,47 @@ const SPREAD = 40_503;
  */
 class ExpiryPart {
   count = 0;
-  #units = new Uint16Array(FIRST_PLACES);
-  /** `NaN` marks a free place. */
-  #expiryTimes = new Float64Array(FIRST_PLACES).fill(Number.NaN);
+  #units = new Uint16Array(FIRST_SLOTS);
+  /** `NaN` marks a free slot. */
+  #expiryTimes = new Float64Array(FIRST_SLOTS).fill(Number.NaN);
 
   set(unit: number, expiry: number): void {
-    const place = this.#placeOf(unit);
-    if (this.#isFree(place)) {
+    const slot = this.#slotOf(unit);
+    if (this.#isFree(slot)) {
       if (this.count + 1 > this.#units.length * LOAD_MAX) {
         this.#grow();
         this.set(unit, expiry);
         return;
       }
       this.count += 1;
-      this.#units[place] = unit;
+      this.#units[slot] = unit;
     }
-    this.#expiryTimes[place] = expiry;
+    this.#expiryTimes[slot] = expiry;
   }
 
   delete(unit: number): void {
-    let free = this.#placeOf(unit);
+    let free = this.#slotOf(unit);
     if (this.#isFree(free)) return;
     this.count -= 1;
-    // Entries that were displaced past the free place move back into it.
-    for (let place = this.#next(free); !this.#isFree(place); place = this.#next(place)) {
-      const pushed = this.#distance(this.#home(this.#units[place]!), place);
-      if (pushed < this.#distance(free, place)) continue;
-      this.#units[free] = this.#units[place]!;
-      this.#expiryTimes[free] = this.#expiryTimes[place]!;
-      free = place;
+    // Entries that were displaced past the free slot move back into it.
+    for (let slot = this.#next(free); !this.#isFree(slot); slot = this.#next(slot)) {
+      const pushed = this.#distance(this.#home(this.#units[slot]!), slot);
+      if (pushed < this.#distance(free, slot)) continue;
+      this.#units[free] = this.#units[slot]!;
+      this.#expiryTimes[free] = this.#expiryTimes[slot]!;
+      free = slot;
     }
     this.#expiryTimes[free] = Number.NaN;
   }
 
-  /** Free places do not count, since comparisons with `NaN` are false. */
+  /**
+   * Counts the times from `least` to `most`. Free slots do not count, since comparisons with `NaN` are false.
+   */
   countBetween(least: number, most: number): number {
     const expiryTimes = this.#expiryTimes;
     let count = 0;
-    for (let place = 0; place < expiryTimes.length; place += 1) {
-      if (expiryTimes[place]! <= most && expiryTimes[place]! >= least) count += 1;
+    for (let slot = 0; slot < expiryTimes.length; slot += 1) {
+      if (expiryTimes[slot]! <= most && expiryTimes[slot]! >= least) count += 1;
     }
     return count;
   }
@@ -129,50 +131,50 @@ class ExpiryPart {
   until(time: number): readonly number[] {
     const expiryTimes = this.#expiryTimes;
     const units: number[] = [];
-    for (let place = 0; place < expiryTimes.length; place += 1) {
-      const expiry = expiryTimes[place]!;
-      if ((expiry < 0 ? keptExpiry(expiry, true) : expiry) <= time) units.push(this.#units[place]!);
+    for (let slot = 0; slot < expiryTimes.length; slot += 1) {
+      const expiry = expiryTimes[slot]!;
+      if ((expiry < 0 ? keptExpiry(expiry, true) : expiry) <= time) units.push(this.#units[slot]!);
     }
     return units;
   }
 
   *entries(): Generator<readonly [unit: number, expiry: number], void, undefined> {
-    for (let place = 0; place < this.#units.length; place += 1) {
-      if (!this.#isFree(place)) yield [this.#units[place]!, this.#expiryTimes[place]!];
+    for (let slot = 0; slot < this.#units.length; slot += 1) {
+      if (!this.#isFree(slot)) yield [this.#units[slot]!, this.#expiryTimes[slot]!];
     }
   }
 
-  /** The place of the unit, or the free place where it would go. */
-  #placeOf(unit: number): number {
-    let place = this.#home(unit);
-    while (!this.#isFree(place) && this.#units[place] !== unit) place = this.#next(place);
-    return place;
+  /** The slot of the unit, or the free slot where it would go. */
+  #slotOf(unit: number): number {
+    let slot = this.#home(unit);
+    while (!this.#isFree(slot) && this.#units[slot] !== unit) slot = this.#next(slot);
+    return slot;
   }
 
   #home(unit: number): number {
     return ((Math.imul(unit, SPREAD) & UNIT_MASK) * this.#units.length) >>> PART_LOG2;
   }
 
-  #next(place: number): number {
-    return place + 1 === this.#units.length ? 0 : place + 1;
+  #next(slot: number): number {
+    return slot + 1 === this.#units.length ? 0 : slot + 1;
   }
 
   #distance(from: number, to: number): number {
     return to >= from ? to - from : to - from + this.#units.length;
   }
 
-  #isFree(place: number): boolean {
-    return Number.isNaN(this.#expiryTimes[place]);
+  #isFree(slot: number): boolean {
+    return Number.isNaN(this.#expiryTimes[slot]);
   }
 
   #grow(): void {
     const [units, expiryTimes] = [this.#units, this.#expiryTimes];
-    const places = Math.ceil(units.length * GROWTH);
-    this.#units = new Uint16Array(places);
-    this.#expiryTimes = new Float64Array(places).fill(Number.NaN);
+    const slots = Math.ceil(units.length * GROWTH);
+    this.#units = new Uint16Array(slots);
+    this.#expiryTimes = new Float64Array(slots).fill(Number.NaN);
     this.count = 0;
-    for (let place = 0; place < units.length; place += 1) {
-      if (!Number.isNaN(expiryTimes[place])) this.set(units[place]!, expiryTimes[place]!);
+    for (let slot = 0; slot < units.length; slot += 1) {
+      if (!Number.isNaN(expiryTimes[slot])) this.set(units[slot]!, expiryTimes[slot]!);
     }
   }
 }

@@ -1,7 +1,7 @@
 /**
  * The fast path of lookups, for keys whose record is in memory and keys without a record: it compares keys in
- * the log's pages, in a third of the time of a reader that can also read files. If it meets a record on disk,
- * the caller uses `HashIndex.find` instead.
+ * the log's pages, in a third of the time of a reader that can also read files. If it comes to a record on
+ * disk, the caller uses `HashIndex.find` instead.
  *
  * Any thread may use it. Without the writer lock, the result must be validated with
  * {@link DirectLookup.isStill}.
@@ -14,7 +14,9 @@ import type { IndexMemory } from './index-memory.ts';
 import { Probe } from './probe.ts';
 import type { LookupKey } from './lookup-key.ts';
 
-/** Results of {@link DirectLookup.find} without a record: the key has none, or the fast path cannot tell. */
+/**
+ * Results of {@link DirectLookup.find} without a record: the key has none, or the fast path cannot decide.
+ */
 export const DirectResult = { absent: -1, unknown: -2 } as const;
 
 export class DirectLookup {
@@ -26,7 +28,7 @@ export class DirectLookup {
   /** Pages evicted when the lookup began. */
   evictions = 0;
 
-  /** `memory` is that of the hash index. */
+  /** `memory` is the memory of the hash index. */
   constructor(memory: IndexMemory, ring: PageRing, lookup: LookupKey) {
     this.#probe = new Probe(memory);
     this.#ring = ring;

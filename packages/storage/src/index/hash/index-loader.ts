@@ -39,7 +39,7 @@ export class IndexLoader {
     this.#usedMax = this.#usedMaxOf(this.mask + 1);
   }
 
-  /** Makes room for `keys` keys in all, as far as there is memory. O(keys in the table). */
+  /** Grows the table for `keys` keys in total, as far as there is memory. O(keys in the table). */
   expect(keys: number): void {
     let capacity = this.mask + 1;
     while (keys > this.#usedMaxOf(capacity) && this.#fits(2 * capacity)) capacity *= 2;
@@ -165,7 +165,7 @@ export class IndexLoader {
   #resize(capacity: number): void {
     const { cells: before, marks, units } = this;
     this.cells = new Int32Array(2 * capacity);
-    // Written at once: a page that is read before its first write costs the system two steps.
+    // The memory is written at once: a page that is read before its first write costs the system two faults.
     this.cells.fill(0);
     this.mask = capacity - 1;
     this.marks = new Uint8Array(capacity);

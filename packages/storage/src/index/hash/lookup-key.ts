@@ -6,8 +6,8 @@
  * client that chooses keys cannot provoke collisions. It is stored in every record, so it is part of the
  * format.
  *
- * The hash of a system key differs from that of a user's key with the same bytes. So wherever keys with the same
- * hash are compared by their bytes, the key space is compared with them.
+ * The hash of a system key differs from that of a user's key with the same bytes. So wherever keys with the
+ * same hash are compared by their bytes, their key spaces are compared too.
  */
 import { assert } from '@htkv/base';
 
@@ -16,7 +16,7 @@ import { keyHashAt, keyLengthAt, keyWordAt } from '../../format/record.ts';
 /** Words of the longest key, 65,535 bytes. */
 const WORDS_MAX = 16_384;
 
-/** What the hash of a system key is combined with. */
+/** The constant that is combined with the hash of a system key. */
 const SYSTEM_HASH = 0x53595354;
 
 export class LookupKey {
@@ -56,7 +56,7 @@ export class LookupKey {
     this.wordCount = (length + 3) >>> 2;
   }
 
-  /** The hash of the key of `length` bytes from word `at` on, which zeros fill up to the next word. O(key). */
+  /** The hash of the key of `length` bytes from word `at` on, zero-filled to a whole word. O(key). */
   hashOf(words: Int32Array, at: number, length: number, system: true | undefined): number {
     const end = at + (length >>> 2);
     let hash = this.#seed;

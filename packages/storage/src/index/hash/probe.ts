@@ -1,7 +1,7 @@
 /**
  * Walks over the addresses that a hash index holds for one hash, in all its tables: linear probing, which a
  * marker continues in the next table. Readers take no lock: what they find is valid if no table was begun
- * meanwhile, which {@link Probe.isStill} tells.
+ * meanwhile, which {@link Probe.isStill} checks.
  */
 import { fence, loadAcquire } from '../../threads/memory-order.ts';
 import { capacityLog2Of, cellsOf, IndexWord, type IndexMemory } from './index-memory.ts';
@@ -73,7 +73,7 @@ export class Probe {
     return Atomics.load(this.#words, IndexWord.taken) === this.#taken;
   }
 
-  /** As {@link isStill}, after an atomic load. */
+  /** {@link isStill} without its fence, for a caller that has just done an atomic load. */
   get isUnchanged(): boolean {
     return this.#words[IndexWord.taken] === this.#taken;
   }

@@ -54,7 +54,7 @@ export function* addressesIn(memory: IndexMemory): Generator<number, void, undef
 
 /**
  * Copies cells of a table, from cell `from` on, as pairs of hash and address; cells without a key lack one of
- * them. Returns the number of cells copied, 0 behind the last.
+ * them. Returns the number of cells copied, 0 past the last.
  */
 export function copyTable(memory: IndexMemory, table: number, from: number, target: Int32Array): number {
   const count = Math.min((1 << capacityLog2Of(table)) - from, target.length / 2);

@@ -1,20 +1,21 @@
 /**
- * Keys side by side, each after three words: hash and address of its record, and its length. Zeros fill a key up to a whole
- * word, so it is copied and compared word by word. A key is named by the word at which its header begins.
+ * Keys side by side, each after three words: hash and address of its record, and its length. Zeros fill a key
+ * up to a whole word, so it is copied and compared word by word. A key is identified by the word at which its
+ * header begins.
  */
 
-/** Words before the bytes of a key, and the one with its length. */
+/** Words before the bytes of a key, and the index of the word that holds its length. */
 export const KEY_HEADER = 3;
 export const KEY_LENGTH = 2;
 /** Bytes of a key that one number holds. */
 export const HEAD_BYTES = 6;
 
 export interface KeyRun {
-  /** The same memory. */
+  /** Three views of the same memory. */
   readonly words: Int32Array;
   readonly bytes: Uint8Array;
   readonly view: DataView;
-  /** The current key, and the last one. */
+  /** The words at which the current key and the last key begin. */
   at: number;
   last: number;
 }

@@ -1,7 +1,7 @@
 /**
- * Brings many keys into order before they are added to a tree: they are collected in runs, each run is sorted, and the
- * runs are merged by a tree of losers (Knuth, 5.4.1). So neighbours are added together, and each leaf is written once for
- * all of them.
+ * Sorts many keys before they are added to a tree: they are collected in runs, each run is sorted, and the
+ * runs are merged by a tree of losers (Knuth, 5.4.1). So neighbours are added together, and each leaf is
+ * written once for all of them.
  *
  * Each key is kept with the address of its record, which may be deleted, replaced or moved before the key is added.
  */
@@ -18,7 +18,7 @@ import {
 } from './key-run.ts';
 import { sortedRun } from './sort-keys.ts';
 
-/** Keys of a run, and their words. Sorting one takes two milliseconds. */
+/** Maximum keys and words of a run. Sorting one takes two milliseconds. */
 const RUN_KEYS = 2 ** 14;
 const RUN_WORDS = 2 ** 18;
 const WORDS_FIRST = 2 ** 13;
@@ -82,7 +82,7 @@ export class KeyRuns {
     for (let node = (winner + tree.length) >>> 1; node > 0; node >>>= 1) {
       const other = tree[node]!;
       const otherHead = heads[other]!;
-      // No branch for which one is less: the processor would guess wrong half of the time.
+      // The comparison has no branch: the processor would mispredict it half of the time.
       const isLess = otherHead === head ? Number(this.#isBefore(other, winner)) : Number(otherHead < head);
       const swap = (winner ^ other) & -isLess;
       tree[node] = other ^ swap;
@@ -115,7 +115,7 @@ export class KeyRuns {
     return isLeft ? left : right;
   }
 
-  /** Compares the current keys of two runs with equal heads. */
+  /** Compares the current keys of two runs whose six cached bytes are equal. */
   #isBefore(oneRun: number, otherRun: number): boolean {
     const one = this.#runs[oneRun]!;
     const other = this.#runs[otherRun]!;

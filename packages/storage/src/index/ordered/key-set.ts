@@ -1,7 +1,7 @@
 /**
- * A set of keys in order. The leaves of its tree may be in the file that they were saved in. Changes of those wait in
- * two more trees, one for keys to add and one for keys to remove, so that following the log loads no leaves. They are
- * made when the leaves are loaded, or when the set is saved again.
+ * A set of keys in order. The leaves of its tree may still be in the file that they were saved in. Changes to
+ * such leaves wait in two more trees, one for keys to add and one for keys to remove, so that following the
+ * log loads no leaves. The changes are applied when the leaves are loaded, or when the set is saved again.
  */
 import { compareBytes } from '@htkv/base';
 
@@ -13,18 +13,18 @@ import type { PackedKeys } from './key-tree/packed-keys.ts';
 import type { TreeNodes } from './key-tree/tree-nodes.ts';
 import { MergedLeaves } from './merged-leaves.ts';
 
-/** Changes that are made in one step. Each may load a block of leaves: a few milliseconds. */
+/** Pending changes that are applied in one step. Each may load a block of leaves: a few milliseconds. */
 const KEYS_PER_STEP = 16;
 
 export class KeySet {
-  /** Trees that it has. */
+  /** Number of trees in a set. */
   static readonly trees = 3;
   readonly #tree: KeyTree;
   readonly #added: KeyTree;
   readonly #removed: KeyTree;
   readonly #lister: KeyLister;
 
-  /** As for {@link KeyTree}, but for {@link trees} trees from `index` on. */
+  /** Uses the {@link trees} trees of `nodes` from `index` on. */
   constructor(nodes: TreeNodes, index: number, images: readonly [NodeImage, NodeImage], lister: KeyLister) {
     this.#tree = new KeyTree(nodes, index, images);
     this.#added = new KeyTree(nodes, index + 1, images);
@@ -47,7 +47,7 @@ export class KeySet {
     this.#removed.remove(key, length);
   }
 
-  /** Adds some keys that come in order, and moves behind them. */
+  /** Adds some of the sorted keys, and advances past them. */
   insertSorted(keys: SortedKeys): void {
     if (this.#removed.isEmpty) {
       if (this.#tree.insertSorted(keys) === undefined) this.#added.insertSorted(keys);
@@ -62,7 +62,7 @@ export class KeySet {
     this.#added.remove(key, length);
   }
 
-  /** Removes some keys that come in order, and moves behind them. */
+  /** Removes some of the sorted keys, and advances past them. */
   removeSorted(keys: SortedKeys): void {
     if (this.#added.isEmpty) {
       if (this.#tree.removeSorted(keys) === undefined) this.#removed.insertSorted(keys);
@@ -72,7 +72,7 @@ export class KeySet {
     keys.next();
   }
 
-  /** As {@link remove}, but a key whose leaf is not in memory stays. */
+  /** Removes a key, unless its leaf is not in memory. */
   removeIfLoaded(key: Uint8Array, length: number): void {
     this.#tree.remove(key, length, false);
     this.#added.remove(key, length);
@@ -88,7 +88,7 @@ export class KeySet {
     keys.merge(first, middle, reverse, limit);
   }
 
-  /** As {@link KeyLister.visitLeaves}, with the leaves as they are once all changes are made and `more` is added. */
+  /** Visits the leaves after `after` as they are once all pending changes are applied and `more` is added. */
   visitLeaves(after: Uint8Array | undefined, visit: VisitLeaf, more?: KeyTree): boolean {
     const [tree, removed] = [this.#tree, this.#removed];
     const added = [this.#added, more ?? []].flat().filter((keys) => !keys.isEmpty);
@@ -96,18 +96,21 @@ export class KeySet {
     return new MergedLeaves(this.#lister, { tree, added, removed }, after, visit).visit();
   }
 
-  /** Makes some of the changes that wait, and returns whether there are none any more. */
+  /** Applies some of the pending changes, and returns whether none is left. */
   settle(): boolean {
     for (const key of this.#lister.list([this.#added], EVERY_KEY, false, KEYS_PER_STEP)) {
       this.#tree.insert(key);
       this.#added.remove(key);
     }
     for (const key of this.#lister.list([this.#removed], EVERY_KEY, false, KEYS_PER_STEP))
-      this.#settleRemoved(key);
+      this.#applyRemoval(key);
     return this.#added.isEmpty && this.#removed.isEmpty;
   }
 
-  /** The keys of the tree without those to remove. Where these are many, they are removed, not passed again. */
+  /**
+   * The keys of the tree without those pending removal. If those are many, they are removed now, so that
+   * later lists need not skip them again.
+   */
   #listRest(range: KeyRange, reverse: boolean, limit: number): Uint8Array[] {
     const rest: Uint8Array[] = [];
     for (let from = range; ;) {
@@ -117,14 +120,14 @@ export class KeySet {
       if (last === undefined) break;
       const removed = this.#lister.list([this.#removed], rangeUpTo(from, last, reverse), reverse, Infinity);
       for (const key of withoutKeys(keys, removed, reverse ? -1 : 1)) rest.push(key);
-      if (removed.length > keys.length / 2) for (const key of removed) this.#settleRemoved(key);
+      if (removed.length > keys.length / 2) for (const key of removed) this.#applyRemoval(key);
       if (keys.length < most || rest.length >= limit) break;
       from = rangeBehind(from, last, reverse);
     }
     return rest;
   }
 
-  #settleRemoved(key: Uint8Array): void {
+  #applyRemoval(key: Uint8Array): void {
     this.#tree.remove(key);
     this.#removed.remove(key);
   }

@@ -1,6 +1,6 @@
 /**
- * The keys of one key space in order, of users or of packages. Keys whose newest record is a delete are in two sets of
- * their own: `ordered-index.ts` says why.
+ * The ordered keys of one key space: user keys or system keys. Keys whose newest record is a delete are in
+ * two sets of their own: `ordered-index.ts` explains why.
  */
 import { KeyList } from './key-tree/key-list.ts';
 import type { KeyLister, VisitLeaf } from './key-tree/key-lister.ts';
@@ -14,7 +14,7 @@ import type { NewestKeys } from './newest-keys.ts';
 import type { OrderProgress } from './order-progress.ts';
 
 export class KeySpace {
-  /** Trees that it has. */
+  /** Number of trees in a key space. */
   static readonly trees: number = 2 * KeySet.trees + 1;
   /** The keys that exist, and those that were deleted: the sets that are saved. */
   readonly sets: readonly [live: KeySet, deleted: KeySet];
@@ -24,7 +24,7 @@ export class KeySpace {
   readonly #recent: KeyTree;
   readonly #lister: KeyLister;
 
-  /** As for {@link KeyTree}, but for {@link trees} trees from `index` on. */
+  /** Uses the {@link trees} trees of `nodes` from `index` on. */
   constructor(nodes: TreeNodes, index: number, images: readonly [NodeImage, NodeImage], lister: KeyLister) {
     this.#live = new KeySet(nodes, index, images, lister);
     this.#deleted = new KeySet(nodes, index + KeySet.trees, images, lister);
@@ -33,12 +33,14 @@ export class KeySpace {
     this.#lister = lister;
   }
 
-  /** Adds the keys of a range that exist to `keys`, which is empty. */
+  /** Adds the live keys of a range to `keys`, which is empty. */
   packLive(keys: PackedKeys, range: KeyRange, reverse: boolean, limit: number): void {
     this.#live.pack(keys, range, reverse, limit);
   }
 
-  /** Merges those that may have been deleted after sequence `since` into the result of {@link packLive}. */
+  /**
+   * Merges the keys that may have been deleted after sequence `since` into the result of {@link packLive}.
+   */
   packDeleted(
     keys: PackedKeys,
     range: KeyRange,
@@ -60,12 +62,12 @@ export class KeySpace {
     this.#live.insert(key, length);
   }
 
-  /** As {@link add}, for the current group of `keys`. */
+  /** Adds the current group of `keys`, none of which was ever deleted. */
   addSorted(keys: NewestKeys): void {
     while (!keys.isAtEnd) this.#live.insertSorted(keys);
   }
 
-  /** As {@link set} for deletes, for the current group of `keys`; they do not count as deleted recently. */
+  /** Moves the current group of `keys` to the deleted keys; they do not count as deleted recently. */
   deleteSorted(keys: NewestKeys): void {
     while (!keys.isAtEnd) this.#deleted.insertSorted(keys);
     keys.rewind();
@@ -73,8 +75,8 @@ export class KeySpace {
   }
 
   /**
-   * Puts a key into the set where it belongs, and removes it from the others after that. Returns whether there is one
-   * more that was deleted recently.
+   * Puts a key into the set where it belongs, and removes it from the others after that. Returns whether that
+   * added a recently deleted key.
    */
   set(key: Uint8Array, length: number, isDelete: boolean): boolean {
     if (isDelete) {
@@ -87,10 +89,10 @@ export class KeySpace {
     return false;
   }
 
-  /** Removes a key that exists again from those that were deleted. */
+  /** Removes a key that exists again from the deleted keys. */
   forgetDeleted(key: Uint8Array, length: number): void {
     this.#recent.remove(key, length);
-    // It may stay in a saved block: lists have each key once.
+    // The key may stay in a saved block: merging lists removes duplicates.
     this.#deleted.removeIfLoaded(key, length);
   }
 
@@ -107,14 +109,14 @@ export class KeySpace {
       : this.#live.visitLeaves(after, visit);
   }
 
-  /** Moves the keys that were deleted recently to the others. */
+  /** Merges the recently deleted keys into the other deleted keys. */
   settleRecent(): void {
     const keys = new KeyList(this.#lister.list([this.#recent], EVERY_KEY, false, Number.POSITIVE_INFINITY));
     while (!keys.isAtEnd) this.#deleted.insertSorted(keys);
     this.#recent.clear();
   }
 
-  /** See {@link KeySet.settle}. */
+  /** Applies some pending changes of both sets, and returns whether none is left. */
   settle(): boolean {
     return this.#live.settle() && this.#deleted.settle();
   }

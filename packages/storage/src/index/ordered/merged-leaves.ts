@@ -14,7 +14,7 @@ const KEYS_PER_READ = 256;
 
 interface Trees {
   readonly tree: KeyTree;
-  /** Each of their keys is there once, whichever other trees have it. */
+  /** A key of these trees appears once in the result, whichever other trees have it. */
   readonly added: readonly KeyTree[];
   readonly removed: KeyTree;
 }
@@ -28,7 +28,7 @@ export class MergedLeaves {
   readonly #writer: LeafWriter;
   readonly #reader = new EntryReader();
 
-  /** Parameters as for {@link KeyLister.visitLeaves}. The trees must not change meanwhile. */
+  /** Visits the leaves with the keys after `after`. The trees must not change meanwhile. */
   constructor(
     lister: KeyLister,
     { tree, added, removed }: Trees,
@@ -56,7 +56,7 @@ export class MergedLeaves {
     return this.#writer.finish();
   }
 
-  /** Adds a key of the tree, unless it is removed, and what belongs before it. */
+  /** Adds a key of the tree, unless it is removed, after the added keys that precede it. */
   #add(reader: EntryReader): boolean {
     const added = this.#added;
     let order = added.compare(reader);
@@ -90,7 +90,7 @@ class Keys {
     this.#read();
   }
 
-  /** The current key; undefined behind the last one. */
+  /** The current key; undefined past the last one. */
   get key(): Uint8Array | undefined {
     return this.#keys[this.#index];
   }
@@ -100,7 +100,7 @@ class Keys {
     if (this.#index === KEYS_PER_READ) this.#read();
   }
 
-  /** Compares the current key with that of `reader`; above 0 behind the last one. */
+  /** Compares the current key with that of `reader`; above 0 past the last one. */
   compare({ key: other, length }: EntryReader): number {
     const { key } = this;
     if (key === undefined) return 1;

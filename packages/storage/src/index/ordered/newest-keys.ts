@@ -23,8 +23,8 @@ export class NewestKeys implements SortedKeys {
   readonly #lengths = new Int32Array(GROUP);
   readonly #hashes = new Int32Array(GROUP);
   readonly #addresses = new Int32Array(GROUP);
-  /** -1 for records that are not the newest of their keys. */
-  readonly #places = new Int32Array(GROUP);
+  /** -1 for records that are not the newest of their keys, else 0. */
+  readonly #marks = new Int32Array(GROUP);
   #count = 0;
   #index = 0;
 
@@ -35,14 +35,14 @@ export class NewestKeys implements SortedKeys {
   }
 
   /**
-   * Takes the next keys, and moves to the first of them. Returns how many were taken; 0 behind the last one. The caller
-   * holds the writer lock until {@link isAtEnd} is true. With `isUnchanged`, no key was added or deleted since the
-   * first was collected.
+   * Takes the next keys, and moves to the first of them. Returns how many were taken; 0 past the last one.
+   * The caller holds the writer lock until {@link isAtEnd} is true. With `isUnchanged`, no key was added or
+   * deleted since the first was collected.
    */
   begin(isUnchanged: boolean): number {
     const count = this.#take();
-    this.#places.fill(0, 0, count);
-    if (!isUnchanged) this.#table.holdAll(this.#hashes, this.#addresses, this.#places, count);
+    this.#marks.fill(0, 0, count);
+    if (!isUnchanged) this.#table.holdAll(this.#hashes, this.#addresses, this.#marks, count);
     this.#count = count;
     this.rewind();
     return count;
@@ -60,10 +60,13 @@ export class NewestKeys implements SortedKeys {
     return this.#index >= this.#count;
   }
 
-  /** See {@link SortedKeys}; -1 at the end of those that were looked up. */
+  /**
+   * Moves to the next key, and returns the bytes it has in common with the previous one; -1 at the end of the
+   * group.
+   */
   next(): number {
     for (this.#index += 1; this.#index < this.#count; this.#index += 1) {
-      if (this.#places[this.#index]! < 0) continue;
+      if (this.#marks[this.#index]! < 0) continue;
       const common = this.#read();
       if (common !== REPEATED) return common;
     }

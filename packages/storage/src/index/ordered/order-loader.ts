@@ -12,7 +12,7 @@ import type { ProgressRecord } from './order-progress.ts';
 export interface SavedLeaf {
   readonly entries: Uint8Array;
   readonly keys: number;
-  /** So many bytes of its first key separate it from the leaf before. */
+  /** Length of the prefix of its first key that separates it from the previous leaf. */
   readonly separatorBytes: number;
 }
 
@@ -42,11 +42,14 @@ export class OrderLoader implements SavedBlocks {
   readonly #progress: ProgressRecord;
   readonly #open: (checkpointId: number) => SavedOrder;
   #tree: BulkLoad;
-  /** The checkpoint beside which an index was saved that is still to be taken over; 0 for none. */
+  /** The checkpoint whose saved index is still to be loaded; 0 for none. */
   #restorable = 0;
   /** Each thread reads the file by itself. */
   #saved: SavedOrder | undefined;
-  /** Blocks that this thread has loaded since it last called {@link dropBlocks}, and the last one looked at there. */
+  /**
+   * Blocks that this thread has loaded since it last called {@link dropBlocks}, and the last block that it
+   * examined.
+   */
   #loaded = 0;
   #last = -1;
   /** Whether a block could not be read, so that the index has to be built again. */
@@ -61,14 +64,14 @@ export class OrderLoader implements SavedBlocks {
     nodes.saved = this;
   }
 
-  /** The next {@link begin} is for the index that was saved beside that checkpoint. */
+  /** Makes the next {@link begin} load the index that was saved beside that checkpoint. */
   restore(checkpointId: number): void {
     this.#restorable = checkpointId;
   }
 
   /**
-   * Builds the trees of {@link ORDER_BLOCKS} above the saved blocks, and returns their roots. Undefined if nothing is
-   * to be taken over, or if it cannot be read. O(blocks).
+   * Builds the trees of {@link ORDER_BLOCKS} above the saved blocks, and returns their roots. Undefined if
+   * there is no index to load, or if it cannot be read. O(blocks).
    */
   begin(): { readonly roots: readonly number[]; readonly header: SavedOrder['header'] } | undefined {
     const checkpointId = this.#restorable;
@@ -93,10 +96,11 @@ export class OrderLoader implements SavedBlocks {
   }
 
   /**
-   * Drops blocks that have not changed since they were loaded, while the nodes take more than half of their memory. Looks
-   * at one after the other in a circle, so each is dropped at most once while that half is filled again, and it does not
-   * matter which are in use; at all of them with `isThorough`, else at some for each that was loaded since the last call.
-   * `sets` are those of {@link ORDER_BLOCKS}. False if the nodes still take more.
+   * Drops blocks that have not changed since they were loaded, while the nodes take more than half of their
+   * memory. Blocks are examined round-robin, so each is dropped at most once while that half fills again, and
+   * it does not matter which are in use. With `isThorough` all are examined, otherwise a few for each block
+   * loaded since the last call. `sets` are those of {@link ORDER_BLOCKS}. False if the nodes still take more
+   * than half.
    */
   dropBlocks(sets: readonly Pick<KeySet, 'unload'>[], isThorough: boolean): boolean {
     const nodes = this.#nodes;
@@ -114,7 +118,7 @@ export class OrderLoader implements SavedBlocks {
       }
       return !nodes.isHalfFull;
     } catch (error) {
-      // What cannot be read again stays.
+      // Blocks that cannot be read again stay in memory.
       if (!(error instanceof CodedError)) throw error;
       return false;
     }

@@ -3,8 +3,9 @@
  * tried if the one before has not let the failed operation through:
  *
  * 1. Blocks that have not changed since they were loaded are dropped.
- * 2. The whole index is spilled to a file like the one beside a checkpoint, and continues from that. No manifest names the
- *    file and nothing syncs it: after a crash it is an orphan. The next checkpoint replaces it.
+ * 2. The whole index is spilled to a file like the one beside a checkpoint, and continues from that. No
+ *    manifest lists the file and nothing syncs it: after a crash it is an orphan. The next checkpoint
+ *    replaces it.
  * 3. Where no file can be written, as in a read-only store, the memory grows beyond its budget.
  *
  * Memory that threads share cannot grow, so there a full device leaves `STORAGE_ORDER_FULL`.
@@ -20,7 +21,7 @@ import type { Spill } from './order-storage.ts';
 interface OverflowingIndex {
   /** Drops unchanged blocks; false if more than half of the memory stays in use. */
   dropBlocks(): boolean;
-  /** Creates a file; undefined if the store writes none. Throws as {@link Spill.step}. */
+  /** Creates a file; undefined if the store writes none. Throws `STORAGE_NO_SPACE` and `STORAGE_IO`. */
   beginSpill(): Spill | undefined;
   /** Continues from a complete file; false if it cannot be read. */
   switchTo(checkpointId: number): boolean;
@@ -36,7 +37,7 @@ export class OrderOverflow {
   /** Whether a spill file could not be written or read; none is tried before the memory has grown, or cannot. */
   hasSpillFailed = false;
   #spill: Spill | undefined;
-  /** {@link #removals} when the spill began. */
+  /** The value of {@link #removals} when the spill began. */
   #removalsBefore = 0;
 
   constructor(nodes: TreeNodes, control: ControlBlock, index: OverflowingIndex) {
@@ -81,7 +82,8 @@ export class OrderOverflow {
       this.#writeStep();
       return;
     }
-    // The file may have a key that is gone. The second one is written at once, or compaction could starve it.
+    // The file may have a key that is gone. The second attempt is written in one go, or compaction could
+    // starve it.
     this.discardSpill();
     this.#beginSpill();
     while (this.isSpilling) this.#writeStep();
@@ -94,7 +96,7 @@ export class OrderOverflow {
     this.#spill = undefined;
   }
 
-  /** Grows when keys leave the index without a record in the log that says so. */
+  /** Grows when keys leave the index without a record in the log that shows it. */
   get #removals(): number {
     return this.#control.get(Field.keysDropped) + this.#control.get(Field.rollbacks);
   }

@@ -1,6 +1,6 @@
 /**
- * How far the ordered index has followed the log. The numbers belong together, so they are kept twice, and one
- * store tells which copy is valid: a thread that dies leaves the progress before or after its step.
+ * How far the ordered index has followed the log. The numbers belong together, so they are kept twice, and a
+ * single store selects which copy is valid: a thread that dies leaves the progress before or after its step.
  *
  * ```
  * doubles 0     | 8     | word 32                                     | double 17            | 18
@@ -12,22 +12,22 @@ import type { TreeNodes } from './key-tree/tree-nodes.ts';
 
 export interface OrderProgress extends LogPlace {
   /**
-   * Every write up to this place of the commit order is taken into account, wherever compaction has copied
-   * it; 0 until the end of the log was reached for the first time.
+   * Every write up to this sequence is applied, wherever compaction has copied it; 0 until the end of the log
+   * was reached for the first time.
    */
   readonly sequence: number;
   /** The counts of key changes and removed segments at that time; the first is -1 if more is to follow. */
   readonly changes: number;
   readonly segmentsRemoved: number;
-  /** Keys that were deleted behind this place of the commit order are in a tree of their own. */
+  /** Keys that were deleted after this sequence are in a tree of their own. */
   readonly recentFrom: number;
-  /** No key was deleted behind this place. */
+  /** No key was deleted after this sequence. */
   readonly deletedAt: number;
   /** How often the index was built so far. */
   readonly builds: number;
 }
 
-/** Instead of a count of key changes or removed segments: there may be more to take into account. */
+/** Instead of a count of key changes or removed segments: there may be more to apply. */
 export const UNKNOWN = -1;
 
 const COPY_NUMBERS = 8;
@@ -38,7 +38,7 @@ const SPILLED_AS = SAVED_BESIDE + 1;
 export class ProgressRecord {
   readonly #nodes: TreeNodes;
 
-  /** The numbers are in the memory of the nodes, before them. */
+  /** The numbers are stored at the start of the nodes' memory. */
   constructor(nodes: TreeNodes) {
     this.#nodes = nodes;
   }
@@ -55,7 +55,7 @@ export class ProgressRecord {
     return numbers[at + 3] === changes && numbers[at + 4] === segmentsRemoved;
   }
 
-  /** Only if it {@link exists}. */
+  /** The current progress; only valid if it {@link exists}. */
   read(): OrderProgress {
     const { words, state: numbers } = this.#nodes;
     const at = (words[VALID]! - 1) * COPY_NUMBERS;
@@ -112,7 +112,7 @@ export class ProgressRecord {
     this.#nodes.state[SAVED_BESIDE] = checkpointId;
   }
 
-  /** The same id if that file is a spill file, which no checkpoint owns; else 0. */
+  /** The id of {@link savedBeside} if that file is a spill file, which no checkpoint owns; else 0. */
   get spilledAs(): number {
     return this.#nodes.state[SPILLED_AS]!;
   }

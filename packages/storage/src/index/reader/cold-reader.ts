@@ -12,10 +12,12 @@ import type { ReadCache } from './read-cache.ts';
 
 /** Size of the first read of a record; most records need no second one. */
 const FIRST_READ_BYTES = 512;
-/** A record this close to the last one of its segment is read with what lies around it. */
+/** A record this close to the last one of its segment is read together with its neighbours. */
 const NEAR_BYTES = 2 ** 13;
 const AHEAD_BYTES = 2 ** 16;
-/** Places of the log at which it can read ahead at the same time: more with a larger page ring. */
+/**
+ * Number of positions in the log at which it can read ahead at the same time: more with a larger page ring.
+ */
 const WINDOWS_MIN = 16;
 const WINDOWS_MAX = 64;
 /** Share of the page ring's size that windows may take beside it. */
@@ -33,7 +35,7 @@ export class ColdReader {
   /** The memory that holds the last record, and its position there. Borrowed until the next one. */
   image: LogImage = newImage(FIRST_READ_BYTES);
   at = 0;
-  /** Reads of files. */
+  /** Number of file reads. */
   reads = 0;
   readonly #cache: ReadCache;
   readonly #pageBytes: number;
@@ -42,9 +44,12 @@ export class ColdReader {
   #single = this.image;
   #first = this.image.bytes;
   readonly #windows: Window[] = [];
-  /** For each window, the offset of the last record that was read. Apart from them, since every read searches all. */
+  /**
+   * For each window, the offset of the last record that was read. Kept apart from the windows, since every
+   * read searches all.
+   */
   readonly #lastOffsets = new Int32Array(WINDOWS_MAX);
-  /** The window that is used for another place next. */
+  /** The window that is reused next. */
   #oldest = 0;
 
   constructor({ pageBytes, frames }: Pick<PageRing, 'pageBytes' | 'frames'>, cache: ReadCache) {
@@ -115,7 +120,7 @@ export class ColdReader {
     return -1;
   }
 
-  /** Notes where a record was read by itself: others may follow. */
+  /** Records where a record was read by itself: others may follow. */
   #begin(segmentId: number, last: number): void {
     const window = (this.#windows[this.#oldest] ??= { segmentId, from: 0, end: 0, image: undefined });
     window.segmentId = segmentId;

@@ -1,7 +1,7 @@
 /**
- * Reads records by address: from the page in memory, else from the read cache or the file, verified by checksum.
- * The reader is a cursor: after `open`, and after a `matches` that returned true, it stands on a record whose
- * fields can be read.
+ * Reads records by address: from the page in memory, else from the read cache or the file, verified by
+ * checksum. The reader is a cursor: after `open`, and after a `matches` that returned true, it is at a record
+ * whose fields can be read.
  *
  * Another thread may evict the page meanwhile, so callers check `isIntact` after reading. A thread that holds
  * the writer lock need not.
@@ -43,19 +43,19 @@ export class LogReader implements KeyMatcher {
   readonly #segments: SegmentTable;
   readonly #ring: PageRing;
   readonly #lookup: LookupKey;
-  /** The image that the cursor stands in, and its position there. */
+  /** The image that holds the current record, and its position there. */
   #bytes: Uint8Array;
   #words: Int32Array;
   #view: DataView;
   #at = 0;
-  /** 0 while the cursor stands in the cold image, which holds a record read from disk. */
+  /** 0 while the cursor is in the cold image, which holds a record read from disk. */
   #residentAddress = 0;
   /** Evictions counted when the cursor moved to the record. */
   #evictions = 0;
   /** Whether the record is no longer in any file: compaction has copied it, or it was obsolete. */
   #isGone = false;
   #cold: ColdReader;
-  /** Reads of separate values. */
+  /** Number of reads of separate values. */
   valueReads = 0;
 
   constructor(segments: SegmentTable, ring: PageRing, lookup: LookupKey, cache: ReadCache) {
@@ -102,12 +102,12 @@ export class LogReader implements KeyMatcher {
     this.#isGone = false;
   }
 
-  /** Reads of files. */
+  /** Number of file reads. */
   get coldReads(): number {
     return this.#cold.reads + this.valueReads;
   }
 
-  /** Drops references to the memory that the cursor stands in, after the ring has dropped its own. */
+  /** Drops references to the memory that the cursor points into, after the ring has dropped its own. */
   release(): void {
     this.stand(0, 0, 0);
     this.cache.release();
@@ -122,7 +122,8 @@ export class LogReader implements KeyMatcher {
 
   /**
    * Whether the record at `address` holds the lookup key; moves there. True as well if the record is gone:
-   * {@link isIntact} is then false, and the caller looks up the key again. Throws as {@link open} does.
+   * {@link isIntact} is then false, and the caller looks up the key again. Throws `STORAGE_CORRUPT` or
+   * `STORAGE_IO`.
    */
   matches(address: number): boolean {
     for (;;) {
@@ -133,7 +134,10 @@ export class LogReader implements KeyMatcher {
     }
   }
 
-  /** The record's header; undefined if the record is not intact. Throws as {@link head} does. */
+  /**
+   * The record's header; undefined if the record is not intact. Throws `STORAGE_CORRUPT` if its lengths
+   * contradict each other.
+   */
   tryHead(): RecordHead | undefined {
     const head = decodeRecordHead(this.#view, this.#at);
     if (!this.isIntact) return undefined;
@@ -144,8 +148,8 @@ export class LogReader implements KeyMatcher {
   }
 
   /**
-   * As {@link tryHead}, while no thread evicts pages. Throws `STORAGE_CORRUPT` if its lengths contradict each
-   * other.
+   * The record's header, while no thread evicts pages. Throws `STORAGE_CORRUPT` if its lengths contradict
+   * each other.
    */
   head(): RecordHead {
     const head = this.tryHead();
@@ -153,7 +157,10 @@ export class LogReader implements KeyMatcher {
     return head;
   }
 
-  /** The memory that the cursor stands in; borrowed as {@link key} is. The record begins at {@link word}. */
+  /**
+   * The memory that holds the record, which begins at {@link word}. Valid until the cursor moves or the log
+   * is appended to.
+   */
   get words(): Int32Array {
     return this.#words;
   }
@@ -195,7 +202,7 @@ export class LogReader implements KeyMatcher {
     return (flagsAt(this.#words, this.#at >>> 2) & RecordFlag.separated) !== 0;
   }
 
-  /** Whether the value lies outside of the store. */
+  /** Whether the value is offloaded. */
   get isOutside(): boolean {
     return (flagsAt(this.#words, this.#at >>> 2) & RecordFlag.outside) !== 0;
   }
@@ -205,7 +212,7 @@ export class LogReader implements KeyMatcher {
     return expiryAt(this.#words, this.#at >>> 2);
   }
 
-  /** The memory that the cursor stands in; borrowed as {@link key} is. */
+  /** The memory that holds the record. Valid until the cursor moves or the log is appended to. */
   get image(): Uint8Array {
     return this.#bytes;
   }
@@ -239,7 +246,7 @@ export class LogReader implements KeyMatcher {
     return valueLengthAt(this.#words, this.#at >>> 2);
   }
 
-  /** The inline value, owned by the caller; as {@link copyValue}, without a decoded header. */
+  /** The inline value, owned by the caller. Needs no decoded header. */
   copyInlineValue(): Uint8Array {
     const { valueStart } = this;
     return this.#bytes.slice(valueStart, valueStart + this.valueLength);

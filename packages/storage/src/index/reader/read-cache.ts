@@ -6,8 +6,8 @@
  * whose head overwrites its oldest records. The cell of an overwritten record stays in the table as a ghost, which
  * shows that a miss is a repeated read.
  *
- * Nothing is ever invalidated. A record is named by the id of its segment, which unlike a slot is never reused, and by
- * its offset; only committed records are added, and those never change.
+ * Nothing is ever invalidated. A record is identified by the id of its segment, which unlike a slot is never
+ * reused, and by its offset; only committed records are added, and those never change.
  *
  * Nothing is locked either, because the cache is trusted no more than a file: a hit is copied out, and then verified by
  * the record's checksum, which is seeded with its segment and offset. So whatever a thread leaves when it races with
@@ -25,10 +25,10 @@ import type { Segment } from '../../segment/segment.ts';
 
 /** Figures of the read cache, of all threads, since the store was opened. */
 export interface ReadCacheStats {
-  /** Its share of `memoryBudget`, and the bytes of the records in it. */
+  /** The cache's share of `memoryBudget`, and the bytes of the records in it. */
   readonly budget: number;
   readonly bytes: number;
-  /** Lookups of records whose pages were not in memory: those that the cache answered, and the others. */
+  /** Lookups of records whose pages were not in memory: those that the cache served, and the others. */
   readonly hits: number;
   readonly misses: number;
   /** From 0 to 1; 0 before the first lookup. */
@@ -46,7 +46,10 @@ interface Queue {
   readonly lap: number;
 }
 
-/** The words of a cell: which record it names, and at which word and in which lap of its queue that was added. */
+/**
+ * The words of a cell: which record it refers to, and at which word and in which lap of its queue that was
+ * added.
+ */
 const Cell = { segmentId: 0, offset: 1, at: 2, lap: 3 } as const;
 const CELL_WORDS = 4;
 const BUCKET_WORDS = 8 * CELL_WORDS;
@@ -128,7 +131,7 @@ export class ReadCache {
     return TABLE + (hash % this.#buckets) * BUCKET_WORDS;
   }
 
-  /** The cell that names a record, or -1. */
+  /** The cell that refers to a record, or -1. */
   #find(segmentId: number, offset: number): number {
     const words = this.#words;
     const bucket = this.#bucket(segmentId, offset);
@@ -157,7 +160,10 @@ export class ReadCache {
     return this.#words[cell + Cell.at]! < this.#main.start ? this.#probation : this.#main;
   }
 
-  /** Laps that the head of its queue has made since a cell's record was added. Above 1, that is overwritten. */
+  /**
+   * Laps that the head of its queue has made since a cell's record was added. Above 1, the record is
+   * overwritten.
+   */
   #age(cell: number): number {
     const words = this.#words;
     const { start, size, head, lap } = this.#queueOf(cell);

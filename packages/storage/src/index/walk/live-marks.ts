@@ -16,7 +16,7 @@ import type { HashIndex } from '../hash/hash-index.ts';
 const CELLS_PER_STEP = 1 << 16;
 /** Work per step on a running rebuild of the table, in insertions. */
 const GROWTH_PER_STEP = 1024;
-/** Scanning so few cells takes no longer than looking up a few records. */
+/** Scanning this many cells takes no longer than looking up a few records. */
 const FEW_CELLS = 1 << 14;
 /** Looking up a record takes as long as scanning this number of cells. */
 const CELLS_PER_RECORD = 16;
@@ -54,12 +54,12 @@ export class LiveMarks {
     return this.#scan.isComplete;
   }
 
-  /** See {@link MarkScan.advance}. */
+  /** Continues the scan; true once all marks are set. The caller holds the writer lock. */
   advance(): boolean {
     return this.#scan.advance();
   }
 
-  /** Offset of the first marked record at or behind `offset`; the end of the marked part if there is none. */
+  /** Offset of the first marked record at or after `offset`; the end of the marked part if there is none. */
   next(offset: number): number {
     assert(this.#scan.isComplete, 'all marks are there before one is missed');
     const marks = this.#marks;
@@ -92,7 +92,7 @@ class MarkScan {
     this.#marks = Array.from({ length: addresses.slotCount });
   }
 
-  /** Before the scan begins. */
+  /** Adds a segment before the scan begins, and returns its marks. */
   add({ slot, bytes }: Segment): Int32Array {
     const marks = new Int32Array(Math.ceil(bytes / 2 ** (UNIT_LOG2 + 5)));
     this.#marks[slot] = marks;

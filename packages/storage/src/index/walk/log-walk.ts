@@ -2,9 +2,9 @@
  * Walks forward over the log and finds the records that are the newest of their keys: this is how the ordered
  * index is built, and how it learns of what any thread has written since.
  *
- * Pages in memory are read item by item. Pages that were evicted are read whole from their files, one after the
- * other. There the hash index tells which records to look at, so damage to a length or a type hides none, and
- * each is verified by checksum.
+ * Pages in memory are read item by item. Pages that were evicted are read whole from their files, one after
+ * the other. There the hash index determines which records to look at, so damage to a length or a type hides
+ * none, and each is verified by checksum.
  */
 import type { LogImage } from '../../format/page-walk.ts';
 import { SEGMENT_HEADER_BYTES } from '../../format/segment-header.ts';
@@ -17,7 +17,7 @@ import type { HashIndex } from '../hash/hash-index.ts';
 import { LiveMarks } from './live-marks.ts';
 import { RecordGroup } from './record-group.ts';
 
-/** A place in the log: bytes from the start of a segment. */
+/** A position in the log: a segment, and an offset in it in bytes. */
 export interface LogPlace {
   readonly segmentId: number;
   readonly offset: number;
@@ -28,10 +28,12 @@ const FAR_BYTES = 2 ** 18;
 const SEGMENTS_MARKED = 32;
 const NO_MARKS: ReadonlyMap<number, LiveMarks> = new Map();
 
-/** Gets a record that is the newest of its key: it begins at byte `from` of `image`, which is borrowed. */
+/**
+ * Receives a record that is the newest of its key: it begins at byte `from` of `image`, which is borrowed.
+ */
 export type VisitRecord = (image: LogImage, from: number, address: number) => void;
 
-/** The log and the hash index, which says which of its records are live. */
+/** The log and the hash index, which determines which of its records are live. */
 export interface WalkContext extends SegmentContext {
   readonly table: HashIndex;
 }
@@ -39,7 +41,10 @@ export interface WalkContext extends SegmentContext {
 export class LogWalk {
   readonly #context: WalkContext;
   readonly #page: PageReader;
-  /** By segment: the live records of those in which the walk has met an evicted page, or soon will. */
+  /**
+   * The live records of the segments in which the walk has come to an evicted page, or soon will, by segment
+   * id.
+   */
   #marks: ReadonlyMap<number, LiveMarks> = NO_MARKS;
   readonly #group: RecordGroup;
 
@@ -57,7 +62,7 @@ export class LogWalk {
     return { segmentId: last.segmentId, offset: endOf(last, control) };
   }
 
-  /** Whether nothing was appended behind `place`. The caller holds the writer lock. */
+  /** Whether nothing was appended after `place`. The caller holds the writer lock. */
   isEnd(place: LogPlace): boolean {
     const { segmentId, offset } = this.end;
     return place.segmentId === segmentId && place.offset === offset;
@@ -70,7 +75,10 @@ export class LogWalk {
     return { segmentId: last.segmentId, offset: last.bytes };
   }
 
-  /** Whether there is more than a quarter of a megabyte behind `place`. The caller holds the writer lock. */
+  /**
+   * Whether there is more than a quarter of a megabyte of log after `place`. The caller holds the writer
+   * lock.
+   */
   isFarBehind(place: LogPlace): boolean {
     const { segments, control } = this.#context;
     let bytes = 0;
@@ -84,9 +92,9 @@ export class LogWalk {
 
   /**
    * Visits the newest records from `place` on, over at most about `records` records of the log, or prepares
-   * that for half a millisecond, or until `isEnough` returns true. Returns the place that it has reached; undefined if it came upon bytes that
-   * were never written. The caller holds the writer lock. Throws `STORAGE_CORRUPT` and `STORAGE_IO`, after some
-   * visits.
+   * that for half a millisecond, or until `isEnough` returns true. Returns the position that it has reached;
+   * undefined if it came upon bytes that were never written. The caller holds the writer lock. Throws
+   * `STORAGE_CORRUPT` and `STORAGE_IO`, after some visits.
    */
   visit(
     place: LogPlace,
@@ -125,15 +133,18 @@ export class LogWalk {
     return this.#context.ring.findOffset(segment.slot, offset) >= 0;
   }
 
-  /** Takes the next records of a page in memory. Returns the offset behind them, negative if it was not written. */
+  /**
+   * Takes the next records of a page in memory. Returns the offset after them, or a negative number at bytes
+   * that were never written.
+   */
   #takeGroup(segment: Segment, start: number, end: number): number {
     this.#page.load(segment, start);
     return this.#group.take(this.#page, start, end);
   }
 
   /**
-   * Takes the next live records of an evicted page, and returns the offset of the one behind them; `start`
-   * while it is not known which are live.
+   * Takes the next live records of an evicted page, and returns the offset of the live record after them;
+   * `start` while it is not known which are live.
    */
   #takeMarked(segment: Segment, start: number): number {
     let marks = this.#marks.get(segment.segmentId);

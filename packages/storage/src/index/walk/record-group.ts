@@ -24,7 +24,7 @@ export class RecordGroup {
   readonly froms: Int32Array = new Int32Array(GROUP);
   readonly hashes: Int32Array = new Int32Array(GROUP);
   readonly addresses: Int32Array = new Int32Array(GROUP);
-  /** As `froms`, but -1 for records that are not the newest of their keys; see {@link findNewest}. */
+  /** A copy of `froms` with -1 for records that are not the newest of their keys; see {@link findNewest}. */
   readonly newest: Int32Array = new Int32Array(GROUP);
   count = 0;
   readonly #table: HashIndex;
@@ -53,8 +53,9 @@ export class RecordGroup {
   }
 
   /**
-   * As {@link take}, but only the marked records; returns the offset of the next one. Marks are followed
-   * instead of record lengths.
+   * Takes the marked records from byte `offset` up to byte `end`, and returns the offset of the next marked
+   * one; if an item has an impossible length, the complement of its offset. Marks are followed instead of
+   * record lengths.
    */
   takeMarked(page: PageReader, marks: LiveMarks, offset: number, end: number): number {
     const stop = Math.min(end, page.end + page.shift);
@@ -78,8 +79,8 @@ export class RecordGroup {
   }
 
   /**
-   * Loads as many bytes from `from` on as the last group took. Each record tells where the next one begins, so the walk
-   * would wait for one cache miss after the other.
+   * Loads as many bytes from `from` on as the last group took. Each record's length determines where the next
+   * one begins, so the walk would wait for one cache miss after the other.
    */
   #prefetch(words: Int32Array, from: number, stop: number): void {
     const bytes = this.count < GROUP ? 0 : this.froms[GROUP - 1]! - this.froms[0]!;

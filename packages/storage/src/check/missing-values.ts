@@ -4,16 +4,16 @@
  */
 import { toHex } from '@htkv/base';
 
-/** `Failure` says what is missing. */
+/** `Failure` describes a missing value. */
 export class MissingValues<Failure> {
   readonly #failures = new Map<string, Failure>();
 
-  /** Notes that the next record of `key` in the log has a missing value. */
+  /** Records that the next record of `key` in the log has a missing value. */
   add(key: Uint8Array, system: true | undefined, failure: Failure): void {
     this.#failures.set(nameOf(key, system), failure);
   }
 
-  /** Notes that there is another record of `key` in the log. */
+  /** Records that there is another record of `key` in the log. */
   replace(key: Uint8Array, system: true | undefined): void {
     if (this.#failures.size > 0) this.#failures.delete(nameOf(key, system));
   }

@@ -1,6 +1,6 @@
 /**
  * Reads every valid record of a damaged store in log order, to fill a new store with them. If there is a
- * manifest, it reads the segments that the manifest names, as far as they belong to the log; otherwise every
+ * manifest, it reads the segments that the manifest lists, as far as they belong to the log; otherwise every
  * segment in the directory.
  */
 import { CodedError, errorCode } from '@htkv/base';
@@ -24,7 +24,10 @@ export interface SalvagedWrite {
   readonly timestamp: number;
   readonly expiresAt: number | undefined;
   readonly system?: true | undefined;
-  /** For a copy of an earlier write, which may only have moved its value; `outside`: `value` says where that lies. */
+  /**
+   * Set for a copy of an earlier write, which may only have moved its value. With `outside`, `value` is a
+   * tier pointer.
+   */
   readonly copy?: 'inside' | 'outside' | undefined;
 }
 
@@ -38,7 +41,8 @@ export interface SalvageStep {
 }
 
 /**
- * One step for each segment; consume its writes before the next step. Throws as `surveyStore` does. O(bytes).
+ * One step for each segment; consume its writes before the next step. Throws what `surveyStore` throws.
+ * O(bytes).
  */
 export function* salvageRecords(
   fileSystem: FileSystem,
@@ -124,13 +128,16 @@ function* writesOf(
 function offsetsOf({ walk }: SegmentReading, limit: number): readonly number[] {
   const committed = walk.groups.filter(({ end }) => end <= limit).flatMap(({ records }) => records);
   const between = walk.broken.filter(({ start }) => start < limit).flatMap(({ records }) => records);
-  // Behind the last valid group, records below the proven end of the segment were committed.
+  // After the last valid group, records below the proven end of the segment were committed.
   const isBrokenEnd = walk.end.end < limit;
-  const behind = isBrokenEnd ? walk.strayRecords.filter((offset) => offset < limit) : [];
-  return [...committed, ...between, ...behind].sort((left, right) => left - right);
+  const stray = isBrokenEnd ? walk.strayRecords.filter((offset) => offset < limit) : [];
+  return [...committed, ...between, ...stray].sort((left, right) => left - right);
 }
 
-/** Undefined if the value is missing, which is only a loss if no newer record of the key follows. */
+/**
+ * The write of a record; undefined if the value is missing, which is only a loss if no newer record of the
+ * key follows.
+ */
 function writeOf(
   { head, key, value, pointer }: PlacedRecord,
   values: ValueFiles,

@@ -31,7 +31,10 @@ interface Newest {
   readonly kind: 'live' | 'tombstone' | 'dead';
 }
 
-/** `now`, in milliseconds since the epoch, decides what has expired. Throws as `readSegment` does. O(log). */
+/**
+ * The space of each segment. `now`, in milliseconds since the epoch, decides what has expired. Throws
+ * `STORAGE_CORRUPT` or `STORAGE_IO`. O(log).
+ */
 export function spaceMap(fileSystem: FileSystem, directory: string, now: number): SegmentSpace[] {
   const { manifest } = surveyStore(fileSystem, directory);
   if (manifest === undefined) throw storeMissing(directory);

@@ -36,7 +36,10 @@ export const STATE_NAMES: Readonly<Record<SegmentState, 'active' | 'sealed' | 'c
   [SegmentState.cut]: 'cut',
 };
 
-/** Throws `STORAGE_NOT_FOUND`, `STORAGE_FOREIGN_FILE`, `STORAGE_FORMAT_UNSUPPORTED` or `STORAGE_IO`. */
+/**
+ * Inspects the directory of a store. Throws `STORAGE_NOT_FOUND`, `STORAGE_FOREIGN_FILE`,
+ * `STORAGE_FORMAT_UNSUPPORTED` or `STORAGE_IO`.
+ */
 export function surveyStore(fileSystem: FileSystem, directory: string): StoreSurvey {
   const files = listFiles(fileSystem, directory);
   const isStore = files.some(({ kind }) => !['lock', 'ballast', 'ignored', 'foreign'].includes(kind));

@@ -1,4 +1,7 @@
-/** Calls of the store's first version that it has better names for, or no longer needs. Each only forwards. */
+/**
+ * Methods of the store's first version that have better names now, or are no longer needed. Each only
+ * forwards.
+ */
 import type { LogPreload } from '../log/log-preload.ts';
 import type { StoredHeadFields, StoredValueHead } from '../format/stored-record.ts';
 

@@ -45,7 +45,7 @@ export class PlainPut {
   }
 
   /**
-   * Whether there is room for all these records, to be appended between {@link beginBatch} and
+   * Whether there is space for all these records, to be appended between {@link beginBatch} and
    * {@link endBatch}.
    */
   canAppendAll(entries: readonly PlainEntry[]): boolean {
@@ -61,7 +61,7 @@ export class PlainPut {
     this.#writer.end();
   }
 
-  /** Appends a record for the key looked up last; false, with nothing done, if there is no room for it. */
+  /** Appends a record for the key looked up last; false, with nothing done, if there is no space for it. */
   append(value: Uint8Array, version: number, timestamp: number): boolean {
     if (!this.#writer.canAppend({ type: 'set', key: this.#key, value })) return false;
     this.#writer.append(value, version, timestamp);
@@ -69,8 +69,7 @@ export class PlainPut {
   }
 
   /**
-   * As {@link append}, for the next record of a batch. The last argument is ignored: the writer knows which
-   * record is last.
+   * Appends the next record of a batch. The last argument is ignored: the writer knows which record is last.
    */
   appendNext(value: Uint8Array, version: number, timestamp: number, _isContinued: boolean): void {
     this.#writer.append(value, version, timestamp);

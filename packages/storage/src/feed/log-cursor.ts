@@ -62,7 +62,7 @@ export class LogCursor {
   /**
    * Loads the next slice into the image; undefined at the end of the durable data, after a call of `onEnd`.
    * `requireHistory` is called under the writer lock, and throws if the log has lost what should come next.
-   * The caller has seen everything up to `since` in the commit order. Throws `STORAGE_CORRUPT`, `STORAGE_IO`,
+   * The caller has seen everything up to sequence `since`. Throws `STORAGE_CORRUPT`, `STORAGE_IO`,
    * `STORAGE_BUSY`.
    */
   take(since: number, requireHistory: () => void, onEnd: (reached: number) => void): LogSlice | undefined {
@@ -93,7 +93,7 @@ export class LogCursor {
     return true;
   }
 
-  /** Moves behind the first `bytes` bytes of a slice. */
+  /** Moves past the first `bytes` bytes of a slice. */
   pass(slice: LogSlice, bytes: number): void {
     this.#place = { segmentId: slice.segment.segmentId, offset: slice.offset + bytes };
   }
@@ -128,7 +128,7 @@ export class LogCursor {
     return { segment, offset, bytes, bytesMax, isCold: false };
   }
 
-  /** The last place of the commit order before the end of the durable data, as far as it is certain. */
+  /** The last sequence before the end of the durable data, as far as it is certain. */
   #reached(): number {
     const { last } = this.#context.segments;
     const isCertain = last !== undefined && last.durableBytes === last.bytes;

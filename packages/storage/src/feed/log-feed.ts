@@ -11,7 +11,7 @@ import type { FeedContext } from './log-cursor.ts';
 
 /** The range of the commit order that the log covers. */
 export interface FeedBounds {
-  /** The log has every write behind this place. */
+  /** The log has every write after this sequence. */
   readonly oldest: number;
   /** The last durable write. */
   readonly durable: number;
@@ -32,12 +32,12 @@ export class LogFeed {
     return this.#context.signal;
   }
 
-  /** The last durable write. Takes no lock. */
+  /** The sequence of the last durable write. Takes no lock. */
   get durable(): number {
     return this.#context.control.peek(Field.durableSequence);
   }
 
-  /** Takes no lock. */
+  /** The current bounds of the log. Takes no lock. */
   bounds(): FeedBounds {
     const fields = this.#context.control.copy();
     return {
@@ -48,13 +48,13 @@ export class LogFeed {
   }
 
   /**
-   * A reader for everything behind `query.since`, which must not be in the future, or behind the last write.
-   * Throws `STORAGE_BUSY`.
+   * A reader for everything after `query.since`, which must not be in the future, or without it after the
+   * last write. Throws `STORAGE_BUSY`.
    */
   open(query: ChangeQuery): ChangeReader {
     return this.#context.session.run(() => {
       const lastSequence = this.#context.control.get(Field.lastSequence);
-      assert((query.since ?? 0) <= lastSequence, 'a reader begins at a place that was reached');
+      assert((query.since ?? 0) <= lastSequence, 'a reader begins at a sequence that was reached');
       return new ChangeReader(this.#shared(), query);
     });
   }

@@ -1,6 +1,6 @@
 /**
- * Sorts many keys with the native sort of numbers: each number has six bytes of a key, after what all have in common,
- * and its index. Keys with the same six bytes are then sorted by what follows.
+ * Sorts many keys with the native sort of numbers: each number has six bytes of a key, after the prefix that
+ * all keys share, and its index. Keys with the same six bytes are then sorted by what follows.
  *
  * Each loop has a function to itself. V8 compiles a long loop while it runs, and drops that code at every line after it
  * that has not run yet.
@@ -17,7 +17,7 @@ import {
 } from './key-run.ts';
 import { compareKeys } from './key-tree/compare-keys.ts';
 
-/** So few keys are sorted by comparing them. */
+/** Up to this number of keys are sorted by insertion. */
 const FEW = 8;
 
 /** A sorted copy of the `count` keys in the first `wordCount` words of `keys`; at most 65,536. */
@@ -37,7 +37,7 @@ function startsOf(words: Int32Array, count: number): Int32Array {
   return starts;
 }
 
-/** Copies the keys in the given order, and returns the last one. */
+/** Copies the keys in the given order, and returns where the last one begins. */
 function gather(source: Int32Array, order: Int32Array, target: Int32Array): number {
   let last = 0;
   for (let index = 0, at = 0; index < order.length; index += 1) {
@@ -70,10 +70,10 @@ function sort(
   fillNumbers(keys, unsorted, common, numbers.subarray(2 * from));
   new BigUint64Array(numbers.buffer, 8 * from, end - from).sort();
   fillOrder(unsorted, numbers.subarray(2 * from), order.subarray(from));
-  // Sorting the keys that are alike overwrites only their own numbers.
+  // Sorting the keys that share their six bytes overwrites only their own numbers.
   for (let first = nextAlike(numbers, from, end); first < end;) {
     const after = endOfAlike(numbers, first, end);
-    // Those that end early are the beginnings of the others, and there are few of them.
+    // Keys that end within the six bytes are prefixes of the others, and there are few of them.
     const longer = moveShortFirst(keys.words, order, first, after, common + HEAD_BYTES);
     sortFew(keys, order, first, longer, 0);
     sort(keys, order, numbers, longer, after, common + HEAD_BYTES);
@@ -103,7 +103,10 @@ function fillOrder(unsorted: Int32Array, numbers: Uint32Array, order: Int32Array
     order[index] = unsorted[numbers[2 * index]! & 0xffff]!;
 }
 
-/** The first index from `from` on whose number has the same head as the next one; `end` if there is none. */
+/**
+ * The first index from `from` on whose number has the same six key bytes as the next one; `end` if there is
+ * none.
+ */
 function nextAlike(numbers: Uint32Array, from: number, end: number): number {
   let index = from + 1;
   while (index < end && !isAlike(numbers, index)) index += 1;
@@ -116,7 +119,7 @@ function endOfAlike(numbers: Uint32Array, first: number, end: number): number {
   return index;
 }
 
-/** Whether the number at `index` has the same head as the one before. */
+/** Whether the number at `index` has the same six key bytes as the one before. */
 function isAlike(numbers: Uint32Array, index: number): boolean {
   const at = 2 * index;
   return ((numbers[at + 1]! ^ numbers[at - 1]!) | ((numbers[at]! ^ numbers[at - 2]!) >>> 16)) === 0;

@@ -1,13 +1,13 @@
 /**
- * Stores for tests: on a file system of memory, with small segments and little memory, where time stands still and
- * every byte that should be random follows from a seed.
+ * Stores for tests: on an in-memory file system, with small segments and little memory, where time stands
+ * still and every byte that should be random follows from a seed.
  */
 import { openStore, type CompactionOptions, type LogStore, type StoreOptions } from '@htkv/storage';
 import { SeededRandom } from '@htkv/storage/testing';
 
 import { RecycledMemory } from './recycled-memory.ts';
 
-/** Where trial stores lie in their file system. */
+/** The directory of trial stores in their file system. */
 export const DIRECTORY = '/data';
 
 /** What compaction does in trial stores. */
@@ -15,7 +15,7 @@ export const TRIAL_COMPACTION: CompactionOptions = { garbageRatio: 0.5, tombston
 
 const memory = new RecycledMemory();
 
-/** What a test may want to be otherwise; the file system it has to give. */
+/** Options that a test overrides; the file system is required. */
 export type TrialOptions = Partial<StoreOptions> & Pick<StoreOptions, 'fileSystem'>;
 
 export function trialOptions(options: TrialOptions): StoreOptions {
@@ -50,7 +50,8 @@ export function openTrialStore(options: TrialOptions): LogStore {
 }
 
 /**
- * Opens a store for `use` only: its memory serves others afterwards. It is not closed, for many a test lets it crash.
+ * Opens a store for `use` only: its memory serves others afterwards. It is not closed, since many tests let
+ * it crash.
  */
 export function withTrialStore<Result>(options: TrialOptions, use: (store: LogStore) => Result): Result {
   return memory.lend((allocate) => use(openStore(trialOptions({ ...options, allocate }))));

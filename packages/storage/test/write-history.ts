@@ -1,7 +1,7 @@
 /**
- * What was done to a store, kept so that any of its prefixes can be recognised: for each applied batch the place in
- * the commit order that it ended at, and a digest of the state after it. A store that was recovered has to be one of
- * these prefixes, to the last byte, and no shorter one than what it had promised to keep.
+ * What was done to a store, kept so that any of its prefixes can be recognised: for each applied batch its
+ * last sequence, and a digest of the state after it. A store that was recovered has to be one of these
+ * prefixes, to the last byte, and no shorter one than what it had promised to keep.
  *
  * Values are not kept. They follow from the version of their record, so a wrong byte is seen without them.
  */
@@ -28,7 +28,7 @@ export const KEYS: readonly Uint8Array[] = [
   ...Array.from({ length: 20 }, (_, index) => utf8(`key ${index}`)),
 ];
 
-/** System keys, with the bytes of some of those. */
+/** System keys, with the same bytes as some of the user keys. */
 const SYSTEM_KEYS: readonly Uint8Array[] = KEYS.filter((_, index) => index % 3 === 0).map((key) =>
   key.slice(),
 );
@@ -47,12 +47,12 @@ interface Entry {
 
 interface Step {
   readonly writes: readonly RecordWrite[];
-  /** Place in the commit order after the batch. */
+  /** The last sequence after the batch. */
   readonly sequence: number;
   readonly digest: number;
 }
 
-/** Bounds of the place in the commit order that a store may be found at. */
+/** Bounds of the last sequence that a recovered store may have. */
 export interface PlaceBounds {
   readonly least: number;
   /** Unbounded unless given. */
@@ -68,7 +68,7 @@ export class WriteHistory {
   /** State that the first step stands for. */
   #base = new Map<number, Entry>();
   #version = 0;
-  /** Everything up to this place was promised to be durable. */
+  /** Everything up to this sequence was promised to be durable. */
   acknowledged = 0;
 
   /** `isForgetful`: whether compaction may have forgotten what was deleted, or has expired by {@link NOW}. */
@@ -77,7 +77,7 @@ export class WriteHistory {
     this.#isForgetful = isForgetful;
   }
 
-  /** Place after the last batch. */
+  /** The sequence after the last batch. */
   get sequence(): number {
     return this.#steps.at(-1)!.sequence;
   }
@@ -97,7 +97,7 @@ export class WriteHistory {
     });
   }
 
-  /** Notes a batch that is applied now, or that a crash cuts short. `sequence` is the place after it. */
+  /** Records a batch that is applied now, or that a crash cuts short. `sequence` is its last sequence. */
   note(writes: readonly RecordWrite[], sequence: number): void {
     let { digest } = this.#steps.at(-1)!;
     for (const write of writes) {
@@ -122,7 +122,7 @@ export class WriteHistory {
     }
   }
 
-  /** The batches above `after` were rolled back; their places, up to `last`, are not given again. */
+  /** The batches above `after` were rolled back; their sequences, up to `last`, are not reused. */
   revoke(after: number, last: number): void {
     const places = this.#steps
       .map(({ sequence }) => sequence)
@@ -141,7 +141,7 @@ export class WriteHistory {
   }
 
   /**
-   * Checks that the store is the prefix of this history that its place in the commit order says, within `bounds`,
+   * Checks that the store is the prefix of this history that ends at its last sequence, within `bounds`,
    * whichever way it is read. Throws what is wrong.
    */
   check(store: LogStore, bounds: PlaceBounds = { least: this.acknowledged }): void {
@@ -199,7 +199,7 @@ export class WriteHistory {
 
   #checkOrder(store: KeyReads, present: readonly Uint8Array[]): void {
     const everything = { lower: undefined, lowerInclusive: true, upper: undefined, upperInclusive: true };
-    // A key whose only write was rolled back stays in order, and has no record.
+    // A key whose only write was rolled back stays in the ordered index, and has no record.
     const ordered = store
       .collectKeys(everything, false, KEYS.length + 1, 0)
       .filter((key) => store.head(key) !== undefined);
@@ -211,7 +211,7 @@ export class WriteHistory {
     const { keys, values } = store.collectEntries(everything, true, KEYS.length + 1, true);
     const shown = keys.every((key, at) => {
       const value = values[at];
-      // One with a file of its own is read when it is asked for.
+      // A value with a file of its own is read on demand.
       return value === undefined || equalBytes(value, store.read(key)!.value);
     });
     if (!areSame(keys, live.toReversed()) || !shown)

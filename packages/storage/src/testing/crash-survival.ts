@@ -36,7 +36,7 @@ export interface CrashOptions {
   /** `'random'` unless given. */
   readonly keep?: CrashKeep;
   /**
-   * What a file holds where it grew but its bytes did not arrive. `'mixed'`, a choice for each place, unless
+   * What a file holds where it grew but its bytes did not arrive. `'mixed'`, a choice for each hole, unless
    * given.
    */
   readonly holes?: 'zeros' | 'noise' | 'stale' | 'mixed';

@@ -27,8 +27,8 @@ export interface Fault {
   readonly isSticky?: boolean;
   /**
    * What the failing call does before it fails: nothing; for a write, its first `prefixBytes`, half of it
-   * unless given (other kinds do nothing); or everything, so that only the answer is wrong. `'none'` unless
-   * given.
+   * unless given (other kinds do nothing); or everything, so that only the reported result is wrong. `'none'`
+   * unless given.
    */
   readonly effect?: 'none' | 'prefix' | 'full';
   readonly prefixBytes?: number;

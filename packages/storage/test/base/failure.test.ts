@@ -1,6 +1,4 @@
-/**
- * Proves how errors of the operating system are told apart, with errors as Node makes them.
- */
+/** Proves how errors of the operating system are distinguished, with errors as Node makes them. */
 import { CodedError, InvariantError } from '@htkv/base';
 import { expect, test } from 'vitest';
 
@@ -14,7 +12,7 @@ test.for([
   ['ENOSPC', -28],
   ['EFBIG', -27],
   ['EDQUOT', -122],
-  // What Node says of a quota that is used up: it has no name for the number.
+  // What Node reports for a quota that is used up: it has no name for the number.
   ['Unknown system error -122', -122],
   ['Unknown system error -69', -69],
 ] as const)('%s means that there is no room', ([code, errno]) => {
@@ -38,7 +36,7 @@ test('any other error of the system is a failure to do what was asked', () => {
   });
 });
 
-test('what has our meaning already passes unchanged', () => {
+test('an error that already has one of our codes passes unchanged', () => {
   const error = new CodedError('STORAGE_CORRUPT', 'damaged');
   expect(wrapFailure('/store/file', 'read', error)).toBe(error);
 });

@@ -1,4 +1,7 @@
-/** Proves that a check of the store finds a key that ranges do not show, and damage to the file with the keys in order. */
+/**
+ * Proves that a check of the store finds a key that ranges do not show, and damage to the saved ordered
+ * index.
+ */
 import { utf8 } from '@htkv/base';
 import { MemoryFileSystem } from '@htkv/storage/testing';
 import type { LogStore } from '@htkv/storage';
@@ -40,7 +43,7 @@ test('a key that ranges do not show, and one that does not exist', () => {
   ] as const) {
     for (const fault of faults) fault();
     expect(findingsOf(store)).toEqual([['/data', '100 keys in order', actual]]);
-    // The check has had the order rebuilt.
+    // The check has made the ordered index be rebuilt.
     expect([store.collectKeys(EVERYTHING, false, 1000).length, findingsOf(store)]).toEqual([100, []]);
   }
 });

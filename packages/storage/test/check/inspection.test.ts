@@ -1,7 +1,7 @@
 /**
- * Proves that the tools which look at a store from outside tell the truth about it: a sound store has no damage however
- * it ended; any single byte that is changed is either without meaning or found, in the right file; and whatever is
- * damaged, what is saved was once written, and all of it that lies elsewhere is saved.
+ * Proves that the tools which look at a store from outside report correctly: a valid store has no damage
+ * however it ended; any single byte that is changed is either without meaning or found, in the right file;
+ * and whatever is damaged, what is saved was once written, and all of it that is stored elsewhere is saved.
  */
 import { scaled } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
@@ -68,7 +68,7 @@ function damage(fileSystem: MemoryFileSystem, path: string, offset: number): voi
   file.close();
 }
 
-test.for([true, false])('a sound store (closed: %s) has no damage, and all of it can be read', (isClosed) => {
+test.for([true, false])('a valid store (closed: %s) has no damage, and all of it can be read', (isClosed) => {
   const fileSystem = smallStore(isClosed);
   expect(findings(fileSystem)).toEqual([]);
   const { writes, losses } = salvaged(fileSystem);

@@ -1,7 +1,7 @@
 /**
- * Proves that a check finds every flipped bit of what a running store has on disk, says where and whom it concerns,
- * finds nothing in a store that is whole, however it is written to meanwhile, and forgets what it found in a segment
- * that has gone away.
+ * Proves that a check finds every flipped bit of what a running store has on disk, reports where it is and
+ * how many keys it affects, finds nothing in a store that is whole, however it is written to meanwhile, and
+ * forgets what it found in a segment that has gone away.
  */
 import { chooseSome } from '@htkv/development/trials';
 import { utf8 } from '@htkv/base';
@@ -66,7 +66,7 @@ test('a flipped bit anywhere in what counts is found where it is', () => {
       expect([first?.path, others], `byte ${offset} of ${name}`).toEqual([path, []]);
       expect(first!.offset).toBeLessThanOrEqual(offset);
       const isInLog = segments.some((segment) => segment.path === path && offset < segment.bytes);
-      // Within the record, or the group where nothing but its trailer tells.
+      // Within the record, or within the group if only its trailer shows the damage.
       if (isInLog && offset >= 128)
         expect(offset - first!.offset, `byte ${offset} of ${name}`).toBeLessThan(1500);
     }
@@ -75,7 +75,7 @@ test('a flipped bit anywhere in what counts is found where it is', () => {
   store.close();
 });
 
-test('a finding says how many keys have their newest record in it', () => {
+test('a finding reports how many keys have their newest record in it', () => {
   const memory = new MemoryFileSystem();
   const store = filledStore(memory);
   const last = store.stats().segments.at(-1)!;
@@ -87,7 +87,7 @@ test('a finding says how many keys have their newest record in it', () => {
   expect(checked(store).findings).toMatchObject([{ path: SEGMENT, offset: 128, affectedKeys: 0 }]);
 });
 
-test('several findings in one segment are told apart', () => {
+test('several findings in one segment are distinguished', () => {
   const memory = new MemoryFileSystem();
   const store = filledStore(memory);
   for (const offset of [150, 1500, 3000]) memory.corrupt(SEGMENT, offset, 4);
@@ -119,7 +119,7 @@ test('a value in a file of its own is checked, and named', () => {
   expect(checked(store).findings).toMatchObject([{ path: VALUE, offset: 0, actual: 'no file' }]);
 });
 
-test('a value that only a replaced record names may be gone', () => {
+test('a value that only a replaced record points to may be gone', () => {
   const memory = new MemoryFileSystem();
   const store = filledStore(memory);
   memory.remove(VALUE);

@@ -1,6 +1,7 @@
 /**
- * Proves which checkpoint a store begins with, what becomes of the others, when one is due, and what is refused: the
- * newest that checks out and belongs to the log, never one that speaks of more than the manifest proves.
+ * Proves which checkpoint a store begins with, what becomes of the others, when one is due, and what is
+ * refused: the newest that is valid and belongs to the log, never one that covers more than the manifest
+ * proves.
  */
 import { errorCode, utf8 } from '@htkv/base';
 import type { LogStore } from '@htkv/storage';
@@ -105,7 +106,7 @@ test('the one before is used if it is still there', () => {
   expect(report.checkpointRefusal).toContain(pathOf(second));
 });
 
-test('a checkpoint that ends behind what the manifest proves is not believed', () => {
+test('a checkpoint that ends past what the manifest proves is refused', () => {
   const memory = new MemoryFileSystem();
   const store = openTrialStore({ fileSystem: memory });
   set(store, 'a');
@@ -133,7 +134,7 @@ test.for<readonly [string, (header: CheckpointHeader) => CheckpointHeader]>([
   ],
   ['has another id', (header) => ({ ...header, checkpointId: header.checkpointId + 1 })],
   ['ends before it begins', (header) => ({ ...header, end: { ...header.end, bytes: 128 } })],
-])('a checkpoint that %s is not believed', ([, change]) => {
+])('a checkpoint that %s is refused', ([, change]) => {
   const memory = new MemoryFileSystem();
   const store = openTrialStore({ fileSystem: memory });
   set(store, 'a');
@@ -169,7 +170,7 @@ test('one is due when the log since the last one is long, and a clean close take
   expect(opened.isCheckpointDue).toBe(false);
 });
 
-test('a close without room for a checkpoint closes without one', () => {
+test('a close without space for a checkpoint closes without one', () => {
   const memory = new MemoryFileSystem();
   const faults = new FaultyFileSystem(memory);
   const store = openTrialStore({ fileSystem: faults, maxSegmentSize: 2 ** 24 });

@@ -1,7 +1,7 @@
 /**
- * Proves that a damaged checkpoint is never mistaken for one: with each bit of it flipped, cut at each byte, with zeroed
- * sectors and garbage behind it, a store is the same as without it; and damage to the log is found when the store is
- * opened, when the key is read, or by a check of the store.
+ * Proves that a damaged checkpoint is never mistaken for one: with each bit of it flipped, truncated at each
+ * byte, with zeroed sectors and garbage after it, a store is the same as without it; and damage to the log is
+ * found when the store is opened, when the key is read, or by a check of the store.
  */
 import { IS_FULL_SCALE } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
@@ -19,7 +19,7 @@ import { openBothWays } from './open-both-ways.ts';
 
 const CHECKPOINT = 'checkpoint-';
 
-/** A store of several segments with a checkpoint that was made between writes, and a few groups behind it. */
+/** A store of several segments with a checkpoint that was made between writes, and a few groups after it. */
 function fixtureWithCheckpoint(): DamageFixture {
   const memory = new MemoryFileSystem();
   const random = new SeededRandom('damaged checkpoint');
@@ -64,7 +64,7 @@ test('no bit of a checkpoint changes what a store is', () => {
   if (IS_FULL_SCALE) expect(trial.table['flipped bit of checkpoint']!.harmless).toBeGreaterThan(300);
 });
 
-test('neither does a cut, a zeroed sector or garbage behind it', () => {
+test('a truncation, a zeroed sector or appended garbage does not change a store either', () => {
   const trial = new DamageTrial(fixture);
   trial.cut(file, everyBit);
   trial.zeroSectors(file);
@@ -73,7 +73,7 @@ test('neither does a cut, a zeroed sector or garbage behind it', () => {
     expect(outcomes).toEqual({ harmless: expect.any(Number) });
 });
 
-test('a bit of the log before a checkpoint is found at opening, by who reads the key, or by a check', () => {
+test('a flipped bit of the log before a checkpoint is found at opening, by a read of the key, or by a check', () => {
   const path = `${DIRECTORY}/segment-0000000000000001`;
   const bytes = fixture.memory.bytesOf(path);
   const reading = decodeSegmentHeader(bytes);
@@ -95,10 +95,10 @@ test('a bit of the log before a checkpoint is found at opening, by who reads the
     else if (outcome === 'harmless') findings.push(findingOf(damaged()));
     else log.add(outcome);
   }
-  // Sections are read by who looks a key up in the file, and checked then.
+  // Sections are read, and verified, when a key is looked up in the file.
   expect([...sections]).toEqual(['harmless']);
   expect([...log].sort()).toEqual(['refused', 'unreadable']);
-  // Who reads all keys need not meet what is replaced; who checks the store does.
+  // Reading all keys need not touch replaced records; a check of the store does.
   expect(findings.length).toBeGreaterThan(20);
   expect(new Set(findings)).toEqual(new Set([path]));
 });

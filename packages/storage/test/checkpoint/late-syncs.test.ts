@@ -1,5 +1,5 @@
 /**
- * Proves that a checkpoint and the ballast become durable beside the thread that writes them, that they count only then, and
+ * Proves that a checkpoint and the ballast become durable in the background, that they count only then, and
  * that a sync that fails so late does no harm.
  */
 import { utf8 } from '@htkv/base';
@@ -31,7 +31,7 @@ beforeEach(() => {
   disk.direct.length = 0;
 });
 
-test('no step of a checkpoint waits for its file, and none goes on before it is durable', async () => {
+test('no step of a checkpoint waits for its file, and none continues before it is durable', async () => {
   const run = store.beginCheckpoint();
   let waits = 0;
   for (let hasEnded = false; !hasEnded;) {
@@ -49,7 +49,7 @@ test('no step of a checkpoint waits for its file, and none goes on before it is 
     }
     hasEnded = await result;
   }
-  // For its file, for the ordered index beside it, and for the manifest that names it.
+  // For its file, for the ordered index beside it, and for the manifest that lists it.
   expect(waits).toBe(3);
   expect(disk.direct.filter((path) => /checkpoint-|manifest-/.test(path))).toEqual([]);
   const survivor = openTrialStore({
@@ -58,7 +58,7 @@ test('no step of a checkpoint waits for its file, and none goes on before it is 
   expect(survivor.report).toMatchObject({ checkpointId: run.result?.checkpointId, checkpointKeys: 50 });
 });
 
-test('a checkpoint whose sync fails late is given up, and the store goes on', async () => {
+test('a checkpoint whose sync fails late is abandoned, and the store stays usable', async () => {
   const run = store.beginCheckpoint();
   let result = run.stepSoon();
   while (typeof result === 'boolean') result = run.stepSoon();

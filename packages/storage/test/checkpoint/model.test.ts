@@ -1,7 +1,7 @@
 /**
- * Proves that a store which was opened with a checkpoint is the one that its log makes: in random lives, with writes,
- * commits, rotation, growth and lack of room between the slices of a checkpoint, at every kind of end.
- *
+ * Proves that a store which was opened with a checkpoint is the one that its log makes: in random lives, with
+ * writes, commits, rotation, growth and lack of space between the slices of a checkpoint, at every kind of
+ * end.
  */
 import { scaled } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
@@ -16,7 +16,7 @@ import { openBothWays } from './open-both-ways.ts';
 const lives = scaled(50);
 const lengths = [0, 10, 50, 300, 1300, 40_000];
 
-/** Goes on with a store for a while; a checkpoint is begun now and then and goes on between writes. */
+/** Uses a store for a while; a checkpoint is begun now and then, and continues between writes. */
 class Life {
   readonly #store: LogStore;
   readonly #history: WriteHistory;

@@ -1,4 +1,7 @@
-/** Proves that a checkpoint whose manifest found no room is named by the next one, and the one before goes then. */
+/**
+ * Proves that a checkpoint whose manifest found no space is listed by the next one, and that the previous
+ * checkpoint is removed then.
+ */
 import { expect, test } from 'vitest';
 
 import { FaultyFileSystem, MemoryFileSystem } from '@htkv/storage/testing';
@@ -6,7 +9,7 @@ import { FaultyFileSystem, MemoryFileSystem } from '@htkv/storage/testing';
 import { set } from '../threads/repair-scripts.ts';
 import { DIRECTORY, openTrialStore } from '../trial-store.ts';
 
-test('a step that found no room for the manifest may be made again', () => {
+test('a step that found no space for the manifest may be repeated', () => {
   const memory = new MemoryFileSystem();
   const faults = new FaultyFileSystem(memory);
   const store = openTrialStore({ fileSystem: faults });

@@ -95,7 +95,7 @@ test.for<readonly [string, (loaded: LoadedStore) => void]>([
   }
 });
 
-test('a run says that it was disturbed, so that others wait', () => {
+test('a run reports that it was restarted, so that others wait', () => {
   const loaded = new LoadedStore();
   loaded.write(20);
   const run = loaded.store.beginCheckpoint();

@@ -1,7 +1,8 @@
 /**
- * Commits in the background: a runner that a test steps by hand writes groups out while the store goes on, and
- * whatever happens in between (more writes, a commit on the spot, a full segment, a lost runner, no room, a power
- * cut), a store that is opened again is a prefix of the commit order that holds everything acknowledged.
+ * Commits in the background: a runner that a test steps by hand writes groups out while the store is in use,
+ * and whatever happens in between (more writes, a synchronous commit, a full segment, a lost runner, a full
+ * device, a power cut), a store that is opened again is a prefix of the commit order that holds everything
+ * acknowledged.
  */
 import { forSeeds } from '@htkv/development/trials';
 import { describe, expect, it } from 'vitest';
@@ -86,7 +87,7 @@ describe('a commit in the background', () => {
     store.close();
   });
 
-  it('is brought to its end by a commit on the spot, and settled once', () => {
+  it('is completed by a synchronous commit, and reported once', () => {
     const { store, runner } = warm(new MemoryFileSystem());
     put(store, 9);
     let settled = 0;
@@ -112,7 +113,7 @@ describe('a commit in the background', () => {
     store.close();
   });
 
-  it('takes younger writes back with its own when there is no room', () => {
+  it('rolls back younger writes with its own on a full device', () => {
     const disk = new FaultyFileSystem(new MemoryFileSystem());
     const { store, runner } = warm(disk);
     put(store, 9);
@@ -189,7 +190,7 @@ describe('a power cut at any moment of a store whose commits run in the backgrou
       history.acknowledged = history.sequence;
       history.check(openTrialStore({ fileSystem: disk.crashed({ random, keep: 'none' }) }));
     });
-    // Otherwise the simulation met nothing of what it is for. A few seeds may.
+    // Otherwise the simulation covered none of the intended cases. A few seeds may miss them.
     if (seeds < 40) return;
     expect(begun).toBeGreaterThan(seeds * 5);
     expect(lost).toBeGreaterThan(seeds / 10);

@@ -9,7 +9,7 @@ import { ControlMemory, controlBytes, Word } from '../../src/threads/shared-memo
 import { CommitJobCell, type CommitJob } from '../../src/commit/commit-job.ts';
 import type { ClosedGroup } from '../../src/log/group-writer.ts';
 
-/** The cell as the thread has it that makes the writes, and the one that does the jobs. */
+/** The mailbox as seen by the writing thread, and by the thread that does the jobs. */
 let cell: CommitJobCell;
 let worker: CommitJobCell;
 let memory: SharedArrayBuffer;
@@ -148,7 +148,7 @@ test('a job that has ended cannot be given up', () => {
   expect([states(cell), cell.result('/data/segment')]).toEqual([DONE, { chain: 5 }]);
 });
 
-test('who waits learns whether the end has come', () => {
+test('a waiter learns whether the job has ended', () => {
   expect(cell.wait(0)).toBe(true);
   cell.post(jobs[0]!);
   expect(cell.wait(0)).toBe(false);
@@ -159,7 +159,7 @@ test('who waits learns whether the end has come', () => {
 test('a wake-up that comes late, of the job before, does not end the wait for this one', async () => {
   cell.post(jobs[0]!);
   const words = new Int32Array(memory, 0, 256);
-  // Told again that something has ended, and nothing has; then the job ends.
+  // Woken again although nothing has ended; then the job ends.
   const teller = new Worker(
     `const { workerData: { words, state } } = require('node:worker_threads');
      const wait = new Int32Array(new SharedArrayBuffer(4));
@@ -178,7 +178,7 @@ test('a wake-up that comes late, of the job before, does not end the wait for th
   await teller.terminate();
 });
 
-test('the commit thread is told of a job, and of another one once it has ended', async () => {
+test('the commit thread is woken for a job, and for another one once it has ended', async () => {
   const posted = worker.posted();
   expect(posted).toBeDefined();
   cell.post(jobs[0]!);

@@ -1,6 +1,6 @@
 /**
- * The real commit thread over real files: what it commits is found again, who cannot wait for the event loop gets its
- * results all the same, and a thread that fails or dies takes nothing with it.
+ * The real commit thread over real files: what it commits is found again, a caller that cannot wait for the
+ * event loop gets its results all the same, and a thread that fails or dies loses nothing.
  */
 import { mkdtempSync, rmSync, unlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -160,7 +160,7 @@ describe('the commit thread', () => {
       },
       expect.stringContaining('RangeError'),
     ],
-  ])('is not missed where it %s: commits go on without it', async ([, change, failure]) => {
+  ])('is not missed where it %s: commits continue without it', async ([, change, failure]) => {
     const store = open(change);
     let commits = 0;
     do {

@@ -1,7 +1,7 @@
 /**
- * Proves that a commit without a commit thread leaves the sync to the system, and that nothing is called durable before
- * that has ended: not after a power cut, not beside a commit on the spot, not when the sync fails, and not when the
- * store was closed meanwhile.
+ * Proves that a commit without a commit thread leaves the sync to the system, and that nothing is called
+ * durable before that has ended: not after a power cut, not beside a synchronous commit, not when the sync
+ * fails, and not when the store was closed meanwhile.
  */
 import type { LogStore } from '@htkv/storage';
 import { SeededRandom } from '@htkv/storage/testing';
@@ -34,7 +34,7 @@ interface Trial {
   readonly cell: CommitJobCell;
 }
 
-/** A store whose third write is being synced, and whose fourth came behind that. */
+/** A store whose third write is being synced, and whose fourth came after that. */
 function trial(): Trial {
   const disk = new LateSyncs();
   let cell: CommitJobCell | undefined;
@@ -89,7 +89,7 @@ test('a group that is written while a sync runs is not durable by that sync', as
   ]);
 });
 
-test('there is one at a time, and none for a caller that stays away from its event loop', async () => {
+test('only one sync runs at a time, and none for a caller that does not return to its event loop', async () => {
   const { disk, store, settled } = trial();
   const begin = (returns: boolean): unknown =>
     store.commitInBackground(true, (failure) => settled.push(failure), returns);
@@ -102,7 +102,7 @@ test('there is one at a time, and none for a caller that stays away from its eve
   expect([settled, store.progress.durableSequence]).toEqual([[undefined, undefined], 4]);
 });
 
-test('a commit on the spot meanwhile makes everything durable, and stays so', async () => {
+test('a synchronous commit meanwhile makes everything durable, and that stays so', async () => {
   const { disk, store, settled } = trial();
   store.commit(true);
   expect([store.progress.durableSequence, versionAfterCut(disk)]).toEqual([4, 4]);
@@ -111,7 +111,7 @@ test('a commit on the spot meanwhile makes everything durable, and stays so', as
   expect([settled, store.progress.durableSequence, store.progress.isDirty]).toEqual([[undefined], 4, false]);
 });
 
-test('the caller hears of it also while the commit thread has a job of its own', async () => {
+test('the caller is notified also while the commit thread has a job of its own', async () => {
   const { disk, settled, cell } = trial();
   cell.post({ segmentId: 1, durable: true, group: undefined });
   disk.land();
@@ -119,7 +119,7 @@ test('the caller hears of it also while the commit thread has a job of its own',
   expect(settled).toEqual([undefined]);
 });
 
-test('a sync that fails ends writing, and the caller hears of it', async () => {
+test('a sync that fails ends writing, and the caller is notified', async () => {
   const { disk, store, settled } = trial();
   disk.land(new Error('EIO'));
   await turn();
@@ -127,7 +127,7 @@ test('a sync that fails ends writing, and the caller hears of it', async () => {
   expect([store.poison?.code, store.progress.durableSequence]).toEqual(['STORAGE_IO', 2]);
 });
 
-test('closing the store makes everything durable and tells the caller; the end of the sync changes nothing', async () => {
+test('closing the store makes everything durable and notifies the caller; the end of the sync changes nothing', async () => {
   const { disk, store, settled } = trial();
   store.close();
   expect([settled, versionAfterCut(disk)]).toEqual([[undefined], 4]);

@@ -1,7 +1,7 @@
 /**
- * Proves what a pass of compaction does to the files and to what readers find, a step at a time: copies take the places
- * of their originals at once, files go only when manifests do not name them, slots are given out again without end,
- * and damage is never copied.
+ * Proves what a pass of compaction does to the files and to what readers find, a step at a time: copies
+ * replace their originals at once, files are only removed when no manifest lists them, slots are reused
+ * indefinitely, and damage is never copied.
  */
 import { utf8 } from '@htkv/base';
 import type { CompactionReport, LogStore } from '@htkv/storage';
@@ -36,7 +36,7 @@ function withGarbage(memory: MemoryFileSystem): LogStore {
   return store;
 }
 
-test('what is needed is copied as it was, and the rest goes with its files', () => {
+test('live records are copied unchanged, and the rest is removed with its files', () => {
   const memory = new MemoryFileSystem();
   const store = withGarbage(memory);
   const before = store.head(utf8('kept'));
@@ -53,7 +53,7 @@ test('what is needed is copied as it was, and the rest goes with its files', () 
   expect(again.head(utf8('kept'))).toEqual(before);
 });
 
-test('a second pass finds nothing to do, and says so', () => {
+test('a second pass finds nothing to do, and reports that', () => {
   const store = withGarbage(new MemoryFileSystem());
   compact(store);
   expect(compact(store)).toEqual({
@@ -109,7 +109,7 @@ test('a deletion stays as long as an older record of its key is somewhere, and a
   });
 });
 
-test('an entry whose expiry time has come goes like a deletion', () => {
+test('an expired entry is removed like a deletion', () => {
   const options = { compaction: { garbageRatio: 0.5, tombstoneGraceMs: 0 } };
   const memory = new MemoryFileSystem();
   const store = openTrialStore({ ...options, fileSystem: memory });
@@ -120,7 +120,7 @@ test('an entry whose expiry time has come goes like a deletion', () => {
   expect(filesOf(memory, 'value')).toHaveLength(1);
 });
 
-test('values in files of their own go with the last record that needs them', () => {
+test('separate values are removed with the last record that needs them', () => {
   const memory = new MemoryFileSystem();
   const store = openTrialStore({ fileSystem: memory, maxSegmentSize: 2 ** 20 });
   for (let version = 1; version <= 4; version += 1) store.apply([set('large', version, 40_000)]);
@@ -160,7 +160,7 @@ test('a record that is damaged keeps its segment, is not copied, and is reported
   expect(compact(store).damages).toEqual([]);
 });
 
-test('damage to the file of a record that memory holds goes with its segment', () => {
+test('damage to the file of a record that is in memory disappears with its segment', () => {
   const memory = new MemoryFileSystem();
   const store = withGarbage(memory);
   damageKept(store, memory);
@@ -170,7 +170,7 @@ test('damage to the file of a record that memory holds goes with its segment', (
   expect([valueOf(again, 'kept'), valueOf(again, 'often')]).toEqual(['1 x 100', '5 x 1800']);
 });
 
-test('copies that were rolled back for want of room are made again before their segment goes', () => {
+test('copies that were rolled back on a full device are made again before their segment is removed', () => {
   const memory = new MemoryFileSystem();
   const faults = new FaultyFileSystem(memory);
   const store = openTrialStore({ fileSystem: faults, maxSegmentSize: 2 ** 21, memoryBudget: 2 ** 21 });

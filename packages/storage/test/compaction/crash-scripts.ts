@@ -5,7 +5,7 @@ export interface CompactionScript {
   readonly name: string;
   /** Recoveries in a row that are cut short at every call of theirs. */
   readonly depth: number;
-  /** Segments that have to be removed at least by the store that is open at the end. */
+  /** The least number of segments that the last open store has to remove. */
   readonly removed: number;
   readonly run: (run: ScriptedRun) => void;
 }
@@ -116,7 +116,7 @@ export const shortScripts: readonly CompactionScript[] = [
   },
 ];
 
-/** Those that take minutes. */
+/** The scripts that take minutes. */
 export const longScripts: readonly CompactionScript[] = [
   {
     name: 'a segment is emptied, and recovery from that is cut short as well',

@@ -1,6 +1,6 @@
 /**
- * Proves that compaction which meets a damaged record, in whatever segment and for whatever reason it looks at it, leaves
- * alone what it cannot empty: writing goes on, and the other segments are emptied.
+ * Proves that compaction which comes to a damaged record, in whatever segment and for whatever reason it
+ * looks at it, leaves alone what it cannot empty: writing continues, and the other segments are emptied.
  */
 import { utf8 } from '@htkv/base';
 import type { LogStore } from '@htkv/storage';
@@ -19,7 +19,10 @@ function damage(memory: MemoryFileSystem, path: string): void {
   memory.replaceDurable(path, bytes);
 }
 
-/** A forced pass, which comes to its end; and writing goes on. Returns the codes of what it has met. */
+/**
+ * Runs a forced pass to its end, and checks that writing continues. Returns the codes of the damage that it
+ * found.
+ */
 function compact(store: LogStore): string[] {
   const pass = store.compactor.begin(true);
   while (pass.step());
@@ -88,7 +91,7 @@ test('a damaged newest record of a key whose older one has a value in a file of 
   expect(compact(store)).toContain('STORAGE_CORRUPT');
 });
 
-test('a segment that cannot be opened for the moment stays, and writing goes on', () => {
+test('a segment that cannot be opened for the moment stays, and writing continues', () => {
   const memory = new MemoryFileSystem();
   const faults = new FaultyFileSystem(memory);
   const first = openTrialStore({ ...options, fileSystem: memory });

@@ -1,6 +1,6 @@
 /**
- * Proves that damage to a record that is garbage costs no live record: neither the records behind it, nor
- * the value of another one, nor the order of the keys.
+ * Proves that damage to a record that is garbage costs no live record: neither the records after it, nor the
+ * value of another one, nor the ordered index.
  */
 import { utf8 } from '@htkv/base';
 import type { CompactionReport, LogStore } from '@htkv/storage';
@@ -51,7 +51,7 @@ function compact(store: LogStore): CompactionReport {
   return pass.report;
 }
 
-/** Makes a record that is garbage as long as itself and `kept` behind it together. */
+/** Makes a record that is garbage as long as itself and `kept` after it together. */
 function leadOverKept(trial: Trial): void {
   alter(trial, (view, second) => {
     const [one, two] = [view.getUint16(FIRST, true), view.getUint16(second, true)];
@@ -59,7 +59,7 @@ function leadOverKept(trial: Trial): void {
   });
 }
 
-test('a length that leads over the next record is not believed, for its record is garbage', () => {
+test('a damaged length that spans the next record is harmless if its record is garbage', () => {
   const trial = trialOf();
   leadOverKept(trial);
   const { store, path } = trial;
@@ -68,7 +68,7 @@ test('a length that leads over the next record is not believed, for its record i
   expect(store.read(utf8('kept'))?.value).toHaveLength(100);
 });
 
-test('where every record is looked at, for the sake of values in files, such a length is met, and the segment stays', () => {
+test('where every record is examined because of separate values, such a length is detected, and the segment stays', () => {
   const trial = trialOf({}, 100, (store) => void store.apply([set('key 0', 3, 40_000)]));
   leadOverKept(trial);
   const { store, path } = trial;
@@ -86,10 +86,10 @@ test('a record that a flipped bit makes padding is not taken for it', () => {
   expect(() => store.read(utf8('kept'))).toThrow('damaged');
 });
 
-test('a replaced record that names the value of another one does not take it away', () => {
+test('a replaced record that points to the value of another one does not remove it', () => {
   const trial = trialOf({ orderedBytesMax: 0 }, 40_000, (store) => void store.apply([set('key 0', 3, 1000)]));
   alter(trial, (view) => {
-    // Behind the header and eight bytes of key.
+    // After the header and eight bytes of key.
     const pointer = FIRST + RECORD_HEADER_BYTES + 8;
     expect(view.getUint32(pointer, true)).toBe(1);
     view.setUint32(pointer, 2, true);
@@ -100,7 +100,7 @@ test('a replaced record that names the value of another one does not take it awa
   expect(store.read(utf8('kept'))?.value).toHaveLength(40_000);
 });
 
-test('a replaced record whose key cannot be read does not stay in the order of the keys', () => {
+test('a replaced record whose key cannot be read does not stay in the ordered index', () => {
   const trial = trialOf({}, 100, (store) => void store.collectKeys(ALL, false, 10));
   alter(trial, (view) => view.setUint8(FIRST + RECORD_HEADER_BYTES, 0));
   const { store, path } = trial;

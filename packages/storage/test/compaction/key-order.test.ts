@@ -29,7 +29,7 @@ function set(key: string, version: number): RecordWrite {
   };
 }
 
-/** All entries, as their values tell them. */
+/** All entries, identified by their values. */
 function contents(store: LogStore): string[] {
   const { values } = store.collectEntries(EVERYTHING, false, 100_000, true);
   return values.map((value) => new TextDecoder().decode(value).slice(0, -401));
@@ -47,7 +47,7 @@ function fill(store: LogStore, keys: number, random: SeededRandom): void {
   store.commit(true);
 }
 
-test('a forced pass makes neighbours lie side by side, and the next one has nothing to do', () => {
+test('a forced pass puts neighbouring keys side by side, and the next one has nothing to do', () => {
   const store = openTrialStore({ ...OPTIONS, fileSystem: new MemoryFileSystem() });
   fill(store, 6000, new SeededRandom('side by side'));
   const readsFor = (limit: number): number => {

@@ -1,6 +1,6 @@
 /**
- * Proves that compaction which was interrupted by a full device needs again what is needed again: the values of records
- * that were replaced, until what replaced them was rolled back.
+ * Proves that compaction which a full device has interrupted keeps the values of replaced records, once the
+ * writes that replaced them are rolled back.
  */
 import { utf8 } from '@htkv/base';
 import { FaultyFileSystem, MemoryFileSystem } from '@htkv/storage/testing';

@@ -1,6 +1,7 @@
 /**
- * Proves that values in files of their own which do not say whose they are, as older versions wrote them, go as well once they
- * are not needed. That they go by themselves, and what keeps them, is in the engine's tests of compaction.
+ * Proves that value files that do not record their write, as older versions wrote them, are also removed once
+ * they are not needed. The engine's tests of compaction cover that they are removed automatically, and what
+ * keeps them.
  */
 import { utf8 } from '@htkv/base';
 import type { LogStore } from '@htkv/storage';
@@ -40,7 +41,7 @@ function compact(store: LogStore): void {
   while (pass.step());
 }
 
-test('where the files do not say whose they are, the log does', () => {
+test('value files that do not record their write are identified through the log', () => {
   const disk = olderStore();
   const store = openTrialStore({ fileSystem: disk, maxSegmentSize: 2 ** 20 });
   expect(valuePaths(disk)).toHaveLength(4);

@@ -1,6 +1,6 @@
 /**
- * A file system that notices memory which was asked for because a damaged length was believed: no reader needs a buffer
- * that is longer than the file, but for the first look at a record.
+ * A file system that detects buffers allocated for a damaged length: no reader needs a buffer longer than the
+ * file, except for the first read of a record.
  */
 import type { File, FileSystem, Lock } from '@htkv/storage';
 

@@ -12,9 +12,12 @@ export interface DamageFixture {
   /** To be copied, not to be changed. */
   readonly memory: MemoryFileSystem;
   readonly history: WriteHistory;
-  /** Place in the commit order that something in the files proves to be durable. */
+  /** The sequence that something in the files proves to be durable. */
   readonly proven: number;
-  /** Place that the manifest proves: it is proven even if a segment loses its end, with the proofs in it. */
+  /**
+   * The sequence that the manifest proves: it is proven even if a segment loses its end, with the proofs in
+   * it.
+   */
   readonly provenByManifest: number;
 }
 
@@ -72,7 +75,7 @@ class Author {
   }
 }
 
-/** A sealed segment, a cut one, and an active one, with a value file. */
+/** A sealed segment, one closed without footer, and an active one, with a value file. */
 function write(name: string): Author {
   const author = new Author(name);
   author.set(4, 900);

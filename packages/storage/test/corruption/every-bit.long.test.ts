@@ -10,7 +10,7 @@ import { DamageTrial } from './every-bit.ts';
 const effort = { everyBit: true, valueStride: 1, every: 1 };
 
 describe.for(damageFixtures())('a store that was $name', (fixture) => {
-  test('survives or reports a flip of any bit and a cut at any byte', async () => {
+  test('survives or reports a flip of any bit and a truncation at any byte', async () => {
     const trial = new DamageTrial(fixture);
     await sweep(() => {
       for (const file of trial.files) {

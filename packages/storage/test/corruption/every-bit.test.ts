@@ -1,9 +1,10 @@
 /**
- * Proves that damage is never mistaken for data: in stores that ended in every way, one byte in sixteen of each file gets a
- * flipped bit (every bit in headers), each file is cut at as many places, each sector is zeroed, garbage is appended; the
- * long run leaves no byte out. Opening then refuses with the file and the place, leaving all as it was; or shows exactly what was written;
- * or, above the last proof of a store that was not closed, a shorter prefix of it. Never a wrong value, never another
- * kind of error, never more memory than the file is long.
+ * Proves that damage is never mistaken for data: in stores that ended in every way, one byte in sixteen of
+ * each file gets a flipped bit (every bit in headers), each file is truncated at as many offsets, each sector
+ * is zeroed, garbage is appended; the long run leaves no byte out. Opening then refuses with the file and the
+ * offset, leaving all as it was; or shows exactly what was written; or, above the last proof of a store that
+ * was not closed, a shorter prefix of it. Never a wrong value, never another kind of error, never more memory
+ * than the file is long.
  */
 import { IS_FULL_SCALE, scaled, someOf } from '@htkv/development/trials';
 import { describe, expect, test } from 'vitest';
@@ -28,13 +29,14 @@ describe.for(someOf('damaged stores', damageFixtures()))('a store that was $name
     expect(trial.table['flipped bit of value']).not.toHaveProperty('harmless');
     expect(trial.table['flipped bit of value']).not.toHaveProperty('shorter');
     if (isClosed) requireNothingDropped(trial);
-    // Of a sealed segment every byte counts, its footer too; of one that was cut, what lies behind its end does not.
+    // Of a sealed segment every byte counts, its footer too; of one closed without footer, what is past its
+    // end does not.
     expect(trial.table['flipped bit of segment-1']).toEqual({ refused: expect.any(Number) });
     if (IS_FULL_SCALE) expect(trial.table['flipped bit of segment-2']?.harmless).toBeGreaterThan(0);
     if (isClosed) expect(trial.table['flipped bit of segment-3']).toEqual({ refused: expect.any(Number) });
   });
 
-  test('survives or reports a cut of any file', () => {
+  test('survives or reports a truncation of any file', () => {
     const trial = new DamageTrial(fixture);
     for (const file of trial.files) trial.cut(file, effort);
     expect(trial.table['cut of value']).not.toHaveProperty('harmless');

@@ -1,5 +1,5 @@
 /**
- * Damages each file of a store, bit by bit, cut by cut, sector by sector, and has every damage judged.
+ * Damages each file of a store by flipping bits, truncating it and zeroing sectors, and checks each outcome.
  */
 import { chooseSome } from '@htkv/development/trials';
 import { SeededRandom, type MemoryFileSystem } from '@htkv/storage/testing';
@@ -14,9 +14,9 @@ export type DamageTable = Record<string, Partial<Record<DamageOutcome, number>>>
 export interface DamageEffort {
   /** All eight bits of a byte, or one that a seed picks. Bits of headers, trailers and manifests are always all. */
   readonly everyBit: boolean;
-  /** Of the bytes of a value, which are much alike, one in so many is damaged. */
+  /** Of the bytes of a value, which are much alike, one in this many is damaged. */
   readonly valueStride: number;
-  /** Of the bytes of other files one in so many is damaged, others for each commit. */
+  /** Of the bytes of other files one in this many is damaged, others for each commit. */
   readonly every: number;
 }
 

@@ -16,8 +16,8 @@ export type DamageOutcome = 'refused' | 'unreadable' | 'shorter' | 'harmless';
 const refusals = new Set(['STORAGE_CORRUPT', 'STORAGE_FORMAT_UNSUPPORTED', 'STORAGE_FOREIGN_FILE']);
 
 /**
- * Opens a damaged copy of the store of a fixture. Throws if it shows a value that was never written, loses anything
- * up to the place `proven`, or refuses in any other way than it should.
+ * Opens a damaged copy of the store of a fixture. Throws if it shows a value that was never written, loses
+ * anything up to the sequence `proven`, or refuses in any other way than it should.
  */
 export function judgeDamage(
   { history }: DamageFixture,

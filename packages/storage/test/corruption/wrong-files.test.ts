@@ -55,7 +55,7 @@ describe.for(fixtures)('a store that was $name', (fixture) => {
     }
   });
 
-  test('notices two files that have changed places', () => {
+  test('notices two files that were swapped', () => {
     const paths = pathsOf(fixture.memory);
     for (const first of paths) {
       for (const second of paths) {
@@ -71,7 +71,7 @@ describe.for(fixtures)('a store that was $name', (fixture) => {
     }
   });
 
-  test('is not content with files of another store in the place of its own', () => {
+  test('refuses files of another store in place of its own', () => {
     const other = otherStore();
     for (const path of pathsOf(fixture.memory)) {
       const kind = path.slice(DIRECTORY.length + 1).replace(/-.*/, '');
@@ -110,7 +110,7 @@ describe.for(fixtures)('a store that was $name', (fixture) => {
     }
   });
 
-  test('refuses what no interrupted step leaves in the place of a segment', () => {
+  test('refuses a segment file that no interrupted step can leave', () => {
     const memory = copyOf(fixture);
     const path = `${DIRECTORY}/segment-0000000000000099`;
     memory.replaceDurable(path, new SeededRandom('garbage').bytes(5000));
@@ -129,12 +129,12 @@ describe.for(fixtures)('a store that was $name', (fixture) => {
     store.apply([{ type: 'delete', key: Uint8Array.of(7), version: 1, timestamp: 0 }]);
     store.close();
     expect(memory.list(DIRECTORY).filter((name) => name.includes('00099'))).toEqual([]);
-    // Names that were taken are not given again.
+    // Names are never reused.
     expect(memory.list(DIRECTORY).some((name) => name.includes('manifest-00000000000001'))).toBe(true);
   });
 });
 
-test('a manifest whose segments do not follow each other is noticed, for each says what came before it', () => {
+test('a manifest whose segments are not consecutive is noticed, since each records its predecessor', () => {
   const memory = copyOf(closed);
   const path = pathsOf(memory, 'manifest').at(-1)!;
   const reading = decodeManifest(memory.bytesOf(path));

@@ -13,7 +13,7 @@ import { withTrialStore } from '../trial-store.ts';
 import { NOW, WriteHistory } from '../write-history.ts';
 import { liveOnce, type LifeEnd } from './trial-run.ts';
 
-/** What a simulation went through, to show that it met what it should meet. */
+/** What a simulation went through, to show that it covered the intended cases. */
 interface SimulationTally {
   crashes: number;
   kills: number;
@@ -43,7 +43,7 @@ export function simulateCrashes(least: number): void {
     rewrittenGroups: 0,
     segmentsMost: 0,
   };
-  // Torn tails are rare and come in clusters, so a short run continues until it has met enough of them.
+  // Torn tails are rare and come in clusters, so a short run continues until it has seen enough of them.
   const needsMore = (): boolean => tally.crashes < (tally.tornTails > least / 50 ? least : 3 * least);
   for (let life = 0; time?.hasRoomFor(1, life) ?? needsMore(); life += 1) {
     const seed = `crash ${RUN_SEED} ${life}`;
@@ -51,7 +51,7 @@ export function simulateCrashes(least: number): void {
   }
   const { crashes } = tally;
   noteCoverage('crashes', crashes);
-  // The simulation met what it is for.
+  // The simulation covered the intended cases.
   expect(tally.kills).toBeGreaterThan(crashes / 50);
   expect(tally.deathsInRecovery).toBeGreaterThan(crashes / 200);
   expect(tally.tornTails).toBeGreaterThan((time === undefined ? least : crashes) / 50);

@@ -1,7 +1,7 @@
 /**
- * Proves the order of system calls that durability rests on, by comparing what a store does with the transcript
- * written here: bytes before names, files before the directory, everything before the manifest that speaks of it,
- * the manifest before what it makes needless goes.
+ * Proves the order of system calls that durability rests on, by comparing what a store does with the
+ * transcript written here: bytes before names, files before the directory, everything before the manifest
+ * that covers it, and the manifest before the removal of what it makes obsolete.
  */
 import { utf8 } from '@htkv/base';
 import type { LogStore } from '@htkv/storage';
@@ -108,7 +108,7 @@ test('the life of a store', () => {
   ]);
 });
 
-test('a store that was closed is read without being changed, and says that it is open before it writes', () => {
+test('a closed store is read without being changed, and is marked as open before it writes', () => {
   const memory = new MemoryFileSystem();
   const first = openTrialStore({ fileSystem: memory });
   set(first, 'a', 100);
@@ -135,7 +135,7 @@ test('a store that was closed is read without being changed, and says that it is
   store.close();
 });
 
-test('after a crash, what was not proven is durable in a new place before the manifest names it', () => {
+test('after a crash, unproven records are durable in a new segment before the manifest lists it', () => {
   const memory = new MemoryFileSystem();
   const store = openTrialStore({ fileSystem: memory });
   set(store, 'a', 100);

@@ -113,7 +113,7 @@ export class ScriptedRun {
     this.#acknowledge();
   }
 
-  /** Goes on by so many slices with the checkpoint that is being written, or with a new one, at most to its end. */
+  /** Continues the running checkpoint, or a new one, by up to `count` slices. */
   slices(count: number): void {
     const store = this.#running();
     this.#checkpoint ??= store.beginCheckpoint();
@@ -125,7 +125,7 @@ export class ScriptedRun {
     this.#acknowledge();
   }
 
-  /** Goes on by so many steps with the pass of compaction that runs, or with a new one that is forced, at most to its end. */
+  /** Continues the running pass of compaction, or a new forced one, by up to `steps` steps. */
   compact(steps: number): void {
     this.#pass ??= this.#running().compactor.begin(true);
     for (let step = 0; step < steps; step += 1) {
@@ -136,7 +136,7 @@ export class ScriptedRun {
     this.#acknowledge();
   }
 
-  /** Goes on by so many steps with sealing what was ended without a footer, at most until there is no such segment. */
+  /** Continues sealing segments that were closed without footer, by up to `steps` steps. */
   seal(steps: number): void {
     this.#sealing ??= this.#running().sealing;
     for (let step = 0; step < steps && this.#sealing.step(); step += 1);
@@ -148,12 +148,12 @@ export class ScriptedRun {
     return this.#running().stats().compaction.segmentsRemoved;
   }
 
-  /** Time passes, as far as the store is told. */
+  /** Advances the store's time. */
   noteTime(now: number): void {
     this.#running().noteTime(now);
   }
 
-  /** Lets the next write of the file system find no room; what `attempt` does fails, and is rolled back. */
+  /** Lets the next write of the file system find no space; what `attempt` does fails, and is rolled back. */
   withFullDevice(attempt: () => void): void {
     const store = this.#running();
     this.#fileSystem!.plan({ at: 1, kinds: ['write'], code: 'ENOSPC', effect: 'prefix' });
@@ -180,7 +180,7 @@ export class ScriptedRun {
     if (this.#failure !== undefined) throw this.#failure;
   }
 
-  /** Ends the process; the machine goes on with its page cache as it is. */
+  /** Ends the process; the machine keeps running with its page cache as it is. */
   kill(): void {
     this.requireSound();
     this.#machine = this.#machine.killed();
@@ -242,7 +242,7 @@ export class ScriptedRun {
     withTrialStore({ ...this.#options, fileSystem }, (store) => {
       this.history.check(store);
       const found = store.progress.lastSequence;
-      // Recovered once is recovered for good.
+      // What was recovered once has to be durable.
       const copy = machine.crashed({ random: this.#random, keep: 'none' });
       withTrialStore({ fileSystem: copy }, (again) =>
         this.history.check(again, { least: found, most: found }),

@@ -25,13 +25,13 @@ export interface LifePlan {
   readonly deathAtCall: number;
   /** Whether the life ends by closing, if it does not end before. */
   readonly closes: boolean;
-  /** Whether commits are made beside the writes as well, by a runner that goes on at random. */
+  /** Whether commits are made beside the writes as well, by a runner that is stepped at random. */
   readonly hasRunner?: boolean;
-  /** Time that the store is told, in milliseconds since the epoch. */
+  /** The time passed to the store, in milliseconds since the epoch. */
   readonly now?: number | undefined;
 }
 
-/** How a life ended. `written` is the place in the commit order that the operating system knows of. */
+/** How a life ended. `written` is the last sequence that was handed to the operating system. */
 export interface LifeEnd {
   readonly kind: 'died' | 'stopped' | 'closed';
   /** Whether the store was open: its recovery had ended, and the history starts there. */
@@ -69,7 +69,7 @@ export function liveOnce(memory: MemoryFileSystem, history: WriteHistory, plan: 
         step(store, history, plan);
         for (let steps = plan.random.pick([0, 0, 1, 5, 20]); steps > 0 && sealing.step(); steps -= 1);
         if (runner !== undefined) goOn(runner, plan.random);
-        // A runner answers whatever happens to it; here it was the whole process that died.
+        // A runner reports any failure as a result; here it was the whole process that died.
         if (calls >= plan.deathAtCall) throw new CrashSignal();
         written = store.progress.writtenSequence;
       }
@@ -96,7 +96,7 @@ function step(store: LogStore, history: WriteHistory, { random, lengths, hasRunn
   history.acknowledged = Math.max(history.acknowledged, store.progress.durableSequence);
 }
 
-/** Begins a pass of compaction, and goes on with it or gives it up. */
+/** Begins a pass of compaction, and continues or abandons it. */
 function compact(store: LogStore, random: SeededRandom): void {
   const pass = store.compactor.begin(random.chance(0.5));
   const steps = random.pick([1, 3, 100]);

@@ -1,6 +1,7 @@
 /**
- * A workload that meets one planned fault, or one that stays, and goes on as a user would: every error is looked at,
- * the store is compared with what it has reported after every step, closed, healed, crashed and opened again.
+ * A workload that hits one planned fault, transient or lasting, and continues as a user would: every error is
+ * examined, the store is compared with what it has reported after every step, closed, healed, crashed and
+ * opened again.
  */
 import { CodedError, errorCode } from '@htkv/base';
 import type { LogStore, RecordWrite } from '@htkv/storage';
@@ -20,7 +21,7 @@ export type FaultyStep =
   | { readonly apply: readonly (readonly [key: number, length: number] | number)[] }
   | { readonly commit: boolean };
 
-/** A life: steps, and how it ends. */
+/** One life of a store: its steps, and how it ends. */
 export interface FaultyLife {
   readonly steps: readonly FaultyStep[];
   readonly end: 'close' | 'kill';
@@ -43,7 +44,7 @@ export class FaultyRun {
   readonly #codes: string[] = [];
   #isChecking = false;
   #hasForgotten = false;
-  /** Times that the store has taken writes back. */
+  /** Number of rollbacks. */
   #revocations = 0;
   #version = 0;
 
@@ -89,7 +90,7 @@ export class FaultyRun {
       store.close();
       if (store.poison === undefined) this.#history.acknowledged = this.#history.sequence;
     } catch (error) {
-      this.#settle(store, error);
+      this.#recordFailure(store, error);
     }
   }
 
@@ -105,7 +106,7 @@ export class FaultyRun {
       const sequence = store.apply(writes);
       this.#history.note(writes, sequence);
     } catch (error) {
-      this.#settle(store, error);
+      this.#recordFailure(store, error);
     }
   }
 
@@ -113,12 +114,12 @@ export class FaultyRun {
     try {
       store.commit(durable);
     } catch (error) {
-      this.#settle(store, error);
+      this.#recordFailure(store, error);
     }
   }
 
-  /** Notes a failure, and what it says has become of the open group. */
-  #settle(store: LogStore, error: unknown): void {
+  /** Records a failure, and what it implies for the open group. */
+  #recordFailure(store: LogStore, error: unknown): void {
     this.#note(error);
     const { revocations, revokedAfter, revokedSequence } = store.progress;
     if (revocations !== this.#revocations) this.#history.revoke(revokedAfter, revokedSequence);
@@ -126,8 +127,8 @@ export class FaultyRun {
   }
 
   /**
-   * Whoever reads meets the state that was reported, whether or not writing has ended. Only where the cache forgot what
-   * it was told to keep may a read fail, with the truth.
+   * Reads see the state that was reported, whether or not writing has ended. A read may only fail, with an
+   * accurate error, if the page cache dropped unsynced data.
    */
   #check(store: LogStore): void {
     this.#isChecking = true;

@@ -1,7 +1,7 @@
 /**
- * Proves what a full device means in the long run: a write is refused as not committed and nothing of it stays, not
- * even its value file; however often that happens, no segment is used up by it; what was written before stays readable;
- * and when there is room again, writing goes on.
+ * Proves what a full device means in the long run: a write is refused as not committed and nothing of it
+ * stays, not even its value file; however often that happens, no segment is used up by it; what was written
+ * before stays readable; and when there is space again, writing continues.
  */
 import { errorCode, utf8 } from '@htkv/base';
 import type { LogStore } from '@htkv/storage';
@@ -25,7 +25,9 @@ function codeOf(call: () => void): string | undefined {
   }
 }
 
-/** A device with room for headers and manifests, and none for groups of records while `isFull` says so. */
+/**
+ * A device with space for headers and manifests, and none for groups of records while `isFull` returns true.
+ */
 function deviceWithoutRoomForGroups(memory: MemoryFileSystem, isFull: () => boolean): FaultyFileSystem {
   return new FaultyFileSystem(memory, {
     onCall: (kind, path) => {
@@ -59,7 +61,7 @@ test('a device that stays full uses up no segments', () => {
   expect(again.read(utf8('after'))).toBeDefined();
 });
 
-test('what a refused group had put into its segment is not behind the next one', () => {
+test('bytes of a refused group do not remain after the next group', () => {
   const memory = new MemoryFileSystem();
   const fileSystem = new FaultyFileSystem(memory);
   const store = openTrialStore({ fileSystem });

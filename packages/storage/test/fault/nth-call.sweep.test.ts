@@ -1,9 +1,10 @@
 /**
- * Proves the contract of failures: the n-th call of each kind fails, for n = 1, 2, ... until none is met (some of them, and all in the long run), with each
- * error an operating system gives, once or from then on, with all, some or nothing of its effect. After every step
- * the store is what it has reported; no room takes back the open group and nothing else, and writing goes on when
- * there is room; any other failure to write or sync ends writing and not reading; nothing stays open; and whatever
- * opens afterwards, after a kill or a power failure, finds every acknowledged write and none that was rolled back.
+ * Proves the contract of failures: the n-th call of each kind fails, for n = 1, 2, ... until the fault is not
+ * reached (some of them, and all in the long run), with each error an operating system gives, once or from
+ * then on, with all, some or nothing of its effect. After every step the store is what it has reported; a
+ * full device rolls back the open group and nothing else, and writing continues when there is space; any
+ * other failure to write or sync ends writing and not reading; nothing stays open; and whatever opens
+ * afterwards, after a kill or a power failure, finds every acknowledged write and none that was rolled back.
  */
 import { chooseSome, scaled, someOf, sweep } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
@@ -57,7 +58,7 @@ interface FaultKind {
   readonly syncLoss?: SyncLoss;
   /** Code of the first error that the store throws, if it throws one. */
   readonly code: string;
-  /** Whether writing may go on after it: nothing was written or synced when it came. */
+  /** Whether writing may continue after it: nothing was written or synced when it came. */
   readonly isHarmless?: boolean;
 }
 

@@ -1,5 +1,5 @@
 /**
- * One file system in front of one machine after another: what a test plans for the calls of a store goes on counting
+ * One file system in front of one machine after another: a planned fault keeps counting the calls of a store
  * when the process is killed and the next one opens the same disk.
  */
 import type { File, FileSystem, Lock } from '@htkv/storage';

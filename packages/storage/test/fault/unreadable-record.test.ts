@@ -1,7 +1,7 @@
 /**
- * Proves that a record on disk which cannot be read stands in the way of the writes that need it and of nothing else:
- * the batch is refused as a whole, nothing of it was ever visible, writing goes on, and what is committed afterwards has
- * nothing of it either.
+ * Proves that a record on disk which cannot be read blocks only the writes that need it: the batch is refused
+ * as a whole, nothing of it was ever visible, writing continues, and what is committed afterwards has nothing
+ * of it either.
  */
 import { errorCode, utf8 } from '@htkv/base';
 import type { LogStore, RecordWrite } from '@htkv/storage';
@@ -29,7 +29,7 @@ function set(name: string, bytes = 10): RecordWrite {
   };
 }
 
-/** More than memory holds, so that the first records lie on disk only. */
+/** More than memory holds, so that the first records are on disk only. */
 beforeEach(() => {
   memory = new MemoryFileSystem();
   fileSystem = new FaultyFileSystem(memory);

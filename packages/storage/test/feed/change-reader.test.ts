@@ -15,8 +15,8 @@ interface Found {
   readonly failure: unknown;
 }
 
-/** Everything that can be read behind `since`, and what has ended it. */
-function readBehind(store: LogStore, since = 0, marksBatches = false): Found {
+/** Everything that can be read after `since`, and what has ended it. */
+function readAfter(store: LogStore, since = 0, marksBatches = false): Found {
   const reader = store.feed.open({ since, keys: undefined, marksBatches });
   const changes: StoredChange[] = [];
   try {
@@ -64,9 +64,9 @@ test('every write that is durable comes once, in order, as it was, from memory a
   withTrialStore({ fileSystem: new MemoryFileSystem() }, (store) => {
     const writes = fill(store, random, 600);
     expect(store.stats().segments.length, 'more than memory holds').toBeGreaterThan(20);
-    expect(readBehind(store)).toEqual({ changes: expected(writes), failure: undefined });
+    expect(readAfter(store)).toEqual({ changes: expected(writes), failure: undefined });
     for (let since = 0; since <= writes.length; since += 37) {
-      expect(readBehind(store, since).changes).toEqual(expected(writes).slice(since));
+      expect(readAfter(store, since).changes).toEqual(expected(writes).slice(since));
     }
   });
 });
@@ -74,13 +74,13 @@ test('every write that is durable comes once, in order, as it was, from memory a
 test('what is applied or written, and not durable, does not come', () => {
   const store = openTrialStore({ fileSystem: new MemoryFileSystem() });
   store.apply([set('a', 1)]);
-  expect(readBehind(store).changes).toEqual([]);
+  expect(readAfter(store).changes).toEqual([]);
   store.commit(false);
-  expect(readBehind(store).changes).toEqual([]);
+  expect(readAfter(store).changes).toEqual([]);
   store.commit(true);
-  expect(readBehind(store).changes.length).toBe(1);
+  expect(readAfter(store).changes.length).toBe(1);
   store.apply([set('b', 2)]);
-  expect(readBehind(store).changes.length).toBe(1);
+  expect(readAfter(store).changes.length).toBe(1);
 });
 
 test('batches are marked, to their last record, also when recovery has written them again', () => {
@@ -98,7 +98,7 @@ test('batches are marked, to their last record, also when recovery has written t
     store.commit(version < 10);
   }
   const ends = (opened: LogStore): number[] =>
-    readBehind(opened, 0, true)
+    readAfter(opened, 0, true)
       .changes.filter(({ endsBatch }) => endsBatch === true)
       .map(({ sequence }) => sequence);
   // Small segments cut what is written again into several.
@@ -135,7 +135,7 @@ test('a copy is no write and belongs to no batch', () => {
   expect(changes.map(({ sequence, endsBatch }) => [sequence, endsBatch])).toEqual([[8, true]]);
 });
 
-test('who asks for what compaction has removed is told from where on everything is there', () => {
+test('a request for what compaction has removed fails with the oldest available sequence', () => {
   const memory = new MemoryFileSystem();
   let store = openTrialStore({ fileSystem: memory });
   for (let version = 1; version < 30; version += 1) store.apply([set(`key ${version % 2}`, version, 1800)]);
@@ -149,17 +149,17 @@ test('who asks for what compaction has removed is told from where on everything 
     const disk = life === 'killed' ? memory.killed() : memory;
     if (life !== 'running') store = openTrialStore({ fileSystem: disk });
     expect(store.feed.bounds().oldest).toBe(oldest);
-    const { changes, failure } = readBehind(store, oldest - 1);
+    const { changes, failure } = readAfter(store, oldest - 1);
     expect(changes).toEqual([]);
     expect(failure).toBeInstanceOf(HistoryCompacted);
     expect(failure).toMatchObject({ since: oldest - 1, oldest });
-    expect(readBehind(store, oldest).changes.map(({ sequence }) => sequence)).toEqual(
+    expect(readAfter(store, oldest).changes.map(({ sequence }) => sequence)).toEqual(
       Array.from({ length: 29 - oldest }, (_, index) => oldest + 1 + index),
     );
   }
 });
 
-test('a value in a file that compaction has removed, of a record that is left, is a gap and is told', () => {
+test('a value file that compaction has removed, of a record that is left, is reported as a gap', () => {
   const memory = new MemoryFileSystem();
   const store = openTrialStore({ fileSystem: memory });
   store.apply([set('large', 1, 100_000)]);
@@ -167,13 +167,13 @@ test('a value in a file that compaction has removed, of a record that is left, i
   store.commit(true);
   const valueFiles = memory.list(DIRECTORY).filter((name) => name.startsWith('value'));
   expect(valueFiles.length).toBe(2);
-  expect(readBehind(store).changes.length).toBe(2);
+  expect(readAfter(store).changes.length).toBe(2);
   memory.remove(`${DIRECTORY}/${valueFiles[0]!}`);
-  expect(readBehind(store).failure).toMatchObject({ since: 0, oldest: 1 });
-  expect(readBehind(store, 1).changes.length).toBe(1);
+  expect(readAfter(store).failure).toMatchObject({ since: 0, oldest: 1 });
+  expect(readAfter(store, 1).changes.length).toBe(1);
   // The value of the newest record is needed: that it is not there is damage.
   memory.remove(`${DIRECTORY}/${valueFiles[1]!}`);
-  expect(errorCode(readBehind(store, 1).failure)).toBe('STORAGE_CORRUPT');
+  expect(errorCode(readAfter(store, 1).failure)).toBe('STORAGE_CORRUPT');
 });
 
 describe('damage', () => {
@@ -192,7 +192,7 @@ describe('damage', () => {
           const offset = 128 + random.below(segment.bytes - 128);
           const mask = 1 << random.below(8);
           memory.corrupt(segment.path, offset, mask);
-          const { changes, failure } = readBehind(store);
+          const { changes, failure } = readAfter(store);
           expect(changes).toEqual(writes.slice(0, changes.length));
           if (failure === undefined) expect(changes.length).toBe(writes.length);
           else expect(errorCode(failure)).toBe('STORAGE_CORRUPT');
@@ -200,13 +200,13 @@ describe('damage', () => {
           memory.corrupt(segment.path, offset, mask);
         }
         expect(damaged).toBeGreaterThan(300);
-        expect(readBehind(store).changes).toEqual(writes);
+        expect(readAfter(store).changes).toEqual(writes);
       });
     },
   );
 });
 
-test('a reader that goes on from the place of another one has what that one has not passed, wherever it stood', () => {
+test('a reader that continues from the position of another one returns what that one has not passed, wherever it was', () => {
   const random = new SeededRandom('places');
   withTrialStore({ fileSystem: new MemoryFileSystem() }, (store) => {
     const writes = fill(store, random, 600);

@@ -1,4 +1,7 @@
-/** Proves that a reader goes on behind a segment that was emptied while it was in the middle of a group of it. */
+/**
+ * Proves that a reader continues after a segment that was emptied while it was in the middle of a group of
+ * it.
+ */
 import { expect, test } from 'vitest';
 
 import { MemoryFileSystem } from '@htkv/storage/testing';
@@ -24,13 +27,13 @@ test('a segment whose last writes were read, and whose copies were not, may be e
   const pass = store.compactor.begin(true);
   pass.step();
   expect(store.stats().segments).toMatchObject([{ state: 'cut' }]);
-  // One group: a write, and behind it copies, more than is read at a time.
+  // One group: a write, and after it copies, more than is read at a time.
   store.apply([set('first', 200, 10)]);
   while (pass.step());
   const found = reader.read().map(({ version }) => version);
   expect([found, reader.isAtEnd, store.stats().segments.length]).toEqual([[200], false, 1]);
   expect(store.stats().segments[0]!.bytes).toBeGreaterThan(600_000);
-  // A batch that has no room behind them, and replaces some of them.
+  // A batch that does not fit after them, and replaces some of them.
   const batch = Array.from({ length: 8 }, (_, index) => set(`key ${index + 9}`, index + 300, 20_000));
   store.apply(batch);
   store.commit(true);

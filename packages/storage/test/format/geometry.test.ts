@@ -34,7 +34,7 @@ test('the longest record fits every page, and its size in units fits 16 bits', (
     const longest = recordBytes(65_535, inlineValueBytesMax(pageLog2), true, false);
     expect(longest).toBeLessThan(2 ** pageLog2);
     expect(longest / UNIT_BYTES).toBeLessThan(2 ** 16);
-    // What is left of a page behind the shortest item is filled by one pad.
+    // What is left of a page after the shortest item is filled by one pad.
     expect(2 ** pageLog2 / UNIT_BYTES - 1).toBeLessThan(2 ** 16);
   }
 });

@@ -9,7 +9,7 @@ import { defineLayout, LayoutView } from '../../src/format/layout.ts';
 
 const layout = defineLayout(20, { one: 1, two: 2, four: 4, eight: 8, text: 5 });
 
-test('fields lie side by side in the order of declaration', () => {
+test('fields are adjacent, in the order of declaration', () => {
   expect(layout.totalBytes).toBe(20);
   expect(layout.fields).toEqual({
     one: { offset: 0, bytes: 1 },
@@ -51,7 +51,7 @@ test('the largest number that is stored is the largest safe integer', () => {
   }
 });
 
-test('a view sees the bytes it was given, wherever they lie in their buffer', () => {
+test('a view sees the bytes it was given, wherever they are in their buffer', () => {
   const buffer = new Uint8Array(64);
   new LayoutView(layout, buffer.subarray(10, 40)).set('four', 7);
   expect(buffer[13]).toBe(7);

@@ -1,7 +1,7 @@
 /**
- * Proves that the rules for versions and features hold from the first version on, with stores as a newer version might
- * write them: another major and unknown incompatible features are refused by name, unknown read-only-compatible
- * features can be read, and a newer minor and unknown compatible features are no matter.
+ * Proves that the rules for versions and features hold from the first version on, with stores as a newer
+ * version might write them: another major and unknown incompatible features are refused by name, unknown
+ * read-only-compatible features can be read, and a newer minor and unknown compatible features are ignored.
  */
 import { errorCode, utf8 } from '@htkv/base';
 import { MemoryFileSystem } from '@htkv/storage/testing';

@@ -1,6 +1,6 @@
 /**
- * Proves that records of every shape come back as they were written, take the bytes that the format says, are bound to
- * their place, and that heads which contradict themselves are no records.
+ * Proves that records of every shape come back as they were written, take the bytes that the format says, are
+ * bound to their offset, and that inconsistent headers are refused.
  */
 import { toHex, utf8 } from '@htkv/base';
 import { SeededRandom } from '@htkv/storage/testing';
@@ -95,7 +95,7 @@ describe.for(shapes)('%s', ([, shape]) => {
     );
   });
 
-  test('checks out at its place and in its segment only, and with no bit flipped', () => {
+  test('is valid only at its offset in its segment, and with no bit flipped', () => {
     const { bytes, view } = encoded(head, 5, 4096);
     const checks = (seed: number, position: number): boolean =>
       checkRecord(bytes, view, bytes.length, seed, position);
@@ -129,7 +129,7 @@ test.for([
   expect(decodeRecordHead(view, 0)).toBeUndefined();
 });
 
-test('a pad says how long it is, and nothing else', () => {
+test('a pad holds its length, and nothing else', () => {
   const bytes = new Uint8Array(64);
   const view = new DataView(bytes.buffer);
   encodePad(view, 16, 48);

@@ -1,6 +1,7 @@
 /**
- * Proves for every structure with a checksum that it comes back as it was written, with the extreme numbers too, and
- * that no single flipped bit of it is overlooked, nor bytes that are right and at the wrong place or in the wrong file.
+ * Proves for every structure with a checksum that it comes back as it was written, with the extreme numbers
+ * too, and that no single flipped bit of it is overlooked, nor bytes that are right but at the wrong offset
+ * or in the wrong file.
  */
 import { describe, expect, test } from 'vitest';
 
@@ -178,7 +179,7 @@ interface Structure {
   readonly name: string;
   readonly bytes: Uint8Array;
   readonly decoded: unknown;
-  /** What `bytes` say; `undefined` if they do not check out. */
+  /** The decoded `bytes`; `undefined` if they are invalid. */
   readonly decode: (bytes: Uint8Array) => unknown;
 }
 
@@ -251,7 +252,7 @@ describe.for(structures)('$name', ({ bytes, decoded, decode }) => {
     expect(decode(bytes)).toEqual(decoded);
   });
 
-  test('does not check out with any one bit flipped', () => {
+  test('is invalid with any one bit flipped', () => {
     for (let bit = 0; bit < bytes.length * 8; bit += 1) {
       const damaged = new Uint8Array(bytes);
       damaged[bit >>> 3]! ^= 1 << (bit & 7);
@@ -259,20 +260,20 @@ describe.for(structures)('$name', ({ bytes, decoded, decode }) => {
     }
   });
 
-  test('does not check out when it is cut', () => {
+  test('is invalid when it is truncated', () => {
     for (let length = 0; length < bytes.length; length += 1) {
       expect(decode(bytes.slice(0, length)), `${length} bytes`).toBeUndefined();
     }
   });
 });
 
-test('a trailer counts at its place and in its segment only', () => {
+test('a trailer is valid only at its offset in its segment', () => {
   const bytes = encodedTrailer();
   expect(decodeCommitTrailer(bytes, 0, trailerPosition + 16, 99)).toBeUndefined();
   expect(decodeCommitTrailer(bytes, 0, trailerPosition, 98)).toBeUndefined();
 });
 
-test('a footer counts in its segment only', () => {
+test('a footer is valid only in its segment', () => {
   expect(decodeSegmentFooter(encodeSegmentFooter(footer, 99), 98)).toBeUndefined();
 });
 
@@ -300,12 +301,12 @@ test('the chain of a segment starts with what its header says', () => {
   expect(chainStart(encodeSegmentHeader({ ...segmentHeader, predecessorChain: 7 }))).not.toBe(start);
 });
 
-test('a block of cells counts at its place and in its checkpoint only', () => {
+test('a block of cells is valid only at its index in its checkpoint', () => {
   expect(checkCheckpointBlock(encodedBlock(), 99, 6)).toBe(false);
   expect(checkCheckpointBlock(encodedBlock(), 98, 7)).toBe(false);
 });
 
-test('a checkpoint counts only if its file is as long as it says', () => {
+test('a checkpoint is valid only if its file has the stated length', () => {
   const bytes = encodeCheckpointHeader(checkpoint);
   const length = checkpointBytes(2 ** 32, 1024);
   expect(decodeCheckpointHeader(bytes, length).kind).toBe('ok');

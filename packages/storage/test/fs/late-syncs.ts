@@ -1,4 +1,7 @@
-/** A file system of memory whose files can be synced beside the caller: such a sync takes effect when the test lands it. */
+/**
+ * An in-memory file system whose files can be synced in the background: such a sync takes effect when the
+ * test completes it.
+ */
 import type { File } from '@htkv/storage';
 import { MemoryFileSystem } from '@htkv/storage/testing';
 
@@ -8,7 +11,7 @@ interface LateSync {
 }
 
 export class LateSyncs extends MemoryFileSystem {
-  /** Those that go on. */
+  /** The syncs that are running. */
   readonly late: LateSync[] = [];
   /** Paths of the files that were synced while the caller waited. */
   readonly direct: string[] = [];
@@ -21,7 +24,7 @@ export class LateSyncs extends MemoryFileSystem {
     return this.#with(super.open(path, access));
   }
 
-  /** Ends all syncs that go on. */
+  /** Ends all running syncs. */
   land(failure?: Error): void {
     for (const sync of this.late.splice(0)) sync.land(failure);
   }

@@ -93,7 +93,7 @@ test('a failed sync of a directory is an error', () => {
   expect(vi.mocked(fs.closeSync)).toHaveBeenCalledTimes(2);
 });
 
-test('a sync beside the caller ends by itself, whatever becomes of the file meanwhile', async () => {
+test('a background sync ends by itself, whatever becomes of the file meanwhile', async () => {
   const file = nodeFileSystem.create(join(directory, 'a'));
   file.write(new Uint8Array(1000), 0);
   const syncs = [file.syncSoon!(), file.syncSoon!()];
@@ -104,7 +104,7 @@ test('a sync beside the caller ends by itself, whatever becomes of the file mean
   expect(() => file.syncSoon!()).toThrow('EBADF');
 });
 
-test('a sync beside the caller that failed stays failed', async () => {
+test('a background sync that failed stays failed', async () => {
   const file = nodeFileSystem.create(join(directory, 'a'));
   const fail = ((_descriptor: number, done: (error: Error) => void) =>
     done(systemError('EIO', 'fdatasync', '/'))) as typeof fs.fdatasync;
@@ -115,12 +115,12 @@ test('a sync beside the caller that failed stays failed', async () => {
   file.close();
 });
 
-test('a directory is synced beside the program', async () => {
+test('a directory is synced in the background', async () => {
   await nodeFileSystem.syncDirectorySoon!(directory);
   await expect(nodeFileSystem.syncDirectorySoon!(join(directory, 'nowhere'))).rejects.toThrow('ENOENT');
 });
 
-test('writes and reads go on after the system moved only a part', () => {
+test('writes and reads continue after a short transfer', () => {
   const file = nodeFileSystem.create(join(directory, 'a'));
   vi.mocked(fs.writeSync).mockImplementation(((...[descriptor, source, from, length, position]: Transfer) =>
     real.writeSync(descriptor, source, from, Math.min(2, length), position)) as typeof fs.writeSync);
@@ -195,7 +195,7 @@ test('a closed file does not touch the descriptor that another file got since', 
   second.close();
 });
 
-test.runIf(process.platform !== 'win32')('a link in the place of a file is not followed', () => {
+test.runIf(process.platform !== 'win32')('a link instead of a file is not followed', () => {
   fs.writeFileSync(join(directory, 'a'), 'x');
   fs.symlinkSync(join(directory, 'a'), join(directory, 'link'));
   fs.symlinkSync(join(directory, 'missing'), join(directory, 'dangling'));
@@ -204,17 +204,14 @@ test.runIf(process.platform !== 'win32')('a link in the place of a file is not f
   expect(fs.existsSync(join(directory, 'missing'))).toBe(false);
 });
 
-test.runIf(process.platform !== 'win32')(
-  'a pipe in the place of a file is refused without waiting for it',
-  () => {
-    const path = join(directory, 'pipe');
-    execFileSync('mkfifo', [path]);
-    vi.mocked(fs.closeSync).mockClear();
-    expect(() => nodeFileSystem.open(path, 'read')).toThrow('not a regular file');
-    expect(() => nodeFileSystem.open(path, 'write')).toThrow('not a regular file');
-    expect(fs.closeSync).toHaveBeenCalledTimes(2);
-  },
-);
+test.runIf(process.platform !== 'win32')('a pipe instead of a file is refused without waiting for it', () => {
+  const path = join(directory, 'pipe');
+  execFileSync('mkfifo', [path]);
+  vi.mocked(fs.closeSync).mockClear();
+  expect(() => nodeFileSystem.open(path, 'read')).toThrow('not a regular file');
+  expect(() => nodeFileSystem.open(path, 'write')).toThrow('not a regular file');
+  expect(fs.closeSync).toHaveBeenCalledTimes(2);
+});
 
 test('errors are those of the machine, with code, call and path', () => {
   const path = join(directory, 'missing');

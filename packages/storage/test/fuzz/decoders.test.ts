@@ -1,8 +1,7 @@
 /**
- * Proves that arbitrary bytes do no harm: each decoder, given noise and mutated structures with and without right
- * checksums, gives a value, says what is wrong, or refuses with the documented code, without looking outside of what it
- * was given. What it accepts is sound enough to go on with.
- *
+ * Proves that arbitrary bytes do no harm: each decoder, given noise and mutated structures with and without
+ * right checksums, gives a value, says what is wrong, or refuses with the documented code, without looking
+ * outside of what it was given. What it accepts is safe to use.
  */
 import { scaled } from '@htkv/development/trials';
 import { CodedError } from '@htkv/base';
@@ -115,7 +114,7 @@ test('the footer of a segment', () => {
 test('the Bloom filter of a segment', () => {
   const accepted = fuzz('Bloom filter', [seeds.bloomFilter], (bytes) => {
     const filter = decodeBloomFilter(bytes);
-    // Whatever is in it, it answers for any hash.
+    // Whatever is in it, it returns a result for any hash.
     for (const hash of [0, 1, 2 ** 31, 2 ** 32 - 1]) expect(filter?.mayHold(hash)).not.toBeNull();
     return filter;
   });
@@ -132,7 +131,7 @@ test('the sparse index of a segment', () => {
       seeds.seed,
     );
     if (level === undefined) return undefined;
-    // Every block that it can be asked for lies in the section, and says which records to look at.
+    // Every block that it can be asked for is inside the section, and yields record offsets.
     for (const hash of [0, 1, 2 ** 31, 2 ** 32 - 1]) {
       const block = level.lastBlockFor(hash);
       if (block < 0) continue;
@@ -154,13 +153,13 @@ test('the trailer of a group', () => {
   expect(accepted).toBeGreaterThan(inputs / 20);
 });
 
-test('the head of a record, and what it says of its key and value', () => {
+test('the header of a record, and the key and value that it describes', () => {
   const record = seeds.segment.slice(SEGMENT_HEADER_BYTES, SEGMENT_HEADER_BYTES + 200);
   const accepted = fuzz('record', [{ bytes: record, mend: () => {} }], (bytes) => {
     if (bytes.length < 48) return undefined;
     const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
     const length = itemBytes(view, 0);
-    // Whoever reads a record has all of it, as its first word says.
+    // A reader always has the whole record, by the length in its first word.
     if (length > bytes.length) return undefined;
     const head = decodeRecordHead(view, 0);
     if (head === undefined) return undefined;
@@ -197,7 +196,7 @@ test('a log of groups', () => {
     const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
     for (const group of groups) {
       expect(group.end).toBeLessThanOrEqual(bytes.length);
-      // Every record of a group that checks out can be read without another look.
+      // Every record of a group that is valid can be read without further checks.
       for (const offset of group.records) {
         const head = decodeRecordHead(view, offset)!;
         expect(recordKey(bytes, offset, head).length).toBe(head.keyBytes);

@@ -86,7 +86,7 @@ export function formatSeeds(): FormatSeeds {
   };
 }
 
-/** The last trailer of a sealed segment, with where it lies. */
+/** The last trailer of a sealed segment, with its position. */
 export function trailerSeed({ segment, seed }: FormatSeeds): FuzzSeed & { readonly position: number } {
   const footer = decodeSegmentFooter(segment.subarray(-SEGMENT_FOOTER_BYTES), seed)!;
   const position = footer.bodyBytes - COMMIT_TRAILER_BYTES;
@@ -104,7 +104,7 @@ function mendHeader(headerBytes: number): (bytes: Uint8Array) => void {
   };
 }
 
-/** Puts the checksum of the sparse level right, as far as its header tells how long it is. */
+/** Corrects the checksum of the sparse level, for the length that its header states. */
 function mendSparseIndex(bytes: Uint8Array, seed: number): void {
   if (bytes.length < 16) return;
   const blockCount = new DataView(bytes.buffer, bytes.byteOffset).getUint32(8, true);

@@ -1,10 +1,10 @@
 /**
- * Catches reading beyond what was given: bytes in the middle of a larger buffer, once between zeros and once between
- * ones. A decoder that looks outside says two different things.
+ * Catches reading beyond what was given: bytes in the middle of a larger buffer, once between zeros and once
+ * between ones. A decoder that looks outside returns two different results.
  */
 import { expect } from 'vitest';
 
-/** What `decode` makes of `bytes`, whatever lies around them. */
+/** What `decode` makes of `bytes`, whatever is around them. */
 export function decodeGuarded<Result>(bytes: Uint8Array, decode: (bytes: Uint8Array) => Result): Result {
   const results = [0x00, 0xff].map((around) => {
     const buffer = new Uint8Array(bytes.length + 256).fill(around);

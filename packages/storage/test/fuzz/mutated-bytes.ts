@@ -1,6 +1,6 @@
 /**
- * Bytes for fuzzing decoders: noise, and valid structures with a few things changed, half of them with their checksum
- * put right again, because otherwise the checksum would hide everything behind it from the fuzzer.
+ * Bytes for fuzzing decoders: noise, and valid structures with a few things changed, half of them with their
+ * checksum put right again, because otherwise the checksum would hide all later checks from the fuzzer.
  */
 import type { SeededRandom } from '@htkv/storage/testing';
 
@@ -42,7 +42,7 @@ function changed(random: SeededRandom, bytes: Uint8Array): Uint8Array {
     case 4:
       return new Uint8Array([...result, ...random.bytes(random.pick([1, 16, 64]))]);
     default:
-      // A piece of it at another place.
+      // Copies a piece of it to another offset.
       result.copyWithin(offset, random.below(bytes.length), random.below(bytes.length + 1));
       return result;
   }

@@ -1,6 +1,6 @@
 /**
- * Proves that the memory of a store is what it begins with and no more, with enough frames to work, and a place in the table
- * for every page of the address space.
+ * Proves that the memory of a store is what it begins with and no more, with enough frames to work, and an
+ * entry in the table for every page of the address space.
  */
 import { expect, test } from 'vitest';
 
@@ -36,12 +36,12 @@ test('the ring ends below 2 GiB whatever the budget, since its offsets are signe
   }
 });
 
-test('each page of 64 GiB has its place in the table', () => {
+test('each page of 64 GiB has its entry in the table', () => {
   expect(plan(20, 1, 10_240).pageTable.buffer.byteLength).toBe(4 * (2 ** 36 / 2 ** 20));
   expect(plan(17, 1, 10_240).pageTable.buffer.byteLength).toBe(4 * (2 ** 36 / 2 ** 17));
 });
 
-test('index and order begin with what they may take, and with a mebibyte each if that is more', () => {
+test('both indexes begin with what they may take, and with a mebibyte each if that is more', () => {
   const bytes = (indexBytesMax: number, orderedBytesMax: number): number[] => {
     const memory = plan(17, 1, indexBytesMax, orderedBytesMax);
     const { first, second } = tablesOf(memory);

@@ -1,5 +1,5 @@
 /**
- * Proves that what opening leaves on disk comes back into memory, as much as there is room for, and that a damaged page
+ * Proves that what opening leaves on disk comes back into memory, as far as it fits, and that a damaged page
  * does not: a read of one of its records fails with that damage, and every other read is served.
  */
 import { utf8 } from '@htkv/base';
@@ -11,7 +11,7 @@ import { DIRECTORY, openTrialStore } from '../trial-store.ts';
 
 const SEGMENT_BYTES = 2 ** 18;
 const PAGE_BYTES = 2 ** 17;
-/** Records lie too far from each other to be read ahead. */
+/** Records are too far apart to be read ahead. */
 const VALUE_BYTES = 8400;
 
 const keyOf = (number: number): Uint8Array => utf8(`key ${number}`);
@@ -20,7 +20,10 @@ function open(fileSystem: MemoryFileSystem): LogStore {
   return openTrialStore({ fileSystem, maxSegmentSize: SEGMENT_BYTES });
 }
 
-/** A store of so many keys, one of which is deleted if it is given, closed with a checkpoint of all of them. */
+/**
+ * A store of `keys` keys, with key `deleted` deleted if that is given, closed with a checkpoint of all of
+ * them.
+ */
 function closedStore(keys: number, deleted?: number): MemoryFileSystem {
   const memory = new MemoryFileSystem();
   const store = open(memory);
@@ -44,7 +47,7 @@ function warm(store: LogStore, stepBytes = PAGE_BYTES): number {
   return steps;
 }
 
-/** Keys, of so many, whose records are read from disk. */
+/** How many of the first `keys` keys are read from disk. */
 function keysOnDisk(store: LogStore, memory: MemoryFileSystem, keys: number): number {
   let count = 0;
   for (let number = 0; number < keys; number += 1) {
@@ -67,7 +70,7 @@ test('a store that fits in memory is all there after as many steps as it has pag
   store.close();
 });
 
-test('of a larger one frames are left for what is written next, and writing goes on through all of memory', () => {
+test('preloading a larger store leaves frames for the next writes, which then cycle through all of memory', () => {
   const keys = 300;
   const memory = closedStore(keys);
   const store = open(memory);

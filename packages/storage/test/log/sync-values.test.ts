@@ -114,7 +114,7 @@ test('a value whose sync fails late fails the commit, and ends writing', () => {
   ]);
 });
 
-test('a commit on the spot syncs it through the same file', () => {
+test('a synchronous commit syncs the value through the same file', () => {
   put('large');
   calls();
   store.commit(true);
@@ -157,7 +157,7 @@ test('a value of a thread that is gone is made durable by the next commit', () =
   expect(found.read(utf8('large'))?.value).toEqual(large);
 });
 
-test('only so many values wait for a commit; the next one is synced by its own call', () => {
+test('only a limited number of values wait for a commit; the next one is synced by its own call', () => {
   for (let index = 0; index < 32; index += 1) put(`key ${index}`);
   calls();
   put('one more');

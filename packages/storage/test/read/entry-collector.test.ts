@@ -1,6 +1,6 @@
 /**
- * Proves that entries which are read together, now or at an older place of the commit order, are those that each key
- * has by itself there: whatever their lengths, values and histories, in memory and on disk.
+ * Proves that entries which are read together, now or at an older sequence, are those that each key has by
+ * itself there: whatever their lengths, values and histories, in memory and on disk.
  */
 import { compareBytes, utf8 } from '@htkv/base';
 import type { EntryHead, LogStore, StoreSnapshot } from '@htkv/storage';

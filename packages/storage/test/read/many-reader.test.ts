@@ -86,7 +86,7 @@ test('a table that grows, at each step of its growth', () => {
   });
 });
 
-/** Two keys that the hash with that seed does not tell apart. */
+/** Two keys that have the same hash with that seed. */
 function collidingKeys(seed: number): [string, string] {
   const lookup = new LookupKey(seed);
   const seen = new Map<number, string>();

@@ -1,7 +1,8 @@
 /**
- * Proves that the keys in order survive with a checkpoint: an opened store reads them from there and not from the log,
- * knows what was written since, whatever happened while they were saved, and builds them from the log where the file is
- * missing or damaged, or was saved by a version whose files can have wrong keys.
+ * Proves that the keys of the ordered index survive with a checkpoint: an opened store reads them from there
+ * and not from the log, knows what was written since, whatever happened while they were saved, and builds
+ * them from the log where the file is missing or damaged, or was saved by a version whose files can have
+ * wrong keys.
  */
 import { scaled } from '@htkv/development/trials';
 import { compareBytes, toHex, utf8 } from '@htkv/base';
@@ -57,7 +58,7 @@ function orderFile(fileSystem: MemoryFileSystem): string | undefined {
     );
 }
 
-/** Changes a byte of the file with the saved keys, so far into it. */
+/** Changes a byte of the file with the saved keys, at `share` of its length. */
 function damage(fileSystem: MemoryFileSystem, share: number): void {
   const path = orderFile(fileSystem)!;
   const bytes = fileSystem.bytesOf(path).length - ORDER_HEADER_BYTES;
@@ -68,7 +69,7 @@ function saveCheckpoint(store: LogStore, between: () => void = () => undefined):
   for (const run = store.beginCheckpoint(); !run.step();) between();
 }
 
-test('keys are read from the file, and the log behind it', () => {
+test('keys are read from the file, and from the log after it', () => {
   const fileSystem = new MemoryFileSystem();
   const store = open(fileSystem);
   const names = Array.from({ length: 20_000 }, (_, index) => `key ${String(index).padStart(5, '0')}`);

@@ -1,7 +1,7 @@
 /**
- * In an earlier system checkpoint ids began at 1 again after every restart while recovery took the highest one, so an old
- * checkpoint won over all newer ones; a checkpoint that had failed was in progress for ever, and no other one could
- * be made; and what it saved was whatever a map held while writes went on.
+ * In an earlier system checkpoint ids began at 1 again after every restart while recovery took the highest
+ * one, so an old checkpoint won over all newer ones; a checkpoint that had failed was in progress for ever,
+ * and no other one could be made; and what it saved was whatever a map held while writes continued.
  */
 import { utf8 } from '@htkv/base';
 import type { LogStore } from '@htkv/storage';

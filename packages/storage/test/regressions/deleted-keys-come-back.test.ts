@@ -1,7 +1,8 @@
 /**
- * An earlier store rebuilt its index from its files in the order of their numbers and let the last file win, whatever
- * the records said. After a reopen, deleted keys were back and old values had replaced newer ones. Here the place of a
- * record in the log decides, segment after segment as the manifest has them, after a clean end and after a crash.
+ * An earlier store rebuilt its index from its files in the order of their numbers and let the last file win,
+ * whatever the records said. After a reopen, deleted keys were back and old values had replaced newer ones.
+ * Here the position of a record in the log decides, segment after segment as the manifest has them, after a
+ * clean end and after a crash.
  */
 import { expect, test } from 'vitest';
 

@@ -1,8 +1,8 @@
 /**
- * An earlier store marked a page as being flushed and never as flushed: what was written to it after its first flush
- * never reached the disk, and half of all writes were gone after three more checkpoints. And its pages could leave
- * memory before they were written. Here every commit writes what was appended since the last, wherever in a page that
- * began, and a page leaves memory only when all of it is in the file.
+ * An earlier store marked a page as being flushed and never as flushed: what was written to it after its
+ * first flush never reached the disk, and half of all writes were gone after three more checkpoints. And its
+ * pages could leave memory before they were written. Here every commit writes what was appended since the
+ * last, wherever in a page that began, and a page leaves memory only when all of it is in the file.
  */
 import { utf8 } from '@htkv/base';
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';

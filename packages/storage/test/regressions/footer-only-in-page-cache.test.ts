@@ -1,8 +1,8 @@
 /**
- * A process was killed after it had written the footer of a full segment and before it had synced it. The next one saw
- * the footer, took the segment for sealed and said so in the manifest. Then the power failed: the footer had never
- * reached the disk, and the store was refused as damaged although nothing was. What an unclean stop leaves open is
- * ended without its footer, whatever the page cache shows.
+ * A process was killed after it had written the footer of a full segment and before it had synced it. The
+ * next one saw the footer, took the segment for sealed and recorded that in the manifest. Then the power
+ * failed: the footer had never reached the disk, and the store was refused as damaged although nothing was.
+ * What an unclean stop leaves open is ended without its footer, whatever the page cache shows.
  */
 import { utf8 } from '@htkv/base';
 import { CrashSignal, FaultyFileSystem, MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';

@@ -1,7 +1,7 @@
 /**
- * An earlier store never wrote out the pages that it was full of: after as many writes as fitted its memory each
- * further one was answered "pending", for ever, and its file had no bytes. Here the thread that needs a page writes the open
- * group and lets the oldest pages go, however long no commit is asked for.
+ * An earlier store never wrote out the pages that it was full of: after as many writes as fitted its memory
+ * each further one returned "pending", for ever, and its file had no bytes. Here the thread that needs a page
+ * writes the open group and evicts the oldest pages, however long no commit is asked for.
  */
 import { utf8 } from '@htkv/base';
 import { MemoryFileSystem } from '@htkv/storage/testing';
@@ -9,7 +9,7 @@ import { expect, test } from 'vitest';
 
 import { openTrialStore } from '../trial-store.ts';
 
-test('writes go on for sixteen times the memory without a commit, and only the last of it is not in a file', () => {
+test('writes continue for sixteen times the memory without a commit, and only the last of it is not in a file', () => {
   const memory = new MemoryFileSystem();
   const store = openTrialStore({ fileSystem: memory, maxSegmentSize: 2 ** 22, indexBytesMax: 2 ** 17 });
   const ringBytes = 8 * 2 ** 17;

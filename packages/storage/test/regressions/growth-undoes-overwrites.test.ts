@@ -1,7 +1,8 @@
 /**
- * An earlier store moved the entries of its index as they had been when the move began: a writer that overwrote a key
- * meanwhile was told that it was done, and found the old value again, by the thousand and over a reopen. Here entries
- * move while the table grows, a few with every insertion, and at each point of a growth any key may be overwritten.
+ * An earlier store moved the entries of its index as they had been when the move began: a writer that
+ * overwrote a key meanwhile saw it succeed, and found the old value again, by the thousand and over a reopen.
+ * Here entries move while the table grows, a few with every insertion, and at each point of a growth any key
+ * may be overwritten.
  */
 import { utf8 } from '@htkv/base';
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';

@@ -1,6 +1,7 @@
 /**
- * The header of a manifest ends with its own CRC, so the CRC of the whole file is the same for every header. A write that
- * was torn behind the header, in a block that still held a removed manifest, passed as valid and named segments that were gone.
+ * The header of a manifest ends with its own CRC, so the CRC of the whole file is the same for every header.
+ * A write that was torn after the header, in a block that still held a removed manifest, passed as valid and
+ * listed segments that were gone.
  */
 import { expect, test } from 'vitest';
 

@@ -1,6 +1,7 @@
 /**
- * With a `memoryBudget` above 4 GiB, keys whose records lay behind the first 4 GiB of the ring were not found: the word in
- * which a record begins was computed with 32 bits. The ring here is address space; a page of it is touched.
+ * With a `memoryBudget` above 4 GiB, keys whose records were past the first 4 GiB of the ring were not found:
+ * the word in which a record begins was computed with 32 bits. The ring here is address space; a page of it
+ * is touched.
  */
 import { expect, test } from 'vitest';
 
@@ -19,7 +20,7 @@ const PAGE_LOG2 = 20;
 const PAGE_UNITS = 2 ** (PAGE_LOG2 - 4);
 const FRAMES = 4100;
 
-test('a record behind the first 4 GiB of memory holds its key', () => {
+test('a record past the first 4 GiB of memory holds its key', () => {
   const control = new ControlMemory(new ArrayBuffer(controlBytes(FRAMES)), FRAMES);
   const memory = new SharedArrayBuffer(FRAMES * 2 ** PAGE_LOG2);
   const ring = new PageRing(memory, new Int32Array(2 ** 16), PAGE_LOG2, control);

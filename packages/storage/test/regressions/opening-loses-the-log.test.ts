@@ -1,7 +1,7 @@
 /**
- * An earlier store truncated its log every time it was opened: after a checkpoint and a clean close, a thousand keys
- * were in the index and none could be read, and new writes took the addresses of old ones. A log is only ever added to
- * here: every reopen finds all of it and goes on behind it.
+ * An earlier store truncated its log every time it was opened: after a checkpoint and a clean close, a
+ * thousand keys were in the index and none could be read, and new writes took the addresses of old ones. A
+ * log is only ever added to here: every reopen finds all of it and appends after it.
  */
 import { utf8 } from '@htkv/base';
 import { MemoryFileSystem } from '@htkv/storage/testing';

@@ -1,7 +1,7 @@
 /**
- * A range query remembered how far it had followed the log. Then a device ran full, the only group of a segment was taken
- * back, and the segment went on from its header: the next range query began in the middle of a record, took the bytes
- * of its value for records, and failed as if memory were damaged.
+ * A range query remembered how far it had followed the log. Then a device ran full, the only group of a
+ * segment was rolled back, and the segment continued from its header: the next range query began in the
+ * middle of a record, took the bytes of its value for records, and failed as if memory were damaged.
  */
 import { utf8 } from '@htkv/base';
 import { FaultyFileSystem, MemoryFileSystem } from '@htkv/storage/testing';
@@ -11,7 +11,7 @@ import { openTrialStore } from '../trial-store.ts';
 
 const EVERYTHING = { lower: undefined, lowerInclusive: true, upper: undefined, upperInclusive: true };
 
-test('a range query after writes were rolled back finds what was written in their place', () => {
+test('a range query after writes were rolled back finds what was written instead', () => {
   const disk = new FaultyFileSystem(new MemoryFileSystem());
   const store = openTrialStore({ fileSystem: disk, maxSegmentSize: 2 ** 16 });
   const set = (name: string, value: Uint8Array): void => {

@@ -1,4 +1,7 @@
-/** Proves that an ordered index that is not loaded yet, or is behind the log, misses nothing that compaction does meanwhile. */
+/**
+ * Proves that an ordered index that is not loaded yet, or lags behind the log, misses nothing that compaction
+ * does meanwhile.
+ */
 import { utf8 } from '@htkv/base';
 import type { LogStore, RecordWrite } from '@htkv/storage';
 import { MemoryFileSystem } from '@htkv/storage/testing';
@@ -33,7 +36,7 @@ function listed(store: LogStore): number {
   return store.collectKeys(EVERYTHING, false, 1000, Infinity).length;
 }
 
-test('keys that are dropped before the first range are not listed from the saved order', () => {
+test('keys that are dropped before the first range are not listed from the saved ordered index', () => {
   const fileSystem = new MemoryFileSystem();
   const first = open(fileSystem);
   write(first, 'set', 'old');
@@ -58,7 +61,8 @@ test('a key that is set again is listed, though a copy of another key has the ad
     write(opener, 'set', 'back');
     opener.commit(true);
   });
-  // A thread that has just come takes the lowest free slots: the first pass frees them, and the second fills them with copies.
+  // A thread that has just attached takes the lowest free slots: the first pass frees them, and the second
+  // fills them with copies.
   const { store } = shared.copy().join();
   compact(store, false);
   compact(store, true);

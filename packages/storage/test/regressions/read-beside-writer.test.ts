@@ -1,8 +1,8 @@
 /**
- * A store was opened for reading while another process wrote to it. Between listing the directory and reading the log
- * the writer added a value with a file of its own, and the reader called the store damaged, because a proven record
- * named a file that its list did not have. Likewise when a manifest that was listed had been replaced by then, or
- * completed. A reader looks again before it judges.
+ * A store was opened for reading while another process wrote to it. Between listing the directory and reading
+ * the log the writer added a value with a file of its own, and the reader called the store damaged, because a
+ * proven record pointed to a file that its list did not have. Likewise when a manifest that was listed had
+ * been replaced by then, or completed. A reader scans the directory again before it reports damage.
  */
 import { utf8 } from '@htkv/base';
 import type { LogStore } from '@htkv/storage';

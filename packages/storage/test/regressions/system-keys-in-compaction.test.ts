@@ -1,4 +1,7 @@
-/** Compaction once took system keys for users' keys: it miscounted those that expire, and lost those that were evicted. */
+/**
+ * Compaction once took system keys for user keys: it miscounted those that expire, and lost those that were
+ * evicted.
+ */
 import { utf8 } from '@htkv/base';
 import type { LogStore } from '@htkv/storage';
 import { MemoryFileSystem } from '@htkv/storage/testing';

@@ -1,8 +1,8 @@
 /**
- * An earlier store had no checksums. A log that was cut in the middle of a record could not be opened any more; one with
- * a few stray bytes at its end could, and the next acknowledged write, put behind them, made everything unreadable; and
- * a flipped bit of a value was served as data. A torn tail is dropped here, nothing is ever written behind it, and
- * a flipped bit is an error.
+ * An earlier store had no checksums. A log that was cut in the middle of a record could not be opened any
+ * more; one with a few stray bytes at its end could, and the next acknowledged write, appended after them,
+ * made everything unreadable; and a flipped bit of a value was served as data. A torn tail is dropped here,
+ * nothing is ever written after it, and a flipped bit is an error.
  */
 import { errorCode, utf8 } from '@htkv/base';
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
@@ -39,7 +39,7 @@ test('a log that was cut anywhere in its last group opens, and takes writes that
   }
 });
 
-test('stray bytes behind the log are dropped and not built upon', () => {
+test('stray bytes after the log are dropped and not built upon', () => {
   for (let count = 1; count < 40; count += 1) {
     const { memory } = storeWithTwoGroups();
     const stray = new SeededRandom(count).bytes(count);

@@ -1,7 +1,7 @@
 /**
- * Proves that a store which is being filled is never taken for one that is whole: wherever the process stops and
- * whichever call to the disk fails, the directory opens empty, refuses to open, or holds everything. And that a store
- * which was filled goes on where the other one stood.
+ * Proves that a store with an unfinished snapshot install is never taken for a complete one: wherever the
+ * process stops and whichever call to the disk fails, the directory opens empty, refuses to open, or holds
+ * everything. And that a store continues from the other one's position after an install.
  */
 import { IS_FULL_SCALE } from '@htkv/development/trials';
 import { errorCode, utf8 } from '@htkv/base';
@@ -62,7 +62,7 @@ function verdictOn(disk: MemoryFileSystem, readOnly = false): 'empty' | 'incompl
   return 'whole';
 }
 
-test('a store that was filled goes on where the other one stood, also after a crash', () => {
+test('after a snapshot install a store continues from the position of the other one, also after a crash', () => {
   const memory = new MemoryFileSystem();
   const store = openTrialStore({ fileSystem: memory });
   fill(store);
@@ -86,7 +86,7 @@ test('a position below what was written does not count', () => {
   expect([store.progress.lastSequence, store.progress.highestVersion]).toEqual([2, 3]);
 });
 
-test('only a store that was never written to is filled, and by one at a time', () => {
+test('a snapshot is only installed in a store that was never written to, and one at a time', () => {
   const memory = new MemoryFileSystem();
   const store = openTrialStore({ fileSystem: memory });
   store.apply([{ type: 'delete', key: utf8('k'), version: 1, timestamp: 0 }]);
@@ -106,14 +106,14 @@ test('only a store that was never written to is filled, and by one at a time', (
   expect(codeOf(() => other.filling.apply([record(1)]))).toBe('STORAGE_ENDED');
 });
 
-test('a store that is only read is not filled', () => {
+test('no snapshot is installed in a read-only store', () => {
   const memory = new MemoryFileSystem();
   openTrialStore({ fileSystem: memory }).close();
   const store = openTrialStore({ fileSystem: memory, readOnly: true });
   expect(codeOf(() => store.filling.begin())).toBe('STORAGE_READ_ONLY');
 });
 
-test('a store that was opened and closed empty can be filled', () => {
+test('a snapshot can be installed in a store that was opened and closed empty', () => {
   const memory = new MemoryFileSystem();
   openTrialStore({ fileSystem: memory }).close();
   const store = openTrialStore({ fileSystem: memory });
@@ -122,7 +122,7 @@ test('a store that was opened and closed empty can be filled', () => {
   expect(verdictOn(memory)).toBe('whole');
 });
 
-test('closed in between, or only read, it is incomplete', () => {
+test('a store closed during the install is incomplete, also for reading', () => {
   const memory = new MemoryFileSystem();
   const store = openTrialStore({ fileSystem: memory });
   store.filling.begin();

@@ -161,7 +161,7 @@ test('memory that the system refuses is refused, and nothing is held', () => {
   expect(memory.lockCount).toBe(0);
 });
 
-test('what a reader shows stands still while the writer goes on', () => {
+test('a read-only store does not change while the writer continues', () => {
   const memory = new MemoryFileSystem();
   const writer = openTrialStore({ fileSystem: memory });
   writer.apply([{ type: 'set', key: utf8('a'), value: utf8('1'), version: 1, timestamp: 0 }]);

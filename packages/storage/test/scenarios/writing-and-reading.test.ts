@@ -87,7 +87,7 @@ test('values of every size come back, in the log or in a file of their own', () 
   expect(memory.list(DIRECTORY).filter((name) => name.startsWith('value-')).length).toBeGreaterThan(0);
 });
 
-test('keys up to 65,535 bytes are told apart to their last byte', () => {
+test('keys up to 65,535 bytes are distinguished to their last byte', () => {
   const long = new Uint8Array(65_535).fill(1);
   const other = long.slice();
   other[65_534] = 2;
@@ -145,7 +145,7 @@ test('keys with an expiry time are counted until it has come', () => {
   expect(counts()).toEqual([3, 3, 3, 3, 2]);
 });
 
-test('the sequences say what is applied, written and durable', () => {
+test('the sequences show what is applied, written and durable', () => {
   const places = (): number[] => [
     store.progress.lastSequence,
     store.progress.writtenSequence,
@@ -165,7 +165,7 @@ test('the sequences say what is applied, written and durable', () => {
   expect(places()).toEqual([2, 2, 2]);
 });
 
-test('the noted time only grows, and is kept', () => {
+test('the recorded time only grows, and is kept', () => {
   store.noteTime(100);
   store.noteTime(50);
   reopen();

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 
 export type Change = readonly [right: string, wrong: string];
 
-/** The source at `url` with each `right`, which stands in it exactly once, replaced. */
+/** The source at `url` with each `right`, which occurs in it exactly once, replaced. */
 export function alteredSource(url: URL, changes: readonly Change[]): { path: string; source: string } {
   let source = readFileSync(url, 'utf8');
   for (const [right, wrong] of changes) {

@@ -1,9 +1,9 @@
 /**
- * Proves that readers, who take no lock, never see half of a batch: two records that become visible together, one of a
- * key that is there and one of a new key, in whatever order the readers ask for them and however the threads are
- * interleaved; that they see nothing of a batch that is rolled back, although what comes next takes its place; and that
- * a batch whose writer dies is there or not, for everybody. What is played is the view of records, the seqlock
- * and the hash index; the log is a model.
+ * Proves that readers, who take no lock, never see half of a batch: two records that become visible together,
+ * one of a key that is there and one of a new key, in whatever order the readers ask for them and however the
+ * threads are interleaved; that they see nothing of a batch that is rolled back, although the next record
+ * overwrites it; and that a batch whose writer dies is there or not, for all threads. What is played is the
+ * view of records, the seqlock and the hash index; the log is a model.
  *
  * Schedules by the number of preemptions:
  *
@@ -96,7 +96,7 @@ class Store {
     evictions: 0,
     findWord: (address: number): number => address * RECORD_WORDS,
   };
-  /** A record's address is one more than its place. */
+  /** A record's address is one more than its index. */
   readonly records: LogRecord[] = [{ sequence: 1, key: 1, previous: 0, value: 0 }];
   /** Records that are part of the log. */
   tail = 1;
@@ -130,7 +130,9 @@ class Store {
     this.begun.fill(1);
   }
 
-  /** Somebody has seen a value, or has made it visible: if it came with the batch, that is there as a whole. */
+  /**
+   * A thread has seen a value, or has made it visible: if it came with the batch, that is there as a whole.
+   */
   completeValue(key: number, value: number): void {
     this.complete[key] = Math.max(this.complete[key]!, value);
     if (value !== 1) return;
@@ -207,7 +209,7 @@ class Thread {
     this.#view = new parts.RecordView({ index, reader, ring, values: {}, seqlock: this.#seqlock });
   }
 
-  /** Looks a key up. Value 1 comes with the batch, for both keys; 2 with a record of key 1 behind it. */
+  /** Looks a key up. Value 1 comes with the batch, for both keys; 2 with a record of key 1 after it. */
   *read(key: number): Steps<void> {
     const store = this.#store;
     yield* stepper.boundary();
@@ -220,7 +222,7 @@ class Thread {
     store.completeValue(key, seen);
   }
 
-  /** Appends a batch; takes it back in the end, or makes it visible. */
+  /** Appends a batch; rolls it back in the end, or makes it visible. */
   *appendBatch(isRolledBack: boolean): Steps<void> {
     const store = this.#store;
     yield* stepper.boundary();
@@ -253,7 +255,7 @@ class Thread {
     if (store.batch === 0) store.completeValue(key, value);
   }
 
-  /** Makes good what the writer has left, which died. */
+  /** Repairs what the dead writer has left. */
   *repair(): Steps<void> {
     const store = this.#store;
     if (store.batch === 0) yield* this.#ensureLast();
@@ -262,7 +264,7 @@ class Thread {
     for (const key of [1, 2]) store.completeValue(key, store.begun[key]!);
   }
 
-  /** What is in the log is in the index, although the writer did not come so far. */
+  /** Puts the last record of the log into the index, if the writer did not get that far. */
   *#ensureLast(): Steps<void> {
     const { tail } = this.#store;
     const { key, previous } = this.#store.at(tail);
@@ -365,7 +367,7 @@ test.for<[fault: string, isRolledBack: boolean, ...change: Change]>([
     'if (this.isPending) this.#count();',
     'if (this.isPending) Atomics.sub(this.#words, Word.seqlock, 1);',
   ],
-])('%s is found out', async ([, isRolledBack, ...change]) => {
+])('%s is detected', async ([, isRolledBack, ...change]) => {
   const scenario = publishing(await loadParts(change), {
     isRolledBack,
     readers: 1,

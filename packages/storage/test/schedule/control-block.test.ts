@@ -53,10 +53,10 @@ async function loadBlock(...changes: readonly Change[]): Promise<BlockClass> {
 const Lock = await loadLock();
 
 const FIELDS = 4;
-/** The first two lead, with the block's own behind them. */
+/** The first two fields are leading ones, followed by the block's own. */
 const LEADING = 3;
 const LAST = 3;
-/** The lock's word, 16, and the count of the block behind it. */
+/** The lock's word, 16, and the count of the block after it. */
 const words = new Int32Array(new SharedArrayBuffer(128));
 const FLIPS_AT = 24;
 const values = new Float64Array(new SharedArrayBuffer(2 * FIELDS * 8));
@@ -175,7 +175,7 @@ test.for<[fault: string, extent: Extent, ...change: Change]>([
     'if (Atomics.load(this.#flips, this.#flipsAt) === before) return value;',
     'return value;',
   ],
-])('%s is found out', async ([, extent, ...change]) => {
+])('%s is detected', async ([, extent, ...change]) => {
   const scenario = takingTurns(await loadBlock(change), extent);
   const failure = failureOf(() => explore(scenario));
   expect(failure.message).toMatch(/half of a transition|never published/);

@@ -120,7 +120,7 @@ function counting(
 
 describe('a counter', () => {
   test.for(['loadThenStore', 'plain', 'postfix'] as const)(
-    'that loses counts by %s is found out',
+    'that loses counts by %s is detected',
     (method) => {
       const scenario = counting(2, 2, (counter) => counter[method]());
       const failure = failureOf(() => explore(scenario));
@@ -130,7 +130,7 @@ describe('a counter', () => {
     },
   );
 
-  test('that loses counts is not found out without a preemption', () => {
+  test('that loses counts is not detected without a preemption', () => {
     expect(explore(counting(0, 3, (counter) => counter.plain())).schedules).toBe(6);
   });
 
@@ -155,7 +155,7 @@ describe('a counter', () => {
         return { actors: [sumsUp, counts], check: () => expect(words[0]).toBe(6) };
       },
     });
-    // Two rows of three accesses: as many orders as ways to choose 3 places of 6.
+    // Two rows of three accesses: as many orders as ways to choose 3 positions of 6.
     expect(explored.schedules).toBe(20);
     // One of the two is given 3 of the numbers 0 to 5, any of them.
     expect([...sums].toSorted((left, right) => left - right)).toEqual([3, 4, 5, 6, 7, 8, 9, 10, 11, 12]);
@@ -226,7 +226,7 @@ describe('a lock', () => {
     explore(locking(2, 3, () => new Lock(words, true), 0, 10));
   });
 
-  test('that is waited for by spinning goes on, if it is given back', () => {
+  test('that is waited for by spinning is taken once it is released', () => {
     const spinning = (): Lock => {
       const lock = new Lock(words);
       return {

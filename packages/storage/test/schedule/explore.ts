@@ -1,19 +1,24 @@
 /**
- * Plays what a few actors do on shared memory in every order that takes no more than so many preemptions.
+ * Plays what a few actors do on shared memory in every order that takes no more than a given number of
+ * preemptions.
  *
- * An actor goes on until it ends, waits, or is preempted before an access; whenever it ends or waits, each other
- * actor gets its chance to be next, which costs nothing. The schedules are those that differ in such choices: first
- * all without a preemption, then all with one, and so on, so that what is reported is the simplest that fails.
+ * An actor runs until it ends, waits, or is preempted before an access; whenever it ends or waits, each other
+ * actor gets its chance to be next, which costs nothing. The schedules are those that differ in such choices:
+ * first all without a preemption, then all with one, and so on, so that what is reported is the simplest that
+ * fails.
  *
  * Preempting before an access makes a difference only if another actor accesses the same word and one of them
- * writes. Which words these are is learned on the way: when another one turns up, the exploration begins anew.
+ * writes. Which words these are is learned on the way: when another one turns up, the exploration begins
+ * again.
  *
- * A schedule is written as the turns with their counts of accesses: `A4 B7 A*` lets A make four accesses, then B
- * seven, then A all that are left to it, until it ends or waits. `A4x` is the end of A after four accesses, as that
- * of a terminated thread. At the end of what is written, every actor that can goes on, the first one first.
+ * A schedule is written as the turns with their counts of accesses: `A4 B7 A*` lets A make four accesses,
+ * then B seven, then A all that are left to it, until it ends or waits. `A4x` is the end of A after four
+ * accesses, as that of a terminated thread. At the end of what is written, every actor that can continues,
+ * the first one first.
  *
- * Threads die where others could notice, too: let an actor look at what must hold after a death, not `check` alone.
- * An actor that waits with a time limit wakes when no other can go on, or earlier at the cost of a preemption.
+ * Threads die where others could notice, too: let an actor look at what must hold after a death, not `check`
+ * alone. An actor that waits with a time limit wakes when no other can run, or earlier at the cost of a
+ * preemption.
  */
 import { stepper, type Steps } from './stepper.ts';
 
@@ -21,7 +26,7 @@ import { stepper, type Steps } from './stepper.ts';
 export type Memory = readonly (ArrayBuffer | SharedArrayBuffer)[];
 
 export interface Trial {
-  /** Made anew for each schedule; actors are called A, B, C, ... in this order. */
+  /** Created again for each schedule; actors are called A, B, C, ... in this order. */
   readonly actors: readonly (() => Steps<void>)[];
   /** Called when every actor has ended; throws if what it finds is wrong. */
   readonly check?: () => void;
@@ -75,7 +80,7 @@ interface Plan {
 interface Played extends Turn {
   readonly cuts: readonly number[];
   readonly cutsRunnable: readonly number[];
-  /** Who else could have been next: for nothing, and for a preemption. */
+  /** The other actors that could have been next: for free, and at the cost of a preemption. */
   readonly others: number;
   readonly costlyOthers: number;
 }
@@ -129,7 +134,10 @@ function exploreFrom(pristine: readonly Uint8Array[], scenario: Scenario): Explo
   }
 }
 
-/** Plays one schedule, as it stands in the message of a failure. Throws as {@link explore} does. */
+/**
+ * Plays one schedule, as it is written in the message of a failure. Throws a {@link ScheduleFailure} if it
+ * fails.
+ */
 export function replay(scenario: Scenario, schedule: string): void {
   const turns = schedule.split(' ').map((part): Turn => {
     const match = /^([A-P])(\d+|\*)(x?)$/.exec(part);
@@ -216,7 +224,8 @@ function play(
       if (((stepper.runnable | stepper.waitingTimed) & bit) === 0) {
         throw new Error(`actor ${nameOf(turn.actor)} cannot go on`);
       }
-      // Whoever makes way for others could be followed by each of them; that it is not the next one costs.
+      // An actor that pauses could be followed by any other; choosing one that is not the next costs a
+      // preemption.
       const others = hasPaused ? 0 : free & ~bit;
       const costlyOthers = (stepper.runnable | stepper.waitingTimed) & ~bit & ~others;
       const isOpen = isExploring && !turn.dies && played.length >= planned.length - 1;

@@ -4,9 +4,9 @@
  * insertion of a scenario. While a table grows, one thread at a time inserts: that is for the callers of an index to
  * see to, and no scenario does otherwise.
  *
- * A key is a small number and its records are numbered from 1 on: the address of record r of key k is 100 k + r. So
- * a read can be judged by itself: it sees a record that is at least as new as the newest one that was complete, or
- * seen by any thread, before it began, and that a writer had begun to publish before it ended.
+ * A key is a small number and its records are numbered from 1 on: the address of record r of key k is 100 k +
+ * r. So a read can be checked by itself: it sees a record that is at least as new as the newest one that was
+ * complete, or seen by any thread, before it began, and that a writer had begun to publish before it ended.
  */
 import { DirectResult, type DirectLookup } from '../../src/index/hash/direct-lookup.ts';
 import { HashIndex, type KeyMatcher } from '../../src/index/hash/hash-index.ts';
@@ -54,13 +54,13 @@ const ring = {
 export interface Extent {
   readonly preemptions: number;
   readonly Index?: SteppableIndex;
-  /** Only so many of the threads, the first ones. */
+  /** Only this many of the threads, the first ones. */
   readonly threads?: number;
-  /** Readers go the short way, as those of a store do. */
+  /** Readers take the fast path, as those of a store do. */
   readonly isShort?: boolean;
 }
 
-/** Room for two tables twice as large as the first one. */
+/** Space for two tables twice as large as the first one. */
 const MEMORY_BYTES = 8704 * 4;
 const CELLS = 1024;
 /**
@@ -75,7 +75,7 @@ export const FILLER = 1000;
 
 export const addressOf = (key: number, record: number): number => key * 100 + record;
 
-/** Answers for one thread, as the log would. */
+/** Matches keys for one thread, as the log would. */
 export class Records implements KeyMatcher {
   lookup = 0;
 
@@ -311,8 +311,8 @@ const readersBesideGrowth: Play = ([a, b, c]) => ({
 });
 
 /**
- * Two readers beside a writer with whom growth begins: the first cells move, keys 1 to 3 with them, and key 4, which
- * would have come behind them, is inserted in the next table. Key 1 is replaced afterwards.
+ * Two readers beside a writer with whom growth begins: the first cells move, keys 1 to 3 with them, and key
+ * 4, which would have come after them, is inserted in the next table. Key 1 is replaced afterwards.
  */
 function growthBegins(extent: Extent): Scenario {
   const homes = { 1: 5, 2: 5, 3: 6, 4: 5 };
@@ -324,8 +324,9 @@ function growthBegins(extent: Extent): Scenario {
 }
 
 /**
- * Two readers beside a writer with whom growth ends: the last cells move, key 1 with them, and the next table becomes
- * the current one. Key 2 lies beyond the end of the old table, in its first cell, which has moved long ago.
+ * Two readers beside a writer with whom growth ends: the last cells move, key 1 with them, and the next table
+ * becomes the current one. Key 2 is beyond the end of the old table, in its first cell, which has moved long
+ * ago.
  */
 function growthEnds(extent: Extent): Scenario {
   const homes = { 1: 1023, 2: 1023, 3: 1020, 4: 1023 };
@@ -425,8 +426,8 @@ export function* ensure(thread: Thread, key: number, record: number): Steps<void
 }
 
 /**
- * Two writers who take turns, either of whom may die while growth begins or ends, beside a reader. Who comes second
- * completes what the first one did, inserts a key of its own, and replaces records.
+ * Two writers who take turns, either of whom may die while growth begins or ends, beside a reader. The second
+ * one completes what the first one did, inserts a key of its own, and replaces records.
  */
 function takeOver(growth: 'begins' | 'ends', extent: Extent): Scenario {
   const homes = { 1: 5, 2: 5, 3: 6, 4: 5, 5: 5, 6: 1023, 7: 1020, 8: 1023 };

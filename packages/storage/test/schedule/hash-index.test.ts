@@ -66,7 +66,7 @@ test.for(
     ['takeOverAsGrowthBegins', 2, 1, 5000],
   ]),
 )(
-  '%s of %i threads that read the short way, with %i preemptions',
+  '%s of %i threads that read by the fast path, with %i preemptions',
   ([name, threads, preemptions, atLeast]) => {
     const scenario = hashIndexScenarios[name]({ threads, preemptions, isShort: true });
     expect(explore(scenario).schedules).toBeGreaterThan(atLeast);
@@ -130,7 +130,7 @@ test.for<[fault: string, name: ScenarioName, right: string, wrong: string]>([
     'if (before === PENDING || before === address) return word;',
     'if (before === PENDING) return word;',
   ],
-])('%s is found out', async ([, name, right, wrong]) => {
+])('%s is detected', async ([, name, right, wrong]) => {
   const isShort = name === 'growthEnds';
   const scenario = hashIndexScenarios[name]({ preemptions: 2, isShort, Index: await faulty(right, wrong) });
   const failure = failureOf(() => explore(scenario));

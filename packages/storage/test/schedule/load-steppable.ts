@@ -36,7 +36,7 @@ export async function loadSteppable(urls: readonly URL[]): Promise<Exports[]> {
   return loadSteppableText(urls.map((url, index) => ({ path: fileURLToPath(url), source: sources[index]! })));
 }
 
-/** As {@link loadSteppable}, of TypeScript that need not be in files. */
+/** Loads the steppable form of TypeScript that need not be in files. */
 export async function loadSteppableText(
   files: readonly { readonly path: string; readonly source: string }[],
 ): Promise<Exports[]> {

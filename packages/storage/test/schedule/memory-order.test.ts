@@ -1,7 +1,7 @@
 /**
- * Proves that a reader who takes no lock is not misled on a processor that reorders: whatever a writer lets go and
- * overwrites, the reader has the old bytes, or sees that it has to read again. And that each fence is needed: without it
- * there is an order in which the reader is misled.
+ * Proves that a reader who takes no lock is not misled on a processor that reorders: whatever a writer evicts
+ * and overwrites, the reader has the old bytes, or sees that it has to read again. And that each fence is
+ * needed: without it there is an order in which the reader is misled.
  */
 import { expect, test } from 'vitest';
 
@@ -110,7 +110,7 @@ async function batchIsRolledBack(...changes: readonly Change[]): Promise<string 
   return wrongRead(writer, reader, (word) => /log|first/.test(word));
 }
 
-/** The table that a reader is in is left, and its place cleared for another one. */
+/** The table that a reader is in is left, and its region cleared for another one. */
 async function tableIsCleared(...changes: readonly Change[]): Promise<string | undefined> {
   const loaded = await load({
     ...Object.fromEntries(
@@ -194,6 +194,6 @@ test.for<[name: string, play: () => Promise<string | undefined>]>([
   expect(await play()).toMatch(/reader loads/);
 });
 
-test('a table that is cleared before readers are told misleads them', async () => {
+test('a table that is cleared before the counter changes misleads readers', async () => {
   expect(await tableIsCleared(['    Atomics.add(words, taken, 1);\n', ''])).toMatch(/reader loads/);
 });

@@ -1,7 +1,8 @@
 /**
- * What a reader may see of a writer on a processor that reorders, as those of the ARM family do. Both run alone once, on
- * real code, and what they do to shared memory is recorded. Then every order is looked at in which such a processor may do
- * these accesses: each in its thread's own order, except that two change places unless
+ * What a reader may see of a writer on a processor that reorders, as those of the ARM family do. Both run
+ * alone once, on real code, and what they do to shared memory is recorded. Then every order is looked at in
+ * which such a processor may do these accesses: each in its thread's own order, except that two may be
+ * swapped unless
  *
  * * they are of the same word,
  * * the first is an atomic load, or the second an atomic store,

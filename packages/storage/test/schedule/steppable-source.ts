@@ -1,8 +1,8 @@
 /**
- * Turns functions that touch shared memory into generators that can be stopped before each access: a `yield` stands
- * before every method of `Atomics` and every `array[index]`, read or written, and callers of such functions delegate
- * to them. Whether an array is shared and whether to stop there is asked when the code runs (`$.at`), so an access
- * costs a call, not a switch.
+ * Turns functions that touch shared memory into generators that can be stopped before each access: a `yield`
+ * is inserted before every method of `Atomics` and every `array[index]`, read or written, and callers of such
+ * functions delegate to them. Whether an array is shared and whether to stop there is asked when the code
+ * runs (`$.at`), so an access costs a call, not a switch.
  *
  *     const found = Atomics.load(cells, word);
  *     const found = ($1 = cells, $2 = word, $.at($1, $2, false) && (yield), Atomics.load($1, $2));

@@ -1,12 +1,12 @@
 /**
- * Runs code on shared memory with its threads played by generators, one at a time, so that a test decides at each
- * access to the memory who goes on. The code was made steppable by `steppable-source.ts`: before an access it asks
- * {@link Stepper.at} whether to stop, and yields if so.
+ * Runs code on shared memory with its threads played by generators, one at a time, so that a test decides at
+ * each access to the memory which one runs. The code was made steppable by `steppable-source.ts`: before an
+ * access it asks {@link Stepper.at} whether to stop, and yields if so.
  *
  * A turn is what one actor does until it is stopped, ends, waits or pauses. Accesses are counted within a turn, all
  * of them, so that a schedule means the same however it was found.
  *
- * Every access takes effect at once and for everybody: what a processor may reorder is not played.
+ * Every access takes effect at once and for all actors: what a processor may reorder is not played.
  */
 
 /** A call that can be stopped before each of its accesses to shared memory. */
@@ -19,7 +19,7 @@ export type TurnEnd = 'stopped' | 'ended' | 'waits' | 'pauses';
 
 interface Actor {
   readonly steps: Steps<void>;
-  /** Stopped before an access, which it makes first when it goes on. */
+  /** Stopped before an access, which it makes first when it resumes. */
   isStopped: boolean;
   waitsFor: number;
   isWoken: boolean;
@@ -39,10 +39,10 @@ export class Stepper {
   touched: Uint32Array = new Uint32Array(0);
   /** A word has turned out to be racing that was not known as such. */
   hasNewRace = false;
-  /** Accesses of this turn before which it could have been stopped, and the actors that were able to go on. */
+  /** Accesses of this turn before which it could have been stopped, and the actors that were able to run. */
   readonly cuts: number[] = [];
   readonly cutsRunnable: number[] = [];
-  /** Bits of actors that can go on, and of actors that wait with a time limit. */
+  /** Bits of actors that can run, and of actors that wait with a time limit. */
   runnable = 0;
   waitingTimed = 0;
   waiting = 0;
@@ -94,8 +94,8 @@ export class Stepper {
   }
 
   /**
-   * Gives `actor` a turn of at most `until` accesses. If `isOpen`, notes where it could have been stopped. An actor
-   * that waits must have a time limit, which has passed by then.
+   * Gives `actor` a turn of at most `until` accesses. If `isOpen`, records where it could have been stopped.
+   * An actor that waits must have a time limit, which has passed by then.
    */
   turn(actor: number, until: number, isOpen: boolean): TurnEnd {
     const played = this.#actors[actor]!;
@@ -154,7 +154,7 @@ export class Stepper {
     if (this.#access(0, false)) yield;
   }
 
-  /** In the place of `Atomics.wait`. */
+  /** Replaces `Atomics.wait`. */
   *wait(
     array: MemoryArray,
     index: number,
@@ -177,7 +177,7 @@ export class Stepper {
     return waiter.isWoken ? 'ok' : 'timed-out';
   }
 
-  /** In the place of `Atomics.notify`, after {@link at}. Who has waited longest is woken first. */
+  /** Replaces `Atomics.notify`, after {@link at}. The longest waiter is woken first. */
   notify(array: MemoryArray, index: number, count = Infinity): number {
     const word = this.#wordOf(array, index);
     const woken = this.#waiters.filter((actor) => this.#actors[actor]!.waitsFor === word).slice(0, count);
@@ -188,7 +188,7 @@ export class Stepper {
     return woken.length;
   }
 
-  /** In the place of `Atomics.pause`: whether to let others go first. */
+  /** Replaces `Atomics.pause`: whether to let others run first. */
   pause(): boolean {
     if (this.#current < 0 || this.#isWhole) return false;
     this.#count();
@@ -286,5 +286,5 @@ export class Stepper {
   }
 }
 
-/** The stepper of all steppable code: one exploration goes on at a time. */
+/** The stepper of all steppable code: one exploration runs at a time. */
 export const stepper: Stepper = new Stepper();

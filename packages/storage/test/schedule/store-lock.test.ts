@@ -116,7 +116,7 @@ test.for<[fault: string, deaths: number, change: Change, message: string]>([
     ],
     'taken over from no dead thread',
   ],
-])('%s is found out', async ([, deaths, change, message]) => {
+])('%s is detected', async ([, deaths, change, message]) => {
   const Lock = await loadLock(change, ...(deaths === 0 ? [SLEEPS_FOR_EVER] : []));
   const scenario = locking(Lock, 3, 2, deaths);
   const failure = failureOf(() => explore(scenario));

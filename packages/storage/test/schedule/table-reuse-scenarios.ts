@@ -1,9 +1,9 @@
 /**
- * What threads do at once on an index whose tables take turns in two regions, for the explorer. The tables are tiny,
- * so that one writer comes through a rebuild and half of the next: the region that a reader began in is cleared, and
- * filled again, before the reader goes on.
+ * What threads do at once on an index whose tables take turns in two regions, for the explorer. The tables
+ * are tiny, so that one writer comes through a rebuild and half of the next: the region that a reader began
+ * in is cleared, and filled again, before the reader continues.
  *
- * Two keys stay, others come and go. The ledger of `hash-index-scenarios.ts` judges what is found.
+ * Two keys stay, others come and go. The ledger of `hash-index-scenarios.ts` checks what is found.
  */
 import { alteredSource, type Change } from './altered-source.ts';
 import type { Scenario, Trial } from './explore.ts';
@@ -89,7 +89,7 @@ const hash = (key: number): number => (HOMES[key] ?? key % 16) + key * 4096;
 
 type Play = (threads: readonly Thread[]) => Trial;
 
-/** Key 1 and 2 are there, with record 1, and so many others were inserted, most of which are gone. */
+/** Key 1 and 2 are there, with record 1, and `insertions` others were inserted, most of which are gone. */
 function scenario(Index: SteppableIndex, insertions: number, extent: ReuseExtent, play: Play): Scenario {
   const { preemptions, threads, deaths = 0, isShort } = extent;
   const buffer = new SharedArrayBuffer((HEAD_WORDS + 2 * TABLE_WORDS) * 4);

@@ -25,7 +25,7 @@ test.for([
   expect(explored.schedules).toBeGreaterThan(atLeast);
 });
 
-test('readers who go the short way', () => {
+test('readers on the fast path', () => {
   const explored = explore(readersBesideReuse(Index, { threads: 2, preemptions: 2, isShort: true }));
   expect(explored.schedules).toBeGreaterThan(1500);
 });
@@ -83,7 +83,7 @@ test.for<[name: string, fault: Fault, play: typeof readersBesideReuse, extent: R
     takeOverOfReuse,
     { threads: 3, preemptions: 0 },
   ],
-])('%s is found out', async ([, fault, play, extent]) => {
+])('%s is detected', async ([, fault, play, extent]) => {
   const scenario = play(await tinyIndex(fault), extent);
   const failure = failureOf(() => explore(scenario));
   expect(failureOf(() => replay(scenario, failure.schedule)).message).toBe(failure.message);

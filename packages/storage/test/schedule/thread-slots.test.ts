@@ -46,7 +46,7 @@ test('a slot that is passed on has a living thread', async () => {
   expect(await passOn()).toBeGreaterThan(20);
 });
 
-test('a slot that still names its last thread is found out', async () => {
+test('a slot that still has the id of its last thread is detected', async () => {
   const change: Change = ['    this.noteSystemThread(slot, 0);\n', ''];
   const failure = await passOn(change).then(
     () => undefined,

@@ -1,6 +1,6 @@
 /**
- * Proves that a scan goes as far as the chain holds and not a byte further, that it says where and why it stopped, and
- * that trailers behind the end are found.
+ * Proves that a scan goes as far as the chain holds and not a byte further, that it reports where and why it
+ * stopped, and that trailers past the end are found.
  */
 import { expect, test } from 'vitest';
 
@@ -88,7 +88,7 @@ test('a change anywhere in a group ends the scan before it', () => {
   }
 });
 
-test('a cut ends the scan at the last whole group', () => {
+test('a truncation ends the scan at the last whole group', () => {
   for (const length of [
     128,
     129,
@@ -146,7 +146,7 @@ test('another segment with the same bytes is read as nothing', () => {
   expect(end).toMatchObject({ kind: 'bad', end: SEGMENT_HEADER_BYTES });
 });
 
-test('trailers behind a bad byte are found, wherever they are', () => {
+test('trailers after a bad byte are found, wherever they are', () => {
   const bytes = original.slice();
   bytes[SEGMENT_HEADER_BYTES + 60]! ^= 1;
   const { end } = scan(bytes);

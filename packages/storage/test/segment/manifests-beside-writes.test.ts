@@ -29,7 +29,7 @@ const NO_RUNNER: CommitRunner = {
 
 const turn = (): Promise<unknown> => new Promise((resolve) => void setImmediate(resolve));
 
-/** A store, and what goes on in it: each of its tasks waits for its own syncs. */
+/** A store, and its running tasks: each of its tasks waits for its own syncs. */
 class BusyStore {
   readonly disk = new LateSyncs();
   #store: LogStore;

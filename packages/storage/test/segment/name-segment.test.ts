@@ -1,7 +1,7 @@
 /**
- * Proves that a write that begins a segment waits for no disk, that the segment and the manifest that names it are durable
- * before its first group is written, in an order in which every crash leaves a store that opens, and what happens to a
- * manifest that was never completed.
+ * Proves that a write that begins a segment waits for no disk, that the segment and the manifest that lists
+ * it are durable before its first group is written, in an order in which every crash leaves a store that
+ * opens, and what happens to a manifest that was never completed.
  */
 import { utf8 } from '@htkv/base';
 import type { LogStore } from '@htkv/storage';
@@ -28,7 +28,7 @@ function put(bytes: number): void {
   store.apply([{ type: 'set', key: utf8('key'), value: new Uint8Array(bytes), version, timestamp: 0 }]);
 }
 
-/** The calls since the last time, with short names and without places. */
+/** The calls since the last time, with short names and without offsets. */
 function calls(): string[] {
   const lines = trace.lines.map((line) => line.replace(/-0+(\d)/, '-$1').replace(/ \d+\+\d+$/, ''));
   trace.clear();
@@ -92,7 +92,7 @@ test('before that, a killed process leaves the store as it was', () => {
   expect(versionIn(memory.crashed({ random: new SeededRandom('cut'), keep: 'all' }))).toBe(2);
 });
 
-test('a manifest that something else needs first is written whole, and takes its place', () => {
+test('a manifest that something else needs first is written whole, and replaces the unfinished one', () => {
   put(2500);
   calls();
   store.exclusively(() => store.writing.publish());
@@ -103,7 +103,7 @@ test('a manifest that something else needs first is written whole, and takes its
   expect(versionIn(memory.crashed({ random: new SeededRandom('cut'), keep: 'none' }))).toBe(3);
 });
 
-test('without room for the manifest, the write is refused, and the next one begins the segment', () => {
+test('without space for the manifest, the write is refused, and the next one begins the segment', () => {
   faulty.plan({ at: 1, kinds: ['write'], code: 'ENOSPC', path: (path) => path.includes('manifest-') });
   expect(() => put(2500)).toThrow(expect.objectContaining({ code: 'STORAGE_NO_SPACE' }));
   faulty.heal();
@@ -113,7 +113,7 @@ test('without room for the manifest, the write is refused, and the next one begi
   expect(versionIn(memory.crashed({ random: new SeededRandom('cut'), keep: 'none' }))).toBe(3);
 });
 
-test('neither does the first write to a store that was closed: its next commit says first that it is written to', () => {
+test('the first write to a closed store syncs nothing either: its next commit first marks the store as open', () => {
   store.close();
   store = openTrialStore({
     fileSystem: trace,
@@ -134,7 +134,7 @@ test('neither does the first write to a store that was closed: its next commit s
   expect(versionIn(memory.crashed({ random: new SeededRandom('cut'), keep: 'none' }))).toBe(3);
 });
 
-test('old manifests go one segment later, and all but one at the end', () => {
+test('old manifests are removed one segment later, and all but one at the end', () => {
   for (let round = 0; round < 5; round += 1) {
     put(2500);
     store.commit(true);

@@ -1,6 +1,6 @@
 /**
- * Proves that the ring finds what entered, forgets what left, lets nothing go that is not written, and gives out
- * frames that hold zeros.
+ * Proves that the ring finds the pages that were loaded, forgets evicted ones, evicts nothing that is not
+ * written, and gives out zeroed frames.
  */
 import { expect, test } from 'vitest';
 
@@ -125,7 +125,7 @@ test('a page that is filled is found by no reader before all of it is there', ()
   expect([ring.freeFrames, ring.bytes[0], ring.bytes[2]]).toEqual([1, 5, 7]);
 });
 
-test('a page that was there all along is told from one of its number that came back to its frame', () => {
+test('a page that was there all along is distinguished from one of its number that came back to its frame', () => {
   const ring = newRing(2);
   ring.enter(addressIn(7));
   const { evictions } = ring;

@@ -1,6 +1,6 @@
 /**
- * Proves that the table keeps log order and slots in step, gives every slot once, says when none is left, and shows
- * every thread what the others have added and removed.
+ * Proves that the table keeps log order and slots in step, gives every slot once, reports when none is left,
+ * and shows every thread what the others have added and removed.
  */
 import { errorCode } from '@htkv/base';
 import { MemoryFileSystem } from '@htkv/storage/testing';
@@ -105,7 +105,7 @@ test('a slot that has another segment by now is not taken for the old one', () =
   expect(other.at(3).segmentId).toBe(9);
 });
 
-test('a slot that another thread has given to another segment is that segment, also to who knew the one before', () => {
+test('a slot that another thread has reused has the new segment, also for a thread that knew the old one', () => {
   const memory = new ArrayBuffer(controlBytes(1));
   const [one, other] = [newTable(memory), newTable(memory)];
   const before = other.add(headerOf(1, 4), 0);

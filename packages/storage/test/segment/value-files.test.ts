@@ -68,7 +68,7 @@ test.for([
   expect(memory.openFileCount).toBe(0);
 });
 
-test('what is given up goes, from the first id up to the end, and what is gone already is no matter', () => {
+test('discarded values are removed, from the first id up to the end, and missing ones are ignored', () => {
   const pointers = [1, 2, 3, 4].map((valueId) => write(new Uint8Array(1), valueId));
   const existing = (): boolean[] => pointers.map((pointer) => values.exists(pointer, 1));
   values.discard(2, 4);

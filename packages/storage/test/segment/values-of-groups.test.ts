@@ -52,7 +52,7 @@ function codeOf(call: () => unknown): string | undefined {
   }
 }
 
-/** Fails the first write of `call` for want of room. */
+/** Fails the first write of `call` for lack of space. */
 function withoutRoom(call: () => unknown): void {
   fileSystem.plan({ at: 1, kinds: ['write'], code: 'ENOSPC' });
   expect(codeOf(call)).toBe('STORAGE_NO_SPACE');

@@ -27,7 +27,7 @@ function countKeys(store: LogStore, end: number): number {
 }
 
 test.runIf(IS_FULL_SCALE)(
-  'a log of 2,048 slots fills them, says how to go on, and takes new keys after deletions',
+  'a log of 2,048 slots fills them, reports the remedy, and takes new keys after deletions',
   () => {
     let disk = new MemoryFileSystem();
     let store = openOn(disk, 2048);

@@ -1,6 +1,6 @@
 /**
- * Proves that a full device is the affair of all threads of a store: the thread that meets it refuses the writes of all, any of
- * them may delete, free room by compaction, and find that there is room again.
+ * Proves that a full device concerns all threads of a store: once one thread hits it, the writes of all are
+ * refused, and any of them may delete, free space by compaction, and find that there is space again.
  */
 import { errorCode, utf8 } from '@htkv/base';
 import type { LogStore } from '@htkv/storage';
@@ -45,7 +45,7 @@ function fullStore(): {
   return { disk, threads };
 }
 
-test('what one has found, all know; and none tries in vain', () => {
+test('once one thread finds the device full, all refuse writes without trying', () => {
   const { disk, threads } = fullStore();
   const segments = disk.list(DIRECTORY);
   for (const store of threads) {
@@ -58,14 +58,14 @@ test('what one has found, all know; and none tries in vain', () => {
   expect(disk.list(DIRECTORY)).toEqual(segments);
 });
 
-test('another one than the one that met it finds that there is room, for all', () => {
+test('another thread than the one that hit the full device finds space again, for all', () => {
   const { disk, threads } = fullStore();
   disk.capacity = Infinity;
   expect(threads[1].exclusively(() => threads[1].space.regain())).toBe('whole');
   expect(threads.map((store) => set(store, 'new'))).toEqual(['applied', 'applied']);
 });
 
-test('any of them may delete, and free room with what the ballast gives up', () => {
+test('any thread may delete, and free space with what the ballast releases', () => {
   const { disk, threads } = fullStore();
   const [one, other] = threads;
   remove(other, 'key 1');

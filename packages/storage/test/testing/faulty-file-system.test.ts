@@ -157,7 +157,7 @@ test('a failed sync is final for its file and reaches nothing', () => {
   file.close();
 });
 
-test('a hook hears of the fault, so that the disk can lose what the sync did not reach', () => {
+test('a hook is notified of the fault, so that the disk can lose what the sync did not reach', () => {
   const memory = new MemoryFileSystem();
   const faulty = new FaultyFileSystem(memory, {
     onFault: (_kind, path) => memory.loseUnsynced(path, 'kept'),

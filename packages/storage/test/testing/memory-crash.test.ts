@@ -18,7 +18,9 @@ const holes = ['zeros', 'noise', 'stale', 'mixed'] as const;
 /** What a crash may leave of one file. */
 class FileModel {
   synced: Uint8Array = new Uint8Array(0);
-  /** Every content that an unsynced write gave to a place, by offset; a place without any holds what was synced. */
+  /**
+   * Every content that an unsynced write gave to a byte, by offset; a byte without any holds what was synced.
+   */
   written = new Map<number, Set<number>>();
   /** Lengths that the file had, or was given, since the last sync. */
   lengths: number[] = [0];
@@ -38,7 +40,7 @@ class FileModel {
     if (bytes.length < shortest || bytes.length > longest) objections.push(`length ${bytes.length}`);
     for (let offset = 0; offset < Math.min(bytes.length, this.synced.length); offset += 1) {
       const byte = bytes[offset]!;
-      // A cut that arrived, followed by growth that arrived, shows zeros or whatever a hole holds.
+      // A truncation that arrived, followed by growth that arrived, shows zeros or whatever a hole holds.
       if (this.isCut && offset >= shortest) break;
       if (byte !== this.synced[offset] && this.written.get(offset)?.has(byte) !== true) {
         objections.push(`byte ${byte} at ${offset}`);
@@ -159,7 +161,7 @@ test('the same seed leaves the same disk, another one another', () => {
   expect(new Set(['a', 'b', 'c', 'd', 'e'].map(digest)).size).toBeGreaterThan(1);
 });
 
-/** Crashes the same situation with many seeds and says which of the named outcomes were seen. */
+/** Crashes the same situation with many seeds and returns which of the named outcomes were seen. */
 function outcomes<Name extends string>(
   situation: (fileSystem: MemoryFileSystem) => void,
   named: Record<Name, (image: MemoryFileSystem) => boolean>,
@@ -279,7 +281,7 @@ describe('bytes', () => {
     ]);
   });
 
-  test('a place that was not reached holds zeros, noise or a stale page of another file', () => {
+  test('a range that was not reached holds zeros, noise or a stale page of another file', () => {
     const named = {
       zeros: (image: MemoryFileSystem) => tail(image).some((byte) => byte === 0),
       stale: (image: MemoryFileSystem) => tail(image).some((byte) => byte === 9),

@@ -50,7 +50,7 @@ test('a file of absurd size is refused as the system would', () => {
   expect(() => file.truncate(2 ** 40)).toThrow('EFBIG');
 });
 
-test('after a crash the old machine answers nothing, and the new one has no files open and no locks', () => {
+test('after a crash every call on the old machine fails, and the new one has no files open and no locks', () => {
   const before = storeWith('a');
   const lock = before.lock('/data');
   const file = before.open('/data/a', 'write');
@@ -115,7 +115,7 @@ test('rot flips bits in the cache and on the disk', () => {
   expect(() => fileSystem.corrupt('/data/a', 3, 1)).toThrow(RangeError);
 });
 
-test('a file can be cut, replaced or added durably', () => {
+test('a file can be truncated, replaced or added durably', () => {
   const fileSystem = storeWith('a');
   fileSystem.truncateDurable('/data/a', 1);
   expect(fileSystem.crashed({ random, keep: 'none' }).bytesOf('/data/a')).toEqual(new Uint8Array([1]));
@@ -168,7 +168,7 @@ test('a lock names its directory and this process', () => {
   }
 });
 
-test('a device is full when its bytes are used: what fits is written, and who removes a file makes room', () => {
+test('a device is full when its bytes are used: what fits is written, and removing a file frees space', () => {
   const fileSystem = storeWith('a', 'b');
   expect(fileSystem.usedBytes).toBe(6);
   fileSystem.capacity = 10;
@@ -182,7 +182,7 @@ test('a device is full when its bytes are used: what fits is written, and who re
     }
   };
   expect([write(3, 2), file.size(), write(5, 4), file.size()]).toEqual([undefined, 5, 'ENOSPC', 7]);
-  // What is written over takes no room.
+  // Overwriting takes no space.
   expect(write(7, 0)).toBeUndefined();
   expect(errorOf(() => fileSystem.create('/data/c'))).toBe('ENOSPC');
   fileSystem.remove('/data/b');

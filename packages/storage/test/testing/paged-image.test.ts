@@ -1,6 +1,6 @@
 /**
- * Proves that copies of a file's image never see each other's writes, by playing random writes and cuts on a family
- * of clones beside plain arrays of bytes.
+ * Proves that copies of a file's image never see each other's writes, by playing random writes and
+ * truncations on a family of clones beside plain arrays of bytes.
  */
 
 import { expect, test } from 'vitest';

@@ -67,7 +67,7 @@ test('calls that only look are written down on request', () => {
   expect(trace.transcript()).toBe('');
 });
 
-test('a call that fails says so', () => {
+test('a call that fails is recorded as failed', () => {
   const faulty = new FaultyFileSystem(new MemoryFileSystem());
   const trace = new TraceFileSystem(faulty);
   const file = trace.create('/a');

@@ -1,6 +1,7 @@
 /**
- * Proves what a mark says: nothing became visible or was rolled back as long as it stays, and from which place on
- * records are pending while it is odd; for every thread over the same memory.
+ * Proves what the version of the seqlock means: nothing became visible or was rolled back as long as it is
+ * unchanged, and records from a given sequence on are pending while it is odd; for every thread over the same
+ * memory.
  */
 import { expect, test } from 'vitest';
 
@@ -34,7 +35,7 @@ test('the version changes when a batch begins, and when it ends', () => {
   ]);
 });
 
-test('what is pending is everything from a place on', () => {
+test('all records from a given sequence on are pending', () => {
   const [one, other] = twoOverOneMemory();
   one.begin(2 ** 40);
   expect([2 ** 40 - 1, 2 ** 40, 2 ** 40 + 1].map((sequence) => other.hides(sequence))).toEqual([

@@ -1,6 +1,6 @@
 /**
- * Proves that a transition of a control block takes effect whole or not at all, wherever it is cut off, and that
- * another object over the same memory, as another thread has one, goes on from what was published.
+ * Proves that a transition of a control block takes effect whole or not at all, wherever it is cut off, and
+ * that another object over the same memory, as another thread has one, continues from what was published.
  */
 import { expect, test } from 'vitest';
 
@@ -39,7 +39,7 @@ function peeked(block: ControlBlock): number[] {
   return Array.from({ length: FIELDS }, (_, field) => block.peek(field));
 }
 
-test('what is staged is seen when it is published, by everybody, and at once', () => {
+test('what is staged is seen when it is published, by all threads, and at once', () => {
   const memory = new Memory();
   const [one, other] = [memory.block(), memory.block()];
   one.stage(0, 7);

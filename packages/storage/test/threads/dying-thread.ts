@@ -32,7 +32,7 @@ const typedArray = Object.getPrototypeOf(Int32Array.prototype) as object;
 
 export class DyingThread {
   readonly #shared: ReadonlySet<ArrayBufferLike>;
-  /** What stands behind the arrays that are watched. */
+  /** The real arrays of the watched ones. */
   readonly #watched = new WeakMap<object, TypedArray>();
   #isWatching = false;
   #isDead = false;

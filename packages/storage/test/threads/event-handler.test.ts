@@ -47,7 +47,7 @@ test.for([
   store.close();
 });
 
-test('closing that has given up on the writer lock keeps the directory until the holder lets go', async () => {
+test('closing that has given up on the writer lock keeps the directory until the holder releases it', async () => {
   const { store, disk, words } = withRunner();
   words[Word.lock] = 2;
   failLock(busy);

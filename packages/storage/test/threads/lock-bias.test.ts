@@ -1,6 +1,7 @@
 /**
- * Proves that the only writer and the commit thread never change the log together, in every order of their steps, on a
- * processor whose stores wait in a buffer before others see them. The steps are those that `threads/lock-bias.ts` draws.
+ * Proves that the only writer and the commit thread never change the log together, in every order of their
+ * steps, on a processor whose stores wait in a buffer before others see them. The steps are those that
+ * `revokeBias` in `threads/store-session.ts` draws.
  */
 import { expect, test } from 'vitest';
 
@@ -20,7 +21,7 @@ const START: State = { writer: 0, committer: 0, lock: 0, appending: 0, buffer: [
 const WRITER_END = 8;
 const COMMITTER_END = 4;
 
-/** What can come next; `waits` says whether the commit thread waits until older stores have arrived. */
+/** What can come next; `waits` is whether the commit thread waits until older stores have arrived. */
 function next(state: State, waits: boolean): State[] {
   const { writer, committer, lock, appending, buffer, older } = state;
   const states: State[] = [];

@@ -1,4 +1,7 @@
-/** Proves that a listener is told of new commits, of its own thread and of others, from its start to its end. */
+/**
+ * Proves that a listener is notified of new commits, of its own thread and of others, from its start to its
+ * end.
+ */
 import { Worker } from 'node:worker_threads';
 import { jitter } from '@htkv/development/real-time';
 import { expect, test } from 'vitest';
@@ -28,7 +31,7 @@ test.for([false, true])(
   },
 );
 
-test('listeners hear of other threads, again and again, with one wait for all of them', async () => {
+test('listeners are notified by other threads, repeatedly, with one wait for all of them', async () => {
   const words = new Int32Array(new SharedArrayBuffer(4 * WORDS));
   const signal = new LogSignal(words);
   const worker = new Worker(

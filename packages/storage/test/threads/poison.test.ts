@@ -44,14 +44,14 @@ test('a failure without details has none elsewhere', () => {
   expect(other!.failure?.details).toEqual(new CodedError('STORAGE_IO', 'plain').details);
 });
 
-test('a failure that is too long for its place is told as far as it fits', () => {
+test('a failure that is too long for its buffer is reported as far as it fits', () => {
   const [one, other] = threadsOver(2);
   one!.set(ioFailure(`/${'long/'.repeat(POISON_TEXT_BYTES)}`, 'write', new Error('the cause')));
   expect(other!.failure?.code).toBe('STORAGE_IO');
   expect(other!.failure?.message).toMatch(/^cannot write \/long\//);
 });
 
-test('a long failure of letters that take many bytes is told too', () => {
+test('a long failure with multi-byte characters is reported too', () => {
   const [one, other] = threadsOver(2);
   one!.set(ioFailure(`/${'\u0001\u{1F600}'.repeat(POISON_TEXT_BYTES)}`, 'write', new Error('the cause')));
   expect(other!.failure?.code).toBe('STORAGE_IO');

@@ -21,7 +21,7 @@ export interface RepairScript {
   readonly isFirst?: boolean;
   /** How many pages the survivors fill afterwards; none unless given. */
   readonly pagesAfter?: number;
-  /** Every so manieth instruction is enough for the long run: it has very many that are alike. */
+  /** One in this many instructions is enough for the long run: the script has very many that are alike. */
   readonly stride?: number;
   /** Whether deletions are forgotten, which is for good only once their segment has gone. */
   readonly isForgetful?: boolean;
@@ -70,7 +70,7 @@ const leaving = {
   compaction: { garbageRatio: 0.1, tombstoneGraceMs: 0 },
 };
 
-/** So many keys, all of them committed. */
+/** `count` keys, all of them committed. */
 function keysThatLeave(count: number): (store: LogStore) => void {
   return (store) => {
     for (let index = 0; index < count; index += 1) store.apply([set(`key ${index}`, index + 1)]);
@@ -142,14 +142,14 @@ const batch: readonly RecordWrite[] = [
 
 const noRoom: Fault = { at: 1, kinds: ['write'], code: 'ENOSPC' };
 
-/** Lets the thread know all keys in order. */
+/** Builds the ordered index in the thread. */
 function list({ store }: Pick<Joined, 'store'>): void {
   store.collectKeys(EVERYTHING, false, 10_000);
 }
 
 const EVERYTHING = { lower: undefined, lowerInclusive: true, upper: undefined, upperInclusive: true };
 
-/** Keys that fill a node of the order, so that the next one makes it grow. */
+/** Keys that fill a node of the ordered index, so that the next one makes it grow. */
 function orderedKeys(store: LogStore): void {
   for (let index = 0; index < 16; index += 1) store.apply([set(`key ${index}`, index + 1)]);
   list({ store });
@@ -160,7 +160,7 @@ function write(name: string, ...writes: readonly RecordWrite[]): RepairScript {
   return { name, prepare: fewKeys, act: ({ store }) => void store.apply(writes) };
 }
 
-/** Sets, right behind another write of the thread: nothing but room is looked at before. */
+/** Sets keys right after another write of the thread, so that only space is checked before. */
 function writeAgain(name: string, keys: readonly string[], more: Partial<RepairScript> = {}): RepairScript {
   return {
     name,
@@ -218,8 +218,9 @@ export const repairScripts: readonly RepairScript[] = [
     act: ({ store }) => void store.apply([set('new', 20, 2000), set('a', 21)]),
   },
   {
-    // What comes after it fits the segment, which goes on, and is shorter than what sealing writes behind it.
-    name: 'seals a segment that has room',
+    // What comes after it fits the segment, which is continued, and is shorter than the footer that sealing
+    // writes.
+    name: 'seals a segment that has space left',
     options: { maxSegmentSize: 2 ** 15 },
     prepare: (store) => {
       for (let index = 0; index < 150; index += 1) store.apply([set(`key ${index}`, index + 1)]);
@@ -413,7 +414,10 @@ export const repairScripts: readonly RepairScript[] = [
   },
 ];
 
-/** As {@link repairScripts}, where keys leave the index; a read of such a key takes the writer lock, and waits for the writer. */
+/**
+ * More scripts, in which keys leave the index; a read of such a key takes the writer lock, and waits for the
+ * writer.
+ */
 export const leavingScripts: readonly RepairScript[] = [
   ...[104, 106, 136].map((count): RepairScript => ({
     name: `adds keys to ${count}, of which some leave the index`,
@@ -423,7 +427,8 @@ export const leavingScripts: readonly RepairScript[] = [
     act: ({ store }) => void store.apply([set('new', 1000), set('newer', 1001)]),
   })),
   {
-    // A reader of such a key takes a turn, which begins with repair: so that one write changes one key only.
+    // A reader of such a key takes the writer lock, which begins with repair: so that one write changes one
+    // key only.
     name: 'reads and replaces keys that have left the index',
     options: leaving,
     prepare: keysThatLeave(160),

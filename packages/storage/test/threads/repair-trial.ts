@@ -51,7 +51,7 @@ function readAll(store: Pick<LogStore, 'read'> & Partial<Pick<LogStore, 'many'>>
     const entry = entries[index];
     if (store.many !== undefined) {
       const value = entry === undefined || entry.deleted ? undefined : entry.value;
-      // Who reads a key that has left the index takes a turn, and a turn may begin with repair.
+      // Reading a key that has left the index takes the writer lock, which may begin with repair.
       expect([before[index], after[index]], 'the values among many').toContainEqual(value);
     }
     if (entry === undefined) return `${key}: nothing`;
@@ -73,7 +73,7 @@ function sweptAtNow(found: string): string {
   );
 }
 
-/** As above, in a snapshot: or that writes which it shows were rolled back. */
+/** What {@link readAll} finds in a snapshot, or that writes which the snapshot shows were rolled back. */
 function readSnapshot(snapshot: StoreSnapshot): string {
   try {
     return readAll({ read: (key) => snapshot.entry(key) });
@@ -109,7 +109,10 @@ function checkCounts(store: LogStore): void {
   ).toEqual(expected);
 }
 
-/** The keys in order, with those that were deleted behind place `since`; all keys of a store without order. */
+/**
+ * The keys in order, with those that were deleted after sequence `since`; all keys of a store without an
+ * ordered index.
+ */
 function keysOf(store: LogStore, since = 0): readonly Uint8Array[] {
   try {
     return store.collectKeys(EVERYTHING, false, 10_000, since);
@@ -303,11 +306,11 @@ export class RepairTrial {
   }
 
   /**
-   * The script runs to its end with a snapshot open, which is read before some of its instructions, or each. Whether the script
-   * took back what the snapshot shows. Throws what is wrong.
+   * The script runs to its end with a snapshot open, which is read before some of its instructions, or each.
+   * Whether the script rolled back what the snapshot shows. Throws what is wrong.
    */
   snapshotEverywhere(): boolean {
-    // A deletion may be forgotten although a snapshot shows it: it cannot be told which snapshots read values.
+    // A deletion may be forgotten although a snapshot shows it: it is not known which snapshots read values.
     const lasting = (found: string): string =>
       this.#script.isForgetful === true ? withoutDeletions(sweptAtNow(found)) : sweptAtNow(found);
     const shared = this.#template.copy();
@@ -318,7 +321,7 @@ export class RepairTrial {
     const seen: string[] = [];
     run(shared, this.#script, witness, Infinity, () => {
       if (snapshot === undefined) {
-        // It takes a turn, which may be the one that hears of a commit.
+        // Taking a snapshot takes the writer lock, which may apply the result of a commit.
         snapshot = witness.snapshot(NOW);
         before = lasting(readAll(witness));
       }

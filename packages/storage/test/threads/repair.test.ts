@@ -1,9 +1,9 @@
 /**
- * Proves that a thread which dies at any instruction of a write or a commit leaves a store that the next thread makes
- * good: all of the write is there or nothing of it, counts are right, writing goes on, and what is committed then is
- * what a reopened directory holds. Readers who look in between see one of the two as well, and nothing that goes away.
- * The same where the thread that repairs dies too. The instructions are chosen by a seed, others for each commit; the
- * long run goes through all.
+ * Proves that a thread which dies at any instruction of a write or a commit leaves a store that the next
+ * thread repairs: all of the write is there or nothing of it, counts are right, writing continues, and what
+ * is committed then is what a reopened directory holds. Readers who look in between see one of the two as
+ * well, and nothing that goes away. The same where the thread that repairs dies too. The instructions are
+ * chosen by a seed, others for each commit; the long run goes through all.
  */
 import { RUN_SEED, someOf, tryWithSeed } from '@htkv/development/trials';
 import { SeededRandom } from '@htkv/storage/testing';

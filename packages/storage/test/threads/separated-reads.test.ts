@@ -40,17 +40,17 @@ test('a key that is deleted meanwhile has no value', () => {
   expect(readsAround(remove('key', 2))).toEqual({ value: undefined, into: -1, head: 0 });
 });
 
-test('neither has one that gets a value whose expiry time has come', () => {
+test('a key that meanwhile gets an expired value has no value', () => {
   expect(readsAround(set('key', 2, BYTES, EXPIRY - 1))).toEqual({ value: undefined, into: -1, head: 0 });
 });
 
-test('one that gets another value has that', () => {
+test('a key that meanwhile gets another value has that one', () => {
   expect(readsAround(set('key', 2, BYTES + 1, EXPIRY)).value).toBe(BYTES + 1);
   expect(readsAround(set('key', 2, BYTES - 1))).toEqual({ value: BYTES - 1, into: BYTES - 1, head: 2 });
   expect(readsAround(set('key', 3, 10))).toEqual({ value: 10, into: 10, head: 3 });
 });
 
-test('a snapshot of a value whose file is damaged says so, although the key has another value by now', () => {
+test('a snapshot of a value whose file is damaged reports that, although the key has another value by now', () => {
   const memory = new MemoryFileSystem();
   withTrialStore({ fileSystem: memory }, (store) => {
     store.apply([set('key', 1, BYTES)]);

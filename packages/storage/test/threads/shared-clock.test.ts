@@ -1,5 +1,6 @@
 /**
- * Proves that the noted time is the latest of all threads', at whatever moment they note it, and never goes back.
+ * Proves that the recorded time is the latest of all threads', at whatever moment they record it, and never
+ * goes back.
  */
 import { expect, test } from 'vitest';
 
@@ -13,7 +14,7 @@ function threadsOver(count: number): SharedClock[] {
   return Array.from({ length: count }, () => new SharedClock(new ControlMemory(memory, 1)));
 }
 
-test('it begins before every time, and shows the latest that any thread noted', () => {
+test('it begins before every time, and shows the latest that any thread recorded', () => {
   const [one, other] = threadsOver(2);
   expect(other!.highWater).toBe(0);
   const random = new SeededRandom('clock');
@@ -35,7 +36,7 @@ test.for([
   [50, 100],
   [150, 150],
 ] as const)(
-  'a thread that notes %i is not lost to one that notes 100 between its look and its write',
+  'a thread that records %i is not lost to one that records 100 between its read and its write',
   ([now, expected]) => {
     const [one, other] = threadsOver(2);
     one!.note(10);
@@ -65,7 +66,7 @@ test.for([
   },
 );
 
-test('a time that a thread has read before a reset is not noted after it', () => {
+test('a time that a thread has read before a reset is not recorded after it', () => {
   const [opener, other] = threadsOver(2) as [SharedClock, SharedClock];
   other.note(9000);
   const resets = other.readResets();

@@ -1,7 +1,7 @@
 /**
- * Proves that a snapshot shows one place of the commit order and nothing else, whatever instruction a writing thread is
- * at: batches, pages that leave memory, segments that end, writes that are rolled back. And that the pins say which
- * place is the lowest, for as long as a snapshot of any thread is open.
+ * Proves that a snapshot shows one sequence and nothing else, whatever instruction a writing thread is at:
+ * batches, pages that leave memory, segments that end, writes that are rolled back. And that the pins hold
+ * the lowest sequence, for as long as a snapshot of any thread is open.
  */
 import { someOf, sweep } from '@htkv/development/trials';
 import { errorCode, utf8 } from '@htkv/base';
@@ -27,7 +27,7 @@ test.for(someOf('snapshots', repairScripts, 4))(
   },
 );
 
-test('some of them take back what the snapshot shows', () => {
+test('some scripts roll back what the snapshot shows', () => {
   const revoking = repairScripts.filter(({ fault }) => fault?.code === 'ENOSPC');
   expect(revoking.some((script) => new RepairTrial(script).snapshotEverywhere())).toBe(true);
 });
@@ -42,7 +42,7 @@ function versionsIn(snapshot: StoreSnapshot, names: readonly string[]): (number 
   });
 }
 
-test('each snapshot shows the versions of its own place', () => {
+test('each snapshot shows the versions of its own sequence', () => {
   const store = openTrialStore({ fileSystem: new MemoryFileSystem() });
   const shots = [store.snapshot(NOW)];
   const writes = [
@@ -108,7 +108,7 @@ function resultOf(read: () => unknown): unknown {
   }
 }
 
-test('a snapshot whose writes are rolled back says so, every other one goes on', () => {
+test('a snapshot whose writes are rolled back reports that, and every other one stays valid', () => {
   const { store, fill } = storeOnFullDisk();
   const before = store.snapshot(NOW);
   store.apply([set('kept', 2)]);
@@ -148,7 +148,7 @@ test('a snapshot that slept through two such failures does not guess', () => {
   expect(resultOf(() => snapshot.head(utf8('kept')))).toBe('STORAGE_SNAPSHOT_REVOKED');
 });
 
-test('the pins name the lowest place of all threads, and what a dead one held is free when its slot is', () => {
+test('the pins hold the lowest sequence of all threads, and those of a dead one are freed with its slot', () => {
   const template = new SharedStoreTemplate({}, (store) => store.apply([set('a', 1), set('b', 2)]));
   const shared = template.copy();
   const [one, two] = [shared.join(), shared.join()];

@@ -1,6 +1,7 @@
 /**
- * Proves that one thread at a time holds the lock of a store, that it goes over from a thread that died and from no
- * other, and that who sleeps for it is woken; with two objects over one memory, and with real threads.
+ * Proves that one thread at a time holds the lock of a store, that it is taken over from a thread that died
+ * and from no other, and that a thread that sleeps for it is woken; with two objects over one memory, and
+ * with real threads.
  */
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
@@ -66,13 +67,13 @@ test('it is taken and given back, by one after the other', () => {
   }
 });
 
-test('only who holds it gives it back', () => {
+test('only its holder releases it', () => {
   const [one, other] = [join(), join()];
   one.lock.acquire();
   expect(() => other.lock.release()).toThrow('is held');
 });
 
-test('it goes over from a thread that died, which is said once', () => {
+test('it is taken over from a thread that died, which is reported once', () => {
   const [one, other, third] = [join(), join(), join()];
   one.lock.acquire();
   bury(one.slot);
@@ -101,11 +102,11 @@ test('a thread that died without it leaves nothing to take over', () => {
   expect(other.lock.acquire()).toBe(false);
 });
 
-test('a thread waits for a live holder, and is woken when it lets go', async () => {
+test('a thread waits for a live holder, and is woken when it releases the lock', async () => {
   const [one, waiting] = [join(), join()];
   one.lock.acquire();
   const { done } = await start(waiting.slot, 1);
-  // The holder sees that a thread sleeps before it lets go.
+  // The holder sees that a thread sleeps before it releases the lock.
   await until(() => Atomics.load(control.words, Word.lock) !== one.slot + 1);
   expect(control.job[0]).toBe(0);
   one.lock.release();
@@ -126,7 +127,7 @@ test('a thread that sleeps takes over when the holder is seen to be dead', async
 test('threads that want it all the time have it one at a time', async () => {
   const rounds = 20_000;
   const own = join();
-  // They all begin when it is let go.
+  // They all begin when the lock is released.
   own.lock.acquire();
   const threads = await Promise.all([join(), join()].map(({ slot }) => start(slot, rounds)));
   own.lock.release();

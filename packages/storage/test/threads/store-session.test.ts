@@ -1,6 +1,6 @@
 /**
- * Proves when a turn at a store begins and ends: once however deep it goes, after what a dead thread left is made
- * good, and with notice of what others have changed.
+ * Proves when a locked section begins and ends: once however deep it goes, after what a dead thread left is
+ * repaired, and with notice of what others have changed.
  */
 import { beforeEach, expect, test } from 'vitest';
 
@@ -21,7 +21,7 @@ interface Thread {
   readonly session: StoreSession;
   readonly control: ControlMemory;
   readonly slot: number;
-  /** What happened around its turns. */
+  /** The hooks that were called around its locked sections. */
   readonly events: string[];
   /** What its repairs throw. */
   failure: Error | undefined;
@@ -50,7 +50,7 @@ function isTaken({ control }: Thread): boolean {
   return Atomics.load(control.words, Word.lock) !== 0;
 }
 
-test('a turn begins and ends once, however deep it goes', () => {
+test('a locked section begins and ends once, however deeply it is nested', () => {
   const thread = join();
   const { session, events } = thread;
   expect([session.isOpenToOthers, isTaken(thread)]).toEqual([true, false]);
@@ -116,7 +116,7 @@ test('a thread that dies in a repair leaves it to the next one', () => {
   expect(third.events[0]).toBe('repair');
 });
 
-test('the only writer appends without the lock, and says so; not while the commit thread has it', () => {
+test('the only writer appends without the lock, and announces it; not while the commit thread has it', () => {
   const thread = join(false);
   const { session, control, events } = thread;
   session.guard();
@@ -138,7 +138,7 @@ test('the only writer appends without the lock, and says so; not while the commi
   expect(isTaken(thread)).toBe(false);
 });
 
-test('a store may be shared in the middle of a turn', () => {
+test('a store may be shared in the middle of a locked section', () => {
   const thread = join(false);
   thread.session.enter();
   thread.session.share();

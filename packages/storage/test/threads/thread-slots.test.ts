@@ -1,6 +1,6 @@
 /**
- * Proves that a thread slot has one thread at a time, that a thread is dead once it was buried and until its slot is
- * freed, and that who is buried late is not taken for the next one in its slot.
+ * Proves that a thread slot has one thread at a time, that a thread is dead once it was buried and until its
+ * slot is freed, and that a thread that is buried late is not taken for the next one in its slot.
  */
 import { errorCode } from '@htkv/base';
 import { expect, test } from 'vitest';
@@ -57,7 +57,7 @@ test('the end of a thread that had left is not that of the next one in its slot'
   expect(slots.isDead(slot)).toBe(true);
 });
 
-test('who waits for a commit is known, and is not mixed up with who had the slot before', () => {
+test('a thread that waits for a commit is known, and is not confused with its predecessor in the slot', () => {
   const slots = new ThreadSlots(newWords());
   const [one, other] = [slots.claim(), slots.claim()];
   slots.setWaiting(other, true);

@@ -1,6 +1,4 @@
-/**
- * A thread of a test: takes the lock of a store, says how, writes, and gives it back.
- */
+/** A thread of a test: takes the lock of a store, reports how, writes, and gives it back. */
 import { parentPort, workerData } from 'node:worker_threads';
 
 import { ControlMemory } from '../../src/threads/shared-memory.ts';
@@ -18,7 +16,7 @@ const lock = new StoreLock(control.words, new ThreadSlots(control.threadSlots), 
 parentPort!.postMessage('ready');
 for (let round = 0; round < rounds; round += 1) {
   const isTakenOver = lock.acquire();
-  // Not atomic: only who is alone counts right.
+  // Not atomic: the count is only right under mutual exclusion.
   control.job[0]! += 1;
   if (isTakenOver) control.job[1]! += 1;
   if (!dies) lock.release();

@@ -1,7 +1,7 @@
 /**
- * A program for the tests of the directory lock: it tries to take the lock of the directory given to it, as a process
- * or as a worker thread, tells how it went, and then holds the lock until it is told to release it or is ended. With
- * the word `earlier` behind the directory it has no file lock, as earlier versions.
+ * A program for the tests of the directory lock: it tries to take the lock of the directory given to it, as a
+ * process or as a worker thread, reports the outcome, and then holds the lock until it is told to release it
+ * or is ended. With the word `earlier` after the directory it has no file lock, as earlier versions.
  */
 
 import { cpSync } from 'node:fs';

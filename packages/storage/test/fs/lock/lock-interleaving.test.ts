@@ -34,7 +34,7 @@ afterAll(async () => {
   rmSync(directory, { recursive: true, force: true });
 });
 
-/** Waits until the taker has done what it was told; returns the state it is in then. */
+/** Waits until the taker has done its next command; returns the state it is in then. */
 function settled(taker: number): number {
   for (;;) {
     const state = Atomics.load(words, taker);

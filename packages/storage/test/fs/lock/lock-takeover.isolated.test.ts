@@ -51,7 +51,7 @@ class Death extends Error {}
 
 let directory: string;
 let alive: Set<number>;
-/** Who was told that they have the lock, is alive and has not released it. */
+/** The takers that got the lock, are alive and have not released it. */
 let holders: Set<number>;
 
 const machine = { host: 'here', bootId: 'boot', pidNamespace: 'pid:[1]', networkNamespace: 'net:[1]' };
@@ -113,7 +113,7 @@ function sweep(play: (at: number) => boolean): number {
     if (!play(at)) return at - 1;
     expect(holders.size, `at call ${at}`).toBeLessThanOrEqual(1);
     const stillAlive = holders.size;
-    // Whatever happened, the lock works on: it is refused while it is held, and can be taken otherwise.
+    // Whatever happened, the lock still works: it is refused while it is held, and can be taken otherwise.
     expect(typeof take(99) === 'object', `at call ${at}`).toBe(stillAlive === 0);
     expect(fs.readdirSync(directory), `at call ${at}`).toEqual(['LOCK']);
   }

@@ -9,7 +9,7 @@ import { decodeLockHolder, encodeLockHolder, type LockHolder } from '../../../sr
 import { judgeLockHolder, type LockObserver, type LockVerdict } from '../../../src/fs/lock/lock-verdict.ts';
 import { judgeAsEarlierVersions } from './earlier-verdict.ts';
 
-const place = 'htkv-directory-5-77';
+const directoryName = 'htkv-directory-5-77';
 
 const observer: LockObserver = {
   pid: 100,
@@ -18,9 +18,9 @@ const observer: LockObserver = {
   bootId: 'boot-1',
   pidNamespace: 'pid:[1]',
   networkNamespace: 'net:[1]',
-  directory: place,
+  directory: directoryName,
   isLocal: true,
-  kernelLock: place,
+  kernelLock: directoryName,
   lockedFile: '88',
 };
 
@@ -32,15 +32,15 @@ const holder: LockHolder = {
   bootId: 'boot-1',
   pidNamespace: 'pid:[1]',
   networkNamespace: 'net:[1]',
-  directory: place,
-  kernelLock: place,
+  directory: directoryName,
+  kernelLock: directoryName,
   lockedFile: '88',
   since: '2026-01-01T00:00:00.000Z',
   token: '0123456789abcdef0123456789abcdef',
 };
 
 const container = { pidNamespace: 'pid:[2]', networkNamespace: 'net:[2]' };
-/** In a network namespace of its own, so that its socket tells nothing. */
+/** In a network namespace of its own, so that its socket proves nothing. */
 const apart = { networkNamespace: 'net:[2]' };
 const earlier = { lockedFile: undefined };
 const elsewhere = { bootId: 'boot-2', host: 'there', directory: 'htkv-directory-9-77' };
@@ -59,7 +59,7 @@ interface Case {
   readonly what: string;
   readonly holder?: Partial<LockHolder>;
   readonly observer?: Partial<LockObserver>;
-  /** What looking up the pid says; it must not be asked unless given. */
+  /** The result of looking up the pid; it must not be looked up unless this is given. */
   readonly isAlive?: boolean;
   readonly verdict: LockVerdict;
 }
@@ -177,14 +177,14 @@ const cases: readonly Case[] = [
   },
   {
     what: 'without /proc, another process with the number of one whose two locks are both free',
-    holder: { ...withoutProc, kernelLock: place },
-    observer: { ...observerWithoutProc, kernelLock: place },
+    holder: { ...withoutProc, kernelLock: directoryName },
+    observer: { ...observerWithoutProc, kernelLock: directoryName },
     isAlive: true,
     verdict: 'gone',
   },
   {
     what: 'without /proc, a process that has copied its directory, and keeps the lock on it',
-    holder: { ...withoutProc, kernelLock: place },
+    holder: { ...withoutProc, kernelLock: directoryName },
     observer: observerWithoutProc,
     isAlive: true,
     verdict: 'unknown',
@@ -192,7 +192,7 @@ const cases: readonly Case[] = [
   {
     what: 'without /proc, a process that may have copied its directory, and never had a lock on it',
     holder: withoutProc,
-    observer: { ...observerWithoutProc, kernelLock: place },
+    observer: { ...observerWithoutProc, kernelLock: directoryName },
     isAlive: true,
     verdict: 'unknown',
   },
@@ -242,7 +242,7 @@ describe('the verdict', () => {
     expect(asked).toEqual(['4000']);
   });
 
-  test('of a host name alone nothing follows where the system tells its boot', () => {
+  test('a host name alone proves nothing where the system identifies its boot', () => {
     for (const row of cases) {
       if (row.holder !== undefined && 'bootId' in row.holder && row.holder.bootId === undefined) continue;
       const seen = { ...holder, ...row.holder };
@@ -264,7 +264,7 @@ describe('the verdict of earlier versions on a file of this one', () => {
     expect(judgeAsEarlierVersions({ ...holder, ...container }, reader, () => false)).toBe('gone');
   });
 
-  test('a process that they can look up is judged as before, in a container or not', () => {
+  test('a process that they can look up gets the same verdict as before, in a container or not', () => {
     const beside = { ...holder, pidNamespace: reader.pidNamespace };
     expect(verdictOn(beside, true)).toBe('held');
     expect(verdictOn(beside)).toBe('gone');

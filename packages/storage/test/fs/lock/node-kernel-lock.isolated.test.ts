@@ -1,6 +1,6 @@
 /**
- * Proves that the kernel's lock is exclusive, free again as soon as it is released, and that a refusal for another
- * reason than a holder is told apart. Elsewhere than on Linux it says that it has none.
+ * Proves that the kernel's lock is exclusive, free again as soon as it is released, and that a refusal for
+ * another reason than a holder is distinguished. On other systems than Linux it is unavailable.
  */
 
 import * as fs from 'node:fs';
@@ -41,7 +41,7 @@ describe.runIf(process.platform === 'linux')('on Linux', () => {
     long.release();
   });
 
-  test('a stranger who connects is sent away', async () => {
+  test('a client that connects is disconnected', async () => {
     const lock = acquired(name);
     const closed = await new Promise((resolve) => {
       connect({ path: `\0${name}` }).on('close', () => resolve('closed'));
@@ -59,7 +59,7 @@ describe.runIf(process.platform === 'linux')('on Linux', () => {
     lock.release();
   });
 
-  test('if the kernel does not say whether the name is free, it is taken', () => {
+  test('if the kernel does not report whether the name is free, it counts as taken', () => {
     const lock = acquired(name);
     vi.mocked(fs.readFileSync).mockImplementationOnce(() => {
       throw new Error('hidden');

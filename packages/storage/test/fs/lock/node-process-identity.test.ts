@@ -1,6 +1,6 @@
 /**
- * Proves that a process can be told from another that got the same pid later, and from one that has ended but was not
- * collected by its parent yet, with real processes.
+ * Proves that a process can be distinguished from another that got the same pid later, and from one that has
+ * ended but was not collected by its parent yet, with real processes.
  */
 
 import { spawn, spawnSync } from 'node:child_process';
@@ -53,7 +53,7 @@ test.runIf(isLinux)('a process whose name looks like the end of its name is read
 });
 
 test.runIf(isLinux)('a zombie is not alive, though its pid is taken', async () => {
-  // The shell starts a program, says its pid, and becomes another one, which does not collect it.
+  // The shell starts a program, prints its pid, and becomes another one, which does not collect it.
   const child = spawn('/bin/sh', ['-c', 'sleep 600 & echo $!; exec sleep 600'], {
     stdio: ['ignore', 'pipe', 'ignore'],
   });

@@ -1,6 +1,7 @@
 /**
- * A program for the test of interleaved takers: a worker thread that plays a process which takes the lock of a
- * directory by its file alone, and stops before every call of the file system until it is told to go on, or to die.
+ * A program for the test of interleaved takers: a worker thread that plays a process which takes the lock of
+ * a directory by its file alone, and stops before every call of the file system until it is told to continue,
+ * or to die.
  */
 
 import fs from 'node:fs';

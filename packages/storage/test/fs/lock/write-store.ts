@@ -1,6 +1,7 @@
 /**
- * A program for the tests of containers: it writes to the store of the directory given to it, each write durable, until
- * it is told to stop, and tells how many writes there were, or why it could not open the store.
+ * A program for the tests of containers: it writes to the store of the directory given to it, each write
+ * durable, until it is told to stop, and reports how many writes there were, or why it could not open the
+ * store.
  */
 
 import { argv } from 'node:process';
@@ -10,7 +11,7 @@ import { NodeFileSystem } from '@htkv/storage';
 
 import { openTrialStore } from '../../trial-store.ts';
 
-/** That it writes to in turn. */
+/** Number of keys that it writes to in turn. */
 const KEYS = 100;
 
 let isStopped = false;

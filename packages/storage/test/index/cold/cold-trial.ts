@@ -97,7 +97,7 @@ export class ColdTrial {
     this.#undo = [];
   }
 
-  /** A commit that finds no room: what was not committed is rolled back. */
+  /** A commit that finds no space: what was not committed is rolled back. */
   commitWithoutRoom(): void {
     this.#faults.plan({ at: 1, kinds: ['write'], code: 'ENOSPC', effect: 'prefix' });
     try {
@@ -116,7 +116,7 @@ export class ColdTrial {
     this.#faults.heal();
   }
 
-  /** Goes on with a checkpoint, or begins one. */
+  /** Continues a checkpoint, or begins one. */
   slice(): boolean {
     this.#run ??= this.store.beginCheckpoint();
     if (!this.#run.step()) return false;
@@ -155,7 +155,7 @@ export class ColdTrial {
     this.store = this.open();
   }
 
-  /** Throws unless the store says of a key what the model does. A forgotten deletion is as good as one. */
+  /** Throws unless store and model agree on a key. A forgotten deletion is as good as one. */
   check(name: string): void {
     const expected = this.model.get(name);
     const entry = this.store.read(utf8(name));

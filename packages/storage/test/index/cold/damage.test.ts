@@ -1,5 +1,5 @@
 /**
- * Proves that a damaged footer costs nothing but time: of segments whose keys had left the index the records are asked, and
+ * Proves that a damaged footer costs nothing but time: evicted keys are then found through the records, and
  * an opening keeps the keys of such a segment in the index. A damaged record costs its key and nothing else.
  */
 import { errorCode, utf8 } from '@htkv/base';

@@ -1,6 +1,6 @@
 /**
- * Proves that the missing file of a value is damage, and said to be, also where its key has left the index: by a check of
- * the files, and by a reader of the log.
+ * Proves that the missing file of a value is damage, and is reported as such, also where its key has left the
+ * index: by a check of the files, and by a reader of the log.
  */
 import { utf8 } from '@htkv/base';
 import type { LogStore } from '@htkv/storage';
@@ -25,7 +25,7 @@ function storeWithoutValue(): LogStore {
   return store;
 }
 
-test('a check names it', () => {
+test('a check reports it', () => {
   const store = storeWithoutValue();
   const check = store.check();
   while (check.step() !== undefined);

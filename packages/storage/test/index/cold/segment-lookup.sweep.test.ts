@@ -1,7 +1,7 @@
 /**
- * Proves that a sealed segment can be looked up in by ranged reads of its file alone: every key is found at its newest
- * record, an absent one costs no read as often as promised, and damage is an error that names the place, never another
- * answer.
+ * Proves that a sealed segment can be looked up in by ranged reads of its file alone: every key is found at
+ * its newest record, an absent one costs no read as often as promised, and damage is an error that reports
+ * the offset, never a wrong result.
  */
 import { chooseSome, sweep } from '@htkv/development/trials';
 import { CodedError, utf8 } from '@htkv/base';
@@ -149,7 +149,7 @@ test('opening reads header, footer, filter and sparse level, and nothing else', 
   expect(source.reads).toBe(5);
 });
 
-test('damage is an error that names the place, and never another answer', () =>
+test('damage is an error that reports the offset, and never a wrong result', () =>
   sweep(() => {
     const bytes = sealedSegment(12, { maxSegmentSize: 4096 });
     const newest = newestRecords(bytes);

@@ -1,6 +1,6 @@
 /**
- * Proves that a segment which is sealed behind the writes that filled it ends up as one that was sealed at once, to the last bit,
- * whatever comes between; and that a crash at any moment of it costs nothing.
+ * Proves that a segment which is sealed after the writes that filled it ends up as one that was sealed at
+ * once, to the last bit, whatever comes between; and that a crash at any moment of it costs nothing.
  */
 import { IS_FULL_SCALE } from '@htkv/development/trials';
 import { utf8 } from '@htkv/base';
@@ -87,7 +87,7 @@ test('a segment of many keys is sealed in many steps, and each key is found in i
   }
 });
 
-test('a store that was closed before goes on with it when it is opened again', () => {
+test('a store that was closed before continues sealing when it is opened again', () => {
   const memory = new MemoryFileSystem();
   const first = filled({ fileSystem: memory, recordsSealedAtOnce: 0 });
   const sealing = first.sealing;
@@ -130,7 +130,7 @@ test('what is mostly garbage is left to compaction, and a segment may go in the 
 });
 
 test.for(['ENOSPC', 'EIO'])(
-  'a segment whose footer meets %s stays as it was, and writing goes on',
+  'a segment whose footer fails with %s stays as it was, and writing continues',
   (code) => {
     const memory = new MemoryFileSystem();
     const fileSystem = new FaultyFileSystem(memory);
@@ -150,7 +150,7 @@ test.for(['ENOSPC', 'EIO'])(
   },
 );
 
-test('a crash at a call to the disk is survived while segments are sealed, written behind, and compacted', () => {
+test('a crash at a call to the disk is survived while segments are sealed, followed by writes, and compacted', () => {
   const run = new ScriptedRun('late sealing', { recordsSealedAtOnce: 0 }, 0, true);
   run.open();
   for (let round = 0; round < 3; round += 1) {
@@ -172,7 +172,7 @@ test('a crash at a call to the disk is survived while segments are sealed, writt
   if (IS_FULL_SCALE) expect(run.states).toBeGreaterThan(run.calls);
 });
 
-test('its syncs run beside the program, and it counts as sealed once they are done', async () => {
+test('its syncs run in the background, and it counts as sealed once they are done', async () => {
   const fileSystem = new LateSyncs();
   const store = filled({ fileSystem, recordsSealedAtOnce: 0 });
   fileSystem.direct.length = 0;

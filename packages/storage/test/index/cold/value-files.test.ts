@@ -7,7 +7,7 @@ import { set } from '../../threads/repair-scripts.ts';
 import { DIRECTORY, openTrialStore } from '../../trial-store.ts';
 import { COLD_OPTIONS } from './cold-trial.ts';
 
-test('a replaced value goes although its segment stays', () => {
+test('a replaced value is removed although its segment stays', () => {
   const memory = new MemoryFileSystem();
   const store = openTrialStore({ ...COLD_OPTIONS, fileSystem: memory });
   const evict = (prefix: string): void => {

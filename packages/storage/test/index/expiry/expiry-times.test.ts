@@ -1,4 +1,4 @@
-/** Proves that expiry times are those of a map by address, wherever in the log they lie. */
+/** Proves that expiry times are those of a map by address, wherever in the log their records are. */
 import { SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 

@@ -137,7 +137,7 @@ test.for([0.1, 0.7, 0.9])(
   },
 );
 
-test('it says in time that it has no more room, and never goes beyond', () => {
+test('it reports in time that it is full, and never exceeds its limit', () => {
   const words = 2 ** 14;
   const trial = new Trial(0.7, 2 ** 31, words);
   let key = 0;
@@ -150,7 +150,7 @@ test('it says in time that it has no more room, and never goes beyond', () => {
   for (let known = 1; known <= key; known += 1) expect(trial.find(known)).toBe(known);
 });
 
-test('going on without asking is refused, with everything still there', () => {
+test('inserting without checking for space is refused, with everything still there', () => {
   const trial = new Trial(0.7, 2 ** 31, 2 ** 14);
   let key = 0;
   let failure: unknown;
@@ -206,7 +206,7 @@ describe('an index that one thread has', () => {
     expectKeys(trial, 80_000);
   });
 
-  test('says in time that the system gives no more', () => {
+  test('reports in time that the system gives no more memory', () => {
     const trial = new Trial(0.7, 2 ** 31, SMALLEST, undefined, 17);
     vi.stubGlobal('Int32Array', function refuse() {
       throw new RangeError('Array buffer allocation failed');
@@ -219,7 +219,7 @@ describe('an index that one thread has', () => {
     expect(trial.index.hasRoomFor(1)).toBe(true);
   });
 
-  test.for([0, 10, 60])('goes on when others come, %i insertions into a rebuild', (insertions) => {
+  test.for([0, 10, 60])('keeps working when it is shared, %i insertions into a rebuild', (insertions) => {
     const trial = new Trial(0.7, 2 ** 31, SMALLEST, undefined, 17);
     const begin = Math.ceil(2 ** 14 * 0.7);
     fill(trial, 1, begin + insertions);

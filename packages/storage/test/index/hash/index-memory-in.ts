@@ -6,7 +6,7 @@ import {
   type IndexMemory,
 } from '../../../src/index/hash/index-memory.ts';
 
-/** With two places for tables as large as there is room for, or one if that is for the smallest table only. */
+/** With two regions for tables, as large as they fit, or one if only the smallest table fits. */
 export function indexMemoryIn(buffer: ArrayBuffer | SharedArrayBuffer): IndexMemory {
   const wordsMax = Math.floor(buffer.byteLength / 4);
   const tableWords = wordsOfTable(capacityLog2Max(wordsMax));

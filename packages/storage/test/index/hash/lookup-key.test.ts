@@ -1,6 +1,6 @@
 /**
- * Proves that the hash of keys is MurmurHash3 x86 32-bit, by values published for it, except for the two results that
- * mean something else in the index; it stands in every record, so it can never change.
+ * Proves that the hash of keys is MurmurHash3 x86 32-bit, by values published for it, except for the two
+ * results that mean something else in the index; it is stored in every record, so it can never change.
  */
 import { utf8 } from '@htkv/base';
 import { expect, test } from 'vitest';

@@ -64,7 +64,7 @@ function compact(store: LogStore): number {
   return pass.report.keysDropped;
 }
 
-test('a deleted key that is set again stays, and the others are listed for those who look back', () => {
+test('a deleted key that is set again stays, and the others are listed for older snapshots', () => {
   const again = NAMES.filter((_, index) => index % 50 === 0).sort();
   afterEachStep(deleteAll, (store) => {
     for (const name of again) store.apply([set(name)]);
@@ -83,7 +83,7 @@ test('a key that is overwritten while keys are collected is listed once', () => 
   });
 });
 
-test('deleted keys are listed for those who look back, also if only a part of a leaf goes', () => {
+test('deleted keys are listed for older snapshots, also if only a part of a leaf is removed', () => {
   const store = open();
   for (const name of [...NAMES, ...NAMES.map((each) => `${each} stays`)]) store.apply([set(name)]);
   while (!store.advanceOrder());

@@ -1,7 +1,7 @@
 /**
- * Proves that a set whose leaves are loaded when they are needed, and dropped again, holds what a sorted list of the same
- * keys holds, through every change: blocks of one leaf lie beside blocks of several, and keys are added and removed on
- * either side of what is not loaded. What would be saved of it is the same.
+ * Proves that a set whose leaves are loaded when they are needed, and dropped again, holds what a sorted list
+ * of the same keys holds, through every change: blocks of one leaf are beside blocks of several, and keys are
+ * added and removed on either side of what is not loaded. What would be saved of it is the same.
  */
 import { compareBytes, toHex } from '@htkv/base';
 import { SeededRandom } from '@htkv/storage/testing';
@@ -24,7 +24,7 @@ interface Block {
   readonly leaves: readonly SavedLeaf[];
 }
 
-/** A leaf with `keys`, behind the key `before`. */
+/** A leaf with `keys`, after the key `before`. */
 function leafOf(keys: readonly Uint8Array[], before: Uint8Array | undefined): SavedLeaf {
   const image = new NodeImage();
   const search = new EntrySearch();

@@ -1,7 +1,8 @@
 /**
- * Proves that the ordered index lists exactly the keys that point reads find, however far it lags behind the log and however
- * little memory it has. Seeded steps write, delete, compact, roll back, save, crash and reopen; ranges are rare, so that most
- * of this happens to an index that is not taken over yet, is behind, is full or is being spilled.
+ * Proves that the ordered index lists exactly the keys that point reads find, however far it lags behind the
+ * log and however little memory it has. Seeded steps write, delete, compact, roll back, save, crash and
+ * reopen; ranges are rare, so that most of this happens to an index that is not loaded yet, lags, is full or
+ * is being spilled.
  */
 import { compareBytes, errorCode, toHex } from '@htkv/base';
 import type { CheckpointRun, LogStore, RecordWrite } from '@htkv/storage';

@@ -1,7 +1,8 @@
 /**
- * Proves that the order of the keys knows every key however it came and went: before the first range query and after it,
- * from other threads, from pages that left memory, beside writes that were rolled back and records that were moved; that
- * a store without ranges does not pay for it; and that it says so when there is none.
+ * Proves that the ordered index knows every key however it came and went: before the first range query and
+ * after it, from other threads, from pages that left memory, beside writes that were rolled back and records
+ * that were moved; that a store without ranges does not pay for it; and that a store without one reports
+ * that.
  */
 import { errorCode, utf8 } from '@htkv/base';
 import type { LogStore, RecordWrite } from '@htkv/storage';
@@ -53,7 +54,7 @@ test('a store that is never asked for a range takes no memory for it', () => {
   expect(store.stats().orderedBytes).toBeGreaterThan(400);
 });
 
-test('commits bring the order nearer to the end of the log, in bursts', () => {
+test('commits bring the ordered index nearer to the end of the log, in bursts', () => {
   const store = open();
   store.apply([set('first')]);
   listed(store);
@@ -67,7 +68,7 @@ test('commits bring the order nearer to the end of the log, in bursts', () => {
   expect(store.stats().orderedBytes).toBeGreaterThanOrEqual(afterBurst);
 });
 
-test('commits leave the order alone once no range was read for a while', () => {
+test('commits leave the ordered index alone once no range was read for a while', () => {
   const store = open();
   store.apply([set('first')]);
   listed(store);
@@ -84,7 +85,7 @@ test('commits leave the order alone once no range was read for a while', () => {
   expect(commits(1)).toBeGreaterThan(before);
 });
 
-test('without an order, ranges are an error and everything else is as ever', () => {
+test('without an ordered index, ranges are an error and everything else works', () => {
   const store = open({ orderedBytesMax: 0 });
   store.apply([set('a'), set('b')]);
   store.commit(true);
@@ -102,33 +103,36 @@ test('without an order, ranges are an error and everything else is as ever', () 
   expect(store.read(utf8('a'))?.version).toBe(1);
 });
 
-describe.for([0, 40, 300])('with %i pages that left memory behind the order', (pages) => {
-  test('keys from memory and disk are in order, with their values', () => {
-    const store = open({ maxSegmentSize: 2 ** 20 });
-    store.apply([set('first'), set('large', 100_000)]);
-    expect(listed(store)).toEqual(['first', 'large']);
-    const names = ['first', 'large'];
-    for (let index = 0; index < pages * 4; index += 1) {
-      const name = `key ${(index * 7) % 1201}`;
-      if (!names.includes(name)) names.push(name);
-      store.apply([set(name, 30_000)]);
-      if (index % 50 === 0) store.apply([set(`small ${index}`), set('first')]);
-      if (index % 50 === 0) names.push(`small ${index}`);
-    }
-    names.sort();
-    expect(listed(store)).toEqual(names);
-    for (const reverse of [false, true]) {
-      const found = entries(store, reverse);
-      expect([...found.keys()]).toEqual(reverse ? names.toReversed() : names);
-      expect(found.get('large')).toBe(-1);
-      for (const name of names) {
-        if (name.startsWith('key')) expect(found.get(name)).toBe(30_000);
+describe.for([0, 40, 300])(
+  'with %i pages that left memory before the ordered index followed them',
+  (pages) => {
+    test('keys from memory and disk are in order, with their values', () => {
+      const store = open({ maxSegmentSize: 2 ** 20 });
+      store.apply([set('first'), set('large', 100_000)]);
+      expect(listed(store)).toEqual(['first', 'large']);
+      const names = ['first', 'large'];
+      for (let index = 0; index < pages * 4; index += 1) {
+        const name = `key ${(index * 7) % 1201}`;
+        if (!names.includes(name)) names.push(name);
+        store.apply([set(name, 30_000)]);
+        if (index % 50 === 0) store.apply([set(`small ${index}`), set('first')]);
+        if (index % 50 === 0) names.push(`small ${index}`);
       }
-    }
-  });
-});
+      names.sort();
+      expect(listed(store)).toEqual(names);
+      for (const reverse of [false, true]) {
+        const found = entries(store, reverse);
+        expect([...found.keys()]).toEqual(reverse ? names.toReversed() : names);
+        expect(found.get('large')).toBe(-1);
+        for (const name of names) {
+          if (name.startsWith('key')) expect(found.get(name)).toBe(30_000);
+        }
+      }
+    });
+  },
+);
 
-test('what was rolled back leaves nothing, whatever is written in its place', () => {
+test('what was rolled back leaves nothing, whatever is written instead', () => {
   const random = new SeededRandom('rolled back in order');
   const disk = new FaultyFileSystem(new MemoryFileSystem());
   const store = openTrialStore({ ...ROOMY, fileSystem: disk });
@@ -171,7 +175,7 @@ describe('an entry that was collected', () => {
     expect(text(batch.keys)).toEqual(['a', 'b', 'd']);
     disk.plan({ at: 1, kinds: ['write'], code: 'ENOSPC' });
     expect(() => store.commit(true)).toThrow('no space');
-    // The same key may lie at the same address again.
+    // The same key may be at the same address again.
     store.apply([set('b')]);
     expect(batch.isCurrent(1)).toBe(false);
   });
@@ -187,7 +191,7 @@ describe('keys that are deleted', () => {
   const live = (store: LogStore): string[] =>
     text(store.collectKeys(EVERYTHING, false, 100_000, Number.POSITIVE_INFINITY));
 
-  test('leave at once, and are listed for those who look further back', () => {
+  test('leave at once, and are listed for older snapshots', () => {
     const store = open();
     const names = Array.from({ length: 2000 }, (_, index) => `job ${String(index).padStart(4, '0')}`);
     store.apply(names.map((name) => set(name)));
@@ -206,7 +210,7 @@ describe('keys that are deleted', () => {
       const found = text(store.collectKeys(EVERYTHING, false, 100_000, sequences[index]));
       expect(found).toEqual(expect.arrayContaining(names.slice(index + 1)));
     }
-    // Those who look back a little need not pass all others.
+    // Recent snapshots need not scan all other deleted keys.
     expect(store.collectKeys(EVERYTHING, false, 100_000, sequences.at(-1)).length).toBeLessThan(300);
   });
 
@@ -233,7 +237,7 @@ describe('keys that are deleted', () => {
 });
 
 describe('a store that is opened again', () => {
-  /** The files of a store with so many keys, the first hundred of which were written twice. */
+  /** The files of a store with `keys` keys, the first hundred of which were written twice. */
   function written(keys: number, valueBytes: number): MemoryFileSystem {
     const fileSystem = new MemoryFileSystem();
     const store = open({ fileSystem, maxSegmentSize: 2 ** 17 });
@@ -244,7 +248,7 @@ describe('a store that is opened again', () => {
     return fileSystem.killed();
   }
 
-  test('builds the order in steps, from its files, and writes go on between them', () => {
+  test('builds the ordered index in steps, from its files, and writes continue between them', () => {
     const store = open({ fileSystem: written(3000, 100), maxSegmentSize: 2 ** 17, memoryBudget: 1 });
     let steps = 1;
     for (; !store.advanceOrder(); steps += 1) store.apply([set(`key ${steps}`), set(`new ${steps}`)]);
@@ -252,7 +256,7 @@ describe('a store that is opened again', () => {
     expect(listed(store)).toHaveLength(3000 + steps - 1);
   });
 
-  test('knows every key that comes, goes or is rolled back while the order is built', () => {
+  test('knows every key that is added, deleted or rolled back while the ordered index is built', () => {
     const random = new SeededRandom('built beside writes');
     const disk = new FaultyFileSystem(written(6000, 60));
     const compaction = { garbageRatio: 0.1, tombstoneGraceMs: 0 };
@@ -316,7 +320,7 @@ describe('a store that is opened again', () => {
   });
 });
 
-test('threads share one order, and each sees what the others add at once', () => {
+test('threads share one ordered index, and each sees what the others add at once', () => {
   const shared = new SharedStoreTemplate(ROOMY, (store) => store.apply([set('key 0')])).copy();
   const threads = [shared.join().store, shared.join().store, shared.join().store];
   const names = ['key 0'];

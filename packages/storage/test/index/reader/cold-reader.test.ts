@@ -1,6 +1,6 @@
 /**
- * Proves that records on disk which lie side by side take few reads, in both directions and from several segments in
- * turn, and that damage next to a record changes nothing about it.
+ * Proves that records on disk which are adjacent take few reads, in both directions and from several segments
+ * in turn, and that damage next to a record changes nothing about it.
  */
 import { utf8 } from '@htkv/base';
 import type { LogStore, RecordWrite } from '@htkv/storage';

@@ -1,4 +1,6 @@
-/** Proves that marks say of a segment what the index says, whatever happens to the index while they are made. */
+/**
+ * Proves that the marks of a segment agree with the index, whatever happens to the index while they are made.
+ */
 import { utf8 } from '@htkv/base';
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
@@ -14,11 +16,11 @@ import { ADDRESSES } from '../../default-addresses.ts';
 
 const SLOT = 3;
 const BYTES = 2 ** 20;
-/** So a few keys make a table that is looked at in two steps: one of 524,288 cells. */
+/** With this load factor, a few keys make a table that is scanned in two steps: one of 524,288 cells. */
 const LOAD_FACTOR = 0.1;
 const ALL = { lower: undefined, lowerInclusive: true, upper: undefined, upperInclusive: true };
 
-/** An index of so many keys, one in ten of which has its record in the segment. */
+/** An index of `keys` keys, one in ten of which has its record in the segment. */
 function indexOf(keys: number, random: SeededRandom, countKeys?: () => number): HashIndex {
   const table = new HashIndex(indexMemoryIn(new ArrayBuffer(2 ** 24 + 2048)), LOAD_FACTOR, countKeys);
   for (let key = 0; key < keys; key += 1) insert(table, random);

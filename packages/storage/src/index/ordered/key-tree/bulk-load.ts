@@ -15,7 +15,7 @@ interface Level {
 
 export class BulkLoad {
   readonly #nodes: TreeNodes;
-  /** From the lowest on. */
+  /** The nodes being filled, from the lowest level on. */
   readonly #levels: Level[] = [];
   readonly #search = new EntrySearch();
 
@@ -24,14 +24,14 @@ export class BulkLoad {
   }
 
   /**
-   * Adds a leaf, or what stands for several. `separator` is behind all keys before, and not behind its first;
-   * borrowed. Throws `STORAGE_ORDER_FULL`.
+   * Adds a leaf, or a saved block that stands for several. `separator`, which is borrowed, is greater than
+   * all previous keys and at most the leaf's first key. Throws `STORAGE_ORDER_FULL`.
    */
   add(child: number, separator: Uint8Array): void {
     this.#addChild(0, separator, child);
   }
 
-  /** Writes what is left, and returns the root; 0 if there was no leaf. Throws as {@link add} does. */
+  /** Writes what is left, and returns the root; 0 if there was no leaf. Throws `STORAGE_ORDER_FULL`. */
   finish(): number {
     const levels = this.#levels;
     let root = 0;

@@ -1,8 +1,8 @@
-/** Compares keys that lie in larger memory. */
+/** Compares keys that are part of a larger buffer. */
 
 /**
- * Negative, zero or positive as the `length` bytes from `at` on sort before, with or after the others. As `compareBytes`,
- * without views.
+ * Negative, zero or positive as the `length` bytes from `at` on sort before, with or after the others. Unlike
+ * `compareBytes`, it needs no views.
  */
 export function compareKeys(
   bytes: Uint8Array,

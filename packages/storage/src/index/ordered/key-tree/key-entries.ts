@@ -63,7 +63,7 @@ export class EntryReader {
   readonly words: Int32Array = new Int32Array((KEY_BYTES_MAX + 1) / 4);
   readonly key: Uint8Array = new Uint8Array(this.words.buffer);
   length = 0;
-  /** What the current key has in common with the one before. */
+  /** Bytes that the current key shares with the previous one. */
   shared = 0;
   /** Where the current entry begins and ends. */
   at = 0;
@@ -112,14 +112,14 @@ export class EntryReader {
   }
 }
 
-/** Finds the place of a key among entries. */
+/** Finds the position of a key among entries. */
 export class EntrySearch {
   /** Whether the key is there. */
   isFound = false;
   /** The first entry that is not before the key: where it begins, and its index. */
   at = 0;
   index = 0;
-  /** What the key has in common with the entry before that one, and with that one. */
+  /** Bytes that the key shares with the entry before that one, and with that one. */
   common = 0;
   commonBehind = 0;
 
@@ -151,7 +151,7 @@ export class EntrySearch {
         start = at + LONG_HEADER_BYTES;
       }
       if (shared < common) {
-        // The entry differs from the one before where the key does not, and is behind it.
+        // The entry differs from the one before where the key does not, and sorts after it.
         commonBehind = shared;
         break;
       }

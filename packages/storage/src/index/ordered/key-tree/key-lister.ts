@@ -1,4 +1,4 @@
-/** Lists the keys of a tree that lie in a range. The caller holds the writer lock. */
+/** Lists the keys of a tree that are in a range. The caller holds the writer lock. */
 import type { KeyRange } from './key-range.ts';
 import { EntryReader, EntrySearch } from './key-entries.ts';
 import type { KeyTree } from './key-tree.ts';
@@ -6,7 +6,7 @@ import { NodeImage } from './node-image.ts';
 import { PackedKeys } from './packed-keys.ts';
 import { DEPTH_MAX, type TreeNodes } from './tree-nodes.ts';
 
-/** Gets a leaf, borrowed; false to stop. */
+/** Receives a leaf, borrowed; false to stop. */
 export type VisitLeaf = (leaf: NodeImage) => boolean;
 
 export class KeyLister {
@@ -35,7 +35,7 @@ export class KeyLister {
     while (hasMore && keys.count - begun < limit && this.#move(reverse ? -1 : 1));
   }
 
-  /** As {@link pack}, for several trees: each key once, owned by the caller. */
+  /** Lists the first `limit` keys of the range from several trees: each key once, owned by the caller. */
   list(trees: readonly KeyTree[], range: KeyRange, reverse: boolean, limit: number): Uint8Array[] {
     const keys = this.#listed;
     keys.clear();
@@ -48,8 +48,8 @@ export class KeyLister {
   }
 
   /**
-   * Visits the leaves with the keys behind `after`, in order, until `visit` returns false. The first one may lack
-   * some of its keys. Saved blocks are read, and not loaded. Returns whether all were visited.
+   * Visits the leaves with the keys greater than `after`, in order, until `visit` returns false. The first
+   * one may lack some of its keys. Saved blocks are read, and not loaded. Returns whether all were visited.
    */
   visitLeaves(tree: KeyTree, after: Uint8Array | undefined, visit: VisitLeaf): boolean {
     const root = this.#nodes.words[tree.root]!;
@@ -77,13 +77,13 @@ export class KeyLister {
     return true;
   }
 
-  /** Number of the keys of a leaf before `key`, and with `isBehind` of `key` itself. */
-  #indexOf(leaf: number, key: Uint8Array | undefined, isBehind: boolean, unbounded: number): number {
+  /** Number of the keys of a leaf before `key`; with `isAfter`, including `key` itself. */
+  #indexOf(leaf: number, key: Uint8Array | undefined, isAfter: boolean, unbounded: number): number {
     if (key === undefined) return unbounded;
     const nodes = this.#nodes;
     const search = this.#search;
     search.find(nodes.bytes, nodes.startOf(leaf), nodes.endOf(leaf), key, key.length);
-    return search.isFound && isBehind ? search.index + 1 : search.index;
+    return search.isFound && isAfter ? search.index + 1 : search.index;
   }
 
   /** Adds up to `most` keys of the current leaf. Returns false if the range ends in this leaf, and not beside it. */

@@ -6,7 +6,7 @@ export interface KeyRange {
   readonly lowerInclusive: boolean;
   readonly upper: Uint8Array | undefined;
   readonly upperInclusive: boolean;
-  /** Of the system keys; else of those of users. */
+  /** Whether the range is one of system keys; otherwise of user keys. */
   readonly system?: true | undefined;
   /** How many of the first bytes, which all keys of the range share, are left out of each key that is returned. */
   readonly omitted?: number | undefined;
@@ -19,7 +19,7 @@ export const EVERY_KEY: KeyRange = Object.freeze({
   upperInclusive: true,
 });
 
-/** The part of a range behind `key`, in its direction. */
+/** The part of a range after `key`, in its direction. */
 export function rangeBehind(range: KeyRange, key: Uint8Array, reverse: boolean): KeyRange {
   return reverse
     ? { ...range, upper: key, upperInclusive: false }
@@ -33,7 +33,7 @@ export function rangeUpTo(range: KeyRange, key: Uint8Array, reverse: boolean): K
     : { ...range, upper: key, upperInclusive: true };
 }
 
-/** For code that keeps a range: the bounds of a query are borrowed. */
+/** Copies a range, for code that keeps it: the bounds of a query are borrowed. */
 export function copyOfRange(range: KeyRange): KeyRange {
   const { lower, lowerInclusive, upper, upperInclusive, system } = range;
   return {
@@ -45,7 +45,7 @@ export function copyOfRange(range: KeyRange): KeyRange {
   };
 }
 
-/** Whether no key can lie between the bounds. */
+/** Whether no key can be between the bounds. */
 export function isEmptyRange({ lower, lowerInclusive, upper, upperInclusive }: KeyRange): boolean {
   if (lower === undefined || upper === undefined) return false;
   const order = compareBytes(lower, upper);

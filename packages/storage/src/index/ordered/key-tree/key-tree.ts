@@ -1,19 +1,22 @@
 /**
- * A set of keys in order: a B+-tree with the whole keys in its leaves. No record of the log is read to find
- * a place.
+ * A set of keys in order: a B+-tree with the whole keys in its leaves. No record of the log is read to find a
+ * position.
  *
  * The caller holds the writer lock. Every change becomes visible by one store (`tree-nodes.ts`). Leaves that
- * become small are joined with the next one; inner nodes go when they are empty, as leaves come and go where
- * keys are added.
+ * become small are joined with the next one; inner nodes are only removed when they are empty, as leaves
+ * appear and disappear where keys are added.
  */
 import { behindEntry, EntrySearch, type EntryReader } from './key-entries.ts';
 import type { NodeImage } from './node-image.ts';
 import { DEPTH_MAX, NODE_BYTES, TreeWord, type TreeNodes } from './tree-nodes.ts';
 
-/** A leaf with fewer bytes is joined with the next one, if both have no more than so many. */
+/**
+ * A leaf with fewer bytes than the first limit is joined with the next one, if both together do not exceed
+ * the second.
+ */
 const SPARSE_BYTES: number = NODE_BYTES / 4;
 const JOINED_BYTES: number = (NODE_BYTES * 3) / 4;
-/** What is kept free so that keys can be removed when the memory is full. */
+/** Bytes that are kept free so that keys can be removed when the memory is full. */
 const SPARE_BYTES: number = 2 * NODE_BYTES;
 
 /** Keys that come in order, each once. */
@@ -29,7 +32,7 @@ export interface SortedKeys {
 
 export class KeyTree {
   readonly #nodes: TreeNodes;
-  /** The word that names the root. */
+  /** The word that points to the root. */
   readonly #root: number;
   /** The nodes from the root to a leaf, and the child that was taken in each. */
   readonly #path = new Int32Array(DEPTH_MAX);
@@ -39,14 +42,16 @@ export class KeyTree {
   readonly #image: NodeImage;
   readonly #second: NodeImage;
 
-  /** `index` tells the trees of one memory apart. Trees can share the `images` in which they change nodes. */
+  /**
+   * `index` distinguishes the trees of one memory. Trees can share the `images` in which they change nodes.
+   */
   constructor(nodes: TreeNodes, index: number, images: readonly [NodeImage, NodeImage]) {
     this.#nodes = nodes;
     this.#root = TreeWord.roots + index;
     [this.#image, this.#second] = images;
   }
 
-  /** The word that names the topmost node, or 0 for an empty tree. */
+  /** The word that points to the topmost node; it holds 0 for an empty tree. */
   get root(): number {
     return this.#root;
   }
@@ -92,8 +97,9 @@ export class KeyTree {
   }
 
   /**
-   * Adds the current key of `keys`, and those behind it that belong into the same leaf, until that is full. Moves
-   * behind them. Undefined, with nothing changed, if the leaf is in a saved block. Throws as {@link insert}.
+   * Adds the current key of `keys`, and the following ones that belong in the same leaf, until that is full.
+   * Advances past them. Undefined, with nothing changed, if the leaf is in a saved block. Throws
+   * `STORAGE_ORDER_FULL`.
    */
   insertSorted(keys: SortedKeys): true | undefined {
     if (this.isEmpty) {
@@ -130,7 +136,10 @@ export class KeyTree {
     return true;
   }
 
-  /** Removes a key; false if it is not there. Otherwise as {@link insert}. */
+  /**
+   * Removes a key; false if it is not there. Undefined, with nothing changed, if its leaf is in a saved block
+   * and `loads` is false. O(log keys). Throws `STORAGE_ORDER_FULL`, with nothing changed.
+   */
   remove(key: Uint8Array, length: number = key.length, loads = true): boolean | undefined {
     if (this.isEmpty) return false;
     if (!this.#descend(key, length, loads)) return undefined;
@@ -142,7 +151,10 @@ export class KeyTree {
     return true;
   }
 
-  /** As {@link insertSorted}, but removes the keys. */
+  /**
+   * Removes the current key of `keys`, and the following ones that belong in the same leaf, and advances past
+   * them. Undefined, with nothing changed, if the leaf is in a saved block.
+   */
   removeSorted(keys: SortedKeys): true | undefined {
     if (this.isEmpty) {
       keys.next();
@@ -162,7 +174,7 @@ export class KeyTree {
         image.removeAt(search.at);
         longest = Math.max(longest, keys.length);
       }
-      // The next key is searched for behind the entry that came before this one.
+      // The next key is searched for after the entry that came before this one.
       from = search.at;
       skipped = search.index;
       known = Math.min(search.common, keys.next());
@@ -184,7 +196,7 @@ export class KeyTree {
     if (nodes.words[word]! > 0) nodes.unload(word);
   }
 
-  /** Finds the leaf for a key, and the place there. Without `loads`, false if that is in a saved block. */
+  /** Finds the leaf for a key, and the position in it. Without `loads`, false if that is in a saved block. */
   #descend(key: Uint8Array, length: number, loads: boolean): boolean {
     const nodes = this.#nodes;
     const search = this.#search;
@@ -204,7 +216,10 @@ export class KeyTree {
     }
   }
 
-  /** The least key that belongs behind the leaf at the end of the path; undefined if every greater one is in it. */
+  /**
+   * The least key that belongs after the leaf at the end of the path; undefined if every greater one is in
+   * it.
+   */
   #separatorBehind(): EntryReader | undefined {
     for (let depth = this.#depth - 1; depth >= 0; depth -= 1) {
       const node = this.#path[depth]!;
@@ -217,7 +232,7 @@ export class KeyTree {
   /** Runs a change of the path that may use `spareBytes` of the memory that is kept for removing keys. */
   #change(keyBytes: number, spareBytes: number, step: () => void): void {
     const nodes = this.#nodes;
-    // Each node of the path may be written anew, as two; a new level may come on top.
+    // Each node of the path may be rewritten, as two; a new level may come on top.
     let bytes = 2 * NODE_BYTES + 8 * keyBytes;
     for (let depth = 0; depth <= this.#depth; depth += 1) bytes += 4 * nodes.bytesOf(this.#path[depth]!);
     nodes.ensure(bytes, SPARE_BYTES - spareBytes);
@@ -267,7 +282,7 @@ export class KeyTree {
     this.#store(parent, isAtEnd ? image.used : 0);
   }
 
-  /** Makes `node` take the place of the node at `depth`. */
+  /** Replaces the node at `depth` by `node`. */
   #publish(depth: number, node: number): void {
     const nodes = this.#nodes;
     const above = depth - 1;

@@ -18,7 +18,7 @@ import { NODE_BYTES, NODE_HEADER_BYTES, type TreeNodes } from './tree-nodes.ts';
 /** An inner node has up to three entries of the longest keys before it is divided, and one more then. */
 const IMAGE_BYTES = 2 * NODE_BYTES + 4 * (KEY_BYTES_MAX + 8);
 const CHILDREN_MAX = NODE_BYTES;
-/** A node for a first key of so many bytes may be larger than others. */
+/** A node whose first key has this many bytes may be larger than others. */
 const LONG_KEY_BYTES: number = NODE_BYTES / 4;
 const NO_KEY = new Uint8Array();
 
@@ -43,7 +43,7 @@ export class NodeImage {
     return this.count > (this.isInner ? 3 : 1) && this.#isTooMuch(this.nodeBytes);
   }
 
-  /** Whether a leaf has room for another entry of `bytes` bytes. */
+  /** Whether a leaf has space for another entry of `bytes` bytes. */
   hasRoomFor(bytes: number): boolean {
     return this.count === 0 || !this.#isTooMuch(this.nodeBytes + bytes);
   }
@@ -124,7 +124,7 @@ export class NodeImage {
     this.count = 0;
   }
 
-  /** Adds a key at the place that `search` has found for it in this image. */
+  /** Adds a key at the position that `search` has found for it in this image. */
   insert(search: EntrySearch, key: Uint8Array, length: number, child = 0): void {
     const { at, index, common, commonBehind } = search;
     if (at < this.used) this.#shareMore(at, commonBehind, entryBytes(common, length - common));
@@ -137,7 +137,7 @@ export class NodeImage {
     this.count += 1;
   }
 
-  /** Adds a key behind all others of a leaf; `common` is what it shares with the last one. */
+  /** Adds a key after all others of a leaf; `common` is what it shares with the last one. */
   append(key: Uint8Array, length: number, common: number): void {
     this.used = this.#put(this.used, common, key, common, length);
     this.count += 1;
@@ -176,7 +176,7 @@ export class NodeImage {
     this.count -= 1;
   }
 
-  /** Removes the first child of several. The second takes its place, under the empty key. */
+  /** Removes the first child of several. The second replaces it, under the empty key. */
   removeFirst(): void {
     this.children[0] = this.children[1]!;
     this.remove(1);
@@ -232,8 +232,8 @@ export class NodeImage {
   }
 
   /**
-   * Makes the entry at `at` share `shared` bytes, more than now or as many, with a new one of `bytes` bytes that
-   * comes before it, and leaves room for that.
+   * Makes the entry at `at` share `shared` bytes, more than now or as many, with a new one of `bytes` bytes
+   * that comes before it, and leaves space for that.
    */
   #shareMore(at: number, shared: number, bytes: number): void {
     const reader = this.#reader;
@@ -246,7 +246,7 @@ export class NodeImage {
     this.#put(to, shared, reader.key, shared, length);
   }
 
-  /** Moves everything behind `from` to `to`. */
+  /** Moves everything after `from` to `to`. */
   #move(from: number, to: number): void {
     this.bytes.copyWithin(to, from, this.used);
     this.used += to - from;

@@ -12,7 +12,7 @@ const WORDS_FIRST = 16 * KEYS_FIRST;
 const WORDS_KEPT = 16 * WORDS_FIRST;
 
 export class PackedKeys {
-  /** The same memory. It is replaced when it is full. */
+  /** Views of the same memory, which is replaced when it is full. */
   words: Int32Array = new Int32Array(WORDS_FIRST);
   bytes: Uint8Array = new Uint8Array(this.words.buffer);
   #buffer = Buffer.from(this.words.buffer);

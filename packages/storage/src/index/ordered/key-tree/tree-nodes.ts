@@ -9,9 +9,9 @@
  * writes new nodes and publishes them with one store, so a thread that dies leaves the trees as they were, and
  * loses a few nodes at most. A node holds 512 bytes; only a node for long keys is larger, up to a power of two.
  *
- * A word that names a child or a root can hold the number of a saved block instead, inverted: its leaves are
- * loaded when they are needed, and take its place. The topmost node above them keeps that number until one of them
- * changes. Until then, the block can take its place again.
+ * A word that points to a child or a root can hold the number of a saved block instead, inverted: its leaves
+ * are loaded when they are needed, and replace it. The topmost node above them keeps that number until one of
+ * them changes. Until then, the block can take its place again.
  */
 import { CodedError, InvariantError } from '@htkv/base';
 
@@ -34,9 +34,9 @@ export const TreeWord = {
 } as const;
 const STATE_NUMBERS = 19;
 
-/** Least memory for the trees. */
+/** Minimum memory for the trees. */
 export const TREE_BYTES_MIN = 4096;
-/** Most memory for the trees: byte offsets in it are signed 32-bit numbers. */
+/** Maximum memory for the trees: byte offsets in it are signed 32-bit numbers. */
 const TREE_BYTES_MAX = 2 ** 31;
 /** Memory grows by this factor. Growing copies it, and what is not touched yet only takes address space. */
 const GROWTH = 8;
@@ -48,7 +48,7 @@ export const DEPTH_MAX = 64;
 
 /** Words of a node before its entries. */
 const HEADER_WORDS = 3;
-/** Of these, the one with the saved block, inverted; 0 for none. */
+/** The header word that holds the saved block, inverted; 0 for none. */
 const BLOCK = 2;
 export const NODE_HEADER_BYTES: number = HEADER_WORDS * 4;
 const SIZE_MASK = 31;
@@ -136,12 +136,12 @@ export class TreeNodes {
     return node * 4 + NODE_HEADER_BYTES + this.words[node + 1]!;
   }
 
-  /** The word that names child `index` of an inner node. */
+  /** The word that points to child `index` of an inner node. */
   childWord(node: number, index: number): number {
     return node + (1 << ((this.words[node]! & SIZE_MASK) - 2)) - 1 - index;
   }
 
-  /** The node that `word` names; 0 for none. Not during a change. Throws what loading a block throws. */
+  /** The node that `word` points to; 0 for none. Not during a change. Throws what loading a block throws. */
   at(word: number): number {
     const node = this.words[word]!;
     if (node >= 0) return node;
@@ -158,12 +158,14 @@ export class TreeNodes {
     return this.words[node + BLOCK] === ~block;
   }
 
-  /** Notes that leaves below `node` are about to change. */
+  /** Records that leaves below `node` are about to change. */
   touch(node: number): void {
     this.words[node + BLOCK] = 0;
   }
 
-  /** Drops the nodes of a block that has not changed; `word` names the topmost one. Not during a change. */
+  /**
+   * Drops the nodes of a block that has not changed; `word` points to the topmost one. Not during a change.
+   */
   unload(word: number): void {
     const node = this.words[word]!;
     this.#replaceAll(node);
@@ -171,7 +173,7 @@ export class TreeNodes {
     this.publish(word, this.words[node + BLOCK]!);
   }
 
-  /** Removes the tree whose root `word` names. Not during a change. */
+  /** Removes the tree whose root `word` points to. Not during a change. */
   remove(word: number): void {
     this.#replaceAll(this.words[word]!);
     this.publish(word, 0);
@@ -241,7 +243,10 @@ export class TreeNodes {
     return node;
   }
 
-  /** Writes the entries of a leaf to a new node. Throws as {@link write} does. */
+  /**
+   * Writes the entries of a leaf to a new node. Throws `STORAGE_ORDER_FULL`; the caller then calls
+   * {@link abandon}.
+   */
   writeLeaf(entries: Uint8Array, count: number): number {
     const log2 = log2Of(NODE_HEADER_BYTES + entries.length);
     const node = this.#allocate(log2);
@@ -252,19 +257,19 @@ export class TreeNodes {
     return node;
   }
 
-  /** Notes that the running change replaces a node. */
+  /** Records that the running change replaces a node. */
   replace(node: number): void {
     this.#replaced.push(node);
   }
 
-  /** Completes a change by one store: `word` names `node` from now on. */
+  /** Completes a change by one store: `word` points to `node` from now on. */
   publish(word: number, node: number): void {
     this.words[word] = node;
     this.#releaseAll(this.#replaced);
     this.keep();
   }
 
-  /** Completes a change that nothing names yet. */
+  /** Completes a change that nothing points to yet. */
   keep(): void {
     while (this.#taken.length > 0) this.#taken.pop();
   }
@@ -319,7 +324,7 @@ export class TreeNodes {
   }
 }
 
-/** Log2 of the size of a node with so many bytes. */
+/** Log2 of the size of a node with the given content size. */
 function log2Of(bytes: number): number {
   return Math.max(NODE_LOG2, 32 - Math.clz32(bytes - 1));
 }

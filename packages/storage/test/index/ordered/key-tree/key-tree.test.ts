@@ -92,7 +92,7 @@ describe.for(Object.entries(KINDS))('keys %s', ([name, make]) => {
   });
 });
 
-test('the empty key, the longest ones and what lies between them', () => {
+test('the empty key, the longest ones and those between them', () => {
   const trial = new TreeTrial();
   const longest = new Uint8Array(65_535).fill(1);
   const other = longest.slice();
@@ -149,7 +149,7 @@ test.for([
   expect(trial.nodes.bytesTaken / count).toBeLessThan(bytes);
 });
 
-test('a full tree says so, and goes on when there is room again', () => {
+test('a full tree reports that, and takes keys when there is space again', () => {
   const random = new SeededRandom('full tree');
   const trial = new TreeTrial(8192);
   const keys: Uint8Array[] = [];

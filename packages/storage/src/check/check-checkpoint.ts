@@ -28,7 +28,7 @@ import type { OrderReader } from '../index/ordered/order-reader.ts';
 import { CheckedFile, damageOf, type CheckContext, type Damage } from '../segment/checked-file.ts';
 import { Field } from '../threads/store-fields.ts';
 
-/** Yields the number of bytes checked. */
+/** Checks a checkpoint file. Yields the number of bytes checked. */
 export function* checkCheckpoint(
   context: CheckContext,
   checkpointId: number,
@@ -51,7 +51,7 @@ export function* checkCheckpoint(
 }
 
 const KEYS_PER_STEP = 4096;
-/** If keys come and go during a count, it says nothing, and is repeated. */
+/** A count is inconclusive if keys are added or deleted meanwhile, and is made at most this many times. */
 const COUNTS_MAX = 3;
 
 /** Checks the file of the ordered index. Yields the number of bytes checked. */
@@ -73,9 +73,9 @@ export function* checkSavedOrder(
 }
 
 /**
- * Compares users' keys in order with the hash index: their number, of those whose hash it has. A key that ranges do not
- * show would be the only fault that no read reports. An index that differs is built again. Yields after each step; says nothing if keys come and go all the
- * time.
+ * Compares the user keys of the ordered index with the hash index: their number, and whether it has their
+ * hashes. A key missing from ranges would be the only fault that no read reports. An ordered index that
+ * differs is built again. Yields after each step; finds nothing if keys are added or deleted all the time.
  */
 export function* checkOrder({
   index,
@@ -111,7 +111,7 @@ export function* checkOrder({
   return undefined;
 }
 
-/** An invalid part. */
+/** An invalid part of a checkpoint file. */
 export interface CheckpointDamage {
   readonly offset: number;
   readonly expected: string;

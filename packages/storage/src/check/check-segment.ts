@@ -76,32 +76,38 @@ export function extentsOf({ inOrder }: SegmentTable): SegmentExtentSeen[] {
   }));
 }
 
-/** Yields the number of bytes checked, page by page; returns the number of groups. */
+/** Checks a segment. Yields the number of bytes checked, page by page; returns the number of groups. */
 export function* checkSegment(
-  place: SegmentCheckContext,
+  checkContext: SegmentCheckContext,
   seen: SegmentExtentSeen,
 ): Generator<number, number, undefined> {
-  const path = pathOf(place, 'segment', seen.segmentId);
-  const file = CheckedFile.open(place.fileSystem, path, (damage) => {
+  const path = pathOf(checkContext, 'segment', seen.segmentId);
+  const file = CheckedFile.open(checkContext.fileSystem, path, (damage) => {
     // Without the file, none of its records can be read.
     const isAll = damage.offset === 0 && damage.expected === 'a file';
-    place.found(
-      isAll ? { ...damage, ...addressesOf(place, seen, SEGMENT_HEADER_BYTES, seen.bytes) } : damage,
+    checkContext.found(
+      isAll ? { ...damage, ...addressesOf(checkContext, seen, SEGMENT_HEADER_BYTES, seen.bytes) } : damage,
     );
   });
   if (file === undefined) return 0;
   try {
     const header = file.read(new Uint8Array(SEGMENT_HEADER_BYTES), 0);
-    const seed = header && seedOf(header, place.storeId, seen, file);
+    const seed = header && seedOf(header, checkContext.storeId, seen, file);
     if (seed === undefined) return 0;
     const groups = yield* checkGroups(
-      place,
+      checkContext,
       seen,
       file,
       new PageCheck(seed, chainStart(header!), {
         onBadRun: ({ offset, end, expected, actual }) =>
-          place.found({ path, offset, expected, actual, ...addressesOf(place, seen, offset, end) }),
-        onRecord: place.onRecord,
+          checkContext.found({
+            path,
+            offset,
+            expected,
+            actual,
+            ...addressesOf(checkContext, seen, offset, end),
+          }),
+        onRecord: checkContext.onRecord,
       }),
     );
     const footer =
@@ -174,7 +180,7 @@ export interface BadRun {
 /** A valid record: `bytes` has it from `at` on, borrowed for the call. */
 export interface CheckedRecord {
   readonly head: RecordHead;
-  /** Its place in the segment. */
+  /** Its offset in the segment. */
   readonly offset: number;
   readonly bytes: Uint8Array;
   readonly view: DataView;
@@ -306,16 +312,16 @@ class PageCheck {
 
 /** Checks a separate value against the pointer in its record. Yields the number of bytes checked. */
 export function* checkValue(
-  place: CheckContext,
+  checkContext: CheckContext,
   value: SeparatedValueSeen,
 ): Generator<number, void, undefined> {
   const { pointer, valueBytes, address } = value;
-  const path = pathOf(place, 'value', pointer.valueId);
-  const found = (damage: Damage): void => place.found({ ...damage, from: address, end: address + 1 });
-  const file = CheckedFile.open(place.fileSystem, path, found);
+  const path = pathOf(checkContext, 'value', pointer.valueId);
+  const found = (damage: Damage): void => checkContext.found({ ...damage, from: address, end: address + 1 });
+  const file = CheckedFile.open(checkContext.fileSystem, path, found);
   if (file === undefined) return;
   try {
-    if (!validateValueHeader(file, place.storeId, pointer, valueBytes)) return;
+    if (!validateValueHeader(file, checkContext.storeId, pointer, valueBytes)) return;
     yield VALUE_HEADER_BYTES;
     const end = VALUE_HEADER_BYTES + valueBytes;
     const checksum = yield* file.checksum(VALUE_HEADER_BYTES, end, pointer.valueId >>> 0);
@@ -327,8 +333,9 @@ export function* checkValue(
 }
 
 /**
- * Finds the writes that separate values belong to in the log, for value files that do not name them. Each
- * segment is read through a file handle of its own. O(log). Returns them by value id. Values that the log does not name, or whose record cannot be read, are missing.
+ * Finds the writes that separate values belong to in the log, for value files whose headers do not record
+ * them. Each segment is read through a file handle of its own. O(log). Returns them by value id. Values that
+ * the log does not refer to, or whose record cannot be read, are missing.
  */
 export function* writesOfValues(context: SegmentContext): Steps<ReadonlyMap<number, ValueWrite>> {
   const writes = new Map<number, ValueWrite>();
@@ -337,9 +344,9 @@ export function* writesOfValues(context: SegmentContext): Steps<ReadonlyMap<numb
     const { keyHash, sequence } = head;
     if (head.separated) writes.set(recordPointer(view, at, head).valueId, { keyHash, sequence });
   };
-  const place = { ...context, addresses, pageBytes, found: () => undefined, onRecord };
+  const checkContext = { ...context, addresses, pageBytes, found: () => undefined, onRecord };
   for (const segment of extentsOf(context.segments)) {
-    const check = checkSegment(place, segment);
+    const check = checkSegment(checkContext, segment);
     while (check.next().done !== true) yield;
   }
   return writes;

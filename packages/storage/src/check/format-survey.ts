@@ -40,8 +40,8 @@ export interface FormatSurvey {
 }
 
 /**
- * Throws `STORAGE_FORMAT_UNSUPPORTED` for a newer format, `STORAGE_CORRUPT` if a header is invalid, and as
- * {@link surveyStore} does. O(files).
+ * Reads the format version of each file. Throws `STORAGE_FORMAT_UNSUPPORTED` for a newer format,
+ * `STORAGE_CORRUPT` if a header is invalid, and what {@link surveyStore} throws. O(files).
  */
 export function surveyFormat(fileSystem: FileSystem, directory: string): FormatSurvey {
   try {

@@ -22,7 +22,10 @@ export interface LockSurvey {
   readonly token: string | undefined;
 }
 
-/** `undefined` if no process holds the lock and none has left its file. Throws `STORAGE_IO`. */
+/**
+ * Inspects the lock of a directory; `undefined` if no process holds the lock and none has left its file.
+ * Throws `STORAGE_IO`.
+ */
 export function surveyLock(fileSystem: FileSystem, directory: string): LockSurvey | undefined {
   const found = readLockFile(fileSystem, directory);
   const path = fileSystem.join(directory, LOCK_FILE_NAME);
@@ -30,7 +33,7 @@ export function surveyLock(fileSystem: FileSystem, directory: string): LockSurve
   if (found === undefined && !isBusy) return undefined;
   const holder = found?.holder;
   const verdict = holder === undefined ? 'unknown' : judgeLockHolder(holder, observer, isProcessAlive);
-  // If the kernel says that the lock is taken, a holder that has ended is the previous one.
+  // If the kernel reports that the lock is taken, a holder that has ended is the previous one.
   const named = isBusy && verdict === 'gone' ? undefined : holder;
   return {
     path,

@@ -1,7 +1,7 @@
 /**
  * Checks every byte of a store from outside, without changing anything, and reports what is invalid and
- * where. The files are checked as those of a store in use are (`online-check.ts`); only the manifest tells what
- * belongs to the store, and a key has its newest record where no other one follows.
+ * where. The files are checked as those of a store in use are (`online-check.ts`); only the manifest
+ * determines what belongs to the store, and the newest record of a key is its last one in the log.
  */
 import { CodedError } from '@htkv/base';
 
@@ -57,7 +57,7 @@ export interface CheckTotals {
   readonly values: number;
 }
 
-/** One step per file. Throws as {@link surveyStore} does. O(bytes). */
+/** Checks a store, one step per file. Throws what {@link surveyStore} throws. O(bytes). */
 export function* checkStore(
   fileSystem: FileSystem,
   directory: string,
@@ -90,9 +90,9 @@ export function* checkStore(
   yield step(manifestPath ?? directory, 0);
 
   const { storeId } = manifest.identity;
-  const place = { fileSystem, directory, storeId, found: reportAs('damage') };
+  const context = { fileSystem, directory, storeId, found: reportAs('damage') };
   const addresses = new AddressSpace(manifest.alignmentLog2);
-  const log = new LogCheck({ ...place, addresses, pageBytes: 2 ** manifest.pageLog2 }, totals);
+  const log = new LogCheck({ ...context, addresses, pageBytes: 2 ** manifest.pageLog2 }, totals);
   for (const entry of manifest.segments) {
     const isOpen = entry.state === SegmentState.active && !manifest.clean;
     const seen = isOpen ? extentOfOpen(entry, fileSystem, directory, reportAs('note')) : entry;
@@ -100,13 +100,13 @@ export function* checkStore(
     log.check(seen);
     yield step(fileSystem.join(directory, storeFileName('segment', entry.segmentId)), file?.bytes ?? 0);
   }
-  for (const damage of log.missing.failures) place.found(damage);
+  for (const damage of log.missing.failures) context.found(damage);
   for (const { kind, id = 0, path, bytes } of files) {
     const isSegment = kind === 'segment' && manifest.segments.some(({ segmentId }) => segmentId === id);
     if (isSegment) continue;
     if (kind === 'checkpoint' && id === manifest.checkpointId) {
       // Only a note: the log is complete without it.
-      checkSavedIndex({ ...place, found: reportAs('note') }, id);
+      checkSavedIndex({ ...context, found: reportAs('note') }, id);
     } else if (kind === 'segment' || (kind === 'value' && !log.values.has(id))) {
       reportAs('note')(damageAt(path, 0, 'a file that the store uses', 'one that it does not'));
     }
@@ -117,23 +117,23 @@ export function* checkStore(
 
 /** Checks segments, in log order, and the separate values of their records. */
 class LogCheck {
-  readonly #place: Omit<SegmentCheckContext, 'onRecord'>;
+  readonly #context: Omit<SegmentCheckContext, 'onRecord'>;
   readonly #totals: { groups: number; records: number; values: number };
-  /** Ids of the values that records name. */
+  /** Ids of the values that records refer to. */
   readonly values: Set<number> = new Set();
   readonly missing: MissingValues<Damage> = new MissingValues();
 
   constructor(
-    place: Omit<SegmentCheckContext, 'onRecord'>,
+    context: Omit<SegmentCheckContext, 'onRecord'>,
     totals: { groups: number; records: number; values: number },
   ) {
-    this.#place = place;
+    this.#context = context;
     this.#totals = totals;
   }
 
   check(seen: SegmentExtentSeen): void {
     const onRecord = (record: CheckedRecord): void => this.#checkRecord(record, seen.slot);
-    this.#totals.groups += finished(checkSegment({ ...this.#place, onRecord }, seen));
+    this.#totals.groups += finished(checkSegment({ ...this.#context, onRecord }, seen));
   }
 
   #checkRecord(record: CheckedRecord, slot: number): void {
@@ -141,23 +141,23 @@ class LogCheck {
     this.#totals.records += 1;
     const key = recordKey(bytes, at, head);
     this.missing.replace(key, head.system);
-    const value = separatedValueOf(record, slot, this.#place.addresses);
+    const value = separatedValueOf(record, slot, this.#context.addresses);
     if (value === undefined) return;
     this.values.add(value.pointer.valueId);
     this.#totals.values = this.values.size;
     const found = (damage: Damage): void => {
       // A missing file only matters if no newer record of the key follows.
       if (isMissing(damage)) this.missing.add(key, head.system, damage);
-      else this.#place.found(damage);
+      else this.#context.found(damage);
     };
-    finished(checkValue({ ...this.#place, found }, value));
+    finished(checkValue({ ...this.#context, found }, value));
   }
 }
 
 /**
- * How far the log reaches in the segment that was being written to, which is further than the manifest says. Behind
- * everything proven durable, there may be a write that was cut short. If there is damage, the segment counts up to
- * the last group, so that checking it finds the damage.
+ * How far the log reaches in the segment that was being written to, which is further than the manifest says.
+ * After everything proven durable, there may be a write that was cut short. If there is damage, the segment
+ * counts up to the last group, so that checking it finds the damage.
  */
 function extentOfOpen(
   entry: ManifestEntry,
@@ -194,9 +194,9 @@ function unlessDamaged<Result>(read: () => Result): Result | undefined {
 }
 
 /** Checks a checkpoint and the ordered index beside it, unless a writer has replaced them by newer ones meanwhile. */
-function checkSavedIndex(place: CheckContext, checkpointId: number): void {
-  const found = (damage: Damage): void => void (isMissing(damage) || place.found(damage));
-  finished(checkCheckpoint({ ...place, found }, checkpointId));
-  const order = new OrderReader(place, checkpointId);
+function checkSavedIndex(context: CheckContext, checkpointId: number): void {
+  const found = (damage: Damage): void => void (isMissing(damage) || context.found(damage));
+  finished(checkCheckpoint({ ...context, found }, checkpointId));
+  const order = new OrderReader(context, checkpointId);
   if (order.exists) finished(checkSavedOrder(order, found));
 }

@@ -84,14 +84,14 @@ export class StoreCheck {
       const value = separatedValueOf(record, seen.slot, addresses);
       if (value !== undefined) values.push(value);
     };
-    const place = { ...this.#place(found), addresses, pageBytes, onRecord };
-    for (const progress of this.#counted(checkSegment(place, seen))) {
+    const checkContext = { ...this.#checkContext(found), addresses, pageBytes, onRecord };
+    for (const progress of this.#counted(checkSegment(checkContext, seen))) {
       yield progress;
-      const met = values;
+      const seenValues = values;
       values = [];
-      for (const value of met) {
+      for (const value of seenValues) {
         const ofValue: Damage[] = [];
-        yield* this.#counted(checkValue(this.#place(ofValue), value));
+        yield* this.#counted(checkValue(this.#checkContext(ofValue), value));
         // The value of a replaced record may have been removed, as it is not needed.
         if (!ofValue.some(isMissing) || this.#isNewest(value)) found.push(...ofValue);
       }
@@ -102,7 +102,7 @@ export class StoreCheck {
     if (isThere) this.#keep(found);
   }
 
-  #place(found: Damage[]): CheckContext {
+  #checkContext(found: Damage[]): CheckContext {
     const { fileSystem, directory, storeId } = this.#context;
     return { fileSystem, directory, storeId, found: (damage) => void found.push(damage) };
   }
@@ -140,10 +140,10 @@ export class StoreCheck {
       const checkpointId = named();
       if (checkpointId === 0) return;
       const found: Damage[] = [];
-      const place = this.#place(found);
-      yield* this.#counted(checkCheckpoint(place, checkpointId));
-      const order = new OrderReader(place, checkpointId);
-      if (order.exists) yield* this.#counted(checkSavedOrder(order, place.found));
+      const checkContext = this.#checkContext(found);
+      yield* this.#counted(checkCheckpoint(checkContext, checkpointId));
+      const order = new OrderReader(checkContext, checkpointId);
+      if (order.exists) yield* this.#counted(checkSavedOrder(order, checkContext.found));
       if (found.length > 0 && named() !== checkpointId) continue;
       this.#keep(found);
       return;
@@ -164,7 +164,7 @@ export class StoreCheck {
         }
       }
     } catch (error) {
-      // A range reports it, and the check has met the damage behind it.
+      // A range query reports the error, and the check has already found the damage that causes it.
       if (!(error instanceof CodedError)) throw error;
     }
   }
@@ -246,7 +246,7 @@ export interface VerifyFinding {
   readonly expected: string;
   readonly actual: string;
   /**
-   * Keys whose newest record lies in the damaged part: reading them from the file fails. All others are
+   * Keys whose newest record is in the damaged part: reading them from the file fails. All others are
    * unharmed.
    */
   readonly affectedKeys: number;

@@ -118,7 +118,7 @@ export interface SegmentWalk {
   readonly broken: readonly BrokenStretch[];
   /** How the last unbroken sequence of groups ended. */
   readonly end: ScanEnd;
-  /** Offsets of valid records behind that end; nothing proves that they were committed. */
+  /** Offsets of valid records after that end; nothing proves that they were committed. */
   readonly strayRecords: readonly number[];
 }
 
@@ -127,7 +127,8 @@ export interface SegmentWalk {
  * trailer with a valid checksum, and verifies the records in between one by one. For tools that examine a
  * store from outside; a running store stops at the first invalid byte.
  *
- * `bytes` is the whole segment; `start` and `chain` are those behind its header. O(bytes).
+ * `bytes` is the whole segment; `start` and `chain` are the offset and chain value after its header.
+ * O(bytes).
  */
 function walkSegment(bytes: Uint8Array, seed: number, start: number, chain: number): SegmentWalk {
   const groups: CommittedGroup[] = [];
@@ -136,17 +137,20 @@ function walkSegment(bytes: Uint8Array, seed: number, start: number, chain: numb
   while (end.kind === 'bad') {
     const [next] = findTrailers(bytes, seed, end.end, 1);
     if (next === undefined) break;
-    const behind = next.offset + COMMIT_TRAILER_BYTES;
+    const after = next.offset + COMMIT_TRAILER_BYTES;
     const { expected, actual } = end;
-    const records = soundRecords(bytes, seed, end.end, next.offset);
-    broken.push({ start: end.end, end: behind, expected, actual, records });
-    end = scanGroups(bytes, seed, behind, next.chain, (group) => groups.push(group));
+    const records = validRecords(bytes, seed, end.end, next.offset);
+    broken.push({ start: end.end, end: after, expected, actual, records });
+    end = scanGroups(bytes, seed, after, next.chain, (group) => groups.push(group));
   }
-  return { groups, broken, end, strayRecords: soundRecords(bytes, seed, end.end, bytes.length) };
+  return { groups, broken, end, strayRecords: validRecords(bytes, seed, end.end, bytes.length) };
 }
 
-/** Checks every unit, because lengths cannot be trusted, but skips over valid records. */
-function soundRecords(bytes: Uint8Array, seed: number, from: number, end: number): number[] {
+/**
+ * Offsets of the valid records. Checks every unit, because lengths cannot be trusted, but skips over valid
+ * records.
+ */
+function validRecords(bytes: Uint8Array, seed: number, from: number, end: number): number[] {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const found: number[] = [];
   for (let offset = from; offset + UNIT_BYTES <= end;) {

@@ -1,6 +1,6 @@
 /**
- * File operations that throw the store's errors. A write that finds no room is `STORAGE_NO_SPACE`, and the
- * store can undo it. A failed sync is always `STORAGE_IO`, because the state on disk is then unknown.
+ * File operations that throw the store's errors. A write that finds no space fails with `STORAGE_NO_SPACE`,
+ * and the store can undo it. A failed sync is always `STORAGE_IO`, because the state on disk is then unknown.
  */
 import type { CodedError } from '@htkv/base';
 
@@ -46,7 +46,7 @@ export function writeFile(file: File, source: Uint8Array, offset: number): void 
   }
 }
 
-/** As {@link File.read}. */
+/** Fills `target` from `offset` and returns the bytes read, which are fewer only at the end of the file. */
 export function readFile(file: File, target: Uint8Array, offset: number): number {
   try {
     return file.read(target, offset);
@@ -63,7 +63,10 @@ export function syncFile(file: File): void {
   }
 }
 
-/** As {@link syncFile}, but in the background if the file system supports it; otherwise synced on return. */
+/**
+ * Syncs a file in the background if the file system supports that; otherwise syncs it now and returns
+ * undefined.
+ */
 export function syncFileSoon(file: File): Promise<void> | undefined {
   if (file.syncSoon === undefined) {
     syncFile(file);
@@ -82,7 +85,10 @@ export function syncDirectory(fileSystem: Files, directory: string): void {
   }
 }
 
-/** As {@link syncDirectory}, but in the background if the file system supports it; otherwise synced on return. */
+/**
+ * Syncs a directory in the background if the file system supports that; otherwise syncs it now and returns
+ * undefined.
+ */
 export function syncDirectorySoon(
   fileSystem: Files & Pick<FileSystem, 'syncDirectorySoon'>,
   directory: string,
@@ -96,7 +102,7 @@ export function syncDirectorySoon(
   });
 }
 
-/** If the directory could not be opened, no sync has failed. */
+/** Distinguishes a directory that could not be opened, where no sync has failed, from a failed sync. */
 function directorySyncFailure(directory: string, error: unknown): CodedError {
   return ioFailure(directory, isSystemCall(error, 'open') ? 'open' : 'sync', error);
 }
@@ -110,12 +116,12 @@ export function removeQuietly(fileSystem: Files, path: string): void {
   }
 }
 
-/** As {@link removeQuietly}, for a large file whose space is not needed at once. */
+/** Removes a large file without waiting until its space is free. Ignores errors. */
 export function removeSoon(fileSystem: Files, path: string): void {
   try {
     fileSystem.removeSoon(path);
   } catch {
-    // As above.
+    // The file remains as an orphan that the next open removes.
   }
 }
 

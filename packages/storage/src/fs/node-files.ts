@@ -1,6 +1,6 @@
 /**
- * Files of the machine, through the synchronous calls of `node:fs`. Apart from `node-file-system.ts`, so that the
- * commit thread starts without the code for locks.
+ * Files of the machine, through the synchronous calls of `node:fs`. This is separate from
+ * `node-file-system.ts`, so that the commit thread starts without the code for locks.
  *
  * It only adds what {@link Files} requires beyond those calls: reads and writes are completed, a closed descriptor is
  * never used (the system may have reused its number for another file), and a failed sync is never repeated, because
@@ -38,7 +38,7 @@ const hasDirectorySync = process.platform !== 'win32';
 
 /** Stateless; all instances are equivalent. */
 export class NodeFiles implements Files {
-  readonly room?: AskForRoom = roomOf;
+  readonly room?: AskForRoom = spaceOf;
 
   list(path: string): string[] {
     return retried(() => readdirSync(path)).toSorted();
@@ -107,7 +107,7 @@ export class NodeFiles implements Files {
   }
 }
 
-function roomOf(path: string): DeviceRoom | undefined {
+function spaceOf(path: string): DeviceRoom | undefined {
   try {
     const { bsize, blocks, bfree, bavail } = statfsSync(path);
     // Some file systems reserve a share of their blocks for the superuser.

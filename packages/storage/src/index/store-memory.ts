@@ -25,7 +25,7 @@ export interface StoreMemory {
   pageTable: Int32Array;
   /** The state words of the hash index. */
   index: Int32Array;
-  /** The two places for tables of the hash index. */
+  /** The two regions for tables of the hash index. */
   indexTables?: IndexTables;
   /** The ordered index; empty in a store without one. */
   ordered: Int32Array;
@@ -46,8 +46,8 @@ export interface MemoryGrowth {
 
 const WORD_BYTES = Int32Array.BYTES_PER_ELEMENT;
 /**
- * Most memory for pages of the log. Byte offsets in the ring, that of its end too, are signed 32-bit numbers on the hot
- * paths. A larger budget is left to the system's cache of files.
+ * Maximum memory for pages of the log. Byte offsets in the ring, including that of its end, are signed 32-bit
+ * numbers on the hot paths. A larger budget is left to the system's cache of files.
  */
 const RING_BYTES_MAX = 2 ** 31 - 2 ** PAGE_LOG2_MAX;
 /** The read cache's share of the memory budget: at least one of {@link PAGES_MIN} frames. */
@@ -81,12 +81,18 @@ export function planMemory(
   };
 }
 
-/** Throws `STORAGE_NOT_SHARED` for memory handed over by another version of the store. */
+/**
+ * The tables of the hash index. Throws `STORAGE_NOT_SHARED` for memory handed over by another version of the
+ * store.
+ */
 export function tablesOf({ indexTables }: StoreMemory): IndexTables {
   return ofThisVersion(indexTables);
 }
 
-/** Throws as {@link tablesOf} does. */
+/**
+ * The memory of the read cache. Throws `STORAGE_NOT_SHARED` for memory handed over by another version of the
+ * store.
+ */
 export function readCacheOf({ readCache }: StoreMemory): ArrayBuffer | SharedArrayBuffer {
   return ofThisVersion(readCache);
 }

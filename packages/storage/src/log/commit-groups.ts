@@ -83,20 +83,20 @@ export class CommitGroups {
     }
     const control = this.#control;
     control.stage(Field.closedTrailer, 0);
-    if (group.newGeneration !== 0) this.#stageNamed(group.newGeneration);
+    if (group.newGeneration !== 0) this.#stageListed(group.newGeneration);
     control.stage(Field.writtenSequence, Math.max(control.get(Field.writtenSequence), group.lastSequence));
     control.stage(Field.commits, control.get(Field.commits) + 1);
     control.publish();
   }
 
-  /** Records that the manifest which names the active segment is durable. */
+  /** Records that the manifest which lists the active segment is durable. */
   finishNaming(generation: number): void {
     if (this.#control.get(Field.newGeneration) !== generation) return;
-    this.#stageNamed(generation);
+    this.#stageListed(generation);
     this.#control.publish();
   }
 
-  #stageNamed(generation: number): void {
+  #stageListed(generation: number): void {
     const control = this.#control;
     const published = Math.max(control.get(Field.publishedGeneration), generation);
     control.stage(Field.publishedGeneration, published);

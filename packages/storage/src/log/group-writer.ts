@@ -1,7 +1,7 @@
 /**
  * Writes a commit group: fills in the checksums of its records and its trailer, then writes it to the file
  * page by page. It needs only the image of the log, so any thread that sees the image can do it; doing it
- * twice writes the same bytes to the same place.
+ * twice writes the same bytes to the same offsets.
  */
 import { crc32 } from '../base/crc32.ts';
 import { ioFailure } from '../base/failure.ts';
@@ -57,7 +57,7 @@ export interface ClosedGroup {
   readonly newGeneration: number;
 }
 
-/** First byte behind a group. */
+/** First byte after a group. */
 export function groupEnd(group: ClosedGroup): number {
   return group.trailerOffset + COMMIT_TRAILER_BYTES;
 }
@@ -110,7 +110,7 @@ function writeGroup(ring: PageRing, file: File, group: ClosedGroup): number {
 }
 
 /**
- * Fills in the checksums of the records in the `length` bytes at `at`, which lie at `position` of the
+ * Fills in the checksums of the records in the `length` bytes at `at`, which are at `position` of the
  * segment.
  */
 function sealRecords(ring: PageRing, seed: number, at: number, length: number, position: number): void {
@@ -121,7 +121,7 @@ function sealRecords(ring: PageRing, seed: number, at: number, length: number, p
   }
 }
 
-/** Splits the range into runs that each lie in one page. */
+/** Splits the range into runs that are each within one page. */
 export function* pieces(
   pageBytes: number,
   start: number,
@@ -152,15 +152,16 @@ interface UnsyncedValue {
 /**
  * Makes the separate values of a group durable before the group is written.
  *
- * The thread that makes a write hands the value to the system, which costs no more than copying it in memory, and
- * leaves the sync to the commit. Until then the pointer in the record notes what is left to do ({@link ValueSync}).
- * The thread that syncs the value clears the note, so the record is written without it.
+ * The thread that makes a write hands the value to the system, which costs no more than copying it in memory,
+ * and leaves the sync to the commit. Until then the pointer in the record says what is left to do
+ * ({@link ValueSync}). The thread that syncs the value clears that state, so the record is written without
+ * it.
  *
- * A value is synced through the file handle that wrote it: through another one, an error that the system has met in
- * between could go unnoticed. If that handle is gone, or was taken by a thread that did not finish, the value is
- * read, checked and written to the same place again before it is synced.
+ * A value is synced through the file handle that wrote it: through another one, an earlier write error could
+ * go unnoticed. If that handle is gone, or was taken by a thread that did not finish, the value is read,
+ * checked and written again in place before it is synced.
  *
- * Syncs the values that were written with the records of a group. Throws `STORAGE_NO_SPACE` or `STORAGE_IO`.
+ * Throws `STORAGE_NO_SPACE` or `STORAGE_IO`.
  */
 function syncValues(context: CommitContext, group: ClosedGroup): void {
   const { fileSystem } = context;
@@ -174,7 +175,7 @@ function syncValues(context: CommitContext, group: ClosedGroup): void {
   }
 }
 
-/** Takes the notes of the group's values, and returns those that are not synced. */
+/** Takes and resets the sync state of the group's values, and yields those that are not synced. */
 function* unsyncedValues(ring: PageRing, group: ClosedGroup): Generator<UnsyncedValue, void, undefined> {
   const { view, words } = ring;
   for (const { offset, bytes } of pieces(ring.pageBytes, group.start, group.trailerOffset)) {
@@ -217,7 +218,7 @@ function writeAgain(fileSystem: Files, path: string, value: UnsyncedValue): void
   }
 }
 
-/** Writes what the file of a value holds to the same place again; returns the checksum of the value. */
+/** Rewrites the file of a value with its own content; returns the checksum of the value. */
 function copyOnto(file: File, valueBytes: number, seed: number): number {
   const end = VALUE_HEADER_BYTES + valueBytes;
   const buffer = new Uint8Array(Math.min(SLICE_BYTES, end));

@@ -3,11 +3,11 @@
  * disk by the same address (the hybrid log of FASTER). A record never moves and never changes.
  *
  * Groups. Everything appended since the last commit is the open group. `commit` closes it with a trailer and
- * writes it with one contiguous write per page; `durable` then adds one `fdatasync`. A group lies in one
+ * writes it with one contiguous write per page; `durable` then adds one `fdatasync`. A group is within one
  * segment.
  *
  * Rotation. The active segment is sealed and synced, the next one is created and synced, and the manifest
- * names it before anything is appended to it. So everything before a segment that has records is on disk.
+ * lists it before anything is appended to it. So everything before a segment that has records is on disk.
  */
 import { assert } from '@htkv/base';
 
@@ -76,16 +76,16 @@ export class HybridLog {
     return active !== undefined && this.tail > active.durableBytes;
   }
 
-  /** Whether the active segment has less room left than it has bytes that are not durable. */
+  /** Whether the active segment has less space left than it has bytes that are not durable. */
   get isEndingSoon(): boolean {
     const { active } = this.#segments;
     return active !== undefined && this.#segmentBytesMax - this.tail < this.tail - active.durableBytes;
   }
 
-  /** The segment in which room was reserved. */
+  /** The active segment, in which space was reserved. */
   get active(): Segment {
     const { active } = this.#segments;
-    assert(active !== undefined, 'room was reserved');
+    assert(active !== undefined, 'space was reserved');
     return active;
   }
 
@@ -108,9 +108,9 @@ export class HybridLog {
   }
 
   /**
-   * Makes room for records of the given sizes, in this order, in the active segment, and loads their pages.
-   * Seals the segment and begins the next one if they do not fit. Throws what commit and creation throw, with
-   * nothing appended.
+   * Reserves space for records of the given sizes, in this order, in the active segment, and loads their
+   * pages. Seals the segment and begins the next one if they do not fit. Throws what commit and creation
+   * throw, with nothing appended.
    */
   reserve(sizes: readonly number[]): void {
     const frames = framesForBatch(sizes, this.#ring);
@@ -123,7 +123,7 @@ export class HybridLog {
     assert(isReserved, 'a batch fits an empty ring');
   }
 
-  /** As {@link reserve}; false if too few frames can be freed. */
+  /** One attempt of {@link reserve}; false if too few frames can be freed. */
   #tryReserve(sizes: readonly number[]): boolean {
     const { pageBytes } = this.#ring;
     const end = endBehind(this.tail, sizes, this.#ring) + ENDING_BYTES;
@@ -140,7 +140,7 @@ export class HybridLog {
     return this.#enterThrough(trailer);
   }
 
-  /** As {@link reserve} for a single record. */
+  /** Reserves space for a single record; see {@link reserve}. */
   reserveOne(bytes: number): void {
     const { tail } = this;
     const { pageBytes, addresses } = this.#ring;
@@ -197,7 +197,7 @@ export class HybridLog {
     const segment = this.#segments.active;
     if (segment === undefined) return;
     this.commit(true);
-    const isSealed = needsFooter && this.#writeEnding(segment);
+    const isSealed = needsFooter && this.#writeFooter(segment);
     segment.end(isSealed ? SegmentState.sealed : SegmentState.cut);
     this.#control.set(Field.active, 0);
   }
@@ -265,7 +265,7 @@ export class HybridLog {
     control.set(Field.active, 0);
   }
 
-  /** Repairs what a thread that died during an append has left: afterwards nothing lies behind the tail. */
+  /** Repairs what a thread that died during an append has left: afterwards nothing is past the tail. */
   repair(): void {
     const segment = this.#segments.active;
     if (segment === undefined) return;
@@ -279,7 +279,8 @@ export class HybridLog {
     const isLoaded = this.tail % pageBytes === 0 || this.#enterThrough(this.tail);
     assert(isLoaded, 'the page of the tail has a frame');
     const group = this.groups.closed;
-    // Cuts off a footer that it had begun to write; it lies behind all groups, the closed one included.
+    // Truncates a footer that the thread had begun to write; it comes after all groups, the closed one
+    // included.
     const end = group === undefined ? segment.bytes : groupEnd(group);
     if (segment.writableFile.size() > end) segment.writableFile.truncate(end);
     if (group !== undefined && segment.bytes >= groupEnd(group)) this.groups.finish(group, segment.chain);
@@ -302,7 +303,7 @@ export class HybridLog {
   }
 
   /** Writes and syncs the sections and the footer of a segment; false if that would take long and can wait. */
-  #writeEnding(segment: Segment): boolean {
+  #writeFooter(segment: Segment): boolean {
     const { catalog, control, identity, ring } = this.#context;
     // The groups are sufficient on a full device.
     if (this.#space.isOut) return false;
@@ -311,7 +312,7 @@ export class HybridLog {
     if (canWait && segment.recordCount > identity.recordsSealedAtOnce) return false;
     const sections = finished(sectionsOf(segment, ring, identity));
     const ending = encodeEnding(segment, control.get(Field.highestVersion), sections);
-    // The manifest may still say that the store was closed, with this segment as long as it is.
+    // The manifest may still mark the store as closed, with this segment at its current length.
     if (control.get(Field.newGeneration) !== 0) catalog.publish(false);
     writeFile(segment.writableFile, ending, segment.bytes);
     syncFile(segment.writableFile);

@@ -91,15 +91,15 @@ export class LogPreload {
 
 /**
  * Keeps the newest pages of the log in memory during recovery, as far as they were read and verified anyway.
- * Of the pages before the start of reading, only the last page of the log is read for this, and verified,
- * since checksums are not checked again for records in memory. If it is damaged, it stays on disk, where only
- * its damaged records are lost, and the log continues in a new segment. The other pages are left to {@link LogPreload}.
- * Fills frames as long as the segments still to be read leave some free.
+ * Of the pages before the part that recovery reads, only the last page of the log is read for this, and
+ * verified, since checksums are not checked again for records in memory. If it is damaged, it stays on disk,
+ * where only its damaged records are lost, and the log continues in a new segment. The other pages are left
+ * to {@link LogPreload}. Fills frames as long as the segments still to be read leave some free.
  */
 export class PagePreload {
   readonly #ring: PageRing;
   /** Bytes of the segments that are still to come. */
-  #bytesBehind: number;
+  #bytesToCome: number;
   readonly #pages: PageReader;
   /** Bytes read only for this purpose. */
   bytesRead = 0;
@@ -107,7 +107,7 @@ export class PagePreload {
   constructor(ring: PageRing, segments: readonly ManifestEntry[]) {
     this.#ring = ring;
     this.#pages = new PageReader(ring);
-    this.#bytesBehind = segments.reduce((sum, segment) => sum + segment.bytes, 0);
+    this.#bytesToCome = segments.reduce((sum, segment) => sum + segment.bytes, 0);
   }
 
   /**
@@ -115,10 +115,10 @@ export class PagePreload {
    * part that belongs to the log is kept. Throws `STORAGE_IO` for the last page of the log.
    */
   take(segment: Segment, entry: ManifestEntry, bytes: Uint8Array, from: number): void {
-    this.#bytesBehind -= entry.bytes;
+    this.#bytesToCome -= entry.bytes;
     const { pageBytes, frames } = this.#ring;
-    if (this.#bytesBehind >= frames * pageBytes) return;
-    const firstKept = Math.max(0, segment.bytes + this.#bytesBehind - frames * pageBytes);
+    if (this.#bytesToCome >= frames * pageBytes) return;
+    const firstKept = Math.max(0, segment.bytes + this.#bytesToCome - frames * pageBytes);
     for (let start = firstKept - (firstKept % pageBytes); start < segment.bytes; start += pageBytes) {
       const end = Math.min(segment.bytes, start + pageBytes);
       const isContinued = end === segment.bytes && entry.state === SegmentState.active;

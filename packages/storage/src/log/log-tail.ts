@@ -1,6 +1,6 @@
 /**
- * The tail of the log: where the next items go, and how it moves behind them. Items lie one behind the other,
- * but padding comes first if an item would cross the end of a page, or a record would not be aligned. Offsets and
+ * The tail of the log: where the next items go, and how it advances past them. Items are adjacent, but
+ * padding comes first if an item would cross the end of a page, or a record would not be aligned. Offsets and
  * lengths are bytes.
  */
 import { assert, CodedError } from '@htkv/base';
@@ -18,14 +18,14 @@ import { pieces } from './group-writer.ts';
 
 const { tail, lastRecord, groupRecords, groupDeletes, groupFirstSequence, groupLastSequence } = Field;
 
-/** Where an item of `bytes` lies that follows `offset`. */
+/** Offset of an item of `bytes` that follows `offset`. */
 export function offsetBehind(offset: number, bytes: number, pageBytes: number): number {
   assert(bytes <= pageBytes, 'an item fits a page');
   const left = pageBytes - (offset % pageBytes);
   return bytes > left ? offset + left : offset;
 }
 
-/** Where records of the given sizes end that follow `offset`, in this order. */
+/** Where records of the given sizes end if they follow `offset`, in this order. */
 export function endBehind(
   offset: number,
   sizes: readonly number[],
@@ -41,7 +41,10 @@ export function placeRecords(ring: PageRing, slot: number, end: number, bytes: n
   return padBefore(ring, slot, end, ring.addresses.aligned(end), bytes);
 }
 
-/** As {@link placeRecords}, for a commit trailer, which has no address and so needs no alignment. */
+/**
+ * Where a commit trailer goes after `end`; it has no address, and so needs no alignment. Writes the padding
+ * before it.
+ */
 export function placeTrailer(ring: PageRing, slot: number, end: number): number {
   return padBefore(ring, slot, end, end, COMMIT_TRAILER_BYTES);
 }
@@ -55,8 +58,8 @@ function padBefore(ring: PageRing, slot: number, end: number, earliest: number, 
 
 /**
  * Stages that `records` records, `deletes` of them deletes, join the open group: the last one begins at
- * `last`, and they end at `end`, in bytes from the start of the segment. `place` is the last one's place in
- * the commit order; for copies of older records it is the latest place given out.
+ * `last`, and they end at `end`, in bytes from the start of the segment. `sequence` is that of the last one;
+ * for copies of older records it is the latest sequence assigned.
  */
 export function stageRecords(
   control: ControlBlock,
@@ -64,14 +67,14 @@ export function stageRecords(
   end: number,
   records: number,
   deletes: number,
-  place: number,
+  sequence: number,
 ): void {
   const before = control.get(groupRecords);
   control.stage(tail, end);
   control.stage(lastRecord, last);
   control.stage(groupRecords, before + records);
-  control.stage(groupLastSequence, place);
-  if (before === 0) control.stage(groupFirstSequence, place);
+  control.stage(groupLastSequence, sequence);
+  if (before === 0) control.stage(groupFirstSequence, sequence);
   if (deletes > 0) control.stage(groupDeletes, control.get(groupDeletes) + deletes);
 }
 
@@ -82,10 +85,9 @@ export const ENDING_BYTES: number = 2 * COMMIT_TRAILER_BYTES + SEGMENT_FOOTER_BY
 const SPARE_FRAMES = 2;
 
 /**
- * Limits the size of a batch: it lies in one segment, and all its pages stay in memory until it is written.
- *
- * The frames that one batch needs for records of the given sizes. Throws `STORAGE_BATCH_TOO_LARGE` if they cannot be
- * one batch.
+ * The frames that a batch needs for records of the given sizes. A batch is within one segment, and all its
+ * pages stay in memory until it is written. Throws `STORAGE_BATCH_TOO_LARGE` if the records exceed those
+ * limits.
  */
 export function framesForBatch(sizes: readonly number[], ring: PageRing): number {
   const bytes = endBehind(SEGMENT_HEADER_BYTES, sizes, ring) + ENDING_BYTES;

@@ -1,15 +1,15 @@
 /**
- * Turns writes into records of the log. The caller holds the writer lock and has made room; then, for each
- * write, it looks up the key and appends a record:
+ * Turns writes into records of the log. The caller holds the writer lock and has reserved space; then, for
+ * each write, it looks up the key and appends a record:
  *
  * ```
  * begin -> find -> append -> find -> append -> ... -> end
  * ```
  *
- * A record is written behind the tail; one transition of the control block makes it part of the log, and
+ * A record is written after the tail; one transition of the control block makes it part of the log, and
  * updates every number that depends on it; then the index is updated. Readers skip the records of a batch
- * until {@link RecordWriter.end}. If a thread dies in between, `repair-store.ts` completes the
- * record, or rolls the batch back.
+ * until {@link RecordWriter.end}. If a thread dies in between, `repair-store.ts` completes the record, or
+ * rolls the batch back.
  */
 import { assert } from '@htkv/base';
 
@@ -101,8 +101,9 @@ export class RecordWriter {
   }
 
   /**
-   * Records that everything a write depends on was checked. That holds until something other than appends
-   * and commits changes the store, the tail reaches `tailMax`, or this thread has created `garbageMax` bytes of garbage in all.
+   * Records that everything a write depends on was checked. That holds until something other than appends and
+   * commits changes the store, the tail reaches `tailMax`, or this thread has created `garbageMax` bytes of
+   * garbage in total.
    */
   ready(tailMax: number, garbageMax: number): void {
     this.#readiness.note();
@@ -115,7 +116,7 @@ export class RecordWriter {
     return this.#readiness.holds && !this.#context.poison.isSet && this.#index.garbageMade < this.#garbageMax;
   }
 
-  /** Whether `newKeys` keys and records of `bytes` in all can be added without another check. */
+  /** Whether `newKeys` keys and records of `bytes` in total can be added without another check. */
   hasRoomFor(newKeys: number, bytes: number): boolean {
     const { pageBytes, addresses } = this.#ring;
     const tail = addresses.aligned(this.#control.get(TAIL));
@@ -160,7 +161,7 @@ export class RecordWriter {
 
   /**
    * Version of the newest record of `key`, which the next {@link append} replaces; 0 if it has none. Throws
-   * as reading does.
+   * `STORAGE_CORRUPT` and `STORAGE_IO`.
    */
   find(key: Uint8Array, system?: true): number {
     const found = this.#index.findDirectly(key, system);
@@ -173,11 +174,11 @@ export class RecordWriter {
     return versionAt(words, found);
   }
 
-  /** As {@link find}, for a key whose newest record is known to be at `address`. */
+  /** Replaces {@link find} for a key whose newest record is known to be at `address`. */
   findAt(address: number, key: Uint8Array, system: true | undefined): void {
     this.#index.lookup.load(key, system);
     this.#context.reader.open(address);
-    this.#stand(address);
+    this.#setPrevious(address);
   }
 
   /** The newest record of the key looked up last; undefined if it has none. */
@@ -214,8 +215,9 @@ export class RecordWriter {
   }
 
   /**
-   * Appends a copy of the record looked up last with another value, or, `outside`, with the place of it. It is no new
-   * write: sequence, version, timestamp and expiry time stay. Throws as {@link append} does.
+   * Appends a copy of the record looked up last with another value, or, for `outside`, with a tier pointer.
+   * It is not a new write: sequence, version, timestamp and expiry time stay. Throws what writing a separate
+   * value throws, with nothing appended.
    */
   move(value: Uint8Array, to: 'outside' | 'inside'): void {
     const { head } = this;
@@ -235,7 +237,7 @@ export class RecordWriter {
 
   /**
    * Appends a record that is not a new write, for the key looked up last: it keeps its sequence. The caller
-   * has reserved room for it. `place` is the latest place in the commit order that the log has reached.
+   * has reserved space for it. `place` is the latest sequence that the log has reached.
    */
   rewrite(head: RecordHead, value: Uint8Array | ValuePointer | undefined, place: number): void {
     assert(place >= this.#control.get(Field.groupFirstSequence), 'sequences grow along the log');
@@ -296,7 +298,7 @@ export class RecordWriter {
     control.publish();
 
     const hasValues = ((kind | first) & SEPARATED) !== 0;
-    if (hasValues) this.#noteValues(isSeparated ? valueBytes : 0);
+    if (hasValues) this.#addValueBytes(isSeparated ? valueBytes : 0);
     const replacedBytes = (first & UNITS_MASK) << UNIT_LOG2;
     if (this.#isDirect) this.#index.pointDirectly(address, replacedBytes);
     else this.#index.point(address, previous, replacedBytes);
@@ -322,14 +324,14 @@ export class RecordWriter {
     this.#valueGarbage = 0;
   }
 
-  /** As {@link find}, for a key whose record is not in memory, or that has none. */
+  /** The slow path of {@link find}, for a key whose record is not in memory, or that has none. */
   #findElsewhere(key: Uint8Array, system: true | undefined, found: number): number {
-    this.#stand(found === DirectResult.absent ? 0 : this.#index.find(key, system));
+    this.#setPrevious(found === DirectResult.absent ? 0 : this.#index.find(key, system));
     return this.#previous === 0 ? 0 : versionAt(this.#found, this.#word);
   }
 
-  /** Notes that the record which is replaced next is at `address`, where the reader stands; 0 for none. */
-  #stand(address: number): void {
+  /** Records that the record to be replaced next is at `address`, where the reader is; 0 for none. */
+  #setPrevious(address: number): void {
     const { reader } = this.#context;
     this.#isDirect = false;
     this.#previous = address;
@@ -357,8 +359,8 @@ export class RecordWriter {
     }
   }
 
-  /** Notes the size of a new separate value, and of the one in the replaced record. */
-  #noteValues(bytes: number): void {
+  /** Adds the size of a new separate value, and of the one in the replaced record. */
+  #addValueBytes(bytes: number): void {
     this.#valueBytes += bytes;
     if ((this.#first & SEPARATED) !== 0) this.#valueGarbage += valueLengthAt(this.#found, this.#word);
   }
@@ -382,9 +384,9 @@ const { lastRecord, groupRecords, groupDeletes, groupFirstSequence, groupLastSeq
 const { keys, deletedKeys, keyChanges, systemKeys } = Field;
 
 /**
- * Stages everything that one appended record changes in the control block, but for expiry times. It writes the fields directly:
- * a call for each would take a fifth of the time of a put. `stageRecords` and `KeyCounts.stage` do the same for compaction's
- * runs of copies and for rollbacks.
+ * Stages everything that one appended record changes in the control block, except expiry times. It writes the
+ * fields directly: a call for each would take a fifth of the time of a put. `stageRecords` and
+ * `KeyCounts.stage` do the same for compaction's runs of copies and for rollbacks.
  *
  * Begins the transition for a record from offset `start` to `end`. `first` is its first word, `replaced` that of the record
  * that it replaces, 0 for none. `groupSequence` is its sequence, or for a copy the last one that the log has reached.
@@ -436,7 +438,7 @@ export function endBatch(control: ControlBlock, seqlock: BatchSeqlock): void {
   seqlock.end();
 }
 
-/** Besides the leading fields, those that batches and commits change. */
+/** The fields, besides the leading ones, that batches and commits change. */
 const ROUTINE: ReadonlySet<number> = new Set([
   Field.closedTrailer,
   Field.closedRecords,

@@ -1,6 +1,6 @@
 /**
- * Reads the entries of a range in bulk, as they are now or were at a place of the commit order: the ordered index
- * gives the keys, and their records are found together (`group-lookup.ts`).
+ * Reads the entries of a range in bulk, as they are now or were at a sequence: the ordered index gives the
+ * keys, and their records are found together (`group-lookup.ts`).
  *
  * The caller holds the writer lock, so the entries are a consistent view.
  */
@@ -30,10 +30,10 @@ import { copiedText, copyForText } from './text-copy.ts';
 /** Records of the log that the ordered index follows in one step: a few milliseconds, if all keys are new. */
 export const RECORDS_PER_STEP = 1024;
 
-/** A range that reads a file more often than once for so many keys has scattered records. */
+/** A range that reads a file more often than once per this many keys has scattered records. */
 const KEYS_PER_READ = 4;
 
-/** What is read of each entry besides its key: its value, if it is a boolean. */
+/** What is read of each entry besides its key. A boolean says whether the value is read. */
 export type EntryQuery = boolean | EntryParts;
 
 export interface EntryParts {
@@ -46,7 +46,7 @@ export interface EntryParts {
   readonly textKeys?: boolean;
   /** @deprecated Allows values to share a buffer, which they no longer do; use {@link text}. */
   readonly sharesBuffers?: boolean;
-  /** Entries as they were at this place of the commit order, which a snapshot holds; as they are now by default. */
+  /** Entries as they were at this sequence, which a snapshot holds; as they are now by default. */
   readonly upTo?: number;
   /** Whether an expiry time has passed for the caller. Such entries may be left out then. */
   readonly hasExpired?: (expiresAt: number) => boolean;
@@ -59,7 +59,7 @@ export class EntryCollector {
   readonly #heads: RangeHeads;
   readonly #keyTexts = new KeyTexts();
   #wantsValues = false;
-  #wantsHeads = false;
+  #wantsHeaders = false;
   #wantsText = false;
   #wantsTextKeys = false;
   #upTo = Number.POSITIVE_INFINITY;
@@ -100,7 +100,7 @@ export class EntryCollector {
     const keys = this.#list(range, reverse, limit, upTo);
     if (keys === undefined) return undefined;
     this.#wantsValues = values;
-    this.#wantsHeads = heads;
+    this.#wantsHeaders = heads;
     this.#wantsText = wanted.text === true;
     this.#wantsTextKeys = wanted.textKeys === true;
     this.#upTo = upTo;
@@ -110,7 +110,7 @@ export class EntryCollector {
     entries.omitted = range.omitted ?? 0;
     if (keys.count === limit && limit > 0) entries.lastKey = keys.keyAt(limit - 1);
     if (isNow && !values && !heads && control.get(Field.keysWithDeadline) === 0) {
-      // The keys say it all: no record is needed.
+      // Only keys are wanted and none can expire, so no record is needed.
       for (let key = 0; key < keys.count; key += 1)
         entries.add(this.#key(entries, keys, key), undefined, 0, 0);
     } else this.#readRecords(entries, keys);
@@ -153,7 +153,10 @@ export class EntryCollector {
     if (scattered > 0) control.set(Field.scatteredReads, control.get(Field.scatteredReads) + scattered);
   }
 
-  /** As {@link #takeSlowly}, but returns false if a record cannot be read, unless it is the first of all. */
+  /**
+   * Adds the entry of a key by a lookup of its own. Returns false if its record cannot be read, but throws
+   * for the first key of the range.
+   */
   #canTakeSlowly(entries: CollectedEntries, keys: PackedKeys, index: number): boolean {
     try {
       this.#takeSlowly(entries, keys, index);
@@ -173,13 +176,13 @@ export class EntryCollector {
     if (isDeleteAt(words, at)) return;
     const flags = flagsAt(words, at);
     const length = valueLengthAt(words, at);
-    if ((flags & RecordFlag.expires) !== 0 || this.#wantsHeads) {
+    if ((flags & RecordFlag.expires) !== 0 || this.#wantsHeaders) {
       const outside = (flags & RecordFlag.outside) !== 0;
       entries.note(versionAt(words, at), timestampAt(words, at), expiryAt(words, at), length, outside);
     }
     let value: Uint8Array | string | undefined;
     // Without headers, the caller would mistake a tier pointer for the value.
-    const others = this.#wantsHeads ? RecordFlag.separated : RecordFlag.separated | RecordFlag.outside;
+    const others = this.#wantsHeaders ? RecordFlag.separated : RecordFlag.separated | RecordFlag.outside;
     if (this.#wantsValues && (flags & others) === 0) {
       const start = valueStartAt(words, at);
       value = this.#wantsText ? ring.textAt(start, length) : ring.bytes.slice(start, start + length);
@@ -199,11 +202,11 @@ export class EntryCollector {
     }
     if (reader.isDelete) return;
     const { expiresAt } = reader;
-    if (expiresAt !== undefined || this.#wantsHeads) {
+    if (expiresAt !== undefined || this.#wantsHeaders) {
       const { version, timestamp, valueBytes: length, outside = false } = reader.head();
       entries.note(version, timestamp, expiresAt, length, outside);
     }
-    const isInline = !reader.isSeparated && (this.#wantsHeads || !reader.isOutside);
+    const isInline = !reader.isSeparated && (this.#wantsHeaders || !reader.isOutside);
     const value = this.#wantsValues && isInline ? this.#valueOf(reader) : undefined;
     entries.add(this.#key(entries, keys, index), value, reader.keyHash, address);
   }
@@ -237,7 +240,10 @@ export class EntryCollector {
 /** The text of a key may keep that of its whole run alive. */
 const RUN_WORDS = 512 / 4;
 
-/** Makes text of the keys of a range, many with one call of the decoder, which costs more than their bytes do. */
+/**
+ * Decodes the keys of a range to text, many with one call of the decoder, since a call costs more than their
+ * bytes do.
+ */
 class KeyTexts {
   /** The words of the current run, and their text if that is ASCII. */
   #start = 0;

@@ -59,35 +59,36 @@ export class GroupLookup {
     table.candidates(hashes, addresses, count);
     for (let index = 0; index < count; index += 1) {
       const address = addresses[index]!;
-      places[index] = address === 0 ? NOWHERE : address === NO_CANDIDATE ? BY_ITSELF : this.#placeOf(address);
+      places[index] =
+        address === 0 ? NOWHERE : address === NO_CANDIDATE ? BY_ITSELF : this.#positionOf(address);
     }
     this.#prefetch(count);
     for (let index = 0; index < count; index += 1) {
-      const place = places[index]!;
-      if (place >= 0 && !hasKey(this.#ring.words, place, keys, first + index)) {
+      const position = places[index]!;
+      if (position >= 0 && !hasKey(this.#ring.words, position, keys, first + index)) {
         places[index] = BY_ITSELF;
       }
     }
   }
 
-  /** Moves from the records that were found back to the newest ones up to place `upTo` of the commit order. */
+  /** Moves from the records that were found back to the newest ones up to sequence `upTo`. */
   goBack(count: number, upTo: number): void {
     const { places } = this;
     const { words } = this.#ring;
     for (let isMoving = true; isMoving;) {
       isMoving = false;
       for (let index = 0; index < count; index += 1) {
-        const place = places[index]!;
-        if (place < 0 || sequenceAt(words, place) <= upTo) continue;
-        const previous = previousAt(words, place);
-        places[index] = previous === 0 ? NOWHERE : this.#placeOf(previous);
+        const position = places[index]!;
+        if (position < 0 || sequenceAt(words, position) <= upTo) continue;
+        const previous = previousAt(words, position);
+        places[index] = previous === 0 ? NOWHERE : this.#positionOf(previous);
         isMoving = true;
       }
       if (isMoving) this.#prefetch(count);
     }
   }
 
-  #placeOf(address: number): number {
+  #positionOf(address: number): number {
     const word = this.#ring.findWord(address);
     if (word < 0) return BY_ITSELF;
     this.#ring.noteUse(word);
@@ -101,14 +102,17 @@ export class GroupLookup {
     const end = words.length - 4 * LINE;
     let loaded = 0;
     for (let index = 0; index < count; index += 1) {
-      const place = places[index]!;
-      if (place >= 0 && place < end) loaded ^= words[place]!;
+      const position = places[index]!;
+      if (position >= 0 && position < end) loaded ^= words[position]!;
     }
     for (let index = 0; index < count; index += 1) {
-      const place = places[index]!;
-      if (place < 0 || place >= end) continue;
+      const position = places[index]!;
+      if (position < 0 || position >= end) continue;
       loaded ^=
-        words[place + LINE]! ^ words[place + 2 * LINE]! ^ words[place + 3 * LINE]! ^ words[place + 4 * LINE]!;
+        words[position + LINE]! ^
+        words[position + 2 * LINE]! ^
+        words[position + 3 * LINE]! ^
+        words[position + 4 * LINE]!;
     }
     this.#prefetched[0] = loaded;
   }
@@ -127,7 +131,7 @@ export function hasKey(image: Int32Array, at: number, keys: PackedKeys, index: n
 }
 
 /**
- * Reads the values of many keys in groups, whose records are found together .
+ * Reads the values of many keys in groups, whose records are found together.
  *
  * It takes no lock. Instead of validating each record, it validates once per group that no page was evicted
  * and nothing became visible meanwhile. Values that are not in the log are read one by one.
@@ -146,8 +150,8 @@ export class ManyReader {
   }
 
   /**
-   * As `RecordView.value` for each key, in order. The values are not a snapshot: each is current at a moment
-   * of its own.
+   * The value of each key, in order; undefined for a missing, deleted or expired one. The values are not a
+   * snapshot: each is current at a moment of its own.
    */
   values(
     keys: readonly Uint8Array[],

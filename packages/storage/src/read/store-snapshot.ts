@@ -1,6 +1,6 @@
 /**
- * A store as it was at one place of the commit order. Nothing is copied: reads follow the `previous` links of
- * a key's records to the newest one that is old enough, and compaction keeps those records.
+ * A store as it was at one sequence. Nothing is copied: reads follow the `previous` links of a key's records
+ * to the newest one that is old enough, and compaction keeps those records.
  *
  * A write is visible before it is durable, so a snapshot may show writes that are rolled back later because
  * the device is full. From then on its reads throw `STORAGE_SNAPSHOT_REVOKED`.
@@ -17,7 +17,7 @@ import type { RecordView } from './record-view.ts';
 
 /** What is recorded when a snapshot is taken. */
 export interface SnapshotFigures {
-  /** Sequence of the last write that it shows. */
+  /** Sequence of the last write that the snapshot sees. */
   readonly sequence: number;
   readonly highestVersion: number;
   /** Keys with a value; undefined if some have expiry times, since they then have to be counted. */
@@ -38,8 +38,8 @@ export class StoreSnapshot {
   readonly #control: ControlBlock;
   /** Number of rollbacks when the snapshot was taken. */
   readonly #rollbacks: number;
-  /** Whether everything that it shows is written, and cannot be rolled back any more. */
-  #isSettled: boolean;
+  /** Whether everything that the snapshot sees is written, and cannot be rolled back any more. */
+  #isFinal: boolean;
   #isRevoked = false;
   #isReleased = false;
   /** Version counter of the seqlock when the snapshot was last known to be intact. */
@@ -56,13 +56,13 @@ export class StoreSnapshot {
     this.#seqlock = seqlock;
     this.#control = control;
     this.#rollbacks = control.get(Field.rollbacks);
-    this.#isSettled = control.get(Field.writtenSequence) >= figures.sequence;
+    this.#isFinal = control.get(Field.writtenSequence) >= figures.sequence;
     this.#versionSeen = seqlock.version;
   }
 
   /**
-   * As {@link RecordView.head}, at the time of the snapshot. Throws `STORAGE_SNAPSHOT_REVOKED` too, as do all
-   * reads here.
+   * Header of the record of `key` at the time of the snapshot. This and all other reads here may throw
+   * `STORAGE_SNAPSHOT_REVOKED`.
    */
   head(key: Uint8Array): StoredValueHead | undefined {
     return this.#readIntact(() => this.#view.head(key, this.sequence));
@@ -71,7 +71,7 @@ export class StoreSnapshot {
   value(key: Uint8Array, hasExpired: (expiresAt: number) => boolean): Uint8Array | undefined {
     assert(!this.#isReleased, 'a released snapshot is not read');
     // Written records cannot be rolled back, so no check is needed.
-    if (this.#isSettled) return this.#view.value(key, hasExpired, this.sequence);
+    if (this.#isFinal) return this.#view.value(key, hasExpired, this.sequence);
     return this.#readIntact(() => this.#view.value(key, hasExpired, this.sequence));
   }
 
@@ -94,10 +94,10 @@ export class StoreSnapshot {
 
   /** Throws if writes that the snapshot shows were rolled back. */
   requireWhole(): void {
-    if (this.#isSettled) return;
+    if (this.#isFinal) return;
     const { version } = this.#seqlock;
     if (version === this.#versionSeen) return;
-    this.#settle();
+    this.#checkRollbacks();
     if (this.#isRevoked) throw revoked();
     this.#versionSeen = version;
   }
@@ -113,8 +113,8 @@ export class StoreSnapshot {
   }
 
   /**
-   * Checks for a rollback after the read, and if it failed: the error may come from a rollback during the
-   * read.
+   * Runs a read, and checks for a rollback afterwards, also if it failed: the error may come from a rollback
+   * during the read.
    */
   #readIntact<Result>(read: () => Result): Result {
     assert(!this.#isReleased, 'a released snapshot is not read');
@@ -129,7 +129,7 @@ export class StoreSnapshot {
     return result;
   }
 
-  #settle(): void {
+  #checkRollbacks(): void {
     const control = this.#control;
     const written = control.peek(Field.writtenSequence);
     for (;;) {
@@ -138,8 +138,8 @@ export class StoreSnapshot {
       if (control.peek(Field.rollbacks) !== rollbacks) continue;
       const missed = (rollbacks - this.#rollbacks) | 0;
       // What was written before the first rollback stays.
-      if (missed === 0) this.#isSettled = written >= this.sequence;
-      else if (missed === 1 && this.sequence <= rolledBackAfter) this.#isSettled = true;
+      if (missed === 0) this.#isFinal = written >= this.sequence;
+      else if (missed === 1 && this.sequence <= rolledBackAfter) this.#isFinal = true;
       // Only the last rollback is recorded: earlier ones may have removed writes that the snapshot shows.
       else this.#isRevoked = true;
       return;
@@ -168,7 +168,7 @@ export class OpenSnapshots {
   }
 
   /**
-   * Takes a snapshot at time `now` of the keys that `view` reads, those of users by default. The caller holds the
+   * Takes a snapshot at time `now` of the keys that `view` reads, user keys by default. The caller holds the
    * writer lock. O(1).
    */
   take(now: number, view: RecordView = this.#view): StoreSnapshot {
@@ -192,7 +192,7 @@ export class OpenSnapshots {
     this.#pin();
   }
 
-  /** O(snapshots taken since). */
+  /** Releases a snapshot. O(snapshots taken since). */
   #release(snapshot: StoreSnapshot): void {
     const index = this.#open.lastIndexOf(snapshot);
     // After `end`, the slot may belong to another thread.

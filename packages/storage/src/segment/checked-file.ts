@@ -1,6 +1,6 @@
 /**
- * A file that a validator reads. There is one validator for each kind of file, and it reports to this class: a check
- * collects all findings, and counts what cannot be read among them; recovery and reads throw the first.
+ * A file that a validator reads. There is one validator for each kind of file, and it reports to this class:
+ * a check collects all findings, and counts a read error as one; recovery and reads throw the first finding.
  */
 import { errorCode, type CodedError } from '@htkv/base';
 
@@ -10,7 +10,7 @@ import { requireValid, type Reading } from '../format/file-header.ts';
 import type { StoreDirectory } from '../fs/checked-io.ts';
 import type { File, FileSystem } from '../fs/file-system.ts';
 
-/** Where the files of a store are, and what is called for each damage in them. */
+/** Where the files of a store are, and the callback for each damage found in them. */
 export interface CheckContext extends StoreDirectory {
   readonly storeId: Uint8Array;
   readonly found: (damage: Damage) => void;
@@ -34,14 +34,19 @@ export class CheckedFile {
   readonly #file: ReadFile;
   readonly #found: ((damage: Damage) => void) | undefined;
 
-  /** Without `found`, damage is thrown as `STORAGE_CORRUPT`, other errors pass, and no result is undefined. */
+  /**
+   * Without `found`, damage is thrown as `STORAGE_CORRUPT`, other errors propagate, and no method returns
+   * undefined.
+   */
   constructor(file: ReadFile, found?: (damage: Damage) => void) {
     this.#file = file;
     this.path = file.path;
     this.#found = found;
   }
 
-  /** The `bytes` from `offset` to the end of the file at `path`, which were read before. Throws damage. */
+  /**
+   * Wraps `bytes`, which were already read from `offset` to the end of the file at `path`. Damage is thrown.
+   */
   static over(path: string, bytes: Uint8Array, offset: number): CheckedFile {
     const read = (target: Uint8Array, at: number): number => {
       const part = bytes.subarray(at - offset, at - offset + target.length);
@@ -78,7 +83,7 @@ export class CheckedFile {
 
   /** Fills `target` from `offset` on; undefined, and reported, if not all of it can be read. */
   read(target: Uint8Array, offset: number): Uint8Array | undefined {
-    // Validating a short result finds the damage.
+    // A short read is returned as it is: its validation reports the damage.
     if (this.#found === undefined) return target.subarray(0, this.#file.read(target, offset));
     try {
       const read = this.#file.read(target, offset);
@@ -151,7 +156,7 @@ export function damageAt(path: string, offset: number, expected: string, actual:
   return { path, offset, expected, actual, from: 0, end: 0 };
 }
 
-/** The damage that an error describes; `path` if it names no file. */
+/** The damage that an error describes; `path` is used if the error names no file. */
 export function damageOf({ details, message }: CodedError, path: string): Damage {
   const { offset, expected, actual } = details;
   return damageAt(

@@ -77,7 +77,7 @@ export function scanGroups(
   }
   if (walk.at + UNIT_BYTES <= bytes.length) {
     const length = itemBytes(view, walk.at);
-    if (length === 0) return stop('bad', 'a record', 'a place that was not written');
+    if (length === 0) return stop('bad', 'a record', 'bytes that were never written');
     return stop('bad', `${length} bytes of a record`, 'the end of the file');
   }
   if (walk.at !== end) return stop('bad', 'a commit trailer', 'the end of the file');
@@ -85,8 +85,8 @@ export function scanGroups(
 }
 
 /**
- * Records of a group whose trailer was not reached yet. Counted on the way, while they are in the processor's
- * cache.
+ * Records of a group whose trailer was not reached yet. They are counted during the scan, while they are in
+ * the processor's cache.
  */
 class FoundRecords {
   readonly offsets: number[] = [];
@@ -154,9 +154,11 @@ export function findTrailers(
 
 /** How far the log extends in a segment, and how much of that is proven durable. */
 export interface TailVerdict {
-  /** Everything before it is proven durable. Invariant: the end of a group, or of the header. */
+  /**
+   * The offset up to which the segment is proven durable. Invariant: the end of a group, or of the header.
+   */
   readonly provenBytes: number;
-  /** Bytes behind the last valid group, which are dropped: a write that the crash cut short. */
+  /** Bytes after the last valid group, which are dropped: a write that the crash cut short. */
   readonly tornBytes: number;
 }
 
@@ -165,11 +167,11 @@ export interface TailVerdict {
  * store is refused; damage above every proof is left by a crash, and is dropped. Guessing here would lose
  * data silently.
  *
- * Proofs are: the manifest's entry for the segment; the durable positions stated in trailers before and
- * behind the damage; and a footer, which is written only behind durable bytes. The sections before a footer
- * prove nothing: they are written together with it, and a crash can leave them incomplete.
+ * Proofs are: the manifest's entry for the segment; the durable positions stated in trailers before and after
+ * the damage; and a footer, which is written only after durable bytes. The sections before a footer prove
+ * nothing: they are written together with it, and a crash can leave them incomplete.
  *
- * Judges the segment that was active when the store stopped. `groups` and `end` are the result of scanning
+ * Validates the segment that was active when the store stopped. `groups` and `end` are the result of scanning
  * `bytes`; the first `manifestBytes` are proven by the manifest. Throws `STORAGE_CORRUPT`.
  */
 export function judgeTail(

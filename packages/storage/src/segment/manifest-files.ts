@@ -25,8 +25,8 @@ export interface ManifestScan {
  * Reads the newest manifest. Throws `STORAGE_FORMAT_UNSUPPORTED`, and `STORAGE_FOREIGN_FILE` if there are
  * manifests of two stores.
  *
- * An earlier version could remove the last valid manifest in favour of an unfinished one. That one describes the log
- * truly, since no group is written before it is complete, so it stands in where nothing else is left.
+ * An earlier version could remove the last valid manifest in favour of an unfinished one. That one describes
+ * the log correctly, since no group is written before it is complete, so it is used if no other is left.
  */
 export function scanManifests(
   fileSystem: FileSystem,
@@ -43,7 +43,10 @@ export function scanManifests(
   return { ...unfinished, damaged: finished.damaged };
 }
 
-/** As {@link scanManifests}, but an unfinished manifest never counts. */
+/**
+ * Reads the newest valid manifest, ignoring unfinished ones. Throws `STORAGE_FORMAT_UNSUPPORTED` and
+ * `STORAGE_FOREIGN_FILE`.
+ */
 export function scanFinishedManifests(
   fileSystem: FileSystem,
   directory: string,
@@ -96,13 +99,13 @@ export function publishManifest(fileSystem: FileSystem, directory: string, manif
   try {
     fileSystem.syncDirectory(directory);
   } catch (error) {
-    throw nameNotSynced(directory, error);
+    throw directoryNotSynced(directory, error);
   }
 }
 
 /**
- * As {@link publishManifest}, but the manifest is only written when this returns. Resolves when it is durable, and
- * rejects with `STORAGE_IO`.
+ * Writes a new generation, and syncs it in the background. Resolves when it is durable, and rejects with
+ * `STORAGE_IO`.
  */
 export function publishManifestSoon(
   fileSystem: FileSystem,
@@ -110,10 +113,10 @@ export function publishManifestSoon(
   manifest: Manifest,
 ): Promise<void> {
   const sync = writeManifest(fileSystem, directory, manifest, syncFileSoon);
-  return syncNameBehind(fileSystem, directory, sync);
+  return syncDirectoryAfter(fileSystem, directory, sync);
 }
 
-async function syncNameBehind(
+async function syncDirectoryAfter(
   fileSystem: FileSystem,
   directory: string,
   sync: Promise<void> | undefined,
@@ -123,15 +126,15 @@ async function syncNameBehind(
     if (fileSystem.syncDirectorySoon === undefined) fileSystem.syncDirectory(directory);
     else await fileSystem.syncDirectorySoon(directory);
   } catch (error) {
-    throw nameNotSynced(directory, error);
+    throw directoryNotSynced(directory, error);
   }
 }
 
 /**
- * Never `STORAGE_NO_SPACE`, and never a file that could not be opened: the manifest is complete, and after a crash it
- * or the previous one may be found.
+ * Always a failed sync, never an error that can be rolled back: the manifest is complete, and after a crash
+ * it or the previous one may be found.
  */
-function nameNotSynced(directory: string, error: unknown): CodedError {
+function directoryNotSynced(directory: string, error: unknown): CodedError {
   return ioFailure(directory, 'sync', error);
 }
 
@@ -155,7 +158,7 @@ function writeManifest<Synced>(
 }
 
 /**
- * Writes a new generation that does not count until `name-segment.ts` completes it, and syncs nothing. Throws
+ * Writes a new generation that is unfinished until `name-segment.ts` completes it, and syncs nothing. Throws
  * `STORAGE_NO_SPACE` or `STORAGE_IO`, and then leaves no file.
  */
 export function writeNewManifest(fileSystem: FileSystem, directory: string, manifest: Manifest): void {
@@ -185,9 +188,9 @@ export function removeManifests(
 }
 
 /**
- * The last place of the commit order up to which the log may lack writes; 0 if it is complete. If the
- * manifest does not record it, it is the end of the last gap between segments: there are gaps only where
- * compaction removed segments, or writes were rolled back on a full device.
+ * The last sequence up to which the log may lack writes; 0 if it is complete. If the manifest does not record
+ * it, it is the end of the last gap between segments: there are gaps only where compaction removed segments,
+ * or writes were rolled back on a full device.
  */
 export function compactedSequenceOf(
   manifest: Pick<Manifest, 'historyFrom' | 'segments' | 'lastSequence'> | undefined,

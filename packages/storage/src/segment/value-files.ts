@@ -21,7 +21,7 @@ import { createFile, removeQuietly, removeSoon, syncFile, writeFile } from '../f
 import type { File, FileSystem } from '../fs/file-system.ts';
 import { CheckedFile } from './checked-file.ts';
 
-/** Limits for values that are left to the commit; beyond them, each is synced as it is written. */
+/** Limits for values whose sync is left to the commit; beyond them, each value is synced as it is written. */
 const UNSYNCED_FILES_MAX = 32;
 const UNSYNCED_BYTES_MAX = 256 * 1024 * 1024;
 
@@ -90,7 +90,7 @@ export class ValueFiles {
       writeFile(file, header, 0);
       writeFile(file, value, VALUE_HEADER_BYTES);
       const { descriptor } = file;
-      if (syncer === 'commit' && descriptor !== undefined && this.#hasRoomFor(value.length)) {
+      if (syncer === 'commit' && descriptor !== undefined && this.#canDeferSync(value.length)) {
         this.#unsynced.set(valueId, { file, valueBytes: value.length });
         return { valueId, checksum, sync: ValueSync.descriptor + descriptor };
       }
@@ -125,7 +125,7 @@ export class ValueFiles {
     }
   }
 
-  /** The value behind a pointer, owned by the caller. Throws `STORAGE_CORRUPT` or `STORAGE_IO`. */
+  /** The value that a pointer refers to, owned by the caller. Throws `STORAGE_CORRUPT` or `STORAGE_IO`. */
   read(pointer: ValuePointer, valueBytes: number): Uint8Array {
     const file = this.#open(this.path(pointer.valueId));
     try {
@@ -144,8 +144,8 @@ export class ValueFiles {
   }
 
   /**
-   * Whether the file behind a pointer exists with the right header and length; its value is not read. Throws
-   * `STORAGE_IO` if that cannot be determined: a file that cannot be opened now may still exist.
+   * Whether the file that a pointer refers to exists with the right header and length; its value is not read.
+   * Throws `STORAGE_IO` if that cannot be determined: a file that cannot be opened now may still exist.
    */
   exists(pointer: ValuePointer, valueBytes: number): boolean {
     const path = this.path(pointer.valueId);
@@ -179,7 +179,7 @@ export class ValueFiles {
     }
   }
 
-  /** As {@link discard}, for one value whose space is not needed at once. */
+  /** Closes and removes the file of one value, without waiting until its space is free. */
   discardSoon(valueId: number): void {
     this.#close(valueId);
     removeSoon(this.#fileSystem, this.path(valueId));
@@ -198,7 +198,7 @@ export class ValueFiles {
     validateValueHeader(new CheckedFile(file), this.#identity.storeId, pointer, valueBytes);
   }
 
-  #hasRoomFor(valueBytes: number): boolean {
+  #canDeferSync(valueBytes: number): boolean {
     let bytes = valueBytes;
     for (const unsynced of this.#unsynced.values()) bytes += unsynced.valueBytes;
     return bytes <= UNSYNCED_BYTES_MAX && this.#unsynced.size < UNSYNCED_FILES_MAX;
@@ -211,10 +211,10 @@ export class ValueFiles {
 }
 
 /**
- * What the record of a separate value notes in memory, until it is written: how the commit of its group makes the
- * value durable.
+ * What the record of a separate value holds in memory, until it is written: how the commit of its group makes
+ * the value durable.
  *
- * `writeAgain`: no open file is known, so it is written again and synced. `nothing`: it is synced. Numbers from
- * `descriptor` on are that plus the descriptor of the open file that wrote it.
+ * `writeAgain`: no open file is known, so it is written again and synced. `nothing`: it is synced. Numbers
+ * from `descriptor` on are `descriptor` plus the descriptor of the open file that wrote it.
  */
 export const ValueSync = { writeAgain: 0, nothing: 1, descriptor: 2 } as const;

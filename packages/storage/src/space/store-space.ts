@@ -1,7 +1,7 @@
 /**
  * Manages the space of a store on its device, and the reserve for a full device.
  *
- * One rule: **there is always room to empty a segment.** A file that only reserves space, the ballast, is as
+ * One rule: **there is always space to empty a segment.** A file that only reserves space, the ballast, is as
  * large as that can require, plus a share of the log for deletes. Normal writes cannot use it, so it is
  * available when the device is full:
  *
@@ -11,8 +11,8 @@
  *        +-- the ballast is complete, and there is room beyond it
  * ```
  *
- * Compaction frees space, and so do deletes, since they create garbage. Both say how much they need, and the
- * ballast is reduced by what the device lacks; how much was really used is then read from the device. All
+ * Compaction frees space, and so do deletes, since they create garbage. Both state how much they need, and
+ * the ballast is reduced by what the device lacks; how much was really used is then read from the device. All
  * threads of a store share the state. Except for {@link isOut} and `stats`, callers hold the writer lock.
  */
 import { errorCode } from '@htkv/base';
@@ -43,7 +43,7 @@ export type RegainedRoom = 'whole' | 'more' | 'none';
 const BLOCK_BYTES = 4096;
 /** Free space required beyond the ballast before writes are accepted again, as a share of the ballast. */
 const HEADROOM_SHARE = 1 / 4;
-/** How many times the ballast that is wanted may be there before it is cut. */
+/** The ballast is truncated once it exceeds this multiple of its intended size. */
 const FAR_TOO_LARGE = 2;
 /** The ballast is completed at once if less than this multiple of its missing part is free. */
 const GROWTH_AHEAD = 4;
@@ -64,7 +64,7 @@ export class StoreSpace {
   /** When this thread last found no space, and how long it waits before it tries again. */
   #searchedAt = -Infinity;
   #restMs = 0;
-  /** Whether this thread compacts beside the writes; see {@link whileCompacting}. */
+  /** Whether this thread compacts concurrently with writes; see {@link whileCompacting}. */
   #isCompacting = false;
 
   constructor(context: SegmentContext) {
@@ -79,7 +79,7 @@ export class StoreSpace {
     return this.#control.peek(Field.noSpaceSince) !== 0;
   }
 
-  /** End of the log at which {@link lookAhead} asks the device again. */
+  /** Log position at which {@link lookAhead} next checks the device's free space. */
   get lookAt(): number {
     return this.#limit === 0 ? Infinity : this.#control.get(Field.lookAt);
   }
@@ -89,12 +89,12 @@ export class StoreSpace {
     return this.#held < this.#wanted;
   }
 
-  /** O(segments). */
+  /** The current statistics. O(segments). */
   get stats(): SpaceStats {
     return this.statsFrom(this.#control.copy(), this.#context.segments.inOrder);
   }
 
-  /** `fields` is a copy of the control block. Any thread may call it at any time. */
+  /** The statistics as of `fields`, a copy of the control block. Any thread may call it at any time. */
   statsFrom(fields: Float64Array, segments: readonly SizedSegment[]): SpaceStats {
     const since = fields[Field.noSpaceSince]!;
     return {
@@ -126,19 +126,22 @@ export class StoreSpace {
     return this.#held + (this.#free ?? 0);
   }
 
-  /** Free bytes beyond what the ballast still has to grow by; infinite if the device does not tell. O(segments). */
+  /**
+   * Free bytes beyond what the ballast still has to grow by; infinite if the device does not report its free
+   * space. O(segments).
+   */
   get spareBytes(): number {
     return this.isOut ? 0 : (this.#free ?? Infinity) - Math.max(0, this.#wanted - this.#held);
   }
 
-  /** Whether `bytes` fit beside the ballast, as far as the device tells. */
+  /** Whether `bytes` fit beside the ballast, as far as the device reports. */
   hasRoomFor(bytes: number): boolean {
     return !this.isOut && (this.#free ?? Infinity) >= bytes;
   }
 
   /**
    * Adopts the ballast of an earlier process, and creates the initial part if there is none; {@link grow}
-   * adds the rest. `hasFile` tells whether the file exists. Never throws.
+   * adds the rest. `hasFile` is whether the file exists. Never throws.
    */
   adopt(hasFile: boolean): void {
     const found = hasFile ? this.#ballast.size() : 0;
@@ -149,7 +152,7 @@ export class StoreSpace {
     if (held < first) this.#extendTo(first);
   }
 
-  /** Cuts a ballast that is far too large, since the log got shorter. Never throws. */
+  /** Truncates a ballast that is far too large because the log got shorter. Never throws. */
   shrink(): void {
     const wanted = this.#wanted;
     if (this.#held <= FAR_TOO_LARGE * wanted) return;
@@ -157,15 +160,18 @@ export class StoreSpace {
     this.#hold(wanted);
   }
 
-  /** As {@link growSoon}, with the sync done on return. */
+  /**
+   * Extends the ballast by up to a slice if it is too small, and syncs it; returns whether it did. Never
+   * throws.
+   */
   grow(): boolean {
     return this.growSoon(undefined) === true;
   }
 
   /**
-   * Extends the ballast by up to a slice, if it is too small; returns whether it did. One that is too large is cut, as by
-   * {@link shrink}. Never throws. The sync runs in the background if the file system supports it; then `withLock` runs the
-   * rest under the writer lock.
+   * Extends the ballast by up to a slice, if it is too small; returns whether it did. A ballast that is far
+   * too large is truncated. Never throws. The sync runs in the background if the file system supports it;
+   * then `withLock` runs the rest under the writer lock.
    */
   growSoon(withLock: ((step: () => boolean) => boolean) | undefined): boolean | Promise<boolean> {
     this.shrink();
@@ -195,10 +201,10 @@ export class StoreSpace {
   }
 
   /**
-   * Looks ahead, so that the space for emptying a segment is never used up by writes. If little is free, the
-   * ballast is completed at once, and writes are refused before the last space is used. `position` is the end
-   * of the log, in bytes that only grow, and `openBytes` the part of it that is not written yet. Called
-   * before writes. Never throws.
+   * Checks the free space ahead of time, so that the space for emptying a segment is never used up by writes.
+   * If little is free, the ballast is completed at once, and writes are refused before the last space is
+   * used. `position` is the end of the log, in bytes that only grow, and `openBytes` the part of it that is
+   * not written yet. Called before writes. Never throws.
    */
   lookAhead(position: number, openBytes: number): void {
     if (position < this.lookAt || this.isOut) return;
@@ -212,7 +218,7 @@ export class StoreSpace {
     if (left < 4 * quarter) this.#control.set(Field.lookAt, position + Math.max(0, left) / 4);
   }
 
-  /** Records that a write has found no room: from now on, writes are refused. */
+  /** Records that a write has found no space: from now on, writes are refused. */
   note(): void {
     this.#control.set(Field.timesFull, this.#control.get(Field.timesFull) + 1);
     if (this.#limit === 0) return;
@@ -231,8 +237,9 @@ export class StoreSpace {
   }
 
   /**
-   * Throws `STORAGE_NO_SPACE` if writes are refused because the device is full, and it still is. Those that free
-   * space are accepted if `canSpare` allows that number of bytes: unless it is given, deletes for which there is room.
+   * Throws `STORAGE_NO_SPACE` if writes are refused because the device is full, and it still is. Writes that
+   * free space are accepted if `canSpare` allows their number of bytes; by default, deletes for which there
+   * is space.
    */
   require(
     writes: readonly WriteDraft[],
@@ -256,9 +263,9 @@ export class StoreSpace {
   }
 
   /**
-   * Searches for space: extends the ballast by up to a slice. Once it is complete (`whole`) and there is room
-   * beyond it, writes are accepted again. `more` if there is more to do, `none` if there was no room. Never
-   * throws.
+   * Searches for space: extends the ballast by up to a slice. Once it is complete (`whole`) and there is
+   * space beyond it, writes are accepted again. `more` if there is more to do, `none` if there was no space.
+   * Never throws.
    */
   regain(): RegainedRoom {
     if (this.#control.get(Field.noSpaceSince) === 0) return 'whole';
@@ -277,8 +284,8 @@ export class StoreSpace {
   }
 
   /**
-   * Runs a compaction that frees space. Until it ends, {@link regain} also requires room for the copies of a segment:
-   * they would use up the space that was found, and the next write would be refused again.
+   * Runs a compaction that frees space. Until it ends, {@link regain} also requires space for the copies of a
+   * segment: they would use up the space that was found, and the next write would be refused again.
    */
   async whileCompacting(compact: () => Promise<unknown>): Promise<void> {
     this.#isCompacting = true;
@@ -289,7 +296,10 @@ export class StoreSpace {
     }
   }
 
-  /** Extends the ballast by the space that a loan has left free, before another program takes it. Never throws. */
+  /**
+   * Extends the ballast by the space that {@link lend} freed and nothing used, before another program takes
+   * it. Never throws.
+   */
   retake(): void {
     if (this.isGrowing && this.#free) this.#extendTo(Math.min(this.#wanted, this.#held + this.#free));
   }
@@ -310,7 +320,7 @@ export class StoreSpace {
   #makeWhole(): void {
     while (this.isGrowing) {
       const result = this.#extendTo(this.#wanted);
-      // Without any ballast, each write has to find room by itself.
+      // Without any ballast, each write has to find space by itself.
       if (result === 'noRoom' && this.#held > 0) this.note();
       if (result !== 'done') return;
     }

@@ -6,7 +6,7 @@ import { CodedError } from '@htkv/base';
  */
 export type Allocate = (bytes: number) => ArrayBuffer | SharedArrayBuffer;
 
-/** As {@link Allocate}, but throws `STORAGE_NO_MEMORY` if the system refuses. */
+/** Allocates `bytes`; throws `STORAGE_NO_MEMORY` if the system refuses. */
 export function allocateOrRefuse(allocate: Allocate, bytes: number): ArrayBuffer | SharedArrayBuffer {
   try {
     return allocate(bytes);
@@ -23,7 +23,10 @@ export function noMemory(bytes: number, cause: RangeError): CodedError {
   });
 }
 
-/** As {@link allocateOrRefuse}, or as much as the system gives, but not less than `bytesLeast`. */
+/**
+ * Allocates `bytes`, or as much as the system gives, but at least `bytesLeast`. Throws `STORAGE_NO_MEMORY`
+ * otherwise.
+ */
 export function allocateUpTo(
   allocate: Allocate,
   bytes: number,
@@ -43,17 +46,15 @@ export type Buffer = ArrayBuffer | SharedArrayBuffer;
 export const NO_ARRAY: Int32Array = new Int32Array(0);
 
 /**
- * How memory is handed to threads, through `workerData` or a message: as arrays of 32-bit integers, a type
- * that programs know. The arrays are empty, because Deno visits each element of the data that a thread is
- * started with; only the buffer behind them matters.
- *
- * The array to hand over for `buffer`.
+ * Returns the array that hands `buffer` to a thread, through `workerData` or a message. Memory is handed over
+ * as arrays of 32-bit integers, a type that programs know. The arrays are empty, because Deno visits each
+ * element of the data that a thread is started with; only their buffer matters.
  */
 export function arrayOver(buffer: Buffer): Int32Array {
   return new Int32Array(buffer, 0, 0);
 }
 
-/** The whole memory behind an array that was handed over. */
+/** A view of the whole buffer of an array that was handed over. */
 export function wholeArray(given: Int32Array): Int32Array {
   return new Int32Array(given.buffer);
 }

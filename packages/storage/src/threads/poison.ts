@@ -1,6 +1,6 @@
 /**
  * The failure that ended writing for good. All threads of the store see it, until the store is opened again.
- * Event handlers, which have no caller to throw to, report here.
+ * Event handlers, which have no caller to throw to, report their failures here.
  */
 import { CodedError, InvariantError, utf8, type ErrorDetails } from '@htkv/base';
 
@@ -9,7 +9,7 @@ import { Word, type ControlMemory } from './shared-memory.ts';
 export class Poison {
   readonly #words: Int32Array;
   readonly #text: Uint8Array;
-  /** The failure as this thread met it, with its cause. */
+  /** The failure as this thread saw it, with its cause. */
   #own: CodedError | undefined;
 
   constructor(control: Pick<ControlMemory, 'words' | 'poisonText'>) {
@@ -62,8 +62,8 @@ const RETRY_MS = 100;
 /**
  * Runs work that an event starts, where no caller could catch an error and it would end the process.
  *
- * Returns false if `step` threw. A failed assertion ends writing. Any other error, such as `STORAGE_BUSY`, has changed
- * nothing, and the next call that takes the writer lock meets it again.
+ * Returns false if `step` threw. A failed assertion ends writing. Any other error, such as `STORAGE_BUSY`,
+ * has changed nothing, and the next call that takes the writer lock gets the same error.
  */
 export function handleEvent(poison: Pick<Poison, 'setByCause'>, step: () => void): boolean {
   try {

@@ -39,7 +39,7 @@ export const Word = {
   framesTouched: 50,
   /** Frames that the ring leaves unused, since the read cache has their share of the memory budget. */
   framesLent: 51,
-  /** Frames that eviction has passed over, modulo their number. */
+  /** Frames that eviction has skipped, modulo their number. */
   framesSkipped: 52,
   /** 1 once writing has ended for good; see `threads/poison.ts`. */
   poison: 64,
@@ -57,11 +57,11 @@ export const Word = {
   /** Threads that wait for `signal` to grow; may include one that has died. */
   signalWaiters: 145,
   /**
-   * Version counter: changes when the index begins to evict keys of a segment, or has them all back; see
+   * Version counter: changes when the index begins to evict keys of a segment, or has reloaded them all; see
    * `index/cold/cold-keys.ts`.
    */
   coldVersion: 160,
-  /** Counts resets of the store's time twice; see `threads/shared-clock.ts`. */
+  /** Incremented before and after each reset of the store's time; see `threads/shared-clock.ts`. */
   clockResets: 176,
   /** Log2 of the units to which records are aligned. It never changes, and determines the number of slots. */
   alignment: 177,
@@ -69,7 +69,7 @@ export const Word = {
 
 /** Maximum number of threads that can have the store open at the same time. */
 export const THREAD_SLOTS = 64;
-/** Slot of the commit thread, behind those. */
+/** Slot of the commit thread, after those of all other threads. */
 export const COMMIT_SLOT: number = THREAD_SLOTS;
 /** 32-bit words of a thread slot. */
 export const THREAD_SLOT_WORDS = 16;
@@ -84,7 +84,7 @@ const SLOTS_BYTES = 4096;
 /** Fields of a segment's control block; see `segment/segment.ts`. */
 export const SEGMENT_FIELDS = 13;
 export const JOB_NUMBERS = 24;
-/** Room for the description of why writing has ended. */
+/** Space for the description of the failure that ended writing. */
 export const POISON_TEXT_BYTES: number = SLOTS_BYTES - POISON_BYTES;
 
 const PINS_BYTES = SLOTS_BYTES + (THREAD_SLOTS + 1) * THREAD_SLOT_WORDS * 4;
@@ -103,7 +103,7 @@ export function controlBytes(frames: number, { slotCount }: AddressSpace = new A
   return SEGMENT_BLOCKS_BYTES + slotCount * (SEGMENT_BLOCK_BYTES + SLOT_ARRAYS * 4) + frames * 8;
 }
 
-/** Control memory that holds its address space, so that every thread finds it there. */
+/** Allocates control memory and records the alignment of `addresses` in it, where every thread finds it. */
 export function newControlMemory(
   allocate: Allocate,
   frames: number,

@@ -8,18 +8,17 @@
  * appending or copying a record changes.
  */
 export const Field = {
-  /** Place of the last applied write in the commit order. */
+  /** Sequence of the last applied write. */
   lastSequence: 0,
   /** The highest version of any write so far. */
   highestVersion: 1,
   /**
-   * End of the open group, at or behind `bytes` of the active segment. Behind it, the segment's pages are
-   * zero.
+   * End of the open group, at or past `bytes` of the active segment. After it, the segment's pages are zero.
    */
   tail: 2,
   /** The record appended last, the only one of the segment that the index may not have yet. 0 for none. */
   lastRecord: 3,
-  /** Counts of the open group, which begins behind the closed one if there is one. */
+  /** Counts of the open group, which begins after the closed one if there is one. */
   groupRecords: 4,
   groupDeletes: 5,
   /** 0 while the open group is empty. */
@@ -33,7 +32,9 @@ export const Field = {
   keysWithDeadline: 10,
   /** Number of changes so far that involved a record with an expiry time. */
   expiryChanges: 11,
-  /** Number of times that a key was added to the index, deleted, set again or removed, or more. */
+  /**
+   * An upper bound of the number of times that a key was added to the index, deleted, set again or removed.
+   */
   keyChanges: 12,
   /** Bytes of records that compaction has copied since the store was opened. */
   bytesRelocated: 13,
@@ -62,10 +63,7 @@ export const Field = {
   batch: 27,
   batchTail: 28,
   batchLastSequence: 29,
-  /**
-   * Places in the commit order up to which all writes were handed to the system, are on disk, or were rolled
-   * back.
-   */
+  /** Sequences up to which all writes were handed to the system, are on disk, or were rolled back. */
   writtenSequence: 30,
   durableSequence: 31,
   rolledBackSequence: 32,
@@ -98,18 +96,18 @@ export const Field = {
    */
   droppingKeys: 45,
   /**
-   * Segments that compaction has removed from the log, and keys that it has removed from the index, in all.
+   * Segments that compaction has removed from the log, and keys that it has removed from the index, in total.
    */
   segmentsRemoved: 46,
   keysDropped: 47,
-  /** Segments that compaction has emptied, in all. */
+  /** Segments that compaction has emptied, in total. */
   segmentsEmptied: 48,
   /** Bytes of the removed segments, and of the log when the store was opened. */
   bytesRemoved: 49,
   bytesOpened: 50,
-  /** Whether the store is being filled; see {@link FillingState}. */
+  /** The state of a snapshot install; see {@link FillingState}. */
   filling: 51,
-  /** The checkpoint that the next manifest names; 0 for none. */
+  /** The checkpoint that the next manifest refers to; 0 for none. */
   checkpointId: 52,
   /** The end of the log that the checkpoint covers. */
   checkpointEndSegment: 53,
@@ -123,7 +121,7 @@ export const Field = {
   ballastBytes: 56,
   /** Garbage that the last sweep of separate values has left; see `valueBytes`. */
   valueGarbageLeft: 57,
-  /** Up to this place of the commit order, compaction may have removed writes from the log. */
+  /** Up to this sequence, compaction may have removed writes from the log. */
   compactedSequence: 58,
   /**
    * Bytes of separate values, and of those among them that were overwritten or deleted. They are counted from
@@ -134,26 +132,29 @@ export const Field = {
   areValuesCounted: 61,
   /** Free bytes that the device reported when a write failed because it was full. */
   unusableBytes: 62,
-  /** End of the log at which the device is asked again for its free space; see `StoreSpace.lookAhead`. */
+  /** Log position at which the device's free space is next checked; see `StoreSpace.lookAhead`. */
   lookAt: 63,
   /**
-   * Generation of the manifest that names the active segment and does not count yet, 0 for none. The commit of the
-   * segment's first group completes it; see `segment/name-segment.ts`.
+   * Generation of the manifest that lists the active segment and is still unfinished, 0 for none. The commit
+   * of the segment's first group completes it; see `segment/name-segment.ts`.
    */
   newGeneration: 64,
-  /** What manifests say in `featuresIncompatible`. */
+  /** The feature bits that manifests have in `featuresIncompatible`. */
   features: 65,
-  /** What they say besides while a pass finds out what records still use; see `compaction/compaction-pass.ts`. */
+  /** Feature bits from before a full compaction, kept until it ends; see `compaction/compaction-pass.ts`. */
   featuresBefore: 66,
-  /** Reads of files by ranges that sorting would have saved, less those that paid for it; see `compaction/sorted-records.ts`. */
+  /**
+   * File reads by range queries that sorted records would have saved, less those already spent on sorting;
+   * see `compaction/sorted-records.ts`.
+   */
   scatteredReads: 67,
   /** How often the device was found full, since the store was opened. */
   timesFull: 68,
 } as const;
 
 /**
- * `underWay`: the manifest says that the store is incomplete. `ending`: all data is there and durable, and
- * the manifest that says so is being written.
+ * The states of a snapshot install. `underWay`: the manifest marks the store as incomplete. `ending`: all
+ * data is durable, and the manifest that marks the store as complete is being written.
  */
 export const FillingState = { none: 0, underWay: 1, ending: 2 } as const;
 

@@ -18,9 +18,9 @@ const PAUSE_MS = 0.1;
 export interface SessionHooks {
   /** Completes or rolls back what a thread has left that died while it held the lock. */
   repair(): void;
-  /** The lock was taken. */
+  /** Called after the lock was taken. */
   begin(): void;
-  /** The lock is about to be released, in a store that threads share. */
+  /** Called before the lock is released, in a store that threads share. */
   end(): void;
 }
 
@@ -75,8 +75,8 @@ export class StoreSession {
   }
 
   /**
-   * As {@link enter}, for a caller that only appends records. Returns false, with nothing changed, if another
-   * thread holds the lock for longer or a repair is due. Results of commits are not applied.
+   * Enters without waiting, for a caller that only appends records. Returns false, with nothing changed, if
+   * another thread holds the lock for longer or a repair is due. Results of commits are not applied.
    */
   tryEnter(): boolean {
     if (this.#depth === 0 && !(this.#isShared ? this.#tryLock() : this.#tryAlone())) return false;
@@ -115,7 +115,7 @@ export class StoreSession {
     this.#lock.release();
   }
 
-  /** The writer's side of `store-session.ts`. */
+  /** The writer's side of biased locking; see {@link revokeBias}. */
   #tryAlone(): boolean {
     const words = this.#words;
     storeRelease(words, APPENDING, 1);

@@ -1,6 +1,6 @@
 /**
- * Proves what a commit job does to files and in which order, that doing it again does no harm, and what it says about
- * each failure.
+ * Proves what a commit job does to files and in which order, that doing it again does no harm, and what it
+ * reports for each failure.
  */
 import { beforeEach, expect, test } from 'vitest';
 import {
@@ -128,7 +128,7 @@ test('where nothing is left to write, what is written is synced', () => {
   expect(performed).toEqual({ outcome: 'written', chain: 0, errno: '' });
 });
 
-test('doing it twice writes the same bytes to the same place', () => {
+test('doing it twice writes the same bytes to the same offsets', () => {
   const first = perform({});
   const bytes = memory.bytesOf(PATH);
   const again = perform({});
@@ -142,7 +142,7 @@ test.for([
   ['write', 'EIO', 'writeFailed', 'EIO'],
   ['open', 'EMFILE', 'notBegun', 'EMFILE'],
   ['sync', 'EIO', 'syncFailed', 'EIO'],
-  // A sync that finds no room has lost what was written before it.
+  // A sync that finds no space has lost what was written before it.
   ['sync', 'ENOSPC', 'syncFailed', 'ENOSPC'],
 ] as const)('a %s that fails with %s is told as %s', ([kind, code, outcome, errno]) => {
   const { performed } = perform({}, { at: 1, kinds: [kind], code });

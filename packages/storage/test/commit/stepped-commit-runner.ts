@@ -1,7 +1,7 @@
 /**
- * A commit runner whose every step a test decides: a job is posted, done some time later, and lands later still,
- * while the store goes on. It works on the store's own memory and files, so a crash in between leaves what a thread
- * that was cut off there would leave.
+ * A commit runner whose every step a test decides: a job is posted, done some time later, and its result is
+ * delivered later still, while the store is in use. It works on the store's own memory and files, so a crash
+ * in between leaves what a thread that was cut off there would leave.
  */
 import { CommitJobCell } from '../../src/commit/commit-job.ts';
 import type { CommitMemory, CommitRunner } from '../../src/commit/commit-runner.ts';
@@ -48,13 +48,13 @@ export class SteppedCommitRunner implements CommitRunner {
     );
   }
 
-  /** The result of the running job comes back, and the store hears of it. */
+  /** Delivers the result of the running job to the store. */
   land(): void {
     this.wait();
     this.#onDone();
   }
 
-  /** The runner dies, at an unknown place of the running job. */
+  /** The runner dies, at an unknown point of the running job. */
   lose(): void {
     if (!this.#cell.isPosted) return;
     this.lost += 1;

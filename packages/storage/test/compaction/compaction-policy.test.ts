@@ -32,7 +32,7 @@ test('a segment without records is all garbage', () => {
   expect(chooseVictim([segment(0, 0)], { ...TERMS, ratio: 0.9 })).toBeDefined();
 });
 
-test('lasting data moves on once the tombstones after it pay for that, with their bytes and 192 more', () => {
+test('lasting data is moved once the tombstones after it pay for that, with their bytes and 192 more', () => {
   const lasting = segment(2560, 0);
   expect(chooseOldest([lasting, segment(0, 0, 9)], TERMS)).toHaveLength(0);
   expect(chooseOldest([lasting, segment(0, 0, 10)], TERMS)).toHaveLength(2);

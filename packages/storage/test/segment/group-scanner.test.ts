@@ -107,7 +107,7 @@ test('a truncation ends the scan at the last whole group', () => {
 });
 
 test.for([
-  ['zeros', 0, 'a record', 'a place that was not written'],
+  ['zeros', 0, 'a record', 'bytes that were never written'],
   ['an item beyond the end', 0xffff, '1048560 bytes of a record', 'the end of the file'],
   ['an item of another type', (9 << 16) | 1, 'a record', 'an item of type 9'],
   [

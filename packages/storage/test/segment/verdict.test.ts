@@ -1,5 +1,6 @@
 /**
- * Proves the table of proofs: what each of them says about a bad byte before it and behind it, one proof at a time.
+ * Proves the table of proofs: what each of them implies for a bad byte before it and after it, one proof at a
+ * time.
  */
 import { CodedError } from '@htkv/base';
 import { MemoryFileSystem } from '@htkv/storage/testing';
@@ -78,7 +79,7 @@ function refusalOf(bytes: Uint8Array, manifestBytes = 128): unknown {
 
 const path = '/data/segment-0000000000000005';
 
-test('without a proof behind it, a bad byte is a torn write', () => {
+test('without a proof after it, a bad byte is a torn write', () => {
   const bytes = new Uint8Array([...logOf([{}, {}]), ...new Uint8Array(100).fill(9)]);
   expect(judge(bytes)).toEqual({ provenBytes: 128, tornBytes: 100 });
 });
@@ -96,7 +97,7 @@ test('what the manifest proves is there or the store is damaged', () => {
   expect(refusalOf(bytes.slice(0, 128), 192)).toEqual(['STORAGE_CORRUPT', path, 128]);
 });
 
-test('a trailer behind the bad byte proves what it promises and no more', () => {
+test('a trailer after the bad byte proves what it promises and no more', () => {
   const bytes = logOf([{}, {}, { durableBytes: 256 }]);
   expect(judge(bytes).provenBytes).toBe(256);
   const early = bytes.slice();
@@ -107,7 +108,7 @@ test('a trailer behind the bad byte proves what it promises and no more', () => 
   expect(judge(unproven)).toEqual({ provenBytes: 192, tornBytes: 128 });
 });
 
-test('a trailer that speaks of another segment proves nothing here', () => {
+test('a trailer that refers to another segment proves nothing here', () => {
   const bytes = logOf([{}, { durableSegmentId: 4, durableBytes: 10_000 }]);
   expect(judge(bytes)).toEqual({ provenBytes: 128, tornBytes: 0 });
 });

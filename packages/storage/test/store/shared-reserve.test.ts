@@ -1,4 +1,7 @@
-/** Proves that threads find all that a store can ever take reserved, and on small machines a part that leaves room for others. */
+/**
+ * Proves that threads find all that a store can ever take reserved, and on small machines a part that leaves
+ * space for others.
+ */
 import { expect, test } from 'vitest';
 
 import { furtherIndexBytes, sharedReserve } from '../../src/store/store-sharing.ts';
@@ -11,7 +14,7 @@ test('a large machine lends everything, a small one a quarter and an eighth of w
   expect(sharedReserve(most, GIBIBYTE)).toEqual({ indexBytes: GIBIBYTE / 4, orderedBytes: GIBIBYTE / 8 });
 });
 
-test('a store without an order reserves nothing for it', () => {
+test('a store without an ordered index reserves nothing for it', () => {
   expect(sharedReserve({ ...most, orderedBytesMax: 0 }, GIBIBYTE).orderedBytes).toBe(0);
 });
 

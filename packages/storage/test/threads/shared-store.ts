@@ -27,7 +27,7 @@ export interface Joined {
   readonly runner: () => SteppedCommitRunner | undefined;
 }
 
-/** What a thread may want to be otherwise. */
+/** Options that a thread overrides. */
 export interface JoinOptions {
   readonly fileSystem?: FileSystem;
   readonly build?: <Result>(make: () => Result) => Result;

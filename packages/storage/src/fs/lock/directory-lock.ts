@@ -7,7 +7,7 @@
  *
  * 1. An abstract unix socket (`node-kernel-lock.ts`), named by device and inode of the directory, so that
  *    every path to it means the same lock. Linux only, and within one network namespace; all versions of the
- *    store use it. On macOS, a lock on the directory takes its place (`node-kernel-lock.ts`).
+ *    store use it. On macOS, a lock on the directory is used instead (`node-kernel-lock.ts`).
  * 2. A file that the kernel keeps locked (`node-file-lock.ts`). It works across the containers of a machine.
  * 3. The file `LOCK` (`node-lock-file.ts`), for people, and for holders that the first two do not reach:
  *    those on other machines, and, in other containers, those of earlier versions or of runtimes without file
@@ -88,7 +88,7 @@ export function lockDirectory(path: string, context: LockContext = machineContex
 }
 
 export interface LockProbe {
-  /** Whether the kernel says that a process has the lock. */
+  /** Whether the kernel reports that a process has the lock. */
   readonly isBusy: boolean;
   readonly observer: LockObserver;
 }
@@ -96,8 +96,8 @@ export interface LockProbe {
 /**
  * Examines the lock of a directory without taking it, so that no writer that starts meanwhile is refused.
  *
- * What this process can find out about the lock of the directory `path`; nothing if it cannot access the
- * directory.
+ * Returns what this process can find out about the lock of the directory `path`; nothing if it cannot access
+ * the directory.
  */
 export function probeLock(path: string): LockProbe {
   const place = findDirectoryPlace(path);

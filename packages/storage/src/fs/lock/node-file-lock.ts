@@ -78,7 +78,7 @@ export function probeFileLock(path: string): { readonly inode: string } | 'busy'
 }
 
 function lockedDatabase(file: string): DatabaseSync | 'busy' | 'unavailable' {
-  // Without a journal file, which a transaction that writes nothing does not need.
+  // The journal is kept in memory: a transaction that writes nothing needs no journal file.
   return attempt(file, {}, 'PRAGMA journal_mode=MEMORY; BEGIN EXCLUSIVE');
 }
 

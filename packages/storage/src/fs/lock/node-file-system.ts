@@ -32,7 +32,7 @@ export class NodeFileSystem extends NodeFiles implements FileSystem {
   }
 
   readonly syncDirectorySoon?: (path: string) => Promise<void> = async (path) => {
-    // Windows refuses even to open a directory, which `syncDirectory` knows how to take.
+    // Windows refuses even to open a directory, which `syncDirectory` handles.
     if (process.platform === 'win32') return this.syncDirectory(path);
     const directory = await open(path, constants.O_RDONLY | constants.O_DIRECTORY);
     try {
@@ -51,7 +51,7 @@ export class NodeFileSystem extends NodeFiles implements FileSystem {
     const status = statSync(path, { throwIfNoEntry: false });
     if (status === undefined) return false;
     if (!status.isDirectory())
-      throw systemError('EEXIST', 'mkdir', path, 'a file is in the place of the directory');
+      throw systemError('EEXIST', 'mkdir', path, 'a file exists at the path of the directory');
     return true;
   }
 
@@ -78,7 +78,7 @@ const NONE = 2 ** 31 - 1;
  * Node's permission model, `node --permission`, refuses to sync files in most versions, whatever else it
  * allows. Without a sync nothing is durable, so a store is not opened for writing there.
  *
- * Throws `STORAGE_NOT_PERMITTED`, with nothing changed.
+ * Throws `STORAGE_NOT_PERMITTED` in that case, with nothing changed.
  */
 function requireSyncPermission(directory: string): void {
   if (process.permission === undefined) return;

@@ -36,7 +36,10 @@ export function acquireKernelLock(name: string): KernelLock | 'busy' | 'unavaila
   return { release: () => void server.close() };
 }
 
-/** Whether the lock `name` is taken, without taking it; `'unavailable'` if the kernel does not tell. */
+/**
+ * Whether the lock `name` is taken, without taking it; `'unavailable'` if the kernel does not list its
+ * sockets.
+ */
 export function probeKernelLock(name: string): 'busy' | 'free' | 'unavailable' {
   let sockets: string;
   try {
@@ -52,7 +55,7 @@ export function probeKernelLock(name: string): 'busy' | 'free' | 'unavailable' {
 /** From `<sys/fcntl.h>`; Node passes it on, but does not name it. */
 const O_EXLOCK = 0x20;
 
-/** The calls of the system that this needs. */
+/** The system calls that {@link acquireFlock} needs. */
 export interface FlockCalls {
   open(path: string, flags: number): number;
   close(descriptor: number): void;

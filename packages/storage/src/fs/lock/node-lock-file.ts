@@ -44,7 +44,7 @@ const attemptsMax = 100;
 /** Without kernel locks and hard links, the file is empty for the moment in which it is written. */
 const malformedGraceMs = 10_000;
 
-/** Tells whether another process is alive; replaced in tests. */
+/** Returns whether another process is alive; replaced in tests. */
 export type LivenessCheck = (pid: number, startTime: string | undefined) => boolean;
 
 /** The content of a lock file. `identity` changes with every writer of the file. */
@@ -84,7 +84,10 @@ export class LockFile {
     this.#giveUp(LOCK_FILE_NAME);
   }
 
-  /** The error for a lock that the kernel says another process has. Names the holder if the file does. */
+  /**
+   * The error for a lock that the kernel reports as held by another process. Names the holder if the file
+   * does.
+   */
   refusal(): CodedError {
     let found: Found | undefined;
     try {
@@ -93,7 +96,7 @@ export class LockFile {
       // The file would only have named the holder.
     }
     // Until the holder has written its file, there is none, or that of the previous holder.
-    const isCurrent = found !== undefined && this.#judge(found) !== 'gone';
+    const isCurrent = found !== undefined && this.#verdictOn(found) !== 'gone';
     return this.#refusal(isCurrent ? found?.holder : undefined, 'held');
   }
 
@@ -101,7 +104,7 @@ export class LockFile {
     for (let attempt = 0; attempt < attemptsMax; attempt += 1) {
       const found = this.#createOrFind(name);
       if (found === undefined) return;
-      const verdict = this.#judge(found);
+      const verdict = this.#verdictOn(found);
       if (verdict !== 'gone') throw this.#refusal(found.holder, verdict);
       if (this.#takeOver(name, found)) return;
     }
@@ -215,7 +218,7 @@ export class LockFile {
     }
   }
 
-  #judge({ holder, modifiedMs }: Found): LockVerdict {
+  #verdictOn({ holder, modifiedMs }: Found): LockVerdict {
     if (holder !== undefined) return judgeLockHolder(holder, this.#observer, this.#isAlive);
     // The content is incomplete: its writer died, or is writing right now, if that is possible despite our
     // kernel locks.
@@ -230,7 +233,7 @@ export class LockFile {
 }
 
 export interface LockFinding {
-  /** `undefined` if no file names it. */
+  /** `undefined` if no lock file identifies the holder. */
   readonly holder: LockHolder | undefined;
   readonly verdict: LockVerdict;
   /** The process that wanted the lock. */
@@ -241,7 +244,8 @@ export interface LockFinding {
  * The error for a directory that another writer has locked: names the holder, as far as it is known, and what
  * to do.
  *
- * `STORAGE_LOCKED` with `details` `{ path, pid, host, since }`. `lockFile` is the path of the file `LOCK`.
+ * It is `STORAGE_LOCKED` with `details` `{ path, pid, host, since }`. `lockFile` is the path of the file
+ * `LOCK`.
  */
 function lockRefusal(path: string, lockFile: string, finding: LockFinding): CodedError {
   const { holder } = finding;
@@ -267,7 +271,8 @@ function explain({ holder, verdict, self }: LockFinding, lockFile: string): stri
 /**
  * Reads the file `LOCK` of a directory without taking the lock.
  *
- * The content of the file, if there is one; `holder` is `undefined` if it is incomplete. Throws `STORAGE_IO`.
+ * Returns the content of the file, if there is one; `holder` is `undefined` if it is incomplete. Throws
+ * `STORAGE_IO`.
  */
 export function readLockFile(
   fileSystem: FileSystem,

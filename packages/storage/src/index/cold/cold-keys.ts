@@ -2,8 +2,8 @@
  * Keys that the hash table has evicted to stay within its memory budget. They are found through the footers
  * of the sealed segments that hold their newest records, and return to the table when they are looked up.
  *
- * Keys are evicted by whole segments, the oldest first. A state in shared memory says for each segment
- * whether keys whose newest record lies in it may be missing in the table:
+ * Keys are evicted by whole segments, the oldest first. A state in shared memory records for each segment
+ * whether keys whose newest record is in it may be missing in the table:
  *
  * ```
  * present -- evicted to keep the table small --> missing -- compaction begins --> returning
@@ -32,8 +32,8 @@ import type { LogReader } from '../reader/log-reader.ts';
 import { FooterCache, type AskedSegment, type FooterStats } from './footer-cache.ts';
 
 /**
- * State of a segment, see above: all its keys are in the table; some are not; they are being put back; all
- * are, and none is evicted.
+ * State of a segment. `present`: all its keys are in the table. `missing`: some are not. `returning`: they
+ * are being put back. `held`: all are in the table, and none may be evicted.
  */
 const ColdState = { present: 0, missing: 1, returning: 2, held: 3 } as const;
 
@@ -108,7 +108,7 @@ export class ColdKeys implements CellKeeper {
 
   /**
    * Address of the newest record of a key that is missing in the table, 0 if it has none. The caller holds
-   * the writer lock. Throws as reading does.
+   * the writer lock. Throws `STORAGE_CORRUPT` and `STORAGE_IO`.
    */
   resolve(keyHash: number, key: Uint8Array): number {
     this.#updateSearched(this.version);
@@ -117,7 +117,7 @@ export class ColdKeys implements CellKeeper {
 
   /**
    * Whether `matches` is true for the newest record of a key with that hash that is missing in the table.
-   * Puts no key back. The caller holds the writer lock. Throws as reading does.
+   * Puts no key back. The caller holds the writer lock. Throws `STORAGE_CORRUPT` and `STORAGE_IO`.
    */
   hasNewest(keyHash: number, matches: (address: number) => boolean, isInIndex: IsInIndex): boolean {
     this.#updateSearched(this.version);
@@ -132,7 +132,9 @@ export class ColdKeys implements CellKeeper {
     });
   }
 
-  /** As {@link resolve}, in the first `count` of the segments only. */
+  /**
+   * Address of the newest record of a key in the first `count` of the searched segments; 0 if they have none.
+   */
   #resolveBefore(count: number, keyHash: number, key: Uint8Array): number {
     for (let index = 0; index < count; index += 1) {
       const address = this.#footers.find(this.#searched[index]!, keyHash, key, (at) => this.#isOf(at, key));
@@ -142,9 +144,9 @@ export class ColdKeys implements CellKeeper {
   }
 
   /**
-   * Addresses of the newest records of all keys missing in the table; `isInIndex` says whether the table has
-   * a key. The caller holds the writer lock throughout. Throws if a segment cannot be read. O(records of the
-   * segments), each with a few reads.
+   * Addresses of the newest records of all keys missing in the table; `isInIndex` returns whether the table
+   * has a key. The caller holds the writer lock throughout. Throws if a segment cannot be read. O(records of
+   * the segments), each with a few reads.
    */
   *addresses(isInIndex: IsInIndex): Generator<number, void, undefined> {
     this.#updateSearched(this.version);
@@ -194,8 +196,8 @@ export class ColdKeys implements CellKeeper {
   }
 
   /**
-   * As {@link makeRoom}, for recovery, which knows the number of keys per slot. Returns the slots whose keys
-   * are evicted.
+   * Selects keys to evict until about `wanted` are left, for recovery, which knows the number of keys per
+   * slot. Returns the slots whose keys are evicted.
    */
   leavingSlots(keys: number, wanted: number, keysBySlot: Int32Array): ReadonlySet<number> {
     const leaving = new Set<number>();
@@ -245,11 +247,11 @@ export class ColdKeys implements CellKeeper {
    * lock.
    */
   endReturning({ slot }: Segment): void {
-    // Before the change: a reader that missed a key now back in the table, and then skips the segment, has to
-    // look again.
+    // Raised before the state changes: a reader that missed a key now back in the table, and then skips the
+    // segment, has to look again.
     this.#raiseVersion();
     Atomics.store(this.#states, slot, ColdState.held);
-    // After the change: a reader that still searched the segment could find what compaction drops.
+    // Raised again afterwards: a reader that still searched the segment could find what compaction drops.
     this.#raiseVersion();
   }
 

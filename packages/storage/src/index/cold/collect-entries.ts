@@ -3,8 +3,8 @@
  * in it. Pages are read from memory; evicted ones are read from the file, one at a time, and verified by
  * checksum.
  *
- * A record is not the newest of its key if a later record of the segment names it as its predecessor, so no
- * keys need to be compared or even read.
+ * A record is not the newest of its key if a later record of the segment points to it as its predecessor, so
+ * no keys need to be compared or even read.
  */
 import { ENTRIES_PER_STEP, inParts, type Steps } from '../../base/steps.ts';
 import { UNIT_LOG2 } from '../../format/geometry.ts';
@@ -92,8 +92,8 @@ class NewestRecords {
   }
 
   /**
-   * Moves the entries from `first` up to `end` that were not replaced behind the `kept` ones. Returns the new
-   * number kept.
+   * Moves the entries from `first` up to `end` that were not replaced to after the `kept` ones. Returns the
+   * new number kept.
    */
   #keepNewest(first: number, end: number, kept: number): number {
     let count = kept;
@@ -119,7 +119,7 @@ const SHIFTS = [0, DIGIT_LOG2, 2 * DIGIT_LOG2];
  * Sorts the entries of a segment's index by hash: a radix sort with digits of eleven bits, lowest first. It
  * is stable.
  *
- * Sorts in place, or returns new arrays. O(entries).
+ * Either sorts in place or returns new arrays. O(entries).
  */
 export function* sortedByHash(entries: IndexEntries): Steps<IndexEntries> {
   const { count } = entries;
@@ -143,20 +143,20 @@ export function* sortedByHash(entries: IndexEntries): Steps<IndexEntries> {
 
 /** Copies entries in the order of one digit of their hashes. */
 function* distributed(from: IndexEntries, to: IndexEntries, shift: number): Steps<void> {
-  const places = placesOf(from, shift);
+  const positions = positionsOf(from, shift);
   yield* inParts(from.count, ENTRIES_PER_STEP, (first, end) =>
-    distribute(from, to, shift, places, first, end),
+    distribute(from, to, shift, positions, first, end),
   );
 }
 
 /** For each digit, the position of its first entry. */
-function placesOf({ hashes, count }: IndexEntries, shift: number): Uint32Array {
-  const places = new Uint32Array(DIGITS + 1);
+function positionsOf({ hashes, count }: IndexEntries, shift: number): Uint32Array {
+  const positions = new Uint32Array(DIGITS + 1);
   for (let entry = 0; entry < count; entry += 1) {
-    places[((hashes[entry]! >>> shift) & (DIGITS - 1)) + 1]! += 1;
+    positions[((hashes[entry]! >>> shift) & (DIGITS - 1)) + 1]! += 1;
   }
-  for (let digit = 1; digit < DIGITS; digit += 1) places[digit]! += places[digit - 1]!;
-  return places;
+  for (let digit = 1; digit < DIGITS; digit += 1) positions[digit]! += positions[digit - 1]!;
+  return positions;
 }
 
 /** Copies the entries from `first` up to `end`, and advances the positions. */
@@ -164,7 +164,7 @@ function distribute(
   { hashes, units }: IndexEntries,
   to: IndexEntries,
   shift: number,
-  places: Uint32Array,
+  positions: Uint32Array,
   first: number,
   end: number,
 ): void {
@@ -172,10 +172,10 @@ function distribute(
   for (let entry = first; entry < end; entry += 1) {
     const hash = hashes[entry]!;
     const digit = (hash >>> shift) & (DIGITS - 1);
-    const place = places[digit]!;
-    places[digit] = place + 1;
-    toHashes[place] = hash;
-    toUnits[place] = units[entry]!;
+    const position = positions[digit]!;
+    positions[digit] = position + 1;
+    toHashes[position] = hash;
+    toUnits[position] = units[entry]!;
   }
 }
 
@@ -183,12 +183,12 @@ function insertionSort({ hashes, units, count }: IndexEntries): void {
   for (let entry = 1; entry < count; entry += 1) {
     const hash = hashes[entry]!;
     const unit = units[entry]!;
-    let place = entry;
-    for (; place > 0 && hashes[place - 1]! > hash; place -= 1) {
-      hashes[place] = hashes[place - 1]!;
-      units[place] = units[place - 1]!;
+    let position = entry;
+    for (; position > 0 && hashes[position - 1]! > hash; position -= 1) {
+      hashes[position] = hashes[position - 1]!;
+      units[position] = units[position - 1]!;
     }
-    hashes[place] = hash;
-    units[place] = unit;
+    hashes[position] = hash;
+    units[position] = unit;
   }
 }

@@ -21,7 +21,7 @@ export interface FooterStats {
   readonly bytes: number;
   /** Searches in a segment whose Bloom filter did not exclude the key. */
   readonly lookups: number;
-  /** Those that found nothing. */
+  /** The searches among `lookups` that found nothing. */
   readonly falsePositives: number;
 }
 
@@ -76,7 +76,10 @@ export class FooterCache {
     return address;
   }
 
-  /** Addresses of the records with a hash that a segment's footer has. The caller holds the writer lock. Throws as {@link find}. */
+  /**
+   * Addresses of the records with a hash that a segment's footer has. The caller holds the writer lock.
+   * Throws `STORAGE_CORRUPT` or `STORAGE_IO`.
+   */
   addressesOf(asked: AskedSegment, keyHash: number): number[] {
     return (asked.footer ?? this.#keep(asked, this.#load(asked.segment))).addressesOf(keyHash);
   }
@@ -195,14 +198,17 @@ class RecordLookup {
     return this.#entries.hashes[this.#firstOf(keyHash >>> 0)] === keyHash >>> 0;
   }
 
-  /** As `SegmentLookup.find`; `isOf` tells whether a record has the key. */
+  /**
+   * Address of the newest record of a key in the segment, 0 if it has none; `isOf` checks whether a record
+   * has the key.
+   */
   find(keyHash: number, _key: Uint8Array, isOf: (address: number) => boolean): number {
     let newest = 0;
     for (const address of this.addressesOf(keyHash)) if (address > newest && isOf(address)) newest = address;
     return newest;
   }
 
-  /** As `SegmentLookup.addressesOf`. */
+  /** Addresses of the segment's records with that hash, among them the newest of each key. */
   addressesOf(keyHash: number): number[] {
     const { hashes, units, count } = this.#entries;
     const hash = keyHash >>> 0;

@@ -1,5 +1,5 @@
 /**
- * The end of a sealed segment, behind its groups: sections and footer. It is written once all groups are
+ * The end of a sealed segment, after its groups: sections and footer. It is written once all groups are
  * durable, and verified when it is read.
  *
  * The sections are built from the written records. If those cannot be read back, the segment is sealed
@@ -34,7 +34,7 @@ export interface EndingOptions {
 /** Encoded sections. */
 export interface EncodedSections {
   readonly sections: readonly FooterSection[];
-  /** The sections, followed by room for the footer. */
+  /** The sections, followed by space for the footer. */
   readonly bytes: Uint8Array;
 }
 

@@ -22,7 +22,7 @@ export interface CountedRecord {
 
 /** Key counts as recovery has determined them. */
 export interface RecoveredCounts {
-  /** Deleted keys included. */
+  /** Number of keys, deleted ones included. */
   readonly keys: number;
   readonly deletedKeys: number;
   readonly keysWithDeadline: number;
@@ -133,8 +133,8 @@ export class KeyCounts {
   }
 
   /**
-   * As {@link live}, for users' keys. Any thread may call it at any time, with a copy of the control block; expired keys
-   * count as long as it does not know all expiry times.
+   * User keys that are neither deleted nor expired at `now`. Any thread may call it at any time, with a copy
+   * of the control block; expired keys count as long as this thread does not know all expiry times.
    */
   liveIn(fields: Float64Array, now: number): number {
     const count = fields[Field.keys]! - fields[Field.deletedKeys]! - fields[Field.systemKeys]!;
@@ -168,7 +168,7 @@ export class KeyCounts {
   learnExpiryTimes(): boolean {
     const changes = this.#control.get(Field.expiryChanges);
     if (this.#control.get(Field.keysWithDeadline) === 0) return false;
-    if (!this.#takeOver(changes)) {
+    if (!this.#applyChanges(changes)) {
       this.#search = this.#newSearch();
       this.#expiryTimes = this.#search.found;
       this.#changesSeen = changes;
@@ -178,12 +178,10 @@ export class KeyCounts {
     return false;
   }
 
-  /**
-   * Called whenever the writer lock was taken: applies changes before too many have come for the shared list.
-   */
+  /** Called whenever the writer lock was taken: applies changes before the shared list overwrites them. */
   follow(): void {
     const changes = this.#control.get(Field.expiryChanges);
-    if (changes - this.#changesSeen >= CHANGES_AT_ONCE) this.#takeOver(changes);
+    if (changes - this.#changesSeen >= CHANGES_AT_ONCE) this.#applyChanges(changes);
   }
 
   /** Counts again after a thread died during a rollback. O(keys). */
@@ -209,11 +207,14 @@ export class KeyCounts {
     control.publish();
   }
 
-  /** As {@link #takeOver}, without the writer lock: fails if writers have overwritten the changes in the meantime. */
+  /**
+   * Applies the latest changes without the writer lock: fails if writers have overwritten the changes in the
+   * meantime.
+   */
   #catchUp(changes: number): boolean {
     const seen = this.#changesSeen;
     if (seen >= changes) return true;
-    if (!this.#takeOver(changes)) return false;
+    if (!this.#applyChanges(changes)) return false;
     if (this.#control.peek(Field.expiryChanges) - seen < EXPIRY_CHANGES) return true;
     this.#changesSeen = NEVER;
     this.#search = undefined;
@@ -221,14 +222,14 @@ export class KeyCounts {
   }
 
   /** Applies the latest changes; false if some are no longer known, and the log has to be scanned again. */
-  #takeOver(changes: number): boolean {
+  #applyChanges(changes: number): boolean {
     const isKnown = this.#changes.apply(this.#expiryTimes, this.#changesSeen, changes);
     this.#changesSeen = isKnown ? changes : NEVER;
     if (!isKnown) this.#search = undefined;
     return isKnown;
   }
 
-  /** As {@link stage}, for the expiry times only. */
+  /** Stages the change of expiry times when the record at `address` replaces the one at `previous`. */
   stageExpiry(
     address: number,
     expiresAt: number | undefined,
@@ -276,8 +277,8 @@ export class ExpiryChanges {
   }
 
   /**
-   * Notes change number `change`: the record at `address` replaced the one at `previous`; 0 for none. `expiry` is
-   * as in {@link ExpiryTimes}.
+   * Records change number `change`: the record at `address` replaced the one at `previous`; 0 for none.
+   * `expiry` is as in {@link ExpiryTimes}.
    */
   note(change: number, address: number, expiry: number | undefined, previous: number): void {
     const at = change % EXPIRY_CHANGES;
@@ -286,7 +287,7 @@ export class ExpiryChanges {
     this.#expiryTimes[at * 2 + 1] = expiry ?? NONE;
   }
 
-  /** Notes that unknown changes were made. */
+  /** Records that unknown changes were made. */
   noteAnything(change: number): void {
     this.#expiryTimes[(change % EXPIRY_CHANGES) * 2 + 1] = ANYTHING;
   }

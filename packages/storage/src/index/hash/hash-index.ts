@@ -2,7 +2,7 @@
  * The hash table from keys to addresses: open addressing with linear probing over `[hash, address]` cells in
  * shared memory, read without locks and changed by compare-and-swap.
  *
- * The table stores hashes only; a {@link KeyMatcher} tells whether a record holds the lookup key. A cell
+ * The table stores hashes only; a {@link KeyMatcher} checks whether a record holds the lookup key. A cell
  * keeps its hash for the lifetime of its table, so a probe may stop at an empty cell, and an insertion that
  * loses the race for an empty cell sees the winner's hash in it: a key never has two cells.
  *
@@ -39,7 +39,7 @@ import {
 } from './table-cells.ts';
 import { TableRebuild } from './table-rebuild.ts';
 
-/** Tells whether the record at an address holds the lookup key. */
+/** Checks whether the record at an address holds the lookup key. */
 export interface KeyMatcher {
   matches(address: number): boolean;
 }
@@ -122,7 +122,7 @@ export class HashIndex {
     return this.#words[USED]! - this.#words[DROPPED]!;
   }
 
-  /** Keys that the largest table could take besides those that the index has. */
+  /** Keys that the largest table could take in addition to those in the index. */
   get freeCells(): number {
     return Math.max(0, Math.ceil(this.#rebuild.keysMax) - 1 - this.#countKeys());
   }
@@ -182,8 +182,8 @@ export class HashIndex {
   }
 
   /**
-   * Sets `places` to -1 for each of the first `count` addresses for which {@link holds} is false. The caller
-   * holds the writer lock.
+   * Sets `places` to -1 for each of the first `count` addresses for which {@link holds} is false. The
+   * caller holds the writer lock.
    */
   holdAll(hashes: Int32Array, addresses: Int32Array, places: Int32Array, count: number): void {
     const table = this.#words[CURRENT]!;
@@ -223,11 +223,14 @@ export class HashIndex {
 
   /**
    * Adds the key that `matcher` matches; false if the index has it. Throws `STORAGE_FULL` if there is no
-   * room, which {@link hasRoomFor} tells beforehand. Expected O(1): the work of a rebuild is spread over the
-   * insertions. The caller holds the writer lock.
+   * space, which {@link hasRoomFor} checks beforehand. Expected O(1): the work of a rebuild is spread over
+   * the insertions. The caller holds the writer lock.
    */
   insert(hash: number, address: number, matcher: KeyMatcher): boolean {
-    assert(hash !== EMPTY && hash !== FROZEN && address !== 0, 'a hash and an address mean themselves');
+    assert(
+      hash !== EMPTY && hash !== FROZEN && address !== 0,
+      'neither the hash nor the address is a marker',
+    );
     const words = this.#words;
     this.#rebuild.advance();
     let table = loadAcquire(words, CURRENT);
@@ -239,7 +242,7 @@ export class HashIndex {
         const word = cell * 2;
         let found = cells[word]!;
         const wasDropped = found === hash;
-        // Behind a moved entry, the key may already be in the next table, so nothing is added here.
+        // After a moved entry, the key may already be in the next table, so nothing is added here.
         if (found === EMPTY && isMoved) break;
         if (found === EMPTY) {
           this.#countUsed(table, 1);
@@ -286,7 +289,7 @@ export class HashIndex {
     return this.#words[NEXT] === 0 ? this.#words[CURRENT]! : 0;
   }
 
-  /** Number of rebuilds. It identifies a table, whereas the two places are used in turn. */
+  /** Number of rebuilds. It identifies a table, whereas the two regions are used in turn. */
   get rebuilds(): number {
     return this.#words[TAKEN]!;
   }
@@ -305,7 +308,7 @@ export class HashIndex {
     this.#rebuild.repair();
   }
 
-  /** See {@link copyTable}. */
+  /** Copies cells of the table, from cell `from` on, and returns how many; see {@link copyTable}. */
   copyCells(from: number, target: Int32Array): number {
     return copyTable(this.#memory, this.onlyTable, from, target);
   }
@@ -315,7 +318,7 @@ export class HashIndex {
     return 1 << capacityLog2Of(this.#words[CURRENT]!);
   }
 
-  /** See {@link markIn}. */
+  /** Marks where the newest records begin, for up to `most` cells from `from` on; see {@link markIn}. */
   markCells(
     from: number,
     most: number,

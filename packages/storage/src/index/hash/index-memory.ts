@@ -1,9 +1,9 @@
 /**
- * The memory of a hash index: some state words, and two places for tables. At most two tables exist at a
+ * The memory of a hash index: some state words, and two regions for tables. At most two tables exist at a
  * time: the current one and the one that it is rebuilt into.
  *
- * As long as only one thread uses the index, a place can be replaced by a larger piece of memory. Other
- * threads could not learn of that without a lock, so before they attach, both places get all the memory that
+ * As long as only one thread uses the index, a region can be replaced by a larger piece of memory. Other
+ * threads could not learn of that without a lock, so before they attach, both regions get all the memory that
  * they can ever use.
  */
 
@@ -13,7 +13,7 @@
  */
 export const IndexWord = {
   current: 0,
-  /** Number of tables ever begun; incremented before the memory of a place changes. */
+  /** Number of tables ever begun; incremented before the memory of a region changes. */
   taken: 1,
   /** The table that is being built; 0 if none is. */
   next: 16,
@@ -22,17 +22,17 @@ export const IndexWord = {
    * probe ends.
    */
   used: 32,
-  /** The same for the next table, so far. */
+  /** The count of `used` for the next table, so far. */
   usedNext: 33,
   /** Cells in `used` whose keys were removed; there may be more. */
   dropped: 34,
   /** Cells of the current table that the rebuild has finished. */
   migrated: 48,
-  /** The table that will be the next one, while its place is being cleared; else 0. */
+  /** The table that will be the next one, while its region is being cleared; else 0. */
   prepared: 49,
-  /** Words of that place that are clear. */
+  /** Words of the prepared table's region that are clear. */
   cleared: 50,
-  /** For each place, the words that any table has ever used; the rest is zero. */
+  /** For each region, the words that any table has ever used; the rest is zero. */
   touched: 64,
 } as const;
 
@@ -41,16 +41,16 @@ export const INDEX_WORDS = 512;
 export const CAPACITY_LOG2_MIN = 10;
 /** Log2 of the words of a cell: hash and address. */
 const WORDS_PER_CELL_LOG2 = 1;
-const SECOND_PLACE = 32;
+const SECOND_REGION = 32;
 
-/** All parts of a thread that use the index share this object, because its places may be replaced. */
+/** All parts of a thread that use the index share this object, because its regions may be replaced. */
 export interface IndexMemory {
   readonly words: Int32Array;
   first: Int32Array;
   second: Int32Array;
 }
 
-/** The places, as they are handed to other threads. */
+/** The two regions, as they are handed to other threads. */
 export interface IndexTables {
   readonly first: ArrayBuffer | SharedArrayBuffer;
   readonly second: ArrayBuffer | SharedArrayBuffer;
@@ -61,22 +61,22 @@ export function indexMemory(words: Int32Array, { first, second }: IndexTables): 
   return { words, first: new Int32Array(first), second: new Int32Array(second) };
 }
 
-/** The word that holds the place and size of a table, together, so that no reader mixes two tables. */
-export function tableAt(place: 0 | 1, capacityLog2: number): number {
-  return place * SECOND_PLACE + capacityLog2;
+/** The word that holds the region and size of a table, together, so that no reader mixes two tables. */
+export function tableAt(region: 0 | 1, capacityLog2: number): number {
+  return region * SECOND_REGION + capacityLog2;
 }
 
 export function placeOf(table: number): 0 | 1 {
-  return (table & SECOND_PLACE) === 0 ? 0 : 1;
+  return (table & SECOND_REGION) === 0 ? 0 : 1;
 }
 
 /** The cells of a table, two words each. */
 export function cellsOf(memory: IndexMemory, table: number): Int32Array {
-  return (table & SECOND_PLACE) === 0 ? memory.first : memory.second;
+  return (table & SECOND_REGION) === 0 ? memory.first : memory.second;
 }
 
 export function capacityLog2Of(table: number): number {
-  return table & (SECOND_PLACE - 1);
+  return table & (SECOND_REGION - 1);
 }
 
 export function wordsOfTable(capacityLog2: number): number {
@@ -84,7 +84,7 @@ export function wordsOfTable(capacityLog2: number): number {
 }
 
 /**
- * Log2 of the largest table for an index with so many words: two of that size fit, or one if it is the
+ * Log2 of the largest table for an index of `memoryWords` words: two of that size fit, or one if it is the
  * smallest.
  */
 export function capacityLog2Max(memoryWords: number): number {

@@ -76,7 +76,7 @@ export class TableRebuild {
     return this.#space.largestLog2;
   }
 
-  /** Number of keys from which on no more are accepted. */
+  /** Number of keys at which the index accepts no more. */
   get keysMax(): number {
     return this.#keysMax;
   }
@@ -91,7 +91,7 @@ export class TableRebuild {
     return this.#words[NEXT] !== 0 || this.#space.isPreparing;
   }
 
-  /** See {@link TableSpace.share}. */
+  /** Allocates all the memory that tables can ever use; see {@link TableSpace.share}. */
   share(allocate: Allocate, bytesMax: number): void {
     this.#space.share(allocate, bytesMax);
     this.#keysMax = Math.min(this.#keysMax, 2 ** this.#space.largestLog2 * this.#loadFactor);
@@ -109,7 +109,7 @@ export class TableRebuild {
     if (this.isRunning) {
       const migrated = words[NEXT] === 0 ? 0 : words[MIGRATED]!;
       if (count * CELLS_PER_INSERTION_IN_PLACE < capacity - migrated) return true;
-      while (this.isRunning) this.#goOn();
+      while (this.isRunning) this.#continue();
       return this.hasMemoryFor(count, keys);
     }
     if (words[USED]! + count < capacity * this.#loadFactor) return true;
@@ -125,7 +125,7 @@ export class TableRebuild {
   /** Continues a rebuild by the share of one insertion, or begins one if it is due. Throws `STORAGE_FULL`. */
   advance(): void {
     if (this.isRunning) {
-      this.#goOn();
+      this.#continue();
       return;
     }
     const words = this.#words;
@@ -143,7 +143,7 @@ export class TableRebuild {
     this.#space.prepare(nextCapacityLog2(capacityLog2, keys, this.#loadFactor, largestLog2, this.#keeper));
   }
 
-  #goOn(): void {
+  #continue(): void {
     if (this.#words[NEXT] === 0) this.#space.clearSome();
     else this.#migrateSome();
   }
@@ -176,7 +176,7 @@ export class TableRebuild {
 
   /**
    * Completes what a thread that died had begun: a table that became the current one is no longer the next
-   * one, and no entry is in both tables. Clearing the memory of a new table goes on, or begins again.
+   * one, and no entry is in both tables. Clearing the memory of a new table continues, or begins again.
    */
   repair(): void {
     const words = this.#words;

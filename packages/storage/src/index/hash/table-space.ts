@@ -1,9 +1,9 @@
 /**
  * Manages the memory and size of an index's tables.
  *
- * Tables use the two places of `index-memory.ts` in turn. A used place is cleared before its next use, a few
- * pages at a time. The counter `taken` is incremented before its first word changes, which tells readers that
- * are still in the old table that what they read is invalid.
+ * Tables use the two regions of `index-memory.ts` in turn. A used region is cleared before its next use, a
+ * few pages at a time. The counter `taken` is incremented before its first word changes, which shows readers
+ * that are still in the old table that what they read is invalid.
  *
  * While only this thread uses the index, each table has memory of its own: a larger one is allocated when
  * needed, and memory too small for the next table is freed.
@@ -28,7 +28,7 @@ import {
 const WORDS_PER_CLEARING = 4096;
 /**
  * The table is doubled if keys exceed this share of its limit; otherwise dropping the cells of removed keys
- * makes enough room.
+ * frees enough space.
  */
 const DOUBLING_SHARE = 3 / 4;
 /** The table is halved if keys are below this share of its limit. */
@@ -114,33 +114,33 @@ export class TableSpace {
   }
 
   /**
-   * Reserves the place that the current table does not use. Throws `STORAGE_FULL` if the table does not fit.
+   * Reserves the region that the current table does not use. Throws `STORAGE_FULL` if the table does not fit.
    */
   prepare(capacityLog2: number): void {
     const words = this.#words;
-    const place = placeOf(words[current]!) === 0 ? 1 : 0;
-    this.#provide(place, capacityLog2);
+    const region = placeOf(words[current]!) === 0 ? 1 : 0;
+    this.#provide(region, capacityLog2);
     // Readers that are still in the old table there must see the counter change before its cells do: the
     // insertion that calls this continues with an atomic load, and only the next one clears cells.
     Atomics.add(words, taken, 1);
     words[cleared] = 0;
-    Atomics.store(words, prepared, tableAt(place, capacityLog2));
+    Atomics.store(words, prepared, tableAt(region, capacityLog2));
   }
 
-  /** Clears a little more of the reserved place; once it is clear, its table becomes the next one. */
+  /** Clears a little more of the reserved region; once it is clear, its table becomes the next one. */
   clearSome(): void {
     const words = this.#words;
     const table = words[prepared]!;
     const cells = cellsOf(this.#memory, table);
     const tableWords = wordsOfTable(capacityLog2Of(table));
-    const place = placeOf(table);
+    const region = placeOf(table);
     const from = words[cleared]!;
     const to = Math.min(tableWords, from + WORDS_PER_CLEARING);
-    // New memory too: a page that is read before it is written costs the system two faults.
+    // New memory is cleared too: a page that is read before it is written costs the system two faults.
     cells.fill(0, from, to);
     words[cleared] = to;
     if (to < tableWords) return;
-    words[touched + place] = Math.max(this.#touchedIn(place), tableWords);
+    words[touched + region] = Math.max(this.#touchedIn(region), tableWords);
     words[migrated] = 0;
     words[usedNext] = 0;
     Atomics.store(words, next, table);
@@ -151,14 +151,14 @@ export class TableSpace {
   leaveOld(): void {
     if (!this.#isGrowing) return;
     const table = this.#words[current]!;
-    const place = placeOf(table) === 0 ? 1 : 0;
-    if (this.#cellsIn(place).length < wordsOfTable(capacityLog2Of(table))) this.#put(place, NONE);
+    const region = placeOf(table) === 0 ? 1 : 0;
+    if (this.#cellsIn(region).length < wordsOfTable(capacityLog2Of(table))) this.#put(region, NONE);
   }
 
   /**
-   * Allocates all the memory that both places can ever use, before other threads attach: `bytesMax` together,
-   * or as much of it as the system gives. Throws `STORAGE_NO_MEMORY` if that is less than what is in use,
-   * with nothing changed.
+   * Allocates all the memory that both regions can ever use, before other threads attach: `bytesMax`
+   * together, or as much of it as the system gives. Throws `STORAGE_NO_MEMORY` if that is less than what is
+   * in use, with nothing changed.
    */
   share(allocate: Allocate, bytesMax: number): void {
     if (!this.#isGrowing) return;
@@ -187,32 +187,35 @@ export class TableSpace {
     if (words[next] !== 0) words[prepared] = 0;
   }
 
-  #provide(place: 0 | 1, capacityLog2: number): void {
+  #provide(region: 0 | 1, capacityLog2: number): void {
     const tableWords = wordsOfTable(capacityLog2);
-    if (this.#cellsIn(place).length >= tableWords) return;
+    if (this.#cellsIn(region).length >= tableWords) return;
     if (!this.#isGrowing) throw indexFull();
-    // The old table is not needed any more, and freeing it first may make room for the new one.
-    this.#put(place, NONE);
+    // The old table is not needed any more, and freeing it first may free the memory for the new one.
+    this.#put(region, NONE);
     try {
-      this.#put(place, new Int32Array(tableWords));
+      this.#put(region, new Int32Array(tableWords));
     } catch (error) {
       throw error instanceof RangeError ? indexFull(error) : error;
     }
   }
 
-  /** Unsigned: the table that recovery makes for keys beyond the limit has 2^31 words. */
-  #touchedIn(place: 0 | 1): number {
-    return this.#words[touched + place]! >>> 0;
+  /**
+   * Words ever used in a region. Unsigned, since the table that recovery makes for keys beyond the limit has
+   * 2^31 words.
+   */
+  #touchedIn(region: 0 | 1): number {
+    return this.#words[touched + region]! >>> 0;
   }
 
-  #cellsIn(place: 0 | 1): Int32Array {
-    return place === 0 ? this.#memory.first : this.#memory.second;
+  #cellsIn(region: 0 | 1): Int32Array {
+    return region === 0 ? this.#memory.first : this.#memory.second;
   }
 
-  #put(place: 0 | 1, cells: Int32Array): void {
-    if (place === 0) this.#memory.first = cells;
+  #put(region: 0 | 1, cells: Int32Array): void {
+    if (region === 0) this.#memory.first = cells;
     else this.#memory.second = cells;
-    this.#words[touched + place] = 0;
+    this.#words[touched + region] = 0;
   }
 }
 

@@ -1,5 +1,5 @@
 /**
- * Takes the records of the log into account that are the newest of their keys: adds or removes these keys.
+ * Applies the log to the ordered index: adds or removes the key of each record that is the newest of its key.
  *
  * Over a long part of the log, keys are only collected at first, and added or removed in order at its end
  * (`key-runs.ts`): each leaf is written once, which takes a third to half of the time of doing so one by one.
@@ -28,17 +28,17 @@ import { NewestKeys } from './newest-keys.ts';
 import type { OrderProgress, ProgressRecord } from './order-progress.ts';
 import type { OrderStorage } from './order-storage.ts';
 
-/** Keys take at most so many bytes while they are collected, and this part of the memory for the trees. */
+/** Collected keys take at most this many bytes, and at most this fraction of the memory for the trees. */
 const COLLECTED_BYTES_MAX = 2 ** 26;
 const COLLECTED_SHARE = 8;
 
-/** What this thread has collected. It is of no use once another thread has followed the log. */
+/** The keys that this thread has collected. They are of no use once another thread has followed the log. */
 interface Collected {
   readonly begun: OrderProgress;
   readonly rollbacks: number;
-  /** The count of key changes at that time. */
+  /** The count of key changes when collecting began. */
   readonly keyChanges: number;
-  /** The place up to which the log was visited. */
+  /** The position up to which the log was visited. */
   place: LogPlace;
   /** Keys that exist, and keys that were deleted; undefined while there are none. */
   live: KeyRuns | undefined;
@@ -67,7 +67,7 @@ export class OrderFollower {
   #collected: Collected | undefined;
   /** Estimated bytes of the keys that were collected or applied since the progress last moved. */
   #stepBytes = 0;
-  /** No key was deleted behind this place of the commit order. */
+  /** No key was deleted after this sequence. */
   deletedAt = 0;
 
   constructor(
@@ -85,16 +85,16 @@ export class OrderFollower {
   }
 
   /**
-   * Follows the log over about `records` records, and returns the place up to which all are taken into account;
-   * undefined as `LogWalk.visit`, and throws as that and as adding keys does. Up to place `known` of the commit order, the
-   * addresses of replaced records are still valid.
+   * Follows the log over about `records` records, and returns the position up to which all are applied;
+   * undefined if `LogWalk.visit` cannot continue. Throws what reading the log and adding keys throw. Up to
+   * sequence `known`, the addresses of replaced records are still valid.
    */
   follow(progress: OrderProgress, records: number, known: number): LogPlace | undefined {
     const { walk, control } = this.#context;
     const { sequence } = progress;
     this.deletedAt = progress.deletedAt;
     const collected = this.#collectedSince(progress);
-    // What is collected is lost if a step fails, and kept if it was not all.
+    // The collected keys are dropped if this step fails, and kept if more steps follow.
     this.#collected = undefined;
     if (collected === undefined || collected.place === progress) this.#stepBytes = 0;
     // All keys of a step have to fit the trees, since the progress only moves after the last one.
@@ -116,7 +116,10 @@ export class OrderFollower {
     return progress;
   }
 
-  /** What was collected since `progress`, or will be; undefined if there is too little for that. */
+  /**
+   * The keys collected since `progress`, or a new collection; undefined if too little of the log is left to
+   * collect keys.
+   */
   #collectedSince(progress: OrderProgress): Collected | undefined {
     const { walk, control } = this.#context;
     const rollbacks = control.get(Field.rollbacks);
@@ -160,8 +163,8 @@ export class OrderFollower {
   }
 
   /**
-   * Takes the newest record of a key into account. Everything up to place `sequence` of the commit order was before.
-   * With `collected`, a key of users is only collected.
+   * Applies the newest record of a key. Every write up to `sequence` was applied before. With `collected`, a
+   * user key is only collected.
    */
   #apply(
     { bytes, words }: LogImage,
@@ -175,12 +178,12 @@ export class OrderFollower {
     const flags = flagsAt(words, at);
     const isDelete = isDeleteAt(words, at);
     const previous = previousAt(words, at);
-    const place = sequenceAt(words, at);
-    if (isDelete) this.deletedAt = Math.max(this.deletedAt, place);
+    const recordSequence = sequenceAt(words, at);
+    if (isDelete) this.deletedAt = Math.max(this.deletedAt, recordSequence);
     else {
       // Neither a copy nor a new value changes which keys there are.
       const isCopy = (flags & RecordFlag.relocated) !== 0;
-      if (isCopy && place <= sequence) return;
+      if (isCopy && recordSequence <= sequence) return;
       if (!isCopy && previous !== 0 && this.#wasLive(previous, known)) return;
     }
     const length = keyLengthAt(words, at);
@@ -201,7 +204,7 @@ export class OrderFollower {
     else if (space.set(key, length, isDelete)) this.#recent.note();
   }
 
-  /** Whether the replaced record at `address` is known to be a set that was taken into account. */
+  /** Whether the replaced record at `address` is known to be a set that was already applied. */
   #wasLive(address: number, known: number): boolean {
     const { ring } = this.#context;
     const at = ring.findWord(address);
@@ -209,10 +212,10 @@ export class OrderFollower {
   }
 }
 
-/** Keys that were deleted recently, before they join the other deleted keys. */
+/** Number of recently deleted keys at which they are merged into the other deleted keys. */
 const RECENT_MAX = 256;
 
-/** Keeps the trees of recently deleted keys small; `ordered-index.ts` says what they are for. */
+/** Keeps the trees of recently deleted keys small; `ordered-index.ts` explains what they are for. */
 export class RecentDeletes {
   readonly #spaces: readonly KeySpace[];
   readonly #progress: ProgressRecord;
@@ -226,13 +229,16 @@ export class RecentDeletes {
     this.#control = control;
   }
 
-  /** Must be called when there is one more. */
+  /** Counts one more recently deleted key, and merges them all if there are too many. */
   note(): void {
     this.#count += 1;
     if (this.#count >= RECENT_MAX) this.settle();
   }
 
-  /** Moves them to the other deleted keys, where all snapshots until now look from then on. */
+  /**
+   * Merges the recently deleted keys into the other deleted keys, where all existing snapshots look for them
+   * from now on.
+   */
   settle(): void {
     const recentFrom = this.#control.get(Field.lastSequence);
     this.#progress.write({ ...this.#progress.read(), recentFrom });

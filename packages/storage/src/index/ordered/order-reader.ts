@@ -29,41 +29,41 @@ export interface OrderFilePlace {
 }
 
 /** A block, and where it begins in the file. */
-type PlacedBlock = OrderBlock & { readonly offset: number };
+type LocatedBlock = OrderBlock & { readonly offset: number };
 
 interface OpenOrder {
   readonly file: File;
   readonly header: OrderHeader;
-  readonly blocks: readonly PlacedBlock[];
+  readonly blocks: readonly LocatedBlock[];
 }
 
 export class OrderReader implements SavedOrder {
-  readonly #place: OrderFilePlace;
+  readonly #store: OrderFilePlace;
   readonly checkpointId: number;
   readonly path: string;
   #open: OpenOrder | undefined;
   #buffer = new Uint8Array();
 
-  /** For the checkpoint of that id. Nothing is read yet. */
+  /** A reader for the index saved beside checkpoint `checkpointId`. Nothing is read yet. */
   constructor(place: OrderFilePlace, checkpointId: number) {
     const { fileSystem, directory } = place;
-    this.#place = place;
+    this.#store = place;
     this.checkpointId = checkpointId;
     this.path = fileSystem.join(directory, storeFileName('checkpoint', orderFileId(checkpointId)));
   }
 
   /** Whether there is such a file. Throws `STORAGE_IO`. */
   get exists(): boolean {
-    const { fileSystem, directory } = this.#place;
+    const { fileSystem, directory } = this.#store;
     const name = storeFileName('checkpoint', orderFileId(this.checkpointId));
     return this.#wrapped(() => fileSystem.list(directory)).includes(name);
   }
 
-  /** Why an existing file must not be used, as far as its header tells; undefined if it may be. */
+  /** Why an existing file must not be used, as far as its header shows; undefined if it may be. */
   get refusal(): string | undefined {
     try {
       return this.#wrapped(() => {
-        const bytes = readWhole(this.#place.fileSystem, this.path, ORDER_HEADER_BYTES);
+        const bytes = readWhole(this.#store.fileSystem, this.path, ORDER_HEADER_BYTES);
         const reading = decodeFileHeader(bytes, FileKind.order, ORDER_HEADER_BYTES);
         if (reading.kind === 'damaged') throw corrupt(this.path, 0, reading.expected, reading.actual);
         if (hasExactKeys(bytes)) return undefined;
@@ -75,12 +75,15 @@ export class OrderReader implements SavedOrder {
     }
   }
 
-  /** The file's header. This and what follows throws `STORAGE_CORRUPT`, `STORAGE_FORMAT_UNSUPPORTED`, `STORAGE_IO`. */
+  /**
+   * The file's header. This member and the following ones throw `STORAGE_CORRUPT`,
+   * `STORAGE_FORMAT_UNSUPPORTED`, `STORAGE_IO`.
+   */
   get header(): OrderHeader {
     return this.#opened.header;
   }
 
-  get blocks(): readonly PlacedBlock[] {
+  get blocks(): readonly LocatedBlock[] {
     return this.#opened.blocks;
   }
 
@@ -110,7 +113,7 @@ export class OrderReader implements SavedOrder {
 
   get #opened(): OpenOrder {
     return (this.#open ??= this.#wrapped(() => {
-      const { fileSystem } = this.#place;
+      const { fileSystem } = this.#store;
       const file = fileSystem.open(this.path, 'read');
       try {
         return this.#begin(file);
@@ -127,7 +130,7 @@ export class OrderReader implements SavedOrder {
     if (reading.kind === 'damaged') throw corrupt(this.path, 0, reading.expected, reading.actual);
     const { header } = reading;
     const { identity, fileBytes, directoryBytes } = header;
-    if (header.checkpointId !== this.checkpointId || !equalBytes(identity.storeId, this.#place.storeId)) {
+    if (header.checkpointId !== this.checkpointId || !equalBytes(identity.storeId, this.#store.storeId)) {
       throw corrupt(this.path, 0, 'the ordered index of this checkpoint', 'another one');
     }
     const directory = new Uint8Array(directoryBytes);
@@ -138,9 +141,9 @@ export class OrderReader implements SavedOrder {
     }
     let offset = ORDER_HEADER_BYTES;
     const blocks = decodeOrderDirectory(directory).map((block) => {
-      const placed = { ...block, offset };
+      const located = { ...block, offset };
       offset += block.bytes;
-      return placed;
+      return located;
     });
     return { file, header, blocks };
   }

@@ -6,7 +6,9 @@ import type { OrderProgress } from './order-progress.ts';
 export interface OrderStorage {
   /** The index that was saved beside a checkpoint; nothing is read yet. */
   open(checkpointId: number): SavedOrder;
-  /** Creates a spill file; undefined if the store writes no files. Throws as {@link Spill.step}. */
+  /**
+   * Creates a spill file; undefined if the store writes no files. Throws `STORAGE_NO_SPACE` and `STORAGE_IO`.
+   */
   beginSpill(index: SavableOrder): Spill | undefined;
   removeSpill(checkpointId: number): void;
 }

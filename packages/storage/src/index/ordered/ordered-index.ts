@@ -3,11 +3,12 @@
  *
  * Writes do not touch it. It follows the log in steps: maintenance, commits and range queries read what was
  * appended since, and add or remove keys. The first walk over the log builds it. Ranges read keys here and
- * nowhere else; the hash index tells where their records are.
+ * nowhere else; the hash index locates their records.
  *
- * Deleted keys leave the tree of live keys. They are kept in two other trees until compaction has removed their
- * deletes: snapshots may still show them, and copies of the store's state contain deletes. The smaller tree has
- * those that were deleted recently, so that new snapshots need not pass all others; a bulk of deletes bypasses it.
+ * Deleted keys leave the tree of live keys. They are kept in two other trees until compaction has removed
+ * their deletes: snapshots may still show them, and copies of the store's state contain deletes. The smaller
+ * tree has those that were deleted recently, so that new snapshots need not scan all others; a bulk of
+ * deletes bypasses it.
  *
  * All of it runs under the writer lock. Each change of a tree and each step of the progress takes effect by one
  * store, and repeating a step changes nothing, so a thread that dies leaves nothing to repair.
@@ -32,11 +33,11 @@ import { ProgressRecord, UNKNOWN, type OrderProgress } from './order-progress.ts
 import type { SavableOrder } from './order-storage.ts';
 
 /**
- * Word of the memory that is 0 until a range is read. Each range sets it to the second number; commits follow the log, and
- * count it down, until it is 1.
+ * Word of the memory that is 0 until a range is read. Each range sets it to `READ_RECENTLY`; each commit
+ * follows the log and counts it down, until it is 1.
  */
 const IS_READ = 33;
-const READ_LATELY = 17;
+const READ_RECENTLY = 17;
 const LOG_START: LogPlace = { segmentId: 0, offset: 0 };
 
 export class OrderedIndex implements SavableOrder {
@@ -52,7 +53,10 @@ export class OrderedIndex implements SavableOrder {
   readonly #listed = new PackedKeys();
   /** The sets of keys that are saved, in the order of their blocks. */
   readonly #sets: readonly KeySet[];
-  /** The place from which the next opening would have to follow the log. Only the thread that opened the store knows it. */
+  /**
+   * The position from which the next opening would have to follow the log. Only the thread that opened the
+   * store knows it.
+   */
   savedAt: LogPlace = LOG_START;
 
   /**
@@ -93,7 +97,10 @@ export class OrderedIndex implements SavableOrder {
     return nodes.words.buffer;
   }
 
-  /** Begins with the index that was saved beside a checkpoint. If that cannot be read, the log is. */
+  /**
+   * Begins with the index that was saved beside a checkpoint. If that cannot be read, the index is built from
+   * the log.
+   */
   restore(checkpointId: number): void {
     if (this.#nodes.words.length > 0) this.#loader.restore(checkpointId);
   }
@@ -114,7 +121,7 @@ export class OrderedIndex implements SavableOrder {
     return this.#unlessLost(() => space.visitLeaves(set % 2 === 1, after, visit));
   }
 
-  /** How far it has followed the log. */
+  /** How far the index has followed the log. */
   get place(): LogPlace {
     return this.#isBegun ? this.#progress.read() : this.savedAt;
   }
@@ -125,8 +132,9 @@ export class OrderedIndex implements SavableOrder {
   }
 
   /**
-   * Continues with the index that was saved beside a checkpoint, which has taken the place of the one before; 0 if there
-   * is none, and then it is built from the log. No key was dropped since it was saved. O(blocks of leaves).
+   * Continues with the index that was saved beside a checkpoint, which has replaced the previous one; 0 if
+   * there is none, and then it is built from the log. No key was dropped since it was saved. O(blocks of
+   * leaves).
    */
   goOnWith(checkpointId: number): void {
     this.#overflow.discardSpill();
@@ -135,23 +143,26 @@ export class OrderedIndex implements SavableOrder {
   }
 
   /**
-   * Whether it takes more than half of its memory, and only for keys that changed since it was last saved. The other
-   * half is for changes until it is saved again.
+   * Whether the index takes more than half of its memory, and only for keys that changed since it was last
+   * saved. The other half is for changes until it is saved again.
    */
   get isSaveDue(): boolean {
     return this.#isBegun && !this.#loader.dropBlocks(this.#sets, true);
   }
 
   /**
-   * Makes some changes of leaves that are still in a saved file; false if there are more. Ranges can do without, but
-   * are a little slower.
+   * Applies some pending changes to leaves that are still in a saved file; false if there are more. Ranges
+   * work without this, but a little slower.
    */
   settle(): boolean {
     if (!this.#isBegun || this.#nodes.isHalfFull) return true;
     return this.#withMemory(() => this.#users.settle() && this.#system.settle()) ?? true;
   }
 
-  /** Drops its memory after the store was closed, and in the thread that opened it the spill file. */
+  /**
+   * Releases the memory after the store was closed. The thread that opened the store also removes the spill
+   * file.
+   */
   release(isOpener: boolean): void {
     this.#overflow.discardSpill();
     this.#loader.close();
@@ -176,16 +187,17 @@ export class OrderedIndex implements SavableOrder {
   }
 
   /**
-   * Up to `limit` keys of the range, in order, borrowed until the next call: the live ones, and those that were deleted
-   * after sequence `since`. `Infinity` is for the live ones only, 0 for all that the store has a record of.
-   * O(log keys + result), plus what {@link advance} has left. Throws `STORAGE_NOT_ORDERED` and as {@link advance} does.
+   * Up to `limit` keys of the range, in order, borrowed until the next call: the live ones, and those that
+   * were deleted after sequence `since`. `Infinity` is for the live ones only, 0 for all that the store has a
+   * record of. O(log keys + result), plus what {@link advance} has left. Throws `STORAGE_NOT_ORDERED`,
+   * `STORAGE_ORDER_FULL`, `STORAGE_CORRUPT` and `STORAGE_IO`.
    */
   list(range: KeyRange, reverse: boolean, limit: number, since: number): PackedKeys {
     this.requireOrder();
     const keys = this.#listed;
     keys.clear();
     if (limit === 0 || isEmptyRange(range)) return keys;
-    this.#nodes.words[IS_READ] = READ_LATELY;
+    this.#nodes.words[IS_READ] = READ_RECENTLY;
     this.#loader.dropBlocks(this.#sets, false);
     const space = this.#space(range.system);
     const pack = (): PackedKeys => {
@@ -201,8 +213,8 @@ export class OrderedIndex implements SavableOrder {
   }
 
   /**
-   * Follows the log over about `records` records, from its begin on if that was not done yet. Returns whether
-   * the end is reached. Throws `STORAGE_ORDER_FULL`, `STORAGE_CORRUPT` and `STORAGE_IO`.
+   * Follows the log over about `records` records, from its start if the index is not built yet. Returns
+   * whether the end is reached. Throws `STORAGE_ORDER_FULL`, `STORAGE_CORRUPT` and `STORAGE_IO`.
    */
   advance(records: number): boolean {
     this.#takeSaved();
@@ -238,7 +250,7 @@ export class OrderedIndex implements SavableOrder {
       sequence: isAtEnd ? lastSequence : before.sequence,
       changes: isAtEnd ? changes : before.changes,
       segmentsRemoved: isAtEnd ? segmentsRemoved : before.segmentsRemoved,
-      // Moved keys have changed it.
+      // Read again, since merging the recent deletes may have changed it.
       recentFrom: this.#progress.read().recentFrom,
       deletedAt: hasChanged ? this.#follower.deletedAt : before.deletedAt,
       builds: before.builds,
@@ -246,7 +258,10 @@ export class OrderedIndex implements SavableOrder {
     return isAtEnd;
   }
 
-  /** As {@link advance}, for a commit, and only if a range was read recently. Errors are left to the next query. */
+  /**
+   * Follows the log over about `records` records for a commit, but only if a range was read recently. Errors
+   * are left to the next query.
+   */
   follow(records: number): void {
     const { words } = this.#nodes;
     if (!this.#isBegun || words[IS_READ]! <= 1) return;
@@ -258,7 +273,10 @@ export class OrderedIndex implements SavableOrder {
     }
   }
 
-  /** Removes `key`, which leaves the hash index. No record says so, so a saved index has to be taken over for it. */
+  /**
+   * Removes `key`, which leaves the hash index. The log has no record of that, so a saved index has to be
+   * loaded first.
+   */
   remove(key: Uint8Array, system: true | undefined): void {
     this.#takeSaved();
     this.#orForget(() => {
@@ -269,8 +287,8 @@ export class OrderedIndex implements SavableOrder {
   }
 
   /**
-   * Undoes a record of `key` for a rollback. `before` is the one that it replaced; `sequence` is the place of the
-   * write in the commit order, `Infinity` if it was a copy.
+   * Undoes a record of `key` for a rollback. `before` is the one that it replaced; `sequence` is that of the
+   * write, `Infinity` if it was a copy.
    */
   rollBack(
     key: Uint8Array,
@@ -278,15 +296,15 @@ export class OrderedIndex implements SavableOrder {
     before: CountedRecord | undefined,
     sequence: number,
   ): void {
-    // A saved index that is not taken over yet has only durable records.
+    // A saved index that is not loaded yet has only durable records.
     if (!this.#isBegun) return;
     const { segmentId, offset } = this.#context.walk.writtenEnd;
     const progress = this.#progress.read();
-    // What is appended in its place has to be read again. Rollbacks only affect the last segment.
-    const isBehind = progress.segmentId === segmentId && progress.offset > offset;
+    // What is appended instead of the record has to be read again. Rollbacks only affect the last segment.
+    const isPastEnd = progress.segmentId === segmentId && progress.offset > offset;
     this.#progress.write({
       ...progress,
-      offset: isBehind ? offset : progress.offset,
+      offset: isPastEnd ? offset : progress.offset,
       sequence: Math.min(progress.sequence, sequence - 1),
       changes: UNKNOWN,
       deletedAt: this.#context.control.get(Field.lastSequence),
@@ -316,7 +334,7 @@ export class OrderedIndex implements SavableOrder {
     return this.#progress.read();
   }
 
-  /** Takes over the index that was saved, if there is one. */
+  /** Loads the saved index, if one is waiting. */
   #takeSaved(): void {
     const saved = this.#loader.begin();
     if (saved === undefined) return;
@@ -325,7 +343,9 @@ export class OrderedIndex implements SavableOrder {
     this.#progress.begin(saved.header, this.#context.control.get(Field.lastSequence));
   }
 
-  /** Replaces the trees by those of a file. False if it cannot be read; the log is read then. */
+  /**
+   * Replaces the trees by those of a file. False if it cannot be read; the index is then built from the log.
+   */
   #switchTo(checkpointId: number, isSpill: boolean): boolean {
     this.forget();
     if (isSpill) this.#progress.spilledAs = checkpointId;
@@ -344,7 +364,10 @@ export class OrderedIndex implements SavableOrder {
     if (spilledAs > 0) this.#context.files.removeSpill(spilledAs);
   }
 
-  /** As {@link #unlessLost}, and also undefined if the memory was full: the step can be repeated after the remedy. */
+  /**
+   * Runs a step; undefined if a saved block cannot be read, or if the memory was full and a remedy was
+   * applied. The step can then be repeated.
+   */
   #withMemory<Result>(step: () => Result): Result | undefined {
     try {
       const result = this.#unlessLost(step);
@@ -356,7 +379,10 @@ export class OrderedIndex implements SavableOrder {
     }
   }
 
-  /** The result of a step; undefined if it has met a saved block that cannot be read. The log is read then. */
+  /**
+   * Runs a step; undefined if it came to a saved block that cannot be read. The index is then built from the
+   * log.
+   */
   #unlessLost<Result>(step: () => Result): Result | undefined {
     try {
       return step();

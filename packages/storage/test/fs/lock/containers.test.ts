@@ -20,7 +20,10 @@ import { forkInContainer, killContainer, whyNoContainers } from './container.ts'
 
 const program = new URL('./hold-lock.ts', import.meta.url);
 const reason = whyNoContainers();
-/** Without it a container cannot be told from one that has ended, and is refused either way. */
+/**
+ * Without file locks, a live container cannot be distinguished from one that has ended, and is refused either
+ * way.
+ */
 const hasFileLocks = loadSqlite() !== undefined;
 
 interface Answer {
@@ -70,7 +73,7 @@ describe.skipIf(reason !== undefined)(`containers ${reason ?? ''}`, () => {
     store.close();
   });
 
-  test('a second container is refused and told of the first, with its host name or another one', async () => {
+  test('a second container is refused with the identity of the first, with its host name or another one', async () => {
     expect(await open('app')).toEqual({ isHeld: true });
     const refused = await open('app');
     expect(refused).toMatchObject({ isHeld: false, code: 'STORAGE_LOCKED' });

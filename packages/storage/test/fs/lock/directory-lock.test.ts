@@ -262,7 +262,7 @@ test.runIf(isLinux)('a holder whose kernel lock is gone is gone, though its proc
 });
 
 test.runIf(isLinux)(
-  'a holder in another container is named if the file tells of it, a dead one is not',
+  'a holder in another container is reported if the file identifies it, a dead one is not',
   () => {
     const lock = lockDirectory(directory);
     const kernelLock = holderInFile()?.kernelLock;
@@ -308,7 +308,7 @@ describe('between threads', () => {
 });
 
 describe('between processes', () => {
-  test('a second process is refused and told who holds the lock; after SIGKILL it can be taken at once', async () => {
+  test('a second process is refused with the holder of the lock; after SIGKILL it can be taken at once', async () => {
     const { child, answer } = await startHolder(directory);
     try {
       expect(answer).toEqual({ isHeld: true });

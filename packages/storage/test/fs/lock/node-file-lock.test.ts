@@ -1,6 +1,6 @@
 /**
- * Proves that the kernel's lock on a file has one holder at a time, that a look at it takes nothing, and that it is
- * told apart when there are no such locks: no SQLite in the runtime, or none in the file system.
+ * Proves that the kernel's lock on a file has one holder at a time, that probing it does not take it, and
+ * that the lack of such locks is detected: no SQLite in the runtime, or none in the file system.
  */
 
 import { spawnSync } from 'node:child_process';
@@ -47,7 +47,7 @@ describe.runIf(hasSqlite)('with SQLite', () => {
     next.release();
   });
 
-  test('a look neither takes the lock nor makes the file', () => {
+  test('a probe neither takes the lock nor creates the file', () => {
     expect(probeFileLock(directory)).toBe('unavailable');
     expect(readdirSync(directory)).toEqual([]);
     const lock = acquired();
@@ -81,7 +81,7 @@ test('a runtime without SQLite has no such lock', () => {
 });
 
 describe('warnings', () => {
-  test('that SQLite is experimental is not said to the users of a store, and everything else is', () => {
+  test('the warning that SQLite is experimental is suppressed, and no other', () => {
     const module = new URL('../../../src/fs/lock/node-file-lock.ts', import.meta.url).href;
     const text = `import { acquireFileLock } from '${module}';
       acquireFileLock(process.argv[1]);

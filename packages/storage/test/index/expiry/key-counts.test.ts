@@ -28,7 +28,7 @@ class Counted {
     return new KeyCounts(this.control, new ExpiryChanges(this.#changes), () => this.#search());
   }
 
-  /** The record at `address` takes the place of the one at `previous`; each undefined for none. */
+  /** The record at `address` replaces the one at `previous`; each undefined for none. */
   change(counts: KeyCounts, address: number, record: CountedRecord | undefined, previous = 0): void {
     counts.stage(address, record, previous, this.#newest.get(previous));
     this.control.publish();
@@ -124,7 +124,7 @@ test('expiry times that another thread has changed are taken over, and not searc
   expect(counted.searches).toBe(0);
 });
 
-test('who has missed more than is remembered gathers them, and who follows misses nothing', () => {
+test('a thread that has missed more changes than are kept scans for them, and one that follows misses nothing', () => {
   const counted = new Counted();
   const [writer, follower, sleeper] = [counted.counts(), counted.counts(), counted.counts()];
   for (let address = 1; address <= EXPIRY_CHANGES + 1; address += 1) {
@@ -138,7 +138,7 @@ test('who has missed more than is remembered gathers them, and who follows misse
   expect(counted.searches).toBe(1);
 });
 
-test('who joins a store gathers them when asked, and follows from then on', () => {
+test('a thread that attaches to a store scans for them when asked, and follows from then on', () => {
   const counted = new Counted();
   const opener = counted.counts();
   opener.restore(NO_KEYS, new ExpiryTimes());

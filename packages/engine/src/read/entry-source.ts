@@ -34,6 +34,7 @@ export class EntrySource {
   readonly records: Pick<StoreSnapshot, 'head' | 'entry' | 'value' | 'text' | 'valueInto'>;
   readonly hasExpired: (expiresAt: number) => boolean;
   readonly context: ReadContext;
+  readonly #lifetime: ReadContext['lifetime'];
   readonly #snapshot: StoreSnapshot | undefined;
 
   /** Reads the current state unless a `snapshot` is given. */
@@ -41,6 +42,7 @@ export class EntrySource {
     const { keys, clock } = context;
     this.records = snapshot ?? keys.view;
     this.context = context;
+    this.#lifetime = context.lifetime;
     this.#snapshot = snapshot;
     this.hasExpired = (expiresAt) => {
       const time = snapshot === undefined ? clock.now() : snapshot.takenAt;
@@ -53,8 +55,8 @@ export class EntrySource {
 
   /** Throws `ENGINE_CLOSED`, `STORAGE_INCOMPLETE` or `ENGINE_SNAPSHOT_DISPOSED`. */
   requireOpen(): void {
-    this.context.lifetime.requireOpen();
-    if (this.#snapshot?.isReleased === true) throw snapshotDisposed();
+    this.#lifetime.requireOpen();
+    if (this.#snapshot !== undefined && this.#snapshot.isReleased) throw snapshotDisposed();
   }
 
   /** Throws unless entries that were collected earlier may still be returned: a rollback may have revoked a snapshot. */

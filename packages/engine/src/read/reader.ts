@@ -18,30 +18,32 @@ import type { EntrySource, ReadContext } from './entry-source.ts';
 
 export class Reader {
   readonly #source: EntrySource;
-  readonly #context: ReadContext;
+  readonly #keys: ReadContext['keys'];
+  readonly #scratch: ReadContext['scratch'];
   /** Where reads of single values are recorded, once a tier has asked for that. */
   protected marks: ReadMarks | undefined;
 
   /** @internal */
   constructor(source: EntrySource) {
     this.#source = source;
-    this.#context = source.context;
+    this.#keys = source.context.keys;
+    this.#scratch = source.context.scratch;
   }
 
   get(key: BytesLike): Uint8Array | undefined {
     const source = this.#source;
     source.requireOpen();
-    const value = source.records.value(this.#context.scratch.key(key), source.hasExpired);
-    if (value !== undefined) this.marks?.note(this.#context.keys.view.lastHash, value.length);
+    const value = source.records.value(this.#scratch.key(key), source.hasExpired);
+    if (value !== undefined) this.marks?.note(this.#keys.view.lastHash, value.length);
     return value;
   }
 
   getString(key: BytesLike): string | undefined {
     const source = this.#source;
     source.requireOpen();
-    const text = source.records.text(this.#context.scratch.key(key), source.hasExpired);
+    const text = source.records.text(this.#scratch.key(key), source.hasExpired);
     // A code unit has three bytes at most.
-    if (text !== undefined) this.marks?.note(this.#context.keys.view.lastHash, 3 * text.length);
+    if (text !== undefined) this.marks?.note(this.#keys.view.lastHash, 3 * text.length);
     return text;
   }
 
@@ -49,13 +51,8 @@ export class Reader {
     const source = this.#source;
     source.requireOpen();
     checkTarget(target, offset);
-    const length = source.records.valueInto(
-      this.#context.scratch.key(key),
-      source.hasExpired,
-      target,
-      offset,
-    );
-    this.marks?.note(this.#context.keys.view.lastHash, length);
+    const length = source.records.valueInto(this.#scratch.key(key), source.hasExpired, target, offset);
+    this.marks?.note(this.#keys.view.lastHash, length);
     return length < 0 ? undefined : length;
   }
 
@@ -65,7 +62,7 @@ export class Reader {
 
   has(key: BytesLike): boolean {
     this.#source.requireOpen();
-    return this.#source.liveHeader(this.#context.scratch.key(key)) !== undefined;
+    return this.#source.liveHeader(this.#scratch.key(key)) !== undefined;
   }
 
   /** Whether each of `keys` is present, in their order; each is looked up at a moment of its own. */
@@ -76,10 +73,10 @@ export class Reader {
 
   getEntry(key: BytesLike): Entry | undefined {
     this.#source.requireOpen();
-    const found = this.#source.liveEntry(this.#context.scratch.key(key));
+    const found = this.#source.liveEntry(this.#scratch.key(key));
     if (found === undefined) return undefined;
     const entry = entryOf(found, found.value);
-    this.marks?.note(this.#context.keys.view.lastHash, entry.value.length);
+    this.marks?.note(this.#keys.view.lastHash, entry.value.length);
     return entry;
   }
 

@@ -41,7 +41,7 @@ export class CommitTimers {
     if (this.isIntervalRunning) return;
     this.isIntervalRunning = true;
     this.undurableSince = since;
-    this.startThreadSoon();
+    this.scheduleThreadStart();
     const waited = this.#environment.systemTime() - since;
     const delayMs = Math.min(this.#intervalMs, Math.max(0, this.#intervalMs - waited));
     this.#cancelInterval = this.#environment.later(delayMs, () => {
@@ -56,7 +56,7 @@ export class CommitTimers {
   }
 
   /** Starts the commit thread after the first write, unless the store is closed in the same turn of the event loop. */
-  startThreadSoon(): void {
+  scheduleThreadStart(): void {
     if (this.#isThreadStartScheduled) return;
     this.#isThreadStartScheduled = true;
     this.#environment.soon(() => this.#store.hasEnded || this.#store.expectCommits());

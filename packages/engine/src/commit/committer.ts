@@ -148,11 +148,11 @@ export class Committer {
     const isDue = waited >= this.#fsyncIntervalMs || waited < 0;
     const { openGroupBytes, isSegmentEnding } = this.#store.progress;
     if (level === 'os' || this.#isEnding) this.commitNow(isDue ? 'disk' : 'os');
-    else if (isDue) this.#commitSoon('disk');
-    else if (openGroupBytes > BUSY_BYTES && isSegmentEnding) this.#commitSoon('disk');
-    else if (openGroupBytes > OPEN_BYTES_MAX) this.#commitSoon('os');
+    else if (isDue) this.#commitAsync('disk');
+    else if (openGroupBytes > BUSY_BYTES && isSegmentEnding) this.#commitAsync('disk');
+    else if (openGroupBytes > OPEN_BYTES_MAX) this.#commitAsync('os');
     // The commit thread is not up yet. Commit small groups often on this thread, about 3 ms each.
-    else if (openGroupBytes > BUSY_BYTES && !this.#store.expectCommits()) this.#commitSoon('disk');
+    else if (openGroupBytes > BUSY_BYTES && !this.#store.expectCommits()) this.#commitAsync('disk');
   }
 
   /**
@@ -161,10 +161,10 @@ export class Committer {
    */
   settleCopies(): void {
     if (this.#running !== undefined) this.#store.pollBackground();
-    if (this.#store.progress.openGroupBytes > OPEN_BYTES_MAX) this.#commitSoon('os');
+    if (this.#store.progress.openGroupBytes > OPEN_BYTES_MAX) this.#commitAsync('os');
   }
 
-  /** Notes up to where no caller waits, if there were such writes. Must be called before others are applied. */
+  /** Records the last sequence that nothing awaits. Must be called before others are applied. */
   noteUnwatched(upTo: number = this.#store.progress.lastSequence): void {
     if (!this.hasUnwatched) return;
     this.hasUnwatched = false;
@@ -223,10 +223,10 @@ export class Committer {
   }
 
   /**
-   * Commits in the background if possible, else on the calling thread. One at a time, unless only the event loop tells
-   * of the end of the other one, and this call does not return to it. Throws what {@link commitNow} throws.
+   * Commits in the background if possible, else on the calling thread. One at a time, unless only the event loop
+   * reports the end of the other one, and this call does not return to it. Throws what {@link commitNow} throws.
    */
-  #commitSoon(level: 'os' | 'disk', returns = false): void {
+  #commitAsync(level: 'os' | 'disk', returns = false): void {
     const [forDisk, forOs] = [this.#forDisk, this.#forOs];
     if (this.#running !== undefined)
       return this.#running.needsLoop && !returns ? this.commitNow(level) : undefined;
@@ -235,7 +235,7 @@ export class Committer {
     this.#running = { forDisk, forOs, beganAt, needsLoop: false };
     let hasBegun: ReturnType<LogStore['commitInBackground']>;
     try {
-      hasBegun = this.#store.commitInBackground(isDurable, (error) => this.#land(error), returns);
+      hasBegun = this.#store.commitInBackground(isDurable, (error) => this.#applyResult(error), returns);
     } catch (error) {
       this.#running = undefined;
       throw this.#failed(error);
@@ -255,7 +255,7 @@ export class Committer {
   }
 
   /** Takes over the result of a background commit. */
-  #land(error: unknown): void {
+  #applyResult(error: unknown): void {
     const running = this.#running!;
     this.#running = undefined;
     if (error !== undefined) {
@@ -352,7 +352,7 @@ export class Committer {
       this.#unreportedLoss ??= failure;
     }
     this.#unwatchedSequence = 0;
-    // `lost` knows which writes were rolled back; younger writes go on waiting.
+    // `lost` knows which writes were rolled back; younger writes continue waiting.
     const reported = isRollback && poison === undefined ? undefined : failure;
     this.#forOs = this.#settle(this.#forOs, 'os', reported);
     this.#forDisk = this.#settle(this.#forDisk, 'disk', reported);
@@ -367,7 +367,7 @@ export class Committer {
     this.#environment.soon(() => {
       this.#isScheduled = false;
       if (this.#forOs !== undefined || this.#forDisk !== undefined) this.#commitForWaiters('os');
-      this.timers.startThreadSoon();
+      this.timers.scheduleThreadStart();
     });
   }
 
@@ -375,7 +375,7 @@ export class Committer {
     const isAlone = this.#forDisk === undefined && this.#running === undefined;
     try {
       if (level === 'os' && isAlone && this.#store.progress.isQuicklyWritten) this.commitNow('os');
-      else this.#commitSoon(level, true);
+      else this.#commitAsync(level, true);
     } catch {
       // The waiting callers were rejected.
     }

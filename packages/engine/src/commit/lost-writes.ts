@@ -15,7 +15,7 @@ interface Loss {
 
 /** Writes that were visible and then rolled back, because the device was full. */
 export interface WritesLost {
-  /** Every write up to this place in the commit order is still there. */
+  /** Every write up to this sequence is still there. */
   readonly after: number;
 }
 
@@ -64,7 +64,7 @@ export class LostWrites {
     return this.#losses.find(({ after, upTo }) => sequence > after && sequence <= upTo)?.failure;
   }
 
-  /** What to tell callers that wait for the writes at `from` to `upTo`; undefined if none of them was lost. */
+  /** The error for callers that wait for the writes at `from` to `upTo`; undefined if none of them was lost. */
   failureOfAny(from: number, upTo: number): Error | undefined {
     const loss = this.#losses.findLast((known) => from <= known.upTo && upTo > known.after);
     if (loss === undefined) return undefined;

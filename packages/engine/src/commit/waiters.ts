@@ -15,7 +15,7 @@ export interface RunningCommit {
   readonly forOs: Waiters | undefined;
   /** When it began: writes that it does not cover are younger. */
   readonly beganAt: number;
-  /** Whether only the event loop tells of its end. */
+  /** Whether only the event loop reports its end. */
   readonly needsLoop: boolean;
 }
 

@@ -110,7 +110,7 @@ export class Checkpointer {
   }
 
   /**
-   * Resolves when a checkpoint that shows all writes so far is durable. It has their keys in order too, unless writes go on
+   * Resolves when a checkpoint that shows all writes so far is durable. It has the ordered index too, unless writes continue
    * faster than the ordered index follows. Rejects with what writing it throws.
    */
   async take(): Promise<Checkpoint> {
@@ -119,8 +119,8 @@ export class Checkpointer {
     let sequenceMax = store.progress.lastSequence + WRITES_OF_BURST;
     while (!store.isJoined && store.progress.lastSequence <= sequenceMax && this.#advanceOrder()) {
       sequenceMax += WRITES_PER_STEP;
-      // If the index outgrows its memory, a checkpoint makes room.
-      await (this.#running !== undefined || store.isCheckpointDue ? this.#join() : this.#soon());
+      // If the index outgrows its memory, a checkpoint makes space.
+      await (this.#running !== undefined || store.isCheckpointDue ? this.#join() : this.#nextTurn());
       if (store.hasEnded) throw engineClosed();
     }
     return this.#join();
@@ -136,7 +136,7 @@ export class Checkpointer {
     }
   }
 
-  #soon(): Promise<void> {
+  #nextTurn(): Promise<void> {
     return new Promise(this.#environment.soon);
   }
 
@@ -179,9 +179,9 @@ export class Checkpointer {
     if (isWanted()) this.#running = undefined;
   }
 
-  /** Lets other code run. Compaction waits for a checkpoint that it has disturbed, so that one must go on. */
+  /** Lets other code run. Compaction waits for a checkpoint that it has disturbed, so that one must continue. */
   async #rest(running: Running): Promise<void> {
-    do await this.#soon();
+    do await this.#nextTurn();
     while (!running.isAwaited && !this.isDisturbed && this.#mustWait());
   }
 }

@@ -8,7 +8,7 @@ import type { CheckedConfig } from '../config/store-config.ts';
 import type { ExpirySweeper } from './expiry-sweeper.ts';
 import { StoreSteps } from './store-steps.ts';
 
-interface ResetParts {
+interface ResetContext {
   readonly store: LogStore;
   readonly committer: Committer;
   readonly clock: Clock;
@@ -18,20 +18,20 @@ interface ResetParts {
 }
 
 export class ClockReset {
-  readonly #parts: ResetParts;
+  readonly #context: ResetContext;
 
-  constructor(parts: ResetParts) {
-    this.#parts = parts;
+  constructor(context: ResetContext) {
+    this.#context = context;
   }
 
   /** Resolves with the milliseconds that the time went back. */
   async run(): Promise<number> {
-    const { store, committer, clock, environment, config, sweeper } = this.#parts;
+    const { store, committer, clock, environment, config, sweeper } = this.#context;
     store.requireWritable();
     store.filling.requireNone();
     const steps = new StoreSteps(store, committer);
-    const take = (stepSoon: () => boolean): Promise<boolean> =>
-      steps.take({ commitsNext: false, stepSoon }, () => true);
+    const take = (step: () => boolean): Promise<boolean> =>
+      steps.take({ commitsNext: false, stepSoon: step }, () => true);
     const { aheadMs } = clock;
     await take(() => {
       sweeper.abandon();

@@ -44,7 +44,7 @@ export class CompactionSchedule {
   readonly #others: CompactionNeighbours;
   readonly #tasks: BackgroundTasks;
   readonly #afterBatches: BackgroundTask;
-  readonly #makingRoom: BackgroundTask;
+  readonly #freeingSpace: BackgroundTask;
   /** The pass that runs, or the last one. Never rejects. */
   #running: Promise<unknown> = Promise.resolve();
   #isRunning = false;
@@ -77,12 +77,12 @@ export class CompactionSchedule {
       return this.#intervalMs;
     });
     this.#afterBatches = tasks.add('compaction', () => this.#runIfDue());
-    this.#makingRoom = tasks.add('compaction', () => this.#makeRoom());
+    this.#freeingSpace = tasks.add('compaction', () => this.#freeSpace());
     if (this.#intervalMs > 0) regular.start(this.#intervalMs);
   }
 
   /**
-   * Runs a full pass after the running one; it writes the whole log anew if it `isWhole`. Rejects with what a write could
+   * Runs a full pass after the running one; it rewrites the whole log if it `isWhole`. Rejects with what a write could
    * reject with, and with `ENGINE_CLOSED`.
    */
   runNow(isWhole = false): Promise<CompactionReport> {
@@ -125,12 +125,12 @@ export class CompactionSchedule {
     const { compactor } = this.#store;
     if (!compactor.isWanted || !this.#isTimely || this.#isRunning) return;
     compactor.isWanted = false;
-    this.#makingRoom.start(0);
+    this.#freeingSpace.start(0);
   }
 
   /** Compacts for a store that is short of segments or of cells of the index, whatever the interval. */
-  makeRoom(): void {
-    this.#makingRoom.start(0);
+  freeSpace(): void {
+    this.#freeingSpace.start(0);
   }
 
   close(): void {
@@ -142,7 +142,7 @@ export class CompactionSchedule {
     await this.#beforeRequested(this.#drive(this.#store.compactor.begin(false, { sorts: true })));
   }
 
-  async #makeRoom(): Promise<undefined> {
+  async #freeSpace(): Promise<undefined> {
     if (!this.#canRun) return;
     await this.#beforeRequested(this.#driveWhileNeeded(this.#store.compactor.begin(false)));
   }

@@ -23,7 +23,7 @@ const REST_MS = 1;
 const PRELOAD_BYTES = 512 * 1024;
 /**
  * A step reads more for each read that went to a file since the last one: as much as takes about the same time. So a busy
- * program, which leaves few turns for steps, does not go on paying for such reads.
+ * program, which leaves few turns for steps, does not keep paying for such reads.
  */
 const PRELOAD_BYTES_PER_READ = 1024;
 const PRELOAD_BYTES_MAX = 8 * 1024 * 1024;
@@ -171,7 +171,7 @@ export class Maintenance {
     this.#orderedAt = lastSequence;
     try {
       const isComplete = this.#store.advanceOrder(true);
-      // A checkpoint saves an index that has caught up, and makes room in one that outgrows its memory.
+      // A checkpoint saves an index that has caught up, and makes space in one that outgrows its memory.
       this.checkpointer.takeIfDue();
       if (!isComplete) return isBusy ? ORDERING_MS : REST_MS;
     } catch (error) {

@@ -55,7 +55,7 @@ export class SpaceWatch {
     this.afterFailure();
     this.grow();
     const store = this.#store;
-    if (store.withLock(() => store.compactor.isAtLimit)) this.#compaction.makeRoom();
+    if (store.withLock(() => store.compactor.isAtLimit)) this.#compaction.freeSpace();
     return CHECK_MS;
   }
 

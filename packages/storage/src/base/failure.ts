@@ -48,8 +48,8 @@ export function noSpace(path: string, cause: unknown): CodedError {
 }
 
 /** A write is refused without an attempt, because the device was full before, and still is. */
-export function noRoomYet(path: string): CodedError {
-  return new CodedError('STORAGE_NO_SPACE', `${path} takes no writes until there is room: not committed`, {
+export function stillFull(path: string): CodedError {
+  return new CodedError('STORAGE_NO_SPACE', `${path} takes no writes until there is space: not committed`, {
     details: { path },
   });
 }

@@ -14,7 +14,7 @@ import { chainStart } from '../format/segment-header.ts';
 import type { FileSystem } from '../fs/file-system.ts';
 import { OrderReader } from '../index/ordered/order-reader.ts';
 import { damageAt, damageOf, isMissing, type CheckContext, type Damage } from '../segment/checked-file.ts';
-import { judgeTail, type ScanEnd } from '../segment/group-scanner.ts';
+import { validateTail, type ScanEnd } from '../segment/group-scanner.ts';
 import { checkCheckpoint, checkSavedOrder } from './check-checkpoint.ts';
 import {
   checkSegment,
@@ -173,7 +173,9 @@ function extentOfOpen(
   const end: ScanEnd =
     first === undefined ? walk.end : { ...walk.end, ...first, end: first.start, kind: 'bad' };
   const groups = walk.groups.filter((group) => group.end <= end.end);
-  const verdict = unlessDamaged(() => judgeTail({ path, seed, segmentId }, bytes, entry.bytes, groups, end));
+  const verdict = unlessDamaged(() =>
+    validateTail({ path, seed, segmentId }, bytes, entry.bytes, groups, end),
+  );
   if (verdict === undefined) {
     const last = walk.end;
     return last.end > entry.bytes ? { ...entry, bytes: last.end, chain: last.chain } : entry;

@@ -64,7 +64,7 @@ export class CheckpointFile {
     this.#block = NO_WORDS;
   }
 
-  /** Writes the segments behind the cells, and the header. */
+  /** Writes the segments after the cells, and the header. */
   finish(segments: Uint8Array, header: CheckpointHeader): void {
     writeFile(this.#file, segments, CHECKPOINT_HEADER_BYTES + checkpointCellsBytes(this.#cellCount));
     writeFile(this.#file, encodeCheckpointHeader(header), 0);

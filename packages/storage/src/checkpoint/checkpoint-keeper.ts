@@ -6,7 +6,7 @@
 import { CodedError } from '@htkv/base';
 
 import { isNoSpaceFailure } from '../base/failure.ts';
-import type { LogPlace } from '../index/walk/log-walk.ts';
+import type { LogLocation } from '../index/walk/log-walk.ts';
 import type { LogContext } from '../log/log-context.ts';
 import { Field } from '../threads/store-fields.ts';
 import { CheckpointRun } from './checkpoint-run.ts';
@@ -35,7 +35,7 @@ export class CheckpointKeeper {
       const { ordered } = this.#context.index;
       if (ordered.isSaveDue) return true;
       // An index that is being built is saved once, when it is nearly complete.
-      const isBuilt = this.#bytesBehind(ordered.place) < CHECKPOINT_LOG_BYTES_MIN;
+      const isBuilt = this.#bytesAfter(ordered.place) < CHECKPOINT_LOG_BYTES_MIN;
       const bytes = Math.max(this.#bytesSince(), isBuilt ? this.#bytesOrdered() : 0);
       return bytes >= CHECKPOINT_LOG_BYTES_MIN && bytes >= LOG_SHARE * this.#liveBytes();
     });
@@ -95,7 +95,7 @@ export class CheckpointKeeper {
     space.retake();
   }
 
-  /** A durable checkpoint that only the last manifest has yet to name. */
+  /** A durable checkpoint that only the last manifest has yet to list. */
   #beforeClosing(): CheckpointRun | undefined {
     if (this.#bytesSince() < CHECKPOINT_LOG_BYTES_MIN && !this.isOrderUnsaved) return undefined;
     const run = this.begin();
@@ -110,20 +110,20 @@ export class CheckpointKeeper {
     }
   }
 
-  /** Bytes of the log behind the end of the last checkpoint. */
+  /** Bytes of the log after the end of the last checkpoint. */
   #bytesSince(): number {
     const { control } = this.#context;
     const segmentId = control.get(Field.checkpointEndSegment);
-    return this.#bytesBehind({ segmentId, offset: control.get(Field.checkpointEndBytes) });
+    return this.#bytesAfter({ segmentId, offset: control.get(Field.checkpointEndBytes) });
   }
 
   /** Bytes of the log that the ordered index has followed since it was saved. */
   #bytesOrdered(): number {
     const { savedAt, place } = this.#context.index.ordered;
-    return this.#bytesBehind(savedAt) - this.#bytesBehind(place);
+    return this.#bytesAfter(savedAt) - this.#bytesAfter(place);
   }
 
-  #bytesBehind({ segmentId, offset }: LogPlace): number {
+  #bytesAfter({ segmentId, offset }: LogLocation): number {
     let bytes = 0;
     for (const segment of this.#context.segments.inOrder) {
       if (segment.segmentId > segmentId) bytes += segment.bytes;

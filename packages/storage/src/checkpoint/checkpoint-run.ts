@@ -28,7 +28,7 @@ import {
 } from '../format/checkpoint.ts';
 import type { FileIdentity } from '../format/file-header.ts';
 import { orderFileId } from '../format/order.ts';
-import { pathOf, removeQuietly, removeSoon } from '../fs/checked-io.ts';
+import { pathOf, removeQuietly, removeAsync } from '../fs/checked-io.ts';
 import { SteppedTask, type StepSyncs, type Task } from '../fs/stepped-task.ts';
 import type { LogContext } from '../log/log-context.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
@@ -312,7 +312,7 @@ export class CheckpointRun {
     this.#isPublished = true;
     if (this.#replaced === 0) return;
     for (const id of [this.#replaced, orderFileId(this.#replaced)]) {
-      removeSoon(this.#context.fileSystem, pathOf(this.#context, 'checkpoint', id));
+      removeAsync(this.#context.fileSystem, pathOf(this.#context, 'checkpoint', id));
     }
   }
 

@@ -31,7 +31,7 @@ import type { OrderStorage, SavableOrder, Spill } from '../index/ordered/order-s
 import type { SegmentContext } from '../segment/segment-context.ts';
 import { Field } from '../threads/store-fields.ts';
 
-/** Bytes that are copied in one step. There is room for the largest leaf, of two keys of 65,535 bytes. */
+/** Bytes that are copied in one step. There is space for the largest leaf, of two keys of 65,535 bytes. */
 const STEP_BYTES = 2 ** 18;
 /** A block with so many bytes is complete. It is read at once, when a key of it is first needed. */
 const BLOCK_BYTES = 2 ** 15;
@@ -52,7 +52,7 @@ export class OrderSave {
   #used = 0;
   #blockStart = 0;
   #separator = NO_KEY;
-  /** Where the buffer will lie in the file. */
+  /** Where the buffer will be in the file. */
   #offset = ORDER_HEADER_BYTES;
   /** The directory: an entry for each block. */
   readonly #blocks: Uint8Array[] = [];
@@ -160,7 +160,7 @@ export class OrderSave {
     this.isComplete = true;
   }
 
-  /** False if the buffer has no room for the leaf. */
+  /** False if the buffer has no space for the leaf. */
   #add(leaf: NodeImage): boolean {
     if (this.#used + ORDER_LEAF_BYTES + leaf.used > STEP_BYTES) return false;
     const separatorBytes = this.#after === undefined ? 0 : leaf.separatorBytes(this.#after);

@@ -1,6 +1,6 @@
 /**
  * The commit thread as seen by a thread that did not start it: jobs are posted in shared memory, and a
- * message on this thread's own port tells that one has ended.
+ * message on this thread's own port reports that one has ended.
  */
 import type { MessagePort } from 'node:worker_threads';
 

@@ -1,5 +1,5 @@
 /**
- * Commits in the background while writes go on: starts the runner, posts one closed group at a time, and
+ * Commits in the background while writes continue: starts the runner, posts one closed group at a time, and
  * applies the results to the log, whichever thread posted the job. Except for `close`, callers hold the
  * writer lock.
  */
@@ -13,7 +13,7 @@ import { handleEvent } from '../threads/poison.ts';
 import { Field } from '../threads/store-fields.ts';
 import { applyResult, CommitJobCell, postJob, type JobContext } from './commit-job.ts';
 import type { CommitRunner } from './commit-runner.ts';
-import { SyncSoon, type OnSettled } from './sync-soon.ts';
+import { AsyncCommit, type OnCommitted } from './async-commit.ts';
 
 /**
  * Whether a commit has begun: `busy` if it is that of another thread, `synced` if only its sync is running, of which
@@ -41,7 +41,7 @@ interface Waiting {
   /** Number of the awaited job, and the last sequence that it writes; 0 for another thread's job. */
   readonly job: number;
   readonly lastSequence: number;
-  readonly onSettled: OnSettled;
+  readonly onCommitted: OnCommitted;
 }
 
 export class BackgroundCommit {
@@ -56,8 +56,8 @@ export class BackgroundCommit {
   /** The job that this thread waits for, if there is one. */
   #waiting: Waiting | undefined;
   /** Whether a failed job is being handled; this thread's waiter is notified once the outcome is known. */
-  #isSettling = false;
-  readonly #soon: SyncSoon;
+  #isHandlingFailure = false;
+  readonly #async: AsyncCommit;
 
   /** Without `start`, the calling thread does all commits. */
   constructor(context: LogContext, start: StartRunner | undefined) {
@@ -73,13 +73,13 @@ export class BackgroundCommit {
       cell: this.cell,
     };
     this.#start = start;
-    this.#soon = new SyncSoon(context);
+    this.#async = new AsyncCommit(context);
     if (start !== undefined) context.log.background = this;
   }
 
-  /** Whether {@link land} may have to notify this thread. */
+  /** Whether {@link applyEnded} may have to notify this thread. */
   get isWaiting(): boolean {
-    return this.#waiting !== undefined || this.#soon.hasEnded;
+    return this.#waiting !== undefined || this.#async.hasEnded;
   }
 
   /** Starts the runner if necessary; false while it is starting. */
@@ -105,16 +105,16 @@ export class BackgroundCommit {
   /**
    * Begins to write the open group, and to sync if `durable`. Returns `false` if the runner is not up, if
    * this thread already waits for a job, or if there is nothing to do; `busy` if the job of another thread is
-   * running. With `true` and `busy`, `onSettled` is called once when the job has ended and its result was
+   * running. With `true` and `busy`, `onCommitted` is called once when the job has ended and its result was
    * applied, with the error if it failed. So it is with `synced`, which needs no runner, but a thread that `returns`
    * to its event loop.
    */
-  begin(durable: boolean, onSettled: OnSettled, returns: boolean): BegunCommit {
+  begin(durable: boolean, onCommitted: OnCommitted, returns: boolean): BegunCommit {
     if (this.#start === undefined) return false;
     const segment = this.#segments.active;
     const runner = this.#available();
     if (segment === undefined || this.#waiting !== undefined) return false;
-    if (runner === undefined) return returns && durable && this.#soon.begin(onSettled) && 'synced';
+    if (runner === undefined) return returns && durable && this.#async.begin(onCommitted) && 'synced';
     // Called before the job is posted or looked at, since it may end at once.
     runner.begin();
     const isOwn = this.cell.isIdle;
@@ -124,7 +124,7 @@ export class BackgroundCommit {
       runner.rest();
       return false;
     }
-    this.#waiting = { job: this.#control.get(Field.jobsBegun), lastSequence, onSettled };
+    this.#waiting = { job: this.#control.get(Field.jobsBegun), lastSequence, onCommitted };
     return isOwn || 'busy';
   }
 
@@ -138,8 +138,8 @@ export class BackgroundCommit {
   }
 
   /** Applies the result of a job that has ended, if there is one, and notifies this thread's waiter. */
-  land(): void {
-    this.#soon.land();
+  applyEnded(): void {
+    this.#async.applyEnded();
     this.#notify(this.cell.isDone ? this.#applyResult() : undefined);
   }
 
@@ -156,7 +156,7 @@ export class BackgroundCommit {
   }
 
   /** As {@link finish}, but ignores a failure, which was reported to the callers that wait for the group. */
-  settle(): void {
+  finishQuietly(): void {
     try {
       this.finish();
     } catch {
@@ -175,10 +175,10 @@ export class BackgroundCommit {
     if (!this.cell.isPosted || session.isOpenToOthers) session.run(() => undefined);
   }
 
-  /** Settles this thread's waiters; the store has been committed on the spot, if it could. */
+  /** Notifies this thread's waiters; the store has been committed on the spot, if it could. */
   abandon(): void {
-    this.#soon.close();
-    this.#settleWaiter(this.#context.poison.failure ?? storeEnded());
+    this.#async.close();
+    this.#endWait(this.#context.poison.failure ?? storeEnded());
   }
 
   /** Ends the runner. No job of this thread's runner is running. */
@@ -191,7 +191,7 @@ export class BackgroundCommit {
     const path = this.#segments.last?.path ?? '';
     const cause = systemError('ETIMEDOUT', 'write', path, 'the commit thread does not respond');
     const failure = this.#context.guard.handleFailure(ioFailure(path, 'write', cause));
-    this.#settleWaiter(failure);
+    this.#endWait(failure);
     return failure;
   }
 
@@ -201,26 +201,30 @@ export class BackgroundCommit {
       applyResult(this.#jobs, this.#log);
       return undefined;
     } catch (error) {
-      this.#isSettling = true;
+      this.#isHandlingFailure = true;
       return this.#context.guard.handleFailure(error);
     } finally {
-      this.#isSettling = false;
+      this.#isHandlingFailure = false;
     }
   }
 
   #notify(failure: Error | undefined): void {
     const waiting = this.#waiting;
-    if (waiting === undefined || this.#isSettling || this.#control.get(Field.jobsLanded) < waiting.job)
+    if (
+      waiting === undefined ||
+      this.#isHandlingFailure ||
+      this.#control.get(Field.jobsApplied) < waiting.job
+    )
       return;
-    this.#settleWaiter(failure ?? this.#rollbackFailure(waiting));
+    this.#endWait(failure ?? this.#rollbackFailure(waiting));
   }
 
-  #settleWaiter(failure: Error | undefined): void {
+  #endWait(failure: Error | undefined): void {
     const waiting = this.#waiting;
     if (waiting === undefined) return;
     this.#waiting = undefined;
     this.#runner?.rest();
-    waiting.onSettled(failure);
+    waiting.onCommitted(failure);
   }
 
   /** The error for a job whose result another thread has applied. */

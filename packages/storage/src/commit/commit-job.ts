@@ -345,7 +345,7 @@ export function applyResult({ control, segments, groups, cell }: JobContext, log
     if (result === undefined) syncFile(segment.writableFile);
     groups.finishSync();
   } finally {
-    control.set(Field.jobsLanded, control.get(Field.jobsBegun));
+    control.set(Field.jobsApplied, control.get(Field.jobsBegun));
     cell.clear();
   }
 }

@@ -124,7 +124,7 @@ export class CommitThread implements CommitRunner {
 
   /** Gives up the job of a thread that is gone, and starts another thread. */
   #replace(threadId: number): void {
-    // `hasRunner` does not tell, since other threads may have noticed the end and cleared it.
+    // `hasRunner` cannot be used here, since other threads may have noticed the end and cleared it.
     const wasUp = this.#cell.runnerThread === threadId;
     this.#cell.hasRunner = false;
     this.#cell.lose();

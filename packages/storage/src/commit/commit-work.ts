@@ -129,7 +129,7 @@ function opened(path: string, openFile: (path: string) => File): File {
 
 type Port = Pick<MessagePort, 'postMessage'>;
 
-/** The threads that have attached to a store, as the commit thread knows them: it tells them when a job has ended. */
+/** The threads that have attached to a store, as the commit thread knows them: it notifies them when a job has ended. */
 export class AttachedThreads {
   readonly #slots: Pick<ThreadSlots, 'isWaiting'>;
   /** By port, not by slot: a slot may have its next thread before the port of the last one is reported closed. */

@@ -3,7 +3,7 @@
  * the sync interval because they compute, read or wait for something else.
  *
  * The writers have timers for this, which only fail if their event loop does not run. So the commit thread
- * waits a little longer than they do. Between two calls it keeps only a time and a place in the commit order.
+ * waits a little longer than they do. Between two calls it keeps only a time and a sequence.
  *
  * While everything is durable it sleeps without a timeout, and the next write wakes it. It announces that
  * first, and checks the log once more a moment later: as in `threads/store-session.ts`, a write that has missed the
@@ -57,7 +57,7 @@ export class OverdueCommit {
     this.#clock = clock;
   }
 
-  /** Records that this thread has made everything durable up to a place in the commit order. */
+  /** Records that this thread has made everything durable up to a sequence. */
   noteSynced(sequence: number): void {
     this.#syncedSequence = Math.max(this.#syncedSequence, sequence);
   }

@@ -1,5 +1,5 @@
 /**
- * Chooses the next move of a compaction pass. No segment is emptied on an estimate: it is surveyed first, and then judged
+ * Chooses the next move of a compaction pass. No segment is emptied on an estimate: it is surveyed first, and then assessed
  * by the rule that its evacuation follows. Callers hold the writer lock. O(segments) for each move.
  */
 import { SLOT_BYTES } from '../format/geometry.ts';
@@ -140,7 +140,7 @@ export class CompactionPlanner {
     return termsOf(this.#context.identity.compaction, pass.isForced, this.#ledger.pressure);
   }
 
-  /** Tells the segments that the pass may empty. */
+  /** Selects the segments that the pass may empty. */
   #openTo(pass: PassState): (account: SegmentAccount) => boolean {
     const { space, segments, control } = this.#context;
     const history = pass.isForced ? undefined : this.#ledger.history;
@@ -185,7 +185,7 @@ function leading(
   return end < 0 ? accounts : accounts.slice(0, end);
 }
 
-/** The survey that is still missing to judge these segments. */
+/** The survey that is still missing to assess these segments. */
 function surveyOf(accounts: readonly SegmentAccount[]): Move | undefined {
   const found = accounts.find(({ isEstimate }) => isEstimate);
   return found === undefined ? undefined : { kind: 'survey', segment: found.segment };

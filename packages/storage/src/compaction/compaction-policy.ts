@@ -95,7 +95,7 @@ export function chooseOldest<Segment extends SegmentGarbage>(
 }
 
 /**
- * By how many bytes the log and the separate values exceed their limit; negative if there is room left. Above 0, the
+ * By how many bytes the log and the separate values exceed their limit; negative if there is space left. Above 0, the
  * next write waits for compaction. `historyBytes` is what readers of the log may be kept.
  */
 export function bytesOverBound(

@@ -2,7 +2,7 @@
  * Compaction: the live records of a segment are appended again, and the segment leaves the log.
  *
  * ```
- *  in the log -- live records are copied, and the copies synced --> obsolete, and named by no manifest
+ *  in the log -- live records are copied, and the copies synced --> obsolete, and listed by no manifest
  *    obsolete -- no reader sees an older state any more ----------> slot free, file removed
  * ```
  *
@@ -12,11 +12,11 @@
  */
 import { assert, CodedError } from '@htkv/base';
 
-import { removeQuietly, removeSoon } from '../fs/checked-io.ts';
+import { removeQuietly, removeAsync } from '../fs/checked-io.ts';
 import type { HybridLog } from '../log/hybrid-log.ts';
 import type { LogContext } from '../log/log-context.ts';
 import type { Segment } from '../segment/segment.ts';
-import { stepBytesOf } from '../space/room-policy.ts';
+import { stepBytesOf } from '../space/space-policy.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
 import {
@@ -260,7 +260,7 @@ export class Compactor {
     this.#control.set(Field.compactedSequence, Math.max(before, lastSequence));
   }
 
-  /** Removes the obsolete segments that no reader needs and that no durable manifest names. */
+  /** Removes the obsolete segments that no reader needs and that no durable manifest lists. */
   #removeObsolete(pass: PassState): void {
     for (const segment of this.#obsolete) {
       if (!this.#isFree(segment)) continue;
@@ -289,7 +289,7 @@ export class Compactor {
     segments.remove(segment);
     const { path } = segment;
     // On a full device, the space is needed at once.
-    if (this.#control.get(Field.noSpaceSince) === 0) removeSoon(fileSystem, path);
+    if (this.#control.get(Field.noSpaceSince) === 0) removeAsync(fileSystem, path);
     else removeQuietly(fileSystem, path);
     for (const valueId of this.#unneededValues.get(segment.segmentId) ?? [])
       values.discard(valueId, valueId + 1);

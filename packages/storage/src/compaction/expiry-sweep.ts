@@ -103,7 +103,7 @@ export class ExpirySweep {
 
 /**
  * Replaces an entry that expired long ago, the newest record of `key` at `address`, by a delete with its version and
- * sequence, which takes less space and is removed in time. Throws what reserving room throws, with nothing appended.
+ * sequence, which takes less space and is removed in time. Throws what reserving space throws, with nothing appended.
  */
 export function replaceExpired(
   { control, log, writer }: LogContext,

@@ -30,7 +30,7 @@ export interface SegmentAccount extends SegmentGarbage {
   /** What emptying the segment copies at most. */
   readonly copiedBytes: number;
   readonly isSurveyed: boolean;
-  /** Whether it has tombstones or expired entries that only a survey can judge. */
+  /** Whether it has tombstones or expired entries that only a survey can assess. */
   readonly isEstimate: boolean;
 }
 
@@ -132,7 +132,7 @@ export class LogLedger {
   }
 
   /**
-   * Bytes by which the log exceeds its limit; negative if there is room left. Emptied segments that wait for a snapshot
+   * Bytes by which the log exceeds its limit; negative if there is space left. Emptied segments that wait for a snapshot
    * are left out: no further copy makes them go sooner. O(segments).
    */
   get bytesOver(): number {

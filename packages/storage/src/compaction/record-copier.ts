@@ -14,7 +14,7 @@ import type { LogImage } from '../format/page-walk.ts';
 import { encodePad, isDeleteAt, markAsCopy, RecordType, type RecordHead } from '../format/record.ts';
 import { countedRecord } from '../index/expiry/key-counts.ts';
 import type { LogContext } from '../log/log-context.ts';
-import { ENDING_BYTES, offsetBehind, placeRecords, stageRecords } from '../log/log-tail.ts';
+import { ENDING_BYTES, offsetAfter, placeRecords, stageRecords } from '../log/log-tail.ts';
 import { Field } from '../threads/store-fields.ts';
 
 /** What was copied so far. */
@@ -71,7 +71,7 @@ export class RecordCopier {
   }
 
   /**
-   * Copies the added records from `page`. Throws what reserving room throws, after some of them may have been
+   * Copies the added records from `page`. Throws what reserving space throws, after some of them may have been
    * copied.
    */
   copyAdded(page: CopySource): void {
@@ -95,8 +95,8 @@ export class RecordCopier {
   }
 
   /**
-   * Reserves room for record `first` and as many of the following ones as fit the same page and segment;
-   * returns the index behind the last.
+   * Reserves space for record `first` and as many of the following ones as fit the same page and segment;
+   * returns the index after the last.
    */
   #reserve(first: number): number {
     const { log, ring, identity } = this.#context;
@@ -104,7 +104,7 @@ export class RecordCopier {
     const lengths = this.#lengths;
     let bytes = lengths[first]!;
     log.reserveOne(bytes);
-    const start = offsetBehind(addresses.aligned(log.tail), bytes, pageBytes);
+    const start = offsetAfter(addresses.aligned(log.tail), bytes, pageBytes);
     const bytesMax = Math.min(
       pageBytes - (start % pageBytes) - COMMIT_TRAILER_BYTES,
       identity.maxSegmentSize - ENDING_BYTES - start,
@@ -117,7 +117,7 @@ export class RecordCopier {
     return end;
   }
 
-  /** Copies the records from `first` up to `end`, for which there is room; with `head`, only a single one. */
+  /** Copies the records from `first` up to `end`, for which there is space; with `head`, only a single one. */
   #copy(page: CopySource, first: number, end: number, head: RecordHead | undefined): void {
     const { control, index, log, ring } = this.#context;
     const [lengths, addresses] = [this.#lengths, this.#addresses];
@@ -159,10 +159,10 @@ export class RecordCopier {
     let word = at;
     for (let index = first; index < end;) {
       const from = froms[index]! >>> 2;
-      let behind = from;
-      for (; index < end && froms[index]! >>> 2 === behind; index += 1) behind += lengths[index]! >>> 2;
-      copyWords(image, from, words, word, behind - from);
-      const runEnd = (word + behind - from) * 4;
+      let fromEnd = from;
+      for (; index < end && froms[index]! >>> 2 === fromEnd; index += 1) fromEnd += lengths[index]! >>> 2;
+      copyWords(image, from, words, word, fromEnd - from);
+      const runEnd = (word + fromEnd - from) * 4;
       const next = addresses.aligned(runEnd);
       if (next > runEnd && index < end) encodePad(view, runEnd, next - runEnd);
       word = next >>> 2;
@@ -191,7 +191,13 @@ export class RecordCopier {
       word += addresses.aligned(this.#lengths[index]!) >>> 2;
     }
     const last = offset + (lastWord - at) * 4;
-    const place = control.get(Field.lastSequence);
-    stageRecords(control, last, last + this.#lengths[end - 1]!, end - first, deletes, place);
+    stageRecords(
+      control,
+      last,
+      last + this.#lengths[end - 1]!,
+      end - first,
+      deletes,
+      control.get(Field.lastSequence),
+    );
   }
 }

@@ -190,7 +190,7 @@ export class SegmentEvacuation {
   }
 
   /**
-   * Marks the live records, if that is faster than checking each one; returns false while that goes on.
+   * Marks the live records, if that is faster than checking each one; returns false while that continues.
    * Replaced records may be the only reference to a separate value, so if the store has any, every record is
    * checked.
    */

@@ -72,7 +72,7 @@ export class SortedRecords implements CopySource {
     this.#keys.beginMerge();
   }
 
-  /** Copies the next records in key order, unless they were replaced since. Throws what reserving room throws. */
+  /** Copies the next records in key order, unless they were replaced since. Throws what reserving space throws. */
   copyNext(group: RecordGroup, copier: RecordCopier): void {
     this.#take(group);
     group.findNewest();

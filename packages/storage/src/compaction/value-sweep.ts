@@ -1,7 +1,7 @@
 /**
  * Removes separate values that were overwritten or deleted.
  *
- * The directory lists the value files, and the index tells which ones are needed: those to which the newest
+ * The directory lists the value files, and the index says which ones are needed: those to which the newest
  * record of a key points. So nothing has to survive a crash, and the next sweep finds what one has left. A
  * file is removed once everything up to the write that made it obsolete is durable, and a manifest proves
  * that: a record whose file is missing is then known to be replaced, not half written.
@@ -31,7 +31,7 @@ interface Unneeded {
   readonly valueId: number;
   readonly valueBytes: number;
   readonly sequence: number;
-  /** Place of the commit order at which that was established. */
+  /** The sequence at which that was established. */
   readonly since: number;
   /** When that was, in milliseconds since the epoch; the write is older. */
   readonly foundAt: number;
@@ -118,7 +118,7 @@ export class ValueSweep {
     let freed = 0;
     for (const { valueId, valueBytes } of removable) {
       if (isForced) this.#context.values.discard(valueId, valueId + 1);
-      else this.#context.values.discardSoon(valueId);
+      else this.#context.values.discardAsync(valueId);
       freed += valueBytes;
       yield;
     }

@@ -11,7 +11,7 @@ import type { LogImage } from '../format/page-walk.ts';
 import { itemBytes } from '../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import type { IndexContext } from '../index/index-context.ts';
-import type { LogPlace } from '../index/walk/log-walk.ts';
+import type { LogLocation } from '../index/walk/log-walk.ts';
 import type { Segment } from '../segment/segment.ts';
 
 /** Approximate size of a slice. */
@@ -24,7 +24,7 @@ export interface FeedContext extends IndexContext {
 }
 
 /** Position of a cursor. */
-export interface CursorPlace extends LogPlace {
+export interface CursorPlace extends LogLocation {
   /** The last write of the segments that were skipped as a whole. */
   readonly passedSequence: number;
 }
@@ -43,17 +43,17 @@ export interface LogSlice {
 
 export class LogCursor {
   readonly #context: FeedContext;
-  #place: LogPlace;
+  #place: LogLocation;
   /** The last write of the segments that were skipped as a whole. */
   #passedSequence = 0;
 
-  constructor(context: FeedContext, place: LogPlace) {
+  constructor(context: FeedContext, place: LogLocation) {
     this.#context = context;
     this.#place = place;
   }
 
   /** The end of the durable data. The caller holds the writer lock. */
-  static end({ segments }: Pick<FeedContext, 'segments'>): LogPlace {
+  static end({ segments }: Pick<FeedContext, 'segments'>): LogLocation {
     const { last } = segments;
     if (last === undefined) return { segmentId: 0, offset: 0 };
     return { segmentId: last.segmentId, offset: last.durableBytes };

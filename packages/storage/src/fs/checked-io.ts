@@ -67,7 +67,7 @@ export function syncFile(file: File): void {
  * Syncs a file in the background if the file system supports that; otherwise syncs it now and returns
  * undefined.
  */
-export function syncFileSoon(file: File): Promise<void> | undefined {
+export function syncFileAsync(file: File): Promise<void> | undefined {
   if (file.syncSoon === undefined) {
     syncFile(file);
     return undefined;
@@ -89,7 +89,7 @@ export function syncDirectory(fileSystem: Files, directory: string): void {
  * Syncs a directory in the background if the file system supports that; otherwise syncs it now and returns
  * undefined.
  */
-export function syncDirectorySoon(
+export function syncDirectoryAsync(
   fileSystem: Files & Pick<FileSystem, 'syncDirectorySoon'>,
   directory: string,
 ): Promise<void> | undefined {
@@ -117,7 +117,7 @@ export function removeQuietly(fileSystem: Files, path: string): void {
 }
 
 /** Removes a large file without waiting until its space is free. Ignores errors. */
-export function removeSoon(fileSystem: Files, path: string): void {
+export function removeAsync(fileSystem: Files, path: string): void {
   try {
     fileSystem.removeSoon(path);
   } catch {

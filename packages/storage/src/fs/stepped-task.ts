@@ -2,7 +2,7 @@
  * The driver of background work. A task is a generator that yields after about a millisecond of work. It hands its syncs
  * to {@link StepSyncs}, so the same code serves a caller that blocks and one that lets the event loop run meanwhile.
  */
-import { syncDirectory, syncDirectorySoon, syncFile, syncFileSoon } from './checked-io.ts';
+import { syncDirectory, syncDirectoryAsync, syncFile, syncFileAsync } from './checked-io.ts';
 import type { File, Files } from './file-system.ts';
 
 /** Yields `'commit'` before a step that makes the log durable, so that the caller can let the commit thread do that first. */
@@ -90,12 +90,12 @@ export class StepSyncs {
   }
 
   file(file: File): void {
-    if (this.canWait) this.add(syncFileSoon(file));
+    if (this.canWait) this.add(syncFileAsync(file));
     else syncFile(file);
   }
 
   directory(fileSystem: Files, directory: string): void {
-    if (this.canWait) this.add(syncDirectorySoon(fileSystem, directory));
+    if (this.canWait) this.add(syncDirectoryAsync(fileSystem, directory));
     else syncDirectory(fileSystem, directory);
   }
 }

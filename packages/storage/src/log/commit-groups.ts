@@ -90,7 +90,7 @@ export class CommitGroups {
   }
 
   /** Records that the manifest which lists the active segment is durable. */
-  finishNaming(generation: number): void {
+  finishListing(generation: number): void {
     if (this.#control.get(Field.newGeneration) !== generation) return;
     this.#stageListed(generation);
     this.#control.publish();

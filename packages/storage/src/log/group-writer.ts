@@ -30,7 +30,7 @@ import {
 import type { File, Files } from '../fs/file-system.ts';
 import { StepSyncs } from '../fs/stepped-task.ts';
 import { systemError } from '../fs/system-error.ts';
-import { listSegment, newHeaderChain } from '../segment/name-segment.ts';
+import { listSegment, newHeaderChain } from '../segment/list-segment.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 import { ValueSync } from '../segment/value-files.ts';
 

@@ -30,10 +30,10 @@ import { Field } from '../threads/store-fields.ts';
 import { CommitGroups, stageEmptyGroup } from './commit-groups.ts';
 import { groupEnd, isFreeing, performGroup, type ClosedGroup } from './group-writer.ts';
 import {
-  endBehind,
+  endAfter,
   ENDING_BYTES,
   framesForBatch,
-  offsetBehind,
+  offsetAfter,
   recordsBetween,
   zeroBetween,
 } from './log-tail.ts';
@@ -77,7 +77,7 @@ export class HybridLog {
   }
 
   /** Whether the active segment has less space left than it has bytes that are not durable. */
-  get isEndingSoon(): boolean {
+  get isNearlyFull(): boolean {
     const { active } = this.#segments;
     return active !== undefined && this.#segmentBytesMax - this.tail < this.tail - active.durableBytes;
   }
@@ -126,7 +126,7 @@ export class HybridLog {
   /** One attempt of {@link reserve}; false if too few frames can be freed. */
   #tryReserve(sizes: readonly number[]): boolean {
     const { pageBytes } = this.#ring;
-    const end = endBehind(this.tail, sizes, this.#ring) + ENDING_BYTES;
+    const end = endAfter(this.tail, sizes, this.#ring) + ENDING_BYTES;
     if (
       this.#segments.active !== undefined &&
       end > this.#segmentBytesMax &&
@@ -136,7 +136,7 @@ export class HybridLog {
       this.seal();
     }
     if (this.#segments.active === undefined) this.#activate(this.#createSegment());
-    const trailer = offsetBehind(endBehind(this.tail, sizes, this.#ring), COMMIT_TRAILER_BYTES, pageBytes);
+    const trailer = offsetAfter(endAfter(this.tail, sizes, this.#ring), COMMIT_TRAILER_BYTES, pageBytes);
     return this.#enterThrough(trailer);
   }
 

@@ -13,7 +13,7 @@ import { CodedError, errorCode, InvariantError } from '@htkv/base';
 import { ioFailure, isBeforeWriting, isNoSpaceFailure, storeEnded, wrapFailure } from '../base/failure.ts';
 import { SegmentState } from '../format/manifest.ts';
 import type { IndexContext } from '../index/index-context.ts';
-import { stepBytesOf } from '../space/room-policy.ts';
+import { stepBytesOf } from '../space/space-policy.ts';
 import type { StoreSpace } from '../space/store-space.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
@@ -110,7 +110,7 @@ export class LogGuard {
   /** Publishes a manifest whose syncs run in the background; resolves when it is durable. The caller holds the writer lock. */
   publishAsync(): Promise<void> {
     const { catalog, index, session } = this.#context;
-    return catalog.publishSoon((end) => {
+    return catalog.publishAsync((end) => {
       if (this.hasEnded) return;
       session.run(() => {
         index.followLog();

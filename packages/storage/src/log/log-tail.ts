@@ -19,20 +19,20 @@ import { pieces } from './group-writer.ts';
 const { tail, lastRecord, groupRecords, groupDeletes, groupFirstSequence, groupLastSequence } = Field;
 
 /** Offset of an item of `bytes` that follows `offset`. */
-export function offsetBehind(offset: number, bytes: number, pageBytes: number): number {
+export function offsetAfter(offset: number, bytes: number, pageBytes: number): number {
   assert(bytes <= pageBytes, 'an item fits a page');
   const left = pageBytes - (offset % pageBytes);
   return bytes > left ? offset + left : offset;
 }
 
 /** Where records of the given sizes end if they follow `offset`, in this order. */
-export function endBehind(
+export function endAfter(
   offset: number,
   sizes: readonly number[],
   { pageBytes, addresses }: Pick<PageRing, 'pageBytes' | 'addresses'>,
 ): number {
   let end = offset;
-  for (const bytes of sizes) end = offsetBehind(addresses.aligned(end), bytes, pageBytes) + bytes;
+  for (const bytes of sizes) end = offsetAfter(addresses.aligned(end), bytes, pageBytes) + bytes;
   return end;
 }
 
@@ -50,7 +50,7 @@ export function placeTrailer(ring: PageRing, slot: number, end: number): number 
 }
 
 function padBefore(ring: PageRing, slot: number, end: number, earliest: number, bytes: number): number {
-  const offset = offsetBehind(earliest, bytes, ring.pageBytes);
+  const offset = offsetAfter(earliest, bytes, ring.pageBytes);
   assert(offset + bytes <= SLOT_BYTES, 'a segment fits its slot');
   if (offset !== end) encodePad(ring.view, ring.atOffset(slot, end), offset - end);
   return offset;
@@ -90,7 +90,7 @@ const SPARE_FRAMES = 2;
  * limits.
  */
 export function framesForBatch(sizes: readonly number[], ring: PageRing): number {
-  const bytes = endBehind(SEGMENT_HEADER_BYTES, sizes, ring) + ENDING_BYTES;
+  const bytes = endAfter(SEGMENT_HEADER_BYTES, sizes, ring) + ENDING_BYTES;
   const limit = Math.min(SLOT_BYTES, (ring.framesMax - SPARE_FRAMES) * ring.pageBytes);
   if (bytes <= limit) return Math.ceil(bytes / ring.pageBytes) + SPARE_FRAMES;
   throw new CodedError(

@@ -231,18 +231,27 @@ export class RecordWriter {
       kind |= SEPARATED;
       stored = this.#writeValue(value, lookup.hash >>> 0, sequence);
     }
-    const place = this.#control.get(LAST_SEQUENCE);
-    this.#append(kind, stored, value.length, version, timestamp, expiresAt, sequence, place);
+    const groupSequence = this.#control.get(LAST_SEQUENCE);
+    this.#append(kind, stored, value.length, version, timestamp, expiresAt, sequence, groupSequence);
   }
 
   /**
    * Appends a record that is not a new write, for the key looked up last: it keeps its sequence. The caller
-   * has reserved space for it. `place` is the latest sequence that the log has reached.
+   * has reserved space for it. `groupSequence` is the latest sequence that the log has reached.
    */
-  rewrite(head: RecordHead, value: Uint8Array | ValuePointer | undefined, place: number): void {
-    assert(place >= this.#control.get(Field.groupFirstSequence), 'sequences grow along the log');
+  rewrite(head: RecordHead, value: Uint8Array | ValuePointer | undefined, groupSequence: number): void {
+    assert(groupSequence >= this.#control.get(Field.groupFirstSequence), 'sequences grow along the log');
     const { valueBytes, version, timestamp, expiresAt, sequence } = head;
-    this.#append(firstWordOf(head, 0), value, valueBytes, version, timestamp, expiresAt, sequence, place);
+    this.#append(
+      firstWordOf(head, 0),
+      value,
+      valueBytes,
+      version,
+      timestamp,
+      expiresAt,
+      sequence,
+      groupSequence,
+    );
   }
 
   /** `kind` is the first word of the record without its size. */
@@ -254,7 +263,7 @@ export class RecordWriter {
     timestamp: number,
     expiresAt: number | undefined,
     sequence: number,
-    place: number,
+    groupSequence: number,
   ): void {
     const control = this.#control;
     const ring = this.#ring;
@@ -290,7 +299,7 @@ export class RecordWriter {
     words[at] = (bytes >>> UNIT_LOG2) | kind;
 
     const first = this.#first;
-    stageRecord(control, kind, first, tail, tail + bytes, sequence, place, version);
+    stageRecord(control, kind, first, tail, tail + bytes, sequence, groupSequence, version);
     if (((kind | first) & EXPIRES) !== 0) {
       const expiryBefore = previous === 0 ? undefined : expiryAt(this.#found, this.#word);
       this.#index.counts.stageExpiry(address, expiresAt, previous, expiryBefore, lookup.system);
@@ -455,7 +464,7 @@ const ROUTINE: ReadonlySet<number> = new Set([
   Field.durableSequence,
   Field.commits,
   Field.jobsBegun,
-  Field.jobsLanded,
+  Field.jobsApplied,
 ]);
 
 /** A change of any other field ends the readiness. */

@@ -118,7 +118,7 @@ export class StoreProgress {
    * known while no other thread writes.
    */
   get isSegmentEnding(): boolean {
-    return !this.#session.isOpenToOthers && this.#log.isEndingSoon;
+    return !this.#session.isOpenToOthers && this.#log.isNearlyFull;
   }
 
   /** The highest version of any write so far. */

@@ -135,9 +135,9 @@ export class EntryCollector {
       lookup.find(keys, first, inGroup, this.#system);
       if (this.#upTo !== Number.POSITIVE_INFINITY) lookup.goBack(inGroup, this.#upTo);
       for (let member = 0; member < inGroup; member += 1) {
-        const place = lookup.places[member]!;
-        if (place >= 0) this.#take(entries, keys, first + member, member);
-        else if (place === BY_ITSELF && !this.#canTakeSlowly(entries, keys, first + member)) {
+        const position = lookup.positions[member]!;
+        if (position >= 0) this.#take(entries, keys, first + member, member);
+        else if (position === BY_ITSELF && !this.#canTakeSlowly(entries, keys, first + member)) {
           entries.lastKey = keys.keyAt(first + member - 1);
           return;
         }
@@ -171,8 +171,8 @@ export class EntryCollector {
   #take(entries: CollectedEntries, keys: PackedKeys, index: number, member: number): void {
     const { ring } = this.#context;
     const { words } = ring;
-    const { places, hashes, addresses } = this.#lookup;
-    const at = places[member]!;
+    const { positions, hashes, addresses } = this.#lookup;
+    const at = positions[member]!;
     if (isDeleteAt(words, at)) return;
     const flags = flagsAt(words, at);
     const length = valueLengthAt(words, at);

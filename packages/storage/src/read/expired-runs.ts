@@ -16,7 +16,7 @@ import {
   rangeUpTo,
   type KeyRange,
 } from '../index/ordered/key-tree/key-range.ts';
-import type { LogPlace, LogWalk } from '../index/walk/log-walk.ts';
+import type { LogLocation, LogWalk } from '../index/walk/log-walk.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
 import type { CollectedEntries } from './collected-entries.ts';
@@ -34,7 +34,7 @@ interface Run {
   readonly expiredAt: number;
   readonly rollbacks: number;
   /** Up to this position, the log has no write into the run. */
-  checked: LogPlace;
+  checked: LogLocation;
 }
 
 /** Beyond this number of runs, the shortest is evicted. */

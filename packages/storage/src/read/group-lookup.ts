@@ -35,7 +35,7 @@ export const NOWHERE = -2;
 
 export class GroupLookup {
   /** For each key of the group, the word of the ring at which its record begins, or one of the constants above. */
-  readonly places: Int32Array = new Int32Array(GROUP);
+  readonly positions: Int32Array = new Int32Array(GROUP);
   readonly hashes: Int32Array = new Int32Array(GROUP);
   readonly addresses: Float64Array = new Float64Array(GROUP);
   readonly #ring: PageRing;
@@ -51,7 +51,7 @@ export class GroupLookup {
   /** Finds the newest records of up to {@link GROUP} keys from `first` on. */
   find(keys: PackedKeys, first: number, count: number, system: true | undefined): void {
     const { table, lookup } = this.#index;
-    const { places, hashes, addresses } = this;
+    const { positions, hashes, addresses } = this;
     const { words, starts, lengths } = keys;
     for (let index = 0; index < count; index += 1) {
       hashes[index] = lookup.hashOf(words, starts[first + index]!, lengths[first + index]!, system);
@@ -59,29 +59,29 @@ export class GroupLookup {
     table.candidates(hashes, addresses, count);
     for (let index = 0; index < count; index += 1) {
       const address = addresses[index]!;
-      places[index] =
+      positions[index] =
         address === 0 ? NOWHERE : address === NO_CANDIDATE ? BY_ITSELF : this.#positionOf(address);
     }
     this.#prefetch(count);
     for (let index = 0; index < count; index += 1) {
-      const position = places[index]!;
+      const position = positions[index]!;
       if (position >= 0 && !hasKey(this.#ring.words, position, keys, first + index)) {
-        places[index] = BY_ITSELF;
+        positions[index] = BY_ITSELF;
       }
     }
   }
 
   /** Moves from the records that were found back to the newest ones up to sequence `upTo`. */
   goBack(count: number, upTo: number): void {
-    const { places } = this;
+    const { positions } = this;
     const { words } = this.#ring;
     for (let isMoving = true; isMoving;) {
       isMoving = false;
       for (let index = 0; index < count; index += 1) {
-        const position = places[index]!;
+        const position = positions[index]!;
         if (position < 0 || sequenceAt(words, position) <= upTo) continue;
         const previous = previousAt(words, position);
-        places[index] = previous === 0 ? NOWHERE : this.#positionOf(previous);
+        positions[index] = previous === 0 ? NOWHERE : this.#positionOf(previous);
         isMoving = true;
       }
       if (isMoving) this.#prefetch(count);
@@ -97,16 +97,16 @@ export class GroupLookup {
 
   /** Loads the first five cache lines of each record. The fewer instructions, the more loads are under way at once. */
   #prefetch(count: number): void {
-    const { places } = this;
+    const { positions } = this;
     const { words } = this.#ring;
     const end = words.length - 4 * LINE;
     let loaded = 0;
     for (let index = 0; index < count; index += 1) {
-      const position = places[index]!;
+      const position = positions[index]!;
       if (position >= 0 && position < end) loaded ^= words[position]!;
     }
     for (let index = 0; index < count; index += 1) {
-      const position = places[index]!;
+      const position = positions[index]!;
       if (position < 0 || position >= end) continue;
       loaded ^=
         words[position + LINE]! ^
@@ -174,13 +174,13 @@ export class ManyReader {
     const { ring, seqlock } = this.#context;
     const { version } = seqlock;
     const { evictions } = ring;
-    const { places } = this.#lookup;
-    if ((version & 1) === 1 || count === 1) places.fill(BY_ITSELF, 0, count);
+    const { positions } = this.#lookup;
+    if ((version & 1) === 1 || count === 1) positions.fill(BY_ITSELF, 0, count);
     else this.#find(keys, first, count);
     for (let index = 0; index < count; index += 1) values.push(this.#take(index, hasExpired));
     const isValid = seqlock.isAt(version) && ring.evictions === evictions;
     for (let index = 0; index < count; index += 1) {
-      if (isValid && places[index]! !== BY_ITSELF) continue;
+      if (isValid && positions[index]! !== BY_ITSELF) continue;
       values[first + index] = this.#view.value(keys[first + index]!, hasExpired);
     }
   }
@@ -195,10 +195,10 @@ export class ManyReader {
   /** The value of the record that was found; the caller validates it later. */
   #take(index: number, hasExpired: (expiresAt: number) => boolean): Uint8Array | undefined {
     const { words, bytes } = this.#context.ring;
-    const at = this.#lookup.places[index]!;
+    const at = this.#lookup.positions[index]!;
     if (at < 0) return undefined;
     if ((flagsAt(words, at) & (RecordFlag.separated | RecordFlag.outside)) !== 0) {
-      this.#lookup.places[index] = BY_ITSELF;
+      this.#lookup.positions[index] = BY_ITSELF;
       return undefined;
     }
     if (isDeleteAt(words, at)) return undefined;

@@ -13,7 +13,7 @@ import type { IndexContext } from '../index/index-context.ts';
 import { compareKeys } from '../index/ordered/key-tree/compare-keys.ts';
 import { copyOfRange, type KeyRange } from '../index/ordered/key-tree/key-range.ts';
 import { PackedKeys } from '../index/ordered/key-tree/packed-keys.ts';
-import type { LogPlace, VisitRecord } from '../index/walk/log-walk.ts';
+import type { LogLocation, VisitRecord } from '../index/walk/log-walk.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
 
@@ -87,7 +87,7 @@ class RangeHead {
   #removed = 0;
   #bytes = 0;
   /** The end of the log that the keys reflect; undefined while they are not known. */
-  #followed: LogPlace | undefined;
+  #followed: LogLocation | undefined;
   #keyChanges = 0;
   #unlogged = 0;
   #listedAt = 0;

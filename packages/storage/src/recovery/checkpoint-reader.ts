@@ -1,5 +1,5 @@
 /**
- * Reads a checkpoint: validates it, checks that it belongs to the log that the manifest names, and loads its
+ * Reads a checkpoint: validates it, checks that it belongs to the log that the manifest lists, and loads its
  * cells into the index. Any mismatch is thrown as corruption, and the caller reads the log instead.
  */
 import { corrupt, wrapFailure } from '../base/failure.ts';
@@ -63,7 +63,7 @@ export function loadCheckpoint(
 }
 
 /**
- * Checks that the checkpoint was made of the log that the manifest names: everything before its begin is
+ * Checks that the checkpoint was made of the log that the manifest lists: everything before its begin is
  * unchanged, and the log is durable up to its end. Segments before its begin may have been removed since if no cell points
  * into them and all keys have a cell.
  */
@@ -88,7 +88,7 @@ function requireSameLog(
     if (entry.segmentId === begin.segmentId && begin.bytes > entry.bytes) throw refuse('a longer segment');
     if (entry.segmentId === end.segmentId && end.bytes > entry.bytes) throw refuse('a longer log');
   }
-  // A partial checkpoint lacks the cells of some keys, so it does not tell in which segments their records
+  // A partial checkpoint lacks the cells of some keys, so it does not say in which segments their records
   // are. Outdated cells are brought up to date along chains of records, which a missing segment would break.
   const needed = segments.filter(({ segmentId }) => isPartial === 1 || segmentId > begin.segmentId);
   for (const { segmentId } of [begin, ...needed, end]) {

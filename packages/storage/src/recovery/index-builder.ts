@@ -1,12 +1,12 @@
 /**
  * Builds the index during recovery: from records in log order, or from the cells of a checkpoint and the
- * records behind it. It keeps counts of its own, which are published once at the end.
+ * records after it. It keeps counts of its own, which are published once at the end.
  *
  * A record names the address that it replaces, so its cell is found by hash and that address, without reading
  * a key. Keys are only compared if a cell has the same 32-bit hash and another address.
  *
  * **Up to the end of a checkpoint**, records only update outdated cells, since the cells were copied one
- * after the other while writes went on. The records of each key form a chain, from each to the one that it
+ * after the other while writes continued. The records of each key form a chain, from each to the one that it
  * replaces. The cell points at one of them, or was copied before the key existed. A chain whose cell was not
  * found yet is tracked by the address of its newest record; if its cell is never found, the key is new. So no
  * keys are compared or read.
@@ -103,7 +103,7 @@ export class IndexBuilder {
     this.#outside = undefined;
   }
 
-  /** Makes room for `count` more keys. */
+  /** Makes space for `count` more keys. */
   expectMore(count: number): void {
     this.#loader.expect(this.#loader.used + count);
   }

@@ -38,24 +38,24 @@ export function findOrphans(search: OrphanSearch): string[] {
   const { scan, manifest, recovered } = search;
   const names: string[] = [];
   if (manifest === undefined) return names;
-  const named = new Set(manifest.segments.map((segment) => segment.segmentId));
+  const listed = new Set(manifest.segments.map((segment) => segment.segmentId));
   for (const segmentId of scan.segments) {
-    if (named.has(segmentId)) continue;
-    judgeUnnamedSegment(search, manifest, segmentId);
+    if (listed.has(segmentId)) continue;
+    validateUnlistedSegment(search, manifest, segmentId);
     names.push(storeFileName('segment', segmentId));
   }
   for (const valueId of scan.values) {
     // Records before the checkpoint were not read, so their values are kept until the whole log is read
     // again.
     if (recovered.valueIds.has(valueId) || valueId < recovered.valuesKeptBelow) continue;
-    judgeUnused(search, manifest, 'value', valueId);
+    validateUnused(search, manifest, 'value', valueId);
     names.push(storeFileName('value', valueId));
   }
   const inUse = [search.checkpointId, manifest.checkpointId];
   const kept = new Set([...inUse, ...inUse.map(orderFileId)]);
   for (const checkpointId of scan.checkpoints) {
     if (kept.has(checkpointId)) continue;
-    judgeUnused(search, manifest, 'checkpoint', checkpointId);
+    validateUnused(search, manifest, 'checkpoint', checkpointId);
     names.push(storeFileName('checkpoint', checkpointId));
   }
   return names;
@@ -67,17 +67,17 @@ export function removeOrphans(fileSystem: FileSystem, directory: string, names: 
 }
 
 /**
- * Checks a segment that no manifest names. Data is written to a segment only after a durable manifest names
+ * Checks a segment that no manifest lists. Data is written to a segment only after a durable manifest lists
  * it, except for records that recovery rewrites, which are flagged: any other group proves that a newer
  * manifest was lost.
  */
-function judgeUnnamedSegment(search: OrphanSearch, manifest: Manifest, segmentId: number): void {
+function validateUnlistedSegment(search: OrphanSearch, manifest: Manifest, segmentId: number): void {
   const { fileSystem, directory, damaged } = search;
   const path = fileSystem.join(directory, storeFileName('segment', segmentId));
   const bytes = readWhole(fileSystem, path);
   const reading = decodeSegmentHeader(bytes);
   if (reading.kind === 'damaged') {
-    // A header is durable before anything is written behind it: only a file without more than that was being
+    // A header is durable before anything is written after it: only a file without more than that was being
     // created.
     if (bytes.length <= SEGMENT_HEADER_BYTES) return;
     throw corrupt(path, 0, reading.expected, reading.actual, damaged);
@@ -94,10 +94,10 @@ function judgeUnnamedSegment(search: OrphanSearch, manifest: Manifest, segmentId
 }
 
 /**
- * Checks a value without a record, or a checkpoint that no manifest names: it was being written, or is no longer needed,
+ * Checks a value without a record, or a checkpoint that no manifest lists: it was being written, or is no longer needed,
  * unless it belongs to another store.
  */
-function judgeUnused(
+function validateUnused(
   { fileSystem, directory }: OrphanSearch,
   manifest: Manifest,
   kind: 'value' | 'checkpoint',

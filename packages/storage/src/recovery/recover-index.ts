@@ -32,7 +32,7 @@ export interface RecoveredIndex {
   readonly checkpointEnd: LogPosition | undefined;
   /** Whether some keys have no cell in the checkpoint. */
   readonly isPartial: boolean;
-  /** Why the checkpoint that the manifest names was not used. */
+  /** Why the checkpoint that the manifest lists was not used. */
   readonly checkpointRefusal: string | undefined;
   /** Why the ordered index beside the checkpoint is not used. */
   readonly orderRefusal: string | undefined;
@@ -93,7 +93,7 @@ export function recoverIndex(source: RecoverySource): RecoveredIndex {
   return found;
 }
 
-/** Tries the checkpoint that the manifest names, and then older ones that still exist. */
+/** Tries the checkpoint that the manifest lists, and then older ones that still exist. */
 function fromCheckpoint(source: RecoverySource, index: IndexBuilder): RecoveredIndex | undefined {
   const { context, scan, manifest } = source;
 
@@ -147,7 +147,7 @@ function fromLog(source: RecoverySource, index: IndexBuilder): RecoveredIndex {
   return { ...NOTHING_FOUND, recovered: scanSegments(source, index, undefined) };
 }
 
-/** Ids of the checkpoints to try, newest first. One that no manifest has named was not completed. */
+/** Ids of the checkpoints to try, newest first. One that no manifest has listed was not completed. */
 function candidates(manifest: Manifest, scan: DirectoryScan): number[] {
   if (manifest.checkpointId === 0) return [];
   const ids = new Set([manifest.checkpointId, ...scan.checkpoints]);
@@ -196,7 +196,7 @@ const NONE: ReadonlySet<number> = new Set();
 
 /**
  * Ends a recovery into an index with a memory budget. Recovery temporarily needs every key, in memory of its
- * own. Then the index takes the keys of the newest segments, as far as it has room; the other keys are found
+ * own. Then the index takes the keys of the newest segments, as far as it has space; the other keys are found
  * through the footers of their segments. O(keys). Throws `STORAGE_FULL`.
  */
 function keepHotCells(

@@ -1,5 +1,5 @@
 /**
- * Reads the segments that a manifest names, in log order, verifies every group, and passes the records to the
+ * Reads the segments that a manifest lists, in log order, verifies every group, and passes the records to the
  * index. Groups of the active segment that are not proven durable are kept separately: the caller rewrites
  * them.
  *
@@ -23,7 +23,7 @@ import type { File, FileSystem } from '../fs/file-system.ts';
 import { validateFooter, validateSections } from '../index/cold/segment-ending.ts';
 import { CheckedFile } from '../segment/checked-file.ts';
 import {
-  judgeTail,
+  validateTail,
   scanGroups,
   type CommittedGroup,
   type ScanEnd,
@@ -37,7 +37,7 @@ import type { IndexBuilder } from './index-builder.ts';
 export interface UnprovenGroup {
   readonly bytes: Uint8Array;
   readonly records: readonly number[];
-  /** Place in the commit order of its first write. */
+  /** Sequence of its first write. */
   readonly firstSequence: number;
 }
 
@@ -225,7 +225,7 @@ function scanSegment(
   const extent = isActive ? bytes : bytes.subarray(0, entry.bytes);
   const end = scanGroups(extent, segment.seed, from, segment.chain, (group) => groups.push(group));
   if (isActive && !manifest.clean) {
-    return { groups, verdict: judgeTail(segment, bytes, entry.bytes, groups, end) };
+    return { groups, verdict: validateTail(segment, bytes, entry.bytes, groups, end) };
   }
   requireWhole(segment, entry, bytes, end);
   return { groups, verdict: { provenBytes: entry.bytes, tornBytes: 0 } };
@@ -279,9 +279,9 @@ function requireWhole(segment: Segment, entry: ManifestEntry, bytes: Uint8Array,
     const file = CheckedFile.over(segment.path, bytes, 0);
     finished(validateSections(file, segment.seed, validateFooter(file, segment.seed, entry.bytes)!));
   }
-  const behind = bytes.length - entry.bytes;
-  if (entry.state === SegmentState.active && behind > 0) {
-    throw corrupt(segment.path, entry.bytes, 'the end of a log that was closed', `${behind} more bytes`);
+  const excess = bytes.length - entry.bytes;
+  if (entry.state === SegmentState.active && excess > 0) {
+    throw corrupt(segment.path, entry.bytes, 'the end of a log that was closed', `${excess} more bytes`);
   }
 }
 

@@ -6,7 +6,7 @@ export interface RecoveryReport {
   /** Bytes read from segments. */
   readonly bytes: number;
   readonly groups: number;
-  /** Sets and deletes read, live or not; with a checkpoint only those behind its begin. */
+  /** Sets and deletes read, live or not; with a checkpoint only those after its begin. */
   readonly records: number;
   /** Time until the index was complete. */
   readonly milliseconds: number;
@@ -14,7 +14,7 @@ export interface RecoveryReport {
   readonly checkpointId: number;
   readonly checkpointKeys: number;
   readonly checkpointBytes: number;
-  /** Why the checkpoint that the manifest names was not used; undefined if it was, or there is none. */
+  /** Why the checkpoint that the manifest lists was not used; undefined if it was, or there is none. */
   readonly checkpointRefusal: string | undefined;
   /** Why the ordered index beside that checkpoint is not used but rebuilt from the log; undefined if it is used, or there is none. */
   readonly orderRefusal?: string | undefined;

@@ -5,7 +5,7 @@
  *
  * Rewritten records keep their sequences, and are
  * written in as many groups and segments as necessary. All of them become part of the store together, when a
- * manifest names their segments.
+ * manifest lists their segments.
  */
 import { storeFileName } from '../format/file-names.ts';
 import { SegmentState } from '../format/manifest.ts';
@@ -44,7 +44,7 @@ export class TailRewriter {
   }
 
   /**
-   * Rewrites the records of a group behind the previous ones; `firstSequence` is the place of its first
+   * Rewrites the records of a group after the previous ones; `firstSequence` is that of its first
    * write. Throws what writing throws.
    */
   rewrite(records: readonly RewrittenRecord[], firstSequence: number): void {
@@ -79,7 +79,7 @@ export interface TakenRecords {
  * Makes everything recovered durable. Returns the names of files that the new manifest no longer needs.
  * Throws what writing throws; the directory then still has all its files, and another open can start again.
  */
-export function settleTail(
+export function repairTail(
   rewriter: TailRewriter,
   { segments, ring }: { readonly segments: SegmentTable; readonly ring: PageRing },
   unproven: readonly UnprovenGroup[],

@@ -24,8 +24,13 @@ import {
 import type { FileSystem } from '../fs/file-system.ts';
 import { Field, FillingState } from '../threads/store-fields.ts';
 import type { ThreadContext } from '../threads/thread-context.ts';
-import { publishManifest, publishManifestSoon, removeManifests, writeNewManifest } from './manifest-files.ts';
-import { writeHeaderAgain } from './name-segment.ts';
+import {
+  publishManifest,
+  publishManifestAsync,
+  removeManifests,
+  writeNewManifest,
+} from './manifest-files.ts';
+import { writeHeaderAgain } from './list-segment.ts';
 import type { SegmentTable } from './segment-table.ts';
 import type { Segment } from './segment.ts';
 
@@ -33,7 +38,7 @@ import type { Segment } from './segment.ts';
  * When a manifest lists a new segment: before the call returns; with the commit of the segment's first group;
  * or when the caller publishes one.
  */
-export type Naming = 'now' | 'byCommit' | 'byCaller';
+export type Listing = 'now' | 'byCommit' | 'byCaller';
 
 /** What a store is given, and what it has read from its manifest. */
 export interface StoreSetup extends StoreDirectory {
@@ -84,7 +89,7 @@ export class Catalog {
    * `withLock` runs the last step under the writer lock, and handles a failed sync. Resolves when the
    * manifest is durable.
    */
-  publishSoon(withLock: (step: () => void) => void): Promise<void> {
+  publishAsync(withLock: (step: () => void) => void): Promise<void> {
     const { control } = this.#context;
     const isClean = control.get(Field.isClean) === 1;
     if (control.get(Field.newGeneration) !== 0) {
@@ -92,7 +97,7 @@ export class Catalog {
       this.publish(isClean);
       return Promise.resolve();
     }
-    const { generation, result } = this.#write(isClean, publishManifestSoon);
+    const { generation, result } = this.#write(isClean, publishManifestAsync);
     return result.then(
       () => withLock(() => this.#replaceBy(generation)),
       (error: unknown) =>
@@ -167,10 +172,10 @@ export class Catalog {
 
   /**
    * Creates an empty segment after the last one, for records from `firstSequence` on, and adds it to the
-   * table. Unless `naming` is `byCommit`, it is durable on return. Throws `STORAGE_NO_SPACE`, with nothing
+   * table. Unless `listing` is `byCommit`, it is durable on return. Throws `STORAGE_NO_SPACE`, with nothing
    * created, `STORAGE_FULL` or `STORAGE_IO`.
    */
-  createSegment(firstSequence: number, naming: Naming): Segment {
+  createSegment(firstSequence: number, listing: Listing): Segment {
     const { fileSystem, directory, segments, control } = this.#context;
     // The previous segment was ended before its first group, so its manifest is still unfinished.
     if (control.get(Field.newGeneration) !== 0) this.publish(false);
@@ -183,13 +188,13 @@ export class Catalog {
       const header = this.#segmentHeader(segmentId, slot, firstSequence);
       const bytes = encodeSegmentHeader(header);
       writeFile(file, bytes, 0);
-      if (naming !== 'byCommit') {
+      if (listing !== 'byCommit') {
         syncFile(file);
         syncDirectory(fileSystem, directory);
       }
       const segment = segments.add(header, chainStart(bytes));
-      if (naming === 'now') this.publish(false);
-      else if (naming === 'byCommit') this.announce();
+      if (listing === 'now') this.publish(false);
+      else if (listing === 'byCommit') this.announce();
       segment.adopt(file);
       return segment;
     } catch (error) {

@@ -1,6 +1,6 @@
 /**
  * Reads a segment forward, group by group, and stops at the first byte that does not continue the chain. The scan
- * only examines bytes; {@link judgeTail} decides what an invalid one means.
+ * only examines bytes; {@link validateTail} decides what an invalid one means.
  */
 import { crc32 } from '../base/crc32.ts';
 import { corrupt } from '../base/failure.ts';
@@ -174,7 +174,7 @@ export interface TailVerdict {
  * Validates the segment that was active when the store stopped. `groups` and `end` are the result of scanning
  * `bytes`; the first `manifestBytes` are proven by the manifest. Throws `STORAGE_CORRUPT`.
  */
-export function judgeTail(
+export function validateTail(
   segment: Pick<Segment, 'path' | 'seed' | 'segmentId'>,
   bytes: Uint8Array,
   manifestBytes: number,

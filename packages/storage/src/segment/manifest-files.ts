@@ -7,9 +7,16 @@ import { equalBytes, type CodedError } from '@htkv/base';
 import { corrupt, foreignFile, ioFailure } from '../base/failure.ts';
 import { storeFileName } from '../format/file-names.ts';
 import { decodeManifest, encodeManifest, type Manifest, type ManifestReading } from '../format/manifest.ts';
-import { createFile, readWhole, removeQuietly, syncFile, syncFileSoon, writeFile } from '../fs/checked-io.ts';
+import {
+  createFile,
+  readWhole,
+  removeQuietly,
+  syncFile,
+  syncFileAsync,
+  writeFile,
+} from '../fs/checked-io.ts';
 import type { File, FileSystem } from '../fs/file-system.ts';
-import { invertChecksum, isUnfinished } from './name-segment.ts';
+import { invertChecksum, isUnfinished } from './list-segment.ts';
 
 /** Result of reading the manifest files of a directory. */
 export interface ManifestScan {
@@ -107,12 +114,12 @@ export function publishManifest(fileSystem: FileSystem, directory: string, manif
  * Writes a new generation, and syncs it in the background. Resolves when it is durable, and rejects with
  * `STORAGE_IO`.
  */
-export function publishManifestSoon(
+export function publishManifestAsync(
   fileSystem: FileSystem,
   directory: string,
   manifest: Manifest,
 ): Promise<void> {
-  const sync = writeManifest(fileSystem, directory, manifest, syncFileSoon);
+  const sync = writeManifest(fileSystem, directory, manifest, syncFileAsync);
   return syncDirectoryAfter(fileSystem, directory, sync);
 }
 
@@ -158,7 +165,7 @@ function writeManifest<Synced>(
 }
 
 /**
- * Writes a new generation that is unfinished until `name-segment.ts` completes it, and syncs nothing. Throws
+ * Writes a new generation that is unfinished until `list-segment.ts` completes it, and syncs nothing. Throws
  * `STORAGE_NO_SPACE` or `STORAGE_IO`, and then leaves no file.
  */
 export function writeNewManifest(fileSystem: FileSystem, directory: string, manifest: Manifest): void {

@@ -28,7 +28,7 @@ export function segmentsFull({ inOrder, addresses: { slotCount } }: SegmentTable
     slotCount < SLOT_COUNT_MAX ? HOW_TO_ENLARGE : 'no store has more, so divide the keys among shards';
   return new CodedError(
     'STORAGE_FULL',
-    `the store has ${segments} of the ${slotCount} segments that it can address, which leaves no room for this write; ${remedy}`,
+    `the store has ${segments} of the ${slotCount} segments that it can address, which leaves no space for this write; ${remedy}`,
     { details: { segments } },
   );
 }

@@ -17,7 +17,7 @@ import {
   type ValueHeader,
   type ValueWrite,
 } from '../format/value-header.ts';
-import { createFile, removeQuietly, removeSoon, syncFile, writeFile } from '../fs/checked-io.ts';
+import { createFile, removeQuietly, removeAsync, syncFile, writeFile } from '../fs/checked-io.ts';
 import type { File, FileSystem } from '../fs/file-system.ts';
 import { CheckedFile } from './checked-file.ts';
 
@@ -180,9 +180,9 @@ export class ValueFiles {
   }
 
   /** Closes and removes the file of one value, without waiting until its space is free. */
-  discardSoon(valueId: number): void {
+  discardAsync(valueId: number): void {
     this.#close(valueId);
-    removeSoon(this.#fileSystem, this.path(valueId));
+    removeAsync(this.#fileSystem, this.path(valueId));
   }
 
   #open(path: string): File {

@@ -6,9 +6,9 @@
  * available when the device is full:
  *
  * ```
- *  writes are accepted -- a write finds no room --> only what frees space is done, using the ballast
+ *  writes are accepted -- a write finds no space --> only what frees space is done, using the ballast
  *        ^                                            |
- *        +-- the ballast is complete, and there is room beyond it
+ *        +-- the ballast is complete, and there is space beyond it
  * ```
  *
  * Compaction frees space, and so do deletes, since they create garbage. Both state how much they need, and
@@ -17,7 +17,7 @@
  */
 import { errorCode } from '@htkv/base';
 
-import { isNoSpace, noRoomYet } from '../base/failure.ts';
+import { isNoSpace, stillFull } from '../base/failure.ts';
 import { bytesOfWrites, type WriteDraft } from '../format/stored-record.ts';
 import type { SegmentContext } from '../segment/segment-context.ts';
 import type { SegmentFigures } from '../segment/segment.ts';
@@ -30,7 +30,7 @@ import {
   roomForFiles,
   roomForManifests,
   roomToEmpty,
-} from './room-policy.ts';
+} from './space-policy.ts';
 
 type SizedSegment = Pick<SegmentFigures, 'bytes'>;
 
@@ -248,7 +248,7 @@ export class StoreSpace {
   ): void {
     if (!this.isOut || this.regain() === 'whole') return;
     const bytes = this.roomForFiles + bytesOfWrites(writes, this.#context.segments.addresses);
-    if (!canSpare(bytes)) throw noRoomYet(this.#context.directory);
+    if (!canSpare(bytes)) throw stillFull(this.#context.directory);
     this.lend(bytes);
   }
 

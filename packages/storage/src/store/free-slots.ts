@@ -14,7 +14,7 @@ import type { UnprovenGroup } from '../recovery/recover-segments.ts';
 import { rewrittenRecord, type RewrittenRecord, type TakenRecords } from '../recovery/tail-rewriter.ts';
 import { PageReader } from '../segment/page-reader.ts';
 import type { Segment } from '../segment/segment.ts';
-import { roomToEmpty } from '../space/room-policy.ts';
+import { roomToEmpty } from '../space/space-policy.ts';
 import { Field } from '../threads/store-fields.ts';
 
 /**

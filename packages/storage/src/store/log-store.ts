@@ -17,7 +17,7 @@ import { StoreCheck } from '../check/online-check.ts';
 import { CheckpointKeeper } from '../checkpoint/checkpoint-keeper.ts';
 import type { CheckpointRun } from '../checkpoint/checkpoint-run.ts';
 import { BackgroundCommit, type BegunCommit, type StartRunner } from '../commit/background-commit.ts';
-import type { OnSettled } from '../commit/sync-soon.ts';
+import type { OnCommitted } from '../commit/async-commit.ts';
 import { Compactor } from '../compaction/compactor.ts';
 import { EarlierNames } from '../compat/earlier-names.ts';
 import { PlainPut } from '../compat/plain-put.ts';
@@ -132,7 +132,7 @@ export class LogStore extends EarlierNames {
       repair: () => repairStore(context, background.cell),
       begin: () => {
         index.counts.follow();
-        if (background.cell.isDone || background.isWaiting) background.land();
+        if (background.cell.isDone || background.isWaiting) background.applyEnded();
         if (values.hasUnsynced) values.closeSynced(log.groups.firstUnwrittenValue);
       },
       end: () => progress.keep(),
@@ -278,17 +278,17 @@ export class LogStore extends EarlierNames {
 
   /**
    * As {@link commit}, in the commit thread. Returns false if it is not up or already has a job of this thread, and
-   * `busy` if it has another thread's job, without this thread's writes. With `true` and `busy`, `onSettled` is called
+   * `busy` if it has another thread's job, without this thread's writes. With `true` and `busy`, `onCommitted` is called
    * once when the job has ended, with the error that `commit` would have thrown. See {@link BackgroundCommit.begin}.
    */
-  commitInBackground(durable: boolean, onSettled: OnSettled): boolean | 'busy';
-  commitInBackground(durable: boolean, onSettled: OnSettled, returns: boolean): BegunCommit;
-  commitInBackground(durable: boolean, onSettled: OnSettled, returns = false): BegunCommit {
+  commitInBackground(durable: boolean, onCommitted: OnCommitted): boolean | 'busy';
+  commitInBackground(durable: boolean, onCommitted: OnCommitted, returns: boolean): BegunCommit;
+  commitInBackground(durable: boolean, onCommitted: OnCommitted, returns = false): BegunCommit {
     return this.withLock(() => {
       this.requireWritable();
       if (!this.#context.log.isDirty) return false;
       this.#context.index.followLog();
-      return this.#guard.attempt(() => this.#background.begin(durable, onSettled, returns));
+      return this.#guard.attempt(() => this.#background.begin(durable, onCommitted, returns));
     });
   }
 
@@ -350,7 +350,7 @@ export class LogStore extends EarlierNames {
     if (this.#guard.isClosed) return;
     try {
       this.withLock(() => {
-        this.#background.settle();
+        this.#background.finishQuietly();
         finishStore(this.#context, this.sealing, this.checkpoints, this.#clockHighWaterKept);
       });
     } finally {

@@ -2,7 +2,7 @@
  * Opens a store: turns a directory into a store that matches its log, or throws an error that says why not.
  *
  * 1. Foreign files cause a refusal before anything is changed; the lock excludes other writers.
- * 2. The newest valid manifest names the segments; an empty directory gets its first manifest.
+ * 2. The newest valid manifest lists the segments; an empty directory gets its first manifest.
  * 3. The index is loaded from a checkpoint, or starts empty. From there on, segments are read in order, every
  *    group is verified, and the index is built (`recovery/recover-index.ts`).
  * 4. After an unclean stop, the end of the log is rewritten to a new segment (`recovery/tail-rewriter.ts`).
@@ -34,7 +34,7 @@ import { planMemory, readCacheOf } from '../index/store-memory.ts';
 import { findOrphans, removeOrphans } from '../recovery/orphans.ts';
 import { NOTHING_FOUND, recoverIndex, type RecoveredIndex } from '../recovery/recover-index.ts';
 import type { RecoveryReport } from '../recovery/recovery-report.ts';
-import { settleTail } from '../recovery/tail-rewriter.ts';
+import { repairTail } from '../recovery/tail-rewriter.ts';
 import type { Catalog } from '../segment/catalog.ts';
 import {
   holdsNoStore,
@@ -51,7 +51,7 @@ import {
 } from '../segment/manifest-files.ts';
 import { HOW_TO_ENLARGE } from '../segment/segment-table.ts';
 import { Ballast } from '../space/ballast.ts';
-import { segmentBytesOn } from '../space/room-policy.ts';
+import { segmentBytesOn } from '../space/space-policy.ts';
 import { NO_ARRAY } from '../threads/allocate.ts';
 import { leftMemory } from '../threads/left-memory.ts';
 import { Field } from '../threads/store-fields.ts';
@@ -99,7 +99,7 @@ function openForReading(options: StoreOptions): LogStore {
   }
 }
 
-/** Whether a newer manifest counts by now. A writer completes one in place, so no name in the directory tells. */
+/** Whether a newer manifest counts by now. A writer completes one in place, so no name in the directory shows it. */
 function isSuperseded(options: StoreOptions, scan: DirectoryScan, manifest: Manifest | undefined): boolean {
   if (manifest === undefined) return false;
   const newer = scan.manifests.filter((generation) => generation > manifest.generation);
@@ -193,14 +193,14 @@ function openScanned(
     const { unproven } = recovered;
     const taken = store.withLock(() => freeSlots(context, unproven));
     if (taken !== undefined) {
-      store.withLock(() => settleTail(store.rewriter, context, unproven, taken));
+      store.withLock(() => repairTail(store.rewriter, context, unproven, taken));
       context.segments.close();
       releaseMemory(context);
       return openScanned(options, scanDirectory(fileSystem, directory) ?? scan, lock);
     }
     if (manifest === undefined) context.catalog.publish(false);
     else if (!isClean) {
-      orphans.push(...store.withLock(() => settleTail(store.rewriter, context, unproven)));
+      orphans.push(...store.withLock(() => repairTail(store.rewriter, context, unproven)));
     } else if (scan.manifests.length > 1 && !republish(context.catalog))
       context.catalog.orphans = orphans.splice(0);
     removeOrphans(fileSystem, directory, orphans);

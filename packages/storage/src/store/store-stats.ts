@@ -84,9 +84,9 @@ export interface StoreStats {
    * were there before count from the first compaction on.
    */
   readonly valueBytes: number;
-  /** Whether values may lie outside of the store, where a tier has moved them. */
+  /** Whether a tier may have offloaded values. */
   readonly hasValuesOutside: boolean;
-  /** Whether there may be records of packages beside the keys of users. */
+  /** Whether there may be system keys beside the keys of users. */
   readonly hasSystemKeys: boolean;
   readonly segments: readonly SegmentStats[];
   readonly lastSequence: number;

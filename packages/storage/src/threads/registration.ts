@@ -87,7 +87,7 @@ export function registerThread(
     if (leftMs > 0) continue;
     throw new CodedError(
       'STORAGE_NOT_SHARED',
-      `expected the thread that opened the store to answer within ${PATIENCE_MS} ms; it has closed it, or is busy`,
+      `expected the thread that opened the store to respond within ${PATIENCE_MS} ms; it has closed it, or is busy`,
     );
   }
 }

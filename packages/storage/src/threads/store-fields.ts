@@ -90,7 +90,7 @@ export const Field = {
   isClosed: 42,
   /** Commit jobs that were begun, and those whose results were applied. */
   jobsBegun: 43,
-  jobsLanded: 44,
+  jobsApplied: 44,
   /**
    * 1 while compaction removes keys from the index; if its thread dies meanwhile, all keys are counted again.
    */
@@ -136,7 +136,7 @@ export const Field = {
   lookAt: 63,
   /**
    * Generation of the manifest that lists the active segment and is still unfinished, 0 for none. The commit
-   * of the segment's first group completes it; see `segment/name-segment.ts`.
+   * of the segment's first group completes it; see `segment/list-segment.ts`.
    */
   newGeneration: 64,
   /** The feature bits that manifests have in `featuresIncompatible`. */

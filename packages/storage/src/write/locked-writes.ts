@@ -93,7 +93,7 @@ export class LockedWrites {
   }
 
   /**
-   * Makes room for the writes from `first` on, which form one atomic unit, and begins to append them. That may
+   * Makes space for the writes from `first` on, which form one atomic unit, and begins to append them. That may
    * move cells of the index, so a key that was looked up before must be looked up again. What `freesRoom` is taken
    * on a full device too. Throws as {@link apply} does, with nothing changed.
    */
@@ -111,10 +111,10 @@ export class LockedWrites {
     if (!isAnnounced || !writer.hasRoomFor(writes.length - first, bytes)) {
       const rest = first === 0 ? writes : writes.slice(first);
       const isFreeing = freesRoom || rest.every(isFreeingWrite);
-      this.#requireRoom(rest, isFreeing);
+      this.#requireSpace(rest, isFreeing);
       this.#requireSlots(rest, isFreeing);
       if (!isAnnounced) this.#announce(features);
-      this.#makeRoom(rest);
+      this.#makeSpace(rest);
     }
     this.#valuesFrom = this.#control.get(Field.nextValueId);
     if (writes.length > 1) writer.begin();
@@ -142,7 +142,7 @@ export class LockedWrites {
   }
 
   /** Throws `STORAGE_NO_SPACE` if the device is full, unless the writes free more than they take. */
-  #requireRoom(writes: readonly WriteDraft[], isFreeing: boolean): void {
+  #requireSpace(writes: readonly WriteDraft[], isFreeing: boolean): void {
     const { space } = this.#context;
     space.lookAhead(this.#position, this.#log.openBytes);
     space.require(writes, (bytes) => isFreeing && this.#canSpare(bytes));
@@ -164,7 +164,7 @@ export class LockedWrites {
     const { index } = this.#context;
     if (index.hasRoomFor(writes.length)) return;
     const count = this.#countNewKeys(writes);
-    if (count > 0 && !index.hasRoomFor(count)) throw indexHasNoRoom(index.keys);
+    if (count > 0 && !index.hasRoomFor(count)) throw indexFull(index.keys);
   }
 
   /** The writes that add a key to the index, or more. Throws what reading throws. */
@@ -179,7 +179,7 @@ export class LockedWrites {
    * The slow path: checks everything else that writes depend on. If no background task has compacted the log, a
    * write has to do it after the log has grown by a quarter of a segment, or garbage by an eighth.
    */
-  #makeRoom(writes: readonly WriteDraft[]): void {
+  #makeSpace(writes: readonly WriteDraft[]): void {
     if (this.#hasChanged()) this.#compactor.relieve();
     this.#requireCells(writes);
     const isFirst = this.#guard.isClean;
@@ -203,7 +203,7 @@ export class LockedWrites {
   }
 
   /**
-   * The error to throw after a write has failed for which room was made. A record that could not be read only
+   * The error to throw after a write has failed for which space was made. A record that could not be read only
    * affects this write, and so does a value that could not be written, unless the state of its file is
    * unknown.
    */
@@ -226,8 +226,8 @@ export class LockedWrites {
     while (space.available - bytes < compactor.roomToEmptyOne) {
       if (pass.step()) continue;
       // If there was less than that to begin with, deletes are the only way to free space.
-      const isBehind = space.available < compactor.roomToEmptyOne;
-      return isBehind && space.available - bytes >= space.roomForFiles;
+      const isShort = space.available < compactor.roomToEmptyOne;
+      return isShort && space.available - bytes >= space.roomForFiles;
     }
     return true;
   }
@@ -279,6 +279,6 @@ function isFreeingWrite(write: WriteDraft): boolean {
   return write.type === 'delete' || write.move === 'outside';
 }
 
-function indexHasNoRoom(keys: number): CodedError {
-  return new CodedError('STORAGE_FULL', 'the index has no room for more keys', { details: { keys } });
+function indexFull(keys: number): CodedError {
+  return new CodedError('STORAGE_FULL', 'the index has no space for more keys', { details: { keys } });
 }

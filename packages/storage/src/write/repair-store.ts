@@ -5,7 +5,7 @@
  *
  * 1. Staged changes are dropped, and every thread reads the list of segments again.
  * 2. The page loaded last is in the page table; the index has one table, or two that can be told apart.
- * 3. Nothing lies behind the tail of the log, and the page of the tail is in memory.
+ * 3. Nothing is after the tail of the log, and the page of the tail is in memory.
  * 4. The record appended last is in the index; an unfinished batch is rolled back, and an unfinished rollback
  *    is completed.
  * 5. Nothing is hidden from readers any more; the commit thread is woken for a posted job, and waiting

@@ -10,7 +10,7 @@ import { encodeCommitTrailer, type CommitTrailer } from '../../src/format/commit
 import { encodeSegmentFooter } from '../../src/format/segment-footer.ts';
 import { chainStart, encodeSegmentHeader, type SegmentHeader } from '../../src/format/segment-header.ts';
 import {
-  judgeTail,
+  validateTail,
   scanGroups,
   type CommittedGroup,
   type TailVerdict,
@@ -65,7 +65,7 @@ function logOf(durable: readonly Partial<CommitTrailer>[]): Uint8Array {
 function judge(bytes: Uint8Array, manifestBytes = 128): TailVerdict {
   const groups: CommittedGroup[] = [];
   const end = scanGroups(bytes, segment.seed, 128, segment.chain, (group) => groups.push(group));
-  return judgeTail(segment, bytes, manifestBytes, groups, end);
+  return validateTail(segment, bytes, manifestBytes, groups, end);
 }
 
 function refusalOf(bytes: Uint8Array, manifestBytes = 128): unknown {

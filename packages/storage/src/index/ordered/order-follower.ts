@@ -18,7 +18,7 @@ import {
 } from '../../format/record.ts';
 import type { ControlBlock } from '../../threads/control-block.ts';
 import { Field } from '../../threads/store-fields.ts';
-import type { LogPlace, LogWalk, VisitRecord, WalkContext } from '../walk/log-walk.ts';
+import type { LogLocation, LogWalk, VisitRecord, WalkContext } from '../walk/log-walk.ts';
 import { KEY_HEADER } from './key-run.ts';
 import { KeyRuns } from './key-runs.ts';
 import type { KeySpace } from './key-space.ts';
@@ -39,7 +39,7 @@ interface Collected {
   /** The count of key changes when collecting began. */
   readonly keyChanges: number;
   /** The position up to which the log was visited. */
-  place: LogPlace;
+  place: LogLocation;
   /** Keys that exist, and keys that were deleted; undefined while there are none. */
   live: KeyRuns | undefined;
   deleted: KeyRuns | undefined;
@@ -89,7 +89,7 @@ export class OrderFollower {
    * undefined if `LogWalk.visit` cannot continue. Throws what reading the log and adding keys throw. Up to
    * sequence `known`, the addresses of replaced records are still valid.
    */
-  follow(progress: OrderProgress, records: number, known: number): LogPlace | undefined {
+  follow(progress: OrderProgress, records: number, known: number): LogLocation | undefined {
     const { walk, control } = this.#context;
     const { sequence } = progress;
     this.deletedAt = progress.deletedAt;

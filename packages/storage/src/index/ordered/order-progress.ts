@@ -7,10 +7,10 @@
  *         copy  | copy  | the valid copy, or 0 for no ordered index   | id of its checkpoint | id of its spill file
  * ```
  */
-import type { LogPlace } from '../walk/log-walk.ts';
+import type { LogLocation } from '../walk/log-walk.ts';
 import type { TreeNodes } from './key-tree/tree-nodes.ts';
 
-export interface OrderProgress extends LogPlace {
+export interface OrderProgress extends LogLocation {
   /**
    * Every write up to this sequence is applied, wherever compaction has copied it; 0 until the end of the log
    * was reached for the first time.
@@ -72,7 +72,10 @@ export class ProgressRecord {
   }
 
   /** Writes the progress of new trees, which have no key that was deleted after sequence `deletedAt`. */
-  begin({ segmentId, offset, sequence }: LogPlace & { readonly sequence: number }, deletedAt: number): void {
+  begin(
+    { segmentId, offset, sequence }: LogLocation & { readonly sequence: number },
+    deletedAt: number,
+  ): void {
     const { state: numbers } = this.#nodes;
     const before = Math.max(numbers[COPY_NUMBERS - 1]!, numbers[2 * COPY_NUMBERS - 1]!);
     this.write({

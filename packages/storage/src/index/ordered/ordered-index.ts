@@ -18,7 +18,7 @@ import { CodedError } from '@htkv/base';
 import { allocateUpTo, type Allocate } from '../../threads/allocate.ts';
 import { Field } from '../../threads/store-fields.ts';
 import type { CountedRecord } from '../expiry/key-counts.ts';
-import type { LogPlace } from '../walk/log-walk.ts';
+import type { LogLocation } from '../walk/log-walk.ts';
 import type { KeySet } from './key-set.ts';
 import { KeySpace } from './key-space.ts';
 import { KeyLister, type VisitLeaf } from './key-tree/key-lister.ts';
@@ -38,7 +38,7 @@ import type { SavableOrder } from './order-storage.ts';
  */
 const IS_READ = 33;
 const READ_RECENTLY = 17;
-const LOG_START: LogPlace = { segmentId: 0, offset: 0 };
+const LOG_START: LogLocation = { segmentId: 0, offset: 0 };
 
 export class OrderedIndex implements SavableOrder {
   readonly #context: OrderContext;
@@ -57,7 +57,7 @@ export class OrderedIndex implements SavableOrder {
    * The position from which the next opening would have to follow the log. Only the thread that opened the
    * store knows it.
    */
-  savedAt: LogPlace = LOG_START;
+  savedAt: LogLocation = LOG_START;
 
   /**
    * `memory` is zeroed, or holds an ordered index; if it is empty, the store has none. While no other thread
@@ -122,7 +122,7 @@ export class OrderedIndex implements SavableOrder {
   }
 
   /** How far the index has followed the log. */
-  get place(): LogPlace {
+  get place(): LogLocation {
     return this.#isBegun ? this.#progress.read() : this.savedAt;
   }
 

@@ -18,7 +18,7 @@ import { LiveMarks } from './live-marks.ts';
 import { RecordGroup } from './record-group.ts';
 
 /** A position in the log: a segment, and an offset in it in bytes. */
-export interface LogPlace {
+export interface LogLocation {
   readonly segmentId: number;
   readonly offset: number;
 }
@@ -55,63 +55,63 @@ export class LogWalk {
   }
 
   /** End of the log. The caller holds the writer lock. */
-  get end(): LogPlace {
+  get end(): LogLocation {
     const { segments, control } = this.#context;
     const { last } = segments;
     if (last === undefined) return { segmentId: 0, offset: 0 };
     return { segmentId: last.segmentId, offset: endOf(last, control) };
   }
 
-  /** Whether nothing was appended after `place`. The caller holds the writer lock. */
-  isEnd(place: LogPlace): boolean {
+  /** Whether nothing was appended after `location`. The caller holds the writer lock. */
+  isEnd(location: LogLocation): boolean {
     const { segmentId, offset } = this.end;
-    return place.segmentId === segmentId && place.offset === offset;
+    return location.segmentId === segmentId && location.offset === offset;
   }
 
   /** End of what is written in the last segment: nothing before it is ever rolled back. */
-  get writtenEnd(): LogPlace {
+  get writtenEnd(): LogLocation {
     const { last } = this.#context.segments;
     if (last === undefined) return { segmentId: 0, offset: 0 };
     return { segmentId: last.segmentId, offset: last.bytes };
   }
 
   /**
-   * Whether there is more than a quarter of a megabyte of log after `place`. The caller holds the writer
+   * Whether there is more than a quarter of a megabyte of log after `location`. The caller holds the writer
    * lock.
    */
-  isFarBehind(place: LogPlace): boolean {
+  isFarBehind(location: LogLocation): boolean {
     const { segments, control } = this.#context;
     let bytes = 0;
     for (let index = segments.inOrder.length - 1; index >= 0 && bytes <= FAR_BYTES; index -= 1) {
       const segment = segments.inOrder[index]!;
-      if (segment.segmentId < place.segmentId) return false;
-      bytes += endOf(segment, control) - (segment.segmentId === place.segmentId ? place.offset : 0);
+      if (segment.segmentId < location.segmentId) return false;
+      bytes += endOf(segment, control) - (segment.segmentId === location.segmentId ? location.offset : 0);
     }
     return bytes > FAR_BYTES;
   }
 
   /**
-   * Visits the newest records from `place` on, over at most about `records` records of the log, or prepares
+   * Visits the newest records from `location` on, over at most about `records` records of the log, or prepares
    * that for half a millisecond, or until `isEnough` returns true. Returns the position that it has reached;
    * undefined if it came upon bytes that were never written. The caller holds the writer lock. Throws
    * `STORAGE_CORRUPT` and `STORAGE_IO`, after some visits.
    */
   visit(
-    place: LogPlace,
+    location: LogLocation,
     records: number,
     visit: VisitRecord,
     isEnough?: () => boolean,
-  ): LogPlace | undefined {
+  ): LogLocation | undefined {
     let left = records;
     const { inOrder } = this.#context.segments;
     let index = inOrder.length;
-    while (index > 0 && inOrder[index - 1]!.segmentId >= place.segmentId) index -= 1;
+    while (index > 0 && inOrder[index - 1]!.segmentId >= location.segmentId) index -= 1;
     for (; index < inOrder.length; index += 1) {
       const segment = inOrder[index]!;
       const { segmentId } = segment;
       // The live records of an obsolete segment were copied.
       if (segment.isCondemned) continue;
-      let offset = segmentId === place.segmentId ? place.offset : SEGMENT_HEADER_BYTES;
+      let offset = segmentId === location.segmentId ? location.offset : SEGMENT_HEADER_BYTES;
       const end = endOf(segment, this.#context.control);
       while (offset < end) {
         if (left <= 0 || isEnough?.() === true) return { segmentId, offset };

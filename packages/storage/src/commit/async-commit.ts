@@ -6,18 +6,18 @@
  * system meets from then on, whatever is synced through other handles meanwhile.
  */
 import { storeEnded } from '../base/failure.ts';
-import { openFile, syncFileSoon } from '../fs/checked-io.ts';
+import { openFile, syncFileAsync } from '../fs/checked-io.ts';
 import type { File } from '../fs/file-system.ts';
 import { SteppedTask } from '../fs/stepped-task.ts';
 import type { HybridLog } from '../log/hybrid-log.ts';
 import type { LogContext } from '../log/log-context.ts';
-import { listSegment, newHeaderChain } from '../segment/name-segment.ts';
+import { listSegment, newHeaderChain } from '../segment/list-segment.ts';
 import type { Segment } from '../segment/segment.ts';
 import { handleEvent } from '../threads/poison.ts';
 import { Field } from '../threads/store-fields.ts';
 
 /** Called when a commit has ended, with the error if it failed. */
-export type OnSettled = (failure: Error | undefined) => void;
+export type OnCommitted = (failure: Error | undefined) => void;
 
 interface RunningSync {
   readonly segmentId: number;
@@ -26,13 +26,13 @@ interface RunningSync {
   /** What was written when it began. */
   readonly bytes: number;
   readonly lastSequence: number;
-  readonly onSettled: OnSettled;
+  readonly onCommitted: OnCommitted;
   hasEnded: boolean;
   problem: unknown;
 }
 
 /** Its methods are called under the writer lock. */
-export class SyncSoon {
+export class AsyncCommit {
   readonly #context: LogContext;
   readonly #log: HybridLog;
   #running: RunningSync | undefined;
@@ -42,34 +42,34 @@ export class SyncSoon {
     this.#log = context.log;
   }
 
-  /** Whether {@link land} is due. */
+  /** Whether {@link applyEnded} is due. */
   get hasEnded(): boolean {
     return this.#running?.hasEnded === true;
   }
 
   /**
    * Writes the open group and begins to sync it; false, with nothing done, if a sync is running or the file system
-   * has none in the background. `onSettled` is called once, from {@link land}. Throws what writing throws.
+   * has none in the background. `onCommitted` is called once, from {@link applyEnded}. Throws what writing throws.
    */
-  begin(onSettled: OnSettled): boolean {
+  begin(onCommitted: OnCommitted): boolean {
     const { segments, control } = this.#context;
     const segment = segments.active;
     if (this.#running !== undefined || segment?.writableFile.syncSoon === undefined) return false;
-    this.#start(segment, control.get(Field.newGeneration), onSettled);
+    this.#start(segment, control.get(Field.newGeneration), onCommitted);
     return true;
   }
 
-  #start(segment: Segment, newGeneration: number, onSettled: OnSettled): void {
+  #start(segment: Segment, newGeneration: number, onCommitted: OnCommitted): void {
     const file = openFile(this.#context.fileSystem, segment.path, 'write');
     try {
       if (newGeneration === 0) this.#log.commit(false);
       const { segmentId, bytes, lastSequence, chain } = segment;
       const sync =
         newGeneration === 0
-          ? syncFileSoon(file)
+          ? syncFileAsync(file)
           : this.#listSegment(file, newHeaderChain(bytes, chain), newGeneration);
       const written = { segmentId, newGeneration, bytes, lastSequence };
-      const running = { ...written, onSettled, hasEnded: false, problem: undefined };
+      const running = { ...written, onCommitted, hasEnded: false, problem: undefined };
       this.#running = running;
       void this.#end(running, sync);
     } finally {
@@ -96,41 +96,41 @@ export class SyncSoon {
     if (!guard.isClosed) handleEvent(poison, () => session.run(() => undefined));
   }
 
-  /** Settles the caller of a running sync; the store has been committed on the spot, if it could. */
+  /** Notifies the caller of a running sync; the store has been committed on the spot, if it could. */
   close(): void {
     const running = this.#running;
     this.#running = undefined;
     const { active } = this.#context.segments;
     const isLeft =
       running?.segmentId === active?.segmentId && (active?.durableBytes ?? 0) < (running?.bytes ?? 0);
-    running?.onSettled(this.#context.poison.failure ?? (isLeft ? storeEnded() : undefined));
+    running?.onCommitted(this.#context.poison.failure ?? (isLeft ? storeEnded() : undefined));
   }
 
   /** Applies the result of a sync that has ended, if there is one. */
-  land(): void {
+  applyEnded(): void {
     const running = this.#running;
     if (running?.hasEnded !== true) return;
     this.#running = undefined;
-    if (running.newGeneration !== 0) return this.#landNaming(running);
+    if (running.newGeneration !== 0) return this.#applyListing(running);
     const { problem, segmentId, bytes, lastSequence } = running;
     const failure =
       problem === undefined ? this.#context.poison.failure : this.#context.guard.handleFailure(problem);
     // An ended segment is durable as a whole.
     const isActive = this.#context.segments.active?.segmentId === segmentId;
     if (failure === undefined && isActive) this.#log.groups.finishSync(bytes, lastSequence);
-    running.onSettled(failure);
+    running.onCommitted(failure);
   }
 
   /** Writes the group next. If its segment could not be listed, that is tried again with it, and reports why. */
-  #landNaming({ problem, newGeneration, onSettled }: RunningSync): void {
+  #applyListing({ problem, newGeneration, onCommitted }: RunningSync): void {
     const { active } = this.#context.segments;
     const poison = this.#context.poison.failure;
-    if (active === undefined || poison !== undefined) return onSettled(poison);
-    if (problem === undefined) this.#log.groups.finishNaming(newGeneration);
+    if (active === undefined || poison !== undefined) return onCommitted(poison);
+    if (problem === undefined) this.#log.groups.finishListing(newGeneration);
     try {
-      this.#start(active, 0, onSettled);
+      this.#start(active, 0, onCommitted);
     } catch (error) {
-      onSettled(this.#context.guard.handleFailure(error));
+      onCommitted(this.#context.guard.handleFailure(error));
     }
   }
 }

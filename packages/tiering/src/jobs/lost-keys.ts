@@ -5,6 +5,7 @@ import { CodedError, errorCode, keyText } from '@htkv/state';
 const DAMAGES: ReadonlySet<string | undefined> = new Set([
   'TIERING_OBJECT_MISSING',
   'TIERING_CORRUPT',
+  'TIERING_ARCHIVED',
   'STORAGE_CORRUPT',
 ]);
 const KEYS_MAX = 10_000;

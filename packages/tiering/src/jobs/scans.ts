@@ -164,7 +164,7 @@ async function valuesOf(
   } catch (error) {
     if (!isDamage(error)) throw error;
     const objectIds = [...new Set(entries.map(({ pointer }) => pointer.objectId))];
-    if (entries.length === 1 || (objectIds.length === 1 && errorCode(error) === 'TIERING_OBJECT_MISSING')) {
+    if (entries.length === 1 || (objectIds.length === 1 && errorCode(error) !== 'TIERING_CORRUPT')) {
       for (const { key } of entries) lost.add(key, error as Error);
       return [];
     }

@@ -3,9 +3,9 @@
  * how long a write stays undurable by the configured interval.
  *
  * All callers that wait for the same level of the same group share one promise. A commit is scheduled with
- * `setImmediate`, so everything written in one iteration of the event loop, and by the continuations of the previous
- * group, forms one group. Only callers whose writes were lost are rejected: what a full segment made durable on the
- * way is settled at once, and a failure concerns only younger writes.
+ * `setImmediate`, so everything written in one iteration of the event loop, and by the continuations of the
+ * previous group, forms one group. Only callers whose writes were lost are rejected: what a full segment made
+ * durable as a side effect is resolved at once, and a failure concerns only younger writes.
  *
  * If the store has a commit thread, a commit runs in the background while the next group collects. A caller that
  * cannot wait for the event loop commits on its own thread.
@@ -254,7 +254,7 @@ export class Committer {
     this.timers.watchRunning();
   }
 
-  /** Takes over the result of a background commit. */
+  /** Applies the result of a background commit. */
   #applyResult(error: unknown): void {
     const running = this.#running!;
     this.#running = undefined;
@@ -297,7 +297,9 @@ export class Committer {
     this.timers.startInterval(this.#environment.systemTime());
   }
 
-  /** Reports a failure that another thread met and that rolled back or poisoned this thread's writes. */
+  /**
+   * Reports a failure that occurred in another thread and that rolled back or poisoned this thread's writes.
+   */
   #detectLosses(): void {
     const { poison } = this.#store;
     if (this.lost.hasNew) this.#fail(writesRolledBack());

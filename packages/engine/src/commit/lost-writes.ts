@@ -6,7 +6,7 @@ import type { LogStore } from '@htkv/storage';
 
 import { commitUnknown } from '../base/failure.ts';
 
-/** Those above `after`, up to `upTo`. */
+/** The lost writes with sequences above `after`, up to `upTo`. */
 interface Loss {
   readonly after: number;
   readonly upTo: number;
@@ -21,9 +21,9 @@ export interface WritesLost {
 
 export class LostWrites {
   readonly #progress: LogStore['progress'];
-  /** Ascending. */
+  /** The losses, in ascending order. */
   readonly #losses: Loss[] = [];
-  /** Rollbacks that are noted. */
+  /** Number of rollbacks that are recorded. */
   #seen: number;
 
   /** Called soon after writes were lost. */

@@ -19,7 +19,7 @@ export interface RunningCommit {
   readonly needsLoop: boolean;
 }
 
-/** Without any write yet. */
+/** New waiters, without any write yet. */
 export function newWaiters(): Waiters {
   return { ...Promise.withResolvers<void>(), from: Infinity, upTo: 0 };
 }

@@ -13,10 +13,15 @@ import { StoreSteps } from './store-steps.ts';
 
 /** Writes between two checks of whether a checkpoint is due. */
 const WRITES_PER_CHECK = 1024;
-/** The ordered index catches up with so many writes for each of its steps, and with a burst of the second number. */
+/**
+ * The ordered index is expected to catch up with this many writes per step, plus one burst of
+ * `WRITES_OF_BURST`.
+ */
 const WRITES_PER_STEP = 256;
 const WRITES_OF_BURST = 4096;
-/** A checkpoint that is due waits so long for the end of a burst of writes, and again if there was another. */
+/**
+ * A checkpoint that is due waits this long for the end of a burst of writes, and again if there was another.
+ */
 const BURST_MS = 50;
 
 /** A durable checkpoint. */

@@ -61,7 +61,7 @@ export class ExpirySweeper {
     if (this.#options.expirySweepIntervalMs > 0) this.#task.start(this.#options.expirySweepIntervalMs);
   }
 
-  /** Drops the running sweep, which goes by the time at which it began. */
+  /** Drops the running sweep, which uses the time at which it began. */
   abandon(): void {
     this.#sweep = undefined;
   }

@@ -28,7 +28,7 @@ const PRELOAD_BYTES = 512 * 1024;
 const PRELOAD_BYTES_PER_READ = 1024;
 const PRELOAD_BYTES_MAX = 8 * 1024 * 1024;
 /**
- * How often the thread that opened the store takes over what other threads have written, while it writes
+ * How often the thread that opened the store catches up with what other threads have written, while it writes
  * nothing itself. If it fell far behind, it would have to look at every key to catch up.
  */
 const FOLLOWING_MS = 100;
@@ -58,7 +58,7 @@ export class Maintenance {
   #wasOrdered = false;
   #orderedAt = 0;
   readonly #isOrdered: boolean;
-  /** Takes over what other threads have written. */
+  /** Catches up with what other threads have written. */
   readonly #following: BackgroundTask;
   /** Checks that the files written to still exist. */
   readonly #presence: BackgroundTask;
@@ -175,7 +175,7 @@ export class Maintenance {
       this.checkpointer.takeIfDue();
       if (!isComplete) return isBusy ? ORDERING_MS : REST_MS;
     } catch (error) {
-      // Ranges report it.
+      // Range queries report the error.
       if (errorCode(error) !== 'STORAGE_ORDER_FULL') throw error;
       this.checkpointer.takeIfDue();
       return 'retry';

@@ -1,7 +1,7 @@
 /**
  * Handles a full device: keeps a reserve file (the ballast), and when writes are refused for lack of space,
- * compacts and retries until they succeed. Every thread whose write has met a full device does so. A store that is short
- * of segments or of cells of the index is compacted too.
+ * compacts and retries until they succeed. Every thread whose write has hit a full device does so. A store
+ * that is short of segments or of cells of the index is compacted too.
  */
 import type { LogStore } from '@htkv/storage';
 
@@ -9,7 +9,7 @@ import type { BackgroundTask, BackgroundTasks, Rest } from './background-tasks.t
 import type { CompactionSchedule } from './compaction-schedule.ts';
 
 /**
- * How often the thread that opened the store checks the ballast, and whether another thread has met a full
+ * How often the thread that opened the store checks the ballast, and whether another thread has hit a full
  * device.
  */
 const CHECK_MS = 5_000;
@@ -63,7 +63,7 @@ export class SpaceWatch {
   async #recover(): Promise<Rest> {
     const { space, compactor } = this.#store;
     if (!this.#tasks.canWrite || !space.isOut) return undefined;
-    // Compact first: the write that met the full device may need more space than the ballast leaves free.
+    // Compact first: the write that hit the full device may need more space than the ballast leaves free.
     if (this.#store.withLock(() => compactor.canFree))
       await space.whileCompacting(() => this.#compaction.runNow());
     const found = this.#store.withLock(() => space.regain());

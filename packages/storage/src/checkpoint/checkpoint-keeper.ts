@@ -15,7 +15,10 @@ import { CheckpointRun } from './checkpoint-run.ts';
 export const CHECKPOINT_LOG_BYTES_MIN: number = 4 * 1024 * 1024;
 /** Another checkpoint is due when the log since the last one reaches this share of the live bytes. */
 const LOG_SHARE = 0.25;
-/** A burst of writes may put a checkpoint off until the log since the last one is so long: recovery reads it in a moment. */
+/**
+ * A burst of writes may put a checkpoint off until the log since the last one is this long: recovery reads it
+ * in a moment.
+ */
 const BURST_BYTES_MAX = 64 * 1024 * 1024;
 
 export class CheckpointKeeper {
@@ -78,12 +81,15 @@ export class CheckpointKeeper {
     } catch (error) {
       // The ballast is there for operations that can succeed with its space.
       if (!isNoSpaceFailure(error)) throw error;
-      this.#publishOnLoan();
+      this.#publishUsingBallast();
     }
   }
 
-  /** Takes no more of the ballast than it has to: the next opening needs some too. */
-  #publishOnLoan(): void {
+  /**
+   * Publishes the last manifest with space from the ballast, and takes no more than necessary: the next
+   * opening needs some too.
+   */
+  #publishUsingBallast(): void {
     const { catalog, space } = this.#context;
     space.lend(space.roomForFiles);
     try {

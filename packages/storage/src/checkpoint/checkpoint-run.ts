@@ -47,7 +47,7 @@ const RESTARTS_MAX = 3;
 
 export interface CheckpointResult {
   readonly checkpointId: number;
-  /** Deleted keys included. */
+  /** Number of keys, deleted ones included. */
   readonly keys: number;
   /** Size of the file. */
   readonly bytes: number;
@@ -68,7 +68,7 @@ export class CheckpointRun {
   /** The id of the current attempt's files, 0 before it has any; the ordered index beside it, if there is one. */
   #checkpointId = 0;
   #order: OrderSave | undefined;
-  /** {@link #changes} when the attempt began. */
+  /** The value of {@link #changes} when the attempt began. */
   #changesBefore = 0;
   /** Set once files and names are durable. */
   #header: CheckpointHeader | undefined;
@@ -113,7 +113,10 @@ export class CheckpointRun {
     return this.#isPublished || !this.#task.step();
   }
 
-  /** As {@link step}, but syncs run in the background. If it returns a promise, the next step has to wait for it. */
+  /**
+   * Does the next slice with its syncs in the background. If it returns a promise, the next step has to wait
+   * for it.
+   */
   stepSoon(): boolean | Promise<boolean> {
     return this.#task.inBackground(() => this.step());
   }
@@ -141,7 +144,7 @@ export class CheckpointRun {
         this.#restart();
         yield;
       }
-      // O(keys), with a sync or two.
+      // The last attempt holds the writer lock throughout: O(keys), with a sync or two.
       syncs.canWait = false;
       this.#context.session.run(() => {
         while (!finished(this.#attempt(syncs))) this.#restart();
@@ -151,7 +154,10 @@ export class CheckpointRun {
     }
   }
 
-  /** Returns false if the copied cells have become invalid. After a failed manifest, only that is tried again. */
+  /**
+   * One attempt to write and publish the checkpoint. Returns false if the copied cells have become invalid.
+   * After a failed manifest, only that is tried again.
+   */
   *#attempt(syncs: StepSyncs): Task<boolean> {
     const { session, guard, index } = this.#context;
     if (this.#header === undefined) {
@@ -163,7 +169,7 @@ export class CheckpointRun {
       yield 'commit';
     }
     const isListed = session.run(() => {
-      // A key that was dropped since would come back.
+      // With a file from before a key was dropped, that key would come back.
       const isUsable = this.#order?.isComplete === true && this.#isValid;
       if (index.ordered.needsSaved && !isUsable && !this.#isListed) return false;
       if (syncs.canWait) {
@@ -182,7 +188,7 @@ export class CheckpointRun {
     return true;
   }
 
-  /** Undefined if it has to be called again. The caller holds the writer lock. */
+  /** Begins an attempt; undefined if it has to be called again. The caller holds the writer lock. */
   #begin(): Beginning | 'empty' | undefined {
     const { segments, index, control, guard } = this.#context;
     // The first records of a store may all be in the open group.
@@ -244,7 +250,7 @@ export class CheckpointRun {
     return header;
   }
 
-  /** Returns false if the table has changed meanwhile. */
+  /** Copies the cells of the table to the file. Returns false if the table has changed meanwhile. */
   *#copyCells(file: CheckpointFile, beginning: Beginning): Task<boolean> {
     const { session, index } = this.#context;
     const slice = new Int32Array(CELLS_PER_SLICE * 2);

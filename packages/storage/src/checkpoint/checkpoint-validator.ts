@@ -18,7 +18,7 @@ import {
 import { newImage } from '../format/page-walk.ts';
 import type { CheckedFile } from '../segment/checked-file.ts';
 
-/** Undefined if the header is invalid, or not that of this checkpoint. */
+/** Reads the header; undefined if it is invalid, or not that of this checkpoint. */
 export function readCheckpointHeader(
   file: CheckedFile,
   checkpointId: number,
@@ -53,7 +53,10 @@ export function* readCheckpointBlocks(
   }
 }
 
-/** Yields the number of bytes read; returns undefined if they cannot be decoded. */
+/**
+ * Reads the segments of a checkpoint. Yields the number of bytes read; returns undefined if they cannot be
+ * decoded.
+ */
 export function* readCheckpointSegments(
   file: CheckedFile,
   header: CheckpointHeader,

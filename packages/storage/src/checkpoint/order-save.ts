@@ -2,7 +2,7 @@
  * Saves the ordered index beside a checkpoint, or to a spill file, while the store is in use: leaves are copied in key order, a block
  * at a time under the writer lock, and written without it.
  *
- * The file is of no single moment. It says how far the index had followed the log when saving began; the
+ * The file is a fuzzy snapshot. It records how far the index had followed the log when saving began; the
  * thread that loads it follows from there, and adding and removing keys is idempotent.
  */
 import { Buffer } from 'node:buffer';
@@ -33,7 +33,7 @@ import { Field } from '../threads/store-fields.ts';
 
 /** Bytes that are copied in one step. There is space for the largest leaf, of two keys of 65,535 bytes. */
 const STEP_BYTES = 2 ** 18;
-/** A block with so many bytes is complete. It is read at once, when a key of it is first needed. */
+/** A block is complete at this many bytes. It is read in one piece when one of its keys is first needed. */
 const BLOCK_BYTES = 2 ** 15;
 
 const NO_KEY = new Uint8Array();
@@ -58,7 +58,7 @@ export class OrderSave {
   readonly #blocks: Uint8Array[] = [];
   /** Blocks of each tree. */
   readonly #blocksOf = { liveBlocks: 0, deletedBlocks: 0, systemBlocks: 0, deletedSystemBlocks: 0 };
-  /** The tree that is being copied, and the last key that was. */
+  /** The tree that is being copied, and the last key copied. */
   #tree = 0;
   #after: Uint8Array | undefined;
   /** Whether the file has all keys. */
@@ -201,7 +201,7 @@ export class OrderFiles implements OrderStorage {
   beginSpill(index: SavableOrder): Spill | undefined {
     const { control, storeId, randomBytes, isReadOnly, poison } = this.#context;
     if (isReadOnly || poison.failure !== undefined) return undefined;
-    // The ids of a checkpoint that is never written.
+    // A spill file takes the ids of a checkpoint that is never written.
     const checkpointId = control.get(Field.nextGeneration);
     control.set(Field.nextGeneration, orderFileId(checkpointId) + 1);
     return OrderSave.begin(this.#context, index, { storeId, salt: randomBytes(16) }, checkpointId);

@@ -2,8 +2,8 @@
  * Commits while there is no commit thread: the calling thread writes the open group, and the system syncs the file in
  * the background, so the event loop does not wait for the disk. The manifest that lists a new segment is completed in the same way first.
  *
- * The sync has a file handle of its own, opened before the group is written. So it reports every error that the
- * system meets from then on, whatever is synced through other handles meanwhile.
+ * The sync has a file handle of its own, opened before the group is written. So it reports every write error
+ * from then on, whatever is synced through other handles meanwhile.
  */
 import { storeEnded } from '../base/failure.ts';
 import { openFile, syncFileAsync } from '../fs/checked-io.ts';
@@ -31,7 +31,7 @@ interface RunningSync {
   problem: unknown;
 }
 
-/** Its methods are called under the writer lock. */
+/** Syncs the active segment without a commit thread. Its methods are called under the writer lock. */
 export class AsyncCommit {
   readonly #context: LogContext;
   readonly #log: HybridLog;
@@ -121,7 +121,10 @@ export class AsyncCommit {
     running.onCommitted(failure);
   }
 
-  /** Writes the group next. If its segment could not be listed, that is tried again with it, and reports why. */
+  /**
+   * Applies the result of listing a segment, and then writes the group. If the listing failed, writing the
+   * group tries it again, and reports the error.
+   */
   #applyListing({ problem, newGeneration, onCommitted }: RunningSync): void {
     const { active } = this.#context.segments;
     const poison = this.#context.poison.failure;

@@ -155,7 +155,10 @@ export class BackgroundCommit {
     if (failure !== undefined) throw failure;
   }
 
-  /** As {@link finish}, but ignores a failure, which was reported to the callers that wait for the group. */
+  /**
+   * Waits for the running job and applies its result, but ignores a failure, which was reported to the
+   * callers that wait for the group.
+   */
   finishQuietly(): void {
     try {
       this.finish();
@@ -195,7 +198,7 @@ export class BackgroundCommit {
     return failure;
   }
 
-  /** Returns the failure of the job, after it was handled. */
+  /** Applies the result of the job that has ended. Returns its failure, after handling it. */
   #applyResult(): Error | undefined {
     try {
       applyResult(this.#jobs, this.#log);

@@ -32,7 +32,7 @@ import { Field } from '../threads/store-fields.ts';
 
 /** How long a thread waits for a job before it checks whether the commit thread has abandoned it. */
 const JOB_PATIENCE_MS = 1000;
-/** How long it waits for a claimed job where the system cannot say whether the commit thread is alive. */
+/** How long it waits for a claimed job where the system cannot report whether the commit thread is alive. */
 const UNKNOWN_THREAD_PATIENCE_MS = 60_000;
 
 export interface CommitJob {
@@ -58,7 +58,10 @@ const ERRNO = Word.job + 5;
 const ERRNO_LENGTH_MAX = 32;
 const RUNNER_SLEEPS = Word.runnerSleeps;
 
-/** The job as doubles: segment id, whether it syncs, whether it has a group, whether that is rewritten, and then these. */
+/**
+ * The job as doubles: segment id, whether it syncs, whether it has a group, whether that is rewritten, and
+ * from this index on the numbers of the group.
+ */
 const GROUP_AT = 4;
 const GROUP_NUMBERS = Object.keys({
   slot: 0,
@@ -172,7 +175,9 @@ export class CommitJobCell {
     return Atomics.compareExchange(this.#words, STATE, posted, posted | CLAIMED) === posted;
   }
 
-  /** Ends the job with that number; `errno` says why it failed. Does nothing if the job was given up as lost. */
+  /**
+   * Ends the job with that number; `errno` is why it failed. Does nothing if the job was given up as lost.
+   */
   end(number: number, outcome: CommitOutcome, chain: number, errno: string): void {
     const text = errno.slice(0, ERRNO_LENGTH_MAX);
     this.#words[OUTCOME] = OUTCOMES.indexOf(outcome);
@@ -203,9 +208,9 @@ export class CommitJobCell {
   }
 
   /** Ends a job that is still in the state `running`; returns whether it was. */
-  #finish(running: number, ending: number): boolean {
+  #finish(running: number, endState: number): boolean {
     if ((running & STATE_BITS) !== POSTED) return false;
-    const ended = (running & -NUMBER_STEP) | ending;
+    const ended = (running & -NUMBER_STEP) | endState;
     if (Atomics.compareExchange(this.#words, STATE, running, ended) !== running) return false;
     Atomics.notify(this.#words, STATE);
     return true;
@@ -216,14 +221,14 @@ export class CommitJobCell {
     for (;;) {
       const state = this.#state;
       if ((state & STATE_BITS) !== POSTED) return true;
-      // The wake-up may be a late one for the previous job; only the state says whether this job has ended.
+      // The wake-up may be a late one for the previous job; only the state shows whether this job has ended.
       if (Atomics.wait(this.#words, STATE, state, timeoutMs) === 'timed-out') return false;
     }
   }
 
   /**
-   * Waits for the end of the job, and gives it up as lost if it is abandoned. The job is still running afterwards if
-   * it stalls for a minute where the system cannot say whether its thread is alive.
+   * Waits for the end of the job, and gives it up as lost if it is abandoned. The job is still running
+   * afterwards if it stalls for a minute where the system cannot report whether its thread is alive.
    */
   waitOrLose(): void {
     for (let waitedMs = JOB_PATIENCE_MS; !this.wait(JOB_PATIENCE_MS); waitedMs += JOB_PATIENCE_MS) {
@@ -326,8 +331,8 @@ export function postJob(
 }
 
 /**
- * Applies the result of the job that has ended to the log, and makes the mailbox idle. Unless the job `isWritten`, it takes
- * the `log`, to do a lost job again, and throws why the job failed.
+ * Applies the result of the job that has ended to the log, and makes the mailbox idle. Unless the job
+ * `isWritten`, it needs the `log`, to do a lost job again, and throws why the job failed.
  */
 export function applyResult({ control, segments, groups, cell }: JobContext, log?: HybridLog): void {
   const segment = segments.active;

@@ -36,7 +36,7 @@ const CODE_RANGE_MB = 16;
  */
 const THREAD_ADDRESS_SPACE = 448 * 1024 * 1024;
 
-/** After so many failed starts in a row, the thread is not started again. */
+/** After this many failed starts in a row, the thread is not started again. */
 const STARTS_MAX = 3;
 
 export class CommitThread implements CommitRunner {

@@ -32,7 +32,7 @@ export class CommitWork {
   readonly #notifyWaiting: () => void;
   #file: File | undefined;
 
-  /** `notifyWaiting` has every thread that waits for a job check whether it has ended. */
+  /** `notifyWaiting` makes every thread that waits for a job check whether it has ended. */
   constructor(memory: CommitMemory, fileSystem: Files, clock: OverdueClock, notifyWaiting: () => void) {
     const { directory, pageLog2 } = memory;
     const shared = controlMemoryOf(memory, pageLog2);
@@ -147,7 +147,7 @@ export class AttachedThreads {
     this.#slotOf.delete(port);
   }
 
-  /** Has each thread that waits for a job check whether it has ended. */
+  /** Makes each thread that waits for a job check whether it has ended. */
   notifyWaiting(): void {
     for (const [port, slot] of this.#slotOf) if (this.#slots.isWaiting(slot)) port.postMessage('done');
   }

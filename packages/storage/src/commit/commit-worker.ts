@@ -43,7 +43,7 @@ async function run(): Promise<never> {
 
 // Keeps the event loop alive; pending promises alone would not.
 port.on('message', () => undefined);
-// After an uncaught error: a writer that blocks its event loop would not hear of this thread's end.
+// After an uncaught error: a writer that blocks its event loop would not learn of this thread's end.
 process.on('exit', () => cell.lose());
 cell.runnerSystemThread = systemThread();
 cell.runnerThread = threadId;

@@ -18,7 +18,7 @@ import { revokeBias, SETTLE_MS } from '../threads/store-session.ts';
 import type { ThreadSlots } from '../threads/thread-slots.ts';
 import { applyResult, postJob, type JobContext } from './commit-job.ts';
 
-/** How much later than the writers' own timers. */
+/** How much later than the writers' own timers the commit thread acts. */
 const GRACE_MS = 5;
 /** When to try again if another thread holds the lock, or a writer still has to handle a failure. */
 const RETRY_MS = 5;

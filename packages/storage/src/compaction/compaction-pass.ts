@@ -18,8 +18,8 @@ export interface CompactionPass {
    */
   step(): boolean;
   /**
-   * As {@link step}, but manifests become durable in the background. If it returns a promise, the next step has to
-   * wait for it.
+   * Does the next step, with manifests becoming durable in the background. If it returns a promise, the next
+   * step has to wait for it.
    */
   stepSoon(): boolean | Promise<boolean>;
   /** Whether the next step makes the log durable. */
@@ -28,9 +28,9 @@ export interface CompactionPass {
   readonly report: CompactionReport;
 }
 
-/** What a pass takes beside segments with garbage. */
+/** Which segments a pass compacts besides those with garbage. */
 export interface PassExtent {
-  /** Those that are not in key order yet, where ranges read from disk; see `sorted-records.ts`. */
+  /** Segments that are not in key order yet, where ranges read from disk; see `sorted-records.ts`. */
   readonly sorts?: boolean;
   /** Every segment; only for a forced pass. */
   readonly isWhole?: boolean;
@@ -54,12 +54,12 @@ export class PassState implements CompactionPass {
   hasSealed = false;
   /** Whether the snapshots that were open at the first step let the pass copy; undefined until then. */
   mayCopy: boolean | undefined;
-  /** The survey that is under way, and the bytes of all that the pass began. */
+  /** The running survey of a segment, and the bytes of all segments whose survey the pass has begun. */
   survey: Steps<void> | undefined;
   surveyedBytes = 0;
   /** Whether the active segment was surveyed: it keeps growing, and once is enough. */
   hasSurveyedActive = false;
-  /** Those of manifests. */
+  /** The syncs of the manifests that the pass publishes. */
   readonly syncs: StepSyncs = new StepSyncs();
   /** Later segments are left to the next pass, so a pass never copies its own copies and always ends. */
   lastSegmentId: number = Infinity;
@@ -125,8 +125,9 @@ export interface CompactionReport {
 }
 
 /**
- * A compaction pass that rewrites every segment collects the features that the remaining records use, and then clears the other
- * feature bits of the manifest, so that versions without these features can open the store again.
+ * Begins to collect feature bits. A compaction pass that rewrites every segment collects the features that
+ * the remaining records use, and then clears the other feature bits of the manifest, so that versions without
+ * these features can open the store again.
  *
  * During the pass, `features` has the bits that were found so far and those of new writes, and `featuresBefore` the old ones.
  * Manifests contain both.
@@ -140,7 +141,7 @@ export function beginFeatures(control: ControlBlock): void {
   control.publish();
 }
 
-/** Notes records that are copied next; `flags` are those of all of them. */
+/** Records the features of records that are copied next; `flags` are their combined flags. */
 export function noteFeatures(control: ControlBlock, flags: number): void {
   const found =
     ((flags & RecordFlag.system) === 0 ? 0 : IncompatibleFeature.systemKeys) |

@@ -21,9 +21,9 @@ export interface Move {
   readonly segment: Segment;
 }
 
-/** A snapshot that is older is not expected to end soon; milliseconds. */
+/** A snapshot older than this many milliseconds is not expected to end soon. */
 const BRIEF_SNAPSHOT_MS = 60_000;
-/** What a background pass reads of segments that are not likely to be worth emptying. */
+/** Bytes that a background pass surveys of segments that are not likely to be worth emptying. */
 const IDLE_SURVEY_BYTES = 64 * 1024 * 1024;
 
 export class CompactionPlanner {
@@ -62,7 +62,7 @@ export class CompactionPlanner {
     return oldest.at(-1) === own ? (surveyOf(oldest) ?? seal) : undefined;
   }
 
-  /** Undefined if the pass is complete. */
+  /** The next move; undefined if the pass is complete. */
   nextMove(pass: PassState): Move | undefined {
     if (!this.#mayCopy(pass)) return this.#catchUp(pass);
     const closed = this.#closedAccounts();

@@ -5,7 +5,7 @@
 import type { CompactionOptions } from '../base/store-identity.ts';
 import type { SegmentGarbage } from './segment-survey.ts';
 
-/** What a pass asks in return for its copies. */
+/** The thresholds at which copying a segment pays off. */
 export interface Terms {
   /** The least share of what it rewrites that has to be freed. */
   readonly ratio: number;
@@ -26,9 +26,14 @@ export interface Pressure {
 const FORCED_RATIO = 0.05;
 /** On a full device every byte counts, as long as it is more than emptying a segment costs. */
 const FULL_DEVICE_RATIO = 0.02;
-/** Short of slots: less than the share of them that only deletes can take, so that those always free a segment. */
+/**
+ * The ratio when slots are short: less than the share of slots that only deletes can take, so that deletes
+ * always free a segment.
+ */
 const FEW_SLOTS_RATIO = 0.01;
-/** Memory is dearer than disk: in the background, a cell of the index counts as so many bytes of garbage. */
+/**
+ * Memory is dearer than disk: in the background, a cell of the index counts as this many bytes of garbage.
+ */
 const CELL_BYTES = 192;
 /**
  * Writers wait for compaction if the log exceeds this multiple of the live data plus this number of segments.
@@ -37,7 +42,7 @@ const CELL_BYTES = 192;
 const SPACE_FACTOR = 2;
 const SPACE_SEGMENTS = 2;
 /** Approximate size of a sealed segment's sections per record, and size of its footer. */
-const ENDING_BYTES_PER_RECORD = 8;
+const SECTION_BYTES_PER_RECORD = 8;
 const FOOTER_BYTES = 128;
 
 export function termsOf({ garbageRatio }: CompactionOptions, isForced: boolean, pressure: Pressure): Terms {
@@ -109,7 +114,7 @@ export function bytesOverBound(
 
 /** Approximate size of sections and footer of a sealed segment. */
 export function endingBytesOf(recordCount: number): number {
-  return recordCount * ENDING_BYTES_PER_RECORD + FOOTER_BYTES;
+  return recordCount * SECTION_BYTES_PER_RECORD + FOOTER_BYTES;
 }
 
 function garbageShare({ garbageBytes, tombstoneBytes, liveBytes }: SegmentGarbage): number {

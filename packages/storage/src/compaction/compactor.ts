@@ -125,9 +125,9 @@ export class Compactor {
   }
 
   /**
-   * Compacts until the log is within its limit, as far as that is possible now, and notes whether more should
-   * be done soon. What an earlier call had to leave, for a snapshot or as history, is worked off a segment at a time,
-   * so that no write pays for all of it. The caller holds the writer lock.
+   * Compacts until the log is within its limit, as far as that is possible now, and records whether more
+   * should be done soon. What an earlier call had to leave, for a snapshot or as history, is worked off a
+   * segment at a time, so that no write pays for all of it. The caller holds the writer lock.
    */
   relieve(): void {
     const ledger = this.#ledger;
@@ -169,7 +169,7 @@ export class Compactor {
     return this.#obsolete.some((segment) => this.#isFree(segment));
   }
 
-  /** For {@link CompactionReport}. */
+  /** Number of obsolete segments that are still kept, for {@link CompactionReport}. */
   get retained(): number {
     return this.#obsolete.length;
   }
@@ -232,13 +232,13 @@ export class Compactor {
     }
     // The copies have to be durable next. The caller may let the commit thread do that before the next step.
     if (!wasDone || !evacuation.isDone) return;
-    this.#condemn(pass, evacuation);
+    this.#markObsolete(pass, evacuation);
     pass.finish(evacuation);
     this.#removeObsolete(pass);
   }
 
   /** Marks a segment as obsolete, once the copies of its live records are durable. */
-  #condemn(pass: PassState, { segment, unneededValues }: SegmentEvacuation): void {
+  #markObsolete(pass: PassState, { segment, unneededValues }: SegmentEvacuation): void {
     this.#log.commit(true);
     assert(segment !== this.#context.segments.active, 'what is written to is not compacted');
     if (unneededValues.length > 0) this.#unneededValues.set(segment.segmentId, unneededValues);

@@ -3,8 +3,9 @@
  * of them it appends a delete, as compaction does for those that it finds; the old record is garbage from
  * then on, and is removed when its segment is compacted.
  *
- * The conditions are those of `retention.ts`. The delete has the version and sequence of the entry, and the expiry time
- * as its timestamp. So it does not count as a change, and readers cannot tell it from the expired entry.
+ * The conditions are those of `retention.ts`. The delete has the version and sequence of the entry, and the
+ * expiry time as its timestamp. So it does not count as a change, and readers cannot distinguish it from the
+ * expired entry.
  */
 import { CodedError } from '@htkv/base';
 
@@ -19,7 +20,7 @@ const KEYS_PER_SWEEP = 65_536;
 export class ExpirySweep {
   readonly #context: LogContext;
 
-  /** Asked at each step, since snapshots come and go. */
+  /** Called at each step, since snapshots are opened and released. */
   readonly #horizon: () => Horizon;
   readonly #addresses: number[] = [];
   /** Segment ids by slot when the addresses were collected, since a slot can be reused. */

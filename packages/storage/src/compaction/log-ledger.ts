@@ -36,20 +36,23 @@ export interface SegmentAccount extends SegmentGarbage {
 
 /** How often expired entries are counted, which reads every expiry time. */
 const EXPIRED_INTERVAL_MS = 10_000;
-/** A write counts them itself if no background task has while so many segments were begun. */
+/**
+ * A write counts expired entries itself if no background task has done so while this many segments were
+ * begun.
+ */
 const EXPIRED_INTERVAL_SEGMENTS = 2;
 /** The index is short of cells if fewer are free than this share of its keys. */
 const FEW_CELLS_SHARE = 1 / 64;
-/** History leaves so many segments of the device free, for the writes and copies until the next check. */
+/** History leaves this many segments of the device free, for the writes and copies until the next check. */
 const SEGMENTS_SPARED = 3;
 
 export class LogLedger {
-  /** See `Compactor.followClock`. */
+  /** A clock by which time passes while nothing is written; see `Compactor.followClock`. */
   clock: (() => number) | undefined;
   readonly #context: LogContext;
 
   readonly #surveys = new WeakMap<Segment, SegmentSurvey>();
-  /** The first segment that was begun after this thread came. */
+  /** The id of the first segment that was begun after this thread opened the store. */
   readonly #firstNewId: number;
   /** Expired entries by segment, and the time and the next segment id when they were counted. */
   #expired: ReadonlyMap<Segment, number> = new Map();
@@ -104,7 +107,7 @@ export class LogLedger {
     return table.freeCells < table.cellsWithKeys * FEW_CELLS_SHARE;
   }
 
-  /** O(segments). */
+  /** The state of the store that the thresholds of compaction depend on. O(segments). */
   get pressure(): Pressure {
     const { space, segments, index } = this.#context;
     return {
@@ -115,7 +118,7 @@ export class LogLedger {
     };
   }
 
-  /** O(segments). */
+  /** The history that is kept for readers of the log. O(segments). */
   get history(): History {
     return historyOf(this.#context.segments.inLog, {
       now: this.time,
@@ -160,12 +163,13 @@ export class LogLedger {
       const survey = this.#surveys.get(segment);
       const isSurveyed =
         survey?.bytes === counts.bytes || (survey !== undefined && isActive && active === 'once');
-      const isJudged = !isActive || active !== undefined;
-      const isEstimate = isJudged && !isSurveyed && counts.tombstonesMax + counts.expired > 0;
+      const isEvaluated = !isActive || active !== undefined;
+      const isEstimate = isEvaluated && !isSurveyed && counts.tombstonesMax + counts.expired > 0;
       let garbage = countedGarbage(counts);
-      // Generous estimates of all that a store is opened with would have its first write read the log.
+      // With generous estimates for the segments that a store is opened with, its first write would read the
+      // whole log.
       if (isEstimate) garbage = estimatedGarbage(counts, segment.segmentId >= this.#firstNewId);
-      else if (isJudged && isSurveyed) garbage = surveyedGarbage(counts, survey, horizon);
+      else if (isEvaluated && isSurveyed) garbage = surveyedGarbage(counts, survey, horizon);
       const { garbageBytes, tombstoneBytes, tombstones, liveBytes } = garbage;
       const copiedBytes = counts.bytes - garbageBytes;
       return {
@@ -201,7 +205,7 @@ export class LogLedger {
         if (bytes + ring.pageBytes >= identity.maxSegmentSize) return;
       }
     } catch (error) {
-      // As in `countExpired`.
+      // A check of the store reports damaged records.
       if (!(error instanceof CodedError)) throw error;
       return;
     }
@@ -212,7 +216,7 @@ export class LogLedger {
     if (Math.abs(this.time - this.#expiredCountedAt) >= EXPIRED_INTERVAL_MS) this.countExpired();
   }
 
-  /** O(keys with an expiry time). */
+  /** Counts the expired entries of each segment. O(keys with an expiry time). */
   countExpired(): void {
     const { index, segments, control } = this.#context;
     this.#expiredCountedAt = this.time;

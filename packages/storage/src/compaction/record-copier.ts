@@ -26,7 +26,7 @@ export interface CopyCounts {
 /** Memory that records are copied from. */
 export interface CopySource {
   readonly image: LogImage;
-  /** Asserts that it still holds them. */
+  /** Asserts that the image still holds the records. */
   requirePresent(): void;
 }
 
@@ -84,7 +84,7 @@ export class RecordCopier {
   }
 
   /**
-   * Copies all added records, and then one that may have an expiry time. Throws as {@link copyAdded} does.
+   * Copies all added records, and then one that may have an expiry time. Throws what reserving space throws.
    */
   copyWith(page: CopySource, from: number, length: number, address: number, head: RecordHead): void {
     this.copyAdded(page);
@@ -170,8 +170,8 @@ export class RecordCopier {
   }
 
   /**
-   * Makes the copies at address `start` records of the log: each is flagged as relocated, names its original,
-   * and belongs to no batch. Stages them as part of the open group.
+   * Makes the copies at address `start` records of the log: each is flagged as relocated, points to its
+   * original, and belongs to no batch. Stages them as part of the open group.
    */
   #stageCopies(start: number, seed: number, first: number, end: number): void {
     const { control, ring } = this.#context;

@@ -30,7 +30,10 @@ export interface Forgetting {
   readonly readAt?: number | undefined;
 }
 
-/** A tombstone or an entry with an expiry time; or the latest values of several. */
+/**
+ * The end of a key's life: a tombstone, or an entry with an expiry time. For a cohort, the latest values of
+ * its records.
+ */
 export interface Ending {
   readonly isTombstone: boolean;
   /** When the key was deleted, or expires. */
@@ -39,14 +42,15 @@ export interface Ending {
 }
 
 /**
- * `replace`: a tombstone can take the place of the entry. `drop`: the key can also leave the index, once the log has no
+ * `replace`: a tombstone can replace the entry. `drop`: the key can also leave the index, once the log has no
  * older segment, from which a crash would bring back an earlier value.
  */
 export type Fate = 'keep' | 'replace' | 'drop';
 
 /**
- * An open snapshot reads at its own time. It cannot tell an entry that had expired by then from a tombstone, and a
- * replica that is filled from it needs the tombstones whose grace period had not ended by then.
+ * The horizon at `now`. An open snapshot reads at its own time. It cannot distinguish an entry that had
+ * expired by then from a tombstone, and a replica that installs it needs the tombstones whose grace period
+ * had not ended by then.
  */
 export function horizonAt(now: number, graceMs: number, snapshot: OldestSnapshot | undefined): Horizon {
   const readAt = snapshot?.takenAt ?? Infinity;
@@ -63,13 +67,13 @@ export function fateOf({ isTombstone, endsAt, sequence }: Ending, horizon: Horiz
   return !isTombstone && endsAt <= horizon.expiredBy ? 'replace' : 'keep';
 }
 
-/** An entry without an expiry time never ends. */
+/** When a record ends; an entry without an expiry time never does. */
 export function endingOf({ type, timestamp, expiresAt, sequence }: RecordHead): Ending {
   const isTombstone = type === RecordType.delete;
   return { isTombstone, endsAt: isTombstone ? timestamp : (expiresAt ?? Infinity), sequence };
 }
 
-/** Times are milliseconds since the epoch. */
+/** The history that is kept for readers of the log. Times are milliseconds since the epoch. */
 export interface History {
   readonly now: number;
   /** Writes up to this time are too old. */
@@ -84,9 +88,9 @@ export interface History {
 type DatedSegment = Pick<Segment, 'bytes' | 'createdAt' | 'firstSequence'>;
 
 /**
- * The newest part of the log, which compaction leaves to readers that follow it, unless it is forced. Removing a segment
- * ends the history before it too, so history is always an end of the log. A segment's writes are older than the next
- * segment, whose header has its time: nothing else has to survive a restart.
+ * The newest part of the log, which compaction leaves to readers that follow it, unless it is forced.
+ * Removing a segment ends the history before it too, so history is always a suffix of the log. A segment's
+ * writes are older than the next segment, whose header has its time: nothing else has to survive a restart.
  *
  * Keeps the writes of the last `historyMs` that are within the last `bytesMax` of the log, by whole segments. Those up
  * to `compactedSequence` are lost already. O(segments).

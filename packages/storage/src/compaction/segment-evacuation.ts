@@ -73,11 +73,13 @@ export class SegmentEvacuation {
   #seen = 0;
   readonly #copier: RecordCopier;
   readonly #group: RecordGroup;
-  /** Records that are copied once all were looked at. */
+  /** Records that are copied in key order once all were examined. */
   #sorted: SortedRecords | undefined;
   /** Bitmap of live records; undefined if each record is checked individually. */
   #marks: LiveMarks | undefined;
-  /** The same, for damaged records, if each record is checked individually. */
+  /**
+   * A bitmap of live records that is only built for damaged records, if each record is checked individually.
+   */
   #marksBesides: LiveMarks | undefined;
   /**
    * Whether evicted keys are being put back into the index, which comes before anything is copied or removed.
@@ -85,7 +87,7 @@ export class SegmentEvacuation {
   #isReturning = false;
   /** Rollbacks when the pass began: a later one may have removed copies, and made their originals valid again. */
   #rollbacksSeen: number;
-  /** Those of all records that were copied, or are next. */
+  /** The combined flags of all records that were copied, or are next. */
   #flags = 0;
 
   constructor(segment: Segment, context: LogContext) {
@@ -103,7 +105,7 @@ export class SegmentEvacuation {
     return this.#isWalked && this.#sorted === undefined;
   }
 
-  /** Whether so many frames are free that appending the copies of a page cannot evict that page. */
+  /** Whether enough frames are free that appending the copies of a page cannot evict that page. */
   get #canReadInPlace(): boolean {
     const { ring, identity } = this.#context;
     return identity.maxSegmentSize >= SEGMENT_PAGES_MIN * ring.pageBytes && ring.freeFrames >= SPARE_FRAMES;
@@ -305,17 +307,19 @@ export class SegmentEvacuation {
     const { index, control } = this.#context;
     const from = this.#group.froms[record]!;
     const head = this.#head(from);
-    // A separate value may be removed before the segment is, and recovery would miss it, so a delete takes its place.
+    // A separate value may be removed before the segment is, and recovery would miss it, so a delete replaces
+    // the record.
     if (head.separated || fateOf(endingOf(head), horizon) !== 'drop') return false;
     if (control.get(Field.droppingKeys) === 0) control.set(Field.droppingKeys, 1);
-    // First: if this thread dies in between, ranges must not list a key that no record will ever remove.
+    // The ordered index comes first: if this thread dies in between, ranges must not list a key that no
+    // record will ever remove.
     index.ordered.remove(this.#key(from, head), head.system);
     index.drop(this.#group.addresses[record]! >>> 0, head);
     this.counts.keysDropped += 1;
     return true;
   }
 
-  /** Copies such a record, or a delete in the place of one that has expired. */
+  /** Copies a delete or a record with an expiry time; one that has expired is replaced by a delete. */
   #processExpiring(record: number, horizon: Horizon, graceMs: number): void {
     const from = this.#group.froms[record]!;
     const head = this.#head(from);
@@ -333,8 +337,8 @@ export class SegmentEvacuation {
   }
 
   /**
-   * Handles a record that is not the newest of its key, if its hash can be believed: notes its separate value.
-   * Damage matters only if the index points at the record after all.
+   * Handles a record that is not the newest of its key, if its hash can be trusted: records its separate
+   * value. Damage matters only if the index points at the record after all.
    */
   #processReplaced(from: number): void {
     const { image, shift } = this.#page;
@@ -361,7 +365,7 @@ export class SegmentEvacuation {
   }
 
   /**
-   * Notes that the value of an obsolete record can be removed, unless the current record of the key uses it
+   * Records that the value of an obsolete record can be removed, unless the current record of the key uses it
    * too.
    */
   #noteValue(from: number, head: RecordHead): void {
@@ -372,7 +376,7 @@ export class SegmentEvacuation {
     if (!isNeeded) this.unneededValues.push(valueId);
   }
 
-  /** Borrowed until the next page is loaded. */
+  /** The key of a record; borrowed until the next page is loaded. */
   #key(from: number, head: RecordHead): Uint8Array {
     return recordKey(this.#page.image.bytes, from, head);
   }

@@ -42,12 +42,12 @@ type GrowingCohort = { -readonly [Name in keyof Cohort]: Cohort[Name] };
 
 /** About a millisecond of work. */
 const STEP_BYTES = 512 * 1024;
-/** With so many cohorts for each doubling of the time to wait, none waits a tenth longer than it has to. */
+/** With this many cohorts for each doubling of the time to wait, none waits a tenth longer than it has to. */
 const COHORTS_PER_DOUBLING = 8;
 
 /**
- * Each step needs the writer lock. Records that ended up to `endedBy` share one cohort. What cannot be read is left out:
- * emptying the segment reports it.
+ * Surveys a segment. Each step needs the writer lock. Records that ended up to `endedBy` share one cohort.
+ * What cannot be read is left out: emptying the segment reports it.
  */
 export function* surveySegment(
   segment: Segment,
@@ -111,7 +111,7 @@ export interface SegmentCounts {
   readonly recordCount: number;
   /** Bytes of the records that are no longer the newest of their keys. */
   readonly replacedBytes: number;
-  /** At least as many as it has tombstones that are the newest of their keys. */
+  /** An upper bound of its tombstones that are the newest of their keys. */
   readonly tombstonesMax: number;
   /** Its entries that are the newest of their keys, and can become tombstones. */
   readonly expired: number;
@@ -157,8 +157,8 @@ export function surveyedGarbage(
 }
 
 /**
- * Takes every tombstone to be removable, and of the mean length of a record; with `isGenerous`, as long as it can be, so
- * that no key length puts off the survey.
+ * Estimates the garbage of a segment without a survey. Takes every tombstone to be removable, and of the mean
+ * length of a record; with `isGenerous`, as long as it can be, so that no key length puts off the survey.
  */
 export function estimatedGarbage(counts: SegmentCounts, isGenerous: boolean): SegmentGarbage {
   const { bytes, recordCount, replacedBytes, tombstonesMax, expired } = counts;
@@ -167,7 +167,7 @@ export function estimatedGarbage(counts: SegmentCounts, isGenerous: boolean): Se
   return partsOf(counts, replacedBytes + expired * meanBytes, tombstoneBytes, tombstonesMax);
 }
 
-/** Replaced records alone. */
+/** The garbage of a segment, counting only replaced records. */
 export function countedGarbage(counts: SegmentCounts): SegmentGarbage {
   return partsOf(counts, counts.replacedBytes, 0, 0);
 }

@@ -21,7 +21,7 @@ import type { PassState } from './compaction-pass.ts';
 import type { CopySource, RecordCopier } from './record-copier.ts';
 
 export class SortedRecords implements CopySource {
-  /** Each record is where it is in the segment. */
+  /** The copies, each at the offset that it has in the segment. */
   readonly image: LogImage;
   readonly #addresses: AddressSpace;
   readonly #keys = new KeyRuns();
@@ -46,7 +46,7 @@ export class SortedRecords implements CopySource {
     // Nothing to check.
   }
 
-  /** Whether all were taken, once {@link end} was called. */
+  /** Whether all records were taken, once {@link end} was called. */
   get isEmpty(): boolean {
     return this.#keys.current === undefined;
   }
@@ -67,7 +67,7 @@ export class SortedRecords implements CopySource {
     );
   }
 
-  /** None is added any more. */
+  /** Ends adding records, and begins to merge them. */
   end(): void {
     this.#keys.beginMerge();
   }
@@ -140,7 +140,7 @@ export function payForSorting({ control }: LogContext, segment: Segment): void {
   control.set(Field.scatteredReads, Math.max(0, control.get(Field.scatteredReads) - costOf(segment)));
 }
 
-/** In reads. */
+/** The cost of sorting a segment, in reads. */
 function costOf({ recordCount }: Segment): number {
   return READS_PER_SEGMENT + Math.ceil(recordCount / RECORDS_PER_READ);
 }

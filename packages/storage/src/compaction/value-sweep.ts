@@ -43,7 +43,7 @@ export class ValueSweep {
   readonly #history: () => History;
   /** The values that the last sweep of this thread has kept for readers, oldest first. */
   #kept: readonly Unneeded[] = [];
-  /** The writes of values whose files do not name them, from the log. */
+  /** The writes of values whose files do not record them, from the log. */
   #writes: ReadonlyMap<number, ValueWrite> | undefined;
 
   constructor(context: LogContext, history: () => History) {

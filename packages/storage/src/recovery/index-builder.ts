@@ -62,7 +62,7 @@ export class IndexBuilder {
   /** Mark of the keys loaded from a checkpoint. */
   #loadedMark = 0;
   /** Number of keys of a partial checkpoint that have no cell; undefined if all keys have one. */
-  #outside: number | undefined;
+  #keysWithoutCell: number | undefined;
   #checkpointKeys = 0;
   /** Hash and mark of the chains whose cell was not found yet, by the address of their newest record. */
   readonly #unmatched = new Map<number, number>();
@@ -79,7 +79,7 @@ export class IndexBuilder {
 
   get counts(): RecoveredCounts {
     return {
-      keys: this.#loader.used + (this.#outside ?? 0),
+      keys: this.#loader.used + (this.#keysWithoutCell ?? 0),
       deletedKeys: this.#deletedKeys,
       keysWithDeadline: this.#keysWithDeadline,
       systemKeys: this.#systemKeys,
@@ -100,7 +100,7 @@ export class IndexBuilder {
     this.#systemKeys = 0;
     this.#expiryTimes = new ExpiryTimes();
     this.#loadedMark = 0;
-    this.#outside = undefined;
+    this.#keysWithoutCell = undefined;
   }
 
   /** Makes space for `count` more keys. */
@@ -113,7 +113,7 @@ export class IndexBuilder {
     const { keys, deletedKeys, keysWithDeadline, cellCount, isPartial } = expected;
     this.#loader.expect(Math.min(keys, cellCount));
     this.#checkpointKeys = keys;
-    this.#outside = isPartial === 1 ? 0 : undefined;
+    this.#keysWithoutCell = isPartial === 1 ? 0 : undefined;
     this.#deletedKeys = deletedKeys;
     this.#keysWithDeadline = keysWithDeadline;
     this.#systemKeys = expected.systemKeys;
@@ -157,7 +157,10 @@ export class IndexBuilder {
     }
   }
 
-  /** As {@link take}, for a record that may replace another one, is a delete or has an expiry time. */
+  /**
+   * Makes one record the newest of its key: one that may replace another record, is a delete or has an expiry
+   * time.
+   */
   #takeOne(image: LogImage, offset: number, address: number): void {
     const { words } = image;
     const loader = this.#loader;
@@ -179,7 +182,8 @@ export class IndexBuilder {
     if (cell === NOWHERE && isShared) cell = this.#cellOfKey(image, offset, hash);
     const units = unitsAt(words, at);
     if (cell === NOWHERE) {
-      if (previous !== 0 && this.#outside !== undefined) this.#takeFromOutside(previous >>> 0);
+      if (previous !== 0 && this.#keysWithoutCell !== undefined)
+        this.#countReplacedWithoutCell(previous >>> 0);
       loader.insert(hash, address, mark, units);
     } else this.#countGarbage(cell);
     if ((mark | (cell === NOWHERE ? 0 : loader.markAt(cell))) !== 0) {
@@ -241,8 +245,8 @@ export class IndexBuilder {
    * Counts a key without a cell whose record at `address` was replaced. That record has no expiry time, or
    * the key would have a cell.
    */
-  #takeFromOutside(address: number): void {
-    this.#outside! -= 1;
+  #countReplacedWithoutCell(address: number): void {
+    this.#keysWithoutCell! -= 1;
     const slot = this.#segments.addresses.slotOf(address);
     this.#garbage[slot]! += this.#averageUnits(slot);
     if (this.#deletedKeys + this.#systemKeys === 0) return;
@@ -260,7 +264,8 @@ export class IndexBuilder {
       this.#loader.insert(hashAndMark | 0, address, Math.floor(hashAndMark / WORD), 0);
     }
     this.#unmatched.clear();
-    if (this.#outside !== undefined) this.#outside = Math.max(0, this.#checkpointKeys - this.#loader.used);
+    if (this.#keysWithoutCell !== undefined)
+      this.#keysWithoutCell = Math.max(0, this.#checkpointKeys - this.#loader.used);
   }
 
   /**
@@ -269,7 +274,7 @@ export class IndexBuilder {
    */
   #cellOfKey({ bytes, view }: LogImage, offset: number, hash: number): number {
     const head = decodeRecordHead(view, offset);
-    assert(head !== undefined, 'a record that checks out has a head');
+    assert(head !== undefined, 'a valid record has a header');
     this.#lookup.load(recordKey(bytes, offset, head), head.system);
     const loader = this.#loader;
     const { cells } = loader;

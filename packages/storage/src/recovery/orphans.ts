@@ -61,7 +61,7 @@ export function findOrphans(search: OrphanSearch): string[] {
   return names;
 }
 
-/** Files that cannot be removed now are removed by a later open. */
+/** Removes orphans. Files that cannot be removed now are removed by a later open. */
 export function removeOrphans(fileSystem: FileSystem, directory: string, names: readonly string[]): void {
   for (const name of names) removeQuietly(fileSystem, fileSystem.join(directory, name));
 }

@@ -59,8 +59,8 @@ export interface RecoverySource {
 }
 
 /**
- * Throws what {@link recoverSegments} throws for the whole log. O(log), or with a checkpoint O(keys and later
- * records).
+ * Recovers the index. Throws what {@link recoverSegments} throws for the whole log. O(log), or with a
+ * checkpoint O(keys and later records).
  */
 export function recoverIndex(source: RecoverySource): RecoveredIndex {
   const { context } = source;

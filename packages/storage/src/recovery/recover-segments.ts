@@ -84,7 +84,10 @@ export interface RecoverOptions {
   readonly onSegment: (segment: Segment, entry: ManifestEntry, bytes: Uint8Array, from: number) => void;
 }
 
-/** Throws `STORAGE_CORRUPT`, `STORAGE_FOREIGN_FILE`, `STORAGE_FORMAT_UNSUPPORTED` or `STORAGE_IO`. O(log). */
+/**
+ * Recovers the segments. Throws `STORAGE_CORRUPT`, `STORAGE_FOREIGN_FILE`, `STORAGE_FORMAT_UNSUPPORTED` or
+ * `STORAGE_IO`. O(log).
+ */
 export function recoverSegments(options: RecoverOptions): RecoveredSegments {
   const { manifest, checkpoint } = options;
   const unproven: UnprovenGroup[] = [];
@@ -285,7 +288,7 @@ function requireWhole(segment: Segment, entry: ManifestEntry, bytes: Uint8Array,
   }
 }
 
-/** As {@link requireWhole}, for a segment whose groups were not read. */
+/** Checks the length and the footer of a segment whose groups were not read. */
 function requireEnd(segment: Segment, entry: ManifestEntry, { end, endOffset }: PartialRead): void {
   if (end === undefined) {
     throw corrupt(segment.path, 0, `${entry.bytes} bytes of a segment`, 'a shorter file');
@@ -328,14 +331,16 @@ function separatedValues(
   for (const offset of records) {
     if ((flagsAt(words, offset >>> 2) & RecordFlag.separated) === 0) continue;
     const head = decodeRecordHead(view, offset);
-    assert(head !== undefined, 'a record that checks out has a head');
+    assert(head !== undefined, 'a valid record has a header');
     const { keyHash, valueBytes } = head;
     values.push({ pointer: recordPointer(view, offset, head), bytes: valueBytes, keyHash, offset });
   }
   return values;
 }
 
-/** Also finds files that a writer has created since the directory was listed. */
+/**
+ * Whether a value's file exists. Also finds files that a writer has created since the directory was listed.
+ */
 function hasValueFile({ context, valueIds }: RecoverOptions, { pointer, bytes }: SeparatedValue): boolean {
   return valueIds.has(pointer.valueId) || context.values.exists(pointer, bytes);
 }

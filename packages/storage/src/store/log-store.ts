@@ -80,7 +80,7 @@ export class LogStore extends EarlierNames {
   /** Reads single keys; any thread may use it at any time. */
   readonly view: RecordView;
   readonly many: ManyReader;
-  /** The same for system keys. */
+  /** Reads system keys. */
   readonly system: SystemKeys;
   /** Removes obsolete data. */
   readonly compactor: Compactor;
@@ -143,7 +143,7 @@ export class LogStore extends EarlierNames {
     background.start();
   }
 
-  /** How far the store has come, as this thread sees it; see {@link StoreProgress}. Borrowed. */
+  /** The sequences of the store, as this thread sees it; see {@link StoreProgress}. Borrowed. */
   get progress(): Readonly<StoreProgress> {
     return this.#progress;
   }
@@ -188,7 +188,7 @@ export class LogStore extends EarlierNames {
     this.#session.enter();
   }
 
-  /** As {@link lock}, only to append; see {@link StoreSession.tryEnter}. */
+  /** Takes the writer lock without waiting, only to append; see {@link StoreSession.tryEnter}. */
   tryLock(): boolean {
     return this.#session.tryEnter();
   }
@@ -230,17 +230,22 @@ export class LogStore extends EarlierNames {
     return this.withLock(() => this.#context.index.liveKeys(now, system));
   }
 
-  /** See {@link RangeReads.keys}. */
+  /**
+   * Up to `limit` keys of the range, in order, with those deleted after sequence `since`; see
+   * {@link RangeReads.keys}.
+   */
   collectKeys(range: KeyRange, reverse: boolean, limit: number, since = 0): readonly Uint8Array[] {
     return this.#ranges.keys(range, reverse, limit, since);
   }
 
-  /** See {@link RangeReads.entries}. */
+  /** A consistent view of the entries of up to `limit` keys of the range; see {@link RangeReads.entries}. */
   collectEntries(range: KeyRange, reverse: boolean, limit: number, query: EntryQuery): CollectedEntries {
     return this.#ranges.entries(range, reverse, limit, query);
   }
 
-  /** See {@link RangeReads.advance}. */
+  /**
+   * Advances the ordered index by a step, and returns whether it is complete; see {@link RangeReads.advance}.
+   */
   advanceOrder(settles = false): boolean {
     return this.#ranges.advance(settles);
   }
@@ -251,9 +256,10 @@ export class LogStore extends EarlierNames {
   }
 
   /**
-   * Applies writes as one atomic unit, visible at once, and returns the sequence of the last. Throws, with nothing
-   * applied: `STORAGE_NO_SPACE` (which also rolls back uncommitted writes), `STORAGE_FULL`, `STORAGE_BATCH_TOO_LARGE`,
-   * `STORAGE_BUSY`, as {@link requireWritable}, and `STORAGE_CORRUPT` or `STORAGE_IO` for an older record of a key.
+   * Applies writes as one atomic unit, visible at once, and returns the sequence of the last. Throws, with
+   * nothing applied: `STORAGE_NO_SPACE` (which also rolls back uncommitted writes), `STORAGE_FULL`,
+   * `STORAGE_BATCH_TOO_LARGE`, `STORAGE_BUSY`, `STORAGE_READ_ONLY`, `STORAGE_POISONED`, and `STORAGE_CORRUPT`
+   * or `STORAGE_IO` for an older record of a key.
    */
   apply(writes: readonly RecordWrite[]): number {
     this.#session.enter();
@@ -311,7 +317,10 @@ export class LogStore extends EarlierNames {
     return this.checkpoints.isDue;
   }
 
-  /** Begins a checkpoint, one at a time. Throws as {@link requireWritable} does, and `STORAGE_NOT_OPENER`. */
+  /**
+   * Begins a checkpoint, one at a time. Throws `STORAGE_READ_ONLY`, `STORAGE_POISONED` and
+   * `STORAGE_NOT_OPENER`.
+   */
   beginCheckpoint(): CheckpointRun {
     this.requireWritable();
     return this.checkpoints.begin();

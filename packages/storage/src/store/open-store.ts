@@ -106,7 +106,7 @@ function isSuperseded(options: StoreOptions, scan: DirectoryScan, manifest: Mani
   try {
     return scanFinishedManifests(options.fileSystem, options.directory, newer).manifest !== undefined;
   } catch {
-    // It was replaced since. The next attempt meets any other failure again.
+    // It was replaced since. The next attempt gets any other failure again.
     return true;
   }
 }
@@ -144,7 +144,7 @@ function takeLock(fileSystem: FileSystem, directory: string): Lock {
   }
 }
 
-/** On a full device, tries again after removing the ballast. */
+/** Opens the store once it is locked. On a full device, tries again after removing the ballast. */
 function openLocked(options: StoreOptions, lock: Lock): LogStore {
   const { fileSystem, directory } = options;
   const scan = scanDirectory(fileSystem, directory);
@@ -304,7 +304,7 @@ function refuseRemains(fileSystem: FileSystem, directory: string, scan: Director
   if (again !== undefined && isSameScan(scan, again)) throw noManifest(fileSystem, directory);
 }
 
-/** The store has no manifest that can be read; `damaged` says why, if there is a file. */
+/** The error for a store without a readable manifest; `damaged` is the reason, if there is a file. */
 function noManifest(fileSystem: FileSystem, directory: string, damaged?: CodedError): CodedError {
   const path = fileSystem.join(directory, storeFileName('manifest', 1));
   const { code, message, details } =
@@ -352,7 +352,10 @@ function chooseManifest(options: StoreOptions, scan: DirectoryScan, lock: Lock |
   return { manifest, damaged };
 }
 
-/** `orphans` is undefined for a read-only store, in which nothing is removed or rewritten. */
+/**
+ * The report of opening. `orphans` is undefined for a read-only store, in which nothing is removed or
+ * rewritten.
+ */
 function reportOf(
   found: RecoveredIndex,
   manifest: Manifest | undefined,

@@ -13,7 +13,7 @@ import { controlMemoryOf } from '../threads/shared-memory.ts';
 import { threadContext, type ThreadRole } from '../threads/thread-context.ts';
 import type { ThreadSurroundings } from './store-options.ts';
 
-/** A thread's way into a store. */
+/** What a thread needs to build its contexts for a store. */
 export interface StoreAccess extends ThreadRole, ThreadSurroundings {
   readonly identity: StoreIdentity;
   readonly memory: StoreMemory;

@@ -38,7 +38,7 @@ export interface StoreOptions extends ThreadSurroundings {
    * keeps all keys. Not available with an ordered index.
    */
   readonly indexMemoryBudget: number | undefined;
-  /** As `indexBytesMax`, for the ordered index; 0 for a store without range reads. */
+  /** Maximum size of the ordered index, in bytes; 0 for a store without range reads. */
   readonly orderedBytesMax: number;
   /** Allocates the store's memory, zeroed. */
   readonly allocate: Allocate;

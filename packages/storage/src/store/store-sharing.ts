@@ -91,19 +91,19 @@ const FURTHER_INDEX_BYTES_MIN = 2 ** 30;
 const FURTHER_INDEX_GROWTH = 8;
 
 /**
- * How much address space both indexes get when the store is first shared; they cannot grow later. On a
- * machine with plenty of memory, that is all they can ever use. But Linux refuses to fork a process with a
- * single piece larger than the machine's memory, and under `ulimit -v` the new threads need address space
- * too.
- *
- * The limit of an index that uses `usedBytes` and is shared beside another store. Linux merges adjacent pieces, so the
- * full reserves of a dozen shards would make one that it refuses to fork.
+ * The limit of an index that uses `usedBytes` and is shared beside another store. Linux merges adjacent
+ * mappings, so the full reserves of a dozen shards would make one that it refuses to fork.
  */
 export function furtherIndexBytes(indexBytesMax: number, usedBytes: number): number {
   return Math.min(indexBytesMax, Math.max(FURTHER_INDEX_BYTES_MIN, FURTHER_INDEX_GROWTH * usedBytes));
 }
 
-/** Address space for each of the two indexes, in bytes. */
+/**
+ * How much address space each of the two indexes gets when the store is first shared, in bytes; they cannot
+ * grow later. On a machine with plenty of memory, that is all they can ever use. But Linux refuses to fork a
+ * process with a single mapping larger than the machine's memory, and under `ulimit -v` the new threads need
+ * address space too.
+ */
 export function sharedReserve(
   { indexBytesMax, orderedBytesMax }: Pick<MemoryGrowth, 'indexBytesMax' | 'orderedBytesMax'>,
   bytes: number = Math.min(machineMemory(), addressSpaceLeft()),

@@ -112,7 +112,7 @@ export interface StoreStats {
   readonly recovery: RecoveryReport;
 }
 
-/** Any thread may call it at any time. Keys count as expired by `now`. */
+/** The statistics of a store. Any thread may call it at any time. Keys count as expired by `now`. */
 export function statsOf(
   context: StoreContext,
   commitThread: CommitThreadStats,

@@ -1,4 +1,4 @@
-/** The system keys of a store, read as `LogStore` reads those of users. */
+/** The system keys of a store, read as `LogStore` reads user keys. */
 import type { StoredEntry, StoredValueHead } from '../format/stored-record.ts';
 import type { KeyRange } from '../index/ordered/key-tree/key-range.ts';
 import type { CollectedEntries } from '../read/collected-entries.ts';

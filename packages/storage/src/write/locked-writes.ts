@@ -86,7 +86,7 @@ export class LockedWrites {
       isKept = step();
     } catch (error) {
       this.#rollBack();
-      throw this.#meaningOf(error);
+      throw this.#errorFor(error);
     }
     if (isKept) this.writer.end();
     else this.#rollBack();
@@ -121,7 +121,7 @@ export class LockedWrites {
   }
 
   /**
-   * Has a manifest say that the store uses these features, before the first record with one is written: versions that
+   * Publishes a manifest with these feature bits, before the first record with one is written: versions that
    * do not know them refuse the store from now on.
    */
   #announce(features: number): void {
@@ -130,7 +130,7 @@ export class LockedWrites {
     const isFirst = this.#guard.isClean;
     if (isFirst) this.#guard.openLastFile();
     try {
-      // A manifest speaks of durable bytes only.
+      // A manifest covers durable bytes only.
       if (this.#log.isDirty) this.#log.commit(true);
       control.set(Field.features, before | features);
       if (isFirst) this.#guard.reopen(false);
@@ -167,7 +167,9 @@ export class LockedWrites {
     if (count > 0 && !index.hasRoomFor(count)) throw indexFull(index.keys);
   }
 
-  /** The writes that add a key to the index, or more. Throws what reading throws. */
+  /**
+   * An upper bound of the keys that the writes add to the index. Throws `STORAGE_CORRUPT` and `STORAGE_IO`.
+   */
   #countNewKeys(writes: readonly WriteDraft[]): number {
     const { index } = this.#context;
     const isStored = (write: WriteDraft): boolean =>
@@ -207,7 +209,7 @@ export class LockedWrites {
    * affects this write, and so does a value that could not be written, unless the state of its file is
    * unknown.
    */
-  #meaningOf(error: unknown): unknown {
+  #errorFor(error: unknown): unknown {
     if (error !== this.writer.valueFailure) return error;
     this.writer.valueFailure = undefined;
     if (!isRefusal(error)) return this.#guard.handleFailure(error);
@@ -225,14 +227,14 @@ export class LockedWrites {
     const pass = compactor.begin(true);
     while (space.available - bytes < compactor.roomToEmptyOne) {
       if (pass.step()) continue;
-      // If there was less than that to begin with, deletes are the only way to free space.
+      // If less space than that was available to begin with, deletes are the only way to free space.
       const isShort = space.available < compactor.roomToEmptyOne;
       return isShort && space.available - bytes >= space.roomForFiles;
     }
     return true;
   }
 
-  /** Notes that everything was checked; see {@link RecordWriter.ready}. */
+  /** Records that everything was checked; see {@link RecordWriter.ready}. */
   #noteReady(): void {
     const control = this.#control;
     if (control.get(Field.noSpaceSince) !== 0 || control.get(Field.filling) !== FillingState.none) return;
@@ -274,7 +276,7 @@ export class LockedWrites {
   }
 }
 
-/** Deletions and values that move away leave more garbage than they take. */
+/** Deletes and offloaded values leave more garbage than they take space. */
 function isFreeingWrite(write: WriteDraft): boolean {
   return write.type === 'delete' || write.move === 'outside';
 }

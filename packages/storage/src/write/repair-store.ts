@@ -17,7 +17,10 @@ import { SegmentState } from '../format/manifest.ts';
 import type { LogContext } from '../log/log-context.ts';
 import { Field } from '../threads/store-fields.ts';
 
-/** The caller has taken over the lock. Throws what reading records and rolling back a group throws. */
+/**
+ * Repairs the store. The caller has taken over the lock. Throws what reading records and rolling back a group
+ * throws.
+ */
 export function repairStore(context: LogContext, cell: CommitJobCell): void {
   const { control, ring, index, segments, seqlock, log, guard } = context;
   control.drop();
@@ -40,11 +43,9 @@ export function repairStore(context: LogContext, cell: CommitJobCell): void {
 }
 
 /**
- * Completes or rolls back what a thread was appending when it died or failed. {@link RecordWriter} publishes a
- * record first, and then updates the index.
- *
- * Repairs the store after a thread died while it was writing: the last record is in the index afterwards, and
- * an unfinished batch is rolled back.
+ * Completes or rolls back what a thread was appending when it died: {@link RecordWriter} publishes a record
+ * first, and then updates the index. Afterwards the last record is in the index, and an unfinished batch is
+ * rolled back.
  */
 function repairWrites(context: LogContext): void {
   const { control, index } = context;

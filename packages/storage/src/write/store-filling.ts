@@ -1,9 +1,10 @@
 /**
- * Fills an empty store with the state of another one, such that an incomplete copy is never mistaken for a
- * complete one: before the first write, a durable manifest marks the store as incomplete, until everything is
- * durable. Meanwhile there are no other writes, and a store that was left incomplete does not open.
+ * Snapshot install: loads the state of another store into an empty one, such that an incomplete copy is never
+ * mistaken for a complete one: before the first write, a durable manifest marks the store as incomplete,
+ * until everything is durable. Meanwhile there are no other writes, and a store that was left incomplete does
+ * not open.
  *
- * A filled store continues from the other one's position: its commit order, versions and time.
+ * Afterwards the store continues from the other one's position: its commit order, versions and time.
  */
 import { assert } from '@htkv/base';
 
@@ -17,7 +18,7 @@ import type { LockedWrites } from './locked-writes.ts';
 export interface FilledPosition {
   readonly lastSequence: number;
   readonly highestVersion: number;
-  /** The latest time that it has used, in milliseconds since the epoch. */
+  /** The latest time that the other store has used, in milliseconds since the epoch. */
   readonly time: number;
 }
 
@@ -30,14 +31,14 @@ export class StoreFilling {
     this.#writing = writing;
   }
 
-  /** Throws `STORAGE_INCOMPLETE` while the store is being filled, and after that has failed. */
+  /** Throws `STORAGE_INCOMPLETE` during a snapshot install, and after one has failed. */
   requireNone(): void {
     if (this.#context.control.get(Field.filling) === FillingState.none) return;
     throw storeIncomplete(this.#context.identity.directory);
   }
 
   /**
-   * Begins to fill the store. Throws `STORAGE_NOT_EMPTY`, `STORAGE_INCOMPLETE` if it is already being filled,
+   * Begins a snapshot install. Throws `STORAGE_NOT_EMPTY`, `STORAGE_INCOMPLETE` if one is already under way,
    * and what writing throws; then nothing has changed.
    */
   begin(): void {
@@ -76,7 +77,7 @@ export class StoreFilling {
   finish(position: FilledPosition): void {
     this.#step(() => {
       const { clock, control } = this.#context;
-      assert(control.get(Field.filling) === FillingState.underWay, 'a filling that ends has begun');
+      assert(control.get(Field.filling) === FillingState.underWay, 'a snapshot install that ends has begun');
       this.#context.guard.commit(true);
       clock.note(position.time);
       const lastSequence = Math.max(position.lastSequence, control.get(Field.lastSequence));

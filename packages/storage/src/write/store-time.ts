@@ -18,7 +18,10 @@ export class StoreTime {
     this.#context = context;
   }
 
-  /** A number that changes with each reset. The caller has to forget the times that it has read under another one. */
+  /**
+   * A number that changes with each reset. The caller has to discard the times that it has read under another
+   * one.
+   */
   readResets(): number {
     return this.#context.clock.readResets();
   }
@@ -56,8 +59,9 @@ interface Tombstone {
 }
 
 /**
- * Gives tombstones that are stamped in the future the present time. After a clock that was ahead is reset, they would
- * otherwise stay until their time has come. Each is replaced as an expired entry is, which readers cannot tell.
+ * Gives tombstones that are stamped in the future the present time. After a clock that was ahead is reset,
+ * they would otherwise stay until that time. Each is replaced as an expired entry is, which readers do not
+ * notice.
  *
  * Reads the segments that have tombstones. Each step needs the writer lock, and throws what appending throws. What cannot be
  * read is left out: a check of the store reports it.

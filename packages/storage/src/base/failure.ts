@@ -139,7 +139,7 @@ export function storeExists(directory: string): CodedError {
 export function storeIncomplete(directory: string): CodedError {
   return new CodedError(
     'STORAGE_INCOMPLETE',
-    `the store in ${directory} holds only a part of the snapshot that it is filled from`,
+    `the store in ${directory} holds only a part of the snapshot that was being installed`,
     { details: { path: directory } },
   );
 }

@@ -12,7 +12,7 @@ import { UNIT_BYTES } from '../format/geometry.ts';
 import { SegmentState, type ManifestEntry } from '../format/manifest.ts';
 import { PageWalk } from '../format/page-walk.ts';
 import {
-  decodeRecordHead,
+  decodeRecordHeader,
   isValidRecord,
   itemType,
   recordPointer,
@@ -294,7 +294,7 @@ class PageCheck {
 
   #isRecord(bytes: Uint8Array, view: DataView, at: number, start: number): boolean {
     if (!isValidRecord(bytes, view, at, this.#seed, start + at)) return false;
-    const head = decodeRecordHead(view, at)!;
+    const head = decodeRecordHeader(view, at)!;
     this.#groupRecords += 1;
     this.#sink.onRecord({ head, offset: start + at, bytes, view, at });
     return true;

@@ -56,7 +56,7 @@ export function surveyFormat(fileSystem: FileSystem, directory: string): FormatS
 function lookOnce(fileSystem: FileSystem, directory: string): FormatSurvey {
   const { files, manifest, damagedManifest } = surveyStore(fileSystem, directory);
   if (manifest === undefined) {
-    throw damagedManifest ?? corrupt(directory, 0, 'a manifest that checks out', 'none');
+    throw damagedManifest ?? corrupt(directory, 0, 'a valid manifest', 'none');
   }
   const inUse = files.filter((file) => isInUse(file, manifest));
   const first = inUse.findIndex(({ kind }) => kind === 'manifest');

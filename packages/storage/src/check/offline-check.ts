@@ -80,7 +80,7 @@ export function* checkStore(
 
   if (damagedManifest !== undefined) reportAs('damage')(damageOf(damagedManifest, directory));
   if (manifest === undefined) {
-    reportAs('damage')(damageAt(directory, 0, 'a manifest that checks out', 'none'));
+    reportAs('damage')(damageAt(directory, 0, 'a valid manifest', 'none'));
     yield step(directory, 0);
     return totals;
   }

@@ -5,7 +5,7 @@ import { requireValid } from '../format/file-header.ts';
 import { storeFileName } from '../format/file-names.ts';
 import { UNIT_BYTES } from '../format/geometry.ts';
 import {
-  decodeRecordHead,
+  decodeRecordHeader,
   isValidRecord,
   itemBytes,
   RECORD_HEADER_BYTES,
@@ -74,7 +74,7 @@ export function recordAt({ bytes, seed }: SegmentReading, offset: number): Place
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   if (offset < SEGMENT_HEADER_BYTES || offset % UNIT_BYTES !== 0) return undefined;
   if (offset + RECORD_HEADER_BYTES > bytes.length) return undefined;
-  const head = decodeRecordHead(view, offset);
+  const head = decodeRecordHeader(view, offset);
   if (head === undefined) return undefined;
   const isInline = head.type === RecordType.set && !head.separated;
   return {

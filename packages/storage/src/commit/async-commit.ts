@@ -96,7 +96,10 @@ export class AsyncCommit {
     if (!guard.isClosed) handleEvent(poison, () => session.run(() => undefined));
   }
 
-  /** Notifies the caller of a running sync; the store has been committed on the spot, if it could. */
+  /**
+   * Notifies the caller of a running sync; the store was already committed synchronously, if that was
+   * possible.
+   */
   close(): void {
     const running = this.#running;
     this.#running = undefined;

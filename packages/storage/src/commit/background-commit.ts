@@ -178,7 +178,7 @@ export class BackgroundCommit {
     if (!this.cell.isPosted || session.isOpenToOthers) session.run(() => undefined);
   }
 
-  /** Notifies this thread's waiters; the store has been committed on the spot, if it could. */
+  /** Notifies this thread's waiters; the store was already committed synchronously, if that was possible. */
   abandon(): void {
     this.#async.close();
     this.#endWait(this.#context.poison.failure ?? storeEnded());

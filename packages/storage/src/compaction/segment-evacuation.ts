@@ -10,10 +10,10 @@ import { CodedError } from '@htkv/base';
 
 import { corrupt } from '../base/failure.ts';
 import {
-  decodeRecordHead,
+  decodeRecordHeader,
   flagsAt,
   isDeleteAt,
-  isRecordHead,
+  isRecordHeader,
   itemBytes,
   RecordFlag,
   recordKey,
@@ -186,7 +186,7 @@ export class SegmentEvacuation {
   #requireAllSeen(): void {
     const { recordCount } = this.segment;
     if (this.#seen !== recordCount) {
-      const actual = `${this.#seen} records in place of ${recordCount}`;
+      const actual = `${this.#seen} records instead of ${recordCount}`;
       throw corrupt(this.segment.path, this.#offset, 'as many records as were written', actual);
     }
   }
@@ -264,7 +264,7 @@ export class SegmentEvacuation {
     for (let record = 0; record < count; record += 1) {
       const from = froms[record]!;
 
-      if (!isRecordHead(view, from)) throw this.#page.contradiction(from);
+      if (!isRecordHeader(view, from)) throw this.#page.contradiction(from);
       if (newest[record]! < 0) {
         this.#processReplaced(from);
         continue;
@@ -382,7 +382,7 @@ export class SegmentEvacuation {
   }
 
   #head(from: number): RecordHead {
-    const head = decodeRecordHead(this.#page.image.view, from);
+    const head = decodeRecordHeader(this.#page.image.view, from);
     if (head === undefined) throw this.#page.contradiction(from);
     return head;
   }

@@ -6,7 +6,7 @@ import type { Steps } from '../base/steps.ts';
 import type { AddressSpace } from '../format/address.ts';
 import { COMMIT_TRAILER_BYTES } from '../format/commit-trailer.ts';
 import {
-  decodeRecordHead,
+  decodeRecordHeader,
   isPlainAt,
   itemBytes,
   RECORD_HEADER_BYTES,
@@ -74,7 +74,7 @@ export function* surveySegment(
       const from = group.froms[record]!;
       const length = ring.addresses.aligned(itemBytes(view, from));
       recordBytes += length;
-      const head = isPlainAt(words, from >>> 2) ? undefined : decodeRecordHead(view, from);
+      const head = isPlainAt(words, from >>> 2) ? undefined : decodeRecordHeader(view, from);
       if (head === undefined) continue;
       // The index may have evicted the key. A replaced record then counts twice, which only makes a pass come early.
       const isLive = index.cold !== undefined || index.isNewest(head.keyHash, group.addresses[record]! >>> 0);

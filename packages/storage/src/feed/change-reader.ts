@@ -13,8 +13,8 @@ import { commitTrailerLayout, decodeCommitTrailer } from '../format/commit-trail
 import { PageWalk, type LogImage } from '../format/page-walk.ts';
 import {
   checkRecord,
-  decodeRecordHead,
-  isRecordHead,
+  decodeRecordHeader,
+  isRecordHeader,
   RecordFlag,
   recordPointer,
   RecordType,
@@ -222,7 +222,7 @@ export class ChangeReader {
 
   #separatedValue(slice: LogSlice, at: number): Uint8Array {
     const { view } = this.#context.image;
-    const head = decodeRecordHead(view, at);
+    const head = decodeRecordHeader(view, at);
     if (head === undefined) throw damaged(slice, at, 'lengths that contradict each other');
     try {
       return this.#context.values.read(recordPointer(view, at, head), head.valueBytes);
@@ -244,7 +244,7 @@ export class ChangeReader {
     const { bytes, view } = this.#context.image;
     const isValid = checkRecord(bytes, view, length, slice.segment.seed, slice.offset + at, at);
     if (!isValid) throw damaged(slice, at, 'another checksum');
-    if (!isRecordHead(view, at)) throw damaged(slice, at, 'lengths that contradict each other');
+    if (!isRecordHeader(view, at)) throw damaged(slice, at, 'lengths that contradict each other');
   }
 
   /**

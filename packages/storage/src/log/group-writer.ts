@@ -9,7 +9,7 @@ import { finished } from '../base/steps.ts';
 import { COMMIT_TRAILER_BYTES, encodeCommitTrailer } from '../format/commit-trailer.ts';
 import { PageWalk } from '../format/page-walk.ts';
 import {
-  decodeRecordHead,
+  decodeRecordHeader,
   isSealedCopy,
   POINTER_SYNC_OFFSET,
   pointerOffset,
@@ -183,7 +183,7 @@ function* unsyncedValues(ring: PageRing, group: ClosedGroup): Generator<Unsynced
     for (const walk = new PageWalk(view, start, start + bytes); walk.nextRecord();) {
       if ((walk.flags & RecordFlag.separated) === 0) continue;
       const { at } = walk;
-      const head = decodeRecordHead(view, at);
+      const head = decodeRecordHeader(view, at);
       if (head === undefined) continue;
       const { valueId, checksum } = recordPointer(view, at, head);
       // Compaction copies records of older groups, whose values are durable.

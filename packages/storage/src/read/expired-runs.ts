@@ -8,11 +8,11 @@
 import { CodedError, compareBytes, joinBytes } from '@htkv/base';
 
 import type { LogImage } from '../format/page-walk.ts';
-import { decodeRecordHead, recordKey, RecordType } from '../format/record.ts';
+import { decodeRecordHeader, recordKey, RecordType } from '../format/record.ts';
 import {
   copyOfRange,
   isEmptyRange,
-  rangeBehind,
+  rangeAfter,
   rangeUpTo,
   type KeyRange,
 } from '../index/ordered/key-tree/key-range.ts';
@@ -61,7 +61,7 @@ export class ExpiredRuns {
     collect: (rest: KeyRange) => CollectedEntries | undefined,
   ): CollectedEntries | undefined {
     const known = this.#runAtStart(range, reverse, hasExpired);
-    const entries = collect(known === undefined ? range : rangeBehind(range, known.last, reverse));
+    const entries = collect(known === undefined ? range : rangeAfter(range, known.last, reverse));
     if (entries === undefined) return undefined;
     let count = 0;
     let expiredAt = known?.expiredAt ?? 0;
@@ -128,7 +128,7 @@ export class ExpiredRuns {
 
 /** Whether the record at byte `from` is an entry in the run that may not have expired. */
 function writesInto({ keys, expiredAt }: Run, { bytes, view }: LogImage, from: number): boolean {
-  const head = decodeRecordHead(view, from);
+  const head = decodeRecordHeader(view, from);
   if (head === undefined) return true;
   if (head.type === RecordType.delete || head.system !== keys.system) return false;
   if (head.expiresAt !== undefined && head.expiresAt <= expiredAt) return false;

@@ -16,7 +16,7 @@ import { assert } from '@htkv/base';
 import { UNIT_BYTES } from '../format/geometry.ts';
 import type { LogImage } from '../format/page-walk.ts';
 import {
-  decodeRecordHead,
+  decodeRecordHeader,
   expiryAt,
   flagsAt,
   isDeleteAt,
@@ -273,7 +273,7 @@ export class IndexBuilder {
    * replaces.
    */
   #cellOfKey({ bytes, view }: LogImage, offset: number, hash: number): number {
-    const head = decodeRecordHead(view, offset);
+    const head = decodeRecordHeader(view, offset);
     assert(head !== undefined, 'a valid record has a header');
     this.#lookup.load(recordKey(bytes, offset, head), head.system);
     const loader = this.#loader;

@@ -89,7 +89,7 @@ function validateUnlistedSegment(search: OrphanSearch, manifest: Manifest, segme
   if (segmentId < manifest.nextSegmentId) return;
   const trailers = findTrailers(bytes, segmentSeed(header), SEGMENT_HEADER_BYTES);
   if (trailers.some((trailer) => !trailer.rewritten)) {
-    throw corrupt(path, 0, 'a manifest that names this segment', 'none that checks out', damaged);
+    throw corrupt(path, 0, 'a manifest that lists this segment', 'no valid one', damaged);
   }
 }
 

@@ -15,7 +15,13 @@ import type { CheckpointHeader } from '../format/checkpoint.ts';
 import { requireValid } from '../format/file-header.ts';
 import { SegmentState, type Manifest, type ManifestEntry } from '../format/manifest.ts';
 import { imageOf, type LogImage } from '../format/page-walk.ts';
-import { decodeRecordHead, flagsAt, RecordFlag, recordPointer, type ValuePointer } from '../format/record.ts';
+import {
+  decodeRecordHeader,
+  flagsAt,
+  RecordFlag,
+  recordPointer,
+  type ValuePointer,
+} from '../format/record.ts';
 import { SEGMENT_FOOTER_BYTES } from '../format/segment-footer.ts';
 import { chainStart, decodeSegmentHeader, SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import { pathOf } from '../fs/checked-io.ts';
@@ -250,7 +256,7 @@ function openSegment(
   } catch (error) {
     const failure = wrapFailure(path, 'read', error);
     if (errorCode(failure.cause) !== 'ENOENT') throw failure;
-    throw corrupt(path, 0, 'a segment that the manifest names', 'no file', error);
+    throw corrupt(path, 0, 'a segment that the manifest lists', 'no file', error);
   }
   const { bytes } = read;
   const { header } = requireValid(path, decodeSegmentHeader(bytes));
@@ -263,7 +269,7 @@ function openSegment(
       ? header.predecessorBytes === predecessor.bytes && header.predecessorChain === predecessor.chain
       : !manifest.segments.some((other) => other.segmentId === header.predecessorId);
   if (header.segmentId !== entry.segmentId || header.slot !== entry.slot || !follows) {
-    throw corrupt(path, 0, 'the segment that the manifest names, in its place', 'another one');
+    throw corrupt(path, 0, 'the segment that the manifest lists at this position', 'another one');
   }
   const segment = options.context.segments.add(header, chainStart(bytes));
   segment.end(entry.state);
@@ -330,7 +336,7 @@ function separatedValues(
   const values: SeparatedValue[] = [];
   for (const offset of records) {
     if ((flagsAt(words, offset >>> 2) & RecordFlag.separated) === 0) continue;
-    const head = decodeRecordHead(view, offset);
+    const head = decodeRecordHeader(view, offset);
     assert(head !== undefined, 'a valid record has a header');
     const { keyHash, valueBytes } = head;
     values.push({ pointer: recordPointer(view, offset, head), bytes: valueBytes, keyHash, offset });

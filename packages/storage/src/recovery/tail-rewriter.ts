@@ -10,7 +10,7 @@
 import { storeFileName } from '../format/file-names.ts';
 import { SegmentState } from '../format/manifest.ts';
 import {
-  decodeRecordHead,
+  decodeRecordHeader,
   recordBytes,
   recordKey,
   recordPointer,
@@ -109,7 +109,7 @@ function rewrittenRecords({ bytes, records }: UnprovenGroup): RewrittenRecord[] 
 /** The valid record at `offset`; its value is borrowed from `bytes`. */
 export function rewrittenRecord(bytes: Uint8Array, offset: number): RewrittenRecord {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  const head = decodeRecordHead(view, offset)!;
+  const head = decodeRecordHeader(view, offset)!;
   // A copy: the index keeps the key of its last lookup, which would keep the whole segment in memory.
   const key = recordKey(bytes, offset, head).slice();
   if (head.separated) return { head, key, value: recordPointer(view, offset, head) };

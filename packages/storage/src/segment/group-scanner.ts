@@ -7,7 +7,7 @@ import { corrupt } from '../base/failure.ts';
 import { COMMIT_TRAILER_BYTES, decodeCommitTrailer, type CommitTrailer } from '../format/commit-trailer.ts';
 import { UNIT_BYTES } from '../format/geometry.ts';
 import { PageWalk } from '../format/page-walk.ts';
-import { isRecordHead, itemBytes, RecordFlag, RecordType } from '../format/record.ts';
+import { isRecordHeader, itemBytes, RecordFlag, RecordType } from '../format/record.ts';
 import { decodeSegmentFooter, SEGMENT_FOOTER_BYTES } from '../format/segment-footer.ts';
 import type { Segment } from './segment.ts';
 
@@ -101,7 +101,7 @@ function passRecords(view: DataView, walk: PageWalk, found: FoundRecords): boole
   const end = view.byteLength;
   while (walk.next()) {
     const { at } = walk;
-    if (!isRecordHead(view, at, end)) return true;
+    if (!isRecordHeader(view, at, end)) return true;
     found.offsets.push(at);
     if (walk.type === RecordType.delete) found.deleteCount += 1;
     if (walk.isFirstOfKey) found.newKeyCount += 1;

@@ -138,7 +138,7 @@ export class SegmentTable {
     // Another thread may have reused the slot for another segment.
     this.#refresh();
     const segment = this.#bySlot[slot] ?? this.#find(slot);
-    assert(segment !== undefined, 'an address names a segment that exists');
+    assert(segment !== undefined, 'an address refers to a segment that exists');
     return segment;
   }
 

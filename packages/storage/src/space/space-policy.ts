@@ -35,12 +35,12 @@ export function roomForFiles(maxSegmentSize: number, blockBytes: number): number
  * Space for two more manifests that list `segments` segments, beyond what {@link roomForFiles} reserves for
  * short ones.
  */
-export function roomForManifests(segments: number): number {
+export function spaceForManifests(segments: number): number {
   return 2 * manifestEntryLayout.totalBytes * (segments - (segments % MANIFEST_SEGMENTS_STEP));
 }
 
 /** Space needed to empty a segment with `liveBytes` of live records; `filesBytes` is the share for files. */
-export function roomToEmpty(liveBytes: number, filesBytes: number = FILES_BYTES_MAX): number {
+export function spaceToEmpty(liveBytes: number, filesBytes: number = FILES_BYTES_MAX): number {
   return liveBytes + Math.ceil(liveBytes * COPY_SHARE) + filesBytes;
 }
 
@@ -48,7 +48,7 @@ export function roomToEmpty(liveBytes: number, filesBytes: number = FILES_BYTES_
  * Space for deletes in a log of this size. Rounded up to a power of two, so that a log which grows rarely needs more: each
  * time costs a sync, for which commits wait.
  */
-function roomForDeletions(logBytes: number): number {
+function spaceForDeletions(logBytes: number): number {
   return Math.min(DELETIONS_BYTES_MAX, 2 ** Math.ceil(Math.log2(Math.ceil(logBytes * DELETIONS_SHARE))));
 }
 
@@ -64,7 +64,7 @@ export function ballastFor(segments: readonly { readonly bytes: number }[], maxS
     longest = Math.max(longest, bytes);
   }
   const rounded = Math.min(maxSegmentSize, 2 ** Math.ceil(Math.log2(longest)));
-  return roomToEmpty(rounded) + roomForManifests(segments.length) + roomForDeletions(logBytes);
+  return spaceToEmpty(rounded) + spaceForManifests(segments.length) + spaceForDeletions(logBytes);
 }
 
 /**

@@ -28,8 +28,8 @@ import {
   BALLAST_FIRST_BYTES,
   ballastFor,
   roomForFiles,
-  roomForManifests,
-  roomToEmpty,
+  spaceForManifests,
+  spaceToEmpty,
 } from './space-policy.ts';
 
 type SizedSegment = Pick<SegmentFigures, 'bytes'>;
@@ -113,12 +113,12 @@ export class StoreSpace {
       identity.maxSegmentSize,
       fileSystem.room?.(directory)?.blockBytes ?? BLOCK_BYTES,
     );
-    return this.#roomForFiles + roomForManifests(segments.inOrder.length);
+    return this.#roomForFiles + spaceForManifests(segments.inOrder.length);
   }
 
   /** Space needed to empty a segment with `liveBytes` of live records. */
   toEmpty(liveBytes: number): number {
-    return roomToEmpty(liveBytes, this.roomForFiles);
+    return spaceToEmpty(liveBytes, this.roomForFiles);
   }
 
   /** Bytes that the store can use on the device: free space and ballast. */

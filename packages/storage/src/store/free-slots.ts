@@ -6,7 +6,7 @@
 import { CodedError } from '@htkv/base';
 
 import { SLOT_BYTES, UNIT_BYTES } from '../format/geometry.ts';
-import { decodeRecordHead, itemBytes, recordKey } from '../format/record.ts';
+import { decodeRecordHeader, itemBytes, recordKey } from '../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import { RecordGroup } from '../index/walk/record-group.ts';
 import type { LogContext } from '../log/log-context.ts';
@@ -14,7 +14,7 @@ import type { UnprovenGroup } from '../recovery/recover-segments.ts';
 import { rewrittenRecord, type RewrittenRecord, type TakenRecords } from '../recovery/tail-rewriter.ts';
 import { PageReader } from '../segment/page-reader.ts';
 import type { Segment } from '../segment/segment.ts';
-import { roomToEmpty } from '../space/space-policy.ts';
+import { spaceToEmpty } from '../space/space-policy.ts';
 import { Field } from '../threads/store-fields.ts';
 
 /**
@@ -52,7 +52,7 @@ function chooseSegments({ segments, shared, space }: LogContext, hasUnproven: bo
   const emptiest = segments.inOrder
     .toSorted((one, other) => liveBytesOf(one) - liveBytesOf(other))
     .slice(0, 2);
-  const bytes = roomToEmpty(emptiest.reduce((sum, segment) => sum + liveBytesOf(segment), 0));
+  const bytes = spaceToEmpty(emptiest.reduce((sum, segment) => sum + liveBytesOf(segment), 0));
   if (bytes <= SLOT_BYTES && space.hasRoomFor(bytes)) return emptiest;
   return hasUnproven ? [segments.last!] : [];
 }
@@ -70,7 +70,7 @@ function liveRecordsOf(segment: Segment, { index, ring }: LogContext): Rewritten
     const { bytes, view } = page.image;
     for (let record = 0; record < group.count; record += 1) {
       const from = group.froms[record]!;
-      const head = decodeRecordHead(view, from);
+      const head = decodeRecordHeader(view, from);
       const length = itemBytes(view, from);
       if (head === undefined || !page.isValid(from)) throw page.damage(from);
       if (index.find(recordKey(bytes, from, head), head.system) !== group.addresses[record]! >>> 0) continue;

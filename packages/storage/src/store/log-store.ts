@@ -283,9 +283,10 @@ export class LogStore extends EarlierNames {
   }
 
   /**
-   * As {@link commit}, in the commit thread. Returns false if it is not up or already has a job of this thread, and
-   * `busy` if it has another thread's job, without this thread's writes. With `true` and `busy`, `onCommitted` is called
-   * once when the job has ended, with the error that `commit` would have thrown. See {@link BackgroundCommit.begin}.
+   * Commits in the commit thread. Returns false if it is not up or already has a job of this thread, and
+   * `busy` if it has another thread's job, without this thread's writes. With `true` and `busy`,
+   * `onCommitted` is called once when the job has ended, with the error that `commit` would have thrown. See
+   * {@link BackgroundCommit.begin}.
    */
   commitInBackground(durable: boolean, onCommitted: OnCommitted): boolean | 'busy';
   commitInBackground(durable: boolean, onCommitted: OnCommitted, returns: boolean): BegunCommit;

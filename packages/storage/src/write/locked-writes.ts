@@ -93,9 +93,10 @@ export class LockedWrites {
   }
 
   /**
-   * Makes space for the writes from `first` on, which form one atomic unit, and begins to append them. That may
-   * move cells of the index, so a key that was looked up before must be looked up again. What `freesRoom` is taken
-   * on a full device too. Throws as {@link apply} does, with nothing changed.
+   * Reserves space for the writes from `first` on, which form one atomic unit, and begins to append them.
+   * That may move cells of the index, so a key that was looked up before must be looked up again. With
+   * `freesRoom`, the writes are accepted on a full device too. Throws what {@link apply} throws, with nothing
+   * changed.
    */
   begin(writes: readonly WriteDraft[], first = 0, freesRoom = false): void {
     const { writer } = this;

@@ -3,7 +3,7 @@ import { CodedError } from '@htkv/base';
 
 import type { Steps } from '../base/steps.ts';
 import { replaceExpired } from '../compaction/expiry-sweep.ts';
-import { decodeRecordHead, recordKey, RecordType, type RecordHead } from '../format/record.ts';
+import { decodeRecordHeader, recordKey, RecordType, type RecordHead } from '../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import { RecordGroup } from '../index/walk/record-group.ts';
 import type { LogContext } from '../log/log-context.ts';
@@ -106,7 +106,7 @@ function* restampSegment(segment: Segment, context: LogContext): Steps<void> {
 function tombstonesAfter(time: number, group: RecordGroup, page: PageReader): Tombstone[] {
   const { bytes, view } = page.image;
   return [...group.froms.subarray(0, group.count)].flatMap((from, record) => {
-    const head = decodeRecordHead(view, from);
+    const head = decodeRecordHeader(view, from);
     if (head?.type !== RecordType.delete || head.timestamp <= time) return [];
     if (!page.isValid(from)) return [];
     return { address: group.addresses[record]! >>> 0, head, key: recordKey(bytes, from, head).slice() };

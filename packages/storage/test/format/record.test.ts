@@ -8,7 +8,7 @@ import { describe, expect, test } from 'vitest';
 
 import {
   checkRecord,
-  decodeRecordHead,
+  decodeRecordHeader,
   encodePad,
   itemBytes,
   itemType,
@@ -68,7 +68,7 @@ describe.for(shapes)('%s', ([, shape]) => {
 
   test('comes back', () => {
     const { bytes, view } = encoded(head, 5, 4096);
-    expect(decodeRecordHead(view, 0)).toEqual(head);
+    expect(decodeRecordHeader(view, 0)).toEqual(head);
     expect(itemType(view, 0)).toBe(head.type);
     expect(toHex(recordKey(bytes, 0, head))).toBe('6b'.repeat(head.keyBytes));
     if (head.separated) {
@@ -124,9 +124,9 @@ test.for([
   ['with a value of gigabytes', 11, 0x7f],
 ] as const)('bytes %s are no record', ([, offset, byte]) => {
   const { bytes, view } = encoded(base, 5, 0);
-  expect(decodeRecordHead(view, 0)).toBeDefined();
+  expect(decodeRecordHeader(view, 0)).toBeDefined();
   bytes[offset] = byte;
-  expect(decodeRecordHead(view, 0)).toBeUndefined();
+  expect(decodeRecordHeader(view, 0)).toBeUndefined();
 });
 
 test('a pad holds its length, and nothing else', () => {

@@ -22,7 +22,7 @@ import { decodeFileHeader, FileKind } from '../../src/format/file-header.ts';
 import { decodeManifest } from '../../src/format/manifest.ts';
 import {
   checkRecord,
-  decodeRecordHead,
+  decodeRecordHeader,
   itemBytes,
   recordKey,
   recordPointer,
@@ -161,7 +161,7 @@ test('the header of a record, and the key and value that it describes', () => {
     const length = itemBytes(view, 0);
     // A reader always has the whole record, by the length in its first word.
     if (length > bytes.length) return undefined;
-    const head = decodeRecordHead(view, 0);
+    const head = decodeRecordHeader(view, 0);
     if (head === undefined) return undefined;
     const key = recordKey(bytes, 0, head);
     expect(key.length).toBe(head.keyBytes);
@@ -198,7 +198,7 @@ test('a log of groups', () => {
       expect(group.end).toBeLessThanOrEqual(bytes.length);
       // Every record of a group that is valid can be read without further checks.
       for (const offset of group.records) {
-        const head = decodeRecordHead(view, offset)!;
+        const head = decodeRecordHeader(view, offset)!;
         expect(recordKey(bytes, offset, head).length).toBe(head.keyBytes);
         expect(offset + itemBytes(view, offset)).toBeLessThanOrEqual(group.end);
       }

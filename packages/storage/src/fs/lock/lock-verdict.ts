@@ -49,7 +49,7 @@ export type LockVerdict = 'held' | 'gone' | 'unknown';
  * Returns the verdict by the table in the module comment. `isAlive` is only called for processes in the
  * observer's pid namespace.
  */
-export function judgeLockHolder(
+export function lockVerdictOf(
   holder: LockHolder,
   observer: LockObserver,
   isAlive: (pid: number, startTime: string | undefined) => boolean,

@@ -36,7 +36,7 @@ import { LOCK_FILE_NAME } from '../../format/file-names.ts';
 import { readWhole } from '../checked-io.ts';
 import type { FileSystem } from '../file-system.ts';
 import { decodeLockHolder, encodeLockHolder, type LockHolder } from './lock-holder.ts';
-import { inodeOfDirectory, judgeLockHolder, type LockObserver, type LockVerdict } from './lock-verdict.ts';
+import { inodeOfDirectory, lockVerdictOf, type LockObserver, type LockVerdict } from './lock-verdict.ts';
 import { findDirectoryPlace } from './node-directory-place.ts';
 import type { ProcessIdentity } from './node-process-identity.ts';
 
@@ -219,7 +219,7 @@ export class LockFile {
   }
 
   #verdictOn({ holder, modifiedMs }: Found): LockVerdict {
-    if (holder !== undefined) return judgeLockHolder(holder, this.#observer, this.#isAlive);
+    if (holder !== undefined) return lockVerdictOf(holder, this.#observer, this.#isAlive);
     // The content is incomplete: its writer died, or is writing right now, if that is possible despite our
     // kernel locks.
     const { kernelLock, lockedFile, isLocal } = this.#observer;

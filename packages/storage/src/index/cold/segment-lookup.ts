@@ -15,7 +15,7 @@ import { decodeBloomFilter, type BloomFilter } from '../../format/bloom-filter.t
 import { requireValid } from '../../format/file-header.ts';
 import {
   checkRecord,
-  decodeRecordHead,
+  decodeRecordHeader,
   itemBytes,
   RECORD_HEADER_BYTES,
   recordKey,
@@ -158,7 +158,7 @@ export class SegmentLookup {
   #holds(offset: number, hash: number, key: Uint8Array): boolean {
     const record = this.#readRecord(offset);
     const view = new DataView(record.buffer, record.byteOffset, record.length);
-    const head = decodeRecordHead(view, 0);
+    const head = decodeRecordHeader(view, 0);
     if (head === undefined || !checkRecord(record, view, record.length, this.#seed, offset)) {
       throw damaged(this.#source, offset, 'a record');
     }

@@ -66,7 +66,7 @@ export function tableAt(region: 0 | 1, capacityLog2: number): number {
   return region * SECOND_REGION + capacityLog2;
 }
 
-export function placeOf(table: number): 0 | 1 {
+export function regionOf(table: number): 0 | 1 {
   return (table & SECOND_REGION) === 0 ? 0 : 1;
 }
 

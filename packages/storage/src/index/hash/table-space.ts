@@ -17,7 +17,7 @@ import {
   cellsOf,
   INDEX_WORDS,
   IndexWord,
-  placeOf,
+  regionOf,
   tableAt,
   wordsOfTable,
   type CellKeeper,
@@ -118,7 +118,7 @@ export class TableSpace {
    */
   prepare(capacityLog2: number): void {
     const words = this.#words;
-    const region = placeOf(words[current]!) === 0 ? 1 : 0;
+    const region = regionOf(words[current]!) === 0 ? 1 : 0;
     this.#provide(region, capacityLog2);
     // Readers that are still in the old table there must see the counter change before its cells do: the
     // insertion that calls this continues with an atomic load, and only the next one clears cells.
@@ -133,7 +133,7 @@ export class TableSpace {
     const table = words[prepared]!;
     const cells = cellsOf(this.#memory, table);
     const tableWords = wordsOfTable(capacityLog2Of(table));
-    const region = placeOf(table);
+    const region = regionOf(table);
     const from = words[cleared]!;
     const to = Math.min(tableWords, from + WORDS_PER_CLEARING);
     // New memory is cleared too: a page that is read before it is written costs the system two faults.
@@ -151,7 +151,7 @@ export class TableSpace {
   leaveOld(): void {
     if (!this.#isGrowing) return;
     const table = this.#words[current]!;
-    const region = placeOf(table) === 0 ? 1 : 0;
+    const region = regionOf(table) === 0 ? 1 : 0;
     if (this.#cellsIn(region).length < wordsOfTable(capacityLog2Of(table))) this.#put(region, NONE);
   }
 

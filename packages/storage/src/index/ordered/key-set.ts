@@ -5,7 +5,7 @@
  */
 import { compareBytes } from '@htkv/base';
 
-import { EVERY_KEY, rangeBehind, rangeUpTo, type KeyRange } from './key-tree/key-range.ts';
+import { EVERY_KEY, rangeAfter, rangeUpTo, type KeyRange } from './key-tree/key-range.ts';
 import type { KeyLister, VisitLeaf } from './key-tree/key-lister.ts';
 import { KeyTree, type SortedKeys } from './key-tree/key-tree.ts';
 import type { NodeImage } from './key-tree/node-image.ts';
@@ -122,7 +122,7 @@ export class KeySet {
       for (const key of withoutKeys(keys, removed, reverse ? -1 : 1)) rest.push(key);
       if (removed.length > keys.length / 2) for (const key of removed) this.#applyRemoval(key);
       if (keys.length < most || rest.length >= limit) break;
-      from = rangeBehind(from, last, reverse);
+      from = rangeAfter(from, last, reverse);
     }
     return rest;
   }

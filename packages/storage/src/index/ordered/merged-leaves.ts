@@ -5,7 +5,7 @@
 import { compareKeys } from './key-tree/compare-keys.ts';
 import { EntryReader } from './key-tree/key-entries.ts';
 import type { KeyLister, VisitLeaf } from './key-tree/key-lister.ts';
-import { EVERY_KEY, rangeBehind, type KeyRange } from './key-tree/key-range.ts';
+import { EVERY_KEY, rangeAfter, type KeyRange } from './key-tree/key-range.ts';
 import type { KeyTree } from './key-tree/key-tree.ts';
 import { LeafWriter } from './key-tree/leaf-writer.ts';
 
@@ -86,7 +86,7 @@ class Keys {
   constructor(lister: KeyLister, trees: readonly KeyTree[], after: Uint8Array | undefined) {
     this.#lister = lister;
     this.#trees = trees;
-    this.#range = after === undefined ? EVERY_KEY : rangeBehind(EVERY_KEY, after, false);
+    this.#range = after === undefined ? EVERY_KEY : rangeAfter(EVERY_KEY, after, false);
     this.#read();
   }
 
@@ -109,7 +109,7 @@ class Keys {
 
   #read(): void {
     const last = this.#keys.at(-1);
-    if (last !== undefined) this.#range = rangeBehind(this.#range, last, false);
+    if (last !== undefined) this.#range = rangeAfter(this.#range, last, false);
     this.#keys = this.#lister.list(this.#trees, this.#range, false, KEYS_PER_READ);
     this.#index = 0;
   }

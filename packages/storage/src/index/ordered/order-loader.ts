@@ -82,8 +82,8 @@ export class OrderLoader implements SavedBlocks {
     this.#last = -1;
     try {
       const { blocks, header } = this.#opened;
-      let behind = 0;
-      const roots = ORDER_BLOCKS.map((tree) => this.#treeOf(blocks, behind, (behind += header[tree])));
+      let next = 0;
+      const roots = ORDER_BLOCKS.map((tree) => this.#treeOf(blocks, next, (next += header[tree])));
       this.#nodes.keep();
       this.#nodes.words[TreeWord.unloaded] = blocks.length;
       return { roots, header };

@@ -5,7 +5,7 @@
  */
 import { corrupt, wrapFailure } from '../../base/failure.ts';
 import { newImage, type LogImage } from '../../format/page-walk.ts';
-import { checkRecord, isRecordHead, itemBytes, RECORD_HEADER_BYTES } from '../../format/record.ts';
+import { checkRecord, isRecordHeader, itemBytes, RECORD_HEADER_BYTES } from '../../format/record.ts';
 import type { PageRing } from '../../segment/page-ring.ts';
 import type { Segment } from '../../segment/segment.ts';
 import type { ReadCache } from './read-cache.ts';
@@ -79,7 +79,7 @@ export class ColdReader {
     const length = this.#readSingle(segment, offset, pageEnd, damaged);
     const { bytes, view } = this.#single;
     if (!checkRecord(bytes, view, length, segment.seed, offset)) throw damaged('another checksum');
-    if (!isRecordHead(view, 0)) throw damaged('lengths that contradict each other');
+    if (!isRecordHeader(view, 0)) throw damaged('lengths that contradict each other');
     this.image = this.#single;
     this.at = 0;
   }
@@ -135,7 +135,7 @@ export class ColdReader {
     const { bytes, view } = image;
     const length = itemBytes(view, at);
     if (offset + length > end || !checkRecord(bytes, view, length, segment.seed, offset, at)) return false;
-    if (!isRecordHead(view, at, at + length)) return false;
+    if (!isRecordHeader(view, at, at + length)) return false;
     this.image = image;
     this.at = at;
     return true;

@@ -10,7 +10,7 @@ import { assert } from '@htkv/base';
 
 import { corrupt } from '../../base/failure.ts';
 import {
-  decodeRecordHead,
+  decodeRecordHeader,
   expiryAt,
   flagsAt,
   isDeleteAt,
@@ -139,7 +139,7 @@ export class LogReader implements KeyMatcher {
    * contradict each other.
    */
   tryHead(): RecordHead | undefined {
-    const head = decodeRecordHead(this.#view, this.#at);
+    const head = decodeRecordHeader(this.#view, this.#at);
     if (!this.isIntact) return undefined;
     if (head === undefined) {
       throw corrupt('a page in memory', this.#at, 'a record', 'lengths that contradict each other');

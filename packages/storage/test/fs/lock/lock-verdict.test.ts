@@ -6,7 +6,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { decodeLockHolder, encodeLockHolder, type LockHolder } from '../../../src/fs/lock/lock-holder.ts';
-import { judgeLockHolder, type LockObserver, type LockVerdict } from '../../../src/fs/lock/lock-verdict.ts';
+import { lockVerdictOf, type LockObserver, type LockVerdict } from '../../../src/fs/lock/lock-verdict.ts';
 import { judgeAsEarlierVersions } from './earlier-verdict.ts';
 
 const directoryName = 'htkv-directory-5-77';
@@ -228,7 +228,7 @@ describe('the verdict', () => {
   test.each(cases)('$what: $verdict', (row) => {
     const asked: number[] = [];
     const seen = { ...holder, ...row.holder };
-    const verdict = judgeLockHolder(seen, { ...observer, ...row.observer }, (pid) => {
+    const verdict = lockVerdictOf(seen, { ...observer, ...row.observer }, (pid) => {
       asked.push(pid);
       return row.isAlive ?? false;
     });
@@ -238,7 +238,7 @@ describe('the verdict', () => {
 
   test('the start time goes with the pid, so that a pid that was given out again is not taken for the holder', () => {
     const asked: (string | undefined)[] = [];
-    judgeLockHolder({ ...holder, ...apart }, observer, (_pid, startTime) => asked.push(startTime) > 0);
+    lockVerdictOf({ ...holder, ...apart }, observer, (_pid, startTime) => asked.push(startTime) > 0);
     expect(asked).toEqual(['4000']);
   });
 
@@ -247,7 +247,7 @@ describe('the verdict', () => {
       if (row.holder !== undefined && 'bootId' in row.holder && row.holder.bootId === undefined) continue;
       const seen = { ...holder, ...row.holder };
       const verdicts = ['here', 'there', 'here.'].map((host) =>
-        judgeLockHolder({ ...seen, host }, { ...observer, ...row.observer }, () => row.isAlive ?? false),
+        lockVerdictOf({ ...seen, host }, { ...observer, ...row.observer }, () => row.isAlive ?? false),
       );
       expect(new Set(verdicts), row.what).toEqual(new Set([row.verdict]));
     }

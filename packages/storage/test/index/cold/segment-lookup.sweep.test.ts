@@ -9,7 +9,7 @@ import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { beforeAll, describe, expect, test } from 'vitest';
 
 import { decodeSegmentHeader } from '../../../src/format/segment-header.ts';
-import { decodeRecordHead, recordKey } from '../../../src/format/record.ts';
+import { decodeRecordHeader, recordKey } from '../../../src/format/record.ts';
 import { LookupKey } from '../../../src/index/hash/lookup-key.ts';
 import { SegmentLookup, type RangedReads } from '../../../src/index/cold/segment-lookup.ts';
 import { DIRECTORY, openTrialStore, type TrialOptions } from '../../trial-store.ts';
@@ -64,7 +64,7 @@ function newestRecords(bytes: Uint8Array): Map<string, number> {
     const length = view.getUint16(offset, true) * 16;
     const type = view.getUint8(offset + 2);
     if (length === 0 || type > 5 || offset + length > pageBytes) break;
-    const head = decodeRecordHead(view, offset);
+    const head = decodeRecordHeader(view, offset);
     if (head !== undefined) newest.set(new TextDecoder().decode(recordKey(bytes, offset, head)), offset);
     offset += length;
   }

@@ -53,7 +53,7 @@ export function firstKeyAt(bytes: Uint8Array, at: number): number {
 }
 
 /** Where the entry that begins at `at` ends. */
-export function behindEntry(bytes: Uint8Array, at: number): number {
+export function entryEnd(bytes: Uint8Array, at: number): number {
   return firstKeyAt(bytes, at) + restBytesAt(bytes, at);
 }
 

@@ -62,12 +62,12 @@ export class KeyLister {
     if (node < 0) {
       return nodes.saved.read(~node, (entries, keys) => {
         leaf.loadLeaf(entries, keys);
-        return visitBehind(leaf, after, visit);
+        return visitAfter(leaf, after, visit);
       });
     }
     if (!nodes.isInner(node)) {
       leaf.load(nodes, node);
-      return visitBehind(leaf, after, visit);
+      return visitAfter(leaf, after, visit);
     }
     const first = after === undefined ? 0 : Math.max(0, this.#indexOf(node, after, true, 0) - 1);
     for (let child = first; child < nodes.countOf(node); child += 1) {
@@ -140,7 +140,7 @@ export class KeyLister {
 }
 
 /** Visits a leaf without its keys up to `after`, unless none is left. */
-function visitBehind(leaf: NodeImage, after: Uint8Array | undefined, visit: VisitLeaf): boolean {
+function visitAfter(leaf: NodeImage, after: Uint8Array | undefined, visit: VisitLeaf): boolean {
   if (after !== undefined) leaf.removeUpTo(after);
   return leaf.count === 0 || visit(leaf);
 }

@@ -20,7 +20,7 @@ export const EVERY_KEY: KeyRange = Object.freeze({
 });
 
 /** The part of a range after `key`, in its direction. */
-export function rangeBehind(range: KeyRange, key: Uint8Array, reverse: boolean): KeyRange {
+export function rangeAfter(range: KeyRange, key: Uint8Array, reverse: boolean): KeyRange {
   return reverse
     ? { ...range, upper: key, upperInclusive: false }
     : { ...range, lower: key, lowerInclusive: false };

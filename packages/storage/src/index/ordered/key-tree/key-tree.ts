@@ -6,7 +6,7 @@
  * become small are joined with the next one; inner nodes are only removed when they are empty, as leaves
  * appear and disappear where keys are added.
  */
-import { behindEntry, EntrySearch, type EntryReader } from './key-entries.ts';
+import { entryEnd, EntrySearch, type EntryReader } from './key-entries.ts';
 import type { NodeImage } from './node-image.ts';
 import { DEPTH_MAX, NODE_BYTES, TreeWord, type TreeNodes } from './tree-nodes.ts';
 
@@ -111,7 +111,7 @@ export class KeyTree {
     const image = this.#image;
     const search = this.#search;
     image.load(this.#nodes, this.#path[this.#depth]!);
-    const end = this.#separatorBehind();
+    const end = this.#separatorAfter();
     const before = image.count;
     let longest = 0;
     let from = 0;
@@ -127,7 +127,7 @@ export class KeyTree {
         search.find(image.bytes, from, image.used, key, length, skipped, known);
         if (!search.isFound) image.insert(search, key, length);
         // The next key is searched for after this one.
-        from = behindEntry(image.bytes, search.at);
+        from = entryEnd(image.bytes, search.at);
         skipped = search.index + 1;
       }
       known = keys.next();
@@ -164,7 +164,7 @@ export class KeyTree {
     const image = this.#image;
     const search = this.#search;
     image.load(this.#nodes, this.#path[this.#depth]!);
-    const end = this.#separatorBehind();
+    const end = this.#separatorAfter();
     const before = image.count;
     let longest = 0;
     let [from, skipped, known] = [0, 0, 0];
@@ -220,7 +220,7 @@ export class KeyTree {
    * The least key that belongs after the leaf at the end of the path; undefined if every greater one is in
    * it.
    */
-  #separatorBehind(): EntryReader | undefined {
+  #separatorAfter(): EntryReader | undefined {
     for (let depth = this.#depth - 1; depth >= 0; depth -= 1) {
       const node = this.#path[depth]!;
       const next = this.#taken[depth]! + 1;

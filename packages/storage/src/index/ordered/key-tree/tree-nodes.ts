@@ -11,7 +11,7 @@
  *
  * A word that points to a child or a root can hold the number of a saved block instead, inverted: its leaves
  * are loaded when they are needed, and replace it. The topmost node above them keeps that number until one of
- * them changes. Until then, the block can take its place again.
+ * them changes. Until then, the nodes can be dropped for the block again.
  */
 import { CodedError, InvariantError } from '@htkv/base';
 

@@ -23,7 +23,7 @@ test('what needs no cell is taken', async () => {
     { type: 'delete', key: 'never written' },
   ]);
   const late = (): unknown => engine.submitBatchSync([{ type: 'delete', key: 'never written', version: 9 }]);
-  expect(late).toThrow('no room');
+  expect(late).toThrow('no space for more keys');
   await machine.runUntil(engine.checkpoint());
   await machine.runUntil(engine.clear());
   await machine.runUntil(engine.close());
@@ -36,7 +36,7 @@ test.for<StoreConfig>([{}, { maxSegmentSize: 2 ** 14, compactionIntervalMs: 0 }]
     const { machine, engine } = fill(config);
     engine.deleteSync('key 7');
     await machine.runFor(9_000);
-    expect(() => engine.putSync('new', '')).toThrow('no room');
+    expect(() => engine.putSync('new', '')).toThrow('no space for more keys');
     expect(engine.stats().compaction.bytesRelocated).toBe(0);
     await machine.runFor(12_000);
     expect(engine.putSync('new', '')).toBe('applied');

@@ -40,7 +40,7 @@ export type { WritesLost } from './commit/lost-writes.ts';
 export { SubmittedWrites } from './transaction/submitted-writes.ts';
 
 // The interface that every store has.
-export { BaseStore, commitCommand, encoded, encodings, json, prefixed } from '@htkv/store';
+export { BaseStore, commitCommand, encoded, encodings, json, prefixed, tuple } from '@htkv/store';
 export type {
   Awaitable,
   BatchInput,
@@ -61,8 +61,11 @@ export type {
   DeleteChange,
   DeleteOptions,
   DurabilityOption,
+  EncodedChange,
+  EncodedCommand,
   EncodedEntry,
   EncodedRange,
+  EncodedSnapshot,
   EncodedStore,
   EncodedTransaction,
   Encoding,
@@ -73,6 +76,7 @@ export type {
   KvEngine,
   KvReader,
   KvSnapshot,
+  KeyPart,
   KvStore,
   KvTransaction,
   Position,

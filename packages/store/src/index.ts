@@ -1,9 +1,10 @@
 export type { Awaitable } from './base/awaitable.ts';
 export type { Commit, Position } from './base/commit.ts';
 export type { DeadlineOptions } from './compat/deadline-options.ts';
-export { encodings, json } from './encoding/encoding.ts';
+export { encodings, json, tuple } from './encoding/encoding.ts';
 export type { Encoding, Encodings } from './encoding/encoding.ts';
-export type { Tuple, TuplePart } from './encoding/tuple.ts';
+export type { EncodedRange } from './encoding/entry-codec.ts';
+export type { KeyPart, Tuple, TuplePart } from './encoding/tuple.ts';
 export type { BatchInput, CommandInput, ConditionInput, SingleInput } from './input/command-input.ts';
 export type { CommitOptions, RangeContent, Receipt } from './input/commit-input.ts';
 export type { BytesLike } from './input/key-bytes.ts';
@@ -30,8 +31,10 @@ export type {
 } from './transaction/kv-transaction.ts';
 export type { TransactionEntry } from './transaction/own-writes.ts';
 export type { TransactionRange } from './transaction/transaction-range.ts';
+export type { EncodedEntry } from './views/encoded-reader.ts';
 export { encoded } from './views/encoded-store.ts';
-export type { EncodedEntry, EncodedRange, EncodedStore, EncodedTransaction } from './views/encoded-store.ts';
+export type { EncodedChange, EncodedCommand, EncodedSnapshot, EncodedStore } from './views/encoded-store.ts';
+export type { EncodedTransaction } from './views/encoded-transaction.ts';
 export { prefixed } from './views/prefixed.ts';
 export type { EngineView } from './views/prefixed.ts';
 export type {

@@ -180,6 +180,11 @@ export class KeySpace extends Reader implements SyncStore {
     return this.#reads.keys.view.coldReads;
   }
 
+  /** @internal The time from which a `ttl` counts, as `BaseStore` has it, for stores that write through this one. */
+  now(): number {
+    return this.#engine.clock.now();
+  }
+
   /** The marks that reads of single values leave, in every thread, by the {@link hashOf} their keys. For a tier. */
   readMarks(): ReadMarks {
     this.#engine.marks ??= ReadMarks.forKeys(this.#reads.keys.liveKeys(BEFORE_EVERY_EXPIRY));
@@ -357,7 +362,7 @@ export class KeySpace extends Reader implements SyncStore {
   ): Promise<Result> {
     const { locks, lifetime } = this.#engine;
     const attempt = <Value>(each: (transaction: KvTransaction) => Value | Promise<Value>, count: number) =>
-      attemptOn(new Snapshot(this.#reads), each, count);
+      attemptOn(new Snapshot(this.#reads), each, count, this);
     const submit = (command: BatchCommand): Applied | undefined =>
       this.#writes.batch(command).every(changesState) ? { whenDone: this.#whenDone(options) } : undefined;
     return lifetime.track(runTransaction({ locks, attempt, submit }, body, options));

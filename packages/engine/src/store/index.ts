@@ -18,6 +18,7 @@ export {
   keyBytes,
   PartOfStore,
   prefixed,
+  tuple,
   valueBytes,
 } from '@htkv/store';
 export type {
@@ -37,8 +38,11 @@ export type {
   DeadlineOptions,
   DeleteOptions,
   DurabilityOption,
+  EncodedChange,
+  EncodedCommand,
   EncodedEntry,
   EncodedRange,
+  EncodedSnapshot,
   EncodedStore,
   EncodedTransaction,
   Encoding,
@@ -49,6 +53,7 @@ export type {
   ExpiryOptions,
   KeyPrefix,
   KeyRange,
+  KeyPart,
   KvStore,
   OptionRules,
   Position,

@@ -66,7 +66,7 @@ export class SubmittedWrites {
     const attempt = <Value>(
       each: (transaction: KvTransaction) => Value | Promise<Value>,
       count: number,
-    ): ReturnType<typeof attemptOn<Value>> => attemptOn(this.#reader.snapshot(), each, count);
+    ): ReturnType<typeof attemptOn<Value>> => attemptOn(this.#reader.snapshot(), each, count, this.#reader);
     return runTransaction({ locks: this.#locks, attempt, submit }, body, options);
   }
 

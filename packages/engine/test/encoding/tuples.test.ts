@@ -1,18 +1,21 @@
 /** Proves that the bytes of tuples have the order of the tuples, lead back to them, and begin with those of shorter ones. */
 import { scaled } from '@htkv/development/trials';
-import { encodings, type Tuple, type TuplePart } from '@htkv/engine';
+import { encodings, type KeyPart } from '@htkv/engine';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 
 import { errorOf, resultOfSync } from '../result-of.ts';
+
+type Tuple = readonly KeyPart[];
 
 const bytesOf = (tuple: Tuple): Uint8Array => encodings.tuple.encode(tuple) as Uint8Array;
 
 const text = fc.string({
   unit: fc.constantFrom('\0', '\u0001', '\u0002', 'a', 'b', 'é', '\uffff', '\u{10000}'),
 });
-const part: fc.Arbitrary<TuplePart> = fc.oneof(
+const part: fc.Arbitrary<KeyPart> = fc.oneof(
   text,
+  fc.constantFrom(null, false, true),
   fc.double({ noNaN: true }),
   fc.integer({ min: -3, max: 3 }),
   fc.bigInt(),
@@ -33,15 +36,17 @@ function compare(left: Tuple, right: Tuple): number {
   return left.length - right.length;
 }
 
-function rankOf(value: TuplePart): number {
-  const ranks = ['number', 'bigint', 'date', 'string', 'bytes'];
+function rankOf(value: KeyPart): number {
+  const ranks = ['null', 'boolean', 'number', 'bigint', 'date', 'string', 'bytes'];
   const objectKind = value instanceof Date ? 'date' : 'bytes';
+  if (value === null) return 0;
   return ranks.indexOf(typeof value === 'object' ? objectKind : typeof value);
 }
 
-function compareParts(left: TuplePart, right: TuplePart): number {
+function compareParts(left: KeyPart, right: KeyPart): number {
   if (typeof left === 'string') return Buffer.compare(Buffer.from(left), Buffer.from(right as string));
   if (left instanceof Uint8Array) return Buffer.compare(left, right as Uint8Array);
+  if (left === null || right === null) return 0;
   if (left < right) return -1;
   return left > right ? 1 : 0;
 }
@@ -88,10 +93,8 @@ test('what is no tuple is refused', () => {
   const untyped: readonly unknown[] = [
     'user',
     [undefined],
-    [null],
     [{}],
     [['user']],
-    [true],
     [Number.NaN],
     [new Date(Number.NaN)],
     ['\ud83d'],

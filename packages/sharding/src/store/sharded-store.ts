@@ -83,7 +83,7 @@ export class ShardedStore extends ShardedReads {
       (await group.commit(batch, options.durability)).outcomes;
     // Transactions take snapshots and submit batches, and need no more of a reader and a submitter.
     this.#transactions = new SubmittedWrites(
-      { snapshot: () => this.snapshot() } as never,
+      this as never,
       { submit } as never,
     );
   }

@@ -4,7 +4,7 @@ import { ArgumentTypeError, CodedError } from '@htkv/state';
 import { shown } from '../base/known-options.ts';
 import { decodeText, type BytesLike } from '../input/key-bytes.ts';
 import { jsonText } from './json-text.ts';
-import { decodeTuple, encodeTuple, type Tuple, type TuplePart } from './tuple.ts';
+import { decodeTuple, encodeTuple, type KeyPart, type TuplePart } from './tuple.ts';
 
 /** `In` is what is written, `Out` what is read. For keys, the order of the bytes is the order of the keys. */
 export interface Encoding<In, Out = In> {
@@ -21,20 +21,25 @@ export interface Encodings {
   readonly text: Encoding<string>;
   /** Everything that JSON can say. */
   readonly json: Encoding<unknown>;
-  /** Strings, numbers, bigints, dates and bytes, in their natural order; for keys. */
-  readonly tuple: Encoding<Tuple, TuplePart[]>;
+  /** For keys of several parts, in their natural order. Booleans and `null` are read too, but only {@link tuple} has types for them. */
+  readonly tuple: Encoding<readonly KeyPart[], TuplePart[]>;
 }
 
 export const encodings: Encodings = Object.freeze({
   bytes: { encode: (item: BytesLike) => item, decode: (bytes: Uint8Array) => bytes },
   text: { encode: encodeText, decode: decodeText },
   json: json(),
-  tuple: { encode: encodeTuple, decode: decodeTuple },
+  tuple: { encode: encodeTuple, decode: decodeTuple as (bytes: Uint8Array) => TuplePart[] },
 });
 
 /** JSON with the type that the program gives it; nothing checks that the values are of that type. */
 export function json<Value = unknown>(): Encoding<Value> {
   return { encode: encodeJson, decode: decodeJson as (bytes: Uint8Array) => Value };
+}
+
+/** Tuples with the type that the program gives them, such as `[id: number, active: boolean]`; nothing checks that. */
+export function tuple<Parts extends readonly KeyPart[] = KeyPart[]>(): Encoding<Readonly<Parts>, Parts> {
+  return { encode: encodeTuple, decode: decodeTuple as (bytes: Uint8Array) => never };
 }
 
 /** Throws a `TypeError` for anything but an encoding or the name of one. */

@@ -1,10 +1,32 @@
 /** The two encodings of an encoded store, with the checks that hold for every encoding, a program's own too. */
-import { ArgumentTypeError, CodedError, copyBytes, errorCode } from '@htkv/state';
+import { ArgumentTypeError, CodedError, copyBytes, errorCode, prefixEnd } from '@htkv/state';
 
 import { isPromise } from '../base/awaitable.ts';
 import { keyBytes, type BytesLike } from '../input/key-bytes.ts';
+import { checkRangeNames, RANGE_NAMES, type RangeOptions } from '../input/range.ts';
 import { encodings, textParserOf, type Encoding } from './encoding.ts';
 import { jsonText } from './json-text.ts';
+import { encodeTuple, encodeTupleStart, type KeyPart } from './tuple.ts';
+
+/** Bounds of the program's own keys. */
+export interface EncodedBounds<Key> {
+  readonly gt?: Key | undefined;
+  readonly gte?: Key | undefined;
+  readonly lt?: Key | undefined;
+  readonly lte?: Key | undefined;
+  /** Keys whose bytes begin with those of this one: for a tuple, the tuples that begin with its parts. */
+  readonly prefix?: Key | undefined;
+  /** An upper bound that includes every key with this prefix: `[day]` reaches `[day, id]`, which `lte` does not. */
+  readonly through?: Key | undefined;
+  /** As `prefix`, but the last part of a tuple is only the beginning of a text or of bytes: `['ad']` finds `['ada', 1]`. */
+  readonly startsWith?: Key | undefined;
+}
+
+/** A range with bounds of the program's own keys. */
+export interface EncodedRange<Key>
+  extends EncodedBounds<Key>, Pick<RangeOptions, 'reverse' | 'limit' | 'signal'> {}
+
+const ENCODED_RANGE_NAMES = [...RANGE_NAMES, 'through', 'startsWith'];
 
 export class EntryCodec<Key, KeyRead, Value, ValueRead> {
   readonly #key: Encoding<Key, KeyRead>;
@@ -19,7 +41,7 @@ export class EntryCodec<Key, KeyRead, Value, ValueRead> {
     this.#key = key;
     this.#value = value;
     this.#hasJsonKeys = key.encode === encodings.json.encode;
-    this.#mayReuseKeys = !Object.values(encodings).includes(key);
+    this.#mayReuseKeys = !Object.values(encodings).some(({ encode }) => encode === key.encode);
     this.parseKey = textParserOf(key);
     this.parseValue = textParserOf(value);
   }
@@ -40,6 +62,39 @@ export class EntryCodec<Key, KeyRead, Value, ValueRead> {
     const text = jsonText(prefix, false);
     // Longer keys have no quote there.
     return typeof prefix === 'string' ? text.slice(0, -1) : text;
+  }
+
+  /** The same, but the last part of a tuple may be the beginning of a text or of bytes. */
+  start(start: Key): BytesLike {
+    return this.#key.encode === encodeTuple ? encodeTupleStart(start as KeyPart[]) : this.prefix(start);
+  }
+
+  /** Throws a `TypeError` or `RangeError` for a range with unknown names, or with two of one bound. */
+  range(range: EncodedRange<Key> = {}): RangeOptions {
+    checkRangeNames(range, ENCODED_RANGE_NAMES);
+    return this.bounds<EncodedRange<Key>>(range);
+  }
+
+  /** `options` with its bounds as bytes. */
+  bounds<Options extends EncodedBounds<Key>>(
+    options: Options,
+  ): Omit<Options, keyof EncodedBounds<Key>> & RangeOptions {
+    const { gt, gte, lt, lte, prefix, through, startsWith, ...others } = options;
+    const bounds: { -readonly [Name in keyof RangeOptions]: RangeOptions[Name] } = others;
+    if (gt !== undefined) bounds.gt = this.key(gt);
+    if (gte !== undefined) bounds.gte = this.key(gte);
+    if (lt !== undefined) bounds.lt = this.key(lt);
+    if (lte !== undefined) bounds.lte = this.key(lte);
+    if (prefix !== undefined) bounds.prefix = this.prefix(prefix);
+    if (through !== undefined) {
+      if (lt !== undefined) throw new ArgumentTypeError('expected lt or through, got both');
+      bounds.lt = prefixEnd(keyBytes(this.prefix(through)));
+    }
+    if (startsWith !== undefined) {
+      if (prefix !== undefined) throw new ArgumentTypeError('expected prefix or startsWith, got both');
+      bounds.prefix = this.start(startsWith);
+    }
+    return bounds as never;
   }
 
   /** Throws a `TypeError` for a key that would not come back as it is. */

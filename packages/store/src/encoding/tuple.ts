@@ -3,6 +3,8 @@
  * whose bytes it is the beginning. Each part is a byte for its type and then its bytes:
  *
  * ```
+ * null     08
+ * boolean  0c for false, 0d for true
  * number   10  the 64 bits of the double, so changed that their order is that of the numbers
  * bigint   20  a byte for sign and length, then the magnitude, inverted if negative
  * Date     30  its time, as a number
@@ -17,8 +19,19 @@ import { textBytes } from '../input/key-bytes.ts';
 
 export type TuplePart = string | number | bigint | Date | Uint8Array;
 export type Tuple = readonly TuplePart[];
+/** Everything that a tuple can have. */
+export type KeyPart = TuplePart | boolean | null;
 
-const PartType = { number: 0x10, bigint: 0x20, date: 0x30, text: 0x40, bytes: 0x50 } as const;
+const PartType = {
+  null: 0x08,
+  false: 0x0c,
+  true: 0x0d,
+  number: 0x10,
+  bigint: 0x20,
+  date: 0x30,
+  text: 0x40,
+  bytes: 0x50,
+} as const;
 
 /** The byte of a `bigint` is this plus or minus the length of its magnitude. */
 const ZERO = 0x80;
@@ -30,17 +43,24 @@ const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 const NUMBER = new DataView(new ArrayBuffer(8));
 
 /** Throws a `TypeError` or `RangeError` for anything that is no tuple. */
-export function encodeTuple(tuple: Tuple): Uint8Array {
+export function encodeTuple(tuple: readonly KeyPart[]): Uint8Array {
   if (!Array.isArray(tuple))
     throw new ArgumentTypeError(`expected a key to be an array, got ${kindOf(tuple)}`);
   const bytes: number[] = [];
-  for (let index = 0; index < tuple.length; index += 1) addPart(bytes, (tuple as Tuple)[index]!, index);
+  for (let index = 0; index < tuple.length; index += 1) addPart(bytes, (tuple as KeyPart[])[index]!, index);
   return new Uint8Array(bytes);
 }
 
+/** The bytes that all tuples begin with whose last given part, if it is text or bytes, begins as that of `start`. */
+export function encodeTupleStart(start: readonly KeyPart[]): Uint8Array {
+  const bytes = encodeTuple(start);
+  const last = start.at(-1);
+  return typeof last === 'string' || last instanceof Uint8Array ? bytes.subarray(0, -1) : bytes;
+}
+
 /** Throws `ENGINE_NOT_DECODABLE` for a key that is no tuple. */
-export function decodeTuple(key: Uint8Array): TuplePart[] {
-  const parts: TuplePart[] = [];
+export function decodeTuple(key: Uint8Array): KeyPart[] {
+  const parts: KeyPart[] = [];
   for (let at = 0; at < key.length;) {
     const [part, end] = partAt(key, at);
     parts.push(part);
@@ -49,7 +69,7 @@ export function decodeTuple(key: Uint8Array): TuplePart[] {
   return parts;
 }
 
-function addPart(bytes: number[], part: TuplePart, index: number): void {
+function addPart(bytes: number[], part: KeyPart, index: number): void {
   const refuse = (expected: string, actual: string): never => {
     throw new ArgumentTypeError(`expected part ${index} of a tuple to be ${expected}, got ${actual}`);
   };
@@ -61,11 +81,18 @@ function addPart(bytes: number[], part: TuplePart, index: number): void {
     addNumber(bytes, typeof part === 'number' ? PartType.number : PartType.date, Number(part));
   } else if (typeof part === 'bigint') addBigint(bytes, part);
   else if (part instanceof Uint8Array) addEscaped(bytes, PartType.bytes, part);
-  else refuse('a string, number, bigint, Date or Uint8Array', kindOf(part));
+  else if (typeof part === 'boolean') bytes.push(part ? PartType.true : PartType.false);
+  else if (part === null) bytes.push(PartType.null);
+  else refuse('a string, number, bigint, Date, Uint8Array, boolean or null', kindOf(part));
 }
 
-function partAt(key: Uint8Array, at: number): [part: TuplePart, end: number] {
+function partAt(key: Uint8Array, at: number): [part: KeyPart, end: number] {
   switch (key[at]) {
+    case PartType.null:
+      return [null, at + 1];
+    case PartType.false:
+    case PartType.true:
+      return [key[at] === PartType.true, at + 1];
     case PartType.number:
       return [numberAt(key, at + 1), at + 9];
     case PartType.date:

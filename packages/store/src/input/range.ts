@@ -48,7 +48,16 @@ interface Bound {
   readonly inclusive: boolean;
 }
 
-const RANGE_NAMES: readonly string[] = ['gt', 'gte', 'lt', 'lte', 'prefix', 'reverse', 'limit', 'signal'];
+export const RANGE_NAMES: readonly string[] = [
+  'gt',
+  'gte',
+  'lt',
+  'lte',
+  'prefix',
+  'reverse',
+  'limit',
+  'signal',
+];
 
 const BUILT_IN: ReadonlySet<string> = new Set([
   'Promise',
@@ -67,8 +76,11 @@ const ONE: RangeOptions = { limit: 1 };
  * Throws a `TypeError` unless `range` is an object with no other properties than those of a range. A promise, a `Map` and the
  * like have none, and would mean every key.
  */
-export function checkRangeNames(range: unknown): asserts range is object {
-  checkKnownOptions(range, RANGE_NAMES, 'the range');
+export function checkRangeNames(
+  range: unknown,
+  names: readonly string[] = RANGE_NAMES,
+): asserts range is object {
+  checkKnownOptions(range, names, 'the range');
   if (Object.getPrototypeOf(range) === Object.prototype) return;
   const tag = Object.prototype.toString.call(range).slice('[object '.length, -1);
   if (!BUILT_IN.has(tag)) return;

@@ -187,6 +187,7 @@ export abstract class BaseStore implements KvStore {
     attempt: number,
   ): Promise<Attempted<Result, OptimisticCommand> | undefined> {
     const transaction = new OptimisticTransaction(this, attempt, this.now());
+    transaction.store = this;
     try {
       const result = await body(transaction);
       return { result, command: await transaction.command() };

@@ -19,6 +19,8 @@ export type CopiedInput = SingleInput & { readonly key: Uint8Array };
 
 export abstract class WritingTransaction {
   readonly attempt: number;
+  /** The store whose `transaction` made it, if that is known. */
+  store: object | undefined;
   protected readonly writes: OwnWrites = new OwnWrites();
   /** Those of system keys, in order: reads do not show them. */
   protected readonly systemWrites: CopiedInput[] = [];

@@ -1,27 +1,59 @@
 /** A store with the keys and values of the program instead of bytes. */
-import { ArgumentTypeError, copyBytes, type ApplyOutcome, type Entry } from '@htkv/state';
+import { ArgumentTypeError, copyBytes, errorCode, type ApplyOutcome, type Entry } from '@htkv/state';
 
-import { isPromise, whenReady, type Awaitable } from '../base/awaitable.ts';
+import { isPromise } from '../base/awaitable.ts';
+import type { Commit, Position } from '../base/commit.ts';
+import { unsupported } from '../base/failure.ts';
 import { checkFunction, checkKnownOptions, kindOf } from '../base/known-options.ts';
 import { encodingOf, type Encoding, type Encodings } from '../encoding/encoding.ts';
-import { EntryCodec } from '../encoding/entry-codec.ts';
-import { keyBytes, type BytesLike } from '../input/key-bytes.ts';
-import { checkIterable, type EntryInput } from '../input/many-input.ts';
-import { checkRangeNames, firstOf, type RangeOptions } from '../input/range.ts';
+import { EntryCodec, type EncodedBounds, type EncodedRange } from '../encoding/entry-codec.ts';
+import type { ConditionInput, SingleInput } from '../input/command-input.ts';
+import { keyBytes, valueBytes } from '../input/key-bytes.ts';
+import type { EntryInput } from '../input/many-input.ts';
+import { firstOf } from '../input/range.ts';
 import {
   checkSubmitOptions,
+  type BatchOptions,
   type DeleteOptions,
   type DurabilityOption,
   type ExpiryOptions,
   type PutOptions,
 } from '../input/write-options.ts';
-import { MappedRange, mappedReader, type RangeReader, type StoreRange } from '../read/ranges.ts';
+import type { KvSnapshot } from '../read/kv-reader.ts';
 import { checkStore, type KvStore, type SyncStore } from '../store/kv-store.ts';
-import type {
-  StoreTransaction,
-  TransactionOptions,
-  TransactionPutOptions,
-} from '../transaction/kv-transaction.ts';
+import type { StoreTransaction, TransactionOptions } from '../transaction/kv-transaction.ts';
+import type { ChangeStream, WatchOptions } from '../watch/change.ts';
+import { MappedWatch } from '../watch/mapped-watch.ts';
+import {
+  eachOf,
+  EncodedReader,
+  type EncodedEntry,
+  type KeyRangeOf,
+  type KeyStart,
+  type Read,
+  type ReadRange,
+} from './encoded-reader.ts';
+import {
+  encodedTransaction,
+  joinTransaction,
+  type AnyTransaction,
+  type EncodedTransaction,
+} from './encoded-transaction.ts';
+
+const WATCH_NAMES = [
+  'key',
+  'gt',
+  'gte',
+  'lt',
+  'lte',
+  'prefix',
+  'through',
+  'startsWith',
+  'since',
+  'signal',
+  'persistent',
+];
+const COMMAND_NAMES = ['type', 'key', 'value', 'ifVersion', 'ifPresent', 'ifAbsent', 'expiresAt'];
 
 type EncodingName = keyof Encodings;
 type Given<Name> = Name extends EncodingName ? Encodings[Name] : Name;
@@ -31,32 +63,55 @@ export type OutputOf<Name> = Given<Name> extends Encoding<infer _, infer Out> ? 
 
 export type EncodingOption = EncodingName | Encoding<never, unknown>;
 
-/** A result as the store below gives it: at once, or later. */
-type Read<Store, Result> = Store extends SyncStore ? Result : Awaitable<Result>;
-type ReadRange<Store, Item> = Store extends SyncStore ? RangeReader<Item> : StoreRange<Item>;
-
 export interface EncodingOptions<KeyEncoding, ValueEncoding> {
   readonly key?: KeyEncoding | undefined;
   readonly value?: ValueEncoding | undefined;
 }
 
-/** A range with bounds of the program's own keys. */
-export interface EncodedRange<Key> extends Pick<RangeOptions, 'reverse' | 'limit' | 'signal'> {
-  readonly gt?: Key | undefined;
-  readonly gte?: Key | undefined;
-  readonly lt?: Key | undefined;
-  readonly lte?: Key | undefined;
-  /** Keys whose bytes begin with those of this one: for a tuple, the tuples that begin with its parts. */
-  readonly prefix?: Key | undefined;
-}
-
 /** An entry to put, which may have an expiry time of its own. */
 type EncodedInput<Key, Value> = readonly [key: Key, value: Value, expiry?: EntryInput[2]];
 
-/** An entry with its value as the program has it. */
-export interface EncodedEntry<Value> extends Omit<Entry, 'value'> {
-  readonly value: Value;
+/** A set or delete of {@link EncodedStore.commit}. */
+export type EncodedCommand<Key, Value> = { readonly key: Key } & (
+  | ({ readonly type: 'set'; readonly value: Value } & Omit<PutOptions, 'durability' | 'ttl'>)
+  | ({ readonly type: 'delete' } & Omit<DeleteOptions, 'durability'>)
+);
+
+export interface EncodedCommitOptions<Key> extends BatchOptions {
+  /** Versions of keys, `undefined` for an absent one. If one does not hold, nothing is applied. */
+  readonly conditions?: readonly { readonly key: Key; readonly version: number | undefined }[] | undefined;
 }
+
+export interface EncodedUpdateOptions<Value> extends ExpiryOptions {
+  /** What the change gets for an absent key, which is then inserted. */
+  readonly initial?: Value | undefined;
+}
+
+export interface EncodedWatchOptions<Key>
+  extends EncodedBounds<KeyStart<Key>>, Pick<WatchOptions<Position>, 'since' | 'signal' | 'persistent'> {
+  readonly key?: Key | undefined;
+}
+
+/** A change with the key and value of the program. */
+export type EncodedChange<Key, Value> = {
+  readonly key: Key;
+  readonly sequence: Position;
+  readonly version: number;
+  readonly timestamp: number;
+} & (
+  | { readonly type: 'set'; readonly value: Value; readonly expiresAt?: number }
+  | { readonly type: 'delete' }
+);
+
+/** The reads of one point of the commit order. */
+export type EncodedSnapshot<Key, KeyRead, ValueRead> = EncodedReader<
+  KvSnapshot,
+  Key,
+  KeyRead,
+  unknown,
+  ValueRead
+> &
+  Pick<KvSnapshot, 'sequence' | typeof Symbol.dispose>;
 
 /**
  * `store` with keys and values of the program, in one of the built-in encodings or one of its own. Both are bytes unless given.
@@ -81,65 +136,96 @@ export function encoded<
 > {
   checkStore(store);
   checkKnownOptions(options, ['key', 'value'], 'the encodings');
-  return new EncodedStore(store, encodingOf(options.key, 'key'), encodingOf(options.value, 'value')) as never;
+  const codec = new EntryCodec(encodingOf(options.key, 'key'), encodingOf(options.value, 'value'));
+  return new EncodedStore(store, codec) as never;
 }
 
-export class EncodedStore<Store extends KvStore | SyncStore, Key, KeyRead, Value, ValueRead> {
-  /** The store below, for everything that this class does not have. */
+export class EncodedStore<
+  Store extends KvStore | SyncStore,
+  Key,
+  KeyRead,
+  Value,
+  ValueRead,
+> extends EncodedReader<Store, Key, KeyRead, Value, ValueRead> {
+  /** The store below, with bytes. */
   readonly store: Store;
   readonly #store: KvStore;
-  readonly #isSync: boolean;
-  readonly #codec: EntryCodec<Key, KeyRead, Value, ValueRead>;
 
-  constructor(store: Store, key: Encoding<Key, KeyRead>, value: Encoding<Value, ValueRead>) {
+  /** `writer` has the same keys as `store`, and takes the writes. */
+  constructor(store: Store, codec: EntryCodec<Key, KeyRead, Value, ValueRead>, writer: KvStore = store) {
+    super(store, store.supports.synchronous, codec);
     this.store = store;
-    this.#store = store;
-    this.#isSync = store.supports.synchronous;
-    this.#codec = new EntryCodec(key, value);
+    this.#store = writer;
   }
 
-  get(key: Key): Read<Store, ValueRead | undefined> {
-    return this.#get(this.#store, key) as never;
+  hasMany(keys: Iterable<Key>): Read<Store, boolean[]> {
+    return this.store.hasMany(eachOf(keys, 'keys', (key) => this.codec.key(key))) as never;
   }
 
-  getEntry(key: Key): Read<Store, EncodedEntry<ValueRead> | undefined> {
-    const found = this.#store.getEntry(this.#codec.key(key));
-    return whenReady(
-      found,
-      (entry) => entry && { ...entry, value: this.#codec.decodeValue(entry.value) },
-    ) as never;
+  /** Entries with version, timestamp and expiry time. */
+  fullEntries(range?: KeyRangeOf<Key>): ReadRange<Store, [key: KeyRead, entry: EncodedEntry<ValueRead>]> {
+    const { codec } = this;
+    return this.mapped(this.store.fullEntries(codec.range(range as EncodedRange<Key>)), ([key, entry]) => [
+      codec.decodeKey(key),
+      { ...entry, value: codec.decodeValue(entry.value, key) },
+    ]);
   }
 
-  getMany(keys: Iterable<Key>): Read<Store, (ValueRead | undefined)[]> {
-    const store = this.#store;
-    if (this.#readsText(store)) return [...eachOf(keys, 'keys', (key) => this.#get(store, key))] as never;
-    const found = store.getMany(eachOf(keys, 'keys', (key) => this.#codec.key(key)));
-    return whenReady(found, (values) => values.map((value) => this.#decoded(value))) as never;
+  /** Only over an engine, or shards of engines; else it throws `ENGINE_UNSUPPORTED`. Dispose it when it is read. */
+  snapshot(): EncodedSnapshot<Key, KeyRead, ValueRead> {
+    const snapshot = (this.store as Store & { snapshot?(): KvSnapshot }).snapshot?.();
+    if (snapshot === undefined) throw unsupported('snapshots; use a transaction');
+    return Object.assign(
+      new EncodedReader<KvSnapshot, Key, KeyRead, unknown, ValueRead>(snapshot, true, this.codec),
+      {
+        sequence: snapshot.sequence,
+        [Symbol.dispose]: () => snapshot[Symbol.dispose](),
+      },
+    );
   }
 
-  has(key: Key): Read<Store, boolean> {
-    return this.#store.has(this.#codec.key(key)) as never;
+  /** A change that cannot be decoded ends the watch with `ENGINE_NOT_DECODABLE`; `position` is then after it. */
+  watch(options: EncodedWatchOptions<Key> = {}): ChangeStream<EncodedChange<KeyRead, ValueRead>, Position> {
+    checkKnownOptions(options, WATCH_NAMES, 'options');
+    const { codec } = this;
+    const { key, ...others } = options;
+    const filter = {
+      ...codec.bounds(others as EncodedBounds<Key>),
+      key: key === undefined ? undefined : codec.key(key),
+    };
+    return new MappedWatch(this.store.watch(filter), (change) =>
+      change.type === 'set'
+        ? { ...change, key: codec.decodeKey(change.key), value: codec.decodeValue(change.value, change.key) }
+        : { ...change, key: codec.decodeKey(change.key) },
+    );
   }
 
-  entries(range?: EncodedRange<Key>): ReadRange<Store, [key: KeyRead, value: ValueRead]> {
-    const codec = this.#codec;
-    return this.#entries(range, (key, value) => [codec.decodeKey(key), codec.decodeValue(value, key)]);
-  }
-
-  keys(range?: EncodedRange<Key>): ReadRange<Store, KeyRead> {
-    return this.#mapped(this.#store.keys(this.#range(range)), (key) => this.#codec.decodeKey(key));
-  }
-
-  values(range?: EncodedRange<Key>): ReadRange<Store, ValueRead> {
-    return this.#entries(range, (key, value) => this.#codec.decodeValue(value, key));
-  }
-
-  count(range?: EncodedRange<Key>): Read<Store, number> {
-    return this.#store.count(this.#range(range)) as never;
+  /** Applies sets and deletes as one atomic unit, and tells their outcomes and versions. */
+  async commit(
+    commands: readonly EncodedCommand<Key, Value>[],
+    options: EncodedCommitOptions<Key> = {},
+  ): Promise<Commit> {
+    checkKnownOptions(options, ['durability', 'atomic', 'conditions'], 'options');
+    const { codec } = this;
+    const encode = (command: EncodedCommand<Key, Value>): SingleInput => {
+      checkKnownOptions(command, COMMAND_NAMES, 'each command');
+      if (command.type !== 'set') return { ...command, key: codec.key(command.key) };
+      // An encoding may reuse its buffer for the next value.
+      const value = copyBytes(valueBytes(codec.valueToWrite(command.value)));
+      return { ...command, key: codec.keyToWrite(command.key), value };
+    };
+    const conditions = eachOf(options.conditions ?? [], 'conditions', (condition): ConditionInput => {
+      checkKnownOptions(condition, ['key', 'version'], 'each condition');
+      return { key: codec.key(condition.key), version: condition.version };
+    });
+    return this.#store.commit([...eachOf(commands, 'commands', encode)], {
+      ...options,
+      conditions: [...conditions],
+    });
   }
 
   async put(key: Key, value: Value, options?: PutOptions): Promise<ApplyOutcome> {
-    return this.#store.put(this.#codec.keyToWrite(key), this.#codec.valueToWrite(value), options);
+    return this.#store.put(this.codec.keyToWrite(key), this.codec.valueToWrite(value), options);
   }
 
   async putMany(
@@ -152,33 +238,56 @@ export class EncodedStore<Store extends KvStore | SyncStore, Key, KeyRead, Value
           `expected each entry to be an array of key and value, got ${kindOf(entry)}`,
         );
       }
-      return [this.#codec.keyToWrite(entry[0]), this.#codec.valueToWrite(entry[1]), entry[2]];
+      return [this.codec.keyToWrite(entry[0]), this.codec.valueToWrite(entry[1]), entry[2]];
     };
     return this.#store.putMany(eachOf(entries, 'entries', encode), options);
   }
 
   async delete(key: Key, options?: DeleteOptions): Promise<ApplyOutcome> {
-    return this.#store.delete(this.#codec.key(key), options);
+    return this.#store.delete(this.codec.key(key), options);
   }
 
-  /** Replaces the value of a present key by what `change` makes of it, atomically; `change` may be called more than once. */
-  async update(key: Key, change: (value: ValueRead) => Value, options?: ExpiryOptions): Promise<ValueRead> {
+  /**
+   * Replaces the value of a key by what `change` makes of it, atomically; `change` may be called more than once. An absent key
+   * is `ENGINE_KEY_ABSENT`, unless there is an `initial` value.
+   */
+  async update(
+    key: Key,
+    change: (value: ValueRead) => Value,
+    options?: EncodedUpdateOptions<Value>,
+  ): Promise<ValueRead> {
     checkFunction(change, 'the change');
-    const update = ({ value }: Entry) => this.#codec.valueToWrite(change(this.#codec.decodeExactly(value)));
-    return this.#codec.decodeValue(await this.#store.update(this.#codec.key(key), update, options));
+    const { codec } = this;
+    const update = ({ value }: Entry) => codec.valueToWrite(change(codec.decodeExactly(value)));
+    if (!Object.hasOwn(options ?? {}, 'initial'))
+      return codec.decodeValue(await this.#store.update(codec.key(key), update, options));
+    const { initial, ...expiry } = options!;
+    for (;;) {
+      try {
+        return codec.decodeValue(await this.#store.update(codec.key(key), update, expiry));
+      } catch (error) {
+        if (initial === undefined || errorCode(error) !== 'ENGINE_KEY_ABSENT') throw error;
+      }
+      // A copy, so that a change which modifies its argument starts from the same value at each attempt.
+      const value = copyBytes(
+        valueBytes(update({ value: copyBytes(valueBytes(codec.valueToWrite(initial))) } as Entry)),
+      );
+      if ((await this.#store.put(codec.keyToWrite(key), value, { ...expiry, ifAbsent: true })) === 'applied')
+        return codec.decodeValue(value);
+    }
   }
 
   /** Deletes a key and returns the value that it had: of several concurrent callers, one gets it. A value that cannot be decoded stays. */
   async consume(key: Key, options?: DurabilityOption): Promise<ValueRead | undefined> {
     if (options !== undefined) checkSubmitOptions(options);
     // A copy, since an encoding may reuse its buffer.
-    const bytes = copyBytes(keyBytes(this.#codec.key(key)));
+    const bytes = copyBytes(keyBytes(this.codec.key(key)));
     for (;;) {
       const found = this.#store.getEntry(bytes);
       // On an engine the key is gone when this call returns, as with its own `consume`.
       const entry = isPromise(found) ? await found : found;
       if (entry === undefined) return undefined;
-      const value = this.#codec.decodeExactly(entry.value);
+      const value = this.codec.decodeExactly(entry.value);
       if ((await this.#store.delete(bytes, { ...options, ifVersion: entry.version })) !== 'conflict')
         return value;
     }
@@ -189,106 +298,44 @@ export class EncodedStore<Store extends KvStore | SyncStore, Key, KeyRead, Value
    * concurrent callers, one gets each entry. One that cannot be decoded stays, and the error has its `key`.
    */
   async consumeFirst(
-    range?: EncodedRange<Key>,
+    range?: KeyRangeOf<Key>,
     options?: DurabilityOption,
   ): Promise<[key: KeyRead, value: ValueRead] | undefined> {
     if (options !== undefined) checkSubmitOptions(options);
-    const entries = this.#store.fullEntries(firstOf(this.#range(range)));
+    const entries = this.#store.fullEntries(firstOf(this.codec.range(range as EncodedRange<Key>)));
     for (;;) {
       const found = entries.toArray();
       const first = (isPromise(found) ? await found : found)[0];
       if (first === undefined) return undefined;
       const [key, { value, version }] = first;
       const item: [KeyRead, ValueRead] = [
-        this.#codec.decodeKeyExactly(copyBytes(key)),
-        this.#codec.decodeExactly(value, key),
+        this.codec.decodeKeyExactly(copyBytes(key)),
+        this.codec.decodeExactly(value, key),
       ];
       const outcome = await this.#store.delete(key, { durability: options?.durability, ifVersion: version });
       if (outcome !== 'conflict') return item;
     }
   }
 
-  async clear(range?: EncodedRange<Key>, options?: DurabilityOption): Promise<number> {
-    return this.#store.clear(this.#range(range), options);
+  async clear(range?: KeyRangeOf<Key>, options?: DurabilityOption): Promise<number> {
+    return this.#store.clear(this.codec.range(range as EncodedRange<Key>), options);
   }
 
   async transaction<Result>(
-    body: (transaction: EncodedTransaction<Key, Value, ValueRead>) => Result | Promise<Result>,
+    body: (transaction: EncodedTransaction<Key, Value, ValueRead, KeyRead>) => Result | Promise<Result>,
     options?: TransactionOptions,
   ): Promise<Result> {
     checkFunction(body, 'the transaction');
-    const run = (inner: StoreTransaction): Result | Promise<Result> => body(this.#transaction(inner));
-    return this.#store.transaction(run, options);
+    const run = (inner: StoreTransaction): Result | Promise<Result> =>
+      body(encodedTransaction(inner, this.codec));
+    return this.store.transaction(run, options);
   }
 
-  #transaction(inner: StoreTransaction): EncodedTransaction<Key, Value, ValueRead> {
-    return {
-      get: async (key) => this.#get(inner, key),
-      put: (key, value, options) =>
-        inner.put(this.#codec.keyToWrite(key), this.#codec.valueToWrite(value), options),
-      delete: (key) => inner.delete(this.#codec.key(key)),
-    };
+  /**
+   * This store's keys in a transaction that is under way: one of the store below, of another view of it, or of another encoded
+   * store. So one transaction spans several. Throws a `TypeError` for a transaction of another store.
+   */
+  in(transaction: AnyTransaction): EncodedTransaction<Key, Value, ValueRead, KeyRead> {
+    return encodedTransaction(joinTransaction(this.store, transaction), this.codec);
   }
-
-  #get(source: Pick<KvStore, 'get'>, key: Key): Awaitable<ValueRead | undefined> {
-    const bytes = this.#codec.key(key);
-    const found = this.#readsText(source) ? source.getString(bytes) : source.get(bytes);
-    return isPromise(found) ? found.then((value) => this.#decoded(value)) : this.#decoded(found);
-  }
-
-  /** Whether values are made of text, and `source` reads text. */
-  #readsText<Source extends object>(source: Source): source is Source & Pick<SyncStore, 'getString'> {
-    return this.#codec.parseValue !== undefined && this.#isSync && 'getString' in source;
-  }
-
-  #entries<Item>(
-    range: EncodedRange<Key> | undefined,
-    toItem: (key: BytesLike, value: BytesLike) => Item,
-  ): ReadRange<Store, Item> {
-    const entries = this.#store.entries(this.#range(range));
-    const { parseKey, parseValue } = this.#codec;
-    const texts = parseValue && (entries as RangeReader<unknown>).asText?.(toItem, parseKey !== undefined);
-    return (texts as never) ?? this.#mapped(entries, ([key, value]) => toItem(key, value));
-  }
-
-  #decoded(value: BytesLike | undefined): ValueRead | undefined {
-    return value === undefined ? undefined : this.#codec.decodeValue(value);
-  }
-
-  #range(range: EncodedRange<Key> = {}): RangeOptions {
-    checkRangeNames(range);
-    const codec = this.#codec;
-    const { gt, gte, lt, lte, prefix } = range;
-    const bounds: { -readonly [Name in keyof RangeOptions]: RangeOptions[Name] } = { ...(range as object) };
-    if (gt !== undefined) bounds.gt = codec.key(gt);
-    if (gte !== undefined) bounds.gte = codec.key(gte);
-    if (lt !== undefined) bounds.lt = codec.key(lt);
-    if (lte !== undefined) bounds.lte = codec.key(lte);
-    if (prefix !== undefined) bounds.prefix = codec.prefix(prefix);
-    return bounds;
-  }
-
-  #mapped<Source, Item>(range: StoreRange<Source>, convert: (item: Source) => Item): ReadRange<Store, Item> {
-    const mapped = this.#isSync
-      ? mappedReader(range as RangeReader<Source>, convert)
-      : new MappedRange(range, convert);
-    return mapped as never;
-  }
-}
-
-/** Converts each item when the store takes it, which copies it if an iterable or an encoding may reuse its buffer. */
-function* eachOf<Item, Result>(
-  items: Iterable<Item>,
-  name: string,
-  convert: (item: Item) => Result,
-): Generator<Result, void, undefined> {
-  checkIterable(items, name);
-  for (const item of items) yield convert(item);
-}
-
-/** A transaction with the keys and values of the program. */
-export interface EncodedTransaction<Key, Value, ValueRead> {
-  get(key: Key): Promise<ValueRead | undefined>;
-  put(key: Key, value: Value, options?: TransactionPutOptions): void;
-  delete(key: Key): void;
 }

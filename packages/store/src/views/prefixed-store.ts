@@ -29,7 +29,8 @@ import type {
   TransactionPutOptions,
 } from '../transaction/kv-transaction.ts';
 import type { TransactionEntry } from '../transaction/own-writes.ts';
-import type { Change, WatchOptions } from '../watch/change.ts';
+import type { WatchOptions } from '../watch/change.ts';
+import { MappedWatch } from '../watch/mapped-watch.ts';
 import type { KeyPrefix } from './key-prefix.ts';
 
 export class PrefixedStore implements KvStore {
@@ -163,7 +164,8 @@ export class PrefixedStore implements KvStore {
   }
 
   watch(options: WatchOptions<Position> = {}): StoreWatch {
-    return new PrefixedWatch(this.#store.watch(this.#keys.filter(options)), this.#keys);
+    const watch = this.#store.watch(this.#keys.filter(options));
+    return new MappedWatch(watch, (change) => ({ ...change, key: this.#keys.strip(change.key) }));
   }
 
   /** Does nothing: the store stays open. */
@@ -178,13 +180,18 @@ export class PrefixedStore implements KvStore {
   }
 }
 
-class PrefixedTransaction implements StoreTransaction {
+export class PrefixedTransaction implements StoreTransaction {
   readonly #transaction: StoreTransaction;
   readonly #keys: KeyPrefix;
 
   constructor(transaction: StoreTransaction, keys: KeyPrefix) {
     this.#transaction = transaction;
     this.#keys = keys;
+  }
+
+  /** The transaction of the store below. */
+  get whole(): StoreTransaction {
+    return this.#transaction;
   }
 
   get attempt(): number {
@@ -225,56 +232,5 @@ class PrefixedTransaction implements StoreTransaction {
   #named<Options extends TransactionPutOptions>(options: Options | undefined): Options | undefined {
     if (options?.system === undefined) return options;
     return { ...options, system: this.#keys.systemName(options.system) };
-  }
-}
-
-type Item = Change<Position>;
-
-class PrefixedWatch implements StoreWatch {
-  readonly #watch: StoreWatch;
-  readonly #keys: KeyPrefix;
-
-  constructor(watch: StoreWatch, keys: KeyPrefix) {
-    this.#watch = watch;
-    this.#keys = keys;
-  }
-
-  get position(): Position {
-    return this.#watch.position;
-  }
-
-  async next(): Promise<IteratorResult<Item, undefined>> {
-    const next = await this.#watch.next();
-    return next.done === true ? next : { done: false, value: this.#stripped(next.value) };
-  }
-
-  return(): Promise<IteratorReturnResult<undefined>> {
-    return this.#watch.return();
-  }
-
-  batches(): AsyncIterableIterator<readonly Item[], undefined> {
-    const batches = this.#watch.batches();
-    const iterator: AsyncIterableIterator<readonly Item[], undefined> = {
-      next: async () => {
-        const next = await batches.next();
-        if (next.done === true) return next;
-        return { done: false, value: next.value.map((change) => this.#stripped(change)) };
-      },
-      return: () => this.return(),
-      [Symbol.asyncIterator]: () => iterator,
-    };
-    return iterator;
-  }
-
-  [Symbol.asyncIterator](): this {
-    return this;
-  }
-
-  async [Symbol.asyncDispose](): Promise<void> {
-    await this.#watch[Symbol.asyncDispose]();
-  }
-
-  #stripped(change: Item): Item {
-    return { ...change, key: this.#keys.strip(change.key) };
   }
 }

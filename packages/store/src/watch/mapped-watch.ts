@@ -1,0 +1,57 @@
+/** A stream of changes with each change converted as it is read. */
+import type { ChangeStream } from './change.ts';
+
+export class MappedWatch<Source, Item, Place> implements ChangeStream<Item, Place> {
+  readonly #watch: ChangeStream<Source, Place>;
+  readonly #convert: (change: Source) => Item;
+
+  constructor(watch: ChangeStream<Source, Place>, convert: (change: Source) => Item) {
+    this.#watch = watch;
+    this.#convert = convert;
+  }
+
+  get position(): Place {
+    return this.#watch.position;
+  }
+
+  async next(): Promise<IteratorResult<Item, undefined>> {
+    const next = await this.#watch.next();
+    return next.done === true ? next : { done: false, value: this.#orEnd(() => this.#convert(next.value)) };
+  }
+
+  return(): Promise<IteratorReturnResult<undefined>> {
+    return this.#watch.return();
+  }
+
+  batches(): AsyncIterableIterator<readonly Item[], undefined> {
+    const batches = this.#watch.batches();
+    const iterator: AsyncIterableIterator<readonly Item[], undefined> = {
+      next: async () => {
+        const next = await batches.next();
+        if (next.done === true) return next;
+        return { done: false, value: this.#orEnd(() => next.value.map(this.#convert)) };
+      },
+      return: () => this.return(),
+      [Symbol.asyncIterator]: () => iterator,
+    };
+    return iterator;
+  }
+
+  [Symbol.asyncIterator](): this {
+    return this;
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.#watch[Symbol.asyncDispose]();
+  }
+
+  /** `for await` does not end an iterator that has thrown. */
+  #orEnd<Result>(convert: () => Result): Result {
+    try {
+      return convert();
+    } catch (error) {
+      this.return().catch(() => undefined);
+      throw error;
+    }
+  }
+}

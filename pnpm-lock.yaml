@@ -310,6 +310,9 @@ importers:
       '@htkv/crypto':
         specifier: workspace:^
         version: link:../packages/crypto
+      '@htkv/documents':
+        specifier: workspace:^
+        version: link:../packages/documents
       '@htkv/engine':
         specifier: workspace:^
         version: link:../packages/engine
@@ -344,6 +347,12 @@ importers:
       '@htkv/client':
         specifier: workspace:^
         version: link:../packages/client
+      '@htkv/coordination':
+        specifier: workspace:^
+        version: link:../packages/coordination
+      '@htkv/documents':
+        specifier: workspace:^
+        version: link:../packages/documents
       '@htkv/engine':
         specifier: workspace:^
         version: link:../packages/engine
@@ -460,6 +469,19 @@ importers:
         specifier: workspace:^
         version: link:../tiering
 
+  packages/coordination:
+    dependencies:
+      '@htkv/state':
+        specifier: workspace:^
+        version: link:../state
+      '@htkv/store':
+        specifier: workspace:*
+        version: link:../store
+    devDependencies:
+      '@htkv/engine':
+        specifier: workspace:^
+        version: link:../engine
+
   packages/crypto:
     dependencies:
       '@htkv/base':
@@ -475,6 +497,25 @@ importers:
       '@noble/hashes':
         specifier: 'catalog:'
         version: 2.4.0
+
+  packages/documents:
+    dependencies:
+      '@htkv/crypto':
+        specifier: workspace:^
+        version: link:../crypto
+      '@htkv/state':
+        specifier: workspace:^
+        version: link:../state
+      '@htkv/store':
+        specifier: workspace:*
+        version: link:../store
+      cbor-x:
+        specifier: 'catalog:'
+        version: 1.6.8
+    devDependencies:
+      '@htkv/engine':
+        specifier: workspace:^
+        version: link:../engine
 
   packages/engine:
     dependencies:
@@ -602,6 +643,12 @@ importers:
         specifier: 'catalog:'
         version: 1.4.7
     devDependencies:
+      '@htkv/coordination':
+        specifier: workspace:^
+        version: link:../coordination
+      '@htkv/documents':
+        specifier: workspace:^
+        version: link:../documents
       '@speed-highlight/core':
         specifier: 'catalog:'
         version: 2.2.3

@@ -121,6 +121,7 @@ const fromOutside: Readonly<Record<string, readonly string[]>> = {
   'packages/auth': ['cbor-x'],
   'packages/cli': ['@clack/prompts', 'cbor-x', 'cli-table3', 'commander'],
   'packages/cluster': ofCluster,
+  'packages/documents': ['cbor-x'],
   'packages/crypto': ['@noble/ciphers', 'bcryptjs'],
   'packages/server': ofServer,
   'packages/tiering': ['@aws-sdk/client-s3'],

@@ -1,0 +1,138 @@
+/** Proves how a lock is renewed, lost and passed on, on an engine whose clock and timers the test moves. `server/test/layers` has the model. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
+
+import { acquireLock, lockHolder } from '@htkv/coordination';
+import { errorCode, prefixed, SingleNodeEngine } from '@htkv/engine';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+
+const codeOf = (call: Promise<unknown>): Promise<unknown> => call.then(() => 'done', errorCode);
+const WRITE = [{ type: 'set', key: 'protected', value: '' }] as const;
+
+let engine: SingleNodeEngine;
+let dataDir: string;
+
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date', 'performance'], now: 1_800_000_000_000 });
+  dataDir = mkdtempSync(join(tmpdir(), 'htkv-locks-'));
+  engine = SingleNodeEngine.openSync({
+    dataDir,
+    memoryBudget: 2 ** 20,
+    workerThreads: 0,
+    clock: () => vi.getMockedSystemTime()!.getTime(),
+  });
+});
+
+afterEach(async () => {
+  vi.restoreAllMocks();
+  await engine.close();
+  vi.useRealTimers();
+  rmSync(dataDir, { recursive: true });
+});
+
+/** Writes reach the disk between two steps of the clock. */
+async function pass(milliseconds: number): Promise<void> {
+  for (let left = milliseconds; left > 0; left -= 100) {
+    await vi.advanceTimersByTimeAsync(Math.min(left, 100));
+    await engine.flush();
+    await setImmediate();
+  }
+}
+
+test('a lock renews itself, and its waiter makes no call until it is released', async () => {
+  const first = await acquireLock(engine, 'job', { ttl: 1_000, value: 'first' });
+  const view = prefixed(engine, '');
+  const waiting = acquireLock(view, 'job', { ttl: 1_000 });
+  await pass(100);
+  const calls = [vi.spyOn(view, 'put'), vi.spyOn(view, 'getEntry')];
+  await pass(5_000);
+  expect([
+    first.signal.aborted,
+    calls.flatMap(({ mock }): unknown[] => mock.calls),
+    (await lockHolder(engine, 'job'))?.value,
+  ]).toEqual([false, [], 'first']);
+  expect(await codeOf(acquireLock(engine, 'job', { wait: false }))).toBe('COORDINATION_LOCK_TAKEN');
+  expect((await first.commit(WRITE)).applied).toBe(true);
+  expect(
+    (await first.commit(WRITE, { conditions: [{ key: 'protected', version: undefined }] })).applied,
+  ).toBe(false);
+  await first.release();
+  await using second = await waiting;
+  expect(second.token).toBeGreaterThan(first.token);
+  expect(await codeOf(first.commit(WRITE))).toBe('COORDINATION_LOCK_LOST');
+});
+
+test('a holder that cannot renew gives up before the next one has the lock', async () => {
+  const view = prefixed(engine, '');
+  const first = await acquireLock(view, 'job', { ttl: 1_000 });
+  vi.spyOn(view, 'put').mockRejectedValue(new Error('cut off'));
+  const wasAborted = acquireLock(engine, 'job').then(async (second) => {
+    const { aborted } = first.signal;
+    await second.release();
+    return aborted;
+  });
+  await pass(900);
+  expect(first.signal.aborted).toBe(false);
+  await pass(200);
+  expect([await wasAborted, errorCode(first.signal.reason)]).toEqual([true, 'COORDINATION_LOCK_LOST']);
+});
+
+test('a renewal whose response is lost costs neither the lock nor a commit', async () => {
+  const view = prefixed(engine, '');
+  await using lock = await acquireLock(view, 'job', { ttl: 1_000 });
+  vi.spyOn(view, 'put').mockImplementationOnce(async (...call) => {
+    await engine.put(...call);
+    throw new Error('no response');
+  });
+  await pass(400);
+  expect((await lock.commit(WRITE)).applied).toBe(true);
+  await pass(2_000);
+  expect(lock.signal.aborted).toBe(false);
+});
+
+test('a holder that has not noticed its loss commits nothing, and releases no later lock', async () => {
+  const first = await acquireLock(engine, 'job');
+  await engine.delete('locks/job');
+  await using second = await acquireLock(engine, 'job');
+  const inTransaction = engine.transaction(async (tx) => {
+    await first.check(tx);
+    tx.put('protected', '');
+  });
+  expect([await codeOf(inTransaction), await codeOf(first.commit(WRITE)), first.signal.aborted]).toEqual([
+    'COORDINATION_LOCK_LOST',
+    'COORDINATION_LOCK_LOST',
+    true,
+  ]);
+  await first.release();
+  await engine.transaction((tx) => second.check(tx));
+  expect(engine.has('protected')).toBe(false);
+});
+
+test('a signal ends the waiting, and bad input writes nothing', async () => {
+  await engine.put('locks/job', 'by hand');
+  const controller = new AbortController();
+  const waiting = acquireLock(engine, 'job', { signal: controller.signal });
+  await pass(100);
+  controller.abort(new Error('enough'));
+  await expect(waiting).rejects.toThrow('enough');
+  for (const options of [
+    { ttl: 99 },
+    { ttl: '1s' },
+    { ttl: Infinity },
+    { retries: 1 },
+    { signal: {} },
+    { value: 1 },
+    { wait: 0 },
+  ])
+    expect(await codeOf(acquireLock(engine, 'other', options as never))).toMatch(/^VALIDATION_/);
+  expect([await codeOf(acquireLock(engine, '')), await codeOf(acquireLock({} as never, 'a'))]).toEqual([
+    'VALIDATION_TYPE',
+    'VALIDATION_TYPE',
+  ]);
+  expect([engine.size, await lockHolder(engine, 'job')]).toEqual([
+    1,
+    { value: 'by hand', expiresAt: undefined },
+  ]);
+});

@@ -1,0 +1,57 @@
+/** Compresses the values of another encoding. The first byte says how; the rest is those bytes, or their raw DEFLATE stream. */
+import { deflateRawSync, inflateRawSync } from 'node:zlib';
+import { CodedError, joinBytes } from '@htkv/state';
+import { encodings, VALUE_BYTES_MAX, valueBytes, type Encoding } from '@htkv/store';
+import {
+  encodingOf,
+  EntryCodec,
+  type EncodingOption,
+  type InputOf,
+  type OutputOf,
+} from '@htkv/store/internal';
+
+/** Neither begins UTF-8 or CBOR, so a value that was written without compression is not misread. */
+const STORED = Uint8Array.of(0xfc);
+const DEFLATED = Uint8Array.of(0xfd);
+/** Shorter values seldom shrink, and each attempt takes microseconds. */
+const BYTES_MIN = 128;
+
+/** `encoding`, or the one of that name, with compressed values. A value that does not shrink takes one byte more. */
+export function compressed<const Inner extends EncodingOption>(
+  encoding: Inner,
+): Encoding<InputOf<Inner>, OutputOf<Inner>> {
+  const inner = wrapped(encoding);
+  return {
+    encode(value) {
+      const bytes = inner.encode(value);
+      const deflated = bytes.length < BYTES_MIN ? bytes : deflateRawSync(bytes);
+      return deflated.length < bytes.length ? joinBytes(DEFLATED, deflated) : joinBytes(STORED, bytes);
+    },
+    decode: (bytes) => inner.decode(expanded(bytes)) as OutputOf<Inner>,
+  };
+}
+
+/** An encoding that another one builds on, with the checks that an encoded store makes of its own. Throws a `TypeError`. */
+export function wrapped(encoding: unknown): {
+  encode(value: unknown): Uint8Array;
+  decode(bytes: Uint8Array): unknown;
+} {
+  const codec = new EntryCodec(encodings.bytes, encodingOf(encoding ?? null, 'the inner encoding'));
+  return {
+    encode: (value) => valueBytes(codec.valueToWrite(value)),
+    decode: (bytes) => codec.decodeValue(bytes),
+  };
+}
+
+function expanded(bytes: Uint8Array): Uint8Array {
+  if (bytes[0] === STORED[0]) return bytes.subarray(1);
+  let cause: unknown;
+  try {
+    // A copy: the result may be part of a pool.
+    if (bytes[0] === DEFLATED[0])
+      return new Uint8Array(inflateRawSync(bytes.subarray(1), { maxOutputLength: VALUE_BYTES_MAX }));
+  } catch (error) {
+    cause = error;
+  }
+  throw new CodedError('ENGINE_NOT_DECODABLE', 'expected a compressed value', { cause });
+}

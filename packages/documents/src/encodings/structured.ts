@@ -1,0 +1,68 @@
+/** Values as CBOR, which has what JSON lacks: `Date`, `Map`, `Set`, `bigint` and bytes. */
+import { ArgumentTypeError, CodedError } from '@htkv/state';
+import type { Encoding } from '@htkv/store';
+import { Encoder } from 'cbor-x';
+
+/** Deeper values are refused, and so are those that contain themselves. */
+const DEPTH_MAX = 256;
+
+// Plain maps with the shortest headers and untagged byte strings, which any CBOR tool reads. A `Map` has tag 259.
+const OPTIONS = { useRecords: false, variableMapSize: true, tagUint8Array: false, copyBuffers: true };
+const codec = new Encoder(OPTIONS);
+/** The other encoder writes -0 as the integer 0. */
+const floatCodec = new Encoder({ ...OPTIONS, alwaysUseFloat: true });
+
+/**
+ * CBOR with the type that the program gives it; nothing checks that the values are of that type. Writing throws a `TypeError`
+ * for what would not come back as it is, such as a function or an instance of a class.
+ */
+export function structured<Value = unknown>(): Encoding<Value> {
+  return { encode, decode: decode as (bytes: Uint8Array) => Value };
+}
+
+function encode(value: unknown): Uint8Array {
+  const found = { hasNegativeZero: false };
+  check(value, 0, found);
+  return (found.hasNegativeZero ? floatCodec : codec).encode(value);
+}
+
+function decode(bytes: Uint8Array): unknown {
+  try {
+    // Byte strings come back in the class of the source.
+    return codec.decode(new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length));
+  } catch {
+    // The error of the decoder may quote the value.
+    throw new CodedError('ENGINE_NOT_DECODABLE', 'expected the value to be CBOR');
+  }
+}
+
+function check(value: unknown, depth: number, found: { hasNegativeZero: boolean }): void {
+  if (typeof value !== 'object' || value === null) {
+    if (typeof value === 'string' && !value.isWellFormed()) refuse('half of a surrogate pair');
+    if (typeof value === 'function' || typeof value === 'symbol') refuse(`a ${typeof value}`);
+    found.hasNegativeZero ||= Object.is(value, -0);
+    return;
+  }
+  if (depth === DEPTH_MAX) refuse(`a value that contains itself, or has more than ${DEPTH_MAX} levels`);
+  const prototype: unknown = Object.getPrototypeOf(value);
+  if (prototype === Object.prototype || prototype === null) {
+    for (const name of Object.keys(value)) {
+      if (name === '__proto__' || !name.isWellFormed()) refuse('a property whose name CBOR would change');
+      check((value as Record<string, unknown>)[name], depth + 1, found);
+    }
+    // The encoder would take such an object for a list.
+    if (Symbol.iterator in value || Symbol.asyncIterator in value) refuse('an iterable');
+  } else if (prototype === Array.prototype || prototype === Set.prototype || prototype === Map.prototype) {
+    for (const item of value as Iterable<unknown>) check(item, depth + 1, found);
+  } else if (prototype === Date.prototype) {
+    const time = Number(value);
+    // CBOR has seconds, whose fractions are no longer exact after the year 70,000 or so.
+    if (Math.round((time / 1_000) * 1_000) !== time) refuse('an invalid Date, or one too far from today');
+  } else if (!(value instanceof Uint8Array)) refuse(`an instance of ${value.constructor?.name ?? 'a class'}`);
+}
+
+function refuse(found: string): never {
+  throw new ArgumentTypeError(
+    `expected a structured value of plain objects, arrays, Map, Set, Date, Uint8Array and primitives, got ${found}`,
+  );
+}

@@ -1,0 +1,66 @@
+/** What a program says about its indexes. */
+import { ArgumentTypeError } from '@htkv/state';
+import { checkKnownOptions, type KeyPart } from '@htkv/store';
+import { checkFunction, encodeTuple, isPromise, kindOf } from '@htkv/store/internal';
+
+/** The terms by which a document is found, in the order of their importance. */
+export type Terms = readonly KeyPart[];
+
+/** The functions must depend on nothing but the document. */
+export type IndexDefinition<Document> = {
+  /** Whether no two documents may have the same terms. */
+  readonly unique?: boolean | undefined;
+  /** Change it when the function changes: the index is then built again. 0 unless given. */
+  readonly version?: number | undefined;
+} & (
+  | {
+      /** The terms of a document; undefined to leave it out. */
+      readonly of: (document: Document) => Terms | undefined;
+      readonly each?: undefined;
+    }
+  | {
+      /** Several terms for one document, such as one for each of its tags. */
+      readonly each: (document: Document) => readonly Terms[];
+      readonly of?: undefined;
+    }
+);
+
+export interface CheckedDefinition {
+  readonly name: string;
+  readonly unique: boolean;
+  readonly version: number;
+  /** Each as the bytes of a tuple. Throws a `TypeError`, and what the program's function throws. */
+  readonly termsOf: (document: unknown) => Uint8Array[];
+}
+
+/** By name. Throws a `TypeError`. */
+export function checkDefinitions(definitions: unknown): Map<string, CheckedDefinition> {
+  if (typeof definitions !== 'object' || Object.getPrototypeOf(definitions ?? []) !== Object.prototype)
+    throw new ArgumentTypeError(`expected the indexes to be an object, got ${kindOf(definitions)}`);
+  const all = Object.entries(definitions as Record<string, IndexDefinition<unknown>>);
+  return new Map(all.map(([name, definition]) => [name, checkDefinition(name, definition)]));
+}
+
+function checkDefinition(name: string, definition: IndexDefinition<unknown>): CheckedDefinition {
+  const what = `the index ${JSON.stringify(name)}`;
+  checkKnownOptions(definition, ['of', 'each', 'unique', 'version'], what);
+  const { of, each, unique = false, version = 0 } = definition;
+  if (of !== undefined && each !== undefined)
+    throw new ArgumentTypeError(`expected ${what} to have of or each, got both`);
+  checkFunction(of ?? each, `of or each of ${what}`);
+  if (typeof unique !== 'boolean') throw new ArgumentTypeError(`expected unique of ${what} to be a boolean`);
+  if (!Number.isSafeInteger(version))
+    throw new ArgumentTypeError(`expected version of ${what} to be an integer`);
+  const listOf = <Item>(list: readonly Item[]): readonly Item[] => {
+    if (Array.isArray(list)) return list as Item[];
+    throw new ArgumentTypeError(
+      `expected ${what} to return an array, got ${isPromise(list) ? 'a promise' : kindOf(list)}`,
+    );
+  };
+  const termsOf = (document: unknown): Uint8Array[] => {
+    if (each !== undefined) return listOf(each(document)).map((terms) => encodeTuple(listOf(terms)));
+    const terms = of(document);
+    return terms === undefined ? [] : [encodeTuple(listOf(terms))];
+  };
+  return { name, unique, version, termsOf };
+}

@@ -1,0 +1,146 @@
+/**
+ * Registers and drops indexes, and builds new ones from the documents that are there. Every write has the catalog as a
+ * condition, so from its registration on an index is kept by all writers, and the build only has to pass each key once.
+ */
+import { setImmediate } from 'node:timers/promises';
+import { errorCode } from '@htkv/state';
+import type { Awaitable, StoreTransaction } from '@htkv/store';
+
+import { catalogOf, isDefinedAs, type Catalog, type Collection, type StoredIndex } from './collection.ts';
+import { entryChanges, readAll } from './entry-changes.ts';
+
+const DOCUMENTS_PER_COMMIT = 128;
+/** A crash loses only the last steps, which are made again. */
+const STEP = { durability: 'memory' } as const;
+
+export class IndexBuilds {
+  readonly #collection: Collection;
+  readonly #running = new Map<string, Promise<void>>();
+
+  constructor(collection: Collection) {
+    this.#collection = collection;
+  }
+
+  /** Adds the indexes that the catalog lacks, or has in another version. Writes nothing if there are none. */
+  async register(): Promise<void> {
+    const { definitions, view } = this.#collection;
+    await this.#change(async (catalog, transaction) => {
+      const added = [...definitions.values()].filter(
+        (each) => !catalog.indexes.some((stored) => stored.name === each.name && isDefinedAs(stored, each)),
+      );
+      if (added.length === 0) return undefined;
+      const isComplete =
+        (await transaction.entries(view.whole.keys.range({ limit: 1 })).toArray()).length === 0;
+      const { lastId, indexes, obsolete } = without(
+        catalog,
+        added.map(({ name }) => name),
+      );
+      const fresh = added.map(({ name, unique, version }, at): StoredIndex => ({
+        name,
+        id: lastId + 1 + at,
+        unique,
+        version,
+        isComplete,
+      }));
+      return { lastId: lastId + added.length, indexes: [...indexes, ...fresh], obsolete };
+    });
+  }
+
+  /** False if there is no such index. */
+  async drop(name: string): Promise<boolean> {
+    const isDropped = await this.#change((catalog) =>
+      catalog.indexes.some((each) => each.name === name) ? without(catalog, [name]) : undefined,
+    );
+    await this.clearObsolete();
+    return isDropped;
+  }
+
+  /** Deletes the entries of indexes that were dropped or replaced. */
+  async clearObsolete(): Promise<void> {
+    const collection = this.#collection;
+    const { root } = collection;
+    for (const id of catalogOf(await root.getEntry(collection.catalogKey)).obsolete) {
+      await root.clear({ prefix: collection.entryPrefix(id) });
+      await root.delete(collection.progressKey(id));
+      await this.#change((catalog) => ({
+        ...catalog,
+        obsolete: catalog.obsolete.filter((each) => each !== id),
+      }));
+    }
+  }
+
+  /** Resolves when an index is complete. After a failure, the next call continues the build. */
+  complete(name: string): Promise<void> {
+    const running = this.#running.get(name) ?? this.#build(name).finally(() => this.#running.delete(name));
+    this.#running.set(name, running);
+    return running;
+  }
+
+  async #build(name: string): Promise<void> {
+    const { root } = this.#collection;
+    const step = (): Promise<boolean> =>
+      root
+        .transaction((transaction) => this.#step(name, transaction), STEP)
+        .catch((error: unknown) => {
+          if (errorCode(error) === 'ENGINE_CONFLICT') return false;
+          throw error;
+        });
+    while (!(await step())) {
+      // A store that responds at once would keep the event loop from running.
+      await setImmediate();
+    }
+  }
+
+  /** Indexes the next documents; true if the index is complete. */
+  async #step(name: string, transaction: StoreTransaction): Promise<boolean> {
+    const collection = this.#collection;
+    const stored = await transaction.getEntry(collection.catalogKey);
+    const index = collection.index(stored, name);
+    if (index.isComplete) return true;
+    const progressKey = collection.progressKey(index.id);
+    // Fewer documents conflict less with their writers.
+    const limit = Math.ceil(DOCUMENTS_PER_COMMIT / 2 ** (transaction.attempt - 1));
+    // Not a range of the transaction: a document that is added meanwhile is indexed by its writer.
+    const keys = await collection.view.keys({ gt: await transaction.get(progressKey), limit }).toArray();
+    const documents = await readAll(
+      transaction,
+      keys.map((key) => collection.documentKey(key)),
+    );
+    const changes = keys.map((key, at) => ({ key, before: undefined, after: documents[at] }));
+    for (const entry of await entryChanges(collection, transaction, [index], changes)) {
+      if (entry.type === 'set') transaction.put(entry.key, entry.value, { expiresAt: entry.expiresAt });
+    }
+    if (keys.length === limit) {
+      transaction.put(progressKey, keys.at(-1)!);
+      return false;
+    }
+    const catalog = catalogOf(stored);
+    const indexes = catalog.indexes.map((each) =>
+      each.id === index.id ? { ...each, isComplete: true } : each,
+    );
+    transaction.put(collection.catalogKey, JSON.stringify({ ...catalog, indexes }));
+    transaction.delete(progressKey);
+    return true;
+  }
+
+  /** False if `change` returns undefined. */
+  #change(
+    change: (catalog: Catalog, transaction: StoreTransaction) => Awaitable<Catalog | undefined>,
+  ): Promise<boolean> {
+    const { root, catalogKey } = this.#collection;
+    return root.transaction(async (transaction) => {
+      const changed = await change(catalogOf(await transaction.getEntry(catalogKey)), transaction);
+      if (changed !== undefined) transaction.put(catalogKey, JSON.stringify(changed));
+      return changed !== undefined;
+    });
+  }
+}
+
+function without(catalog: Catalog, names: readonly string[]): Catalog {
+  const ids = catalog.indexes.filter(({ name }) => names.includes(name)).map(({ id }) => id);
+  return {
+    ...catalog,
+    indexes: catalog.indexes.filter(({ id }) => !ids.includes(id)),
+    obsolete: [...catalog.obsolete, ...ids],
+  };
+}

@@ -1,0 +1,127 @@
+/** Proves that structured, compressed and encrypted values come back as they were or are refused, and that keys rotate. */
+import { isDeepStrictEqual } from 'node:util';
+
+import { numberOf, RUN_SEED, scaled } from '@htkv/development/trials';
+import { compressed, encrypted, reencode, structured } from '@htkv/documents';
+import { encoded, errorCode } from '@htkv/engine';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+
+import { trialEngine } from './trial-engine.ts';
+
+const [OLD, NEW] = [new Uint8Array(32).fill(1), new Uint8Array(32).fill(2)];
+const runs = { seed: numberOf(RUN_SEED), numRuns: scaled(3_000) };
+
+const { value: anything } = fc.letrec((tie) => ({
+  value: fc.oneof(
+    { maxDepth: 4 },
+    fc.oneof(fc.double(), fc.integer(), fc.maxSafeInteger(), fc.bigInt(), fc.bigInt(-3n, 3n), fc.boolean()),
+    fc.oneof(
+      fc.string({ unit: 'binary', size: 'large' }),
+      fc.constantFrom(null, undefined, -0, '\ufeff'.repeat(70)),
+    ),
+    fc.oneof(fc.date({ noInvalidDate: true, min: new Date(-2e15), max: new Date(2e15) }), fc.uint8Array()),
+    fc.array(tie('value'), { maxLength: 4 }),
+    fc.array(tie('value'), { maxLength: 3 }).map((items) => new Set(items)),
+    fc.array(fc.tuple(tie('value'), tie('value')), { maxLength: 3 }).map((pairs) => new Map(pairs)),
+    fc.dictionary(
+      fc
+        .oneof(fc.string(), fc.constantFrom('toJSON', 'constructor', 'length', '1', 'hasOwnProperty'))
+        .filter((name) => name !== '__proto__'),
+      tie('value'),
+      { maxKeys: 4, noNullPrototype: true },
+    ),
+  ),
+}));
+
+test('every structured value comes back as it was, also compressed and encrypted', () => {
+  const all = encrypted(compressed(structured()), { masterKey: OLD });
+  fc.assert(
+    fc.property(anything, fc.boolean(), (value, isWrapped) => {
+      const encoding = isWrapped ? all : structured();
+      const back = encoding.decode(Uint8Array.from(encoding.encode(value) as Uint8Array));
+      expect(isDeepStrictEqual(back, value)).toBe(true);
+    }),
+    runs,
+  );
+});
+
+test('any bytes decode or are refused with a code', () => {
+  fc.assert(
+    fc.property(
+      fc.uint8Array({ maxLength: 40 }),
+      fc.constantFrom(structured(), compressed('bytes')),
+      (bytes, encoding) => {
+        let code: unknown = 'ENGINE_NOT_DECODABLE';
+        try {
+          encoding.decode(bytes);
+        } catch (error) {
+          code = errorCode(error);
+        }
+        expect(code).toBe('ENGINE_NOT_DECODABLE');
+      },
+    ),
+    runs,
+  );
+  expect(structured().decode(structured().encode({ a: new Map() }) as Uint8Array)).toEqual({ a: new Map() });
+});
+
+const cycle: unknown[] = [];
+cycle.push(cycle);
+
+test.for<[string, unknown]>([
+  ['a function', { a: () => 1 }],
+  ['a symbol', [Symbol('a')]],
+  ['an instance of URL', new Map([[1, new URL('file:///a')]])],
+  ['an instance of Promise', { a: Promise.resolve() }],
+  ['an instance of Float32Array', new Float32Array(1)],
+  ['an invalid Date', new Set([new Date(Number.NaN)])],
+  ['too far', new Date(4_457_033_022_846_771)],
+  ['half of a surrogate pair', { a: '\ud800' }],
+  ['a property', JSON.parse('{"__proto__":1}')],
+  ['contains itself', cycle],
+])('%s is refused, and nothing is written', async ([what, value]) => {
+  const engine = trialEngine();
+  await expect(encoded(engine, { value: compressed(structured()) }).put('k', value)).rejects.toThrow(what);
+  expect(engine.size).toBe(0);
+});
+
+test('long values shrink, short ones grow by a byte, and plain ones are not misread', async () => {
+  const engine = trialEngine();
+  const texts = encoded(engine, { key: 'text', value: compressed('text') });
+  await texts.putMany([
+    ['long', 'ab'.repeat(5_000)],
+    ['short', 'ab'],
+  ]);
+  await engine.put('plain', 'ab');
+  expect([engine.get('long')!.length < 100, engine.get('short')!.length]).toEqual([true, 3]);
+  expect(texts.getMany(['long', 'short'])).toEqual(['ab'.repeat(5_000), 'ab']);
+  expect(() => texts.get('plain')).toThrow('a compressed value');
+});
+
+test('a rotation leaves no value that needs the old key, and keeps expiry times', async () => {
+  const engine = trialEngine();
+  const open = (masterKey: Parameters<typeof encrypted>[1]['masterKey'], context?: string) =>
+    encoded(engine, { key: 'text', value: encrypted('text', { masterKey, context }) });
+  await open(OLD).putMany(
+    Array.from({ length: 100 }, (_, key) => [`${key}`, 'secret']),
+    { ttl: 5_000 },
+  );
+  const { value, expiresAt } = engine.getEntry('7')!;
+  expect(Buffer.from(value).includes('secret')).toBe(false);
+  expect(() => open(NEW).get('7')).toThrow(expect.objectContaining({ code: 'CRYPTO_KEY_UNKNOWN' }));
+  expect(() => open(OLD, 'other').get('7')).toThrow(
+    expect.objectContaining({ code: 'CRYPTO_DECRYPT_FAILED' }),
+  );
+  expect(await reencode(open({ writing: NEW, reading: [OLD] }))).toBe(100);
+  expect(open(NEW).getEntry('7')).toMatchObject({ value: 'secret', expiresAt });
+  expect(open(NEW).values().toArray()).toHaveLength(100);
+});
+
+test('wrong arguments are refused at once', () => {
+  expect(() => compressed(undefined as never)).toThrow(TypeError);
+  expect(() => encrypted('text', { key: OLD } as never)).toThrow('key');
+  expect(() => encrypted('text', { masterKey: OLD.subarray(1) })).toThrow(
+    expect.objectContaining({ code: 'CRYPTO_KEY_INVALID' }),
+  );
+});

@@ -1,3 +1,3 @@
-export { ExitCode } from './exit-codes.ts';
-export type { InputStream, Io, OutputStream } from './io.ts';
-export { run } from './run.ts';
+export { ExitCode } from './terminal/exit-codes.ts';
+export type { InputStream, Io, OutputStream } from './terminal/io.ts';
+export { run } from './program/run.ts';

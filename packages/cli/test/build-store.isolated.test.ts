@@ -8,7 +8,7 @@ import type * as engineModule from '@htkv/engine';
 import { checkFiles } from '@htkv/engine';
 import { expect, test, vi } from 'vitest';
 
-import { buildStore } from '../src/build-store.ts';
+import { buildStore } from '../src/store/build-store.ts';
 import { freshDirectory } from './fresh-directory.ts';
 
 vi.mock('@htkv/engine', async (original) => {

@@ -6,7 +6,7 @@ import { scaled } from '@htkv/development/trials';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 
-import { decodeText, DigitDecoder, encodeBytes } from '../src/byte-encoding.ts';
+import { decodeText, DigitDecoder, encodeBytes } from '../src/terminal/byte-encoding.ts';
 
 const SEED = 20_260_402;
 

@@ -2,8 +2,8 @@
 import { Buffer } from 'node:buffer';
 import { Writable } from 'node:stream';
 
-import type { Io } from '../src/io.ts';
-import { run } from '../src/run.ts';
+import { run } from '../src/program/run.ts';
+import type { Io } from '../src/terminal/io.ts';
 
 export interface Surroundings {
   readonly env?: Record<string, string>;

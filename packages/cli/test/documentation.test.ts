@@ -8,9 +8,9 @@ import { join } from 'node:path';
 
 import { expect, test } from 'vitest';
 
+import { ExitCode } from '../src/terminal/exit-codes.ts';
 import { runCommand } from './captured-io.ts';
 import { freshDirectory } from './fresh-directory.ts';
-import { ExitCode } from '../src/exit-codes.ts';
 
 const packageDirectory = join(import.meta.dirname, '..');
 const readme = readFileSync(join(packageDirectory, 'README.md'), 'utf8');

@@ -6,10 +6,10 @@ import { Writable } from 'node:stream';
 
 import { expect, test } from 'vitest';
 
+import { run } from '../src/program/run.ts';
+import { Output } from '../src/terminal/output.ts';
 import { CapturedStream } from './captured-io.ts';
 import { storeOf } from './fresh-directory.ts';
-import { Output } from '../src/output.ts';
-import { run } from '../src/run.ts';
 
 /** Takes `chunks` chunks, then fails as the system does. */
 function failingStream(code: string, chunks = 0): Writable & { taken: number } {

@@ -5,7 +5,7 @@ import { scaled } from '@htkv/development/trials';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 
-import { printable, withoutControls } from '../src/printable.ts';
+import { printable, withoutControls } from '../src/terminal/printable.ts';
 
 /** The bytes that printed text stands for, by the rules of its page. */
 function readBack(text: string): Buffer {

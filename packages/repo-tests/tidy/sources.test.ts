@@ -42,18 +42,8 @@ test('no source file names a package above its own', () => {
   }
 });
 
-/** Packages whose sources are not yet in folders that import one way. Remove a package once it passes. */
-const UNSORTED = [
-  'packages/cli',
-  // One name to a line, with a line between, so that removals merge.
-  //
-  //
-  'packages/server',
-  //
-];
 /** A package of at most this many files needs no folders. */
 const flatFilesMax = 14;
-const sorted = sources.filter((path) => !UNSORTED.some((directory) => path.startsWith(`${directory}/`)));
 
 const isAtRoot = (path: string): boolean => dirname(path).endsWith('/src');
 /** The folder of a file. A file at the root of `src` counts as a folder of its own. */
@@ -75,7 +65,7 @@ function folderGraph(files: ReadonlyMap<string, string>, folder: (path: string) 
 }
 
 test.each([folderOf, topFolderOf])('no folders of a package import each other, by %o', (folder) => {
-  const graph = folderGraph(new Map(sorted.map((path) => [path, read(path)])), folder);
+  const graph = folderGraph(new Map(sources.map((path) => [path, read(path)])), folder);
   expect(graph.size).toBeGreaterThan(10);
   for (const each of graph.keys()) reachable(graph, each);
   const cycle = new Map([
@@ -106,13 +96,7 @@ test('the tables of folders in docs/architecture.md are complete, and in the ord
 test('only index.ts is at the root of src, unless the package is small', () => {
   const isSmall = (path: string): boolean =>
     sources.filter((each) => each.startsWith(`${dirname(path)}/`)).length <= flatFilesMax;
-  expect(sorted.filter((path) => isAtRoot(path) && !path.endsWith('/index.ts') && !isSmall(path))).toEqual(
+  expect(sources.filter((path) => isAtRoot(path) && !path.endsWith('/index.ts') && !isSmall(path))).toEqual(
     [],
   );
-});
-
-test('the folders of the unsorted packages have no cycle among themselves', () => {
-  const nested = sources.filter((path) => !sorted.includes(path) && !isAtRoot(path));
-  const graph = folderGraph(new Map(nested.map((path) => [path, read(path)])), folderOf);
-  for (const each of graph.keys()) reachable(graph, each);
 });

@@ -3,7 +3,7 @@ import { trace, type Span, type Tracer } from '@opentelemetry/api';
 import { Histogram, Registry } from '@prometheus-io/client';
 import { expect, test } from 'vitest';
 
-import { RequestDurations } from '../src/observation/request-durations.ts';
+import { RequestDurations } from '../src/counts/request-durations.ts';
 import { request, sendJson } from './request.ts';
 import { served } from './served.ts';
 

@@ -4,7 +4,7 @@ import { StorageManager } from '@htkv/namespaces';
 import { serveStore } from '@htkv/server';
 import type { ObjectStore } from '@htkv/tiering';
 
-import { openTier } from '../src/open-tier.ts';
+import { openTier } from '../src/serve/open-tier.ts';
 import type { Served } from './served.ts';
 
 export async function servedOver(

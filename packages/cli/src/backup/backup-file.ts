@@ -8,7 +8,7 @@ import { closeSync, createReadStream, existsSync, openSync, readSync, statSync }
 
 import { CodedError, errorCode, restoreSnapshot } from '@htkv/engine';
 
-import { inputFailure } from '../failure.ts';
+import { inputFailure } from '../terminal/failure.ts';
 
 export const BACKUP_START = 'htkv-backup 1\n';
 /** Of the backup of a folder of stores; as long as the other. */

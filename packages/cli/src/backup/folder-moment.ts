@@ -4,8 +4,8 @@
  */
 import { CodedError, type SingleNodeEngine } from '@htkv/engine';
 
-import { readStore } from '../open-store.ts';
-import { folderAt, requireComplete, type StoreFolder } from '../store-folder.ts';
+import { readStore } from '../context/open-store.ts';
+import { folderAt, requireComplete, type StoreFolder } from '../context/store-folder.ts';
 
 const ATTEMPTS_MAX = 3;
 /** Each of up to 256 stores has a cache of its own. */

@@ -1,12 +1,12 @@
 /** A backup of a tiered store only has pointers, so a restored store is whole only if their objects are still in the bucket. */
 import { errorCode } from '@htkv/engine';
 
-import { withBucket, type Bucket } from '../bucket.ts';
-import type { CommandContext } from '../command-context.ts';
-import { printDamages, type Damage } from '../lost-keys.ts';
-import { readStore } from '../open-store.ts';
-import { say } from '../say.ts';
-import { folderAt } from '../store-folder.ts';
+import { withBucket, type Bucket } from '../arguments/bucket.ts';
+import type { CommandContext } from '../context/command-context.ts';
+import { readStore } from '../context/open-store.ts';
+import { say } from '../context/say.ts';
+import { folderAt } from '../context/store-folder.ts';
+import { printDamages, type Damage } from '../terminal/lost-keys.ts';
 
 /** Prints what is missing, and returns the number of damages; undefined if it could not look. */
 export async function checkRestoredObjects(

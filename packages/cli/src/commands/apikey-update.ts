@@ -2,13 +2,13 @@
 import type { Command } from 'commander';
 import { InvalidArgumentError } from 'commander';
 
-import { changeUsers, usersPlace } from '../auth-store.ts';
-import { shownKey } from '../users.ts';
-import { jsonOption, type CommandContext, type JsonOption } from '../command-context.ts';
-import { usage } from '../failure.ts';
-import { masterKeyOption } from '../master-key.ts';
-import { confirmDone } from '../say.ts';
-import { expiry } from '../time-argument.ts';
+import { masterKeyOption } from '../arguments/master-key.ts';
+import { expiry } from '../arguments/time-argument.ts';
+import { jsonOption, type CommandContext, type JsonOption } from '../context/command-context.ts';
+import { confirmDone } from '../context/say.ts';
+import { changeUsers, usersPlace } from '../store/auth-store.ts';
+import { shownKey } from '../store/users.ts';
+import { usage } from '../terminal/failure.ts';
 
 interface UpdateWords extends JsonOption {
   readonly label?: string;

@@ -1,8 +1,9 @@
 /** `apikey`: creates, lists, rotates and revokes API keys. A token is printed once, when it is created. */
 import { Option, type Command } from 'commander';
 
-import { changeUsers, readUsersOf, usersPlace } from '../auth-store.ts';
-import { reportDamaged, shownKey, userNamed, type ShownKey } from '../users.ts';
+import { masterKeyOption } from '../arguments/master-key.ts';
+import { wholeNumber } from '../arguments/range-options.ts';
+import { expiry, duration, millisecondsOf, type Duration } from '../arguments/time-argument.ts';
 import {
   addCommand,
   addAnyStoreCommand,
@@ -10,15 +11,14 @@ import {
   type CommandContext,
   type CommandDefinition,
   type JsonOption,
-} from '../command-context.ts';
-import { apiKeyNotFound } from '../failure.ts';
-import { masterKeyOption } from '../master-key.ts';
-import { readableTime, tableOf } from '../plain-table.ts';
-import { withoutControls } from '../printable.ts';
-import { confirmOrRefuse } from '../prompts.ts';
-import { wholeNumber } from '../range-options.ts';
-import { confirmDone, say } from '../say.ts';
-import { expiry, duration, millisecondsOf, type Duration } from '../time-argument.ts';
+} from '../context/command-context.ts';
+import { confirmOrRefuse } from '../context/prompts.ts';
+import { confirmDone, say } from '../context/say.ts';
+import { readableTime, tableOf } from '../print/plain-table.ts';
+import { changeUsers, readUsersOf, usersPlace } from '../store/auth-store.ts';
+import { reportDamaged, shownKey, userNamed, type ShownKey } from '../store/users.ts';
+import { apiKeyNotFound } from '../terminal/failure.ts';
+import { withoutControls } from '../terminal/printable.ts';
 import { describeUpdate, gathered, SCOPE_HELP, UPDATE_EXAMPLE } from './apikey-update.ts';
 
 interface CreateWords extends JsonOption {

@@ -5,7 +5,14 @@ import { dirname } from 'node:path';
 import type { Command } from 'commander';
 import { CodedError, type SingleNodeEngine } from '@htkv/engine';
 
-import { counted } from '../counted.ts';
+import {
+  addBucketOptions,
+  findBucket,
+  hasBucketFlags,
+  noBucket,
+  openBucket,
+  type Bucket,
+} from '../arguments/bucket.ts';
 import {
   BACKUP_START,
   backupDigest,
@@ -20,34 +27,27 @@ import {
 import { folderBackup, verifyFolderBackup } from '../backup/folder-backup.ts';
 import { readFolder } from '../backup/folder-moment.ts';
 import {
-  addBucketOptions,
-  findBucket,
-  hasBucketFlags,
-  noBucket,
-  openBucket,
-  type Bucket,
-} from '../bucket.ts';
-import {
   addAnyStoreCommand,
   jsonOption,
   placeOrFolderOf,
   type CommandContext,
   type CommandDefinition,
   type JsonOption,
-} from '../command-context.ts';
-import { syncDirectory } from '../directories.ts';
-import { interrupted, outputFailure, targetTaken, usage } from '../failure.ts';
-import { pathOf, STANDARD_STREAM } from '../file-argument.ts';
-import { interruptible } from '../interruption.ts';
-import { isNodeDirectory, valuesAtOtherNodes } from '../node-directory.ts';
-import { readStore } from '../open-store.ts';
-import { requireOutsideStores } from '../output-place.ts';
-import { readableBytes } from '../plain-table.ts';
-import { progressOf } from '../progress.ts';
-import { say } from '../say.ts';
-import { askServer } from '../server-admin.ts';
-import { folderAt, partNote } from '../store-folder.ts';
-import type { ServerPlace, StorePlace } from '../store-place.ts';
+} from '../context/command-context.ts';
+import { readStore } from '../context/open-store.ts';
+import { progressOf } from '../context/progress.ts';
+import { say } from '../context/say.ts';
+import { folderAt, partNote } from '../context/store-folder.ts';
+import type { ServerPlace, StorePlace } from '../context/store-place.ts';
+import { readableBytes } from '../print/plain-table.ts';
+import { isNodeDirectory, valuesAtOtherNodes } from '../store/node-directory.ts';
+import { askServer } from '../store/server-admin.ts';
+import { counted } from '../terminal/counted.ts';
+import { syncDirectory } from '../terminal/directories.ts';
+import { interrupted, outputFailure, targetTaken, usage } from '../terminal/failure.ts';
+import { pathOf, STANDARD_STREAM } from '../terminal/file-argument.ts';
+import { interruptible } from '../terminal/interruption.ts';
+import { requireOutsideStores } from '../terminal/output-place.ts';
 import { TargetFile } from '../transfer/target-file.ts';
 
 interface BackupWords extends JsonOption {

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import type { Command } from 'commander';
 import { SingleNodeEngine } from '@htkv/engine';
 
+import { positiveNumber } from '../arguments/range-options.ts';
 import type { LatencySummary } from '../bench/latencies.ts';
 import {
   addStoreCommand,
@@ -14,13 +15,12 @@ import {
   type CommandContext,
   type CommandDefinition,
   type JsonOption,
-} from '../command-context.ts';
-import { inputFailure, interrupted } from '../failure.ts';
-import { interruptible } from '../interruption.ts';
-import { grouped, tableOf } from '../plain-table.ts';
-import { progressOf } from '../progress.ts';
-import { positiveNumber } from '../range-options.ts';
-import { say } from '../say.ts';
+} from '../context/command-context.ts';
+import { progressOf } from '../context/progress.ts';
+import { say } from '../context/say.ts';
+import { grouped, tableOf } from '../print/plain-table.ts';
+import { inputFailure, interrupted } from '../terminal/failure.ts';
+import { interruptible } from '../terminal/interruption.ts';
 
 interface BenchWords extends JsonOption {
   readonly milliseconds: number;

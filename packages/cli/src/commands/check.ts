@@ -12,14 +12,14 @@ import {
   type CommandContext,
   type CommandDefinition,
   type JsonOption,
-} from '../command-context.ts';
-import { damageFound } from '../failure.ts';
-import { interruptible } from '../interruption.ts';
-import { grouped, readableBytes } from '../plain-table.ts';
-import { jsonLine, withoutControls } from '../printable.ts';
-import { progressOf } from '../progress.ts';
-import { say } from '../say.ts';
-import { folderAt, type StoreFolder } from '../store-folder.ts';
+} from '../context/command-context.ts';
+import { progressOf } from '../context/progress.ts';
+import { say } from '../context/say.ts';
+import { folderAt, type StoreFolder } from '../context/store-folder.ts';
+import { grouped, readableBytes } from '../print/plain-table.ts';
+import { damageFound } from '../terminal/failure.ts';
+import { interruptible } from '../terminal/interruption.ts';
+import { jsonLine, withoutControls } from '../terminal/printable.ts';
 
 const EXAMPLE = `htkvctl check ./kv-data
 htkvctl check --json ./kv-data | jq 'select(.severity == "damage")'`;

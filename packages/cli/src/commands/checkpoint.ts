@@ -8,10 +8,10 @@ import {
   storePlaceOf,
   type CommandDefinition,
   type JsonOption,
-} from '../command-context.ts';
-import { maintainStore } from '../maintain-store.ts';
-import { grouped, readableBytes } from '../plain-table.ts';
-import { askJson } from '../server-admin.ts';
+} from '../context/command-context.ts';
+import { grouped, readableBytes } from '../print/plain-table.ts';
+import { maintainStore } from '../store/maintain-store.ts';
+import { askJson } from '../store/server-admin.ts';
 
 type Checkpoint = Awaited<ReturnType<SingleNodeEngine['checkpoint']>>;
 

@@ -11,16 +11,16 @@ import {
   type CommandContext,
   type CommandDefinition,
   type JsonOption,
-} from '../command-context.ts';
-import { counted } from '../counted.ts';
-import { usage } from '../failure.ts';
-import { pathOf } from '../file-argument.ts';
-import { grouped, tableOf, type TableColumn } from '../plain-table.ts';
-import { printable, withoutControls } from '../printable.ts';
-import { confirmOrRefuse } from '../prompts.ts';
-import { say } from '../say.ts';
-import { askCluster } from '../server-admin.ts';
-import type { ServerPlace } from '../store-place.ts';
+} from '../context/command-context.ts';
+import { confirmOrRefuse } from '../context/prompts.ts';
+import { say } from '../context/say.ts';
+import type { ServerPlace } from '../context/store-place.ts';
+import { grouped, tableOf, type TableColumn } from '../print/plain-table.ts';
+import { askCluster } from '../store/server-admin.ts';
+import { counted } from '../terminal/counted.ts';
+import { usage } from '../terminal/failure.ts';
+import { pathOf } from '../terminal/file-argument.ts';
+import { printable, withoutControls } from '../terminal/printable.ts';
 
 interface ClusterStatus {
   readonly nodes: readonly {

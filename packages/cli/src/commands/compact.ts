@@ -9,13 +9,13 @@ import {
   type CommandContext,
   type CommandDefinition,
   type JsonOption,
-} from '../command-context.ts';
-import { damageFound } from '../failure.ts';
-import { maintainStore } from '../maintain-store.ts';
-import { factsOf, grouped, readableBytes } from '../plain-table.ts';
-import { withoutControls } from '../printable.ts';
-import { askJson } from '../server-admin.ts';
-import type { ServerPlace } from '../store-place.ts';
+} from '../context/command-context.ts';
+import type { ServerPlace } from '../context/store-place.ts';
+import { factsOf, grouped, readableBytes } from '../print/plain-table.ts';
+import { maintainStore } from '../store/maintain-store.ts';
+import { askJson } from '../store/server-admin.ts';
+import { damageFound } from '../terminal/failure.ts';
+import { withoutControls } from '../terminal/printable.ts';
 
 interface CompactWords extends JsonOption {
   readonly plain?: boolean;

@@ -2,7 +2,7 @@
 import { Argument, type Command } from 'commander';
 
 import type { CompletedCommand } from '../completion/command-tree.ts';
-import { addCommand, type CommandDefinition } from '../command-context.ts';
+import { addCommand, type CommandDefinition } from '../context/command-context.ts';
 
 type Shell = 'bash' | 'zsh' | 'fish';
 

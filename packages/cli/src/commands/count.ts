@@ -1,6 +1,7 @@
 /** `count`: prints how many keys a range has. Values are not read. */
 import type { Command } from 'commander';
 
+import { addBoundOptions, rangeOf, type RangeWords } from '../arguments/range-options.ts';
 import {
   addEncodingOptions,
   addAnyStoreCommand,
@@ -10,11 +11,10 @@ import {
   type CommandDefinition,
   type EncodingOptions,
   type JsonOption,
-} from '../command-context.ts';
-import { jsonLine } from '../printable.ts';
-import { addBoundOptions, rangeOf, type RangeWords } from '../range-options.ts';
-import { allOption, hiddenIn, sayHidden, showsAll, type AllOption } from '../visible-keys.ts';
-import { knownSize, readPlace } from '../store-place.ts';
+} from '../context/command-context.ts';
+import { knownSize, readPlace } from '../context/store-place.ts';
+import { allOption, hiddenIn, sayHidden, showsAll, type AllOption } from '../store/visible-keys.ts';
+import { jsonLine } from '../terminal/printable.ts';
 
 interface CountOptions extends AllOption, EncodingOptions, JsonOption, RangeWords {}
 

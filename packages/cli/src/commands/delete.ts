@@ -2,7 +2,8 @@
 import type { Command } from 'commander';
 import type { KvStore, RangeOptions } from '@htkv/engine';
 
-import { counted } from '../counted.ts';
+import { keyArgument } from '../arguments/key-argument.ts';
+import { addBoundOptions, rangeOf, wholeNumber, type RangeWords } from '../arguments/range-options.ts';
 import {
   addEncodingOptions,
   addAnyStoreCommand,
@@ -13,15 +14,14 @@ import {
   type CommandDefinition,
   type EncodingOptions,
   type JsonOption,
-} from '../command-context.ts';
-import { conditionFailed, keyNotFound, usage } from '../failure.ts';
-import { keyArgument } from '../key-argument.ts';
-import { grouped } from '../plain-table.ts';
-import { confirmOrRefuse } from '../prompts.ts';
-import { addBoundOptions, rangeOf, wholeNumber, type RangeWords } from '../range-options.ts';
-import { confirmDone, say } from '../say.ts';
-import { changePlace, directoryOf, readPlace, type StorePlace } from '../store-place.ts';
-import { allOption, hiddenIn, partsOf, showsAll, type AllOption } from '../visible-keys.ts';
+} from '../context/command-context.ts';
+import { confirmOrRefuse } from '../context/prompts.ts';
+import { confirmDone, say } from '../context/say.ts';
+import { changePlace, directoryOf, readPlace, type StorePlace } from '../context/store-place.ts';
+import { grouped } from '../print/plain-table.ts';
+import { allOption, hiddenIn, partsOf, showsAll, type AllOption } from '../store/visible-keys.ts';
+import { counted } from '../terminal/counted.ts';
+import { conditionFailed, keyNotFound, usage } from '../terminal/failure.ts';
 
 const BOUNDS = ['prefix', 'gt', 'gte', 'lt', 'lte'] as const;
 

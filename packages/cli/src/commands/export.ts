@@ -3,8 +3,8 @@ import type { Command } from 'commander';
 import { CodedError, SingleNodeEngine, type KvStore, type RangeOptions } from '@htkv/engine';
 import { entriesPastLoss, LostValues, NO_BUCKET, type EntrySource } from '@htkv/tiering/internal';
 
-import { counted } from '../counted.ts';
-import { findBucket, withBucket } from '../bucket.ts';
+import { findBucket, withBucket } from '../arguments/bucket.ts';
+import { addBoundOptions, rangeBehind, rangeOf, type RangeWords } from '../arguments/range-options.ts';
 import {
   addEncodingOptions,
   addAnyStoreCommand,
@@ -15,20 +15,20 @@ import {
   type CommandDefinition,
   type EncodingOptions,
   type JsonOption,
-} from '../command-context.ts';
-import { reportedCode, targetTaken, usage } from '../failure.ts';
-import { pathOf, STANDARD_STREAM } from '../file-argument.ts';
-import { interruptible } from '../interruption.ts';
-import { printLostKeys } from '../lost-keys.ts';
-import { isNodeDirectory, valuesAtOtherNodes } from '../node-directory.ts';
-import { countNamespaces } from '../namespace-count.ts';
-import { isFileGone } from '../open-store.ts';
-import { requireOutsideStores } from '../output-place.ts';
-import { progressOf } from '../progress.ts';
-import { addBoundOptions, rangeBehind, rangeOf, type RangeWords } from '../range-options.ts';
-import { say } from '../say.ts';
-import { partNote } from '../store-folder.ts';
-import { directoryOf, knownSize, readPlace, type StorePlace } from '../store-place.ts';
+} from '../context/command-context.ts';
+import { isFileGone } from '../context/open-store.ts';
+import { progressOf } from '../context/progress.ts';
+import { say } from '../context/say.ts';
+import { partNote } from '../context/store-folder.ts';
+import { directoryOf, knownSize, readPlace, type StorePlace } from '../context/store-place.ts';
+import { countNamespaces } from '../store/namespace-count.ts';
+import { isNodeDirectory, valuesAtOtherNodes } from '../store/node-directory.ts';
+import { counted } from '../terminal/counted.ts';
+import { reportedCode, targetTaken, usage } from '../terminal/failure.ts';
+import { pathOf, STANDARD_STREAM } from '../terminal/file-argument.ts';
+import { interruptible } from '../terminal/interruption.ts';
+import { printLostKeys } from '../terminal/lost-keys.ts';
+import { requireOutsideStores } from '../terminal/output-place.ts';
 import { readBegunFile, type BegunFile } from '../transfer/begun-file.ts';
 import { TargetFile } from '../transfer/target-file.ts';
 import {

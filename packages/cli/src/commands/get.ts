@@ -1,7 +1,7 @@
 /** `get`: prints the value of a key, byte for byte. */
 import type { Command } from 'commander';
 
-import { encodeBytes } from '../byte-encoding.ts';
+import { keyArgument } from '../arguments/key-argument.ts';
 import {
   addEncodingOptions,
   addAnyStoreCommand,
@@ -11,12 +11,12 @@ import {
   type CommandDefinition,
   type EncodingOptions,
   type JsonOption,
-} from '../command-context.ts';
-import { keyNotFound } from '../failure.ts';
-import { jsonEntry } from '../json-entry.ts';
-import { keyArgument } from '../key-argument.ts';
-import { shownText } from '../printable.ts';
-import { readValues } from '../read-values.ts';
+} from '../context/command-context.ts';
+import { jsonEntry } from '../print/json-entry.ts';
+import { readValues } from '../store/read-values.ts';
+import { encodeBytes } from '../terminal/byte-encoding.ts';
+import { keyNotFound } from '../terminal/failure.ts';
+import { shownText } from '../terminal/printable.ts';
 
 const EXAMPLE = `htkvctl get --data-dir ./kv-data greeting
 htkvctl get --data-dir ./kv-data photo > photo.jpg`;

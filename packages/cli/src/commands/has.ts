@@ -1,6 +1,7 @@
 /** `has`: says by its exit code whether a key is there. Its value is not read. */
 import type { Command } from 'commander';
 
+import { keyArgument } from '../arguments/key-argument.ts';
 import {
   addEncodingOptions,
   addAnyStoreCommand,
@@ -10,11 +11,10 @@ import {
   type CommandDefinition,
   type EncodingOptions,
   type JsonOption,
-} from '../command-context.ts';
-import { keyNotFound } from '../failure.ts';
-import { keyArgument } from '../key-argument.ts';
-import { confirmDone } from '../say.ts';
-import { readPlace } from '../store-place.ts';
+} from '../context/command-context.ts';
+import { confirmDone } from '../context/say.ts';
+import { readPlace } from '../context/store-place.ts';
+import { keyNotFound } from '../terminal/failure.ts';
 
 const EXAMPLE = `htkvctl has --data-dir ./kv-data greeting && echo it is there`;
 

@@ -3,7 +3,7 @@ import { Option, type Command } from 'commander';
 
 import { ImportNotes, SOURCE_FORMS, type SourceForm } from '@htkv/client/internal';
 
-import { counted } from '../counted.ts';
+import { wholeNumber } from '../arguments/range-options.ts';
 import {
   addAnyStoreCommand,
   jsonOption,
@@ -11,14 +11,14 @@ import {
   type CommandContext,
   type CommandDefinition,
   type JsonOption,
-} from '../command-context.ts';
-import { needsDirectory, usage } from '../failure.ts';
-import { pathOf, STANDARD_STREAM } from '../file-argument.ts';
-import { interruptible } from '../interruption.ts';
-import { requireOutsideStores } from '../output-place.ts';
-import { wholeNumber } from '../range-options.ts';
-import { say } from '../say.ts';
-import { directoryOf } from '../store-place.ts';
+} from '../context/command-context.ts';
+import { say } from '../context/say.ts';
+import { directoryOf } from '../context/store-place.ts';
+import { counted } from '../terminal/counted.ts';
+import { needsDirectory, usage } from '../terminal/failure.ts';
+import { pathOf, STANDARD_STREAM } from '../terminal/file-argument.ts';
+import { interruptible } from '../terminal/interruption.ts';
+import { requireOutsideStores } from '../terminal/output-place.ts';
 import type { Existing } from '../transfer/import-entries.ts';
 import { dryRun, runImport, type ImportRequest, type ImportResult } from '../transfer/run-import.ts';
 

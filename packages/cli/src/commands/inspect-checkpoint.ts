@@ -2,17 +2,17 @@
 import type { Command } from 'commander';
 import type { CheckpointReading } from '@htkv/engine';
 
+import { positiveNumber } from '../arguments/range-options.ts';
 import {
   addStoreCommand,
   dataDirOf,
   jsonOption,
   type CommandContext,
   type JsonOption,
-} from '../command-context.ts';
-import { damageFound, noManifest, noSuchPlace } from '../failure.ts';
-import { factsOf, grouped, readableBytes, tableOf } from '../plain-table.ts';
-import { withoutControls } from '../printable.ts';
-import { positiveNumber } from '../range-options.ts';
+} from '../context/command-context.ts';
+import { factsOf, grouped, readableBytes, tableOf } from '../print/plain-table.ts';
+import { damageFound, noManifest, noSuchPlace } from '../terminal/failure.ts';
+import { withoutControls } from '../terminal/printable.ts';
 
 interface CheckpointWords extends JsonOption {
   readonly id?: number;

@@ -9,9 +9,9 @@ import {
   jsonOption,
   type CommandContext,
   type JsonOption,
-} from '../command-context.ts';
-import { readStore } from '../open-store.ts';
-import { factsOf, grouped, readableBytes } from '../plain-table.ts';
+} from '../context/command-context.ts';
+import { readStore } from '../context/open-store.ts';
+import { factsOf, grouped, readableBytes } from '../print/plain-table.ts';
 
 const EXAMPLE = `htkvctl inspect index ./kv-data`;
 

@@ -9,11 +9,11 @@ import {
   jsonOption,
   type CommandContext,
   type JsonOption,
-} from '../command-context.ts';
-import { noManifest } from '../failure.ts';
-import { logSizeFor } from '../log-size.ts';
-import { factsOf, grouped, readableBytes, readableTime, tableOf } from '../plain-table.ts';
-import { withoutControls } from '../printable.ts';
+} from '../context/command-context.ts';
+import { factsOf, grouped, readableBytes, readableTime, tableOf } from '../print/plain-table.ts';
+import { logSizeFor } from '../store/log-size.ts';
+import { noManifest } from '../terminal/failure.ts';
+import { withoutControls } from '../terminal/printable.ts';
 
 const EXAMPLE = `htkvctl inspect manifest ./kv-data`;
 

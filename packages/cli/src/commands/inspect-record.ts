@@ -4,6 +4,7 @@ import { Buffer } from 'node:buffer';
 import { InvalidArgumentError, type Command } from 'commander';
 import type { PlacedRecord } from '@htkv/engine';
 
+import { keyArgument } from '../arguments/key-argument.ts';
 import {
   addEncodingOptions,
   addStoreCommand,
@@ -13,12 +14,11 @@ import {
   type CommandContext,
   type EncodingOptions,
   type JsonOption,
-} from '../command-context.ts';
-import { keyNotFound, noManifest, noSuchPlace, usage } from '../failure.ts';
-import { keyArgument } from '../key-argument.ts';
-import { factsOf } from '../plain-table.ts';
-import { jsonLine } from '../printable.ts';
-import { recordAsJson, recordFacts } from '../shown-record.ts';
+} from '../context/command-context.ts';
+import { factsOf } from '../print/plain-table.ts';
+import { recordAsJson, recordFacts } from '../print/shown-record.ts';
+import { keyNotFound, noManifest, noSuchPlace, usage } from '../terminal/failure.ts';
+import { jsonLine } from '../terminal/printable.ts';
 
 interface RecordWords extends EncodingOptions, JsonOption {
   readonly key?: string;

@@ -2,18 +2,18 @@
 import type { Command } from 'commander';
 import type { SegmentReading } from '@htkv/engine';
 
+import { positiveNumber } from '../arguments/range-options.ts';
 import {
   addStoreCommand,
   dataDirOf,
   jsonOption,
   type CommandContext,
   type JsonOption,
-} from '../command-context.ts';
-import { noSuchPlace } from '../failure.ts';
-import { factsOf, grouped, readableTime } from '../plain-table.ts';
-import { jsonLine, withoutControls } from '../printable.ts';
-import { positiveNumber } from '../range-options.ts';
-import { recordAsJson, recordLine } from '../shown-record.ts';
+} from '../context/command-context.ts';
+import { factsOf, grouped, readableTime } from '../print/plain-table.ts';
+import { recordAsJson, recordLine } from '../print/shown-record.ts';
+import { noSuchPlace } from '../terminal/failure.ts';
+import { jsonLine, withoutControls } from '../terminal/printable.ts';
 
 interface SegmentWords extends JsonOption {
   readonly groups?: boolean;

@@ -1,7 +1,7 @@
 /** `inspect`: prints the raw contents of a store's files, for debugging. */
 import type { Command } from 'commander';
 
-import { addCommand, type CommandDefinition } from '../command-context.ts';
+import { addCommand, type CommandDefinition } from '../context/command-context.ts';
 import { describeInspectCheckpoint } from './inspect-checkpoint.ts';
 import { describeInspectIndex } from './inspect-index.ts';
 import { describeInspectManifest } from './inspect-manifest.ts';

@@ -1,6 +1,7 @@
 /** `keys`: prints keys, or with `--histogram` the distribution of key and value sizes and the common prefixes. */
 import type { Command } from 'commander';
 
+import { addRangeOptions, rangeOf, type RangeWords } from '../arguments/range-options.ts';
 import {
   addEncodingOptions,
   addAnyStoreCommand,
@@ -11,14 +12,20 @@ import {
   type CommandDefinition,
   type EncodingOptions,
   type JsonOption,
-} from '../command-context.ts';
-import { SizeHistogram } from '../histogram.ts';
-import { grouped, readableBytes } from '../plain-table.ts';
-import { printJson, printLine } from '../print-entry.ts';
-import { printable } from '../printable.ts';
-import { addRangeOptions, rangeOf, type RangeWords } from '../range-options.ts';
-import { allOption, forEachVisible, hiddenIn, sayHidden, showsAll, type AllOption } from '../visible-keys.ts';
-import { readPlace } from '../store-place.ts';
+} from '../context/command-context.ts';
+import { readPlace } from '../context/store-place.ts';
+import { SizeHistogram } from '../print/histogram.ts';
+import { grouped, readableBytes } from '../print/plain-table.ts';
+import { printJson, printLine } from '../print/print-entry.ts';
+import {
+  allOption,
+  forEachVisible,
+  hiddenIn,
+  sayHidden,
+  showsAll,
+  type AllOption,
+} from '../store/visible-keys.ts';
+import { printable } from '../terminal/printable.ts';
 
 interface KeysWords extends AllOption, EncodingOptions, JsonOption, RangeWords {
   readonly histogram?: boolean;

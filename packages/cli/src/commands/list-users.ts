@@ -1,7 +1,6 @@
 /** `list-users` and its alias `user list`: print the users of a store. They need no master key. */
 import { Option, type Command } from 'commander';
 
-import { reportDamaged, shownUser, type ShownUser } from '../users.ts';
 import {
   addAnyStoreCommand,
   jsonOption,
@@ -9,13 +8,14 @@ import {
   type CommandContext,
   type CommandDefinition,
   type JsonOption,
-} from '../command-context.ts';
-import { readStore } from '../open-store.ts';
-import { readableTime, tableOf } from '../plain-table.ts';
-import { withoutControls } from '../printable.ts';
-import { say } from '../say.ts';
-import { ServerUsers } from '../server-admin.ts';
-import type { StorePlace } from '../store-place.ts';
+} from '../context/command-context.ts';
+import { readStore } from '../context/open-store.ts';
+import { say } from '../context/say.ts';
+import type { StorePlace } from '../context/store-place.ts';
+import { readableTime, tableOf } from '../print/plain-table.ts';
+import { ServerUsers } from '../store/server-admin.ts';
+import { reportDamaged, shownUser, type ShownUser } from '../store/users.ts';
+import { withoutControls } from '../terminal/printable.ts';
 
 interface ListUsersWords extends JsonOption {
   readonly plain?: boolean;

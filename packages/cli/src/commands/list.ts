@@ -1,6 +1,7 @@
 /** `list`: prints any number of entries in key order, one per line, with little memory. */
 import type { Command } from 'commander';
 
+import { addRangeOptions, rangeBehind, rangeOf, type RangeWords } from '../arguments/range-options.ts';
 import {
   addEncodingOptions,
   addAnyStoreCommand,
@@ -10,11 +11,17 @@ import {
   type CommandDefinition,
   type EncodingOptions,
   type JsonOption,
-} from '../command-context.ts';
-import { printJson, printLine } from '../print-entry.ts';
-import { addRangeOptions, rangeBehind, rangeOf, type RangeWords } from '../range-options.ts';
-import { readValues } from '../read-values.ts';
-import { allOption, forEachVisible, hiddenIn, sayHidden, showsAll, type AllOption } from '../visible-keys.ts';
+} from '../context/command-context.ts';
+import { printJson, printLine } from '../print/print-entry.ts';
+import { readValues } from '../store/read-values.ts';
+import {
+  allOption,
+  forEachVisible,
+  hiddenIn,
+  sayHidden,
+  showsAll,
+  type AllOption,
+} from '../store/visible-keys.ts';
 
 interface ListOptions extends AllOption, EncodingOptions, JsonOption, RangeWords {
   readonly keysOnly?: boolean;

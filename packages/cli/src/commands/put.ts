@@ -1,6 +1,10 @@
 /** `put`: sets a key. Returns when the write is on disk and the store is closed. */
 import { Option, type Command } from 'commander';
 
+import { keyArgument } from '../arguments/key-argument.ts';
+import { wholeNumber } from '../arguments/range-options.ts';
+import { duration, millisecondsOf, moment, type Duration } from '../arguments/time-argument.ts';
+import { readValue } from '../arguments/value-source.ts';
 import {
   addEncodingOptions,
   addAnyStoreCommand,
@@ -10,14 +14,10 @@ import {
   type CommandDefinition,
   type EncodingOptions,
   type JsonOption,
-} from '../command-context.ts';
-import { conditionFailed } from '../failure.ts';
-import { keyArgument } from '../key-argument.ts';
-import { wholeNumber } from '../range-options.ts';
-import { confirmDone, say } from '../say.ts';
-import { duration, millisecondsOf, moment, type Duration } from '../time-argument.ts';
-import { readValue } from '../value-source.ts';
-import { changePlace } from '../store-place.ts';
+} from '../context/command-context.ts';
+import { confirmDone, say } from '../context/say.ts';
+import { changePlace } from '../context/store-place.ts';
+import { conditionFailed } from '../terminal/failure.ts';
 
 interface PutOptions extends EncodingOptions, JsonOption {
   readonly literal?: boolean;

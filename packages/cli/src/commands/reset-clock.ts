@@ -7,9 +7,9 @@ import {
   jsonOption,
   type CommandDefinition,
   type JsonOption,
-} from '../command-context.ts';
-import { maintainStore } from '../maintain-store.ts';
-import { grouped } from '../plain-table.ts';
+} from '../context/command-context.ts';
+import { grouped } from '../print/plain-table.ts';
+import { maintainStore } from '../store/maintain-store.ts';
 
 const EXAMPLE = 'htkvctl reset-clock ./kv-data';
 

@@ -6,27 +6,33 @@ import type { Command } from 'commander';
 import { CborEntries, entriesOf } from '@htkv/client/internal';
 import { CodedError, type SingleNodeEngine } from '@htkv/engine';
 
-import { counted } from '../counted.ts';
+import { addBucketOptions, findBucket } from '../arguments/bucket.ts';
 import { beginsSnapshot, isFolderBackup, verifyBackup, type VerifiedFile } from '../backup/backup-file.ts';
 import { readFolderBackup } from '../backup/folder-backup.ts';
 import { checkRestoredObjects } from '../backup/restored-objects.ts';
-import { addBucketOptions, findBucket } from '../bucket.ts';
-import { buildDirectory, buildStore, fillStore, requireEmptyTarget, type NewStore } from '../build-store.ts';
 import {
   addCommand,
   jsonOption,
   type CommandContext,
   type CommandDefinition,
   type JsonOption,
-} from '../command-context.ts';
-import { makeDirectory } from '../directories.ts';
-import { damageFound, interrupted, outputFailure } from '../failure.ts';
-import { pathOf, STANDARD_STREAM } from '../file-argument.ts';
-import { interruptible, untilAborted } from '../interruption.ts';
-import type { InputStream } from '../io.ts';
-import { logSizeOf, logSizeOption, type LogSizeOption } from '../log-size.ts';
-import { progressOf } from '../progress.ts';
-import { say } from '../say.ts';
+} from '../context/command-context.ts';
+import { progressOf } from '../context/progress.ts';
+import { say } from '../context/say.ts';
+import {
+  buildDirectory,
+  buildStore,
+  fillStore,
+  requireEmptyTarget,
+  type NewStore,
+} from '../store/build-store.ts';
+import { logSizeOf, logSizeOption, type LogSizeOption } from '../store/log-size.ts';
+import { counted } from '../terminal/counted.ts';
+import { makeDirectory } from '../terminal/directories.ts';
+import { damageFound, interrupted, outputFailure } from '../terminal/failure.ts';
+import { pathOf, STANDARD_STREAM } from '../terminal/file-argument.ts';
+import { interruptible, untilAborted } from '../terminal/interruption.ts';
+import type { InputStream } from '../terminal/io.ts';
 import { importEntries } from '../transfer/import-entries.ts';
 import { TargetFile } from '../transfer/target-file.ts';
 

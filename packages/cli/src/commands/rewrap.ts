@@ -2,12 +2,17 @@
 import type { Command } from 'commander';
 import { CodedError } from '@htkv/engine';
 
-import { authAccess, changeAuth } from '../auth-store.ts';
-import { reportDamaged } from '../users.ts';
-import { addStoreCommand, jsonOption, type CommandDefinition, type JsonOption } from '../command-context.ts';
-import { masterKeyOption, readKeyFile } from '../master-key.ts';
-import { confirmOrRefuse } from '../prompts.ts';
-import { say } from '../say.ts';
+import { masterKeyOption, readKeyFile } from '../arguments/master-key.ts';
+import {
+  addStoreCommand,
+  jsonOption,
+  type CommandDefinition,
+  type JsonOption,
+} from '../context/command-context.ts';
+import { confirmOrRefuse } from '../context/prompts.ts';
+import { say } from '../context/say.ts';
+import { authAccess, changeAuth } from '../store/auth-store.ts';
+import { reportDamaged } from '../store/users.ts';
 
 interface RewrapWords extends JsonOption {
   readonly oldMasterKeyFile?: readonly string[];

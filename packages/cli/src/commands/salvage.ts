@@ -1,21 +1,21 @@
 /** `salvage`: copies what can still be read of a damaged store into a new one. The damaged store is not changed. */
 import type { CodedError, SalvagedWrite, SingleInput, SingleNodeEngine } from '@htkv/engine';
 
-import { buildStore } from '../build-store.ts';
 import {
   addCommand,
   jsonOption,
   type CommandContext,
   type CommandDefinition,
   type JsonOption,
-} from '../command-context.ts';
-import { pathOf } from '../file-argument.ts';
-import { interruptible } from '../interruption.ts';
-import { logSizeFor, logSizeOf, logSizeOption, type LogSizeOption } from '../log-size.ts';
-import { jsonLine, withoutControls } from '../printable.ts';
-import { progressOf } from '../progress.ts';
-import { say } from '../say.ts';
-import { requireOneStore } from '../store-folder.ts';
+} from '../context/command-context.ts';
+import { progressOf } from '../context/progress.ts';
+import { say } from '../context/say.ts';
+import { requireOneStore } from '../context/store-folder.ts';
+import { buildStore } from '../store/build-store.ts';
+import { logSizeFor, logSizeOf, logSizeOption, type LogSizeOption } from '../store/log-size.ts';
+import { pathOf } from '../terminal/file-argument.ts';
+import { interruptible } from '../terminal/interruption.ts';
+import { jsonLine, withoutControls } from '../terminal/printable.ts';
 
 interface SalvageCount {
   readonly writes: number;

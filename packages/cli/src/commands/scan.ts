@@ -1,6 +1,8 @@
 /** `scan`: prints a page of entries and the cursor of the next one, for paging through a store. */
 import type { Command } from 'commander';
 
+import { cursorOf } from '../arguments/cursor.ts';
+import { addRangeOptions, rangeOf, type RangeWords } from '../arguments/range-options.ts';
 import {
   addEncodingOptions,
   addAnyStoreCommand,
@@ -10,14 +12,19 @@ import {
   type CommandDefinition,
   type EncodingOptions,
   type JsonOption,
-} from '../command-context.ts';
-import { cursorOf } from '../cursor.ts';
-import { jsonEntry } from '../json-entry.ts';
-import { printLine } from '../print-entry.ts';
-import { addRangeOptions, rangeOf, type RangeWords } from '../range-options.ts';
-import { readValues } from '../read-values.ts';
-import { say } from '../say.ts';
-import { allOption, forEachVisible, hiddenIn, sayHidden, showsAll, type AllOption } from '../visible-keys.ts';
+} from '../context/command-context.ts';
+import { say } from '../context/say.ts';
+import { jsonEntry } from '../print/json-entry.ts';
+import { printLine } from '../print/print-entry.ts';
+import { readValues } from '../store/read-values.ts';
+import {
+  allOption,
+  forEachVisible,
+  hiddenIn,
+  sayHidden,
+  showsAll,
+  type AllOption,
+} from '../store/visible-keys.ts';
 
 interface ScanOptions extends AllOption, EncodingOptions, JsonOption, RangeWords {
   readonly keysOnly?: boolean;

@@ -8,9 +8,9 @@ import {
   jsonOption,
   type CommandDefinition,
   type JsonOption,
-} from '../command-context.ts';
-import { readStore } from '../open-store.ts';
-import { segmentTable, shownState } from '../segment-table.ts';
+} from '../context/command-context.ts';
+import { readStore } from '../context/open-store.ts';
+import { segmentTable, shownState } from '../print/segment-table.ts';
 
 interface SegmentsOptions extends JsonOption {
   readonly plain?: boolean;

@@ -6,25 +6,25 @@ import type { Readable, Writable } from 'node:stream';
 import type { Command } from 'commander';
 import { errorCode } from '@htkv/engine';
 
+import { commandTree, type CompletedCommand } from '../completion/command-tree.ts';
+import { withCommandName } from '../completion/command-words.ts';
 import {
   addAnyStoreCommand,
   storePlaceOf,
   type CommandContext,
   type CommandDefinition,
-} from '../command-context.ts';
-import { withCommandName } from '../command-words.ts';
-import { commandTree, type CompletedCommand } from '../completion/command-tree.ts';
-import { ExitCode } from '../exit-codes.ts';
-import { errorLine, inputFailure, outputFailure, usage } from '../failure.ts';
-import { pathOf } from '../file-argument.ts';
-import type { Io } from '../io.ts';
-import { requireOutsideStores } from '../output-place.ts';
-import { AlreadyTold } from '../output.ts';
-import { say } from '../say.ts';
+} from '../context/command-context.ts';
+import { say } from '../context/say.ts';
+import { directoryOf, readPlace, type StorePlace } from '../context/store-place.ts';
 import { completeLine } from '../shell/complete-line.ts';
 import { SeparatedOutput } from '../shell/separated-output.ts';
 import { splitWords } from '../shell/split-words.ts';
-import { directoryOf, readPlace, type StorePlace } from '../store-place.ts';
+import { ExitCode } from '../terminal/exit-codes.ts';
+import { errorLine, inputFailure, outputFailure, usage } from '../terminal/failure.ts';
+import { pathOf } from '../terminal/file-argument.ts';
+import type { Io } from '../terminal/io.ts';
+import { requireOutsideStores } from '../terminal/output-place.ts';
+import { AlreadyTold } from '../terminal/output.ts';
 
 const PROMPT = 'htkv> ';
 const HISTORY_LINES = 1000;

@@ -8,9 +8,9 @@ import {
   jsonOption,
   type CommandDefinition,
   type JsonOption,
-} from '../command-context.ts';
-import { readableBytes } from '../plain-table.ts';
-import { shownState } from '../segment-table.ts';
+} from '../context/command-context.ts';
+import { readableBytes } from '../print/plain-table.ts';
+import { shownState } from '../print/segment-table.ts';
 
 const BAR_CELLS = 40;
 /** From live data to garbage; the characters differ, so colours are not needed. */

@@ -5,6 +5,8 @@ import type { Command } from 'commander';
 import type { EngineStats } from '@htkv/engine';
 import type { ServerStats } from '@htkv/client';
 
+import { positiveNumber } from '../arguments/range-options.ts';
+import { intervalOption, millisecondsOf, type Duration } from '../arguments/time-argument.ts';
 import {
   addAnyStoreCommand,
   jsonOption,
@@ -12,14 +14,12 @@ import {
   type CommandContext,
   type CommandDefinition,
   type JsonOption,
-} from '../command-context.ts';
-import { readStore } from '../open-store.ts';
-import { whileRead } from '../pipe-reader.ts';
-import { factsOf, grouped, readableBytes } from '../plain-table.ts';
-import { positiveNumber } from '../range-options.ts';
-import { folderAt, requireComplete } from '../store-folder.ts';
-import { withServer, type StorePlace } from '../store-place.ts';
-import { intervalOption, millisecondsOf, type Duration } from '../time-argument.ts';
+} from '../context/command-context.ts';
+import { readStore } from '../context/open-store.ts';
+import { folderAt, requireComplete } from '../context/store-folder.ts';
+import { withServer, type StorePlace } from '../context/store-place.ts';
+import { factsOf, grouped, readableBytes } from '../print/plain-table.ts';
+import { whileRead } from '../terminal/pipe-reader.ts';
 
 interface StatsWords extends JsonOption {
   readonly watch?: boolean;

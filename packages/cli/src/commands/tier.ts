@@ -6,7 +6,6 @@ import { errorCode, type SingleNodeEngine } from '@htkv/engine';
 import type { GarbageReport, MoveReport, TieredStore, TierStats } from '@htkv/tiering';
 import { parseBytes } from '@htkv/tiering/internal';
 
-import { counted } from '../counted.ts';
 import {
   addBucketOptions,
   BUCKET_HELP,
@@ -15,7 +14,8 @@ import {
   noBucket,
   withBucket,
   type BucketUse,
-} from '../bucket.ts';
+} from '../arguments/bucket.ts';
+import { duration, type Duration } from '../arguments/time-argument.ts';
 import {
   addAnyStoreCommand,
   addCommand,
@@ -26,20 +26,20 @@ import {
   type CommandContext,
   type CommandDefinition,
   type JsonOption,
-} from '../command-context.ts';
-import { damageFound, usage } from '../failure.ts';
-import { printDamages, printLostKeys, type Damage } from '../lost-keys.ts';
-import { maintainStore } from '../maintain-store.ts';
-import { isNodeDirectory } from '../node-directory.ts';
-import { readStore } from '../open-store.ts';
-import { factsOf, grouped, readableBytes, readableTime } from '../plain-table.ts';
-import { withoutControls } from '../printable.ts';
-import { confirmOrRefuse } from '../prompts.ts';
-import { say } from '../say.ts';
-import { askJson } from '../server-admin.ts';
-import { askTier, keysOf } from '../server-tier.ts';
-import type { ServerPlace, StorePlace } from '../store-place.ts';
-import { duration, type Duration } from '../time-argument.ts';
+} from '../context/command-context.ts';
+import { readStore } from '../context/open-store.ts';
+import { confirmOrRefuse } from '../context/prompts.ts';
+import { say } from '../context/say.ts';
+import type { ServerPlace, StorePlace } from '../context/store-place.ts';
+import { factsOf, grouped, readableBytes, readableTime } from '../print/plain-table.ts';
+import { maintainStore } from '../store/maintain-store.ts';
+import { isNodeDirectory } from '../store/node-directory.ts';
+import { askJson } from '../store/server-admin.ts';
+import { askTier, keysOf } from '../store/server-tier.ts';
+import { counted } from '../terminal/counted.ts';
+import { damageFound, usage } from '../terminal/failure.ts';
+import { printDamages, printLostKeys, type Damage } from '../terminal/lost-keys.ts';
+import { withoutControls } from '../terminal/printable.ts';
 
 interface TierWords extends JsonOption {
   readonly olderThan?: Duration;

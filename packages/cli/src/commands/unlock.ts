@@ -12,10 +12,10 @@ import {
   jsonOption,
   type CommandDefinition,
   type JsonOption,
-} from '../command-context.ts';
-import { withoutControls } from '../printable.ts';
-import { confirmOrRefuse } from '../prompts.ts';
-import { say } from '../say.ts';
+} from '../context/command-context.ts';
+import { confirmOrRefuse } from '../context/prompts.ts';
+import { say } from '../context/say.ts';
+import { withoutControls } from '../terminal/printable.ts';
 
 const EXAMPLE = `htkvctl unlock ./kv-data`;
 

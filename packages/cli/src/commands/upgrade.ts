@@ -11,8 +11,8 @@ import {
   jsonOption,
   type CommandDefinition,
   type JsonOption,
-} from '../command-context.ts';
-import { grouped } from '../plain-table.ts';
+} from '../context/command-context.ts';
+import { grouped } from '../print/plain-table.ts';
 
 type FormatVersion = FormatSurvey['known'];
 

@@ -4,15 +4,15 @@ import { createReadStream } from 'node:fs';
 import type { Command } from 'commander';
 import { CodedError, errorCode } from '@htkv/engine';
 
-import { authAccess, changeAuth } from '../auth-store.ts';
-import { jsonOption, type CommandContext, type JsonOption } from '../command-context.ts';
-import { inputFailure } from '../failure.ts';
-import { pathOf, STANDARD_STREAM } from '../file-argument.ts';
-import { hashedUsers, type HashedUser } from '../hashed-users.ts';
-import type { InputStream } from '../io.ts';
-import { masterKeyOption } from '../master-key.ts';
-import { withoutControls } from '../printable.ts';
-import { say } from '../say.ts';
+import { hashedUsers, type HashedUser } from '../arguments/hashed-users.ts';
+import { masterKeyOption } from '../arguments/master-key.ts';
+import { jsonOption, type CommandContext, type JsonOption } from '../context/command-context.ts';
+import { say } from '../context/say.ts';
+import { authAccess, changeAuth } from '../store/auth-store.ts';
+import { inputFailure } from '../terminal/failure.ts';
+import { pathOf, STANDARD_STREAM } from '../terminal/file-argument.ts';
+import type { InputStream } from '../terminal/io.ts';
+import { withoutControls } from '../terminal/printable.ts';
 
 export const IMPORT_EXAMPLE = `htkvctl user import --data-dir ./kv-data --master-key-file master.key .htpasswd
 mysql -N -e 'select email, password from users' app | htkvctl user import -d ./kv-data --master-key-file master.key`;

@@ -1,8 +1,7 @@
 /** `user`: creates, lists and deletes users, and changes passwords, which are never arguments of a command line. */
 import type { Command } from 'commander';
 
-import { changeUsers, usersPlace } from '../auth-store.ts';
-import { shownUser, userNamed } from '../users.ts';
+import { masterKeyOption } from '../arguments/master-key.ts';
 import {
   addAnyStoreCommand,
   addCommand,
@@ -11,13 +10,14 @@ import {
   type CommandContext,
   type CommandDefinition,
   type JsonOption,
-} from '../command-context.ts';
+} from '../context/command-context.ts';
+import { confirmOrRefuse, SecretReader } from '../context/prompts.ts';
+import { confirmDone } from '../context/say.ts';
+import { changeUsers, usersPlace } from '../store/auth-store.ts';
+import { shownUser, userNamed } from '../store/users.ts';
+import { passwordWrong, usage, userNotFound } from '../terminal/failure.ts';
 import { describeListUsers } from './list-users.ts';
 import { describeUserImport, IMPORT_EXAMPLE } from './user-import.ts';
-import { passwordWrong, usage, userNotFound } from '../failure.ts';
-import { masterKeyOption } from '../master-key.ts';
-import { confirmOrRefuse, SecretReader } from '../prompts.ts';
-import { confirmDone } from '../say.ts';
 
 interface PasswdWords extends JsonOption {
   readonly reset?: boolean;

@@ -7,7 +7,9 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { InvalidArgumentError, type Command } from 'commander';
 import type { Change, ChangeFilter, Position, SingleNodeEngine } from '@htkv/engine';
 
-import type { ByteEncoding } from '../byte-encoding.ts';
+import { keyArgument } from '../arguments/key-argument.ts';
+import { addBoundOptions, rangeOf, wholeNumber, type RangeWords } from '../arguments/range-options.ts';
+import { intervalOption, millisecondsOf, type Duration } from '../arguments/time-argument.ts';
 import {
   addEncodingOptions,
   addAnyStoreCommand,
@@ -18,18 +20,16 @@ import {
   type CommandDefinition,
   type EncodingOptions,
   type JsonOption,
-} from '../command-context.ts';
-import { needsDirectory, usage } from '../failure.ts';
-import { interruptible } from '../interruption.ts';
-import { jsonEntry } from '../json-entry.ts';
-import { keyArgument } from '../key-argument.ts';
-import { readStore } from '../open-store.ts';
-import { whileRead } from '../pipe-reader.ts';
-import { printLine } from '../print-entry.ts';
-import { addBoundOptions, rangeOf, wholeNumber, type RangeWords } from '../range-options.ts';
-import { say } from '../say.ts';
-import { withServer, type ServerPlace } from '../store-place.ts';
-import { intervalOption, millisecondsOf, type Duration } from '../time-argument.ts';
+} from '../context/command-context.ts';
+import { readStore } from '../context/open-store.ts';
+import { say } from '../context/say.ts';
+import { withServer, type ServerPlace } from '../context/store-place.ts';
+import { jsonEntry } from '../print/json-entry.ts';
+import { printLine } from '../print/print-entry.ts';
+import type { ByteEncoding } from '../terminal/byte-encoding.ts';
+import { needsDirectory, usage } from '../terminal/failure.ts';
+import { interruptible } from '../terminal/interruption.ts';
+import { whileRead } from '../terminal/pipe-reader.ts';
 
 interface WatchWords extends EncodingOptions, JsonOption, RangeWords {
   readonly key?: string;

@@ -1,6 +1,6 @@
 /** Completion in the shell: commands, options, and, where a key is expected, keys of the store. */
-import { withCommandName } from '../command-words.ts';
 import type { CompletedCommand } from '../completion/command-tree.ts';
+import { withCommandName } from '../completion/command-words.ts';
 import { escapeWord, openWordOf, quoteWord } from './split-words.ts';
 
 /** Commands whose first argument is a key. */

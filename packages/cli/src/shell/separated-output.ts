@@ -2,7 +2,7 @@
  * The output of several commands on one stream. `get` prints a value without a line end; the next output then begins on
  * a line of its own, so that values can be told apart.
  */
-import type { OutputStream } from '../io.ts';
+import type { OutputStream } from '../terminal/io.ts';
 
 const LINE_FEED = 0x0a;
 

@@ -2,7 +2,7 @@
  * Splits a line into words as bash does: blanks, single and double quotes, backslashes, and `$'...'` with escapes, in
  * which a key with control characters can be typed and shown.
  */
-import { usage } from '../failure.ts';
+import { usage } from '../terminal/failure.ts';
 
 /** The last word of a line that is still being typed. */
 export interface OpenWord {

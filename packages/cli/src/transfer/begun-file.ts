@@ -7,8 +7,8 @@ import { createReadStream } from 'node:fs';
 import type { TransferEntry } from '@htkv/client/internal';
 import { CodedError, errorCode, type RangeOptions } from '@htkv/engine';
 
-import { inputFailure, reportedCode, targetTaken } from '../failure.ts';
-import { isWithin } from '../range-options.ts';
+import { isWithin } from '../arguments/range-options.ts';
+import { inputFailure, reportedCode, targetTaken } from '../terminal/failure.ts';
 
 /** The complete part of a file that an earlier export has begun. */
 export interface BegunFile {

@@ -4,7 +4,7 @@ import { Buffer } from 'node:buffer';
 import { Decoder, Encoder } from 'cbor-x';
 import { CborEntries, type CborCodec, type TransferEntry } from '@htkv/client/internal';
 
-import { malformedInput } from '../failure.ts';
+import { malformedInput } from '../terminal/failure.ts';
 import type { WrittenEntry } from './begun-file.ts';
 
 /** Plain maps and byte strings, which any CBOR tool reads. */

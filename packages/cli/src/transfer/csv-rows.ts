@@ -4,7 +4,7 @@
  */
 import { cellOf, type TransferEntry } from '@htkv/client/internal';
 
-import { jsonEntry } from '../json-entry.ts';
+import { jsonEntry } from '../print/json-entry.ts';
 import type { EntryEncoder } from './transfer-format.ts';
 
 const YEAR_10000 = Date.UTC(10_000, 0);

@@ -5,7 +5,7 @@
 import type { TransferEntry } from '@htkv/client/internal';
 import type { BatchOptions, KvStore, SingleInput } from '@htkv/engine';
 
-import { keyTaken } from '../failure.ts';
+import { keyTaken } from '../terminal/failure.ts';
 import type { EntryDigest } from './entry-digest.ts';
 
 /** Batches grow from the first size to the last one: little is lost early, and a large file needs few syncs. A server takes no more entries. */

@@ -12,8 +12,8 @@ import {
   type TransferEntry,
 } from '@htkv/client/internal';
 
-import { usage } from '../failure.ts';
-import type { InputStream } from '../io.ts';
+import { usage } from '../terminal/failure.ts';
+import type { InputStream } from '../terminal/io.ts';
 import { openSourceFile } from './source-file.ts';
 
 /** Names a server in place of a file. */

@@ -4,9 +4,9 @@ import { Buffer } from 'node:buffer';
 import { entryFrom, placed, type TransferEntry } from '@htkv/client/internal';
 import { decodePlace } from '@htkv/tiering';
 
-import { malformedInput } from '../failure.ts';
-import { jsonEntry } from '../json-entry.ts';
-import { jsonLine } from '../printable.ts';
+import { jsonEntry } from '../print/json-entry.ts';
+import { malformedInput } from '../terminal/failure.ts';
+import { jsonLine } from '../terminal/printable.ts';
 import type { WrittenEntry } from './begun-file.ts';
 
 const LINE_FEED = 0x0a;

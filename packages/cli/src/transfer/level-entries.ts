@@ -7,7 +7,7 @@ import { dirname, join, resolve } from 'node:path';
 
 import { checkedEntry, type TransferEntry } from '@htkv/client/internal';
 
-import { inputFailure } from '../failure.ts';
+import { inputFailure } from '../terminal/failure.ts';
 import { loadOptional } from './optional-package.ts';
 
 /** The part of the package that is used. */

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { cwd } from 'node:process';
 import { pathToFileURL } from 'node:url';
 
-import { usage } from '../failure.ts';
+import { usage } from '../terminal/failure.ts';
 
 /** The package of the user's project, or else of this program's. Throws `CLI_USAGE` without one. */
 export async function loadOptional<Exports>(name: string, purpose: string): Promise<Exports> {

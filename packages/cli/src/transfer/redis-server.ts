@@ -3,7 +3,7 @@ import { Buffer } from 'node:buffer';
 
 import { checkedEntry, type ImportNotes, type TransferEntry } from '@htkv/client/internal';
 
-import { inputFailure } from '../failure.ts';
+import { inputFailure } from '../terminal/failure.ts';
 import { loadOptional } from './optional-package.ts';
 
 /** The part of the package that is used. */

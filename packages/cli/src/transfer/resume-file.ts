@@ -8,7 +8,7 @@ import { pid } from 'node:process';
 
 import { errorCode } from '@htkv/engine';
 
-import { inputFailure, usage } from '../failure.ts';
+import { inputFailure, usage } from '../terminal/failure.ts';
 
 export interface ImportState {
   /** The number of entries that are on disk. */

@@ -4,12 +4,12 @@ import { Buffer } from 'node:buffer';
 import type { ImportNotes, SourceForm, TransferEntry } from '@htkv/client/internal';
 import { errorCode, type KvStore } from '@htkv/engine';
 
-import { isForeignAuthRecord } from '../auth-keys.ts';
-import type { CommandContext } from '../command-context.ts';
-import { inputFailure, keyTaken, usage } from '../failure.ts';
-import { progressOf } from '../progress.ts';
-import { say } from '../say.ts';
-import { changePlace, directoryOf, readPlace, type StorePlace } from '../store-place.ts';
+import type { CommandContext } from '../context/command-context.ts';
+import { progressOf } from '../context/progress.ts';
+import { say } from '../context/say.ts';
+import { changePlace, directoryOf, readPlace, type StorePlace } from '../context/store-place.ts';
+import { isForeignAuthRecord } from '../store/auth-keys.ts';
+import { inputFailure, keyTaken, usage } from '../terminal/failure.ts';
 import { EntryDigest } from './entry-digest.ts';
 import { hasExpired, importEntries, type Existing } from './import-entries.ts';
 import { openImportSource } from './import-source.ts';

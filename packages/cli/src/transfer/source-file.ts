@@ -3,9 +3,9 @@ import { createReadStream, statSync } from 'node:fs';
 
 import { CodedError } from '@htkv/engine';
 
-import { inputFailure } from '../failure.ts';
-import { untilAborted } from '../interruption.ts';
-import type { InputStream } from '../io.ts';
+import { inputFailure } from '../terminal/failure.ts';
+import { untilAborted } from '../terminal/interruption.ts';
+import type { InputStream } from '../terminal/io.ts';
 
 export interface SourceFile {
   readonly chunks: AsyncIterable<Uint8Array>;

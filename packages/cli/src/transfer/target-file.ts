@@ -5,8 +5,8 @@ import { gzipSync } from 'node:zlib';
 
 import { errorCode } from '@htkv/engine';
 
-import { syncDirectory } from '../directories.ts';
-import { outputFailure, targetTaken } from '../failure.ts';
+import { syncDirectory } from '../terminal/directories.ts';
+import { outputFailure, targetTaken } from '../terminal/failure.ts';
 
 /** Bytes that are collected before they are written: a call for each entry would take longer than the entry. */
 const CHUNK_BYTES = 256 * 1024;

@@ -10,8 +10,8 @@ import { SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
 import { readFolder } from '../../src/backup/folder-moment.ts';
-import { readStore } from '../../src/open-store.ts';
-import { folderAt } from '../../src/store-folder.ts';
+import { readStore } from '../../src/context/open-store.ts';
+import { folderAt } from '../../src/context/store-folder.ts';
 import { runCommand } from '../captured-io.ts';
 import { freshDirectory } from '../fresh-directory.ts';
 

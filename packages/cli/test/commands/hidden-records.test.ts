@@ -2,7 +2,7 @@
 import * as auth from '@htkv/auth';
 import { expect, test } from 'vitest';
 
-import { AUTH_RANGES } from '../../src/auth-keys.ts';
+import { AUTH_RANGES } from '../../src/store/auth-keys.ts';
 import { runCommand } from '../captured-io.ts';
 import { storeOf } from '../fresh-directory.ts';
 

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 
 import { expect, test } from 'vitest';
 
-import { hashedUsers } from '../../src/hashed-users.ts';
+import { hashedUsers } from '../../src/arguments/hashed-users.ts';
 import { runCommand, type Completed } from '../captured-io.ts';
 import { freshDirectory } from '../fresh-directory.ts';
 

@@ -6,9 +6,9 @@ import { Writable } from 'node:stream';
 
 import { expect, test } from 'vitest';
 
+import { run } from '../../src/program/run.ts';
 import { CapturedStream, runCommand } from '../captured-io.ts';
 import { storeOf } from '../fresh-directory.ts';
-import { run } from '../../src/run.ts';
 
 const USERS = [
   ['user:2', 'Grace'],

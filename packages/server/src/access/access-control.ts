@@ -7,9 +7,9 @@ import type { AuthService } from '@htkv/auth';
 import type { ClusterStore } from '@htkv/cluster';
 import type { FastifyRequest } from 'fastify';
 
-import { HttpFailure } from '../http-failure.ts';
-import type { SharedCounts } from '../observation/shared-counts.ts';
-import type { ServedStore } from '../served-store.ts';
+import { HttpFailure } from '../base/http-failure.ts';
+import type { ServedStore } from '../base/served-store.ts';
+import type { SharedCounts } from '../counts/shared-counts.ts';
 import { Caller, tokenNeeded, unauthenticated } from './caller.ts';
 import { requireContact } from './consistency.ts';
 import { isLocal, isOwnPage } from './request-source.ts';

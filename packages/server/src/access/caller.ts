@@ -2,7 +2,7 @@
 import { isAllowed, type Role } from '@htkv/auth';
 import type { RangeOptions } from '@htkv/engine';
 
-import { HttpFailure } from '../http-failure.ts';
+import { HttpFailure } from '../base/http-failure.ts';
 
 const RANKS: Readonly<Record<Role, number>> = { read: 1, write: 2, admin: 3 };
 

@@ -2,8 +2,8 @@
 import type { ClusterStore } from '@htkv/cluster';
 import type { FastifyRequest, RouteOptions } from 'fastify';
 
-import { HttpFailure, invalidRequest } from '../http-failure.ts';
-import type { HttpServer } from '../schema-types.ts';
+import { HttpFailure, invalidRequest } from '../base/http-failure.ts';
+import type { HttpServer } from '../http/schema-types.ts';
 import { isWrite } from './declared-parts.ts';
 import { NOBODY, type Exchange } from './exchange.ts';
 

@@ -3,7 +3,7 @@ import { Buffer } from 'node:buffer';
 
 import type { FastifyRequest, FastifySchema, RouteOptions } from 'fastify';
 
-import { HttpFailure, invalidRequest } from '../http-failure.ts';
+import { HttpFailure, invalidRequest } from '../base/http-failure.ts';
 import { WRITE_HEADERS } from '../wire/headers.ts';
 
 const NO_PARAMETERS = { type: 'object', properties: {}, additionalProperties: false };

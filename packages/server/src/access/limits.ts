@@ -3,11 +3,11 @@ import type { Socket } from 'node:net';
 
 import { VALUE_BYTES_MAX } from '@htkv/engine';
 
-import { onConnection } from '../connections.ts';
-import { HttpFailure } from '../http-failure.ts';
-import type { HttpServer } from '../schema-types.ts';
-import type { ServerLimits } from '../server-options.ts';
-import type { SharedCounts } from '../observation/shared-counts.ts';
+import { HttpFailure } from '../base/http-failure.ts';
+import type { ServerLimits } from '../base/server-options.ts';
+import type { SharedCounts } from '../counts/shared-counts.ts';
+import { onConnection } from '../http/connections.ts';
+import type { HttpServer } from '../http/schema-types.ts';
 import type { Exchange } from './exchange.ts';
 import { Quota } from './quota.ts';
 

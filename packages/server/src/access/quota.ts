@@ -1,6 +1,6 @@
 /** An amount that the requests of all threads share: places, or bytes. */
-import { HttpFailure } from '../http-failure.ts';
-import type { HeldCount, SharedCounts } from '../observation/shared-counts.ts';
+import { HttpFailure } from '../base/http-failure.ts';
+import type { HeldCount, SharedCounts } from '../counts/shared-counts.ts';
 import type { Exchange } from './exchange.ts';
 
 /** What the requests of one API key hold in this thread. */

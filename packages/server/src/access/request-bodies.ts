@@ -4,8 +4,8 @@ import { callbackify } from 'node:util';
 
 import { errorCodes, type FastifyRequest } from 'fastify';
 
-import { HttpFailure, invalidRequest } from '../http-failure.ts';
-import type { HttpServer } from '../schema-types.ts';
+import { HttpFailure, invalidRequest } from '../base/http-failure.ts';
+import type { HttpServer } from '../http/schema-types.ts';
 import { countJsonValues } from '../wire/json-size.ts';
 import type { AccessControl } from './access-control.ts';
 import { HeldMemory, SMALL_BYTES } from './held-memory.ts';

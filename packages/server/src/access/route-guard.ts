@@ -2,9 +2,9 @@
 import type { ClusterStore } from '@htkv/cluster';
 import type { FastifyRequest, FastifySchema, onRequestAsyncHookHandler } from 'fastify';
 
-import { invalidRequest } from '../http-failure.ts';
-import type { HttpServer } from '../schema-types.ts';
-import type { ThreadPart } from '../thread-part.ts';
+import { invalidRequest } from '../base/http-failure.ts';
+import type { ThreadPart } from '../counts/thread-part.ts';
+import type { HttpServer } from '../http/schema-types.ts';
 import type { AccessControl } from './access-control.ts';
 import { AuditLog } from './audit-log.ts';
 import { barrierOf, requireReached } from './consistency.ts';

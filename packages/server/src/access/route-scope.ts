@@ -1,7 +1,7 @@
 /** The scope that a request needs before its body is read, and for as long as the body arrives. */
 import type { FastifyRequest, FastifySchema } from 'fastify';
 
-import { HttpFailure } from '../http-failure.ts';
+import { HttpFailure } from '../base/http-failure.ts';
 import { keyOf } from '../wire/path-key.ts';
 import { namespaceOf } from './exchange.ts';
 import { SMALL_BYTES } from './held-memory.ts';

@@ -7,7 +7,7 @@ import type { KvStore, SingleNodeEngine, StoreSupport } from '@htkv/engine';
 import { BaseStore } from '@htkv/engine/store';
 import type { TieredStore } from '@htkv/tiering';
 
-import type { ServedStore } from '../served-store.ts';
+import type { ServedStore } from '../base/served-store.ts';
 
 type Arguments<Call extends keyof KvStore> = KvStore[Call] extends (...all: infer All) => unknown
   ? All

@@ -1,6 +1,6 @@
 /** `/console`: a page to look at the store. It has no data of its own: what it shows, it asks for like any other client. */
-import { HttpFailure } from '../http-failure.ts';
-import type { HttpServer } from '../schema-types.ts';
+import { HttpFailure } from '../base/http-failure.ts';
+import type { HttpServer } from '../http/schema-types.ts';
 import { CONSOLE_PAGE, consoleFile } from './console-files.ts';
 
 const HEADERS = {

@@ -1,7 +1,7 @@
 /** `/console/session`: what the caller's token allows, so that the console offers only that. */
 import type { StorageManager } from '@htkv/namespaces';
 
-import type { HttpServer } from '../schema-types.ts';
+import type { HttpServer } from '../http/schema-types.ts';
 
 /** `server` has to identify callers. The response is the `Session` of the page. */
 export function addSessionRoute(

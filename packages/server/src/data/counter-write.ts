@@ -4,7 +4,7 @@ import { Buffer } from 'node:buffer';
 import type { Commit, CommitOptions, Entry, KvStore, SingleInput, StoreSupport } from '@htkv/engine';
 import { BaseStore } from '@htkv/engine/store';
 
-import { conditionFailed, notSupported } from '../http-failure.ts';
+import { conditionFailed, notSupported } from '../base/http-failure.ts';
 import { holds } from '../wire/entity-tag.ts';
 import type { CounterChange } from './writer.ts';
 

@@ -1,7 +1,7 @@
 /** Writes are visible before they are durable, and a client must not act on what a crash can take back. So reads wait for the disk. */
 import { errorCode, type Awaitable } from '@htkv/engine';
 
-import type { ServedStore } from '../served-store.ts';
+import type { ServedStore } from '../base/served-store.ts';
 
 /** Each failed attempt means that writes were rolled back during it. */
 const ATTEMPTS_MAX = 5;

@@ -4,7 +4,7 @@
  */
 import type { KvStore } from '@htkv/engine';
 
-import { invalidRequest } from '../http-failure.ts';
+import { invalidRequest } from '../base/http-failure.ts';
 import type { KeyCommand } from './media-types.ts';
 
 /** What a caller may write: some keys, all keys, or also users and API keys. */

@@ -7,8 +7,8 @@ import { setImmediate } from 'node:timers/promises';
 
 import type { Commit, CommitOptions, SingleInput } from '@htkv/engine';
 
-import type { SharedCounts } from '../observation/shared-counts.ts';
-import type { ServedStore } from '../served-store.ts';
+import type { ServedStore } from '../base/served-store.ts';
+import type { SharedCounts } from '../counts/shared-counts.ts';
 import { addToCounter } from './counter-write.ts';
 import type { CounterChange, RangeDeletion, Writer } from './writer.ts';
 

@@ -1,7 +1,7 @@
 /** Reads the entries of many keys, and stops as soon as they are too long for one answer. */
 import type { Entry, KvStore } from '@htkv/engine';
 
-import { HttpFailure } from '../http-failure.ts';
+import { HttpFailure } from '../base/http-failure.ts';
 
 /** Of all values together, unless there is only one key. */
 const VALUES_BYTES_MAX = 64 * 1024 * 1024;

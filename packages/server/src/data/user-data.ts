@@ -21,8 +21,8 @@ import { errorCode } from '@htkv/engine';
 import type { ColdHead } from '@htkv/tiering';
 import { entriesPastLoss, type LostValues } from '@htkv/tiering/internal';
 
-import { HttpFailure } from '../http-failure.ts';
-import type { ServedStore } from '../served-store.ts';
+import { HttpFailure } from '../base/http-failure.ts';
+import type { ServedStore } from '../base/served-store.ts';
 import type { DurableReads } from './durable-reads.ts';
 import { checkStamps, hasStamp, withSafeTimestamps, type Reach } from './given-stamps.ts';
 import type { HiddenKeys } from './hidden-keys.ts';

@@ -4,11 +4,11 @@ import type { SingleNodeEngine } from '@htkv/engine';
 import type { TierStats } from '@htkv/tiering';
 import { collectDefaultMetrics, Counter, Gauge, Registry } from '@prometheus-io/client';
 
-import type { ServedStore } from '../served-store.ts';
-import type { ServerContext } from '../server-context.ts';
-import type { SharedCounts } from './shared-counts.ts';
-import type { ThreadPart } from '../thread-part.ts';
-import { RequestDurations } from './request-durations.ts';
+import type { ServedStore } from '../base/served-store.ts';
+import type { ServerContext } from '../context/server-context.ts';
+import { RequestDurations } from '../counts/request-durations.ts';
+import type { SharedCounts } from '../counts/shared-counts.ts';
+import type { ThreadPart } from '../counts/thread-part.ts';
 
 type EngineStats = ReturnType<SingleNodeEngine['stats']>;
 type Figure<Source> = readonly [name: string, help: string, value: (source: Source) => number];

@@ -8,8 +8,8 @@ import { createSecureContext, type SecureContextOptions } from 'node:tls';
 import { DEFAULT_CONFIG, errorCode, type StoreConfig } from '@htkv/engine';
 import { bucketFrom, NO_BUCKET, TIER_VARIABLES } from '@htkv/tiering/internal';
 
-import type { TierSettings } from '../open-tier.ts';
-import type { LogLevel, ServerOptions } from '../server-options.ts';
+import type { LogLevel, ServerOptions } from '../base/server-options.ts';
+import type { TierSettings } from '../serve/open-tier.ts';
 import { clusterOf, unusedClusterVariables, type ClusterSettings } from './cluster-settings.ts';
 import { configFailure, contentOf, listOf, numberOf, scaled, wrong, type Environment } from './variables.ts';
 

@@ -5,10 +5,10 @@ import type { TieredStore } from '@htkv/tiering';
 
 import { API_KEYS } from '../access/access-control.ts';
 import { isLoopback } from '../access/request-source.ts';
-import { openTieredStore, probeBucket } from '../open-tier.ts';
-import { DEFAULT_HOST } from '../server-options.ts';
-import { startServer } from '../start-server.ts';
-import { onlyThread } from '../thread-part.ts';
+import { DEFAULT_HOST } from '../base/server-options.ts';
+import { onlyThread } from '../counts/thread-part.ts';
+import { openTieredStore, probeBucket } from '../serve/open-tier.ts';
+import { startServer } from '../serve/start-server.ts';
 import type { ClusterSettings } from './cluster-settings.ts';
 import type { Settings } from './environment.ts';
 import { openCluster } from './open-cluster.ts';

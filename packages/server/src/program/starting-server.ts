@@ -9,7 +9,7 @@ import type { AddressInfo } from 'node:net';
 import type { SecureContextOptions } from 'node:tls';
 
 import { DEFAULT_LIMITS } from '../access/limits.ts';
-import { DEFAULT_HOST, DEFAULT_PORT, type ServerOptions } from '../server-options.ts';
+import { DEFAULT_HOST, DEFAULT_PORT, type ServerOptions } from '../base/server-options.ts';
 
 export interface StartingServer extends AsyncDisposable {
   readonly port: number;

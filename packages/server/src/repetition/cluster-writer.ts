@@ -10,10 +10,10 @@ import { randomUUID } from 'node:crypto';
 import type { ClusterStore } from '@htkv/cluster';
 import type { Commit, CommitOptions, SingleInput } from '@htkv/engine';
 
+import { answeredElsewhere } from '../base/http-failure.ts';
 import { addToCounter } from '../data/counter-write.ts';
 import { ANSWERS } from '../data/own-records.ts';
 import type { CounterChange, RangeDeletion, Writer } from '../data/writer.ts';
-import { answeredElsewhere } from '../http-failure.ts';
 import type { KeptWrite, Mark } from './kept-write.ts';
 import { deleteAllButLast, removedBy } from './range-deletion.ts';
 

@@ -1,10 +1,10 @@
 /** Writes once: the result is stored as a receipt, in the same atomic unit as the write, which is refused if the receipt is there. */
 import type { Commit, CommitOptions, KvStore, SingleInput } from '@htkv/engine';
 
+import { answeredElsewhere } from '../base/http-failure.ts';
 import { addToCounter } from '../data/counter-write.ts';
 import { ANSWERS } from '../data/own-records.ts';
 import type { CounterChange, RangeDeletion, Writer } from '../data/writer.ts';
-import { answeredElsewhere } from '../http-failure.ts';
 import type { KeptWrite, Mark } from './kept-write.ts';
 import { deleteAllButLast, removedBy } from './range-deletion.ts';
 

@@ -10,11 +10,11 @@ import type { Entry, KvStore } from '@htkv/engine';
 import type { Namespace } from '@htkv/namespaces';
 import type { FastifyReply, FastifyRequest, preHandlerHookHandler } from 'fastify';
 
+import { answeredElsewhere, HttpFailure, invalidRequest, notSupported } from '../base/http-failure.ts';
 import type { DurableReads } from '../data/durable-reads.ts';
 import { ANSWERS } from '../data/own-records.ts';
 import type { Writer } from '../data/writer.ts';
-import { answeredElsewhere, HttpFailure, invalidRequest, notSupported } from '../http-failure.ts';
-import type { HttpServer } from '../schema-types.ts';
+import type { HttpServer } from '../http/schema-types.ts';
 import { ClusterWriter, withResultOf } from './cluster-writer.ts';
 import { decodeKeptWrite, type KeptWrite } from './kept-write.ts';
 import { ReceiptWriter } from './receipt-writer.ts';

@@ -4,9 +4,9 @@
  */
 import type { DurabilityOption, KvStore } from '@htkv/engine';
 
+import { answeredElsewhere } from '../base/http-failure.ts';
+import { answerTo } from '../base/server-failure.ts';
 import type { Writer } from '../data/writer.ts';
-import { answeredElsewhere } from '../http-failure.ts';
-import { answerTo } from '../server-failure.ts';
 import type { KeptWrite, Mark } from './kept-write.ts';
 
 /** `answers` are those that the server keeps. */

@@ -1,10 +1,10 @@
 /** Maintenance. */
 import { Type } from 'typebox';
 
-import { HttpFailure, notSupported } from '../http-failure.ts';
-import type { HttpServer } from '../schema-types.ts';
-import type { ServerContext } from '../server-context.ts';
-import { answerTo } from '../server-failure.ts';
+import { HttpFailure, notSupported } from '../base/http-failure.ts';
+import { answerTo } from '../base/server-failure.ts';
+import type { ServerContext } from '../context/server-context.ts';
+import type { HttpServer } from '../http/schema-types.ts';
 import { FailureSchema, NoBody } from './route-schemas.ts';
 
 const MigrateAnswer = Type.Object(

@@ -2,10 +2,10 @@
 import type { RangeContent } from '@htkv/engine';
 import { Type } from 'typebox';
 
+import { invalidRequest } from '../base/http-failure.ts';
+import type { ServerContext } from '../context/server-context.ts';
 import type { KeyCommand } from '../data/media-types.ts';
-import { invalidRequest } from '../http-failure.ts';
-import type { HttpServer } from '../schema-types.ts';
-import type { ServerContext } from '../server-context.ts';
+import type { HttpServer } from '../http/schema-types.ts';
 import { bytesOfText, EncodingSchema } from '../wire/byte-text.ts';
 import { expiryOf, type Clock } from '../wire/expiry.ts';
 import { entryPieces, JsonEntrySchema } from '../wire/json-entry.ts';

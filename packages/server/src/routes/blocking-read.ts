@@ -3,8 +3,8 @@ import { setTimeout as delay } from 'node:timers/promises';
 
 import type { FastifyRequest } from 'fastify';
 
+import type { ServerContext } from '../context/server-context.ts';
 import type { UserData } from '../data/user-data.ts';
-import type { ServerContext } from '../server-context.ts';
 import { judgeRead } from '../wire/entity-tag.ts';
 
 /** The time that a client has for its response afterwards. */

@@ -2,8 +2,8 @@
 import type { ClusterStore } from '@htkv/cluster';
 import { Type } from 'typebox';
 
-import { HttpFailure } from '../http-failure.ts';
-import type { HttpServer } from '../schema-types.ts';
+import { HttpFailure } from '../base/http-failure.ts';
+import type { HttpServer } from '../http/schema-types.ts';
 import { FailureSchema, NoBody } from './route-schemas.ts';
 
 const NodeStatus = Type.Object(

@@ -1,9 +1,9 @@
 /** `/counters/<key>`: numbers that several clients add to. */
 import { Type } from 'typebox';
 
-import { invalidRequest } from '../http-failure.ts';
-import type { HttpServer } from '../schema-types.ts';
-import type { ServerContext } from '../server-context.ts';
+import { invalidRequest } from '../base/http-failure.ts';
+import type { ServerContext } from '../context/server-context.ts';
+import type { HttpServer } from '../http/schema-types.ts';
 import { EncodingSchema } from '../wire/byte-text.ts';
 import { writeCondition } from '../wire/entity-tag.ts';
 import { expiryOf } from '../wire/expiry.ts';

@@ -2,9 +2,9 @@
 import { Type } from 'typebox';
 
 import { CUT_OFF, isCutOff } from '../access/consistency.ts';
-import { HttpFailure } from '../http-failure.ts';
-import type { HttpServer } from '../schema-types.ts';
-import type { ServerContext } from '../server-context.ts';
+import { HttpFailure } from '../base/http-failure.ts';
+import type { ServerContext } from '../context/server-context.ts';
+import type { HttpServer } from '../http/schema-types.ts';
 import { FailureSchema } from './route-schemas.ts';
 
 const HealthAnswer = Type.Object(

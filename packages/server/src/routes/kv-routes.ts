@@ -3,9 +3,9 @@ import { isUtf8 } from 'node:buffer';
 
 import { Type } from 'typebox';
 
-import { conditionFailed, HttpFailure, invalidRequest, keyNotFound } from '../http-failure.ts';
-import type { HttpServer } from '../schema-types.ts';
-import type { ServerContext } from '../server-context.ts';
+import { conditionFailed, HttpFailure, invalidRequest, keyNotFound } from '../base/http-failure.ts';
+import type { ServerContext } from '../context/server-context.ts';
+import type { HttpServer } from '../http/schema-types.ts';
 import { bytesOfText, textOfBytes } from '../wire/byte-text.ts';
 import { judgeRead, tagOf, writeCondition } from '../wire/entity-tag.ts';
 import { expiryOf } from '../wire/expiry.ts';

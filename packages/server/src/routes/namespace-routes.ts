@@ -3,7 +3,7 @@ import type { StorageManager } from '@htkv/namespaces';
 import { Type } from 'typebox';
 
 import { SMALL_BYTES } from '../access/held-memory.ts';
-import type { HttpServer } from '../schema-types.ts';
+import type { HttpServer } from '../http/schema-types.ts';
 import { FailureSchema, NoBody } from './route-schemas.ts';
 
 const limits = {

@@ -1,10 +1,10 @@
 /** `/entries` and `/count`: what has a prefix, or lies between two keys. */
 import { Type } from 'typebox';
 
+import { invalidRequest } from '../base/http-failure.ts';
+import type { ServerContext } from '../context/server-context.ts';
 import type { UserData } from '../data/user-data.ts';
-import { invalidRequest } from '../http-failure.ts';
-import type { HttpServer } from '../schema-types.ts';
-import type { ServerContext } from '../server-context.ts';
+import type { HttpServer } from '../http/schema-types.ts';
 import { cursorOf, keyOfCursor } from '../wire/cursor.ts';
 import { entryPieces, JsonEntrySchema, keyPieces } from '../wire/json-entry.ts';
 import { listPieces } from '../wire/json-pieces.ts';

@@ -2,10 +2,10 @@
 import type { TierStats } from '@htkv/tiering';
 import { Type } from 'typebox';
 
-import { notSupported } from '../http-failure.ts';
+import { notSupported } from '../base/http-failure.ts';
+import type { ServerContext } from '../context/server-context.ts';
+import type { HttpServer } from '../http/schema-types.ts';
 import { Metrics } from '../observation/metrics.ts';
-import type { HttpServer } from '../schema-types.ts';
-import type { ServerContext } from '../server-context.ts';
 import { FailureSchema } from './route-schemas.ts';
 
 const Time = Type.Optional(Type.Integer({ description: 'In milliseconds since the epoch.' }));

@@ -4,10 +4,10 @@ import type { TierJobs } from '@htkv/tiering';
 import type { FastifyReply } from 'fastify';
 import { Type } from 'typebox';
 
-import { notSupported } from '../http-failure.ts';
-import type { HttpServer } from '../schema-types.ts';
-import type { ServerContext } from '../server-context.ts';
-import { answerTo } from '../server-failure.ts';
+import { notSupported } from '../base/http-failure.ts';
+import { answerTo } from '../base/server-failure.ts';
+import type { ServerContext } from '../context/server-context.ts';
+import type { HttpServer } from '../http/schema-types.ts';
 import { textOfBytes } from '../wire/byte-text.ts';
 import { sendWhenDone, type JobResponse } from './long-response.ts';
 import { FailureSchema } from './route-schemas.ts';

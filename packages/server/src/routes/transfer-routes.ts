@@ -6,12 +6,12 @@ import { LostValues } from '@htkv/tiering/internal';
 import type { FastifyReply } from 'fastify';
 import { Type } from 'typebox';
 
-import { HeldMemory } from '../access/held-memory.ts';
 import { encodingRefused } from '../access/declared-parts.ts';
 import { namespaceOf } from '../access/exchange.ts';
-import { invalidRequest, notSupported } from '../http-failure.ts';
-import type { HttpServer } from '../schema-types.ts';
-import type { ServerContext } from '../server-context.ts';
+import { HeldMemory } from '../access/held-memory.ts';
+import { invalidRequest, notSupported } from '../base/http-failure.ts';
+import type { ServerContext } from '../context/server-context.ts';
+import type { HttpServer } from '../http/schema-types.ts';
 import { linesOf, readEntries } from '../transfer/entry-reader.ts';
 import { MEDIA_TYPES, writtenEntries, type TransferFormat } from '../transfer/entry-writer.ts';
 import { importEntries } from '../transfer/import-entries.ts';

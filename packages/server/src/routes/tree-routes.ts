@@ -3,9 +3,9 @@ import { Buffer } from 'node:buffer';
 
 import { Type } from 'typebox';
 
+import type { ServerContext } from '../context/server-context.ts';
 import { readTree, type TreeItem } from '../data/folders.ts';
-import type { HttpServer } from '../schema-types.ts';
-import type { ServerContext } from '../server-context.ts';
+import type { HttpServer } from '../http/schema-types.ts';
 import { bytesOfQuery, encodingFor, EncodingSchema, textOfBytes } from '../wire/byte-text.ts';
 import { cursorOf, keyOfCursor } from '../wire/cursor.ts';
 import { jsonLine, listPieces } from '../wire/json-pieces.ts';

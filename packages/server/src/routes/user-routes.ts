@@ -3,8 +3,8 @@ import type { ApiKeyRecord, AuthService, IssuedApiKey, UserRecord } from '@htkv/
 import { Type } from 'typebox';
 
 import type { AccessControl } from '../access/access-control.ts';
-import { HttpFailure } from '../http-failure.ts';
-import type { HttpServer } from '../schema-types.ts';
+import { HttpFailure } from '../base/http-failure.ts';
+import type { HttpServer } from '../http/schema-types.ts';
 import { checkedTime } from '../wire/expiry.ts';
 import { FailureSchema, NoBody } from './route-schemas.ts';
 

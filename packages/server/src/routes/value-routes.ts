@@ -7,10 +7,10 @@ import type { ColdHead } from '@htkv/tiering';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
 
+import { conditionFailed, keyNotFound } from '../base/http-failure.ts';
+import type { ServerContext } from '../context/server-context.ts';
 import type { UserData } from '../data/user-data.ts';
-import { conditionFailed, keyNotFound } from '../http-failure.ts';
-import type { HttpServer } from '../schema-types.ts';
-import type { ServerContext } from '../server-context.ts';
+import type { HttpServer } from '../http/schema-types.ts';
 import { partOf } from '../wire/byte-range.ts';
 import { EncodingSchema } from '../wire/byte-text.ts';
 import { judgeRead, tagOf, writeCondition } from '../wire/entity-tag.ts';

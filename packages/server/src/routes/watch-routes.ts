@@ -2,11 +2,11 @@
 import type { Position } from '@htkv/engine';
 import { Type } from 'typebox';
 
-import { HttpFailure } from '../http-failure.ts';
-import type { HttpServer } from '../schema-types.ts';
-import type { ServerContext } from '../server-context.ts';
-import { ChangeEvents } from '../wire/change-events.ts';
+import { HttpFailure } from '../base/http-failure.ts';
+import type { ServerContext } from '../context/server-context.ts';
+import type { HttpServer } from '../http/schema-types.ts';
 import { bytesOfQuery } from '../wire/byte-text.ts';
+import { ChangeEvents } from '../wire/change-events.ts';
 import { FailureSchema, rangeOf, rangeQuery } from './route-schemas.ts';
 
 const WatchQuery = rangeQuery({

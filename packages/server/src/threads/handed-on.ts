@@ -7,7 +7,7 @@ import { Agent, createServer, request as sendRequest, type RequestListener, type
 import { once } from 'node:events';
 import { pipeline } from 'node:stream';
 
-import type { ThreadPart } from '../thread-part.ts';
+import type { ThreadPart } from '../counts/thread-part.ts';
 
 /** Data outside of namespaces; every thread answers for it. */
 const FOR_EVERY_THREAD =

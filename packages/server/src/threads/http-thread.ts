@@ -4,12 +4,12 @@ import { isMainThread, parentPort, workerData } from 'node:worker_threads';
 import { createArgon2AesGcmAuth } from '@htkv/auth';
 import { SingleNodeEngine } from '@htkv/engine';
 
-import { RequestDurations, type DurationFigures } from '../observation/request-durations.ts';
-import { openTier, type TierSettings } from '../open-tier.ts';
-import { startServer } from '../start-server.ts';
-import type { ServerOptions } from '../server-options.ts';
+import type { ServerOptions } from '../base/server-options.ts';
+import { RequestDurations, type DurationFigures } from '../counts/request-durations.ts';
+import { SharedCounts } from '../counts/shared-counts.ts';
+import { openTier, type TierSettings } from '../serve/open-tier.ts';
+import { startServer } from '../serve/start-server.ts';
 import { handOnTo, type MainThread } from './handed-on.ts';
-import { SharedCounts } from '../observation/shared-counts.ts';
 
 export interface ThreadData {
   readonly isHttpThread: true;

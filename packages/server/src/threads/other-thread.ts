@@ -2,9 +2,9 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 
-import type { DurationFigures } from '../observation/request-durations.ts';
+import type { DurationFigures } from '../counts/request-durations.ts';
+import type { SharedCounts } from '../counts/shared-counts.ts';
 import type { Message, Order, ThreadData } from './http-thread.ts';
-import type { SharedCounts } from '../observation/shared-counts.ts';
 
 /** So that a thread which always dies does not take all the time of the processor. */
 const REPLACE_MS = 1000;

@@ -8,13 +8,13 @@ import { createServer } from 'node:net';
 
 import type { SingleNodeEngine } from '@htkv/engine';
 
-import { RequestDurations } from '../observation/request-durations.ts';
-import type { TierSettings } from '../open-tier.ts';
-import type { KvServer, ServerOptions } from '../server-options.ts';
-import { startServer } from '../start-server.ts';
+import type { KvServer, ServerOptions } from '../base/server-options.ts';
+import { RequestDurations } from '../counts/request-durations.ts';
+import { SharedCounts } from '../counts/shared-counts.ts';
+import type { TierSettings } from '../serve/open-tier.ts';
+import { startServer } from '../serve/start-server.ts';
 import { takeHandedOn, type MainThread } from './handed-on.ts';
 import { OtherThread, type ThreadStart } from './other-thread.ts';
-import { SharedCounts } from '../observation/shared-counts.ts';
 
 export interface Threads extends Pick<ThreadStart, 'program' | 'warn'> {
   /** That of the store, which this thread has opened. */

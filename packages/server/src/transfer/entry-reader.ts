@@ -12,7 +12,7 @@ import { Decoder, Encoder } from 'cbor-x';
 
 import type { HeldMemory } from '../access/held-memory.ts';
 import { JSON_VALUE_BYTES } from '../access/request-bodies.ts';
-import { invalidRequest } from '../http-failure.ts';
+import { invalidRequest } from '../base/http-failure.ts';
 import { countCborValues } from './cbor-size.ts';
 
 export interface ImportParameters {

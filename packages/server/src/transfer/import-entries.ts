@@ -5,10 +5,10 @@
 import type { ImportNotes, TransferEntry } from '@htkv/client/internal';
 import { errorCode } from '@htkv/engine';
 
+import { HttpFailure } from '../base/http-failure.ts';
+import { answerTo } from '../base/server-failure.ts';
 import type { KeyCommand } from '../data/media-types.ts';
 import type { UserData } from '../data/user-data.ts';
-import { HttpFailure } from '../http-failure.ts';
-import { answerTo } from '../server-failure.ts';
 import type { WriteCondition } from '../wire/entity-tag.ts';
 
 export interface ImportOptions {

@@ -1,7 +1,7 @@
 /** The part of a value that a request asks for with `Range` (RFC 9110), so that a download which broke can go on. */
 import type { IncomingHttpHeaders } from 'node:http';
 
-import { HttpFailure } from '../http-failure.ts';
+import { HttpFailure } from '../base/http-failure.ts';
 
 export interface BytePart {
   readonly start: number;

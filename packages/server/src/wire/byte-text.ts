@@ -6,7 +6,7 @@ import { Buffer, isUtf8 } from 'node:buffer';
 
 import { Type } from 'typebox';
 
-import { invalidRequest } from '../http-failure.ts';
+import { invalidRequest } from '../base/http-failure.ts';
 
 export type ByteEncoding = 'utf8' | 'base64' | 'hex';
 

@@ -4,7 +4,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 
 import type { Change, Position, StoreWatch } from '@htkv/engine';
 
-import { answerTo } from '../server-failure.ts';
+import { answerTo } from '../base/server-failure.ts';
 import { encodingFor, textOfBytes, type ByteEncoding } from './byte-text.ts';
 import { joined, jsonLine, objectPieces } from './json-pieces.ts';
 

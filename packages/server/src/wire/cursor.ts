@@ -7,7 +7,7 @@ import { createHash } from 'node:crypto';
 
 import type { RangeOptions } from '@htkv/engine';
 
-import { HttpFailure, invalidRequest } from '../http-failure.ts';
+import { HttpFailure, invalidRequest } from '../base/http-failure.ts';
 
 /** With the headers of a request, a longer key does not fit into 16 KiB as base64. */
 const URL_KEY_BYTES_MAX = 11_000;

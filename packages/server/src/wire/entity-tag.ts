@@ -4,7 +4,7 @@
  */
 import type { IncomingHttpHeaders } from 'node:http';
 
-import { conditionFailed, invalidRequest } from '../http-failure.ts';
+import { conditionFailed, invalidRequest } from '../base/http-failure.ts';
 
 const TAG_LIST = /^\s*(?:W\/)?"[^"]*"(?:\s*,\s*(?:W\/)?"[^"]*")*\s*$/;
 

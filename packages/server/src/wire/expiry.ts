@@ -1,5 +1,5 @@
 /** When a value is gone, as requests say it. */
-import { invalidRequest } from '../http-failure.ts';
+import { invalidRequest } from '../base/http-failure.ts';
 
 /** As milliseconds these are in the spring of 1970; as seconds they are 2001 to 2286. */
 const [SECONDS_MIN, SECONDS_MAX] = [1e9, 1e10];

@@ -6,7 +6,7 @@ import { Buffer } from 'node:buffer';
 
 import type { FastifyRequest } from 'fastify';
 
-import { invalidRequest } from '../http-failure.ts';
+import { invalidRequest } from '../base/http-failure.ts';
 import { bytesOfText, type ByteEncoding } from './byte-text.ts';
 
 /** The routes that end in a key. */

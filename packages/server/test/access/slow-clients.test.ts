@@ -6,7 +6,7 @@ import { until } from '@htkv/development/real-time';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { DEFAULT_LIMITS } from '../../src/access/limits.ts';
-import { createHttpServer } from '../../src/http-server.ts';
+import { createHttpServer } from '../../src/serve/http-server.ts';
 import { request, sendJson } from '../request.ts';
 import { served, type Served } from '../served.ts';
 

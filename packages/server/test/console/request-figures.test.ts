@@ -6,7 +6,7 @@ import {
   requestTotalsOf,
   type RequestTotals,
 } from '../../src/console/page/request-figures.ts';
-import { RequestDurations } from '../../src/observation/request-durations.ts';
+import { RequestDurations } from '../../src/counts/request-durations.ts';
 
 test('only the requests between two readings count, without those for the plots', async () => {
   const durations = new RequestDurations();

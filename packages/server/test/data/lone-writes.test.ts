@@ -2,9 +2,9 @@
 import type { Commit, SingleInput } from '@htkv/engine';
 import { expect, test, vi } from 'vitest';
 
+import type { ServedStore } from '../../src/base/served-store.ts';
+import { SharedCounts } from '../../src/counts/shared-counts.ts';
 import { LoneWrites } from '../../src/data/lone-writes.ts';
-import { SharedCounts } from '../../src/observation/shared-counts.ts';
-import type { ServedStore } from '../../src/served-store.ts';
 
 const RESULT: Commit<number> = { applied: true, outcomes: [], existed: [], versions: [], sequence: 1 };
 const set = (bytes: number): SingleInput => ({ type: 'set', key: 'k', value: new Uint8Array(bytes) });

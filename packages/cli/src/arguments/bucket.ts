@@ -1,0 +1,73 @@
+/** The bucket that has values of a store: named by flags and variables, and searched for nowhere else. */
+import { Option, type Command } from 'commander';
+import type { SingleNodeEngine } from '@htkv/engine';
+import type { S3Options, TieredStore, TierSettings } from '@htkv/tiering';
+import { bucketFrom, flagName, NO_BUCKET, TIER_VARIABLES, type TierVariable } from '@htkv/tiering/internal';
+
+import { usage } from '../terminal/failure.ts';
+import type { Io } from '../terminal/io.ts';
+
+export type Bucket = S3Options & TierSettings;
+/** A command that only reads has no options of jobs, so it changes no stored setting. */
+export type BucketUse = 'read' | 'write';
+
+export const BUCKET_HELP: string =
+  'Each option of the bucket has a variable, which its help names. Credentials come from AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY ' +
+  'and AWS_SESSION_TOKEN, unless --credentials is given. The package @aws-sdk/client-s3 has to be installed.';
+
+export function addBucketOptions(command: Command, use: BucketUse = 'read'): Command {
+  for (const variable of variablesFor(use)) command.addOption(optionOf(variable));
+  return command;
+}
+
+/** Whether the command line has a flag of {@link addBucketOptions}. */
+export function hasBucketFlags(command: Command): boolean {
+  return TIER_VARIABLES.some((variable) => flagText(command, variable) !== undefined);
+}
+
+/** Undefined unless a bucket and credentials are named. `command` is one with the bucket's options. Throws `CLI_USAGE`. */
+export function findBucket(env: Io['env'], command?: Command, use: BucketUse = 'read'): Bucket | undefined {
+  const flag = (variable: TierVariable): string | undefined => command && flagText(command, variable);
+  const wrong = (name: string, expected: string): Error => usage(`expected ${name} to be ${expected}`);
+  const bucket = bucketFrom({ env, flag, wrong }, variablesFor(use));
+  if (bucket === undefined && command !== undefined && hasBucketFlags(command)) throw noBucket();
+  return bucket;
+}
+
+export function noBucket(): Error {
+  return usage(`expected --bucket or ${NO_BUCKET}`);
+}
+
+/** Runs `use` on `engine` with the values in the bucket. Nothing moves by itself. */
+export async function withBucket<Result>(
+  engine: SingleNodeEngine,
+  bucket: Bucket,
+  use: (store: TieredStore) => Promise<Result>,
+): Promise<Result> {
+  const store = await openBucket(engine, bucket);
+  try {
+    return await use(store);
+  } finally {
+    await store.close();
+  }
+}
+
+export async function openBucket(engine: SingleNodeEngine, bucket: Bucket): Promise<TieredStore> {
+  const { TieredStore } = await import('@htkv/tiering');
+  return TieredStore.open(engine, { ...bucket, intervalMs: 0, returnAtRead: 0 });
+}
+
+function variablesFor(use: BucketUse): readonly TierVariable[] {
+  return TIER_VARIABLES.filter(
+    ({ concerns }) => concerns === 'bucket' || (concerns === 'jobs' && use === 'write'),
+  );
+}
+
+function optionOf(variable: TierVariable): Option {
+  const { syntax, help, name } = variable;
+  return new Option(`${flagName(variable)} <${syntax.placeholder}>`, `${help} (${name})`);
+}
+
+function flagText(command: Command, variable: TierVariable): string | undefined {
+  return command.getOptionValue(optionOf(variable).attributeName()) as string | undefined;
+}

@@ -1,0 +1,94 @@
+/** The options that select a range of keys, shared by all commands that read or count one. */
+import { InvalidArgumentError, Option, type Command } from 'commander';
+import type { RangeOptions } from '@htkv/engine';
+
+import type { ByteEncoding } from '../terminal/byte-encoding.ts';
+import { usage } from '../terminal/failure.ts';
+import { cursorKey } from './cursor.ts';
+import { keyArgument } from './key-argument.ts';
+
+export interface RangeWords {
+  readonly prefix?: string;
+  readonly gt?: string;
+  readonly gte?: string;
+  readonly lt?: string;
+  readonly lte?: string;
+  readonly reverse?: boolean;
+  readonly limit?: number;
+  readonly cursor?: string;
+}
+
+/** Adds the bounds, without limit and direction. */
+export function addBoundOptions(command: Command): Command {
+  return command
+    .option('-p, --prefix <prefix>', 'only keys that begin with PREFIX')
+    .option('--gte <key>', 'only KEY and keys behind it')
+    .option('--gt <key>', 'only keys behind KEY')
+    .option('--lte <key>', 'only KEY and keys before it')
+    .option('--lt <key>', 'only keys before KEY');
+}
+
+/** Adds the bounds, a direction, a limit and a start position. */
+export function addRangeOptions(command: Command): Command {
+  return addBoundOptions(command)
+    .option('-r, --reverse', 'from the last key to the first')
+    .option('-n, --limit <count>', 'at most so many', wholeNumber)
+    .addOption(new Option('--cursor <cursor>', 'go on behind the place that an earlier command told'));
+}
+
+/** The range that the options select. Throws `CLI_USAGE`. */
+export function rangeOf(words: RangeWords, encoding: ByteEncoding): RangeOptions {
+  const key = (text: string | undefined, what: 'KEY' | 'PREFIX' = 'KEY'): Uint8Array | undefined =>
+    text === undefined ? undefined : keyArgument(text, encoding, what);
+  const { reverse, limit } = words;
+  const range = {
+    prefix: key(words.prefix, 'PREFIX'),
+    gte: key(words.gte),
+    lte: key(words.lte),
+    gt: key(words.gt),
+    lt: key(words.lt),
+    reverse,
+    limit,
+  };
+  if (words.cursor === undefined) return range;
+  const bound = reverse === true ? 'lt' : 'gt';
+  if (range[bound] !== undefined) throw usage(`expected --cursor or --${bound}, got both`);
+  return { ...range, [bound]: cursorKey(words.cursor) };
+}
+
+export function wholeNumber(text: string): number {
+  const count = Number(text);
+  if (/^\d+$/.test(text) && Number.isSafeInteger(count)) return count;
+  throw new InvalidArgumentError('Expected a whole number.');
+}
+
+export function positiveNumber(text: string): number {
+  const count = wholeNumber(text);
+  if (count > 0) return count;
+  throw new InvalidArgumentError('Expected a whole number from 1.');
+}
+
+/** The part of `range` that remains after `count` entries up to `lastKey`; all of it before the first one. */
+export function rangeBehind(
+  range: RangeOptions,
+  lastKey: Uint8Array | undefined,
+  count: number,
+): RangeOptions {
+  if (lastKey === undefined) return range;
+  const bounds = range.reverse === true ? { lte: undefined, lt: lastKey } : { gte: undefined, gt: lastKey };
+  return { ...range, ...bounds, limit: range.limit === undefined ? undefined : range.limit - count };
+}
+
+/** Whether `key` satisfies the bounds and the prefix of a range from {@link rangeOf}. */
+export function isWithin({ prefix, gt, gte, lt, lte }: RangeOptions, key: Uint8Array): boolean {
+  const order = (bound: RangeOptions['gt']): number | undefined =>
+    bound === undefined ? undefined : Buffer.compare(key, Buffer.from(bound));
+  const start = prefix === undefined ? undefined : Buffer.from(prefix);
+  return (
+    (start === undefined || start.equals(key.subarray(0, start.length))) &&
+    (order(gt) ?? 1) > 0 &&
+    (order(gte) ?? 0) >= 0 &&
+    (order(lt) ?? -1) < 0 &&
+    (order(lte) ?? 0) <= 0
+  );
+}

@@ -1,0 +1,83 @@
+/** Parses times and durations into milliseconds. */
+import { InvalidArgumentError, Option } from 'commander';
+
+import type { CommandContext } from '../context/command-context.ts';
+import { say } from '../context/say.ts';
+
+/** A date, or a date with a time and its zone. */
+const DATE = /^\d{4}-\d{2}-\d{2}(T\d{2}:\d{2}(:\d{2})?(\.\d+)?(Z|[+-]\d{2}:\d{2}))?$/;
+/** Milliseconds, as `--json` prints times; fewer digits are probably a mistake. */
+const MILLISECONDS = /^\d{12,15}$/;
+const UNIT_MS: Readonly<Record<string, number>> = {
+  ms: 1,
+  s: 1000,
+  m: 60_000,
+  h: 3_600_000,
+  d: 86_400_000,
+};
+
+/**
+ * Parses a date, a date with time, or milliseconds since the epoch. Throws an error that the parser reports as a
+ * wrong command line.
+ */
+export function moment(text: string): number {
+  const milliseconds = momentOf(text);
+  if (milliseconds !== undefined) return milliseconds;
+  throw new InvalidArgumentError('Expected a date, a date and time with its zone, or milliseconds.');
+}
+
+/** As {@link moment}; `undefined` if `text` is no such time. */
+export function momentOf(text: string): number | undefined {
+  if (MILLISECONDS.test(text)) return Number(text);
+  const milliseconds = DATE.test(text) && isDay(text.slice(0, 10)) ? Date.parse(text) : Number.NaN;
+  return Number.isSafeInteger(milliseconds) && milliseconds >= 0 ? milliseconds : undefined;
+}
+
+/** Whether the date exists: `Date.parse` takes February 30 for March 2. */
+function isDay(text: string): boolean {
+  const start = Date.parse(text);
+  return !Number.isNaN(start) && new Date(start).toISOString().startsWith(text);
+}
+
+/** A length of time, as it was given. */
+export interface Duration {
+  readonly milliseconds: number;
+  readonly text: string;
+}
+
+/** Parses a duration such as `90s`, `15m`, `12h` or `7d`; a number alone is milliseconds. */
+export function duration(text: string): Duration {
+  const match = /^(\d{1,15})(ms|s|m|h|d)?$/.exec(text);
+  const milliseconds = match === null ? Number.NaN : Number(match[1]) * UNIT_MS[match[2] ?? 'ms']!;
+  if (Number.isSafeInteger(milliseconds)) return { milliseconds, text };
+  throw new InvalidArgumentError('Expected a length of time, as 90s, 15m, 12h or 7d.');
+}
+
+/** Parses what {@link moment} does, and `90d` for 90 days from now. */
+export function expiry(text: string): number {
+  return /^\d+[a-z]+$/.test(text) ? Date.now() + duration(text).milliseconds : moment(text);
+}
+
+/** The option for the time between two readings of a store that is watched. */
+export function intervalOption(what: string): Option {
+  return new Option('--interval <time>', `${what}, as 500ms or 5s`)
+    .argParser((text) => {
+      const parsed = duration(text);
+      if (parsed.milliseconds > 0) return parsed;
+      throw new InvalidArgumentError('Expected a length of time from 1ms.');
+    })
+    .default({ milliseconds: 2000, text: '2s' } satisfies Duration, '2s');
+}
+
+/** The milliseconds of `given`. A number without a unit is reported: most programs mean seconds by it. */
+export async function millisecondsOf(
+  context: CommandContext,
+  option: string,
+  given: Duration,
+): Promise<number> {
+  const { milliseconds, text } = given;
+  if (/^\d+$/.test(text) && milliseconds > 0) {
+    await say(context, `${option} ${text} is ${text} milliseconds: write ${text}ms, or ${text}s for seconds`);
+  }
+  return milliseconds;
+}

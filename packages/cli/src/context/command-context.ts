@@ -1,0 +1,145 @@
+/**
+ * The context that every command gets, and the options that several commands share. A command is a function that adds
+ * itself to the program; its file under `commands` has its arguments, its help and its action.
+ */
+import { Option, type Command } from 'commander';
+
+import type { ByteEncoding } from '../terminal/byte-encoding.ts';
+import type { Style } from '../terminal/colours.ts';
+import type { ExitCode } from '../terminal/exit-codes.ts';
+import { usage } from '../terminal/failure.ts';
+import type { Io } from '../terminal/io.ts';
+import type { Output } from '../terminal/output.ts';
+import type { ConfigFile } from './config-file.ts';
+import { chooseDataDir } from './data-dir.ts';
+import { requireOneStore } from './store-folder.ts';
+import { serverPlace, type StorePlace } from './store-place.ts';
+
+export interface CommandContext {
+  readonly io: Io;
+  /** For data only. */
+  readonly stdout: Output;
+  /** For messages. */
+  readonly stderr: Output;
+  /** Text styles for `stdout`. */
+  readonly style: Style;
+  /** Whether messages other than errors are suppressed. */
+  readonly isQuiet: boolean;
+  /** Defaults from the configuration file. */
+  readonly config: ConfigFile;
+  /** Runs another command with its own streams and environment, and resolves with its exit code. Never rejects. */
+  readonly runWords: (words: readonly string[], io: Io) => Promise<ExitCode>;
+}
+
+/** Adds a command to the program. */
+export type CommandDefinition = (program: Command, context: CommandContext) => void;
+
+export interface EncodingOptions {
+  readonly hex?: boolean;
+  readonly base64?: boolean;
+}
+
+export interface JsonOption {
+  readonly json?: boolean;
+}
+
+/** Adds a command. `example` is one or more command lines. */
+export function addCommand(program: Command, nameAndArguments: string, example: string): Command {
+  return addSwitches(program.command(nameAndArguments)).addHelpText(
+    'after',
+    `\nExample:\n${example.replaceAll(/^/gm, '  ')}`,
+  );
+}
+
+/** Adds a command that works on a store, in a directory or behind a server. */
+export function addAnyStoreCommand(program: Command, nameAndArguments: string, example: string): Command {
+  return addServerOptions(addStoreCommand(program, nameAndArguments, example));
+}
+
+/** Adds a command that works on the directory of a store. */
+export function addStoreCommand(program: Command, nameAndArguments: string, example: string): Command {
+  return addCommand(program, nameAndArguments, example).addOption(dataDirOption());
+}
+
+/** Adds the options that every command has. `switches.ts` evaluates them. */
+export function addSwitches(command: Command): Command {
+  return command
+    .addOption(new Option('-q, --quiet', 'say nothing but what was asked for, and failures'))
+    .addOption(new Option('--no-color', 'no colours; so does NO_COLOR in the environment'));
+}
+
+export function dataDirOption(): Option {
+  return new Option('-d, --data-dir <dir>', 'directory of the store; HTKV_DATA_DIR unless given');
+}
+
+export function addServerOptions(command: Command): Command {
+  return command
+    .option('--url <url>', 'address of a server, in place of a directory')
+    .option('--token <token>', 'API key for the server; better in HTKV_TOKEN, which other users cannot see');
+}
+
+/** Adds options for text that may be given as digits; `what` names it in the help. */
+export function addEncodingOptions(command: Command, what: string): Command {
+  return command
+    .addOption(new Option('--hex', `${what} as hexadecimal digits`).conflicts('base64'))
+    .addOption(new Option('--base64', `${what} as base64`));
+}
+
+export function jsonOption(shape: string): Option {
+  return new Option('--json', `print ${shape}`);
+}
+
+export function encodingOf(options: EncodingOptions): ByteEncoding {
+  if (options.hex === true) return 'hex';
+  return options.base64 === true ? 'base64' : 'utf8';
+}
+
+/** The directory of the store for `command`. `argument` is the one among its arguments, for commands that take it. */
+export function dataDirOf(command: Command, context: CommandContext, argument?: string): string {
+  return requireOneStore(directoryOrFolderOf(command, context, argument));
+}
+
+/** As {@link dataDirOf}, for a command that also takes a folder of stores. */
+export function directoryOrFolderOf(
+  command: Command,
+  { io, config }: CommandContext,
+  argument?: string,
+): string {
+  const option = command.opts<{ dataDir?: string }>().dataDir;
+  let globalOption: string | undefined;
+  for (let parent = command.parent; parent !== null; parent = parent.parent) {
+    globalOption ??= parent.opts<{ dataDir?: string }>().dataDir;
+  }
+  return chooseDataDir({ option, globalOption, argument }, io.env, config.dataDir);
+}
+
+/** The store for `command`: behind the server of `--url`, else in the directory of {@link dataDirOf}. */
+export function storePlaceOf(command: Command, context: CommandContext, argument?: string): StorePlace {
+  const place = placeOrFolderOf(command, context, argument);
+  return typeof place === 'string' ? requireOneStore(place) : place;
+}
+
+/** As {@link storePlaceOf}, for a command that also takes a folder of stores. */
+export function placeOrFolderOf(command: Command, context: CommandContext, argument?: string): StorePlace {
+  const url = serverOption(command, 'url');
+  const token = serverOption(command, 'token');
+  if (url === undefined) {
+    if (token !== undefined) throw usage('expected --url with --token');
+    return directoryOrFolderOf(command, context, argument);
+  }
+  if (argument !== undefined || command.optsWithGlobals()['dataDir'] !== undefined) {
+    throw usage('expected a data directory or --url, got both');
+  }
+  return serverPlace(url, token, context.io.env);
+}
+
+/** What is given before or behind the command. */
+export function serverOption(command: Command, name: 'url' | 'token'): string | undefined {
+  const given = new Set<string>();
+  for (let each: Command | null = command; each !== null; each = each.parent) {
+    const value = each.opts<{ url?: string; token?: string }>()[name];
+    if (value !== undefined) given.add(value);
+  }
+  if (given.size > 1) throw usage(`expected one --${name}, got two`);
+  return [...given][0];
+}

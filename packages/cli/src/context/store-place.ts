@@ -1,0 +1,95 @@
+/** Where the store of a command is: in a directory, or behind a server that has it open. */
+import { CodedError, errorCode, SingleNodeEngine, type KvStore } from '@htkv/engine';
+import type { HttpStore } from '@htkv/client';
+
+import { usage } from '../terminal/failure.ts';
+import type { Io } from '../terminal/io.ts';
+import { changeStore, readStore } from './open-store.ts';
+
+export interface ServerPlace {
+  readonly url: string;
+  readonly token: string | undefined;
+}
+
+/** The path of a directory, or a server. */
+export type StorePlace = string | ServerPlace;
+
+/** The characters that a header can have. */
+const TOKEN = /^[\x21-\x7e]+$/;
+/** Reasons of a failure after the request was sent. */
+const WAS_SENT = /^(?:ECONNRESET|EPIPE|HPE_|UND_ERR_(?!CONNECT))/;
+
+/** `token` is that of the command line, before the one of the environment. Throws `CLI_USAGE`. */
+export function serverPlace(url: string, token: string | undefined, env: Io['env']): ServerPlace {
+  const { protocol, username, password, search, hash } = URL.canParse(url) ? new URL(url) : {};
+  const isPlain = [username, password, search, hash].every((part) => part === '');
+  if (!isPlain || (protocol !== 'http:' && protocol !== 'https:')) {
+    throw usage('expected the address of a server with --url, as http://127.0.0.1:8080');
+  }
+  const given = token ?? (env['HTKV_TOKEN'] === '' ? undefined : env['HTKV_TOKEN']);
+  if (given !== undefined && !TOKEN.test(given)) {
+    throw usage('expected a token as apikey create prints it, in --token or HTKV_TOKEN');
+  }
+  return { url, token: given };
+}
+
+/** The directory, if the store is in one. */
+export function directoryOf(place: StorePlace): string | undefined {
+  return typeof place === 'string' ? place : undefined;
+}
+
+/** Runs `use` on the store, as {@link readStore} does on that of a directory. */
+export function readPlace<Result>(
+  place: StorePlace,
+  use: (store: KvStore) => Result | Promise<Result>,
+): Promise<Result> {
+  return typeof place === 'string' ? readStore(place, use) : withServer(place, use);
+}
+
+/** Runs `use` on the store, opened for writing. Only in a directory can one be created. */
+export function changePlace<Result>(
+  place: StorePlace,
+  createIfMissing: boolean,
+  use: (store: KvStore) => Result | Promise<Result>,
+): Promise<Result> {
+  return typeof place === 'string' ? changeStore(place, createIfMissing, use) : withServer(place, use);
+}
+
+export async function withServer<Result>(
+  { url, token }: ServerPlace,
+  use: (store: HttpStore) => Result | Promise<Result>,
+): Promise<Result> {
+  // Most commands work on a directory, and start sooner without it.
+  const { HttpStore } = await import('@htkv/client');
+  const store = new HttpStore(url, { token, fetch: impatientFetch(url) });
+  try {
+    return await use(store);
+  } finally {
+    await store.close();
+  }
+}
+
+/** The number of all keys, where it is known without counting them. */
+export function knownSize(store: KvStore): number | undefined {
+  return store instanceof SingleNodeEngine ? store.size : undefined;
+}
+
+/**
+ * A `fetch` that rejects with `CLIENT_UNREACHABLE` if there is no server at first. The client would wait for one, which
+ * would hide a wrong address. A server that has answered before is waited for.
+ */
+export function impatientFetch(url: string): typeof fetch {
+  let hasAnswered = false;
+  return async (input, init) => {
+    try {
+      const response = await fetch(input, init);
+      hasAnswered = true;
+      return response;
+    } catch (error) {
+      const reason = error instanceof Error ? errorCode(error.cause) : undefined;
+      const wasSent = reason === undefined || WAS_SENT.test(reason);
+      if (hasAnswered || wasSent || init?.signal?.aborted === true) throw error;
+      throw new CodedError('CLIENT_UNREACHABLE', `no server answers at ${url} (${reason})`, { cause: error });
+    }
+  };
+}

@@ -1,0 +1,62 @@
+/** Formats one record of the log as text and as JSON, with its position. */
+import type { PlacedRecord } from '@htkv/engine';
+
+import type { ByteEncoding } from '../terminal/byte-encoding.ts';
+import { printable } from '../terminal/printable.ts';
+import { jsonEntry } from './json-entry.ts';
+import { readableTime } from './plain-table.ts';
+
+const TYPES = { 1: 'set', 2: 'delete' } as const;
+/** Maximum number of characters of a key or value in a line. */
+const SHOWN_MAX = 60;
+
+/** The stable JSON form of a record: members may be added, but not changed or removed. */
+export function recordAsJson(segmentId: number, record: PlacedRecord, encoding: ByteEncoding): object {
+  const { offset, bytes, head, key, value, pointer, isSound } = record;
+  const { type, version, sequence, timestamp, expiresAt, valueBytes } = head;
+  return {
+    segment: segmentId,
+    offset,
+    bytes,
+    type: TYPES[type],
+    ...jsonEntry(key, value, encoding),
+    version,
+    sequence,
+    timestamp,
+    expiresAt,
+    valueBytes,
+    valueFile: pointer?.valueId,
+    isSound,
+  };
+}
+
+/** A line of `inspect segment --records`, with columns separated by tabs. */
+export function recordLine({ offset, bytes, head, key, isSound }: PlacedRecord): string {
+  const { type, version, sequence } = head;
+  const mark = isSound ? 'sound' : 'DAMAGED';
+  return [offset, bytes, TYPES[type], sequence, version, mark, printable(key)].join('\t');
+}
+
+/** All fields of a record, as pairs of name and value. */
+export function recordFacts(segmentId: number, record: PlacedRecord): [name: string, value: string][] {
+  const { offset, bytes, head, key, value, pointer, isSound } = record;
+  const { type, version, sequence, timestamp, expiresAt, previous, valueBytes } = head;
+  return [
+    ['place', `segment ${segmentId}, byte ${offset}, ${bytes} bytes`],
+    ['type', TYPES[type]],
+    ['checksum', isSound ? 'matches' : 'DOES NOT MATCH'],
+    ['key', shortened(printable(key))],
+    ...(value === undefined ? [] : [['value', shortened(printable(value))] as [string, string]]),
+    ...(pointer === undefined ? [] : [['value in file', `value ${pointer.valueId}`] as [string, string]]),
+    ['value bytes', String(valueBytes)],
+    ['version', String(version)],
+    ['sequence', String(sequence)],
+    ['time', readableTime(timestamp)],
+    ...(expiresAt === undefined ? [] : [['expires', readableTime(expiresAt)] as [string, string]]),
+    ['replaces', previous === 0 ? 'nothing' : `the record at address ${previous}`],
+  ];
+}
+
+function shortened(text: string): string {
+  return text.length <= SHOWN_MAX ? text : `${text.slice(0, SHOWN_MAX)}... (${text.length} characters)`;
+}

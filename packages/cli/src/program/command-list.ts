@@ -1,0 +1,55 @@
+/**
+ * The commands, in the order of the help. Each is loaded on demand, because a `get` that loads all other commands
+ * takes twice as long.
+ */
+import { commandPlace } from '../completion/command-words.ts';
+import type { CommandDefinition } from '../context/command-context.ts';
+
+type LoadCommand = () => Promise<CommandDefinition>;
+
+const COMMANDS: readonly (readonly [name: string, load: LoadCommand])[] = [
+  ['put', async () => (await import('../commands/put.ts')).addPut],
+  ['get', async () => (await import('../commands/get.ts')).addGet],
+  ['delete', async () => (await import('../commands/delete.ts')).addDelete],
+  ['has', async () => (await import('../commands/has.ts')).addHas],
+  ['list', async () => (await import('../commands/list.ts')).addList],
+  ['scan', async () => (await import('../commands/scan.ts')).addScan],
+  ['keys', async () => (await import('../commands/keys.ts')).addKeys],
+  ['count', async () => (await import('../commands/count.ts')).addCount],
+  ['watch', async () => (await import('../commands/watch.ts')).addWatch],
+  ['import', async () => (await import('../commands/import.ts')).addImport],
+  ['export', async () => (await import('../commands/export.ts')).addExport],
+  ['bench', async () => (await import('../commands/bench.ts')).addBench],
+  ['stats', async () => (await import('../commands/stats.ts')).addStats],
+  ['segments', async () => (await import('../commands/segments.ts')).addSegments],
+  ['space', async () => (await import('../commands/space.ts')).addSpace],
+  ['inspect', async () => (await import('../commands/inspect.ts')).addInspect],
+  ['compact', async () => (await import('../commands/compact.ts')).addCompact],
+  ['checkpoint', async () => (await import('../commands/checkpoint.ts')).addCheckpoint],
+  ['check', async () => (await import('../commands/check.ts')).addCheck],
+  ['salvage', async () => (await import('../commands/salvage.ts')).addSalvage],
+  ['backup', async () => (await import('../commands/backup.ts')).addBackup],
+  ['restore', async () => (await import('../commands/restore.ts')).addRestore],
+  ['upgrade', async () => (await import('../commands/upgrade.ts')).addUpgrade],
+  ['tier', async () => (await import('../commands/tier.ts')).addTier],
+  ['cluster', async () => (await import('../commands/cluster.ts')).addCluster],
+  ['unlock', async () => (await import('../commands/unlock.ts')).addUnlock],
+  ['reset-clock', async () => (await import('../commands/reset-clock.ts')).addResetClock],
+  ['list-users', async () => (await import('../commands/list-users.ts')).addListUsers],
+  ['user', async () => (await import('../commands/user.ts')).addUser],
+  ['apikey', async () => (await import('../commands/apikey.ts')).addApiKey],
+  ['rewrap', async () => (await import('../commands/rewrap.ts')).addRewrap],
+  ['shell', async () => (await import('../commands/shell.ts')).addShell],
+  ['completion', async () => (await import('../commands/completion.ts')).addCompletion],
+];
+
+/** Commands that need the definitions of all others. */
+const NEED_ALL: ReadonlySet<string> = new Set(['shell', 'completion', 'help']);
+/** The commands that `argv` needs: the one that it names, or all if it names none or one in `NEED_ALL`. */
+export async function neededCommands(argv: readonly string[]): Promise<readonly CommandDefinition[]> {
+  const place = commandPlace(argv);
+  const word = place === undefined ? undefined : argv[place];
+  const named = word === undefined || NEED_ALL.has(word) ? [] : COMMANDS.filter(([name]) => name === word);
+  const needed = named.length > 0 ? named : COMMANDS;
+  return Promise.all(needed.map(([, load]) => load()));
+}

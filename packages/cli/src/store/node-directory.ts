@@ -1,0 +1,14 @@
+/** The directory of a cluster's node may lack long values, which only other nodes or the cold tier keep. */
+import { FOLLOWER_ONLY, type SingleNodeEngine } from '@htkv/engine';
+
+import { usage } from '../terminal/failure.ts';
+
+export function isNodeDirectory(engine: SingleNodeEngine): boolean {
+  return engine.system(FOLLOWER_ONLY.system).has(FOLLOWER_ONLY.key);
+}
+
+export function valuesAtOtherNodes(): Error {
+  return usage(
+    'this directory of a node lacks values that other nodes keep, or a bucket: expected --url with the address of a node',
+  );
+}

@@ -1,0 +1,31 @@
+/** Reads a store with all its values: those that a tier has moved come from the bucket that the environment names. */
+import { CodedError, errorCode, SingleNodeEngine, type KvStore } from '@htkv/engine';
+import { NO_BUCKET } from '@htkv/tiering/internal';
+
+import { findBucket, withBucket } from '../arguments/bucket.ts';
+import { readPlace, type StorePlace } from '../context/store-place.ts';
+import type { Io } from '../terminal/io.ts';
+import { isNodeDirectory, valuesAtOtherNodes } from './node-directory.ts';
+
+/** As `readPlace`. Throws `STORAGE_VALUE_OUTSIDE` if a value is needed from a bucket that nothing names. */
+export function readValues<Result>(
+  { env }: Io,
+  place: StorePlace,
+  use: (store: KvStore) => Promise<Result>,
+): Promise<Result> {
+  return readPlace(place, async (store) => {
+    if (!(store instanceof SingleNodeEngine) || !store.stats().hasValuesOutside) return use(store);
+    const isNode = isNodeDirectory(store);
+    const bucket = isNode ? undefined : findBucket(env);
+    if (bucket !== undefined) return withBucket(store, bucket, use);
+    try {
+      return await use(store);
+    } catch (error) {
+      const code = errorCode(error);
+      if (code?.endsWith('_VALUE_OUTSIDE') !== true) throw error;
+      if (isNode) throw valuesAtOtherNodes();
+      const message = `a value is in object storage: expected ${NO_BUCKET}, and S3_ENDPOINT unless it is AWS`;
+      throw new CodedError(code, message, { cause: error });
+    }
+  });
+}

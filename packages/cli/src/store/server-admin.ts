@@ -1,0 +1,153 @@
+/** What administrators ask of a running server: maintenance, backups, users, API keys and nodes. */
+import { CodedError, errorCode } from '@htkv/engine';
+
+import { impatientFetch, type ServerPlace } from '../context/store-place.ts';
+import type { ShownKey, ShownUser, Users } from './users.ts';
+
+type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
+
+/** Asks for `path` below `/admin/`. Throws what the server refuses, with its code. */
+export function askServer(
+  place: ServerPlace,
+  method: Method,
+  path: string,
+  body?: object,
+): Promise<Response> {
+  return sendOnce(place, method, `/admin/${path}`, body);
+}
+
+/** Asks for `path` below `/cluster`. Throws what the server refuses, with its code. */
+export async function askCluster(place: ServerPlace, method: Method, path: string): Promise<Response> {
+  try {
+    return await sendOnce(place, method, `/cluster${path}`);
+  } catch (error) {
+    if (errorCode(error) !== 'SERVER_ROUTE_NOT_FOUND') throw error;
+    throw new CodedError('SERVER_NOT_SUPPORTED', `the server at ${place.url} is no node of a cluster`);
+  }
+}
+
+/** Resolves with the response to `path` below `/admin/`, whatever its status. */
+export function requestAdmin(place: ServerPlace, method: Method, path: string): Promise<Response> {
+  return request(place, method, `/admin/${path}`);
+}
+
+/** Sends it once, since it may not be idempotent. */
+function request(
+  { url, token }: ServerPlace,
+  method: Method,
+  path: string,
+  body?: object,
+): Promise<Response> {
+  return impatientFetch(url)(url.replace(/\/$/, '') + path, {
+    method,
+    headers: {
+      ...(token === undefined ? {} : { authorization: `Bearer ${token}` }),
+      ...(body === undefined ? {} : { 'content-type': 'application/json' }),
+    },
+    ...(body === undefined ? {} : { body: JSON.stringify(body) }),
+  });
+}
+
+async function sendOnce(...parts: Parameters<typeof request>): Promise<Response> {
+  const response = await request(...parts);
+  if (response.ok) return response;
+  const failure = (await response.json().catch(() => ({}))) as { error?: string; code?: string };
+  const { error = `expected the answer of a store, got HTTP status ${response.status}`, code } = failure;
+  throw new CodedError(code ?? 'CLIENT_NO_STORE', error);
+}
+
+export async function askJson<Answer>(...parts: Parameters<typeof askServer>): Promise<Answer> {
+  return (await (await askServer(...parts)).json()) as Answer;
+}
+
+/** The users of a server, as an `AuthService` has those of a directory. */
+export class ServerUsers implements Users {
+  readonly #place: ServerPlace;
+
+  constructor(place: ServerPlace) {
+    this.#place = place;
+  }
+
+  async createUser(username: string, password: string | Uint8Array): Promise<ShownUser> {
+    return askJson(this.#place, 'POST', 'users', { username, password: textOf(password) });
+  }
+
+  /** By id or name. */
+  async getUser(nameOrId: string): Promise<ShownUser | undefined> {
+    const query = new URLSearchParams({ name: nameOrId });
+    return (await askJson<{ users: ShownUser[] }>(this.#place, 'GET', `users?${query.toString()}`)).users[0];
+  }
+
+  async findUser(): Promise<undefined> {}
+
+  async deleteUser(userId: string): Promise<boolean> {
+    return this.#exists('DELETE', `users/${encodeURIComponent(userId)}`);
+  }
+
+  /** A server has no route for it: an admin there can reset the password. */
+  async changePassword(): Promise<false> {
+    return false;
+  }
+
+  async listUsers(): Promise<ShownUser[]> {
+    return (await askJson<{ users: ShownUser[] }>(this.#place, 'GET', 'users')).users;
+  }
+
+  async resetPassword(
+    userId: string,
+    password: string | Uint8Array,
+    options: { readonly revokeApiKeys?: boolean | undefined } = {},
+  ): Promise<boolean> {
+    const body = { password: textOf(password), ...options };
+    return this.#exists('PUT', `users/${encodeURIComponent(userId)}/password`, body);
+  }
+
+  async createApiKey(
+    ...[userId, label, options]: Parameters<Users['createApiKey']>
+  ): Promise<[ShownKey, string]> {
+    const { scopes = [], expiresAt } = options ?? {};
+    return issued(await askJson(this.#place, 'POST', `users/${userId}/keys`, { label, scopes, expiresAt }));
+  }
+
+  async listApiKeys(userId: string): Promise<ShownKey[]> {
+    return (await askJson<{ keys: ShownKey[] }>(this.#place, 'GET', `users/${userId}/keys`)).keys;
+  }
+
+  async updateApiKey(
+    ...[keyId, { expiresAt, ...changes }]: Parameters<Users['updateApiKey']>
+  ): Promise<ShownKey> {
+    const body = { ...changes, expiresAt: expiresAt === 'never' ? null : expiresAt };
+    return askJson(this.#place, 'PATCH', `keys/${encodeURIComponent(keyId)}`, body);
+  }
+
+  async rotateApiKey(...[keyId, options]: Parameters<Users['rotateApiKey']>): Promise<[ShownKey, string]> {
+    const query = options?.overlapMs === undefined ? '' : `?overlapMs=${options.overlapMs}`;
+    return issued(await askJson(this.#place, 'POST', `keys/${encodeURIComponent(keyId)}/rotate${query}`));
+  }
+
+  async revokeApiKey(keyId: string): Promise<boolean> {
+    return this.#exists('DELETE', `keys/${encodeURIComponent(keyId)}`);
+  }
+
+  async revokeApiKeys(userId: string): Promise<number> {
+    return (await askJson<{ revoked: number }>(this.#place, 'DELETE', `users/${userId}/keys`)).revoked;
+  }
+
+  async #exists(method: Method, path: string, body?: object): Promise<boolean> {
+    try {
+      await askServer(this.#place, method, path, body);
+      return true;
+    } catch (error) {
+      if (error instanceof CodedError && error.code === 'SERVER_NOT_FOUND') return false;
+      throw error;
+    }
+  }
+}
+
+function issued({ token, ...key }: ShownKey & { readonly token: string }): [ShownKey, string] {
+  return [key, token];
+}
+
+function textOf(password: string | Uint8Array): string {
+  return typeof password === 'string' ? password : new TextDecoder().decode(password);
+}

@@ -1,0 +1,40 @@
+/** The jobs of the cold tier of a running server. */
+import { Buffer } from 'node:buffer';
+
+import { CodedError } from '@htkv/engine';
+
+import type { ServerPlace } from '../context/store-place.ts';
+import { requestAdmin } from './server-admin.ts';
+
+interface Failure {
+  readonly error?: string;
+  readonly code?: string;
+  readonly keys?: readonly string[];
+}
+
+/** Resolves with the result of `/admin/tier` plus `path`. Rejects with the job's code, and its `keys` if it names any. */
+export async function askTier<Result>(
+  place: ServerPlace,
+  method: 'GET' | 'POST',
+  path: string,
+): Promise<Result> {
+  const response = await requestAdmin(place, method, `tier${path}`);
+  const body = (await response.json().catch(() => undefined)) as Failure | undefined;
+  // A job that takes long has status 200 before it fails.
+  if (body?.code !== undefined && body.error !== undefined)
+    throw Object.defineProperty(new CodedError(body.code, body.error), 'keys', { value: keysOf(body) });
+  if (!response.ok)
+    throw new CodedError(
+      'CLIENT_NO_STORE',
+      `expected the answer of a store, got HTTP status ${response.status}`,
+    );
+  if (body === undefined) {
+    const message = `the server at ${place.url} has not sent the result; the job may still be running`;
+    throw new CodedError('CLIENT_UNREACHABLE', message);
+  }
+  return body as Result;
+}
+
+export function keysOf({ keys = [] }: Pick<Failure, 'keys'>): Uint8Array[] {
+  return keys.map((key) => Buffer.from(key, 'base64'));
+}

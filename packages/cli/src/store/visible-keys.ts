@@ -1,0 +1,102 @@
+/**
+ * Ranges without the records of users and API keys, which are no entries of the user's own. Commands that
+ * show entries leave them out and say how many there are.
+ */
+import { Option } from 'commander';
+import type { KvStore, RangeOptions, StoreRange } from '@htkv/engine';
+
+import type { CommandContext } from '../context/command-context.ts';
+import { say } from '../context/say.ts';
+import { directoryOf, type StorePlace } from '../context/store-place.ts';
+import { needsDirectory } from '../terminal/failure.ts';
+import { AUTH_RANGES } from './auth-keys.ts';
+
+export interface AllOption {
+  readonly all?: boolean;
+}
+
+export function allOption(): Option {
+  return new Option('-a, --all', 'also the records of users and API keys');
+}
+
+/** Whether a command leaves nothing out. A server keeps the records of users and API keys to itself, whatever is asked. */
+export function showsAll(place: StorePlace, { all = false }: AllOption): boolean {
+  if (directoryOf(place) !== undefined) return all;
+  if (all) throw needsDirectory('--all');
+  return true;
+}
+
+/**
+ * Calls `use` with each item that `read` gives for `range`, without the records of users and API keys unless `isAll`, and awaits it
+ * where it returns a promise.
+ */
+export async function forEachVisible<Item>(
+  range: RangeOptions,
+  isAll: boolean,
+  read: (part: RangeOptions) => StoreRange<Item>,
+  use: (item: Item) => Promise<void> | undefined,
+): Promise<void> {
+  let left = range.limit ?? Number.POSITIVE_INFINITY;
+  for (const part of isAll ? [range] : partsOf(range)) {
+    const items = read({ ...part, limit: left });
+    // A step of the event loop for each item would take longer than the item.
+    if (isIterable(items)) {
+      for (const item of items) {
+        left -= 1;
+        const isFull = use(item);
+        if (isFull !== undefined) await isFull;
+      }
+    } else {
+      for await (const item of items) {
+        left -= 1;
+        await use(item);
+      }
+    }
+  }
+}
+
+/** Whether the store is in this process. */
+function isIterable<Item>(items: StoreRange<Item>): items is StoreRange<Item> & Iterable<Item> {
+  return Symbol.iterator in items;
+}
+
+/** The number of keys that {@link forEachVisible} leaves out of `range`. */
+export async function hiddenIn(store: KvStore, range: RangeOptions): Promise<number> {
+  let hidden = 0;
+  for (const { gte, lt } of AUTH_RANGES)
+    hidden += await store.count({ ...narrowed(range, gte, lt), limit: undefined });
+  return hidden;
+}
+
+/** Says how many were left out, behind the output. */
+export async function sayHidden(context: CommandContext, hidden: number): Promise<void> {
+  if (hidden === 0) return;
+  await context.stdout.flush();
+  await say(context, `${hidden} records of users and API keys are left out; --all has them`);
+}
+
+/** The parts of `range` between the records of users and API keys. */
+export function partsOf(range: RangeOptions): readonly RangeOptions[] {
+  const parts = [undefined, ...AUTH_RANGES].map((before, index) =>
+    narrowed(range, before?.lt, AUTH_RANGES[index]?.gte),
+  );
+  return range.reverse === true ? parts.toReversed() : parts;
+}
+
+function narrowed(range: RangeOptions, gte: string | undefined, lt: string | undefined): RangeOptions {
+  return {
+    ...range,
+    gte: gte === undefined ? range.gte : latest(range.gte ?? gte, gte),
+    lt: lt === undefined ? range.lt : earliest(range.lt ?? lt, lt),
+  };
+}
+
+type Bound = NonNullable<RangeOptions['lt']>;
+
+function earliest(one: Bound, other: Bound): Bound {
+  return Buffer.compare(Buffer.from(one), Buffer.from(other)) < 0 ? one : other;
+}
+
+function latest(one: Bound, other: Bound): Bound {
+  return earliest(one, other) === one ? other : one;
+}

@@ -1,0 +1,33 @@
+/** What the routes share. */
+import type { ClusterStore } from '@htkv/cluster';
+import type { FastifyRequest } from 'fastify';
+
+import type { AccessControl } from '../access/access-control.ts';
+import type { Quota } from '../access/quota.ts';
+import type { RequestBodies } from '../access/request-bodies.ts';
+import type { ServedStore } from '../base/served-store.ts';
+import type { ThreadPart } from '../counts/thread-part.ts';
+import type { TierCount } from '../counts/tier-count.ts';
+import type { UserData } from '../data/user-data.ts';
+import type { Clock } from '../wire/expiry.ts';
+
+export interface ServerContext {
+  readonly store: ServedStore;
+  /** Undefined unless the server is a node; then `store` reads its replica. */
+  readonly cluster: ClusterStore | undefined;
+  readonly clock: Clock;
+  readonly thread: ThreadPart;
+  readonly tiers: TierCount;
+  readonly access: AccessControl;
+  readonly bodies: RequestBodies;
+  /** Calls `end` when the server begins to stop, which waits for every response. Returns what cancels that. */
+  readonly onStop: (end: () => void) => () => void;
+  /** Clients that follow changes. */
+  readonly watches: Quota;
+  /** Bytes of bodies that are on their way in or out. */
+  readonly memory: Quota;
+  readonly version: string;
+  readonly diskBytesMax: number;
+  /** The data that the request may use. */
+  readonly dataFor: (request: FastifyRequest) => UserData;
+}

@@ -1,0 +1,51 @@
+/** Fastify with the types of its schemas: what a route is given is what its schema says. */
+import type { IncomingMessage, ServerResponse } from 'node:http';
+
+import { Ajv } from 'ajv';
+import type {
+  FastifyBaseLogger,
+  FastifyInstance,
+  FastifySchemaCompiler,
+  FastifyTypeProvider,
+  RawServerDefault,
+} from 'fastify';
+import type { Type } from 'typebox';
+
+import type { RequestHeader, ResponseHeader } from '../wire/headers.ts';
+
+declare module 'fastify' {
+  /** The declaration of a route. Requests are checked against it, and `/openapi.json` is made of it. */
+  interface FastifySchema {
+    /** The headers that the route acts on. */
+    heeds?: readonly RequestHeader[];
+    /** Headers of its successful responses. */
+    sends?: readonly ResponseHeader[];
+    /**
+     * What is checked before a long body is read: that the caller may `read` or `write` some key. `commit` is `write`, or `read`
+     * for a moderate body, which may have only conditions. `admin` is always checked, and implied below `/admin/`.
+     */
+    needs?: 'read' | 'write' | 'commit' | 'admin';
+    /** The `body` may be left out. */
+    isBodyOptional?: boolean;
+  }
+}
+
+export interface SchemaTypes extends FastifyTypeProvider {
+  readonly validator: this['schema'] extends Type.TSchema ? Type.Static<this['schema']> : unknown;
+  readonly serializer: this['schema'] extends Type.TSchema ? Type.Static<this['schema']> : unknown;
+}
+
+export type HttpServer = FastifyInstance<
+  RawServerDefault,
+  IncomingMessage,
+  ServerResponse,
+  FastifyBaseLogger,
+  SchemaTypes
+>;
+
+/** Text of a query stands for the number or boolean that the schema asks for; a body has types of its own. */
+const forText = new Ajv({ coerceTypes: true });
+const forBodies = new Ajv({ discriminator: true });
+
+export const compileCheck: FastifySchemaCompiler<Type.TSchema> = ({ schema, httpPart }) =>
+  (httpPart === 'body' ? forBodies : forText).compile(schema);

@@ -1,0 +1,175 @@
+/**
+ * The routes for which it matters who asks: counted, limited, traced, and permitted. What a request may do with data is judged by
+ * key and range, in {@link UserData}; what concerns the store as a whole takes a role.
+ */
+import { AUTH_RANGES } from '@htkv/auth';
+import type { Namespace } from '@htkv/namespaces';
+import type { FastifyRequest } from 'fastify';
+
+import type { AccessControl } from '../access/access-control.ts';
+import { sendPositions } from '../access/consistency.ts';
+import { namespaceOf } from '../access/exchange.ts';
+import type { CheckedLimits } from '../access/limits.ts';
+import { Quota } from '../access/quota.ts';
+import { RequestBodies } from '../access/request-bodies.ts';
+import { RequestPermission } from '../access/request-permission.ts';
+import { guardRoutes } from '../access/route-guard.ts';
+import type { ServedStore } from '../base/served-store.ts';
+import type { ResolvedOptions } from '../base/server-options.ts';
+import { addSessionRoute } from '../console/session-route.ts';
+import type { ServerContext } from '../context/server-context.ts';
+import { SharedCounts } from '../counts/shared-counts.ts';
+import type { ThreadPart } from '../counts/thread-part.ts';
+import { TierCount } from '../counts/tier-count.ts';
+import { DurableReads } from '../data/durable-reads.ts';
+import { HiddenKeys } from '../data/hidden-keys.ts';
+import { LoneWrites } from '../data/lone-writes.ts';
+import { MediaTypes } from '../data/media-types.ts';
+import { UserData, type KeySpace } from '../data/user-data.ts';
+import type { HttpServer } from '../http/schema-types.ts';
+import { traceRequests } from '../observation/tracing.ts';
+import { RepeatableRequests } from '../repetition/repeatable-requests.ts';
+import { addAdminRoutes } from '../routes/admin-routes.ts';
+import { addBatchRoutes } from '../routes/batch-routes.ts';
+import { addClusterRoutes } from '../routes/cluster-routes.ts';
+import { addCounterRoutes } from '../routes/counter-routes.ts';
+import { addKvRoutes } from '../routes/kv-routes.ts';
+import { addNamespaceRoutes } from '../routes/namespace-routes.ts';
+import { addRangeRoutes } from '../routes/range-routes.ts';
+import { addStatsRoutes } from '../routes/stats-routes.ts';
+import { addTierRoutes } from '../routes/tier-routes.ts';
+import { addBackupRoute, addTransferRoutes } from '../routes/transfer-routes.ts';
+import { addTreeRoutes } from '../routes/tree-routes.ts';
+import { addUserRoutes } from '../routes/user-routes.ts';
+import { addValueRoutes } from '../routes/value-routes.ts';
+import { addWatchRoutes } from '../routes/watch-routes.ts';
+
+const DATA_ROUTES = [
+  addKvRoutes,
+  addValueRoutes,
+  addCounterRoutes,
+  addRangeRoutes,
+  addTreeRoutes,
+  addBatchRoutes,
+  addWatchRoutes,
+] as const;
+
+/** Records of users and API keys. */
+const HIDDEN = new HiddenKeys(AUTH_RANGES);
+const NOTHING_HIDDEN = new HiddenKeys([]);
+const DISK_BYTES_MAX = 50 * 1024 ** 3;
+
+export async function addGuardedRoutes(
+  server: HttpServer,
+  options: ResolvedOptions,
+  access: AccessControl,
+  limits: CheckedLimits,
+  thread: ThreadPart,
+): Promise<void> {
+  const { store, cluster, auth, namespaces, version = '0.0.0', diskBytesMax = DISK_BYTES_MAX } = options;
+  const { counts, run } = thread;
+  const reads = new DurableReads(store);
+  const writer = new LoneWrites(store, counts);
+  const memory = new Quota(counts, 'bodyBytes', limits.memoryBytes);
+  const targetOf = (
+    request: FastifyRequest,
+  ): { readonly namespace?: Namespace; readonly writer: LoneWrites } => {
+    const name = namespaceOf(request);
+    if (name === undefined) return { writer };
+    // Before the lookup, whose 404 would tell any token which namespaces exist.
+    request.exchange.caller.requireSomeKeys(name);
+    const namespace = namespaces!.namespace(name);
+    return { namespace, writer: new LoneWrites(namespace.store, counts) };
+  };
+  const repeatable = new RepeatableRequests({ store, cluster, reads, run, targetOf });
+  const types = store.supports.systemKeys ? new MediaTypes(store) : undefined;
+  const latestVersion = (): number => store.latestVersion?.() ?? 0;
+  const keys: KeySpace = { store, types, reads, hidden: HIDDEN, latestVersion };
+  const context: ServerContext = {
+    store,
+    cluster,
+    clock: cluster ?? Date,
+    thread,
+    version,
+    diskBytesMax,
+    access,
+    memory,
+    bodies: new RequestBodies(memory, limits.bodyBytes, access),
+    onStop: stopListeners(server),
+    tiers: new TierCount(store, counts, cluster !== undefined),
+    watches: new Quota(counts, 'watches', limits.watches),
+    dataFor: (request) =>
+      new UserData(
+        keys,
+        repeatable.writerFor(request) ?? writer,
+        new RequestPermission(request.exchange, undefined, memory),
+      ),
+  };
+
+  traceRequests(server, version);
+  guardRoutes(server, access, limits, thread, cluster);
+  if (cluster !== undefined) sendPositions(server, cluster);
+  repeatable.heedIn(server);
+  context.bodies.parseJsonIn(server);
+  await addDataRoutes(server, context, '', () => holdsNamespaces(store));
+  if (namespaces !== undefined) {
+    addNamespaceRoutes(server, namespaces);
+    const dataFor = (request: FastifyRequest): UserData => {
+      const target = targetOf(request);
+      return new UserData(
+        { store: target.namespace!.store, types: undefined, reads, hidden: NOTHING_HIDDEN, latestVersion },
+        repeatable.writerFor(request) ?? target.writer,
+        new RequestPermission(request.exchange, namespaceOf(request), memory),
+      );
+    };
+    // Their reads may go through several stores, so it is not known where the values were.
+    const tiers = new TierCount({}, new SharedCounts());
+    await addDataRoutes(server, { ...context, dataFor, tiers }, '/ns/:namespace', async () => false);
+  }
+
+  // The main thread answers the rest.
+  if (thread.handOn !== undefined) return;
+  addStatsRoutes(server, context);
+  addSessionRoute(server, namespaces, cluster !== undefined);
+  addAdminRoutes(server, context);
+  addTierRoutes(server, context);
+  addBackupRoute(server, context);
+  if (cluster !== undefined) addClusterRoutes(server, cluster);
+  if (auth !== undefined) addUserRoutes(server, auth, access);
+}
+
+function stopListeners(server: HttpServer): ServerContext['onStop'] {
+  const listeners = new Set<() => void>();
+  let isStopping = false;
+  server.addHook('preClose', async () => {
+    isStopping = true;
+    for (const end of listeners) end();
+  });
+  return (end) => {
+    if (isStopping) end();
+    else listeners.add(end);
+    return () => listeners.delete(end);
+  };
+}
+
+async function holdsNamespaces(store: ServedStore): Promise<boolean> {
+  return (
+    store.supports.systemKeys && (await store.system('namespaces').count({ prefix: 'names/', limit: 1 })) > 0
+  );
+}
+
+/** Each in a scope of its own, because content types are parsed in different ways. */
+async function addDataRoutes(
+  server: HttpServer,
+  context: ServerContext,
+  prefix: string,
+  leavesNamespacesOut: () => Promise<boolean>,
+): Promise<void> {
+  await server.register(
+    async (scope) => addTransferRoutes(scope as HttpServer, context, leavesNamespacesOut),
+    { prefix },
+  );
+  for (const addRoutes of DATA_ROUTES) {
+    await server.register(async (scope) => addRoutes(scope as HttpServer, context), { prefix });
+  }
+}

@@ -1,0 +1,162 @@
+/** Puts a server together, and starts it. */
+import type { RequestListener } from 'node:http';
+import type { AddressInfo, Socket } from 'node:net';
+
+import cors from '@fastify/cors';
+import { CodedError } from '@htkv/engine';
+
+import { AccessControl } from '../access/access-control.ts';
+import { closeAtFirstKey } from '../access/first-key.ts';
+import { DEFAULT_LIMITS, type CheckedLimits } from '../access/limits.ts';
+import { isLoopback } from '../access/request-source.ts';
+import {
+  DEFAULT_HOST,
+  DEFAULT_PORT,
+  type KvServer,
+  type ResolvedOptions,
+  type ServerOptions,
+} from '../base/server-options.ts';
+import { isCluster, NodeStore, tierCallsOf } from '../cluster/node-store.ts';
+import { addConsoleRoutes } from '../console/console-routes.ts';
+import type { ThreadPart } from '../counts/thread-part.ts';
+import { reloadCertificate } from '../http/certificate-files.ts';
+import { openSockets, unusedConnections } from '../http/connections.ts';
+import type { HttpServer } from '../http/schema-types.ts';
+import { logTier } from '../observation/tier-log.ts';
+import { refuseNamespaces } from '../routes/cluster-routes.ts';
+import { addHealthRoutes } from '../routes/health-routes.ts';
+import { describeRoutes } from './description.ts';
+import { addGuardedRoutes } from './guarded-routes.ts';
+import { createHttpServer, METHODS } from './http-server.ts';
+
+export interface ThreadServer extends KvServer {
+  /** Answers a request that has come another way. */
+  readonly answer: RequestListener;
+}
+
+const LOCKED_OUT =
+  'the store has had users or API keys, so every request needs a token, and it has no key: ' +
+  'make one with htkvctl apikey create, or start with --trust-local';
+
+/** How long requests may still run when the server stops. `docker stop` kills after ten seconds, and the store has to close too. */
+const STOP_MS = 5000;
+
+/** As `serveStore`, perhaps beside other threads that serve the same store. `placeholder` has the port until this server listens. */
+export async function startServer(
+  settings: ServerOptions,
+  thread: ThreadPart,
+  placeholder?: AsyncDisposable,
+): Promise<ThreadServer> {
+  const options = resolved(settings);
+  const { store, cluster, auth, isOpen = false, origins = [], tls } = options;
+  const { host = DEFAULT_HOST, port = DEFAULT_PORT, version = '0.0.0' } = options;
+  const limits: CheckedLimits = { ...DEFAULT_LIMITS, ...given(options.limits ?? {}) };
+  const access = new AccessControl({ store, cluster, auth, isOpen, origins, counts: thread.counts });
+  const since = cluster?.position ?? 0;
+  const isLockedOut = await requireSafe(access, options, host, thread);
+
+  const server = createHttpServer(options, limits, thread);
+  if (isLockedOut) server.log.warn(LOCKED_OUT);
+  const unused = unusedConnections(server);
+  const open = openSockets(server);
+  await describeRoutes(server, version, cluster !== undefined);
+  if (origins.length > 0) {
+    await server.register(cors, { origin: [...origins], methods: [...METHODS], exposedHeaders: '*' });
+  }
+  await server.register(async (scope) => addHealthRoutes(scope as HttpServer, { store, cluster, version }));
+  await server.register(async (scope) => addConsoleRoutes(scope as HttpServer));
+  await server.register(async (scope) =>
+    addGuardedRoutes(scope as HttpServer, options, access, limits, thread),
+  );
+  if (cluster !== undefined) refuseNamespaces(server);
+  const place = { host, port, reusePort: thread.sharesPort };
+  await server.ready();
+  await placeholder?.[Symbol.asyncDispose]();
+  await server.listen(place);
+  reloadCertificate(server, tls);
+  // Only the main thread runs jobs.
+  if (store.tier !== undefined && thread.handOn === undefined)
+    server.server.once('close', logTier(store.tier, server.log));
+  if (cluster !== undefined && !isOpen && !access.isClosed)
+    server.server.once('close', closeAtFirstKey(cluster, access, since));
+
+  const close = (): Promise<void> => stop(server, unused, open);
+  const { address, family, port: taken } = server.server.address() as AddressInfo;
+  const name = family === 'IPv6' ? `[${address}]` : address;
+  const url = `${tls === undefined ? 'http' : 'https'}://${name}:${taken}`;
+  return {
+    url,
+    close,
+    answer: (request, response) => server.routing(request, response),
+    [Symbol.asyncDispose]: close,
+  };
+}
+
+function resolved(options: ServerOptions): ResolvedOptions {
+  const { store, tiered, namespaces } = options;
+  if (!isCluster(store)) {
+    if (tiered === undefined) return { ...options, store, cluster: undefined };
+    throw new CodedError(
+      'SERVER_CONFIG',
+      'expected tiered only beside a cluster: pass any other tier as store',
+    );
+  }
+  if (namespaces !== undefined)
+    throw new CodedError('SERVER_CONFIG', 'expected no namespaces: a cluster has none');
+  return {
+    ...options,
+    store: Object.assign(new NodeStore(store), tiered && tierCallsOf(tiered)),
+    cluster: store,
+  };
+}
+
+/**
+ * Throws unless only this machine can reach the server, or it checks who sends a request. Resolves with whether a token is needed
+ * although there is no key.
+ */
+async function requireSafe(
+  access: AccessControl,
+  { auth, isOpen = false, trustsLocal = false }: ServerOptions,
+  host: string,
+  { handOn }: ThreadPart,
+): Promise<boolean> {
+  await auth?.check();
+  // The main thread has decided for all.
+  if (handOn !== undefined) return false;
+  const hasKeys = await access.hasKeys();
+  if (hasKeys && auth === undefined && !isOpen) {
+    throw new CodedError('SERVER_CONFIG', 'the store has API keys, and checking them takes its master key');
+  }
+  if (!hasKeys && !isOpen && !isLoopback(host)) {
+    throw new CodedError('SERVER_CONFIG', `the store has no API key, so it is not served on ${host}`);
+  }
+  const isLockedOut = !hasKeys && !isOpen && !trustsLocal && (await access.hasSecret());
+  if (hasKeys || isLockedOut) access.close();
+  return isLockedOut;
+}
+
+/** Resolves when the running requests have been answered, or cut off after a while. */
+async function stop(
+  server: HttpServer,
+  unused: ReadonlySet<Socket>,
+  open: ReadonlySet<Socket>,
+): Promise<void> {
+  // Connections that were busy when the server began to close stay open behind their answer.
+  const idle = setInterval(() => {
+    server.server.closeIdleConnections();
+    for (const socket of unused) socket.destroy();
+  }, 50);
+  const late = setTimeout(() => {
+    for (const socket of open) socket.destroy();
+  }, STOP_MS);
+  try {
+    await server.close();
+  } finally {
+    clearInterval(idle);
+    clearTimeout(late);
+  }
+}
+
+function given(limits: object): object {
+  return Object.fromEntries(Object.entries(limits).filter(([, value]) => value !== undefined));
+}

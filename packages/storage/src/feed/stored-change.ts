@@ -14,7 +14,7 @@ import {
 import { compareKeys } from '../index/ordered/key-tree/compare-keys.ts';
 import type { KeyRange } from '../index/ordered/key-tree/key-range.ts';
 
-interface ChangeHeader {
+interface ChangeHead {
   readonly sequence: number;
   /** Owned by the caller, as is the value. */
   readonly key: Uint8Array;
@@ -26,14 +26,14 @@ interface ChangeHeader {
   system?: true;
 }
 
-export interface StoredSet extends ChangeHeader {
+export interface StoredSet extends ChangeHead {
   readonly type: 'set';
   readonly value: Uint8Array;
   /** Only set if the entry has an expiry time. */
   readonly expiresAt?: number;
 }
 
-export interface StoredDelete extends ChangeHeader {
+export interface StoredDelete extends ChangeHead {
   readonly type: 'delete';
 }
 

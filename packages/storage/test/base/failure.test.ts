@@ -15,7 +15,7 @@ test.for([
   // What Node reports for a quota that is used up: it has no name for the number.
   ['Unknown system error -122', -122],
   ['Unknown system error -69', -69],
-] as const)('%s means that there is no room', ([code, errno]) => {
+] as const)('%s means that there is no space', ([code, errno]) => {
   const error = nodeError(code, errno);
   expect(isNoSpace(error)).toBe(true);
   expect(isSystemFailure(error)).toBe(true);

@@ -98,7 +98,7 @@ test('a store is the same with a checkpoint and without', () => {
       const report = openBothWays(memory, history);
       // What compaction has taken away since, a checkpoint cannot show.
       expect(report.checkpointRefusal ?? 'a segment is gone').toMatch(
-        /a segment is gone|points behind its end/,
+        /a segment is gone|points past its end/,
       );
       if (report.checkpointId !== 0) ends.used += 1;
       if (report.checkpointId !== 0 && report.records > 0) ends.moved += 1;

@@ -228,7 +228,7 @@ export const repairScripts: readonly RepairScript[] = [
     act: ({ store }) => void store.apply([set('new', 1000, 30_000)]),
   },
   {
-    name: 'finds no room for the next segment',
+    name: 'finds no space for the next segment',
     prepare: fillSegment,
     act: ({ store }) => void store.apply([set('new', 20, 2000), set('a', 21)]),
     fault: { at: 1, kinds: ['create'], code: 'ENOSPC' },
@@ -269,13 +269,13 @@ export const repairScripts: readonly RepairScript[] = [
     act: ({ store }) => store.commit(true),
   },
   {
-    name: 'commits where there is no room',
+    name: 'commits where there is no space',
     prepare: fewKeys,
     act: ({ store }) => store.commit(true),
     fault: noRoom,
   },
   {
-    name: 'commits a longer group where there is no room',
+    name: 'commits a longer group where there is no space',
     prepare: (store) => {
       fewKeys(store);
       store.apply(batch);
@@ -285,7 +285,7 @@ export const repairScripts: readonly RepairScript[] = [
     fault: noRoom,
   },
   {
-    name: 'commits the first group where there is no room',
+    name: 'commits the first group where there is no space',
     prepare: (store) => void store.apply(batch),
     act: ({ store }) => store.commit(true),
     fault: noRoom,
@@ -337,7 +337,7 @@ export const repairScripts: readonly RepairScript[] = [
     act: ({ store }) => store.commit(true),
   },
   {
-    name: 'takes over that the commit thread has found no room',
+    name: 'takes over that the commit thread has found no space',
     prepare: manyCommits,
     begin: ({ store, runner }) => {
       store.commitInBackground(true, () => undefined);
@@ -364,7 +364,7 @@ export const repairScripts: readonly RepairScript[] = [
     act: compact,
   },
   {
-    name: 'empties segments where there is no room',
+    name: 'empties segments where there is no space',
     prepare: someGarbage,
     act: compact,
     fault: { at: 3, kinds: ['write'], code: 'ENOSPC' },

@@ -102,6 +102,24 @@ test('a mover that wakes up after another has erased its object moves nothing', 
     expect(atB.tier.stats().failures).toBe(0);
   }));
 
+test('a mover that wakes up and misses its object reports no loss', () =>
+  simulate(async (cluster) => {
+    const [a, b] = await filled(cluster);
+    const stopped = Promise.withResolvers<void>();
+    const onStep = (step: string): void => {
+      if (step !== 'before the look at the end') return;
+      cluster.host('a').suspend();
+      stopped.resolve();
+    };
+    const [atA, atB] = [await tierOf(cluster, a, { onStep, objectBytes: 1e6 }), await tierOf(cluster, b)];
+    const moving = codeOf(atA.tier.migrate(0));
+    await stopped.promise;
+    await cluster.time.sleep(31_000);
+    await atB.tier.erase();
+    cluster.host('a').resume();
+    expect([await moving, atA.tier.stats().failure]).toEqual(['TIERING_OTHER_MOVER', undefined]);
+  }));
+
 test('a job that takes longer than the lease keeps it', () =>
   simulate(async (cluster) => {
     const [a, b] = await filled(cluster);

@@ -6,6 +6,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { freshDirectory } from './fresh-directory.ts';
 import { request, sendJson } from './request.ts';
+import { served } from './served.ts';
 import { servedOver } from './tiered.ts';
 import { servedWithKeys } from './with-keys.ts';
 
@@ -79,6 +80,8 @@ test('a start without the bucket that has values says so', async () => {
   const env = { DATA_DIR, HTTP_PORT: '0' };
   await runServer([], { env, stdout: output, stderr: output, once: (_signal, stop) => stop() }, '1.2.3');
   expect(said).toContain('warning: values of this store lie in a bucket');
+  await using without = await served({}, { dataDir: DATA_DIR });
+  expect(await (await fetch(`${without.url}/health`)).json()).toMatchObject({ status: 'degraded' });
 });
 
 test.for([

@@ -144,6 +144,40 @@ test('a backup of last month has its values, takes over, and collects what was w
   expect(trial.objectCount).toBe(2);
 });
 
+test('a copy whose objects the original has rewritten takes nothing over, and erases none of theirs', async () => {
+  await store.put('in another object', 'value');
+  await store.tier.migrate(0);
+  const copy = await another('copy');
+  await store.delete('key 0');
+  await store.tier.erase();
+  await expect(copy.tier.takeOver()).rejects.toMatchObject({
+    code: 'TIERING_OBJECT_MISSING',
+    keys: { length: 20 },
+  });
+  await store.tier.migrate();
+  trial.objects.objects.delete('owner');
+  expect(await codeOf(copy.tier.erase())).toBe('TIERING_OBJECT_MISSING');
+  expect(await store.values().toArray()).toHaveLength(20);
+});
+
+test('erasing also removes the objects of a tier that was retired', async () => {
+  await store.tier.retire();
+  await store.tier.migrate(0);
+  await store.delete('key 7');
+  await store.tier.erase();
+  expect([...trial.objects.objects.values()].some((bytes) => Buffer.from(bytes).includes('value 7'))).toBe(
+    false,
+  );
+  expect(await store.values().toArray()).toHaveLength(19);
+});
+
+test('verifying at a mistyped location names that, and no key', async () => {
+  await (await tierOver(trial.engine, at('right', trial.objects))).tier.migrate();
+  expect(await codeOf((await tierOver(trial.engine, at('wrong'))).tier.verify())).toBe(
+    'TIERING_WRONG_LOCATION',
+  );
+});
+
 test('another location is refused until the objects are there, and the first one stays in use', async () => {
   const first = await tierOver(trial.engine, at('first', trial.objects));
   await first.put('later', 'value');

@@ -123,6 +123,24 @@ test('a job that fails by itself says so, and runs again', async () => {
   expect(new Set(failures)).toEqual(new Set(['TIERING_UNAVAILABLE']));
 });
 
+test('a damaged object costs only the values that cannot be read, and is the failure of the tier until all verifies', async () => {
+  await store.putMany([5, 6, 7, 8].map((key) => [`key ${key}`, 'v'.repeat(1000)]));
+  await store.tier.migrate(0);
+  const { objectId, offset } = decodePlace(trial.engine.getHeld('key 7')!.value);
+  trial.objects.objects.get(objectId)![offset]! ^= 1;
+  await expect(store.get('key 7')).rejects.toThrow('damaged');
+  await store.tier.migrate();
+  expect(store.tier.stats()).toMatchObject({ failures: 1, failure: { code: 'TIERING_CORRUPT' } });
+  const { damages } = await store.tier.verify();
+  expect(damages.flatMap((damage) => (damage as { keys?: Uint8Array[] }).keys ?? [])).toEqual([
+    new TextEncoder().encode('key 7'),
+  ]);
+  await store.delete('key 7');
+  await store.tier.erase();
+  await store.tier.verify();
+  expect(store.tier.stats()).toMatchObject({ failures: 1, failure: undefined });
+});
+
 test('a flipped bit is never a wrong value, wherever it is', async () => {
   // The other values make an object that takes longer, and has nothing else in it.
   await store.clear({ gt: 'cold 7' });

@@ -9,6 +9,7 @@ import { isUnchanged } from './value-stub.ts';
 export interface ColdReader {
   read(entry: Entry): Promise<Uint8Array>;
   onRead(key: Uint8Array, entry: Entry, value?: Uint8Array): void;
+  onFailure(error: Error): void;
   onReturn(key: Uint8Array): void;
 }
 
@@ -38,11 +39,13 @@ export class OffloadedValues {
     try {
       return await this.read(entry);
     } catch (error) {
-      if (errorCode(error) !== 'TIERING_OBJECT_MISSING') throw error;
-      // This replica may lag behind the mover.
-      await this.#node.barrier();
-      if (isUnchanged(entry, this.#node.replica.engine.getHeld(key))) throw error;
-      return undefined;
+      if (errorCode(error) === 'TIERING_OBJECT_MISSING') {
+        // This replica may lag behind the mover.
+        await this.#node.barrier();
+        if (!isUnchanged(entry, this.#node.replica.engine.getHeld(key))) return undefined;
+      }
+      this.reader?.onFailure(error as Error);
+      throw error;
     }
   }
 

@@ -3,13 +3,16 @@ import { Type } from 'typebox';
 
 import { CUT_OFF, isCutOff } from '../access/consistency.ts';
 import { HttpFailure } from '../base/http-failure.ts';
+import type { ServedStore } from '../base/served-store.ts';
 import type { ServerContext } from '../context/server-context.ts';
 import type { HttpServer } from '../http/schema-types.ts';
 import { FailureSchema } from './route-schemas.ts';
 
 const HealthAnswer = Type.Object(
   {
-    status: Type.String({ description: '`healthy`, or `degraded` while the jobs of the cold tier fail.' }),
+    status: Type.String({
+      description: '`healthy`, or `degraded` while the cold tier fails, or has lost a value.',
+    }),
     version: Type.String(),
     tier: Type.Optional(Type.String({ description: 'The code of that failure.' })),
   },
@@ -51,10 +54,17 @@ export function addHealthRoutes(
         if (reason !== undefined && reason !== 'openedReadOnly')
           throw new HttpFailure(503, 'SERVER_NOT_READY', `the store takes no writes: ${reason}`);
         // Still 200: all servers share the bucket, and they serve everything else while it is down.
-        const failure = store.tier?.stats().failure;
+        const failure = store.tier === undefined ? await missingTier(store) : store.tier.stats().failure;
         if (failure === undefined) return { status: 'healthy', version };
         return { status: 'degraded', version, tier: failure.code ?? 'INTERNAL_ERROR' };
       },
     });
   }
+}
+
+/** A failure if the store has offloaded values, and the server no bucket. A tier that was retired has left no claim. */
+async function missingTier(store: ServedStore): Promise<{ code: string } | undefined> {
+  if (store.stats?.().hasValuesOutside !== true) return undefined;
+  const hasClaim = (await store.system('tiering').hasMany(['claims', 'owner'])).includes(true);
+  return hasClaim ? { code: 'STORAGE_VALUE_OUTSIDE' } : undefined;
 }

@@ -21,15 +21,33 @@ export async function requireObjects(context: TierContext, hasClaim: boolean): P
     const used = new Set<string>();
     for await (const { pointer } of allPointers(context, new LostKeys())) used.add(pointer.objectId);
     const missing = await countMissing(context, [...used]);
-    if (missing > 0 && (isKnown || missing === used.size)) {
-      throw tieringFailure(
-        'TIERING_WRONG_LOCATION',
-        `${missing} of the store's ${used.size} objects are not in ${location ?? 'this object store'}: ` +
-          `use ${known ?? 'the bucket and prefix that it has used so far'}, or copy them first`,
-      );
-    }
+    if (missing > 0 && (isKnown || missing === used.size))
+      throw wrongLocation(missing, used.size, location, known);
   }
   if (location !== undefined) await records.setLocation(location);
+}
+
+/** For a store whose `count` objects are all missing. Rejects with `TIERING_WRONG_LOCATION` if it has used another location. */
+export async function requireSameLocation(
+  { objects: { location }, records }: TierContext,
+  count: number,
+): Promise<void> {
+  const known = await records.location();
+  if (location !== undefined && known !== undefined && location !== known)
+    throw wrongLocation(count, count, location, known);
+}
+
+function wrongLocation(
+  missing: number,
+  count: number,
+  location: string | undefined,
+  known: string | undefined,
+): Error {
+  return tieringFailure(
+    'TIERING_WRONG_LOCATION',
+    `${missing} of the store's ${count} objects are not in ${location ?? 'this object store'}: ` +
+      `use ${known ?? 'the bucket and prefix that it has used so far'}, or copy them first`,
+  );
 }
 
 async function countMissing({ objects }: TierContext, objectIds: readonly string[]): Promise<number> {

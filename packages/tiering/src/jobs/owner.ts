@@ -12,6 +12,7 @@ import { tieringFailure } from '../base/failure.ts';
 import type { Claim } from '../local/records.ts';
 import { requireObjects } from './location.ts';
 import type { TierContext } from './tier-context.ts';
+import { findLoss } from './verification.ts';
 
 const MARKER = 'owner';
 const MARKER_BYTES_MAX = 100;
@@ -41,6 +42,12 @@ export async function claimPrefix(context: TierContext, advances: boolean): Prom
  */
 export async function takePrefix(context: TierContext): Promise<void> {
   await requireObjects(context, false);
+  const loss = await findLoss(context);
+  // The present owner may have rewritten these values, and its objects would become garbage.
+  if (loss !== undefined) {
+    loss.message = `nothing was taken over, since ${loss.message}. If no other store has them, delete or overwrite these keys first`;
+    throw loss;
+  }
   await context.objects.replace(MARKER, await record(context, newClaim(context)));
 }
 

@@ -11,13 +11,13 @@ import { enginesOf } from '../local/holders.ts';
 import type { Figures, ValueCount } from '../local/records.ts';
 import { TIMER_MS_MAX } from '../objects/requests.ts';
 import { adoptOrphans, GarbageCollector, type GarbageReport } from './garbage.ts';
-import { LostKeys } from './lost-keys.ts';
+import { isDamage, LostKeys } from './lost-keys.ts';
 import { Migration } from './migration.ts';
 import { fetchValues, NOTHING_MOVED, sumOfMoves, type MoveReport } from './mover.ts';
 import { claimPrefix, readMarker, releasePrefix, takePrefix } from './owner.ts';
 import { allHolders } from './scans.ts';
 import type { TierContext } from './tier-context.ts';
-import { verify, type TierCheck } from './verification.ts';
+import { findLoss, lossOf, verify, type TierCheck } from './verification.ts';
 
 export interface TierStatus {
   readonly objects: number;
@@ -29,7 +29,7 @@ export interface TierStatus {
   readonly moved: MoveReport;
   readonly returned: number;
   readonly requests: number;
-  /** The last failure of a job, until one succeeds. */
+  /** The last failure of a job, until one succeeds; else a lost value, until a verification finds no damage. */
   readonly failure: { readonly code: string | undefined; readonly message: string } | undefined;
 }
 
@@ -41,7 +41,7 @@ export interface TierStats extends TierStatus {
   readonly countedAt: number | undefined;
   /** When a job that asks the object store has last succeeded. */
   readonly lastSuccessAt: number | undefined;
-  /** Jobs that have failed since the tier was opened. */
+  /** Jobs that have failed, and losses that were found, since the tier was opened. */
   readonly failures: number;
 }
 
@@ -63,6 +63,7 @@ export class TierJobs {
   /** The count of offloaded values, as the running job knows it. */
   #count: ValueCount;
   #failure: unknown;
+  #loss: Error | undefined;
   #failures = 0;
   #lastSuccessAt: number | undefined;
   /** Values that came back because they were read. */
@@ -98,6 +99,7 @@ export class TierJobs {
   /**
    * Makes this store the owner of its prefix, for a restored backup or a copy whose original is gone: the former owner moves
    * and removes nothing from then on. Objects there that this store does not know become garbage; resolves with their number.
+   * Rejects with the `keys` of values that this store cannot read, if there are any.
    */
   takeOver(): Promise<number> {
     return this.#asMover(async () => {
@@ -112,11 +114,19 @@ export class TierJobs {
   }
 
   /**
-   * Takes every deleted, overwritten and expired value out of the object store now, whatever `keepGarbageMs` says. Earlier
+   * Takes every deleted, overwritten and expired value out of the object store now, whatever `keepGarbageMs` says, with all
+   * objects under the prefix that the store does not know. Earlier
    * backups lose the values of all objects that this removes.
    */
   erase(): Promise<GarbageReport> {
-    return this.#asOwner((lost) => this.#collector.erase(lost));
+    return this.#asOwner(async (lost) => {
+      const loss = await findLoss(this.#context);
+      // Objects that the store does not know hold deleted values too. While its own are missing, they may be the only copies.
+      if (loss === undefined) await adoptOrphans(this.#context);
+      const report = await this.#collector.erase(lost);
+      if (loss !== undefined) throw loss;
+      return report;
+    });
   }
 
   /**
@@ -152,7 +162,20 @@ export class TierJobs {
     checkKnownOptions(options, ['quick'], 'options');
     const { quick = false } = options;
     if (typeof quick !== 'boolean') throw new ArgumentTypeError('expected quick to be a boolean');
-    return this.#next(() => verify(this.#context, quick), false);
+    return this.#next(async () => {
+      const check = await verify(this.#context, quick);
+      const loss = lossOf(check);
+      if (loss !== undefined) this.recordLoss(loss);
+      else if (!quick || errorCode(this.#loss) === 'TIERING_OBJECT_MISSING') this.#loss = undefined;
+      return check;
+    }, false);
+  }
+
+  /** @internal Makes a value that cannot be read the tier's failure, until a verification finds no damage. */
+  recordLoss(error: Error): void {
+    if (!isDamage(error)) return;
+    if (this.#loss === undefined) this.#failures += 1;
+    this.#loss = error;
   }
 
   /** What was moved since the tier was opened. */
@@ -175,7 +198,7 @@ export class TierJobs {
 
   /** The figures that the jobs have left. O(1). */
   stats(): TierStats {
-    const failure = this.#failure;
+    const failure = this.#failure ?? this.#loss;
     const { count, ...objects } = this.#figures;
     return {
       ...objects,

@@ -1,10 +1,11 @@
 /** Checks that the object store has every value that an entry points to. */
-import { errorCode } from '@htkv/state';
+import { CodedError, errorCode } from '@htkv/state';
 
 import { tieringFailure } from '../base/failure.ts';
 import { fewAtATime } from '../base/few-at-a-time.ts';
 import { readObject } from '../format/object-format.ts';
 import type { ObjectRecord } from '../local/records.ts';
+import { requireSameLocation } from './location.ts';
 import { isDamage, LostKeys, withKeys } from './lost-keys.ts';
 import { allHolders, allPointers, offloadedValues, type OffloadedEntry } from './scans.ts';
 import type { TierContext } from './tier-context.ts';
@@ -21,23 +22,32 @@ type Offsets = Pick<ReadonlySet<number>, 'has'>;
 
 const ANY_OFFSET: Offsets = { has: () => true };
 
-/** With `isQuick`, only whether each object in use has its length. Rejects if the object store cannot be read. */
+/**
+ * With `isQuick`, only whether each object in use has its length. Rejects if the object store cannot be read, and with
+ * `TIERING_WRONG_LOCATION` if it is another one than before and has none of the objects.
+ */
 export async function verify(context: TierContext, isQuick: boolean): Promise<TierCheck> {
   const lost = new LostKeys();
   const damages: Error[] = [];
+  /** Undefined for an object of which no value can be read. */
   const checked = new Map<string, Offsets | undefined>();
-  /** A shard has only some of the records of its store. Such objects are checked value by value. */
-  const unrecorded = new Set<string>();
+  /** Objects whose values are checked one by one: damaged ones, and those whose records are in another shard. */
+  const doubtful = new Set<string>();
+  let intact = 0;
   const check = async (objectId: string, record: ObjectRecord | undefined): Promise<void> => {
     checked.set(objectId, undefined);
     try {
       checked.set(objectId, await offsetsIn(context, objectId, record, isQuick));
-      if (record === undefined && !isQuick) unrecorded.add(objectId);
+      intact += 1;
+      if (record === undefined && !isQuick) doubtful.add(objectId);
     } catch (error) {
       // An object that cannot be read now is not damaged.
       if (!isDamage(error)) throw error;
       // A backup that has its values in it still knows the objects of its original.
       if (errorCode(error) !== 'TIERING_OBJECT_MISSING' || used.has(objectId)) damages.push(error as Error);
+      if (errorCode(error) !== 'TIERING_CORRUPT') return;
+      checked.set(objectId, ANY_OFFSET);
+      doubtful.add(objectId);
     }
   };
 
@@ -56,21 +66,33 @@ export async function verify(context: TierContext, isQuick: boolean): Promise<Ti
     values += 1;
     if (checked.get(objectId)?.has(offset) !== true) missing.push(entry);
   }
+  if (values > 0 && missing.length === values) await requireSameLocation(context, used.size);
   for (const [objectId, entries] of Map.groupBy(missing, ({ pointer }) => pointer.objectId)) {
     const keys = entries.map(({ key }) => key);
     damages.push(withKeys(new Error(`object ${objectId}: ${keys.length} values are missing`), keys));
   }
-  for (const holder of unrecorded.size === 0 ? [] : allHolders(context)) {
-    for await (const _ of offloadedValues(
-      context,
-      holder,
-      ({ pointer }) => unrecorded.has(pointer.objectId),
-      lost,
-    ));
+  const isDoubtful = ({ pointer }: OffloadedEntry): boolean => doubtful.has(pointer.objectId);
+  for (const holder of doubtful.size === 0 ? [] : allHolders(context)) {
+    for await (const _ of offloadedValues(context, holder, isDoubtful, lost));
   }
   const { failure } = lost;
   if (failure !== undefined) damages.push(failure);
-  return { objects: [...checked.values()].filter(Boolean).length, values, damages };
+  return { objects: intact, values, damages };
+}
+
+/** An error with the `keys` whose objects are gone or truncated; undefined if all are there. */
+export async function findLoss(context: TierContext): Promise<Error | undefined> {
+  const check = await verify(context, true);
+  return check.damages.some((damage) => 'keys' in damage) ? lossOf(check) : undefined;
+}
+
+/** All damages of a check as one error. */
+export function lossOf({ damages }: TierCheck): Error | undefined {
+  const [first] = damages;
+  if (first === undefined) return undefined;
+  const keys = damages.flatMap((damage) => (damage as { keys?: Uint8Array[] }).keys ?? []);
+  const message = `${keys.length} values cannot be read; the first damage: ${first.message}`;
+  return withKeys(new CodedError(errorCode(first) ?? 'TIERING_OBJECT_MISSING', message), keys);
 }
 
 async function offsetsIn(

@@ -18,6 +18,8 @@ export interface ColdReader {
   read(entry: Entry): Promise<Uint8Array>;
   /** Called after each read of a single key; `value` is given if it came from {@link read}. */
   onRead(key: Uint8Array, entry: Entry, value?: Uint8Array): void;
+  /** Called with the error of a read whose entry has not changed meanwhile. */
+  onFailure(error: Error): void;
   /** Called when the log has brought a value back, which any node may have read. */
   onReturn(key: Uint8Array): void;
 }
@@ -48,6 +50,7 @@ const LEASE = 'tiering/lease';
 const MOVER = 'mover';
 const RUNNING = 'running';
 const LEASE_MS = 30_000;
+const TAKEN_OVER = 'another node has taken over while this one did not respond';
 
 /** The port of a node; undefined unless `store` is a `ClusterStore`. */
 export function tierPortOf(store: KvStore): TierPort | undefined {
@@ -82,15 +85,16 @@ export class ClusterBackend implements Backend {
 
   async asMover<Result>(job: () => Promise<Result>, turnMs = 0): Promise<Result> {
     await this.#acquire(turnMs);
-    let hasFailed = true;
+    let result: Result;
     try {
       await this.#port.keepAllValues(true);
-      const result = await job();
-      hasFailed = false;
-      return result;
-    } finally {
-      await this.#release(hasFailed);
+      result = await job();
+    } catch (error) {
+      // A job that was given up may miss objects that its successor has removed, which is no loss.
+      throw (await this.#release(true)) ? error : otherMover(TAKEN_OVER);
     }
+    await this.#release(false);
+    return result;
   }
 
   async writeRecords(commands: readonly SingleInput[]): Promise<void> {
@@ -134,14 +138,14 @@ export class ClusterBackend implements Backend {
     this.#fence = versions[0];
   }
 
-  /** Releases the lease. After a failure any node may have the next turn: it may reach the bucket. */
-  async #release(hasFailed: boolean): Promise<void> {
+  /** Releases the lease. After a failure any node may have the next turn: it may reach the bucket. False if another node has taken over. */
+  async #release(hasFailed: boolean): Promise<boolean> {
     const conditions = [{ system: LEASE, key: MOVER, version: this.#fence }];
     this.#fence = undefined;
     const keys = hasFailed ? [RUNNING, MOVER] : [RUNNING];
     const commands = keys.map((key): SingleInput => ({ type: 'delete', system: LEASE, key }));
     // If this fails, the lease expires.
-    await this.#port.commit(commands, { conditions }).catch(() => undefined);
+    return (await this.#port.commit(commands, { conditions }).catch(() => undefined))?.applied ?? true;
   }
 
   /** Outside of a job, only settings are written and values brought back, which any node may do. */
@@ -149,7 +153,7 @@ export class ClusterBackend implements Backend {
     if (this.#fence === undefined) return (await this.#port.commit(commands, {})).outcomes;
     const conditions = [{ system: LEASE, key: MOVER, version: this.#fence }];
     const { applied, outcomes } = await this.#port.commit([...commands, this.#renewal()], { conditions });
-    if (!applied) throw otherMover('another node has taken over while this one did not respond');
+    if (!applied) throw otherMover(TAKEN_OVER);
     return outcomes.slice(0, -1);
   }
 

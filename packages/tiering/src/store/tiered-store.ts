@@ -33,11 +33,12 @@ export class TieredStore extends TieredView {
   private constructor(
     store: KvStore,
     figures: Figures,
-    made: Omit<ViewContext, 'requireOpen' | 'onColdRead'>,
+    made: Omit<ViewContext, 'requireOpen' | 'onColdRead' | 'onReadFailure'>,
   ) {
     const context: ViewContext = {
       ...made,
       requireOpen: () => this.#requireOpen(),
+      onReadFailure: (error) => this.tier.recordLoss(error),
       onColdRead: (located, value) => this.#onColdRead(located, value),
     };
     super(context, store, made.backend.local);
@@ -153,6 +154,7 @@ export class TieredStore extends TieredView {
       read: (entry) => this.#read(entry),
       onRead: (key, entry, value) =>
         value === undefined ? mark(key) : this.#onColdRead({ holder, key, entry }, value),
+      onFailure: (error) => this.tier.recordLoss(error),
       onReturn: (key) => {
         mark(key);
         this.#context.reads.of(holder.engine).countReturn();

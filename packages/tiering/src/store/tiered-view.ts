@@ -47,6 +47,8 @@ const ATTEMPTS_MAX = 10;
 
 /** What a view needs of its tier. */
 export interface ViewContext extends TierContext {
+  /** Called with the error of a read of offloaded values. */
+  readonly onReadFailure: (error: Error) => void;
   /** Whether `now` is the caller's. A timer does not follow such a clock, so each read asks it. */
   readonly hasOwnClock: boolean;
   /** Marks a read of an offloaded value, and brings `value` back if that is due. */
@@ -247,18 +249,24 @@ export class TieredView extends BaseStore {
         });
         return entries;
       } catch (error) {
-        if (errorCode(error) !== 'TIERING_OBJECT_MISSING' || attempt === ATTEMPTS_MAX) throw error;
+        if (errorCode(error) !== 'TIERING_OBJECT_MISSING' || attempt === ATTEMPTS_MAX)
+          throw this.#failed(error);
         const before = cold.map((index) => entries[index]!.value);
         for (const index of cold) entries[index] = findStored(this.#store, stored[index]![0])?.entry;
         const isSame = cold.every((index, at) => {
           const entry = entries[index];
           return entry?.outside === true && Buffer.compare(entry.value, before[at]!) === 0;
         });
-        if (isSame) throw error;
+        if (isSame) throw this.#failed(error);
         cold = cold.filter((index) => entries[index]?.outside === true);
       }
     }
     return entries;
+  }
+
+  #failed(error: unknown): unknown {
+    this.#context.onReadFailure(error as Error);
+    return error;
   }
 
   #beforeRead(): void {

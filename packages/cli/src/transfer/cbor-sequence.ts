@@ -1,31 +1,27 @@
 /** Entries as a sequence of CBOR maps (RFC 8742): binary, and little longer than the entries themselves. */
 import { Buffer } from 'node:buffer';
 
-import { Decoder, Encoder } from 'cbor-x';
-import { CborEntries, type CborCodec, type TransferEntry } from '@htkv/client/internal';
+import { Encoder } from 'cbor-x';
+import {
+  CBOR_FORM,
+  CborEntries,
+  cborPieces,
+  type CborCodec,
+  type TransferEntry,
+} from '@htkv/client/internal';
 
 import { malformedInput } from '../terminal/failure.ts';
 import type { WrittenEntry } from './begun-file.ts';
 
-/** Plain maps and byte strings, which any CBOR tool reads. */
-const FORM = { useRecords: false, mapsAsObjects: true, variableMapSize: true, tagUint8Array: false } as const;
 /** How an entry begins: a map of four or five members, the first of which is `key`. */
 const ENTRY_STARTS = ['\u00a4ckey', '\u00a5ckey'];
 const ENTRY_START_BYTES = 5;
 
-const encoder = new Encoder(FORM);
-const decoder = new Decoder(FORM);
-
-export const cborCodec: CborCodec = {
-  decodeMultiple: (bytes) => decoder.decodeMultiple(bytes),
-  encode: (value) => encoder.encode(value),
-};
+export const cborCodec: CborCodec = new Encoder(CBOR_FORM);
 
 /** Owned by the caller. */
 export function encodeCborEntry({ key, value, version, timestamp, expiresAt }: TransferEntry): Uint8Array {
-  const map = { key: Buffer.from(key), value: Buffer.from(value), version, timestamp, expiresAt };
-  const present = Object.fromEntries(Object.entries(map).filter(([, member]) => member !== undefined));
-  return new Uint8Array(encoder.encode(present));
+  return Buffer.concat(cborPieces(cborCodec, { key, value, version, timestamp, expiresAt }));
 }
 
 /** The complete entries of an earlier export. Throws `CLI_INPUT` if anything else is in the file. */

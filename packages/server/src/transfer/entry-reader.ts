@@ -8,11 +8,11 @@ import {
   type SourceForm,
   type TransferEntry,
 } from '@htkv/client/internal';
-import { Decoder, Encoder } from 'cbor-x';
 
 import type { HeldMemory } from '../access/held-memory.ts';
 import { JSON_VALUE_BYTES } from '../access/request-bodies.ts';
 import { invalidRequest } from '../base/http-failure.ts';
+import { cbor } from './cbor-codec.ts';
 import { countCborValues } from './cbor-size.ts';
 
 export interface ImportParameters {
@@ -35,18 +35,15 @@ export interface ImportRoom {
 /** An entry is also there joined, as text and as the bytes that this stands for. */
 const COPIES = 3;
 
-const FORM = { useRecords: false, mapsAsObjects: true, variableMapSize: true, tagUint8Array: false } as const;
-const [decoder, encoder] = [new Decoder(FORM), new Encoder(FORM)];
-
 /** What the parsers decode at a time can be a whole chunk of short entries, however little memory there is. */
 const VALUES_MIN = 500_000;
 
 function cborCodec(valuesMax: number): CborCodec {
   const decodeMultiple: CborCodec['decodeMultiple'] = (bytes) => {
     if (countCborValues(bytes, valuesMax) > valuesMax) throw new RangeError('too many values');
-    return decoder.decodeMultiple(bytes);
+    return cbor.decodeMultiple(bytes);
   };
-  return { decodeMultiple, encode: (value) => encoder.encode(value) };
+  return { decodeMultiple, encode: (value) => cbor.encode(value) };
 }
 
 /** The parameter for each option that the reader's messages name. */

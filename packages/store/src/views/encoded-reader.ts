@@ -7,11 +7,11 @@ import type { BytesLike } from '../input/key-bytes.ts';
 import { checkIterable } from '../input/many-input.ts';
 import type { KvReader } from '../read/kv-reader.ts';
 import { MappedRange, mappedReader, type RangeReader, type StoreRange } from '../read/ranges.ts';
-import type { KvStore } from '../store/kv-store.ts';
+import type { KvStore, SyncStore } from '../store/kv-store.ts';
 
 /** A result as the store below gives it: at once, or later. */
-export type Read<Store, Result> = Store extends KvReader ? Result : Awaitable<Result>;
-export type ReadRange<Store, Item> = Store extends KvReader ? RangeReader<Item> : StoreRange<Item>;
+export type Read<Store, Result> = Store extends SyncStore ? Result : Awaitable<Result>;
+export type ReadRange<Store, Item> = Store extends SyncStore ? RangeReader<Item> : StoreRange<Item>;
 
 /** A key, or the first parts of a tuple. */
 export type KeyStart<Key> = Key | (Key extends readonly unknown[] ? Partial<Key> : never);

@@ -105,7 +105,7 @@ export type EncodedChange<Key, Value> = {
 
 /** The reads of one point of the commit order. */
 export type EncodedSnapshot<Key, KeyRead, ValueRead> = EncodedReader<
-  KvSnapshot,
+  SyncStore,
   Key,
   KeyRead,
   unknown,
@@ -176,7 +176,7 @@ export class EncodedStore<
     const snapshot = (this.store as Store & { snapshot?(): KvSnapshot }).snapshot?.();
     if (snapshot === undefined) throw unsupported('snapshots; use a transaction');
     return Object.assign(
-      new EncodedReader<KvSnapshot, Key, KeyRead, unknown, ValueRead>(snapshot, true, this.codec),
+      new EncodedReader<SyncStore, Key, KeyRead, unknown, ValueRead>(snapshot, true, this.codec),
       {
         sequence: snapshot.sequence,
         [Symbol.dispose]: () => snapshot[Symbol.dispose](),

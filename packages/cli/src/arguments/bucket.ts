@@ -1,4 +1,4 @@
-/** The bucket that has values of a store: named by flags and variables, and searched for nowhere else. */
+/** The bucket that holds a store's offloaded values. Only flags and environment variables configure it. */
 import { Option, type Command } from 'commander';
 import type { SingleNodeEngine } from '@htkv/engine';
 import type { S3Options, TieredStore, TierSettings } from '@htkv/tiering';
@@ -8,7 +8,7 @@ import { usage } from '../terminal/failure.ts';
 import type { Io } from '../terminal/io.ts';
 
 export type Bucket = S3Options & TierSettings;
-/** A command that only reads has no options of jobs, so it changes no stored setting. */
+/** A read-only command has no job options, so it changes no stored setting. */
 export type BucketUse = 'read' | 'write';
 
 export const BUCKET_HELP: string =
@@ -38,7 +38,7 @@ export function noBucket(): Error {
   return usage(`expected --bucket or ${NO_BUCKET}`);
 }
 
-/** Runs `use` on `engine` with the values in the bucket. Nothing moves by itself. */
+/** Runs `use` on `engine` with access to its offloaded values. Automatic moves are off. */
 export async function withBucket<Result>(
   engine: SingleNodeEngine,
   bucket: Bucket,

@@ -1,6 +1,6 @@
 /**
- * A cursor: the position behind a key, as a word that is safe in a shell. It is URL-safe base64 behind a letter, so
- * it is never empty and never begins with a dash.
+ * A cursor: the position after a key, as a shell-safe word. It is a letter followed by URL-safe base64, so it
+ * is never empty and never begins with a dash.
  */
 import { Buffer } from 'node:buffer';
 
@@ -14,11 +14,11 @@ export function cursorOf(key: Uint8Array): string {
   return `k${Buffer.from(key.buffer, key.byteOffset, key.byteLength).toString('base64url')}`;
 }
 
-/** The key behind which `cursor` stands. Throws `CLI_USAGE`. */
+/** The key that `cursor` continues after. Throws `CLI_USAGE`. */
 export function cursorKey(cursor: string): Uint8Array {
   const key = FORM.test(cursor) ? Buffer.from(cursor.slice(1), 'base64url') : undefined;
   if (key === undefined || key.length > KEY_BYTES_MAX || cursorOf(key) !== cursor) {
-    throw usage('expected the cursor that an earlier command told');
+    throw usage('expected the cursor that an earlier command printed');
   }
   return key;
 }

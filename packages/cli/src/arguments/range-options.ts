@@ -22,8 +22,8 @@ export interface RangeWords {
 export function addBoundOptions(command: Command): Command {
   return command
     .option('-p, --prefix <prefix>', 'only keys that begin with PREFIX')
-    .option('--gte <key>', 'only KEY and keys behind it')
-    .option('--gt <key>', 'only keys behind KEY')
+    .option('--gte <key>', 'only KEY and keys after it')
+    .option('--gt <key>', 'only keys after KEY')
     .option('--lte <key>', 'only KEY and keys before it')
     .option('--lt <key>', 'only keys before KEY');
 }
@@ -33,7 +33,7 @@ export function addRangeOptions(command: Command): Command {
   return addBoundOptions(command)
     .option('-r, --reverse', 'from the last key to the first')
     .option('-n, --limit <count>', 'at most so many', wholeNumber)
-    .addOption(new Option('--cursor <cursor>', 'go on behind the place that an earlier command told'));
+    .addOption(new Option('--cursor <cursor>', 'continue after the cursor that an earlier command printed'));
 }
 
 /** The range that the options select. Throws `CLI_USAGE`. */
@@ -69,7 +69,7 @@ export function positiveNumber(text: string): number {
 }
 
 /** The part of `range` that remains after `count` entries up to `lastKey`; all of it before the first one. */
-export function rangeBehind(
+export function rangeAfter(
   range: RangeOptions,
   lastKey: Uint8Array | undefined,
   count: number,

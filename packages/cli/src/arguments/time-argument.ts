@@ -26,7 +26,7 @@ export function moment(text: string): number {
   throw new InvalidArgumentError('Expected a date, a date and time with its zone, or milliseconds.');
 }
 
-/** As {@link moment}; `undefined` if `text` is no such time. */
+/** Parses a date, a date with time, or epoch milliseconds; `undefined` if `text` is none of them. */
 export function momentOf(text: string): number | undefined {
   if (MILLISECONDS.test(text)) return Number(text);
   const milliseconds = DATE.test(text) && isDay(text.slice(0, 10)) ? Date.parse(text) : Number.NaN;
@@ -69,7 +69,10 @@ export function intervalOption(what: string): Option {
     .default({ milliseconds: 2000, text: '2s' } satisfies Duration, '2s');
 }
 
-/** The milliseconds of `given`. A number without a unit is reported: most programs mean seconds by it. */
+/**
+ * The milliseconds of `given`. A number without a unit prints a warning, because most programs take it as
+ * seconds.
+ */
 export async function millisecondsOf(
   context: CommandContext,
   option: string,

@@ -11,7 +11,7 @@ import { CodedError, errorCode, restoreSnapshot } from '@htkv/engine';
 import { inputFailure } from '../terminal/failure.ts';
 
 export const BACKUP_START = 'htkv-backup 1\n';
-/** Of the backup of a folder of stores; as long as the other. */
+/** The header line of a folder backup. It has the same length as `BACKUP_START`. */
 export const FOLDER_START = 'htkv-stores 1\n';
 const SNAPSHOT_START = 'HTKVSNAP';
 
@@ -38,9 +38,9 @@ export function backupEnd(entries: number, digest: Hash): string {
 export interface VerifiedFile {
   readonly entries: number;
   readonly bytes: number;
-  /** Only of a folder: how many stores it has. */
+  /** The number of stores, in a folder backup. */
   readonly stores?: number;
-  /** How many of the entries have only the place of their value, which lies in object storage. */
+  /** The number of entries that have only a tier pointer, because their value is offloaded. */
   readonly valuesOutside?: number | undefined;
 }
 

@@ -8,7 +8,7 @@ import { say } from '../context/say.ts';
 import { folderAt } from '../context/store-folder.ts';
 import { printDamages, type Damage } from '../terminal/lost-keys.ts';
 
-/** Prints what is missing, and returns the number of damages; undefined if it could not look. */
+/** Prints the missing objects, and returns the number of damages; undefined if the check could not run. */
 export async function checkRestoredObjects(
   context: CommandContext,
   target: string,

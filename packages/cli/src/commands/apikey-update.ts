@@ -1,4 +1,4 @@
-/** `apikey update`: changes what an API key may do, until when, and its label. The token stays. */
+/** `apikey update`: changes an API key's scopes, expiry and label. The token stays. */
 import type { Command } from 'commander';
 import { InvalidArgumentError } from 'commander';
 

@@ -56,7 +56,7 @@ interface BackupWords extends JsonOption {
 
 interface BackupSource {
   readonly place: StorePlace;
-  /** Whether the values in object storage are saved too. Those of a directory come from `bucket`. */
+  /** Whether offloaded values are saved too. For a directory, they are read from `bucket`. */
   readonly withValues: boolean;
   readonly bucket: Bucket | undefined;
 }
@@ -73,7 +73,7 @@ export const addBackup: CommandDefinition = (program, context) => {
     .summary('save all entries of a store, also of one in use, to one file')
     .description(
       'Write all entries, with versions and times, to FILE, as they are at the moment the command opens the store; a ' +
-        'service may go on writing. FILE appears when it is complete, on disk, and was read back and verified. Of values in ' +
+        'service may keep writing. FILE appears when it is complete, on disk, and was read back and verified. Of values in ' +
         'object storage it only has pointers, unless --with-values is given. A folder of namespaces or shards is ' +
         'saved whole, at a moment when nothing writes to it.',
     )
@@ -92,8 +92,7 @@ export const addBackup: CommandDefinition = (program, context) => {
         bucket: readsBucket ? findBucket(context.io.env, command) : undefined,
       };
       if (name === STANDARD_STREAM) {
-        if (words.json === true)
-          throw usage('expected a file with --json, for standard output has the backup');
+        if (words.json === true) throw usage('--json needs a file: standard output carries the backup');
         const { stdout } = context;
         const entries = await interruptible(context.io, (signal) =>
           save(context, source, signal, (write) => write(stdout)),
@@ -143,7 +142,7 @@ async function backupToFile(
       }
     });
     const verified = await verify(context, partial, signal);
-    // An earlier version ignores the parameter.
+    // An older server ignores `withValues`.
     if (source.withValues && (verified.valuesOutside ?? 0) > 0)
       throw new CodedError('SERVER_NOT_SUPPORTED', 'the server has not sent the values in object storage');
     moveIntoPlace(partial, file);
@@ -196,12 +195,14 @@ async function copy(
   }
 }
 
-/** Removes what an interrupted backup has left, and nothing else: a file of another origin is refused later. */
+/**
+ * Removes the partial file of an interrupted backup. Any other file at `path` stays, and is refused later.
+ */
 function removePartial(path: string): void {
   if (existsSync(path) && (beginsBackup(path) || beginsSnapshot(path))) rmSync(path);
 }
 
-/** What a server sends is a portable snapshot. */
+/** Copies a server's backup, which is a portable snapshot. */
 async function copyBackup(
   place: ServerPlace,
   withValues: boolean,
@@ -233,7 +234,7 @@ async function writeBackup(
   target: BackupTarget,
   signal: AbortSignal,
 ): Promise<number> {
-  // Only a portable snapshot has the places of values outside, and the records of packages.
+  // Only a portable snapshot can carry tier pointers and system keys.
   const { hasValuesOutside, hasSystemKeys } = engine.stats();
   if (hasValuesOutside && isNodeDirectory(engine)) throw valuesAtOtherNodes();
   if (hasValuesOutside || hasSystemKeys) {

@@ -28,7 +28,7 @@ interface BenchWords extends JsonOption {
   readonly valueBytes: number;
 }
 
-interface Answer extends LatencySummary {
+interface Measurement extends LatencySummary {
   readonly question: string;
 }
 
@@ -40,7 +40,7 @@ export const addBench: CommandDefinition = (program, context) => {
     .summary('measure this machine and directory')
     .description(
       'Measure a new store in a directory of its own below DIR, which is removed afterwards; a store in DIR is not ' +
-        'touched. The first line is the disk alone: no store that keeps its word puts faster, one at a time. Times ' +
+        'touched. The first line is the disk alone: no durable store does single awaited puts faster. Times ' +
         'are those of one call, in microseconds. What else the machine does meanwhile is measured with it.',
     )
     .argument('[dir]', 'an existing directory on the disk to measure, in place of --data-dir')
@@ -51,8 +51,8 @@ export const addBench: CommandDefinition = (program, context) => {
     .action(async (directory: string | undefined, words: BenchWords, command: Command) => {
       const parent = directoryOrFolderOf(command, context, directory);
       requireDirectory(parent);
-      const answers = await interruptible(context.io, (signal) => runBench(context, parent, words, signal));
-      await print(context, words, answers);
+      const results = await interruptible(context.io, (signal) => runBench(context, parent, words, signal));
+      await print(context, words, results);
     });
 };
 
@@ -72,18 +72,18 @@ async function runBench(
   parent: string,
   words: BenchWords,
   signal: AbortSignal,
-): Promise<readonly Answer[]> {
+): Promise<readonly Measurement[]> {
   const { measure } = await import('../bench/measure.ts');
   const { rawDisk, storeQuestions } = await import('../bench/questions.ts');
   const progress = progressOf(context);
-  const answers: Answer[] = [];
+  const results: Measurement[] = [];
   // Stores ignore names that begin with a dot.
   const directory = mkdtempSync(join(parent, '.htkv-bench-'));
   try {
     const raw = rawDisk(directory);
     try {
       await progress.at(0, 6, raw.name);
-      answers.push({ question: raw.name, ...(await measure(raw, words.milliseconds, signal)) });
+      results.push({ question: raw.name, ...(await measure(raw, words.milliseconds, signal)) });
     } finally {
       raw.close();
     }
@@ -92,9 +92,9 @@ async function runBench(
       const questions = storeQuestions(engine, words);
       for (const question of questions) {
         if (signal.aborted) throw interrupted();
-        await progress.at(answers.length, questions.length + 1, question.name);
+        await progress.at(results.length, questions.length + 1, question.name);
         const summary = await measure(question, words.milliseconds, signal);
-        answers.push({ question: question.name, ...summary });
+        results.push({ question: question.name, ...summary });
         // Keeps the pending writes of one measurement out of the next one.
         await engine.flush();
       }
@@ -105,13 +105,17 @@ async function runBench(
     await progress.end();
     rmSync(directory, { recursive: true, force: true });
   }
-  return answers;
+  return results;
 }
 
-async function print(context: CommandContext, words: BenchWords, answers: readonly Answer[]): Promise<void> {
+async function print(
+  context: CommandContext,
+  words: BenchWords,
+  results: readonly Measurement[],
+): Promise<void> {
   const { stdout, style } = context;
   if (words.json === true) {
-    for (const answer of answers) await stdout.writeJson(answer);
+    for (const result of results) await stdout.writeJson(result);
     return;
   }
   const processors = cpus();
@@ -128,7 +132,7 @@ async function print(context: CommandContext, words: BenchWords, answers: readon
     { title: '99.9% µs', align: 'right' },
     { title: 'longest µs', align: 'right' },
   ] as const;
-  const rows = answers.map(({ question, perSecond, p50, p99, p999, max }) => [
+  const rows = results.map(({ question, perSecond, p50, p99, p999, max }) => [
     question,
     grouped(Math.round(perSecond)),
     ...[p50, p99, p999, max].map((time) => (time < 100 ? time.toFixed(1) : grouped(Math.round(time)))),

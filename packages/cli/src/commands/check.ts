@@ -28,7 +28,7 @@ export const addCheck: CommandDefinition = (program, context) => {
   addStoreCommand(program, 'check', EXAMPLE)
     .summary('verify every byte of a store')
     .description(
-      'Read every file of the store, verify every checksum, and print what does not check out, with file and byte. ' +
+      'Read every file of the store, verify every checksum, and print what is invalid, with file and byte. ' +
         'Changes nothing and takes no lock; beside a service that writes, the end of the log is looked at as it is at ' +
         'that moment. A note, such as a write that a crash cut short, concerns nothing that was acknowledged. Exit ' +
         'code 5 if there is damage.',

@@ -31,7 +31,7 @@ export const addCompact: CommandDefinition = (program, context) => {
     .summary('free the space of what is not needed any more')
     .description(
       'Copy what is still needed out of segments that hold garbage, remove those, and print what came of it. Done ' +
-        'when that and a new checkpoint are on disk. A segment in which something that is needed cannot be read stays as it is, and is told ' +
+        'when that and a new checkpoint are on disk. A segment in which something that is needed cannot be read stays as it is, and is reported ' +
         'with file and byte; exit code 5 then.',
     )
     .argument('[dir]', 'directory of the store, in place of --data-dir')
@@ -49,8 +49,9 @@ export const addCompact: CommandDefinition = (program, context) => {
 };
 
 /**
- * Compacts, and takes a checkpoint if segments were removed: an older checkpoint may point into them, and without a
- * valid one the next opening would read the whole log, and fail at a damaged place that compaction could leave alone.
+ * Compacts, and takes a checkpoint if segments were removed: an older checkpoint may point into them, and
+ * without a valid one the next opening would read the whole log, and fail at a damaged region that compaction
+ * left in place.
  */
 async function compactAndSave(engine: SingleNodeEngine): Promise<Report> {
   const report = await engine.runCompactionNow();

@@ -47,7 +47,7 @@ export const addDelete: CommandDefinition = (program, context) => {
         'on disk. Exit code 3 if there is no such key, 6 if it has another version than it must have; nothing is changed then. ' +
         'Records of users and API keys stay if the range has other keys, unless --all is given.',
     )
-    .argument('[key]', 'text, or digits with --hex or --base64')
+    .argument('[key]', 'text, or encoded with --hex or --base64')
     .option('-y, --yes', 'remove a range without asking')
     .addOption(allOption())
     .option('--ignore-missing', 'a key that is not there is no failure')

@@ -4,7 +4,7 @@ import { CodedError, SingleNodeEngine, type KvStore, type RangeOptions } from '@
 import { entriesPastLoss, LostValues, NO_BUCKET, type EntrySource } from '@htkv/tiering/internal';
 
 import { findBucket, withBucket } from '../arguments/bucket.ts';
-import { addBoundOptions, rangeBehind, rangeOf, type RangeWords } from '../arguments/range-options.ts';
+import { addBoundOptions, rangeAfter, rangeOf, type RangeWords } from '../arguments/range-options.ts';
 import {
   addEncodingOptions,
   addAnyStoreCommand,
@@ -65,8 +65,8 @@ export const addExport: CommandDefinition = (program, context) => {
     .summary('write entries to a file, or to standard output')
     .description(
       'Write entries in the order of their keys, as import takes them: each with version and times, but for CSV, which is ' +
-        'for spreadsheets. Works beside a service that writes meanwhile; each entry is as it was when its turn came. Values ' +
-        'that lie in object storage are read from there, by the variables that the command tier takes. Namespaces are left ' +
+        'for spreadsheets. Works beside a service that writes meanwhile; each entry is as it was when it was read. Values ' +
+        'in object storage are read from there, by the variables that the command tier takes. Namespaces are left ' +
         'out; backup has them. A value that is lost or damaged is skipped: its key is printed, and the command fails at its end.',
     )
     .addOption(exportFormatOption())
@@ -74,7 +74,7 @@ export const addExport: CommandDefinition = (program, context) => {
       '-o, --output <file>',
       'a new file, on disk when the command is done; compressed if it is named .gz',
     )
-    .option('--resume', 'go on behind the last whole entry of the file, if there is one')
+    .option('--resume', 'continue after the last whole entry of the file, if there is one')
     .option(
       '--places',
       'of values in object storage, say in which object they are; makes no request, and needs JSON',
@@ -90,7 +90,7 @@ export const addExport: CommandDefinition = (program, context) => {
       if (words.resume === true && output === undefined) throw usage('expected --output with --resume');
       if (words.json === true && output === undefined && format !== 'jsonl') {
         throw usage(
-          `expected --output with --json, for what is printed otherwise is ${format.toUpperCase()}`,
+          `expected --output with --json: standard output carries the export as ${format.toUpperCase()}`,
         );
       }
       if (words.places === true && (words.resume === true || !format.startsWith('json'))) {
@@ -142,8 +142,8 @@ async function exportToFile(
     return file;
   };
   try {
-    // The last key lies within the bounds, so it replaces the lower one.
-    const rest = rangeBehind(range, begun?.lastKey, 0);
+    // The last key is within the bounds, so it replaces the lower one.
+    const rest = rangeAfter(range, begun?.lastKey, 0);
     const written = await writeAll(context, place, rest, encoder, openFile, words, signal);
     openFile().write(encoder.end ?? '');
     openFile().sync();
@@ -155,11 +155,11 @@ async function exportToFile(
       await context.stdout.writeJson({ entries: total });
       return;
     }
-    const goOn = encoder.readWritten === undefined ? '' : ': go on with --resume';
+    const resumeHint = encoder.readWritten === undefined ? '' : ': go on with --resume';
     await say(
       context,
       signal.aborted
-        ? `${path} has ${counted(total, 'entries')}, all of them whole${goOn}`
+        ? `${path} has ${counted(total, 'entries')}, all of them whole${resumeHint}`
         : counted(total, `entries in ${path}, on disk`),
     );
   } finally {
@@ -167,7 +167,9 @@ async function exportToFile(
   }
 }
 
-/** How far an earlier export of the same store and keys came. Throws `CLI_USAGE` or `CLI_TARGET_TAKEN`. */
+/**
+ * The progress of an earlier export of the same store and range. Throws `CLI_USAGE` or `CLI_TARGET_TAKEN`.
+ */
 async function begunExport(
   place: StorePlace,
   range: RangeOptions,
@@ -176,7 +178,7 @@ async function begunExport(
 ): Promise<BegunFile> {
   if (readWritten === undefined || path.endsWith('.gz')) {
     throw usage(
-      'expected a file of JSON lines or CBOR that is not compressed, for others do not go on with --resume',
+      'expected a file of JSON lines or CBOR that is not compressed: --resume cannot continue others',
     );
   }
   const begun = await readBegunFile(path, readWritten, range);
@@ -195,7 +197,10 @@ async function begunExport(
   return begun;
 }
 
-/** Runs `use` with the entries of a store, wherever their values are; with `places`, these are in the place of values outside. */
+/**
+ * Runs `use` with a store's entries, offloaded values included; with `places`, tier pointers stand in for
+ * those.
+ */
 async function withValues(
   { io }: CommandContext,
   store: KvStore,
@@ -237,7 +242,7 @@ async function writeAll(
       const target = openTarget();
       for await (const [key, entry] of entriesPastLoss(
         store,
-        rangeBehind(range, lastKey, written),
+        rangeAfter(range, lastKey, written),
         words.lost,
       )) {
         if (signal.aborted) break;

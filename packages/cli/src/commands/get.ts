@@ -29,7 +29,7 @@ export const addGet: CommandDefinition = (program, context) => {
       'Print the value of KEY, byte for byte; on a terminal with a line end, and with control characters escaped. Exit ' +
         'code 3 if there is no such key.',
     )
-    .argument('<key>', 'text, or digits with --hex or --base64')
+    .argument('<key>', 'text, or encoded with --hex or --base64')
     .addOption(jsonOption('the whole entry as one line of JSON'))
     .action(async (keyText: string, options: EncodingOptions & JsonOption, command: Command) => {
       const { stdout } = context;

@@ -22,7 +22,7 @@ export const addHas: CommandDefinition = (program, context) => {
   addEncodingOptions(addAnyStoreCommand(program, 'has', EXAMPLE), 'KEY')
     .summary('say whether a key is there')
     .description('Exit with 0 if KEY is there and with 3 if it is not. Nothing is printed unless asked for.')
-    .argument('<key>', 'text, or digits with --hex or --base64')
+    .argument('<key>', 'text, or encoded with --hex or --base64')
     .addOption(jsonOption('{"present":true} or {"present":false}'))
     .action(async (keyText: string, options: EncodingOptions & JsonOption, command: Command) => {
       const key = keyArgument(keyText, encodingOf(options));

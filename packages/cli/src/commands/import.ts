@@ -49,7 +49,7 @@ export const addImport: CommandDefinition = (program, context) => {
       'Put the entries of FILE, or of standard input. Its form is recognised: JSON in lines, an array or an object, CSV ' +
         'with a header, CBOR, commands or the append-only file of Redis, what etcdctl, consul, Cloudflare KV, mdb_dump and ' +
         'ldb print, a LevelDB directory, or a running Redis as redis://HOST:PORT; compressed with gzip, too. Entries are on disk in the order of the file; after ' +
-        'Ctrl-C it is told how many, to go on with --skip.',
+        'Ctrl-C their number is printed, to continue with --skip.',
     )
     .argument('[file]', "standard input, also as '-', unless given")
     .addOption(
@@ -73,7 +73,7 @@ export const addImport: CommandDefinition = (program, context) => {
     )
     .option('--dry-run', 'only count, and change nothing')
     .option('--skip <count>', 'leave out so many entries at the beginning', wholeNumber)
-    .option('--resume <state>', 'note in the file STATE how far it has come, and go on from there')
+    .option('--resume <state>', 'record the progress in the file STATE, and continue from there')
     .option('--keep-versions', 'with the versions and times of the file; newer entries stay')
     .addOption(jsonOption('{"entries":7,"skipped":0,"stale":0}, and "existing" if keys were there'))
     .action(async (file: string | undefined, words: ImportWords, command: Command) => {
@@ -90,7 +90,7 @@ export const addImport: CommandDefinition = (program, context) => {
       const resume = words.resume === undefined ? undefined : pathOf(words.resume, env);
       if (resume !== undefined) {
         const directory = directoryOf(place);
-        // The file names the store by what its directory has.
+        // The resume file identifies the store by the contents of its directory.
         if (directory === undefined) throw needsDirectory('--resume');
         requireOutsideStores(resume, directory);
       }
@@ -113,7 +113,7 @@ export const addImport: CommandDefinition = (program, context) => {
       try {
         result = await interruptible(context.io, (signal) => run(context, request, notes, signal));
       } finally {
-        // Also before an error, which a wrong guess may have caused.
+        // Printed before an error too, because a wrongly detected format may have caused it.
         if (notes.reading !== undefined) await say(context, notes.reading);
       }
       await print(context, words, result);

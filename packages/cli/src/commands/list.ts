@@ -1,7 +1,7 @@
 /** `list`: prints any number of entries in key order, one per line, with little memory. */
 import type { Command } from 'commander';
 
-import { addRangeOptions, rangeBehind, rangeOf, type RangeWords } from '../arguments/range-options.ts';
+import { addRangeOptions, rangeAfter, rangeOf, type RangeWords } from '../arguments/range-options.ts';
 import {
   addEncodingOptions,
   addAnyStoreCommand,
@@ -54,7 +54,7 @@ export const addList: CommandDefinition = (program, context) => {
       let lastKey: Uint8Array | undefined;
       let count = 0;
       await readValues(context.io, place, async (store) => {
-        const rest = rangeBehind(range, lastKey, count);
+        const rest = rangeAfter(range, lastKey, count);
         if (options.keysOnly === true) {
           await forEachVisible(
             rest,

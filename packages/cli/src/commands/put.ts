@@ -40,7 +40,7 @@ export const addPut: CommandDefinition = (program, context) => {
       'Set KEY to VALUE. Done when it is on disk. A store that is not there is created, unless something must be in ' +
         'it. Exit code 6, and nothing changed, if a condition does not hold.',
     )
-    .argument('<key>', 'text, or digits with --hex or --base64')
+    .argument('<key>', 'text, or encoded with --hex or --base64')
     .argument('<value>', "as KEY; '-' reads standard input, '@FILE' a file, to the last byte")
     .option('--literal', "take VALUE as it stands, even '-' or '@name': for scripts")
     .addOption(

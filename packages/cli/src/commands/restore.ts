@@ -154,7 +154,10 @@ async function restore(
   }
 }
 
-/** A file of `saveAll` is a portable snapshot too. Its first record, under three bytes of zero, names its first namespace. */
+/**
+ * A file of `saveAll` is a portable snapshot too. Its first record, under a key of three zero bytes, names
+ * its first namespace.
+ */
 function holdsSavedNamespaces(engine: SingleNodeEngine): boolean {
   // A value in object storage cannot be read here, and such a file has none.
   if (engine.stats().hasValuesOutside) return false;

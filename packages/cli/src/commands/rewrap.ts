@@ -1,4 +1,4 @@
-/** `rewrap`: brings users and API keys under another master key. */
+/** `rewrap`: re-encrypts users and API keys with another master key. */
 import type { Command } from 'commander';
 import { CodedError } from '@htkv/engine';
 

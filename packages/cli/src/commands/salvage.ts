@@ -32,7 +32,7 @@ export const addSalvage: CommandDefinition = (program, context) => {
   addCommand(program, 'salvage', EXAMPLE)
     .summary('save what is left of a damaged store')
     .description(
-      'Fill a new store in DST with every write of the store in SRC that still checks out, with its version and ' +
+      'Fill a new store in DST with every write of the store in SRC that is still valid, with its version and ' +
         'times. SRC is only read. What cannot be read is printed, with file and byte. A key whose newest write is lost ' +
         'comes back as it was before, so look at what was lost. DST appears when it is complete and checked.',
     )
@@ -55,7 +55,7 @@ export const addSalvage: CommandDefinition = (program, context) => {
     });
 };
 
-/** By the manifest, or if that is lost by the size of the segments. */
+/** The source store's log size: from its manifest, or from its segment sizes if the manifest is lost. */
 async function logSizeIn(directory: string): Promise<number> {
   const { surveyFiles } = await import('@htkv/engine');
   const { manifest, files } = surveyFiles(directory);
@@ -121,7 +121,9 @@ function commandFor({ key, value, version, timestamp, expiresAt, system }: Salva
   return { type: 'set', key, value, version, timestamp, expiresAt, system };
 }
 
-/** What moves the value of a write that is there already, if that is all that its copy in the log did. */
+/**
+ * If the write is a copy that only moved an existing value between tiers, the command that repeats the move.
+ */
 function moveFor({ key, value, version, system, copy }: SalvagedWrite): SingleInput[] {
   if (copy === undefined || value === undefined) return [];
   return [{ type: 'set', key, value, ifVersion: version, system, move: copy }];

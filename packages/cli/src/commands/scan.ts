@@ -42,7 +42,7 @@ export const addScan: CommandDefinition = (program, context) => {
     .summary('print a page of entries, and where the next one begins')
     .description(
       `Print a page of entries, ${PAGE_ENTRIES} unless --limit says otherwise, as list does. If there are more, the ` +
-        'cursor to go on with is told on standard error; --json prints it as a member of the page.',
+        'next cursor is printed on standard error; --json prints it as a member of the page.',
     )
     .option('-k, --keys-only', 'no values')
     .addOption(allOption())

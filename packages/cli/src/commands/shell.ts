@@ -24,7 +24,7 @@ import { errorLine, inputFailure, outputFailure, usage } from '../terminal/failu
 import { pathOf } from '../terminal/file-argument.ts';
 import type { Io } from '../terminal/io.ts';
 import { requireOutsideStores } from '../terminal/output-place.ts';
-import { AlreadyTold } from '../terminal/output.ts';
+import { AlreadyReported } from '../terminal/output.ts';
 
 const PROMPT = 'htkv> ';
 const HISTORY_LINES = 1000;
@@ -39,8 +39,8 @@ export const addShell: CommandDefinition = (program, context) => {
     .summary('type commands line by line')
     .description(
       'Read commands line by line and run them on one store: get, put, list and all others, without htkvctl before ' +
-        'them. Words are cut as a shell cuts them. Tab completes commands, options and keys. Each line opens the store ' +
-        'anew, so a service is kept out no longer than a line takes. Questions are not asked: give --yes. Lines from a ' +
+        'them. Words are split as a shell splits them. Tab completes commands, options and keys. Each line opens the store ' +
+        'again, so a service is kept out no longer than a line takes. Questions are not asked: give --yes. Lines from a ' +
         'pipe end at the first that fails, with its exit code.',
     )
     .argument('[dir]', 'directory of the store, in place of --data-dir')
@@ -103,7 +103,7 @@ async function runPiped({ io }: CommandContext, runLine: RunLine): Promise<void>
     for (const line of lines) {
       const exitCode = await runLine(line);
       if (exitCode === undefined) return true;
-      if (exitCode !== ExitCode.ok) throw new AlreadyTold(exitCode);
+      if (exitCode !== ExitCode.ok) throw new AlreadyReported(exitCode);
     }
     return false;
   };
@@ -137,7 +137,7 @@ async function runInteractive(
     if (historyPath !== undefined) appendHistory(historyPath, line);
     const exitCode = await runLine(line);
     if (exitCode === undefined) break;
-    // An interruption also discards the lines that were typed or pasted behind the current one.
+    // An interruption also discards the lines that were typed or pasted after the current one.
     if (exitCode === ExitCode.interrupted) ahead.lines = [];
   }
 }
@@ -215,7 +215,7 @@ function readHistory(path: string): string[] {
 function appendHistory(path: string, line: string): void {
   try {
     appendFileSync(path, `${line}\n`, { mode: 0o600 });
-    // Not of a device such as /dev/null, which belongs to everyone.
+    // Leave the mode of a device such as /dev/null alone: all users share it.
     if (statSync(path).isFile()) chmodSync(path, 0o600);
   } catch (error) {
     throw outputFailure(error);

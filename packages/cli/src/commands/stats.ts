@@ -32,7 +32,7 @@ type Fact = [name: string, value: string];
 interface Reading {
   readonly takenAtMs: number;
   readonly logBytes: number;
-  /** A server does not tell it. */
+  /** Undefined for a server, which does not report it. */
   readonly lastSequence: number | undefined;
   /** What is printed as JSON. */
   readonly members: object;
@@ -40,7 +40,7 @@ interface Reading {
 }
 
 /**
- * Moves the cursor to the first cell and clears everything behind it, so that the output is redrawn instead of
+ * Moves the cursor to the first cell and clears everything after it, so that the output is redrawn instead of
  * scrolled.
  */
 const REDRAW = '\u001b[H\u001b[J';
@@ -53,7 +53,7 @@ export const addStats: CommandDefinition = (program, context) => {
     .summary('print the figures of a store, or watch them')
     .description(
       'Print the figures of a store, as its log says at the moment. With --watch again and again until Ctrl-C, with ' +
-        'what changed since; each time the log is read anew, so a large store wants a longer interval.',
+        'what changed since; each time the whole log is read, so a large store wants a longer interval.',
     )
     .argument('[dir]', 'directory of the store, or folder of namespaces or shards, in place of --data-dir')
     .option('-w, --watch', 'print them again and again')

@@ -79,7 +79,7 @@ export const addTier: CommandDefinition = (program, context) => {
       `Move values of a store to a bucket of S3 and back, and check what is there. ${BUCKET_HELP}`,
     );
   const add = (name: string, use: BucketUse, action: (run: Run) => Promise<void>): Command => {
-    // A server would move the values out again.
+    // `fetch` needs the directory: a server would offload the values again.
     const isLocal = name === 'fetch';
     const example = `htkvctl tier ${name} ${isLocal ? '--all ' : ''}${BUCKET} ./kv-data`;
     return addBucketOptions((isLocal ? addStoreCommand : addAnyStoreCommand)(tier, name, example), use)
@@ -161,7 +161,7 @@ async function migrateOnServer(place: ServerPlace): Promise<Pick<MoveReport, 'va
   try {
     return await askTier<MoveReport>(place, 'POST', '/migrate');
   } catch (error) {
-    // A server of an earlier version, or one without a tier, only has the route of TieredKV.
+    // An older server, or one without a tier, only has the TieredKV route.
     if (errorCode(error) !== 'SERVER_ROUTE_NOT_FOUND' && errorCode(error) !== 'SERVER_NOT_SUPPORTED')
       throw error;
     return { values: (await askJson<{ migrated: number }>(place, 'POST', 'migrate')).migrated };
@@ -286,7 +286,7 @@ function change<Result>(
   });
 }
 
-/** Works beside a program that has the store open. */
+/** Runs `work` read-only, so another program may have the store open. */
 function read<Result>(
   { context, command }: Run,
   dataDir: string,
@@ -300,7 +300,9 @@ function read<Result>(
   });
 }
 
-/** The tier of a cluster writes through the log, and a node may lack values. */
+/**
+ * Refuses a node's directory: a cluster's tier writes through the replicated log, and a node may lack values.
+ */
 function requireNoNode(engine: SingleNodeEngine): void {
   if (isNodeDirectory(engine))
     throw usage('this is the directory of a node: expected --url with the address of a node');

@@ -17,12 +17,12 @@ import { withoutControls } from '../terminal/printable.ts';
 export const IMPORT_EXAMPLE = `htkvctl user import --data-dir ./kv-data --master-key-file master.key .htpasswd
 mysql -N -e 'select email, password from users' app | htkvctl user import -d ./kv-data --master-key-file master.key`;
 
-/** So many users are written at the same time, and share the writes to disk. */
+/** The number of users written concurrently, so that they share disk syncs. */
 const AT_ONCE = 200;
 
 interface ImportCount {
   readonly imported: number;
-  /** Names that a user had already; that user stays as it is. */
+  /** The number of names that were already taken. Those users stay unchanged. */
   readonly existing: number;
   readonly refused: number;
 }
@@ -75,7 +75,7 @@ async function importAll(
   return count;
 }
 
-/** Throws what is not the fault of the line. */
+/** Classifies the import of one line. Rethrows errors that the line did not cause. */
 function outcomeOf(result: PromiseSettledResult<unknown>): keyof ImportCount {
   if (result.status === 'fulfilled') return 'imported';
   const code = errorCode(result.reason) ?? '';

@@ -18,7 +18,7 @@ export interface CompletedCommand {
   readonly description: string;
   readonly options: readonly CompletedOption[];
   readonly commands: readonly CompletedCommand[];
-  /** What completes the words behind the command. */
+  /** What completes each positional argument of the command. */
   readonly values?: readonly ValueKind[];
 }
 

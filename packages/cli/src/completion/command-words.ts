@@ -1,4 +1,4 @@
-/** Words that people use for commands of other names: some stand for the command, others are only answered with it. */
+/** Other names for commands: synonyms run the command, and the rest only make the error suggest it. */
 
 /** Commands of other stores and shells that mean exactly the same. */
 const SYNONYMS: ReadonlyMap<string, string> = new Map([
@@ -32,8 +32,10 @@ const MEANT: ReadonlyMap<string, string> = new Map(
 /** Options before the command that have an argument. */
 const TAKE_ARGUMENT: ReadonlySet<string> = new Set(['-d', '--data-dir', '--url', '--token']);
 
-/** The place of the command among the arguments: the first that is neither an option nor an option's argument. */
-export function commandPlace(argv: readonly string[]): number | undefined {
+/**
+ * The index of the command among the arguments: the first that is neither an option nor an option's argument.
+ */
+export function commandIndex(argv: readonly string[]): number | undefined {
   for (let index = 0; index < argv.length; index += 1) {
     const word = argv[index]!;
     if (TAKE_ARGUMENT.has(word)) index += 1;
@@ -42,16 +44,16 @@ export function commandPlace(argv: readonly string[]): number | undefined {
   return undefined;
 }
 
-/** The arguments with the name of the command in place of a synonym, also behind `help`. */
+/** The arguments with the name of the command in place of a synonym, also after `help`. */
 export function withCommandName(argv: readonly string[]): readonly string[] {
-  const first = commandPlace(argv);
+  const first = commandIndex(argv);
   if (first === undefined) return argv;
-  const place = argv[first] === 'help' ? first + 1 : first;
-  const name = SYNONYMS.get(argv[place] ?? '');
-  return name === undefined ? argv : argv.with(place, name);
+  const index = argv[first] === 'help' ? first + 1 : first;
+  const name = SYNONYMS.get(argv[index] ?? '');
+  return name === undefined ? argv : argv.with(index, name);
 }
 
-/** The command that is probably meant by a word that is none. */
+/** The command to suggest for an unknown command word. */
 export function meantBy(word: string): string | undefined {
   return MEANT.get(word.toLowerCase());
 }

@@ -45,7 +45,7 @@ function nameOf(path: readonly string[]): string {
   return ['_htkvctl', ...path.map((name) => name.replaceAll('-', '_'))].join('_');
 }
 
-/** One for each spelling. Each excludes the other. */
+/** The zsh specs of an option: one for each spelling, mutually exclusive. */
 function optionSpecs({ long, short, description, takesValue, value = 'nothing' }: CompletedOption): string[] {
   const text = description.replaceAll(/[[\]\\]/g, '\\$&').replaceAll(':', '\\:');
   const rest = `[${text}]${takesValue ? `:value:${actionOf(value)}` : ''}`;

@@ -78,7 +78,7 @@ export function addServerOptions(command: Command): Command {
     .option('--token <token>', 'API key for the server; better in HTKV_TOKEN, which other users cannot see');
 }
 
-/** Adds options for text that may be given as digits; `what` names it in the help. */
+/** Adds `--hex` and `--base64`; `what` names the encoded text in the help. */
 export function addEncodingOptions(command: Command, what: string): Command {
   return command
     .addOption(new Option('--hex', `${what} as hexadecimal digits`).conflicts('base64'))
@@ -99,7 +99,7 @@ export function dataDirOf(command: Command, context: CommandContext, argument?: 
   return requireOneStore(directoryOrFolderOf(command, context, argument));
 }
 
-/** As {@link dataDirOf}, for a command that also takes a folder of stores. */
+/** The directory for a command that takes one store or a folder of stores. Throws `CLI_USAGE`. */
 export function directoryOrFolderOf(
   command: Command,
   { io, config }: CommandContext,
@@ -119,7 +119,7 @@ export function storePlaceOf(command: Command, context: CommandContext, argument
   return typeof place === 'string' ? requireOneStore(place) : place;
 }
 
-/** As {@link storePlaceOf}, for a command that also takes a folder of stores. */
+/** The server of `--url`, else the directory of one store or of a folder of stores. Throws `CLI_USAGE`. */
 export function placeOrFolderOf(command: Command, context: CommandContext, argument?: string): StorePlace {
   const url = serverOption(command, 'url');
   const token = serverOption(command, 'token');
@@ -133,7 +133,7 @@ export function placeOrFolderOf(command: Command, context: CommandContext, argum
   return serverPlace(url, token, context.io.env);
 }
 
-/** What is given before or behind the command. */
+/** The value of `--url` or `--token`, given before or after the command name. */
 export function serverOption(command: Command, name: 'url' | 'token'): string | undefined {
   const given = new Set<string>();
   for (let each: Command | null = command; each !== null; each = each.parent) {

@@ -12,13 +12,13 @@ import type { Io } from '../terminal/io.ts';
 import { decodeTextFile } from '../terminal/text-file.ts';
 
 export interface ConfigFile {
-  /** As `--data-dir`. */
+  /** The default for `--data-dir`. */
   readonly dataDir?: string;
-  /** As `--master-key-file`. */
+  /** The default for `--master-key-file`. */
   readonly masterKeyFile?: string;
-  /** As `--quiet`. */
+  /** True acts like `--quiet`. */
   readonly quiet?: boolean;
-  /** False is as `--no-color`. */
+  /** False acts like `--no-color`. */
   readonly color?: boolean;
 }
 

@@ -3,7 +3,7 @@ import { usage } from '../terminal/failure.ts';
 import { pathOf } from '../terminal/file-argument.ts';
 import type { Io } from '../terminal/io.ts';
 
-/** The directories that were given, by where. */
+/** The directories that were given, by their position on the command line. */
 export interface NamedDirectories {
   /** The option after the command. */
   readonly option: string | undefined;

@@ -10,7 +10,7 @@ export interface StoreFolder {
   readonly path: string;
   /** The directories of its stores, by number. */
   readonly stores: readonly string[];
-  /** Directories before the last one that have no store. */
+  /** Gaps in the numbering: directories that should hold a store and do not. */
   readonly missing: readonly string[];
   /** The names in the folder that are none of its stores. */
   readonly others: readonly string[];

@@ -16,10 +16,10 @@ export type StorePlace = string | ServerPlace;
 
 /** The characters that a header can have. */
 const TOKEN = /^[\x21-\x7e]+$/;
-/** Reasons of a failure after the request was sent. */
+/** Error codes of failures that occur after the request was sent. */
 const WAS_SENT = /^(?:ECONNRESET|EPIPE|HPE_|UND_ERR_(?!CONNECT))/;
 
-/** `token` is that of the command line, before the one of the environment. Throws `CLI_USAGE`. */
+/** `token` comes from the command line, and takes precedence over `HTKV_TOKEN`. Throws `CLI_USAGE`. */
 export function serverPlace(url: string, token: string | undefined, env: Io['env']): ServerPlace {
   const { protocol, username, password, search, hash } = URL.canParse(url) ? new URL(url) : {};
   const isPlain = [username, password, search, hash].every((part) => part === '');
@@ -59,7 +59,7 @@ export async function withServer<Result>(
   { url, token }: ServerPlace,
   use: (store: HttpStore) => Result | Promise<Result>,
 ): Promise<Result> {
-  // Most commands work on a directory, and start sooner without it.
+  // Loaded on demand: most commands work on a directory, and start faster without the client.
   const { HttpStore } = await import('@htkv/client');
   const store = new HttpStore(url, { token, fetch: impatientFetch(url) });
   try {
@@ -75,8 +75,8 @@ export function knownSize(store: KvStore): number | undefined {
 }
 
 /**
- * A `fetch` that rejects with `CLIENT_UNREACHABLE` if there is no server at first. The client would wait for one, which
- * would hide a wrong address. A server that has answered before is waited for.
+ * A `fetch` that rejects with `CLIENT_UNREACHABLE` if there is no server at first. The client would wait for
+ * one, which would hide a wrong address. A server that has responded before is waited for.
  */
 export function impatientFetch(url: string): typeof fetch {
   let hasAnswered = false;

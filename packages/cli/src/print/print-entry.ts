@@ -4,7 +4,7 @@ import type { Output } from '../terminal/output.ts';
 import { printable } from '../terminal/printable.ts';
 import { jsonEntry } from './json-entry.ts';
 
-/** Returns as {@link Output.write} does. */
+/** Returns a promise if the caller must wait before it writes more, as {@link Output.write} does. */
 export type PrintEntry = (
   stdout: Output,
   encoding: ByteEncoding,
@@ -16,13 +16,13 @@ export const printJson: PrintEntry = (stdout, encoding, key, value) =>
   stdout.writeJson(jsonEntry(key, value, encoding));
 
 export const printLine: PrintEntry = (stdout, encoding, key, value) => {
-  if (encoding !== 'utf8') return printDigits(stdout, encoding, key, value);
+  if (encoding !== 'utf8') return printEncoded(stdout, encoding, key, value);
   return stdout.write(
     value === undefined ? `${printable(key)}\n` : `${printable(key)}\t${printable(value)}\n`,
   );
 };
 
-async function printDigits(
+async function printEncoded(
   stdout: Output,
   encoding: ByteEncoding,
   key: Uint8Array,

@@ -2,7 +2,7 @@
  * The commands, in the order of the help. Each is loaded on demand, because a `get` that loads all other commands
  * takes twice as long.
  */
-import { commandPlace } from '../completion/command-words.ts';
+import { commandIndex } from '../completion/command-words.ts';
 import type { CommandDefinition } from '../context/command-context.ts';
 
 type LoadCommand = () => Promise<CommandDefinition>;
@@ -47,8 +47,8 @@ const COMMANDS: readonly (readonly [name: string, load: LoadCommand])[] = [
 const NEED_ALL: ReadonlySet<string> = new Set(['shell', 'completion', 'help']);
 /** The commands that `argv` needs: the one that it names, or all if it names none or one in `NEED_ALL`. */
 export async function neededCommands(argv: readonly string[]): Promise<readonly CommandDefinition[]> {
-  const place = commandPlace(argv);
-  const word = place === undefined ? undefined : argv[place];
+  const index = commandIndex(argv);
+  const word = index === undefined ? undefined : argv[index];
   const named = word === undefined || NEED_ALL.has(word) ? [] : COMMANDS.filter(([name]) => name === word);
   const needed = named.length > 0 ? named : COMMANDS;
   return Promise.all(needed.map(([, load]) => load()));

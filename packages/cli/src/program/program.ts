@@ -12,11 +12,11 @@ import {
 } from '../context/command-context.ts';
 import { ExitCode } from '../terminal/exit-codes.ts';
 import { needsDirectory, usage } from '../terminal/failure.ts';
-import { AlreadyTold } from '../terminal/output.ts';
+import { AlreadyReported } from '../terminal/output.ts';
 import { neededCommands } from './command-list.ts';
 
 const MORE_HELP = `
-Keys and values are text as it is typed, or digits with --hex or --base64. A word that begins with a dash
+Keys and values are text as it is typed, or encoded with --hex or --base64. A word that begins with a dash
 comes after --, as in: htkvctl get --data-dir ./kv-data -- -1
 
 Commands that only read create, change and lock nothing, and work beside a service that has the store open.
@@ -53,7 +53,7 @@ export async function runProgram(
       program.outputHelp();
       for (const text of help) await context.stderr.write(text);
       await context.stderr.flush();
-      throw new AlreadyTold(ExitCode.usage);
+      throw new AlreadyReported(ExitCode.usage);
     }
     // The parser only uses one word after `help`.
     if (argv[0] === 'help' && argv.length > 2) commandAt(program, argv.slice(1)).help();
@@ -125,7 +125,7 @@ function explanation(error: CommanderError, commands: string): string {
     case 'commander.help':
       return `expected one of the commands ${commands}`;
     case 'commander.excessArguments':
-      // The rest of the message has the arguments.
+      // The rest of the message is dropped: it quotes the arguments, which may be keys or values.
       return `${/^too many arguments(?: for '[a-z-]+')?/.exec(message)?.[0]}; a word with blanks needs quotes`;
     case 'commander.unknownCommand': {
       const meant = meantBy(/'(.*?)'/.exec(message)?.[1] ?? '');

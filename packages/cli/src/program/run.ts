@@ -9,7 +9,7 @@ import { styleOf } from '../terminal/colours.ts';
 import { ExitCode, exitCodeFor } from '../terminal/exit-codes.ts';
 import { errorLine, reportedCode } from '../terminal/failure.ts';
 import type { Io } from '../terminal/io.ts';
-import { AlreadyTold, Output, ReaderGone } from '../terminal/output.ts';
+import { AlreadyReported, Output, ReaderGone } from '../terminal/output.ts';
 import { runProgram } from './program.ts';
 
 /**
@@ -50,7 +50,7 @@ async function attempt(
     return ExitCode.ok;
   } catch (error) {
     if (error instanceof ReaderGone) return ExitCode.ok;
-    if (error instanceof AlreadyTold) return error.exitCode;
+    if (error instanceof AlreadyReported) return error.exitCode;
     await quietly(() => stdout.flush());
     await quietly(() => stderr.write(errorLine(error)));
     await quietly(() => stderr.flush());

@@ -29,7 +29,10 @@ export async function completeLine(
   return [quoted(isKeyNext ? await findKeys(word) : []), typed];
 }
 
-/** What several keys have in common is put into the line, where a quote would stay open. */
+/**
+ * Quotes completions. Readline inserts their common prefix, so backslashes are used where a quote would stay
+ * open.
+ */
 function quoted(keys: readonly string[]): string[] {
   const words = keys.map(quoteWord);
   const isOpen = words.length > 1 && words.every((word) => word.startsWith("'"));

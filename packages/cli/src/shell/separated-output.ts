@@ -27,12 +27,12 @@ export class SeparatedOutput implements OutputStream {
     return this.#stream.fd;
   }
 
-  /** What is written from now on is of another command. */
+  /** Marks the start of the next command's output. */
   beginCommand(): void {
     this.#isFirstOfCommand = true;
   }
 
-  /** The command has printed a value, which may be empty: then nothing was written, and its line is still to end. */
+  /** Called after `get`. An empty value writes nothing, but still needs a line of its own. */
   endValue(): void {
     if (!this.#isFirstOfCommand) return;
     this.#endLine();

@@ -10,7 +10,7 @@ export interface OpenWord {
   readonly before: readonly string[];
   /** The word as it stands in the line, with its quotes. */
   readonly typed: string;
-  /** The word that it means so far. */
+  /** The word so far, without quotes and escapes. */
   readonly word: string;
 }
 
@@ -87,7 +87,9 @@ export function quoteWord(word: string): string {
   return /^[^\s'"\\#$][^\s'"\\$]*$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
 }
 
-/** As {@link quoteWord}, with backslashes, so that the beginning of the result can be typed on. */
+/**
+ * Quotes `word` with backslashes where possible, so that any prefix of the result can be completed further.
+ */
 export function escapeWord(word: string): string {
   return UNSAFE.test(word) ? quoteWord(word) : word.replaceAll(/[\s'"\\#$]/g, String.raw`\$&`);
 }

@@ -18,7 +18,7 @@ export interface AuthAccess {
 /** Where users are, with what it takes to use them. */
 export type UsersPlace = AuthAccess | ServerPlace;
 
-/** The same with the master keys that were used before. */
+/** The directory and master key, optionally with earlier master keys. */
 interface ChangeAccess {
   readonly dataDir: string;
   readonly masterKey: Uint8Array | MasterKeys;
@@ -48,7 +48,7 @@ export function usersPlace(command: Command, context: CommandContext): UsersPlac
   return typeof place === 'object' ? place : authAccess(command, context);
 }
 
-/** As {@link changeAuth}, also on a server. */
+/** Runs `use` on the users of a server, or of a directory opened for writing. */
 export async function changeUsers<Result>(
   place: UsersPlace,
   createIfMissing: boolean,
@@ -57,7 +57,10 @@ export async function changeUsers<Result>(
   return 'url' in place ? use(new ServerUsers(place)) : changeAuth(place, createIfMissing, use);
 }
 
-/** As {@link readAuth}, also on a server. */
+/**
+ * Runs `use` on the users of a server, or of a directory opened read-only. See {@link readAuth} for
+ * `onDamaged`.
+ */
 export async function readUsersOf<Result>(
   place: UsersPlace,
   use: (users: Users) => Promise<Result>,

@@ -54,7 +54,7 @@ export async function fillStore<Result>(
   } finally {
     await engine.close();
   }
-  await requireSound(store.dataDir, signal);
+  await requireUndamaged(store.dataDir, signal);
   return result;
 }
 
@@ -83,7 +83,7 @@ export async function buildDirectory<Result>(
   }
 }
 
-async function requireSound(directory: string, signal: AbortSignal): Promise<void> {
+async function requireUndamaged(directory: string, signal: AbortSignal): Promise<void> {
   let damages = 0;
   for (const { findings } of checkFiles(directory)) {
     // Lets the event loop run, so that an interruption is noticed.

@@ -1,4 +1,4 @@
-/** `--max-log-gb`: how long the log of a store that a command makes can become. */
+/** `--max-log-gb`: the maximum log size of a store that a command creates. */
 import { InvalidArgumentError, Option } from 'commander';
 
 export interface LogSizeOption {
@@ -21,7 +21,7 @@ export function logSizeOf({ maxLogGb }: LogSizeOption, bytes = 0): number | unde
   return Math.min(maxLogGb === undefined ? bytes : maxLogGb * GIB, LOG_GIB_MAX * GIB) || undefined;
 }
 
-/** What the 32-bit addresses of a store reach. */
+/** The largest log that a store's 32-bit addresses can span. */
 export function logSizeFor({ alignmentLog2 }: { readonly alignmentLog2: number }): number {
   return 2 ** (32 + alignmentLog2);
 }

@@ -3,7 +3,7 @@ import type { KvStore } from '@htkv/engine';
 
 import { impatientFetch, type ServerPlace, type StorePlace } from '../context/store-place.ts';
 
-/** 0 also where a server does not list them to this token. */
+/** Returns 0 if a server does not list namespaces to this token. */
 export async function countNamespaces(place: StorePlace, store: KvStore): Promise<number> {
   return typeof place === 'string' ? store.system('namespaces').count({ prefix: 'names/' }) : askCount(place);
 }

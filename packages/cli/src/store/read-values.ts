@@ -7,7 +7,10 @@ import { readPlace, type StorePlace } from '../context/store-place.ts';
 import type { Io } from '../terminal/io.ts';
 import { isNodeDirectory, valuesAtOtherNodes } from './node-directory.ts';
 
-/** As `readPlace`. Throws `STORAGE_VALUE_OUTSIDE` if a value is needed from a bucket that nothing names. */
+/**
+ * Runs `use` on the store, read-only. Throws `STORAGE_VALUE_OUTSIDE` if it reads an offloaded value and no
+ * bucket is configured.
+ */
 export function readValues<Result>(
   { env }: Io,
   place: StorePlace,

@@ -1,4 +1,4 @@
-/** What administrators ask of a running server: maintenance, backups, users, API keys and nodes. */
+/** Admin requests to a running server: maintenance, backups, users, API keys and nodes. */
 import { CodedError, errorCode } from '@htkv/engine';
 
 import { impatientFetch, type ServerPlace } from '../context/store-place.ts';
@@ -6,7 +6,7 @@ import type { ShownKey, ShownUser, Users } from './users.ts';
 
 type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
 
-/** Asks for `path` below `/admin/`. Throws what the server refuses, with its code. */
+/** Requests `path` below `/admin/`. Throws the server's error, with its code. */
 export function askServer(
   place: ServerPlace,
   method: Method,
@@ -16,7 +16,7 @@ export function askServer(
   return sendOnce(place, method, `/admin/${path}`, body);
 }
 
-/** Asks for `path` below `/cluster`. Throws what the server refuses, with its code. */
+/** Requests `path` below `/cluster`. Throws the server's error, with its code. */
 export async function askCluster(place: ServerPlace, method: Method, path: string): Promise<Response> {
   try {
     return await sendOnce(place, method, `/cluster${path}`);
@@ -31,7 +31,7 @@ export function requestAdmin(place: ServerPlace, method: Method, path: string): 
   return request(place, method, `/admin/${path}`);
 }
 
-/** Sends it once, since it may not be idempotent. */
+/** Sends the request without retries, since it may not be idempotent. */
 function request(
   { url, token }: ServerPlace,
   method: Method,
@@ -52,15 +52,15 @@ async function sendOnce(...parts: Parameters<typeof request>): Promise<Response>
   const response = await request(...parts);
   if (response.ok) return response;
   const failure = (await response.json().catch(() => ({}))) as { error?: string; code?: string };
-  const { error = `expected the answer of a store, got HTTP status ${response.status}`, code } = failure;
+  const { error = `expected the response of a store, got HTTP status ${response.status}`, code } = failure;
   throw new CodedError(code ?? 'CLIENT_NO_STORE', error);
 }
 
-export async function askJson<Answer>(...parts: Parameters<typeof askServer>): Promise<Answer> {
-  return (await (await askServer(...parts)).json()) as Answer;
+export async function askJson<Body>(...parts: Parameters<typeof askServer>): Promise<Body> {
+  return (await (await askServer(...parts)).json()) as Body;
 }
 
-/** The users of a server, as an `AuthService` has those of a directory. */
+/** Manages a server's users over HTTP, with the methods of an `AuthService`. */
 export class ServerUsers implements Users {
   readonly #place: ServerPlace;
 

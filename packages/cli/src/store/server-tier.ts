@@ -20,13 +20,13 @@ export async function askTier<Result>(
 ): Promise<Result> {
   const response = await requestAdmin(place, method, `tier${path}`);
   const body = (await response.json().catch(() => undefined)) as Failure | undefined;
-  // A job that takes long has status 200 before it fails.
+  // A long job sends status 200 before it ends, so a failure shows only in the body.
   if (body?.code !== undefined && body.error !== undefined)
     throw Object.defineProperty(new CodedError(body.code, body.error), 'keys', { value: keysOf(body) });
   if (!response.ok)
     throw new CodedError(
       'CLIENT_NO_STORE',
-      `expected the answer of a store, got HTTP status ${response.status}`,
+      `expected the response of a store, got HTTP status ${response.status}`,
     );
   if (body === undefined) {
     const message = `the server at ${place.url} has not sent the result; the job may still be running`;

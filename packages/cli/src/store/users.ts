@@ -37,7 +37,7 @@ export interface Users {
   revokeApiKeys(userId: string): Promise<number>;
 }
 
-/** Fails for damaged records, each of which is named, after everything else has been printed. */
+/** Reports each damaged record and fails the command. Called after everything else has been printed. */
 export async function reportDamaged({ stderr }: CommandContext, damaged: readonly unknown[]): Promise<void> {
   for (const error of damaged.slice(1)) await stderr.write(errorLine(error));
   if (damaged.length > 0) throw damaged[0];

@@ -19,7 +19,7 @@ export function allOption(): Option {
   return new Option('-a, --all', 'also the records of users and API keys');
 }
 
-/** Whether a command leaves nothing out. A server keeps the records of users and API keys to itself, whatever is asked. */
+/** Whether a command leaves nothing out. A server never returns the records of users and API keys. */
 export function showsAll(place: StorePlace, { all = false }: AllOption): boolean {
   if (directoryOf(place) !== undefined) return all;
   if (all) throw needsDirectory('--all');
@@ -39,7 +39,7 @@ export async function forEachVisible<Item>(
   let left = range.limit ?? Number.POSITIVE_INFINITY;
   for (const part of isAll ? [range] : partsOf(range)) {
     const items = read({ ...part, limit: left });
-    // A step of the event loop for each item would take longer than the item.
+    // Iterate synchronously where possible: an `await` per item would cost more than the item.
     if (isIterable(items)) {
       for (const item of items) {
         left -= 1;
@@ -68,7 +68,7 @@ export async function hiddenIn(store: KvStore, range: RangeOptions): Promise<num
   return hidden;
 }
 
-/** Says how many were left out, behind the output. */
+/** Prints the number of hidden records, after the output. */
 export async function sayHidden(context: CommandContext, hidden: number): Promise<void> {
   if (hidden === 0) return;
   await context.stdout.flush();

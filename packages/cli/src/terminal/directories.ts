@@ -1,4 +1,4 @@
-/** Directories, and the names in them, that are still there after a power failure. */
+/** Creates and syncs directories so that their entries survive a power failure. */
 import { closeSync, fsyncSync, mkdirSync, openSync } from 'node:fs';
 import { dirname } from 'node:path';
 

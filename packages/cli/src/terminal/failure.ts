@@ -87,7 +87,7 @@ export function targetTaken(path: string, expected: string): CodedError {
 export function targetInsideStore(path: string, dataDir: string): CodedError {
   return new CodedError(
     'CLI_TARGET_TAKEN',
-    `expected a place outside the store, and ${path} is in the store ${dataDir}; nothing was done`,
+    `expected a path outside the store, and ${path} is in the store ${dataDir}; nothing was done`,
     { details: { path } },
   );
 }

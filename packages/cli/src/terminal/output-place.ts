@@ -10,8 +10,8 @@ import { targetInsideStore } from './failure.ts';
 const STORE_FILE = /^(?:manifest|segment)-\d{16}$/;
 
 /**
- * Throws `CLI_TARGET_TAKEN` if `path`, which need not exist, lies in the directory of a store, or in `dataDir`, whose
- * store may not exist yet.
+ * Throws `CLI_TARGET_TAKEN` if `path`, which need not exist, is in the directory of a store, or in `dataDir`,
+ * whose store may not exist yet.
  */
 export function requireOutsideStores(path: string, dataDir?: string): void {
   const own = dataDir === undefined ? undefined : realPath(dataDir);

@@ -18,7 +18,7 @@ const CHUNK_BYTES = 64 * 1024;
 export class ReaderGone extends Error {}
 
 /** An error that was already printed: only its exit code is still needed. */
-export class AlreadyTold extends Error {
+export class AlreadyReported extends Error {
   readonly exitCode: ExitCode;
 
   constructor(exitCode: ExitCode) {
@@ -30,7 +30,9 @@ export class AlreadyTold extends Error {
 export class Output {
   readonly #stream: OutputStream;
   #pieces: Uint8Array[] = [];
-  /** Text behind the pieces, encoded as a whole: many short texts cost more one by one. */
+  /**
+   * Text that follows the pieces. It is encoded at once, which is cheaper than encoding each short string.
+   */
   #text = '';
   /** The size of the pieces, and the length of the text. */
   #size = 0;
@@ -52,8 +54,9 @@ export class Output {
   }
 
   /**
-   * Adds bytes, borrowed until the next {@link flush}, or text. Returns `undefined` while there is room, else a promise that
-   * resolves when more can be written, and rejects with {@link ReaderGone} or `CLI_OUTPUT`. `await` takes both.
+   * Adds bytes, borrowed until the next {@link flush}, or text. Returns `undefined` while the buffer has
+   * space, else a promise that resolves when more can be written, and rejects with {@link ReaderGone} or
+   * `CLI_OUTPUT`. `await` takes both.
    */
   write(piece: Uint8Array | string): Promise<void> | undefined {
     if (typeof piece === 'string') this.#text += piece;

@@ -11,12 +11,12 @@ import { errorCode } from '@htkv/engine';
 import { ExitCode } from './exit-codes.ts';
 import { interruptible } from './interruption.ts';
 import type { Io } from './io.ts';
-import { AlreadyTold, ReaderGone } from './output.ts';
+import { AlreadyReported, ReaderGone } from './output.ts';
 
 /**
- * Runs `task`, which goes on until Ctrl-C, as {@link interruptible} does. That is how it ends, and so no error: only the exit code
- * tells it. Its signal is also aborted when nothing reads the output any more; this then
- * rejects with {@link ReaderGone}, when `task` has ended.
+ * Runs `task` until Ctrl-C. That is its normal end, so no error is printed: only the exit code reports it.
+ * The signal is also aborted when the output's reader has gone; this then rejects with {@link ReaderGone}
+ * once `task` has ended.
  */
 export async function whileRead(io: Io, task: (signal: AbortSignal) => Promise<void>): Promise<void> {
   const reader = new AbortController();
@@ -25,7 +25,7 @@ export async function whileRead(io: Io, task: (signal: AbortSignal) => Promise<v
     await interruptible(io, (signal) => task(AbortSignal.any([signal, reader.signal])));
     if (reader.signal.aborted) throw new ReaderGone();
   } catch (error) {
-    throw errorCode(error) === 'CLI_INTERRUPTED' ? new AlreadyTold(ExitCode.interrupted) : error;
+    throw errorCode(error) === 'CLI_INTERRUPTED' ? new AlreadyReported(ExitCode.interrupted) : error;
   } finally {
     await stopLooking();
   }
@@ -34,14 +34,14 @@ export async function whileRead(io: Io, task: (signal: AbortSignal) => Promise<v
 /** Calls `onGone` when the pipe at the descriptor `fd` has no reader, until the result is called. */
 function watchReader(fd: number | undefined, onGone: () => void): () => Promise<void> {
   if (fd === undefined || !fstatSync(fd).isFIFO()) return () => Promise.resolve();
-  // It ends with this process, whatever ends that, and so does not keep the pipe open for longer.
+  // `--pid` ends `tail` with this process, however that ends, so it never keeps the pipe open.
   const tail = spawn('tail', ['-f', `--pid=${pid}`, '/dev/null'], { stdio: ['ignore', fd, 'ignore'] });
   const ended = new Promise<void>((resolve) => {
     tail.on('exit', (_, signal) => {
       if (signal === 'SIGPIPE') onGone();
       resolve();
     });
-    // There is no such program.
+    // `tail` is not installed.
     tail.on('error', () => resolve());
   });
   return async () => {

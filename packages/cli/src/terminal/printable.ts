@@ -8,10 +8,10 @@ import { Buffer, isUtf8 } from 'node:buffer';
 const UNSAFE = /[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
 /** Everything that JSON leaves as it is and that may be unsafe, found quickly. */
 const BEYOND_ASCII = /[\u007f-\uffff]/;
-/** A line feed behind a carriage return ends a line; a carriage return alone would overwrite it. */
+/** CR LF ends a line and is kept; a lone carriage return would overwrite it. */
 const UNSAFE_IN_LINES = /(?![\t\n]|\r\n)[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
 const UNSAFE_OR_BACKSLASH = /[\\\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
-/** What most keys are: it stays as it is, and is found sooner than by the rules. */
+/** Fast path for most keys: printable ASCII without a backslash needs no escaping. */
 const PLAIN = /^[ -[\]-~]*$/;
 const NAMED: Readonly<Record<string, string>> = { '\\': '\\\\', '\t': '\\t', '\n': '\\n', '\r': '\\r' };
 

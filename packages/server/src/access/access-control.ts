@@ -1,7 +1,7 @@
 /**
- * Finds out who sends a request, and notices when a long request loses its permission. Without a token there are three cases: the
- * store has never had API keys, and this machine may do everything; the server was opened to everyone, who may read and write; or a
- * token is needed.
+ * Authenticates requests, and notices when a long request loses its permission. Without a token there are
+ * three cases: the store has never had API keys, and this machine may do everything; the server was opened to
+ * everyone, who may read and write; or a token is needed.
  */
 import type { AuthService } from '@htkv/auth';
 import type { ClusterStore } from '@htkv/cluster';
@@ -19,12 +19,12 @@ export interface AccessOptions {
   readonly cluster: ClusterStore | undefined;
   readonly auth: AuthService | undefined;
   readonly isOpen: boolean;
-  /** Of pages of other sites that may send requests. */
+  /** The origins of other sites whose pages may send requests. */
   readonly origins: readonly string[];
   readonly counts: SharedCounts;
 }
 
-/** A request that lasts. */
+/** A long-running request, whose permission is rechecked while it runs. */
 export interface LongRequest {
   /** Throws unless the present caller of the request may continue. */
   readonly check: () => void;
@@ -57,7 +57,10 @@ export class AccessControl {
     return first.length > 0;
   }
 
-  /** Whether a user was ever made. The secret is all that stays of revoked keys and deleted users. */
+  /**
+   * Whether a user was ever created. The auth secret remains after all keys are revoked and all users
+   * deleted.
+   */
   async hasSecret(): Promise<boolean> {
     return this.#options.store.has('auth/secret');
   }
@@ -82,7 +85,10 @@ export class AccessControl {
       : this.#check(authorization));
   }
 
-  /** Until the request ends, checks its token again and again, also while it is idle or its client does not read. */
+  /**
+   * Until the request ends, rechecks its token periodically, also while it is idle or its client does not
+   * read.
+   */
   follow(request: FastifyRequest, long: LongRequest): void {
     this.#followed.set(request, long);
     this.#timer ??= setInterval(() => void this.#recheckAll(), RECHECK_MS).unref();
@@ -96,7 +102,10 @@ export class AccessControl {
     this.#timer = undefined;
   }
 
-  /** Checks the token of a long request now, before it shows or writes more. `check` is as in {@link LongRequest}. */
+  /**
+   * Checks the token of a long request now, before it shows or writes more. `check` throws if the caller may
+   * not continue.
+   */
   async recheck(request: FastifyRequest, check?: () => void): Promise<void> {
     try {
       await this.identify(request);
@@ -109,7 +118,7 @@ export class AccessControl {
 
   async #recheckAll(): Promise<void> {
     const { cluster } = this.#options;
-    // All at once, so that each token is checked once.
+    // Check all requests concurrently, so that those with the same token share one check.
     const checks = Array.from(this.#followed, async ([request, { check, fail }]) => {
       try {
         if (cluster !== undefined) requireContact(cluster, request);
@@ -142,7 +151,7 @@ export class AccessControl {
   async #withoutToken(request: FastifyRequest): Promise<Caller> {
     const { isOpen, origins, counts } = this.#options;
     if (!isOpen) {
-      // The secret is made before the first key, and found faster.
+      // The secret is created before the first key, and is cheaper to look up, so it is tested first.
       if (counts.sum('closed') > 0 || ((await this.hasSecret()) && (await this.hasKeys()))) {
         this.close();
         throw tokenNeeded();

@@ -1,7 +1,7 @@
 /** Logs who has administered the server, and who was refused. No line has a token, a key of the store or a value. */
 import type { FastifyRequest } from 'fastify';
 
-/** So that a client without a token cannot fill the disk with its refusals. */
+/** Rate limit for logged refusals, so that a client without a token cannot fill the disk. */
 const REFUSALS_PER_SECOND = 100;
 
 export class AuditLog {
@@ -9,7 +9,7 @@ export class AuditLog {
   #refusals = 0;
   #skipped = 0;
 
-  /** Called when a request has ended. */
+  /** Logs a finished request if it was refused or administrative. */
   note(request: FastifyRequest, route: string, isAdministration: boolean): void {
     const { caller, details, response, hasLostPermission } = request.exchange;
     // A client may leave before its response, and what it asked for is done all the same.

@@ -10,7 +10,10 @@ export class Caller {
   /** Undefined without a token. */
   readonly keyId: string | undefined;
   readonly scopes: readonly string[];
-  /** Of the highest role that holds for the whole store; 0 for none. Spares most requests the parsing of scopes. */
+  /**
+   * The rank of the highest role that covers the whole store; 0 for none. Lets most requests skip parsing
+   * scopes.
+   */
   readonly #rank: number;
 
   constructor(scopes: readonly string[], keyId?: string) {
@@ -41,7 +44,7 @@ export class Caller {
     throw new HttpFailure(403, 'SERVER_FORBIDDEN', 'not permitted to use this namespace');
   }
 
-  /** Does not know the keys that are hidden from everyone. */
+  /** Whether the scopes allow `role` on the key. Hidden keys are not checked here. */
   mayUseKey(role: Role, namespace: string | undefined, key: Uint8Array): boolean {
     return this.#rank >= RANKS[role] || isAllowed(this.scopes, { role, namespace, key });
   }

@@ -5,12 +5,15 @@ import type { FastifyRequest, RouteOptions } from 'fastify';
 import { HttpFailure, invalidRequest } from '../base/http-failure.ts';
 import type { HttpServer } from '../http/schema-types.ts';
 import { isWrite } from './declared-parts.ts';
-import { NOBODY, type Exchange } from './exchange.ts';
+import { UNIDENTIFIED, type Exchange } from './exchange.ts';
 
 /** A node that reaches the log gets a record every second, and an election among the log servers takes up to nine. */
 const SILENCE_MS_MAX = 10_000;
 
-/** They describe the node, and are needed most when it does not reach the log. */
+/**
+ * Routes that default to local reads: they describe the node, and are needed most when it cannot reach the
+ * log.
+ */
 const LOCAL_ROUTES: ReadonlySet<string> = new Set(['/metrics', '/cluster']);
 
 export const CUT_OFF: string = `this node has not heard from the log for ${SILENCE_MS_MAX / 1000} seconds`;
@@ -40,7 +43,10 @@ export function barrierOf(
   };
 }
 
-/** Refuses a position that the cluster has not reached. Only after the token is checked, since that tells how much is written. */
+/**
+ * Refuses a position that the cluster has not reached. Runs after authentication, because the refusal reveals
+ * how much has been written.
+ */
 export async function requireReached(cluster: ClusterStore, { headers }: FastifyRequest): Promise<void> {
   const after = headers['htkv-after'];
   if (after !== undefined) await cluster.reach(Number(after));
@@ -52,12 +58,15 @@ export function requireContact(cluster: ClusterStore, { headers }: FastifyReques
     throw new HttpFailure(503, 'CLUSTER_UNAVAILABLE', CUT_OFF);
 }
 
-/** Taken when the response is sent, so it includes all that the request has read or written. Strangers get none. */
+/**
+ * Adds `Htkv-Position` to responses. It is read at send time, so it covers all that the request has read or
+ * written. Unidentified callers get none.
+ */
 export function sendPositions(server: HttpServer, cluster: ClusterStore): void {
   server.addHook('onSend', (request, reply, payload, done) => {
     // A server that stops refuses requests before they have an exchange.
-    const caller = (request.exchange as Exchange | undefined)?.caller ?? NOBODY;
-    if (caller !== NOBODY) void reply.header('htkv-position', cluster.position);
+    const caller = (request.exchange as Exchange | undefined)?.caller ?? UNIDENTIFIED;
+    if (caller !== UNIDENTIFIED) void reply.header('htkv-position', cluster.position);
     done(null, payload);
   });
 }

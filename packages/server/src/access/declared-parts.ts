@@ -7,7 +7,7 @@ import { HttpFailure, invalidRequest } from '../base/http-failure.ts';
 import { WRITE_HEADERS } from '../wire/headers.ts';
 
 const NO_PARAMETERS = { type: 'object', properties: {}, additionalProperties: false };
-/** What clients send for want of a body. */
+/** Bodies that clients send when they have nothing to send. */
 const EMPTY_BODY = /^\s*(?:\{\s*\}|null|"")?\s*$/;
 
 export function isWrite(method: RouteOptions['method'], schema: FastifySchema | undefined): boolean {

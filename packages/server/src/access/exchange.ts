@@ -8,13 +8,13 @@ import { Caller } from './caller.ts';
 
 declare module 'fastify' {
   interface FastifyRequest {
-    /** Only in the routes that check who asks. */
+    /** Set only in guarded routes. */
     exchange: Exchange;
   }
 }
 
 /** The caller of a request until it is identified. */
-export const NOBODY: Caller = new Caller([]);
+export const UNIDENTIFIED: Caller = new Caller([]);
 
 /** Pipelined requests of each connection that wait for their turn. */
 const QUEUED = new WeakMap<Socket, Set<Exchange>>();
@@ -23,7 +23,7 @@ export class Exchange {
   readonly response: ServerResponse;
   readonly beganAt: number = performance.now();
   /** Replaced each time the token is checked again. */
-  caller: Caller = NOBODY;
+  caller: Caller = UNIDENTIFIED;
   /** The `Authorization` header, or what stands for it. */
   authorization: string | undefined;
   hasLostPermission = false;

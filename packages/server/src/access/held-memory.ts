@@ -1,11 +1,14 @@
-/** The memory that one request holds while its client sends or takes a body. It is counted, and held for a limited time. */
+/**
+ * The memory that one request holds while its client sends or receives a body. It is counted, and held for a
+ * limited time.
+ */
 import type { Exchange } from './exchange.ts';
 import type { Quota } from './quota.ts';
 
-/** Less is not counted: there are as many such bodies as there are requests. */
+/** Bodies up to this size are not counted: the request limit already bounds their total. */
 export const SMALL_BYTES: number = 64 * 1024;
 
-/** A client has so long for any body, and a millisecond more for each `BYTES_PER_MS` of it. */
+/** A client has this long to transfer any body, plus a millisecond for each `BYTES_PER_MS` of it. */
 const GRACE_MS = 120_000;
 const BYTES_PER_MS = 256;
 
@@ -21,7 +24,7 @@ export class HeldMemory {
     this.#exchange = exchange;
   }
 
-  /** Holds `bytes` instead of what it held, and the client's time begins again. Throws `SERVER_BUSY`. */
+  /** Replaces the held amount with `bytes`, and restarts the client's timeout. Throws `SERVER_BUSY`. */
   hold(bytes: number): void {
     this.#release?.();
     this.#release = undefined;
@@ -29,8 +32,9 @@ export class HeldMemory {
   }
 
   /**
-   * As {@link hold}, for more of the same body: its time continues. `decodedBytes` is what decoding them allocates besides. That is
-   * an estimate, so it takes at most all memory, and never makes a body impossible.
+   * Raises the held amount to `bytes` for the same body, without restarting its timeout. `decodedBytes`
+   * estimates the extra memory for decoding; it is capped at the whole quota, so it never makes a body
+   * impossible. Throws `SERVER_BUSY`.
    */
   grow(bytes: number, decodedBytes = 0): void {
     const isFirst = this.#deadline === undefined;

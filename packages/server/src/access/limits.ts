@@ -1,4 +1,4 @@
-/** What all requests together may take of the server. Beyond it they are refused with `SERVER_BUSY`. */
+/** Server-wide resource limits. Requests beyond them are refused with `SERVER_BUSY`. */
 import type { Socket } from 'node:net';
 
 import { VALUE_BYTES_MAX } from '@htkv/engine';
@@ -28,7 +28,7 @@ export function limitRequests(
   counts: SharedCounts,
 ): (exchange: Exchange, socket: Socket) => void {
   const requests = new Quota(counts, 'requests', limits.requests);
-  // Connections that came when there were too many. Each is answered once, and closed.
+  // Connections accepted over the limit. Each gets one 503 response, and is closed.
   const late = new WeakSet<Socket>();
   onConnection(server, (socket) => {
     // Node keeps the address once it was read, and the audit log needs it after the connection is gone.
@@ -37,7 +37,7 @@ export function limitRequests(
     if (counts.sum('connections') > limits.connections) late.add(socket);
     socket.once('close', () => counts.add('connections', -1));
   });
-  // Connections that send nothing are not answered.
+  // A hard cap, because a connection that sends no request never gets the 503 that closes it.
   server.server.maxConnections = limits.connections * 2;
   return (exchange, socket) => {
     if (late.has(socket)) {

@@ -1,4 +1,4 @@
-/** An amount that the requests of all threads share: places, or bytes. */
+/** A quota that the requests of all threads share, in slots or bytes. */
 import { HttpFailure } from '../base/http-failure.ts';
 import type { HeldCount, SharedCounts } from '../counts/shared-counts.ts';
 import type { Exchange } from './exchange.ts';
@@ -23,11 +23,14 @@ export class Quota {
     this.most = most;
   }
 
-  /** Returns what gives the amount back, once. Throws `SERVER_BUSY` if there is not as much left. */
+  /**
+   * Takes `amount`, and returns an idempotent function that releases it. Throws `SERVER_BUSY` if too little
+   * is left.
+   */
   take(amount = 1): () => void {
     const counts = this.#counts;
     const name = this.#name;
-    // Taken first and given back if it was too much: threads that look at the same time cannot both get the last place.
+    // Add first and undo on overflow, so that concurrent threads cannot both take the last slot.
     counts.add(name, amount);
     if (counts.sum(name) > this.most) {
       counts.add(name, -amount);
@@ -43,12 +46,15 @@ export class Quota {
     };
   }
 
-  /** As {@link take}. One API key may use the whole quota, but only until a key that holds less needs a part of it. */
+  /**
+   * Takes `amount` for the request's API key, and returns the function that releases it. One key may use the
+   * whole quota, but only until a key that holds less needs a part of it. Throws `SERVER_BUSY`.
+   */
   takeFor(exchange: Exchange, amount = 1): () => void {
     const { caller } = exchange;
     const { keyId = '' } = caller;
     const share: Share = this.#shares.get(keyId) ?? { total: 0, holders: new Map() };
-    if (!this.#hasRoom(amount)) this.#reclaim(amount, share.total + amount);
+    if (!this.#hasCapacity(amount)) this.#reclaim(amount, share.total + amount);
     const giveBack = this.take(amount);
     if (caller.hasRole('write')) return giveBack;
     const release = (): void => {
@@ -63,7 +69,7 @@ export class Quota {
     return release;
   }
 
-  #hasRoom(amount: number): boolean {
+  #hasCapacity(amount: number): boolean {
     return this.#counts.sum(this.#name) + amount <= this.most;
   }
 
@@ -73,7 +79,7 @@ export class Quota {
     for (const share of this.#shares.values())
       if (share.total > (largest?.total ?? wantedTotal)) largest = share;
     for (const [release, { response }] of [...(largest?.holders ?? [])].toReversed()) {
-      if (this.#hasRoom(amount)) return;
+      if (this.#hasCapacity(amount)) return;
       release();
       response.req.socket.destroy();
     }

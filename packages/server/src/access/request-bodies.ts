@@ -14,11 +14,11 @@ import { declaredBytes, needsOf, requireScope } from './route-scope.ts';
 
 type Done = (error: Error | null, body?: Buffer) => void;
 
-/** A body of JSON is also there as text, as parsed strings and as the bytes that those stand for. */
+/** Extra copies of a JSON body in memory: its text, its parsed strings, and the bytes that those encode. */
 const JSON_COPIES = 3;
 /** The size of a parsed value apart from its text. */
 export const JSON_VALUE_BYTES = 64;
-/** Parsing more would keep the thread from other requests for seconds. */
+/** Parsing more values would block the thread for seconds. */
 const JSON_VALUES_MAX = 2_000_000;
 
 export class RequestBodies {
@@ -102,7 +102,7 @@ export class RequestBodies {
       else whole.set(chunk, bytes);
       bytes += chunk.length;
       try {
-        // A body of unknown length is there twice while its chunks are joined.
+        // A body of unknown length is in memory twice while its chunks are joined.
         if (declared === undefined) admit(bytes, Math.max(1, copies));
       } catch (error) {
         fail(error);
@@ -117,7 +117,7 @@ export class RequestBodies {
       this.#recheck(request, check, (error) => (error === null ? done(null, body) : done(error)));
     };
     try {
-      // Its decoded forms are counted once it has arrived.
+      // Count only the raw body now; its decoded forms are counted once it has arrived.
       if (declared !== undefined) admit(declared, 0);
     } catch (error) {
       done(error as Error);

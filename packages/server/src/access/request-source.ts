@@ -1,7 +1,7 @@
 /**
- * Tells requests of programs on this machine from those that a proxy forwards, and from those of web pages that its user visits. A
- * page of another site shows in `Origin` or `Sec-Fetch-Site`, or, if the name of its site was made to resolve to this machine (DNS
- * rebinding), in the `Host` that it asks for.
+ * Distinguishes requests of programs on this machine from those that a proxy forwards, and from those of web
+ * pages that its user visits. A page of another site shows in `Origin` or `Sec-Fetch-Site`, or, if the name
+ * of its site was made to resolve to this machine (DNS rebinding), in the `Host` that it asks for.
  */
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
 
@@ -17,7 +17,7 @@ export function isLocal(request: IncomingMessage, origins: readonly string[]): b
 }
 
 function isForwarded({ headers, httpVersion }: IncomingMessage): boolean {
-  // A bare `proxy_pass` of nginx adds no header, but speaks like this.
+  // A bare `proxy_pass` of nginx adds no header, but sends HTTP/1.0 with `Connection: close`.
   if (httpVersion === '1.0' && headers.connection === 'close') return true;
   return Object.keys(headers).some((name) => PROXY_HEADER.test(name));
 }

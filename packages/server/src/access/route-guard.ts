@@ -1,4 +1,7 @@
-/** What comes before the body of each request is read: it is counted, its caller is identified, and its declaration is enforced. */
+/**
+ * The hook that runs before a request's body is read: it counts the request, identifies its caller, and
+ * enforces the route's declaration.
+ */
 import type { ClusterStore } from '@htkv/cluster';
 import type { FastifyRequest, FastifySchema, onRequestAsyncHookHandler } from 'fastify';
 
@@ -43,7 +46,7 @@ export function guardRoutes(
           durations.observe(request.method, url, statusCode, performance.now() - exchange.beganAt);
         audit.note(request, url, isAdministration);
       });
-      // Its line of the audit log would not name the caller.
+      // Refuse an admin request whose client has left: its audit line is already written, without the caller.
       if (isAdministration && exchange.hasEnded) throw invalidRequest('the client has left');
       admit(exchange, request.raw.socket);
       if (barrier !== undefined) await barrier(request);

@@ -6,7 +6,7 @@ import { keyOf } from '../wire/path-key.ts';
 import { namespaceOf } from './exchange.ts';
 import { SMALL_BYTES } from './held-memory.ts';
 
-/** Of a commit whose caller may only read, and so checks what a transaction has read. */
+/** The body limit of a commit by a read-only caller, which only validates a transaction's reads. */
 const CONDITIONS_BYTES_MAX = 8 * 1024 * 1024;
 
 type Needs = FastifySchema['needs'];
@@ -32,7 +32,10 @@ export function declaredBytes({ headers }: Pick<FastifyRequest, 'headers'>): num
   return headers['transfer-encoding'] === undefined ? Number(headers['content-length'] ?? 0) : undefined;
 }
 
-/** Keys are checked one by one once the body is read. This keeps a caller who would fail that from taking memory and time. */
+/**
+ * Keys are checked individually after the body is read. This early check stops a caller who would fail then
+ * from using memory and time.
+ */
 function requireScopeForBody(request: FastifyRequest, needs: 'read' | 'write' | 'commit'): void {
   const bytes = declaredBytes(request);
   if (bytes !== undefined && bytes <= SMALL_BYTES) return;

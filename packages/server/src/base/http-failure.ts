@@ -1,4 +1,4 @@
-/** Errors with the status of their answer. `code` is stable, and `message` is for people. */
+/** Errors with their HTTP status. `code` is stable, and `message` is for people. */
 import { CodedError } from '@htkv/engine';
 
 export class HttpFailure extends CodedError {
@@ -34,7 +34,7 @@ export function notSupported(what: string): HttpFailure {
   return new HttpFailure(501, 'SERVER_NOT_SUPPORTED', `this store has no ${what}`);
 }
 
-export function answeredElsewhere(): HttpFailure {
+export function inProgressElsewhere(): HttpFailure {
   return new HttpFailure(503, 'SERVER_BUSY', 'the same request is being answered; try again', {
     'retry-after': '1',
   });

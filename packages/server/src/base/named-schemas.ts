@@ -28,7 +28,7 @@ function inVersion31(part: Json): Json {
   const converted: Json = items === undefined ? rest : { ...rest, items };
   if (isBodyOptional === true)
     converted['requestBody'] = { ...(part['requestBody'] as Json), required: false };
-  // Generators know a file by this. The body may be anything else too, such as JSON.
+  // Client generators recognise a file by `format: binary`. The body may be anything else too, such as JSON.
   if ('application/octet-stream' in part) {
     converted['application/octet-stream'] = { schema: { anyOf: [{ type: 'string', format: 'binary' }, {}] } };
   }

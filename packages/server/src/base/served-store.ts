@@ -1,6 +1,7 @@
 /**
- * What the server uses of a store: `KvStore`, and what an engine has beyond it. Another kind of store may lack the rest; then
- * its answers are as durable as its reads are, and the routes that need more refuse with `SERVER_NOT_SUPPORTED`.
+ * What the server uses of a store: `KvStore`, and what an engine has beyond it. Another kind of store may
+ * lack the rest; then its responses are as durable as its reads are, and the routes that need more refuse
+ * with `SERVER_NOT_SUPPORTED`.
  */
 import type { KvStore, SingleNodeEngine } from '@htkv/engine';
 import type { TieredStore } from '@htkv/tiering';

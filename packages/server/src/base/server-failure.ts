@@ -1,4 +1,4 @@
-/** The answer to a request that was refused or failed: status, and `{ error, code }`. */
+/** The response to a request that was refused or failed: status, and `{ error, code }`. */
 import { errorCode } from '@htkv/engine';
 import type { FastifyError, FastifyReply, FastifyRequest } from 'fastify';
 
@@ -42,7 +42,7 @@ const STATUS_OF_STORE: Readonly<Record<string, number>> = {
   STORAGE_ORDER_FULL: 507,
 };
 
-/** Instead of messages that may name files of this machine; those are in the log. */
+/** Replacements for messages that may name local files. The originals go to the log. */
 const PUBLIC_MESSAGES: Readonly<Record<string, string>> = {
   STORAGE_NO_SPACE: 'the device of the store is full; the write was not made',
   STORAGE_READ_ONLY: 'the store takes no writes',
@@ -53,7 +53,7 @@ const PUBLIC_MESSAGES: Readonly<Record<string, string>> = {
   CLUSTER_OUTCOME_UNKNOWN: 'the write was not confirmed in time, and may still be made',
 };
 
-/** What Fastify refuses by itself. */
+/** Error codes for the refusals that Fastify makes itself, by status. */
 const REFUSALS: Readonly<Record<number, string>> = {
   413: 'SERVER_BODY_TOO_LARGE',
   415: 'SERVER_MEDIA_TYPE',
@@ -76,12 +76,12 @@ export function answerTo(error: unknown): Answer {
   const status = STATUS_OF_STORE[code];
   if (status !== undefined) return { status, code, message: PUBLIC_MESSAGES[code] ?? message };
   if (statusCode >= 400 && statusCode < 500) {
-    const told = statusCode === 415 ? 'expected the header Content-Type: application/json' : message;
-    return { status: statusCode, code: REFUSALS[statusCode] ?? 'SERVER_REQUEST_INVALID', message: told };
+    const reported = statusCode === 415 ? 'expected the header Content-Type: application/json' : message;
+    return { status: statusCode, code: REFUSALS[statusCode] ?? 'SERVER_REQUEST_INVALID', message: reported };
   }
   // The message may name files of this machine; it is in the log.
-  const told = code.startsWith('FST_') ? 'INTERNAL_ERROR' : code;
-  return { status: 500, code: told, message: 'the server failed; its log says more' };
+  const reported = code.startsWith('FST_') ? 'INTERNAL_ERROR' : code;
+  return { status: 500, code: reported, message: 'the server failed; its log says more' };
 }
 
 export function sendFailure(error: unknown, request: FastifyRequest, reply: FastifyReply): FastifyReply {
@@ -90,7 +90,7 @@ export function sendFailure(error: unknown, request: FastifyRequest, reply: Fast
   const hasLeft = code === 'ECONNRESET' && request.raw.readableAborted;
   // Fastify closes the connection if a body is refused, and a client that is still sending would not learn that it may try again.
   if (code === 'SERVER_BUSY') void reply.removeHeader('connection');
-  // These come in floods, with no time for a stack trace each.
+  // These errors come in floods, so they are logged without a stack trace.
   if (code === 'SERVER_BUSY' || code === 'CLUSTER_UNAVAILABLE') request.log.warn({ reqId }, message);
   else if (code === 'SERVER_STOPPING' || status === 501 || hasLeft) request.log.debug({ reqId }, message);
   else if (status >= 500) request.log.error({ reqId, err: error }, 'request failed');

@@ -11,7 +11,7 @@ export const DEFAULT_PORT = 8080;
 
 export type LogLevel = 'fatal' | 'error' | 'warn' | 'info' | 'debug' | 'trace' | 'silent';
 
-/** What all requests together may take. Beyond it they are refused with `SERVER_BUSY`. */
+/** Server-wide resource limits. Requests beyond them are refused with `SERVER_BUSY`. */
 export interface ServerLimits {
   /** Connections at a time; 10,000 unless given. */
   readonly connections?: number | undefined;
@@ -21,7 +21,7 @@ export interface ServerLimits {
   readonly watches?: number | undefined;
   /** Bytes of one body; unless given 256 MiB, the size of the largest value. */
   readonly bodyBytes?: number | undefined;
-  /** Bytes of all bodies that are on their way in or out; 1 GiB unless given. */
+  /** Bytes of all bodies that are being received or sent; 1 GiB unless given. */
   readonly memoryBytes?: number | undefined;
 }
 
@@ -54,12 +54,12 @@ export interface ServerOptions {
         readonly files?: { readonly cert: string; readonly key: string } | undefined;
       }
     | undefined;
-  /** Addresses of proxies whose `X-Forwarded-*` headers are believed, as a list with commas. */
+  /** Addresses of proxies whose `X-Forwarded-*` headers are trusted, separated by commas. */
   readonly trustedProxies?: string | undefined;
   /** Other sites whose pages may send requests, such as `https://example.com`. */
   readonly origins?: readonly string[] | undefined;
   readonly limits?: ServerLimits | undefined;
-  /** What `/health` and the description of the interface tell. */
+  /** The version that `/health` and the OpenAPI description report. */
   readonly version?: string | undefined;
   /** The size that `/stats` calls 100 %, in bytes. 50 GiB unless given. */
   readonly diskBytesMax?: number | undefined;

@@ -13,7 +13,7 @@ type Arguments<Call extends keyof KvStore> = KvStore[Call] extends (...all: infe
   ? All
   : never;
 
-/** By its members: a server without a cluster does not load the class. */
+/** Tests members, not the class, so that a server without a cluster need not load it. */
 export function isCluster(store: ServedStore | ClusterStore): store is ClusterStore {
   return 'replica' in store && 'reach' in store;
 }
@@ -73,7 +73,7 @@ export class NodeStore extends BaseStore implements ServedStore {
     return this.#local.system(name);
   }
 
-  /** The cluster belongs to the caller of the server. */
+  /** Does nothing: the server's caller owns the cluster. */
   async close(): Promise<void> {}
 
   get coldReads(): number {
@@ -104,7 +104,7 @@ export class NodeStore extends BaseStore implements ServedStore {
     return this.#cluster.replica.runCompactionNow();
   }
 
-  /** With the values that only other nodes have. */
+  /** Takes a snapshot that includes the values that only other nodes hold. */
   takeSnapshot(): ReturnType<SingleNodeEngine['takeSnapshot']> {
     return this.#cluster.local.takeSnapshot();
   }

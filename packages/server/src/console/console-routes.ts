@@ -1,4 +1,7 @@
-/** `/console`: a page to look at the store. It has no data of its own: what it shows, it asks for like any other client. */
+/**
+ * `/console`: a page to look at the store. It has no data of its own: it uses the HTTP API like any other
+ * client.
+ */
 import { HttpFailure } from '../base/http-failure.ts';
 import type { HttpServer } from '../http/schema-types.ts';
 import { CONSOLE_PAGE, consoleFile } from './console-files.ts';
@@ -13,7 +16,7 @@ const HEADERS = {
 };
 
 export function addConsoleRoutes(server: HttpServer): void {
-  // The program prints its address, and people open that.
+  // The program prints the root URL, so that redirects to the console.
   server.route({
     method: 'GET',
     url: '/',

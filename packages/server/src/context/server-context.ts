@@ -20,11 +20,14 @@ export interface ServerContext {
   readonly tiers: TierCount;
   readonly access: AccessControl;
   readonly bodies: RequestBodies;
-  /** Calls `end` when the server begins to stop, which waits for every response. Returns what cancels that. */
+  /**
+   * Calls `end` when the server begins to stop, which waits for every response. Returns a function that
+   * unsubscribes.
+   */
   readonly onStop: (end: () => void) => () => void;
   /** Clients that follow changes. */
   readonly watches: Quota;
-  /** Bytes of bodies that are on their way in or out. */
+  /** The quota for bodies that are being received or sent. */
   readonly memory: Quota;
   readonly version: string;
   readonly diskBytesMax: number;

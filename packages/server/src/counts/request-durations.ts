@@ -1,10 +1,11 @@
 /**
- * How long requests took, by method, route and status. Each thread has its own, and an answer about all adds them up. The library's
- * `Histogram` checks and joins the labels of each observation, which took a twentieth of the time of a request.
+ * How long requests took, by method, route and status. Each thread has its own, and `/metrics` adds them up.
+ * The library's `Histogram` checks and joins the labels of each observation, which took a twentieth of the
+ * time of a request.
  */
 import { Registry } from '@prometheus-io/client';
 
-/** Those of one thread, as plain data. */
+/** One thread's durations, as plain data. */
 export type DurationFigures = Awaited<ReturnType<Registry['getMetricsAsJSON']>>;
 
 interface Series {
@@ -36,7 +37,7 @@ export class RequestDurations {
   async figures(): Promise<DurationFigures> {
     const values = [...this.#routes.values()].flat().flatMap(valuesOf);
     const histogram = { name: NAME, help: HELP, type: 'histogram', aggregator: 'sum', values };
-    // The library declares the type as a number, and has its name there.
+    // The library declares `type` as a number, but stores the type's name in it.
     return [histogram as unknown as DurationFigures[number]];
   }
 

@@ -5,7 +5,7 @@
 
 /** What requests hold while they last. */
 const HELD = ['connections', 'requests', 'watches', 'bodyBytes'] as const;
-/** Values that were read, by where they were. */
+/** Counts of values read, by the tier that served them. */
 const READS = ['memory', 'disk', 'object'] as const;
 const NAMES: readonly Name[] = [...HELD, ...READS, 'closed'];
 
@@ -35,7 +35,7 @@ export class SharedCounts {
     Atomics.add(this.#cells, this.#firstCell + NAMES.indexOf(name), BigInt(amount));
   }
 
-  /** Of all threads. */
+  /** The total over all threads. */
   sum(name: Name): number {
     let sum = 0n;
     for (let cell = NAMES.indexOf(name); cell < this.#cells.length; cell += NAMES.length) {

@@ -8,17 +8,17 @@ import { SharedCounts } from './shared-counts.ts';
 export interface ThreadPart {
   readonly counts: SharedCounts;
   readonly durations: RequestDurations;
-  /** Those of the other threads. */
+  /** Collects the request durations of the other threads. */
   readonly otherDurations: () => Promise<readonly DurationFigures[]>;
-  /** The same in all threads, and another one each time the program starts. */
+  /** The id of this run: the same in all threads, and new at each start of the program. */
   readonly run: string;
   /** Whether other threads listen on the same port. */
   readonly sharesPort: boolean;
-  /** Answers the requests that are not for this thread; undefined if all are. */
+  /** Forwards the requests that only the main thread handles; undefined in the main thread. */
   readonly handOn?: { readonly isNeeded: (url: string) => boolean; readonly answer: RequestListener };
 }
 
-/** That of a server which has one thread. */
+/** The `ThreadPart` of a single-threaded server. */
 export function onlyThread(): ThreadPart {
   return {
     counts: new SharedCounts(),

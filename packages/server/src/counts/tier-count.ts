@@ -1,6 +1,7 @@
 /**
- * Tells whether a value was read from memory, from disk or from object storage, and counts each. A store begins to read within
- * the call, so the reads that went to a file or to a bucket meanwhile are those of the call.
+ * Determines whether a value was read from memory, from disk or from object storage, and counts each. A store
+ * begins to read within the call, so the reads that went to a file or to a bucket meanwhile are those of the
+ * call.
  */
 import type { ServedStore } from '../base/served-store.ts';
 import type { SharedCounts, Tier } from './shared-counts.ts';
@@ -35,7 +36,7 @@ export class TierCount {
     return { found, tier };
   }
 
-  /** The share of the reads that memory has answered; 0 before the first. */
+  /** The share of reads served from memory; 0 before the first read. */
   get hitRate(): number {
     const memory = this.#counts.sum('memory');
     const all = memory + this.#counts.sum('disk') + this.#counts.sum('object');

@@ -16,7 +16,7 @@ export function addToCounter(store: KvStore, commit: CommitSum, change: CounterC
   return new CounterStore(store, commit, change).increment(key, by, { durability });
 }
 
-/** Lends the compare-and-swap loop of `BaseStore`, with its rules for what a counter is. */
+/** Reuses the compare-and-swap loop of `BaseStore`, and its rules for what a counter is. */
 class CounterStore extends BaseStore {
   readonly supports: StoreSupport;
   readonly #store: KvStore;

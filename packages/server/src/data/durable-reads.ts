@@ -9,7 +9,7 @@ const ATTEMPTS_MAX = 5;
 export class DurableReads {
   readonly #store: ServedStore;
   /** While this is the latest sequence, everything visible is on disk. */
-  #settled = -1;
+  #durableSequence = -1;
 
   constructor(store: ServedStore) {
     this.#store = store;
@@ -19,11 +19,11 @@ export class DurableReads {
   async read<Result>(step: () => Awaitable<Result>): Promise<Result> {
     const store = this.#store;
     for (let attempt = 1; ; attempt += 1) {
-      const settled = this.#settled;
+      const durableSequence = this.#durableSequence;
       const reading = step();
       const result = reading instanceof Promise ? await reading : reading;
-      const sequence = store.latestSequence?.() ?? settled;
-      if (sequence === settled) return result;
+      const sequence = store.latestSequence?.() ?? durableSequence;
+      if (sequence === durableSequence) return result;
       try {
         await store.durable?.(sequence);
       } catch (error) {
@@ -31,10 +31,10 @@ export class DurableReads {
         if (errorCode(error) !== 'STORAGE_NO_SPACE') continue;
         // The latest write is gone for good. This syncs those before it.
         store.commitSync?.([], { durability: 'disk' });
-        this.#settled = sequence;
+        this.#durableSequence = sequence;
         continue;
       }
-      this.#settled = sequence;
+      this.#durableSequence = sequence;
       return result;
     }
   }

@@ -1,6 +1,7 @@
 /**
- * The keys of a store as a tree: what follows a prefix up to the next separator is a folder. A folder is passed over by
- * looking for the first key behind it, so a page takes as many reads as it has items, however many keys there are.
+ * The keys of a store as a tree: what follows a prefix up to the next separator is a folder. A folder is
+ * skipped by seeking to the first key after it, so a page takes as many reads as it has items, however many
+ * keys there are.
  */
 import { Buffer } from 'node:buffer';
 
@@ -48,21 +49,24 @@ export async function readTree(
     const range = next === undefined ? { prefix } : { prefix, gte: next };
     const { items: keys, next: isMore } = await readKeys(range, { limit: KEYS_AT_ONCE, bytesMax: Infinity });
     for (const [key, version] of keys) {
-      // It is in the folder that was just found.
+      // Skip keys inside the folder that was just listed.
       if (next !== undefined && Buffer.compare(key, next) < 0) continue;
       if (items.length === limit) return { items, next: key };
       const end = key.findIndex((byte, index) => index >= prefix.length && separators.includes(byte));
       const isKey = end === -1;
       const name = isKey ? key : key.subarray(0, end + 1);
       items.push({ key: name, version: isKey ? version : undefined });
-      next = isKey ? Buffer.concat([key, Buffer.of(0)]) : behindFolder(name);
+      next = isKey ? Buffer.concat([key, Buffer.of(0)]) : afterFolder(name);
     }
     if (isMore === undefined || next === undefined) return { items, next: undefined };
   }
 }
 
-/** The first key behind all that begin with `folder`, which ends with a separator: never the highest byte. */
-function behindFolder(folder: Uint8Array): Uint8Array {
+/**
+ * The first key after all keys that begin with `folder`. Its last byte is a separator, never 0xff, so it can
+ * be incremented.
+ */
+function afterFolder(folder: Uint8Array): Uint8Array {
   const next = Buffer.from(folder);
   next[next.length - 1]! += 1;
   return next;

@@ -1,6 +1,7 @@
 /**
- * Bounds the versions and timestamps that requests give. A store counts on from the highest version that it has seen, may keep a
- * deletion until its timestamp has passed, and judges the condition of a command at its timestamp.
+ * Bounds the versions and timestamps that requests give. A store continues from the highest version that it
+ * has seen, may keep a deletion until its timestamp has passed, and evaluates the condition of a command at
+ * its timestamp.
  */
 import type { KvStore } from '@htkv/engine';
 
@@ -10,7 +11,10 @@ import type { KeyCommand } from './media-types.ts';
 /** What a caller may write: some keys, all keys, or also users and API keys. */
 export type Reach = 'some' | 'all' | 'admin';
 
-/** Above any time in microseconds, and leaves the store 2^52 versions. */
+/**
+ * The highest version that a client may give: above any time in microseconds, and it leaves the store 2^52
+ * versions.
+ */
 const VERSION_MAX = 2 ** 52;
 /** Higher, so that an administrator can import what was written after a client gave `VERSION_MAX`. */
 const ADMIN_VERSION_MAX = 2 ** 52 + 2 ** 50;

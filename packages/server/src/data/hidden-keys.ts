@@ -41,7 +41,7 @@ export class HiddenKeys {
     return (key) => gaps.filter(({ gte }) => Buffer.compare(gte, key) <= 0).length;
   }
 
-  /** Without gaps that certainly lie outside of `range`, since each part costs a read. */
+  /** The gaps that may overlap `range`. The others are dropped, since each part costs a read. */
   #gapsIn({ prefix = '', gt, gte, lt, lte }: RangeOptions): readonly Gap[] {
     const start = Buffer.from(prefix);
     const lower = [start, gt, gte].flatMap((bound) => (bound === undefined ? [] : [Buffer.from(bound)]));

@@ -1,6 +1,6 @@
 /**
- * Commits a write that comes alone on the thread that answers it. The commit thread would have to be woken, and would have to wake
- * this one, which takes longer than a quick disk needs. Writes that come together are synced together, while this thread answers
+ * Commits a lone write on the thread that handles its request. Waking the commit thread and being woken by it
+ * takes longer than a sync on a fast disk. Concurrent writes use group commit, while this thread handles
  * other requests.
  */
 import { setImmediate } from 'node:timers/promises';
@@ -12,11 +12,11 @@ import type { SharedCounts } from '../counts/shared-counts.ts';
 import { addToCounter } from './counter-write.ts';
 import type { CounterChange, RangeDeletion, Writer } from './writer.ts';
 
-/** Longer writes take the disk longer. */
+/** Larger values go to the commit thread, because they take longer to sync. */
 const VALUE_BYTES_MAX = 64 * 1024;
 /**
- * A sync that takes longer keeps this thread from other requests. If most of the latest ones did, the commit thread does them for
- * a while. One alone says nothing: every disk is slow now and then.
+ * A sync that takes longer than this blocks other requests. If most recent syncs did, the commit thread takes
+ * over for a while. A single slow sync is ignored: every disk is slow now and then.
  */
 const SLOW_MS = 2;
 /** How much the latest sync counts in the average. */
@@ -56,7 +56,7 @@ export class LoneWrites implements Writer {
 
   async #commitAlone(commands: readonly SingleInput[], options: CommitOptions): Promise<Commit> {
     const store = this.#store;
-    // Other requests that have arrived are read first. If each were alone, each would have a sync of its own.
+    // Read other pending requests first. Otherwise each would appear alone, and get a sync of its own.
     await setImmediate();
     if (!this.#isAlone(commands, options)) return store.commit(commands, options);
     const beganAt = performance.now();

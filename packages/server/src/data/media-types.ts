@@ -1,6 +1,7 @@
 /**
- * The media types of values, in system keys. The record of a type has the version after that of its value, which tells whether it
- * is about the value that is there. A record that stays after a crash or on a full device only takes space.
+ * The media types of values, in system keys. The record of a type has the version after that of its value,
+ * which shows whether it belongs to the current value. A record that stays after a crash or on a full device
+ * only takes space.
  */
 import type { Awaitable, Commit, Entry, KvStore, RangeOptions, SingleInput } from '@htkv/engine';
 import { firstForm } from '@htkv/engine/store';
@@ -28,7 +29,10 @@ export class MediaTypes {
       : typeIn(record, version);
   }
 
-  /** What has to follow `command` directly, in the same commit; undefined if nothing has. */
+  /**
+   * The media type command that must directly follow `command` in the same commit; undefined if none is
+   * needed.
+   */
   recordFor(command: KeyCommand, type: string | undefined): SingleInput | undefined {
     const { key } = command;
     if (!canHaveType(key)) return undefined;

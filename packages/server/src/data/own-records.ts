@@ -1,13 +1,13 @@
-/** The records that the server keeps beside users' data, by the names of `KvStore.system`. */
+/** The names of the system key spaces (`KvStore.system`) that the server uses. */
 import { KEY_BYTES_MAX } from '@htkv/engine';
 
 /** The media type of a value, under its key. */
 export const MEDIA_TYPES = 'http/type';
 
-/** The answers to requests that may be sent again. */
+/** The stored results of requests with an `Idempotency-Key`. */
 export const ANSWERS = 'http/answer';
 
-/** Such records share their room for keys with their name: the very longest keys have no media type. */
+/** A system key includes the name of its key space, so the very longest keys cannot have a media type. */
 const TYPED_KEY_BYTES_MAX: number = KEY_BYTES_MAX - 100;
 
 export function canHaveType(key: Uint8Array): boolean {

@@ -1,11 +1,11 @@
-/** Reads the entries of many keys, and stops as soon as they are too long for one answer. */
+/** Reads the entries of many keys, and stops as soon as they are too long for one response. */
 import type { Entry, KvStore } from '@htkv/engine';
 
 import { HttpFailure } from '../base/http-failure.ts';
 
-/** Of all values together, unless there is only one key. */
+/** The limit on all values together. It does not apply to a single key. */
 const VALUES_BYTES_MAX = 64 * 1024 * 1024;
-/** Reads that wait at a time, for a bucket for example. */
+/** The number of concurrent asynchronous reads, such as those from a bucket. */
 const READS_AT_ONCE = 16;
 
 /** `hold` counts the bytes that were read, and may throw. Throws `SERVER_BODY_TOO_LARGE`. */
@@ -21,7 +21,7 @@ export async function readKeys(
     for (const [index, key] of unread) {
       if (bytes > VALUES_BYTES_MAX) return;
       const read = store.getEntry(key);
-      // An engine answers at once, and no other request of this thread comes between its reads.
+      // An engine returns synchronously, and no other request of this thread comes between its reads.
       const entry = read instanceof Promise ? await read : read;
       entries[index] = entry;
       bytes += entry?.value.length ?? 0;

@@ -4,7 +4,7 @@ import type { FastifyBaseLogger } from 'fastify';
 
 const INTERVAL_MS = 1000;
 
-/** Returns the function that ends it. */
+/** Starts logging, and returns a function that stops it. */
 export function logTier(
   tier: Pick<TierJobs, 'stats'>,
   log: Pick<FastifyBaseLogger, 'error' | 'info'>,

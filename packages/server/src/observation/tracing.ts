@@ -17,7 +17,7 @@ import type { HttpServer } from '../http/schema-types.ts';
 
 export function traceRequests(server: HttpServer, version: string): void {
   const tracer = trace.getTracer('@htkv/server', version);
-  // What there is without an SDK. Requests then take no time for it.
+  // Without an SDK the tracer is a proxy. No hooks are added then, so requests pay nothing.
   if (tracer instanceof ProxyTracer) return;
   const spans = new WeakMap<FastifyRequest, Span>();
 

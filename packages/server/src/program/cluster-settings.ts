@@ -28,7 +28,10 @@ const OF_NODE = [
   'CLUSTER_KEY_FILE',
 ];
 
-/** Undefined without `CLUSTER_SERVERS`. The command `init` may create the log without being told to. Throws `SERVER_CONFIG`. */
+/**
+ * Undefined without `CLUSTER_SERVERS`. The command `init` may create the log without `CLUSTER_CREATE`. Throws
+ * `SERVER_CONFIG`.
+ */
 export function clusterOf(env: Environment, isInit: boolean): ClusterSettings | undefined {
   const servers = env['CLUSTER_SERVERS']?.split(',').map((url) => url.trim());
   if (servers === undefined) return undefined;
@@ -104,7 +107,8 @@ function tlsOf(env: Environment): NonNullable<ClusterOptions['nats']>['tls'] {
   const files = Object.entries(variables).flatMap(([option, name]) => {
     const path = env[name];
     if (path === undefined) return [];
-    // Only to name the variable if that fails. Each connection reads the file again, so a renewed one is used.
+    // Read now only so that a failure names the variable. Each connection reads the file again, so a renewed
+    // one is used.
     contentOf(path, name);
     return [[option, path] as const];
   });

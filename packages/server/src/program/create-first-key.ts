@@ -27,7 +27,7 @@ export async function createFirstKey(
   return createAndClose(engine, engine, masterKey);
 }
 
-/** Through a temporary replica that is no member, so it works beside a running node and without any. */
+/** Creates the key through a temporary non-member replica, so it works with or without running nodes. */
 async function createInCluster(
   { dataDir: ofNode, ...engine }: Settings['store'],
   settings: ClusterSettings,
@@ -35,7 +35,7 @@ async function createInCluster(
   surroundings: Surroundings,
 ): Promise<string> {
   const { signal } = stopRequestOf(surroundings);
-  // An empty log would lock that data out.
+  // Create no log if the directory has data: an empty log would lock that data out.
   const create = (await hasData(ofNode)) ? undefined : settings.create;
   if (create === undefined)
     surroundings.stderr.write(

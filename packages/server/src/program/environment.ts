@@ -20,7 +20,7 @@ export interface Settings {
   readonly cluster: ClusterSettings | undefined;
   readonly store: StoreConfig & { readonly dataDir: string };
   readonly server: Omit<ServerOptions, 'store'>;
-  /** How many threads answer requests. */
+  /** The number of threads that handle requests. */
   readonly threads: number;
   readonly warnings: readonly string[];
 }
@@ -29,7 +29,7 @@ const MIB = 1024 ** 2;
 const GIB = 1024 ** 3;
 const LOG_BYTES_MAX = 1024 * GIB;
 const HOUR_MS = 3_600_000;
-/** As many as can share an engine. */
+/** The most threads that can share an engine. */
 const THREADS_MAX = 64;
 const LEVELS = ['fatal', 'error', 'warn', 'info', 'debug', 'trace'] as const;
 
@@ -44,7 +44,7 @@ const OF_TIER = ['DISK_MIGRATION_AGE_HOURS', ...TIER_VARIABLES.map(({ name }) =>
   (name) => [name, `everything stays on disk without ${NO_BUCKET}`] as const,
 );
 
-/** `isInit` says that they are for the command `init`. Throws `SERVER_CONFIG`. */
+/** Reads the settings; `isInit` is true for the command `init`. Throws `SERVER_CONFIG`. */
 export function settingsOf(environment: Environment, isInit = false): Settings {
   const env = Object.fromEntries(Object.entries(environment).filter(([, value]) => value !== ''));
   const tier = tierOf(env);
@@ -135,7 +135,7 @@ function tlsOf(env: Environment): ServerOptions['tls'] {
   }
 }
 
-/** `RUST_LOG` may have a level for each module, as in `info,tieredkv=debug`; the most talkative one counts. */
+/** `RUST_LOG` may have a level for each module, as in `info,tieredkv=debug`; the most verbose one wins. */
 function levelOf(env: Environment): LogLevel | undefined {
   const name = env['LOG_LEVEL'] === undefined ? 'RUST_LOG' : 'LOG_LEVEL';
   const text = env[name];

@@ -1,4 +1,6 @@
-/** The program: opens the store that the environment names, serves it until it is told to stop, and closes it. */
+/**
+ * The program: opens the store that the environment names, serves it until SIGINT or SIGTERM, and closes it.
+ */
 import { parseArgs, type ParseArgsOptionsConfig } from 'node:util';
 
 import { createArgon2AesGcmAuth } from '@htkv/auth';
@@ -113,7 +115,7 @@ async function serve(
   surroundings: Surroundings,
   program: URL | undefined,
 ): Promise<void> {
-  // Before the store is opened, so that a signal in the meantime is not lost.
+  // Listen for signals before the store is opened, so that none is lost meanwhile.
   const { stopped } = stopRequestOf(surroundings);
   const warn = (message: string): void => void surroundings.stderr.write(`warning: ${message}\n`);
   const engine = await openEngine({ ...store, wrapVersions: true }, warn);

@@ -16,7 +16,7 @@ import { listenWhileStarting } from './starting-server.ts';
 import { stopRequestOf, type Surroundings } from './surroundings.ts';
 import { configFailure } from './variables.ts';
 
-/** Resolves when it was told to stop. Rejects with the reason if the node has ended by itself. */
+/** Resolves after SIGINT or SIGTERM. Rejects with the reason if the node has ended by itself. */
 export async function serveNode(
   { store: { dataDir, ...engine }, server, tier }: Settings,
   settings: ClusterSettings,

@@ -1,6 +1,6 @@
 /**
- * Answers on the port of a node until the node can serve: that may take long, as it waits for the log or copies a replica. Whatever
- * restarts processes sees that this one is alive, and clients go on at another node.
+ * Responds on a node's port until the node can serve, which may take long while it waits for the log or
+ * installs a snapshot. A supervisor sees that the process is alive, and clients fail over to another node.
  */
 import { once } from 'node:events';
 import { createServer, type RequestListener } from 'node:http';
@@ -27,7 +27,7 @@ export async function listenWhileStarting(options: Omit<ServerOptions, 'store'>)
     response
       .writeHead(isLive ? 200 : 503, {
         'content-type': 'application/json; charset=utf-8',
-        // No client keeps a connection that the start would break.
+        // Close each connection, so that the handover to the real server breaks none.
         connection: 'close',
         ...(!isLive && { 'retry-after': '1' }),
       })

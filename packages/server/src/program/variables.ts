@@ -17,7 +17,7 @@ export function numberOf(env: Environment, name: string, least: number, most: nu
   throw wrong(name, `a whole number from ${least} to ${most}`, text);
 }
 
-/** What stands between commas. */
+/** The items of a comma-separated variable. */
 export function listOf(
   env: Environment,
   name: string,

@@ -2,15 +2,15 @@
  * Writes once in a cluster. The commit carries a mark, and is refused if the mark is there. The mark names a request id, under which
  * every node keeps the result, in the same entry of the log.
  *
- * A refusal is kept too, unlike on one server: an earlier try may still be on its way from another node, and must not be applied
- * after the client was told that nothing was written.
+ * A refusal is kept too, unlike on one server: an earlier try may still be in flight from another node, and
+ * must not be applied after the client has learned that nothing was written.
  */
 import { randomUUID } from 'node:crypto';
 
 import type { ClusterStore } from '@htkv/cluster';
 import type { Commit, CommitOptions, SingleInput } from '@htkv/engine';
 
-import { answeredElsewhere } from '../base/http-failure.ts';
+import { inProgressElsewhere } from '../base/http-failure.ts';
 import { addToCounter } from '../data/counter-write.ts';
 import { ANSWERS } from '../data/own-records.ts';
 import type { CounterChange, RangeDeletion, Writer } from '../data/writer.ts';
@@ -71,7 +71,7 @@ export class ClusterWriter implements Writer {
         requestId,
       },
     );
-    if (!whole.applied && (await this.#cluster.local.system(ANSWERS).has(key))) throw answeredElsewhere();
+    if (!whole.applied && (await this.#cluster.local.system(ANSWERS).has(key))) throw inProgressElsewhere();
     return whole;
   }
 }

@@ -17,9 +17,9 @@ export interface KeptWrite {
   readonly removedBefore?: number;
 }
 
-/** Where and for how long a write is kept. */
+/** The record of a write with an `Idempotency-Key`: its key, content and expiry. */
 export interface Mark {
-  /** Among the answers that the server keeps. */
+  /** Its key in the `ANSWERS` system key space. */
   readonly key: string;
   readonly kept: KeptWrite;
   /** In milliseconds since the epoch. */
@@ -31,7 +31,7 @@ export function decodeKeptWrite(bytes: Uint8Array): KeptWrite {
     new TextDecoder().decode(firstForm(bytes, 'the kept answer to a request')),
   ) as KeptWrite;
   if (kept.commit === undefined) return kept;
-  // JSON has made `null` of the versions that were not written.
+  // JSON has turned the versions of unapplied commands into `null`.
   const versions = kept.commit.versions.map((version) => version ?? undefined);
   return { ...kept, commit: { ...kept.commit, versions } };
 }

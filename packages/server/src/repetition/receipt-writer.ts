@@ -1,14 +1,14 @@
 /** Writes once: the result is stored as a receipt, in the same atomic unit as the write, which is refused if the receipt is there. */
 import type { Commit, CommitOptions, KvStore, SingleInput } from '@htkv/engine';
 
-import { answeredElsewhere } from '../base/http-failure.ts';
+import { inProgressElsewhere } from '../base/http-failure.ts';
 import { addToCounter } from '../data/counter-write.ts';
 import { ANSWERS } from '../data/own-records.ts';
 import type { CounterChange, RangeDeletion, Writer } from '../data/writer.ts';
 import type { KeptWrite, Mark } from './kept-write.ts';
 import { deleteAllButLast, removedBy } from './range-deletion.ts';
 
-/** Room for the receipt of a range, whose length does not grow with its commit. */
+/** The length that a range deletion's receipt is padded to. It does not grow with the commit. */
 const RANGE_RECEIPT_CHARACTERS = 200;
 
 export interface ReceiptTarget {
@@ -64,7 +64,7 @@ export class ReceiptWriter implements Writer {
       freesRoom: commands.every(({ type }) => type === 'delete'),
       receipt: { system: ANSWERS, key, expiresAt, describe },
     });
-    if (!commit.applied && (await hasReceipt(key))) throw answeredElsewhere();
+    if (!commit.applied && (await hasReceipt(key))) throw inProgressElsewhere();
     return commit;
   }
 

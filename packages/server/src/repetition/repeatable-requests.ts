@@ -1,6 +1,6 @@
 /**
- * `Idempotency-Key`: a write whose answer was lost can be sent again. Its result is kept for ten minutes, and every request of
- * the same API key with the same key is answered from that.
+ * `Idempotency-Key`: a write whose response was lost can be sent again. Its result is kept for ten minutes,
+ * and every request of the same API key with the same key gets that result.
  */
 import { createHash } from 'node:crypto';
 import { callbackify } from 'node:util';
@@ -10,7 +10,7 @@ import type { Entry, KvStore } from '@htkv/engine';
 import type { Namespace } from '@htkv/namespaces';
 import type { FastifyReply, FastifyRequest, preHandlerHookHandler } from 'fastify';
 
-import { answeredElsewhere, HttpFailure, invalidRequest, notSupported } from '../base/http-failure.ts';
+import { inProgressElsewhere, HttpFailure, invalidRequest, notSupported } from '../base/http-failure.ts';
 import type { DurableReads } from '../data/durable-reads.ts';
 import { ANSWERS } from '../data/own-records.ts';
 import type { Writer } from '../data/writer.ts';
@@ -18,11 +18,11 @@ import type { HttpServer } from '../http/schema-types.ts';
 import { ClusterWriter, withResultOf } from './cluster-writer.ts';
 import { decodeKeptWrite, type KeptWrite } from './kept-write.ts';
 import { ReceiptWriter } from './receipt-writer.ts';
-import { writerBehindMark } from './write-behind-mark.ts';
+import { writerWithMark } from './write-behind-mark.ts';
 
 const KEPT_MS = 10 * 60 * 1000;
 
-/** A thread that has left a mark and no result for so long has died in between. */
+/** A mark without a result that is older than this was left by a thread that died. */
 const UNANSWERED_MS = 60_000;
 
 export interface RepeatableParts {
@@ -38,7 +38,7 @@ export interface RepeatableParts {
 export class RepeatableRequests {
   readonly #parts: RepeatableParts;
   readonly #writers = new WeakMap<FastifyRequest, Writer>();
-  /** Requests that this thread is answering, by the keys of their receipts. */
+  /** Requests that this thread is handling, by the keys of their receipts. */
   readonly #running = new Map<string, Promise<void>>();
 
   constructor(parts: RepeatableParts) {
@@ -50,7 +50,7 @@ export class RepeatableRequests {
     return request.headers['idempotency-key'] === undefined ? undefined : this.#writers.get(request);
   }
 
-  /** Heeds the header in the routes of `server` that declare it. */
+  /** Honours `Idempotency-Key` in the routes of `server` that declare it. */
   heedIn(server: HttpServer): void {
     const begin = callbackify(async (request: FastifyRequest, reply: FastifyReply, name: string) => {
       this.#writers.set(request, await this.#writerOf(request, reply, name));
@@ -91,7 +91,7 @@ export class RepeatableRequests {
     if (entry !== undefined) {
       const kept = decodeKeptWrite(entry.value);
       const isNew = kept.run === run && Date.now() - entry.timestamp < UNANSWERED_MS;
-      if (kept.commit === undefined && isNew) throw answeredElsewhere();
+      if (kept.commit === undefined && isNew) throw inProgressElsewhere();
       // The digests of earlier versions leave the type out.
       if (kept.request !== digest && kept.request !== digestOf(parts)) {
         throw new HttpFailure(
@@ -107,12 +107,12 @@ export class RepeatableRequests {
     const mark = { key, kept: { request: digest, run }, expiresAt: (cluster ?? Date).now() + KEPT_MS };
     if (cluster !== undefined) return new ClusterWriter(cluster, writer, mark);
     const target = namespace?.store ?? store;
-    if (target.supports.receipts !== true) return writerBehindMark(writer, answers, mark);
+    if (target.supports.receipts !== true) return writerWithMark(writer, answers, mark);
     const hasReceipt = async (wanted: string): Promise<boolean> => (await find(wanted)) !== undefined;
     return new ReceiptWriter({ store: target, writer, hasReceipt }, mark);
   }
 
-  /** Resolves when this thread answers no other request with the same key. */
+  /** Resolves when this thread handles no other request with the same key. */
   async #awaitTurn({ exchange }: FastifyRequest, key: string): Promise<void> {
     for (let other = this.#running.get(key); other !== undefined; other = this.#running.get(key)) await other;
     const { promise, resolve } = Promise.withResolvers<void>();
@@ -127,7 +127,7 @@ export class RepeatableRequests {
 function bodyOf({ body }: FastifyRequest): string | Uint8Array {
   if (body instanceof Uint8Array) return body;
   const text = JSON.stringify(body) ?? '';
-  // What an optional body that is left out becomes.
+  // An omitted optional body is parsed as `{}`, so both have the same digest.
   return text === '{}' ? '' : text;
 }
 

@@ -4,13 +4,13 @@
  */
 import type { DurabilityOption, KvStore } from '@htkv/engine';
 
-import { answeredElsewhere } from '../base/http-failure.ts';
+import { inProgressElsewhere } from '../base/http-failure.ts';
 import { answerTo } from '../base/server-failure.ts';
 import type { Writer } from '../data/writer.ts';
 import type { KeptWrite, Mark } from './kept-write.ts';
 
-/** `answers` are those that the server keeps. */
-export function writerBehindMark(writer: Writer, answers: KvStore, mark: Mark): Writer {
+/** Wraps `writer` so that it writes once. `answers` is the system key space of marks and results. */
+export function writerWithMark(writer: Writer, answers: KvStore, mark: Mark): Writer {
   const count = (write: () => Promise<number>, { durability }: DurabilityOption): Promise<number> =>
     writeOnce({ answers, mark, durability }, write, (sum) => ({ sum }));
   return {
@@ -38,19 +38,19 @@ async function writeOnce<Result>(
 ): Promise<Result> {
   const mark = { type: 'set', key, value: JSON.stringify(kept), expiresAt, ifAbsent: true } as const;
   const marked = await answers.commit([mark], { durability });
-  if (!marked.applied) throw answeredElsewhere();
+  if (!marked.applied) throw inProgressElsewhere();
   let result: Result;
   try {
     result = await write();
   } catch (error) {
     const { status } = answerTo(error);
-    // A write that is refused leaves no mark. Of one that has failed, it is not known what it did.
+    // A refused write leaves no mark. After any other failure the outcome is unknown, so the mark stays.
     if (status < 500 || status === 507) await answers.delete(key, { durability });
     throw error;
   }
   const outcome = keptOf(result);
   if (outcome === undefined) await answers.delete(key, { durability });
-  // A number has no commit to show; that of its mark says that it is answered.
+  // A numeric result has no commit; the mark's own commit is stored to show that the request is complete.
   else
     await answers.put(key, JSON.stringify({ ...kept, commit: marked, ...outcome }), {
       expiresAt,

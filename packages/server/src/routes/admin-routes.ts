@@ -7,11 +7,11 @@ import type { ServerContext } from '../context/server-context.ts';
 import type { HttpServer } from '../http/schema-types.ts';
 import { FailureSchema, NoBody } from './route-schemas.ts';
 
-const MigrateAnswer = Type.Object(
+const MigrateResponse = Type.Object(
   { migrated: Type.Integer(), message: Type.String() },
   { title: 'Migration' },
 );
-const CompactAnswer = Type.Object(
+const CompactResponse = Type.Object(
   {
     segmentsRemoved: Type.Integer(),
     segmentsRetained: Type.Integer({ description: 'Kept for readers of an older state.' }),
@@ -23,7 +23,7 @@ const CompactAnswer = Type.Object(
   },
   { title: 'Compaction' },
 );
-const CheckpointAnswer = Type.Object(
+const CheckpointResponse = Type.Object(
   {
     checkpointId: Type.Integer(),
     keys: Type.Integer(),
@@ -56,7 +56,7 @@ export function addAdminRoutes(server: HttpServer, { store }: ServerContext): vo
       operationId: 'migrate',
       tags,
       summary: 'Move cold entries to object storage',
-      response: { 200: MigrateAnswer, '5xx': FailureSchema },
+      response: { 200: MigrateResponse, '5xx': FailureSchema },
     },
     handler: async () => {
       const migrated = (await store.tier?.migrate().catch(failAs('MIGRATION_ERROR')))?.values ?? 0;
@@ -71,7 +71,7 @@ export function addAdminRoutes(server: HttpServer, { store }: ServerContext): vo
       operationId: 'compact',
       tags,
       summary: 'Free the space of what was replaced or deleted',
-      response: { 200: CompactAnswer, '5xx': FailureSchema },
+      response: { 200: CompactResponse, '5xx': FailureSchema },
     },
     handler: async () => {
       const report = (await store.runCompactionNow?.()) ?? refuse('log to compact');
@@ -86,7 +86,7 @@ export function addAdminRoutes(server: HttpServer, { store }: ServerContext): vo
       operationId: 'checkpoint',
       tags,
       summary: 'Save the index, so that the next start is short',
-      response: { 200: CheckpointAnswer, '5xx': FailureSchema },
+      response: { 200: CheckpointResponse, '5xx': FailureSchema },
     },
     handler: async () => (await store.checkpoint?.()) ?? refuse('checkpoints'),
   });

@@ -89,7 +89,7 @@ const BatchBody = Type.Object(
   { title: 'Batch', ...strict },
 );
 const BatchQuery = Type.Object({ durability: Type.Optional(DurabilitySchema) }, strict);
-const BatchAnswer = Type.Object(
+const BatchResponse = Type.Object(
   {
     applied: Type.Boolean({ description: 'False if nothing was changed.' }),
     outcomes: Type.Array(Type.String()),
@@ -108,7 +108,7 @@ const ReadBody = Type.Object(
   },
   { title: 'Keys', ...strict },
 );
-const ReadAnswer = Type.Object(
+const ReadResponse = Type.Object(
   {
     entries: Type.Array(Type.Union([JsonEntrySchema, Type.Null()]), {
       description: '`null` for an absent key.',
@@ -130,7 +130,7 @@ export function addBatchRoutes(server: HttpServer, { dataFor, clock }: ServerCon
       heeds: ['Idempotency-Key'],
       querystring: BatchQuery,
       body: BatchBody,
-      response: { 200: BatchAnswer, '4xx': FailureSchema },
+      response: { 200: BatchResponse, '4xx': FailureSchema },
     },
     handler: async (request) => {
       const {
@@ -174,7 +174,7 @@ export function addBatchRoutes(server: HttpServer, { dataFor, clock }: ServerCon
       summary: 'Get the entries of several keys',
       needs: 'read',
       body: ReadBody,
-      response: { 200: ReadAnswer, '4xx': FailureSchema },
+      response: { 200: ReadResponse, '4xx': FailureSchema },
     },
     handler: async (request, reply) => {
       const { encoding } = request.body;

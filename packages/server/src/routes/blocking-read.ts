@@ -1,11 +1,11 @@
-/** `GET /values/<key>?wait=`: waits until a value is another one than the client has. */
+/** `GET /values/<key>?wait=`: waits until a value differs from the one that the client has. */
 import { setTimeout as delay } from 'node:timers/promises';
 
 import type { FastifyRequest } from 'fastify';
 
 import type { ServerContext } from '../context/server-context.ts';
 import type { UserData } from '../data/user-data.ts';
-import { judgeRead } from '../wire/entity-tag.ts';
+import { evaluateRead } from '../wire/entity-tag.ts';
 
 /** The time that a client has for its response afterwards. */
 const SILENCE_MS = 120_000;
@@ -27,7 +27,7 @@ export async function awaitChange(
   data.requireKey('read', key);
   const over = new AbortController();
   const end = (): void => over.abort();
-  // Before the first read, so that no change comes between the two.
+  // Start the watch before the first read, so that no change is missed between the two.
   const watch = data.canWatch ? data.watch({ key }) : undefined;
   exchange.onEnd(() => void watch?.return());
   exchange.onEnd(watches.takeFor(exchange));
@@ -38,18 +38,18 @@ export async function awaitChange(
   const endsAt = performance.now() + seconds * 1000;
   let changed: Promise<unknown> | undefined;
   while (!over.signal.aborted && performance.now() < endsAt) {
-    const head = await headOf(data, key);
+    const header = await headerOf(data, key);
     const isKnown =
       headers['if-none-match'] === undefined
-        ? head === undefined
-        : judgeRead(headers, head?.version) === 'notModified';
+        ? header === undefined
+        : evaluateRead(headers, header?.version) === 'notModified';
     if (!isKnown) break;
     changed ??= (watch?.next() ?? delay(POLL_MS, { done: false })).then(({ done }) => {
       changed = undefined;
       return done === true && end();
     });
-    // An expiry is no change in the log.
-    const leftMs = Math.min(endsAt - performance.now(), (head?.expiresAt ?? Infinity) - clock.now());
+    // An expiry writes nothing to the log, so wake up at the expiry time too.
+    const leftMs = Math.min(endsAt - performance.now(), (header?.expiresAt ?? Infinity) - clock.now());
     const round = new AbortController();
     const signal = AbortSignal.any([round.signal, over.signal]);
     await Promise.race([
@@ -60,8 +60,8 @@ export async function awaitChange(
   await access.identify(request);
 }
 
-/** Keeps no value in memory while the request waits. */
-async function headOf(
+/** Reads a key's version and expiry. No value stays in memory while the request waits. */
+async function headerOf(
   data: UserData,
   key: Uint8Array,
 ): Promise<{ readonly version: number; readonly expiresAt: number | undefined } | undefined> {

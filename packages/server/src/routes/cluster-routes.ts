@@ -17,7 +17,7 @@ const NodeStatus = Type.Object(
   },
   { title: 'ClusterNode' },
 );
-const ClusterAnswer = Type.Object(
+const ClusterResponse = Type.Object(
   {
     nodes: Type.Array(NodeStatus, { description: 'Those that answer.' }),
     absent: Type.Array(Type.String(), { description: 'The other members.' }),
@@ -34,7 +34,7 @@ export function addClusterRoutes(server: HttpServer, cluster: ClusterStore): voi
       operationId: 'getCluster',
       tags,
       summary: 'The nodes of the cluster',
-      response: { 200: ClusterAnswer },
+      response: { 200: ClusterResponse },
     },
     handler: async ({ exchange }) => {
       exchange.caller.requireRole('read');
@@ -65,7 +65,9 @@ export function addClusterRoutes(server: HttpServer, cluster: ClusterStore): voi
   });
 }
 
-/** Before the body and the headers are checked, so that every request gets the real reason. */
+/**
+ * Refuses namespace routes before body and headers are validated, so that every request gets the real reason.
+ */
 export function refuseNamespaces(server: HttpServer): void {
   const refuse = async (): Promise<never> => {
     throw new HttpFailure(501, 'SERVER_NOT_SUPPORTED', 'a cluster has no namespaces');

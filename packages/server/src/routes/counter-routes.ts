@@ -18,7 +18,7 @@ const CounterQuery = Type.Object(
   strict,
 );
 const CounterBody = Type.Object({ by: By }, { title: 'Increment', ...strict });
-const CounterAnswer = Type.Object({ value: Type.Integer() }, { title: 'Counter' });
+const CounterResponse = Type.Object({ value: Type.Integer() }, { title: 'Counter' });
 
 export function addCounterRoutes(server: HttpServer, { dataFor, clock }: ServerContext): void {
   server.route({
@@ -35,7 +35,7 @@ export function addCounterRoutes(server: HttpServer, { dataFor, clock }: ServerC
       querystring: CounterQuery,
       body: CounterBody,
       isBodyOptional: true,
-      response: { 200: CounterAnswer, '4xx': FailureSchema },
+      response: { 200: CounterResponse, '4xx': FailureSchema },
     },
     handler: async (request) => {
       const { query, body } = request;

@@ -1,4 +1,4 @@
-/** Whether the server works: without a token, because what restarts it has none. */
+/** Health checks. They need no token, because process supervisors have none. */
 import { Type } from 'typebox';
 
 import { CUT_OFF, isCutOff } from '../access/consistency.ts';
@@ -8,7 +8,7 @@ import type { ServerContext } from '../context/server-context.ts';
 import type { HttpServer } from '../http/schema-types.ts';
 import { FailureSchema } from './route-schemas.ts';
 
-const HealthAnswer = Type.Object(
+const HealthResponse = Type.Object(
   {
     status: Type.String({
       description: '`healthy`, or `degraded` while the cold tier fails, or has lost a value.',
@@ -31,7 +31,7 @@ export function addHealthRoutes(
       operationId: 'isLive',
       tags,
       summary: 'Whether the process answers',
-      response: { 200: HealthAnswer },
+      response: { 200: HealthResponse },
     },
     handler: async () => ({ status: 'healthy', version }),
   });
@@ -44,7 +44,7 @@ export function addHealthRoutes(
         operationId,
         tags,
         summary: 'Whether the store takes reads and writes',
-        response: { 200: HealthAnswer, 503: FailureSchema },
+        response: { 200: HealthResponse, 503: FailureSchema },
       },
       handler: async () => {
         await store.has('');

@@ -7,7 +7,7 @@ import { conditionFailed, HttpFailure, invalidRequest, keyNotFound } from '../ba
 import type { ServerContext } from '../context/server-context.ts';
 import type { HttpServer } from '../http/schema-types.ts';
 import { bytesOfText, textOfBytes } from '../wire/byte-text.ts';
-import { judgeRead, tagOf, writeCondition } from '../wire/entity-tag.ts';
+import { evaluateRead, tagOf, writeCondition } from '../wire/entity-tag.ts';
 import { expiryOf } from '../wire/expiry.ts';
 import { KEY_WRITE_HEADERS } from '../wire/headers.ts';
 import { objectPieces } from '../wire/json-pieces.ts';
@@ -34,7 +34,7 @@ const ValueBody = Type.Object(
   },
   { title: 'NewText' },
 );
-const ValueAnswer = Type.Object(
+const ValueResponse = Type.Object(
   {
     key: Type.String(),
     value: Type.String(),
@@ -42,7 +42,10 @@ const ValueAnswer = Type.Object(
   },
   { title: 'Text' },
 );
-const DeletedAnswer = Type.Object({ key: Type.String(), deleted: Type.Boolean() }, { title: 'DeletedText' });
+const DeletedResponse = Type.Object(
+  { key: Type.String(), deleted: Type.Boolean() },
+  { title: 'DeletedText' },
+);
 const tags = ['TieredKV'];
 const conditionalRead = { tags, heeds: ['If-Match', 'If-None-Match'], sends: ['ETag'] } as const;
 
@@ -54,14 +57,14 @@ export function addKvRoutes(server: HttpServer, { dataFor, tiers, clock }: Serve
       operationId: 'getText',
       summary: 'Get a text value',
       ...conditionalRead,
-      response: { 200: ValueAnswer, 304: NoBody, '4xx': FailureSchema },
+      response: { 200: ValueResponse, 304: NoBody, '4xx': FailureSchema },
     },
     exposeHeadRoute: false,
     handler: async (request, reply) => {
       const bytes = keyOf(request);
       const key = textOfBytes(bytes, 'utf8');
       const { found, tier } = await tiers.read(bytes, () => dataFor(request).getEntry(bytes));
-      const verdict = judgeRead(request.headers, found?.version);
+      const verdict = evaluateRead(request.headers, found?.version);
       if (verdict === 'failed') throw conditionFailed();
       if (found === undefined) throw keyNotFound(key);
       if (!isUtf8(found.value))
@@ -84,7 +87,7 @@ export function addKvRoutes(server: HttpServer, { dataFor, tiers, clock }: Serve
     },
     handler: async (request, reply) => {
       const version = await dataFor(request).version(keyOf(request));
-      const verdict = judgeRead(request.headers, version);
+      const verdict = evaluateRead(request.headers, version);
       if (verdict === 'failed') throw conditionFailed();
       if (version === undefined) return reply.code(404).send(undefined);
       return reply
@@ -142,7 +145,7 @@ export function addKvRoutes(server: HttpServer, { dataFor, tiers, clock }: Serve
       needs: 'write',
       heeds: ['If-Match', 'Idempotency-Key'],
       querystring: DeleteQuery,
-      response: { 200: DeletedAnswer, '4xx': FailureSchema },
+      response: { 200: DeletedResponse, '4xx': FailureSchema },
     },
     handler: async (request) => {
       const key = keyOf(request);

@@ -30,7 +30,7 @@ const PageQuery = rangeQuery({
   values: Type.Optional(Type.Boolean({ description: '`false` leaves them out, and is faster.' })),
   cursor: Type.Optional(Type.String({ description: 'That of the page before.' })),
 });
-const PageAnswer = Type.Object(
+const PageResponse = Type.Object(
   {
     entries: Type.Array(JsonEntrySchema),
     cursor: Type.Optional(Type.String({ description: 'For the next page; absent at the end.' })),
@@ -42,8 +42,8 @@ const PageBody = Type.Unsafe<Type.Static<typeof PageQuery>>({ ...PageQuery, titl
 const CountQuery = rangeQuery({
   limit: Type.Optional(Type.Integer({ minimum: 1, description: 'Counting stops at this number.' })),
 });
-const CountAnswer = Type.Object({ count: Type.Integer() }, { title: 'Count' });
-const DeletedAnswer = Type.Object({ deleted: Type.Integer() }, { title: 'DeletedRange' });
+const CountResponse = Type.Object({ count: Type.Integer() }, { title: 'Count' });
+const DeletedResponse = Type.Object({ deleted: Type.Integer() }, { title: 'DeletedRange' });
 const ClearQuery = rangeQuery({ durability: Type.Optional(DurabilitySchema) });
 const tags = ['ranges'];
 
@@ -58,7 +58,7 @@ export function addRangeRoutes(server: HttpServer, { dataFor }: ServerContext): 
       description:
         'A cursor is a key, so it stays valid whatever is written. Watch from the `sequence` of the first page.',
       querystring: PageQuery,
-      response: { 200: PageAnswer, '4xx': FailureSchema },
+      response: { 200: PageResponse, '4xx': FailureSchema },
     },
     handler: async (request, reply) => sendPieces(reply, await pageOf(dataFor(request), request.query, true)),
   });
@@ -73,7 +73,7 @@ export function addRangeRoutes(server: HttpServer, { dataFor }: ServerContext): 
       needs: 'read',
       querystring: Type.Object({}, { additionalProperties: false }),
       body: PageBody,
-      response: { 200: PageAnswer, '4xx': FailureSchema },
+      response: { 200: PageResponse, '4xx': FailureSchema },
     },
     handler: async (request, reply) => sendPieces(reply, await pageOf(dataFor(request), request.body, false)),
   });
@@ -88,7 +88,7 @@ export function addRangeRoutes(server: HttpServer, { dataFor }: ServerContext): 
       needs: 'write',
       heeds: ['Idempotency-Key'],
       querystring: ClearQuery,
-      response: { 200: DeletedAnswer, '4xx': FailureSchema },
+      response: { 200: DeletedResponse, '4xx': FailureSchema },
     },
     handler: async (request) => {
       const { durability, ...query } = request.query;
@@ -108,7 +108,7 @@ export function addRangeRoutes(server: HttpServer, { dataFor }: ServerContext): 
       summary: 'Count the keys of a range',
       sends: ['Htkv-Sequence'],
       querystring: CountQuery,
-      response: { 200: CountAnswer, '4xx': FailureSchema },
+      response: { 200: CountResponse, '4xx': FailureSchema },
     },
     handler: async (request, reply) => {
       const data = dataFor(request);

@@ -20,7 +20,7 @@ export const FailureSchema: Type.TUnsafe<Failure> = Type.Unsafe<Failure>(
   ),
 );
 
-/** An answer that is complete with its status and headers. */
+/** A response that has only a status and headers. */
 export const NoBody: Type.TUnsafe<undefined> = Type.Unsafe<undefined>({
   type: 'null',
   description: 'No body.',

@@ -25,7 +25,7 @@ const TierFigures = Type.Object(
   },
   { title: 'TierStats', description: 'Absent without a cold tier.' },
 );
-const StatsAnswer = Type.Object(
+const StatsResponse = Type.Object(
   {
     memory_entries: Type.Integer({
       description: 'Entries whose values are in memory, estimated from the bytes.',
@@ -57,7 +57,7 @@ export function addStatsRoutes(server: HttpServer, context: ServerContext): void
       operationId: 'getStats',
       tags,
       summary: 'Statistics',
-      response: { 200: StatsAnswer, '5xx': FailureSchema },
+      response: { 200: StatsResponse, '5xx': FailureSchema },
     },
     handler: async ({ exchange }) => {
       exchange.caller.requireRole('read');

@@ -67,7 +67,7 @@ export function addTierRoutes(server: HttpServer, { store, access }: ServerConte
   ): Promise<Reply> => {
     if (store.tier === undefined) throw notSupported('cold tier');
     const { request, raw } = reply;
-    // The result may name keys.
+    // Keep checking the permission while the job runs, because the result may name keys.
     access.follow(request, {
       check: () => request.exchange.caller.requireRole('admin'),
       fail: () => raw.destroy(),

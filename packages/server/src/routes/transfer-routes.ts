@@ -84,7 +84,7 @@ export function addTransferRoutes(
   { dataFor, memory, access, clock }: ServerContext,
   leavesNamespacesOut: () => Promise<boolean>,
 ): void {
-  // Read as it arrives, so that its length does not matter.
+  // The body is streamed, so its length does not matter.
   server.removeAllContentTypeParsers();
   server.addContentTypeParser('*', (_request, body, done) => done(null, body));
 
@@ -153,7 +153,7 @@ export function addTransferRoutes(
       const data = dataFor(request);
       const notes = new ImportNotes();
       const chunks: AsyncIterator<Uint8Array> = request.raw.iterator({ destroyOnReturn: false });
-      // Its next keys are not known, so it ends if the caller may write any key less.
+      // The remaining keys are unknown, so the import ends if the caller loses write access to any prefix.
       const prefixes = exchange.caller.prefixesFor('write', namespaceOf(request));
       const check = (): void => prefixes.forEach((prefix) => data.requireRange('write', { prefix }));
       const { body, fail } = interruptible(chunks);
@@ -171,7 +171,8 @@ export function addTransferRoutes(
         const lines = linesOf(notes);
         return lines.length === 0 ? { imported } : { imported, notes: lines };
       } finally {
-        // Most clients send all of a body before they read the answer, an error too. One without permission is not waited for.
+        // Most clients send all of a body before they read the response, even an error, so the body is
+        // drained. A client without permission is disconnected.
         if (exchange.hasLostPermission) void reply.header('connection', 'close');
         drain(chunks).catch(() => request.raw.destroy());
       }
@@ -219,7 +220,10 @@ async function drain(chunks: AsyncIterator<Uint8Array>): Promise<void> {
   while ((await chunks.next()).done !== true);
 }
 
-/** Either sign alone misleads: a node also has stubs, and a restored backup with values still has the records of objects. */
+/**
+ * Whether the store has offloaded values. Both checks are needed: a node also has stubs, and a backup
+ * restored with its values still has object records.
+ */
 async function hasTierPointers(store: ServerContext['store']): Promise<boolean> {
   return (
     store.stats?.().hasValuesOutside === true &&
@@ -247,7 +251,7 @@ export function addBackupRoute(server: HttpServer, { store, access }: ServerCont
         throw notSupported('settings for the bucket that has its values');
       const snapshot = await (isFull ? store.takeFullSnapshot?.() : store.takeSnapshot?.());
       if (snapshot === undefined) throw notSupported('snapshots');
-      // Until then it keeps the space of what is replaced meanwhile.
+      // Release the snapshot when the request ends: it keeps replaced values from being reclaimed.
       exchange.onEnd(() => snapshot[Symbol.dispose]());
       const check = (): void => exchange.caller.requireRole('admin');
       return sendWhilePermitted(

@@ -30,7 +30,7 @@ const TreeQuery = Type.Object(
   },
   { additionalProperties: false },
 );
-const TreeAnswer = Type.Object(
+const TreeResponse = Type.Object(
   {
     items: Type.Array(
       Type.Object(
@@ -59,7 +59,7 @@ export function addTreeRoutes(server: HttpServer, { dataFor }: ServerContext): v
       description:
         'Folders are what separators make of keys; a page takes as long however many keys they have.',
       querystring: TreeQuery,
-      response: { 200: TreeAnswer, '4xx': FailureSchema },
+      response: { 200: TreeResponse, '4xx': FailureSchema },
     },
     handler: async (request, reply) => {
       const { separators = ':/', limit = ITEMS, cursor, encoding } = request.query;

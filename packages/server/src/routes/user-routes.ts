@@ -11,7 +11,7 @@ import { FailureSchema, NoBody } from './route-schemas.ts';
 const strict = { additionalProperties: false };
 const Time = Type.Integer({ minimum: 0, description: 'In milliseconds since the epoch.' });
 
-const UserAnswer = Type.Object(
+const UserResponse = Type.Object(
   {
     userId: Type.String(),
     username: Type.String(),
@@ -29,8 +29,8 @@ const key = {
   expiresAt: Type.Optional(Time),
   lastUsed: Type.Optional(Time),
 };
-const KeyAnswer = Type.Object(key, { title: 'ApiKey' });
-const IssuedAnswer = Type.Object(
+const KeyResponse = Type.Object(key, { title: 'ApiKey' });
+const IssuedResponse = Type.Object(
   {
     ...key,
     token: Type.String({ description: 'It is stored nowhere, and not shown again.' }),
@@ -95,7 +95,7 @@ export function addUserRoutes(server: HttpServer, auth: AuthService, access: Acc
       tags,
       summary: 'List the users',
       querystring: UsersQuery,
-      response: { 200: Type.Object({ users: Type.Array(UserAnswer) }, { title: 'Users' }), ...failures },
+      response: { 200: Type.Object({ users: Type.Array(UserResponse) }, { title: 'Users' }), ...failures },
     },
     handler: async ({ query: { name } }) => {
       if (name === undefined) return { users: (await auth.listUsers()).map(shownUser) };
@@ -112,7 +112,7 @@ export function addUserRoutes(server: HttpServer, auth: AuthService, access: Acc
       tags,
       summary: 'Make a user',
       body: UserBody,
-      response: { 201: UserAnswer, ...failures },
+      response: { 201: UserResponse, ...failures },
     },
     handler: async ({ body: { username, password }, exchange }, reply) => {
       const user = await auth.createUser(username, password);
@@ -163,7 +163,7 @@ export function addUserRoutes(server: HttpServer, auth: AuthService, access: Acc
       tags,
       summary: 'List the API keys of a user',
       params: UserParams,
-      response: { 200: Type.Object({ keys: Type.Array(KeyAnswer) }, { title: 'ApiKeys' }), ...failures },
+      response: { 200: Type.Object({ keys: Type.Array(KeyResponse) }, { title: 'ApiKeys' }), ...failures },
     },
     handler: async ({ params }) => ({ keys: (await auth.listApiKeys(params.userId)).map(shownKey) }),
   });
@@ -177,7 +177,7 @@ export function addUserRoutes(server: HttpServer, auth: AuthService, access: Acc
       summary: 'Make an API key',
       params: UserParams,
       body: KeyBody,
-      response: { 201: IssuedAnswer, ...failures },
+      response: { 201: IssuedResponse, ...failures },
     },
     handler: async ({ params, body: { label, ...options }, exchange }, reply) => {
       checkedTime(options.expiresAt, 'expiresAt');
@@ -211,7 +211,7 @@ export function addUserRoutes(server: HttpServer, auth: AuthService, access: Acc
       description: 'What is not given stays, and so does the token.',
       params: KeyParams,
       body: KeyChanges,
-      response: { 200: KeyAnswer, ...failures },
+      response: { 200: KeyResponse, ...failures },
     },
     handler: async ({ params, body, exchange }) => {
       const expiresAt = body.expiresAt === null ? 'never' : checkedTime(body.expiresAt, 'expiresAt');
@@ -230,7 +230,7 @@ export function addUserRoutes(server: HttpServer, auth: AuthService, access: Acc
       summary: 'Issue another token for an API key',
       params: KeyParams,
       querystring: RotateQuery,
-      response: { 200: IssuedAnswer, ...failures },
+      response: { 200: IssuedResponse, ...failures },
     },
     handler: async ({ params, query }) => shownIssued(await auth.rotateApiKey(params.keyId, query)),
   });
@@ -252,11 +252,11 @@ export function addUserRoutes(server: HttpServer, auth: AuthService, access: Acc
   });
 }
 
-function shownUser({ userId, username, createdAt, lastLogin }: UserRecord): Type.Static<typeof UserAnswer> {
+function shownUser({ userId, username, createdAt, lastLogin }: UserRecord): Type.Static<typeof UserResponse> {
   return { userId, username, createdAt, ...(lastLogin === undefined ? {} : { lastLogin }) };
 }
 
-function shownKey({ metadata: _metadata, ...record }: ApiKeyRecord): Type.Static<typeof KeyAnswer> {
+function shownKey({ metadata: _metadata, ...record }: ApiKeyRecord): Type.Static<typeof KeyResponse> {
   const { label, expiresAt, lastUsed, scopes, ...others } = record;
   return {
     ...others,
@@ -267,7 +267,7 @@ function shownKey({ metadata: _metadata, ...record }: ApiKeyRecord): Type.Static
   };
 }
 
-function shownIssued([record, token]: IssuedApiKey): Type.Static<typeof IssuedAnswer> {
+function shownIssued([record, token]: IssuedApiKey): Type.Static<typeof IssuedResponse> {
   return { ...shownKey(record), token };
 }
 

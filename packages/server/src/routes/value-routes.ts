@@ -13,7 +13,7 @@ import type { UserData } from '../data/user-data.ts';
 import type { HttpServer } from '../http/schema-types.ts';
 import { partOf } from '../wire/byte-range.ts';
 import { EncodingSchema } from '../wire/byte-text.ts';
-import { judgeRead, tagOf, writeCondition } from '../wire/entity-tag.ts';
+import { evaluateRead, tagOf, writeCondition } from '../wire/entity-tag.ts';
 import { expiryOf } from '../wire/expiry.ts';
 import { KEY_WRITE_HEADERS } from '../wire/headers.ts';
 import { keyOf, pathKey } from '../wire/path-key.ts';
@@ -79,9 +79,9 @@ export function addValueRoutes(server: HttpServer, context: ServerContext): void
       const data = dataFor(request);
       const { headers, method } = request;
       const mayNeedNoValue = method === 'HEAD' || 'if-none-match' in headers || 'if-match' in headers;
-      const head = mayNeedNoValue ? await sufficientHead(data, key, request) : undefined;
-      const found = head ?? (await tiers.read(key, () => data.getEntry(key))).found;
-      const verdict = judgeRead(headers, found?.version);
+      const header = mayNeedNoValue ? await sufficientHeader(data, key, request) : undefined;
+      const found = header ?? (await tiers.read(key, () => data.getEntry(key))).found;
+      const verdict = evaluateRead(headers, found?.version);
       if (verdict === 'failed') throw conditionFailed();
       if (found === undefined) throw keyNotFound(pathKey(request));
       describe(reply, found, await data.typeOf(key, found));
@@ -159,15 +159,18 @@ export function addValueRoutes(server: HttpServer, context: ServerContext): void
   });
 }
 
-/** The head of a value in object storage, if the answer needs no more: for `HEAD`, or if conditions rule the value out. */
-async function sufficientHead(
+/**
+ * The header of an offloaded value, if the response needs no more: for `HEAD`, or if conditions rule the
+ * value out.
+ */
+async function sufficientHeader(
   data: UserData,
   key: Uint8Array,
   { method, headers }: FastifyRequest,
 ): Promise<ColdHead | undefined> {
-  const head = await data.coldHead(key);
-  return head !== undefined && (method === 'HEAD' || judgeRead(headers, head.version) !== 'value')
-    ? head
+  const header = await data.coldHead(key);
+  return header !== undefined && (method === 'HEAD' || evaluateRead(headers, header.version) !== 'value')
+    ? header
     : undefined;
 }
 
@@ -178,7 +181,7 @@ function describe(
 ): void {
   reply.headers({
     etag: tagOf(version),
-    // Caches ask whether the version is still the same.
+    // Makes caches revalidate the version on each use.
     'cache-control': 'no-cache',
     'content-type': type ?? 'application/octet-stream',
     // A value that is a page runs no scripts, which could use the server in the name of its reader.

@@ -1,4 +1,4 @@
-/** The description of the interface, made of the declarations that check the requests. */
+/** The OpenAPI description, generated from the route declarations that validate requests. */
 import swagger from '@fastify/swagger';
 import type { FastifySchema } from 'fastify';
 
@@ -65,7 +65,7 @@ function operationOf(schema: FastifySchema, path: string, method: string): Fasti
   };
 }
 
-/** A response that says nothing about itself is what the summary of its route says. */
+/** The responses of a route. One without a description gets the route's summary. */
 function responsesOf(
   { summary, response, sends = [], heeds = [] }: FastifySchema,
   path: string,

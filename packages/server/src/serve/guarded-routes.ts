@@ -1,6 +1,6 @@
 /**
- * The routes for which it matters who asks: counted, limited, traced, and permitted. What a request may do with data is judged by
- * key and range, in {@link UserData}; what concerns the store as a whole takes a role.
+ * The routes that need an identified caller: counted, limited, traced, and authorised. Access to data is
+ * checked by key and range, in {@link UserData}; operations on the whole store need a role.
  */
 import { AUTH_RANGES } from '@htkv/auth';
 import type { Namespace } from '@htkv/namespaces';
@@ -76,7 +76,7 @@ export async function addGuardedRoutes(
   ): { readonly namespace?: Namespace; readonly writer: LoneWrites } => {
     const name = namespaceOf(request);
     if (name === undefined) return { writer };
-    // Before the lookup, whose 404 would tell any token which namespaces exist.
+    // Check the permission before the lookup, whose 404 would reveal to any token which namespaces exist.
     request.exchange.caller.requireSomeKeys(name);
     const namespace = namespaces!.namespace(name);
     return { namespace, writer: new LoneWrites(namespace.store, counts) };
@@ -122,12 +122,12 @@ export async function addGuardedRoutes(
         new RequestPermission(request.exchange, namespaceOf(request), memory),
       );
     };
-    // Their reads may go through several stores, so it is not known where the values were.
+    // A namespace's reads may pass through several stores, so the tier that served them is unknown.
     const tiers = new TierCount({}, new SharedCounts());
     await addDataRoutes(server, { ...context, dataFor, tiers }, '/ns/:namespace', async () => false);
   }
 
-  // The main thread answers the rest.
+  // The main thread handles the remaining routes.
   if (thread.handOn !== undefined) return;
   addStatsRoutes(server, context);
   addSessionRoute(server, namespaces, cluster !== undefined);
@@ -158,7 +158,9 @@ async function holdsNamespaces(store: ServedStore): Promise<boolean> {
   );
 }
 
-/** Each in a scope of its own, because content types are parsed in different ways. */
+/**
+ * Registers each group of data routes in its own Fastify scope, because they parse content types differently.
+ */
 async function addDataRoutes(
   server: HttpServer,
   context: ServerContext,

@@ -1,4 +1,7 @@
-/** Fastify as this server uses it: how it reads URLs, queries and JSON, how it answers errors, and what it logs. */
+/**
+ * Fastify as this server uses it: how it reads URLs, queries and JSON, how it reports errors, and what it
+ * logs.
+ */
 import { randomBytes } from 'node:crypto';
 import { createServer, STATUS_CODES, type RequestListener } from 'node:http';
 import { createServer as createSecureServer } from 'node:https';
@@ -21,12 +24,12 @@ import type { ThreadPart } from '../counts/thread-part.ts';
 import { compileCheck, type HttpServer } from '../http/schema-types.ts';
 import { protectKey } from '../wire/path-key.ts';
 
-/** A connection that neither sends nor takes anything for so long is closed. */
+/** A connection that neither sends nor receives for this long is closed. */
 const SILENCE_MS = 120_000;
 /** How long a connection may wait for the next request. */
 const IDLE_MS = 72_000;
-/** How long the head of a request may take to arrive. */
-const HEAD_MS = 60_000;
+/** How long the headers of a request may take to arrive. */
+const HEADERS_MS = 60_000;
 
 const AFTER_KEY_ID = /(key-[0-9a-f]{16})(?:\.|%2e)[0-9a-f]+(?![0-9a-f%])/gi;
 /** The 64 digits of a token's secret, percent-encoded or not. The first four stay if they may be part of a JSON escape. */
@@ -48,8 +51,9 @@ export function createHttpServer(
     const answer = inBatches(route);
     const listener: RequestListener = (request, response) =>
       (handOn?.isNeeded(request.url ?? '/') === true ? handOn.answer : answer)(request, response);
-    // An import may take longer than Node lets a request last. Without that limit Node has none for the head either.
-    const options = { keepAliveTimeout: IDLE_MS, requestTimeout: 0, headersTimeout: HEAD_MS };
+    // An import may take longer than Node lets a request last. Without that limit Node has none for the
+    // headers either.
+    const options = { keepAliveTimeout: IDLE_MS, requestTimeout: 0, headersTimeout: HEADERS_MS };
     const server =
       tls === undefined
         ? createServer(options, listener)
@@ -93,7 +97,10 @@ function noRouteFor({ url }: FastifyRequest, server: HttpServer): HttpFailure {
   return new HttpFailure(404, 'SERVER_ROUTE_NOT_FOUND', 'there is nothing at this path; see /openapi.json');
 }
 
-/** Connections that were busy when the server began to stop may bring another request. Also names each response. */
+/**
+ * Connections that were busy when the server began to stop may bring another request. Also sets
+ * `X-Request-Id` on each response.
+ */
 function refuseWhileStopping(server: HttpServer): void {
   let isStopping = false;
   server.addHook('preClose', async () => {
@@ -113,9 +120,9 @@ function refuseWhileStopping(server: HttpServer): void {
 function problemOf({ instancePath, message, params }: FastifySchemaValidationError, part: string): string {
   const isQuery = part === 'querystring';
   const unknown = params['additionalProperty'];
-  const place = instancePath.slice(1) || (isQuery ? 'the query' : `the ${part}`);
-  if (typeof unknown !== 'string') return `${place} ${message ?? 'is not valid'}`;
-  return isQuery ? `there is no parameter ${unknown}` : `${place} has no member ${unknown}`;
+  const subject = instancePath.slice(1) || (isQuery ? 'the query' : `the ${part}`);
+  if (typeof unknown !== 'string') return `${subject} ${message ?? 'is not valid'}`;
+  return isQuery ? `there is no parameter ${unknown}` : `${subject} has no member ${unknown}`;
 }
 
 /** A token can be in any path, parameter or message, so whole lines are filtered. Its key id stays. */
@@ -141,7 +148,7 @@ function requestIds(): () => string {
   return () => `${prefix}-${(last += 1)}`;
 }
 
-/** Answers what is no request that a route could see. */
+/** Responds to a malformed request, which never reaches a route. */
 function refuseBrokenRequest(error: Error & { code?: string }, socket: Socket): void {
   const status =
     error.code === 'HPE_HEADER_OVERFLOW' ? 431 : error.code === 'ERR_HTTP_REQUEST_TIMEOUT' ? 408 : 400;

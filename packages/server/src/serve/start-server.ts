@@ -30,7 +30,7 @@ import { addGuardedRoutes } from './guarded-routes.ts';
 import { createHttpServer, METHODS } from './http-server.ts';
 
 export interface ThreadServer extends KvServer {
-  /** Answers a request that has come another way. */
+  /** Handles a request that another thread has forwarded. */
   readonly answer: RequestListener;
 }
 
@@ -41,7 +41,10 @@ const LOCKED_OUT =
 /** How long requests may still run when the server stops. `docker stop` kills after ten seconds, and the store has to close too. */
 const STOP_MS = 5000;
 
-/** As `serveStore`, perhaps beside other threads that serve the same store. `placeholder` has the port until this server listens. */
+/**
+ * Starts a server, possibly beside other threads that serve the same store, and resolves when it listens.
+ * Rejects with `SERVER_CONFIG` if serving would be unsafe. `placeholder` holds the port until then.
+ */
 export async function startServer(
   settings: ServerOptions,
   thread: ThreadPart,
@@ -69,10 +72,10 @@ export async function startServer(
     addGuardedRoutes(scope as HttpServer, options, access, limits, thread),
   );
   if (cluster !== undefined) refuseNamespaces(server);
-  const place = { host, port, reusePort: thread.sharesPort };
+  const listenOptions = { host, port, reusePort: thread.sharesPort };
   await server.ready();
   await placeholder?.[Symbol.asyncDispose]();
-  await server.listen(place);
+  await server.listen(listenOptions);
   reloadCertificate(server, tls);
   // Only the main thread runs jobs.
   if (store.tier !== undefined && thread.handOn === undefined)
@@ -121,7 +124,7 @@ async function requireSafe(
   { handOn }: ThreadPart,
 ): Promise<boolean> {
   await auth?.check();
-  // The main thread has decided for all.
+  // The main thread has already made these checks for all threads.
   if (handOn !== undefined) return false;
   const hasKeys = await access.hasKeys();
   if (hasKeys && auth === undefined && !isOpen) {
@@ -135,13 +138,13 @@ async function requireSafe(
   return isLockedOut;
 }
 
-/** Resolves when the running requests have been answered, or cut off after a while. */
+/** Resolves when the running requests have completed, or were cut off after `STOP_MS`. */
 async function stop(
   server: HttpServer,
   unused: ReadonlySet<Socket>,
   open: ReadonlySet<Socket>,
 ): Promise<void> {
-  // Connections that were busy when the server began to close stay open behind their answer.
+  // Connections that were busy when the server began to close stay open after their response.
   const idle = setInterval(() => {
     server.server.closeIdleConnections();
     for (const socket of unused) socket.destroy();

@@ -1,7 +1,7 @@
 /**
- * Requests that only the main thread can answer: about namespaces, which keep their limits there, about figures of the whole
- * server, and to administrators. The other threads hand them on through a socket inside the machine, as they came, in both
- * directions as fast as the slower side takes them.
+ * Forwards the requests that only the main thread can handle: those for namespaces, whose limits it keeps,
+ * for server-wide statistics, and for administration. Other threads proxy them unchanged through a local
+ * socket, with backpressure in both directions.
  */
 import { Agent, createServer, request as sendRequest, type RequestListener, type Server } from 'node:http';
 import { once } from 'node:events';
@@ -9,18 +9,20 @@ import { pipeline } from 'node:stream';
 
 import type { ThreadPart } from '../counts/thread-part.ts';
 
-/** Data outside of namespaces; every thread answers for it. */
+/** The routes for data outside of namespaces, which every thread handles. */
 const FOR_EVERY_THREAD =
   /^\/(?:kv|values|counters|entries|tree|count|batch|read|watch|export|import)(?:[/?]|$)/;
 
-/** Says who sent a request to begin with, and that it comes from a thread of this server. */
+/**
+ * The header that carries the original sender, and proves that a thread of this server forwarded the request.
+ */
 const SENDER = 'htkv-sender';
 
-/** Where the main thread takes them. */
+/** Where the main thread accepts forwarded requests. */
 export interface MainThread {
-  /** The name of a socket without a file, which Linux has. */
+  /** The name of a Linux abstract socket, which has no file. */
   readonly socketPath: string;
-  /** Other programs can find the name, and do not have this. */
+  /** Authenticates forwarded requests, since other programs can find the socket's name. */
   readonly secret: string;
 }
 
@@ -35,7 +37,8 @@ export async function takeHandedOn(
       return;
     }
     delete request.headers[SENDER];
-    // Which proxies are believed, and which requests are local, depends on how they came.
+    // Restore the original connection's details: they decide which proxies are trusted and which requests are
+    // local.
     request.httpVersion = version!;
     request.headers.connection = connection;
     Object.defineProperty(request.socket, 'remoteAddress', { value: address, configurable: true });
@@ -46,7 +49,7 @@ export async function takeHandedOn(
   return server;
 }
 
-/** The part of another thread. */
+/** The forwarding side, for a worker thread. */
 export function handOnTo({ socketPath, secret }: MainThread): NonNullable<ThreadPart['handOn']> {
   const agent = new Agent({ keepAlive: true });
   const answer: RequestListener = (request, response) => {
@@ -65,7 +68,7 @@ export function handOnTo({ socketPath, secret }: MainThread): NonNullable<Thread
       response.writeHead(answered.statusCode ?? 500, others);
       pipeline(answered, response, () => undefined);
     });
-    // The client sends it again.
+    // Drop the connection on failure, so that the client retries.
     further.once('error', () => response.destroy());
     response.once('close', () => further.destroy());
     pipeline(request, further, () => undefined);

@@ -1,4 +1,7 @@
-/** One of the threads that answer requests beside the main one: attaches to its store, and listens on the same port. */
+/**
+ * A worker thread that handles requests beside the main one: it attaches to the store, and listens on the
+ * same port.
+ */
 import { isMainThread, parentPort, workerData } from 'node:worker_threads';
 
 import { createArgon2AesGcmAuth } from '@htkv/auth';
@@ -16,7 +19,7 @@ export interface ThreadData {
   readonly engine: ReturnType<SingleNodeEngine['share']>;
   readonly masterKey: Uint8Array | undefined;
   readonly tier: TierSettings | undefined;
-  /** What a message can carry of them. */
+  /** The server options that can be cloned to a worker. */
   readonly options: Omit<ServerOptions, 'store' | 'auth' | 'namespaces'>;
   /** The number of this thread, from 1. */
   readonly thread: number;
@@ -26,8 +29,8 @@ export interface ThreadData {
 }
 
 /** What the main thread asks for. */
-export type Order = 'stop' | 'tellDurations';
-/** `ready` once it listens. */
+export type Order = 'stop' | 'reportDurations';
+/** What a worker reports: `ready` once it listens, or its request durations. */
 export type Message = 'ready' | DurationFigures;
 
 /** What this thread was started with; undefined if it is for something else. */
@@ -36,11 +39,11 @@ export function httpThreadData(): ThreadData | undefined {
   return !isMainThread && data?.isHttpThread === true ? (data as ThreadData) : undefined;
 }
 
-/** Resolves when it listens. It ends when it is told to stop. */
+/** Resolves when the thread listens. The thread ends on the order `stop`. */
 export async function runHttpThread(data: ThreadData): Promise<void> {
   const { masterKey, tier, options, thread, run, main } = data;
   const port = parentPort!;
-  const tell = (message: Message): void => port.postMessage(message);
+  const report = (message: Message): void => port.postMessage(message);
   const engine = SingleNodeEngine.attach(data.engine);
   // Only the main thread moves values to the bucket.
   const store = tier === undefined ? engine : await openTier(engine, { ...tier, intervalMs: 0 });
@@ -66,7 +69,7 @@ export async function runHttpThread(data: ThreadData): Promise<void> {
   };
   port.on('message', (order: Order) => {
     if (order === 'stop') void stop();
-    else void durations.figures().then(tell);
+    else void durations.figures().then(report);
   });
-  tell('ready');
+  report('ready');
 }

@@ -1,4 +1,4 @@
-/** A thread that answers requests beside the main one, as the main one sees it. If it dies, another one takes its place. */
+/** The main thread's handle on a worker that handles requests. A worker that dies is replaced. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 
@@ -6,7 +6,7 @@ import type { DurationFigures } from '../counts/request-durations.ts';
 import type { SharedCounts } from '../counts/shared-counts.ts';
 import type { Message, Order, ThreadData } from './http-thread.ts';
 
-/** So that a thread which always dies does not take all the time of the processor. */
+/** The delay before a restart, so that a worker that always dies does not use all the CPU. */
 const REPLACE_MS = 1000;
 
 export interface ThreadStart {
@@ -14,7 +14,7 @@ export interface ThreadStart {
   readonly program: URL;
   readonly data: ThreadData;
   readonly counts: SharedCounts;
-  /** Is told when a thread dies. */
+  /** Called when the worker dies. */
   readonly warn: (message: string) => void;
 }
 
@@ -24,33 +24,36 @@ export class OtherThread {
   /** Undefined while it is replaced. */
   #worker: Worker | undefined;
   #isStopping = false;
-  /** What the threads before the present one have told, and what that one has told last. */
+  /** The durations that earlier workers reported, and the current worker's last report. */
   readonly #past: DurationFigures = [];
   #latest: DurationFigures = [];
-  /** Resolves when the thread has told its durations, or has died. */
-  #telling: PromiseWithResolvers<void> | undefined;
+  /** Resolves when the thread has reported its durations, or has died. */
+  #reporting: PromiseWithResolvers<void> | undefined;
 
   constructor(start: ThreadStart) {
     this.#start = start;
     this.#begin();
   }
 
-  /** Resolves when it listens. Rejects if the first thread in this place dies before. */
+  /** Resolves when the worker listens. Rejects if the first worker dies before that. */
   get listening(): Promise<void> {
     return this.#listening.promise;
   }
 
-  /** Of all requests that were answered in this place. What a thread had not told when it died is missing. */
+  /**
+   * The request durations of this worker and its predecessors. Those that a worker had not reported when it
+   * died are missing.
+   */
   async durations(): Promise<DurationFigures> {
-    if (this.#worker !== undefined && this.#telling === undefined) {
-      this.#telling = Promise.withResolvers();
-      this.#worker.postMessage('tellDurations' satisfies Order);
+    if (this.#worker !== undefined && this.#reporting === undefined) {
+      this.#reporting = Promise.withResolvers();
+      this.#worker.postMessage('reportDurations' satisfies Order);
     }
-    await this.#telling?.promise;
+    await this.#reporting?.promise;
     return [...this.#past, ...this.#latest];
   }
 
-  /** Resolves when its requests are answered and it has ended. */
+  /** Resolves when the worker has completed its requests and exited. */
   async stop(): Promise<void> {
     this.#isStopping = true;
     const worker = this.#worker;
@@ -64,7 +67,7 @@ export class OtherThread {
   #begin(): void {
     const { program, data, warn } = this.#start;
     const worker = new Worker(program, { workerData: data, name: 'htkv-http' });
-    worker.on('message', (message: Message) => this.#hear(message));
+    worker.on('message', (message: Message) => this.#onMessage(message));
     worker.once('error', (error) => {
       this.#listening.reject(error);
       warn(`a thread that answers requests has died: ${(error as Error).message}`);
@@ -73,13 +76,13 @@ export class OtherThread {
     this.#worker = worker;
   }
 
-  #hear(message: Message): void {
+  #onMessage(message: Message): void {
     if (message === 'ready') {
       this.#listening.resolve();
       return;
     }
     this.#latest = message;
-    this.#endTelling();
+    this.#endReporting();
   }
 
   async #replace(): Promise<void> {
@@ -88,14 +91,14 @@ export class OtherThread {
     counts.releaseThread(data.thread);
     this.#past.push(...this.#latest);
     this.#latest = [];
-    this.#endTelling();
+    this.#endReporting();
     this.#listening.reject(new Error('a thread has ended before it could answer requests'));
     await delay(REPLACE_MS, undefined, { ref: false });
     if (!this.#isStopping) this.#begin();
   }
 
-  #endTelling(): void {
-    this.#telling?.resolve();
-    this.#telling = undefined;
+  #endReporting(): void {
+    this.#reporting?.resolve();
+    this.#reporting = undefined;
   }
 }

@@ -1,6 +1,7 @@
 /**
- * Serves a store from several threads. Each listens on the same port, and the system gives it its share of the connections. The
- * main thread is one of them; it starts the others, and answers what concerns the whole server.
+ * Serves a store from several threads. Each listens on the same port, and the system gives it its share of
+ * the connections. The main thread is one of them; it starts the others, and handles what concerns the whole
+ * server.
  */
 import { randomBytes, randomUUID } from 'node:crypto';
 import { once } from 'node:events';
@@ -17,16 +18,19 @@ import { takeHandedOn, type MainThread } from './handed-on.ts';
 import { OtherThread, type ThreadStart } from './other-thread.ts';
 
 export interface Threads extends Pick<ThreadStart, 'program' | 'warn'> {
-  /** That of the store, which this thread has opened. */
+  /** The store's engine, which the main thread has opened. */
   readonly engine: SingleNodeEngine;
   /** The bucket of the store. */
   readonly tier: TierSettings | undefined;
-  /** With the main one. */
+  /** The number of threads, including the main one. */
   readonly count: number;
   readonly masterKey: Uint8Array | undefined;
 }
 
-/** As `serveStore`. */
+/**
+ * Resolves when all threads listen. Rejects with `SERVER_CONFIG` if serving would be unsafe, with
+ * `AUTH_MASTER_KEY_WRONG`, and with the system's error if the port is taken.
+ */
 export async function serveInThreads(
   { store, auth, namespaces, ...plain }: ServerOptions,
   { engine, tier, count, program, masterKey, warn }: Threads,

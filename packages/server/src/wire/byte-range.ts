@@ -1,17 +1,20 @@
-/** The part of a value that a request asks for with `Range` (RFC 9110), so that a download which broke can go on. */
+/**
+ * The part of a value that a request asks for with `Range` (RFC 9110), so that an interrupted download can
+ * resume.
+ */
 import type { IncomingHttpHeaders } from 'node:http';
 
 import { HttpFailure } from '../base/http-failure.ts';
 
 export interface BytePart {
   readonly start: number;
-  /** The byte behind the last one. */
+  /** The exclusive end offset. */
   readonly end: number;
 }
 
 /**
- * Undefined for the whole value, which is also the answer to several ranges at once, and to those of another version. Throws
- * `SERVER_RANGE` if the value has no such part.
+ * Undefined for the whole value, which is also the response to several ranges at once, and to those of
+ * another version. Throws `SERVER_RANGE` if the value has no such part.
  */
 export function partOf(
   { range, 'if-range': condition }: IncomingHttpHeaders,
@@ -19,7 +22,7 @@ export function partOf(
   length: number,
 ): BytePart | undefined {
   const [, first = '', last = ''] = /^bytes=(\d{0,15})-(\d{0,15})$/.exec(range ?? '') ?? [];
-  // An empty value has no part, and is whole soon enough.
+  // An empty value has no part, so it is sent whole.
   if (length === 0 || first + last === '' || (condition !== undefined && condition !== tag)) return undefined;
   if (first !== '' && last !== '' && Number(last) < Number(first)) return undefined;
   const start = first === '' ? Math.max(0, length - Number(last)) : Number(first);

@@ -1,6 +1,6 @@
 /**
- * Keys and values in JSON and in queries: text, or digits where `encoding` says so. Decoding is strict, because skipping an
- * invalid digit would give another key.
+ * Keys and values in JSON and in queries: text, or hex or base64 where `encoding` says so. Decoding is
+ * strict, because skipping an invalid digit would give another key.
  */
 import { Buffer, isUtf8 } from 'node:buffer';
 
@@ -42,8 +42,8 @@ export function bytesOfText(text: string, encoding: ByteEncoding = 'utf8', name 
 }
 
 /**
- * As {@link bytesOfText}, for a parameter of a query. Bytes that are not UTF-8 became U+FFFD there and are lost, so it is
- * refused.
+ * Decodes a query parameter. Text with U+FFFD is refused: bytes that are not UTF-8 became that character in
+ * the query, and are lost.
  */
 export function bytesOfQuery(text: string, encoding: ByteEncoding | undefined, name: string): Uint8Array {
   if ((encoding ?? 'utf8') !== 'utf8' || !text.includes('\uFFFD')) return bytesOfText(text, encoding, name);

@@ -38,7 +38,7 @@ export async function keyOfCursor(
   const prefix = Buffer.from(text, 'base64url');
   if (digest === undefined) return prefix;
   if (prefix.length !== BEGINNING_BYTES) throw invalidRequest('expected the cursor of a page');
-  // The caller may be permitted no more than its own range.
+  // Search within the request's own range: the caller may not be permitted to read more.
   const isNarrower = bounds.prefix !== undefined && bounds.prefix.length > prefix.length;
   const range = isNarrower ? bounds : { ...bounds, prefix };
   let gt: Uint8Array | undefined;

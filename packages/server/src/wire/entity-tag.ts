@@ -13,10 +13,10 @@ export function tagOf(version: number): string {
 }
 
 /**
- * Whether a read with these headers answers with the value (`'value'`), with "not modified" or with "condition failed".
- * `version` is undefined for an absent key.
+ * Whether a read with these headers responds with the value (`'value'`), with "not modified" or with
+ * "condition failed". `version` is undefined for an absent key.
  */
-export function judgeRead(
+export function evaluateRead(
   headers: IncomingHttpHeaders,
   version: number | undefined,
 ): 'value' | 'notModified' | 'failed' {

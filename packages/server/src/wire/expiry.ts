@@ -1,4 +1,4 @@
-/** When a value is gone, as requests say it. */
+/** Parses the expiry times of requests. */
 import { invalidRequest } from '../base/http-failure.ts';
 
 /** As milliseconds these are in the spring of 1970; as seconds they are 2001 to 2286. */

@@ -7,11 +7,11 @@ import { jsonLine, objectPieces } from './json-pieces.ts';
 
 export interface JsonEntry {
   readonly key: string;
-  /** Absent if only keys were asked for, as the times are. */
+  /** Absent, like the times, if only keys were requested. */
   readonly value?: string;
   readonly encoding: ByteEncoding;
   readonly version: number;
-  /** Of the write, in milliseconds since the epoch. */
+  /** The time of the write, in milliseconds since the epoch. */
   readonly timestamp?: number;
   readonly expiresAt?: number;
 }

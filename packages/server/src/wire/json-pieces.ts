@@ -4,9 +4,11 @@ import { Readable } from 'node:stream';
 
 import { textOfBytes, type ByteEncoding } from './byte-text.ts';
 
-/** Of a value, encoded at a time. A multiple of 3, so that base64 has no padding in between. */
+/**
+ * The bytes of a value that are encoded at a time. A multiple of 3, so that base64 has no padding in between.
+ */
 const SLICE_BYTES = 3 * 8192;
-/** Written at a time, so that small entries do not take a packet each. */
+/** The characters written at a time, so that small entries do not take a packet each. */
 const PIECE_CHARACTERS = 32 * 1024;
 
 /** JSON allows these in strings, but some readers of lines end a line at them. */
@@ -34,7 +36,7 @@ export function* objectPieces(
   yield `{"key":${jsonLine(key)},"value":"`;
   for (let start = 0; start < value.length;) {
     let end = start + SLICE_BYTES;
-    // Not inside a character.
+    // Do not split a UTF-8 character.
     if (encoding === 'utf8') while (((value[end] ?? 0) & 0xc0) === 0x80) end += 1;
     const text = textOfBytes(value.subarray(start, end), encoding);
     yield encoding === 'utf8' ? jsonLine(text).slice(1, -1) : text;

@@ -1,4 +1,7 @@
-/** Keys and values are bytes. The page names keys by hexadecimal digits, and shows them as text where they are text. */
+/**
+ * Keys and values are bytes. The page identifies keys by their hex encoding, and shows them as text where
+ * they are text.
+ */
 import { compacted, indented, isCompact, isJson } from './json-text.ts';
 
 export type Format = 'text' | 'json' | 'hex';
@@ -27,7 +30,7 @@ export function textOf(bytes: Uint8Array): string | undefined {
   }
 }
 
-/** The beginning of a text without the character that its end has cut. */
+/** Drops the last character of truncated UTF-8, which may be incomplete. */
 export function wholeCharacters(bytes: Uint8Array<ArrayBuffer>): Uint8Array<ArrayBuffer> {
   const last = bytes.findLastIndex((byte) => (byte & 0xc0) !== 0x80);
   return bytes.subarray(0, Math.max(0, last));

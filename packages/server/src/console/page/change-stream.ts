@@ -12,7 +12,7 @@ export interface ChangeListener {
   readonly onChange: (change: StoredChange) => void;
   /** Changes were missed, because the server no longer has them. */
   readonly onGap: () => void;
-  /** Undefined while changes arrive. */
+  /** Called with a connection error, and with undefined while changes arrive. */
   readonly onProblem: (error: Error | undefined) => void;
 }
 

@@ -27,7 +27,7 @@ function start(): void {
   const header = element('header', {}, element('h1', {}, 'Hightower KV'), nav, account);
   document.body.replaceChildren(header, main, notices);
   addEventListener('hashchange', () => void show());
-  // Edits stay, so that they can be saved with another token.
+  // Drafts are kept, so that they can be saved with another token.
   addEventListener(TOKEN_REFUSED, () => showSignIn(TOKEN_NOT_VALID));
   addEventListener('beforeunload', (event) => {
     if (hasDrafts()) event.preventDefault();

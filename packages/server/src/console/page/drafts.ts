@@ -20,7 +20,7 @@ export const NEW_KEY = 'new';
 
 const byNamespace = new Map<string | undefined, Map<string, Draft>>();
 
-/** By key. */
+/** The drafts of a namespace, by key. */
 export function draftsOf(namespace: string | undefined): Map<string, Draft> {
   if (!byNamespace.has(namespace)) byNamespace.set(namespace, new Map());
   return byNamespace.get(namespace)!;

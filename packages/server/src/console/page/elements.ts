@@ -40,7 +40,7 @@ async function press(pressed: HTMLButtonElement, action: () => unknown): Promise
   } finally {
     pressed.ariaBusy = 'false';
     if (form !== null) form.inert = false;
-    // What is inert loses the focus.
+    // An inert form loses the focus, so restore it.
     if (document.activeElement === document.body) pressed.focus();
   }
 }
@@ -60,7 +60,7 @@ export function fileButton(
   const shown = button(text, () => input.click());
   input.addEventListener('change', () => {
     const files = [...(input.files ?? [])];
-    // Choosing the same file again is a change too.
+    // Reset the input, so that choosing the same file again fires `change`.
     input.value = '';
     if (files.length > 0) void press(shown, () => take(files));
   });

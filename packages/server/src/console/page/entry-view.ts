@@ -1,4 +1,7 @@
-/** One entry, or the form for a new one. No version but the one that is shown is replaced or deleted without a question. */
+/**
+ * One entry, or the form for a new one. Replacing or deleting any version but the shown one needs
+ * confirmation.
+ */
 import { hexOfText, shownKey } from './bytes.ts';
 import { draftsOf, NEW_KEY } from './drafts.ts';
 import {

@@ -26,9 +26,9 @@ export interface Content {
   readonly expiresAt: number | undefined;
 }
 
-/** More would make a browser slow. */
+/** The most bytes of a value that are shown; more would make a browser slow. */
 const SHOWN_BYTES = 512 * 1024;
-/** Counting takes the server time for each key. */
+/** The limit of automatic counts, which cost the server time for each key. */
 const COUNTED_MAX = 100_000;
 
 export class KeySpace {
@@ -70,7 +70,7 @@ export class KeySpace {
     return (await askJson<{ count: number }>(this.#rangePath('count', prefix))).count;
   }
 
-  /** For a count that nobody has asked for: it stops at {@link COUNTED_MAX}, and then ends with `+`. */
+  /** A count to display unasked: it stops at {@link COUNTED_MAX}, and then ends with `+`. */
   async shownCount(prefix: string): Promise<string> {
     const path = `${this.#rangePath('count', prefix)}&limit=${COUNTED_MAX + 1}`;
     const { count } = await askJson<{ count: number }>(path);
@@ -82,7 +82,7 @@ export class KeySpace {
     return (await askJson<{ deleted: number }>(this.#rangePath('entries', prefix), 'DELETE')).deleted;
   }
 
-  /** As lines of JSON. */
+  /** Exports the keys with a prefix as JSON Lines. */
   async exportFolder(prefix: string): Promise<Blob> {
     return (await ask(this.#rangePath('export', prefix))).blob();
   }

@@ -6,7 +6,7 @@ import { shownKey } from './bytes.ts';
 import { button, element } from './elements.ts';
 import type { KeySpace, TreeItem } from './key-space.ts';
 
-/** What ends a folder, `/` and `:`, in hexadecimal digits as all keys here. */
+/** The folder separators `/` and `:`, in hex like all keys here. */
 const SEPARATORS = new Set(['2f', '3a']);
 
 export interface TreeEvents {
@@ -31,7 +31,7 @@ export class KeyTree {
     this.#space = space;
     this.#events = events;
     this.root.addEventListener('keydown', (event) => this.#move(event));
-    // One key of the keyboard leads into the tree and out of it, however many items it has.
+    // Roving tabindex: the tree is one tab stop, however many items it has.
     this.root.addEventListener('focusin', ({ target }) => this.#enterAt(target as HTMLElement));
   }
 
@@ -160,7 +160,7 @@ function foldersOf(key: string): string[] {
   return bytes.flatMap((byte, index) => (SEPARATORS.has(byte) ? [key.slice(0, 2 * index + 2)] : []));
 }
 
-/** A key without the folder that it is in. Digits end at whole bytes, so they can be cut anywhere that a folder ends. */
+/** A key without the folder that it is in. Both are hex, so the cut falls on a byte boundary. */
 function nameBelow(key: string, above: string): string {
   return shownKey(key.slice(above.length)) || (key === '' ? '(the empty key)' : '(the folder itself)');
 }

@@ -26,7 +26,7 @@ export class KeyView {
   #folder = '';
   /** Only the newest choice changes the panel, however slow earlier responses are. */
   #choices = 0;
-  /** The fragment of the URL as this view has left it. Another one means that the user is on the way elsewhere. */
+  /** The URL fragment that this view last set. Any other means that the user is navigating away. */
   #hash = location.hash;
 
   /** `spaces` are all that the token may read. */
@@ -82,7 +82,7 @@ export class KeyView {
     await this.#choose(isNew ? undefined : key, () =>
       isNew ? newEntryView(this.#newName, this.#context) : entryView(key, this.#context),
     );
-    // On a phone it is above the keys.
+    // On a phone the panel is above the tree, and may be scrolled out of view.
     if (this.#panel.getBoundingClientRect().top < 0) this.#panel.scrollIntoView();
   }
 

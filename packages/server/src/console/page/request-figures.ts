@@ -19,7 +19,10 @@ export interface RequestFigures {
 }
 
 const BUCKET = /^http_request_duration_seconds_bucket\{(.*)\} (\S+)$/gm;
-/** The requests for these plots, and watches, which last as long as their client stays. */
+/**
+ * Routes left out of the figures: the console's own polling, and watches, which last as long as their client
+ * stays.
+ */
 const LEFT_OUT = new Set(['/metrics', '/stats', '/console/session', '/watch']);
 
 export function requestTotalsOf(metrics: string): RequestTotals {

@@ -11,7 +11,7 @@ import {
 } from './request-figures.ts';
 import { ask, askJson } from './server.ts';
 
-/** The library is a script of its own. */
+/** uPlot is loaded as a separate script. */
 declare const uPlot: typeof Plot;
 
 interface StoreFigures {
@@ -79,7 +79,7 @@ const IN_BUCKET: Plotted = {
   steps: POWERS_OF_TWO,
 };
 const INTERVAL_MS = 2000;
-/** An hour. */
+/** One hour of samples. */
 const POINTS_MAX = 1800;
 const HEIGHT = 120;
 /** Seconds before the first point, since a plot of a single time would show years. */

@@ -30,7 +30,10 @@ export class ValueEditor {
   readonly #copy = element('pre', { ariaHidden: 'true' });
   readonly #box = element('div', { className: 'editor' }, this.#copy, this.#text);
   readonly #expiry = element('input', { type: 'datetime-local', step: '1' });
-  /** The field leaves out milliseconds, so the time of the entry is kept while the field shows this. */
+  /**
+   * The stored expiry as the field shows it. The field drops milliseconds, so the exact time is kept while it
+   * is unchanged.
+   */
   readonly #storedExpiry: string;
   #format: Format;
   #source: Uint8Array<ArrayBuffer>;
@@ -117,7 +120,7 @@ export class ValueEditor {
   }
 }
 
-/** As the field wants it: in local time, without a zone. */
+/** Formats a time for a `datetime-local` field: local time, without a zone. */
 function localTime(time: number | undefined): string {
   if (time === undefined) return '';
   const local = new Date(Math.min(time, Date.UTC(9999, 0)));

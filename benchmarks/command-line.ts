@@ -10,7 +10,7 @@ export interface Arguments {
   readonly stores: readonly string[];
   /** Names of workloads; all if empty. */
   readonly only: readonly string[];
-  /** In place of each table's own. */
+  /** Overrides each table's own number of keys. */
   readonly keys: number | undefined;
   readonly rounds: number | undefined;
   /** The results file. */

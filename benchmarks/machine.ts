@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, statfsSync } from 'node:fs';
 import { cpus } from 'node:os';
 
-/** Magic numbers of the file systems that stores usually lie on, as `statfs` gives them on Linux. */
+/** Magic numbers of the file systems that stores are usually on, as `statfs` gives them on Linux. */
 const FILE_SYSTEMS: ReadonlyMap<number, string> = new Map([
   [0xef53, 'ext4'],
   [0x5846_5342, 'xfs'],

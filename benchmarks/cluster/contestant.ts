@@ -9,6 +9,9 @@ export interface Target {
 
 export interface Contestant extends AsyncDisposable {
   target(): Promise<Target>;
-  /** Kills the leader of the log. Resolves with a process that lives, and with what starts the leader again. */
+  /**
+   * Kills the leader of the log. Resolves with a surviving process, and with a function that restarts the
+   * leader.
+   */
   killLeader(): Promise<{ readonly target: Target; readonly restart: () => Promise<void> }>;
 }

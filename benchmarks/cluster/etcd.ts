@@ -40,7 +40,7 @@ export async function startEtcd(directory: string): Promise<Contestant> {
   const kill = async (member: number): Promise<void> => {
     if (running[member]!.kill('SIGKILL')) await once(running[member]!, 'exit');
   };
-  /** Once all members know it. */
+  /** The leader's index, once all members agree that there is one. */
   const leader = async (): Promise<number> => {
     let roles: Awaited<ReturnType<typeof roleOf>>[] = [];
     await until(async () => {
@@ -50,7 +50,7 @@ export async function startEtcd(directory: string): Promise<Contestant> {
     return roles.indexOf('leader');
   };
   return {
-    // The leader answers without a hop to another member.
+    // The leader responds without a hop to another member.
     target: async () => ({ store: 'etcd', url: urls[await leader()]! }),
     async killLeader() {
       const member = await leader();

@@ -9,7 +9,7 @@ import type { Contestant, Target } from './contestant.ts';
 export const KEYS = 10_000;
 export const VALUE_BYTES = 100;
 
-/** For a restarted server to catch up. Until then a log server also claims to lead. */
+/** How long a restarted server gets to catch up. Until then a log server also claims to lead. */
 const REJOIN_MS = 5000;
 
 const run = promisify(execFile);

@@ -8,13 +8,13 @@ export interface RateRow {
 
 export interface ClusterResults {
   readonly machine: string;
-  /** Its version. */
+  /** The version of etcd. */
   readonly etcd: string;
   readonly keys: number;
   readonly valueBytes: number;
   readonly rounds: number;
   readonly rates: readonly RateRow[];
-  /** Of each round. */
+  /** The failover time of each round. */
   readonly failoverSeconds: Readonly<Record<string, readonly number[]>>;
 }
 

@@ -61,7 +61,7 @@ function cellsOf(row: Row, rivals: readonly string[]): string[] {
   return [row.title, ...cells, ...ratios.map((ratio) => (ratio === undefined ? '' : times(ratio)))];
 }
 
-/** Ours, and that of the best other. */
+/** The CPU time per operation of our store and of the best peer. */
 function cpuOf(row: Row): string {
   const { cpuMicroseconds } = row;
   if (cpuMicroseconds === undefined) return '';

@@ -1,6 +1,6 @@
 /** The results file of a run, and the ratios that follow from it. */
 
-/** Of rates more is better, of times and sizes less. */
+/** Higher is better for rates, lower for times and sizes. */
 export type Unit = '/s' | 'ms' | 'MiB';
 
 export interface Row {
@@ -11,7 +11,7 @@ export interface Row {
   readonly isInMean?: boolean;
   /** Processor time of all threads for one operation, by contestant. */
   readonly cpuMicroseconds?: Readonly<Record<string, number>>;
-  /** Of what every store has read up to the end of this workload. */
+  /** A digest of what every store has read up to the end of this workload. */
   readonly digest?: number;
 }
 
@@ -28,7 +28,7 @@ export interface Results {
   readonly machine: string;
   /** As `2026-01-31`. */
   readonly date: string;
-  /** Of the peers. */
+  /** The versions of the peers. */
   readonly versions: Readonly<Record<string, string>>;
   /** Has every table, workload and store. */
   readonly isComplete: boolean;
@@ -51,7 +51,7 @@ export function compare({ figures, unit }: Row): Comparison | undefined {
     .toSorted((one, other) => one.ratio - other.ratio)[0];
 }
 
-/** Of the ratios to the best peer; undefined if no row counts in it. */
+/** The geometric mean of the ratios to the best peer; undefined if no row counts in it. */
 export function geometricMean({ rows }: Table): number | undefined {
   const ratios = rows.flatMap((row) => (row.isInMean === true ? (compare(row)?.ratio ?? []) : []));
   if (ratios.length === 0) return undefined;

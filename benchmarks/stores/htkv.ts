@@ -11,7 +11,8 @@ export async function open(dataDir: string, encoding: Encoding): Promise<Store> 
     // The engine commits by itself, every `fsyncIntervalMs`.
     commit: async (work) => work(),
     async sync() {
-      // New keys are put in order by the next range, which the peers have done by now.
+      // The next range adds new keys to the ordered index. Force that here, since the peers have sorted
+      // theirs by now.
       engine.count({ limit: 1 });
       await engine.flush();
     },

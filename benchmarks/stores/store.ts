@@ -25,7 +25,7 @@ export interface Store {
   prepare?(access: Access): Promise<void>;
   /** Runs `work`, which calls the store for one commit interval, and commits its writes or starts to. */
   commit(work: () => Promise<void> | undefined): Promise<void>;
-  /** Resolves when every write is on disk, and its key is in order. */
+  /** Resolves when every write is on disk, and its key is visible to ranges. */
   sync(): Promise<void>;
 
   /** The value, owned by the caller. */

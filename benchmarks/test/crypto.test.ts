@@ -1,6 +1,6 @@
 /**
- * Proves that the measurement of hashes and envelopes runs from start to end and gives a figure for everything it
- * names. It says nothing about speed: whoever measures reads the numbers.
+ * Proves that the measurement of hashes and envelopes runs from start to end and gives a figure for
+ * everything it names. It asserts nothing about speed.
  */
 
 import { execFileSync } from 'node:child_process';

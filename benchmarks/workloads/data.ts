@@ -1,7 +1,7 @@
 /** Keys, values and their distributions. All are seeded, so every store gets the same. */
 import type { Data, Encoding } from '../stores/store.ts';
 
-/** Writes take their values from a pool of so many, which is too large for the processor's caches. */
+/** Writes take their values from a pool of this size, which is too large for the processor's caches. */
 export const VALUE_COUNT: number = 1 << 16;
 export const BYTE_VALUE_BYTES = 100;
 const BYTE_KEY_BYTES = 16;

@@ -61,7 +61,7 @@ console.log(JSON.stringify(run));
 async function measure(workload: Workload, by: Driver, finish?: () => Promise<void>): Promise<Measurement> {
   const operations = workload.operations(keys, encoding);
   await store.prepare?.(workload.access);
-  // The garbage of making them is not the store's.
+  // Collect the garbage of generating the operations, so that it is not charged to the store.
   globalThis.gc?.();
   const cpuStart = process.cpuUsage();
   const start = performance.now();

@@ -15,7 +15,7 @@ export interface Workload {
   readonly name: string;
   readonly title: string;
   readonly access: Access;
-  /** Of durable puts: how many wait for the disk together, and whether as one batch. */
+  /** For durable puts: how many wait for the disk together, and whether as one batch. */
   readonly group?: { readonly size: number; readonly isBatch: boolean };
   /** Later workloads depend on it, so it runs whatever `--only` says. */
   readonly isRequired?: boolean;

@@ -35,7 +35,7 @@ const bundle = await rolldown({
     if (level === 'warn') throw new Error(log.message);
   },
 });
-// Pieces of an earlier bundle have other names, and would be published with these.
+// Remove the chunks of an earlier bundle: they have other names, and would be published with the new ones.
 for (const name of globSync('**/*.{js,map,cjs,d.cts}', { cwd: dist })) rmSync(join(dist, name));
 removeTypesWithoutSource();
 requireDeclared(
@@ -46,7 +46,8 @@ requireDeclared(
     banner: ({ isEntry }) => (isEntry ? check : ''),
     // The types have the documentation. Names and layout stay, so that a stack trace can be followed without a source map.
     comments: { legal: true, annotation: true, jsdoc: false },
-    // Names stay, so that stack traces can be read; what Node need not read at every command goes.
+    // Binaries lose their whitespace, which Node would read at every command. Names stay, so that stack
+    // traces can be read.
     minify: isBinary && { mangle: false, compress: false, codegen: { removeWhitespace: true } },
   }),
 );
@@ -87,7 +88,9 @@ function leaveOutUnreachedTypes(): void {
   writeFileSync(join(dist, '.npmignore'), unreached.map((path) => `${path}\n`).join(''));
 }
 
-/** What is imported from outside is what the manifest declares; a library may need more for its types. */
+/**
+ * Checks that the manifest declares the bundle's external imports. A library may declare more, for its types.
+ */
 function requireDeclared({ output }: RolldownOutput): void {
   const inside = new Set(output.map(({ fileName }) => fileName));
   const imported = output

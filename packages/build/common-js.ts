@@ -2,8 +2,8 @@
  * Makes the CommonJS side of a package, for tools that know `require` and cannot load a module by it, such as Jest. Node
  * itself takes the modules for `import` and `require` alike, so that a process has each package once.
  *
- * What comes from outside as modules only is inside, since these tools could not load it either. The types are those of
- * the modules, under names that tell TypeScript that `require` gets them.
+ * ESM-only dependencies are bundled, since these tools could not load them either. The types are those of the
+ * modules, under names that tell TypeScript that `require` gets them.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createRequire, findPackageJSON, isBuiltin } from 'node:module';
@@ -39,7 +39,8 @@ export async function writeCommonJs(
     entryFileNames: '[name].cjs',
     chunkFileNames: '[name]-[hash].cjs',
     banner: ({ isEntry, moduleIds }) => `${licenceComment(moduleIds)}'use strict';\n${isEntry ? head : ''}`,
-    // Few people ever read it, and all of them install it. Names stay, so that stack traces can be read.
+    // Whitespace is removed, since everyone installs this bundle and few read it. Names stay, so that stack
+    // traces can be read.
     minify: { mangle: false, compress: false, codegen: { removeWhitespace: true } },
   });
   await bundle.close();
@@ -47,7 +48,7 @@ export async function writeCommonJs(
   for (const name of Object.keys(entries)) writeTypes(join(dist, `${name}.d.ts`), written);
 }
 
-/** Whether `id` stays outside: a package that ours name, and that `require` gets as CommonJS. */
+/** Whether `id` stays external: a direct dependency of our packages that `require` resolves to CommonJS. */
 function isRequired(id: string, importer: string): boolean {
   if (id.startsWith('@htkv/') || id.startsWith('#')) return true;
   if (id.startsWith('.') || isAbsolute(id) || importer.includes('/node_modules/')) return false;
@@ -59,7 +60,7 @@ function isRequired(id: string, importer: string): boolean {
   return manifest.type !== 'module';
 }
 
-/** Writes what `require` gets the types from beside the types of a module, and of all that these import. */
+/** Writes the `.d.cts` twin of a declaration file, and of all that it imports. */
 function writeTypes(path: string, written: Set<string>): void {
   if (written.has(path)) return;
   written.add(path);

@@ -19,7 +19,7 @@ import { licenceComment } from './licences.ts';
 const OWN_FILE = /new URL\('(\.\/[\w/-]+(?:-worker\.ts|-page\.ts|\.css))', import\.meta\.url\)/g;
 const PACKAGE_FILE = /new URL\(import\.meta\.resolve\('([^']+)'\)\)/g;
 
-/** `alias` has the places of packages that are not installed. */
+/** `alias` gives the paths of packages that are not installed. */
 export function filesInside(alias: Readonly<Record<string, string>> = {}): Plugin {
   return {
     name: 'files-inside',

@@ -1,4 +1,4 @@
-/** The licences of what a bundle takes from outside. They ask to stand wherever the code does. */
+/** The licences of bundled third-party code, which require their text to accompany the code. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -12,7 +12,7 @@ export function licencesOf(moduleIds: readonly string[]): string {
     .join('\n');
 }
 
-/** The same as a comment for the code itself; empty where all of it is our own. */
+/** The licence texts as a comment for the bundle; empty if all of its code is our own. */
 export function licenceComment(moduleIds: readonly string[]): string {
   const texts = licencesOf(moduleIds);
   return texts === '' ? '' : `/*!\n${texts}*/\n`;

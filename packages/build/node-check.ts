@@ -1,6 +1,6 @@
 /**
- * Refuses a Node that is too old in one sentence. Everything published begins with this check, since on such a Node anything
- * may fail. Bun and Deno tell a version of Node too, which says nothing about them.
+ * Refuses a Node that is too old in one sentence. Everything published begins with this check, since on such
+ * a Node anything may fail. Bun and Deno report a version of Node too, which says nothing about them.
  */
 import type { Plugin } from 'rolldown';
 
@@ -22,8 +22,8 @@ export function nodeCheck({ name, engines }: Manifest, isBinary: boolean): strin
 }
 
 /**
- * Takes what is Node's own by the module that has it. A name that an old Node does not have would end the program before
- * the check is run.
+ * Rewrites named imports of Node's built-in modules as namespace imports. A name that an old Node lacks would
+ * otherwise end the program before the version check runs.
  */
 export const lateNames: Plugin = {
   name: 'late-names',
@@ -35,7 +35,7 @@ export const lateNames: Plugin = {
         return `import * as ${all} from "node:${module}"; const { ${names.replaceAll(' as ', ': ')} } = ${all};`;
       },
     );
-    // Every line stays where it was.
+    // No source map is needed: every line keeps its number.
     return { code, map: null };
   },
 };

@@ -22,7 +22,7 @@ import { lateNames, nodeCheck } from './node-check.ts';
 
 const packages = join(cwd(), 'packages');
 const manifest = readManifest(cwd());
-/** What only those install who use the adapter for it. */
+/** Peer dependencies, which only the users of their adapters install. */
 const peers = Object.keys(manifest.peerDependencies ?? {});
 
 /** What the packages export, by the names that other packages have for it. */
@@ -112,7 +112,7 @@ function addTypesAndLicences(context: PluginContext, bundle: OutputBundle, endin
   const modules = Object.values(bundle).flatMap((file) => (file.type === 'chunk' ? file.moduleIds : []));
   if (ending === 'js') add('LICENCES.txt', licencesOf(modules));
   const found = new Set(Object.values(sources));
-  // What is added on the way is visited too.
+  // The loop also visits the sources that `typesOf` adds.
   for (const path of found) {
     add(`${publishedName(path)}.d.${ending.replace('js', 'ts')}`, typesOf(path, found, ending));
   }

@@ -1,4 +1,4 @@
-/** Loopback ports for programs that have to be told theirs, or have to come back on the same one. */
+/** Loopback ports for programs that need their port in advance, or restart on the same one. */
 import { randomInt } from 'node:crypto';
 import { createServer } from 'node:net';
 

@@ -1,6 +1,6 @@
 /**
- * A test's part in the long run. `packages/repo-tests/runner/run-long.ts` tells each file when to end, and the tests of the file share that time:
- * what one leaves over goes to those behind it.
+ * A test's part in the long run. `packages/repo-tests/runner/run-long.ts` tells each file when to end, and
+ * the tests of the file share that time: what one leaves over goes to those after it.
  */
 import { appendFileSync } from 'node:fs';
 import { TestRunner, type RunnerTask } from 'vitest';

@@ -23,7 +23,9 @@ export function jitter(milliseconds: number): Promise<void> {
   return setTimeout(milliseconds);
 }
 
-/** As {@link jitter}, and blocks the thread. */
+/**
+ * Blocks the thread for a while to vary when something happens. The test has to hold however long this takes.
+ */
 export function jitterSync(milliseconds: number): void {
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds);
 }

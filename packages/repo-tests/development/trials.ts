@@ -14,7 +14,10 @@ export const RUN_SEED: string = process.env['HTKV_SEED'] ?? 'none';
 export const SCALE: number = Number(process.env['HTKV_SCALE'] ?? 0.1);
 if (!(SCALE > 0)) throw new RangeError(`expected HTKV_SCALE above 0, got ${process.env['HTKV_SCALE']}`);
 
-/** For `test.runIf`: whether this run takes the tests that are too dear for every run and cannot be made smaller. */
+/**
+ * For `test.runIf`: whether this run takes the tests that are too expensive for every run and cannot be made
+ * smaller.
+ */
 export const IS_FULL_SCALE: boolean = SCALE >= 1;
 
 /** The count of this run, where CI tries `full`. */

@@ -7,7 +7,7 @@ function areSameBytes(left: unknown, right: unknown): true | undefined {
   return areBytes && Buffer.compare(left, right) === 0 ? true : undefined;
 }
 
-// The testers of a process last from file to file.
+// Equality testers persist across the files of a process, so this one is added only once.
 const noted = globalThis as { comparesBytes?: true };
 if (noted.comparesBytes === undefined) expect.addEqualityTesters([areSameBytes]);
 noted.comparesBytes = true;

@@ -1,6 +1,6 @@
 /**
- * Runs before each test file, and notes the CPU time that the file takes: in all threads of its process and, on Linux, in the
- * programs that it has started and waited for. `cpu-time-reporter.ts` prints it.
+ * Runs before each test file, and records the CPU time that the file takes: in all threads of its process
+ * and, on Linux, in the programs that it has started and waited for. `cpu-time-reporter.ts` prints it.
  */
 import { afterAll } from 'vitest';
 

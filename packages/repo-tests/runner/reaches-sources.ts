@@ -1,4 +1,7 @@
-/** Tells the tests that use packages by their names alone, and so can run on what is built, from the others. */
+/**
+ * Finds the tests that import sources by path. The others use only package names, and so can run on the
+ * build.
+ */
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 

@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 export const root: string = join(dirname(fileURLToPath(import.meta.url)), '../../..');
 
 export interface CommandOptions {
-  /** Where to run it; the root of the repository unless told otherwise. */
+  /** Where to run it; the root of the repository unless given. */
   readonly directory?: string;
   readonly environment?: NodeJS.ProcessEnv;
   /** Lets the output through to the terminal instead of returning it. */

@@ -1,7 +1,8 @@
 /**
- * The long run, `npx -y pnpm@12 test:long [minutes]`: plants the faults of the list, then gives each simulation and sweep its share
- * of the time that is left, and prints what each has covered. It ends on time, 30 minutes unless told otherwise. Further
- * arguments choose files by a part of their path, and leave the planted faults out.
+ * The long run, `npx -y pnpm@12 test:long [minutes]`: plants the faults of the list, then gives each
+ * simulation and sweep its share of the time that is left, and prints what each has covered. It ends on time,
+ * 30 minutes unless given. Further arguments choose files by a part of their path, and leave the planted
+ * faults out.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -13,9 +14,11 @@ import { root, runCommand } from './run-command.ts';
 
 const MINUTE_MS = 60_000;
 const PLANTED_SHARE = 1 / 4;
-/** For the last cases to end, before what still runs is stopped. */
+/**
+ * The share of the time that is reserved for the last cases to end, before anything still running is stopped.
+ */
 const RESERVE_SHARE = 1 / 50;
-/** A file that is stopped so long after its time hangs. */
+/** A file that still runs this long after its time counts as hanging. */
 const HANGS_AFTER_MS = 4 * MINUTE_MS;
 
 /** Shares of the time, each for all files that match. Every other file has a share of 1. */
@@ -95,7 +98,10 @@ async function runFiles(): Promise<void> {
   await Promise.all(busyUntil.map((_, lane) => runLane(lane)));
 }
 
-/** Runs a script of Node until it ends or the budget does, notes the verdict, and returns what it has printed. */
+/**
+ * Runs a script of Node until it ends or the budget does, records the verdict, and returns what it has
+ * printed.
+ */
 async function run(name: string, words: string[], dueAt: number, variables: object): Promise<string> {
   const beganAt = Date.now();
   if (beganAt >= endsAt || interrupted.signal.aborted) {

@@ -1,6 +1,6 @@
 /**
- * Proves that the four tellings of the layer graph agree, by reading them all, and that the comparison notices each
- * kind of difference, by changing one telling at a time in memory.
+ * Proves that the four descriptions of the layer graph agree, by reading them all, and that the comparison
+ * notices each kind of difference, by changing one description at a time in memory.
  */
 
 import { describe, expect, test } from 'vitest';
@@ -83,7 +83,7 @@ describe('a difference is noticed', () => {
     expect(disagreements({ ...real, rootReferences: real.rootReferences.slice(1) })).toHaveLength(1);
   });
 
-  test('a package that nobody has drawn', () => {
+  test('a package that is missing from the drawing', () => {
     const [first] = real.packages;
     const stray: WorkspacePackage = {
       ...first!,

@@ -1,6 +1,6 @@
 /**
- * The layer graph, told four times: the drawing in `docs/architecture.md`, the tags of `turbo.json`, the
- * package.json files and the TypeScript references. {@link disagreements} says where two of them differ.
+ * The layer graph, described in four ways: the drawing in `docs/architecture.md`, the tags of `turbo.json`,
+ * the package.json files and the TypeScript references. {@link disagreements} says where two of them differ.
  *
  * The drawing is the `layers` block of the page, one `a, b -> c, d` a line. It may show packages that do not exist
  * yet; their tags must exist, their manifests cannot.
@@ -58,7 +58,7 @@ export function reachable(graph: LayerGraph, label: string, path: readonly strin
   return found;
 }
 
-/** Every difference between the four tellings, one sentence each; empty when they agree. */
+/** Every difference between the four descriptions, one sentence each; empty when they agree. */
 export function disagreements(workspace: Workspace): string[] {
   const { drawing, tagRules, packages, rootReferences } = workspace;
   const found: string[] = [];

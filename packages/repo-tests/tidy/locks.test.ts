@@ -2,7 +2,7 @@
  * Proves that each lock on the layers bites. A copy of the workspace is made in the temporary folder with the real
  * configuration; every test first sees the gate pass, then breaks one rule and sees that gate fail for that reason.
  *
- * The fifth lock, that the four tellings of the graph agree, is tried in `layer-graph.test.ts`.
+ * The fifth lock, that the four descriptions of the graph agree, is tried in `layer-graph.test.ts`.
  */
 
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';

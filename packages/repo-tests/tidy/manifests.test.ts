@@ -82,7 +82,7 @@ test.for(published.map((each) => [label(each), each] as const))(
     expect(publishConfig?.imports ?? {}).toEqual(
       mapValues(imports, (targets) => mapValues(targets, (target) => target.built)),
     );
-    // What older tools look at instead.
+    // Older tools read `main`, `types` and `typesVersions` instead of `exports`.
     const { '.': main, ...others } = publishConfig?.exports ?? {};
     expect(publishConfig?.main).toBe(main?.require);
     expect(publishConfig?.types).toBe(main === undefined ? undefined : typesOf(main.default));

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { root } from './repository.ts';
 
-test('the copy is kept up to date, goes on after a restart, and begins again where it missed too much', () => {
+test('the copy is kept up to date, continues after a restart, and starts over if it missed too much', () => {
   const directory = mkdtempSync(join(tmpdir(), 'htkv-watch-'));
   try {
     const program = join(root, 'examples/watch.ts');

@@ -16,7 +16,7 @@ interface Series {
 }
 
 const NAME = 'http_request_duration_seconds';
-const HELP = 'Time from the head of a request to the end of its answer';
+const HELP = 'Time from the headers of a request to the end of its response';
 const BUCKETS = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, Infinity];
 
 export class RequestDurations {

@@ -21,11 +21,11 @@ const OF_ENGINE: readonly Figure<EngineStats>[] = [
   ['htkv_segments', 'Files of the log', ({ segments }) => segments.length],
   ['htkv_resident_bytes', 'Pages of the log in memory', ({ residentBytes }) => residentBytes],
   ['htkv_read_cache_bytes', 'Records in the read cache', ({ readCache }) => readCache.bytes],
-  ['htkv_read_cache_hits_total', 'Lookups that the read cache answered', ({ readCache }) => readCache.hits],
-  ['htkv_read_cache_misses_total', 'Lookups that it did not', ({ readCache }) => readCache.misses],
+  ['htkv_read_cache_hits_total', 'Lookups that hit the read cache', ({ readCache }) => readCache.hits],
+  ['htkv_read_cache_misses_total', 'Lookups that missed it', ({ readCache }) => readCache.misses],
   ['htkv_index_bytes', 'Memory of both indexes', ({ indexBytes, orderedBytes }) => indexBytes + orderedBytes],
   ['htkv_writes_total', 'Writes since the store was made', ({ lastSequence }) => lastSequence],
-  ['htkv_durable_writes_total', 'Those that are on disk', ({ durableSequence }) => durableSequence],
+  ['htkv_durable_writes_total', 'Writes that are on disk', ({ durableSequence }) => durableSequence],
   ['htkv_commits_total', 'Groups of writes that were synced together', ({ commits }) => commits],
   [
     'htkv_compacted_bytes_total',
@@ -97,7 +97,7 @@ const OF_TIER: readonly Figure<TierStats>[] = [
 ];
 
 const OF_SERVER: readonly Figure<SharedCounts>[] = [
-  ['http_requests_in_flight', 'Requests that are not answered yet', (counts) => counts.sum('requests')],
+  ['http_requests_in_flight', 'Requests in progress', (counts) => counts.sum('requests')],
   ['htkv_watches', 'Clients that follow changes', (counts) => counts.sum('watches')],
   ['htkv_memory_reads_total', 'Values that were in memory', (counts) => counts.sum('memory')],
   ['htkv_disk_reads_total', 'Values that were read from disk', (counts) => counts.sum('disk')],

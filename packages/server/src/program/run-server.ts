@@ -48,7 +48,7 @@ Environment:
   S3_BUCKET               a bucket to which unused values move
   and more in docs/server.md, docs/buckets.md and docs/cluster.md
 
-Exit codes: 0 it was told to stop, 1 it failed, 2 a setting is wrong
+Exit codes: 0 it was stopped, 1 it failed, 2 a setting is wrong
 `;
 
 /**
@@ -124,7 +124,7 @@ async function serve(
     const served = await withTier(engine, wanted, warn);
     const tier = served === engine ? undefined : wanted;
     if (tier === undefined && engine.stats().hasValuesOutside) {
-      warn(`values of this store lie in a bucket, and cannot be read without ${NO_BUCKET}`);
+      warn(`values of this store are in a bucket, and cannot be read without ${NO_BUCKET}`);
     }
     probeBucket(served, warn);
     const namespaces = await StorageManager.open({ store: served });

@@ -70,7 +70,7 @@ export class OtherThread {
     worker.on('message', (message: Message) => this.#onMessage(message));
     worker.once('error', (error) => {
       this.#listening.reject(error);
-      warn(`a thread that answers requests has died: ${(error as Error).message}`);
+      warn(`an HTTP thread has died: ${(error as Error).message}`);
     });
     worker.once('exit', () => void this.#replace());
     this.#worker = worker;
@@ -92,7 +92,7 @@ export class OtherThread {
     this.#past.push(...this.#latest);
     this.#latest = [];
     this.#endReporting();
-    this.#listening.reject(new Error('a thread has ended before it could answer requests'));
+    this.#listening.reject(new Error('an HTTP thread has ended before it listened'));
     await delay(REPLACE_MS, undefined, { ref: false });
     if (!this.#isStopping) this.#begin();
   }

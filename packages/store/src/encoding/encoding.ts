@@ -9,17 +9,17 @@ import { decodeTuple, encodeTuple, type KeyPart, type TuplePart } from './tuple.
 /** `In` is what is written, `Out` what is read. For keys, the order of the bytes is the order of the keys. */
 export interface Encoding<In, Out = In> {
   encode(item: In): BytesLike;
-  /** Owns the bytes. */
+  /** Takes ownership of `bytes`. */
   decode(bytes: Uint8Array): Out;
 }
 
 /** The encodings that have a name. */
 export interface Encodings {
-  /** As the store has them. */
+  /** Raw bytes, unchanged. */
   readonly bytes: Encoding<BytesLike, Uint8Array>;
   /** UTF-8. */
   readonly text: Encoding<string>;
-  /** Everything that JSON can say. */
+  /** Any value that JSON can represent. */
   readonly json: Encoding<unknown>;
   /** For keys of several parts, in their natural order. Booleans and `null` are read too, but only {@link tuple} has types for them. */
   readonly tuple: Encoding<readonly KeyPart[], TuplePart[]>;
@@ -55,7 +55,10 @@ export function encodingOf(given: unknown, name: string): Encoding<unknown> {
   throw new ArgumentTypeError(`expected ${name} to be an encoding or one of ${names}, got ${shown(given)}`);
 }
 
-/** What `decode` does after it has made text of the bytes; undefined if it is not known to begin so. */
+/**
+ * The parser that `decode` applies to UTF-8 text; undefined if the encoding is not known to decode text
+ * first.
+ */
 export function textParserOf<Out>(encoding: Encoding<never, Out>): ((text: string) => Out) | undefined {
   if (encoding.decode === decodeJson) return parseJson as (text: string) => Out;
   return encoding.decode === decodeText ? (text) => text as Out : undefined;
@@ -78,7 +81,7 @@ function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    // The error of the parser quotes the value.
+    // The parser's own error is dropped, because it quotes the value.
     throw new CodedError('ENGINE_NOT_DECODABLE', 'expected the value to be JSON');
   }
 }

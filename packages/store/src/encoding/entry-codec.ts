@@ -18,7 +18,10 @@ export interface EncodedBounds<Key> {
   readonly prefix?: Key | undefined;
   /** An upper bound that includes every key with this prefix: `[day]` reaches `[day, id]`, which `lte` does not. */
   readonly through?: Key | undefined;
-  /** As `prefix`, but the last part of a tuple is only the beginning of a text or of bytes: `['ad']` finds `['ada', 1]`. */
+  /**
+   * A prefix whose last tuple part may be just the beginning of a string or of bytes: `['ad']` finds `['ada',
+   * 1]`.
+   */
   readonly startsWith?: Key | undefined;
 }
 
@@ -33,7 +36,10 @@ export class EntryCodec<Key, KeyRead, Value, ValueRead> {
   readonly #value: Encoding<Value, ValueRead>;
   readonly #hasJsonKeys: boolean;
   readonly #mayReuseKeys: boolean;
-  /** Make a key and a value of their text, for encodings whose bytes are UTF-8. A store makes text faster than bytes. */
+  /**
+   * Parse a key or value from text, for encodings whose bytes are UTF-8. A store returns text faster than
+   * bytes.
+   */
   readonly parseKey: ((text: string) => KeyRead) | undefined;
   readonly parseValue: ((text: string) => ValueRead) | undefined;
 
@@ -60,11 +66,11 @@ export class EntryCodec<Key, KeyRead, Value, ValueRead> {
       );
     }
     const text = jsonText(prefix, false);
-    // Longer keys have no quote there.
+    // Drop the closing quote, which longer keys do not have at that position.
     return typeof prefix === 'string' ? text.slice(0, -1) : text;
   }
 
-  /** The same, but the last part of a tuple may be the beginning of a text or of bytes. */
+  /** The bytes of a prefix whose last tuple part may be just the beginning of a string or of bytes. */
   start(start: Key): BytesLike {
     return this.#key.encode === encodeTuple ? encodeTupleStart(start as KeyPart[]) : this.prefix(start);
   }
@@ -97,19 +103,19 @@ export class EntryCodec<Key, KeyRead, Value, ValueRead> {
     return bounds as never;
   }
 
-  /** Throws a `TypeError` for a key that would not come back as it is. */
+  /** Encodes a key for a write. Throws a `TypeError` if it would not survive a round trip. */
   keyToWrite(key: Key): BytesLike {
     refusePromise(key, 'key');
     return whole(this.key(key), this.#key, 'key');
   }
 
-  /** Throws a `TypeError` for a value that would not come back as it is. */
+  /** Encodes a value for a write. Throws a `TypeError` if it would not survive a round trip. */
   valueToWrite(value: Value): BytesLike {
     refusePromise(value, 'value');
     return whole(this.#value.encode(value), this.#value, 'value');
   }
 
-  /** Text is only for a codec with {@link parseKey}. */
+  /** Decodes a key. It may be text only if the codec has {@link parseKey}. */
   decodeKey(key: BytesLike): KeyRead {
     try {
       return typeof key === 'string' ? this.parseKey!(key) : this.#key.decode(key);
@@ -186,7 +192,7 @@ function exactDigits(member: unknown): string {
 
 function refusePromise(given: unknown, name: string): void {
   if (!isPromise(given)) return;
-  // The caller gets this error in place of its rejection.
+  // Avoid an unhandled rejection: the caller gets the `TypeError` instead.
   if (given instanceof Promise) given.catch(() => undefined);
   throw new ArgumentTypeError(`expected the ${name} to be no promise: await it first`);
 }

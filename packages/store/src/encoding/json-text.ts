@@ -1,12 +1,16 @@
 /**
- * JSON text that gives back what it was made of. `JSON.stringify` alone turns a promise or a `Map` into `{}` and `NaN`
- * into `null`. Its known conversions stay: `toJSON` is called, as for a `Date`, and an `undefined` member is left out.
+ * JSON text that survives a round trip. `JSON.stringify` alone turns a promise or a `Map` into `{}` and `NaN`
+ * into `null`. Its known conversions stay: `toJSON` is called, as for a `Date`, and an `undefined` member is
+ * left out.
  */
 import { ArgumentTypeError, errorCode } from '@htkv/state';
 
 import { isPromise } from '../base/awaitable.ts';
 
-/** Throws a `TypeError` that names the first member which would not come back. `keepsSign` keeps that of `-0`. */
+/**
+ * Throws a `TypeError` that names the first member which would not survive a round trip. `keepsSign`
+ * preserves `-0`.
+ */
 export function jsonText(value: unknown, keepsSign: boolean): string {
   const check = new JsonCheck();
   try {

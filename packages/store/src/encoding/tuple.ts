@@ -36,7 +36,7 @@ const PartType = {
 /** The byte of a `bigint` is this plus or minus the length of its magnitude. */
 const ZERO = 0x80;
 const BIGINT_BYTES_MAX = 0x7f;
-/** The longest text that is made from its codes, which are the arguments of one call. */
+/** The longest text that is built with `String.fromCharCode`, which takes each code as an argument. */
 const ARGUMENTS_MAX = 256;
 
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
@@ -51,7 +51,10 @@ export function encodeTuple(tuple: readonly KeyPart[]): Uint8Array {
   return new Uint8Array(bytes);
 }
 
-/** The bytes that all tuples begin with whose last given part, if it is text or bytes, begins as that of `start`. */
+/**
+ * The common byte prefix of all tuples that begin with `start`, whose last part may be a partial string or
+ * partial bytes.
+ */
 export function encodeTupleStart(start: readonly KeyPart[]): Uint8Array {
   const bytes = encodeTuple(start);
   const last = start.at(-1);
@@ -114,7 +117,7 @@ function partAt(key: Uint8Array, at: number): [part: KeyPart, end: number] {
 }
 
 function addNumber(bytes: number[], type: number, value: number): void {
-  // There is one zero.
+  // Normalise -0 to 0, so that both are one key.
   NUMBER.setFloat64(0, value === 0 ? 0 : value);
   const isNegative = value < 0;
   bytes.push(type);

@@ -13,7 +13,7 @@ import type { TransactionOptions } from './kv-transaction.ts';
 
 const ATTEMPTS = 100;
 
-/** Most conflicts are over by then, and a transaction without a lock delays no other. */
+/** Most conflicts resolve within this many attempts, and a transaction without a lock delays no other. */
 const ATTEMPTS_WITHOUT_LOCK = 3;
 
 /** A command that was applied. */
@@ -33,7 +33,7 @@ export interface Attempted<Result, Command> {
 export interface TransactionTarget<Transaction, Command extends UsedKeys> {
   /** Shared by all transactions that must wait for each other. */
   readonly locks: KeyLocks;
-  /** Runs the function; undefined if what it has read was no state of the store. */
+  /** Runs the function; undefined if it saw an inconsistent state. */
   attempt<Result>(
     body: (transaction: Transaction) => Result | Promise<Result>,
     attempt: number,

@@ -1,4 +1,7 @@
-/** What all transactions do with writes: they keep them until the function has returned, and show them to its reads. */
+/**
+ * The write buffer of all transactions: writes are kept until the function has returned, and are visible to
+ * its reads.
+ */
 import { copyBytes } from '@htkv/state';
 
 import { transactionEnded } from '../base/failure.ts';
@@ -22,7 +25,7 @@ export abstract class WritingTransaction {
   /** The store whose `transaction` made it, if that is known. */
   store: object | undefined;
   protected readonly writes: OwnWrites = new OwnWrites();
-  /** Those of system keys, in order: reads do not show them. */
+  /** Writes of system keys, in order. Reads do not see them. */
   protected readonly systemWrites: CopiedInput[] = [];
   #hasEnded = false;
 
@@ -30,7 +33,7 @@ export abstract class WritingTransaction {
     this.attempt = attempt;
   }
 
-  /** The time that the transaction goes by: a `ttl` counts from it. */
+  /** The transaction's current time, from which a `ttl` counts. */
   protected abstract get timestamp(): number;
   /** The stored bytes of `key` if it was read, so that they are not copied again. */
   protected abstract keptKey(key: Uint8Array): Uint8Array | undefined;

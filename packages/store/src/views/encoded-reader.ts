@@ -9,7 +9,7 @@ import type { KvReader } from '../read/kv-reader.ts';
 import { MappedRange, mappedReader, type RangeReader, type StoreRange } from '../read/ranges.ts';
 import type { KvStore, SyncStore } from '../store/kv-store.ts';
 
-/** A result as the store below gives it: at once, or later. */
+/** A result as the underlying store returns it: synchronously, or possibly as a promise. */
 export type Read<Store, Result> = Store extends SyncStore ? Result : Awaitable<Result>;
 export type ReadRange<Store, Item> = Store extends SyncStore ? RangeReader<Item> : StoreRange<Item>;
 
@@ -25,7 +25,7 @@ export interface EncodedEntry<Value> extends Omit<Entry, 'value'> {
 type Reads = Pick<KvStore, 'get' | 'getEntry' | 'getMany' | 'has' | 'entries' | 'keys' | 'count'>;
 
 export class EncodedReader<Store, Key, KeyRead, Value, ValueRead> {
-  /** For the packages of exactly this version. No promise is made about it. */
+  /** Internal: for packages of exactly this version, with no compatibility promise. */
   readonly codec: EntryCodec<Key, KeyRead, Value, ValueRead>;
   readonly #store: Reads;
   readonly #isSync: boolean;

@@ -30,7 +30,7 @@ export interface EncodedTransaction<Key, Value, ValueRead, KeyRead = Key> {
 /** The transaction of a store, or of an encoded one. */
 export type AnyTransaction = Pick<StoreTransaction, 'attempt'>;
 
-/** Under this key, an encoded transaction has the one with bytes that it uses. */
+/** The property under which an encoded transaction keeps its underlying byte transaction. */
 export const BYTES_TRANSACTION: unique symbol = Symbol('the transaction with bytes');
 
 export function encodedTransaction<Key, KeyRead, Value, ValueRead>(

@@ -1,6 +1,6 @@
 /**
- * A prefixed view of a store whose reads are synchronous. For a read of one key, its prefix and key are joined in a buffer that is used
- * again, so that the view allocates nothing.
+ * A prefixed view of a store whose reads are synchronous. For a read of one key, its prefix and key are
+ * joined in a reused buffer, so that the view allocates nothing.
  */
 import type { Entry } from '@htkv/state';
 
@@ -14,7 +14,7 @@ import { PrefixedStore } from './prefixed-store.ts';
 
 /** Longest key that is joined in the buffer, with its prefix. */
 const BUFFER_BYTES = 256;
-/** Most keys that are kept for the next call with several. */
+/** The most joined keys that are cached for the next `getMany`. */
 const KEPT_MAX = 1024;
 
 export class PrefixedSyncStore extends PrefixedStore implements SyncStore {

@@ -1,4 +1,4 @@
-/** Makes prefixed views of stores. That of an engine also has its synchronous writes, and its snapshots. */
+/** Makes prefixed views of stores. A view of an engine also has its synchronous writes and its snapshots. */
 import type { ApplyOutcome, Entry } from '@htkv/state';
 
 import type { BatchInput, CommandInput, SingleInput } from '../input/command-input.ts';

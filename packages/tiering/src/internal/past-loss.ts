@@ -16,16 +16,16 @@ const LOSSES: ReadonlySet<string | undefined> = new Set([
   'TIERING_OBJECT_MISSING',
 ]);
 const KEYS_MAX = 10_000;
-/** After so many single reads without a loss, a range is tried again. */
+/** Range reads resume after this many single reads without a loss. */
 const KEYS_PER_ROUND = 256;
 const READS_AT_ONCE = 16;
 
 /** The values that could not be read. */
 export class LostValues {
   count = 0;
-  /** The first 10,000. */
+  /** The keys of the first 10,000 lost values. */
   readonly keys: Uint8Array[] = [];
-  /** The error of the first. */
+  /** The error of the first lost value. */
   cause: Error | undefined;
   readonly #isTransient: ((error: unknown) => boolean) | undefined;
 

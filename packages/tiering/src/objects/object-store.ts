@@ -10,9 +10,9 @@ export interface ObjectStore {
   /** Resolves when the object is durable. Rejects with `TIERING_PREFIX_TAKEN` if there is another of that name. */
   put(name: string, bytes: Uint8Array, signal: AbortSignal): Promise<void>;
   /**
-   * A part of an object, owned by the caller; shorter if the object ends before. It may lie in `into`, memory of `length` bytes
-   * that the caller has for it. Once `onProgress` is called, with the bytes since the last call or 0 at the start, the
-   * deadline only measures the time between two calls.
+   * A part of an object, owned by the caller; shorter if the object ends before. It may be a view of `into`,
+   * the caller's buffer of `length` bytes. Once `onProgress` is called, with the bytes since the last call or
+   * 0 at the start, the deadline only measures the time between two calls.
    */
   read(
     name: string,
@@ -24,7 +24,7 @@ export interface ObjectStore {
   ): Promise<Uint8Array>;
   /** Resolves also if there is no such object. */
   remove(name: string, signal: AbortSignal): Promise<void>;
-  /** As {@link put}, whether or not there is an object of that name. Only used for `owner`. */
+  /** Writes an object, replacing any of that name, and resolves when it is durable. Only used for `owner`. */
   replace?(name: string, bytes: Uint8Array, signal: AbortSignal): Promise<void>;
   /** Names and lengths of the next objects after the name `after`, in order; none at the end. */
   list?(after: string, signal: AbortSignal): Promise<readonly (readonly [name: string, bytes: number])[]>;

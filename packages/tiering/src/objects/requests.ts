@@ -1,6 +1,6 @@
 /**
- * The requests to an object store. Only so many reads are under way, and a deadline measures the time without progress, so a
- * healthy bucket answers however much is asked of it, and one that hangs fails every caller in time.
+ * The requests to an object store. Concurrent reads are limited, and a deadline measures the time without
+ * progress. So a healthy bucket serves any amount of reads, and one that hangs fails every caller in time.
  */
 import { errorCode } from '@htkv/state';
 
@@ -8,7 +8,7 @@ import { tierClosed } from '../base/failure.ts';
 import type { ObjectStore } from './object-store.ts';
 
 const READS_MAX = 24;
-/** A request that reports no progress has one time-out for each so many bytes. */
+/** A request that reports no progress has one time-out per this many bytes. */
 const BYTES_PER_TIMEOUT = 4 * 1024 * 1024;
 /** Timers have 32 bits, and a longer one would fire at once. */
 export const TIMER_MS_MAX: number = 2 ** 31 - 1;
@@ -38,7 +38,10 @@ export class Requests {
     return this.#objects.location;
   }
 
-  /** As {@link ObjectStore.read}. */
+  /**
+   * Reads a part of an object, possibly into `into`; the result is shorter if the object ends before. Waits
+   * for a free slot first.
+   */
   async read(name: string, offset: number, length: number, into?: Uint8Array): Promise<Uint8Array> {
     if (this.#reads < READS_MAX) this.#reads += 1;
     else await this.#waitForRead();
@@ -53,7 +56,8 @@ export class Requests {
       this.#progress += 1;
       return bytes;
     } catch (error) {
-      // No read has got anything meanwhile, so those that wait would fail too, one time-out after the other.
+      // No read has made progress meanwhile, so the waiting reads would fail too, one time-out after the
+      // other.
       if (errorCode(error) === 'TIERING_UNAVAILABLE' && this.#progress === progressSeen)
         this.#failWaiting(error as Error);
       throw error;
@@ -135,7 +139,7 @@ export class Requests {
     return turn.promise;
   }
 
-  /** Passes the right to read on to the read that has waited longest. */
+  /** Hands this read's slot to the read that has waited longest. */
   #endRead(): void {
     const [next] = this.#waiting;
     if (next === undefined) {

@@ -8,7 +8,9 @@ import { TIMER_MS_MAX } from './requests.ts';
 import { endpointOf, isPathStyle, type S3Options } from './s3-options.ts';
 
 export const ATTEMPTS_MAX = 3;
-/** More than a tier has requests under way: the client would count the wait for a socket against its time-outs. */
+/**
+ * More than a tier's concurrent requests: the client would count the wait for a socket against its time-outs.
+ */
 const SOCKETS_MAX = 32;
 const CONNECTION_TIMEOUT_MS = 2_000;
 

@@ -51,7 +51,7 @@ export function s3Failure(action: S3Action, what: string, cause: unknown): Error
 
 function codeOf(action: S3Action, error: ClientError): TieringCode {
   const status = statusOf(error);
-  // Without this permission AWS answers 403 for an absent object, and a read needs it for nothing else.
+  // Without this permission AWS returns 403 for an absent object, and a read needs it for nothing else.
   if (action === 'read' && status === 403 && error.message.includes('s3:ListBucket')) {
     return 'TIERING_OBJECT_MISSING';
   }

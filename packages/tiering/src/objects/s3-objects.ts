@@ -22,7 +22,7 @@ type Checksum = 'sha256' | 'md5';
 
 /** Bytes that are hashed at a time: at most a few milliseconds. */
 const HASHED_BYTES = 1024 * 1024;
-/** How servers refuse a header that they do not know. */
+/** The statuses with which servers refuse an unknown header. */
 const REFUSALS: ReadonlySet<number | undefined> = new Set([400, 403, 501]);
 
 /** Rejects with `TIERING_CLIENT_MISSING` if `@aws-sdk/client-s3` is not installed. Makes no request. */
@@ -39,7 +39,7 @@ export async function openS3(options: S3Options, timeouts: Timeouts): Promise<Ob
 class S3Objects implements ObjectStore {
   readonly location: string;
   readonly #s3: typeof Client;
-  /** Each has its own sockets, and its own time-out. */
+  /** Reads and writes use separate clients, each with its own sockets and time-out. */
   readonly #reading: Client.S3Client;
   readonly #writing: Client.S3Client;
   readonly #bucket: string;
@@ -60,7 +60,7 @@ class S3Objects implements ObjectStore {
       ServerSideEncryption: encryption ?? (kmsKeyId === undefined ? undefined : 'aws:kms'),
       SSEKMSKeyId: kmsKeyId,
     };
-    // A read is repeated on another connection while there is time for that.
+    // Half the time-out, so that a stalled read can be retried on another connection in time.
     this.#reading = newClient(s3, options, readTimeoutMs / 2);
     this.#writing = newClient(s3, options, writeTimeoutMs);
   }
@@ -88,15 +88,17 @@ class S3Objects implements ObjectStore {
       onProgress?.(0);
       for (let attempt = 1; ; attempt += 1) {
         const command = new this.#s3.GetObjectCommand({ ...this.#target(name), Range });
-        const answer = await this.#reading.send(command, { abortSignal: signal }).catch((error: unknown) => {
-          // The object ends before.
-          if (statusOf(error) === 416) return undefined;
-          throw error;
-        });
-        if (answer === undefined) return new Uint8Array();
+        const response = await this.#reading
+          .send(command, { abortSignal: signal })
+          .catch((error: unknown) => {
+            // The range starts past the end of the object.
+            if (statusOf(error) === 416) return undefined;
+            throw error;
+          });
+        if (response === undefined) return new Uint8Array();
         try {
           // The client repeats requests, but not bodies that break off. An unread one would keep the process alive.
-          return await bytesOf(answer.Body as Readable, into, onProgress);
+          return await bytesOf(response.Body as Readable, into, onProgress);
         } catch (error) {
           if (attempt >= ATTEMPTS_MAX || signal.aborted) throw error;
         }
@@ -200,7 +202,7 @@ async function withCode<Result>(
   }
 }
 
-/** Lets the event loop run meanwhile. */
+/** Hashes `bytes` in slices, and lets the event loop run between them. */
 async function digestOf(algorithm: Checksum, bytes: Uint8Array): Promise<Buffer> {
   const slices = new Slices();
   const hash = createHash(algorithm);
@@ -212,8 +214,8 @@ async function digestOf(algorithm: Checksum, bytes: Uint8Array): Promise<Buffer>
 }
 
 /**
- * Reads a body into `bytes`, and returns those that it has. It flows: an iterator would pause the socket after each chunk, and read only one in
- * each turn of the event loop, which may have other work.
+ * Reads a body into `bytes`, and returns the filled part. It uses flowing mode: an iterator would pause the
+ * socket after each chunk, and read only one per turn of the event loop, which may have other work.
  */
 async function bytesOf(
   body: Readable,
@@ -223,7 +225,7 @@ async function bytesOf(
   let end = 0;
   body.on('data', (chunk: Uint8Array) => {
     if (end + chunk.length > bytes.length)
-      body.destroy(new RangeError('the answer is longer than the range'));
+      body.destroy(new RangeError('the response is longer than the range'));
     else bytes.set(chunk, end);
     end += chunk.length;
     onProgress?.(chunk.length);

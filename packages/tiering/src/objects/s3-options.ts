@@ -5,7 +5,7 @@ export interface S3Credentials {
   readonly accessKeyId: string;
   readonly secretAccessKey: string;
   readonly sessionToken?: string | undefined;
-  /** When they expire; a function is called again shortly before. */
+  /** When the credentials expire. A credentials function is called again shortly before. */
   readonly expiration?: Date | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** As much of S3 as the cold tier uses, on loopback. It checks no signature. */
+/** A minimal S3 server for the cold tier, on loopback. It checks no signatures. */
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -8,7 +8,7 @@ import { onTestFinished } from 'vitest';
 
 export class Bucket {
   readonly objects = new Map<string, Buffer>();
-  /** The variables that name it. */
+  /** The environment variables that configure this bucket. */
   env: Record<string, string> = {};
   isTokenExpired = false;
 

@@ -27,7 +27,7 @@ export function start(words: readonly string[], env: Record<string, string>): Pr
     process.execPath,
     ['--disable-warning=ExperimentalWarning', join(appDirectory, binary), ...words],
     {
-      // Nothing else of the environment counts.
+      // The rest of this process's environment is not passed on.
       env: { PATH, NODE_COMPILE_CACHE, NODE_OPTIONS, HTTP_PORT: '0', LOG_LEVEL: 'warn', ...env },
       stdio: ['ignore', 'pipe', 'pipe'],
     },

@@ -33,7 +33,7 @@ export function nodeArguments(words: readonly string[]): string[] {
 export function plainEnvironment(additions: Record<string, string> = {}): NodeJS.ProcessEnv {
   const env = { ...process.env };
   for (const name of ['HTKV_DATA_DIR', 'HTKV_MASTER_KEY', 'FORCE_COLOR', 'NODE_OPTIONS']) delete env[name];
-  // Nor does the configuration of whoever runs the tests count.
+  // The configuration file of the user who runs the tests is ignored too.
   return { ...env, HTKV_CONFIG: '', ...additions };
 }
 

@@ -16,7 +16,7 @@ vi.mock('@htkv/engine', async (original) => {
   return { ...engine, checkFiles: vi.fn(engine.checkFiles) };
 });
 
-test('an interruption between two files of the check is heard', async () => {
+test('an interruption between two files of the check is noticed', async () => {
   const controller = new AbortController();
   const actual = vi.mocked(checkFiles).getMockImplementation()!;
   vi.mocked(checkFiles).mockImplementationOnce(function* steps(directory) {

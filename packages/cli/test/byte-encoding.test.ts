@@ -1,6 +1,6 @@
 /**
- * Proves that keys and values survive every encoding, however the digits are cut into pieces and lines, and that what
- * is no whole number of digits is refused and never guessed.
+ * Proves that keys and values survive every encoding, however the hex or base64 is split into pieces and
+ * lines, and that incomplete input is refused and never guessed.
  */
 import { scaled } from '@htkv/development/trials';
 import * as fc from 'fast-check';

@@ -1,4 +1,4 @@
-/** A world for a command: what it reads is given, what it writes is kept, and nothing else exists. */
+/** The I/O of a command under test: its input is given, and its output is captured. */
 import { Buffer } from 'node:buffer';
 import { Writable } from 'node:stream';
 
@@ -9,7 +9,7 @@ export interface Surroundings {
   readonly env?: Record<string, string>;
   /** Chunks of standard input; there is none unless given. */
   readonly stdin?: readonly (Uint8Array | string)[];
-  /** Somebody looks at the output. */
+  /** Whether the output is a terminal. */
   readonly isTerminal?: boolean;
   /** Ctrl-C is pressed as soon as the command listens. */
   readonly isInterrupted?: boolean;

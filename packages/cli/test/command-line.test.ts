@@ -166,7 +166,7 @@ describe('a wrong command line is one line with exit code 2', () => {
 });
 
 describe('the directory', () => {
-  test('is named behind the command, before it, or in the environment, in this order', async () => {
+  test('is named after the command, before it, or in the environment, in this order', async () => {
     const dataDir = await storeOf([['key', 'value']]);
     const missing = join(freshDirectory(), 'missing');
     const got = { code: 0, stdout: 'value' };

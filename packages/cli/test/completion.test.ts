@@ -68,7 +68,7 @@ test.runIf(has('fish'))('fish offers the same', async () => {
   expect(offered('htkvctl get ')).toEqual([]);
 });
 
-test('zsh and fish are told every command and option', async () => {
+test('zsh and fish get every command and option', async () => {
   const [zsh, fish] = [await scriptFor('zsh'), await scriptFor('fish')];
   expect(zsh).toMatch(/^#compdef htkvctl\n/);
   // Otherwise the first Tab of a shell would only define the function.

@@ -1,6 +1,6 @@
 /**
- * Proves what the configuration file decides and what goes before it, that it may be missing where it was not named, and
- * that a wrong one is told and not passed over. Also the switches that every command has.
+ * Proves what the configuration file decides and what overrides it, that it may be missing where it was not
+ * named, and that a wrong one is reported and not ignored. Also the switches that every command has.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -30,7 +30,7 @@ test('the directory comes from the file, unless environment or command line say 
   expect(await get(['-d', three], { HTKV_DATA_DIR: two })).toBe('3');
 });
 
-test('the usual place is that of configurations, and may be empty', async () => {
+test('the default path is in the configuration directory, and may be missing', async () => {
   const dataDir = await storeOf([['a', '1']]);
   const home = freshDirectory();
   expect(await runCommand(['get', 'a', '-d', dataDir], { env: { HOME: home } })).toMatchObject({ code: 0 });
@@ -63,7 +63,7 @@ test('a file that was named has to be there', async () => {
   expect(completed.stderr).toMatch(/\(ENOENT\) \(CLI_INPUT\)\n$/);
 });
 
-test('words for a person are left out where they are not wanted', async () => {
+test('messages are left out where they are not wanted', async () => {
   const put = async (...words: string[]): Promise<string> =>
     (await runCommand(['put', '-d', join(freshDirectory(), 's'), 'a', '1', ...words], { isTerminal: true }))
       .stderr;

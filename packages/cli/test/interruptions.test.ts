@@ -56,7 +56,7 @@ test('an import puts nothing, and its store is closed in good order', async () =
   });
 });
 
-test('an import that goes on and is interrupted at once keeps its place', async () => {
+test('a resumed import that is interrupted at once keeps its position', async () => {
   const directory = freshDirectory();
   const state = join(directory, 'state');
   const noted = 'htkvctl import: 2 entries are on disk\n';

@@ -1,6 +1,6 @@
 /**
- * Proves what happens to output that does not get through: a reader who has seen enough ends the command without a
- * word, any other failure is told, and a broken standard error changes nothing.
+ * Proves what happens to output that does not get through: a reader who has seen enough ends the command
+ * without a word, any other failure is reported, and a broken standard error changes nothing.
  */
 import { Writable } from 'node:stream';
 
@@ -16,7 +16,7 @@ function failingStream(code: string, chunks = 0): Writable & { taken: number } {
   const stream = Object.assign(
     new Writable({
       write(_chunk, _encoding, callback) {
-        // As late as it may be: the error event then comes when all waiting writes have their answer.
+        // As late as it may be: the error event then comes when all waiting writes have had their callbacks.
         if (stream.taken === chunks) queueMicrotask(() => callback(Object.assign(new Error(code), { code })));
         else {
           stream.taken += 1;
@@ -43,7 +43,7 @@ test.for(['EPIPE', 'EOF'])('a reader that goes away (%s) ends the command in sil
   expect(stdout.listenerCount('error')).toBe(0);
 });
 
-test('output that finds no room is a failure with the reason of the system', async () => {
+test('output that finds no space is a failure with the reason of the system', async () => {
   const stderr = new CapturedStream(false);
   expect(await listInto(failingStream('ENOSPC', 1), stderr)).toBe(1);
   expect(stderr.bytes.toString()).toBe('error: cannot write the output: ENOSPC (CLI_OUTPUT)\n');

@@ -1,6 +1,7 @@
 /**
- * Proves how lines are cut into words, what is offered to complete them, and that a shell in a pipe runs line by line and
- * ends at the first that fails. The conversation with a person is shown with the real binary.
+ * Proves how lines are split into words, what is offered to complete them, and that a shell in a pipe runs
+ * line by line and ends at the first that fails. The conversation with a person is shown with the real
+ * binary.
  */
 import { join } from 'node:path';
 
@@ -20,7 +21,7 @@ test.for<[line: string, words: string[]]>([
   [`"keeps \\n and $x"`, ['keeps \\n and $x']],
   ['get a#b # the rest', ['get', 'a#b']],
   [String.raw`get $'tab\t and \u001b[31m \'red\''`, ['get', "tab\t and \u001b[31m 'red'"]],
-])('%j is cut into %j', ([line, words]) => {
+])('%j is split into %j', ([line, words]) => {
   expect(splitWords(line)).toEqual(words);
 });
 

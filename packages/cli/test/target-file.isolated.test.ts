@@ -1,5 +1,5 @@
 /**
- * Proves that a file which is told to be on disk has its name there, too: its directory is synced behind it.
+ * Proves that a file which is reported as on disk has a durable name too: its directory is synced after it.
  */
 import * as fs from 'node:fs';
 import { join } from 'node:path';

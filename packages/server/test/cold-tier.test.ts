@@ -1,4 +1,7 @@
-/** Proves that a server gives values that lie in object storage, says that it does, and answers 503 when it cannot reach them. */
+/**
+ * Proves that a server serves offloaded values, reports their tier, and responds with 503 when it cannot
+ * reach them.
+ */
 import { until } from '@htkv/development/real-time';
 import { runServer } from '@htkv/server';
 import { MemoryObjects } from '@htkv/tiering/testing';
@@ -10,7 +13,7 @@ import { served } from './served.ts';
 import { servedOver } from './tiered.ts';
 import { servedWithKeys } from './with-keys.ts';
 
-test('values move, and are answered from where they are', async () => {
+test('values move, and are served from where they are', async () => {
   const objects = new MemoryObjects();
   await using server = await servedOver(objects, freshDirectory());
   const { url } = server;
@@ -35,7 +38,7 @@ test('values move, and are answered from where they are', async () => {
   });
 });
 
-test('what needs no value is answered without the bucket, as it was before the value moved', async () => {
+test('what needs no value is served without the bucket, as it was before the value moved', async () => {
   const objects = new MemoryObjects();
   await using server = await servedOver(objects, freshDirectory());
   const url = `${server.url}/values/old`;

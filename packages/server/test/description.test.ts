@@ -1,4 +1,4 @@
-/** Proves that `/openapi.json` is a valid description, and tells what a client has to know of every route. */
+/** Proves that `/openapi.json` is a valid description, and has what a client has to know of every route. */
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -32,7 +32,7 @@ interface Description {
   readonly paths: Readonly<Record<string, Readonly<Record<string, Operation>>>>;
 }
 
-test('the description is valid OpenAPI 3.1, and has every route with its answers', async () => {
+test('the description is valid OpenAPI 3.1, and has every route with its responses', async () => {
   await using store = await SingleNodeEngine.open({ dataDir: freshDirectory() });
   const auth = createArgon2AesGcmAuth(store, new Uint8Array(32));
   const namespaces = await StorageManager.open({ store });

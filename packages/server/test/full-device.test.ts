@@ -1,4 +1,7 @@
-/** Proves that reads and backups go on after a full device has rolled a write back, and that the error names no file. */
+/**
+ * Proves that reads and backups continue after a full device has rolled a write back, and that the error
+ * names no file.
+ */
 import { nodeEnvironment, SingleNodeEngine } from '@htkv/engine';
 import { serveStore } from '@htkv/server';
 import { expect, onTestFinished, test, vi } from 'vitest';

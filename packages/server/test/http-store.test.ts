@@ -28,7 +28,7 @@ describe('a store on another machine', () => {
   storeSuite(open, test);
 });
 
-test('a part of one is a store too', async () => {
+test('a prefixed view of one is a store too', async () => {
   await using store = await open();
   const part = prefixed(store, 'part/');
   await part.put('a', '1');
@@ -63,7 +63,7 @@ test.runIf(IS_FULL_SCALE)('values of many megabytes are written, followed, and r
   ]);
 });
 
-test('a watch goes on over a server that was away', async () => {
+test('a watch continues after the server was unavailable', async () => {
   const server = await served();
   await using store = new HttpStore(server.url);
   const watch = store.watch();

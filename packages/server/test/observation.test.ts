@@ -30,7 +30,7 @@ test('metrics count requests, reads and the store', async () => {
   await request(`${server.url}/metrics`);
 });
 
-test('durations are told as the histogram of the library tells them', async () => {
+test('durations are reported exactly as by the histogram of the library', async () => {
   const registry = new Registry();
   const histogram = new Histogram({
     name: 'http_request_duration_seconds',

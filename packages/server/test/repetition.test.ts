@@ -1,6 +1,6 @@
 /**
- * Proves that a write which is sent again is made once, and answered as the first time: after the answer was lost, at the same
- * time, and after a crash.
+ * Proves that a write which is sent again is made once, and gets the first response: after that response was
+ * lost, at the same time, and after a crash.
  */
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
@@ -27,7 +27,7 @@ function send(key: string, path: string, method = 'POST', body?: string): Promis
   return request(server.url + path, { method, headers, ...(body === undefined ? {} : { body }) });
 }
 
-test('the answer is the first one, and the write is made once', async () => {
+test('the response is the first one, and the write is made once', async () => {
   for (const _ of [1, 2, 3]) expect((await send('a', '/counters/n')).json).toEqual({ value: 1 });
   expect((await send('b', '/counters/n')).json).toEqual({ value: 2 });
 
@@ -118,7 +118,7 @@ test.for(['', '/ns/shop'])(
   },
 );
 
-test('a batch whose commands were all refused is judged again', async () => {
+test('a batch whose commands were all refused is evaluated again', async () => {
   const commands = ['p', 'q'].map((key) => ({ type: 'set', key, value: '1', ifPresent: true }));
   const batch = (): Promise<Answer> => send('refused', '/batch', 'POST', JSON.stringify({ commands }));
   expect((await batch()).json).toMatchObject({ applied: false });
@@ -180,7 +180,7 @@ test('a range that is deleted again keeps what was written since', async () => {
   expect(server.engine.getString('range 3')).toBe('c');
 });
 
-test('a write whose answer an earlier version lost in a crash is not made again', async () => {
+test('a write whose result an earlier version lost in a crash is not made again', async () => {
   await send('crashed', '/counters/crashed');
   const answers = server.engine.system('http/answer');
   for (const [each, content] of answers.entries().toArray()) {
@@ -195,7 +195,7 @@ test('a write whose answer an earlier version lost in a crash is not made again'
   expect(server.engine.getString('crashed')).toBe('1');
 });
 
-test('records of the server are in no answer, and go', async () => {
+test('system keys of the server are in no response, and are removed', async () => {
   const { entries } = (await request(`${server.url}/entries`)).json as { entries: { key: string }[] };
   const answers = server.engine.system('http/answer').fullEntries().toArray();
   expect([entries.length, answers.length > 0]).toEqual([server.engine.size, true]);
@@ -204,7 +204,7 @@ test('records of the server are in no answer, and go', async () => {
   }
 });
 
-test('records of the server in a later form are refused by name', async () => {
+test('system keys of the server in a later form are refused by name', async () => {
   const laterForm = Uint8Array.of(0xff, 0x48, 0x54, 0x4b, 0x56, 2);
   await using own = await served();
   const headers = { 'idempotency-key': 'once', 'content-type': 'image/png' };

@@ -1,4 +1,4 @@
-/** One request through a socket, and its whole answer. */
+/** One request through a socket, and its whole response. */
 export interface Answer {
   readonly status: number;
   readonly headers: Headers;

@@ -154,7 +154,7 @@ test('a store that is open elsewhere is left alone', async () => {
   expect(await first.code).toBe(0);
 });
 
-test('a bucket that does not answer is told at the start, and the store is served', async () => {
+test('a bucket that does not respond is reported at the start, and the store is served', async () => {
   const free = createServer().listen(0, '127.0.0.1');
   await once(free, 'listening');
   const endpoint = new URL('http://127.0.0.1:8080');

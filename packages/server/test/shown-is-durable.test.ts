@@ -1,4 +1,7 @@
-/** Proves that an answer shows nothing that a crash could take back: what was read is on disk before it is sent. */
+/**
+ * Proves that a response shows nothing that a crash could take back: what was read is on disk before it is
+ * sent.
+ */
 import { expect, test } from 'vitest';
 
 import { request, sendJson } from './request.ts';

@@ -1,4 +1,7 @@
-/** Proves that a server which stops answers what has begun, and refuses what comes after that in the way of all refusals. */
+/**
+ * Proves that a server which stops completes running requests, and refuses later ones with the usual error
+ * body.
+ */
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { connect } from 'node:net';

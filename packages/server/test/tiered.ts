@@ -1,4 +1,4 @@
-/** A server whose unused values lie in a bucket. Values move when they are told to, and come back at no read. */
+/** A server with a cold tier. Values move only on request, and reads never bring them back. */
 import { SingleNodeEngine, type StoreConfig } from '@htkv/engine';
 import { StorageManager } from '@htkv/namespaces';
 import { serveStore } from '@htkv/server';

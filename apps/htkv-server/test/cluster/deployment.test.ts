@@ -16,7 +16,10 @@ import { addressOf, run, start } from '../program.ts';
 import { Nodes, printed } from './nodes.ts';
 import { CREDENTIALS, startShippedLogServers } from './shipped-log-servers.ts';
 
-/** A loopback address that the server does not recognise as one, so it takes the care that it takes on a network. */
+/**
+ * A loopback address that the server does not recognise as one, so it applies the safety checks for a
+ * network.
+ */
 const LIKE_A_NETWORK = '127.1';
 const HOST = '127.0.0.1';
 
@@ -25,7 +28,7 @@ async function statusesAt(port: number): Promise<number[]> {
   return Promise.all(paths.map(async (path) => (await fetch(`http://${HOST}:${port}${path}`)).status));
 }
 
-test('a node without log servers is alive, not ready, and stops when it is told to', async () => {
+test('a node without log servers is alive, not ready, and stops on request', async () => {
   const [port, ofNobody] = await freePorts(2);
   const node = start([], new Nodes([`nats://${HOST}:${ofNobody}`]).env('a', { HTTP_PORT: String(port) }));
   await printed(node.stderr, /^waiting: /);

@@ -8,7 +8,7 @@ import { expect, test } from 'vitest';
 
 import { addressOf, freshDirectory, run, start } from '../program.ts';
 
-test('what was answered is there after kill -9, and a signal ends the program in order', async () => {
+test('acknowledged writes survive kill -9, and a signal ends the program cleanly', async () => {
   const env = { DATA_DIR: join(freshDirectory(), 'data') };
   const first = start([], env);
   const values = `${await addressOf(first)}/values`;
@@ -50,7 +50,7 @@ test('lines of the log are JSON, and name their request', async () => {
   });
 });
 
-test.runIf(IS_FULL_SCALE)('init prints a token once, with which the server lets in', async () => {
+test.runIf(IS_FULL_SCALE)('init prints a token once, which the server accepts', async () => {
   const env = { DATA_DIR: join(freshDirectory(), 'data'), HTKV_MASTER_KEY: 'ab'.repeat(32) };
   const made = await run(['init'], env);
   expect(made).toMatchObject({

@@ -89,7 +89,7 @@ describe('a server without API keys', () => {
     expect(JSON.parse(written[1]!)).toMatchObject({ key: 'x:1', value: '1', version, timestamp });
   });
 
-  test('changes are followed from a place on', async () => {
+  test('changes are followed from a given sequence', async () => {
     const since = String(server.engine.latestSequence());
     await server.engine.put('w:1', 'a');
     await server.engine.put('other', 'b');

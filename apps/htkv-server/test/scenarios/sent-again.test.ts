@@ -1,4 +1,7 @@
-/** Proves that writes which are sent again after kill -9 are made once and get their answer, whenever the kill came. */
+/**
+ * Proves that writes which are sent again after kill -9 are made once and get their response, whenever the
+ * kill came.
+ */
 import { once } from 'node:events';
 import { join } from 'node:path';
 

@@ -1,6 +1,6 @@
 /**
- * Proves what an import leaves that does not come to its end: the first so many entries, exactly as many as it says,
- * whether it was interrupted or the device was full, and that it can be taken up there.
+ * Proves that an import which is interrupted, or fills the device, leaves exactly as many leading entries as
+ * it reports, and can be resumed there.
  */
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
@@ -30,7 +30,7 @@ async function count(dataDir: string): Promise<number> {
   return Number(stdout);
 }
 
-test('kill -INT in the middle: whole batches are in, it is told how many, the lock is free', async () => {
+test('kill -INT in the middle: whole batches are in, their number is printed, the lock is free', async () => {
   const directory = freshDirectory();
   const dataDir = join(directory, 'kv-data');
   const state = join(directory, 'state');

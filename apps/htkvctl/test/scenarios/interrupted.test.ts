@@ -1,6 +1,7 @@
 /**
- * Proves that `kill -INT` in the middle of a long command leaves nothing half done: no part of a file or of a store that
- * was to be made, and a store that was being worked on is sound and complete. The middle is when its first files are seen.
+ * Proves that `kill -INT` in the middle of a long command leaves nothing half done: no part of a file or of a
+ * store that was to be made, and a store that was being worked on is undamaged and complete. The middle is
+ * when its first files are seen.
  */
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -72,7 +73,7 @@ test.runIf(IS_FULL_SCALE).for([
 test.runIf(IS_FULL_SCALE)(
   'compact: the store is sound and has every entry, and the next one does what is left',
   async () => {
-    // What is needed is copied behind the end of the log, or into a segment of its own.
+    // Live records are copied to the end of the log, or into a segment of their own.
     await interrupt(['compact', store], store, /^segment-/);
     await expectWhole(store);
     const { code, stdout } = await runBinary(['compact', '--json', store]);

@@ -46,7 +46,7 @@ test('all awaited puts are there after kill -9, and the lock is free', async () 
 
   const expected = Array.from({ length: KEYS }, (_, index) => [`key:${index}`, `value:${index}`] as const);
   const lines = expected.map(([key, value]) => `${key}\t${value}\n`).toSorted();
-  // First the wreck, which reading leaves as it is; then, after a write, what has been put in order.
+  // First read the crashed store, which changes nothing; then, after a write, the recovered one.
   const wreck = contents(dataDir);
   expect(await runBinary(['list', '-d', dataDir])).toMatchObject({
     code: 0,

@@ -48,7 +48,7 @@ test.runIf(IS_FULL_SCALE)('a file goes in as it is', async () => {
   });
 });
 
-test.runIf(IS_FULL_SCALE)('what one command prints as digits another one takes as digits', async () => {
+test.runIf(IS_FULL_SCALE)('what one command prints encoded, another one reads back', async () => {
   const dataDir = freshDirectory();
   const value = Uint8Array.from({ length: 100_000 }, (_, index) => index % 253);
   await runBinary(['put', '-d', dataDir, 'from', '-'], { stdin: value });

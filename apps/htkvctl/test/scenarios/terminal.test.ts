@@ -18,7 +18,7 @@ const CTRL_C = '\u0003';
 const CTRL_D = '\u0004';
 const UP = '\u001b[A';
 
-test('a password is asked for twice and never shown; deleting asks, and no is the answer unless given', async () => {
+test('a password is asked for twice and never shown; deleting asks, and the default is no', async () => {
   const dataDir = join(freshDirectory(), 'kv-data');
   const add = new Terminal(['user', 'add', '-d', dataDir, 'alice'], KEY);
   await add.shows(/the password/);

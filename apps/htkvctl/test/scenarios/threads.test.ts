@@ -9,7 +9,7 @@ import { expect, test } from 'vitest';
 import { nodeArguments, plainEnvironment, runBinary } from '../binary.ts';
 import { freshDirectory } from '../fresh-directory.ts';
 
-/** As many as take several commits. */
+/** Enough entries for several commits. */
 const ENTRIES = 40_000;
 
 test('a command that writes much has a thread that writes', async () => {

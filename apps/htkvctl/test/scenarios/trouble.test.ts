@@ -1,7 +1,7 @@
 /**
- * Proves what a person at a terminal and a script behind a pipe meet when a store is locked, damaged, or has no room on
- * its device: the same exit code and the same line, with nothing but data on standard output, and a store that is as it
- * was.
+ * Proves what a person at a terminal and a script behind a pipe meet when a store is locked, damaged, or has
+ * no space on its device: the same exit code and the same line, with nothing but data on standard output, and
+ * a store that is as it was.
  */
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
@@ -28,7 +28,7 @@ async function both(words: readonly string[], code: number): Promise<{ piped: st
   return { piped: stdout + stderr, shown: terminal.screen };
 }
 
-test('a store that another process writes: exit code 4 with the holder, and reading goes on', async () => {
+test('a store that another process writes: exit code 4 with the holder, and reads still work', async () => {
   const directory = freshDirectory();
   const dataDir = join(directory, 'kv-data');
   const state = join(directory, 'state');

@@ -1,6 +1,6 @@
 /**
- * Proves that a restored backup is the store that was backed up, also of a store in use, that it is refused with any
- * byte changed, and that a place where something is already is left alone.
+ * Proves that a restored backup is the store that was backed up, also of a store in use, that it is refused
+ * with any byte changed, and that an existing target is left alone.
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -36,7 +36,7 @@ test('a backup of a store in use is restored as it was', async () => {
   expect(again.stderr).toMatch(/ \(CLI_TARGET_TAKEN\)\n$/);
 });
 
-test('a backup has the records of packages', async () => {
+test('a backup has the system keys', async () => {
   const directory = freshDirectory();
   const dataDir = await storeOf([['key', 'value']]);
   const engine = await SingleNodeEngine.open({ dataDir });

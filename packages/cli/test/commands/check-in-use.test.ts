@@ -1,6 +1,7 @@
 /**
- * Proves what check says of a store that is in use, or whose process has died in it. Apart from the other tests of check,
- * because these start processes, which a test with many stores in its memory leaves no room for.
+ * Proves what check says of a store that is in use, or whose process has died in it. Apart from the other
+ * tests of check, because these start processes, which a test with many stores in its memory lacks the
+ * address space for.
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -27,7 +28,7 @@ async function findings(dataDir: string): Promise<{ code: number; lines: Finding
   return { code, lines: lines.map((line) => JSON.parse(line) as Finding) };
 }
 
-test('a store that its process has left open is sound, as is one in use', async () => {
+test('a store that its process has left open is undamaged, as is one in use', async () => {
   const dataDir = join(freshDirectory(), 'store');
   await holdStore(dataDir, 20);
   const { code, lines } = await findings(dataDir);

@@ -22,7 +22,7 @@ async function storeWithCheckpoint(): Promise<string> {
   return dataDir;
 }
 
-/** The keys in order are in a file that is named like a checkpoint, beside it. */
+/** The ordered index is in a file beside the checkpoint, with a similar name. */
 const ORDER_KIND = 5;
 const KIND_OFFSET = 12;
 
@@ -41,7 +41,7 @@ function damageAt(path: string, offset: number): void {
 
 const HEADER_BYTES = 256;
 
-test('a checkpoint: which place of the log it shows, and what was there', async () => {
+test('a checkpoint: which position of the log it shows, and what was there', async () => {
   const dataDir = await storeWithCheckpoint();
   const before = contents(dataDir);
   const { code, stdout, stderr } = await runCommand(['inspect', 'checkpoint', '--json', dataDir]);
@@ -84,7 +84,7 @@ test('no checkpoint, or none of that number, is exit code 3', async () => {
   }
 });
 
-test('a damaged checkpoint is shown with the places, and is a note of check, for the log is complete', async () => {
+test('a damaged checkpoint is shown with the offsets, and check only warns, because the log is complete', async () => {
   const dataDir = await storeWithCheckpoint();
   const path = fileOf(dataDir, 'checkpoint');
   damageAt(path, HEADER_BYTES + 3);
@@ -108,7 +108,7 @@ test('a damaged checkpoint is shown with the places, and is a note of check, for
   expect((await runCommand(['check', dataDir])).stdout).toMatch(/^note .*checkpoint-\d+ at byte 0: /);
 });
 
-test('the format of a store is told, and nothing is changed', async () => {
+test('the format of a store is printed, and nothing is changed', async () => {
   const dataDir = await storeWithCheckpoint();
   const before = contents(dataDir);
   expect(await runCommand(['upgrade', dataDir])).toMatchObject({
@@ -158,7 +158,7 @@ test('a newer minor version is one that this build reads, and says so', async ()
   );
 });
 
-test('a header that does not check out is told with its file', async () => {
+test('an invalid header is reported with its file', async () => {
   const dataDir = await storeWithCheckpoint();
   const path = fileOf(dataDir, 'segment');
   damageAt(path, 40);

@@ -1,6 +1,6 @@
 /**
- * Proves that `put` and `delete` can be made to depend on what is there, with an exit code of its own where it is not so
- * and nothing changed, and that an entry goes when its time has come.
+ * Proves that `put` and `delete` take conditions, that a failed one has its own exit code and changes
+ * nothing, and that entries expire.
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -55,7 +55,7 @@ test('put takes one of three conditions, and changes nothing where it does not h
   ]);
 });
 
-test('a condition that only a store which is there can meet makes none', async () => {
+test('a condition that needs an existing key creates no store', async () => {
   const dataDir = join(freshDirectory(), 'not-there');
   for (const condition of [['--if-present'], ['--if-version', '1']]) {
     expect(await runCommand(['put', '-d', dataDir, ...condition, 'key', 'value'])).toMatchObject({
@@ -67,7 +67,7 @@ test('a condition that only a store which is there can meet makes none', async (
   expect(await runCommand(['put', '-d', dataDir, '--if-absent', 'key', 'value'])).toMatchObject({ code: 0 });
 });
 
-test('delete takes a version; a key that is not there stays another matter', async () => {
+test('delete takes a version; a missing key is still a different outcome', async () => {
   const dataDir = await storeOf([['there', '1']]);
   const { version } = await entry(dataDir, 'there');
   const remove = (...words: string[]): ReturnType<typeof runCommand> =>
@@ -117,7 +117,7 @@ test('an entry has the expiry time that was given, as a moment or as a length of
   expect(await runCommand(['get', '-d', dataDir, 'key'])).toMatchObject({ code: 3, stdout: '' });
 });
 
-test('a length of time without a unit is milliseconds, with a word about it', async () => {
+test('a length of time without a unit is milliseconds, with a warning', async () => {
   const dataDir = join(freshDirectory(), 'store');
   const before = systemTime();
   expect(await runCommand(['put', '-d', dataDir, '--ttl', '3600000', 'key', 'value'])).toMatchObject({

@@ -37,7 +37,7 @@ test.for<[words: string[], left: string[], said: RegExp]>([
     /^4 keys removed.*\n.*users and API keys among the removed keys: 2/,
   ],
   [['--prefix', 'auth/user/'], ['a', 'auth/config', 'auth/secret', 'auth/z'], /among the removed keys: 1/],
-])('records of users are never removed without a word: %j', async ([words, left, said]) => {
+])('records of users are never removed silently: %j', async ([words, left, said]) => {
   const dataDir = await storeOf(['a', 'auth/config', 'auth/z', ...RECORDS].map((key) => [key, '1'] as const));
   expect((await runCommand(['delete', '-d', dataDir, '--yes', ...words])).stderr).toMatch(said);
   expect((await runCommand(['keys', '-d', dataDir, '--all'])).stdout).toBe(`${left.join('\n')}\n`);

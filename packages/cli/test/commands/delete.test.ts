@@ -1,4 +1,4 @@
-/** Proves what `delete` removes, what it says, and that a key that is not there is told apart. */
+/** Proves what `delete` removes, what it says, and that a missing key has its own exit code. */
 import { SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
@@ -21,7 +21,7 @@ test('a key is removed and the others stay', async () => {
   expect(await keysOf(dataDir)).toEqual(['62']);
 });
 
-test('a key is given as digits', async () => {
+test('a key is given encoded', async () => {
   const dataDir = await storeOf([
     [Uint8Array.of(0xff), ''],
     ['a', ''],
@@ -32,7 +32,7 @@ test('a key is given as digits', async () => {
   expect(await keysOf(dataDir)).toEqual([]);
 });
 
-test('the outcome is told as JSON, and to a person in words that are no data', async () => {
+test('the outcome is printed as JSON, or as a message on a terminal', async () => {
   const dataDir = await storeOf([
     ['a', '1'],
     ['b', '2'],

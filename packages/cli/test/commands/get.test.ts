@@ -1,6 +1,6 @@
 /**
- * Proves what `get` prints: the bytes of a value and nothing else, digits and JSON where they are asked for, a line
- * end for people only, and nothing at all for a key that is not there.
+ * Proves what `get` prints: the bytes of a value and nothing else, hex, base64 and JSON where they are asked
+ * for, a line end for people only, and nothing at all for a key that is not there.
  */
 import { SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
@@ -58,7 +58,7 @@ test.for(['hex', 'base64'] as const)('--%s is for the key and for the value', as
   expect(completed).toMatchObject({ code: 0, stdout: digits, stderr: '' });
 });
 
-test('digits of a long value are those of the whole', async () => {
+test('a long value is encoded as a whole', async () => {
   const value = Uint8Array.from({ length: 200_000 }, (_, index) => (index * 7) % 251);
   const dataDir = await storeOf([['key', value]]);
   const { stdout } = await runCommand(['get', '-d', dataDir, '--base64', 'a2V5']);

@@ -42,7 +42,7 @@ async function listed(dataDir: string): Promise<string> {
   return (await runCommand(['export', '-d', dataDir])).stdout;
 }
 
-test('a sound store has no findings', async () => {
+test('an undamaged store has no findings', async () => {
   const { code, lines } = await findings(await largeStore());
   expect(code).toBe(0);
   expect(lines).toEqual([

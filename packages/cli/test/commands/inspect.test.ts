@@ -1,6 +1,6 @@
 /**
- * Proves that inspect, stats and space say what lies in the files, as tables of facts and as JSON, and that none of
- * them changes anything.
+ * Proves that inspect, stats and space say what is in the files, as tables of facts and as JSON, and that
+ * none of them changes anything.
  */
 import { SingleNodeEngine } from '@htkv/engine';
 import { join } from 'node:path';
@@ -74,7 +74,7 @@ test('a damaged record is shown as that', async () => {
   expect(stdout).toMatch(/^checksum +DOES NOT MATCH$/m);
 });
 
-test('all that a key has been', async () => {
+test('all records of a key', async () => {
   const dataDir = await smallStore();
   expect(await shown('inspect', 'record', '--key', 'greeting', '--json', dataDir)).toMatchObject([
     { value: 'hello' },

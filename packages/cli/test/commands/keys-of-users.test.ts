@@ -64,7 +64,7 @@ test('all API keys of a user end together, by themselves or with a new password'
   expect(await count()).toBe(0);
 });
 
-test('a store comes under another master key, also after the loss of the old one', async () => {
+test('a store is re-encrypted with another master key, also after the loss of the old one', async () => {
   const { directory, run } = shell();
   await run(['user', 'add', 'ada'], 'secret\n');
   await run(['apikey', 'create', 'ada']);

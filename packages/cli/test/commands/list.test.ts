@@ -55,7 +55,7 @@ test('what is no visible text is printed so that a line stays a line', async () 
   );
 });
 
-test('digits are for keys, values and the prefix', async () => {
+test('an encoding applies to keys, values and the prefix', async () => {
   const entries = [
     [Uint8Array.of(0xff, 0x01), 'a'],
     [Uint8Array.of(0xfe), 'b'],

@@ -55,7 +55,7 @@ test('a key and a value that begin with a dash come after --', async () => {
   expect(await stored(dataDir)).toEqual([[Buffer.from('-key'), Buffer.from('--value')]]);
 });
 
-test('the outcome is told as JSON, and to a person in words that are no data', async () => {
+test('the outcome is printed as JSON, or as a message on a terminal', async () => {
   const dataDir = freshDirectory();
   expect(await runCommand(['put', '-d', dataDir, 'key', 'value', '--json'])).toMatchObject({
     code: 0,
@@ -97,7 +97,7 @@ test.for(['hex', 'base64'] as const)('with --%s every byte can be given', async 
   expect(await stored(dataDir)).toEqual([[Buffer.from(ALL_BYTES), Buffer.from(ALL_BYTES)]]);
 });
 
-test('digits come through a pipe in whatever pieces and lines', async () => {
+test('encoded values come through a pipe in any pieces and lines', async () => {
   const key = '6b';
   expect(await put(['--hex', key, '-'], { stdin: ['0', '00', '1\n', 'fF', 'fe\n'] })).toEqual(
     Buffer.from([0, 1, 255, 254]),

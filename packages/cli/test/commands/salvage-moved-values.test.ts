@@ -1,4 +1,4 @@
-/** Proves that a salvaged store holds the places of values that were moved out of it, and the values that came back. */
+/** Proves that a salvaged store holds tier pointers for offloaded values, and the values that came back. */
 import { join } from 'node:path';
 import { SingleNodeEngine, type SingleInput } from '@htkv/engine';
 import { expect, test } from 'vitest';
@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { runCommand } from '../captured-io.ts';
 import { freshDirectory } from '../fresh-directory.ts';
 
-test('places stay places, and values that came back are values', async () => {
+test('tier pointers stay pointers, and values that came back are values', async () => {
   const directory = freshDirectory();
   const [source, target] = [join(directory, 'source'), join(directory, 'target')];
   const engine = SingleNodeEngine.openSync({ dataDir: source });

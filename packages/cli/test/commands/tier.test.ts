@@ -31,7 +31,7 @@ test('a bucket and its credentials have to be given', async () => {
   expect((await runCommand(['tier', 'fetch', ...bucket, dataDir], { env })).stderr).toContain('--all');
 });
 
-test('a bucket that does not answer leaves the store as it is', async () => {
+test('a bucket that does not respond leaves the store as it is', async () => {
   const dataDir = await storeOf([['k', 'v'.repeat(1000)]]);
   const bucket = await closedBucket();
   const { code, stderr } = await runCommand(['tier', 'migrate', '--older-than', '0s', dataDir], {

@@ -1,6 +1,7 @@
 /**
- * Proves that what export writes import takes, in both forms and to the last byte, with versions where asked; that a
- * wrong line is told by its number and nothing behind it is put; and that both can go on where they were cut.
+ * Proves that what export writes import takes, in both forms and to the last byte, with versions where asked;
+ * that a wrong line is reported by its number and nothing after it is put; and that both can resume where
+ * they were interrupted.
  */
 import { appendFileSync, existsSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -67,7 +68,7 @@ describe.for(['jsonl', 'cbor'])('as %s', (format) => {
     expect(await list(target)).toBe(await list(source));
   });
 
-  test('an export goes on behind the last whole entry of its file', async () => {
+  test('an export resumes after the last whole entry of its file', async () => {
     const source = await storeOf(ENTRIES);
     const file = join(freshDirectory(), `entries.${format}`);
     const whole = join(freshDirectory(), `whole.${format}`);
@@ -83,7 +84,7 @@ describe.for(['jsonl', 'cbor'])('as %s', (format) => {
   });
 });
 
-test('what an export has come to is told as JSON, apart from the entries', async () => {
+test('the result of an export is printed as JSON, apart from the entries', async () => {
   const dataDir = await storeOf([['a', '1']]);
   const file = join(freshDirectory(), 'entries.cbor');
   expect(await runCommand(['export', '-d', dataDir, '--json', '-o', file])).toMatchObject({
@@ -142,7 +143,7 @@ test.for<{ line: string; says: RegExp }>([
     line: '{"key":"a","value":"x","expiresAt":-1}',
     says: /expected expiresAt to be a whole number at line 2/,
   },
-])('$line is told by its place, and what came before it is in', async ({ line, says }) => {
+])('$line is reported with its position, and earlier entries are imported', async ({ line, says }) => {
   const target = join(freshDirectory(), 'target');
   const stdin = [`{"key":"first","value":"1"}\n${line}\n{"key":"third","value":"3"}\n`];
   const { code, stdout, stderr } = await runCommand(['import', '-d', target, '--keep-versions'], { stdin });
@@ -164,7 +165,7 @@ test.for<{ bytes: number[]; says: RegExp }>([
   expect(completed.stderr).toMatch(says);
 });
 
-test('an import that failed goes on behind what is on disk', async () => {
+test('an import that failed resumes after what is on disk', async () => {
   const directory = freshDirectory();
   const target = join(directory, 'target');
   const file = join(directory, 'entries.jsonl');

@@ -1,4 +1,7 @@
-/** Proves that unlock tells who holds a store, frees what no process can hold any more, and leaves every other lock alone. */
+/**
+ * Proves that unlock reports who holds a store, frees what no process can hold any more, and leaves every
+ * other lock alone.
+ */
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 

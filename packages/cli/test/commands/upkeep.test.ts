@@ -20,8 +20,8 @@ const NOTHING_DONE = {
 };
 
 /**
- * Small segments, and so many puts to so many keys. What is not needed stays below what is, and two segments, which is
- * when a store compacts by itself, sooner or later.
+ * Small segments, and a given number of puts and keys. Garbage stays below both the live data and two
+ * segments, the threshold at which a store compacts by itself.
  */
 async function storeWithGarbage(puts: number, keys: number): Promise<string> {
   const dataDir = join(freshDirectory(), 'store');
@@ -79,7 +79,7 @@ test.for(['compact', 'checkpoint'])('the directory of %s is an argument, an opti
   expect(await runCommand([word, '-d', 'other', dataDir])).toMatchObject({ code: 2 });
 });
 
-test('what compact could not read is told with file and byte, and is exit code 5', async () => {
+test('what compact could not read is reported with file and byte, and is exit code 5', async () => {
   const dataDir = await storeWithGarbage(40, 20);
   // Without one, an opening reads the whole log and refuses the store.
   await runCommand(['checkpoint', dataDir]);

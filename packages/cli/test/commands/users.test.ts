@@ -76,7 +76,7 @@ test.for([
   ['user', 'passwd', 'bob'],
   ['user', 'passwd', '--reset', 'bob'],
   ['user', 'delete', 'bob'],
-])('nobody is asked anything before the master key is there: %s %s', async (words) => {
+])('there is no prompt before the master key is there: %s %s', async (words) => {
   const dataDir = await storeOf([['a', '1']]);
   // Standard input, which would be read, is none.
   expect(await runCommand([...words, '-d', dataDir])).toMatchObject({
@@ -175,7 +175,7 @@ test('an API key is made, rotated, listed and revoked; its token is printed once
   expect(await run(['apikey', 'create', 'bob', '--expires', 'tomorrow'])).toMatchObject({ code: 2 });
 });
 
-test('the master key is a file of digits or bytes, and no part of it is told when it is wrong', async () => {
+test('the master key is a file of encoded or raw bytes, and no part of it is printed when it is wrong', async () => {
   const directory = freshDirectory();
   const dataDir = join(directory, 'store');
   const file = join(directory, 'master.key');

@@ -1,6 +1,6 @@
 /**
- * Proves that backups keep the places of values that lie in a bucket, that exports have the values, or name the places, and that
- * commands which print values print these too.
+ * Proves that backups keep the tier pointers of offloaded values, that exports have the values or their
+ * locations, and that commands which print values print offloaded ones too.
  */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
@@ -42,7 +42,7 @@ async function tieredStore(): Promise<{ readonly dataDir: string; readonly bucke
   return { dataDir, bucket };
 }
 
-test('a backup has the places, says so, and is restored with them', async () => {
+test('a backup has the tier pointers, says so, and is restored with them', async () => {
   const { dataDir, bucket } = await tieredStore();
   const file = join(freshDirectory(), 'kv.backup');
   const made = await runCommand(['backup', '-d', dataDir, file]);
@@ -59,7 +59,7 @@ test('a backup has the places, says so, and is restored with them', async () => 
   await expect(store.tier.collectGarbage()).rejects.toMatchObject({ code: 'TIERING_PREFIX_TAKEN' });
 });
 
-test('an export reads the values from the bucket, or names their places', async () => {
+test('an export reads the values from the bucket, or names their locations', async () => {
   const { dataDir, bucket } = await tieredStore();
   const refused = await runCommand(['export', '-d', dataDir]);
   expect(refused).toMatchObject({ code: 2, stderr: expect.stringContaining('S3_ENDPOINT') });

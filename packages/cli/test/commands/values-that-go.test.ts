@@ -18,7 +18,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-/** Behind the first opening for reading, the value of `b` is replaced and the old one removed. */
+/** After the first read-only opening, the value of `b` is replaced and the old one removed. */
 async function storeThatChanges(): Promise<string> {
   const dataDir = await storeOf([
     ['a', '1'],

@@ -1,6 +1,7 @@
 /**
- * Proves that `watch` works beside another process that has the store open for writing. Apart from its other tests, because
- * this one starts a process, which a test with many stores in its memory leaves no room for.
+ * Proves that `watch` works beside another process that has the store open for writing. Apart from its other
+ * tests, because this one starts a process, which a test with many stores in its memory lacks the address
+ * space for.
  */
 import { join } from 'node:path';
 

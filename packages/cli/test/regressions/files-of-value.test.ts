@@ -1,6 +1,6 @@
 /**
- * Proves that no command writes where something of value is: not into the directory of a store, which would not open
- * again, not over a file that an export has not begun, and not on behind a state of another import.
+ * Proves that no command overwrites valuable data: none writes into the directory of a store, which would not
+ * open again, or over a file that an export has not begun, and no import resumes from another import's state.
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -48,7 +48,7 @@ test.for<[what: string, name: string, content: string]>([
   ['a setting', '.env', 'PASSWORD=secret'],
   ['a short text', 'note.cbor', 'hi'],
   ['an array', 'mine.json', '[{"key":"a","value":"1"}]\n'],
-])('an export does not go on behind %s', async ([, name, content]) => {
+])('an export does not resume after %s', async ([, name, content]) => {
   const file = join(freshDirectory(), name);
   writeFileSync(file, content);
   const words = ['export', '-d', await storeOf([['a', '1']]), '--resume', '-o', file];
@@ -56,7 +56,7 @@ test.for<[what: string, name: string, content: string]>([
   expect(readFileSync(file, 'utf8')).toBe(content);
 });
 
-test('an export goes on only with the same store and the same keys', async () => {
+test('an export resumes only with the same store and the same keys', async () => {
   const dataDir = await storeOf([
     ['a:1', '1'],
     ['b:1', '1'],
@@ -74,7 +74,7 @@ test('an export goes on only with the same store and the same keys', async () =>
   }
 });
 
-test('an import goes on only with the same file and the same store', async () => {
+test('an import resumes only with the same file and the same store', async () => {
   const directory = freshDirectory();
   const at = (name: string): string => join(directory, name);
   for (const name of ['a', 'b']) {

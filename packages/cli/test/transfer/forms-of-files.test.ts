@@ -148,7 +148,7 @@ test.for<[kind: RegExp, content: Uint8Array | string]>([
   [/row 2/, 'key,value\na,"1\nb,2\n'],
   [/expected one database at line 3, found a second one/, 'SET a 1\nSELECT 0\nSELECT 1\n'],
   [/expected SET with .* needs quotes/, 'SET a two words\n'],
-])('%s is told', async ([kind, content]) => {
+])('%s is reported', async ([kind, content]) => {
   const { code, stdout, stderr, entries } = await importOf(content);
   expect({ code, stdout, entries }).toEqual({ code: 1, stdout: '', entries: '' });
   expect(stderr).toMatch(kind);

@@ -12,7 +12,7 @@ import { freshDirectory } from '../fresh-directory.ts';
 const text = (value: string): string => `$${value.length}\r\n${value}\r\n`;
 const array = (...items: string[]): string => `*${items.length}\r\n${items.join('')}`;
 
-/** What a server with a text that stays, one that expires and a hash answers, in two pages of keys. */
+/** The replies of a server with a plain string, an expiring one and a hash, in two pages of keys. */
 const ANSWERS: Readonly<Record<string, string>> = {
   'SCAN 0': array(text('7'), array(text('a'), text('h'))),
   'SCAN 7': array(text('0'), array(text('b'))),

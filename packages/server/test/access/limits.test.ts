@@ -1,4 +1,4 @@
-/** Proves that what is beyond a limit is refused with a reason, while everything else goes on. */
+/** Proves that what is beyond a limit is refused with a reason, while everything else continues. */
 import { readFileSync } from 'node:fs';
 import { request as secureRequest } from 'node:https';
 import { connect } from 'node:net';
@@ -10,7 +10,7 @@ import { served } from '../served.ts';
 
 const busy = { status: 503, json: { code: 'SERVER_BUSY' } };
 
-test('watches and requests have places', async () => {
+test('watches and requests are limited in number', async () => {
   await using server = await served({ limits: { watches: 2, requests: 4 } });
   const leave = new AbortController();
   const watch = (): Promise<Response> => fetch(`${server.url}/watch`, { signal: leave.signal });
@@ -24,7 +24,7 @@ test('watches and requests have places', async () => {
   await expect.poll(async () => (await fetch(`${server.url}/watch`)).status).toBe(200);
 });
 
-test('a request too many is refused, and health still answers', async () => {
+test('a request too many is refused, and health still responds', async () => {
   await using server = await served({ limits: { requests: 1 } });
   const leave = new AbortController();
   await fetch(`${server.url}/watch`, { signal: leave.signal });
@@ -34,7 +34,7 @@ test('a request too many is refused, and health still answers', async () => {
   await expect.poll(async () => (await request(`${server.url}/count`)).status).toBe(200);
 });
 
-test('a connection too many is answered once', async () => {
+test('a connection over the limit gets one response', async () => {
   await using server = await served({ limits: { connections: 1 } });
   const leave = new AbortController();
   await fetch(`${server.url}/watch`, { signal: leave.signal });
@@ -91,7 +91,7 @@ function exchange(url: string, bytes: string): Promise<string> {
   });
 }
 
-test('what is no request, or too long a head, is answered too', async () => {
+test('a malformed request, or one with too long headers, gets a response too', async () => {
   await using server = await served();
   expect(await exchange(server.url, 'nonsense\r\n\r\n')).toMatch(
     /^HTTP\/1.1 400 .+"SERVER_REQUEST_INVALID"\}$/s,

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { request } from '../request.ts';
 import { served } from '../served.ts';
 
-test('a browser is told which sites may send requests', async () => {
+test('a browser learns which sites may send requests', async () => {
   await using server = await served({ origins: ['https://friend.example'] });
   const ask = (origin: string): ReturnType<typeof request> =>
     request(`${server.url}/values/a`, {
@@ -22,7 +22,7 @@ test('a browser is told which sites may send requests', async () => {
   expect((await ask('https://attacker.example')).headers.get('access-control-allow-origin')).toBeNull();
 });
 
-test('without any, no page of another site is told anything', async () => {
+test('without allowed origins, no page of another site gets CORS headers', async () => {
   await using server = await served();
   const answer = await request(`${server.url}/entries`, {
     method: 'OPTIONS',

@@ -1,6 +1,7 @@
 /**
- * Proves that a program's own keys below `auth/` are served, and that the records of users and API keys between them are not: the
- * strongest token reads and deletes random ranges, and the answers are compared with a map of the program's keys alone.
+ * Proves that a program's own keys below `auth/` are served, and that the records of users and API keys
+ * between them are not: the strongest token reads and deletes random ranges, and the responses are compared
+ * with a map of the program's keys alone.
  */
 import { AUTH_RANGES, createArgon2AesGcmAuth, type AuthService } from '@htkv/auth';
 import { forSeeds, numberOf } from '@htkv/development/trials';

@@ -22,7 +22,7 @@ async function responseOf(begun: ClientRequest): Promise<IncomingMessage> {
   return ((await once(begun, 'response')) as [IncomingMessage])[0];
 }
 
-test('no given version uses up those of the store, and no timestamp lies far ahead', async () => {
+test('no given version uses up those of the store, and no timestamp is far ahead', async () => {
   await using server = await servedWithKeys();
   const narrow = await server.keyWith('write:tmp/');
   const set = async (key: Key, stamps: object): Promise<number[]> => {

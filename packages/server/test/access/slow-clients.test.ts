@@ -13,7 +13,7 @@ import { served, type Served } from '../served.ts';
 const limits = { memoryBytes: 500_000 };
 const busy = { status: 503, json: { code: 'SERVER_BUSY' } };
 
-/** Sends the head of a request, and no body. */
+/** Sends the headers of a request, and no body. */
 function begin({ url }: Served, line: string, headers = ''): Socket {
   const socket = connect(Number(new URL(url).port), '127.0.0.1').on('error', () => undefined);
   socket.write(`${line} HTTP/1.1\r\nHost: localhost\r\n${headers}\r\n`);
@@ -25,7 +25,7 @@ async function putLarge({ url }: Served): Promise<number> {
   return (await request(`${url}/values/large`, { method: 'PUT', body: new Uint8Array(300_000) })).status;
 }
 
-test('the head of a request has a time limit', () => {
+test('the headers of a request have a time limit', () => {
   expect(createHttpServer({ store: undefined! }, DEFAULT_LIMITS, {}).server.headersTimeout).toBe(60_000);
 });
 
@@ -44,7 +44,7 @@ test('a body that does not come loses its memory and its connection', async () =
   expect(await putLarge(server)).toBe(201);
 });
 
-test('the answer to a client that has left takes no memory', async () => {
+test('the response to a client that has left takes no memory', async () => {
   await using server = await served({ limits });
   await server.engine.put('large', new Uint8Array(300_000));
   const [asked, durable] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
@@ -74,7 +74,7 @@ test('long entries of imports, exports and watches are counted', async () => {
   expect(await putLarge(server)).toBe(201);
 });
 
-test('the places of pipelined requests are given back when their client leaves', async () => {
+test('the slots of pipelined requests are released when their client leaves', async () => {
   await using server = await served();
   const inFlight = async (): Promise<string | undefined> =>
     /_in_flight (\d+)/.exec((await request(`${server.url}/metrics`)).text)?.[1];
@@ -134,7 +134,7 @@ test('a body of very many values is refused before it is parsed', async () => {
   expect((await sendJson(`${server.url}/batch`, { commands })).status).toBe(200);
 });
 
-test('a short question cannot make the server read any amount', async () => {
+test('a short request cannot make the server read any amount', async () => {
   await using server = await served();
   await server.engine.put('k', new Uint8Array(1024 * 1024));
   const getEntry = vi.spyOn(server.engine, 'getEntry');
@@ -154,7 +154,7 @@ test('the body of a request to no route is not waited for', async () => {
   socket.destroy();
 });
 
-test('a client that sends a whole import before it reads hears what is wrong with it', async () => {
+test('a client that sends a whole import before it reads learns what is wrong with it', async () => {
   await using server = await served();
   const body = `wrong\n${' '.repeat(30_000_000)}`;
   const socket = begin(server, 'POST /import', `Content-Length: ${body.length}\r\n`);

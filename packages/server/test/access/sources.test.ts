@@ -16,7 +16,7 @@ beforeAll(async () => {
 });
 afterAll(() => server[Symbol.asyncDispose]());
 
-/** As `fetch`, which does not let a program choose `Host`. */
+/** A request with a chosen `Host`, which `fetch` does not allow. */
 function statusFor(
   headers: OutgoingHttpHeaders,
   path = '/entries',

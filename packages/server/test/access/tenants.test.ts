@@ -7,7 +7,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { servedWithKeys, type Key, type ServedWithKeys } from '../with-keys.ts';
 
-/** Resolves when the server has read the head of the request. Its body stays open. */
+/** Resolves when the server has read the headers of the request. Its body stays open. */
 async function begin(
   { url }: ServedWithKeys,
   { headers }: Key,

@@ -45,7 +45,7 @@ function send(token: string | undefined, path: string, method = 'GET', body?: un
   });
 }
 
-test('a store with API keys answers nothing without one, except for its health', async () => {
+test('a store with API keys serves nothing without one, except for its health', async () => {
   await tokenFor('read');
   for (const path of ['/entries', '/values/orders%2F1', '/kv/orders/1', '/watch', '/stats', '/count']) {
     const answer = await send(undefined, path);

@@ -22,7 +22,7 @@ async function behindBarrier<Result>(
 
 const positionOf = ({ headers }: Answer): string => headers.get('htkv-position')!;
 
-test('a read at a node that lags shows the latest write, behind one barrier; a local read shows the old value', async () => {
+test('a read at a node that lags shows the latest write, after one barrier; a local read shows the old value', async () => {
   const { log, a, b } = await servedPair();
   await b.send('PUT /values/k', 'old');
   log.isolate('b');
@@ -94,7 +94,7 @@ test('a node that got no request while there was a key needs a token afterwards 
   expect((await b.send('PUT /values/k', 'v')).status).toBe(401);
 });
 
-test('a watch goes on at a node that is behind its id', async () => {
+test('a watch continues at a node that lags behind its id', async () => {
   const { log, a, b } = await servedPair();
   log.isolate('b');
   const { sequence } = await a.cluster.commit([{ type: 'set', key: 'first', value: '' }]);
@@ -110,7 +110,7 @@ test('a watch goes on at a node that is behind its id', async () => {
   expect(text).toMatch(/^id: \d+\n\nid: \d+\nevent: set\ndata: \{"key":"second"/);
 });
 
-test('without the log, writes and linearizable reads get 503, and local reads and metrics go on', async () => {
+test('without the log, writes and linearizable reads get 503, and local reads and metrics still work', async () => {
   const log = new MemoryLog();
   const a = await servedNode(log, 'a');
   await a.cluster.put('k', 'v');

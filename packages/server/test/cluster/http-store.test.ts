@@ -16,7 +16,7 @@ describe.runIf(IS_FULL_SCALE)('local reads that go to each node in turn', () => 
   }, test);
 });
 
-test.for(['stops', 'ends by itself'])('calls and a watch go on when their node %s', async (how) => {
+test.for(['stops', 'ends by itself'])('calls and a watch continue when their node %s', async (how) => {
   const { a, b } = await servedPair();
   await using store = new HttpStore([a.url, b.url], { timeoutMs: 600_000 });
   await using watch = store.watch({ key: 'n' });

@@ -1,4 +1,7 @@
-/** Proves that a write with an `Idempotency-Key` is made once, in one commit, and gets its first answer at any node. */
+/**
+ * Proves that a write with an `Idempotency-Key` is made once, in one commit, and gets its first response at
+ * any node.
+ */
 import { until } from '@htkv/development/real-time';
 import { expect, test, vi } from 'vitest';
 

@@ -1,4 +1,7 @@
-/** Proves that only a short write which comes alone is synced by the thread that answers it, and only on a quick disk. */
+/**
+ * Proves that only a short write which comes alone is synced by the thread that handles it, and only on a
+ * quick disk.
+ */
 import type { Commit, SingleInput } from '@htkv/engine';
 import { expect, test, vi } from 'vitest';
 
@@ -9,7 +12,7 @@ import { LoneWrites } from '../../src/data/lone-writes.ts';
 const RESULT: Commit<number> = { applied: true, outcomes: [], existed: [], versions: [], sequence: 1 };
 const set = (bytes: number): SingleInput => ({ type: 'set', key: 'k', value: new Uint8Array(bytes) });
 
-test('the thread that answers commits what it can commit quickly', async () => {
+test('the thread that handles a request commits what it can commit quickly', async () => {
   const calls: string[] = [];
   let syncMs = 0;
   const store = {

@@ -138,7 +138,7 @@ test('an import takes gzip and a condition, and restores the media types of an e
   }
 });
 
-test('a wrong method is told the right ones', async () => {
+test('a wrong method gets the list of allowed ones', async () => {
   await using server = await served();
   const { status, headers } = await send(server.url, 'POST /values/a%ff', 'x');
   expect([status, headers.get('allow')]).toEqual([405, 'GET, HEAD, PUT, DELETE']);
@@ -162,7 +162,7 @@ test('pages may end at keys that no URL can hold', async () => {
   });
 });
 
-test('ranges tell the sequence from which a watch continues them', async () => {
+test('ranges report the sequence from which a watch continues them', async () => {
   await using server = await served();
   const { sequence } = await server.engine.commit([{ type: 'set', key: 'a', value: '' }]);
   for (const path of ['/entries', '/tree'])

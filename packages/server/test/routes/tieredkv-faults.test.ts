@@ -88,13 +88,13 @@ test('an absent key, a check and a deletion ask no bucket', async () => {
   expect(objects.requests).toBe(before);
 });
 
-test('a write is on disk when it is answered', async () => {
+test('a write is on disk when it is acknowledged', async () => {
   await using server = await served({}, { fsyncIntervalMs: 60_000 });
   await put(server.url, 'a');
   expect(server.engine.stats().durableSequence).toBe(1);
 });
 
-test('values move by their age, also from a disk that has room', async () => {
+test('values move by their age, also from a disk that has space', async () => {
   const objects = new MemoryObjects();
   await using server = await servedOver(objects, freshDirectory());
   const { url } = server;

@@ -1,6 +1,6 @@
 /**
- * Proves that programs written for TieredKV work unchanged: the lines of its README, as they stand there, get the answers that
- * it promises; and that its wrong answers are not copied.
+ * Proves that programs written for TieredKV work unchanged: the lines of its README, as they stand there, get
+ * the responses that it promises; and that its wrong responses are not copied.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 

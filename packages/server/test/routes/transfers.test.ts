@@ -55,7 +55,7 @@ test.for([
   }
 });
 
-test('what is wrong is told with its place, and what came before is kept', async () => {
+test('an error is reported with its position, and what came before is kept', async () => {
   await using server = await served();
   const send = (format: string, body: string | Uint8Array<ArrayBuffer>): Promise<Answer> =>
     request(`${server.url}/import?format=${format}`, { method: 'POST', body });

@@ -106,7 +106,7 @@ test('a version guards reads', async () => {
   expect((await request(`${values}/read`, { method: 'HEAD' })).headers.get('etag')).toBe(etag);
 });
 
-test('a download that broke goes on', async () => {
+test('an interrupted download resumes', async () => {
   const etag = (await put('part', '0123456789')).headers.get('etag')!;
   const get = async (range: string, headers: Headers = {}): Promise<unknown[]> => {
     const answer = await request(`${values}/part`, { headers: { range, ...headers } });
@@ -129,7 +129,7 @@ test('a download that broke goes on', async () => {
   expect(await get('bytes=0-9')).toEqual([200, '', null]);
 });
 
-test('a value goes when its time is over', async () => {
+test('a value expires', async () => {
   const expires = systemTime() + 100_000;
   await put(`timed?expires=${expires}`, 'x');
   expect((await request(`${values}/timed`)).headers.get('htkv-expires-at')).toBe(String(expires));

@@ -49,7 +49,7 @@ test('the id of the last event is where the next connection begins', async () =>
   let id = '0';
   while (seen.length < 31) {
     const found = await events(`${url}/watch`, (all) => all.length > 1, { 'last-event-id': id });
-    // A client may lose its connection behind any event.
+    // A client may lose its connection after any event.
     const kept = found.slice(0, 2 + (seen.length % 4));
     id = kept.at(-1)!.id!;
     seen.push(...changes(kept));
@@ -61,7 +61,7 @@ test('the id of the last event is where the next connection begins', async () =>
   expect(seen.at(-1)).toMatchObject({ event: 'delete', data: { key: 'key 0' } });
 });
 
-test('a watch tells new changes of its keys, and no hidden ones', async () => {
+test('a watch sends new changes of its keys, and no hidden ones', async () => {
   await using server = await served();
   const { engine, url } = server;
   await engine.put('a/1', 'old');
@@ -83,7 +83,7 @@ test('a watch tells new changes of its keys, and no hidden ones', async () => {
   await engine.flush();
 });
 
-test('a place that cannot be read from is refused before the events begin', async () => {
+test('a position that cannot be read from is refused before the events begin', async () => {
   await using server = await served(
     {},
     { maxSegmentSize: 4096, compactionIntervalMs: 0, tombstoneGraceMs: 0 },

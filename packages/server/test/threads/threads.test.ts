@@ -1,6 +1,6 @@
 /**
- * Proves that several threads are one server: whichever answers, a client finds the same data, limits and figures, and when one of
- * them dies nothing is lost.
+ * Proves that several threads are one server: whichever responds, a client finds the same data, limits and
+ * figures, and when one of them dies nothing is lost.
  */
 import { once } from 'node:events';
 import { createServer, request as httpRequest } from 'node:http';
@@ -23,7 +23,7 @@ const MANY = 64;
 
 interface Running {
   readonly url: string;
-  /** All that answer requests, except for the main one; those that have ended are among them. */
+  /** The HTTP worker threads, including those that have ended. */
   readonly threads: readonly Worker[];
   readonly stop: () => Promise<number>;
 }
@@ -110,7 +110,7 @@ test('data, figures and limits of namespaces are those of the whole server', asy
   expect(await stop()).toBe(0);
 });
 
-test.runIf(IS_FULL_SCALE)('every thread reads values that lie in a bucket', async () => {
+test.runIf(IS_FULL_SCALE)('every thread reads offloaded values', async () => {
   const DATA_DIR = freshDirectory();
   const objects = new MemoryObjects();
   const engine = await SingleNodeEngine.open({ dataDir: DATA_DIR });
@@ -145,7 +145,7 @@ test.runIf(IS_FULL_SCALE)('every thread reads values that lie in a bucket', asyn
   expect(await stop()).toBe(0);
 });
 
-test('places are those of the whole server', async () => {
+test('the limits apply to the whole server', async () => {
   const { url } = await started({ MAX_WATCHES: '5' });
   const leave = new AbortController();
   const answers = await many(() =>
@@ -179,7 +179,7 @@ test.runIf(IS_FULL_SCALE)(
     expect(count).toBeGreaterThanOrEqual(acknowledged.length);
     for (const key of acknowledged.slice(-100))
       expect((await send(`${url}/values/${key}`)).text).toBe(`${key}`);
-    // The requests that died with the thread hold no places.
+    // The requests that died with the thread hold no slots.
     await expect
       .poll(async () => (await send(`${url}/metrics`)).text)
       .toContain('\nhttp_requests_in_flight 1\n');

@@ -1,4 +1,7 @@
-/** Gives up a read whose answer never ends, and has nothing else to do. Its argument is the address of the server. */
+/**
+ * Gives up a read whose response never ends, and has nothing else to do. Its argument is the address of the
+ * server.
+ */
 import { jitter } from '@htkv/development/real-time';
 import { openS3 } from '../../src/objects/s3-objects.ts';
 

@@ -35,7 +35,7 @@ function optionsOf(changes: Partial<S3Options> = {}): S3Options {
   };
 }
 
-/** Of a caller who waits for as long as it takes. */
+/** The signal of a caller without a time-out. */
 const patient = new AbortController().signal;
 
 async function codeOf(call: Promise<unknown>): Promise<unknown> {
@@ -71,7 +71,7 @@ test('a long object goes up in one piece, and is whole', async () => {
   expect(server.requests.filter((method) => method === 'PUT')).toHaveLength(1);
 });
 
-test('what is read lies in the memory that the caller has for it', async () => {
+test('a read goes into the buffer of the caller', async () => {
   await objects.put('a', Buffer.from('0123456789'), patient);
   const memory = new Uint8Array(5);
   for (const [offset, expected] of [
@@ -83,13 +83,13 @@ test('what is read lies in the memory that the caller has for it', async () => {
   }
 });
 
-test.for([Buffer.from('short'), LARGE])('an upload whose answer is lost is known again', async (bytes) => {
+test.for([Buffer.from('short'), LARGE])('an upload whose response is lost is recognised', async (bytes) => {
   server.fault = 'lose the answer to an upload';
   await objects.put('a', bytes, patient);
   expect(Buffer.compare(server.objects.get('store/a')!, bytes)).toBe(0);
 });
 
-test.for(['busy', 'cut'] as const)('a read is repeated after an answer that is %s', async (fault) => {
+test.for(['busy', 'cut'] as const)('a read is repeated after a response that is %s', async (fault) => {
   await objects.put('a', Buffer.from('0123456789'), patient);
   server.fault = fault;
   expect(Buffer.from(await objects.read('a', 0, 10, patient)).toString()).toBe('0123456789');
@@ -169,12 +169,12 @@ async function printed(name: string, ...words: string[]): Promise<string> {
   return stdout.trim();
 }
 
-test('a program ends although a server has not sent all of an answer', async () => {
+test('a program ends although a server has not sent all of a response', async () => {
   await objects.put('a', Buffer.from('0123456789'), patient);
   Object.assign(server, { fault: 'stop in the middle', isLasting: true });
   expect(await printed('leaving-program.ts', server.endpoint)).toBe('given up');
 });
 
-test('a missing client is told, and only who has a bucket needs it', async () => {
+test('a missing client is reported, and only a tier with a bucket needs it', async () => {
   expect(await printed('without-client.ts')).toBe('TIERING_CLIENT_MISSING');
 });

@@ -1,6 +1,7 @@
 /**
- * As much of an S3 server as the tier uses, on loopback, which fails as real ones do: it hangs, is busy, cuts bodies short, and
- * does what it is told without an answer. Signatures are not checked, only the id of the access key.
+ * As much of an S3 server as the tier uses, on loopback, which fails as real ones do: it hangs, is busy, cuts
+ * bodies short, and applies requests without responding. Signatures are not checked, only the id of the
+ * access key.
  */
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';

@@ -72,10 +72,10 @@ export const addBackup: CommandDefinition = (program, context) => {
   addBucketOptions(addAnyStoreCommand(program, 'backup', EXAMPLE))
     .summary('save all entries of a store, also of one in use, to one file')
     .description(
-      'Write all entries, with versions and times, to FILE, as they are at the moment the command opens the store; a ' +
-        'service may keep writing. FILE appears when it is complete, on disk, and was read back and verified. Of values in ' +
-        'object storage it only has pointers, unless --with-values is given. A folder of namespaces or shards is ' +
-        'saved whole, at a moment when nothing writes to it.',
+      'Write all entries, with versions and times, to FILE, as they are at the moment the command opens ' +
+        'the store; a service may keep writing. FILE appears when it is complete, on disk, and was read ' +
+        'back and verified. Of values in object storage it only has pointers, unless --with-values is ' +
+        'given. A folder of namespaces or shards is saved whole, at a moment when nothing writes to it.',
     )
     .argument('<file>', "a new file, or '-' for standard output, which is not read back")
     .option('--with-values', 'also save the values in object storage, so that a restore needs no bucket')

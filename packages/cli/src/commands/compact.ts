@@ -30,9 +30,9 @@ export const addCompact: CommandDefinition = (program, context) => {
   addAnyStoreCommand(program, 'compact', EXAMPLE)
     .summary('free the space of what is not needed any more')
     .description(
-      'Copy what is still needed out of segments that hold garbage, remove those, and print what came of it. Done ' +
-        'when that and a new checkpoint are on disk. A segment in which something that is needed cannot be read stays as it is, and is reported ' +
-        'with file and byte; exit code 5 then.',
+      'Copy what is still needed out of segments that hold garbage, remove those, and print what came of ' +
+        'it. Done when that and a new checkpoint are on disk. A segment in which something that is needed ' +
+        'cannot be read stays as it is, and is reported with file and byte; exit code 5 then.',
     )
     .argument('[dir]', 'directory of the store, in place of --data-dir')
     .addOption(new Option('--plain', 'one plain line, and no figures').conflicts('json'))

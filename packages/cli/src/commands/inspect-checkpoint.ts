@@ -25,9 +25,10 @@ export function describeInspectCheckpoint(inspect: Command, context: CommandCont
   addStoreCommand(inspect, 'checkpoint', EXAMPLE)
     .summary('print what the checkpoint says')
     .description(
-      'Print what the checkpoint says that the manifest names, or another one that is still there: which position of the ' +
-        'log it shows, how many keys, which segments. All of it is read and compared with its checksums. Exit code 3 if ' +
-        'there is none, 5 if it is damaged, which costs nothing but time: the log is complete without it.',
+      'Print what the checkpoint says that the manifest names, or another one that is still there: which ' +
+        'position of the log it shows, how many keys, which segments. All of it is read and compared with ' +
+        'its checksums. Exit code 3 if there is none, 5 if it is damaged, which costs nothing but time: ' +
+        'the log is complete without it.',
     )
     .argument('[dir]', 'directory of the store, in place of --data-dir')
     .option('--id <number>', 'number of the checkpoint, as its file is named', positiveNumber)

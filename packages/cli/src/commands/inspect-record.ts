@@ -37,8 +37,8 @@ export function describeInspectRecord(inspect: Command, context: CommandContext)
   addEncodingOptions(addStoreCommand(inspect, 'record', EXAMPLE), 'KEY, and with --json keys and values,')
     .summary('print records of the log')
     .description(
-      'Print the record at an offset, or every record that a key has in the log, oldest first: what it was before it was ' +
-        'replaced or deleted. Exit code 3 if there is none.',
+      'Print the record at an offset, or every record that a key has in the log, oldest first: what it was ' +
+        'before it was replaced or deleted. Exit code 3 if there is none.',
     )
     .argument('[dir]', 'directory of the store, in place of --data-dir')
     .option('--key <key>', 'all records of KEY')

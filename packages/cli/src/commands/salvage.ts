@@ -32,9 +32,10 @@ export const addSalvage: CommandDefinition = (program, context) => {
   addCommand(program, 'salvage', EXAMPLE)
     .summary('save what is left of a damaged store')
     .description(
-      'Fill a new store in DST with every write of the store in SRC that is still valid, with its version and ' +
-        'times. SRC is only read. What cannot be read is printed, with file and byte. A key whose newest write is lost ' +
-        'comes back as it was before, so look at what was lost. DST appears when it is complete and checked.',
+      'Fill a new store in DST with every write of the store in SRC that is still valid, with its version ' +
+        'and times. SRC is only read. What cannot be read is printed, with file and byte. A key whose ' +
+        'newest write is lost comes back as it was before, so look at what was lost. DST appears when it ' +
+        'is complete and checked.',
     )
     .argument('<src>', 'directory of the damaged store')
     .argument('<dst>', 'directory that is empty or not there yet')

@@ -38,10 +38,11 @@ export const addShell: CommandDefinition = (program, context) => {
   addAnyStoreCommand(program, 'shell', EXAMPLE)
     .summary('type commands line by line')
     .description(
-      'Read commands line by line and run them on one store: get, put, list and all others, without htkvctl before ' +
-        'them. Words are split as a shell splits them. Tab completes commands, options and keys. Each line opens the store ' +
-        'again, so a service is kept out no longer than a line takes. Questions are not asked: give --yes. Lines from a ' +
-        'pipe end at the first that fails, with its exit code.',
+      'Read commands line by line and run them on one store: get, put, list and all others, without ' +
+        'htkvctl before them. Words are split as a shell splits them. Tab completes commands, options and ' +
+        'keys. Each line opens the store again, so a service is kept out no longer than a line takes. ' +
+        'Questions are not asked: give --yes. Lines from a pipe end at the first that fails, with its exit ' +
+        'code.',
     )
     .argument('[dir]', 'directory of the store, in place of --data-dir')
     .option('--history <file>', 'keep what was typed in a file, which then holds keys and values')

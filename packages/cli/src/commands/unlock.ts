@@ -23,10 +23,11 @@ export const addUnlock: CommandDefinition = (program, context) => {
   addStoreCommand(program, 'unlock', EXAMPLE)
     .summary('say which process has a store open for writing, and free it if that one is lost')
     .description(
-      'Say which process holds the lock of the store. If it runs, nothing is done (exit code 4); if it is gone, nothing ' +
-        'has to be done. If it ran on another machine that shares the directory over a network, or in a container where ' +
-        'the store could lock no file, that cannot be checked from here: then the lock is removed after a question. --yes ' +
-        'says that the process is known to be gone. Two writers would destroy the store.',
+      'Say which process holds the lock of the store. If it runs, nothing is done (exit code 4); if it is ' +
+        'gone, nothing has to be done. If it ran on another machine that shares the directory over a ' +
+        'network, or in a container where the store could lock no file, that cannot be checked from here: ' +
+        'then the lock is removed after a question. --yes says that the process is known to be gone. Two ' +
+        'writers would destroy the store.',
     )
     .argument('[dir]', 'directory of the store, in place of --data-dir')
     .option('-y, --yes', 'the holder is known to be gone: do not ask')

@@ -84,7 +84,7 @@ test('no checkpoint, or none of that number, is exit code 3', async () => {
   }
 });
 
-test('a damaged checkpoint is shown with the offsets, and check only warns, because the log is complete', async () => {
+test('a damaged checkpoint is shown with offsets, and is only a note of check', async () => {
   const dataDir = await storeWithCheckpoint();
   const path = fileOf(dataDir, 'checkpoint');
   damageAt(path, HEADER_BYTES + 3);

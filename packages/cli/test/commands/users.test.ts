@@ -175,7 +175,7 @@ test('an API key is made, rotated, listed and revoked; its token is printed once
   expect(await run(['apikey', 'create', 'bob', '--expires', 'tomorrow'])).toMatchObject({ code: 2 });
 });
 
-test('the master key is a file of encoded or raw bytes, and no part of it is printed when it is wrong', async () => {
+test('the master key file is encoded or raw, and a wrong key is never printed', async () => {
   const directory = freshDirectory();
   const dataDir = join(directory, 'store');
   const file = join(directory, 'master.key');

@@ -1,4 +1,4 @@
-/** `/entries` and `/count`: what has a prefix, or lies between two keys. */
+/** `/entries` and `/count`: the keys with a prefix, or between two bounds. */
 import { Type } from 'typebox';
 
 import { invalidRequest } from '../base/http-failure.ts';

@@ -22,7 +22,7 @@ async function behindBarrier<Result>(
 
 const positionOf = ({ headers }: Answer): string => headers.get('htkv-position')!;
 
-test('a read at a node that lags shows the latest write, after one barrier; a local read shows the old value', async () => {
+test('a lagging node shows the latest write after one barrier, and the old value locally', async () => {
   const { log, a, b } = await servedPair();
   await b.send('PUT /values/k', 'old');
   log.isolate('b');
@@ -110,7 +110,7 @@ test('a watch continues at a node that lags behind its id', async () => {
   expect(text).toMatch(/^id: \d+\n\nid: \d+\nevent: set\ndata: \{"key":"second"/);
 });
 
-test('without the log, writes and linearizable reads get 503, and local reads and metrics still work', async () => {
+test('without the log, writes and linearizable reads get 503; local reads and metrics work', async () => {
   const log = new MemoryLog();
   const a = await servedNode(log, 'a');
   await a.cluster.put('k', 'v');

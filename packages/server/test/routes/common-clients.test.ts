@@ -43,7 +43,7 @@ test('the type of a value is deleted with it', async () => {
   expect(server.engine.system('http/type').count()).toBe(1);
 });
 
-test('hex and base64 are checked at any length, and a value that no string could hold as text is base64', () => {
+test('hex and base64 are checked at any length, and a value too long for text is base64', () => {
   expect(bytesOfText('A'.repeat(40_000_000), 'base64')).toHaveLength(30_000_000);
   expect(bytesOfText('0'.repeat(40_000_000), 'hex')).toHaveLength(20_000_000);
   for (const text of ['A', 'AAAA=', 'A=A=', 'AA===', '='])

@@ -36,6 +36,15 @@ test('a prefixed view of one is a store too', async () => {
   expect(await store.keys().toArray()).toEqual([Buffer.from('part/a')].map((key) => new Uint8Array(key)));
 });
 
+test('the ttl of a put counts from the clock of the server', async () => {
+  await using store = await open();
+  Object.assign(store, { now: () => 0 });
+  await store.put('k', 'v', { ttl: 60_001 });
+  const { expiresAt, timestamp } = (await store.getEntry('k'))!;
+  expect(expiresAt! - timestamp).toBeGreaterThan(30_000);
+  expect(expiresAt! - timestamp).toBeLessThanOrEqual(60_001);
+});
+
 test('long ranges come in pages, and keys that no URL can have work too', async () => {
   await using store = await open();
   const keys = Array.from({ length: 2500 }, (_, index) => `k${String(index).padStart(5, '0')}`);

@@ -11,12 +11,14 @@ import {
   CodedError,
   commitCommand,
   keyBytes,
+  valueBytes,
   type ApplyOutcome,
   type BytesLike,
   type Commit,
   type CommitOptions,
   type Entry,
   type Position,
+  type PutOptions,
   type RangeContent,
   type RangeOptions,
   type SingleInput,
@@ -25,6 +27,7 @@ import {
   type StoreWatch,
   type WatchOptions,
 } from '@htkv/store';
+import { durabilityOf, setCommand } from '@htkv/store/internal';
 
 import { Connection } from '../connection/connection.ts';
 import {
@@ -154,7 +157,19 @@ export class HttpStore extends BaseStore {
   }
 
   /** Rejects with `CLIENT_COMMIT_UNKNOWN` if no response has arrived in time: the writes may have been made. */
-  override async commit(commands: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
+  override commit(commands: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
+    return this.#commit(commands, options);
+  }
+
+  /** A `ttl` counts from the server's clock, so a lock or a lease does not depend on that of this machine. */
+  override async put(key: BytesLike, value: BytesLike, options: PutOptions = {}): Promise<ApplyOutcome> {
+    if (options?.ttl === undefined) return super.put(key, value, options);
+    const command = setCommand({ now: () => this.now() }, keyBytes(key), valueBytes(value), options);
+    return (await this.#commit([command], durabilityOf(options), options.ttl)).outcomes[0]!;
+  }
+
+  /** `ttl` replaces the expiry times of the commands. */
+  async #commit(commands: readonly SingleInput[], options: CommitOptions, ttl?: number): Promise<Commit> {
     const { commands: checked, atomic, conditions = [] } = commitCommand(commands, options);
     const { ranges = [], durability } = options;
     const body = {
@@ -162,6 +177,8 @@ export class HttpStore extends BaseStore {
         ...command,
         key: toBase64(command.key),
         ...(command.type === 'set' ? { value: toBase64(command.value) } : {}),
+        // The server rounds seconds up to milliseconds.
+        ...(ttl === undefined ? {} : { expiresAt: undefined, ttl: Math.max(0, ttl - 0.5) / 1_000 }),
         encoding: 'base64',
       })),
       atomic,

@@ -117,7 +117,7 @@ export interface EngineContext {
   marks: ReadMarks | undefined;
 }
 
-type WriteCalls = Pick<Writes, 'single' | 'batch' | 'commit' | 'finishSync' | 'whenDone'>;
+type WriteCalls = Pick<Writes, 'single' | 'batch' | 'commit' | 'finishSync'>;
 
 export class KeySpace extends Reader implements SyncStore {
   readonly #engine: EngineContext;
@@ -496,7 +496,7 @@ export class KeySpace extends Reader implements SyncStore {
     { durability = this.#engine.config.durability }: DurabilityOption,
     key?: Uint8Array,
   ): Promise<void> {
-    const done = this.#writes.whenDone(durability);
+    const done = this.#engine.committer.whenDone(durability);
     return key === undefined ? done : this.#engine.locks.afterRelease(key, done);
   }
 
@@ -557,7 +557,6 @@ function systemWrites(writes: WriteCalls): WriteCalls {
     batch: (batch) => writes.batch(markedBatch(batch)),
     commit: (batch, isFollowed) => writes.commit(markedBatch(batch), isFollowed),
     finishSync: (level) => writes.finishSync(level),
-    whenDone: (level) => writes.whenDone(level),
   };
 }
 

@@ -28,7 +28,7 @@ import { checkSubmitOptions, KeyLocks, NO_OPTIONS } from '@htkv/store/internal';
 
 import { Clock } from '../base/clock.ts';
 import { nodeEnvironment, type Environment } from '../base/environment.ts';
-import { applyFailure, engineFollower } from '../base/failure.ts';
+import { applyFailure } from '../base/failure.ts';
 import { ReadMarks } from '../base/read-marks.ts';
 import { Committer } from '../commit/committer.ts';
 import type { WritingEngine } from '../compat/engine-types.ts';
@@ -81,18 +81,14 @@ export class SingleNodeEngine
       store,
       counter,
       clock,
-      // The fast path stamps by the last reading, which is only right for the system's clock.
-      systemTime: config.clock === undefined ? environment.systemTime : () => Number.NaN,
+      systemTime: environment.systemTime,
       committer,
       graceMs: decidedGraceMs(config),
-      wrapVersions: config.wrapVersions,
-      requireOpen: () => lifetime.requireOpen(),
-      requireLeader: () => {
-        if (config.follower) throw engineFollower();
-      },
-      beforeBatch:
+      config,
+      lifetime,
+      beforeCommand:
         config.tombstoneGraceBy === 'commands'
-          ? (batch, now) => this.#maintenance.compaction.noteCommandTime(commandTime(batch, now))
+          ? (command, now) => this.#maintenance.compaction.noteCommandTime(commandTime(command, now))
           : undefined,
       afterWrites: (count, isBatch) => this.#maintenance.afterWrites(count, isBatch),
     });
@@ -181,7 +177,7 @@ export class SingleNodeEngine
   ): Promise<AppliedEntry> {
     checkSubmitOptions(options);
     const [outcomes, sequence] = this.#writes.entry(entryOfCommands(commands, extraWrites));
-    await this.#writes.whenDone(options.durability ?? this.#config.durability);
+    await this.#committer.whenDone(options.durability ?? this.#config.durability);
     return { outcomes, sequence };
   }
 

@@ -2,7 +2,7 @@
  * The time according to commands, for stores in which commands rather than the clock decide the age of a
  * deletion.
  */
-import { isConditional, type BatchCommand } from '@htkv/state';
+import { isConditional, type Command } from '@htkv/state';
 
 import type { CheckedConfig } from '../config/store-config.ts';
 
@@ -12,12 +12,13 @@ export function decidedGraceMs(config: CheckedConfig): number {
 }
 
 /**
- * The earliest timestamp of a batch and its items, `now` where none is given; undefined for an empty batch.
+ * The earliest timestamp of a command and its items, `now` where none is given; undefined for an empty batch.
  * O(items).
  */
-export function commandTime(batch: BatchCommand, now: number): number | undefined {
-  let earliest = isConditional(batch) ? (batch.timestamp ?? now) : undefined;
-  for (const { timestamp = now } of batch.commands) {
+export function commandTime(command: Command, now: number): number | undefined {
+  if (command.type !== 'batch') return command.timestamp ?? now;
+  let earliest = isConditional(command) ? (command.timestamp ?? now) : undefined;
+  for (const { timestamp = now } of command.commands) {
     if (earliest === undefined || timestamp < earliest) earliest = timestamp;
   }
   return earliest;

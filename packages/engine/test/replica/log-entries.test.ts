@@ -114,7 +114,8 @@ test('an entry is there as a whole or not at all', async () => {
 
 test('a follower takes no other writes, and reads as ever', async () => {
   const engine = new SimulatedMachine().open({ follower: true });
-  await engine.applyEntry([set('a', '1', 1)]);
+  // After several entries the store appends without further checks, which must not let a single write in.
+  for (const version of [1, 2, 3]) await engine.applyEntry([set('a', '1', version)]);
   expect(engine.supports.writes).toBe(false);
   for (const write of [
     () => engine.putSync('a', '2'),

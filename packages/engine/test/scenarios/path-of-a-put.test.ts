@@ -24,7 +24,7 @@ test('a warm putSync that commits nothing, while the clock stands still, runs at
   expect(ran.putSync.length).toBeLessThanOrEqual(25);
 });
 
-test('an awaited put with a commit of its own runs at most 250 functions on the calling thread', () => {
+test('an awaited put with a commit of its own runs at most 225 functions on the calling thread', () => {
   expect(ran.awaitedPut.flat()).toContain('put');
-  expect(ran.awaitedPut.flat().length).toBeLessThanOrEqual(250);
+  expect(ran.awaitedPut.flat().length).toBeLessThanOrEqual(225);
 });

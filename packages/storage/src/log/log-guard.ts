@@ -19,6 +19,9 @@ import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
 import type { HybridLog } from './hybrid-log.ts';
 
+/** A local constant, since the compiler does not treat imported ones as constant, and each read checks it. */
+const IS_CLOSED = Field.isClosed;
+
 export class LogGuard {
   readonly #context: IndexContext;
   readonly #control: ControlBlock;
@@ -36,7 +39,7 @@ export class LogGuard {
 
   /** Whether this thread, or the one that opened the store, has closed it. */
   get hasEnded(): boolean {
-    return this.isClosed || this.#control.get(Field.isClosed) === 1;
+    return this.isClosed || this.#control.get(IS_CLOSED) === 1;
   }
 
   /** Whether the newest manifest marks the end of the log, so that the next write has to {@link reopen} it. */
@@ -46,7 +49,7 @@ export class LogGuard {
 
   /** Throws unless the store accepts writes: `STORAGE_ENDED`, `STORAGE_READ_ONLY`, `STORAGE_POISONED`. */
   requireWritable(): void {
-    if (this.#control.get(Field.isClosed) === 1) throw storeEnded();
+    if (this.#control.get(IS_CLOSED) === 1) throw storeEnded();
     if (this.#context.isReadOnly) {
       throw new CodedError('STORAGE_READ_ONLY', 'the store was opened for reading only');
     }

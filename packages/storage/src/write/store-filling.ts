@@ -14,6 +14,10 @@ import type { LogContext } from '../log/log-context.ts';
 import { Field, FillingState } from '../threads/store-fields.ts';
 import type { LockedWrites } from './locked-writes.ts';
 
+/** Local constants, since the compiler does not treat imported ones as constant, and each read checks them. */
+const FILLING = Field.filling;
+const NONE = FillingState.none;
+
 /** Position of the other store. */
 export interface FilledPosition {
   readonly lastSequence: number;
@@ -24,16 +28,18 @@ export interface FilledPosition {
 
 export class StoreFilling {
   readonly #context: LogContext;
+  readonly #control: LogContext['control'];
   readonly #writing: LockedWrites;
 
   constructor(context: LogContext, writing: LockedWrites) {
     this.#context = context;
+    this.#control = context.control;
     this.#writing = writing;
   }
 
   /** Throws `STORAGE_INCOMPLETE` during a snapshot install, and after one has failed. */
   requireNone(): void {
-    if (this.#context.control.get(Field.filling) === FillingState.none) return;
+    if (this.#control.get(FILLING) === NONE) return;
     throw storeIncomplete(this.#context.identity.directory);
   }
 

@@ -40,6 +40,21 @@ export async function acquireLock(store: KvStore, name: string, options: LockOpt
   const key = keyOf(store, name);
   const { ttl, signal, wait, value } = checkOptions(options);
   const claim: Claim = { store, key, value: utf8(`${crypto.randomUUID()}\n${value}`), ttl };
+  signal?.throwIfAborted();
+  const acquiring = claimWhenFree(claim, wait, signal);
+  if (signal === undefined) return acquiring;
+  // A call of a store that does not respond ends only with that store's own time-out.
+  const { promise: aborted, reject } = Promise.withResolvers<never>();
+  const giveUp = (): void => {
+    reject(signal.reason);
+    acquiring.then((lock) => lock.release()).catch(() => undefined);
+  };
+  signal.addEventListener('abort', giveUp);
+  return Promise.race([acquiring, aborted]).finally(() => signal.removeEventListener('abort', giveUp));
+}
+
+async function claimWhenFree(claim: Claim, wait: boolean, signal: AbortSignal | undefined): Promise<Lock> {
+  const { store, key } = claim;
   let last: { readonly version: number; readonly retryMs: number } | undefined;
   for (;;) {
     signal?.throwIfAborted();

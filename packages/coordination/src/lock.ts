@@ -2,9 +2,15 @@
  * A lock that is held: an entry with an expiry time, which its holder writes again after a third of that time. Its value has a
  * random id, by which the holder recognises it after a write whose outcome it has not learned.
  */
-import { CodedError, equalBytes, errorCode } from '@htkv/state';
-import type { Commit, CommitOptions, KvStore, SingleInput } from '@htkv/store';
-import { commitWithReceipt, joinTransaction, type AnyTransaction } from '@htkv/store/internal';
+import { CodedError, equalBytes, errorCode, utf8 } from '@htkv/state';
+import { PartOfStore, type Commit, type CommitOptions, type KvStore, type SingleInput } from '@htkv/store';
+import {
+  addLastStep,
+  commitWithReceipt,
+  joinTransaction,
+  type AnyTransaction,
+  type PrefixedTransaction,
+} from '@htkv/store/internal';
 
 export interface Lock extends AsyncDisposable {
   /** Higher than that of every earlier holder. Send it along to what the lock protects, which refuses lower ones. */
@@ -13,9 +19,9 @@ export interface Lock extends AsyncDisposable {
   readonly signal: AbortSignal;
   /** A commit of the store that is applied only while this lock is held. Else it rejects with `COORDINATION_LOCK_LOST`. */
   commit(commands: readonly SingleInput[], options?: CommitOptions): Promise<Commit>;
-  /** Makes a transaction of the same store depend on this lock. Rejects with `COORDINATION_LOCK_LOST`. */
-  check(transaction: AnyTransaction): Promise<void>;
-  /** Idempotent, and never rejects: if the store cannot be reached, the lock expires. */
+  /** Makes a transaction of the same store commit only while this lock is held. Else that rejects with `COORDINATION_LOCK_LOST`. */
+  check(transaction: AnyTransaction): void;
+  /** Idempotent, and never rejects: if the store cannot be reached, it resolves when the lock has expired. */
   release(): Promise<void>;
 }
 
@@ -69,12 +75,17 @@ export class HeldLock implements Lock {
     }
   }
 
-  async check(transaction: AnyTransaction): Promise<void> {
-    const { store, key, value } = this.#claim;
-    const found = await joinTransaction(store, transaction).get(key);
+  check(transaction: AnyTransaction): void {
+    const { store, key } = this.#claim;
+    const joined = joinTransaction(store, transaction);
+    const isView = store instanceof PartOfStore;
+    const wholeKey = isView ? store.whole.keys.add(key) : utf8(key);
     this.signal.throwIfAborted();
-    // The transaction may be older than the lock, so this does not end it.
-    if (found === undefined || !equalBytes(found, value)) throw lockLost('the transaction does not see it');
+    // The version of that moment: one that was read earlier would make each renewal a conflict.
+    addLastStep(isView ? (joined as PrefixedTransaction).whole : joined, async () => {
+      await this.#renewing;
+      return { key: wholeKey, version: await this.#confirm() };
+    });
   }
 
   release(): Promise<void> {
@@ -88,8 +99,10 @@ export class HeldLock implements Lock {
 
   async #release(): Promise<void> {
     this.#end('it was released');
-    await this.#renewing;
-    await withdraw(this.#claim);
+    const { promise: expired, resolve } = Promise.withResolvers<void>();
+    const timer = setTimeout(resolve, this.#claim.ttl);
+    await Promise.race([expired, Promise.resolve(this.#renewing).then(() => withdraw(this.#claim))]);
+    clearTimeout(timer);
   }
 
   /** Counts from before the write, so the holder gives up no later than the store does. */

@@ -96,8 +96,8 @@ test('a holder that has not noticed its loss commits nothing, and releases no la
   const first = await acquireLock(engine, 'job');
   await engine.delete('locks/job');
   await using second = await acquireLock(engine, 'job');
-  const inTransaction = engine.transaction(async (tx) => {
-    await first.check(tx);
+  const inTransaction = engine.transaction((tx) => {
+    first.check(tx);
     tx.put('protected', '');
   });
   expect([await codeOf(inTransaction), await codeOf(first.commit(WRITE)), first.signal.aborted]).toEqual([
@@ -108,6 +108,35 @@ test('a holder that has not noticed its loss commits nothing, and releases no la
   await first.release();
   await engine.transaction((tx) => second.check(tx));
   expect(engine.has('protected')).toBe(false);
+});
+
+test('a transaction that lasts for several renewals runs once', async () => {
+  const view = prefixed(engine, 'app/');
+  await using lock = await acquireLock(view, 'job', { ttl: 1_000 });
+  const attempt = await view.transaction(async (tx) => {
+    lock.check(tx);
+    await pass(3_000);
+    tx.put('protected', '');
+    return tx.attempt;
+  });
+  expect([attempt, view.has('protected'), lock.signal.aborted]).toEqual([1, true, false]);
+});
+
+test('a store that does not respond holds up neither a signal nor a release, and a late lock is given back', async () => {
+  const view = prefixed(engine, '');
+  const held = await acquireLock(view, 'held', { ttl: 1_000 });
+  const frozen = Promise.withResolvers<void>();
+  vi.spyOn(view, 'getEntry').mockImplementation(((key: string) =>
+    frozen.promise.then(() => engine.getEntry(key))) as never);
+  const controller = new AbortController();
+  const waiting = acquireLock(view, 'job', { signal: controller.signal });
+  await pass(100);
+  controller.abort(new Error('enough'));
+  await expect(waiting).rejects.toThrow('enough');
+  await Promise.all([held.release(), pass(1_000)]);
+  frozen.resolve();
+  await pass(300);
+  expect(engine.size).toBe(0);
 });
 
 test('a signal ends the waiting, and bad input writes nothing', async () => {

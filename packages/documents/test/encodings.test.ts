@@ -46,6 +46,17 @@ test('every structured value comes back as it was, also compressed and encrypted
   );
 });
 
+test('a text that begins with a byte order mark is not written at the start of a string, where a decoder may drop it', () => {
+  const text = `\ufeff${'a'.repeat(100)}`;
+  const value = { [text]: new Set([text, text.slice(1)]), 1: new Map([[text, [new Date(5), -0]]]) };
+  const bytes = Buffer.from(structured().encode(value));
+  expect([bytes.includes(' \ufeff'), bytes.includes('\x67\ufeff'), structured().decode(bytes)]).toEqual([
+    true,
+    false,
+    value,
+  ]);
+});
+
 test('any bytes decode or are refused with a code', () => {
   fc.assert(
     fc.property(

@@ -119,7 +119,11 @@ test('a later index is built beside writes, continues in the next program, and i
   const failing = {
     of: (user: User) => ((calls += 1) > 500 ? (undefined as never as number[]).slice() : DAY.of(user)),
   };
-  await expect((await indexed(usersIn(engine), { day: failing })).ready()).rejects.toThrow(TypeError);
+  await expect((await indexed(usersIn(engine), { day: failing })).ready()).rejects.toMatchObject({
+    code: 'DOCUMENTS_BUILD_FAILED',
+    index: 'day',
+    cause: expect.any(TypeError),
+  });
   const of = vi.fn<typeof DAY.of>(DAY.of);
   const people = await indexed(usersIn(engine), { day: { of } });
   expect(await codeOf(engine.transaction((tx) => people.in(tx).by.day.count()))).toBe(
@@ -148,6 +152,7 @@ test('a program that cannot keep an index reads, but does not write, until the i
   await filled(engine, 10);
   const old = await indexed(usersIn(engine), { day: DAY });
   const later = await indexed(usersIn(engine), { day: { of: ({ email }) => [email], version: 1 } });
+  await indexed(usersIn(engine), { day: DAY });
   expect(await later.by.day.get(['3@'])).toMatchObject({ day: 3 });
   expect([await codeOf(old.put([1], { email: '' })), await codeOf(old.by.day.count()), old.count()]).toEqual([
     'DOCUMENTS_INDEX_UNKNOWN',

@@ -1,10 +1,19 @@
 /** Values as CBOR, which has what JSON lacks: `Date`, `Map`, `Set`, `bigint` and bytes. */
 import { ArgumentTypeError, CodedError } from '@htkv/state';
 import type { Encoding } from '@htkv/store';
-import { Encoder } from 'cbor-x';
+import { Encoder, Tag } from 'cbor-x';
 
 /** Deeper values are refused, and so are those that contain themselves. */
 const DEPTH_MAX = 256;
+
+/** The decoder drops a byte order mark at the start of a long text. A value with one has this tag, and a blank before each text. */
+const PADDED_TEXTS = 0x68746b76;
+
+/** What a value has that needs another encoding. */
+interface Findings {
+  hasNegativeZero: boolean;
+  hasByteOrderMark: boolean;
+}
 
 // Plain maps with the shortest headers and untagged byte strings, which any CBOR tool reads. A `Map` has tag 259.
 const OPTIONS = { useRecords: false, variableMapSize: true, tagUint8Array: false, copyBuffers: true };
@@ -21,25 +30,35 @@ export function structured<Value = unknown>(): Encoding<Value> {
 }
 
 function encode(value: unknown): Uint8Array {
-  const found = { hasNegativeZero: false };
+  const found = { hasNegativeZero: false, hasByteOrderMark: false };
   check(value, 0, found);
-  return (found.hasNegativeZero ? floatCodec : codec).encode(value);
+  const item = found.hasByteOrderMark
+    ? new Tag(
+        withTexts(value, (text) => ` ${text}`),
+        PADDED_TEXTS,
+      )
+    : value;
+  return (found.hasNegativeZero ? floatCodec : codec).encode(item);
 }
 
 function decode(bytes: Uint8Array): unknown {
   try {
     // Byte strings come back in the class of the source.
-    return codec.decode(new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length));
+    const item: unknown = codec.decode(new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length));
+    return item instanceof Tag && item.tag === PADDED_TEXTS
+      ? withTexts(item.value, (text) => text.slice(1))
+      : item;
   } catch {
     // The error of the decoder may quote the value.
     throw new CodedError('ENGINE_NOT_DECODABLE', 'expected the value to be CBOR');
   }
 }
 
-function check(value: unknown, depth: number, found: { hasNegativeZero: boolean }): void {
+function check(value: unknown, depth: number, found: Findings): void {
   if (typeof value !== 'object' || value === null) {
     if (typeof value === 'string' && !value.isWellFormed()) refuse('half of a surrogate pair');
     if (typeof value === 'function' || typeof value === 'symbol') refuse(`a ${typeof value}`);
+    found.hasByteOrderMark ||= typeof value === 'string' && value.startsWith('\ufeff');
     found.hasNegativeZero ||= Object.is(value, -0);
     return;
   }
@@ -48,6 +67,7 @@ function check(value: unknown, depth: number, found: { hasNegativeZero: boolean 
   if (prototype === Object.prototype || prototype === null) {
     for (const name of Object.keys(value)) {
       if (name === '__proto__' || !name.isWellFormed()) refuse('a property whose name CBOR would change');
+      found.hasByteOrderMark ||= name.startsWith('\ufeff');
       check((value as Record<string, unknown>)[name], depth + 1, found);
     }
     // The encoder would take such an object for a list.
@@ -59,6 +79,18 @@ function check(value: unknown, depth: number, found: { hasNegativeZero: boolean 
     // CBOR has seconds, whose fractions are no longer exact after the year 70,000 or so.
     if (Math.round((time / 1_000) * 1_000) !== time) refuse('an invalid Date, or one too far from today');
   } else if (!(value instanceof Uint8Array)) refuse(`an instance of ${value.constructor?.name ?? 'a class'}`);
+}
+
+/** A copy of a checked value, with all texts and names of properties converted. */
+function withTexts(value: unknown, convert: (text: string) => string): unknown {
+  const copy = (item: unknown): unknown => withTexts(item, convert);
+  if (typeof value === 'string') return convert(value);
+  if (typeof value !== 'object' || value === null || value instanceof Date || value instanceof Uint8Array)
+    return value;
+  if (Array.isArray(value)) return value.map(copy);
+  if (value instanceof Set) return new Set(Array.from(value, copy));
+  const pairs = copy(value instanceof Map ? [...value] : Object.entries(value)) as [string, unknown][];
+  return value instanceof Map ? new Map(pairs) : Object.fromEntries(pairs);
 }
 
 function refuse(found: string): never {

@@ -128,7 +128,7 @@ export class Collection {
   }
 }
 
-export function isDefinedAs(stored: StoredIndex, { unique, version }: CheckedDefinition): boolean {
+function isDefinedAs(stored: StoredIndex, { unique, version }: CheckedDefinition): boolean {
   return stored.unique === unique && stored.version === version;
 }
 

@@ -10,7 +10,7 @@ export type Terms = readonly KeyPart[];
 export type IndexDefinition<Document> = {
   /** Whether no two documents may have the same terms. */
   readonly unique?: boolean | undefined;
-  /** Change it when the function changes: the index is then built again. 0 unless given. */
+  /** Raise it when the function or `unique` changes: the index is then built again. 0 unless given. */
   readonly version?: number | undefined;
 } & (
   | {

@@ -3,11 +3,11 @@
  * condition, so from its registration on an index is kept by all writers, and the build only has to pass each key once.
  */
 import { setImmediate } from 'node:timers/promises';
-import { errorCode } from '@htkv/state';
+import { CodedError, errorCode } from '@htkv/state';
 import type { Awaitable, StoreTransaction } from '@htkv/store';
 
-import { catalogOf, isDefinedAs, type Catalog, type Collection, type StoredIndex } from './collection.ts';
-import { entryChanges, readAll } from './entry-changes.ts';
+import { catalogOf, type Catalog, type Collection, type Index, type StoredIndex } from './collection.ts';
+import { entryChanges, readAll, type EntryChange } from './entry-changes.ts';
 
 const DOCUMENTS_PER_COMMIT = 128;
 /** A crash loses only the last steps, which are made again. */
@@ -21,12 +21,13 @@ export class IndexBuilds {
     this.#collection = collection;
   }
 
-  /** Adds the indexes that the catalog lacks, or has in another version. Writes nothing if there are none. */
+  /** Adds the indexes that the catalog lacks, or has in a lower version: an old program that starts again takes none back. Writes nothing if there are none. */
   async register(): Promise<void> {
     const { definitions, view } = this.#collection;
     await this.#change(async (catalog, transaction) => {
       const added = [...definitions.values()].filter(
-        (each) => !catalog.indexes.some((stored) => stored.name === each.name && isDefinedAs(stored, each)),
+        (each) =>
+          !catalog.indexes.some((stored) => stored.name === each.name && stored.version >= each.version),
       );
       if (added.length === 0) return undefined;
       const isComplete =
@@ -107,7 +108,15 @@ export class IndexBuilds {
       keys.map((key) => collection.documentKey(key)),
     );
     const changes = keys.map((key, at) => ({ key, before: undefined, after: documents[at] }));
-    for (const entry of await entryChanges(collection, transaction, [index], changes)) {
+    let entries: EntryChange[];
+    try {
+      entries = await entryChanges(collection, transaction, [index], changes);
+    } catch (error) {
+      for (const { key, after } of changes)
+        if (after !== undefined) this.#requireTerms(index, key, after.value);
+      throw error;
+    }
+    for (const entry of entries) {
       if (entry.type === 'set') transaction.put(entry.key, entry.value, { expiresAt: entry.expiresAt });
     }
     if (keys.length === limit) {
@@ -121,6 +130,20 @@ export class IndexBuilds {
     transaction.put(collection.catalogKey, JSON.stringify({ ...catalog, indexes }));
     transaction.delete(progressKey);
     return true;
+  }
+
+  /** Throws `DOCUMENTS_BUILD_FAILED`, whose `key` is not enumerable, so that a logged error does not show it. */
+  #requireTerms(index: Index, key: Uint8Array, value: Uint8Array): void {
+    try {
+      index.termsOf(this.#collection.decode(value, key));
+    } catch (cause) {
+      const message = `the index ${JSON.stringify(index.name)} cannot be built: a document cannot be decoded, or has no terms`;
+      const error = new CodedError('DOCUMENTS_BUILD_FAILED', message, { cause });
+      throw Object.defineProperties(error, {
+        index: { value: index.name, enumerable: true },
+        key: { value: key },
+      });
+    }
   }
 
   /** False if `change` returns undefined. */

@@ -20,7 +20,7 @@ import {
   type TransactionEntry,
   type TransactionPutOptions,
 } from '@htkv/store';
-import { KeyLocks, unsupported, whenReady } from '@htkv/store/internal';
+import { KeyLocks, partOf, unsupported, whenReady } from '@htkv/store/internal';
 
 import type { Collection, EntryReader } from './collection.ts';
 import { entryChanges, readAll, type DocumentChange, type EntryChange } from './entry-changes.ts';
@@ -174,6 +174,7 @@ export function writeInTransaction(
     });
   const earlier = pending.get(whole);
   const written = earlier === undefined ? write() : earlier.then(write, write);
-  if (written instanceof Promise) pending.set(whole, written);
-  return written;
+  if (!(written instanceof Promise)) return written;
+  pending.set(whole, written);
+  return partOf(whole, written);
 }

@@ -44,6 +44,20 @@ test.for(KINDS)('on %s, indexes agree with their documents after concurrent writ
   });
 });
 
+test('over HTTP, a transaction waits for a write that its function has not awaited, and fails with it', async () => {
+  const [store] = await openTwo('a server');
+  const people = await openPeople(store, 'people/', true);
+  const person = { email: 1, tags: new Set([1]) };
+  await store.transaction((tx) => void people.in(tx).put([1], person));
+  await expect(store.transaction((tx) => void people.in(tx).put([2], person))).rejects.toThrow(
+    'the same terms',
+  );
+  await store.transaction((tx) =>
+    Promise.resolve(people.in(tx).put([3], person)).catch(() => people.in(tx).delete([1])),
+  );
+  expect(await people.count()).toBe(0);
+});
+
 test('they agree after their writers were killed', () =>
   forSeeds('documents under kills', 4, async (seed) => {
     const dataDir = mkdtempSync(join(tmpdir(), 'htkv-documents-'));

@@ -42,3 +42,4 @@ export { unsupported } from '../base/failure.ts';
 export type { EncodingOption, InputOf, OutputOf } from '../views/encoded-store.ts';
 export type { PrefixedTransaction } from '../views/prefixed-store.ts';
 export { checkStore } from '../store/kv-store.ts';
+export { addLastStep, partOf, runLastSteps } from '../transaction/last-steps.ts';

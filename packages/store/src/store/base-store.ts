@@ -36,6 +36,7 @@ import {
 import { clearInBatches, type SubmitDeletes } from '../transaction/clear.ts';
 import { KeyLocks } from '../transaction/key-locks.ts';
 import type { StoreTransaction, TransactionOptions } from '../transaction/kv-transaction.ts';
+import { runLastSteps } from '../transaction/last-steps.ts';
 import { runTransaction, type Applied, type Attempted } from '../transaction/run-transaction.ts';
 import type { WatchOptions } from '../watch/change.ts';
 import type { KvStore, StoreSupport, StoreWatch } from './kv-store.ts';
@@ -190,7 +191,9 @@ export abstract class BaseStore implements KvStore {
     transaction.store = this;
     try {
       const result = await body(transaction);
-      return { result, command: await transaction.command() };
+      const added = await runLastSteps(transaction.lastSteps ?? []);
+      const command = await transaction.command();
+      return { result, command: { ...command, conditions: [...command.conditions, ...added] } };
     } catch (error) {
       // The function may have failed because it saw an inconsistent state.
       const { conditions, ranges } = await transaction.command();

@@ -12,6 +12,7 @@ import { keyBytes, valueBytes, type BytesLike } from '../input/key-bytes.ts';
 import { checkReleasedOptions } from '../input/warnings.ts';
 import { expiryOf } from '../input/write-options.ts';
 import type { TransactionPutOptions } from './kv-transaction.ts';
+import type { LastStep } from './last-steps.ts';
 import { OwnWrites } from './own-writes.ts';
 
 const NO_OPTIONS: TransactionPutOptions = Object.freeze({});
@@ -24,6 +25,8 @@ export abstract class WritingTransaction {
   readonly attempt: number;
   /** The store whose `transaction` made it, if that is known. */
   store: object | undefined;
+  /** See `addLastStep`. */
+  lastSteps: LastStep[] | undefined;
   protected readonly writes: OwnWrites = new OwnWrites();
   /** Writes of system keys, in order. Reads do not see them. */
   protected readonly systemWrites: CopiedInput[] = [];

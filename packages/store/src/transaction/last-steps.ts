@@ -1,0 +1,42 @@
+/** What a layer above a store does in a transaction after its function has returned, and before it commits. */
+import { unsupported } from '../base/failure.ts';
+
+/** A key must have this version at the commit; `undefined` means that it must be absent. */
+interface KeyCondition {
+  readonly key: Uint8Array;
+  readonly version: number | undefined;
+}
+
+/** A step may give a condition of the commit. If it rejects, so does the transaction. */
+export type LastStep = () => Promise<KeyCondition | void>;
+
+/** Throws `ENGINE_UNSUPPORTED` for a synchronous transaction, and for that of a program's own store. */
+export function addLastStep(transaction: object, step: LastStep): void {
+  const own = transaction as { readonly store?: object; lastSteps?: LastStep[] };
+  if (own.store === undefined) throw unsupported('steps before the commit of this transaction');
+  (own.lastSteps ??= []).push(step);
+}
+
+/** Runs the steps one after the other, and returns their conditions. */
+export async function runLastSteps(steps: readonly LastStep[]): Promise<KeyCondition[]> {
+  const conditions: KeyCondition[] = [];
+  for (const step of steps) conditions.push(...[(await step()) ?? []].flat());
+  return conditions;
+}
+
+/** Makes a transaction wait for `work`. Its failure fails the transaction, unless the program has awaited the result. */
+export function partOf(transaction: object, work: Promise<void>): Promise<void> {
+  let isAwaited = false;
+  work.catch(() => undefined);
+  addLastStep(transaction, () =>
+    work.catch((error: Error) => (isAwaited ? undefined : Promise.reject(error))),
+  );
+  // `await` calls the `then` of this object, and would skip that of a real promise.
+  const observed = (...handlers: Parameters<Promise<void>['then']>): Promise<unknown> => {
+    isAwaited = true;
+    return work.then(...handlers);
+  };
+  return Object.defineProperty(Object.create(Promise.prototype) as Promise<void>, 'then', {
+    value: observed,
+  });
+}

@@ -17,6 +17,8 @@ import {
   type Commit,
   type CommitOptions,
   type Entry,
+  type ExpiryWatch,
+  type ExpiryWatchOptions,
   type Position,
   type PutOptions,
   type RangeContent,
@@ -75,7 +77,7 @@ const OPTION_RULES = {
   refused: { prefix: USE_A_PART, base: USE_A_PART, namespace: 'end the URL with /ns/<name>' },
   insteadOfValue: 'pass { token } or { timeoutMs }',
 };
-const WATCH_NAMES = ['since', 'signal', 'key', 'prefix', 'gt', 'gte', 'lt', 'lte'];
+const WATCH_NAMES = ['since', 'signal', 'expiry', 'key', 'prefix', 'gt', 'gte', 'lt', 'lte'];
 
 const TIMEOUT_MS = 30_000;
 /** Longer keys make URLs that servers refuse. */
@@ -192,13 +194,15 @@ export class HttpStore extends BaseStore {
   }
 
   /** Reconnects by itself, and continues where it was. */
-  override watch(options: WatchOptions<Position> = {}): StoreWatch {
+  override watch(options: ExpiryWatchOptions<Position>): ExpiryWatch<Position>;
+  override watch(options?: WatchOptions<Position>): StoreWatch;
+  override watch(options: Partial<ExpiryWatchOptions<Position>> = {}): ExpiryWatch<Position> {
     const keys = checkFollow(options);
-    const { since, signal, persistent } = options;
+    const { since, signal, persistent, expiry = false } = options;
     // `fetch` cannot let the process end while a response is open.
     if (persistent === false)
       checkReleasedOptions({ persistent }, 'watch of HttpStore', { known: WATCH_NAMES });
-    const watch = new HttpWatch(this.#connection, { bounds: boundTexts(keys), since, signal });
+    const watch = new HttpWatch(this.#connection, { bounds: boundTexts(keys), since, signal, expiry });
     this.#beginning.add(watch.begun);
     void watch.begun.then(() => this.#beginning.delete(watch.begun));
     return watch;

@@ -2,14 +2,14 @@
  * Changes of a store on a server, each once and in order. A group of changes is returned when all of it has come; if the
  * connection breaks before, the watch asks again for what follows the last group.
  */
-import { CodedError, type Change, type Position } from '@htkv/store';
+import { CodedError, type Change, type ExpireChange, type Position } from '@htkv/store';
 import { BufferedStream } from '@htkv/store/internal';
 
 import { canRetry, pause, type Connection } from '../connection/connection.ts';
 import { readEvents, type EventBlock } from '../wire/event-reader.ts';
 import { fromBase64, type JsonEntry } from '../wire/wire.ts';
 
-type Item = Change<Position>;
+type Item = Change<Position> | ExpireChange<Position>;
 
 /** Changes that the store has made visible together, and the position after them. */
 interface Group {
@@ -22,6 +22,7 @@ export interface WatchQuery {
   readonly bounds: Readonly<Record<string, string>>;
   readonly since: Position | undefined;
   readonly signal: AbortSignal | undefined;
+  readonly expiry: boolean;
 }
 
 const PAUSE_MS = 500;
@@ -112,6 +113,7 @@ export class HttpWatch extends BufferedStream<Item, Position> {
     alive: AbortSignal,
   ): Promise<ReadableStream<Uint8Array>> {
     const query = new URLSearchParams({ ...this.#query.bounds, encoding: 'base64' });
+    if (this.#query.expiry) query.set('expiry', 'true');
     if (since !== undefined) query.set('since', String(since));
     return this.#connection.follow(`watch?${query.toString()}`, AbortSignal.any([over, alive]));
   }
@@ -125,7 +127,7 @@ function changeOf({ id, event, data }: EventBlock): Item {
   }
   const { key, value, version, timestamp, expiresAt } = JSON.parse(data) as JsonEntry;
   const change = { sequence: positionOf(id), key: fromBase64(key), version, timestamp };
-  if (event === 'delete') return { type: 'delete', ...change };
+  if (event === 'delete' || event === 'expire') return { type: event, ...change };
   const set = { type: 'set', ...change, value: fromBase64(value) } as const;
   return expiresAt === undefined ? set : { ...set, expiresAt };
 }

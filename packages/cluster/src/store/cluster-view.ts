@@ -10,6 +10,8 @@ import {
   type CommitOptions,
   type DurabilityOption,
   type Entry,
+  type ExpiryWatch,
+  type ExpiryWatchOptions,
   type KvStore,
   type PortableSnapshot,
   type Position,
@@ -139,7 +141,9 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
   }
 
   /** Positions are the same at every node. For one that another node has returned, call `reach` first. */
-  watch(options?: WatchOptions<Position>): StoreWatch {
+  watch(options: ExpiryWatchOptions<Position>): ExpiryWatch<Position>;
+  watch(options?: WatchOptions<Position>): StoreWatch;
+  watch(options?: WatchOptions<Position>): ExpiryWatch<Position> {
     this.#context.running.node.requireOpen();
     return this.#keys.watch(options);
   }

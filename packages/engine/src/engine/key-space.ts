@@ -32,6 +32,8 @@ import {
   type DurabilityOption,
   type EntryInput,
   type ExpiryOptions,
+  type ExpiryWatch,
+  type ExpiryWatchOptions,
   type KvSnapshot,
   type KvTransaction,
   type PutOptions,
@@ -89,6 +91,7 @@ import { Reader } from '../read/reader.ts';
 import { readWith, Snapshot, type LeakedSnapshots } from '../read/snapshot.ts';
 import { attemptOn, runTransactionSync, type Transaction } from '../transaction/transaction.ts';
 import { ChangeFeeds } from '../watch/change-feeds.ts';
+import { expiringStore } from './expiring-store.ts';
 import type { Writes } from '../write/writes.ts';
 import type { Lifetime } from './lifetime.ts';
 
@@ -217,8 +220,10 @@ export class KeySpace extends Reader implements SyncStore {
     return readWith(new Snapshot(this.#reads), read);
   }
 
-  watch(options?: WatchOptions): Watch {
-    return this.#feeds.watch(options);
+  watch(options: ExpiryWatchOptions): ExpiryWatch;
+  watch(options?: WatchOptions): Watch;
+  watch(options: WatchOptions = {}): ExpiryWatch {
+    return this.#feeds.watch(options, (range) => expiringStore(this.#engine, this.#reads, range));
   }
 
   get commitLog(): CommitLog {

@@ -1,16 +1,19 @@
 /** Watches and the commit log of an engine. */
 import type { LogFeed } from '@htkv/storage';
-import type {
-  Change,
-  ChangeSource,
-  ChangeStream,
-  CommitLog,
-  CommitLogOptions,
-  CommittedChange,
-  SourceOptions,
-  Watch,
-  WatchOptions,
+import {
+  boundsOf,
+  type Change,
+  type ChangeSource,
+  type ChangeStream,
+  type CommitLog,
+  type CommitLogOptions,
+  type CommittedChange,
+  type ExpiryWatch,
+  type ExpiryWatchOptions,
+  type RangeOptions,
+  type SourceOptions,
 } from '@htkv/store';
+import { ExpiringSource, type ExpiringStore } from '@htkv/store/internal';
 
 import type { Environment } from '../base/environment.ts';
 import { checkRead, checkSource, checkWatch, type FeedOptions } from './feed-options.ts';
@@ -42,10 +45,15 @@ export class ChangeFeeds implements CommitLog {
     this.#sources = { signal: feed.signal, waiting, isOpen };
   }
 
-  watch(options: WatchOptions = {}): Watch {
+  /** `expiring` is only called with the option `expiry`. */
+  watch(options: Partial<ExpiryWatchOptions>, expiring: (range: RangeOptions) => ExpiringStore): ExpiryWatch {
     this.#lifetime.requireOpen();
-    const checked = checkWatch(options, () => this.#feed.bounds());
-    return this.#stream<Change>({ ...checked, space: this.#space });
+    const checked = { ...checkWatch(options, () => this.#feed.bounds()), space: this.#space };
+    if (options.expiry !== true) return this.#stream<Change>(checked);
+    const { keys } = checked;
+    const changes = new LogSource<Change>(this.#sources, this.#feed.open(checked), keys);
+    const source = new ExpiringSource(changes, expiring(keys === undefined ? {} : boundsOf(keys)));
+    return new SourceStream(source, checked, this.#environment);
   }
 
   read(options: CommitLogOptions = {}): ChangeStream<CommittedChange> {

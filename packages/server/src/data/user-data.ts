@@ -6,11 +6,12 @@ import { Buffer } from 'node:buffer';
 
 import type {
   Awaitable,
-  Change,
   Commit,
   CommitOptions,
   DurabilityOption,
   Entry,
+  ExpiryWatch,
+  ExpiryWatchOptions,
   Position,
   RangeContent,
   RangeOptions,
@@ -252,19 +253,22 @@ export class UserData {
     since: _since,
     signal: _signal,
     persistent: _persistent,
+    expiry: _expiry,
     ...range
-  }: WatchOptions<Position>): void {
+  }: Partial<ExpiryWatchOptions<Position>>): void {
     if (key === undefined) this.requireRange('read', range);
     else this.requireKey('read', bytesOf(key));
   }
 
-  watch(options: WatchOptions<Position>): StoreWatch {
+  watch(options: ExpiryWatchOptions<Position>): ExpiryWatch<Position>;
+  watch(options: WatchOptions<Position>): StoreWatch;
+  watch(options: WatchOptions<Position>): ExpiryWatch<Position> {
     this.requireWatch(options);
     return this.#store.watch(options);
   }
 
   /** The changes of a watch that may be shown. */
-  visible(changes: readonly Change<Position>[]): readonly Change<Position>[] {
+  visible<Item extends { readonly key: Uint8Array }>(changes: readonly Item[]): readonly Item[] {
     return changes.filter(({ key }) => !this.#hidden.has(key));
   }
 

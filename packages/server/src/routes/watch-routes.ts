@@ -17,6 +17,9 @@ const WatchQuery = rangeQuery({
     }),
   ),
   values: Type.Optional(Type.Boolean({ description: '`false` leaves them out.' })),
+  expiry: Type.Optional(
+    Type.Boolean({ description: 'Also events `expire`, for entries that reach their expiry time.' }),
+  ),
   access_token: Type.Optional(
     Type.String({ description: 'For `EventSource`, which cannot send a header. Proxies may log it.' }),
   ),
@@ -39,14 +42,14 @@ export function addWatchRoutes(
       tags: ['changes'],
       summary: 'Follow changes',
       description:
-        'Events `set` and `delete`, whose data is an entry. The id of an event is its place in the commit order.',
+        'Events `set`, `delete` and, if asked for, `expire`, whose data is an entry. The id of an event is its place in the commit order.',
       heeds: ['Last-Event-ID'],
       querystring: WatchQuery,
       response: { 200: Events, '4xx': FailureSchema },
     },
     exposeHeadRoute: false,
     handler: async (request, reply) => {
-      const { key, since, encoding, values = true, ...query } = request.query;
+      const { key, since, encoding, values = true, expiry, ...query } = request.query;
       const { exchange } = request;
       const data = dataFor(request);
       const position = positionOf(request.headers['last-event-id']?.toString() ?? since);
@@ -59,7 +62,11 @@ export function addWatchRoutes(
       // The id may be from a node that is ahead of this one.
       if (cluster !== undefined && typeof position === 'number') await cluster.reach(position);
       const events = await ChangeEvents.open(
-        data.watch({ ...filter, ...(position === undefined ? {} : { since: position }) }),
+        data.watch({
+          ...filter,
+          ...(position === undefined ? {} : { since: position }),
+          ...(expiry === true && { expiry }),
+        }),
         {
           encoding,
           hasValues: values,

@@ -2,7 +2,7 @@
 import { Readable } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
 
-import type { Change, Position, StoreWatch } from '@htkv/engine';
+import type { Change, ExpireChange, ExpiryWatch, Position } from '@htkv/engine';
 
 import { answerTo } from '../base/server-failure.ts';
 import { encodingFor, textOfBytes, type ByteEncoding } from './byte-text.ts';
@@ -11,24 +11,26 @@ import { joined, jsonLine, objectPieces } from './json-pieces.ts';
 /** Proxies close connections that are silent for a minute or so. */
 const SILENCE_MS = 15_000;
 
+type Item = Change<Position> | ExpireChange<Position>;
+
 export interface EventOptions {
   readonly encoding: ByteEncoding | undefined;
   readonly hasValues: boolean;
   /** The changes that may be shown. */
-  readonly visible: (changes: readonly Change<Position>[]) => readonly Change<Position>[];
+  readonly visible: (changes: readonly Item[]) => readonly Item[];
   /** Called before changes are sent; rejects if the client may no longer see them. */
   readonly recheck: () => Promise<void>;
   /** Counts the bytes of the changes that wait for the client. Throws `SERVER_BUSY` if there is no memory for them now. */
   readonly hold: (bytes: number) => void;
 }
 
-type Batches = ReturnType<StoreWatch['batches']>;
+type Batches = ReturnType<ExpiryWatch<Position>['batches']>;
 
 /**
  * The log is read only as fast as the client takes events. If the watch fails, the last event is `error`, with the code.
  */
 export class ChangeEvents extends Readable {
-  readonly #watch: StoreWatch;
+  readonly #watch: ExpiryWatch<Position>;
   readonly #options: EventOptions;
   readonly #batches: Batches;
   readonly #timer: NodeJS.Timeout;
@@ -39,7 +41,7 @@ export class ChangeEvents extends Readable {
   #hasEnded = false;
 
   /** Rejects as the watch does if it cannot begin, for example behind a change that compaction has removed. */
-  static async open(watch: StoreWatch, options: EventOptions): Promise<ChangeEvents> {
+  static async open(watch: ExpiryWatch<Position>, options: EventOptions): Promise<ChangeEvents> {
     const events = new ChangeEvents(watch, options);
     try {
       // A watch that cannot begin says so at once.
@@ -51,7 +53,7 @@ export class ChangeEvents extends Readable {
     }
   }
 
-  private constructor(watch: StoreWatch, options: EventOptions) {
+  private constructor(watch: ExpiryWatch<Position>, options: EventOptions) {
     super();
     this.#watch = watch;
     this.#options = options;
@@ -142,7 +144,7 @@ export class ChangeEvents extends Readable {
     return `id: ${this.#watch.position}\n\n`;
   }
 
-  *#textOf(changes: readonly Change<Position>[], last: string): Generator<string, void, undefined> {
+  *#textOf(changes: readonly Item[], last: string): Generator<string, void, undefined> {
     for (const change of changes) {
       yield `id: ${change.sequence}\nevent: ${change.type}\ndata: `;
       yield* dataOf(change, this.#options);
@@ -152,10 +154,10 @@ export class ChangeEvents extends Readable {
   }
 }
 
-function dataOf(change: Change<Position>, { encoding: asked, hasValues }: EventOptions): Iterable<string> {
+function dataOf(change: Item, { encoding: asked, hasValues }: EventOptions): Iterable<string> {
   const { key, version, timestamp } = change;
   const expiresAt = change.type === 'set' ? change.expiresAt : undefined;
-  if (change.type === 'delete' || !hasValues) {
+  if (change.type !== 'set' || !hasValues) {
     const encoding = encodingFor(asked, key);
     return [jsonLine({ key: textOfBytes(key, encoding), encoding, version, timestamp, expiresAt })];
   }

@@ -14,6 +14,8 @@ import {
   type DurabilityOption,
   type Entry,
   type ExpiryOptions,
+  type ExpiryWatch,
+  type ExpiryWatchOptions,
   type KvStore,
   type Position,
   type PutOptions,
@@ -25,9 +27,9 @@ import {
   type ValueChange,
   type WatchOptions,
 } from '@htkv/engine';
-import { checkFollow, checkKnownOptions, keyBytes } from '@htkv/engine/store';
+import { boundsOf, checkFollow, checkKnownOptions, keyBytes } from '@htkv/engine/store';
 import { ArgumentRangeError, ArgumentTypeError, systemPrefix, type BatchCommand } from '@htkv/state';
-import { runAtOnce, wait } from '@htkv/store/internal';
+import { ExpiringSource, runAtOnce, wait } from '@htkv/store/internal';
 
 import { notSupported, storeClosed } from '../base/failure.ts';
 import { completeBatches } from '../commit/complete-batches.ts';
@@ -39,6 +41,7 @@ import { Shards } from '../shard/shards.ts';
 import { ShardedSnapshot } from '../snapshot/sharded-snapshot.ts';
 import { MergedChanges } from '../watch/merged-changes.ts';
 import { positionsOf, type ShardPositions } from '../watch/position-text.ts';
+import { expiringShards } from './expiring-shards.ts';
 import { attachShards, checkHandle, ShardedHandles, type ShardedHandle } from './handle.ts';
 import {
   addShards,
@@ -82,10 +85,7 @@ export class ShardedStore extends ShardedReads {
     const submit = async (batch: BatchCommand, options: DurabilityOption): Promise<readonly ApplyOutcome[]> =>
       (await group.commit(batch, options.durability)).outcomes;
     // Transactions take snapshots and submit batches, and need no more of a reader and a submitter.
-    this.#transactions = new SubmittedWrites(
-      this as never,
-      { submit } as never,
-    );
+    this.#transactions = new SubmittedWrites(this as never, { submit } as never);
   }
 
   /**
@@ -288,16 +288,20 @@ export class ShardedStore extends ShardedReads {
   }
 
   /** Only if the shards are engines, or prefixed views of users' keys in some; else throws `ENGINE_UNSUPPORTED`. */
-  watch(options: WatchOptions<Position> = {}): StoreWatch {
+  watch(options: ExpiryWatchOptions<Position>): ExpiryWatch<Position>;
+  watch(options?: WatchOptions<Position>): StoreWatch;
+  watch(options: Partial<ExpiryWatchOptions<Position>> = {}): ExpiryWatch<Position> {
     this.requireOpen();
     const group = this.#group;
     if (!group.shards.areWatched) throw notSupported('expected engines as shards: others cannot be watched');
-    checkFollow(options);
-    const { since, signal, persistent, ...filter } = options;
+    const keys = checkFollow(options);
+    const { since, signal, persistent, expiry, ...filter } = options;
     // Between two batches, so that none is seen in part.
     const now = (): ShardPositions => runAtOnce(group.still(() => wait(group.positions)));
     const source = new MergedChanges(group, filter, since === undefined ? now() : positionsOf(since));
-    return new SourceStream(source, { signal, persistent });
+    if (expiry !== true) return new SourceStream(source, { signal, persistent });
+    const expiring = expiringShards(group, keys === undefined ? {} : boundsOf(keys));
+    return new SourceStream(new ExpiringSource(source, expiring), { signal, persistent });
   }
 
   /** Leaves or ends the store, and closes the shards. Every call resolves when that is done. */

@@ -28,6 +28,10 @@ export { KeyPrefix } from '../views/key-prefix.ts';
 export { PrefixedSnapshot } from '../views/prefixed-snapshot.ts';
 export { PrefixedSyncStore } from '../views/prefixed-sync-store.ts';
 export { BufferedStream } from '../watch/buffered-stream.ts';
+export { Expiries } from '../watch/expiries.ts';
+export type { KeyHead } from '../watch/expiries.ts';
+export { ExpiringSource } from '../watch/expiring-source.ts';
+export type { ExpiringStore } from '../watch/expiring-source.ts';
 export { BOUND_NAMES, checkFilter } from '../watch/watch-options.ts';
 export { whenReady } from '../base/awaitable.ts';
 export { kindOf } from '../base/known-options.ts';
@@ -43,3 +47,4 @@ export type { EncodingOption, InputOf, OutputOf } from '../views/encoded-store.t
 export type { PrefixedTransaction } from '../views/prefixed-store.ts';
 export { checkStore } from '../store/kv-store.ts';
 export { addLastStep, partOf, runLastSteps } from '../transaction/last-steps.ts';
+export { snapshotHeads } from '../views/snapshot-heads.ts';

@@ -38,7 +38,7 @@ import { KeyLocks } from '../transaction/key-locks.ts';
 import type { StoreTransaction, TransactionOptions } from '../transaction/kv-transaction.ts';
 import { runLastSteps } from '../transaction/last-steps.ts';
 import { runTransaction, type Applied, type Attempted } from '../transaction/run-transaction.ts';
-import type { WatchOptions } from '../watch/change.ts';
+import type { ExpiryWatch, ExpiryWatchOptions, WatchOptions } from '../watch/change.ts';
 import type { KvStore, StoreSupport, StoreWatch } from './kv-store.ts';
 import { OptimisticTransaction, type OptimisticCommand } from './optimistic-transaction.ts';
 
@@ -50,6 +50,7 @@ export abstract class BaseStore implements KvStore {
   abstract getEntry(key: BytesLike): Awaitable<Entry | undefined>;
   abstract fullEntries(range?: RangeOptions): StoreRange<[key: Uint8Array, entry: Entry]>;
   abstract commit(commands: readonly SingleInput[], options?: CommitOptions): Promise<Commit>;
+  abstract watch(options: ExpiryWatchOptions<Position>): ExpiryWatch<Position>;
   abstract watch(options?: WatchOptions<Position>): StoreWatch;
   abstract close(): Promise<void>;
 

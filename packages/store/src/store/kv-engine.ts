@@ -26,7 +26,7 @@ import type {
 } from '../input/write-options.ts';
 import type { KvReader, KvSnapshot } from '../read/kv-reader.ts';
 import type { KvTransaction, TransactionOptions } from '../transaction/kv-transaction.ts';
-import type { CommitLog, Watch, WatchOptions } from '../watch/change.ts';
+import type { CommitLog, ExpiryWatch, ExpiryWatchOptions, Watch, WatchOptions } from '../watch/change.ts';
 import type { KvWriter } from './kv-store.ts';
 
 export interface KvEngine extends KvReader, KvWriter {
@@ -63,6 +63,8 @@ export interface KvEngine extends KvReader, KvWriter {
   updateSync(key: BytesLike, change: ValueChange, options?: ExpiryOptions): Uint8Array;
   consumeSync(key: BytesLike, options?: DurabilityOption): Entry | undefined;
   clearSync(range?: RangeOptions, options?: DurabilityOption): number;
+  /** A watch that also reports entries that expire. It ends with `STORAGE_NOT_ORDERED` if ranges cannot be read. */
+  watch(options: ExpiryWatchOptions): ExpiryWatch;
   /**
    * Follows the changes of one key, of a range, or of everything, from now on or after `since`; see
    * {@link ChangeStream}. Throws a `RangeError` for a `since` that was not reached yet.

@@ -27,7 +27,7 @@ import type {
 import type { KvReader } from '../read/kv-reader.ts';
 import type { RangeReader, StoreRange } from '../read/ranges.ts';
 import type { StoreTransaction, TransactionOptions } from '../transaction/kv-transaction.ts';
-import type { Change, ChangeStream, WatchOptions } from '../watch/change.ts';
+import type { Change, ChangeStream, ExpiryWatch, ExpiryWatchOptions, WatchOptions } from '../watch/change.ts';
 
 /** What a store can do. A call that it cannot do throws a coded error, or rejects with it. */
 export interface StoreSupport {
@@ -123,6 +123,7 @@ export interface KvStore extends KvWriter, AsyncDisposable {
     options?: TransactionOptions,
   ): Promise<Result>;
 
+  watch(options: ExpiryWatchOptions<Position>): ExpiryWatch<Position>;
   watch(options?: WatchOptions<Position>): StoreWatch;
   /**
    * The system keys of the package with this name, as a store of their own. No other call shows them: neither

@@ -22,7 +22,13 @@ import {
 import type { KvSnapshot } from '../read/kv-reader.ts';
 import { checkStore, type KvStore, type SyncStore } from '../store/kv-store.ts';
 import type { StoreTransaction, TransactionOptions } from '../transaction/kv-transaction.ts';
-import type { ChangeStream, WatchOptions } from '../watch/change.ts';
+import type {
+  ChangeStream,
+  ExpireChange,
+  ExpiryWatch,
+  ExpiryWatchOptions,
+  WatchOptions,
+} from '../watch/change.ts';
 import { MappedWatch } from '../watch/mapped-watch.ts';
 import {
   eachOf,
@@ -52,6 +58,7 @@ const WATCH_NAMES = [
   'since',
   'signal',
   'persistent',
+  'expiry',
 ];
 const COMMAND_NAMES = ['type', 'key', 'value', 'ifVersion', 'ifPresent', 'ifAbsent', 'expiresAt'];
 
@@ -102,6 +109,11 @@ export type EncodedChange<Key, Value> = {
   | { readonly type: 'set'; readonly value: Value; readonly expiresAt?: number }
   | { readonly type: 'delete' }
 );
+
+/** A change of a watch with `expiry`. */
+type EncodedExpiryChange<Key, Value> =
+  | EncodedChange<Key, Value>
+  | (Omit<ExpireChange<Position>, 'key'> & { readonly key: Key });
 
 /** The reads of one point of the commit order. */
 export type EncodedSnapshot<Key, KeyRead, ValueRead> = EncodedReader<
@@ -184,8 +196,15 @@ export class EncodedStore<
     );
   }
 
+  /** A watch that also reports entries that expire. */
+  watch(
+    options: EncodedWatchOptions<Key> & Pick<ExpiryWatchOptions, 'expiry'>,
+  ): ChangeStream<EncodedExpiryChange<KeyRead, ValueRead>, Position>;
   /** A change that cannot be decoded ends the watch with `ENGINE_NOT_DECODABLE`; `position` is then after it. */
-  watch(options: EncodedWatchOptions<Key> = {}): ChangeStream<EncodedChange<KeyRead, ValueRead>, Position> {
+  watch(options?: EncodedWatchOptions<Key>): ChangeStream<EncodedChange<KeyRead, ValueRead>, Position>;
+  watch(
+    options: EncodedWatchOptions<Key> = {},
+  ): ChangeStream<EncodedExpiryChange<KeyRead, ValueRead>, Position> {
     checkKnownOptions(options, WATCH_NAMES, 'options');
     const { codec } = this;
     const { key, ...others } = options;
@@ -193,7 +212,8 @@ export class EncodedStore<
       ...codec.bounds(others as EncodedBounds<Key>),
       key: key === undefined ? undefined : codec.key(key),
     };
-    return new MappedWatch(this.store.watch(filter), (change) =>
+    const watch: ExpiryWatch<Position> = this.store.watch(filter);
+    return new MappedWatch(watch, (change) =>
       change.type === 'set'
         ? { ...change, key: codec.decodeKey(change.key), value: codec.decodeValue(change.value, change.key) }
         : { ...change, key: codec.decodeKey(change.key) },

@@ -29,7 +29,7 @@ import type {
   TransactionPutOptions,
 } from '../transaction/kv-transaction.ts';
 import type { TransactionEntry } from '../transaction/own-writes.ts';
-import type { WatchOptions } from '../watch/change.ts';
+import type { ExpiryWatch, ExpiryWatchOptions, WatchOptions } from '../watch/change.ts';
 import { MappedWatch } from '../watch/mapped-watch.ts';
 import type { KeyPrefix } from './key-prefix.ts';
 
@@ -163,7 +163,9 @@ export class PrefixedStore implements KvStore {
     return this.#store.transaction((inner) => body(new PrefixedTransaction(inner, this.#keys)), options);
   }
 
-  watch(options: WatchOptions<Position> = {}): StoreWatch {
+  watch(options: ExpiryWatchOptions<Position>): ExpiryWatch<Position>;
+  watch(options?: WatchOptions<Position>): StoreWatch;
+  watch(options: WatchOptions<Position> = {}): ExpiryWatch<Position> {
     const watch = this.#store.watch(this.#keys.filter(options));
     return new MappedWatch(watch, (change) => ({ ...change, key: this.#keys.strip(change.key) }));
   }

@@ -27,6 +27,19 @@ export interface DeleteChange extends ChangeOfKey {
   readonly type: 'delete';
 }
 
+/** An entry has reached its expiry time. Nothing is written then, and only a watch with `expiry` reports it. */
+export interface ExpireChange<At = number> {
+  readonly type: 'expire';
+  /** The position of the watch at that point; several changes may have the same. */
+  readonly sequence: At;
+  /** Owned by the caller. */
+  readonly key: Uint8Array;
+  /** The version of the entry that has expired. */
+  readonly version: number;
+  /** Its expiry time, in milliseconds since the epoch. */
+  readonly timestamp: number;
+}
+
 /** One applied write. Writes that were ignored or in conflict make no change. */
 export type Change<At = number> = ChangeAt<SetChange, At> | ChangeAt<DeleteChange, At>;
 
@@ -57,6 +70,11 @@ export interface WatchOptions<At = number> extends ChangeFilter {
   readonly signal?: AbortSignal | undefined;
   /** Whether waiting for a change keeps the thread alive; true by default. */
   readonly persistent?: boolean | undefined;
+}
+
+export interface ExpiryWatchOptions<At = number> extends WatchOptions<At> {
+  /** Whether entries that expire are reported too. The watch then scans its keys first, and keeps those that expire in memory. */
+  readonly expiry: boolean | undefined;
 }
 
 export interface CommitLogOptions extends ChangeFilter {
@@ -94,6 +112,9 @@ export interface ChangeStream<Item, At = number> extends AsyncDisposable {
 /** A stream that waits for more changes when it has reached the end of the log. */
 export type Watch = ChangeStream<Change>;
 
+/** A watch that also reports entries that expire. */
+export type ExpiryWatch<At = number> = ChangeStream<Change<At> | ExpireChange<At>, At>;
+
 /** The log of an engine, from the oldest change that compaction has left. */
 export interface CommitLog {
   /** Reads the changes from a sequence on, up to the last durable one. */
@@ -123,6 +144,10 @@ export interface ChangeSource<Item, At = number> {
   readonly news: number;
   /** Calls `wake` when there may be more to read; the result stops that. */
   listen(wake: () => void): () => void;
+  /** After how many milliseconds there may be more to read although `wake` is not called. */
+  readonly idleMs?: number | undefined;
+  /** Called when its stream has ended. */
+  end?(): void;
 }
 
 export interface SourceOptions extends ChangeFilter {

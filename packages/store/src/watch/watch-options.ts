@@ -4,10 +4,10 @@ import { ArgumentTypeError, copyBytes } from '@htkv/state';
 import { checkKnownOptions, shown } from '../base/known-options.ts';
 import { keyBytes } from '../input/key-bytes.ts';
 import { checkRange, type KeyRange } from '../input/range.ts';
-import type { ChangeFilter, WatchOptions } from './change.ts';
+import type { ChangeFilter, ExpiryWatchOptions, WatchOptions } from './change.ts';
 
 export const BOUND_NAMES = ['prefix', 'gt', 'gte', 'lt', 'lte'] as const;
-const WATCH_NAMES = ['key', ...BOUND_NAMES, 'since', 'signal', 'persistent'];
+const WATCH_NAMES = ['key', ...BOUND_NAMES, 'since', 'signal', 'persistent', 'expiry'];
 
 /**
  * Checks everything but the position, which only the store can validate, and returns the keys; undefined for all. Throws a
@@ -16,10 +16,11 @@ const WATCH_NAMES = ['key', ...BOUND_NAMES, 'since', 'signal', 'persistent'];
 export function checkFollow(options: WatchOptions<number | string>): KeyRange | undefined {
   checkKnownOptions(options, WATCH_NAMES, 'the watch');
   const keys = checkFilter(options);
-  const { signal, persistent } = options;
+  const { signal, persistent, expiry } = options as Partial<ExpiryWatchOptions>;
   checkRange({ signal });
-  if (persistent !== undefined && typeof persistent !== 'boolean') {
-    throw new ArgumentTypeError(`expected persistent to be a boolean, got ${shown(persistent)}`);
+  for (const [name, given] of Object.entries({ persistent, expiry })) {
+    if (given === undefined || typeof given === 'boolean') continue;
+    throw new ArgumentTypeError(`expected ${name} to be a boolean, got ${shown(given)}`);
   }
   return keys;
 }

@@ -14,6 +14,8 @@ import {
   type DeleteOptions,
   type DurabilityOption,
   type Entry,
+  type ExpiryWatch,
+  type ExpiryWatchOptions,
   type KvStore,
   type Position,
   type PutOptions,
@@ -174,7 +176,9 @@ export class TieredView extends BaseStore {
     return this.#store.clear(range, options);
   }
 
-  watch(options?: WatchOptions<Position>): StoreWatch {
+  watch(options: ExpiryWatchOptions<Position>): ExpiryWatch<Position>;
+  watch(options?: WatchOptions<Position>): StoreWatch;
+  watch(options?: WatchOptions<Position>): ExpiryWatch<Position> {
     this.#requireOpen();
     return this.#store.watch(options);
   }

@@ -19,7 +19,7 @@ const PATTERNS = [
   'htkv-server/test/cluster/{demo,deployment,in-and-out}',
   'htkv-server/test/scenarios/{cold-tier,htkvctl,sent-again}',
   'htkvctl/test/scenarios/{broken-output,cut-imports,interrupted,terminal,threads,trouble}',
-  'server/test/threads/threads',
+  'server/test/{processes/killed-owners,threads/threads}',
   'sharding/test/{crash/killed,threads/threads}',
   'storage/test/fs/lock/{containers,lock-interleaving}',
   'tiering/test/kills/kills.sweep',
@@ -27,7 +27,7 @@ const PATTERNS = [
   'adapters/test/level/abstract-level',
   'cluster/test/store-suite',
   'engine/test/store/views-are-stores',
-  'server/test/http-store',
+  'server/test/{http-store,processes/open-shared}',
   'tiering/test/{store-suite,stores-below}',
   // Much data, or very many cases.
   'auth/test/regressions/right-password-always-succeeds',

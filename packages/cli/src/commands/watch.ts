@@ -5,7 +5,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 
 import { InvalidArgumentError, type Command } from 'commander';
-import type { Change, ChangeFilter, Position, SingleNodeEngine } from '@htkv/engine';
+import type { Expiries } from '@htkv/client/internal';
+import type { Change, ChangeFilter, ExpireChange, Position, SingleNodeEngine } from '@htkv/engine';
 
 import { keyArgument } from '../arguments/key-argument.ts';
 import { addBoundOptions, rangeOf, wholeNumber, type RangeWords } from '../arguments/range-options.ts';
@@ -35,6 +36,7 @@ interface WatchWords extends EncodingOptions, JsonOption, RangeWords {
   readonly key?: string;
   readonly since?: number | typeof OLDEST;
   readonly once?: boolean;
+  readonly expiry?: boolean;
   readonly limit?: number;
   readonly interval: Duration;
 }
@@ -44,10 +46,14 @@ interface Progress {
   /** The last sequence that was handled; undefined before the first poll. */
   since: number | undefined;
   left: number;
+  /** With `--expiry`, from the first poll on. */
+  expiries?: Expiries<number>;
 }
 
 /** Stands for the oldest sequence that compaction has left. */
 const OLDEST = 'oldest';
+/** How long a service's write may take to reach the files. Until then an entry is not known to have expired. */
+const WRITE_DELAY_MS = 500;
 const EXAMPLE = `htkvctl watch --data-dir ./kv-data --prefix user:
 htkvctl watch --data-dir ./kv-data --since oldest --once
 htkvctl watch --data-dir ./kv-data --since 42 --json | jq -r .key`;
@@ -70,6 +76,7 @@ export const addWatch: CommandDefinition = (program, context) => {
       `behind this place, or behind what compaction has removed: ${OLDEST}`,
       sinceWord,
     )
+    .option('--expiry', 'also entries that reach their expiry time, as expire')
     .option('--once', 'end when everything that is there is printed')
     .option('-n, --limit <count>', 'end after so many', wholeNumber)
     .addOption(intervalOption('time between two looks'))
@@ -102,13 +109,15 @@ async function watch(
   };
   const interval = await millisecondsOf(context, '--interval', words.interval);
   while (!signal.aborted) {
+    const settledTime = Date.now() - WRITE_DELAY_MS;
     await readStore(dataDir, async (engine) => {
+      if (words.expiry === true) progress.expiries ??= await expiriesOf(engine, filter);
       progress.since ??=
         words.since === OLDEST ? engine.commitLog.oldestSequence - 1 : engine.latestSequence();
       await printChanges(
         context,
         engine,
-        { filter, encoding, isJson: words.json === true, signal },
+        { filter, encoding, isJson: words.json === true, signal, settledTime },
         progress,
       );
     });
@@ -134,6 +143,7 @@ async function watchServer(
   await withServer(place, async (store) => {
     const changes = store.watch({
       ...filter,
+      expiry: words.expiry,
       since: typeof words.since === 'number' ? words.since : undefined,
     });
     const stop = (): void => void changes.return();
@@ -155,31 +165,48 @@ interface Printing {
   readonly encoding: ByteEncoding;
   readonly isJson: boolean;
   readonly signal: AbortSignal;
+  /** Every write up to this time is in the files that the engine has read. */
+  readonly settledTime: number;
 }
 
 /** Prints the changes behind `progress`, and updates it. */
 async function printChanges(
   context: CommandContext,
   engine: SingleNodeEngine,
-  { filter, encoding, isJson, signal }: Printing,
+  { filter, encoding, isJson, signal, settledTime }: Printing,
   progress: Progress,
 ): Promise<void> {
-  const { since = 0, left } = progress;
+  const { since = 0, left, expiries } = progress;
   const last = engine.latestSequence();
   if (since > last) throw usage(`expected --since to be at most ${last}, got ${since}`);
   const changes = engine.commitLog.read({ ...filter, from: since + 1, limit: left });
+  const print = async (items: readonly (Change | ExpireChange)[]): Promise<void> => {
+    for (const item of items.slice(0, progress.left)) {
+      await printChange(context, item, encoding, isJson);
+      progress.since = item.sequence;
+      progress.left -= 1;
+    }
+  };
   for await (const change of changes) {
-    await printChange(context, change, encoding, isJson);
-    progress.since = change.sequence;
-    progress.left -= 1;
-    if (signal.aborted) return;
+    await print(expiries?.follow([change], progress.since ?? 0, Date.now()) ?? [change]);
+    if (signal.aborted || progress.left === 0) return;
   }
   progress.since = Math.max(since, changes.position);
+  await print(expiries?.takeExpired(settledTime, progress.since) ?? []);
+}
+
+async function expiriesOf(
+  engine: SingleNodeEngine,
+  { key, ...range }: ChangeFilter,
+): Promise<Expiries<number>> {
+  const expiries = new (await import('@htkv/client/internal')).Expiries<number>();
+  for (const head of engine.heads(key === undefined ? range : { gte: key, lte: key })) expiries.add(head);
+  return expiries;
 }
 
 async function printChange(
   { stdout }: CommandContext,
-  change: Change<Position>,
+  change: Change<Position> | ExpireChange<Position>,
   encoding: ByteEncoding,
   isJson: boolean,
 ): Promise<void> {

@@ -1,4 +1,6 @@
 /** Where the store of a command is: in a directory, or behind a server that has it open. */
+import { resolve } from 'node:path';
+
 import { CodedError, errorCode, SingleNodeEngine, type KvStore } from '@htkv/engine';
 import type { HttpStore } from '@htkv/client';
 
@@ -14,6 +16,8 @@ export interface ServerPlace {
 /** The path of a directory, or a server. */
 export type StorePlace = string | ServerPlace;
 
+/** How long a shared directory may be without an owner that listens. */
+const TAKEOVER_MS = 10_000;
 /** The characters that a header can have. */
 const TOKEN = /^[\x21-\x7e]+$/;
 /** Error codes of failures that occur after the request was sent. */
@@ -52,7 +56,33 @@ export function changePlace<Result>(
   createIfMissing: boolean,
   use: (store: KvStore) => Result | Promise<Result>,
 ): Promise<Result> {
-  return typeof place === 'string' ? changeStore(place, createIfMissing, use) : withServer(place, use);
+  return typeof place === 'string' ? changeDirectory(place, createIfMissing, use) : withServer(place, use);
+}
+
+/** Where processes share the directory, the command joins them. */
+async function changeDirectory<Result>(
+  dataDir: string,
+  createIfMissing: boolean,
+  use: (store: KvStore) => Result | Promise<Result>,
+): Promise<Result> {
+  let isOpen = false;
+  try {
+    return await changeStore(dataDir, createIfMissing, (engine) => {
+      isOpen = true;
+      return use(engine);
+    });
+  } catch (error) {
+    if (isOpen || errorCode(error) !== 'STORAGE_LOCKED') throw error;
+    const { isShared, joinShared } = await import('@htkv/client/internal');
+    if (!isShared(dataDir)) throw error;
+    const open = (): Promise<SingleNodeEngine> => SingleNodeEngine.open({ dataDir, createIfMissing: false });
+    const store = await joinShared({ dataDir: resolve(dataDir), open, timeoutMs: TAKEOVER_MS });
+    try {
+      return await use(store);
+    } finally {
+      await store.close();
+    }
+  }
 }
 
 export async function withServer<Result>(

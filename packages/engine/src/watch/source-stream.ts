@@ -121,7 +121,7 @@ export class SourceStream<Item extends { readonly sequence: At }, At = number> e
         this.buffer([], this.#source.position);
         resolve();
       };
-      const stopTimer = wait(this.#source.idleMs ?? ALIVE_MS, wake);
+      const stopTimer = wait(this.#source.idleMs?.() ?? ALIVE_MS, wake);
       const stopListening = this.#source.listen(wake);
       signal?.addEventListener('abort', wake);
       this.#wake = wake;

@@ -145,7 +145,7 @@ export interface ChangeSource<Item, At = number> {
   /** Calls `wake` when there may be more to read; the result stops that. */
   listen(wake: () => void): () => void;
   /** After how many milliseconds there may be more to read although `wake` is not called. */
-  readonly idleMs?: number | undefined;
+  idleMs?(): number | undefined;
   /** Called when its stream has ended. */
   end?(): void;
 }

@@ -1,0 +1,110 @@
+/** Proves that a shared directory is a store for its owner and its guests, who are in one process here, and that only its user gets in. */
+import { readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { until } from '@htkv/development/real-time';
+import { SingleNodeEngine, type KvStore } from '@htkv/engine';
+import { storeSuite } from '@htkv/engine/testing';
+import { openShared, type SharedOptions } from '@htkv/server';
+import { describe, expect, onTestFinished, test } from 'vitest';
+
+import { freshDirectory } from '../fresh-directory.ts';
+
+const CONFIG = { memoryBudget: 2 ** 22, ballastBytes: 0, workerThreads: 0 };
+
+async function open(dataDir: string, options: Partial<SharedOptions> = {}): Promise<KvStore> {
+  const store = await openShared({ dataDir, ...CONFIG, ...options });
+  onTestFinished(() => store.close());
+  return store;
+}
+
+async function openTwo(dataDir = freshDirectory()): Promise<[owner: KvStore, guest: KvStore]> {
+  return [await open(dataDir), await open(dataDir)];
+}
+
+describe('the owner', () => {
+  storeSuite(() => open(freshDirectory()), test);
+});
+
+describe('a guest', () => {
+  storeSuite(async () => (await openTwo())[1], test);
+});
+
+test('when the owner closes, writes under way are made once, and a watch goes on with its expiry', async () => {
+  const [owner, guest] = await openTwo();
+  await owner.put('old', 'v', { ttl: 3_600_000 });
+  await using watch = guest.watch({ lt: 'p', expiry: true });
+  await guest.put('lease', 'v', { ttl: 1 });
+  const records = guest.system('package');
+  const sums = Array.from({ length: 50 }, () => records.increment('count'));
+  await until(() => owner.system('package').has('count'));
+  await owner.close();
+  expect(await Promise.all(sums)).toEqual(sums.map((_, index) => index + 1));
+  await until(async () => !(await guest.has('lease')));
+  await guest.delete('old');
+  const events: string[] = [];
+  for await (const { type, key } of watch)
+    if (events.push(`${type} ${Buffer.from(key).toString()}`) === 3) break;
+  expect(events.toSorted()).toEqual(['delete old', 'expire lease', 'set lease']);
+  await expect(owner.get('old')).rejects.toMatchObject({ code: 'CLIENT_CLOSED' });
+});
+
+test('a guest changes a key that the owner changes without a pause', async () => {
+  const [owner, guest] = await openTwo();
+  await owner.put('hot', '');
+  const append = (store: KvStore, letter: string): Promise<unknown> =>
+    store.update('hot', ({ value }) => Buffer.from(value).toString() + letter);
+  let isRunning = true;
+  const running = (async (): Promise<void> => {
+    for (;;) if (await append(owner, 'o').then(() => !isRunning)) return;
+  })();
+  for (let round = 0; round < 5; round += 1) await append(guest, 'g');
+  isRunning = false;
+  await running;
+  expect(
+    Buffer.from((await guest.get('hot'))!)
+      .toString()
+      .replaceAll('o', ''),
+  ).toBe('ggggg');
+});
+
+test('a guest reads long ranges and large values', async () => {
+  const [owner, guest] = await openTwo();
+  const keys = Array.from({ length: 2100 }, (_, index) => `k${String(index).padStart(4, '0')}`);
+  await guest.putMany(keys.map((key, index) => [key, index % 700 === 5 ? new Uint8Array(1_500_000) : key]));
+  const found = await guest.entries({ reverse: true, limit: 2050 }).toArray();
+  expect(found.map(([key]) => Buffer.from(key).toString())).toEqual(keys.toReversed().slice(0, 2050));
+  expect(await owner.keys().toArray()).toHaveLength(2100);
+});
+
+test('of several that start at once in a long path, all get the store, and nobody else', async () => {
+  const dataDir = join(freshDirectory(), 'long '.repeat(40));
+  const stores = await Promise.all([open(dataDir), open(dataDir), open(dataDir)]);
+  expect(
+    (await Promise.all(stores.map((store) => store.increment('count')))).toSorted((a, b) => a - b),
+  ).toEqual([1, 2, 3]);
+  expect(statSync(join(dataDir, '.htkv-shared')).mode & 0o777).toBe(0o700);
+  expect(readdirSync(join(dataDir, '.htkv-shared'))).toEqual(['socket']);
+});
+
+test('an engine that does not share keeps all out', async () => {
+  const dataDir = freshDirectory();
+  const engine = await SingleNodeEngine.open({ dataDir, ...CONFIG });
+  onTestFinished(() => engine.close());
+  await expect(open(dataDir, { timeoutMs: 0 })).rejects.toMatchObject({ code: 'STORAGE_LOCKED' });
+});
+
+test.each([
+  { dataDir: undefined },
+  { timeoutMs: -1 },
+  { readOnly: true },
+  { clock: () => 0 },
+  { durabilty: 'os' },
+  { durability: 'tape' },
+])('a guest refuses %j too', async (options) => {
+  const dataDir = freshDirectory();
+  await open(dataDir);
+  await expect(open(dataDir, options as never)).rejects.toMatchObject({
+    code: expect.stringMatching(/^VALIDATION_/),
+  });
+});

@@ -61,7 +61,6 @@ test('a plain store becomes a cluster with its versions and positions, and a pla
   }));
 
 test.for<[string, (engine: SingleNodeEngine) => Promise<unknown>]>([
-  ['namespaces', (engine) => engine.system('namespaces').put('names/app', '{}')],
   ['shard', (engine) => engine.system('sharding').put('place', '')],
   [
     'pointers',

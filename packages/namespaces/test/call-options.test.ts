@@ -15,7 +15,7 @@ test('ifAbsent lets one of several writers win, and a range selects keys', async
   expect(before.map(text)).toEqual([undefined, '1', '1']);
   expect(await app.stats()).toEqual({ keyCount: 2, totalSize: 2 });
   expect((await app.listKeys({ prefix: 'lo' })).map(text)).toEqual(['lock']);
-  await expect(app.set('lock', 'x', { ttl: 10 } as object)).rejects.toThrow('do not expire');
+  await expect(app.set('lock', 'x', { ifVersion: 10 } as object)).rejects.toThrow('use namespace.store');
   expect((await Promise.all(['lock'].map(app.get.bind(app)))).map(text)).toEqual(['1']);
 });
 
@@ -58,7 +58,7 @@ test('a number or text instead of options gives a warning, and the index of `map
   await Reflect.apply(app.update.bind(app), undefined, ['k', 'v', 60_000]);
   await app.listKeys('zz' as never);
   await Promise.all(['k'].map(app.get.bind(app)));
-  expect(warn.mock.calls.map(([message]) => String(message).split(' in the place')[0])).toEqual([
+  expect(warn.mock.calls.map(([message]) => String(message).split(' instead of')[0])).toEqual([
     'set ignores a number',
     'update ignores a number',
     'listKeys ignores a string',

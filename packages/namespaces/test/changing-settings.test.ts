@@ -24,6 +24,14 @@ test('a limit that is set while keys move is kept', async () => {
   expect(again.namespace('app').config).toEqual(expected);
 });
 
+test('totals that only commits with receipts have written move with the keys', async () => {
+  const namespace = await (await storageOf()).createNamespace('app', { shardCount: 1 });
+  const receipt = { system: 'trial', key: 'once', describe: () => 'done' };
+  await namespace.store.commit([{ type: 'set', key: 'k', value: 'v' }], { receipt });
+  await namespace.resizeShards(7);
+  expect(await namespace.stats()).toEqual({ keyCount: 1, totalSize: 1 });
+});
+
 test('a namespace that is deleted while its keys move stays deleted', async () => {
   const dataDir = freshDirectory();
   const storage = await StorageManager.open({ dataDir });

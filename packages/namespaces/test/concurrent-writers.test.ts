@@ -43,6 +43,7 @@ test('writes of one key take effect in the order of their calls, each with one c
 
 test('a limit is not set below the keys that are being written', async () => {
   const app = await (await storageOf()).createNamespace('app');
+  await app.set('a', 'v');
   const commits = delayCommits();
   const writes = Promise.all(['a', 'b', 'c'].map((key) => app.set(key, 'v')));
   while (commits.mock.calls.length < 3) await Promise.resolve();
@@ -111,9 +112,4 @@ test('a generator may reuse its buffer', async () => {
   const [first = 0, second = 0] = await app.shardKeyCounts();
   expect(first + second).toBe(3);
   expect((await app.deleteMultiple(keys(), 'allOrNothing')).isSuccess).toBe(true);
-});
-
-test('a node of a cluster is refused, since other nodes would bypass the catalog', async () => {
-  const node = { supports: { replicated: true } } as KvStore;
-  await expect(storageOf({ store: node })).rejects.toThrow('a cluster has no namespaces');
 });

@@ -2,7 +2,7 @@
 import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 
 import { SingleNodeEngine } from '@htkv/engine';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 
 import { freshDirectory } from './fresh-directory.ts';
 import { storageOf, text } from './storage-of.ts';
@@ -56,16 +56,15 @@ test('close waits for a save that is under way', async () => {
   expect((await second.namespace('app').stats()).keyCount).toBe(40);
 });
 
-test('the saved numbers of keys are gone from the disk before a write, whatever the durability', async () => {
-  const dataDir = freshDirectory();
-  const first = await storageOf({ dataDir });
-  await first.createNamespace('app');
-  await first.close();
-  const opens = vi.spyOn(SingleNodeEngine, 'open');
-  onTestFinished(() => opens.mockRestore());
-  await storageOf({ dataDir });
-  const engine = (await opens.mock.results[0]!.value) as SingleNodeEngine;
-  expect(engine.commitLog.durableSequence).toBe(engine.latestSequence());
+test('opening, reading the totals and closing write nothing', async () => {
+  await using store = await SingleNodeEngine.open({ dataDir: freshDirectory(), workerThreads: 0 });
+  const crashed = await storageOf({ store });
+  await (await crashed.createNamespace('app')).setMultiple(entries, 'allOrNothing');
+  const sequence = store.latestSequence();
+  const storage = await storageOf({ store });
+  expect(await storage.stats()).toEqual({ app: { keyCount: 40, totalSize: 40 } });
+  await storage.close();
+  expect(store.latestSequence()).toBe(sequence);
 });
 
 test('the directory of a store is refused, and the store still opens', async () => {

@@ -91,6 +91,9 @@ test('whichever commit is the last before a crash, the next opening finds the ol
     vi.spyOn(storage, 'close').mockResolvedValue();
     for (const spy of spies) spy.mockRestore();
 
+    // Only a load that is an hour old is known not to be that of another storage.
+    for (const [key, value] of system.entries({ prefix: 'unnamed/' }).toArray())
+      await system.submit({ type: 'set', key, value, timestamp: 1 });
     await using reopened = await StorageManager.open({ store, snapshotDir });
     found.add((await contentOf(reopened)).join());
     expect(system.count()).toBe(keyCount);
@@ -102,8 +105,9 @@ test('settings that are changed during a replacement do not give the name back t
   const { storage, store } = await twoTenants();
   const old = storage.namespace('b');
   const loading = storage.loadNamespace('all', 'b', { replace: true });
-  await expect(old.setMaxKeys(5)).rejects.toMatchObject({ code: 'NAMESPACES_NOT_FOUND' });
-  await loading;
+  await Promise.all([old.setMaxKeys(5), loading]);
+  await expect(old.setMaxKeys(6)).rejects.toMatchObject({ code: 'NAMESPACES_NOT_FOUND' });
+  expect(storage.namespace('b').config.maxKeys).toBe(0);
   await storage.close();
   expect(await contentOf(await storageOf({ store }))).toEqual(['present', 'saved b']);
 });

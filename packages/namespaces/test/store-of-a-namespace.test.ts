@@ -21,7 +21,6 @@ test('limits hold for every way to write, however many write at the same time', 
   await store.put(first, 'long');
   expect(await namespace.stats()).toEqual({ keyCount: 10, totalSize: 13 });
   await expect(store.put(first, 'too long')).rejects.toMatchObject({ code: 'NAMESPACES_VALUE_TOO_LARGE' });
-  await expect(store.put(first, 'x', { ttl: 1 })).rejects.toMatchObject({ code: 'NAMESPACES_NO_EXPIRY' });
   expect(await store.clear()).toBe(10);
   expect(await namespace.stats()).toEqual({ keyCount: 0, totalSize: 0 });
 });

@@ -25,6 +25,8 @@ const prefixes = [
 /** Variables of the server that begin like a code. */
 const variables =
   'CLUSTER_(?:SERVERS|NAME|NODE|CREATE|COPIES|USER|PASSWORD|LOG_REPLICAS|\\w+_(?:MB|MINUTES|FILE))';
+/** Released codes that only earlier versions give. The page keeps them, since a client may meet an older server. */
+const RETIRED = ['NAMESPACES_NO_EXPIRY'];
 const literal = new RegExp(`'(?!${variables}')((?:${prefixes.join('|')})_[A-Z0-9_]+)'`, 'g');
 const heading = new RegExp(`^#{2,6} +\`?((?:${prefixes.join('|')})_[A-Z0-9_]+)\`? *$`, 'gm');
 
@@ -51,7 +53,7 @@ test('every code has a heading in docs/errors.md', () => {
 test('every heading in docs/errors.md is a code, once', () => {
   const listed = codesIn(read('docs/errors.md'), heading);
   const codes = codesOfSources();
-  expect(listed.filter((code) => !codes.has(code))).toEqual([]);
+  expect(listed.filter((code) => !codes.has(code))).toEqual(RETIRED);
   expect(listed).toEqual([...new Set(listed)]);
 });
 

@@ -38,10 +38,11 @@ test('values move, and are served from where they are', async () => {
   });
 });
 
-test('what needs no value is served without the bucket, as it was before the value moved', async () => {
+test.for(['', '/ns/shop'])('what needs no value of %s/values is served without the bucket', async (base) => {
   const objects = new MemoryObjects();
   await using server = await servedOver(objects, freshDirectory());
-  const url = `${server.url}/values/old`;
+  await sendJson(`${server.url}/ns/shop`, {}, 'PUT');
+  const url = `${server.url}${base}/values/old`;
   const stored = await request(`${url}?ttl=1000`, {
     method: 'PUT',
     body: 'v'.repeat(1000),

@@ -94,7 +94,6 @@ async function checkPlainStore({ options, tasks }: Startup, engine: SingleNodeEn
     throw clusterFailure('CLUSTER_WRONG_LOG', `it has a plain store; ${advice}`);
   }
   if (!options.member) refuse('a temporary replica would be its only copy');
-  if (hasRecords('namespaces', 'names/')) refuse('it has namespaces; export and delete them first');
   if (hasRecords('sharding'))
     refuse('it is a shard; export the sharded store, and import it into the cluster');
   if (engine.latestVersion() > ADOPTED_VERSION_MAX)

@@ -71,6 +71,11 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
     this.#keys = this.#context.systemKeys ?? this.#context.running.node.replica.engine;
   }
 
+  /** @internal The same keys in this node's engine. Namespaces look for this member, to read their names at once. */
+  get localKeys(): SyncStore {
+    return this.#keys;
+  }
+
   async getEntry(key: BytesLike): Promise<Entry | undefined> {
     const bytes = keyBytes(key);
     return this.#read(() => this.#entryOf(bytes));

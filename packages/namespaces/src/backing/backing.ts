@@ -1,24 +1,61 @@
 /** The backing of a storage: the engines or the store in which its namespaces are stored. */
-import type { KvStore } from '@htkv/engine';
+import type { Awaitable, Commit, CommitOptions, KvSnapshot, KvStore, SingleInput } from '@htkv/engine';
 import type { ShardedStore } from '@htkv/sharding';
 
-import type { SizeOf } from '../namespace/value-sizes.ts';
+import type { Catalog, Listed } from './catalog.ts';
+
+/** An entry of which only the length of the value is known. */
+export interface SizedEntry {
+  readonly version: number;
+  readonly expiresAt?: number | undefined;
+  readonly value: { readonly length: number };
+}
+
+/** What a cold tier knows of an offloaded value without a request. */
+export interface OffloadedHead {
+  readonly version: number;
+  readonly timestamp: number;
+  readonly expiresAt: number | undefined;
+  readonly valueBytes: number;
+}
+
+/** The keys of one namespace, without its limits. */
+export interface Space {
+  readonly store: KvStore;
+  /** The same store, in a folder of engines. */
+  readonly sharded?: ShardedStore | undefined;
+  /** Whether a commit has taken effect when its call has returned the promise. */
+  readonly isImmediate: boolean;
+  /** The time by which its entries expire. */
+  now(): number;
+  /** Only over a cold tier: these two never fetch a value. */
+  readonly sizeOf?: ((key: Uint8Array) => SizedEntry | undefined) | undefined;
+  readonly coldHead?: ((key: Uint8Array) => OffloadedHead | undefined) | undefined;
+  readonly snapshot?: (() => Pick<KvSnapshot, 'keys' | 'getEntry'> & Disposable) | undefined;
+  /** Commits if the catalog still has `listed`. */
+  commit(commands: readonly SingleInput[], options: CommitOptions, listed: Listed): Promise<Commit>;
+  /** Replaces `listed` in the catalog if it is still there and the conditions hold; resolves with whether it did. */
+  relist(listed: Listed, conditions: NonNullable<CommitOptions['conditions']>): Promise<boolean>;
+}
 
 export interface Backing {
-  /** The store of the catalog: the names and settings of the namespaces. */
-  readonly catalog: KvStore;
-  /** Whether a namespace can have more than one shard. */
+  readonly catalog: Catalog;
+  /** Whether it is a folder of engines: only there can a namespace have several shards, and no other storage writes. */
   readonly isSharded: boolean;
   /**
-   * Opens the store of the namespace `id`. A new one begins with `shardCount` shards; an existing one keeps
-   * its own.
+   * Opens the keys of the namespace `id`. A new one begins with `shardCount` shards; an existing one keeps
+   * its own. Returns no promise unless `isSharded`.
    */
-  open(id: string, shardCount: number): Promise<ShardedStore>;
-  /** Reads the sizes of values without fetching them. Only over a cold tier. */
-  sizesOf?(id: string): SizeOf | undefined;
-  /** Deletes all keys of `id`. */
+  open(id: string, shardCount: number): Awaitable<Space>;
+  /** Deletes all keys of `id`, durably. */
   clear(id: string): Promise<void>;
   /** Every `id` that has keys. */
   ids(): Promise<string[]>;
   close(): Promise<void>;
+}
+
+/** The clock of an engine or a cluster, which `KvStore` does not declare. */
+export function clockOf(store: KvStore): () => number {
+  const { now } = store as { now?: () => number };
+  return now === undefined ? () => Date.now() : now.bind(store);
 }

@@ -3,12 +3,13 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { SingleNodeEngine, type KvStore, type StoreConfig } from '@htkv/engine';
-import { clearShard, ShardedStore } from '@htkv/sharding';
+import { ShardedStore } from '@htkv/sharding';
 import { errorCode } from '@htkv/state';
 
 import { directoryOfStore } from '../base/failure.ts';
-import type { Backing } from './backing.ts';
-import { catalogOf, dataOf, idsOf } from './key-layout.ts';
+import { clockOf, type Backing, type Space } from './backing.ts';
+import { Catalog } from './catalog.ts';
+import { clearData, dataOf, idsOf } from './key-layout.ts';
 
 /** Each engine has a cache of its own. */
 const MEMORY_BUDGET = 67_108_864;
@@ -17,7 +18,7 @@ export type EngineOptions = Omit<StoreConfig, 'dataDir' | 'readOnly'>;
 
 export class EngineFolder implements Backing {
   readonly isSharded = true;
-  readonly catalog: KvStore;
+  readonly catalog: Catalog;
   readonly #directory: string;
   readonly #options: EngineOptions;
   readonly #engines: SingleNodeEngine[];
@@ -28,7 +29,7 @@ export class EngineFolder implements Backing {
     this.#directory = directory;
     this.#options = options;
     this.#engines = [first];
-    this.catalog = catalogOf(first);
+    this.catalog = new Catalog(first, 'exclusive');
   }
 
   static async open(directory: string, options: EngineOptions = {}): Promise<EngineFolder> {
@@ -53,15 +54,25 @@ export class EngineFolder implements Backing {
     return folder;
   }
 
-  async open(id: string, shardCount: number): Promise<ShardedStore> {
+  async open(id: string, shardCount: number): Promise<Space> {
     const open = async (index: number): Promise<KvStore> => dataOf(await this.#engine(index), id);
     const shards: KvStore[] = [];
     for (let index = 0; index < shardCount; index += 1) shards.push(await open(index));
-    return ShardedStore.open(shards, { open });
+    const store = await ShardedStore.open(shards, { open });
+    return {
+      store,
+      sharded: store,
+      isImmediate: true,
+      now: clockOf(this.#engines[0]!),
+      snapshot: () => store.snapshot(),
+      // No other storage writes to a folder, and the calls of a namespace take turns, so nothing has changed.
+      commit: (commands, options) => store.commit(commands, options),
+      relist: (listed) => this.catalog.replace(listed),
+    };
   }
 
   async clear(id: string): Promise<void> {
-    for (const engine of this.#engines) await clearShard(dataOf(engine, id));
+    for (const engine of this.#engines) await clearData(engine, id);
   }
 
   async ids(): Promise<string[]> {

@@ -3,15 +3,24 @@
  * has the catalog.
  */
 import { prefixed, type KvStore } from '@htkv/engine';
+import { clearShard } from '@htkv/sharding';
 
 const DATA = 'data/';
 
-export function catalogOf(store: KvStore): KvStore {
-  return prefixed(store, 'names/');
-}
+/** The names of the system keys that a namespace has beside its keys. */
+export const TOTALS = 'namespaces/totals';
+export const MEDIA_TYPES = 'http/type';
 
 export function dataOf(store: KvStore, id: string): KvStore {
   return prefixed(store, `${DATA}${id}/`);
+}
+
+/** Deletes the keys of `id` and their system keys, durably. */
+export async function clearData(store: KvStore, id: string): Promise<void> {
+  const data = dataOf(store, id);
+  for (const name of [TOTALS, MEDIA_TYPES]) await data.system(name).clear();
+  await clearShard(data);
+  await store.commit([], { durability: 'disk' });
 }
 
 /** Every `id` that has keys in `store`. O(ids). */

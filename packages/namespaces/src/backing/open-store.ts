@@ -1,37 +1,67 @@
 /** A backing over a store that is already open, and is left open. Its namespaces have one shard. */
-import type { KvStore } from '@htkv/engine';
+import { prefixed, type KvStore, type SyncStore } from '@htkv/engine';
 import type { PartOfStore } from '@htkv/engine/store';
-import { clearShard, ShardedStore } from '@htkv/sharding';
 
-import type { SizeOf } from '../namespace/value-sizes.ts';
-import type { Backing } from './backing.ts';
-import { catalogOf, dataOf, idsOf } from './key-layout.ts';
+import { noSystemKeys } from '../base/failure.ts';
+import { clockOf, type Backing, type Space } from './backing.ts';
+import { Catalog, commandOf, conditionOf, type LocalCatalog } from './catalog.ts';
+import { clearData, dataOf, idsOf } from './key-layout.ts';
 
 /** The namespaces are system keys of the store, so its users see only their own keys. */
 const PACKAGE = 'namespaces';
 
+/** What the system keys of namespaces have beyond `KvStore` over a cold tier. */
+type TierCalls = Pick<Space, 'sizeOf' | 'coldHead'>;
+
 export class OpenStore implements Backing {
   readonly isSharded = false;
-  readonly catalog: KvStore;
+  readonly catalog: Catalog;
   readonly #store: KvStore;
+  readonly #isImmediate: boolean;
 
   constructor(store: KvStore) {
     this.#store = store.system(PACKAGE);
-    this.catalog = catalogOf(this.#store);
+    if (!this.#store.supports.systemKeys) throw noSystemKeys();
+    const { store: base } = wholeOf(dataOf(this.#store, ''));
+    // A cold tier waits only for offloaded values, and the catalog has none.
+    this.#isImmediate = base.supports.synchronous || 'sizeOf' in base;
+    const local = this.#isImmediate ? this.#store : replicaOf(base, this.#store);
+    this.catalog = new Catalog(this.#store, local as LocalCatalog | undefined);
   }
 
-  open(id: string): Promise<ShardedStore> {
-    return ShardedStore.open([dataOf(this.#store, id)]);
+  open(id: string): Space {
+    const store = dataOf(this.#store, id);
+    const { store: base, keys } = wholeOf(store);
+    // The catalog and the keys are two views of `base`, where one commit reaches both.
+    const root = 'whole' in this.#store ? wholeOf(this.#store).keys : undefined;
+    const inBase = <Item extends { readonly key: string | Uint8Array }>(item: Item): Item =>
+      root === undefined ? item : { ...item, key: root.add(item.key) };
+    const { sizeOf, coldHead } = base as TierCalls;
+    const view = prefixed(base, keys.bytes) as KvStore & Pick<Space, 'snapshot'>;
+    return {
+      store,
+      isImmediate: this.#isImmediate,
+      now: clockOf(base),
+      sizeOf: sizeOf && ((key) => sizeOf.call(base, keys.add(key))),
+      coldHead: sizeOf && ((key) => coldHead!.call(base, keys.add(key))),
+      snapshot: view.snapshot?.bind(view),
+      commit(commands, options, listed) {
+        const own = keys.commitOptions(options);
+        const conditions = [...(own.conditions ?? []), inBase(conditionOf(listed))];
+        return base.commit(keys.commands(commands), { ...own, conditions });
+      },
+      relist: async (listed, given) => {
+        const conditions = [...keys.conditions(given), inBase(conditionOf(listed))];
+        const options = { conditions, durability: 'disk', freesRoom: true } as const;
+        const { applied } = await base.commit([inBase(commandOf(listed))], options);
+        await this.catalog.read(listed.name);
+        return applied;
+      },
+    };
   }
 
-  sizesOf(id: string): SizeOf | undefined {
-    const { store, keys } = (dataOf(this.#store, id) as PartOfStore).whole;
-    const { sizeOf } = store as { sizeOf?: SizeOf };
-    return sizeOf && ((key) => sizeOf.call(store, keys.add(key)));
-  }
-
-  async clear(id: string): Promise<void> {
-    await clearShard(dataOf(this.#store, id));
+  clear(id: string): Promise<void> {
+    return clearData(this.#store, id);
   }
 
   ids(): Promise<string[]> {
@@ -39,4 +69,14 @@ export class OpenStore implements Backing {
   }
 
   async close(): Promise<void> {}
+}
+
+function wholeOf(view: KvStore): PartOfStore['whole'] {
+  return (view as PartOfStore).whole;
+}
+
+/** The keys of `view` in the engine of this node, if `base` is a view of a cluster. */
+function replicaOf(base: KvStore, view: KvStore): SyncStore | undefined {
+  const { localKeys } = base as { localKeys?: SyncStore };
+  return localKeys && prefixed(localKeys, wholeOf(view).keys.bytes);
 }

@@ -1,10 +1,16 @@
 /** The options of the calls of a namespace and of its storage. */
 import { checkReleasedOptions, type RangeOptions } from '@htkv/engine/store';
-import { ArgumentTypeError } from '@htkv/state';
+import { ArgumentRangeError, ArgumentTypeError, checkTimestamp } from '@htkv/state';
 
 export interface SetOptions {
   /** Keeps an existing value instead of replacing it. */
   readonly ifAbsent?: boolean | undefined;
+  /** Milliseconds until the entry is gone, and no longer counts against the limits. */
+  readonly ttl?: number | undefined;
+  /** Milliseconds since the epoch from which on the entry is gone; instead of `ttl`. */
+  readonly expiresAt?: number | undefined;
+  /** The media type of the value, which a server sends as its `Content-Type`. */
+  readonly contentType?: string | undefined;
 }
 
 export interface LoadOptions {
@@ -14,7 +20,8 @@ export interface LoadOptions {
   readonly replace?: boolean | undefined;
 }
 
-const NO_EXPIRY = 'keys of a namespace do not expire';
+const NO_EXPIRY = 'set takes { ttl }';
+const MEDIA_TYPE = /^[\x21-\x7e][\x20-\x7e]{0,254}$/;
 const ON_THE_STORE = 'use namespace.store';
 
 const REFUSED = {
@@ -47,11 +54,22 @@ export function checkUpdateOptions(options: unknown): void {
   checkReleasedOptions(options, 'update', { refused: REFUSED, insteadOfValue: NO_EXPIRY });
 }
 
-/** Checks the options of `set`, and returns `ifAbsent`. */
-export function checkSetOptions(options: SetOptions | undefined): boolean {
-  if (options === undefined) return false;
-  checkReleasedOptions(options, 'set', { known: ['ifAbsent'], refused: REFUSED, insteadOfValue: NO_EXPIRY });
-  return checkFlag(options?.ifAbsent, 'ifAbsent');
+/** Checks the options of `set`, and returns them with `ttl` as `expiresAt`. */
+export function checkSetOptions(options: SetOptions | undefined, now: () => number): Omit<SetOptions, 'ttl'> {
+  if (options === undefined) return {};
+  const known = ['ifAbsent', 'ttl', 'expiresAt', 'contentType'];
+  checkReleasedOptions(options, 'set', { known, refused: REFUSED, insteadOfValue: 'pass { ttl }' });
+  const { ifAbsent, ttl, expiresAt: given, contentType } = { ...options };
+  if (ttl !== undefined) checkTimestamp(ttl, 'ttl');
+  if (ttl !== undefined && given !== undefined)
+    throw new ArgumentTypeError('expected ttl or expiresAt, got both');
+  const expiresAt = ttl === undefined ? given : now() + ttl;
+  if (expiresAt !== undefined) checkTimestamp(expiresAt, 'expiresAt');
+  if (contentType !== undefined && typeof contentType !== 'string')
+    throw new ArgumentTypeError(`expected contentType to be text, got ${typeof contentType}`);
+  if (contentType !== undefined && !MEDIA_TYPE.test(contentType))
+    throw new ArgumentRangeError('expected contentType to be 1 to 255 printable characters of ASCII');
+  return { ifAbsent: checkFlag(ifAbsent, 'ifAbsent'), expiresAt, contentType };
 }
 
 /** Returns the options that a store knows, and leaves their values for the store to check. */

@@ -1,5 +1,5 @@
 /** The operating errors of namespaces. */
-import { CodedError } from '@htkv/state';
+import { ArgumentRangeError, CodedError } from '@htkv/state';
 
 /** The storage is closed; nothing was done. */
 export function storageClosed(): CodedError {
@@ -60,8 +60,43 @@ export function valueTooLarge(size: number, maxValueSize: number): CodedError {
   );
 }
 
-export function expiryRefused(): CodedError {
-  return new CodedError('NAMESPACES_NO_EXPIRY', 'expected no expiry time: keys of a namespace are counted');
+export function totalTooLarge(maxTotalSize: number): CodedError {
+  return new CodedError(
+    'NAMESPACES_FULL',
+    `Maximum total size (${maxTotalSize}) reached for this namespace`,
+    {
+      details: { maxTotalSize },
+    },
+  );
+}
+
+/** A limit would be less than the `total` that the namespace has. */
+export function belowTotal(name: string, unit: string, total: number, limit: number): RangeError {
+  return new ArgumentRangeError(
+    `expected ${name} to be at least the number of ${unit}, ${total}, got ${limit}`,
+  );
+}
+
+export function tooManyConflicts(attempts: number): CodedError {
+  return new CodedError(
+    'ENGINE_CONFLICT',
+    `other writers of the namespace were first in ${attempts} attempts`,
+  );
+}
+
+/** Another storage has taken a load for abandoned, and deleted its keys. */
+export function loadAbandoned(): CodedError {
+  return new CodedError(
+    'ENGINE_CONFLICT',
+    'another storage has ended this load, which took more than an hour',
+  );
+}
+
+export function noSystemKeys(): CodedError {
+  return new CodedError(
+    'ENGINE_UNSUPPORTED',
+    'expected an engine, a tier or a cluster as the store of namespaces',
+  );
 }
 
 export function systemKeysRefused(): CodedError {

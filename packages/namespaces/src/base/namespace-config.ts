@@ -7,10 +7,19 @@ export interface NamespaceConfig {
   readonly maxKeys: number;
   /** The maximum size of a value in bytes; 0 for no limit. */
   readonly maxValueSize: number;
+  /** The maximum size of all values together in bytes; 0 or absent for no limit. */
+  readonly maxTotalSize?: number;
   /** The number of engines over which its keys are spread. */
   readonly shardCount: number;
 }
 
+export interface NamespaceStats {
+  readonly keyCount: number;
+  /** Bytes of all values. */
+  readonly totalSize: number;
+}
+
+const NAMES = ['maxKeys', 'maxValueSize', 'maxTotalSize', 'shardCount'];
 const SHARDS_MAX = 256;
 
 /** Throws a `TypeError` or `RangeError` for an invalid namespace name. */
@@ -27,12 +36,14 @@ export function checkNamespaceConfig(
   given: Partial<NamespaceConfig>,
   defaults: NamespaceConfig,
 ): NamespaceConfig {
-  checkKnownOptions(given, Object.keys(defaults), 'the settings');
-  const config = { ...defaults, ...definedOf(given) };
+  checkKnownOptions(given, NAMES, 'the settings');
+  const { maxTotalSize = 0, ...config } = { ...defaults, ...definedOf(given) };
   checkCount(config.maxKeys, 'maxKeys');
   checkCount(config.maxValueSize, 'maxValueSize');
   checkCount(config.shardCount, 'shardCount', SHARDS_MAX);
-  return { ...config, shardCount: Math.max(1, config.shardCount) };
+  checkCount(maxTotalSize, 'maxTotalSize');
+  // Left out unless it is set, because earlier versions refuse a saved file that has it.
+  return { ...config, ...(maxTotalSize > 0 && { maxTotalSize }), shardCount: Math.max(1, config.shardCount) };
 }
 
 /** Throws a `TypeError` or `RangeError` unless `count` is a whole number from 0 to `max`. */

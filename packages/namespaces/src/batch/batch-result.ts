@@ -26,6 +26,8 @@ export interface BatchResult {
   /** The number of items that were passed. */
   readonly totalProcessed: number;
   readonly isSuccess: boolean;
+  /** The milliseconds that the call took. */
+  readonly duration: number;
 }
 
 export function batchResult(
@@ -33,6 +35,7 @@ export function batchResult(
   data: NonNullable<BatchResult['data']>,
   errors: readonly BatchError[],
   totalProcessed: number,
+  beganAt: number,
 ): BatchResult {
   const isSuccess = errors.length === 0;
   return {
@@ -40,6 +43,7 @@ export function batchResult(
     errors: isSuccess ? undefined : errors,
     totalProcessed,
     isSuccess,
+    duration: performance.now() - beganAt,
   };
 }
 

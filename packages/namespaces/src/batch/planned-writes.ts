@@ -1,9 +1,9 @@
 /** Plans a writing call from the current entries of its keys. It writes nothing itself. */
-import type { BytesLike, Entry, SingleInput } from '@htkv/engine';
+import type { BytesLike, Entry } from '@htkv/engine';
 import { keyText, type CodedError } from '@htkv/state';
 
-import { keyAbsent, namespaceFull, valueTooLarge } from '../base/failure.ts';
-import type { NamespaceConfig } from '../base/namespace-config.ts';
+import { keyAbsent, namespaceFull, totalTooLarge, valueTooLarge } from '../base/failure.ts';
+import type { NamespaceConfig, NamespaceStats } from '../base/namespace-config.ts';
 
 /** One item of a call. */
 export interface Item {
@@ -15,7 +15,9 @@ export interface Item {
   /** Whether the key has to be there. */
   readonly needsKey: boolean;
   /** Whether an existing value is kept. */
-  readonly ifAbsent?: boolean;
+  readonly ifAbsent?: boolean | undefined;
+  readonly expiresAt?: number | undefined;
+  readonly contentType?: string | undefined;
 }
 
 export interface FailedItem {
@@ -27,86 +29,67 @@ export interface Plan {
   /** The value before, for each item that succeeds. */
   readonly rows: readonly (readonly [key: BytesLike, before: Uint8Array | undefined])[];
   readonly failed: readonly FailedItem[];
-  /** The writes, each with the condition that its key is unchanged since it was read. */
-  readonly commands: readonly SingleInput[];
-  readonly addedKeys: number;
-  readonly addedBytes: number;
+  /** The last item of each key that changes. */
+  readonly writes: readonly Item[];
 }
 
-export type Limits = Pick<NamespaceConfig, 'maxKeys' | 'maxValueSize'>;
-
-/** The number of absent keys that the items would add. */
-export function countNewKeys(
-  items: readonly Item[],
-  current: ReadonlyMap<string, Entry | undefined>,
-  limits: Limits,
-): number {
-  const added = items.filter(
-    ({ bytes, value, needsKey }) =>
-      value !== undefined && !needsKey && fits(value, limits) && current.get(keyText(bytes)) === undefined,
-  );
-  return new Set(added.map(({ bytes }) => keyText(bytes))).size;
-}
-
-/**
- * Plans the items in order; later ones see the effects of earlier ones. `capacity` is the number of keys that
- * may be added.
- */
+/** Plans the items in order; later ones see the effects of earlier ones. `stats` are the totals before them. */
 export function planWrites(
   items: readonly Item[],
   current: ReadonlyMap<string, Entry | undefined>,
-  limits: Limits,
-  capacity: number,
+  config: NamespaceConfig,
+  stats: NamespaceStats,
 ): Plan {
   const rows: [key: BytesLike, before: Uint8Array | undefined][] = [];
   const failed: FailedItem[] = [];
-  const after = new Map<string, { readonly bytes: Uint8Array; readonly value: Uint8Array | undefined }>();
-  let left = capacity;
-  for (const [index, { key, bytes, value, needsKey, ifAbsent }] of items.entries()) {
+  const after = new Map<string, Item>();
+  let { keyCount, totalSize } = stats;
+  for (const [index, item] of items.entries()) {
+    const { key, bytes, value, needsKey, ifAbsent } = item;
     const name = keyText(bytes);
-    const before = after.has(name) ? after.get(name)!.value : current.get(name)?.value;
+    const entry = after.get(name) ?? current.get(name);
+    const before = entry?.value;
     if (ifAbsent === true && before !== undefined) {
       rows.push([key, before]);
       continue;
     }
-    const isNew = before === undefined && value !== undefined && !after.has(name);
-    const error = reasonAgainst(value, needsKey && before === undefined, isNew && left === 0, limits);
+    const growth = {
+      keyCount: Number(value !== undefined) - Number(before !== undefined),
+      totalSize: (value?.length ?? 0) - (before?.length ?? 0),
+    };
+    const error =
+      (value && reasonAgainstValue(value, config)) ??
+      (needsKey && before === undefined
+        ? keyAbsent()
+        : reasonAgainstGrowth(growth, { keyCount, totalSize }, config));
     if (error !== undefined) {
       failed.push({ index, error });
       continue;
     }
-    if (isNew) left -= 1;
+    keyCount += growth.keyCount;
+    totalSize += growth.totalSize;
     rows.push([key, before]);
-    after.set(name, { bytes, value });
+    // An update keeps the expiry time, as that of a store does.
+    if ((value ?? before) !== undefined)
+      after.set(name, needsKey ? { ...item, expiresAt: entry?.expiresAt } : item);
   }
-  const commands: SingleInput[] = [];
-  let [addedKeys, addedBytes] = [0, 0];
-  for (const [name, { bytes, value }] of after) {
-    const before = current.get(name);
-    if (before === undefined && value === undefined) continue;
-    const condition = before === undefined ? { ifAbsent: true } : { ifVersion: before.version };
-    commands.push(
-      value === undefined
-        ? { type: 'delete', key: bytes, ifVersion: before!.version }
-        : { type: 'set', key: bytes, value, ...condition },
-    );
-    addedKeys += Number(value !== undefined) - Number(before !== undefined);
-    addedBytes += (value?.length ?? 0) - (before?.value.length ?? 0);
-  }
-  return { rows, failed, commands, addedKeys, addedBytes };
+  return { rows, failed, writes: [...after.values()] };
 }
 
-function fits(value: Uint8Array, { maxValueSize }: Limits): boolean {
-  return maxValueSize === 0 || value.length <= maxValueSize;
-}
-
-function reasonAgainst(
-  value: Uint8Array | undefined,
-  isMissing: boolean,
-  isFull: boolean,
-  limits: Limits,
+export function reasonAgainstValue(
+  { length }: Uint8Array,
+  { maxValueSize }: NamespaceConfig,
 ): CodedError | undefined {
-  if (value !== undefined && !fits(value, limits)) return valueTooLarge(value.length, limits.maxValueSize);
-  if (isMissing) return keyAbsent();
-  return isFull ? namespaceFull(limits.maxKeys) : undefined;
+  return maxValueSize > 0 && length > maxValueSize ? valueTooLarge(length, maxValueSize) : undefined;
+}
+
+export function reasonAgainstGrowth(
+  growth: NamespaceStats,
+  { keyCount, totalSize }: NamespaceStats,
+  { maxKeys, maxTotalSize = 0 }: NamespaceConfig,
+): CodedError | undefined {
+  const exceeds = (total: number, added: number, max: number): boolean =>
+    max > 0 && added > 0 && total + added > max;
+  if (exceeds(keyCount, growth.keyCount, maxKeys)) return namespaceFull(maxKeys);
+  return exceeds(totalSize, growth.totalSize, maxTotalSize) ? totalTooLarge(maxTotalSize) : undefined;
 }

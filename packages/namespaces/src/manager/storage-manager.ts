@@ -2,17 +2,19 @@
  * Namespaces, each with its own keys, limits and snapshots, over a folder of engines or over one open store. What a call has
  * written is on disk when it resolves; snapshots are for copying, and for going back.
  */
-import type { ShardedStore } from '@htkv/sharding';
+import { checkKnownOptions } from '@htkv/engine/store';
+import { errorCode } from '@htkv/state';
 
 import type { AutosaveState } from '../autosave/autosave-tasks.ts';
 import { Autosaves } from '../autosave/autosaves.ts';
-import type { Backing } from '../backing/backing.ts';
-import { Catalog, type CatalogEntry } from '../backing/catalog.ts';
+import type { Backing, Space } from '../backing/backing.ts';
+import type { Catalog, CatalogEntry, Listed } from '../backing/catalog.ts';
 import { EngineFolder } from '../backing/engine-folder.ts';
 import { OpenStore } from '../backing/open-store.ts';
 import { checkLoadOptions, checkNoOptions, type LoadOptions } from '../base/call-options.ts';
 import {
   autosaveNotFound,
+  loadAbandoned,
   namespaceExists,
   namespaceNotFound,
   noSnapshotDir,
@@ -20,28 +22,36 @@ import {
   storageClosed,
   tooManyNamespaces,
 } from '../base/failure.ts';
-import { checkName, checkNamespaceConfig, type NamespaceConfig } from '../base/namespace-config.ts';
-import { Namespace } from '../namespace/namespace.ts';
-import { Totals, type NamespaceStats } from '../namespace/totals.ts';
-import { valueSizesOf } from '../namespace/value-sizes.ts';
+import {
+  checkCount,
+  checkName,
+  checkNamespaceConfig,
+  type NamespaceConfig,
+  type NamespaceStats,
+} from '../base/namespace-config.ts';
+import { Ledger } from '../namespace/ledger.ts';
+import { Namespace, type NamespaceContext } from '../namespace/namespace.ts';
+import { NOTHING } from '../namespace/totals.ts';
 import {
   checkNamespaceAutosave,
   checkStorageOptions,
   type NamespaceAutosave,
   type StorageOptions,
 } from '../settings/storage-options.ts';
-import { loadNamespaces } from '../snapshots/load-namespaces.ts';
+import { discardLoaded, loadNamespaces } from '../snapshots/load-namespaces.ts';
 import { encodeNamespaces, type SavedNamespace } from '../snapshots/namespace-snapshot.ts';
 import { checkSaved, chooseOne, type ChosenNames } from '../snapshots/saved-choice.ts';
 import { showNamespaces } from '../snapshots/show-namespaces.ts';
 import { SnapshotFiles } from '../snapshots/snapshot-files.ts';
 
 const DEFAULT_SHARDS = 4;
+/** Another storage may still be writing a load that is younger. */
+const LOAD_MS_MAX = 3_600_000;
 
 interface OpenNamespace {
-  entry: CatalogEntry;
-  readonly store: ShardedStore;
-  readonly totals: Totals;
+  readonly id: string;
+  readonly space: Space;
+  readonly ledger: Ledger;
   readonly handle: Namespace;
 }
 
@@ -49,7 +59,8 @@ export class StorageManager {
   readonly #backing: Backing;
   readonly #catalog: Catalog;
   readonly #files: SnapshotFiles;
-  readonly #options: StorageOptions;
+  #options: StorageOptions;
+  /** The namespaces that were used here, by name. The catalog says whether they still exist. */
   readonly #namespaces = new Map<string, OpenNamespace>();
   readonly #autosaves: Autosaves;
   /** Calls that write the catalog run one after the other. */
@@ -60,7 +71,7 @@ export class StorageManager {
 
   private constructor(backing: Backing, options: StorageOptions) {
     this.#backing = backing;
-    this.#catalog = new Catalog(backing.catalog);
+    this.#catalog = backing.catalog;
     this.#files = new SnapshotFiles(options.snapshotDir);
     this.#options = options;
     this.#autosaves = new Autosaves(this, this.#files, options);
@@ -89,11 +100,11 @@ export class StorageManager {
     const checked = checkNamespaceConfig(config, this.#defaults);
     if (!this.#backing.isSharded && checked.shardCount !== 1) throw notSharded();
     return this.#serially(async () => {
-      this.#requireCanAdd([name]);
-      const entry = { id: crypto.randomUUID(), config: checked };
-      const store = await this.#backing.open(entry.id, checked.shardCount);
-      await this.#catalog.write([[name, entry]]);
-      const handle = this.#add(name, { ...entry, stats: { keyCount: 0, totalSize: 0 } }, store);
+      this.#requireCanAdd([name], await this.#listedFor([name]));
+      const entry = { name, id: crypto.randomUUID(), config: checked, stats: NOTHING };
+      const space = await this.#backing.open(entry.id, checked.shardCount);
+      await this.#name([entry], false);
+      const { handle } = this.#add(entry, space);
       await this.#autosaves.restart(name);
       return handle;
     });
@@ -108,28 +119,54 @@ export class StorageManager {
   listNamespaces(): string[] {
     checkNoOptions(arguments[0], 'listNamespaces');
     this.#requireOpen();
-    return [...this.#namespaces.keys()].toSorted();
+    return this.#catalog.names.toSorted();
+  }
+
+  /** The settings that {@link updateConfig} changes. */
+  async getConfig(): Promise<{ maxNamespaces: number }> {
+    checkNoOptions(arguments[0], 'getConfig');
+    this.#requireOpen();
+    return { maxNamespaces: this.#options.maxNamespaces ?? 0 };
+  }
+
+  /** Changes settings of this object; they are not stored. Namespaces beyond a new limit stay. */
+  async updateConfig(changes: Pick<StorageOptions, 'maxNamespaces'>): Promise<void> {
+    this.#requireOpen();
+    checkKnownOptions(changes, ['maxNamespaces'], 'the settings');
+    const { maxNamespaces = this.#options.maxNamespaces ?? 0 } = changes;
+    checkCount(maxNamespaces, 'maxNamespaces');
+    this.#options = { ...this.#options, maxNamespaces };
   }
 
   /** Deletes a namespace with all its keys, and ends its autosave. Rejects with `NAMESPACES_NOT_FOUND`. */
   async deleteNamespace(name: string): Promise<void> {
     checkNoOptions(arguments[1], 'deleteNamespace');
     await this.#serially(async () => {
-      const deleted = this.#required(name);
-      await this.#autosaves.stop(name);
-      this.#namespaces.delete(name);
-      await this.#catalog.delete(name);
-      await this.#discard(deleted);
+      for (;;) {
+        const listed = await this.#catalog.read(name);
+        if (listed === undefined) throw namespaceNotFound(name);
+        await this.#autosaves.stop(name);
+        if (!(await this.#catalog.unname(listed))) continue;
+        const open = this.#namespaces.get(name);
+        this.#namespaces.delete(name);
+        return this.#discard(listed.id, open);
+      }
     });
   }
 
   /** The `stats` of each namespace, by name. */
   async stats(): Promise<Record<string, NamespaceStats>> {
     checkNoOptions(arguments[0], 'stats');
-    const all = this.listNamespaces().map(
-      async (name) => [name, await this.namespace(name).stats()] as const,
-    );
-    return Object.fromEntries(await Promise.all(all));
+    const all = this.listNamespaces().map(async (name) => {
+      try {
+        return [[name, await this.namespace(name).stats()] as const];
+      } catch (error) {
+        // It was deleted meanwhile.
+        if (errorCode(error) === 'NAMESPACES_NOT_FOUND') return [];
+        throw error;
+      }
+    });
+    return Object.fromEntries((await Promise.all(all)).flat());
   }
 
   /** Saves all namespaces, as they are at one moment, into a file of `snapshotDir`. */
@@ -192,7 +229,7 @@ export class StorageManager {
   /** Starts every configured task that does not run, for the namespaces that there are. */
   async startMissingAutosaveTasks(): Promise<void> {
     this.#requireOpen();
-    await this.#autosaves.startMissing(this.#namespaces.keys());
+    await this.#autosaves.startMissing(this.#catalog.names);
   }
 
   /** The running tasks, each with the time of the last snapshot and why the last attempt failed. */
@@ -223,16 +260,7 @@ export class StorageManager {
     await this.#autosaves.stopAll();
     await Promise.allSettled([this.#turn, ...this.#saving]);
     try {
-      const closing = Array.from(this.#namespaces, async ([name, { entry, totals }]) => {
-        return [name, { ...entry, stats: await totals.final() }] as const;
-      });
-      const entries = await Promise.all(closing);
-      for (const { store } of this.#namespaces.values()) {
-        // The totals must not be on disk before the keys are.
-        await store.flush();
-        await store.close();
-      }
-      await this.#catalog.write(entries);
+      for (const { ledger } of this.#namespaces.values()) await ledger.close();
     } finally {
       await this.#backing.close();
     }
@@ -246,45 +274,43 @@ export class StorageManager {
     return { maxKeys: 0, maxValueSize: 0, shardCount: this.#backing.isSharded ? DEFAULT_SHARDS : 1 };
   }
 
-  /** Opens all namespaces, and removes keys of those that were being made or deleted when the process ended. */
+  /** Removes the keys of namespaces that were being loaded or deleted when a process ended, and opens those of a folder. */
   async #load(): Promise<void> {
-    const found = await this.#catalog.read();
-    const known = new Set(Array.from(found.values(), ({ id }) => id));
-    for (const id of await this.#backing.ids()) if (!known.has(id)) await this.#backing.clear(id);
-    // Drops the saved totals, which the next write makes stale.
-    const counted = [...found].filter(([, { stats }]) => stats !== undefined);
-    await this.#catalog.write(counted.map(([name, { id, config }]) => [name, { id, config }]));
-    for (const [name, entry] of found) {
-      this.#add(name, entry, await this.#backing.open(entry.id, 1));
+    const backing = this.#backing;
+    if (this.#options.store?.supports.writes !== false) {
+      const loadedBefore = backing.isSharded ? Number.POSITIVE_INFINITY : Date.now() - LOAD_MS_MAX;
+      for (const id of await this.#catalog.abandoned(await backing.ids(), loadedBefore))
+        await this.#discard(id);
     }
+    const found = await this.#catalog.readAll();
+    if (backing.isSharded)
+      for (const listed of found.values()) this.#add(listed, await backing.open(listed.id, 1));
   }
 
-  #add(name: string, { id, config: saved, stats }: CatalogEntry, store: ShardedStore): Namespace {
-    // After a crash while it was resized, a store has another number of shards than was saved.
-    const config = { ...saved, shardCount: store.shardCount };
-    const requireOpen = (): void => {
-      if (this.#required(name).store !== store) throw namespaceNotFound(name);
+  #add(entry: CatalogEntry, space: Space): OpenNamespace {
+    const { name, id } = entry;
+    const known = this.#namespaces.get(name);
+    if (known?.id === id) return known;
+    let { config } = entry;
+    const ledger = new Ledger(entry, space, this.#catalog);
+    const context: NamespaceContext = {
+      space,
+      ledger,
+      config: () => {
+        const listed = this.#isClosed ? undefined : this.#catalog.peek(name);
+        if (listed?.id === id) ({ config } = listed);
+        return config;
+      },
+      requireOpen: () => {
+        this.#requireOpen();
+        const listed = this.#catalog.peek(name);
+        if (listed?.id !== id) throw namespaceNotFound(name);
+        ({ config } = listed);
+      },
     };
-    const sizes = valueSizesOf(store, this.#backing.sizesOf?.(id));
-    const totals = new Totals(store, sizes, stats);
-    const handle = new Namespace(name, {
-      store,
-      config,
-      sizes,
-      totals,
-      isSharded: this.#backing.isSharded,
-      // Serialised with deleting and replacing: a late write would give the name back to keys that are gone.
-      saveConfig: (changed: NamespaceConfig) =>
-        this.#serially(async () => {
-          requireOpen();
-          const entry = { id, config: changed };
-          await this.#catalog.write([[name, entry]]);
-          this.#namespaces.get(name)!.entry = entry;
-        }),
-      requireOpen,
-    });
-    this.#namespaces.set(name, { entry: { id, config }, store, totals, handle });
-    return handle;
+    const open = { id, space, ledger, handle: new Namespace(name, context) };
+    this.#namespaces.set(name, open);
+    return open;
   }
 
   async #save(filename: string, names: readonly string[]): Promise<void> {
@@ -296,7 +322,7 @@ export class StorageManager {
   }
 
   async #write(filename: string, open: readonly OpenNamespace[]): Promise<void> {
-    const shown = await showNamespaces(open.map(({ store }) => store));
+    const shown = await showNamespaces(open.map(({ space }) => space));
     try {
       const sources = open.map(({ handle: { name, config } }, index) => {
         return { name, config, entries: () => shown.entries[index]! };
@@ -314,10 +340,14 @@ export class StorageManager {
   ): Promise<string[]> {
     return this.#serially(async () => {
       const path = this.#files.pathOf(filename);
+      const before = await this.#catalog.readAll();
       const loaded = await loadNamespaces(this.#backing, this.#files.read(filename), path, (saved) => {
         const names = choose(saved, path);
         const chosen = names.filter((name) => name !== undefined);
-        this.#requireCanAdd(chosen.filter((name) => !replace || !this.#namespaces.has(name)));
+        this.#requireCanAdd(
+          chosen.filter((name) => !replace || !before.has(name)),
+          before,
+        );
         return names.map((name, number) => {
           if (name === undefined) return undefined;
           const checked = checkSaved(saved[number]!.config, this.#defaults, path);
@@ -325,22 +355,66 @@ export class StorageManager {
           return { name, config: { ...checked, shardCount }, id: crypto.randomUUID() };
         });
       });
+      const marks = new Map(loaded.map(({ entry, mark }) => [entry.id, mark]));
+      const entries = loaded.map(({ entry }) => entry);
       // This one commit moves a name from the old keys to the new. After a crash, opening removes those without a name.
-      await this.#catalog.write(loaded.map(({ name, entry: { id, config } }) => [name, { id, config }]));
-      for (const { name, entry, store } of loaded) {
-        const replaced = this.#namespaces.get(name);
-        this.#add(name, entry, store);
-        if (replaced === undefined) await this.#autosaves.restart(name);
+      const listed = await this.#name(entries, replace, marks, () => discardLoaded(this.#backing, loaded));
+      const replaced = entries.map(({ name }) => this.#namespaces.get(name));
+      for (const { entry, space } of loaded) this.#add(entry, space);
+      for (const [index, { name }] of entries.entries()) {
+        const id = listed.get(name)?.id;
+        if (id === undefined) await this.#autosaves.restart(name);
         // A failure is ignored: the load has succeeded, and the next opening removes the old keys.
-        else await this.#discard(replaced).catch(() => undefined);
+        else await this.#discard(id, replaced[index]).catch(() => undefined);
       }
-      return loaded.map(({ name }) => name);
+      return entries.map(({ name }) => name);
     });
   }
 
-  async #discard({ entry, store }: OpenNamespace): Promise<void> {
-    await store.close();
-    await this.#backing.clear(entry.id);
+  /**
+   * Gives the entries their names, and returns what the catalog had before. `onRefused` is called only where it is
+   * certain that they have none: a commit that fails may have been made.
+   */
+  async #name(
+    entries: readonly CatalogEntry[],
+    replace: boolean,
+    wereLoading: ReadonlyMap<string, number> = new Map(),
+    onRefused?: () => Promise<void>,
+  ): Promise<ReadonlyMap<string, Listed>> {
+    const names = entries.map(({ name }) => name);
+    for (;;) {
+      const before = await this.#listedFor(names);
+      try {
+        this.#requireCanAdd(
+          names.filter((name) => !replace || !before.has(name)),
+          before,
+        );
+        for (const [id, mark] of wereLoading)
+          if (!(await this.#catalog.isLoading(id, mark))) throw loadAbandoned();
+      } catch (error) {
+        await onRefused?.();
+        throw error;
+      }
+      if (await this.#catalog.add(entries, before, { isWhole: this.#isLimited, wereLoading })) return before;
+    }
+  }
+
+  /** The entries of `names`, or under `maxNamespaces` all. */
+  async #listedFor(names: readonly string[]): Promise<ReadonlyMap<string, Listed>> {
+    if (this.#isLimited) return this.#catalog.readAll();
+    const found = await Promise.all(names.map(async (name) => this.#catalog.read(name)));
+    return new Map(found.flatMap((listed) => (listed === undefined ? [] : [[listed.name, listed]])));
+  }
+
+  get #isLimited(): boolean {
+    return (this.#options.maxNamespaces ?? 0) > 0;
+  }
+
+  /** Deletes the keys of an id that has no name. */
+  async #discard(id: string, open?: OpenNamespace): Promise<void> {
+    await open?.ledger.close();
+    await this.#backing.clear(id);
+    await this.#catalog.forget(id);
   }
 
   async #serially<Result>(call: () => Promise<Result>): Promise<Result> {
@@ -355,20 +429,22 @@ export class StorageManager {
     return turn;
   }
 
-  #requireCanAdd(names: readonly string[]): void {
+  #requireCanAdd(names: readonly string[], listed: ReadonlyMap<string, Listed>): void {
     const { maxNamespaces = 0 } = this.#options;
-    const taken = names.find((name, index) => this.#namespaces.has(name) || names.indexOf(name) !== index);
+    const taken = names.find((name, index) => listed.has(name) || names.indexOf(name) !== index);
     if (taken !== undefined) throw namespaceExists(taken);
-    if (maxNamespaces > 0 && names.length > 0 && this.#namespaces.size + names.length > maxNamespaces) {
+    if (maxNamespaces > 0 && names.length > 0 && listed.size + names.length > maxNamespaces) {
       throw tooManyNamespaces(maxNamespaces);
     }
   }
 
   #required(name: string): OpenNamespace {
     this.#requireOpen();
-    const found = this.#namespaces.get(name);
-    if (found === undefined) throw namespaceNotFound(name);
-    return found;
+    const [listed, open] = [this.#catalog.peek(name), this.#namespaces.get(name)];
+    if (listed !== undefined && listed.id === open?.id) return open;
+    // The namespaces of a folder are opened by the calls that name them, which may not have ended yet.
+    if (listed === undefined || this.#backing.isSharded) throw namespaceNotFound(name);
+    return this.#add(listed, this.#backing.open(listed.id, 1) as Space);
   }
 
   /** Throws `NAMESPACES_CLOSED`. */

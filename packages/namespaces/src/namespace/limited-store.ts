@@ -1,12 +1,12 @@
 /**
- * A namespace as a store, for whatever works on any store: versions, conditions, ranges, transactions. Its
- * writes keep the limits of the namespace. It takes no expiry times, because the totals would miss a key that
- * expires.
+ * A namespace as a store, for whatever works on any store: versions, conditions, ranges, transactions, watches.
+ * Its writes keep the limits of the namespace.
  */
 import type {
   Commit,
   CommitOptions,
   Entry,
+  KvStore,
   Position,
   RangeOptions,
   SingleInput,
@@ -15,41 +15,50 @@ import type {
   StoreWatch,
   WatchOptions,
 } from '@htkv/engine';
-import { BaseStore, commitCommand, keyBytes, valueBytes } from '@htkv/engine/store';
-import type { ShardedStore } from '@htkv/sharding';
-import { keyText, type ApplyOutcome } from '@htkv/state';
+import { BaseStore, commitCommand, keyBytes } from '@htkv/engine/store';
+import { changesState, keyText, splitSystemKey, type CodedError } from '@htkv/state';
 
-import { expiryRefused, namespaceFull, systemKeysRefused, valueTooLarge } from '../base/failure.ts';
-import type { Limits } from '../batch/planned-writes.ts';
-import { readEntries } from './read-entries.ts';
-import type { Totals } from './totals.ts';
-import type { SizedEntry, ValueSizes } from './value-sizes.ts';
-
-type CurrentEntries = ReadonlyMap<string, SizedEntry | undefined>;
+import type { OffloadedHead, SizedEntry, Space } from '../backing/backing.ts';
+import { MEDIA_TYPES, TOTALS } from '../backing/key-layout.ts';
+import { systemKeysRefused } from '../base/failure.ts';
+import { reasonAgainstGrowth, reasonAgainstValue } from '../batch/planned-writes.ts';
+import { addCommands, sliceOf, type Command, type Decision, type Ledger, type Situation } from './ledger.ts';
+import { ownChanges } from './own-changes.ts';
+import { Tally } from './totals.ts';
 
 export interface LimitedContext {
-  readonly store: ShardedStore;
-  readonly sizes: ValueSizes;
-  readonly totals: Totals;
-  readonly limits: () => Limits;
+  readonly space: Space;
+  readonly ledger: Ledger;
+  /** Throws unless the namespace exists and the storage is open. */
   readonly requireOpen: () => void;
 }
 
+/** Always refused, so it makes an all-or-nothing commit a dry run. */
+const NEVER: SingleInput = { type: 'delete', key: 'never', ifPresent: true, system: TOTALS };
+
 export class LimitedStore extends BaseStore {
+  /** Over a cold tier: what is known of an offloaded value without a request. */
+  readonly coldHead: ((key: string | Uint8Array) => OffloadedHead | undefined) | undefined;
   readonly #context: LimitedContext;
 
   constructor(context: LimitedContext) {
     super();
     this.#context = context;
+    const { coldHead } = context.space;
+    this.coldHead = coldHead && ((key) => coldHead(keyBytes(key)));
   }
 
   get supports(): StoreSupport {
     // System keys would take space that the limits do not count.
-    return { ...this.#store.supports, systemKeys: false };
+    return { ...this.#store.supports, synchronous: false, systemKeys: false };
   }
 
   async getEntry(key: string | Uint8Array): Promise<Entry | undefined> {
     return this.#store.getEntry(key);
+  }
+
+  override async has(key: string | Uint8Array): Promise<boolean> {
+    return this.#store.has(key);
   }
 
   fullEntries(range?: RangeOptions): StoreRange<[Uint8Array, Entry]> {
@@ -65,118 +74,143 @@ export class LimitedStore extends BaseStore {
   }
 
   async commit(given: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
-    const { sizes, totals, limits, requireOpen } = this.#context;
-    requireOpen();
-    const { receipt: _receipt, ...others } = options;
-    const { commands, conditions = [] } = commitCommand(given, others);
-    if ([...commands, ...conditions].some((each) => each.system !== undefined)) throw systemKeysRefused();
-    this.#checkValues(commands);
-    const keys = commands.map(({ key }) => key);
-    const distinct = new Map(keys.map((key) => [keyText(key), key]));
-    await totals.begin();
-    let taken = 0;
-    try {
-      for (;;) {
-        const read = readEntries(sizes, keys);
-        const current = read instanceof Promise ? await read : read;
-        const { maxKeys } = limits();
-        const added = Math.max(0, newKeys(commands, current) - deletedKeys(commands, current, options));
-        const granted = totals.take(added, maxKeys);
-        if (typeof granted !== 'number') {
-          await granted;
-          continue;
-        }
-        taken = granted;
-        if (granted < added) throw namespaceFull(maxKeys);
-        const unchanged = Array.from(distinct, ([name, key]) => ({
-          key,
-          version: current.get(name)?.version,
-        }));
-        const result = await totals.commit(
+    const store = this.#store;
+    const { receipt, ...others } = options;
+    const batch = commitCommand(given, others);
+    if (batch.conditions?.some(({ system }) => system !== undefined) === true) throw systemKeysRefused();
+    if (batch.commands.length === 0) return store.commit([], options);
+    const commands = batch.commands.map(ownCommand);
+    const { ledger, space } = this.#context;
+    const { conditions = [], ranges = [], durability, freesRoom } = options;
+    const isStamped = commands.some(({ version, timestamp }) => (version ?? timestamp) !== undefined);
+    return ledger.write<SizedEntry, Commit>({
+      keys: commands.flatMap(({ key, system }) => (system === undefined ? [key] : [])),
+      bytes: commands.reduce((bytes, { key, value }) => bytes + key.length + (value?.length ?? 0), 0),
+      isAlone: isStamped || conditions.length + ranges.length > 0 || (receipt ?? freesRoom) !== undefined,
+      isDeleting: commands.every(({ type }) => type === 'delete'),
+      durability,
+      read: space.sizeOf ?? ((key) => store.getEntry(key)),
+      decide: async (situation) => {
+        const hasConditions = conditions.length + ranges.length > 0 || receipt !== undefined;
+        const isCertain =
+          !isStamped && !(hasConditions && situation.isRepeated) && allHold(commands, situation.current);
+        return decide(
           commands,
-          { ...options, conditions: [...conditions, ...unchanged] },
-          ({ outcomes }) => difference(commands, outcomes, current),
+          options,
+          situation,
+          isCertain ? undefined : await tryOut(store, commands, options),
         );
-        // If nothing has changed, a condition of the caller does not hold.
-        if (result.applied || isSame(current, await readEntries(sizes, keys))) return result;
-        totals.giveBack(taken);
-        taken = 0;
-      }
-    } finally {
-      totals.end(taken);
-    }
+      },
+    });
   }
 
-  /** Watches the namespace. Only in a storage with a `dataDir`. */
   watch(options?: WatchOptions<Position>): StoreWatch {
-    return this.#store.watch(options);
+    return ownChanges(this.#store.watch(options));
+  }
+
+  /** Only the media types of its values, of which each key has at most one. */
+  override system(name: string): KvStore {
+    return name === MEDIA_TYPES ? this.#store.system(name) : super.system(name);
   }
 
   /** Does nothing: the namespace stays open. */
   async close(): Promise<void> {}
 
-  get #store(): ShardedStore {
+  protected override now(): number {
+    return this.#context.space.now();
+  }
+
+  get #store(): KvStore {
     this.#context.requireOpen();
-    return this.#context.store;
-  }
-
-  #checkValues(commands: readonly SingleInput[]): void {
-    const { maxValueSize } = this.#context.limits();
-    for (const command of commands) {
-      if (command.type !== 'set') continue;
-      if (command.expiresAt !== undefined) throw expiryRefused();
-      const { length } = valueBytes(command.value);
-      if (maxValueSize > 0 && length > maxValueSize) throw valueTooLarge(length, maxValueSize);
-    }
+    return this.#context.space.store;
   }
 }
 
-function isSame(before: CurrentEntries, after: CurrentEntries): boolean {
-  return [...before].every(([name, entry]) => after.get(name)?.version === entry?.version);
+function ownCommand(command: SingleInput): Command {
+  if (command.system === undefined) return command as Command;
+  const { name, key } = splitSystemKey(command.key as Uint8Array);
+  if (name !== MEDIA_TYPES) throw systemKeysRefused();
+  return { ...command, key, system: name } as Command;
 }
 
-/** How many keys the commands may add. Those that need their key add none. */
-function newKeys(commands: readonly SingleInput[], current: CurrentEntries): number {
-  const names = commands
-    .filter(
-      ({ type, ifPresent, ifVersion }) => type === 'set' && ifPresent !== true && ifVersion === undefined,
-    )
-    .map(({ key }) => keyText(keyBytes(key)));
-  return new Set(names.filter((name) => current.get(name) === undefined)).size;
+/** Whether the conditions of all commands are certain to hold in `current`. */
+function allHold(commands: readonly Command[], current: Situation<SizedEntry>['current']): boolean {
+  const written = new Set<string>();
+  return commands.every((command) => {
+    const { key, system, ifVersion, ifPresent = false } = command;
+    const ifAbsent = command.type === 'set' && command.ifAbsent === true;
+    const name = keyText(key);
+    const isKnown = system === undefined && !written.has(name);
+    if (system === undefined) written.add(name);
+    if (!ifAbsent && !ifPresent && ifVersion === undefined) return true;
+    const version = current.get(name)?.version;
+    return isKnown && ifAbsent === (version === undefined) && (ifVersion ?? version) === version;
+  });
 }
 
-/** How many keys are certain to be gone if any of the commands is applied. */
-function deletedKeys(
-  commands: readonly SingleInput[],
-  current: CurrentEntries,
-  { atomic }: CommitOptions,
-): number {
-  const last = new Map(commands.map((command) => [keyText(keyBytes(command.key)), command]));
-  return [...last].filter(([name, { type, version, ifVersion }]) => {
-    const isCertain = atomic === 'allOrNothing' || (version === undefined && ifVersion === undefined);
-    return type === 'delete' && isCertain && current.get(name) !== undefined;
-  }).length;
+/** The outcomes that the commands would have; nothing is written. */
+async function tryOut(store: KvStore, commands: readonly Command[], options: CommitOptions): Promise<Commit> {
+  const { conditions = [], ranges, receipt } = options;
+  const noReceipt = receipt === undefined ? [] : [{ key: receipt.key, system: receipt.system }];
+  const trial = await store.commit([...commands, NEVER], {
+    atomic: 'allOrNothing',
+    durability: 'memory',
+    freesRoom: true,
+    conditions: [...conditions, ...noReceipt],
+    ranges,
+  });
+  return sliceOf(trial, 0, commands.length);
 }
 
-/** The number of keys and of bytes that the commit has added; negative if it has removed some. */
-function difference(
-  commands: readonly SingleInput[],
-  outcomes: readonly ApplyOutcome[],
-  current: CurrentEntries,
-): [keys: number, bytes: number] {
-  const after = new Map(Array.from(current, ([name, entry]) => [name, entry?.value.length]));
-  for (const [index, command] of commands.entries()) {
-    const name = keyText(keyBytes(command.key));
-    if (outcomes[index] === 'removed') after.set(name, undefined);
-    else if (outcomes[index] === 'applied' && command.type === 'set') {
-      after.set(name, valueBytes(command.value).length);
-    }
+/** Leaves out the commands that `trial` has refused, since the totals have to be known before the commit. */
+function decide(
+  all: readonly Command[],
+  { atomic, receipt, conditions, ranges, freesRoom }: CommitOptions,
+  { current, config, stats }: Situation<SizedEntry>,
+  trial: Commit | undefined,
+): Decision<Commit> {
+  for (const { value, system } of all) {
+    const reason =
+      system === undefined && value !== undefined ? reasonAgainstValue(value, config) : undefined;
+    if (reason !== undefined) return refusal(reason);
   }
-  let [keys, bytes] = [0, 0];
-  for (const [name, entry] of current) {
-    const length = after.get(name);
-    keys += Number(length !== undefined) - Number(entry !== undefined);
-    bytes += (length ?? 0) - (entry?.value.length ?? 0);
-  }
-  return [keys, bytes];
+  const isEffective = all.map((_, index) => trial === undefined || changesState(trial.outcomes[index]!));
+  const commands = all.filter((_, index) => isEffective[index]);
+  if (commands.length < (atomic === 'allOrNothing' ? all.length : 1))
+    return { commands: [], finish: () => trial! };
+  const growth = new Tally();
+  addCommands(growth, commands, current);
+  const reason = reasonAgainstGrowth(growth, stats, config);
+  if (reason !== undefined) return refusal(reason);
+  const finish = (commit: Commit): Commit => {
+    if (trial === undefined) return sliceOf(commit, 0, all.length);
+    const merge = <Item>(made: readonly Item[], tried: readonly Item[]): Item[] => {
+      let next = 0;
+      return isEffective.map((isMade, index) => (isMade ? made[next++]! : tried[index]!));
+    };
+    return {
+      ...commit,
+      outcomes: merge(commit.outcomes, trial.outcomes),
+      existed: merge(commit.existed, trial.existed),
+      versions: merge(commit.versions, []),
+    };
+  };
+  const options = {
+    conditions,
+    ranges,
+    ...(freesRoom === undefined ? {} : { freesRoom }),
+    ...(receipt && {
+      receipt: { ...receipt, describe: (commit: Commit) => receipt.describe(finish(commit)) },
+    }),
+  };
+  return { commands, options, finish };
+}
+
+function refusal(reason: CodedError): Decision<never> {
+  return {
+    commands: [],
+    finish() {
+      throw reason;
+    },
+  };
 }

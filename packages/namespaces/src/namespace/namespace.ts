@@ -2,11 +2,19 @@
  * A namespace: a separate key space with limits. Each call is atomic, and what it has written is on disk when
  * it resolves. All calls reject with `NAMESPACES_NOT_FOUND` once the namespace was deleted.
  */
-import type { BytesLike, Entry, KvStore, RangeOptions } from '@htkv/engine';
+import type {
+  BytesLike,
+  Entry,
+  KvStore,
+  Position,
+  RangeOptions,
+  StoreWatch,
+  WatchOptions,
+} from '@htkv/engine';
 import { keyBytes, valueBytes } from '@htkv/engine/store';
-import type { ShardedStore } from '@htkv/sharding';
-import { ArgumentRangeError, errorCode } from '@htkv/state';
+import { ArgumentRangeError, errorCode, firstForm, keyText } from '@htkv/state';
 
+import { MEDIA_TYPES } from '../backing/key-layout.ts';
 import {
   checkListOptions,
   checkNoOptions,
@@ -15,7 +23,12 @@ import {
   type SetOptions,
 } from '../base/call-options.ts';
 import { notSharded } from '../base/failure.ts';
-import { checkCount, checkNamespaceConfig, type NamespaceConfig } from '../base/namespace-config.ts';
+import {
+  checkCount,
+  checkNamespaceConfig,
+  type NamespaceConfig,
+  type NamespaceStats,
+} from '../base/namespace-config.ts';
 import { entriesOf, keysOf } from '../batch/batch-input.ts';
 import {
   batchResult,
@@ -24,57 +37,34 @@ import {
   type BatchOperation,
   type BatchResult,
 } from '../batch/batch-result.ts';
-import { countNewKeys, planWrites, type Item, type Plan } from '../batch/planned-writes.ts';
-import { LimitedStore } from './limited-store.ts';
-import { readEntries } from './read-entries.ts';
-import type { NamespaceStats, Totals } from './totals.ts';
-import type { ValueSizes } from './value-sizes.ts';
+import { planWrites, type Item, type Plan } from '../batch/planned-writes.ts';
+import type { Command, Ledger } from './ledger.ts';
+import { LimitedStore, type LimitedContext } from './limited-store.ts';
 
 /** What a namespace needs of its storage. */
-export interface NamespaceContext {
-  readonly store: ShardedStore;
-  readonly config: NamespaceConfig;
-  readonly sizes: ValueSizes;
-  readonly totals: Totals;
-  /** Whether the store has further shards. */
-  readonly isSharded: boolean;
-  /** Writes the settings to the catalog. Rejects unless the namespace exists and the storage is open. */
-  saveConfig(config: NamespaceConfig): Promise<void>;
-  /** Throws unless the namespace exists and the storage is open. */
-  requireOpen(): void;
+export interface NamespaceContext extends LimitedContext {
+  /** The settings in the catalog, as far as they are known without waiting. */
+  config(): NamespaceConfig;
 }
 
 export class Namespace {
   readonly name: string;
   readonly #context: NamespaceContext;
-  readonly #store: ShardedStore;
-  readonly #totals: Totals;
+  readonly #store: KvStore;
+  readonly #ledger: Ledger;
   /** The store that all callers share: it holds the locks that serialise changes of one key. */
   readonly #limited: LimitedStore;
-  #config: NamespaceConfig;
-  /** Settles when the last change of the settings has ended. */
-  #changing: Promise<unknown> = Promise.resolve();
 
   /** `surroundings` is a `NamespaceContext`. The signature does not say so, because that type is internal. */
   constructor(name: string, surroundings: object) {
-    const { store, config, sizes, totals } = (this.#context = surroundings as NamespaceContext);
     this.name = name;
-    this.#store = store;
-    this.#config = config;
-    this.#totals = totals;
-    this.#limited = new LimitedStore({
-      store,
-      sizes,
-      totals,
-      limits: () => this.#config,
-      requireOpen: () => this.#context.requireOpen(),
-    });
+    this.#context = surroundings as NamespaceContext;
+    this.#store = this.#context.space.store;
+    this.#ledger = this.#context.ledger;
+    this.#limited = new LimitedStore(this.#context);
   }
 
-  /**
-   * The same keys for whatever works on any store, with versions, conditions and ranges. Its writes keep the limits. An expiry
-   * time is refused with `NAMESPACES_NO_EXPIRY`.
-   */
+  /** The same keys for whatever works on any store, with versions, conditions and ranges. Its writes keep the limits. */
   get store(): KvStore {
     return this.#limited;
   }
@@ -88,21 +78,29 @@ export class Namespace {
 
   /** A copy of the settings; {@link updateConfig} changes them. */
   get config(): NamespaceConfig {
-    return { ...this.#config };
+    return { ...this.#context.config(), shardCount: this.#shardCount };
   }
 
-  /** The number of keys, and the bytes of all values. Counted at the first call after a crash, else O(1). */
+  /** {@link config}, under its name in RKVS. */
+  async getConfig(): Promise<NamespaceConfig> {
+    checkNoOptions(arguments[0], 'getConfig');
+    this.#context.requireOpen();
+    return this.config;
+  }
+
+  /** The number of keys, and the bytes of all values. Entries that have expired do not count. */
   async stats(): Promise<NamespaceStats> {
     checkNoOptions(arguments[0], 'stats');
     this.#context.requireOpen();
-    return { ...(await this.#totals.read()) };
+    return this.#ledger.stats();
   }
 
   /** The number of keys in each shard. O(keys). While keys move, one may be counted twice or not at all. */
   async shardKeyCounts(): Promise<number[]> {
     checkNoOptions(arguments[0], 'shardKeyCounts');
     this.#context.requireOpen();
-    return Promise.all(this.#store.shards.map(async (shard) => shard.count()));
+    const shards = this.#context.space.sharded?.shards ?? [this.#store];
+    return Promise.all(shards.map(async (shard) => shard.count()));
   }
 
   /**
@@ -110,8 +108,24 @@ export class Namespace {
    * `NAMESPACES_VALUE_TOO_LARGE` or `NAMESPACES_FULL`.
    */
   async set(key: BytesLike, value: BytesLike, options?: SetOptions): Promise<Uint8Array | undefined> {
-    const ifAbsent = checkSetOptions(options);
-    return this.#writeOne({ ...itemOf(key, valueBytes(value), false), ifAbsent });
+    const checked = checkSetOptions(options, () => this.#context.space.now());
+    return this.#writeOne({ ...itemOf(key, valueBytes(value), false), ...checked });
+  }
+
+  /** The media type with which the value was set; undefined if it has none, or the key is absent. */
+  async contentTypeOf(key: BytesLike): Promise<string | undefined> {
+    checkNoOptions(arguments[1], 'contentTypeOf');
+    this.#context.requireOpen();
+    const { sizeOf } = this.#context.space;
+    const entry = sizeOf === undefined ? await this.#store.getEntry(key) : sizeOf(keyBytes(key));
+    const record = entry && (await this.#store.system(MEDIA_TYPES).getEntry(key));
+    if (entry === undefined || record?.version !== entry.version + 1) return undefined;
+    return new TextDecoder().decode(firstForm(record.value, 'the media type of a value'));
+  }
+
+  /** The changes of its keys, as the `watch` of a store has them. */
+  watch(options?: WatchOptions<Position>): StoreWatch {
+    return this.#limited.watch(options);
   }
 
   async get(key: BytesLike): Promise<Uint8Array | undefined> {
@@ -121,7 +135,7 @@ export class Namespace {
   }
 
   /**
-   * Replaces a value, and returns the previous one. Rejects with `NAMESPACES_KEY_ABSENT` or
+   * Replaces a value, keeps its expiry time, and returns the previous one. Rejects with `NAMESPACES_KEY_ABSENT` or
    * `NAMESPACES_VALUE_TOO_LARGE`.
    */
   async update(key: BytesLike, value: BytesLike): Promise<Uint8Array> {
@@ -162,14 +176,14 @@ export class Namespace {
     checkNoOptions(arguments[2], 'getMultiple');
     this.#context.requireOpen();
     checkMode(mode);
-    const given = keysOf(keys);
+    const [beganAt, given] = [performance.now(), keysOf(keys)];
     const values = await this.#store.getMany(given);
     const data = given.map((key, index) => [key, values[index]] as const);
     const errors = data.flatMap(([key, value], index) =>
       value === undefined ? [{ key, operation: 'get' as const, message: 'Key not found', index }] : [],
     );
     const found = data.filter(([, value]) => value !== undefined);
-    return batchResult(mode, found, errors, given.length);
+    return batchResult(mode, found, errors, given.length, beganAt);
   }
 
   /**
@@ -200,7 +214,7 @@ export class Namespace {
   async resizeShards(shardCount: number): Promise<void> {
     checkNoOptions(arguments[1], 'resizeShards');
     checkCount(shardCount, 'shardCount');
-    const { shardCount: current } = this.#config;
+    const current = this.#shardCount;
     if (shardCount <= current) {
       throw new ArgumentRangeError(
         `New shard count must be greater than current shard count, ${current}, got ${shardCount}`,
@@ -222,58 +236,44 @@ export class Namespace {
   }
 
   /**
-   * Changes the settings that are given, all or none. Rejects with a `RangeError` for fewer keys than there
-   * are. If keys have begun to move to their new shards when it fails, as with `NAMESPACES_CLOSED`, the
+   * Changes the settings that are given, all or none. Rejects with a `RangeError` for a limit below what there
+   * is. If keys have begun to move to their new shards when it fails, as with `NAMESPACES_CLOSED`, the
    * change stands, and the next opening completes it.
    */
   async updateConfig(changes: Partial<NamespaceConfig>): Promise<void> {
     checkNoOptions(arguments[1], 'updateConfig');
     this.#context.requireOpen();
-    const before = this.#config;
+    const before = { maxTotalSize: 0, ...this.config };
     const { shardCount } = checkNamespaceConfig(changes, before);
-    if (!this.#context.isSharded && shardCount !== 1) throw notSharded();
+    const isSharded = this.#context.space.sharded !== undefined;
+    if (!isSharded && shardCount !== 1) throw notSharded();
     const given = { ...changes };
     // Limits come first: they can be refused and undone, and a resize cannot.
-    await this.#changeInTurn(given);
-    if (given.shardCount === undefined || !this.#context.isSharded) return;
+    await this.#change(given);
+    if (given.shardCount === undefined || !isSharded) return;
     try {
       // Resizing takes long, so it does not delay other changes.
-      await this.#store.resize(shardCount);
+      await this.#ledger.resize(shardCount);
     } catch (error) {
       const undone = Object.entries(before).filter(([name]) => Reflect.get(given, name) !== undefined);
-      const hasBegun = this.#store.shardCount === shardCount;
+      const hasBegun = this.#shardCount === shardCount;
       // The caller needs the error of the resize, not that of a storage that is closed by now.
-      await this.#changeInTurn(hasBegun ? {} : Object.fromEntries(undone)).catch(() => undefined);
+      await this.#change(hasBegun ? {} : Object.fromEntries(undone)).catch(() => undefined);
       throw error;
     }
-    await this.#changeInTurn({});
+    await this.#change({});
   }
 
-  #changeInTurn(changes: Partial<NamespaceConfig>): Promise<void> {
-    const changing = this.#changing.then(() => this.#change(changes));
-    this.#changing = changing.catch(() => undefined);
-    return changing;
+  get #shardCount(): number {
+    return this.#context.space.sharded?.shardCount ?? 1;
   }
 
   /** Saves the limits, with the number of shards that the store has now. */
   async #change(changes: Partial<NamespaceConfig>): Promise<void> {
-    const before = this.#config;
-    const next = { ...checkNamespaceConfig(changes, before), shardCount: this.#store.shardCount };
-    const { maxKeys } = next;
-    // Writers have the new limit from here on, so that none exceeds it while the keys are counted.
-    this.#config = next;
-    try {
-      const keyCount = maxKeys === 0 ? 0 : await this.#totals.keyCountUnder(maxKeys);
-      if (keyCount > maxKeys) {
-        throw new ArgumentRangeError(
-          `expected maxKeys to be at least the number of keys, ${keyCount}, got ${maxKeys}`,
-        );
-      }
-      await this.#context.saveConfig(next);
-    } catch (error) {
-      this.#config = { ...before, shardCount: next.shardCount };
-      throw error;
-    }
+    this.#context.requireOpen();
+    await this.#ledger.configure((before) => {
+      return { ...checkNamespaceConfig(changes, before), shardCount: this.#shardCount };
+    });
   }
 
   async #writeOne(item: Item): Promise<Uint8Array | undefined> {
@@ -284,43 +284,64 @@ export class Namespace {
 
   async #writeAll(items: readonly Item[], mode: BatchMode, operation: BatchOperation): Promise<BatchResult> {
     checkMode(mode);
+    const beganAt = performance.now();
     const { rows, failed } = await this.#write(items, mode);
     const errors = failed.map(({ index, error }) => {
       const message = errorCode(error) === 'NAMESPACES_KEY_ABSENT' ? 'Key not found' : error.message;
       return { key: items[index]!.key, operation, message, index };
     });
-    return batchResult(mode, rows, errors, items.length);
+    return batchResult(mode, rows, errors, items.length, beganAt);
   }
 
-  /** Reads, decides and writes, again if another writer has changed a key in between. */
   async #write(items: readonly Item[], mode: BatchMode): Promise<Plan> {
     this.#context.requireOpen();
     const keys = items.map(({ bytes }) => bytes);
-    await this.#totals.begin();
-    let taken = 0;
-    try {
-      for (;;) {
-        const read = readEntries(this.#store, keys);
-        const current = read instanceof Promise ? await read : read;
-        const limits = this.#config;
-        const granted = this.#totals.take(countNewKeys(items, current, limits), limits.maxKeys);
-        if (typeof granted !== 'number') {
-          await granted;
-          continue;
-        }
-        taken = granted;
-        const plan = planWrites(items, current, limits, granted);
-        if (plan.commands.length === 0 || (mode === 'allOrNothing' && plan.failed.length > 0)) return plan;
-        const added = () => [plan.addedKeys, plan.addedBytes] as const;
-        if ((await this.#totals.commit(plan.commands, { atomic: 'allOrNothing' }, added)).applied)
-          return plan;
-        this.#totals.giveBack(taken);
-        taken = 0;
-      }
-    } finally {
-      this.#totals.end(taken);
-    }
+    const { coldHead, sizeOf } = this.#context.space;
+    // The result has the previous values. Offloaded ones are fetched first, so that no other write waits for the bucket.
+    const fetched = new Map<string, Entry | undefined>();
+    for (const key of coldHead === undefined ? [] : keys)
+      if (coldHead!(key) !== undefined) fetched.set(keyText(key), await this.#store.getEntry(key));
+    return this.#ledger.write<Entry, Plan>({
+      keys,
+      bytes: items.reduce((sum, { bytes, value }) => sum + bytes.length + (value?.length ?? 0), 0),
+      isAlone: false,
+      isDeleting: items.every(({ value }) => value === undefined),
+      read: (key) => {
+        const entry = fetched.size === 0 ? undefined : fetched.get(keyText(key));
+        return entry !== undefined && entry.version === sizeOf!(key)?.version
+          ? entry
+          : this.#store.getEntry(key);
+      },
+      decide: ({ current, config, stats }) => {
+        const plan = planWrites(items, current, config, stats);
+        const isRefused = mode === 'allOrNothing' && plan.failed.length > 0;
+        const commands = isRefused
+          ? []
+          : plan.writes.flatMap((item) => commandsOf(item, this.#mayHaveType(item)));
+        return { commands, finish: () => plan };
+      },
+    });
   }
+
+  /** Whether a key that is deleted may have a media type; true where the answer would take a request. */
+  #mayHaveType({ bytes, value }: Item): boolean {
+    if (value !== undefined || bytes.length > TYPED_KEY_BYTES_MAX) return false;
+    return !this.#context.space.isImmediate || this.#store.system(MEDIA_TYPES).has(bytes) !== false;
+  }
+}
+
+/** A longer key leaves no space for the name of the system keys, and so has no media type. */
+const TYPED_KEY_BYTES_MAX = 65_000;
+
+/** The record of a media type directly follows its value, and so has the next version. */
+function commandsOf({ bytes: key, value, expiresAt, contentType }: Item, deletesType: boolean): Command[] {
+  if (value === undefined) {
+    const command = { type: 'delete', key } as const;
+    return deletesType ? [command, { ...command, system: MEDIA_TYPES }] : [command];
+  }
+  const command = { type: 'set', key, value, expiresAt } as const;
+  if (contentType === undefined) return [command];
+  return [command, { ...command, value: valueBytes(contentType), system: MEDIA_TYPES }];
 }
 
 /** Without a value, the key is deleted. */

@@ -1,136 +1,201 @@
 /**
- * Counts the keys of a namespace and the bytes of their values. Capacity for new keys is reserved before they
- * are written, so concurrent writers cannot exceed a limit together.
+ * The records from which the totals of a namespace are summed, in its system keys. A counter has what commits
+ * have added, and beside it, for each expiry time, what is gone at that time. Only the sum of all counters has
+ * a meaning, so a commit may use any: it takes the one in the shard of its keys.
  */
-import type { Commit, CommitOptions, KvStore, SingleInput } from '@htkv/engine';
+import { setImmediate } from 'node:timers/promises';
 
-import type { ValueSizes } from './value-sizes.ts';
+import type { CommitOptions, KvStore, SingleInput } from '@htkv/engine';
+import { firstForm } from '@htkv/state';
 
-export interface NamespaceStats {
-  readonly keyCount: number;
-  /** Bytes of all values. */
-  readonly totalSize: number;
+import type { SizedEntry, Space } from '../backing/backing.ts';
+import { TOTALS } from '../backing/key-layout.ts';
+import type { NamespaceStats } from '../base/namespace-config.ts';
+
+export interface Counter extends NamespaceStats {
+  readonly number: number;
+  /** Undefined until it is first written. */
+  readonly version: number | undefined;
+  /** None of its expiry times is earlier. */
+  readonly dueAt: number;
+}
+
+export type Condition = NonNullable<CommitOptions['conditions']>[number];
+
+export const NOTHING: NamespaceStats = { keyCount: 0, totalSize: 0 };
+
+const SUMS = 'sum/';
+const DUE = 'due/';
+const TIME_DIGITS = 16;
+/** Records that one commit writes, and entries that are counted between two turns of the event loop. */
+const PAGE = 512;
+
+const text = new TextDecoder();
+
+/** A change of the totals. */
+export class Tally implements NamespaceStats {
+  keyCount = 0;
+  totalSize = 0;
+  /** The share that ends at each expiry time. */
+  readonly expiring: Map<number, NamespaceStats> = new Map();
+
+  add(entry: Omit<SizedEntry, 'version'> | undefined, sign: 1 | -1 = 1): void {
+    if (entry === undefined) return;
+    const { expiresAt, value } = entry;
+    const share = { keyCount: sign, totalSize: sign * value.length };
+    this.keyCount += sign;
+    this.totalSize += share.totalSize;
+    if (expiresAt !== undefined)
+      this.expiring.set(expiresAt, sum(this.expiring.get(expiresAt) ?? NOTHING, share));
+  }
 }
 
 export class Totals {
-  readonly #store: Pick<KvStore, 'commit'>;
-  readonly #sizes: ValueSizes;
-  /** The totals; undefined until the keys were counted. */
-  #stats: NamespaceStats | undefined;
-  /** The number of keys; while `#stats` is undefined, an upper bound on it. */
-  #keysMax: number;
-  #counting: Promise<void> | undefined;
-  #writers = 0;
-  #taken = 0;
-  /** Commits under way that delete keys. */
-  #deleting = 0;
-  /** Resolves when a writer has ended. */
-  #ended = Promise.withResolvers<void>();
+  readonly #space: Space;
+  readonly #records: KvStore;
+  /** The counters that may exist. Only a folder has more than the first, and there no other storage adds one. */
+  readonly #numbers = new Set([0]);
+  /** For the shards of one layout, a counter in each. */
+  #placed = { shardCount: 0, numbers: new Map<KvStore, number>() };
 
-  /** The entries of `store` are counted at the first use, unless there are `stats`. */
-  constructor(store: Pick<KvStore, 'commit'>, sizes: ValueSizes, stats?: NamespaceStats) {
-    this.#store = store;
-    this.#sizes = sizes;
-    this.#stats = stats;
-    this.#keysMax = stats?.keyCount ?? 0;
+  constructor(space: Space) {
+    this.#space = space;
+    this.#records = space.store.system(TOTALS);
   }
 
-  async read(): Promise<NamespaceStats> {
-    while (this.#stats === undefined) await this.#known();
-    return this.#stats;
+  get numbers(): readonly number[] {
+    return [...this.#numbers];
   }
 
-  /** The number of keys, once the writes under way cannot take it beyond `maxKeys`. Requires that later ones keep that limit. */
-  async keyCountUnder(maxKeys: number): Promise<number> {
-    for (;;) {
-      const { keyCount } = await this.read();
-      const isCurrent = this.#stats?.keyCount === keyCount;
-      if (isCurrent && (this.#taken === 0 || keyCount + this.#taken <= maxKeys)) return keyCount;
-      if (isCurrent) await this.#ended.promise;
+  /** Finds the counters of a namespace in a folder. */
+  async load(): Promise<void> {
+    for await (const key of this.#records.keys({ prefix: SUMS }))
+      this.#numbers.add(Number(text.decode(key).slice(SUMS.length + 1, -1)));
+  }
+
+  /** The counter that is in the shard of `key`. */
+  numberFor(key: Uint8Array): number {
+    const { sharded } = this.#space;
+    if (sharded === undefined || sharded.shardCount === 1) return 0;
+    const shardOf = (each: Uint8Array): KvStore => [...sharded.shardsToRead(each)].at(-1)!;
+    const { shardCount } = sharded;
+    if (this.#placed.shardCount !== shardCount) {
+      const numbers = new Map<KvStore, number>();
+      for (let number = 0; numbers.size < shardCount; number += 1) {
+        const shard = shardOf(new TextEncoder().encode(sumKey(number)));
+        if (!numbers.has(shard)) numbers.set(shard, number);
+      }
+      for (const number of numbers.values()) this.#numbers.add(number);
+      this.#placed = { shardCount, numbers };
     }
+    return this.#placed.numbers.get(shardOf(key))!;
   }
 
-  /** The totals once no write is under way; undefined if the keys would have to be counted. */
-  async final(): Promise<NamespaceStats | undefined> {
-    while (this.#writers > 0) await this.#ended.promise;
-    return this.#stats;
+  async read(number: number): Promise<Counter> {
+    const entry = await this.#records.getEntry(sumKey(number));
+    const [keyCount = 0, totalSize = 0, dueAt = Number.POSITIVE_INFINITY] = numbersOf(entry?.value);
+    return { number, version: entry?.version, keyCount, totalSize, dueAt };
   }
 
-  /** Every write begins with this, so that nothing changes while the keys are counted. */
-  async begin(): Promise<void> {
-    while (this.#stats === undefined) await this.#known();
-    this.#writers += 1;
+  /** The commands that add `tally` to a counter. Commit them under {@link unchanged} of it. */
+  async add(counter: Counter, tally: Tally): Promise<SingleInput[]> {
+    const expiring = [...tally.expiring].filter(([, share]) => !isNothing(share));
+    if (expiring.length === 0) return isNothing(tally) ? [] : [sumCommand(counter, sum(counter, tally))];
+    const keys = expiring.map(([time]) => dueKey(counter.number, time));
+    const before = await this.#records.getMany(keys);
+    const commands = expiring.map(([, share], index) =>
+      dueCommand(keys[index]!, sum(statsOf(before[index]), share)),
+    );
+    const dueAt = expiring.reduce((first, [time]) => Math.min(first, time), counter.dueAt);
+    return [...commands, sumCommand({ ...counter, dueAt }, sum(counter, tally))];
   }
 
-  /** Ends a write, and releases the capacity `taken` that it had reserved. */
-  end(taken: number): void {
-    this.#writers -= 1;
-    this.giveBack(taken);
-  }
-
-  /** Releases capacity that {@link take} has reserved. */
-  giveBack(taken: number): void {
-    this.#taken -= taken;
-    const { resolve } = this.#ended;
-    this.#ended = Promise.withResolvers<void>();
-    resolve();
-  }
-
-  /**
-   * Reserves capacity for `count` new keys, or for as many as fit, and returns their number. While other
-   * writers hold reservations that they may not need, or may be deleting keys, it returns a promise instead,
-   * after which the caller tries again.
-   */
-  take(count: number, maxKeys: number): number | Promise<void> {
-    const available = maxKeys === 0 ? count : Math.max(0, maxKeys - this.#keysMax - this.#taken);
-    if (available < count && (this.#taken > 0 || this.#deleting > 0)) return this.#ended.promise;
-    const taken = Math.min(count, available);
-    this.#taken += taken;
-    return taken;
-  }
-
-  /** Commits and, if the commit is applied, adds the keys and bytes that `added` returns to the totals. */
-  async commit(
-    commands: readonly SingleInput[],
-    options: CommitOptions,
-    added: (commit: Commit) => readonly [keys: number, bytes: number],
-  ): Promise<Commit> {
-    const deleting = Number(commands.some(({ type }) => type === 'delete'));
-    this.#deleting += deleting;
-    try {
-      const commit = await this.#store.commit(commands, options);
-      if (commit.applied) this.#add(...added(commit));
-      return commit;
-    } catch (error) {
-      // The commit may have been written or not, so the keys are counted again before the next write begins.
-      this.#keysMax += commands.filter(({ type }) => type === 'set').length;
-      this.#stats = undefined;
-      throw error;
-    } finally {
-      this.#deleting -= deleting;
+  /** The commands that take a page of what has expired by `now` off a counter, and the counter after them. */
+  async expire(counter: Counter, now: number): Promise<[SingleInput[], Counter]> {
+    const prefix = dueKey(counter.number);
+    const range = { prefix, gte: dueKey(counter.number, counter.dueAt), limit: PAGE + 1 };
+    const deletes: SingleInput[] = [];
+    const after = { ...counter, dueAt: Number.POSITIVE_INFINITY };
+    for await (const [key, value] of this.#records.entries(range)) {
+      const time = Number(text.decode(key).slice(prefix.length));
+      if (time > now || deletes.length === PAGE) {
+        after.dueAt = time;
+        break;
+      }
+      Object.assign(after, sum(after, statsOf(value), -1));
+      deletes.push({ type: 'delete', key, system: TOTALS });
     }
+    return [[...deletes, sumCommand(after, after)], after];
   }
 
-  #add(keys: number, bytes: number): void {
-    this.#keysMax += keys;
-    if (this.#stats === undefined) return;
-    const { keyCount, totalSize } = this.#stats;
-    this.#stats = { keyCount: keyCount + keys, totalSize: totalSize + bytes };
-  }
-
-  #known(): Promise<void> {
-    this.#counting ??= this.#countAgain().finally(() => (this.#counting = undefined));
-    return this.#counting;
-  }
-
-  async #countAgain(): Promise<void> {
-    while (this.#writers > 0) await this.#ended.promise;
-    let [keyCount, totalSize] = [0, 0];
-    for await (const value of this.#sizes.values()) {
-      keyCount += 1;
-      totalSize += value.length;
+  /** Counts the entries. O(keys); other work runs in between, and no offloaded value is read. */
+  async count(): Promise<Tally> {
+    const { store, sizeOf } = this.#space;
+    const tally = new Tally();
+    let seen = 0;
+    for await (const key of store.keys()) {
+      tally.add(await (sizeOf === undefined ? store.getEntry(key) : sizeOf(key)));
+      seen += 1;
+      if (seen % PAGE === 0) await setImmediate();
     }
-    this.#stats = { keyCount, totalSize };
-    this.#keysMax = keyCount;
+    return tally;
   }
+
+  /** Replaces all records by those of `tally`, less `base`. Not atomic: requires that a crash discards or repeats it. */
+  async reset(tally: Tally, base: NamespaceStats): Promise<void> {
+    for (const prefix of [SUMS, DUE]) await this.#records.clear({ prefix }, { durability: 'memory' });
+    const commands = await this.add({ ...sum(NOTHING, base, -1), ...FIRST }, tally);
+    if (commands.length === 0) commands.push(sumCommand(FIRST, sum(NOTHING, base, -1)));
+    for (let start = 0; start < commands.length; start += PAGE)
+      await this.#space.store.commit(commands.slice(start, start + PAGE), { durability: 'memory' });
+  }
+}
+
+const FIRST = { number: 0, version: undefined, dueAt: Number.POSITIVE_INFINITY };
+
+export function unchanged({ number, version }: Counter): Condition {
+  return { key: sumKey(number), version, system: TOTALS };
+}
+
+export function sum(left: NamespaceStats, right: NamespaceStats, sign: 1 | -1 = 1): NamespaceStats {
+  return {
+    keyCount: left.keyCount + sign * right.keyCount,
+    totalSize: left.totalSize + sign * right.totalSize,
+  };
+}
+
+function isNothing({ keyCount, totalSize }: NamespaceStats): boolean {
+  return keyCount === 0 && totalSize === 0;
+}
+
+/** The braces put all records of one counter in one shard. */
+function sumKey(number: number): string {
+  return `${SUMS}{${number}}`;
+}
+
+function dueKey(number: number, time?: number): string {
+  return `${DUE}{${number}}${time === undefined ? '' : String(time).padStart(TIME_DIGITS, '0')}`;
+}
+
+function sumCommand(
+  { number, dueAt }: Pick<Counter, 'number' | 'dueAt'>,
+  stats: NamespaceStats,
+): SingleInput {
+  const value = `${stats.keyCount} ${stats.totalSize}${Number.isFinite(dueAt) ? ` ${dueAt}` : ''}`;
+  return { type: 'set', key: sumKey(number), value, system: TOTALS };
+}
+
+function dueCommand(key: string, share: NamespaceStats): SingleInput {
+  if (isNothing(share)) return { type: 'delete', key, system: TOTALS };
+  return { type: 'set', key, value: `${share.keyCount} ${share.totalSize}`, system: TOTALS };
+}
+
+function statsOf(record: Uint8Array | undefined): NamespaceStats {
+  const [keyCount = 0, totalSize = 0] = numbersOf(record);
+  return { keyCount, totalSize };
+}
+
+function numbersOf(record: Uint8Array | undefined): number[] {
+  if (record === undefined) return [];
+  return text.decode(firstForm(record, 'the totals of a namespace')).split(' ').map(Number);
 }

@@ -72,12 +72,6 @@ export function checkStorageOptions(options: StorageOptions): void {
   if (engine !== undefined && store !== undefined) {
     throw new ArgumentTypeError('expected engine with a dataDir, got it with a store');
   }
-  // The catalog and the counts are kept in this process, and writes at other nodes would bypass them.
-  if (store?.supports?.replicated === true) {
-    throw new ArgumentTypeError(
-      'expected a store that is not a node of a cluster: a cluster has no namespaces',
-    );
-  }
   // The engines check their other options; each has a folder of its own in the `dataDir` of the storage.
   checkReleasedOptions(
     { dataDir: (engine as StorageOptions | undefined)?.dataDir },

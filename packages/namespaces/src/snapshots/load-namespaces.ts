@@ -2,30 +2,23 @@
  * Loads a snapshot into new namespaces. They have no names until the caller writes them to the catalog, when
  * all is on disk.
  */
-import type { ShardedStore } from '@htkv/sharding';
+import type { SingleInput } from '@htkv/engine';
 
-import type { Backing } from '../backing/backing.ts';
+import type { Backing, Space } from '../backing/backing.ts';
 import type { CatalogEntry } from '../backing/catalog.ts';
+import { NOTHING, Tally, Totals } from '../namespace/totals.ts';
 import { decodeNamespaces, type SavedNamespace } from './namespace-snapshot.ts';
 
 export interface LoadedNamespace {
-  readonly name: string;
   readonly entry: CatalogEntry;
-  readonly store: ShardedStore;
-}
-
-interface Draft {
-  readonly name: string;
-  readonly id: string;
-  readonly config: CatalogEntry['config'];
-  readonly store: ShardedStore;
-  keyCount: number;
-  totalSize: number;
+  readonly space: Space;
+  /** The version of its mark in the catalog. */
+  readonly mark: number;
 }
 
 /** Entries that are written together. */
 const BATCH_KEYS = 512;
-const BATCH_BYTES = 1_048_576;
+const BATCH_BYTES = 262_144;
 
 /**
  * `accept` checks the namespaces of the file before any of it is written, and gives each its name, settings and a new id, or
@@ -40,11 +33,11 @@ export async function loadNamespaces(
   ) => readonly ((SavedNamespace & { readonly id: string }) | undefined)[],
 ): Promise<LoadedNamespace[]> {
   /** The namespaces that are being loaded, by their number in the file. */
-  const drafts = new Map<number, Draft>();
-  let batch: [key: Uint8Array, value: Uint8Array][] = [];
+  const drafts = new Map<number, LoadedNamespace & { readonly tally: Tally }>();
+  let batch: SingleInput[] = [];
   let [batchOf, bytes] = [0, 0];
   const flush = async (): Promise<void> => {
-    if (batch.length > 0) await drafts.get(batchOf)!.store.putMany(batch, { durability: 'memory' });
+    if (batch.length > 0) await drafts.get(batchOf)!.space.store.commit(batch, { durability: 'memory' });
     [batch, bytes] = [[], 0];
   };
   try {
@@ -53,31 +46,44 @@ export async function loadNamespaces(
         for (const [number, accepted] of accept(saved).entries()) {
           if (accepted === undefined) continue;
           const { name, config, id } = accepted;
-          const store = await backing.open(id, config.shardCount);
-          drafts.set(number, { name, id, config, store, keyCount: 0, totalSize: 0 });
+          const mark = await backing.catalog.markLoading(id);
+          const space = await backing.open(id, config.shardCount);
+          drafts.set(number, {
+            entry: { name, id, config, stats: NOTHING },
+            space,
+            mark,
+            tally: new Tally(),
+          });
         }
       },
-      async put(number, key, value) {
+      async put(number, key, { value, expiresAt }) {
         const draft = drafts.get(number);
         if (draft === undefined) return;
-        if (number !== batchOf || batch.length >= BATCH_KEYS || bytes >= BATCH_BYTES) await flush();
+        if (number !== batchOf || batch.length >= BATCH_KEYS || bytes + value.length > BATCH_BYTES)
+          await flush();
         batchOf = number;
-        batch.push([key, value]);
+        batch.push({ type: 'set', key, value, expiresAt });
         bytes += value.length;
-        draft.keyCount += 1;
-        draft.totalSize += value.length;
+        draft.tally.add({ value, expiresAt });
       },
     });
     await flush();
-    for (const { store } of drafts.values()) await store.flush();
-  } catch (error) {
-    for (const { id, store } of drafts.values()) {
-      await store.close();
-      await backing.clear(id);
+    for (const { space, tally } of drafts.values()) {
+      await new Totals(space).reset(tally, NOTHING);
+      await space.sharded?.flush();
     }
+  } catch (error) {
+    await discardLoaded(backing, drafts.values());
     throw error;
   }
-  return Array.from(drafts.values(), ({ name, id, config, store, keyCount, totalSize }) => {
-    return { name, entry: { id, config, stats: { keyCount, totalSize } }, store };
-  });
+  return [...drafts.values()];
+}
+
+/** Deletes namespaces that were loaded and have got no name. */
+export async function discardLoaded(backing: Backing, loaded: Iterable<LoadedNamespace>): Promise<void> {
+  for (const { entry, space } of loaded) {
+    await space.sharded?.close();
+    await backing.clear(entry.id);
+    await backing.catalog.forget(entry.id);
+  }
 }

@@ -6,6 +6,7 @@
  * ```
  * 0, number                 name and settings of a namespace, as JSON
  * 1, number, key            an entry of it
+ * 2, number, key            an entry that expires; versions without expiry refuse this kind
  * ```
  */
 import {
@@ -28,33 +29,48 @@ export interface SavedNamespace {
 
 export interface NamespaceSource extends SavedNamespace {
   /** The entries, in key order. */
-  entries(): Iterable<[key: Uint8Array, value: Uint8Array]>;
+  entries(): Iterable<[key: Uint8Array, entry: Entry]>;
 }
 
 /** Receives what a file has, namespace by namespace. The content is complete only when reading has ended. */
 export interface NamespaceSink {
   begin(namespaces: readonly SavedNamespace[]): Promise<void>;
-  put(namespace: number, key: Uint8Array, value: Uint8Array): Promise<void>;
+  put(namespace: number, key: Uint8Array, entry: Entry): Promise<void>;
 }
 
 const PREFIX_BYTES = 3;
 const HEADER = 0;
 const ENTRY = 1;
+const EXPIRING = 2;
 
 export function encodeNamespaces(namespaces: readonly NamespaceSource[], now: number): Iterable<Uint8Array> {
-  const record = (kind: number, number: number, key: Uint8Array, value: Uint8Array): SnapshotRecord => {
+  const record = (
+    kind: number,
+    number: number,
+    key: Uint8Array,
+    value: Uint8Array,
+    expiresAt?: number,
+  ): SnapshotRecord => {
     const joined = new Uint8Array(PREFIX_BYTES + key.length);
     joined.set([kind, number >>> 8, number & 0xff]);
     joined.set(key, PREFIX_BYTES);
-    return [joined, { value, version: 1, timestamp: now }];
+    return [joined, { value, version: 1, timestamp: now, ...(expiresAt !== undefined && { expiresAt }) }];
   };
   const records = function* (): Generator<SnapshotRecord, void, undefined> {
     for (const [number, { name, config }] of namespaces.entries()) {
       const header = new TextEncoder().encode(JSON.stringify({ name, config }));
       yield record(HEADER, number, new Uint8Array(), header);
     }
+    const expiring = new Set<number>();
     for (const [number, namespace] of namespaces.entries()) {
-      for (const [key, value] of namespace.entries()) yield record(ENTRY, number, key, value);
+      for (const [key, { value, expiresAt }] of namespace.entries()) {
+        if (expiresAt === undefined) yield record(ENTRY, number, key, value);
+        else expiring.add(number);
+      }
+    }
+    for (const number of expiring) {
+      for (const [key, { value, expiresAt }] of namespaces[number]!.entries())
+        if (expiresAt !== undefined) yield record(EXPIRING, number, key, value, expiresAt);
     }
   };
   return serializeSnapshot({ records, latestVersion: () => 1 }, { takenAt: now });
@@ -72,15 +88,16 @@ export async function decodeNamespaces(
     if (!hasBegun) await sink.begin(namespaces);
     hasBegun = true;
   };
-  const put = async (key: Uint8Array, { value }: Entry): Promise<void> => {
+  const put = async (key: Uint8Array, entry: Entry): Promise<void> => {
     const number = (key[1]! << 8) | key[2]!;
     if (key[0] === HEADER && key.length === PREFIX_BYTES && number === namespaces.length && !hasBegun) {
-      namespaces.push(headerOf(value, path));
+      namespaces.push(headerOf(entry.value, path));
       return;
     }
-    if (key[0] !== ENTRY || number >= namespaces.length) throw snapshotDamaged(path, 'one of another kind');
+    if ((key[0] !== ENTRY && key[0] !== EXPIRING) || number >= namespaces.length)
+      throw snapshotDamaged(path, 'one of another kind');
     await begin();
-    await sink.put(number, key.subarray(PREFIX_BYTES), value);
+    await sink.put(number, key.subarray(PREFIX_BYTES), entry);
   };
   try {
     await restoreSnapshot(chunks, { put: (key, record) => put(key, record as Entry) });

@@ -1,6 +1,7 @@
 /** The program as a node of a cluster: listens at once, serves when it has caught up, and ends if the node does. */
 import { createArgon2AesGcmAuth } from '@htkv/auth';
 import type { ClusterStore } from '@htkv/cluster';
+import { StorageManager } from '@htkv/namespaces';
 import type { TieredStore } from '@htkv/tiering';
 
 import { API_KEYS } from '../access/access-control.ts';
@@ -40,11 +41,14 @@ export async function serveNode(
       tiered = await openTieredStore(cluster, tier);
       probeBucket(tiered, (message) => surroundings.stderr.write(`warning: ${message}\n`));
     }
-    const options = { ...server, port: placeholder.port, store: cluster, tiered, auth };
+    // Local reads, because each request has passed a barrier or has asked for none.
+    const namespaces = await StorageManager.open({ store: cluster.local });
+    const options = { ...server, port: placeholder.port, store: cluster, tiered, auth, namespaces };
     const running = await startServer(options, onlyThread(), placeholder);
     surroundings.stdout.write(`${dataDir} is served at ${running.url}\n`);
     const failure = await over;
     await running.close();
+    await namespaces.close();
     await auth?.settled();
     rethrow(failure);
   } catch (error) {

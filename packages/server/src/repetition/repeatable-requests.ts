@@ -105,7 +105,8 @@ export class RepeatableRequests {
       return replay;
     }
     const mark = { key, kept: { request: digest, run }, expiresAt: (cluster ?? Date).now() + KEPT_MS };
-    if (cluster !== undefined) return new ClusterWriter(cluster, writer, mark);
+    // A cluster's request ids are for commits of its users' keys.
+    if (cluster !== undefined && namespace === undefined) return new ClusterWriter(cluster, writer, mark);
     const target = namespace?.store ?? store;
     if (target.supports.receipts !== true) return writerWithMark(writer, answers, mark);
     const hasReceipt = async (wanted: string): Promise<boolean> => (await find(wanted)) !== undefined;

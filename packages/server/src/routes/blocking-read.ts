@@ -9,7 +9,7 @@ import { evaluateRead } from '../wire/entity-tag.ts';
 
 /** The time that a client has for its response afterwards. */
 const SILENCE_MS = 120_000;
-/** How often the key is read where changes cannot be followed, as in a namespace. */
+/** How often the key is read where changes cannot be followed. */
 const POLL_MS = 200;
 
 /**

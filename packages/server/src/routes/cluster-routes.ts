@@ -64,13 +64,3 @@ export function addClusterRoutes(server: HttpServer, cluster: ClusterStore): voi
     },
   });
 }
-
-/**
- * Refuses namespace routes before body and headers are validated, so that every request gets the real reason.
- */
-export function refuseNamespaces(server: HttpServer): void {
-  const refuse = async (): Promise<never> => {
-    throw new HttpFailure(501, 'SERVER_NOT_SUPPORTED', 'a cluster has no namespaces');
-  };
-  for (const url of ['/ns', '/ns/*']) server.all(url, { schema: { hide: true }, onRequest: refuse }, refuse);
-}

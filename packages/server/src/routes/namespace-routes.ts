@@ -1,5 +1,6 @@
 /** `/ns/<name>`: namespaces and their limits. Their data is below, at the same routes as that of the store. */
-import type { StorageManager } from '@htkv/namespaces';
+import { errorCode } from '@htkv/engine';
+import type { NamespaceConfig, StorageManager } from '@htkv/namespaces';
 import { Type } from 'typebox';
 
 import { SMALL_BYTES } from '../access/held-memory.ts';
@@ -9,9 +10,14 @@ import { FailureSchema, NoBody } from './route-schemas.ts';
 const limits = {
   maxKeys: Type.Integer({ minimum: 0, description: '0 is no limit.' }),
   maxValueSize: Type.Integer({ minimum: 0, description: 'In bytes; 0 is no limit.' }),
+  maxTotalSize: Type.Integer({ minimum: 0, description: 'Of all values, in bytes; 0 is no limit.' }),
 };
 const LimitsBody = Type.Object(
-  { maxKeys: Type.Optional(limits.maxKeys), maxValueSize: Type.Optional(limits.maxValueSize) },
+  {
+    maxKeys: Type.Optional(limits.maxKeys),
+    maxValueSize: Type.Optional(limits.maxValueSize),
+    maxTotalSize: Type.Optional(limits.maxTotalSize),
+  },
   { title: 'NamespaceLimits' },
 );
 const NamespaceAnswer = Type.Object(
@@ -60,8 +66,8 @@ export function addNamespaceRoutes(server: HttpServer, storage: StorageManager):
       const { namespace: name } = request.params;
       request.exchange.caller.requireRole('read', name);
       const namespace = storage.namespace(name);
-      const { maxKeys, maxValueSize } = namespace.config;
-      return { name, maxKeys, maxValueSize, ...(await namespace.stats()) };
+      const { maxKeys, maxValueSize, maxTotalSize = 0 } = namespace.config;
+      return { name, maxKeys, maxValueSize, maxTotalSize, ...(await namespace.stats()) };
     },
   });
 
@@ -80,9 +86,8 @@ export function addNamespaceRoutes(server: HttpServer, storage: StorageManager):
     },
     handler: async (request, reply) => {
       const { namespace: name } = request.params;
-      const isNew = !storage.listNamespaces().includes(name);
-      if (isNew) await storage.createNamespace(name, { shardCount: 1, ...request.body });
-      else await storage.namespace(name).updateConfig(request.body);
+      const isNew = !storage.listNamespaces().includes(name) && (await create(storage, name, request.body));
+      if (!isNew) await storage.namespace(name).updateConfig(request.body);
       return reply.code(isNew ? 201 : 204).send(undefined);
     },
   });
@@ -105,4 +110,19 @@ export function addNamespaceRoutes(server: HttpServer, storage: StorageManager):
       return reply.code(204).send(undefined);
     },
   });
+}
+
+/** False if another request, perhaps at another node, was first. */
+async function create(
+  storage: StorageManager,
+  name: string,
+  config: Partial<NamespaceConfig>,
+): Promise<boolean> {
+  try {
+    await storage.createNamespace(name, { shardCount: 1, ...config });
+    return true;
+  } catch (error) {
+    if (errorCode(error) === 'NAMESPACES_EXISTS') return false;
+    throw error;
+  }
 }

@@ -116,8 +116,9 @@ export async function addGuardedRoutes(
     addNamespaceRoutes(server, namespaces);
     const dataFor = (request: FastifyRequest): UserData => {
       const target = targetOf(request);
+      const own = target.namespace!.store;
       return new UserData(
-        { store: target.namespace!.store, types: undefined, reads, hidden: NOTHING_HIDDEN, latestVersion },
+        { store: own, types: new MediaTypes(own), reads, hidden: NOTHING_HIDDEN, latestVersion },
         repeatable.writerFor(request) ?? target.writer,
         new RequestPermission(request.exchange, namespaceOf(request), memory),
       );

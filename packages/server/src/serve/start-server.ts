@@ -23,7 +23,6 @@ import { reloadCertificate } from '../http/certificate-files.ts';
 import { openSockets, unusedConnections } from '../http/connections.ts';
 import type { HttpServer } from '../http/schema-types.ts';
 import { logTier } from '../observation/tier-log.ts';
-import { refuseNamespaces } from '../routes/cluster-routes.ts';
 import { addHealthRoutes } from '../routes/health-routes.ts';
 import { describeRoutes } from './description.ts';
 import { addGuardedRoutes } from './guarded-routes.ts';
@@ -71,7 +70,6 @@ export async function startServer(
   await server.register(async (scope) =>
     addGuardedRoutes(scope as HttpServer, options, access, limits, thread),
   );
-  if (cluster !== undefined) refuseNamespaces(server);
   const listenOptions = { host, port, reusePort: thread.sharesPort };
   await server.ready();
   await placeholder?.[Symbol.asyncDispose]();
@@ -96,7 +94,7 @@ export async function startServer(
 }
 
 function resolved(options: ServerOptions): ResolvedOptions {
-  const { store, tiered, namespaces } = options;
+  const { store, tiered } = options;
   if (!isCluster(store)) {
     if (tiered === undefined) return { ...options, store, cluster: undefined };
     throw new CodedError(
@@ -104,8 +102,6 @@ function resolved(options: ServerOptions): ResolvedOptions {
       'expected tiered only beside a cluster: pass any other tier as store',
     );
   }
-  if (namespaces !== undefined)
-    throw new CodedError('SERVER_CONFIG', 'expected no namespaces: a cluster has none');
   return {
     ...options,
     store: Object.assign(new NodeStore(store), tiered && tierCallsOf(tiered)),

@@ -1,5 +1,5 @@
 /**
- * Forwards the requests that only the main thread can handle: those for namespaces, whose limits it keeps,
+ * Forwards the requests that only the main thread can handle: those for namespaces, whose storage it has,
  * for server-wide statistics, and for administration. Other threads proxy them unchanged through a local
  * socket, with backpressure in both directions.
  */

@@ -153,13 +153,12 @@ test('an Idempotency-Key is not for the same bytes with another type', async () 
   expect([await put('text/plain'), await put('image/png'), await put('text/plain')]).toEqual([201, 422, 201]);
 });
 
-test('an aborted import and a watch of a namespace are not logged as errors', async () => {
+test('an aborted import and a call that the store lacks are not logged as errors', async () => {
   const lines = logLines();
   await using server = await servedWithKeys({ logLevel: 'debug' });
-  await server.admin.send('PUT /ns/shop', {});
   const importing = await begin(server, server.admin, 'POST /import', 1000);
   importing.write('{"key":"i","value":"1"}\n');
-  expect((await server.admin.send('GET /ns/shop/watch')).status).toBe(501);
+  expect((await server.admin.send('GET /admin/tier')).status).toBe(501);
   importing.destroy();
   await until(() => lines.some((line) => line.includes('entries are imported')));
   expect(lines.filter((line) => line.includes('"level":50'))).toEqual([]);

@@ -2,8 +2,6 @@
 import { MemoryLog } from '@htkv/cluster/testing';
 import { systemTime, until } from '@htkv/development/real-time';
 import { CodedError, SingleNodeEngine } from '@htkv/engine';
-import { StorageManager } from '@htkv/namespaces';
-import { serveStore } from '@htkv/server';
 import { Validator } from '@seriousme/openapi-schema-validator';
 import { expect, test, vi } from 'vitest';
 
@@ -130,22 +128,20 @@ test.for([
   });
 });
 
-test('namespaces are refused by name', async () => {
-  const node = await servedNode(new MemoryLog(), 'a');
-  const refusal = {
-    status: 501,
-    json: { code: 'SERVER_NOT_SUPPORTED', error: 'a cluster has no namespaces' },
-  };
-  expect(await node.send('GET /ns')).toMatchObject(refusal);
-  expect(await node.send('POST /ns/shop/batch', { commands: [] }, { 'idempotency-key': 'k' })).toMatchObject(
-    refusal,
-  );
-
-  await using engine = await SingleNodeEngine.open({ dataDir: freshDirectory(), memoryBudget: 2 ** 25 });
-  await using namespaces = await StorageManager.open({ store: engine });
-  await expect(serveStore({ store: node.cluster, namespaces, port: 0 })).rejects.toMatchObject({
-    code: 'SERVER_CONFIG',
-  });
+test('a namespace and its limits are the same at every node', async () => {
+  const log = new MemoryLog();
+  const [a, b] = [await servedNode(log, 'a'), await servedNode(log, 'b')];
+  const made = await Promise.all([a, b].map((node) => node.send('PUT /ns/shop', { maxKeys: 3 })));
+  expect(made.map(({ status }) => status).toSorted((left, right) => left - right)).toEqual([201, 204]);
+  const once = { 'idempotency-key': 'k' };
+  for (const node of [a, b])
+    expect((await node.send('POST /ns/shop/counters/n', undefined, once)).json).toEqual({ value: 1 });
+  const writes = [a, b, a, b, a, b].map((node, index) => node.send(`POST /ns/shop/counters/${index}`));
+  expect((await Promise.all(writes)).filter(({ status }) => status === 507)).toHaveLength(4);
+  expect((await b.send('GET /ns/shop')).json).toMatchObject({ keyCount: 3, totalSize: 3 });
+  expect((await b.send('GET /count')).json).toEqual({ count: 0 });
+  await b.send('DELETE /ns/shop');
+  expect((await a.send('GET /ns/shop/count')).status).toBe(404);
 });
 
 test('the description of a node is valid, and has its routes and headers', async () => {

@@ -2,6 +2,7 @@
 import { createArgon2AesGcmAuth, type AuthService } from '@htkv/auth';
 import { ClusterStore, type ClusterOptions } from '@htkv/cluster';
 import { MemoryLog } from '@htkv/cluster/testing';
+import { StorageManager } from '@htkv/namespaces';
 import { serveStore } from '@htkv/server';
 import { TieredStore, type TieringOptions } from '@htkv/tiering';
 import { onTestFinished } from 'vitest';
@@ -38,7 +39,8 @@ export async function servedNode(
   });
   const auth = createArgon2AesGcmAuth(cluster, new Uint8Array(32));
   const tiered = tier && (await TieredStore.open(cluster, tier));
-  const server = await serveStore({ store: cluster, tiered, auth, port: 0, logLevel: 'silent' });
+  const namespaces = await StorageManager.open({ store: cluster.local });
+  const server = await serveStore({ store: cluster, tiered, auth, namespaces, port: 0, logLevel: 'silent' });
   const stop = async (): Promise<void> => {
     await server.close();
     await auth.settled();

@@ -47,16 +47,15 @@ test('a namespace is a store of its own', async () => {
     json: { code: 'NAMESPACES_FULL' },
   });
   expect(await put(`${shop}/values/n`, 'x'.repeat(11))).toMatchObject({ status: 413 });
-  expect(await put(`${shop}/values/n?ttl=1`, '')).toMatchObject({ status: 400 });
   expect((await request(shop)).json).toEqual({
     name: 'my shop',
     maxKeys: 3,
     maxValueSize: 10,
+    maxTotalSize: 0,
     keyCount: 3,
     totalSize: 7,
   });
 
-  expect(await request(`${shop}/watch`)).toMatchObject({ status: 501, json: { code: 'ENGINE_UNSUPPORTED' } });
   const exported = (await request(`${shop}/export?prefix=auth/`)).text;
   expect(JSON.parse(exported)).toMatchObject({ key: 'auth/x', value: 'two' });
   await sendJson(`${url}/ns/copy`, {}, 'PUT');
@@ -116,6 +115,27 @@ test('a write to a namespace can be sent again, so the client works on one', asy
   expect((await add('third')).json).toMatchObject({ code: 'NAMESPACES_FULL' });
   await store.delete('k');
   expect((await add('third')).json).toEqual({ value: 1 });
+});
+
+test('values have expiry times and media types, count against a total, and can be watched', async () => {
+  const { url } = await served();
+  const shop = `${url}/ns/shop`;
+  await sendJson(shop, { maxTotalSize: 5 }, 'PUT');
+  await using client = new HttpStore(shop);
+  const { sequence } = await client.commit([]);
+  const page = { method: 'PUT', body: 'four', headers: { 'content-type': 'text/css' } };
+  expect((await request(`${shop}/values/page?ttl=600000`, page)).status).toBe(201);
+  const { headers } = await request(`${shop}/values/page`);
+  expect([headers.get('content-type'), headers.has('htkv-expires-at')]).toEqual(['text/css', true]);
+  expect(await put(`${shop}/values/more`, '12')).toMatchObject({
+    status: 507,
+    json: { code: 'NAMESPACES_FULL' },
+  });
+  await client.put('page', 'past', { expiresAt: 1e12 });
+  await client.put('more', '12345');
+  expect((await request(shop)).json).toMatchObject({ maxTotalSize: 5, keyCount: 1, totalSize: 5 });
+  await using watch = client.watch({ since: sequence, prefix: 'm' });
+  expect((await watch.next()).value).toMatchObject({ type: 'set', key: new TextEncoder().encode('more') });
 });
 
 test('an export says when it leaves namespaces out', async () => {

@@ -18,10 +18,21 @@ export class NamespaceView extends TieredView {
   /** The version of a key and the length of its value, without a request or a mark. A namespace looks for this method. */
   sizeOf(
     key: Uint8Array,
-  ): { readonly version: number; readonly value: { readonly length: number } } | undefined {
+  ):
+    | {
+        readonly version: number;
+        readonly expiresAt?: number | undefined;
+        readonly value: { readonly length: number };
+      }
+    | undefined {
     const entry = this.#space.getHeld(key);
     return entry?.outside === true
-      ? { version: entry.version, value: { length: valueBytesOf(entry.value) } }
+      ? { version: entry.version, expiresAt: entry.expiresAt, value: { length: valueBytesOf(entry.value) } }
       : entry;
+  }
+
+  /** The engine's time, by which the entries of a namespace expire. */
+  protected override now(): number {
+    return (this.#space as KeySpace & { now(): number }).now();
   }
 }

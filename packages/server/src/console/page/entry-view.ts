@@ -35,7 +35,7 @@ export async function entryView(key: string, context: PanelContext): Promise<HTM
   const isWhole = entry.size === entry.bytes.length;
   const mayWrite = space.mayWrite(key);
   const isReadOnly = !isWhole || !mayWrite;
-  const editor = new ValueEditor(entry, draft, { isReadOnly, hasExpiry: space.namespace === undefined });
+  const editor = new ValueEditor(entry, draft, { isReadOnly });
   const store = async (content: Content): Promise<void> => {
     if (!(await writeOrAsk(space, key, content, entry.version))) return;
     drafts.delete(key);
@@ -87,8 +87,7 @@ export function newEntryView(prefix: string, context: PanelContext): HTMLElement
   const drafts = draftsOf(space.namespace);
   const draft = drafts.get(NEW_KEY);
   const name = element('input', { value: draft?.name ?? prefix, spellcheck: false });
-  const hasExpiry = space.namespace === undefined;
-  const editor = new ValueEditor(undefined, draft, { isReadOnly: false, hasExpiry });
+  const editor = new ValueEditor(undefined, draft, { isReadOnly: false });
   const save = async (): Promise<void> => {
     if (name.value === '') throw new RangeError('The key needs a name.');
     const key = hexOfText(name.value);

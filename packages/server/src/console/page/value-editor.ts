@@ -20,7 +20,6 @@ type Fields = Pick<Draft, 'text' | 'format' | 'source' | 'expiry'>;
 
 export interface EditorOptions {
   readonly isReadOnly: boolean;
-  readonly hasExpiry: boolean;
 }
 
 export class ValueEditor {
@@ -49,8 +48,8 @@ export class ValueEditor {
     this.#text.readOnly = this.#expiry.readOnly = options.isReadOnly;
     this.#text.addEventListener('input', () => this.#paint());
     this.#paint();
-    const expiry = options.hasExpiry ? [labelled('Expires (empty: never)', this.#expiry)] : [];
-    const row = element('div', { className: 'row' }, labelled('Shown as', this.#formatField()), ...expiry);
+    const expiry = labelled('Expires (empty: never)', this.#expiry);
+    const row = element('div', { className: 'row' }, labelled('Shown as', this.#formatField()), expiry);
     this.elements = [this.#box, row];
   }
 

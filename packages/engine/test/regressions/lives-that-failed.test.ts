@@ -12,3 +12,8 @@ test('files that opening on a full device had to leave go with the first write',
 test('the position of a watch passes a write that became durable after the watch began', async () => {
   await expect(new WatchLife(new SeededRandom('watch af6432ad1173 12')).live(200)).resolves.toBeUndefined();
 });
+
+test('the position of a watch does not pass a rolled-back sequence that a crash frees', async () => {
+  const life = new WatchLife(new SeededRandom('watch af343f66b2ec-2026-12-26 75'));
+  await expect(life.live(250)).resolves.toBeUndefined();
+});

@@ -118,7 +118,7 @@ export class WatchLife {
     );
     const durability = this.#random.pick(['memory', 'memory', 'os', 'disk'] as const);
     this.#engine.submitBatchSync(commands, { durability });
-    requireEqual(this.#engine.latestSequence(), before + writes.length, 'each write has a place');
+    requireEqual(this.#engine.latestSequence(), before + writes.length, 'each write has a sequence');
     writes.forEach(({ key, value }, index) => {
       const sequence = before + 1 + index;
       const line = value === undefined ? `${sequence} delete ${key}` : `${sequence} set ${key} = ${value}`;
@@ -187,6 +187,7 @@ export class WatchLife {
     }
     await this.#machine.settle();
     const { durableSequence } = this.#engine.commitLog;
+    requireTrue(watch.position <= durableSequence, 'a position is durable');
     if (watcher.answer === undefined) {
       this.counts.waits += 1;
       requireEqual(this.#due(watcher, durableSequence), undefined, 'a change that is durable is given out');

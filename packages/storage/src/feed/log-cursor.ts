@@ -13,6 +13,7 @@ import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import type { IndexContext } from '../index/index-context.ts';
 import type { LogLocation } from '../index/walk/log-walk.ts';
 import type { Segment } from '../segment/segment.ts';
+import { Field } from '../threads/store-fields.ts';
 
 /** Approximate size of a slice. */
 const SLICE_BYTES = 256 * 1024;
@@ -130,9 +131,12 @@ export class LogCursor {
 
   /** The last sequence before the end of the durable data, as far as it is certain. */
   #reached(): number {
-    const { last } = this.#context.segments;
+    const { segments, control } = this.#context;
+    const { last } = segments;
     const isCertain = last !== undefined && last.durableBytes === last.bytes;
-    return Math.max(this.#passedSequence, isCertain ? last.lastSequence : 0);
+    const reached = Math.max(this.#passedSequence, isCertain ? last.lastSequence : 0);
+    // An empty segment begins after the sequences that were rolled back, but a crash may remove it, and they are then used again.
+    return Math.min(reached, control.get(Field.durableSequence));
   }
 
   /** Fills the image from the file, including the whole first item; undefined if the segment was removed. */

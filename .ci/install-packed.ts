@@ -22,6 +22,7 @@ const others = new Set([
   '@htkv/auth',
   '@htkv/cli',
   '@htkv/crypto',
+  '@htkv/documents',
   '@htkv/server',
   'htkv-server',
   'htkvctl',

@@ -59,8 +59,9 @@ test('every heading in docs/errors.md is a code, once', () => {
 
 test('every code has the prefix of its package', () => {
   for (const [code, path] of codesOfSources()) {
-    if (path.startsWith('packages/base/')) continue;
     const owners = listFiles((each) => isSource(each) && read(each).includes(`'${code}'`));
+    // `base` has the errors that several packages throw.
+    if (owners.some((each) => each.startsWith('packages/base/'))) continue;
     const prefix = code.slice(0, code.indexOf('_')).toLowerCase();
     const owner = ['validation', 'invariant'].includes(prefix) ? 'base' : prefix;
     // The codes that all stores share were released with the engine's prefix.

@@ -96,7 +96,7 @@ const ARGUMENTS: Readonly<Record<string, unknown>> = {
 /** Parameters of calls that have no options. */
 const PLAIN = new Set(
   [
-    '_name after ageMs bytes count event handle index length listener layout namespace offset prefix signal',
+    '_name after ageMs bytes count error event handle index length listener layout namespace offset prefix signal',
     'shard surroundings target ttl views watcher',
   ].flatMap((line) => line.split(' ')),
 );

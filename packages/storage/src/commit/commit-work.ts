@@ -3,7 +3,6 @@
  * its own file handle for the segment, and reports its end.
  */
 import { CodedError, errorCode } from '@htkv/base';
-import type { MessagePort } from 'node:worker_threads';
 
 import { isBeforeWriting, isNoSpaceFailure, wrapFailure } from '../base/failure.ts';
 import { pathOf, syncFile } from '../fs/checked-io.ts';
@@ -127,7 +126,9 @@ function opened(path: string, openFile: (path: string) => File): File {
   }
 }
 
-type Port = Pick<MessagePort, 'postMessage'>;
+interface Port {
+  postMessage(message: 'done'): void;
+}
 
 /** The threads that have attached to a store, as the commit thread knows them: it notifies them when a job has ended. */
 export class AttachedThreads {

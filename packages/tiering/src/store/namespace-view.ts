@@ -16,9 +16,7 @@ export class NamespaceView extends TieredView {
   }
 
   /** The version of a key and the length of its value, without a request or a mark. A namespace looks for this method. */
-  sizeOf(
-    key: Uint8Array,
-  ):
+  sizeOf(key: Uint8Array):
     | {
         readonly version: number;
         readonly expiresAt?: number | undefined;

@@ -12,9 +12,26 @@ concurrency:
   cancel-in-progress: false
 
 jobs:
+  # Only the repository that the root's package.json names makes releases: no fork, and none while that field is not set.
+  origin:
+    name: Compare the repository with package.json
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    permissions:
+      contents: read
+    outputs:
+      url: ${{ steps.manifest.outputs.url }}
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - id: manifest
+        run: jq -r '"url=" + (.repository.url // "")' package.json >> "$GITHUB_OUTPUT"
+
   gates:
     name: Tests and gates
-    if: github.repository_owner == 'hightower-systems'
+    needs: origin
+    if: needs.origin.outputs.url == format('git+{0}/{1}.git', github.server_url, github.repository)
     runs-on: ubuntu-latest
     timeout-minutes: 30
     permissions:
@@ -99,6 +116,7 @@ jobs:
           package-manager-cache: false
       - uses: pnpm/action-setup@0ebf47130e4866e96fce0953f49152a61190b271 # v6.0.9
       - run: pnpm install --frozen-lockfile
+      - run: node .ci/set-repository.ts
       - run: pnpm build
       - id: pack
         uses: changesets/action/pack@8488615a623b1b9c987934bb89eae8af6a946ac1 # v2.1.1

@@ -26,7 +26,7 @@ export interface Manifest {
   readonly description?: string;
   readonly sideEffects?: boolean;
   readonly engines?: Readonly<Record<string, string>>;
-  readonly repository?: { readonly directory?: string };
+  readonly repository?: { readonly url?: string; readonly directory?: string };
   readonly files?: readonly string[];
   readonly bin?: Exports;
   /** What the package imports under a name of its own, by condition. */

@@ -20,6 +20,7 @@ import {
 
 const packages = workspacePackages();
 const published = packages.filter(({ manifest }) => manifest.private !== true);
+const whole = parseJson(read('package.json')) as Manifest;
 const label = ({ directory }: WorkspacePackage): string => directory;
 
 /** The published counterpart of a source file: `./src/a/b.ts` becomes `./dist/a/b.js`. */
@@ -55,14 +56,15 @@ test.for(published.map((each) => [label(each), each] as const))(
       type: 'module',
       license: 'MIT',
       engines: { node: '>=22.12' },
-      repository: { type: 'git', directory },
       publishConfig: { access: 'public' },
-      files: ['dist', '!dist/**/*.tsbuildinfo', 'README.md'],
+      files: ['dist', '!dist/**/*.tsbuildinfo', 'README.md', 'CHANGELOG.md'],
       scripts: {
         build: `tsc -b && node ${posix.relative(directory, 'packages/build/bundle.ts')}`,
         test: `vitest run --root ../.. --passWithNoTests ${directory}/`,
       },
     });
+    // Only the root names the repository; `.ci/set-repository.ts` copies it for a release.
+    expect([undefined, whole.repository?.url]).toContain(manifest.repository?.url);
     expect(manifest.description).toMatch(/\w+/);
     expect(manifest.name).toBe(directory.replace(/^packages\//, '@htkv/').replace(/^apps\//, ''));
   },
@@ -170,9 +172,8 @@ test('versions come from the workspace or from the catalog, which is exact', () 
     }
   }
   // npm reads the manifest of the root, and knows no catalogs.
-  const root = parseJson(read('package.json')) as Manifest;
-  expect(root.dependencies).toBeUndefined();
-  for (const [name, version] of Object.entries(root.devDependencies ?? {})) {
+  expect(whole.dependencies).toBeUndefined();
+  for (const [name, version] of Object.entries(whole.devDependencies ?? {})) {
     expect(version, name).toBe(known.get(name));
     used.add(name);
   }
@@ -211,4 +212,18 @@ test('changesets version each published package by itself and leave the private 
     linked: [],
     privatePackages: { version: false, tag: false },
   });
+});
+
+test('every changelog begins with the version of its package', () => {
+  for (const { directory, manifest } of [...published, { directory: '.', manifest: whole }]) {
+    const [title, newest] = read(`${directory}/CHANGELOG.md`).match(/^##? .+$/gm) ?? [];
+    expect([title, newest]).toEqual([`# ${manifest.name}`, `## ${manifest.version}`]);
+  }
+});
+
+test('the server and its image are named by the versions in their manifests', () => {
+  const versionOf = (directory: string): string =>
+    (parseJson(read(`${directory}/package.json`)) as Manifest).version;
+  expect(read('packages/server/src/serve/package-version.ts')).toContain(`'${versionOf('packages/server')}'`);
+  expect(read('k8s/kustomization.yaml')).toContain(`newTag: ${versionOf('apps/htkv-server')}\n`);
 });

@@ -59,7 +59,7 @@ export interface ServerOptions {
   /** Other sites whose pages may send requests, such as `https://example.com`. */
   readonly origins?: readonly string[] | undefined;
   readonly limits?: ServerLimits | undefined;
-  /** The version that `/health` and the OpenAPI description report. */
+  /** The version that `/health` and the OpenAPI description report; by default that of this package. */
   readonly version?: string | undefined;
   /** The size that `/stats` calls 100 %, in bytes. 50 GiB unless given. */
   readonly diskBytesMax?: number | undefined;

@@ -43,6 +43,7 @@ import { addTreeRoutes } from '../routes/tree-routes.ts';
 import { addUserRoutes } from '../routes/user-routes.ts';
 import { addValueRoutes } from '../routes/value-routes.ts';
 import { addWatchRoutes } from '../routes/watch-routes.ts';
+import { PACKAGE_VERSION } from './package-version.ts';
 
 const DATA_ROUTES = [
   addKvRoutes,
@@ -66,7 +67,7 @@ export async function addGuardedRoutes(
   limits: CheckedLimits,
   thread: ThreadPart,
 ): Promise<void> {
-  const { store, cluster, auth, namespaces, version = '0.0.0', diskBytesMax = DISK_BYTES_MAX } = options;
+  const { store, cluster, auth, namespaces, version = PACKAGE_VERSION, diskBytesMax = DISK_BYTES_MAX } = options;
   const { counts, run } = thread;
   const reads = new DurableReads(store);
   const writer = new LoneWrites(store, counts);

@@ -27,6 +27,7 @@ import { addHealthRoutes } from '../routes/health-routes.ts';
 import { describeRoutes } from './description.ts';
 import { addGuardedRoutes } from './guarded-routes.ts';
 import { createHttpServer, METHODS } from './http-server.ts';
+import { PACKAGE_VERSION } from './package-version.ts';
 
 export interface ThreadServer extends KvServer {
   /** Handles a request that another thread has forwarded. */
@@ -51,7 +52,7 @@ export async function startServer(
 ): Promise<ThreadServer> {
   const options = resolved(settings);
   const { store, cluster, auth, isOpen = false, origins = [], tls } = options;
-  const { host = DEFAULT_HOST, port = DEFAULT_PORT, version = '0.0.0' } = options;
+  const { host = DEFAULT_HOST, port = DEFAULT_PORT, version = PACKAGE_VERSION } = options;
   const limits: CheckedLimits = { ...DEFAULT_LIMITS, ...given(options.limits ?? {}) };
   const access = new AccessControl({ store, cluster, auth, isOpen, origins, counts: thread.counts });
   const since = cluster?.position ?? 0;

@@ -13,7 +13,9 @@ import { workspacePackages } from '../packages/repo-tests/tidy/repository.ts';
 await runScript(() => {
   const url = readManifest(root).repository?.url;
   if (url === undefined) {
-    throw new Error('expected "repository": { "type": "git", "url": ... } in package.json; see DEVELOPERS.md');
+    throw new Error(
+      'expected "repository": { "type": "git", "url": ... } in package.json; see DEVELOPERS.md',
+    );
   }
   for (const { directory, manifest } of workspacePackages()) {
     if (manifest.private === true) continue;

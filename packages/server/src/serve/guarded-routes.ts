@@ -67,7 +67,14 @@ export async function addGuardedRoutes(
   limits: CheckedLimits,
   thread: ThreadPart,
 ): Promise<void> {
-  const { store, cluster, auth, namespaces, version = PACKAGE_VERSION, diskBytesMax = DISK_BYTES_MAX } = options;
+  const {
+    store,
+    cluster,
+    auth,
+    namespaces,
+    version = PACKAGE_VERSION,
+    diskBytesMax = DISK_BYTES_MAX,
+  } = options;
   const { counts, run } = thread;
   const reads = new DurableReads(store);
   const writer = new LoneWrites(store, counts);

@@ -6,7 +6,7 @@ import { masterKeyOption } from '../arguments/master-key.ts';
 import { expiry } from '../arguments/time-argument.ts';
 import { jsonOption, type CommandContext, type JsonOption } from '../context/command-context.ts';
 import { confirmDone } from '../context/say.ts';
-import { changeUsers, usersPlace } from '../store/auth-store.ts';
+import { changeUsers, usersLocation } from '../store/auth-store.ts';
 import { shownKey } from '../store/users.ts';
 import { usage } from '../terminal/failure.ts';
 
@@ -36,11 +36,11 @@ export function describeUpdate(command: Command, context: CommandContext): void 
     .addOption(masterKeyOption())
     .addOption(jsonOption('the key as one line of JSON'))
     .action(async (keyId: string, words: UpdateWords, self: Command) => {
-      const place = usersPlace(self, context);
+      const location = usersLocation(self, context);
       const { label, scope: scopes, expires: expiresAt } = words;
       if (label === undefined && scopes === undefined && expiresAt === undefined)
         throw usage('expected --label, --scope or --expires');
-      const changed = await changeUsers(place, false, (auth) =>
+      const changed = await changeUsers(location, false, (auth) =>
         auth.updateApiKey(keyId, { label, scopes, expiresAt }),
       );
       if (words.json === true) await context.stdout.writeJson(shownKey(changed));

@@ -15,7 +15,7 @@ import {
 import { confirmOrRefuse } from '../context/prompts.ts';
 import { confirmDone, say } from '../context/say.ts';
 import { readableTime, tableOf } from '../print/plain-table.ts';
-import { changeUsers, readUsersOf, usersPlace } from '../store/auth-store.ts';
+import { changeUsers, readUsersOf, usersLocation } from '../store/auth-store.ts';
 import { reportDamaged, shownKey, userNamed, type ShownKey } from '../store/users.ts';
 import { apiKeyNotFound } from '../terminal/failure.ts';
 import { withoutControls } from '../terminal/printable.ts';
@@ -69,9 +69,9 @@ function describeCreate(create: Command, context: CommandContext): void {
     .addOption(masterKeyOption())
     .addOption(jsonOption('key and token as one line of JSON'))
     .action(async (nameOrId: string, words: CreateWords, command: Command) => {
-      const place = usersPlace(command, context);
+      const location = usersLocation(command, context);
       const { label, scope: scopes, expires: expiresAt } = words;
-      const issued = await changeUsers(place, false, async (auth) => {
+      const issued = await changeUsers(location, false, async (auth) => {
         const { userId } = await userNamed(auth, nameOrId);
         return auth.createApiKey(userId, label, { scopes, expiresAt });
       });
@@ -89,10 +89,10 @@ function describeList(list: Command, context: CommandContext): void {
     .addOption(masterKeyOption())
     .addOption(jsonOption('one line of JSON for each key'))
     .action(async (nameOrId: string, words: JsonOption, command: Command) => {
-      const place = usersPlace(command, context);
+      const location = usersLocation(command, context);
       const damaged: unknown[] = [];
       const keys = await readUsersOf(
-        place,
+        location,
         async (auth) => auth.listApiKeys((await userNamed(auth, nameOrId)).userId),
         (error) => damaged.push(error),
       );
@@ -117,11 +117,11 @@ function describeRotate(rotate: Command, context: CommandContext): void {
     .addOption(masterKeyOption())
     .addOption(jsonOption('key and token as one line of JSON'))
     .action(async (keyId: string, words: RotateWords, command: Command) => {
-      const place = usersPlace(command, context);
+      const location = usersLocation(command, context);
       const { overlap } = words;
       const overlapMs =
         overlap === undefined ? words.overlapMs : await millisecondsOf(context, '--overlap', overlap);
-      const issued = await changeUsers(place, false, (auth) => auth.rotateApiKey(keyId, { overlapMs }));
+      const issued = await changeUsers(location, false, (auth) => auth.rotateApiKey(keyId, { overlapMs }));
       await printIssued(context, words, issued);
     });
 }
@@ -139,10 +139,10 @@ function describeRevoke(revoke: Command, context: CommandContext): void {
     .addOption(masterKeyOption())
     .addOption(jsonOption('{"revoked":"key-..."}, with --all how many'))
     .action(async (keyId: string, words: RevokeWords, command: Command) => {
-      const place = usersPlace(command, context);
+      const location = usersLocation(command, context);
       if (words.all === true) {
         await confirmOrRefuse(context, 'End all API keys of this user now?', words.yes === true);
-        const revoked = await changeUsers(place, false, async (auth) =>
+        const revoked = await changeUsers(location, false, async (auth) =>
           auth.revokeApiKeys((await userNamed(auth, keyId)).userId),
         );
         if (words.json === true) await context.stdout.writeJson({ revoked });
@@ -150,7 +150,7 @@ function describeRevoke(revoke: Command, context: CommandContext): void {
         return;
       }
       await confirmOrRefuse(context, 'End this API key now?', words.yes === true);
-      const isRevoked = await changeUsers(place, false, (auth) => auth.revokeApiKey(keyId));
+      const isRevoked = await changeUsers(location, false, (auth) => auth.revokeApiKey(keyId));
       if (!isRevoked) throw apiKeyNotFound();
       if (words.json === true) await context.stdout.writeJson({ revoked: keyId });
       else await confirmDone(context, 'revoked, on disk');

@@ -38,7 +38,7 @@ import { readStore } from '../context/open-store.ts';
 import { progressOf } from '../context/progress.ts';
 import { say } from '../context/say.ts';
 import { folderAt, partNote } from '../context/store-folder.ts';
-import type { ServerPlace, StorePlace } from '../context/store-place.ts';
+import type { ServerLocation, StoreLocation } from '../context/store-location.ts';
 import { readableBytes } from '../print/plain-table.ts';
 import { isNodeDirectory, valuesAtOtherNodes } from '../store/node-directory.ts';
 import { askServer } from '../store/server-admin.ts';
@@ -47,7 +47,7 @@ import { syncDirectory } from '../terminal/directories.ts';
 import { interrupted, outputFailure, targetTaken, usage } from '../terminal/failure.ts';
 import { pathOf, STANDARD_STREAM } from '../terminal/file-argument.ts';
 import { interruptible } from '../terminal/interruption.ts';
-import { requireOutsideStores } from '../terminal/output-place.ts';
+import { requireOutsideStores } from '../terminal/output-path.ts';
 import { TargetFile } from '../transfer/target-file.ts';
 
 interface BackupWords extends JsonOption {
@@ -55,7 +55,7 @@ interface BackupWords extends JsonOption {
 }
 
 interface BackupSource {
-  readonly place: StorePlace;
+  readonly location: StoreLocation;
   /** Whether offloaded values are saved too. For a directory, they are read from `bucket`. */
   readonly withValues: boolean;
   readonly bucket: Bucket | undefined;
@@ -81,13 +81,13 @@ export const addBackup: CommandDefinition = (program, context) => {
     .option('--with-values', 'also save the values in object storage, so that a restore needs no bucket')
     .addOption(jsonOption('{"entries":7,"bytes":640}'))
     .action(async (name: string, words: BackupWords, command: Command) => {
-      const place = placeOrFolderOf(command, context);
+      const location = placeOrFolderOf(command, context);
       const withValues = words.withValues === true;
-      const readsBucket = withValues && typeof place === 'string';
+      const readsBucket = withValues && typeof location === 'string';
       if (!readsBucket && hasBucketFlags(command))
         throw usage('expected a bucket only with --with-values and a directory');
       const source = {
-        place,
+        location,
         withValues,
         bucket: readsBucket ? findBucket(context.io.env, command) : undefined,
       };
@@ -104,7 +104,7 @@ export const addBackup: CommandDefinition = (program, context) => {
       }
       const file = pathOf(name, context.io.env);
       if (existsSync(file)) throw targetTaken(file, 'the name of a new file');
-      if (typeof place === 'string') requireOutsideStores(file, place);
+      if (typeof location === 'string') requireOutsideStores(file, location);
       const written = await interruptible(context.io, (signal) =>
         backupToFile(context, source, file, signal),
       );
@@ -162,13 +162,14 @@ async function save(
   signal: AbortSignal,
   withTarget: (write: Write) => Promise<number | undefined>,
 ): Promise<number | undefined> {
-  const { place, withValues } = source;
-  if (typeof place !== 'string') return withTarget((target) => copyBackup(place, withValues, target, signal));
-  const folder = folderAt(place);
+  const { location, withValues } = source;
+  if (typeof location !== 'string')
+    return withTarget((target) => copyBackup(location, withValues, target, signal));
+  const folder = folderAt(location);
   if (folder === undefined) {
-    const note = partNote(place);
+    const note = partNote(location);
     if (note !== undefined) await say(context, note);
-    return readStore(place, (engine) =>
+    return readStore(location, (engine) =>
       withTarget((target) => writeBackup(context, source, engine, target, signal)),
     );
   }
@@ -204,20 +205,20 @@ function removePartial(path: string): void {
 
 /** Copies a server's backup, which is a portable snapshot. */
 async function copyBackup(
-  place: ServerPlace,
+  location: ServerLocation,
   withValues: boolean,
   target: BackupTarget,
   signal: AbortSignal,
 ): Promise<undefined> {
   return copy(
-    piecesOf(await askServer(place, 'GET', withValues ? 'backup?withValues=true' : 'backup'), place),
+    piecesOf(await askServer(location, 'GET', withValues ? 'backup?withValues=true' : 'backup'), location),
     target,
     signal,
   );
 }
 
 /** A server that fails after it has begun to send can only close the connection. */
-async function* piecesOf({ body }: Response, { url }: ServerPlace): AsyncGenerator<Uint8Array> {
+async function* piecesOf({ body }: Response, { url }: ServerLocation): AsyncGenerator<Uint8Array> {
   try {
     yield* body!;
   } catch (cause) {

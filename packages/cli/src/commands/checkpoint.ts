@@ -5,7 +5,7 @@ import type { SingleNodeEngine } from '@htkv/engine';
 import {
   addAnyStoreCommand,
   jsonOption,
-  storePlaceOf,
+  storeLocationOf,
   type CommandDefinition,
   type JsonOption,
 } from '../context/command-context.ts';
@@ -28,11 +28,11 @@ export const addCheckpoint: CommandDefinition = (program, context) => {
     .addOption(jsonOption('{"checkpointId":3,"keys":1240,"bytes":14336}'))
     .action(async (directory: string | undefined, words: JsonOption, command: Command) => {
       const { stdout } = context;
-      const place = storePlaceOf(command, context, directory);
+      const location = storeLocationOf(command, context, directory);
       const { checkpointId, keys, bytes } =
-        typeof place === 'string'
-          ? await maintainStore(context, place, (engine) => engine.checkpoint())
-          : await askJson<Checkpoint>(place, 'POST', 'checkpoint');
+        typeof location === 'string'
+          ? await maintainStore(context, location, (engine) => engine.checkpoint())
+          : await askJson<Checkpoint>(location, 'POST', 'checkpoint');
       if (words.json === true) {
         await stdout.writeJson({ checkpointId, keys, bytes });
       } else {

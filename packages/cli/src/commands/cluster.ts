@@ -14,7 +14,7 @@ import {
 } from '../context/command-context.ts';
 import { confirmOrRefuse } from '../context/prompts.ts';
 import { say } from '../context/say.ts';
-import type { ServerPlace } from '../context/store-place.ts';
+import type { ServerLocation } from '../context/store-location.ts';
 import { grouped, tableOf, type TableColumn } from '../print/plain-table.ts';
 import { askCluster } from '../store/server-admin.ts';
 import { counted } from '../terminal/counted.ts';
@@ -112,9 +112,9 @@ export const addCluster: CommandDefinition = (program, context) => {
     });
 };
 
-function nodeOf(command: Command, context: CommandContext): ServerPlace {
+function nodeOf(command: Command, context: CommandContext): ServerLocation {
   if (serverOption(command, 'url') === undefined) throw usage('expected --url with the address of a node');
-  return placeOrFolderOf(command, context) as ServerPlace;
+  return placeOrFolderOf(command, context) as ServerLocation;
 }
 
 /** Without a terminal, columns with tabs between them. */

@@ -5,12 +5,12 @@ import { CodedError, type SingleNodeEngine } from '@htkv/engine';
 import {
   addAnyStoreCommand,
   jsonOption,
-  storePlaceOf,
+  storeLocationOf,
   type CommandContext,
   type CommandDefinition,
   type JsonOption,
 } from '../context/command-context.ts';
-import type { ServerPlace } from '../context/store-place.ts';
+import type { ServerLocation } from '../context/store-location.ts';
 import { factsOf, grouped, readableBytes } from '../print/plain-table.ts';
 import { maintainStore } from '../store/maintain-store.ts';
 import { askJson } from '../store/server-admin.ts';
@@ -38,12 +38,12 @@ export const addCompact: CommandDefinition = (program, context) => {
     .addOption(new Option('--plain', 'one plain line, and no figures').conflicts('json'))
     .addOption(jsonOption('one line of JSON with the figures'))
     .action(async (directory: string | undefined, words: CompactWords, command: Command) => {
-      const place = storePlaceOf(command, context, directory);
+      const location = storeLocationOf(command, context, directory);
       const report =
-        typeof place === 'string'
-          ? await maintainStore(context, place, compactAndSave)
-          : await compactServer(place);
-      await print(context, words, typeof place === 'string' ? place : place.url, report);
+        typeof location === 'string'
+          ? await maintainStore(context, location, compactAndSave)
+          : await compactServer(location);
+      await print(context, words, typeof location === 'string' ? location : location.url, report);
       if (report.damages.length > 0) throw damageFound(report.damages.length);
     });
 };
@@ -60,9 +60,13 @@ async function compactAndSave(engine: SingleNodeEngine): Promise<Report> {
 }
 
 /** A server takes checkpoints by itself. */
-async function compactServer(place: ServerPlace): Promise<Report> {
+async function compactServer(location: ServerLocation): Promise<Report> {
   type Damage = Readonly<Record<'code' | 'error', string>>;
-  const answer = askJson<Omit<Report, 'damages'> & { damages: readonly Damage[] }>(place, 'POST', 'compact');
+  const answer = askJson<Omit<Report, 'damages'> & { damages: readonly Damage[] }>(
+    location,
+    'POST',
+    'compact',
+  );
   const { damages, ...report } = await answer;
   return { ...report, damages: damages.map(({ code, error }) => new CodedError(code, error)) };
 }
@@ -70,7 +74,7 @@ async function compactServer(place: ServerPlace): Promise<Report> {
 async function print(
   { stdout, style }: CommandContext,
   words: CompactWords,
-  place: string,
+  location: string,
   report: Report,
 ): Promise<void> {
   if (words.json === true) {
@@ -82,7 +86,7 @@ async function print(
   }
   if (words.plain !== true) await stdout.write(factsOf(facts(report), style));
   else if (report.damages.length === 0) {
-    await stdout.write(`compaction complete for ${withoutControls(place)}\n`);
+    await stdout.write(`compaction complete for ${withoutControls(location)}\n`);
   }
 }
 

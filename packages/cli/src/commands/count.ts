@@ -7,12 +7,12 @@ import {
   addAnyStoreCommand,
   encodingOf,
   jsonOption,
-  storePlaceOf,
+  storeLocationOf,
   type CommandDefinition,
   type EncodingOptions,
   type JsonOption,
 } from '../context/command-context.ts';
-import { knownSize, readPlace } from '../context/store-place.ts';
+import { knownSize, readStoreAt } from '../context/store-location.ts';
 import { allOption, hiddenIn, sayHidden, showsAll, type AllOption } from '../store/visible-keys.ts';
 import { jsonLine } from '../terminal/printable.ts';
 
@@ -29,10 +29,10 @@ export const addCount: CommandDefinition = (program, context) => {
     .addOption(jsonOption('{"count":7}'))
     .action(async (options: CountOptions, command: Command) => {
       const range = rangeOf(options, encodingOf(options));
-      const place = storePlaceOf(command, context);
-      const isAll = showsAll(place, options);
+      const location = storeLocationOf(command, context);
+      const isAll = showsAll(location, options);
       const isWhole = Object.values(range).every((bound) => bound === undefined);
-      const count = await readPlace(place, async (store) => {
+      const count = await readStoreAt(location, async (store) => {
         const hidden = isAll ? 0 : await hiddenIn(store, range);
         await sayHidden(context, hidden);
         const size = isWhole ? knownSize(store) : undefined;

@@ -9,7 +9,7 @@ import {
   addAnyStoreCommand,
   encodingOf,
   jsonOption,
-  storePlaceOf,
+  storeLocationOf,
   type CommandContext,
   type CommandDefinition,
   type EncodingOptions,
@@ -17,7 +17,7 @@ import {
 } from '../context/command-context.ts';
 import { confirmOrRefuse } from '../context/prompts.ts';
 import { confirmDone, say } from '../context/say.ts';
-import { changePlace, directoryOf, readPlace, type StorePlace } from '../context/store-place.ts';
+import { changeStoreAt, directoryOf, readStoreAt, type StoreLocation } from '../context/store-location.ts';
 import { grouped } from '../print/plain-table.ts';
 import { allOption, hiddenIn, partsOf, showsAll, type AllOption } from '../store/visible-keys.ts';
 import { counted } from '../terminal/counted.ts';
@@ -66,11 +66,11 @@ export const addDelete: CommandDefinition = (program, context) => {
       }
       if (keyText !== undefined && options.all === true)
         throw usage('expected a range of keys with --all, got KEY');
-      const place = storePlaceOf(command, context);
-      if (keyText === undefined) return deleteRange(context, place, options);
+      const location = storeLocationOf(command, context);
+      if (keyText === undefined) return deleteRange(context, location, options);
       const key = keyArgument(keyText, encodingOf(options));
       const { ifVersion, ignoreMissing, json } = options;
-      const outcome = await changePlace(place, false, async (store) => {
+      const outcome = await changeStoreAt(location, false, async (store) => {
         if (await store.has(key)) return store.delete(key, { ifVersion, durability: 'disk' });
         if (ignoreMissing !== true) throw keyNotFound();
         return 'removed';
@@ -83,15 +83,15 @@ export const addDelete: CommandDefinition = (program, context) => {
 
 async function deleteRange(
   context: CommandContext,
-  place: StorePlace,
+  location: StoreLocation,
   options: DeleteOptions,
 ): Promise<void> {
   if (options.ifVersion !== undefined) throw usage('expected KEY with --if-version, got a range of keys');
   const range = rangeOf(options, encodingOf(options));
-  const isAll = showsAll(place, options);
-  const found = await readPlace(place, async (store) => {
+  const isAll = showsAll(location, options);
+  const found = await readStoreAt(location, async (store) => {
     const count = await store.count(range);
-    return { count, hidden: directoryOf(place) === undefined ? 0 : await hiddenIn(store, range) };
+    return { count, hidden: directoryOf(location) === undefined ? 0 : await hiddenIn(store, range) };
   });
   if (found.count === 0 && options.ignoreMissing !== true) throw keyNotFound();
   // A range that holds nothing but records of users and API keys can only mean these.
@@ -103,7 +103,8 @@ async function deleteRange(
     await confirmOrRefuse(context, question, options.yes === true);
   }
   const parts = spared > 0 ? partsOf(range) : [range];
-  const removed = found.count === 0 ? 0 : await changePlace(place, false, (store) => clearAll(store, parts));
+  const removed =
+    found.count === 0 ? 0 : await changeStoreAt(location, false, (store) => clearAll(store, parts));
   if (options.json === true) await context.stdout.writeJson({ outcome: 'removed', count: removed });
   else await say(context, counted(removed, 'keys removed, on disk'));
   if (spared > 0)

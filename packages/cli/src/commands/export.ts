@@ -10,7 +10,7 @@ import {
   addAnyStoreCommand,
   encodingOf,
   jsonOption,
-  storePlaceOf,
+  storeLocationOf,
   type CommandContext,
   type CommandDefinition,
   type EncodingOptions,
@@ -20,7 +20,7 @@ import { isFileGone } from '../context/open-store.ts';
 import { progressOf } from '../context/progress.ts';
 import { say } from '../context/say.ts';
 import { partNote } from '../context/store-folder.ts';
-import { directoryOf, knownSize, readPlace, type StorePlace } from '../context/store-place.ts';
+import { directoryOf, knownSize, readStoreAt, type StoreLocation } from '../context/store-location.ts';
 import { countNamespaces } from '../store/namespace-count.ts';
 import { isNodeDirectory, valuesAtOtherNodes } from '../store/node-directory.ts';
 import { counted } from '../terminal/counted.ts';
@@ -28,7 +28,7 @@ import { reportedCode, targetTaken, usage } from '../terminal/failure.ts';
 import { pathOf, STANDARD_STREAM } from '../terminal/file-argument.ts';
 import { interruptible } from '../terminal/interruption.ts';
 import { printLostKeys } from '../terminal/lost-keys.ts';
-import { requireOutsideStores } from '../terminal/output-place.ts';
+import { requireOutsideStores } from '../terminal/output-path.ts';
 import { readBegunFile, type BegunFile } from '../transfer/begun-file.ts';
 import { TargetFile } from '../transfer/target-file.ts';
 import {
@@ -82,7 +82,7 @@ export const addExport: CommandDefinition = (program, context) => {
     )
     .addOption(jsonOption('{"entries":7} when the file is on disk; lines of JSON are the usual format'))
     .action(async (words: ExportWords, command: Command) => {
-      const place = storePlaceOf(command, context);
+      const location = storeLocationOf(command, context);
       const output =
         words.output === undefined || words.output === STANDARD_STREAM
           ? undefined
@@ -104,9 +104,9 @@ export const addExport: CommandDefinition = (program, context) => {
         if (output === undefined) {
           const { stdout } = context;
           await stdout.write(encoder.start ?? '');
-          await writeAll(context, place, range, encoder, () => stdout, run, signal);
+          await writeAll(context, location, range, encoder, () => stdout, run, signal);
           await stdout.write(encoder.end ?? '');
-        } else await exportToFile(context, place, range, encoder, output, run, signal);
+        } else await exportToFile(context, location, range, encoder, output, run, signal);
         await requireNoLoss(context, run.lost);
       });
     });
@@ -124,15 +124,15 @@ async function requireNoLoss(
 
 async function exportToFile(
   context: CommandContext,
-  place: StorePlace,
+  location: StoreLocation,
   range: RangeOptions,
   encoder: EntryEncoder,
   path: string,
   words: ExportRun,
   signal: AbortSignal,
 ): Promise<void> {
-  requireOutsideStores(path, directoryOf(place));
-  const begun = words.resume === true ? await begunExport(place, range, encoder, path) : undefined;
+  requireOutsideStores(path, directoryOf(location));
+  const begun = words.resume === true ? await begunExport(location, range, encoder, path) : undefined;
   let file: TargetFile | undefined;
   // Opened late: no file is created if there is no store.
   const openFile = (): TargetFile => {
@@ -145,7 +145,7 @@ async function exportToFile(
   try {
     // The last key is within the bounds, so it replaces the lower one.
     const rest = rangeAfter(range, begun?.lastKey, 0);
-    const written = await writeAll(context, place, rest, encoder, openFile, words, signal);
+    const written = await writeAll(context, location, rest, encoder, openFile, words, signal);
     openFile().write(encoder.end ?? '');
     openFile().sync();
     if (words.format === undefined && /\.json(?:\.gz)?$/i.test(path)) {
@@ -172,7 +172,7 @@ async function exportToFile(
  * The progress of an earlier export of the same store and range. Throws `CLI_USAGE` or `CLI_TARGET_TAKEN`.
  */
 async function begunExport(
-  place: StorePlace,
+  location: StoreLocation,
   range: RangeOptions,
   { readWritten }: EntryEncoder,
   path: string,
@@ -185,7 +185,7 @@ async function begunExport(
   const begun = await readBegunFile(path, readWritten, range);
   if (begun.entries > 0) {
     // Entries may have been changed and deleted since, but hardly all of them.
-    const isSame = await readPlace(place, async (store) => {
+    const isSame = await readStoreAt(location, async (store) => {
       for (const { key, version, timestamp } of begun.last) {
         // The value may be in object storage, and is not needed.
         const entry = store instanceof SingleNodeEngine ? store.getHeld(key) : await store.getEntry(key);
@@ -227,7 +227,7 @@ async function withValues(
 /** Returns how many entries were written. */
 async function writeAll(
   context: CommandContext,
-  place: StorePlace,
+  location: StoreLocation,
   range: RangeOptions,
   encoder: EntryEncoder,
   openTarget: () => Target,
@@ -254,15 +254,15 @@ async function writeAll(
         await progress.at(written, total, `${written} entries`);
       }
     };
-    namespaces = await readPlace(place, async (store) => {
+    namespaces = await readStoreAt(location, async (store) => {
       const total = range.prefix === undefined ? knownSize(store) : undefined;
       await withValues(context, store, words, (all) => write(all, total));
-      return countNamespaces(place, store);
+      return countNamespaces(location, store);
     });
   } finally {
     await progress.end();
   }
-  const note = typeof place === 'string' ? partNote(place) : undefined;
+  const note = typeof location === 'string' ? partNote(location) : undefined;
   if (note !== undefined) await say(context, note);
   if (namespaces > 0) await say(context, counted(namespaces, 'namespaces left out; backup saves those, too'));
   return written;

@@ -7,7 +7,7 @@ import {
   addAnyStoreCommand,
   encodingOf,
   jsonOption,
-  storePlaceOf,
+  storeLocationOf,
   type CommandDefinition,
   type EncodingOptions,
   type JsonOption,
@@ -35,8 +35,8 @@ export const addGet: CommandDefinition = (program, context) => {
       const { stdout } = context;
       const encoding = encodingOf(options);
       const key = keyArgument(keyText, encoding);
-      const place = storePlaceOf(command, context);
-      const entry = await readValues(context.io, place, async (store) => store.getEntry(key));
+      const location = storeLocationOf(command, context);
+      const entry = await readValues(context.io, location, async (store) => store.getEntry(key));
       if (entry === undefined) throw keyNotFound();
       const { value, version, timestamp, expiresAt } = entry;
       if (options.json === true) {

@@ -7,13 +7,13 @@ import {
   addAnyStoreCommand,
   encodingOf,
   jsonOption,
-  storePlaceOf,
+  storeLocationOf,
   type CommandDefinition,
   type EncodingOptions,
   type JsonOption,
 } from '../context/command-context.ts';
 import { confirmDone } from '../context/say.ts';
-import { readPlace } from '../context/store-place.ts';
+import { readStoreAt } from '../context/store-location.ts';
 import { keyNotFound } from '../terminal/failure.ts';
 
 const EXAMPLE = `htkvctl has --data-dir ./kv-data greeting && echo it is there`;
@@ -26,7 +26,7 @@ export const addHas: CommandDefinition = (program, context) => {
     .addOption(jsonOption('{"present":true} or {"present":false}'))
     .action(async (keyText: string, options: EncodingOptions & JsonOption, command: Command) => {
       const key = keyArgument(keyText, encodingOf(options));
-      const present = await readPlace(storePlaceOf(command, context), (store) => store.has(key));
+      const present = await readStoreAt(storeLocationOf(command, context), (store) => store.has(key));
       if (options.json === true) await context.stdout.writeJson({ present });
       if (!present) throw keyNotFound();
       await confirmDone(context, 'present');

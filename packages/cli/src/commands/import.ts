@@ -7,18 +7,18 @@ import { wholeNumber } from '../arguments/range-options.ts';
 import {
   addAnyStoreCommand,
   jsonOption,
-  storePlaceOf,
+  storeLocationOf,
   type CommandContext,
   type CommandDefinition,
   type JsonOption,
 } from '../context/command-context.ts';
 import { say } from '../context/say.ts';
-import { directoryOf } from '../context/store-place.ts';
+import { directoryOf } from '../context/store-location.ts';
 import { counted } from '../terminal/counted.ts';
 import { needsDirectory, usage } from '../terminal/failure.ts';
 import { pathOf, STANDARD_STREAM } from '../terminal/file-argument.ts';
 import { interruptible } from '../terminal/interruption.ts';
-import { requireOutsideStores } from '../terminal/output-place.ts';
+import { requireOutsideStores } from '../terminal/output-path.ts';
 import type { Existing } from '../transfer/import-entries.ts';
 import { dryRun, runImport, type ImportRequest, type ImportResult } from '../transfer/run-import.ts';
 
@@ -77,7 +77,7 @@ export const addImport: CommandDefinition = (program, context) => {
     .option('--keep-versions', 'with the versions and times of the file; newer entries stay')
     .addOption(jsonOption('{"entries":7,"skipped":0,"stale":0}, and "existing" if keys were there'))
     .action(async (file: string | undefined, words: ImportWords, command: Command) => {
-      const place = storePlaceOf(command, context);
+      const location = storeLocationOf(command, context);
       if (words.skip !== undefined && words.resume !== undefined) {
         throw usage('expected --skip or --resume, got both');
       }
@@ -89,13 +89,13 @@ export const addImport: CommandDefinition = (program, context) => {
       }
       const resume = words.resume === undefined ? undefined : pathOf(words.resume, env);
       if (resume !== undefined) {
-        const directory = directoryOf(place);
+        const directory = directoryOf(location);
         // The resume file identifies the store by the contents of its directory.
         if (directory === undefined) throw needsDirectory('--resume');
         requireOutsideStores(resume, directory);
       }
       const request: ImportRequest = {
-        place,
+        location,
         path,
         form: words.from ?? (words.format === 'jsonl' ? undefined : words.format),
         charset: words.charset,

@@ -11,7 +11,7 @@ import {
   type JsonOption,
 } from '../context/command-context.ts';
 import { factsOf, grouped, readableBytes, tableOf } from '../print/plain-table.ts';
-import { damageFound, noManifest, noSuchPlace } from '../terminal/failure.ts';
+import { damageFound, noManifest, notInStore } from '../terminal/failure.ts';
 import { withoutControls } from '../terminal/printable.ts';
 
 interface CheckpointWords extends JsonOption {
@@ -40,7 +40,7 @@ export function describeInspectCheckpoint(inspect: Command, context: CommandCont
       if (manifest === undefined && words.id === undefined) throw noManifest(dataDir);
       const id = words.id ?? manifest?.checkpointId ?? 0;
       const isThere = files.some((file) => file.kind === 'checkpoint' && file.id === id);
-      if (!isThere) throw noSuchPlace(words.id === undefined ? 'checkpoint' : `checkpoint ${id}`);
+      if (!isThere) throw notInStore(words.id === undefined ? 'checkpoint' : `checkpoint ${id}`);
       const reading = readCheckpointFile(dataDir, id);
       await print(context, words, reading, id === manifest?.checkpointId);
       if (reading.damages.length > 0) throw damageFound(reading.damages.length);

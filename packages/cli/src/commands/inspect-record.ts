@@ -17,7 +17,7 @@ import {
 } from '../context/command-context.ts';
 import { factsOf } from '../print/plain-table.ts';
 import { recordAsJson, recordFacts } from '../print/shown-record.ts';
-import { keyNotFound, noManifest, noSuchPlace, usage } from '../terminal/failure.ts';
+import { keyNotFound, noManifest, notInStore, usage } from '../terminal/failure.ts';
 import { jsonLine } from '../terminal/printable.ts';
 
 interface RecordWords extends EncodingOptions, JsonOption {
@@ -42,7 +42,7 @@ export function describeInspectRecord(inspect: Command, context: CommandContext)
     )
     .argument('[dir]', 'directory of the store, in place of --data-dir')
     .option('--key <key>', 'all records of KEY')
-    .option('--at <segment:offset>', 'the record at that byte of a segment', place)
+    .option('--at <segment:offset>', 'the record at that byte of a segment', location)
     .addOption(jsonOption('one line of JSON for each record'))
     .action(async (directory: string | undefined, words: RecordWords, command: Command) => {
       const dataDir = dataDirOf(command, context, directory);
@@ -52,7 +52,7 @@ export function describeInspectRecord(inspect: Command, context: CommandContext)
       const found =
         words.at === undefined
           ? recordsWithKey(dataDir, keyArgument(words.key ?? '', encoding))
-          : recordAtPlace(dataDir, words.at);
+          : recordAtOffset(dataDir, words.at);
       let count = 0;
       for await (const [segmentId, record] of found) {
         const json = (): string => jsonLine(recordAsJson(segmentId, record, encoding));
@@ -80,18 +80,18 @@ async function* recordsWithKey(
   }
 }
 
-async function* recordAtPlace(
+async function* recordAtOffset(
   dataDir: string,
   { segmentId, offset }: Place,
 ): AsyncGenerator<readonly [segmentId: number, record: PlacedRecord], void, undefined> {
   const { readSegmentFile, recordAt, surveyFiles } = await import('@htkv/engine');
   const isThere = surveyFiles(dataDir).files.some(({ kind, id }) => kind === 'segment' && id === segmentId);
   const record = isThere ? recordAt(readSegmentFile(dataDir, segmentId), offset) : undefined;
-  if (record === undefined) throw noSuchPlace(`record at byte ${offset} of segment ${segmentId}`);
+  if (record === undefined) throw notInStore(`record at byte ${offset} of segment ${segmentId}`);
   yield [segmentId, record];
 }
 
-function place(text: string): Place {
+function location(text: string): Place {
   const match = /^(\d{1,15}):(\d{1,15})$/.exec(text);
   if (match === null) throw new InvalidArgumentError('Expected a segment and an offset, as 1:128.');
   return { segmentId: Number(match[1]), offset: Number(match[2]) };

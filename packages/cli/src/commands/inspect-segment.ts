@@ -12,7 +12,7 @@ import {
 } from '../context/command-context.ts';
 import { factsOf, grouped, readableTime } from '../print/plain-table.ts';
 import { recordAsJson, recordLine } from '../print/shown-record.ts';
-import { noSuchPlace } from '../terminal/failure.ts';
+import { notInStore } from '../terminal/failure.ts';
 import { jsonLine, withoutControls } from '../terminal/printable.ts';
 
 interface SegmentWords extends JsonOption {
@@ -39,7 +39,7 @@ export function describeInspectSegment(inspect: Command, context: CommandContext
       const dataDir = dataDirOf(command, context, directory);
       const { readSegmentFile, surveyFiles } = await import('@htkv/engine');
       const isThere = surveyFiles(dataDir).files.some((file) => file.kind === 'segment' && file.id === id);
-      if (!isThere) throw noSuchPlace(`segment ${id}`);
+      if (!isThere) throw notInStore(`segment ${id}`);
       const reading = readSegmentFile(dataDir, id);
       if (words.records === true) await printRecords(context, words, id, reading);
       else if (words.groups === true) await printGroups(context, words, reading);

@@ -7,13 +7,13 @@ import {
   addAnyStoreCommand,
   encodingOf,
   jsonOption,
-  storePlaceOf,
+  storeLocationOf,
   type CommandContext,
   type CommandDefinition,
   type EncodingOptions,
   type JsonOption,
 } from '../context/command-context.ts';
-import { readPlace } from '../context/store-place.ts';
+import { readStoreAt } from '../context/store-location.ts';
 import { SizeHistogram } from '../print/histogram.ts';
 import { grouped, readableBytes } from '../print/plain-table.ts';
 import { printJson, printLine } from '../print/print-entry.ts';
@@ -54,9 +54,9 @@ export const addKeys: CommandDefinition = (program, context) => {
       const encoding = encodingOf(words);
       const range = rangeOf(words, encoding);
       const print = words.json === true ? printJson : printLine;
-      const place = storePlaceOf(command, context);
-      const isAll = showsAll(place, words);
-      await readPlace(place, async (store) => {
+      const location = storeLocationOf(command, context);
+      const isAll = showsAll(location, words);
+      await readStoreAt(location, async (store) => {
         if (words.histogram === true) {
           const spread = new KeySpread();
           await forEachVisible(

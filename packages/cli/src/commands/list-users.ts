@@ -4,14 +4,14 @@ import { Option, type Command } from 'commander';
 import {
   addAnyStoreCommand,
   jsonOption,
-  storePlaceOf,
+  storeLocationOf,
   type CommandContext,
   type CommandDefinition,
   type JsonOption,
 } from '../context/command-context.ts';
 import { readStore } from '../context/open-store.ts';
 import { say } from '../context/say.ts';
-import type { StorePlace } from '../context/store-place.ts';
+import type { StoreLocation } from '../context/store-location.ts';
 import { readableTime, tableOf } from '../print/plain-table.ts';
 import { ServerUsers } from '../store/server-admin.ts';
 import { reportDamaged, shownUser, type ShownUser } from '../store/users.ts';
@@ -40,16 +40,16 @@ export function describeListUsers(command: Command, context: CommandContext): vo
     .addOption(jsonOption('one line of JSON for each user'))
     .action(async (directory: string | undefined, words: ListUsersWords, self: Command) => {
       const damaged: unknown[] = [];
-      const users = await usersIn(storePlaceOf(self, context, directory), damaged);
+      const users = await usersIn(storeLocationOf(self, context, directory), damaged);
       await print(context, words, users.toSorted(byName));
       await reportDamaged(context, damaged);
     });
 }
 
-async function usersIn(place: StorePlace, damaged: unknown[]): Promise<readonly ShownUser[]> {
-  if (typeof place !== 'string') return new ServerUsers(place).listUsers();
+async function usersIn(location: StoreLocation, damaged: unknown[]): Promise<readonly ShownUser[]> {
+  if (typeof location !== 'string') return new ServerUsers(location).listUsers();
   const auth = await import('@htkv/auth');
-  return readStore(place, (engine) => auth.readUsers(engine, (error) => damaged.push(error)));
+  return readStore(location, (engine) => auth.readUsers(engine, (error) => damaged.push(error)));
 }
 
 async function print(

@@ -7,7 +7,7 @@ import {
   addAnyStoreCommand,
   encodingOf,
   jsonOption,
-  storePlaceOf,
+  storeLocationOf,
   type CommandDefinition,
   type EncodingOptions,
   type JsonOption,
@@ -49,11 +49,11 @@ export const addList: CommandDefinition = (program, context) => {
       const encoding = encodingOf(options);
       const print = options.json === true ? printJson : printLine;
       const range = rangeOf(options, encoding);
-      const place = storePlaceOf(command, context);
-      const isAll = showsAll(place, options);
+      const location = storeLocationOf(command, context);
+      const isAll = showsAll(location, options);
       let lastKey: Uint8Array | undefined;
       let count = 0;
-      await readValues(context.io, place, async (store) => {
+      await readValues(context.io, location, async (store) => {
         const rest = rangeAfter(range, lastKey, count);
         if (options.keysOnly === true) {
           await forEachVisible(

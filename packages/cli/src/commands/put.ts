@@ -10,13 +10,13 @@ import {
   addAnyStoreCommand,
   encodingOf,
   jsonOption,
-  storePlaceOf,
+  storeLocationOf,
   type CommandDefinition,
   type EncodingOptions,
   type JsonOption,
 } from '../context/command-context.ts';
 import { confirmDone, say } from '../context/say.ts';
-import { changePlace } from '../context/store-place.ts';
+import { changeStoreAt } from '../context/store-location.ts';
 import { conditionFailed } from '../terminal/failure.ts';
 
 interface PutOptions extends EncodingOptions, JsonOption {
@@ -61,7 +61,7 @@ export const addPut: CommandDefinition = (program, context) => {
     .addOption(jsonOption('{"outcome":"applied"}, or "conflict" if a condition does not hold'))
     .action(async (keyText: string, valueText: string, options: PutOptions, command: Command) => {
       const { io, stdout } = context;
-      const dataDir = storePlaceOf(command, context);
+      const dataDir = storeLocationOf(command, context);
       const encoding = encodingOf(options);
       const key = keyArgument(keyText, encoding);
       const value = await readValue(valueText, { encoding, isLiteral: options.literal === true }, io);
@@ -73,7 +73,7 @@ export const addPut: CommandDefinition = (program, context) => {
       const conditions = { ifAbsent, ifPresent, ifVersion };
       // A write that requires an existing key would fail in a new store.
       const createIfMissing = ifPresent !== true && ifVersion === undefined;
-      const outcome = await changePlace(dataDir, createIfMissing, (store) =>
+      const outcome = await changeStoreAt(dataDir, createIfMissing, (store) =>
         store.put(key, value, { durability: 'disk', ttl, expiresAt, ...conditions }),
       );
       if (options.json === true) await stdout.writeJson({ outcome });

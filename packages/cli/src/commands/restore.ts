@@ -88,15 +88,15 @@ async function withFileOf<Result>(
   signal: AbortSignal,
   use: (file: string) => Promise<Result>,
 ): Promise<Result> {
-  let place: string;
+  let folder: string;
   try {
     makeDirectory(directory);
-    place = mkdtempSync(join(directory, '.htkvctl-restore-'));
+    folder = mkdtempSync(join(directory, '.htkvctl-restore-'));
   } catch (error) {
     throw outputFailure(error);
   }
   try {
-    const path = join(place, 'standard-input');
+    const path = join(folder, 'standard-input');
     const file = TargetFile.create(path);
     try {
       for await (const chunk of untilAborted(stdin, signal)) file.write(chunk);
@@ -106,7 +106,7 @@ async function withFileOf<Result>(
     }
     return await use(path);
   } finally {
-    rmSync(place, { recursive: true, force: true });
+    rmSync(folder, { recursive: true, force: true });
   }
 }
 

@@ -8,7 +8,7 @@ import {
   addAnyStoreCommand,
   encodingOf,
   jsonOption,
-  storePlaceOf,
+  storeLocationOf,
   type CommandDefinition,
   type EncodingOptions,
   type JsonOption,
@@ -53,9 +53,9 @@ export const addScan: CommandDefinition = (program, context) => {
       const limit = options.limit ?? PAGE_ENTRIES;
       const range = { ...rangeOf(options, encoding), limit: limit + 1 };
       const isKeysOnly = options.keysOnly === true;
-      const place = storePlaceOf(command, context);
-      const isAll = showsAll(place, options);
-      const page = await readValues(context.io, place, async (store) => {
+      const location = storeLocationOf(command, context);
+      const isAll = showsAll(location, options);
+      const page = await readValues(context.io, location, async (store) => {
         const entries: (readonly [key: Uint8Array, value: Uint8Array | undefined])[] = [];
         if (isKeysOnly) {
           await forEachVisible(

@@ -10,12 +10,12 @@ import { commandTree, type CompletedCommand } from '../completion/command-tree.t
 import { withCommandName } from '../completion/command-words.ts';
 import {
   addAnyStoreCommand,
-  storePlaceOf,
+  storeLocationOf,
   type CommandContext,
   type CommandDefinition,
 } from '../context/command-context.ts';
 import { say } from '../context/say.ts';
-import { directoryOf, readPlace, type StorePlace } from '../context/store-place.ts';
+import { directoryOf, readStoreAt, type StoreLocation } from '../context/store-location.ts';
 import { completeLine } from '../shell/complete-line.ts';
 import { SeparatedOutput } from '../shell/separated-output.ts';
 import { splitWords } from '../shell/split-words.ts';
@@ -23,7 +23,7 @@ import { ExitCode } from '../terminal/exit-codes.ts';
 import { errorLine, inputFailure, outputFailure, usage } from '../terminal/failure.ts';
 import { pathOf } from '../terminal/file-argument.ts';
 import type { Io } from '../terminal/io.ts';
-import { requireOutsideStores } from '../terminal/output-place.ts';
+import { requireOutsideStores } from '../terminal/output-path.ts';
 import { AlreadyReported } from '../terminal/output.ts';
 
 const PROMPT = 'htkv> ';
@@ -47,29 +47,29 @@ export const addShell: CommandDefinition = (program, context) => {
     .argument('[dir]', 'directory of the store, in place of --data-dir')
     .option('--history <file>', 'keep what was typed in a file, which then holds keys and values')
     .action(async (directory: string | undefined, words: { history?: string }, command: Command) => {
-      const place = storePlaceOf(command, context, directory);
+      const location = storeLocationOf(command, context, directory);
       const { stdin, env } = context.io;
       const history = words.history === undefined ? undefined : pathOf(words.history, env);
-      if (history !== undefined) requireOutsideStores(history, directoryOf(place));
-      const runLine = lineRunner(context, place);
+      if (history !== undefined) requireOutsideStores(history, directoryOf(location));
+      const runLine = lineRunner(context, location);
       const isTerminal = 'isTTY' in stdin && stdin.isTTY === true;
       if (!isTerminal) return runPiped(context, runLine);
       const tree = commandTree(command.parent ?? command);
-      return runInteractive(context, place, tree, history, runLine);
+      return runInteractive(context, location, tree, history, runLine);
     });
 };
 
 /** Runs one line; `undefined` if the line ends the shell. */
 type RunLine = (line: string) => Promise<ExitCode | undefined>;
 
-function lineRunner(context: CommandContext, place: StorePlace): RunLine {
+function lineRunner(context: CommandContext, location: StoreLocation): RunLine {
   const { io, runWords } = context;
   const { stderr } = io;
   const stdout = new SeparatedOutput(io.stdout);
   // The following lines on standard input are further commands, so no command may read them.
-  const isServer = typeof place !== 'string';
-  const env = { ...io.env, ...(isServer ? { HTKV_TOKEN: place.token } : { HTKV_DATA_DIR: place }) };
-  const placeWords = isServer ? ['--url', place.url] : [];
+  const isServer = typeof location !== 'string';
+  const env = { ...io.env, ...(isServer ? { HTKV_TOKEN: location.token } : { HTKV_DATA_DIR: location }) };
+  const locationWords = isServer ? ['--url', location.url] : [];
   const world: Io = {
     stdin: [],
     stdout,
@@ -91,7 +91,7 @@ function lineRunner(context: CommandContext, place: StorePlace): RunLine {
     if (words.length === 0) return ExitCode.ok;
     if (END_WORDS.has(words[0] ?? '')) return undefined;
     stdout.beginCommand();
-    const exitCode = await runWords([...placeWords, ...words], world);
+    const exitCode = await runWords([...locationWords, ...words], world);
     if (words[0] === 'get' && exitCode === ExitCode.ok) stdout.endValue();
     return exitCode;
   };
@@ -118,7 +118,7 @@ async function runPiped({ io }: CommandContext, runLine: RunLine): Promise<void>
 
 async function runInteractive(
   context: CommandContext,
-  place: StorePlace,
+  location: StoreLocation,
   tree: CompletedCommand,
   historyPath: string | undefined,
   runLine: RunLine,
@@ -127,11 +127,11 @@ async function runInteractive(
   const ahead: TypedAhead = { lines: [], rest: '' };
   await say(
     context,
-    `commands on ${typeof place === 'string' ? place : place.url}; help lists them, exit or Ctrl-D ends`,
+    `commands on ${typeof location === 'string' ? location : location.url}; help lists them, exit or Ctrl-D ends`,
   );
   await context.stderr.flush();
   for (;;) {
-    const line = ahead.lines.shift() ?? (await ask(context, place, tree, history, ahead));
+    const line = ahead.lines.shift() ?? (await ask(context, location, tree, history, ahead));
     if (line === undefined) break;
     if (line.trim() === '') continue;
     history = [line, ...history.filter((each) => each !== line)].slice(0, HISTORY_LINES);
@@ -156,7 +156,7 @@ interface TypedAhead {
  */
 async function ask(
   { io }: CommandContext,
-  place: StorePlace,
+  location: StoreLocation,
   tree: CompletedCommand,
   history: readonly string[],
   ahead: TypedAhead,
@@ -167,7 +167,7 @@ async function ask(
     terminal: true,
     history: [...history],
     historySize: HISTORY_LINES,
-    completer: (line: string) => completeLine(line, tree, (prefix) => keysWith(place, prefix)),
+    completer: (line: string) => completeLine(line, tree, (prefix) => keysWith(location, prefix)),
   });
   const ended = new AbortController();
   // Ctrl-C discards the line, Ctrl-D ends the shell.
@@ -189,9 +189,9 @@ async function ask(
   }
 }
 
-async function keysWith(place: StorePlace, prefix: string): Promise<readonly string[]> {
+async function keysWith(location: StoreLocation, prefix: string): Promise<readonly string[]> {
   try {
-    return await readPlace(place, async (store) => {
+    return await readStoreAt(location, async (store) => {
       const keys = await store.keys({ prefix, limit: KEYS_OFFERED }).toArray();
       return keys.map((key) => new TextDecoder().decode(key)).filter((key) => !key.includes('\uFFFD'));
     });

@@ -17,7 +17,7 @@ import {
 } from '../context/command-context.ts';
 import { readStore } from '../context/open-store.ts';
 import { folderAt, requireComplete } from '../context/store-folder.ts';
-import { withServer, type StorePlace } from '../context/store-place.ts';
+import { withServer, type StoreLocation } from '../context/store-location.ts';
 import { factsOf, grouped, readableBytes } from '../print/plain-table.ts';
 import { whileRead } from '../terminal/pipe-reader.ts';
 
@@ -61,18 +61,18 @@ export const addStats: CommandDefinition = (program, context) => {
     .option('--count <count>', 'end after so many readings', positiveNumber)
     .addOption(jsonOption('one line of JSON for each reading'))
     .action(async (directory: string | undefined, words: StatsWords, command: Command) => {
-      const place = placeOrFolderOf(command, context, directory);
+      const location = placeOrFolderOf(command, context, directory);
       if (words.watch !== true) {
-        await print(context, words, await take(place), undefined);
+        await print(context, words, await take(location), undefined);
         return;
       }
-      await whileRead(context.io, (signal) => watch(context, place, words, signal));
+      await whileRead(context.io, (signal) => watch(context, location, words, signal));
     });
 };
 
 async function watch(
   context: CommandContext,
-  place: StorePlace,
+  location: StoreLocation,
   words: StatsWords,
   signal: AbortSignal,
 ): Promise<void> {
@@ -80,7 +80,7 @@ async function watch(
   const interval = await millisecondsOf(context, '--interval', words.interval);
   let before: Reading | undefined;
   for (let taken = 1; !signal.aborted; taken += 1) {
-    const reading = await take(place);
+    const reading = await take(location);
     if (context.stdout.isTerminal && words.json !== true) await context.stdout.write(REDRAW);
     await print(context, words, reading, before);
     await context.stdout.flush();
@@ -91,12 +91,13 @@ async function watch(
   }
 }
 
-async function take(place: StorePlace): Promise<Reading> {
-  if (typeof place !== 'string') return ofServer(await withServer(place, (store) => store.stats()));
-  const folder = folderAt(place);
+async function take(location: StoreLocation): Promise<Reading> {
+  if (typeof location !== 'string') return ofServer(await withServer(location, (store) => store.stats()));
+  const folder = folderAt(location);
   if (folder !== undefined) requireComplete(folder);
   const all: EngineStats[] = [];
-  for (const store of folder?.stores ?? [place]) all.push(await readStore(store, (engine) => engine.stats()));
+  for (const store of folder?.stores ?? [location])
+    all.push(await readStore(store, (engine) => engine.stats()));
   const reading = ofStores(all);
   if (folder === undefined) return reading;
   const stores: Fact = ['stores in the folder', grouped(all.length)];

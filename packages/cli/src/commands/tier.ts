@@ -22,7 +22,7 @@ import {
   addStoreCommand,
   dataDirOf,
   jsonOption,
-  storePlaceOf,
+  storeLocationOf,
   type CommandContext,
   type CommandDefinition,
   type JsonOption,
@@ -30,7 +30,7 @@ import {
 import { readStore } from '../context/open-store.ts';
 import { confirmOrRefuse } from '../context/prompts.ts';
 import { say } from '../context/say.ts';
-import type { ServerPlace, StorePlace } from '../context/store-place.ts';
+import type { ServerLocation, StoreLocation } from '../context/store-location.ts';
 import { factsOf, grouped, readableBytes, readableTime } from '../print/plain-table.ts';
 import { maintainStore } from '../store/maintain-store.ts';
 import { isNodeDirectory } from '../store/node-directory.ts';
@@ -52,7 +52,7 @@ interface TierWords extends JsonOption {
 interface Run {
   readonly context: CommandContext;
   readonly command: Command;
-  readonly place: StorePlace;
+  readonly location: StoreLocation;
   readonly words: TierWords;
 }
 
@@ -85,10 +85,10 @@ export const addTier: CommandDefinition = (program, context) => {
     return addBucketOptions((isLocal ? addStoreCommand : addAnyStoreCommand)(tier, name, example), use)
       .argument('[dir]', 'directory of the store, in place of --data-dir')
       .action(async (directory: string | undefined, words: TierWords, command: Command) => {
-        const place = (isLocal ? dataDirOf : storePlaceOf)(command, context, directory);
-        if (typeof place !== 'string') requireNoSettings(command);
+        const location = (isLocal ? dataDirOf : storeLocationOf)(command, context, directory);
+        if (typeof location !== 'string') requireNoSettings(command);
         try {
-          await action({ context, command, place, words });
+          await action({ context, command, location, words });
         } catch (error) {
           await printLostKeys(context.stderr, (error as Damage).keys);
           throw error;
@@ -148,28 +148,28 @@ export const addTier: CommandDefinition = (program, context) => {
 };
 
 async function migrate(run: Run): Promise<void> {
-  const { place, words } = run;
+  const { location, words } = run;
   const moved: Partial<MoveReport> & Pick<MoveReport, 'values'> =
-    typeof place === 'string'
-      ? await change(run, place, (store) => store.tier.migrate(words.olderThan?.milliseconds))
-      : await migrateOnServer(place);
+    typeof location === 'string'
+      ? await change(run, location, (store) => store.tier.migrate(words.olderThan?.milliseconds))
+      : await migrateOnServer(location);
   const bytes = moved.bytes === undefined ? '' : `, ${readableBytes(moved.bytes)}`;
   await print(run, moved, counted(grouped(moved.values), `values moved${bytes}\n`));
 }
 
-async function migrateOnServer(place: ServerPlace): Promise<Pick<MoveReport, 'values'>> {
+async function migrateOnServer(location: ServerLocation): Promise<Pick<MoveReport, 'values'>> {
   try {
-    return await askTier<MoveReport>(place, 'POST', '/migrate');
+    return await askTier<MoveReport>(location, 'POST', '/migrate');
   } catch (error) {
     // An older server, or one without a tier, only has the TieredKV route.
     if (errorCode(error) !== 'SERVER_ROUTE_NOT_FOUND' && errorCode(error) !== 'SERVER_NOT_SUPPORTED')
       throw error;
-    return { values: (await askJson<{ migrated: number }>(place, 'POST', 'migrate')).migrated };
+    return { values: (await askJson<{ migrated: number }>(location, 'POST', 'migrate')).migrated };
   }
 }
 
 async function fetchAll(run: Run): Promise<void> {
-  const values = await change(run, run.place as string, async (store, engine) => {
+  const values = await change(run, run.location as string, async (store, engine) => {
     const count = await store.tier.retire();
     await engine.runCompactionNow({ whole: true });
     return count;
@@ -198,12 +198,12 @@ async function erase(run: Run): Promise<void> {
 }
 
 async function verify(run: Run): Promise<void> {
-  const { context, place, words } = run;
+  const { context, location, words } = run;
   const quick = words.quick === true;
   const { objects, values, damages }: Check =
-    typeof place === 'string'
-      ? await read(run, place, ({ tier }) => tier.verify({ quick }))
-      : await verifyOnServer(place, quick);
+    typeof location === 'string'
+      ? await read(run, location, ({ tier }) => tier.verify({ quick }))
+      : await verifyOnServer(location, quick);
   if (words.json !== true) await printDamages(context.stdout, damages);
   const keys = damages
     .flatMap((damage) => damage.keys ?? [])
@@ -216,21 +216,21 @@ async function verify(run: Run): Promise<void> {
   if (damages.length > 0) throw damageFound(damages.length);
 }
 
-async function verifyOnServer(place: ServerPlace, quick: boolean): Promise<Check> {
+async function verifyOnServer(location: ServerLocation, quick: boolean): Promise<Check> {
   type Sent = Omit<Check, 'damages'> & { readonly damages: readonly { message: string; keys: string[] }[] };
-  const check = await askTier<Sent>(place, 'POST', `/verify?quick=${quick}`);
+  const check = await askTier<Sent>(location, 'POST', `/verify?quick=${quick}`);
   return { ...check, damages: check.damages.map((each) => ({ message: each.message, keys: keysOf(each) })) };
 }
 
 async function status(run: Run): Promise<void> {
-  const { context, place } = run;
+  const { context, location } = run;
   const found: Status =
-    typeof place === 'string'
-      ? await read(run, place, async ({ tier }) => {
+    typeof location === 'string'
+      ? await read(run, location, async ({ tier }) => {
           const { objects, objectBytes, values, valueBytes } = await tier.status();
           return { objects, objectBytes, values, valueBytes };
         })
-      : await askTier(place, 'GET', '');
+      : await askTier(location, 'GET', '');
   const { garbageBytes = 0, lastSuccessAt, failures, failure } = found;
   const facts: [string, string][] = [
     ['values outside', grouped(found.values)],
@@ -263,9 +263,9 @@ function printGarbage(run: Run, report: GarbageReport): Promise<void> {
 
 /** Runs a job that decides which objects are garbage, and so has to see every key of the tier. */
 function asOwner<Result>(run: Run, job: (store: TieredStore) => Promise<Result>): Promise<Result> {
-  const { command, place } = run;
-  if (typeof place !== 'string') return askTier(place, 'POST', `/${command.name()}`);
-  return change(run, place, (store, engine) => {
+  const { command, location } = run;
+  if (typeof location !== 'string') return askTier(location, 'POST', `/${command.name()}`);
+  return change(run, location, (store, engine) => {
     if (!engine.system('sharding').has('place')) return job(store);
     throw usage(
       'this store is a shard, and other shards may need its objects: run the job in the program that opens them all',

@@ -13,7 +13,7 @@ import {
 } from '../context/command-context.ts';
 import { confirmOrRefuse, SecretReader } from '../context/prompts.ts';
 import { confirmDone } from '../context/say.ts';
-import { changeUsers, usersPlace } from '../store/auth-store.ts';
+import { changeUsers, usersLocation } from '../store/auth-store.ts';
 import { shownUser, userNamed } from '../store/users.ts';
 import { passwordWrong, usage, userNotFound } from '../terminal/failure.ts';
 import { describeListUsers } from './list-users.ts';
@@ -53,9 +53,9 @@ function describeAdd(add: Command, context: CommandContext): void {
     .addOption(masterKeyOption())
     .addOption(jsonOption('the user as one line of JSON'))
     .action(async (name: string, words: JsonOption, command: Command) => {
-      const place = usersPlace(command, context);
+      const location = usersLocation(command, context);
       const password = await new SecretReader(context).read('the password', true);
-      const user = await changeUsers(place, true, (auth) => auth.createUser(name, password));
+      const user = await changeUsers(location, true, (auth) => auth.createUser(name, password));
       await context.stdout.write(
         words.json === true ? `${JSON.stringify(shownUser(user))}\n` : `${user.userId}\n`,
       );
@@ -76,13 +76,13 @@ function describePasswd(passwd: Command, context: CommandContext): void {
     .addOption(masterKeyOption())
     .addOption(jsonOption('{"changed":true}'))
     .action(async (user: string, words: PasswdWords, command: Command) => {
-      const place = usersPlace(command, context);
-      if ('url' in place && words.reset !== true) throw usage('expected --reset with --url');
+      const location = usersLocation(command, context);
+      if ('url' in location && words.reset !== true) throw usage('expected --reset with --url');
       const reader = new SecretReader(context);
       const revokeApiKeys = words.revokeKeys === true;
       const old = words.reset === true ? undefined : await reader.read('the old password', false);
       const next = await reader.read('the new password', true);
-      const changed = await changeUsers(place, false, async (auth) => {
+      const changed = await changeUsers(location, false, async (auth) => {
         if (old !== undefined) return auth.changePassword(user, old, next, { revokeApiKeys });
         return auth.resetPassword((await userNamed(auth, user)).userId, next, { revokeApiKeys });
       });
@@ -101,10 +101,10 @@ function describeDelete(remove: Command, context: CommandContext): void {
     .addOption(masterKeyOption())
     .addOption(jsonOption('{"deleted":"usr-..."}'))
     .action(async (nameOrId: string, words: JsonOption & { yes?: boolean }, command: Command) => {
-      const place = usersPlace(command, context);
+      const location = usersLocation(command, context);
       const question = 'Delete this user with all API keys?';
       await confirmOrRefuse(context, question, words.yes === true);
-      const deleted = await changeUsers(place, false, async (auth) => {
+      const deleted = await changeUsers(location, false, async (auth) => {
         // By the id first, which also deletes a user whose record is damaged.
         if (await auth.deleteUser(nameOrId)) return nameOrId;
         const { userId } = await userNamed(auth, nameOrId);

@@ -16,7 +16,7 @@ import {
   addAnyStoreCommand,
   encodingOf,
   jsonOption,
-  storePlaceOf,
+  storeLocationOf,
   type CommandContext,
   type CommandDefinition,
   type EncodingOptions,
@@ -24,7 +24,7 @@ import {
 } from '../context/command-context.ts';
 import { readStore } from '../context/open-store.ts';
 import { say } from '../context/say.ts';
-import { withServer, type ServerPlace } from '../context/store-place.ts';
+import { withServer, type ServerLocation } from '../context/store-location.ts';
 import { jsonEntry } from '../print/json-entry.ts';
 import { printLine } from '../print/print-entry.ts';
 import type { ByteEncoding } from '../terminal/byte-encoding.ts';
@@ -73,7 +73,7 @@ export const addWatch: CommandDefinition = (program, context) => {
     .option('--key <key>', 'only changes of KEY')
     .option(
       '--since <sequence>',
-      `behind this place, or behind what compaction has removed: ${OLDEST}`,
+      `after this sequence, or after what compaction has removed: ${OLDEST}`,
       sinceWord,
     )
     .option('--expiry', 'also entries that reach their expiry time, as expire')
@@ -82,16 +82,16 @@ export const addWatch: CommandDefinition = (program, context) => {
     .addOption(intervalOption('time between two looks'))
     .addOption(jsonOption('one line of JSON for each change'))
     .action(async (words: WatchWords, command: Command) => {
-      const place = storePlaceOf(command, context);
-      if (typeof place !== 'string') {
+      const location = storeLocationOf(command, context);
+      if (typeof location !== 'string') {
         if (words.once === true) throw needsDirectory('--once');
         if (words.since === OLDEST) throw needsDirectory(`--since ${OLDEST}`);
         if (command.getOptionValueSource('interval') === 'cli') throw needsDirectory('--interval');
-        await whileRead(context.io, (signal) => watchServer(context, place, words, signal));
+        await whileRead(context.io, (signal) => watchServer(context, location, words, signal));
         return;
       }
       const run = words.once === true ? interruptible : whileRead;
-      await run(context.io, (signal) => watch(context, place, words, signal));
+      await run(context.io, (signal) => watch(context, location, words, signal));
     });
 };
 
@@ -132,7 +132,7 @@ async function watch(
 /** Prints changes as the server tells them, which is once they are on disk. */
 async function watchServer(
   context: CommandContext,
-  place: ServerPlace,
+  location: ServerLocation,
   words: WatchWords,
   signal: AbortSignal,
 ): Promise<void> {
@@ -140,7 +140,7 @@ async function watchServer(
   const filter = filterOf(words, encoding);
   let left = words.limit ?? Number.POSITIVE_INFINITY;
   if (left === 0) return;
-  await withServer(place, async (store) => {
+  await withServer(location, async (store) => {
     const changes = store.watch({
       ...filter,
       expiry: words.expiry,

@@ -36,7 +36,7 @@ ${values.join('\n')}
 }
 
 _htkvctl() {
-  local current="\${COMP_WORDS[COMP_CWORD]}" path='' value='' commands options values word index place=0
+  local current="\${COMP_WORDS[COMP_CWORD]}" path='' value='' commands options values word index position=0
   COMPREPLY=()
   _htkvctl_command ''
   for ((index = 1; index < COMP_CWORD; index++)); do
@@ -46,14 +46,14 @@ _htkvctl() {
     elif [[ $word == -* ]]; then _htkvctl_option "$path" "$word"
     elif [[ " $commands " == *" $word "* ]]; then
       path="\${path:+$path }$word"
-      place=0
+      position=0
       _htkvctl_command "$path"
-    else ((place += 1)); fi
+    else ((position += 1)); fi
   done
   if [[ $current == '=' ]]; then current=''; fi
   if [[ -z $value && $current == -* ]]; then value="words $options"
   elif [[ -z $value && -n $commands ]]; then value="words $commands"; fi
-  if [[ -z $value ]]; then value="\${values[place]}"; fi
+  if [[ -z $value ]]; then value="\${values[position]}"; fi
   case "$value" in
     file) ;;
     directory) compopt +o default -o dirnames 2>/dev/null ;;

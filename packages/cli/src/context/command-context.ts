@@ -13,7 +13,7 @@ import type { Output } from '../terminal/output.ts';
 import type { ConfigFile } from './config-file.ts';
 import { chooseDataDir } from './data-dir.ts';
 import { requireOneStore } from './store-folder.ts';
-import { serverPlace, type StorePlace } from './store-place.ts';
+import { serverLocation, type StoreLocation } from './store-location.ts';
 
 export interface CommandContext {
   readonly io: Io;
@@ -114,13 +114,13 @@ export function directoryOrFolderOf(
 }
 
 /** The store for `command`: behind the server of `--url`, else in the directory of {@link dataDirOf}. */
-export function storePlaceOf(command: Command, context: CommandContext, argument?: string): StorePlace {
-  const place = placeOrFolderOf(command, context, argument);
-  return typeof place === 'string' ? requireOneStore(place) : place;
+export function storeLocationOf(command: Command, context: CommandContext, argument?: string): StoreLocation {
+  const location = placeOrFolderOf(command, context, argument);
+  return typeof location === 'string' ? requireOneStore(location) : location;
 }
 
 /** The server of `--url`, else the directory of one store or of a folder of stores. Throws `CLI_USAGE`. */
-export function placeOrFolderOf(command: Command, context: CommandContext, argument?: string): StorePlace {
+export function placeOrFolderOf(command: Command, context: CommandContext, argument?: string): StoreLocation {
   const url = serverOption(command, 'url');
   const token = serverOption(command, 'token');
   if (url === undefined) {
@@ -130,7 +130,7 @@ export function placeOrFolderOf(command: Command, context: CommandContext, argum
   if (argument !== undefined || command.optsWithGlobals()['dataDir'] !== undefined) {
     throw usage('expected a data directory or --url, got both');
   }
-  return serverPlace(url, token, context.io.env);
+  return serverLocation(url, token, context.io.env);
 }
 
 /** The value of `--url` or `--token`, given before or after the command name. */

@@ -4,7 +4,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 
 import { CodedError } from '@htkv/engine';
 
-import { hasStore } from '../terminal/output-place.ts';
+import { hasStore } from '../terminal/output-path.ts';
 
 export interface StoreFolder {
   readonly path: string;

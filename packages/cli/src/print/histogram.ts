@@ -37,8 +37,8 @@ export class SizeHistogram {
   get classes(): readonly SizeClass[] {
     const first = this.#counts.findIndex((count) => count > 0);
     if (first === -1) return [];
-    return this.#counts.slice(first).map((count, place) => {
-      const index = first + place;
+    return this.#counts.slice(first).map((count, location) => {
+      const index = first + location;
       return index === 0 ? { from: 0, to: 0, count } : { from: 2 ** (index - 1), to: 2 ** index - 1, count };
     });
   }

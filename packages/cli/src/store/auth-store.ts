@@ -3,9 +3,9 @@ import type { Command } from 'commander';
 import type { AuthService, MasterKeys } from '@htkv/auth';
 
 import { readMasterKey } from '../arguments/master-key.ts';
-import { dataDirOf, serverOption, storePlaceOf, type CommandContext } from '../context/command-context.ts';
+import { dataDirOf, serverOption, storeLocationOf, type CommandContext } from '../context/command-context.ts';
 import { changeStore, readStore } from '../context/open-store.ts';
-import type { ServerPlace } from '../context/store-place.ts';
+import type { ServerLocation } from '../context/store-location.ts';
 import { ServerUsers } from './server-admin.ts';
 import type { Users } from './users.ts';
 
@@ -16,7 +16,7 @@ export interface AuthAccess {
 }
 
 /** Where users are, with what it takes to use them. */
-export type UsersPlace = AuthAccess | ServerPlace;
+export type UsersLocation = AuthAccess | ServerLocation;
 
 /** The directory and master key, optionally with earlier master keys. */
 interface ChangeAccess {
@@ -43,18 +43,18 @@ export async function changeAuth<Result>(
 }
 
 /** The server of `--url`, else what {@link authAccess} finds. A server has the master key itself. */
-export function usersPlace(command: Command, context: CommandContext): UsersPlace {
-  const place = serverOption(command, 'url') === undefined ? undefined : storePlaceOf(command, context);
-  return typeof place === 'object' ? place : authAccess(command, context);
+export function usersLocation(command: Command, context: CommandContext): UsersLocation {
+  const location = serverOption(command, 'url') === undefined ? undefined : storeLocationOf(command, context);
+  return typeof location === 'object' ? location : authAccess(command, context);
 }
 
 /** Runs `use` on the users of a server, or of a directory opened for writing. */
 export async function changeUsers<Result>(
-  place: UsersPlace,
+  location: UsersLocation,
   createIfMissing: boolean,
   use: (users: Users) => Promise<Result>,
 ): Promise<Result> {
-  return 'url' in place ? use(new ServerUsers(place)) : changeAuth(place, createIfMissing, use);
+  return 'url' in location ? use(new ServerUsers(location)) : changeAuth(location, createIfMissing, use);
 }
 
 /**
@@ -62,11 +62,11 @@ export async function changeUsers<Result>(
  * `onDamaged`.
  */
 export async function readUsersOf<Result>(
-  place: UsersPlace,
+  location: UsersLocation,
   use: (users: Users) => Promise<Result>,
   onDamaged: (error: unknown) => void,
 ): Promise<Result> {
-  return 'url' in place ? use(new ServerUsers(place)) : readAuth(place, use, onDamaged);
+  return 'url' in location ? use(new ServerUsers(location)) : readAuth(location, use, onDamaged);
 }
 
 /**

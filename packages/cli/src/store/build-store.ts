@@ -9,7 +9,7 @@ import { checkFiles, errorCode, SingleNodeEngine } from '@htkv/engine';
 
 import { makeDirectory, syncDirectory } from '../terminal/directories.ts';
 import { damageFound, inputFailure, interrupted, outputFailure, targetTaken } from '../terminal/failure.ts';
-import { requireOutsideStores } from '../terminal/output-place.ts';
+import { requireOutsideStores } from '../terminal/output-path.ts';
 
 export interface NewStore {
   readonly dataDir: string;
@@ -64,18 +64,18 @@ export async function buildDirectory<Result>(
   build: (directory: string) => Promise<Result>,
 ): Promise<Result> {
   requireEmptyTarget(target);
-  const place = resolve(target);
-  const parent = dirname(place);
+  const destination = resolve(target);
+  const parent = dirname(destination);
   let directory: string;
   try {
     makeDirectory(parent);
-    directory = mkdtempSync(join(parent, `.${basename(place)}-being-built-`));
+    directory = mkdtempSync(join(parent, `.${basename(destination)}-being-built-`));
   } catch (error) {
     throw outputFailure(error);
   }
   try {
     const result = await build(directory);
-    moveIntoPlace(directory, place, parent);
+    moveIntoPlace(directory, destination, parent);
     return result;
   } catch (error) {
     rmSync(directory, { recursive: true, force: true });
@@ -95,15 +95,15 @@ async function requireUndamaged(directory: string, signal: AbortSignal): Promise
   if (signal.aborted) throw interrupted();
 }
 
-function moveIntoPlace(directory: string, place: string, parent: string): void {
+function moveIntoPlace(directory: string, destination: string, parent: string): void {
   try {
     try {
-      rmdirSync(place);
+      rmdirSync(destination);
     } catch (error) {
       if (errorCode(error) !== 'ENOENT') throw error;
     }
     syncDirectory(directory);
-    renameSync(directory, place);
+    renameSync(directory, destination);
     syncDirectory(parent);
   } catch (error) {
     throw outputFailure(error);

@@ -1,14 +1,16 @@
 /** How many namespaces a store holds. Their entries are system keys, which ranges and exports do not reach. */
 import type { KvStore } from '@htkv/engine';
 
-import { impatientFetch, type ServerPlace, type StorePlace } from '../context/store-place.ts';
+import { impatientFetch, type ServerLocation, type StoreLocation } from '../context/store-location.ts';
 
 /** Returns 0 if a server does not list namespaces to this token. */
-export async function countNamespaces(place: StorePlace, store: KvStore): Promise<number> {
-  return typeof place === 'string' ? store.system('namespaces').count({ prefix: 'names/' }) : askCount(place);
+export async function countNamespaces(location: StoreLocation, store: KvStore): Promise<number> {
+  return typeof location === 'string'
+    ? store.system('namespaces').count({ prefix: 'names/' })
+    : askCount(location);
 }
 
-async function askCount({ url, token }: ServerPlace): Promise<number> {
+async function askCount({ url, token }: ServerLocation): Promise<number> {
   const headers = token === undefined ? {} : { authorization: `Bearer ${token}` };
   const response = await impatientFetch(url)(`${url.replace(/\/$/, '')}/ns`, { headers });
   const { namespaces } = (await response.json().catch(() => ({}))) as { readonly namespaces?: unknown };

@@ -3,7 +3,7 @@ import { CodedError, errorCode, SingleNodeEngine, type KvStore } from '@htkv/eng
 import { NO_BUCKET } from '@htkv/tiering/internal';
 
 import { findBucket, withBucket } from '../arguments/bucket.ts';
-import { readPlace, type StorePlace } from '../context/store-place.ts';
+import { readStoreAt, type StoreLocation } from '../context/store-location.ts';
 import type { Io } from '../terminal/io.ts';
 import { isNodeDirectory, valuesAtOtherNodes } from './node-directory.ts';
 
@@ -13,10 +13,10 @@ import { isNodeDirectory, valuesAtOtherNodes } from './node-directory.ts';
  */
 export function readValues<Result>(
   { env }: Io,
-  place: StorePlace,
+  location: StoreLocation,
   use: (store: KvStore) => Promise<Result>,
 ): Promise<Result> {
-  return readPlace(place, async (store) => {
+  return readStoreAt(location, async (store) => {
     if (!(store instanceof SingleNodeEngine) || !store.stats().hasValuesOutside) return use(store);
     const isNode = isNodeDirectory(store);
     const bucket = isNode ? undefined : findBucket(env);

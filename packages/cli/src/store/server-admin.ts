@@ -1,39 +1,39 @@
 /** Admin requests to a running server: maintenance, backups, users, API keys and nodes. */
 import { CodedError, errorCode } from '@htkv/engine';
 
-import { impatientFetch, type ServerPlace } from '../context/store-place.ts';
+import { impatientFetch, type ServerLocation } from '../context/store-location.ts';
 import type { ShownKey, ShownUser, Users } from './users.ts';
 
 type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
 
 /** Requests `path` below `/admin/`. Throws the server's error, with its code. */
 export function askServer(
-  place: ServerPlace,
+  location: ServerLocation,
   method: Method,
   path: string,
   body?: object,
 ): Promise<Response> {
-  return sendOnce(place, method, `/admin/${path}`, body);
+  return sendOnce(location, method, `/admin/${path}`, body);
 }
 
 /** Requests `path` below `/cluster`. Throws the server's error, with its code. */
-export async function askCluster(place: ServerPlace, method: Method, path: string): Promise<Response> {
+export async function askCluster(location: ServerLocation, method: Method, path: string): Promise<Response> {
   try {
-    return await sendOnce(place, method, `/cluster${path}`);
+    return await sendOnce(location, method, `/cluster${path}`);
   } catch (error) {
     if (errorCode(error) !== 'SERVER_ROUTE_NOT_FOUND') throw error;
-    throw new CodedError('SERVER_NOT_SUPPORTED', `the server at ${place.url} is no node of a cluster`);
+    throw new CodedError('SERVER_NOT_SUPPORTED', `the server at ${location.url} is no node of a cluster`);
   }
 }
 
 /** Resolves with the response to `path` below `/admin/`, whatever its status. */
-export function requestAdmin(place: ServerPlace, method: Method, path: string): Promise<Response> {
-  return request(place, method, `/admin/${path}`);
+export function requestAdmin(location: ServerLocation, method: Method, path: string): Promise<Response> {
+  return request(location, method, `/admin/${path}`);
 }
 
 /** Sends the request without retries, since it may not be idempotent. */
 function request(
-  { url, token }: ServerPlace,
+  { url, token }: ServerLocation,
   method: Method,
   path: string,
   body?: object,
@@ -62,20 +62,21 @@ export async function askJson<Body>(...parts: Parameters<typeof askServer>): Pro
 
 /** Manages a server's users over HTTP, with the methods of an `AuthService`. */
 export class ServerUsers implements Users {
-  readonly #place: ServerPlace;
+  readonly #location: ServerLocation;
 
-  constructor(place: ServerPlace) {
-    this.#place = place;
+  constructor(location: ServerLocation) {
+    this.#location = location;
   }
 
   async createUser(username: string, password: string | Uint8Array): Promise<ShownUser> {
-    return askJson(this.#place, 'POST', 'users', { username, password: textOf(password) });
+    return askJson(this.#location, 'POST', 'users', { username, password: textOf(password) });
   }
 
   /** By id or name. */
   async getUser(nameOrId: string): Promise<ShownUser | undefined> {
     const query = new URLSearchParams({ name: nameOrId });
-    return (await askJson<{ users: ShownUser[] }>(this.#place, 'GET', `users?${query.toString()}`)).users[0];
+    return (await askJson<{ users: ShownUser[] }>(this.#location, 'GET', `users?${query.toString()}`))
+      .users[0];
   }
 
   async findUser(): Promise<undefined> {}
@@ -90,7 +91,7 @@ export class ServerUsers implements Users {
   }
 
   async listUsers(): Promise<ShownUser[]> {
-    return (await askJson<{ users: ShownUser[] }>(this.#place, 'GET', 'users')).users;
+    return (await askJson<{ users: ShownUser[] }>(this.#location, 'GET', 'users')).users;
   }
 
   async resetPassword(
@@ -106,23 +107,25 @@ export class ServerUsers implements Users {
     ...[userId, label, options]: Parameters<Users['createApiKey']>
   ): Promise<[ShownKey, string]> {
     const { scopes = [], expiresAt } = options ?? {};
-    return issued(await askJson(this.#place, 'POST', `users/${userId}/keys`, { label, scopes, expiresAt }));
+    return issued(
+      await askJson(this.#location, 'POST', `users/${userId}/keys`, { label, scopes, expiresAt }),
+    );
   }
 
   async listApiKeys(userId: string): Promise<ShownKey[]> {
-    return (await askJson<{ keys: ShownKey[] }>(this.#place, 'GET', `users/${userId}/keys`)).keys;
+    return (await askJson<{ keys: ShownKey[] }>(this.#location, 'GET', `users/${userId}/keys`)).keys;
   }
 
   async updateApiKey(
     ...[keyId, { expiresAt, ...changes }]: Parameters<Users['updateApiKey']>
   ): Promise<ShownKey> {
     const body = { ...changes, expiresAt: expiresAt === 'never' ? null : expiresAt };
-    return askJson(this.#place, 'PATCH', `keys/${encodeURIComponent(keyId)}`, body);
+    return askJson(this.#location, 'PATCH', `keys/${encodeURIComponent(keyId)}`, body);
   }
 
   async rotateApiKey(...[keyId, options]: Parameters<Users['rotateApiKey']>): Promise<[ShownKey, string]> {
     const query = options?.overlapMs === undefined ? '' : `?overlapMs=${options.overlapMs}`;
-    return issued(await askJson(this.#place, 'POST', `keys/${encodeURIComponent(keyId)}/rotate${query}`));
+    return issued(await askJson(this.#location, 'POST', `keys/${encodeURIComponent(keyId)}/rotate${query}`));
   }
 
   async revokeApiKey(keyId: string): Promise<boolean> {
@@ -130,12 +133,12 @@ export class ServerUsers implements Users {
   }
 
   async revokeApiKeys(userId: string): Promise<number> {
-    return (await askJson<{ revoked: number }>(this.#place, 'DELETE', `users/${userId}/keys`)).revoked;
+    return (await askJson<{ revoked: number }>(this.#location, 'DELETE', `users/${userId}/keys`)).revoked;
   }
 
   async #exists(method: Method, path: string, body?: object): Promise<boolean> {
     try {
-      await askServer(this.#place, method, path, body);
+      await askServer(this.#location, method, path, body);
       return true;
     } catch (error) {
       if (error instanceof CodedError && error.code === 'SERVER_NOT_FOUND') return false;

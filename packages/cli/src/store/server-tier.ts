@@ -3,7 +3,7 @@ import { Buffer } from 'node:buffer';
 
 import { CodedError } from '@htkv/engine';
 
-import type { ServerPlace } from '../context/store-place.ts';
+import type { ServerLocation } from '../context/store-location.ts';
 import { requestAdmin } from './server-admin.ts';
 
 interface Failure {
@@ -14,11 +14,11 @@ interface Failure {
 
 /** Resolves with the result of `/admin/tier` plus `path`. Rejects with the job's code, and its `keys` if it names any. */
 export async function askTier<Result>(
-  place: ServerPlace,
+  location: ServerLocation,
   method: 'GET' | 'POST',
   path: string,
 ): Promise<Result> {
-  const response = await requestAdmin(place, method, `tier${path}`);
+  const response = await requestAdmin(location, method, `tier${path}`);
   const body = (await response.json().catch(() => undefined)) as Failure | undefined;
   // A long job sends status 200 before it ends, so a failure shows only in the body.
   if (body?.code !== undefined && body.error !== undefined)
@@ -29,7 +29,7 @@ export async function askTier<Result>(
       `expected the response of a store, got HTTP status ${response.status}`,
     );
   if (body === undefined) {
-    const message = `the server at ${place.url} has not sent the result; the job may still be running`;
+    const message = `the server at ${location.url} has not sent the result; the job may still be running`;
     throw new CodedError('CLIENT_UNREACHABLE', message);
   }
   return body as Result;

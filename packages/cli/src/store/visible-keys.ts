@@ -7,7 +7,7 @@ import type { KvStore, RangeOptions, StoreRange } from '@htkv/engine';
 
 import type { CommandContext } from '../context/command-context.ts';
 import { say } from '../context/say.ts';
-import { directoryOf, type StorePlace } from '../context/store-place.ts';
+import { directoryOf, type StoreLocation } from '../context/store-location.ts';
 import { needsDirectory } from '../terminal/failure.ts';
 import { AUTH_RANGES } from './auth-keys.ts';
 
@@ -20,8 +20,8 @@ export function allOption(): Option {
 }
 
 /** Whether a command leaves nothing out. A server never returns the records of users and API keys. */
-export function showsAll(place: StorePlace, { all = false }: AllOption): boolean {
-  if (directoryOf(place) !== undefined) return all;
+export function showsAll(location: StoreLocation, { all = false }: AllOption): boolean {
+  if (directoryOf(location) !== undefined) return all;
   if (all) throw needsDirectory('--all');
   return true;
 }

@@ -63,7 +63,7 @@ export function noManifest(directory: string): CodedError {
 }
 
 /** The requested record, segment or file does not exist. */
-export function noSuchPlace(what: string): CodedError {
+export function notInStore(what: string): CodedError {
   return new CodedError('CLI_PLACE_NOT_FOUND', `there is no ${what}`);
 }
 
@@ -92,9 +92,9 @@ export function targetInsideStore(path: string, dataDir: string): CodedError {
   );
 }
 
-/** The input is malformed. `place` says where, as in `line 7`. */
-export function malformedInput(place: string, expected: string): CodedError {
-  return new CodedError('CLI_INPUT', `expected ${expected} at ${place}`);
+/** The input is malformed. `location` says where, as in `line 7`. */
+export function malformedInput(location: string, expected: string): CodedError {
+  return new CodedError('CLI_INPUT', `expected ${expected} at ${location}`);
 }
 
 /** Reading an input failed. */

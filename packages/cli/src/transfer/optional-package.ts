@@ -8,12 +8,12 @@ import { usage } from '../terminal/failure.ts';
 
 /** The package of the user's project, or else of this program's. Throws `CLI_USAGE` without one. */
 export async function loadOptional<Exports>(name: string, purpose: string): Promise<Exports> {
-  for (const place of [join(cwd(), 'package.json'), import.meta.url]) {
+  for (const location of [join(cwd(), 'package.json'), import.meta.url]) {
     let path: string;
     try {
-      path = createRequire(place).resolve(name);
+      path = createRequire(location).resolve(name);
     } catch {
-      // The next place may have it.
+      // The next directory may have it.
       continue;
     }
     return (await import(pathToFileURL(path).href)) as Exports;

@@ -7,7 +7,7 @@ import { errorCode, type KvStore } from '@htkv/engine';
 import type { CommandContext } from '../context/command-context.ts';
 import { progressOf } from '../context/progress.ts';
 import { say } from '../context/say.ts';
-import { changePlace, directoryOf, readPlace, type StorePlace } from '../context/store-place.ts';
+import { changeStoreAt, directoryOf, readStoreAt, type StoreLocation } from '../context/store-location.ts';
 import { isForeignAuthRecord } from '../store/auth-keys.ts';
 import { inputFailure, keyTaken, usage } from '../terminal/failure.ts';
 import { EntryDigest } from './entry-digest.ts';
@@ -16,7 +16,7 @@ import { openImportSource } from './import-source.ts';
 import { readResumeFile, removeResumeFile, writeResumeFile, type ImportState } from './resume-file.ts';
 
 export interface ImportRequest {
-  readonly place: StorePlace;
+  readonly location: StoreLocation;
   /** Standard input unless given. */
   readonly path: string | undefined;
   readonly form: SourceForm | undefined;
@@ -51,7 +51,7 @@ type Run = (
 ) => Promise<ImportResult>;
 
 export const runImport: Run = async (context, request, notes, signal) => {
-  const { place, path, resume, existing, keepsVersions } = request;
+  const { location, path, resume, existing, keepsVersions } = request;
   // A file can be read twice: then nothing at all is changed if one of its keys is there.
   if (existing === 'fail' && path !== undefined && request.skip === 0 && resume === undefined) {
     const { existing: taken } = await dryRun(context, request, notes, signal);
@@ -67,8 +67,8 @@ export const runImport: Run = async (context, request, notes, signal) => {
   let done = skip;
   let isDone = false;
   try {
-    const count = await changePlace(place, state.storeId === undefined, async (store) => {
-      const directory = directoryOf(place);
+    const count = await changeStoreAt(location, state.storeId === undefined, async (store) => {
+      const directory = directoryOf(location);
       const storeId = resume === undefined || directory === undefined ? '' : await storeIdOf(directory);
       if (state.storeId !== undefined && state.storeId !== storeId) {
         throw usage(`${resume} is of an import into another store`);
@@ -131,7 +131,7 @@ export const dryRun: Run = async (context, request, notes, signal) => {
     return { entries, expired, skipped, stale: 0, existing };
   };
   try {
-    return await readPlace(request.place, countAll);
+    return await readStoreAt(request.location, countAll);
   } catch (error) {
     if (errorCode(error) !== 'STORAGE_NOT_FOUND') throw error;
     return await countAll();

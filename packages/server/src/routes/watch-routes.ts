@@ -42,7 +42,7 @@ export function addWatchRoutes(
       tags: ['changes'],
       summary: 'Follow changes',
       description:
-        'Events `set`, `delete` and, if asked for, `expire`, whose data is an entry. The id of an event is its place in the commit order.',
+        'Events `set`, `delete` and, if asked for, `expire`, whose data is an entry. The id of an event is its sequence in the commit order.',
       heeds: ['Last-Event-ID'],
       querystring: WatchQuery,
       response: { 200: Events, '4xx': FailureSchema },

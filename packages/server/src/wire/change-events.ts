@@ -59,9 +59,9 @@ export class ChangeEvents extends Readable {
     this.#options = options;
     this.#batches = watch.batches();
     this.#next = this.#batches.next();
-    this.#timer = setInterval(() => this.#isIdle && this.push(this.#place), SILENCE_MS);
+    this.#timer = setInterval(() => this.#isIdle && this.push(this.#positionEvent), SILENCE_MS);
     // So that a client that loses its connection before the first event misses nothing.
-    this.push(this.#place);
+    this.push(this.#positionEvent);
   }
 
   /** Ends the events, and with them the answer. */
@@ -109,7 +109,7 @@ export class ChangeEvents extends Readable {
       const { done, value } = await (this.#next ?? this.#batches.next());
       this.#next = undefined;
       if (done === true) return this.#end();
-      this.#pieces = joined(this.#textOf(visible(value), this.#place));
+      this.#pieces = joined(this.#textOf(visible(value), this.#positionEvent));
       hold(
         value.reduce((sum, each) => sum + each.key.length + (each.type === 'set' ? each.value.length : 0), 0),
       );
@@ -140,7 +140,7 @@ export class ChangeEvents extends Readable {
   }
 
   /** An id without data makes no event, but is where the client begins when it connects again. */
-  get #place(): string {
+  get #positionEvent(): string {
     return `id: ${this.#watch.position}\n\n`;
   }
 

@@ -44,13 +44,13 @@ export interface LogSlice {
 
 export class LogCursor {
   readonly #context: FeedContext;
-  #place: LogLocation;
+  #location: LogLocation;
   /** The last write of the segments that were skipped as a whole. */
   #passedSequence = 0;
 
   constructor(context: FeedContext, place: LogLocation) {
     this.#context = context;
-    this.#place = place;
+    this.#location = place;
   }
 
   /** The end of the durable data. The caller holds the writer lock. */
@@ -82,34 +82,34 @@ export class LogCursor {
   }
 
   get place(): CursorPlace {
-    return { ...this.#place, passedSequence: this.#passedSequence };
+    return { ...this.#location, passedSequence: this.#passedSequence };
   }
 
   /** Moves to `place`; false if the cursor is already ahead of it. */
   moveForward({ segmentId, offset, passedSequence }: CursorPlace): boolean {
-    const { segmentId: ownId, offset: ownOffset } = this.#place;
+    const { segmentId: ownId, offset: ownOffset } = this.#location;
     if (segmentId < ownId || (segmentId === ownId && offset < ownOffset)) return false;
-    this.#place = { segmentId, offset };
+    this.#location = { segmentId, offset };
     this.#passedSequence = passedSequence;
     return true;
   }
 
   /** Moves past the first `bytes` bytes of a slice. */
   pass(slice: LogSlice, bytes: number): void {
-    this.#place = { segmentId: slice.segment.segmentId, offset: slice.offset + bytes };
+    this.#location = { segmentId: slice.segment.segmentId, offset: slice.offset + bytes };
   }
 
   #find(since: number): FoundSlice | undefined {
     for (const segment of this.#context.segments.inLog) {
       const { segmentId } = segment;
-      if (segmentId < this.#place.segmentId) continue;
-      const isBegun = segmentId === this.#place.segmentId;
-      const offset = isBegun ? this.#place.offset : SEGMENT_HEADER_BYTES;
+      if (segmentId < this.#location.segmentId) continue;
+      const isBegun = segmentId === this.#location.segmentId;
+      const offset = isBegun ? this.#location.offset : SEGMENT_HEADER_BYTES;
       const end = segment.durableBytes;
       if (offset >= end) continue;
       // A complete segment without new writes is skipped.
       if (!isBegun && segment.lastSequence <= since && segment.durableBytes === segment.bytes) {
-        this.#place = { segmentId, offset: end };
+        this.#location = { segmentId, offset: end };
         this.#passedSequence = segment.lastSequence;
         continue;
       }

@@ -15,9 +15,9 @@ const STORE_FILE = /^(?:manifest|segment)-\d{16}$/;
  */
 export function requireOutsideStores(path: string, dataDir?: string): void {
   const own = dataDir === undefined ? undefined : realPath(dataDir);
-  for (let place = dirname(realPath(path)); ; place = dirname(place)) {
-    if (place === own || hasStore(place)) throw targetInsideStore(path, place);
-    if (place === dirname(place)) return;
+  for (let folder = dirname(realPath(path)); ; folder = dirname(folder)) {
+    if (folder === own || hasStore(folder)) throw targetInsideStore(path, folder);
+    if (folder === dirname(folder)) return;
   }
 }
 

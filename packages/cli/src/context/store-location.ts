@@ -8,13 +8,13 @@ import { usage } from '../terminal/failure.ts';
 import type { Io } from '../terminal/io.ts';
 import { changeStore, readStore } from './open-store.ts';
 
-export interface ServerPlace {
+export interface ServerLocation {
   readonly url: string;
   readonly token: string | undefined;
 }
 
 /** The path of a directory, or a server. */
-export type StorePlace = string | ServerPlace;
+export type StoreLocation = string | ServerLocation;
 
 /** How long a shared directory may be without an owner that listens. */
 const TAKEOVER_MS = 10_000;
@@ -24,7 +24,7 @@ const TOKEN = /^[\x21-\x7e]+$/;
 const WAS_SENT = /^(?:ECONNRESET|EPIPE|HPE_|UND_ERR_(?!CONNECT))/;
 
 /** `token` comes from the command line, and takes precedence over `HTKV_TOKEN`. Throws `CLI_USAGE`. */
-export function serverPlace(url: string, token: string | undefined, env: Io['env']): ServerPlace {
+export function serverLocation(url: string, token: string | undefined, env: Io['env']): ServerLocation {
   const { protocol, username, password, search, hash } = URL.canParse(url) ? new URL(url) : {};
   const isPlain = [username, password, search, hash].every((part) => part === '');
   if (!isPlain || (protocol !== 'http:' && protocol !== 'https:')) {
@@ -38,25 +38,27 @@ export function serverPlace(url: string, token: string | undefined, env: Io['env
 }
 
 /** The directory, if the store is in one. */
-export function directoryOf(place: StorePlace): string | undefined {
-  return typeof place === 'string' ? place : undefined;
+export function directoryOf(location: StoreLocation): string | undefined {
+  return typeof location === 'string' ? location : undefined;
 }
 
 /** Runs `use` on the store, as {@link readStore} does on that of a directory. */
-export function readPlace<Result>(
-  place: StorePlace,
+export function readStoreAt<Result>(
+  location: StoreLocation,
   use: (store: KvStore) => Result | Promise<Result>,
 ): Promise<Result> {
-  return typeof place === 'string' ? readStore(place, use) : withServer(place, use);
+  return typeof location === 'string' ? readStore(location, use) : withServer(location, use);
 }
 
 /** Runs `use` on the store, opened for writing. Only in a directory can one be created. */
-export function changePlace<Result>(
-  place: StorePlace,
+export function changeStoreAt<Result>(
+  location: StoreLocation,
   createIfMissing: boolean,
   use: (store: KvStore) => Result | Promise<Result>,
 ): Promise<Result> {
-  return typeof place === 'string' ? changeDirectory(place, createIfMissing, use) : withServer(place, use);
+  return typeof location === 'string'
+    ? changeDirectory(location, createIfMissing, use)
+    : withServer(location, use);
 }
 
 /** Where processes share the directory, the command joins them. */
@@ -86,7 +88,7 @@ async function changeDirectory<Result>(
 }
 
 export async function withServer<Result>(
-  { url, token }: ServerPlace,
+  { url, token }: ServerLocation,
   use: (store: HttpStore) => Result | Promise<Result>,
 ): Promise<Result> {
   // Loaded on demand: most commands work on a directory, and start faster without the client.

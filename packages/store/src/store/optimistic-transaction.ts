@@ -9,6 +9,7 @@ import { boundsOf, checkRange, type CheckedRange, type RangeOptions } from '../i
 import type { StoreRange } from '../read/ranges.ts';
 import { ByKey } from '../transaction/by-key.ts';
 import type { StoreTransaction } from '../transaction/kv-transaction.ts';
+import type { VersionCondition } from '../transaction/last-steps.ts';
 import { MergedWrites, shownEntry, type Item, type TransactionEntry } from '../transaction/own-writes.ts';
 import { boundsRead, type RangeRead } from '../transaction/read-set.ts';
 import { WritingTransaction, type CopiedInput } from '../transaction/writing-transaction.ts';
@@ -29,7 +30,7 @@ interface ContentRead extends RangeRead {
 /** What a transaction commits: its writes, and what it has read. */
 export interface OptimisticCommand {
   readonly commands: readonly CopiedInput[];
-  readonly conditions: { readonly key: Uint8Array; readonly version: number | undefined }[];
+  readonly conditions: VersionCondition[];
   readonly ranges: (ReturnType<typeof boundsRead> & Pick<ContentRead, 'versions'>)[];
 }
 

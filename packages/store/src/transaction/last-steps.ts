@@ -2,13 +2,13 @@
 import { unsupported } from '../base/failure.ts';
 
 /** A key must have this version at the commit; `undefined` means that it must be absent. */
-interface KeyCondition {
+export interface VersionCondition {
   readonly key: Uint8Array;
   readonly version: number | undefined;
 }
 
 /** A step may give a condition of the commit. If it rejects, so does the transaction. */
-export type LastStep = () => Promise<KeyCondition | void>;
+export type LastStep = () => Promise<VersionCondition | void>;
 
 /** Throws `ENGINE_UNSUPPORTED` for a synchronous transaction, and for that of a program's own store. */
 export function addLastStep(transaction: object, step: LastStep): void {
@@ -18,8 +18,8 @@ export function addLastStep(transaction: object, step: LastStep): void {
 }
 
 /** Runs the steps one after the other, and returns their conditions. */
-export async function runLastSteps(steps: readonly LastStep[]): Promise<KeyCondition[]> {
-  const conditions: KeyCondition[] = [];
+export async function runLastSteps(steps: readonly LastStep[]): Promise<VersionCondition[]> {
+  const conditions: VersionCondition[] = [];
   for (const step of steps) conditions.push(...[(await step()) ?? []].flat());
   return conditions;
 }

@@ -1,6 +1,7 @@
 /** Reads a range whose values may be missing or damaged: an export saves everything else, and names the keys. */
 import type { Awaitable, Entry, RangeOptions } from '@htkv/engine';
-import { errorCode } from '@htkv/state';
+
+import { isDamage, KEYS_MAX } from '../base/lost-keys.ts';
 
 /** A store, or what a caller may read of one. */
 export interface EntrySource<Item = Entry> {
@@ -9,13 +10,6 @@ export interface EntrySource<Item = Entry> {
   getEntry(key: Uint8Array): Awaitable<Item | undefined>;
 }
 
-const LOSSES: ReadonlySet<string | undefined> = new Set([
-  'STORAGE_CORRUPT',
-  'TIERING_ARCHIVED',
-  'TIERING_CORRUPT',
-  'TIERING_OBJECT_MISSING',
-]);
-const KEYS_MAX = 10_000;
 /** Range reads resume after this many single reads without a loss. */
 const KEYS_PER_ROUND = 256;
 const READS_AT_ONCE = 16;
@@ -36,7 +30,7 @@ export class LostValues {
 
   /** Whether `error` means that a value is lost, and not that reading fails for now. */
   isLoss(error: unknown): boolean {
-    return LOSSES.has(errorCode(error)) && this.#isTransient?.(error) !== true;
+    return isDamage(error) && this.#isTransient?.(error) !== true;
   }
 
   get message(): string {

@@ -7,7 +7,7 @@
 import { bytesInObject, HEADER_BYTES, TRAILER_BYTES } from '../format/object-format.ts';
 import { holdersOf } from '../local/holders.ts';
 import type { ObjectRecord, ValueCount } from '../local/records.ts';
-import type { LostKeys } from './lost-keys.ts';
+import type { LostKeys } from '../base/lost-keys.ts';
 import { moveValues } from './mover.ts';
 import { requireOwnership } from './owner.ts';
 import { allHolders, allPointers, changesOf, offloadedValues } from './scans.ts';

@@ -3,7 +3,7 @@ import { errorCode } from '@htkv/state';
 
 import { tieringFailure } from '../base/failure.ts';
 import { fewAtATime } from '../base/few-at-a-time.ts';
-import { LostKeys } from './lost-keys.ts';
+import { LostKeys } from '../base/lost-keys.ts';
 import { allPointers } from './scans.ts';
 import type { TierContext } from './tier-context.ts';
 

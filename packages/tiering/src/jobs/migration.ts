@@ -5,7 +5,7 @@ import { joinBytes, startsWith, utf8 } from '@htkv/state';
 import type { MovingValue } from '../format/packed-object.ts';
 import { POINTER_BYTES } from '../format/pointer.ts';
 import { enginesOf, holdersOf, namespaceHoldersOf, type Holder } from '../local/holders.ts';
-import type { LostKeys } from './lost-keys.ts';
+import type { LostKeys } from '../base/lost-keys.ts';
 import { fetchValues, moveValues, NOTHING_MOVED, type MoveReport } from './mover.ts';
 import { changesOf, headerGroups, unlessDamaged } from './scans.ts';
 import type { TierContext } from './tier-context.ts';

@@ -19,7 +19,7 @@ import { TRAILER_BYTES } from '../format/object-format.ts';
 import { PackedObject, type MovingValue } from '../format/packed-object.ts';
 import { encodePointer } from '../format/pointer.ts';
 import type { Holder } from '../local/holders.ts';
-import type { LostKeys } from './lost-keys.ts';
+import type { LostKeys } from '../base/lost-keys.ts';
 import { offloadedValues } from './scans.ts';
 import type { TierContext } from './tier-context.ts';
 

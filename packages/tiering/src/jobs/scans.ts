@@ -5,7 +5,7 @@ import { Slices } from '../base/slices.ts';
 import type { MovingValue } from '../format/packed-object.ts';
 import { decodePlace, isPointer, type Place } from '../format/pointer.ts';
 import { enginesOf, holdersOf, namespaceHoldersOf, type Holder, type KeySpace } from '../local/holders.ts';
-import { isDamage, type LostKeys } from './lost-keys.ts';
+import { isDamage, type LostKeys } from '../base/lost-keys.ts';
 import type { TierContext } from './tier-context.ts';
 
 export interface OffloadedEntry {

@@ -11,7 +11,7 @@ import { enginesOf } from '../local/holders.ts';
 import type { Figures, ValueCount } from '../local/records.ts';
 import { TIMER_MS_MAX } from '../objects/requests.ts';
 import { adoptOrphans, GarbageCollector, type GarbageReport } from './garbage.ts';
-import { isDamage, LostKeys } from './lost-keys.ts';
+import { isDamage, LostKeys } from '../base/lost-keys.ts';
 import { Migration } from './migration.ts';
 import { fetchValues, NOTHING_MOVED, sumOfMoves, type MoveReport } from './mover.ts';
 import { claimPrefix, readMarker, releasePrefix, takePrefix } from './owner.ts';

@@ -6,7 +6,7 @@ import { fewAtATime } from '../base/few-at-a-time.ts';
 import { readObject } from '../format/object-format.ts';
 import type { ObjectRecord } from '../local/records.ts';
 import { requireSameLocation } from './location.ts';
-import { isDamage, LostKeys, withKeys } from './lost-keys.ts';
+import { isDamage, LostKeys, withKeys } from '../base/lost-keys.ts';
 import { allHolders, allPointers, offloadedValues, type OffloadedEntry } from './scans.ts';
 import type { TierContext } from './tier-context.ts';
 

@@ -8,7 +8,8 @@ const DAMAGES: ReadonlySet<string | undefined> = new Set([
   'TIERING_ARCHIVED',
   'STORAGE_CORRUPT',
 ]);
-const KEYS_MAX = 10_000;
+/** How many keys an error names. */
+export const KEYS_MAX = 10_000;
 
 export function isDamage(error: unknown): boolean {
   return DAMAGES.has(errorCode(error));

@@ -1,14 +1,15 @@
 /**
- * Proves that `docs/api.md` names every call and every option that the declarations of the engine have, and the defaults of the
- * configuration that are plain values.
+ * Proves that `docs/api.md`, with the page for authors of replicas and tiers, names every call and every option that the
+ * declarations of the engine have, and the defaults of the configuration that are plain values.
  */
 
 import { expect, test } from 'vitest';
 import { read } from './repository.ts';
 
 const page = read('docs/api.md');
+const bothPages = page + read('docs/internals/replicas-and-tiers.md');
 const named = new Set(
-  Array.from(page.matchAll(/`([^`\n]+)`/g), ([, code = '']) => code.match(/\w+/g) ?? []).flat(),
+  Array.from(bothPages.matchAll(/`([^`\n]+)`/g), ([, code = '']) => code.match(/\w+/g) ?? []).flat(),
 );
 
 /** Names that lines of a source declare. */

@@ -1,13 +1,14 @@
 /**
- * Proves that every test which `docs/durability.md` names as the backing of a promise exists, and that every section
- * about a promise names one.
+ * Proves that every section of `docs/durability.md` has a row in `docs/internals/durability-tests.md`, and that every test
+ * which those rows name exists.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
 const root = new URL('../../../', import.meta.url);
 const page = readFileSync(new URL('docs/durability.md', root), 'utf8');
-const named = Array.from(page.matchAll(/`((?:storage|engine)\/test\/[\w/-]+)`/g), ([, path]) => path!);
+const table = readFileSync(new URL('docs/internals/durability-tests.md', root), 'utf8');
+const named = Array.from(table.matchAll(/`((?:storage|engine)\/test\/[\w/-]+)`/g), ([, path]) => path!);
 
 test('every test that is named exists', () => {
   expect(named.length).toBeGreaterThan(20);
@@ -18,10 +19,11 @@ test('every test that is named exists', () => {
   expect(missing).toEqual([]);
 });
 
-test('every section but the words names its tests', () => {
-  const sections = page.split(/^## /m).slice(1);
-  const without = sections.filter(
-    (section) => !section.includes('`storage/test/') && !section.includes('`engine/test/'),
+test('every section has a row that names its tests', () => {
+  const sections = Array.from(page.matchAll(/^## (.+)$/gm), ([, title]) => title);
+  const rows = Array.from(
+    table.matchAll(/^\| \[(.+?)\]\(.+`(?:storage|engine)\/test\//gm),
+    ([, title]) => title,
   );
-  expect(without.map((section) => section.slice(0, section.indexOf('\n')))).toEqual(['Words']);
+  expect(rows).toEqual(sections);
 });

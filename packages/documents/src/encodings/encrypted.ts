@@ -2,8 +2,9 @@
 import { AesGcmEncryptor, type MasterKeys } from '@htkv/crypto';
 import { ArgumentTypeError, copyBytes } from '@htkv/state';
 import { checkKnownOptions, valueBytes, type Encoding, type KvStore, type SingleInput } from '@htkv/store';
-import { EncodedStore, type EncodingOption, type InputOf, type OutputOf } from '@htkv/store/internal';
+import type { EncodedStore, EncodingOption, InputOf, OutputOf } from '@htkv/store/internal';
 
+import { checkEncoded } from './check-encoded.ts';
 import { wrapped } from './compressed.ts';
 
 export interface EncryptionOptions {
@@ -43,7 +44,7 @@ export function encrypted<const Inner extends EncodingOption>(
  * needs an earlier master key. Resolves with the number of entries that it has written; rejects at one that cannot be decoded.
  */
 export async function reencode(documents: { readonly store: KvStore }): Promise<number> {
-  if (!(documents instanceof EncodedStore)) throw new ArgumentTypeError('expected an encoded store');
+  checkEncoded(documents);
   const { store, codec } = documents as EncodedStore<KvStore, unknown, unknown, unknown, unknown>;
   let count = 0;
   let commands: SingleInput[] = [];

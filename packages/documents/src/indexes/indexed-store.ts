@@ -17,6 +17,7 @@ import {
   type PrefixedTransaction,
 } from '@htkv/store/internal';
 
+import { checkEncoded } from '../encodings/check-encoded.ts';
 import { Collection } from './collection.ts';
 import { checkDefinitions, type IndexDefinition } from './definitions.ts';
 import { documentIndex, type DocumentIndex, type QuerySource } from './document-index.ts';
@@ -66,7 +67,8 @@ export async function indexed<Store extends KvStore, Key, KeyRead, Value, ValueR
   documents: EncodedStore<Store, Key, KeyRead, Value, ValueRead>,
   indexes: Readonly<Record<Name, IndexDefinition<NoInfer<ValueRead>>>>,
 ): Promise<IndexedStore<Store, Key, KeyRead, Value, ValueRead, Name>> {
-  if (!(documents instanceof EncodedStore) || documents instanceof Documents)
+  checkEncoded(documents);
+  if (documents instanceof Documents)
     throw new ArgumentTypeError('expected an encoded store without indexes');
   const { store, codec } = documents;
   const collection = new Collection(store, checkDefinitions(indexes), (value, key) =>

@@ -147,6 +147,9 @@ overrides:
   '@keyv/test-suite>sqlite3': '-'
   '@keyv/test-suite>vitest': '-'
 
+patchedDependencies:
+  '@changesets/cli@3.0.3': da8f6ccc5e4e61fea3e50aee2e0401088e26a15b17eb188bf84b0470ed6c8d98
+
 importers:
 
   .:
@@ -557,7 +560,7 @@ importers:
         version: 0.18.5
       '@changesets/cli':
         specifier: 'catalog:'
-        version: 3.0.3
+        version: 3.0.3(patch_hash=da8f6ccc5e4e61fea3e50aee2e0401088e26a15b17eb188bf84b0470ed6c8d98)
       '@seriousme/openapi-schema-validator':
         specifier: 'catalog:'
         version: 2.11.0
@@ -3441,7 +3444,7 @@ snapshots:
     dependencies:
       '@changesets/types': 7.0.0
 
-  '@changesets/cli@3.0.3':
+  '@changesets/cli@3.0.3(patch_hash=da8f6ccc5e4e61fea3e50aee2e0401088e26a15b17eb188bf84b0470ed6c8d98)':
     dependencies:
       '@changesets/apply-release-plan': 8.1.1
       '@changesets/assemble-release-plan': 7.0.0

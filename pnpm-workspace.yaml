@@ -100,3 +100,7 @@ allowBuilds:
   better-sqlite3: false
   classic-level: false
   msgpackr-extract: false
+
+# `changeset pack` would write `@htkv/server` and `htkv-server` of one version to the same file, and publish only one of them.
+patchedDependencies:
+  '@changesets/cli@3.0.3': .ci/patches/@changesets__cli@3.0.3.patch

@@ -6,7 +6,6 @@
 
 import { execFile } from 'node:child_process';
 import {
-  cpSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -19,10 +18,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 
+import { copySources } from './copy-sources.ts';
 import { installTools } from './install-tools.ts';
 import { nodeRuntimes } from './node-runtimes.ts';
 import { root, runCommand, runScript, runTool } from '../packages/repo-tests/runner/run-command.ts';
-import { listFiles, read } from '../packages/repo-tests/tidy/repository.ts';
+import { read } from '../packages/repo-tests/tidy/repository.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'htkv-install-'));
 const { path: node, environment: ofNode, version } = nodeRuntimes()[0]!;
@@ -31,8 +31,8 @@ const newcomer = { ...ofNode, HOME: join(folder, 'home'), TMPDIR: folder };
 
 await runScript(async () => {
   try {
-    const source = commitSources();
-    const project = makeProject('from-git', 'npm', ['install', '--allow-git=root', `git+file://${source}`]);
+    const source = copySources(join(folder, 'source'));
+    const project = installAsReadmeSays(source);
     useProject(project);
     console.log('Installed from git by npm: README, types and htkvctl work');
     await compareRuntimes(project);
@@ -42,22 +42,21 @@ await runScript(async () => {
   }
 });
 
-/** A repository with the sources as they are now, committed or not. */
-function commitSources(): string {
-  const source = join(folder, 'source');
-  for (const path of listFiles()) cpSync(join(root, path), join(source, path));
-  const git = (...words: string[]): string => runCommand('git', words, { directory: source });
-  git('init', '--quiet');
-  git('add', '--all');
-  git('-c', 'user.name=gate', '-c', 'user.email=gate@localhost', 'commit', '--quiet', '--message', 'Sources');
-  return source;
+/** Types the first shell lines of the README in the clone `source`, and returns the project that they make. */
+function installAsReadmeSays(source: string): string {
+  mkdirSync(newcomer.HOME);
+  const lines = /^```sh.*\n([\s\S]*?)^```$/m.exec(read('README.md'))![1]!;
+  const output = runCommand('sh', ['-ec', `${lines}npm pkg set type=module\npwd`], {
+    directory: source,
+    environment: newcomer,
+  });
+  return output.trim().split('\n').at(-1)!;
 }
 
 /** An empty project, in which one command installs the package. */
 function makeProject(name: string, manager: string, words: readonly string[]): string {
   const project = join(folder, name);
   mkdirSync(project);
-  mkdirSync(newcomer.HOME, { recursive: true });
   writeFileSync(join(project, 'package.json'), JSON.stringify({ private: true, type: 'module' }));
   // pnpm is where this script runs, and not where that Node is.
   const environment = manager === 'pnpm' ? { ...process.env, HOME: newcomer.HOME } : newcomer;

@@ -63,6 +63,7 @@ const gates: readonly Gate[] = [
     isForRelease: true,
     command: ['node', '.ci/check-install.ts', 'everywhere'],
   },
+  { name: 'rehearsal', of: 'sources', isForRelease: true, command: ['node', '.ci/rehearse-release.ts'] },
   { name: 'reference', of: 'sources', isForRelease: true, command: ['node', '.ci/reference.ts'] },
   { name: 'bundlers', of: 'build', isForRelease: true, command: ['node', '.ci/check-bundlers.ts'] },
   {

@@ -16,8 +16,13 @@ const forbidden: readonly { readonly what: string; readonly pattern: RegExp }[] 
   { what: 'a conflict marker', pattern: /^(<{7}|>{7}) / },
 ];
 
+/** The rehearsal of a release installs the registry program Verdaccio, and starts it on loopback. */
+const INSTALLS_REGISTRY = /^\.ci\/(local-registry\.ts|tools\/registry\/[^/]+)$/;
+/** That program as the name of a package; a host name or an address does not match. */
+const REGISTRY_PACKAGE = /(?<!\/\/)\bverdaccio(?![.\w]|:\d)/g;
+
 function objections(path: string, text: string): string[] {
-  return text
+  return (INSTALLS_REGISTRY.test(path) ? text.replaceAll(REGISTRY_PACKAGE, '') : text)
     .split('\n')
     .flatMap((line, index) =>
       forbidden
@@ -46,6 +51,9 @@ test('each of these is noticed', () => {
     '// TODO later',
   ]) {
     expect(objections('file.ts', line)).toHaveLength(1);
+  }
+  for (const line of ['http://verdaccio/', 'verdaccio:4873', 'verdaccio.example.com']) {
+    expect(objections('.ci/local-registry.ts', line)).toHaveLength(1);
   }
   expect(objections('file.ts', "const path = '/store/home/000.seg';")).toEqual([]);
 });

@@ -1,5 +1,5 @@
 /** Proves that a shared directory is a store for its owner and its guests, who are in one process here, and that only its user gets in. */
-import { readdirSync, statSync } from 'node:fs';
+import { chownSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { until } from '@htkv/development/real-time';
@@ -86,6 +86,22 @@ test('of several that start at once in a long path, all get the store, and nobod
   expect(statSync(join(dataDir, '.htkv-shared')).mode & 0o777).toBe(0o700);
   expect(readdirSync(join(dataDir, '.htkv-shared'))).toEqual(['socket']);
 });
+
+test.runIf(process.geteuid?.() === 0)(
+  "root leaves the files of another user's store to that user",
+  async () => {
+    const [dataDir, user] = [freshDirectory(), 61_001];
+    const paths = (): string[] =>
+      readdirSync(dataDir, { recursive: true }).map((name) => join(dataDir, String(name)));
+    await (await open(dataDir)).close();
+    for (const path of paths()) chownSync(path, user, user);
+    const before = paths();
+    const store = await open(dataDir, { maxSegmentSize: 2 ** 20 });
+    await store.putMany([['large', new Uint8Array(1_500_000)] as const, ['small', 'v'] as const]);
+    expect(paths().length).toBeGreaterThan(before.length + 3);
+    expect(paths().filter((path) => statSync(path).uid !== user)).toEqual([]);
+  },
+);
 
 test('an engine that does not share keeps all out', async () => {
   const dataDir = freshDirectory();

@@ -26,6 +26,7 @@ import {
 import { join } from 'node:path';
 
 import type { AskForRoom, DeviceRoom, File, Files } from './file-system.ts';
+import { inheritOwner } from './node-file-owner.ts';
 import { checkFilePosition, systemError } from './system-error.ts';
 
 const attemptsMax = 100;
@@ -46,10 +47,9 @@ export class NodeFiles implements Files {
 
   create(path: string): File {
     const flags = constants.O_CREAT | constants.O_EXCL | constants.O_RDWR;
-    return new NodeFile(
-      path,
-      retried(() => openSync(path, flags, 0o600)),
-    );
+    const descriptor = retried(() => openSync(path, flags, 0o600));
+    inheritOwner(path, descriptor);
+    return new NodeFile(path, descriptor);
   }
 
   open(path: string, access: 'read' | 'write'): File {

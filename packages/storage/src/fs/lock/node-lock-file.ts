@@ -35,6 +35,7 @@ import { ioFailure } from '../../base/failure.ts';
 import { LOCK_FILE_NAME } from '../../format/file-names.ts';
 import { readWhole } from '../checked-io.ts';
 import type { FileSystem } from '../file-system.ts';
+import { inheritOwner } from '../node-file-owner.ts';
 import { decodeLockHolder, encodeLockHolder, type LockHolder } from './lock-holder.ts';
 import { inodeOfDirectory, lockVerdictOf, type LockObserver, type LockVerdict } from './lock-verdict.ts';
 import { findDirectoryPlace } from './node-directory-place.ts';
@@ -157,7 +158,7 @@ export class LockFile {
    */
   #createInPlace(name: string): boolean {
     try {
-      writeFileSync(join(this.#path, name), encodeLockHolder(this.#holder), { flag: 'wx', mode: 0o600 });
+      this.#write(name);
       return true;
     } catch (error) {
       if (errorCode(error) !== 'EEXIST') throw error;
@@ -187,8 +188,19 @@ export class LockFile {
 
   #writeTemporary(): string {
     const name = `${LOCK_FILE_NAME}.new-${this.#holder.token}-${this.#temporaryCount++}`;
-    writeFileSync(join(this.#path, name), encodeLockHolder(this.#holder), { flag: 'wx', mode: 0o600 });
+    this.#write(name);
     return name;
+  }
+
+  #write(name: string): void {
+    const path = join(this.#path, name);
+    const descriptor = openSync(path, 'wx', 0o600);
+    try {
+      inheritOwner(path, descriptor);
+      writeFileSync(descriptor, encodeLockHolder(this.#holder));
+    } finally {
+      closeSync(descriptor);
+    }
   }
 
   #find(name: string): Found | undefined {

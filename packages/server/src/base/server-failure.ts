@@ -88,11 +88,14 @@ export function sendFailure(error: unknown, request: FastifyRequest, reply: Fast
   const { status, code, message, headers = {} } = answerTo(error);
   const reqId = request.id;
   const hasLeft = code === 'ECONNRESET' && request.raw.readableAborted;
+  // A namespace at its limit is the client's concern, and no failure of the server.
+  const isQuota = status === 507 && code.startsWith('NAMESPACES_');
+  const isExpected = code === 'SERVER_STOPPING' || status === 501 || hasLeft || isQuota;
   // Fastify closes the connection if a body is refused, and a client that is still sending would not learn that it may try again.
   if (code === 'SERVER_BUSY') void reply.removeHeader('connection');
   // These errors come in floods, so they are logged without a stack trace.
   if (code === 'SERVER_BUSY' || code === 'CLUSTER_UNAVAILABLE') request.log.warn({ reqId }, message);
-  else if (code === 'SERVER_STOPPING' || status === 501 || hasLeft) request.log.debug({ reqId }, message);
+  else if (isExpected) request.log.debug({ reqId }, message);
   else if (status >= 500) request.log.error({ reqId, err: error }, 'request failed');
   return reply
     .code(status)

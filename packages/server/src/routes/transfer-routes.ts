@@ -245,7 +245,10 @@ export function addBackupRoute(server: HttpServer, { store, access }: ServerCont
       response: { 200: Snapshot, '5xx': FailureSchema },
     },
     exposeHeadRoute: false,
-    handler: async ({ exchange, query: { withValues = false } }, reply) => {
+    handler: async ({ exchange, query: { withValues = false, ...others } }, reply) => {
+      // Other parameters are ignored, as released, but this mistake would give a backup without the values.
+      if (Object.keys(others).some((name) => /value/i.test(name)))
+        throw invalidRequest('expected withValues, in this spelling');
       const isFull = withValues && store.takeFullSnapshot !== undefined;
       if (withValues && !isFull && (await hasTierPointers(store)))
         throw notSupported('settings for the bucket that has its values');

@@ -30,4 +30,5 @@ test('one node moves a value, and another reads, checks and backs it up', async 
   ]);
   const withoutTier = await servedNode(log, 'c');
   expect((await withoutTier.send('GET /admin/backup?withValues=true')).status).toBe(501);
+  expect((await withoutTier.send('GET /admin/backup?withvalues=true')).status).toBe(400);
 });

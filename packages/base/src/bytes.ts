@@ -18,6 +18,20 @@ export function copyBytes(bytes: Uint8Array): Uint8Array {
   return new Uint8Array(bytes);
 }
 
+/**
+ * `input` with a copy of every `Uint8Array` in it, through arrays and plain objects. For a call that uses its arguments after it has
+ * returned, when the caller may have reused their buffers. Check `input` first: it must not contain itself.
+ */
+export function withOwnBytes<Input>(input: Input): Input {
+  if (typeof input !== 'object' || input === null) return input;
+  if (input instanceof Uint8Array) return copyBytes(input) as Input;
+  if (Array.isArray(input)) return input.map(withOwnBytes) as Input;
+  if (Object.getPrototypeOf(input) !== Object.prototype) return input;
+  const copy = { ...input };
+  for (const name in copy) copy[name] = withOwnBytes(copy[name]);
+  return copy;
+}
+
 /** A new array with the bytes of both. */
 export function joinBytes(first: Uint8Array, second: Uint8Array): Uint8Array {
   const joined = new Uint8Array(first.length + second.length);

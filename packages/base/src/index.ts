@@ -8,6 +8,7 @@ export {
   startsWith,
   toHex,
   utf8,
+  withOwnBytes,
 } from './bytes.ts';
 export { ArgumentRangeError, ArgumentTypeError, CodedError, errorCode } from './coded-error.ts';
 export type { CodedErrorOptions, ErrorDetails } from './coded-error.ts';

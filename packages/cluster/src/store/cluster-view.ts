@@ -25,7 +25,7 @@ import {
 } from '@htkv/engine';
 import { allKeyBytes, checkKnownOptions, checkRange, commandFrom } from '@htkv/engine/store';
 import { commitCommand, keyBytes, PartOfStore } from '@htkv/engine/store';
-import { ArgumentTypeError, type BatchCommand } from '@htkv/state';
+import { ArgumentTypeError, withOwnBytes, type BatchCommand } from '@htkv/state';
 
 import { clusterFailure } from '../base/failure.ts';
 import { checkRequestId, encodeCommit } from '../replica/check-commit.ts';
@@ -77,37 +77,38 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
   }
 
   async getEntry(key: BytesLike): Promise<Entry | undefined> {
-    const bytes = keyBytes(key);
+    const bytes = withOwnBytes(keyBytes(key));
     return this.#read(() => this.#entryOf(bytes));
   }
 
   override async getMany(keys: Iterable<BytesLike>): Promise<(Uint8Array | undefined)[]> {
-    const all = allKeyBytes(keys);
+    const all = withOwnBytes(allKeyBytes(keys));
     return this.#read(() => Promise.all(all.map(async (key) => (await this.#entryOf(key))?.value)));
   }
 
   override async has(key: BytesLike): Promise<boolean> {
-    const bytes = keyBytes(key);
+    const bytes = withOwnBytes(keyBytes(key));
     return this.#read(() => this.#keys.has(bytes));
   }
 
   override async hasMany(keys: Iterable<BytesLike>): Promise<boolean[]> {
-    const all = allKeyBytes(keys);
+    const all = withOwnBytes(allKeyBytes(keys));
     return this.#read(() => this.#keys.hasMany(all));
   }
 
   override async count(range?: RangeOptions): Promise<number> {
     checkRange(range);
-    return this.#read(() => this.#keys.count(range));
+    const own = withOwnBytes(range);
+    return this.#read(() => this.#keys.count(own));
   }
 
   fullEntries(range?: RangeOptions): StoreRange<[key: Uint8Array, entry: Entry]> {
     const { systemKeys, running } = this.#context;
-    return this.#range(range, () => systemKeys?.fullEntries(range) ?? running.values.fullEntries(range));
+    return this.#range(range, (own) => systemKeys?.fullEntries(own) ?? running.values.fullEntries(own));
   }
 
   override versions(range?: RangeOptions): StoreRange<[key: Uint8Array, version: number]> {
-    return this.#range(range, () => this.#keys.versions(range));
+    return this.#range(range, (own) => this.#keys.versions(own));
   }
 
   async commit(
@@ -211,14 +212,18 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
   }
 
   /** Each iteration passes a barrier of its own. */
-  #range<Item>(range: RangeOptions | undefined, open: () => AsyncIterable<Item>): StoreRange<Item> {
+  #range<Item>(
+    range: RangeOptions | undefined,
+    open: (range: RangeOptions | undefined) => AsyncIterable<Item>,
+  ): StoreRange<Item> {
     checkRange(range);
+    const own = withOwnBytes(range);
     const { node } = this.#context.running;
     const beforeRead = (): Promise<void> | void => this.#beforeRead();
     async function* items(): AsyncGenerator<Item, void, undefined> {
       await beforeRead();
       try {
-        for await (const item of open()) {
+        for await (const item of open(own)) {
           node.requireRunning();
           yield item;
         }

@@ -1,5 +1,5 @@
 /** Writes of documents, as bytes, that keep the indexes in the same commit: by themselves, and in a transaction. */
-import { copyBytes, keyText, type SingleCommand } from '@htkv/state';
+import { copyBytes, keyText, withOwnBytes, type SingleCommand } from '@htkv/state';
 import {
   BaseStore,
   checkKnownOptions,
@@ -87,10 +87,10 @@ export class IndexingStore extends BaseStore {
   async commit(given: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
     const { root, view } = this.#collection;
     const { keys } = view.whole;
-    const { commands } = commitCommand(given, options);
+    const commands = withOwnBytes(commitCommand(given, options).commands);
+    const prefixed = keys.commitOptions(options);
     const release = root.supports.synchronous ? undefined : await this.#locks.lock({ commands });
     try {
-      const prefixed = keys.commitOptions(options);
       for (;;) {
         const reads = new Reads(root);
         const planned = this.#plan(commands, reads);

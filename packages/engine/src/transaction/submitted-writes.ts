@@ -4,7 +4,7 @@
  * not at all, in every replica alike. One that lost against another command is decided again.
  */
 import type { CommandSubmitter } from '@htkv/replication';
-import { changesState, type BatchCommand, type Entry } from '@htkv/state';
+import { changesState, copyBytes, type BatchCommand, type Entry } from '@htkv/state';
 import {
   keyBytes,
   type Awaitable,
@@ -105,6 +105,6 @@ export class SubmittedWrites {
       getEntry: (bytes) => this.#reader.getEntry(bytes),
       submit: (command) => this.#locks.afterRelease(command.key, this.#submitter.submit(command, options)),
     };
-    return runStep(target, keyBytes(key), step);
+    return runStep(target, copyBytes(keyBytes(key)), step);
   }
 }

@@ -12,7 +12,7 @@ import type {
   WatchOptions,
 } from '@htkv/engine';
 import { keyBytes, valueBytes } from '@htkv/engine/store';
-import { ArgumentRangeError, errorCode, firstForm, keyText } from '@htkv/state';
+import { ArgumentRangeError, errorCode, firstForm, keyText, withOwnBytes } from '@htkv/state';
 
 import { MEDIA_TYPES } from '../backing/key-layout.ts';
 import {
@@ -117,8 +117,9 @@ export class Namespace {
     checkNoOptions(arguments[1], 'contentTypeOf');
     this.#context.requireOpen();
     const { sizeOf } = this.#context.space;
-    const entry = sizeOf === undefined ? await this.#store.getEntry(key) : sizeOf(keyBytes(key));
-    const record = entry && (await this.#store.system(MEDIA_TYPES).getEntry(key));
+    const bytes = withOwnBytes(keyBytes(key));
+    const entry = sizeOf === undefined ? await this.#store.getEntry(bytes) : sizeOf(bytes);
+    const record = entry && (await this.#store.system(MEDIA_TYPES).getEntry(bytes));
     if (entry === undefined || record?.version !== entry.version + 1) return undefined;
     return new TextDecoder().decode(firstForm(record.value, 'the media type of a value'));
   }
@@ -346,7 +347,7 @@ function commandsOf({ bytes: key, value, expiresAt, contentType }: Item, deletes
 
 /** Without a value, the key is deleted. */
 function itemOf(key: BytesLike, value: Uint8Array | undefined, needsKey: boolean): Item {
-  return { key, bytes: keyBytes(key), value, needsKey };
+  return { key, bytes: withOwnBytes(keyBytes(key)), value: withOwnBytes(value), needsKey };
 }
 
 function removalsOf(keys: Iterable<BytesLike>): Item[] {

@@ -7,14 +7,22 @@ import { HttpStore } from '@htkv/client';
 import { ClusterStore } from '@htkv/cluster';
 import { MemoryLog } from '@htkv/cluster/testing';
 import type { KvStore } from '@htkv/engine';
+import { openShared } from '@htkv/server';
 import { onTestFinished } from 'vitest';
 
+import { freshDirectory } from '../fresh-directory.ts';
 import { served } from '../served.ts';
 
 export const KINDS = ['an engine', 'a server', 'a cluster'] as const;
 
 /** They are closed when the test has ended. */
-export async function openTwo(kind: (typeof KINDS)[number]): Promise<[KvStore, KvStore]> {
+export async function openTwo(kind: (typeof KINDS)[number] | 'a shared store'): Promise<[KvStore, KvStore]> {
+  if (kind === 'a shared store') {
+    const options = { dataDir: freshDirectory(), memoryBudget: 2 ** 22, ballastBytes: 0, workerThreads: 0 };
+    const [owner, guest] = [await openShared(options), await openShared(options)];
+    onTestFinished(() => guest.close().then(() => owner.close()));
+    return [owner, guest];
+  }
   if (kind !== 'a cluster') {
     const server = await served();
     onTestFinished(async () => server[Symbol.asyncDispose]());

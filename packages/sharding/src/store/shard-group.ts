@@ -2,7 +2,16 @@
  * The shards of a store with everything that their threads share: the layout of keys, running writes, and batches over several
  * shards. The calls of a store are built on it.
  */
-import type { Awaitable, Commit, CommitOptions, Durability, KvStore, SingleInput } from '@htkv/engine';
+import type {
+  Awaitable,
+  BytesLike,
+  Commit,
+  CommitOptions,
+  Durability,
+  KvStore,
+  SingleInput,
+} from '@htkv/engine';
+import { withOwnBytes } from '@htkv/state';
 import { run, runAtOnce, wait, type Steps } from '@htkv/store/internal';
 
 import { notSupported } from '../base/failure.ts';
@@ -125,12 +134,13 @@ export class ShardGroup implements WatchedShards {
   }
 
   /**
-   * Writes to the shard of `key`: `call` gets the store below it, and the key there. In an engine, the write
+   * Writes to the shard of `key`: `call` gets the store below it, the key there, and `value`. In an engine, the write
    * has taken effect when this returns.
    */
   write<Result>(
     key: Uint8Array,
-    call: (store: KvStore, key: Uint8Array) => Promise<Result>,
+    call: (store: KvStore, key: Uint8Array, value?: BytesLike) => Promise<Result>,
+    value?: BytesLike,
   ): Promise<Result> {
     const hash = keyHash(key);
     const writer = this.#enter(hash);
@@ -138,20 +148,22 @@ export class ShardGroup implements WatchedShards {
     const shard = this.shards.at(writer.shard);
     const { location } = shard;
     if (!shard.isImmediate || layout.isMoving) {
-      const write = (): Promise<Result> => call(location.base, location.keyInBase(key));
-      return this.#writeLater(key, shard, write, layout).finally(() => this.board.leave(writer));
+      const [ownKey, ownValue] = [withOwnBytes(key), withOwnBytes(value)];
+      const write = (): Promise<Result> => call(location.base, location.keyInBase(ownKey), ownValue);
+      return this.#writeLater(ownKey, shard, write, layout).finally(() => this.board.leave(writer));
     }
     try {
-      return call(location.base, location.keyInBase(key));
+      return call(location.base, location.keyInBase(key), value);
     } finally {
       this.board.leave(writer);
     }
   }
 
   /** Commits a batch. One that concerns a single shard costs what it costs there. */
-  async commit(batch: ShardedBatch, durability: Durability | undefined): Promise<Commit> {
+  async commit(lent: ShardedBatch, durability: Durability | undefined): Promise<Commit> {
+    const noted = this.#names.note(this.shards.at(0), lent);
+    const batch = noted === undefined && this.shards.areEngines ? lent : withOwnBytes(lent);
     const { commands, conditions = [], ranges = [], atomic, freesRoom } = batch;
-    const noted = this.#names.note(this.shards.at(0), batch);
     if (noted !== undefined) await noted;
     const keys: readonly PlacedKey[] = [...commands, ...conditions];
     const writer = this.#enter(keys[0] === undefined ? 0 : placeHash(keys[0]));

@@ -252,7 +252,7 @@ export class ShardedStore extends ShardedReads {
   }
 
   override put(key: BytesLike, value: BytesLike, options?: PutOptions): Promise<ApplyOutcome> {
-    return this.#write(key, (store, bytes) => store.put(bytes, value, options));
+    return this.#write(key, (store, bytes, own) => store.put(bytes, own!, options), value);
   }
 
   override delete(key: BytesLike, options?: DeleteOptions): Promise<ApplyOutcome> {
@@ -330,11 +330,12 @@ export class ShardedStore extends ShardedReads {
 
   #write<Result>(
     key: BytesLike,
-    call: (store: KvStore, key: Uint8Array) => Promise<Result>,
+    call: (store: KvStore, key: Uint8Array, value?: BytesLike) => Promise<Result>,
+    value?: BytesLike,
   ): Promise<Result> {
     try {
       this.requireOpen();
-      return this.#group.write(keyBytes(key), call);
+      return this.#group.write(keyBytes(key), call, value);
     } catch (error) {
       return Promise.reject(asError(error));
     }

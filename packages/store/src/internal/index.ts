@@ -48,3 +48,4 @@ export type { PrefixedTransaction } from '../views/prefixed-store.ts';
 export { checkStore } from '../store/kv-store.ts';
 export { addLastStep, partOf, runLastSteps } from '../transaction/last-steps.ts';
 export { snapshotHeads } from '../views/snapshot-heads.ts';
+export { withOwnBytes } from '@htkv/state';

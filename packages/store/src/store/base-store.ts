@@ -2,7 +2,7 @@
  * A store made of a few calls: a subclass writes `getEntry`, `fullEntries`, `commit`, `watch`, `close` and
  * `supports`, and has all others. Those that a store can do better by itself, it overrides.
  */
-import type { ApplyOutcome, Entry, SingleCommand } from '@htkv/state';
+import { copyBytes, type ApplyOutcome, type Entry, type SingleCommand } from '@htkv/state';
 
 import { run, whenReady, type Awaitable } from '../base/awaitable.ts';
 import type { Commit, Position } from '../base/commit.ts';
@@ -218,7 +218,7 @@ export abstract class BaseStore implements KvStore {
 
   async #run<Result>(key: BytesLike, step: AtomicStep<Result>, options: DurabilityOption): Promise<Result> {
     checkSubmitOptions(options);
-    const bytes = keyBytes(key);
+    const bytes = copyBytes(keyBytes(key));
     const release = await this.#locks.lock({ commands: [{ key: bytes }] });
     const target: StepTarget = {
       getEntry: () => this.getEntry(bytes),

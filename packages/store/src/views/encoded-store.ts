@@ -282,9 +282,10 @@ export class EncodedStore<
     if (!Object.hasOwn(options ?? {}, 'initial'))
       return codec.decodeValue(await this.#store.update(codec.key(key), update, options));
     const { initial, ...expiry } = options!;
+    const bytes = copyBytes(keyBytes(codec.keyToWrite(key)));
     for (;;) {
       try {
-        return codec.decodeValue(await this.#store.update(codec.key(key), update, expiry));
+        return codec.decodeValue(await this.#store.update(bytes, update, expiry));
       } catch (error) {
         if (initial === undefined || errorCode(error) !== 'ENGINE_KEY_ABSENT') throw error;
       }
@@ -292,7 +293,7 @@ export class EncodedStore<
       const value = copyBytes(
         valueBytes(update({ value: copyBytes(valueBytes(codec.valueToWrite(initial))) } as Entry)),
       );
-      if ((await this.#store.put(codec.keyToWrite(key), value, { ...expiry, ifAbsent: true })) === 'applied')
+      if ((await this.#store.put(bytes, value, { ...expiry, ifAbsent: true })) === 'applied')
         return codec.decodeValue(value);
     }
   }

@@ -27,6 +27,7 @@ import {
   type WatchOptions,
 } from '@htkv/engine';
 import { allKeyBytes, keyBytes } from '@htkv/engine/store';
+import { withOwnBytes } from '@htkv/state';
 
 import { decodePlace, isPointer } from '../format/pointer.ts';
 import { buildOrderedIndex } from '../jobs/scans.ts';
@@ -105,7 +106,7 @@ export class TieredView extends BaseStore {
 
   override async getMany(keys: Iterable<BytesLike>): Promise<(Uint8Array | undefined)[]> {
     this.#beforeRead();
-    const all = allKeyBytes(keys);
+    const all = withOwnBytes(allKeyBytes(keys));
     try {
       return await this.#store.getMany(all);
     } catch (error) {
@@ -199,9 +200,10 @@ export class TieredView extends BaseStore {
     const isCluster = this.#local !== this.#store;
     const stored = isCluster ? undefined : storedRange(this.#store, range);
     const keys = this.#store.keys(range);
+    const entries = isCluster ? this.#store.fullEntries(range) : undefined;
     const source = {
       stored: () => {
-        if (isCluster) return oneByOne(this.#store.fullEntries(range));
+        if (entries !== undefined) return oneByOne(entries);
         return stored === undefined ? this.#storedItemsOf(keys) : [stored];
       },
       ready: async () => {
@@ -222,7 +224,7 @@ export class TieredView extends BaseStore {
 
   /** The slow path after the store has thrown: reads an offloaded value, or throws the same error again. */
   #storedEntry(key: BytesLike): Awaitable<Entry | undefined> {
-    const bytes = keyBytes(key);
+    const bytes = withOwnBytes(keyBytes(key));
     const stored = findStored(this.#local, bytes);
     return stored?.entry.outside === true ? this.#coldEntry(bytes, stored) : stored?.entry;
   }

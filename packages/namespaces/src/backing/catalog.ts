@@ -2,7 +2,15 @@
  * The names of the namespaces, each with its settings and the id of its keys, and the ids that have no name
  * while they are loaded or deleted. Every change is conditional, so several storages can share a catalog.
  */
-import type { Awaitable, CommitOptions, Entry, KvStore, SingleInput, SyncStore } from '@htkv/engine';
+import type {
+  Awaitable,
+  CommitOptions,
+  Entry,
+  KvStore,
+  SingleInput,
+  StoreWatch,
+  SyncStore,
+} from '@htkv/engine';
 import { CodedError, firstForm, joinBytes, startsWith } from '@htkv/state';
 
 import type { NamespaceConfig, NamespaceStats } from '../base/namespace-config.ts';
@@ -44,6 +52,10 @@ export class Catalog {
   /** The entries as they were last read or written. */
   #known = new Map<string, Listed>();
   #wasRead = false;
+  /** The watches that {@link close} ends. */
+  readonly #watches = new Set<StoreWatch>();
+  #isFollowing = false;
+  #isClosed = false;
 
   /** `local` reads what other storages have written; `'exclusive'` if there are none. */
   constructor(store: KvStore, local: LocalCatalog | 'exclusive' | undefined) {
@@ -54,12 +66,14 @@ export class Catalog {
 
   /** The names, as far as they are known without waiting. */
   get names(): string[] {
+    this.follow();
     const keys = this.#local?.keys({ prefix: NAMES }).toArray();
     return keys?.map((key) => text.decode(key).slice(NAMES.length)) ?? [...this.#known.keys()];
   }
 
   /** The entry, as far as it is known without waiting. */
   peek(name: string): Listed | undefined {
+    this.follow();
     if (this.#local === undefined) return this.#known.get(name);
     // Such a name would be encoded like another one, or not at all.
     if (typeof name !== 'string' || !name.isWellFormed()) return undefined;
@@ -74,6 +88,11 @@ export class Catalog {
       : this.#note(name, entry);
   }
 
+  /** The entry as of the last change that a watch here has seen. A node of a cluster asks no other. */
+  readLocally(name: string): Awaitable<Listed | undefined> {
+    return this.#local === undefined ? this.read(name) : this.peek(name);
+  }
+
   async readAll(): Promise<ReadonlyMap<string, Listed>> {
     if (this.#isExclusive && this.#wasRead) return new Map(this.#known);
     const found = new Map<string, Listed>();
@@ -83,6 +102,37 @@ export class Catalog {
     }
     [this.#known, this.#wasRead] = [new Map(found), true];
     return found;
+  }
+
+  /** Over a store without synchronous reads, keeps what is known up to date with other storages. After a failure, the next call begins again. */
+  follow(): void {
+    if (this.#isFollowing || this.#isClosed || this.#isExclusive || this.#local !== undefined) return;
+    if (!this.#store.supports.watch) return;
+    const watch = this.#store.watch({ prefix: NAMES, persistent: false });
+    this.#isFollowing = true;
+    this.#during(watch, async () => {
+      if (this.#wasRead) await this.readAll();
+      for await (const { key } of watch) await this.read(text.decode(key).slice(NAMES.length));
+    })
+      .catch(() => undefined)
+      .finally(() => (this.#isFollowing = false));
+  }
+
+  /** Calls `end` once the name no longer has this id, the catalog is closed, or the returned function is called. */
+  onUnnamed({ name, id }: CatalogEntry, end: () => void): () => void {
+    // A folder closes the shards of such a namespace, which ends their watches.
+    if (this.#isExclusive) return () => undefined;
+    const watch = this.#store.watch({ key: NAMES + name, persistent: false });
+    // A failure of the store ends the namespace's own watch too, with its error.
+    this.#during(watch, async () => {
+      for await (const change of watch) if (change.type !== 'set' || listedOf(name, change).id !== id) break;
+    }).then(end, () => undefined);
+    return () => void watch.return();
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    for (const watch of this.#watches) void watch.return();
   }
 
   /**
@@ -161,6 +211,16 @@ export class Catalog {
     return [...abandoned];
   }
 
+  async #during(watch: StoreWatch, use: () => Promise<void>): Promise<void> {
+    this.#watches.add(watch);
+    try {
+      await use();
+    } finally {
+      this.#watches.delete(watch);
+      await watch.return();
+    }
+  }
+
   async #write(
     entries: readonly CatalogEntry[],
     more: readonly SingleInput[],
@@ -194,7 +254,7 @@ function markOf(id: string, state: string): SingleInput {
   return { type: 'set', key: UNNAMED + id, value: state };
 }
 
-function listedOf(name: string, { value, version }: Entry): Listed {
+function listedOf(name: string, { value, version }: Pick<Entry, 'value' | 'version'>): Listed {
   const isFirstForm = !startsWith(value, COUNTED_FORM);
   const json = isFirstForm
     ? firstForm(value, 'the settings of a namespace')

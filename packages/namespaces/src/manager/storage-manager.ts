@@ -85,6 +85,7 @@ export class StorageManager {
     try {
       await storage.#load();
     } catch (error) {
+      backing.catalog.close();
       await backing.close();
       throw error;
     }
@@ -257,6 +258,7 @@ export class StorageManager {
 
   async #close(): Promise<void> {
     this.#isClosed = true;
+    this.#catalog.close();
     await this.#autosaves.stopAll();
     await Promise.allSettled([this.#turn, ...this.#saving]);
     try {
@@ -277,6 +279,7 @@ export class StorageManager {
   /** Removes the keys of namespaces that were being loaded or deleted when a process ended, and opens those of a folder. */
   async #load(): Promise<void> {
     const backing = this.#backing;
+    this.#catalog.follow();
     if (this.#options.store?.supports.writes !== false) {
       const loadedBefore = backing.isSharded ? Number.POSITIVE_INFINITY : Date.now() - LOAD_MS_MAX;
       for (const id of await this.#catalog.abandoned(await backing.ids(), loadedBefore))
@@ -301,6 +304,8 @@ export class StorageManager {
         if (listed?.id === id) ({ config } = listed);
         return config;
       },
+      hasEnded: async () => this.#isClosed || (await this.#catalog.readLocally(name))?.id !== id,
+      onEnd: (end) => this.#catalog.onUnnamed(entry, end),
       requireOpen: () => {
         this.#requireOpen();
         const listed = this.#catalog.peek(name);

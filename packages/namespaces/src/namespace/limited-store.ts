@@ -16,17 +16,17 @@ import type {
   WatchOptions,
 } from '@htkv/engine';
 import { BaseStore, commitCommand, keyBytes } from '@htkv/engine/store';
-import { changesState, keyText, splitSystemKey, type CodedError } from '@htkv/state';
+import { changesState, keyText, splitSystemKey, withOwnBytes, type CodedError } from '@htkv/state';
 
 import type { OffloadedHead, SizedEntry, Space } from '../backing/backing.ts';
 import { MEDIA_TYPES, TOTALS } from '../backing/key-layout.ts';
 import { systemKeysRefused } from '../base/failure.ts';
 import { reasonAgainstGrowth, reasonAgainstValue } from '../batch/planned-writes.ts';
 import { addCommands, sliceOf, type Command, type Decision, type Ledger, type Situation } from './ledger.ts';
-import { ownChanges } from './own-changes.ts';
+import { ownChanges, type Lifetime } from './own-changes.ts';
 import { Tally } from './totals.ts';
 
-export interface LimitedContext {
+export interface LimitedContext extends Lifetime {
   readonly space: Space;
   readonly ledger: Ledger;
   /** Throws unless the namespace exists and the storage is open. */
@@ -73,13 +73,13 @@ export class LimitedStore extends BaseStore {
     return this.#store.count(range);
   }
 
-  async commit(given: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
+  async commit(given: readonly SingleInput[], lent: CommitOptions = {}): Promise<Commit> {
     const store = this.#store;
-    const { receipt, ...others } = options;
+    const { receipt, ...others } = lent;
     const batch = commitCommand(given, others);
     if (batch.conditions?.some(({ system }) => system !== undefined) === true) throw systemKeysRefused();
-    if (batch.commands.length === 0) return store.commit([], options);
-    const commands = batch.commands.map(ownCommand);
+    if (batch.commands.length === 0) return store.commit([], lent);
+    const [commands, options] = withOwnBytes([batch.commands.map(ownCommand), lent] as const);
     const { ledger, space } = this.#context;
     const { conditions = [], ranges = [], durability, freesRoom } = options;
     const isStamped = commands.some(({ version, timestamp }) => (version ?? timestamp) !== undefined);
@@ -105,7 +105,7 @@ export class LimitedStore extends BaseStore {
   }
 
   watch(options?: WatchOptions<Position>): StoreWatch {
-    return ownChanges(this.#store.watch(options));
+    return ownChanges(this.#store.watch(options), this.#context);
   }
 
   /** Only the media types of its values, of which each key has at most one. */

@@ -2,14 +2,18 @@
  * Proves that two storages of one store keep totals and limits exactly, by seeded writers at both. The model is the
  * store's own order of changes: replayed, it never exceeds a limit, and ends with the totals.
  */
+import { until } from '@htkv/development/real-time';
 import { forSeeds, numberOf } from '@htkv/development/trials';
 import { errorCode } from '@htkv/engine';
 import { StorageManager, type Namespace } from '@htkv/namespaces';
 import { expect, test } from 'vitest';
 
+import { freshDirectory } from '../fresh-directory.ts';
 import { openTwo } from './kinds-of-store.ts';
 
 const KINDS = ['an engine', 'a cluster'] as const;
+/** In a shared store, a storage learns of another one's namespaces a moment later. */
+const ALL_KINDS = [...KINDS, 'a shared store'] as const;
 const LIMITS = { maxKeys: 8, maxTotalSize: 40 };
 const FAR = 4e12;
 
@@ -89,6 +93,51 @@ test.for(KINDS)('a name, and the last free one, are given once on %s', async (ki
   expect(await create(['a', 'a'])).toEqual(new Set(['made', 'NAMESPACES_EXISTS']));
   expect(await create(['b', 'c'])).toEqual(new Set(['made', 'NAMESPACES_TOO_MANY']));
 });
+
+test.for(ALL_KINDS)('a storage follows what another creates and deletes on %s', async (kind) => {
+  const stores = await openTwo(kind);
+  await using first = await StorageManager.open({ store: stores[0] });
+  await using second = await StorageManager.open({ store: stores[1] });
+  for (const value of ['old', 'new']) {
+    await (await first.createNamespace('app')).set('key', value);
+    await until(() => second.listNamespaces().length === 1);
+    expect(new TextDecoder().decode(await second.namespace('app').get('key'))).toBe(value);
+    await first.deleteNamespace('app');
+    await until(() => second.listNamespaces().length === 0);
+  }
+});
+
+test.for(ALL_KINDS)(
+  'a watch ends with its namespace, and reports no deletion of its keys, on %s',
+  async (kind) => {
+    const stores = await openTwo(kind);
+    await using first = await StorageManager.open({ store: stores[0], snapshotDir: freshDirectory() });
+    await using second = await StorageManager.open({ store: stores[1] });
+    const endings: Record<string, () => Promise<unknown>> = {
+      empty: () => first.deleteNamespace('empty'),
+      deleted: () => first.deleteNamespace('deleted'),
+      replaced: async () => {
+        await first.saveNamespace('replaced', 'saved');
+        await first.loadNamespace('saved', 'replaced', { replace: true });
+      },
+      closed: () => second.close(),
+    };
+    for (const [name, end] of Object.entries(endings)) {
+      const made = await first.createNamespace(name);
+      await until(() => second.listNamespaces().includes(name));
+      const watch = second.namespace(name).watch();
+      // A change of its settings does not end it.
+      await second.namespace(name).updateConfig({ maxKeys: 5 });
+      if (name !== 'empty') {
+        await made.set('key', 'value');
+        expect((await watch.next()).value?.type, name).toBe('set');
+      }
+      const next = watch.next();
+      await end();
+      expect(await next, name).toEqual({ done: true, value: undefined });
+    }
+  },
+);
 
 test('writers at one node share commits', async () => {
   const [store] = await openTwo('a cluster');

@@ -15,12 +15,10 @@ import { freshDirectory } from './fresh-directory.ts';
 const packageDirectory = join(import.meta.dirname, '..');
 const readme = readFileSync(join(packageDirectory, 'README.md'), 'utf8');
 
-test('the exit codes of the page are those of the code', () => {
-  const listed = Array.from(readme.matchAll(/^\| (\d+) \| `(\w+)` \|/gm), ([, number, name]) => [
-    name,
-    Number(number),
-  ]);
-  expect(Object.fromEntries(listed)).toEqual(ExitCode);
+test('the README names the exit codes of the code, in their order', () => {
+  const sentence = /in their order: ([^.]*)\./.exec(readme)?.[1] ?? '';
+  const listed = Array.from(sentence.matchAll(/`(\w+)`/g), ([, name]) => name);
+  expect(listed).toEqual(Object.keys(ExitCode));
 });
 
 test('the exit codes of the help are those of the code', async () => {

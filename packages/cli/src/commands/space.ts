@@ -28,7 +28,7 @@ export const addSpace: CommandDefinition = (program, context) => {
     .summary('print what each segment holds: live, deleted, dead')
     .description(
       'Print for each segment how much of it is live entries, tombstones, dead records, and the rest. Reads the whole ' +
-        'log, and remembers every key meanwhile. Large values that lie in files of their own do not count.',
+        'log, and remembers every key meanwhile. Large values that are stored in files of their own do not count.',
     )
     .argument('[dir]', 'directory of the store, in place of --data-dir')
     .addOption(jsonOption('one line of JSON for each segment'))

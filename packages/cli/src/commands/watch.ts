@@ -66,8 +66,8 @@ export const addWatch: CommandDefinition = (program, context) => {
     .summary('print the changes of a store as they are made')
     .description(
       'Print the changes of a store in the order in which they were made, one a line: sequence, set or delete, key, ' +
-        'value, with tabs between. It begins with what is written from now on, or behind --since, and goes on until Ctrl-C, ' +
-        'or to the end with --once. It works beside a service that writes; each look reads the log anew, so a large ' +
+        'value, with tabs between. It begins with what is written from now on, or after --since, and continues until Ctrl-C, ' +
+        'or to the end with --once. It works beside a service that writes; each look reads the log again, so a large ' +
         'store wants a longer interval.',
     )
     .option('--key <key>', 'only changes of KEY')

@@ -25,11 +25,11 @@ Exit codes:
   0  it worked
   1  it failed
   2  the command line was wrong
-  3  there is no such key, user or API key
+  3  there is no such key, user, API key, segment or record
   4  another process has the store open for writing
   5  the store, or the backup, is damaged
   6  a condition such as --if-absent does not hold; nothing was changed
-  130  it was interrupted, and came to an end where nothing is half done
+  130  it was interrupted, and ended cleanly
 
 Example:
   htkvctl put --data-dir ./kv-data greeting hello

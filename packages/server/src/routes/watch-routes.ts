@@ -13,7 +13,7 @@ const WatchQuery = rangeQuery({
   key: Type.Optional(Type.String({ description: 'One key, instead of a range.' })),
   since: Type.Optional(
     Type.String({
-      description: 'The `sequence` behind which to begin; now unless given. `Last-Event-ID` goes first.',
+      description: 'The `sequence` after which to begin; now unless given. `Last-Event-ID` takes precedence.',
     }),
   ),
   values: Type.Optional(Type.Boolean({ description: '`false` leaves them out.' })),

@@ -5,7 +5,7 @@
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 
-import { prefixed, type SingleNodeEngine } from '@htkv/engine';
+import { prefixed, type Commit, type SingleNodeEngine } from '@htkv/engine';
 import { serveStore } from '@htkv/server';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 
@@ -103,8 +103,12 @@ test.for(['', '/ns/shop'])(
       const keySpace = Object.getPrototypeOf(Object.getPrototypeOf(engine)) as SingleNodeEngine;
       const spies = [vi.spyOn(keySpace, 'commit'), vi.spyOn(keySpace, 'commitSync')];
       const first = await admin.send(full, body, headers);
+      // A namespace first tries conditions in a commit that is always refused, and so writes nothing.
+      const commits = spies.flatMap(({ mock }) =>
+        mock.calls.filter((_, index) => (mock.settledResults[index]!.value as Commit).applied),
+      );
       expect(
-        spies.flatMap(({ mock }) => mock.calls.map(([, options]) => options?.receipt !== undefined)),
+        commits.map(([, options]) => options?.receipt !== undefined),
         line,
       ).toEqual([true]);
       vi.restoreAllMocks();

@@ -113,12 +113,14 @@ test('an invalid URL is refused, and so is an invalid token, which the error doe
 
 test('the package imports nothing of Node, so that browsers can load it', () => {
   const sources = join(import.meta.dirname, '../../src');
-  // `internal` is an entry point of its own, for Node; an import of it would be among the names.
-  const files = globSync('**/*.ts', { cwd: sources }).filter((name) => !name.startsWith('internal'));
+  // `internal` is an entry point of its own, for Node, and only it imports `processes`. An import of either would be among the names.
+  const files = globSync('**/*.ts', { cwd: sources }).filter((name) => !/^(internal|processes)/.test(name));
   const names = files.flatMap((name) =>
-    [...readFileSync(join(sources, name), 'utf8').matchAll(/ from '([^.][^']*|\.+\/internal[^']*)'/g)].map(
-      ([, from]) => from,
-    ),
+    [
+      ...readFileSync(join(sources, name), 'utf8').matchAll(
+        / from '([^.][^']*|\.+\/(?:internal|processes)[^']*)'/g,
+      ),
+    ].map(([, from]) => from),
   );
   expect(new Set(names)).toEqual(new Set(['@htkv/store', '@htkv/store/internal']));
 });

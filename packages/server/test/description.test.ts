@@ -112,3 +112,12 @@ function routesOfSources(): string[] {
   });
   return [...ofHealth, ...others];
 }
+
+test('a server that is given no version reports that of the package', async () => {
+  const manifest = readFileSync(new URL('../package.json', import.meta.url), 'utf8');
+  const { version } = JSON.parse(manifest) as { version: string };
+  await using store = await SingleNodeEngine.open({ dataDir: freshDirectory() });
+  await using server = await serveStore({ store, port: 0, logLevel: 'silent' });
+  expect((await request(`${server.url}/health`)).json).toMatchObject({ version });
+  expect((await request(`${server.url}/openapi.json`)).json).toMatchObject({ info: { version } });
+});

@@ -56,6 +56,7 @@ test('long ranges come in pages, and keys that no URL can have work too', async 
   const long = 'x'.repeat(60_000);
   await store.put(long, 'v');
   expect(await store.has(long)).toBe(true);
+  expect(await store.count({ prefix: long })).toBe(1);
 });
 
 test.runIf(IS_FULL_SCALE)('values of many megabytes are written, followed, and read together', async () => {

@@ -153,6 +153,7 @@ export class HttpStore extends BaseStore {
   override async count(range: RangeOptions = {}): Promise<number> {
     const { keys, isEmpty, limit } = checkRange(range);
     if (isEmpty) return 0;
+    if ((keys.lower?.length ?? 0) + (keys.upper?.length ?? 0) > URL_KEY_BYTES_MAX) return super.count(range);
     const query = new URLSearchParams({ ...boundTexts(keys), encoding: 'base64' });
     const { count } = (await this.#connection.ask(`count?${query.toString()}`)) as { readonly count: number };
     return Math.min(count, limit);

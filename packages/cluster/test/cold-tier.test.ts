@@ -133,6 +133,15 @@ test('a job that takes longer than the lease keeps it', () =>
     expect((await atB.tier.migrate(0)).values).toBe(KEYS.length);
   }));
 
+test('values of namespaces stay at the nodes, whatever the settings say', () =>
+  simulate(async (cluster) => {
+    const [a] = await cluster.openAll(['a', 'b', 'c'], { timeoutMs: 120_000 });
+    await a.system('namespaces').put('data/key', valueOf('key'));
+    const { tier } = await tierOf(cluster, a, { namespaces: true });
+    expect((await tier.migrate(0)).values).toBe(0);
+    expect(tier.stats().objects).toBe(0);
+  }));
+
 test('a backup has the pointers, and a full one the values', () =>
   simulate(async (cluster) => {
     const [a] = await filled(cluster);

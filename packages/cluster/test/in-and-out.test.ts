@@ -66,6 +66,15 @@ test.for<[string, (engine: SingleNodeEngine) => Promise<unknown>]>([
     'pointers',
     (engine) => engine.submit({ type: 'set', key: 'k', value: 'there', move: 'outside', ifVersion: 7 }),
   ],
+  [
+    'namespaces',
+    async (engine) => {
+      const keys = engine.system('namespaces');
+      await keys.submit({ type: 'set', key: 'data/k', value: 'v', version: 8 });
+      await keys.submit({ type: 'set', key: 'data/k', value: 'there', move: 'outside', ifVersion: 8 });
+      await engine.system('tiering').put('object/1', '');
+    },
+  ],
   ['versions', (engine) => engine.submit({ type: 'delete', key: 'k', version: Number.MAX_SAFE_INTEGER })],
 ])('a plain store is refused for its %s, before a log is created', ([name, write]) =>
   simulate(async (cluster) => {

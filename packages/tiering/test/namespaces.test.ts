@@ -90,6 +90,7 @@ test.for(['pointers', 'values'])('a snapshot with their %s restores them', async
   await engine.installSnapshot(snapshot);
   expect(engine.stats().hasValuesOutside).toBe(kind === 'pointers');
   await using tiered = await trial.open({}, engine);
+  expect(tiered.tier.stats().values).toBe(kind === 'values' ? 0 : store.tier.stats().values);
   const restored = kind === 'values' ? engine : tiered;
   await using again = await StorageManager.open({ store: restored });
   expect([await again.namespace('shop').get('b'), await restored.get('plain')]).toEqual([

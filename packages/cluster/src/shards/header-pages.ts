@@ -10,7 +10,7 @@ const KEYS_PER_PAGE = 1_024;
 
 /** The keys with their headers, in pages. `pause` lets the event loop run between two pages. */
 export async function* headerPages(
-  engine: SingleNodeEngine,
+  engine: Pick<SingleNodeEngine, 'heads'>,
   pause: () => Promise<void>,
 ): AsyncGenerator<(readonly [key: Uint8Array, header: EntryHead])[], void, undefined> {
   for (let after: Uint8Array | undefined; ;) {

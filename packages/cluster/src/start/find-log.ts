@@ -1,5 +1,6 @@
 /** Finds or creates the log, and checks that this directory and this name may join it. */
 import type { SingleNodeEngine } from '@htkv/engine';
+import type { PartOfStore } from '@htkv/engine/store';
 
 import { clusterFailure, LogWentBack } from '../base/failure.ts';
 import type { Log, LogState } from '../log/log.ts';
@@ -98,9 +99,18 @@ async function checkPlainStore({ options, tasks }: Startup, engine: SingleNodeEn
     refuse('it is a shard; export the sharded store, and import it into the cluster');
   if (engine.latestVersion() > ADOPTED_VERSION_MAX)
     refuse('its versions are nearly used up; export and import it');
-  if (!engine.stats().hasValuesOutside || hasRecords('tiering', 'object/')) return;
-  for await (const page of headerPages(engine, () => tasks.nextTurn())) {
-    if (page.some(([, { outside }]) => outside === true))
-      refuse('it has pointers that are not those of a cold tier of its own; bring their values back first');
-  }
+  if (!engine.stats().hasValuesOutside) return;
+  const hasPointers = async (keys: Pick<SingleNodeEngine, 'heads'>): Promise<boolean> => {
+    for await (const page of headerPages(keys, () => tasks.nextTurn()))
+      if (page.some(([, { outside }]) => outside === true)) return true;
+    return false;
+  };
+  if (!hasRecords('tiering', 'object/') && (await hasPointers(engine)))
+    refuse('it has pointers that are not those of a cold tier of its own; bring their values back first');
+  // A node reads system keys from its replica alone.
+  const { store: systemKeys } = (engine.system('namespaces') as unknown as PartOfStore).whole;
+  if (await hasPointers(systemKeys as unknown as SingleNodeEngine))
+    refuse(
+      'it has offloaded values of namespaces; run `htkvctl tier migrate --namespaces false` on it first',
+    );
 }

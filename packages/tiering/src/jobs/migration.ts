@@ -174,7 +174,8 @@ export class Migration {
   }
 
   async #movesNamespaces(): Promise<boolean> {
-    return (await this.#context.records.settings()).namespaces === true;
+    const { backend, records } = this.#context;
+    return backend.movesSystemKeys && (await records.settings()).namespaces === true;
   }
 
   async #compact(engines: readonly SingleNodeEngine[]): Promise<void> {

@@ -12,6 +12,8 @@ export interface Backend {
   readonly local: KvStore;
   /** Longer values cannot move. */
   readonly valueBytesMax: number;
+  /** Whether values of system keys can move, as those of namespaces are. */
+  readonly movesSystemKeys: boolean;
   /** Changes with each write but the tier's own, and may change without one. */
   readonly writes: number;
   /** A hash of `text` that differs in a store that was restored from a backup. */
@@ -39,6 +41,7 @@ const SYNC_KEY = 'settled';
 export class EngineBackend implements Backend {
   readonly local: KvStore;
   readonly valueBytesMax: number = Number.POSITIVE_INFINITY;
+  readonly movesSystemKeys = true;
   #ownWrites = 0;
 
   /** Throws a `TypeError` unless `store` is made of engines. */

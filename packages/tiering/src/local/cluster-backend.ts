@@ -60,6 +60,7 @@ export function tierPortOf(store: KvStore): TierPort | undefined {
 export class ClusterBackend implements Backend {
   readonly local: KvStore;
   readonly valueBytesMax: number;
+  readonly movesSystemKeys = false;
   readonly #port: TierPort;
   readonly #lease: KvStore;
   /** The version of `mover`, while a job runs here. */

@@ -13,6 +13,7 @@ import { firstForm } from '@htkv/state';
 import { tieringFailure } from '../base/failure.ts';
 import type { StoredSettings } from '../settings/options.ts';
 import { deletion, TIERING, type Backend } from './backend.ts';
+import { enginesOf } from './holders.ts';
 
 export interface ObjectRecord {
   readonly state: 'writing' | 'there' | 'garbage';
@@ -144,7 +145,11 @@ export class Records {
   }
 
   async count(): Promise<ValueCount> {
-    return (await this.#get<ValueCount>(COUNT, 'the count of cold values')) ?? NO_FIGURES.count;
+    const count = (await this.#get<ValueCount>(COUNT, 'the count of cold values')) ?? NO_FIGURES.count;
+    // A store that was restored from a backup with values has the count of its original.
+    const hasNone =
+      count.values > 0 && !enginesOf(this.#backend.local).some((engine) => engine.stats().hasValuesOutside);
+    return hasNone ? NO_FIGURES.count : count;
   }
 
   setCount(count: ValueCount): Promise<void> {

@@ -8,7 +8,6 @@
 import {
   BEFORE_EVERY_EXPIRY,
   changesState,
-  systemPrefix,
   type ApplyOutcome,
   type BatchCommand,
   type Command,
@@ -60,10 +59,10 @@ import {
   encodeInput,
   firstOf,
   incrementStep,
-  KeyPrefix,
   NO_OPTIONS,
   pooledText,
   PrefixedSyncStore,
+  prefixOfSystem,
   putBatch,
   run,
   runAtOnce,
@@ -166,7 +165,7 @@ export class KeySpace extends Reader implements SyncStore {
   system(name: string): SyncStore {
     this.#source.requireOpen();
     this.#system ??= new KeySpace(this.#engine, true);
-    return new PrefixedSyncStore(this.#system, new KeyPrefix(systemPrefix(name), 's'));
+    return new PrefixedSyncStore(this.#system, prefixOfSystem(name));
   }
 
   get size(): number {

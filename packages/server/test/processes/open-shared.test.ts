@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { until } from '@htkv/development/real-time';
 import { SingleNodeEngine, type KvStore } from '@htkv/engine';
 import { storeSuite } from '@htkv/engine/testing';
+import { StorageManager } from '@htkv/namespaces';
 import { openShared, type SharedOptions } from '@htkv/server';
 import { describe, expect, onTestFinished, test } from 'vitest';
 
@@ -102,6 +103,22 @@ test.runIf(process.geteuid?.() === 0)(
     expect(paths().filter((path) => statSync(path).uid !== user)).toEqual([]);
   },
 );
+
+test('namespaces have the same totals and media types over a shared store as over its engine', async () => {
+  const dataDir = freshDirectory();
+  const openers = [
+    () => openShared({ dataDir, ...CONFIG }),
+    () => SingleNodeEngine.open({ dataDir, ...CONFIG }),
+  ];
+  for (const [index, openStore] of [...openers, ...openers].entries()) {
+    await using store = await openStore();
+    await using storage = await StorageManager.open({ store });
+    const app = index === 0 ? await storage.createNamespace('app') : storage.namespace('app');
+    await app.set(`${index}`, 'four', { contentType: 'text/css', ttl: 3_600_000 });
+    expect(await app.stats()).toEqual({ keyCount: index + 1, totalSize: 4 * (index + 1) });
+    expect(await app.contentTypeOf(`${Math.max(0, index - 1)}`)).toBe('text/css');
+  }
+});
 
 test('an engine that does not share keeps all out', async () => {
   const dataDir = freshDirectory();

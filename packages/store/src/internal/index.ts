@@ -24,7 +24,7 @@ export type { Applied, Attempted } from '../transaction/run-transaction.ts';
 export { TransactionRange } from '../transaction/transaction-range.ts';
 export type { RangeContext } from '../transaction/transaction-range.ts';
 export { WritingTransaction } from '../transaction/writing-transaction.ts';
-export { KeyPrefix } from '../views/key-prefix.ts';
+export { KeyPrefix, prefixOfSystem } from '../views/key-prefix.ts';
 export { PrefixedSnapshot } from '../views/prefixed-snapshot.ts';
 export { PrefixedSyncStore } from '../views/prefixed-sync-store.ts';
 export { BufferedStream } from '../watch/buffered-stream.ts';

@@ -129,6 +129,11 @@ export class KeyPrefix {
   }
 }
 
+/** The prefix that the system keys of a package have among all system keys of an engine. Throws for a wrong name. */
+export function prefixOfSystem(name: string): KeyPrefix {
+  return new KeyPrefix(systemPrefix(name), 's');
+}
+
 /** Pairs of a range, with the prefix taken off their keys. */
 export function strippedReader<Rest>(
   range: RangeReader<[key: Uint8Array, rest: Rest]>,

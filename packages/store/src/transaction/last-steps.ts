@@ -31,12 +31,12 @@ export function partOf(transaction: object, work: Promise<void>): Promise<void> 
   addLastStep(transaction, () =>
     work.catch((error: Error) => (isAwaited ? undefined : Promise.reject(error))),
   );
-  // `await` calls the `then` of this object, and would skip that of a real promise.
   const observed = (...handlers: Parameters<Promise<void>['then']>): Promise<unknown> => {
     isAwaited = true;
     return work.then(...handlers);
   };
-  return Object.defineProperty(Object.create(Promise.prototype) as Promise<void>, 'then', {
-    value: observed,
+  // `await` calls the `then` of a proxy, and would skip that of the promise itself.
+  return new Proxy(work, {
+    get: (_, name): unknown => (name === 'then' ? observed : Reflect.get(work, name)),
   });
 }

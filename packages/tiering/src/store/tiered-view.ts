@@ -200,10 +200,10 @@ export class TieredView extends BaseStore {
     const isCluster = this.#local !== this.#store;
     const stored = isCluster ? undefined : storedRange(this.#store, range);
     const keys = this.#store.keys(range);
-    const entries = isCluster ? this.#store.fullEntries(range) : undefined;
+    const ofCluster = isCluster ? this.#store.fullEntries(range) : undefined;
     const source = {
       stored: () => {
-        if (entries !== undefined) return oneByOne(entries);
+        if (ofCluster !== undefined) return oneByOne(ofCluster);
         return stored === undefined ? this.#storedItemsOf(keys) : [stored];
       },
       ready: async () => {

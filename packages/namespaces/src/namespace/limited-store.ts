@@ -73,15 +73,15 @@ export class LimitedStore extends BaseStore {
     return this.#store.count(range);
   }
 
-  async commit(given: readonly SingleInput[], lent: CommitOptions = {}): Promise<Commit> {
+  async commit(given: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
     const store = this.#store;
-    const { receipt, ...others } = lent;
+    const { receipt, ...others } = options;
     const batch = commitCommand(given, others);
     if (batch.conditions?.some(({ system }) => system !== undefined) === true) throw systemKeysRefused();
-    if (batch.commands.length === 0) return store.commit([], lent);
-    const [commands, options] = withOwnBytes([batch.commands.map(ownCommand), lent] as const);
+    if (batch.commands.length === 0) return store.commit([], options);
+    const [commands, own] = withOwnBytes([batch.commands.map(ownCommand), options] as const);
     const { ledger, space } = this.#context;
-    const { conditions = [], ranges = [], durability, freesRoom } = options;
+    const { conditions = [], ranges = [], durability, freesRoom } = own;
     const isStamped = commands.some(({ version, timestamp }) => (version ?? timestamp) !== undefined);
     return ledger.write<SizedEntry, Commit>({
       keys: commands.flatMap(({ key, system }) => (system === undefined ? [key] : [])),
@@ -94,12 +94,7 @@ export class LimitedStore extends BaseStore {
         const hasConditions = conditions.length + ranges.length > 0 || receipt !== undefined;
         const isCertain =
           !isStamped && !(hasConditions && situation.isRepeated) && allHold(commands, situation.current);
-        return decide(
-          commands,
-          options,
-          situation,
-          isCertain ? undefined : await tryOut(store, commands, options),
-        );
+        return decide(commands, own, situation, isCertain ? undefined : await tryOut(store, commands, own));
       },
     });
   }

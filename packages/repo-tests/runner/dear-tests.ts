@@ -1,5 +1,5 @@
 /**
- * The test files that the run of all tests leaves to CI, to stay within three minutes on two cores: each takes seconds, and has no
+ * The test files that the run of all tests leaves to CI, to stay within about four minutes on two cores: each takes seconds, and has no
  * count to scale down. They run with `HTKV_SCALE=1`, and whenever a path chooses them. Paths are below `packages` and `apps`.
  */
 import { globSync } from 'node:fs';
@@ -19,7 +19,8 @@ const PATTERNS = [
   'htkv-server/test/cluster/{demo,deployment,in-and-out}',
   'htkv-server/test/scenarios/{cold-tier,htkvctl,sent-again}',
   'htkvctl/test/scenarios/{broken-output,cut-imports,interrupted,terminal,threads,trouble}',
-  'server/test/{processes/killed-owners,threads/threads}',
+  'server/test/{access/slow-clients,cold-tier,processes/killed-owners,threads/threads}',
+  'server/test/cluster/{consistency,routes,sent-again}',
   'sharding/test/{crash/killed,threads/threads}',
   'storage/test/fs/lock/{containers,lock-interleaving}',
   'tiering/test/kills/kills.sweep',
@@ -31,9 +32,11 @@ const PATTERNS = [
   'tiering/test/{store-suite,stores-below}',
   // Much data, or very many cases.
   'auth/test/regressions/right-password-always-succeeds',
-  'cli/test/{commands/transfer,transfer/forms-of-files}',
+  'cli/test/{commands/transfer,commands/users,transfer/forms-of-files,transfer/what-the-file-says}',
+  'cluster/test/start',
   'engine/test/{atomic/clear,full-device/blocks,full-device/other-limits-too,full-device/values-move-away}',
-  'engine/test/maintenance/{order-memory,sorting}',
+  'engine/test/{maintenance/order-memory,maintenance/sorting,scenarios/outcomes-of-commands}',
+  'namespaces/test/rkvs/faults',
   'server/test/{access/reach,routes/tieredkv-faults,routes/transfers}',
   'sharding/test/{crash/torn-while-moving,scenarios/resize}',
   'storage/test/{index/cold/model,testing/memory-crash,recovery/saved-order,space/slots}',

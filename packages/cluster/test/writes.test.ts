@@ -207,6 +207,15 @@ test('a log of barriers is trimmed too', () =>
     { logBytes: 2_600 },
   ));
 
+test('barriers advance the position of every node alike', () =>
+  simulate(async (cluster) => {
+    const stores = await cluster.openAll(['a', 'b', 'c']);
+    await stores[0].put('k', 'v');
+    const { position } = stores[0];
+    cluster.log.faults = { delayMs: 40 };
+    while (stores[0].position < position + 2) await expectSame(...stores);
+  }));
+
 test('`close` waits for the writes under way, and refuses new calls', () =>
   simulate(async (cluster) => {
     const [a, b] = await cluster.openAll(['a', 'b']);

@@ -86,11 +86,15 @@ export function simulate(
 
 /** Expects the same position, keys, values, versions and times at each node. Nothing may be writing. */
 export async function expectSame(...stores: readonly ClusterStore[]): Promise<void> {
-  const stateOf = async (store: ClusterStore): Promise<unknown> => {
-    const entries = await store.fullEntries().toArray();
-    return { entries, position: store.position, version: store.latestVersion() };
-  };
-  const [first, ...others] = await Promise.all(stores.map(stateOf));
+  const entries = await Promise.all(stores.map((store) => store.fullEntries().toArray()));
+  // One barrier in 1,024 advances the position. If it was among those of the reads, not every node may have applied it yet.
+  const positions = new Set(stores.map(({ position }) => position));
+  if (positions.size > 1) await Promise.all(stores.map((store) => store.reach()));
+  const [first, ...others] = stores.map((store, at) => ({
+    entries: entries[at],
+    position: store.position,
+    version: store.latestVersion(),
+  }));
   for (const other of others) expect(other).toEqual(first);
 }
 

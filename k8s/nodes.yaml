@@ -52,7 +52,10 @@ spec:
       containers:
         - name: htkv
           image: htkv-server
-          envFrom: [{ configMapRef: { name: htkv } }]
+          envFrom:
+            - configMapRef: { name: htkv }
+            # The variables of a cold tier, if there is one.
+            - secretRef: { name: htkv-bucket, optional: true }
           env:
             - { name: CLUSTER_NODE, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
             - { name: CLUSTER_PASSWORD, valueFrom: { secretKeyRef: { name: htkv, key: log-password } } }

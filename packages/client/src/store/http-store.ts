@@ -146,8 +146,15 @@ export class HttpStore extends BaseStore {
     return new PagedRange(this.#connection, range, true, (entry) => [fromBase64(entry.key), entryOf(entry)]);
   }
 
+  override keys(range: RangeOptions = {}): StoreRange<Uint8Array> {
+    return new PagedRange(this.#connection, range, false, ({ key }) => fromBase64(key));
+  }
+
   override versions(range: RangeOptions = {}): StoreRange<[key: Uint8Array, version: number]> {
-    return new PagedRange(this.#connection, range, false, ({ key, version }) => [fromBase64(key), version]);
+    return new PagedRange(this.#connection, range, false, ({ key, version }) => {
+      if (version === 0) throw new CodedError('STORAGE_CORRUPT', "a record on the server's disk is damaged");
+      return [fromBase64(key), version];
+    });
   }
 
   override async count(range: RangeOptions = {}): Promise<number> {

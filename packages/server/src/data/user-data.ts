@@ -1,6 +1,6 @@
 /**
  * The keys of a store that one request can reach. Every route that reads or changes data goes through this class, so that
- * permissions are judged in one place, and hidden keys are hidden from all of them.
+ * permissions are checked in one class, and hidden keys are hidden from all of them.
  */
 import { Buffer } from 'node:buffer';
 
@@ -29,6 +29,7 @@ import { checkStamps, hasStamp, withSafeTimestamps, type Reach } from './given-s
 import type { HiddenKeys } from './hidden-keys.ts';
 import type { KeyCommand, MediaTypes } from './media-types.ts';
 import { readKeys } from './read-keys.ts';
+import { isDamagedRecord, versionsPastDamage } from './versions-past-damage.ts';
 import type { CounterChange, Writer } from './writer.ts';
 
 export type Access = 'read' | 'write';
@@ -66,7 +67,7 @@ export interface PageOptions {
 
 export interface Page<Item> {
   readonly items: readonly Item[];
-  /** The key behind which the next page begins; undefined at the end of the range. */
+  /** The key after which the next page begins; undefined at the end of the range. */
   readonly next: Uint8Array | undefined;
 }
 
@@ -127,7 +128,7 @@ export class UserData {
     this.#permission.hold(bytes);
   }
 
-  /** The entry without its value, if that lies in object storage. */
+  /** The entry without its value, if that is in object storage. */
   async coldHead(key: Uint8Array): Promise<ColdHead | undefined> {
     this.requireKey('read', key);
     return this.#store.coldHead && this.#reads.read(() => this.#store.coldHead!(key));
@@ -138,7 +139,7 @@ export class UserData {
     return ((await this.coldHead(key)) ?? (await this.getEntry(key)))?.version;
   }
 
-  /** Throws `SERVER_BODY_TOO_LARGE` if the values are too long for one answer. */
+  /** Throws `SERVER_BODY_TOO_LARGE` if the values are too long for one response. */
   getEntries(keys: readonly Uint8Array[]): Promise<(Entry | undefined)[]> {
     for (const key of keys) this.requireKey('read', key);
     return this.#reads.read(() => readKeys(this.#store, keys, (bytes) => this.#permission.hold(bytes)));
@@ -150,14 +151,25 @@ export class UserData {
     return this.#page(range, options, (part) => this.#store.fullEntries(part), sizeOf);
   }
 
-  /** Keys and versions. */
-  keyPage(range: RangeOptions, options: PageOptions): Promise<Page<readonly [Uint8Array, number]>> {
-    return this.#page(
-      range,
-      options,
-      (part) => this.#store.versions(part),
-      () => 0,
-    );
+  /** Keys and versions. A key whose record is damaged has the version 0. */
+  async keyPage(range: RangeOptions, options: PageOptions): Promise<Page<readonly [Uint8Array, number]>> {
+    const store = this.#store;
+    try {
+      return await this.#page(
+        range,
+        options,
+        (part) => store.versions(part),
+        () => 0,
+      );
+    } catch (error) {
+      if (!isDamagedRecord(error)) throw error;
+      return this.#page(
+        range,
+        options,
+        (part) => versionsPastDamage(store, part),
+        () => 0,
+      );
+    }
   }
 
   /**
@@ -272,19 +284,14 @@ export class UserData {
     return changes.filter(({ key }) => !this.#hidden.has(key));
   }
 
-  /** Up to the range's limit. Unlike a page of keys it needs no versions, which a damaged record does not give. */
+  /** Up to the range's limit. */
   async *#keys(
     range: RangeOptions,
     before: () => Promise<void>,
   ): AsyncGenerator<Uint8Array, void, undefined> {
     await before();
-    this.requireRange('read', range);
-    let limit = range.limit ?? PAGE.limit;
-    for (const part of this.#hidden.partsOf(range)) {
-      const keys = await this.#store.keys({ ...part, limit }).toArray();
-      yield* keys;
-      limit -= keys.length;
-    }
+    const { items } = await this.keyPage(range, { limit: range.limit ?? PAGE.limit, bytesMax: Infinity });
+    for (const [key] of items) yield key;
   }
 
   #held(entry: Entry | undefined): Entry | undefined {
@@ -306,7 +313,7 @@ export class UserData {
       let bytes = 0;
       let isFull = false;
       for (const part of parts) {
-        // One more than the page has tells whether there is another page.
+        // One item more than the page holds shows whether there is another page.
         for await (const item of read({ ...part, limit: limit - items.length + 1 })) {
           const itemBytes = item[0].length + sizeOf(item);
           isFull = items.length === limit || (items.length > 0 && bytes + itemBytes > bytesMax);

@@ -27,7 +27,11 @@ const PageQuery = rangeQuery({
     Type.Integer({ minimum: 1, maximum: PAGE_ENTRIES_MAX, description: `${PAGE_ENTRIES} unless given.` }),
   ),
   reverse: Type.Optional(Type.Boolean({ description: 'From the last key to the first.' })),
-  values: Type.Optional(Type.Boolean({ description: '`false` leaves them out, and is faster.' })),
+  values: Type.Optional(
+    Type.Boolean({
+      description: '`false` leaves them out, and is faster. A damaged record then has the version 0.',
+    }),
+  ),
   cursor: Type.Optional(Type.String({ description: 'That of the page before.' })),
 });
 const PageResponse = Type.Object(

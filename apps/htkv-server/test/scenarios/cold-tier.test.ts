@@ -4,6 +4,7 @@ import { existsSync, globSync, readFileSync, writeFileSync } from 'node:fs';
 import { get, type IncomingMessage } from 'node:http';
 import { join } from 'node:path';
 
+import { HttpStore } from '@htkv/client';
 import { until } from '@htkv/development/real-time';
 import { SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
@@ -158,6 +159,10 @@ test('jobs, backups and exports of a running server, before and after an object 
   expect((await htkvctl(['get', '-d', restored, 'e'], { env })).stdout).toBe(valueOf('e'));
   const refused = path('refused');
   expect([(await at('backup', '--with-values', refused)).code, existsSync(refused)]).toEqual([1, false]);
+  expect(await htkvctl(['backup', '--with-values', '-d', dataDir, refused], { env })).toMatchObject({
+    code: 1,
+    stderr: expect.stringMatching(/^lost key [cd]\n/),
+  });
 
   for (const { code, stdout, stderr } of [
     await at('export'),
@@ -205,6 +210,22 @@ test('a damaged local value costs an export only its own key', async () => {
   const sound = keys.filter((key) => key !== '1077');
   const url = await addressOf(start([], { DATA_DIR: dataDir }));
   expect(keysIn(await brokenExport(url))).toEqual([...sound, undefined]);
-  const { code, stdout, stderr } = await htkvctl(['export', '-d', dataDir]);
-  expect([code, stderr, keysIn(stdout)]).toEqual([5, expect.stringContaining('lost key 1077\n'), sound]);
+  for (const location of [
+    ['-d', dataDir],
+    ['--url', url],
+  ]) {
+    const { code, stdout, stderr } = await htkvctl(['export', ...location]);
+    expect([code, stderr, keysIn(stdout)]).toEqual([5, expect.stringContaining('lost key 1077\n'), sound]);
+  }
+  const page = await fetch(`${url}/entries?values=false&reverse=true&lte=1078&limit=2`);
+  expect(await page.json()).toMatchObject({
+    entries: [
+      { key: '1078', version: 79 },
+      { key: '1077', version: 0 },
+    ],
+    cursor: expect.any(String) as string,
+  });
+  await using client = new HttpStore(url);
+  expect(await client.keys().toArray()).toHaveLength(keys.length);
+  await expect(client.versions().toArray()).rejects.toMatchObject({ code: 'STORAGE_CORRUPT' });
 });

@@ -27,7 +27,6 @@ import { counted } from '../terminal/counted.ts';
 import { reportedCode, targetTaken, usage } from '../terminal/failure.ts';
 import { pathOf, STANDARD_STREAM } from '../terminal/file-argument.ts';
 import { interruptible } from '../terminal/interruption.ts';
-import { printLostKeys } from '../terminal/lost-keys.ts';
 import { requireOutsideStores } from '../terminal/output-path.ts';
 import { readBegunFile, type BegunFile } from '../transfer/begun-file.ts';
 import { TargetFile } from '../transfer/target-file.ts';
@@ -107,19 +106,15 @@ export const addExport: CommandDefinition = (program, context) => {
           await writeAll(context, location, range, encoder, () => stdout, run, signal);
           await stdout.write(encoder.end ?? '');
         } else await exportToFile(context, location, range, encoder, output, run, signal);
-        await requireNoLoss(context, run.lost);
+        requireNoLoss(run.lost);
       });
     });
 };
 
-async function requireNoLoss(
-  { stdout, stderr }: CommandContext,
-  { cause, keys, message }: LostValues,
-): Promise<void> {
+function requireNoLoss({ cause, keys, message }: LostValues): void {
   if (cause === undefined) return;
-  await stdout.flush();
-  await printLostKeys(stderr, keys);
-  throw new CodedError(reportedCode(cause), `${message}; the first: ${cause.message}`, { cause });
+  const failure = new CodedError(reportedCode(cause), `${message}; the first: ${cause.message}`, { cause });
+  throw Object.assign(failure, { keys });
 }
 
 async function exportToFile(

@@ -38,7 +38,7 @@ import { askJson } from '../store/server-admin.ts';
 import { askTier, keysOf } from '../store/server-tier.ts';
 import { counted } from '../terminal/counted.ts';
 import { damageFound, usage } from '../terminal/failure.ts';
-import { printDamages, printLostKeys, type Damage } from '../terminal/lost-keys.ts';
+import { printDamages, type Damage } from '../terminal/lost-keys.ts';
 import { withoutControls } from '../terminal/printable.ts';
 
 interface TierWords extends JsonOption {
@@ -87,12 +87,7 @@ export const addTier: CommandDefinition = (program, context) => {
       .action(async (directory: string | undefined, words: TierWords, command: Command) => {
         const location = (isLocal ? dataDirOf : storeLocationOf)(command, context, directory);
         if (typeof location !== 'string') requireNoSettings(command);
-        try {
-          await action({ context, command, location, words });
-        } catch (error) {
-          await printLostKeys(context.stderr, (error as Damage).keys);
-          throw error;
-        }
+        await action({ context, command, location, words });
       });
   };
   add('migrate', 'write', migrate)

@@ -9,6 +9,7 @@ import { styleOf } from '../terminal/colours.ts';
 import { ExitCode, exitCodeFor } from '../terminal/exit-codes.ts';
 import { errorLine, reportedCode } from '../terminal/failure.ts';
 import type { Io } from '../terminal/io.ts';
+import { printLostKeys } from '../terminal/lost-keys.ts';
 import { AlreadyReported, Output, ReaderGone } from '../terminal/output.ts';
 import { runProgram } from './program.ts';
 
@@ -52,6 +53,7 @@ async function attempt(
     if (error instanceof ReaderGone) return ExitCode.ok;
     if (error instanceof AlreadyReported) return error.exitCode;
     await quietly(() => stdout.flush());
+    await quietly(() => printLostKeys(stderr, error));
     await quietly(() => stderr.write(errorLine(error)));
     await quietly(() => stderr.flush());
     return exitCodeFor(reportedCode(error));

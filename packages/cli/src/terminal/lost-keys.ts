@@ -1,4 +1,6 @@
 /** Names the keys whose values are lost. An error's message never has a key, so they get lines of their own. */
+import { CodedError } from '@htkv/engine';
+
 import type { Output } from './output.ts';
 import { printable, withoutControls } from './printable.ts';
 
@@ -8,7 +10,9 @@ export interface Damage {
   readonly keys?: readonly Uint8Array[] | undefined;
 }
 
-export async function printLostKeys(output: Output, keys: readonly Uint8Array[] = []): Promise<void> {
+/** Prints the `keys` of an error, if it has any. */
+export async function printLostKeys(output: Output, error: unknown): Promise<void> {
+  const { keys = [] }: Partial<Damage> = error instanceof CodedError ? error : {};
   for (const key of keys) await output.write(`lost key ${printable(key)}\n`);
 }
 

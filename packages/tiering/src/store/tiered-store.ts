@@ -1,10 +1,11 @@
 /** A store whose values move to an object store when they were not used for a while: puts the parts of a tier together. */
 import { isDeepStrictEqual } from 'node:util';
-import { errorCode, type Entry, type KvStore, type PortableSnapshot } from '@htkv/engine';
+import { CodedError, errorCode, type Entry, type KvStore, type PortableSnapshot } from '@htkv/engine';
 import { PartOfStore } from '@htkv/engine/store';
 import { ArgumentTypeError, isExpired } from '@htkv/state';
 
 import { tierClosed } from '../base/failure.ts';
+import { isDamage, withKeys } from '../base/lost-keys.ts';
 import { SpareMemory } from '../base/spare-memory.ts';
 import { decodePlace } from '../format/pointer.ts';
 import { TierJobs } from '../jobs/tier-jobs.ts';
@@ -101,8 +102,8 @@ export class TieredStore extends TieredView {
 
   /**
    * A portable snapshot with the offloaded values in it, which needs no bucket when it is restored. Dispose
-   * it when it is read. Reading rejects with a code of `TIERING_*` if a value cannot be fetched. Rejects with
-   * a `TypeError` unless the tier is over a whole engine or a cluster.
+   * it when it is read. Reading rejects with a code of `TIERING_*` if a value cannot be fetched; over an
+   * engine, the error's `keys` name a lost one. Rejects with a `TypeError` unless the tier is over a whole engine or a cluster.
    */
   async takeFullSnapshot(): Promise<PortableSnapshot> {
     this.#requireOpen();
@@ -111,12 +112,19 @@ export class TieredStore extends TieredView {
     if (engine !== this.#store)
       throw new ArgumentTypeError('expected a whole engine or a cluster below the tier');
     const snapshot: PortableSnapshot = await engine.takeSnapshot({
-      valueOf: async (_, entry) => {
+      valueOf: async (key, entry) => {
         if (entry.outside !== true) return entry;
         // Only the version of an expired entry still counts, and its object may be gone.
-        return {
-          value: isExpired(entry, snapshot.position.takenAt) ? new Uint8Array() : await this.#read(entry),
-        };
+        if (isExpired(entry, snapshot.position.takenAt)) return { value: new Uint8Array() };
+        try {
+          return { value: await this.#read(entry) };
+        } catch (error) {
+          if (!isDamage(error)) throw error;
+          // A new error, since reads of other keys in that object may share this one.
+          throw withKeys(new CodedError(errorCode(error)!, (error as Error).message, { cause: error }), [
+            key,
+          ]);
+        }
       },
     });
     return snapshot;

@@ -129,7 +129,7 @@ async function watch(
   await say(context, `go on with: --since ${progress.since ?? 0}`);
 }
 
-/** Prints changes as the server tells them, which is once they are on disk. */
+/** Prints changes as the server reports them, which is once they are on disk. */
 async function watchServer(
   context: CommandContext,
   location: ServerLocation,
@@ -169,7 +169,7 @@ interface Printing {
   readonly settledTime: number;
 }
 
-/** Prints the changes behind `progress`, and updates it. */
+/** Prints the changes after `progress`, and updates it. */
 async function printChanges(
   context: CommandContext,
   engine: SingleNodeEngine,

@@ -1,6 +1,6 @@
 /**
  * Reads how far an earlier export came. A file is only continued if an export has written all of it, because the part
- * behind the last complete entry is cut off.
+ * after the last complete entry is cut off.
  */
 import { createReadStream } from 'node:fs';
 

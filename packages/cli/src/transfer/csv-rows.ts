@@ -19,7 +19,7 @@ export const csvEncoder: EntryEncoder = {
   },
 };
 
-/** A date, which spreadsheets do not round; milliseconds behind the year 9999, for which they have none. */
+/** A date, which spreadsheets do not round; milliseconds after the year 9999, for which they have none. */
 function dateOf(milliseconds: number): string {
   return milliseconds < YEAR_10000 ? new Date(milliseconds).toISOString() : String(milliseconds);
 }

@@ -1,4 +1,4 @@
-/** A digest of the first entries of a file, by which an import that goes on recognises the file. */
+/** A digest of the first entries of a file, by which a resumed import recognises the file. */
 import { Buffer } from 'node:buffer';
 import { createHash } from 'node:crypto';
 

@@ -20,7 +20,7 @@ export interface ImportOptions {
   readonly skip: number;
   /** Gets the entries that are skipped, and those that are on disk. */
   readonly digest?: EntryDigest | undefined;
-  /** Called behind the skipped entries, with their number, which is smaller if the file is shorter. */
+  /** Called after the skipped entries, with their number, which is smaller if the file is shorter. */
   readonly onSkipped?: (count: number) => void;
   /** Keeps versions and times of the file: an entry of which the store has a newer version is not changed. */
   readonly keepsVersions: boolean;

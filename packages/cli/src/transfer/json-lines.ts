@@ -12,7 +12,7 @@ import type { WrittenEntry } from './begun-file.ts';
 const LINE_FEED = 0x0a;
 /** What comes before each text of a line. */
 const TEXT_STARTS = ['{"key":"', ',"value":"', ',"encoding":"'];
-/** What comes behind them, with 0 for each number. */
+/** What comes after them, with 0 for each number. */
 const ENDS = [',"version":0,"timestamp":0}', ',"version":0,"timestamp":0,"expiresAt":0}'];
 
 export function encodeJsonLine(entry: TransferEntry): string {
@@ -70,7 +70,7 @@ function beginsLine(text: string): boolean {
   return ENDS.some((end) => end.startsWith(rest));
 }
 
-/** The offset behind the quote that ends the text in which `offset` is; 0 if the text is cut. */
+/** The offset after the quote that ends the text in which `offset` is; 0 if the text is cut. */
 function textEnd(text: string, offset: number): number {
   for (let quote = text.indexOf('"', offset); quote !== -1; quote = text.indexOf('"', quote + 1)) {
     let backslashes = 0;

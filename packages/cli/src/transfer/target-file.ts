@@ -74,7 +74,7 @@ export class TargetFile {
     const chunk = Buffer.concat(this.#pieces, this.#bytes);
     this.#pieces = [];
     this.#bytes = 0;
-    // Compressed pieces, one behind the other, are one file to every program that reads them.
+    // Compressed pieces, one after the other, are one file to every program that reads them.
     const bytes = this.#isCompressed ? gzipSync(chunk) : chunk;
     try {
       for (let offset = 0; offset < bytes.length;) {

@@ -8,7 +8,7 @@ import type { ReadWritten } from './begun-file.ts';
 export type ExportFormat = 'jsonl' | 'json' | 'csv' | 'cbor';
 
 export interface EntryEncoder {
-  /** What comes before the first entry, between two entries, and behind the last one. */
+  /** What comes before the first entry, between two entries, and after the last one. */
   readonly start?: string;
   readonly between?: string;
   readonly end?: string;

@@ -324,7 +324,7 @@ export class Namespace {
     });
   }
 
-  /** Whether a key that is deleted may have a media type; true where the answer would take a request. */
+  /** Whether a key that is deleted may have a media type; true where finding out would take a request. */
   #mayHaveType({ bytes, value }: Item): boolean {
     if (value !== undefined || bytes.length > TYPED_KEY_BYTES_MAX) return false;
     return !this.#context.space.isImmediate || this.#store.system(MEDIA_TYPES).has(bytes) !== false;

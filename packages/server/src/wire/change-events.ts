@@ -40,7 +40,7 @@ export class ChangeEvents extends Readable {
   #isWaiting = false;
   #hasEnded = false;
 
-  /** Rejects as the watch does if it cannot begin, for example behind a change that compaction has removed. */
+  /** Rejects as the watch does if it cannot begin, for example after a change that compaction has removed. */
   static async open(watch: ExpiryWatch<Position>, options: EventOptions): Promise<ChangeEvents> {
     const events = new ChangeEvents(watch, options);
     try {
@@ -64,7 +64,7 @@ export class ChangeEvents extends Readable {
     this.push(this.#positionEvent);
   }
 
-  /** Ends the events, and with them the answer. */
+  /** Ends the events, and with them the response. */
   stop(): void {
     void this.#watch.return();
   }
@@ -117,7 +117,7 @@ export class ChangeEvents extends Readable {
       this.#isWaiting = false;
       if (!this.#hasEnded) this.#pushPiece();
     } catch (error) {
-      // Without memory for now the answer just ends, and the client asks again.
+      // Without memory for now the response just ends, and the client asks again.
       if (answerTo(error).code !== 'SERVER_BUSY') this.#pushError(error);
       this.#end();
     }

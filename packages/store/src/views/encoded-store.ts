@@ -220,7 +220,7 @@ export class EncodedStore<
     );
   }
 
-  /** Applies sets and deletes as one atomic unit, and tells their outcomes and versions. */
+  /** Applies sets and deletes as one atomic unit, and returns their outcomes and versions. */
   async commit(
     commands: readonly EncodedCommand<Key, Value>[],
     options: EncodedCommitOptions<Key> = {},

@@ -5,7 +5,14 @@ import { scaled } from '@htkv/development/trials';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 
-import { printable, withoutControls } from '../src/terminal/printable.ts';
+import {
+  jsonBytesOf,
+  jsonText,
+  printable,
+  printablePieces,
+  shownPieces,
+  withoutControls,
+} from '../src/terminal/printable.ts';
 
 /** The bytes that printed text stands for, by the rules of its page. */
 function readBack(text: string): Buffer {
@@ -47,6 +54,19 @@ test('whatever the bytes are, they are one harmless line and can be read back', 
     }),
     { seed: 20_260_401, numRuns: scaled(500) },
   );
+});
+
+test('a long value is printed the same wherever its pieces end', () => {
+  const tail = 'é\r\n🐎\u2028\0\\"';
+  for (let length = 65_520; length <= 65_536; length += 1) {
+    const start = 'x'.repeat(length);
+    const bytes = Buffer.from(start + tail);
+    const binary = Buffer.concat([bytes, Uint8Array.of(0xff)]);
+    for (const each of [bytes, binary]) expect([...printablePieces(each)].join('')).toBe(printable(each));
+    expect([...shownPieces(bytes)].join('')).toBe(`${start}é\r\n🐎\\xe2\\x80\\xa8\\x00\\"`);
+    const json = `${start}é\\r\\n🐎\\u2028\\u0000\\\\\\"`;
+    expect([jsonText(start + tail), jsonBytesOf(bytes)]).toEqual([`"${json}"`, Buffer.byteLength(json)]);
+  }
 });
 
 test('in a message backslashes stay as they are', () => {

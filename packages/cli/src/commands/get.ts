@@ -16,7 +16,7 @@ import { jsonEntry } from '../print/json-entry.ts';
 import { readValues } from '../store/read-values.ts';
 import { encodeBytes } from '../terminal/byte-encoding.ts';
 import { keyNotFound } from '../terminal/failure.ts';
-import { shownText } from '../terminal/printable.ts';
+import { shownPieces } from '../terminal/printable.ts';
 
 const EXAMPLE = `htkvctl get --data-dir ./kv-data greeting
 htkvctl get --data-dir ./kv-data photo > photo.jpg`;
@@ -45,8 +45,8 @@ export const addGet: CommandDefinition = (program, context) => {
         return;
       }
       const isShown = stdout.isTerminal && encoding === 'utf8';
-      if (isShown) await stdout.write(shownText(value));
-      else for (const piece of encodeBytes(value, encoding)) await stdout.write(piece);
+      for (const piece of isShown ? shownPieces(value) : encodeBytes(value, encoding))
+        await stdout.write(piece);
       const endsLine = encoding === 'utf8' && value.at(-1) === LINE_FEED;
       if (stdout.isTerminal && !endsLine) await stdout.write('\n');
     });

@@ -25,6 +25,7 @@ import {
   showsAll,
   type AllOption,
 } from '../store/visible-keys.ts';
+import { jsonText } from '../terminal/printable.ts';
 
 interface ScanOptions extends AllOption, EncodingOptions, JsonOption, RangeWords {
   readonly keysOnly?: boolean;
@@ -79,8 +80,11 @@ export const addScan: CommandDefinition = (program, context) => {
       const last = shown.at(-1)?.[0];
       const cursor = page.length > limit && last !== undefined ? cursorOf(last) : undefined;
       if (options.json === true) {
-        const entries = shown.map(([key, value]) => jsonEntry(key, value, encoding));
-        await stdout.writeJson({ entries, cursor });
+        // Entry by entry: the whole page can be longer than a string may be.
+        await stdout.write('{"entries":[');
+        for (const [index, [key, value]] of shown.entries())
+          await stdout.write((index === 0 ? '' : ',') + jsonText(jsonEntry(key, value, encoding)));
+        await stdout.write(cursor === undefined ? ']}\n' : `],"cursor":${jsonText(cursor)}}\n`);
         return;
       }
       for (const [key, value] of shown) await printLine(stdout, encoding, key, value);

@@ -2,7 +2,7 @@
 import type { PlacedRecord } from '@htkv/engine';
 
 import type { ByteEncoding } from '../terminal/byte-encoding.ts';
-import { printable } from '../terminal/printable.ts';
+import { printable, printablePieces } from '../terminal/printable.ts';
 import { jsonEntry } from './json-entry.ts';
 import { readableTime } from './plain-table.ts';
 
@@ -45,8 +45,8 @@ export function recordFacts(segmentId: number, record: PlacedRecord): [name: str
     ['place', `segment ${segmentId}, byte ${offset}, ${bytes} bytes`],
     ['type', TYPES[type]],
     ['checksum', isSound ? 'matches' : 'DOES NOT MATCH'],
-    ['key', shortened(printable(key))],
-    ...(value === undefined ? [] : [['value', shortened(printable(value))] as [string, string]]),
+    ['key', shortened(key)],
+    ...(value === undefined ? [] : [['value', shortened(value)] as [string, string]]),
     ...(pointer === undefined ? [] : [['value in file', `value ${pointer.valueId}`] as [string, string]]),
     ['value bytes', String(valueBytes)],
     ['version', String(version)],
@@ -57,6 +57,12 @@ export function recordFacts(segmentId: number, record: PlacedRecord): [name: str
   ];
 }
 
-function shortened(text: string): string {
-  return text.length <= SHOWN_MAX ? text : `${text.slice(0, SHOWN_MAX)}... (${text.length} characters)`;
+function shortened(bytes: Uint8Array): string {
+  let start: string | undefined;
+  let length = 0;
+  for (const piece of printablePieces(bytes)) {
+    start ??= piece.slice(0, SHOWN_MAX);
+    length += piece.length;
+  }
+  return length <= SHOWN_MAX ? (start ?? '') : `${start}... (${length} characters)`;
 }

@@ -4,7 +4,7 @@
  * be returned or not. Each is returned in its current state. Entries are read in groups, and each is checked
  * for a later change before it is returned. Those of a snapshot never change.
  */
-import { joinBytes } from '@htkv/state';
+import { errorCode, joinBytes } from '@htkv/state';
 import type { CollectedEntries, EntryHead, EntryParts, KeyRange } from '@htkv/storage';
 import type { BytesLike, CheckedRange, RangeReader } from '@htkv/store';
 import { decodeText, rangeAfter } from '@htkv/store/internal';
@@ -156,11 +156,23 @@ export class EntryRangeReader<
   #laterItem(entries: CollectedEntries, index: number): Item | typeof GONE {
     const key = entries.keyAt(index);
     const whole = entries.omitted === 0 ? key : joinBytes(this.#prefix, key);
-    const { values, text = false } = this.#wanted;
+    const { values, heads = false, text = false } = this.#wanted;
+    if (!values && !heads)
+      return this.#isListed(whole) ? this.#toItem(key as Key, NO_BYTES as Value, NO_HEADER) : GONE;
     const entry = values ? this.#source.liveEntry(whole) : this.#source.liveHeader(whole);
     if (entry === undefined) return GONE;
     const value = text ? decodeText(valueOf(entry, entry.value)) : entry.value;
     return this.#toItem(key as Key, value as Value, entry);
+  }
+
+  /** A key whose record is damaged is listed, as it is in a group that has not changed. */
+  #isListed(key: Uint8Array): boolean {
+    try {
+      return this.#source.liveHeader(key) !== undefined;
+    } catch (error) {
+      if (errorCode(error) !== 'STORAGE_CORRUPT') throw error;
+      return true;
+    }
   }
 
   #isExpiredAt(entries: CollectedEntries, index: number): boolean {

@@ -85,6 +85,21 @@ test('a range fails where it meets the entry, and gives everything before it', (
   expect(engine.entries({ gt: nameOf(7) }).toArray()).toHaveLength(ENTRIES - 8);
 });
 
+test.for([false, true])('its key is listed, also beside a writer; keys that expire: %s', (mayExpire) => {
+  if (mayExpire) engine.putSync('session', 'value', { ttl: 3_600_000 });
+  const expected = engine.keys().toArray();
+  for (const index of [0, 7, 8]) damage(index);
+  using snapshot = engine.snapshot();
+  expect([engine.keys().toArray(), engine.count()]).toEqual([expected, expected.length]);
+  const seen: Uint8Array[] = [];
+  for (const key of engine.keys()) {
+    seen.push(key);
+    engine.putSync(nameOf(ENTRIES - 1), 'new');
+  }
+  expect([seen, snapshot.keys().toArray()]).toEqual([expected, expected]);
+  expect(failureOf(() => engine.versions().toArray()).code).toBe('STORAGE_CORRUPT');
+});
+
 test('the ordered index cannot be built past a damaged record: ranges keep failing, and omit nothing', () => {
   damage(7);
   for (let attempt = 0; attempt < 3; attempt += 1) {

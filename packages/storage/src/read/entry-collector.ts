@@ -4,7 +4,7 @@
  *
  * The caller holds the writer lock, so the entries are a consistent view.
  */
-import { CodedError } from '@htkv/base';
+import { CodedError, errorCode } from '@htkv/base';
 
 import {
   expiryAt,
@@ -155,13 +155,18 @@ export class EntryCollector {
 
   /**
    * Adds the entry of a key by a lookup of its own. Returns false if its record cannot be read, but throws
-   * for the first key of the range.
+   * for the first key of the range. If only keys are wanted, one whose record is damaged is listed, as it is
+   * when no record is needed: callers find out by that list which keys to skip.
    */
   #canTakeSlowly(entries: CollectedEntries, keys: PackedKeys, index: number): boolean {
     try {
       this.#takeSlowly(entries, keys, index);
       return true;
     } catch (error) {
+      if (errorCode(error) === 'STORAGE_CORRUPT' && !this.#wantsValues && !this.#wantsHeaders) {
+        entries.add(this.#key(entries, keys, index), undefined, 0, 0);
+        return true;
+      }
       if (index === 0 || !(error instanceof CodedError)) throw error;
       return false;
     }

@@ -157,10 +157,10 @@ export class ApiKeys {
     const { store, options } = this.#context;
     if (!isUserId(userId)) return [];
     return ownedKeyIds(store, userId).flatMap((keyId) => {
-      const bytes = store.get(apiKeyKey(keyId));
-      // Between the two reads another thread may have revoked the key.
-      if (bytes === undefined) return [];
       try {
+        const bytes = store.get(apiKeyKey(keyId));
+        // Between the two reads another thread may have revoked the key.
+        if (bytes === undefined) return [];
         const key = decodeApiKey(bytes, keyId);
         return [apiKeyRecord(key, apiKeyMetadata(store, key))];
       } catch (error) {

@@ -10,6 +10,7 @@ import { errorCode } from '@htkv/engine';
 
 import { ApiKeyCheck } from '../api-keys/api-key-check.ts';
 import { ApiKeys, type IssuedApiKey } from '../api-keys/api-keys.ts';
+import { revokePastDamage } from '../api-keys/revoke-past-damage.ts';
 import { authStoreOf, type AuthStore, type ReplicatedAuthStore } from '../base/auth-store.ts';
 import { createEmitter } from '../base/event.ts';
 import { kindOf, wrongMasterKey, wrongType } from '../base/failure.ts';
@@ -145,7 +146,7 @@ export class AuthService {
    */
   async deleteUser(userId: string): Promise<boolean> {
     checkId(userId, 'userId');
-    return this.#accounts.delete(userId);
+    return revokePastDamage(this.#context, { userId }, this.#accounts.delete(userId));
   }
 
   /**
@@ -189,7 +190,8 @@ export class AuthService {
   ): Promise<boolean> {
     checkId(userId, 'userId');
     const { revokeApiKeys } = checkPasswordOptions(options, ['revokeApiKeys']);
-    return this.#accounts.resetPassword(userId, newPassword, revokeApiKeys);
+    const reset = this.#accounts.resetPassword(userId, newPassword, revokeApiKeys);
+    return revokeApiKeys ? revokePastDamage(this.#context, { userId }, reset) : reset;
   }
 
   /**
@@ -257,13 +259,13 @@ export class AuthService {
   /** Revokes a key at once; false if there is no such key. */
   async revokeApiKey(keyId: string): Promise<boolean> {
     checkId(keyId, 'keyId');
-    return this.#apiKeys.revoke(keyId);
+    return revokePastDamage(this.#context, { keyId }, this.#apiKeys.revoke(keyId));
   }
 
   /** Revokes all API keys of a user at once, as one batch; resolves with how many there were. */
   async revokeApiKeys(userId: string): Promise<number> {
     checkId(userId, 'userId');
-    return this.#apiKeys.revokeAll(userId);
+    return revokePastDamage(this.#context, { userId }, this.#apiKeys.revokeAll(userId));
   }
 
   /**

@@ -6,6 +6,7 @@
 import { errorCode, type SingleInput } from '@htkv/engine';
 
 import { ownedKeyIds, revocation } from '../api-keys/owned-keys.ts';
+import { revokePastDamage } from '../api-keys/revoke-past-damage.ts';
 import { change } from '../base/change.ts';
 import { isDue } from '../base/coarse-time.ts';
 import { throttled } from '../base/failure.ts';
@@ -59,7 +60,8 @@ export class PasswordLogin {
       const user = await this.#matching(username, oldPassword, source);
       if (user === undefined) return false;
       await requireGoodPassword(options, newPassword, user.username);
-      if (await this.#replaceHash(user, await hasher.hash(bytes), revokes)) {
+      const replaced = this.#replaceHash(user, await hasher.hash(bytes), revokes);
+      if (await (revokes ? revokePastDamage(this.#context, { userId: user.userId }, replaced) : replaced)) {
         emit('passwordChanged', { userId: user.userId, source });
         return true;
       }

@@ -1,0 +1,72 @@
+/** Proves on a real store that a record which is damaged on disk keeps no token valid that a call revokes. */
+import { cpSync, globSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { AuthService } from '@htkv/auth';
+import { AesGcmEncryptor } from '@htkv/crypto';
+import { SingleNodeEngine } from '@htkv/engine';
+import { expect, test } from 'vitest';
+
+import { freshDirectory } from '../fresh-directory.ts';
+import { QuickHasher } from '../quick-hasher.ts';
+import { masterKey } from '../trial-auth.ts';
+
+const CONFIG = { memoryBudget: 16 * 1024 * 1024, ballastBytes: 0 };
+const PASSWORD = 'a long password';
+
+type Revoke = (auth: AuthService, userId: string, keyIds: readonly string[]) => Promise<unknown>;
+
+const REVOCATIONS: Record<string, Revoke> = {
+  revokeApiKeys: (auth, userId) => auth.revokeApiKeys(userId),
+  deleteUser: (auth, userId) => auth.deleteUser(userId),
+  resetPassword: (auth, userId) => auth.resetPassword(userId, 'another password', { revokeApiKeys: true }),
+  changePassword: (auth) => auth.changePassword('ada', PASSWORD, 'another password', { revokeApiKeys: true }),
+  revokeApiKey: async (auth, _, keyIds) => {
+    for (const keyId of keyIds) await auth.revokeApiKey(keyId);
+  },
+};
+
+function authOf(engine: SingleNodeEngine): AuthService {
+  const options = { onNoteFailure: () => {} };
+  return new AuthService(engine, new QuickHasher(), new AesGcmEncryptor(masterKey(7)), options);
+}
+
+/** A copy of the store, in which the record of `key` is damaged. */
+function damagedCopy(original: string, key: string): string {
+  const dataDir = freshDirectory();
+  cpSync(original, dataDir, { recursive: true });
+  const segment = globSync(join(dataDir, 'segment-*'))[0]!;
+  const bytes = readFileSync(segment);
+  bytes[bytes.lastIndexOf(key)]! ^= 1;
+  writeFileSync(segment, bytes);
+  return dataDir;
+}
+
+test.for(Object.entries(REVOCATIONS))('%s rejects, and ends all tokens of the user', async ([, revoke]) => {
+  const original = freshDirectory();
+  const first = await SingleNodeEngine.open({ dataDir: original, ...CONFIG });
+  const issuer = authOf(first);
+  const { userId } = await issuer.createUser('ada', PASSWORD);
+  const [sound, soundToken] = await issuer.createApiKey(userId);
+  const [{ keyId }, token] = await issuer.createApiKeyWithMetadata(userId, 'damaged', 'note');
+  const [, othersToken] = await issuer.createApiKey((await issuer.createUser('grace', PASSWORD)).userId);
+  await first.checkpoint();
+  await first.close();
+
+  for (const key of [`apikey/${keyId}`, `apikey_metadata/${keyId}`, `apikey_by_user/${userId}/${keyId}`]) {
+    await using engine = await SingleNodeEngine.open({ dataDir: damagedCopy(original, key), ...CONFIG });
+    const auth = authOf(engine);
+    if (!key.includes(userId)) expect(await auth.listApiKeys(userId)).toMatchObject([{ keyId: sound.keyId }]);
+    await expect(revoke(auth, userId, [sound.keyId, keyId])).rejects.toMatchObject({
+      code: 'STORAGE_CORRUPT',
+    });
+    const isAccepted = async (each: string): Promise<boolean> =>
+      (await auth.authenticateApiKey(each).catch(() => undefined)) !== undefined;
+    expect(await Promise.all([soundToken, token, othersToken].map(isAccepted)), key).toEqual([
+      false,
+      false,
+      true,
+    ]);
+    await auth.settled();
+  }
+});

@@ -145,10 +145,10 @@ export class UserData {
     return this.#reads.read(() => readKeys(this.#store, keys, (bytes) => this.#permission.hold(bytes)));
   }
 
-  /** Entries with their values. */
+  /** Entries with their values. The page ends before a damaged record, and fails if that is its first. */
   page(range: RangeOptions, options: PageOptions): Promise<Page<readonly [Uint8Array, Entry]>> {
     const sizeOf = ([, { value }]: readonly [Uint8Array, Entry]): number => value.length;
-    return this.#page(range, options, (part) => this.#store.fullEntries(part), sizeOf);
+    return this.#page(range, options, (part) => this.#store.fullEntries(part), sizeOf, isDamagedRecord);
   }
 
   /** Keys and versions. A key whose record is damaged has the version 0. */
@@ -304,6 +304,7 @@ export class UserData {
     { limit, bytesMax }: PageOptions,
     read: (part: RangeOptions) => AsyncIterable<Item>,
     sizeOf: (item: Item) => number,
+    endsPage?: (error: unknown) => boolean,
   ): Promise<Page<Item>> {
     this.requireRange('read', range);
     const parts = this.#hidden.partsOf(range);
@@ -312,16 +313,21 @@ export class UserData {
       const items: Item[] = [];
       let bytes = 0;
       let isFull = false;
-      for (const part of parts) {
-        // One item more than the page holds shows whether there is another page.
-        for await (const item of read({ ...part, limit: limit - items.length + 1 })) {
-          const itemBytes = item[0].length + sizeOf(item);
-          isFull = items.length === limit || (items.length > 0 && bytes + itemBytes > bytesMax);
+      try {
+        for (const part of parts) {
+          // One item more than the page holds shows whether there is another page.
+          for await (const item of read({ ...part, limit: limit - items.length + 1 })) {
+            const itemBytes = item[0].length + sizeOf(item);
+            isFull = items.length === limit || (items.length > 0 && bytes + itemBytes > bytesMax);
+            if (isFull) break;
+            items.push(item);
+            bytes += itemBytes;
+          }
           if (isFull) break;
-          items.push(item);
-          bytes += itemBytes;
         }
-        if (isFull) break;
+      } catch (error) {
+        if (items.length === 0 || endsPage?.(error) !== true) throw error;
+        isFull = true;
       }
       this.#permission.hold(bytes);
       return { items, next: isFull ? items.at(-1)?.[0] : undefined };

@@ -200,7 +200,11 @@ test('a damaged local value costs an export only its own key', async () => {
   const keys = Array.from({ length: 600 }, (_, index) => String(1000 + index));
   {
     await using engine = await SingleNodeEngine.open({ dataDir });
-    await engine.putMany(keys.map((key) => [key, valueOf(key)]));
+    // With an expiry time, a list of keys has to read their records.
+    await engine.putMany(
+      keys.map((key) => [key, valueOf(key)]),
+      { ttl: 3_600_000 },
+    );
     await engine.checkpoint();
   }
   const segment = globSync(join(dataDir, 'segment-*')).toSorted()[0]!;
@@ -216,7 +220,17 @@ test('a damaged local value costs an export only its own key', async () => {
   ]) {
     const { code, stdout, stderr } = await htkvctl(['export', ...location]);
     expect([code, stderr, keysIn(stdout)]).toEqual([5, expect.stringContaining('lost key 1077\n'), sound]);
+    const file = join(freshDirectory(), 'entries.jsonl');
+    writeFileSync(file, stdout.slice(0, stdout.length / 2));
+    const resumed = await htkvctl(['export', ...location, '--resume', '-o', file]);
+    expect([resumed.code, resumed.stderr.match(/^lost key .*/gm)]).toEqual([5, ['lost key 1077']]);
+    expect(readFileSync(file, 'utf8')).toBe(stdout);
   }
+  const before = await fetch(`${url}/entries?gte=1076&limit=1`);
+  expect(await before.json()).toMatchObject({
+    entries: [{ key: '1076' }],
+    cursor: expect.any(String) as string,
+  });
   const page = await fetch(`${url}/entries?values=false&reverse=true&lte=1078&limit=2`);
   expect(await page.json()).toMatchObject({
     entries: [

@@ -1,4 +1,6 @@
 /** `export`: writes any number of entries as JSON, CSV or CBOR, for `import` or other programs. */
+import { createReadStream } from 'node:fs';
+
 import type { Command } from 'commander';
 import { CodedError, SingleNodeEngine, type KvStore, type RangeOptions } from '@htkv/engine';
 import { entriesPastLoss, LostValues, NO_BUCKET, type EntrySource } from '@htkv/tiering/internal';
@@ -29,6 +31,7 @@ import { pathOf, STANDARD_STREAM } from '../terminal/file-argument.ts';
 import { interruptible } from '../terminal/interruption.ts';
 import { requireOutsideStores } from '../terminal/output-path.ts';
 import { readBegunFile, type BegunFile } from '../transfer/begun-file.ts';
+import { findSkippedKeys } from '../transfer/skipped-keys.ts';
 import { TargetFile } from '../transfer/target-file.ts';
 import {
   encoderOf,
@@ -127,7 +130,8 @@ async function exportToFile(
   signal: AbortSignal,
 ): Promise<void> {
   requireOutsideStores(path, directoryOf(location));
-  const begun = words.resume === true ? await begunExport(location, range, encoder, path) : undefined;
+  const begun =
+    words.resume === true ? await begunExport(context, location, range, encoder, path, words) : undefined;
   let file: TargetFile | undefined;
   // Opened late: no file is created if there is no store.
   const openFile = (): TargetFile => {
@@ -164,13 +168,15 @@ async function exportToFile(
 }
 
 /**
- * The progress of an earlier export of the same store and range. Throws `CLI_USAGE` or `CLI_TARGET_TAKEN`.
+ * The progress of an earlier export of the same store and range, whose lost keys go to `words.lost`. Throws `CLI_USAGE` or `CLI_TARGET_TAKEN`.
  */
 async function begunExport(
+  context: CommandContext,
   location: StoreLocation,
   range: RangeOptions,
   { readWritten }: EntryEncoder,
   path: string,
+  words: ExportRun,
 ): Promise<BegunFile> {
   if (readWritten === undefined || path.endsWith('.gz')) {
     throw usage(
@@ -189,6 +195,12 @@ async function begunExport(
       return false;
     });
     if (!isSame) throw targetTaken(path, 'a file that an export of this store has begun');
+    const done = { ...range, lte: begun.lastKey };
+    await readStoreAt(location, (store) =>
+      withValues(context, store, words, (source) =>
+        findSkippedKeys(source, done, readWritten(createReadStream(path)), words.lost),
+      ),
+    );
   }
   return begun;
 }

@@ -100,7 +100,9 @@ function jsonEscape(character: string): string {
 }
 
 function escaped(character: string): string {
-  return NAMED[character] ?? Array.from(encoder.encode(character), hexEscape).join('');
+  // Most are single bytes, for which the encoder would take most of the time.
+  if (character < '\u0080') return NAMED[character] ?? hexEscape(character.charCodeAt(0));
+  return Array.from(encoder.encode(character), hexEscape).join('');
 }
 
 function hexEscape(byte: number): string {

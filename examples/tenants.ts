@@ -44,5 +44,6 @@ for (const tenant of [await tenantOf('bakery', 'free'), await tenantOf('airline'
 }
 
 await delay(SESSION_MS + 100);
-console.log('after the sessions have ended:', await storage.stats());
+for (const [name, { keyCount, totalSize }] of Object.entries(await storage.stats()))
+  console.log(`${name}, after the sessions have ended: ${keyCount} keys, ${totalSize} bytes`);
 await storage.close();

@@ -107,6 +107,10 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
     return this.#range(range, (own) => systemKeys?.fullEntries(own) ?? running.values.fullEntries(own));
   }
 
+  override keys(range?: RangeOptions): StoreRange<Uint8Array> {
+    return this.#range(range, (own) => this.#keys.keys(own));
+  }
+
   override versions(range?: RangeOptions): StoreRange<[key: Uint8Array, version: number]> {
     return this.#range(range, (own) => this.#keys.versions(own));
   }

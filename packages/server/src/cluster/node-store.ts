@@ -53,6 +53,10 @@ export class NodeStore extends BaseStore implements ServedStore {
     return this.#local.fullEntries(...all);
   }
 
+  override keys(...all: Arguments<'keys'>): ReturnType<KvStore['keys']> {
+    return this.#local.keys(...all);
+  }
+
   override versions(...all: Arguments<'versions'>): ReturnType<KvStore['versions']> {
     return this.#local.versions(...all);
   }

@@ -4,7 +4,7 @@
  */
 import type { Awaitable, BytesLike, Entry, KvStore, RangeOptions, StoreRange } from '@htkv/engine';
 import { allKeyBytes, BaseStore, keyBytes } from '@htkv/engine/store';
-import type { Steps } from '@htkv/store/internal';
+import { whenReady, type Steps } from '@htkv/store/internal';
 
 import { storeClosed } from '../base/failure.ts';
 import type { Layout } from '../placement/layout.ts';
@@ -18,6 +18,9 @@ import {
 import type { ShardGroup } from './shard-group.ts';
 
 const fullPairs: ReadPairs<Entry> = (store, range) => store.fullEntries(range).toArray();
+/** Unlike their versions, keys can be listed past a damaged record. */
+const keyPairs: ReadPairs<undefined> = (store, range) =>
+  whenReady(store.keys(range).toArray(), (keys) => keys.map((key) => [key, undefined]));
 
 export abstract class ShardedReads extends BaseStore {
   readonly #group: ShardGroup;
@@ -49,6 +52,10 @@ export abstract class ShardedReads extends BaseStore {
     return this.#findAll(keys, (store, bytes) => store.has(bytes));
   }
 
+  override keys(range?: RangeOptions): StoreRange<Uint8Array> {
+    return this.#range(keyPairs, range, (key) => key);
+  }
+
   override versions(range?: RangeOptions): StoreRange<[key: Uint8Array, version: number]> {
     return this.#range(versionPairs, range, (key, version) => [key, version]);
   }
@@ -67,7 +74,7 @@ export abstract class ShardedReads extends BaseStore {
       if (this.#group.layout === layout) return Math.min(sum, range.limit ?? sum);
     }
     let count = 0;
-    for await (const _ of this.versions(range)) count += 1;
+    for await (const _ of this.keys(range)) count += 1;
     return count;
   }
 

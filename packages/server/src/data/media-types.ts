@@ -7,6 +7,7 @@ import type { Awaitable, Commit, Entry, KvStore, RangeOptions, SingleInput } fro
 import { firstForm } from '@htkv/engine/store';
 
 import { canHaveType, MEDIA_TYPES } from './own-records.ts';
+import { isDamagedRecord } from './versions-past-damage.ts';
 
 /** A command whose key is bytes. */
 export type KeyCommand = SingleInput & { readonly key: Uint8Array };
@@ -14,9 +15,11 @@ export type KeyCommand = SingleInput & { readonly key: Uint8Array };
 const decoder = new TextDecoder();
 
 export class MediaTypes {
+  readonly #store: KvStore;
   readonly #records: KvStore;
 
   constructor(store: KvStore) {
+    this.#store = store;
     this.#records = store.system(MEDIA_TYPES);
   }
 
@@ -53,7 +56,7 @@ export class MediaTypes {
         return [];
       return [{ type: 'set', key, value, version: version + 1, expiresAt: command.expiresAt }];
     });
-    if (records.length > 0) await this.#records.commit(records);
+    if (records.length > 0) await this.#commitUndamaged(records);
   }
 
   /** Removes the types of the keys that a commit has deleted. */
@@ -69,9 +72,34 @@ export class MediaTypes {
     if (deletes.length > 0) await this.#records.commit(deletes, { durability: 'memory' });
   }
 
-  async clear(range: RangeOptions): Promise<void> {
-    await this.#records.clear(range, { durability: 'memory' });
+  /**
+   * Removes the types of ranges whose values are deleted next. A damaged record would stop that deletion, and leave
+   * values without their types, so it throws `STORAGE_CORRUPT` before it removes any.
+   */
+  async clear(ranges: readonly RangeOptions[]): Promise<void> {
+    let count = 0;
+    for (const range of ranges) count += await readVersions(this.#records, range);
+    if (count === 0) return;
+    for (const range of ranges) await readVersions(this.#store, range);
+    for (const range of ranges) await this.#records.clear(range, { durability: 'memory' });
   }
+
+  /** The values are written already, so a damaged record must not fail the request. Reading its type still fails. */
+  async #commitUndamaged(records: readonly SingleInput[]): Promise<void> {
+    try {
+      await this.#records.commit(records);
+    } catch (error) {
+      if (!isDamagedRecord(error)) throw error;
+      if (records.length > 1) await Promise.all(records.map((record) => this.#commitUndamaged([record])));
+    }
+  }
+}
+
+/** Reads each record of a range, and returns their number. */
+async function readVersions(store: KvStore, range: RangeOptions): Promise<number> {
+  let count = 0;
+  for await (const _ of store.versions(range)) count += 1;
+  return count;
 }
 
 function typeIn(record: Entry | undefined, version: number): string | undefined {

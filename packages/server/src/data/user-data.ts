@@ -187,7 +187,14 @@ export class UserData {
       keys: (rest: RangeOptions) => this.#keys(rest, beforePage),
     };
     for await (const [key, entry] of entriesPastLoss(source, range, lost)) {
-      const contentType = await this.typeOf(key, entry);
+      let contentType: string | undefined;
+      try {
+        contentType = await this.typeOf(key, entry);
+      } catch (error) {
+        if (!isDamagedRecord(error)) throw error;
+        // Only the media type is lost, so the value is still exported.
+        lost.add(key, error as Error);
+      }
       yield [key, contentType === undefined ? entry : { ...entry, contentType }];
     }
   }
@@ -205,9 +212,7 @@ export class UserData {
     this.requireRange('write', range);
     const parts = this.#hidden.partsOf(range);
     // Types first: afterwards they might be those of new values.
-    const prepare = async (): Promise<void> => {
-      for (const part of parts) await this.#types?.clear(part);
-    };
+    const prepare = async (): Promise<void> => this.#types?.clear(parts);
     return this.#writer.clear({ parts, prepare, durability });
   }
 

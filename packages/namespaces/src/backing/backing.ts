@@ -47,7 +47,7 @@ export interface Backing {
    * its own. Returns no promise unless `isSharded`.
    */
   open(id: string, shardCount: number): Awaitable<Space>;
-  /** Deletes all keys of `id`, durably. */
+  /** Deletes all keys of `id`, durably. Rejects with `STORAGE_CORRUPT` if some are damaged, after deleting the others. */
   clear(id: string): Promise<void>;
   /** Every `id` that has keys. */
   ids(): Promise<string[]>;

@@ -13,6 +13,7 @@ import type {
 } from '@htkv/engine';
 import { CodedError, firstForm, joinBytes, startsWith } from '@htkv/state';
 
+import { isDamage, orDamage, warnOfDamage } from '../base/damage.ts';
 import type { NamespaceConfig, NamespaceStats } from '../base/namespace-config.ts';
 
 export interface CatalogEntry {
@@ -51,6 +52,8 @@ export class Catalog {
   readonly #isExclusive: boolean;
   /** The entries as they were last read or written. */
   #known = new Map<string, Listed>();
+  /** The errors of the entries that {@link readAll} has found damaged, by name. */
+  #damaged = new Map<string, Error>();
   #wasRead = false;
   /** The watches that {@link close} ends. */
   readonly #watches = new Set<StoreWatch>();
@@ -68,20 +71,21 @@ export class Catalog {
   get names(): string[] {
     this.follow();
     const keys = this.#local?.keys({ prefix: NAMES }).toArray();
-    return keys?.map((key) => text.decode(key).slice(NAMES.length)) ?? [...this.#known.keys()];
+    if (keys === undefined) return [...this.#known.keys(), ...this.#damaged.keys()];
+    return keys.map((key) => text.decode(key).slice(NAMES.length));
   }
 
   /** The entry, as far as it is known without waiting. */
   peek(name: string): Listed | undefined {
     this.follow();
-    if (this.#local === undefined) return this.#known.get(name);
+    if (this.#local === undefined) return this.#recall(name);
     // Such a name would be encoded like another one, or not at all.
     if (typeof name !== 'string' || !name.isWellFormed()) return undefined;
     return this.#note(name, this.#local.getEntry(NAMES + name));
   }
 
   read(name: string): Awaitable<Listed | undefined> {
-    if (this.#isExclusive || typeof name !== 'string' || !name.isWellFormed()) return this.#known.get(name);
+    if (this.#isExclusive || typeof name !== 'string' || !name.isWellFormed()) return this.#recall(name);
     const entry = this.#store.getEntry(NAMES + name);
     return entry instanceof Promise
       ? entry.then((found) => this.#note(name, found))
@@ -93,15 +97,23 @@ export class Catalog {
     return this.#local === undefined ? this.read(name) : this.peek(name);
   }
 
+  /** All entries that are not damaged. */
   async readAll(): Promise<ReadonlyMap<string, Listed>> {
     if (this.#isExclusive && this.#wasRead) return new Map(this.#known);
-    const found = new Map<string, Listed>();
-    for await (const [key, entry] of this.#store.fullEntries({ prefix: NAMES })) {
-      const name = text.decode(key).slice(NAMES.length);
-      found.set(name, this.#note(name, entry)!);
+    const [found, damaged] = [new Map<string, Listed>(), new Map<string, Error>()];
+    for (const [name, entry] of await this.#entriesBelow(NAMES)) {
+      if (isDamage(entry)) {
+        damaged.set(name, entry);
+        warnOfDamage(`the namespace ${JSON.stringify(name)} cannot be used`, entry);
+      } else found.set(name, this.#note(name, entry)!);
     }
-    [this.#known, this.#wasRead] = [new Map(found), true];
+    [this.#known, this.#damaged, this.#wasRead] = [new Map(found), damaged, true];
     return found;
+  }
+
+  /** Throws `STORAGE_CORRUPT` if {@link readAll} has left out an entry. */
+  requireUndamaged(): void {
+    for (const damage of this.#damaged.values()) throw damage;
   }
 
   /** Over a store without synchronous reads, keeps what is known up to date with other storages. After a failure, the next call begins again. */
@@ -194,21 +206,39 @@ export class Catalog {
   /**
    * The ids to delete: those that are marked so, those whose load began before `loadedBefore`, and those of
    * `ids` that have neither mark nor name. An id goes from loading to named to deleting, so reading the marks
-   * before the names misses no id that is in use.
+   * before the names misses no id that is in use. A damaged mark or name may be that of an id in use.
    */
   async abandoned(ids: readonly string[], loadedBefore: number): Promise<string[]> {
-    const abandoned = new Set(ids);
-    for (const [key, entry] of await this.#store.fullEntries({ prefix: UNNAMED }).toArray()) {
-      const id = text.decode(key).slice(UNNAMED.length);
+    const [abandoned, unmarked] = [new Set<string>(), new Set(ids)];
+    for (const [id, entry] of await this.#entriesBelow(UNNAMED)) {
+      unmarked.delete(id);
+      if (isDamage(entry)) {
+        warnOfDamage('the keys of a namespace that was being loaded or deleted are kept', entry);
+        continue;
+      }
       const isAbandoned =
         text.decode(entry.value) === DELETING ||
         (entry.timestamp < loadedBefore &&
-          (await this.#store.put(key, DELETING, { ifVersion: entry.version })) === 'applied');
+          (await this.#store.put(UNNAMED + id, DELETING, { ifVersion: entry.version })) === 'applied');
       if (isAbandoned) abandoned.add(id);
-      else abandoned.delete(id);
     }
-    for (const { id } of (await this.readAll()).values()) abandoned.delete(id);
+    const named = await this.readAll();
+    if (this.#damaged.size === 0) for (const id of unmarked) abandoned.add(id);
+    for (const { id } of named.values()) abandoned.delete(id);
     return [...abandoned];
+  }
+
+  /** The entries by the rest of their keys, with the error in place of each that is damaged. */
+  async #entriesBelow(prefix: string): Promise<Map<string, Entry | Error>> {
+    const restOf = (key: Uint8Array): string => text.decode(key).slice(prefix.length);
+    const all = await orDamage(() => this.#store.fullEntries({ prefix }).toArray());
+    if (!isDamage(all)) return new Map(all.map(([key, entry]) => [restOf(key), entry]));
+    const found = new Map<string, Entry | Error>();
+    for await (const key of this.#store.keys({ prefix })) {
+      const entry = await orDamage(() => this.#store.getEntry(key));
+      if (entry !== undefined) found.set(restOf(key), entry);
+    }
+    return found;
   }
 
   async #during(watch: StoreWatch, use: () => Promise<void>): Promise<void> {
@@ -234,7 +264,14 @@ export class Catalog {
     return applied;
   }
 
+  #recall(name: string): Listed | undefined {
+    const damage = this.#damaged.get(name);
+    if (damage !== undefined) throw damage;
+    return this.#known.get(name);
+  }
+
   #note(name: string, entry: Entry | undefined): Listed | undefined {
+    this.#damaged.delete(name);
     if (entry === undefined) this.#known.delete(name);
     else if (this.#known.get(name)?.version !== entry.version) this.#known.set(name, listedOf(name, entry));
     return this.#known.get(name);

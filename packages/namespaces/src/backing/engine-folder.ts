@@ -71,8 +71,8 @@ export class EngineFolder implements Backing {
     };
   }
 
-  async clear(id: string): Promise<void> {
-    for (const engine of this.#engines) await clearData(engine, id);
+  clear(id: string): Promise<void> {
+    return clearData(this.#engines, id);
   }
 
   async ids(): Promise<string[]> {

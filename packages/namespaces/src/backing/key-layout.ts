@@ -5,7 +5,11 @@
 import { prefixed, type KvStore } from '@htkv/engine';
 import { clearShard } from '@htkv/sharding';
 
+import { isDamage, orDamage } from '../base/damage.ts';
+
 const DATA = 'data/';
+/** The keys that are deleted together in a store that has damaged ones. */
+const PAGE_KEYS = 256;
 
 /** The names of the system keys that a namespace has beside its keys. */
 export const TOTALS = 'namespaces/totals';
@@ -15,12 +19,18 @@ export function dataOf(store: KvStore, id: string): KvStore {
   return prefixed(store, `${DATA}${id}/`);
 }
 
-/** Deletes the keys of `id` and their system keys, durably. */
-export async function clearData(store: KvStore, id: string): Promise<void> {
-  const data = dataOf(store, id);
-  for (const name of [TOTALS, MEDIA_TYPES]) await data.system(name).clear();
-  await clearShard(data);
-  await store.commit([], { durability: 'disk' });
+/** Deletes the keys of `id` and their system keys, durably. Throws the error of a damaged one only at the end. */
+export async function clearData(stores: readonly KvStore[], id: string): Promise<void> {
+  const results: unknown[] = [];
+  for (const store of stores) {
+    const data = dataOf(store, id);
+    for (const name of [TOTALS, MEDIA_TYPES]) results.push(await clearUndamaged(data.system(name)));
+    const result = await orDamage(() => clearShard(data));
+    if (isDamage(result)) results.push(result, await clearUndamaged(data));
+    await store.commit([], { durability: 'disk' });
+  }
+  const damage = results.find(isDamage);
+  if (damage !== undefined) throw damage;
 }
 
 /** Every `id` that has keys in `store`. O(ids). */
@@ -34,5 +44,19 @@ export async function idsOf(store: KvStore): Promise<string[]> {
     ids.push(id);
     // '0' is the character after '/'.
     gte = `${DATA}${id}0`;
+  }
+}
+
+/** Deletes every key that can be deleted, and returns the error of a damaged one. */
+async function clearUndamaged(store: KvStore): Promise<Error | undefined> {
+  const damage = await orDamage(() => store.clear());
+  if (!isDamage(damage)) return undefined;
+  const clear = (gte?: Uint8Array, lte?: Uint8Array): Promise<unknown> =>
+    orDamage(() => store.clear({ gte, lte }, { durability: 'memory' }));
+  for (let gt: Uint8Array | undefined; ;) {
+    const keys = await store.keys({ gt, limit: PAGE_KEYS }).toArray();
+    if (keys.length === 0) return damage;
+    gt = keys.at(-1);
+    if (isDamage(await clear(keys[0], gt))) for (const key of keys) await clear(key, key);
   }
 }

@@ -61,7 +61,7 @@ export class OpenStore implements Backing {
   }
 
   clear(id: string): Promise<void> {
-    return clearData(this.#store, id);
+    return clearData([this.#store], id);
   }
 
   ids(): Promise<string[]> {

@@ -12,6 +12,7 @@ import type { Catalog, CatalogEntry, Listed } from '../backing/catalog.ts';
 import { EngineFolder } from '../backing/engine-folder.ts';
 import { OpenStore } from '../backing/open-store.ts';
 import { checkLoadOptions, checkNoOptions, type LoadOptions } from '../base/call-options.ts';
+import { isDamage, orDamage, warnOfDamage } from '../base/damage.ts';
 import {
   autosaveNotFound,
   loadAbandoned,
@@ -62,6 +63,8 @@ export class StorageManager {
   #options: StorageOptions;
   /** The namespaces that were used here, by name. The catalog says whether they still exist. */
   readonly #namespaces = new Map<string, OpenNamespace>();
+  /** By id, why a namespace of a folder is not open: a record of its shards is damaged. */
+  readonly #damaged = new Map<string, Error>();
   readonly #autosaves: Autosaves;
   /** Calls that write the catalog run one after the other. */
   #turn: Promise<unknown> = Promise.resolve();
@@ -155,7 +158,7 @@ export class StorageManager {
     });
   }
 
-  /** The `stats` of each namespace, by name. */
+  /** The `stats` of each namespace, by name. One whose own records are damaged is left out, with a process warning. */
   async stats(): Promise<Record<string, NamespaceStats>> {
     checkNoOptions(arguments[0], 'stats');
     const all = this.listNamespaces().map(async (name) => {
@@ -164,7 +167,9 @@ export class StorageManager {
       } catch (error) {
         // It was deleted meanwhile.
         if (errorCode(error) === 'NAMESPACES_NOT_FOUND') return [];
-        throw error;
+        if (!isDamage(error)) throw error;
+        warnOfDamage(`the namespace ${JSON.stringify(name)} is left out of the stats`, error);
+        return [];
       }
     });
     return Object.fromEntries((await Promise.all(all)).flat());
@@ -286,8 +291,14 @@ export class StorageManager {
         await this.#discard(id);
     }
     const found = await this.#catalog.readAll();
-    if (backing.isSharded)
-      for (const listed of found.values()) this.#add(listed, await backing.open(listed.id, 1));
+    if (!backing.isSharded) return;
+    for (const listed of found.values()) {
+      const space = await orDamage(() => backing.open(listed.id, 1));
+      if (isDamage(space)) {
+        this.#damaged.set(listed.id, space);
+        warnOfDamage(`the namespace ${JSON.stringify(listed.name)} cannot be used`, space);
+      } else this.#add(listed, space);
+    }
   }
 
   #add(entry: CatalogEntry, space: Space): OpenNamespace {
@@ -406,7 +417,12 @@ export class StorageManager {
 
   /** The entries of `names`, or under `maxNamespaces` all. */
   async #listedFor(names: readonly string[]): Promise<ReadonlyMap<string, Listed>> {
-    if (this.#isLimited) return this.#catalog.readAll();
+    if (this.#isLimited) {
+      const all = await this.#catalog.readAll();
+      // The limit is a condition on the versions of all entries.
+      this.#catalog.requireUndamaged();
+      return all;
+    }
     const found = await Promise.all(names.map(async (name) => this.#catalog.read(name)));
     return new Map(found.flatMap((listed) => (listed === undefined ? [] : [[listed.name, listed]])));
   }
@@ -415,11 +431,16 @@ export class StorageManager {
     return (this.#options.maxNamespaces ?? 0) > 0;
   }
 
-  /** Deletes the keys of an id that has no name. */
+  /** Deletes the keys of an id that has no name. If some are damaged, its mark stays, and each opening tries again. */
   async #discard(id: string, open?: OpenNamespace): Promise<void> {
-    await open?.ledger.close();
-    await this.#backing.clear(id);
-    await this.#catalog.forget(id);
+    try {
+      await open?.ledger.close();
+      await this.#backing.clear(id);
+      await this.#catalog.forget(id);
+    } catch (error) {
+      if (!isDamage(error)) throw error;
+      warnOfDamage('a record of a deleted namespace cannot be removed', error);
+    }
   }
 
   async #serially<Result>(call: () => Promise<Result>): Promise<Result> {
@@ -447,8 +468,9 @@ export class StorageManager {
     this.#requireOpen();
     const [listed, open] = [this.#catalog.peek(name), this.#namespaces.get(name)];
     if (listed !== undefined && listed.id === open?.id) return open;
+    if (listed === undefined) throw namespaceNotFound(name);
     // The namespaces of a folder are opened by the calls that name them, which may not have ended yet.
-    if (listed === undefined || this.#backing.isSharded) throw namespaceNotFound(name);
+    if (this.#backing.isSharded) throw this.#damaged.get(listed.id) ?? namespaceNotFound(name);
     return this.#add(listed, this.#backing.open(listed.id, 1) as Space);
   }
 

@@ -10,6 +10,7 @@ import { errorCode, keyText } from '@htkv/state';
 
 import type { SizedEntry, Space } from '../backing/backing.ts';
 import type { Catalog, Listed } from '../backing/catalog.ts';
+import { isDamage } from '../base/damage.ts';
 import { belowTotal, namespaceNotFound, tooManyConflicts } from '../base/failure.ts';
 import type { NamespaceConfig, NamespaceStats } from '../base/namespace-config.ts';
 import { RecountMark } from './recount-mark.ts';
@@ -148,8 +149,15 @@ export class Ledger {
     try {
       await this.#commitGroup(group);
     } catch (error) {
-      for (const { outcome } of group) outcome.reject(error);
+      this.#fail(group, error);
     }
+  }
+
+  /** Rejects the writes. After an error that may be due to only one of them, or to their number, each is tried alone. */
+  #fail(group: readonly Waiting[], error: unknown): void {
+    if (group.length > 1 && (isDamage(error) || errorCode(error) === 'STORAGE_BATCH_TOO_LARGE'))
+      this.#again(group.map((each) => ({ ...each, write: { ...each.write, isAlone: true } })));
+    else for (const { outcome } of group) outcome.reject(error);
   }
 
   /** The first write, and those after it up to one that shares a key. Over several shards, a batch costs more than its writes. */
@@ -217,11 +225,8 @@ export class Ledger {
     const ended = committing.then(
       (commit) => (commit.applied ? finishAll(group, decisions, commit) : this.#again(group)),
       (error: unknown) => {
-        // Each may fit by itself.
-        if (group.length > 1 && errorCode(error) === 'STORAGE_BATCH_TOO_LARGE')
-          return this.#again(group.map((each) => ({ ...each, write: { ...each.write, isAlone: true } })));
         mark?.noteFailure();
-        for (const { outcome } of group) outcome.reject(error);
+        this.#fail(group, error);
       },
     );
     const systems = this.#systems.size;

@@ -65,6 +65,10 @@ export class LimitedStore extends BaseStore {
     return this.#store.fullEntries(range);
   }
 
+  override keys(range?: RangeOptions): StoreRange<Uint8Array> {
+    return this.#store.keys(range);
+  }
+
   override versions(range?: RangeOptions): StoreRange<[Uint8Array, number]> {
     return this.#store.versions(range);
   }

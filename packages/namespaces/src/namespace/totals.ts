@@ -10,6 +10,7 @@ import { firstForm } from '@htkv/state';
 
 import type { SizedEntry, Space } from '../backing/backing.ts';
 import { TOTALS } from '../backing/key-layout.ts';
+import { isDamage, warnOfDamage } from '../base/damage.ts';
 import type { NamespaceStats } from '../base/namespace-config.ts';
 
 export interface Counter extends NamespaceStats {
@@ -134,7 +135,14 @@ export class Totals {
     const tally = new Tally();
     let seen = 0;
     for await (const key of store.keys()) {
-      tally.add(await (sizeOf === undefined ? store.getEntry(key) : sizeOf(key)));
+      try {
+        tally.add(await (sizeOf === undefined ? store.getEntry(key) : sizeOf(key)));
+      } catch (error) {
+        if (!isDamage(error)) throw error;
+        // Its size is unknown. No write can change the key, so none subtracts another size later.
+        tally.add({ value: { length: 0 } });
+        warnOfDamage('a key of a namespace is counted without its size', error);
+      }
       seen += 1;
       if (seen % PAGE === 0) await setImmediate();
     }

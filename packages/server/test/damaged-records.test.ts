@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { SingleNodeEngine } from '@htkv/engine';
 import { StorageManager } from '@htkv/namespaces';
 import { openShared, serveStore } from '@htkv/server';
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 
 import { freshDirectory } from './fresh-directory.ts';
 import { request } from './request.ts';
@@ -20,7 +20,11 @@ async function withServer(dataDir: string, use: (url: string) => Promise<void>):
   await using store = await SingleNodeEngine.open({ dataDir, ...CONFIG });
   await using namespaces = await StorageManager.open({ store });
   const server = await serveStore({ port: 0, logLevel: 'silent', store, namespaces });
-  await use(server.url).finally(() => server.close());
+  try {
+    await use(server.url);
+  } finally {
+    await server.close();
+  }
 }
 
 /** A directory with the keys `a`, `b` and `c` below `path`, and a flipped bit in the record that has `text`. */
@@ -87,7 +91,8 @@ test.for(['value a', 'names/shop'])(
   'a storage over a shared store opens if "%s" is damaged',
   async (text) => {
     const dataDir = await damaged('/ns/shop', text);
-    await using _owner = await openShared({ dataDir, ...CONFIG });
+    const owner = await openShared({ dataDir, ...CONFIG });
+    onTestFinished(() => owner.close());
     await using store = await openShared({ dataDir, ...CONFIG });
     {
       await using storage = await StorageManager.open({ store });

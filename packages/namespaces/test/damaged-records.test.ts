@@ -191,7 +191,7 @@ test('a recount goes past a damaged key', async () => {
     await storage.namespace('kept').set('more', 'new');
     expect(await storage.namespace('kept').stats()).toEqual({ keyCount: 4, totalSize: 9 });
   });
-  expect(warnings).toEqual([expect.stringMatching(/counted without its size/)]);
+  expect(warnings).toEqual([expect.stringMatching(/counted without their sizes/)]);
 });
 
 test('a snapshot replaces a namespace whose totals are damaged', async () => {

@@ -134,6 +134,7 @@ export class Totals {
     const { store, sizeOf } = this.#space;
     const tally = new Tally();
     let seen = 0;
+    let damage: Error | undefined;
     for await (const key of store.keys()) {
       try {
         tally.add(await (sizeOf === undefined ? store.getEntry(key) : sizeOf(key)));
@@ -141,11 +142,13 @@ export class Totals {
         if (!isDamage(error)) throw error;
         // Its size is unknown. No write can change the key, so none subtracts another size later.
         tally.add({ value: { length: 0 } });
-        warnOfDamage('a key of a namespace is counted without its size', error);
+        damage ??= error;
       }
       seen += 1;
       if (seen % PAGE === 0) await setImmediate();
     }
+    if (damage !== undefined)
+      warnOfDamage('damaged keys of a namespace are counted without their sizes', damage);
     return tally;
   }
 

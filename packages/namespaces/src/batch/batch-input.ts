@@ -4,33 +4,34 @@ import { valueBytes } from '@htkv/engine/store';
 import { ArgumentTypeError } from '@htkv/state';
 
 export function keysOf(keys: Iterable<BytesLike>): BytesLike[] {
-  const keep = keeperFor(keys, 'keys');
-  return Array.from(keys, keep);
+  checkIterable(keys, 'keys');
+  return Array.from(keys, copyOf);
 }
 
 export function entriesOf(
   entries: Iterable<readonly [key: BytesLike, value: BytesLike]>,
 ): [key: BytesLike, value: Uint8Array][] {
-  const keep = keeperFor(entries, 'entries');
+  checkIterable(entries, 'entries');
+  // A generator may reuse the buffer of a value for the next one. Arrays and maps run no code between two items.
+  const isStill = Array.isArray(entries) || entries instanceof Map;
   return Array.from(entries, (entry) => {
     if (!Array.isArray(entry) || entry.length !== 2) {
       throw new ArgumentTypeError('expected each entry to be an array of key and value');
     }
-    return [keep(entry[0]), valueBytes(keep(entry[1]))];
+    return [copyOf(entry[0]), valueBytes(isStill ? entry[1] : copyOf(entry[1]))];
   });
 }
 
-/**
- * Returns a function that copies each item if `given` runs code between two items: a generator may reuse its
- * buffer.
- */
-function keeperFor(given: unknown, name: string): (item: BytesLike) => BytesLike {
+/** The result of a call has its keys, whose buffers the caller may have reused by then. The copy of a `Buffer` is a `Buffer`. */
+function copyOf(item: BytesLike): BytesLike {
+  return item instanceof Uint8Array ? Uint8Array.prototype.slice.call(item) : item;
+}
+
+function checkIterable(given: unknown, name: string): void {
   // Text is iterable too, and each of its characters would be a key.
   if (typeof given !== 'object' || given === null || !(Symbol.iterator in given)) {
     throw new ArgumentTypeError(
       `expected ${name} to be an array or another iterable object, got ${typeof given}`,
     );
   }
-  const isStill = Array.isArray(given) || given instanceof Map;
-  return (item) => (isStill || !(item instanceof Uint8Array) ? item : new Uint8Array(item));
 }

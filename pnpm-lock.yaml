@@ -652,6 +652,9 @@ importers:
       '@htkv/documents':
         specifier: workspace:^
         version: link:../documents
+      '@htkv/sharding':
+        specifier: workspace:^
+        version: link:../sharding
       '@speed-highlight/core':
         specifier: 'catalog:'
         version: 2.2.3

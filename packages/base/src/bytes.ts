@@ -24,9 +24,11 @@ export function copyBytes(bytes: Uint8Array): Uint8Array {
  */
 export function withOwnBytes<Input>(input: Input): Input {
   if (typeof input !== 'object' || input === null) return input;
-  if (input instanceof Uint8Array) return copyBytes(input) as Input;
   if (Array.isArray(input)) return input.map(withOwnBytes) as Input;
-  if (Object.getPrototypeOf(input) !== Object.prototype) return input;
+  // Neither check uses `instanceof`, which fails for objects of another realm, such as those of a test in Jest.
+  if (Reflect.get(input, Symbol.toStringTag) === 'Uint8Array') return copyBytes(input as never) as Input;
+  const prototype: unknown = Object.getPrototypeOf(input);
+  if (prototype !== null && Object.getPrototypeOf(prototype) !== null) return input;
   const copy = { ...input };
   for (const name in copy) copy[name] = withOwnBytes(copy[name]);
   return copy;

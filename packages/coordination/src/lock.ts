@@ -2,7 +2,7 @@
  * A lock that is held: an entry with an expiry time, which its holder writes again after a third of that time. Its value has a
  * random id, by which the holder recognises it after a write whose outcome it has not learned.
  */
-import { CodedError, equalBytes, errorCode, utf8 } from '@htkv/state';
+import { CodedError, equalBytes, errorCode, utf8, withOwnBytes } from '@htkv/state';
 import { PartOfStore, type Commit, type CommitOptions, type KvStore, type SingleInput } from '@htkv/store';
 import {
   addLastStep,
@@ -59,9 +59,10 @@ export class HeldLock implements Lock {
     return this.#ended.signal;
   }
 
-  async commit(commands: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
+  async commit(lent: readonly SingleInput[], lentOptions: CommitOptions = {}): Promise<Commit> {
     const { store, key } = this.#claim;
-    commitWithReceipt(commands, options);
+    commitWithReceipt(lent, lentOptions);
+    const [commands, options] = withOwnBytes([lent, lentOptions] as const);
     for (;;) {
       await this.#renewing;
       this.signal.throwIfAborted();

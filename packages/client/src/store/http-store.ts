@@ -233,9 +233,11 @@ export class HttpStore extends BaseStore {
   }
 
   async #entriesOf(keys: readonly Uint8Array[]): Promise<(Entry | undefined)[]> {
+    // Encodes all keys now: the caller may reuse their buffers before the second request.
+    const texts = keys.map(toBase64);
     const found: (Entry | undefined)[] = [];
-    for (let count = KEYS_AT_ONCE; found.length < keys.length;) {
-      const part = keys.slice(found.length, found.length + count).map(toBase64);
+    for (let count = KEYS_AT_ONCE; found.length < texts.length;) {
+      const part = texts.slice(found.length, found.length + count);
       try {
         const reply = await this.#connection.ask('read', { keys: part, encoding: 'base64' });
         const { entries } = reply as { readonly entries: readonly (JsonEntry | null)[] };

@@ -1,5 +1,5 @@
 /** A range that is read page by page, each when the caller gets there. */
-import { checkRange, type RangeOptions, type StoreRange } from '@htkv/store';
+import { checkRange, type CheckedRange, type RangeOptions, type StoreRange } from '@htkv/store';
 
 import type { Connection } from '../connection/connection.ts';
 import { boundTexts, type JsonEntry } from '../wire/wire.ts';
@@ -15,7 +15,7 @@ interface Page {
 
 export class PagedRange<Item> implements StoreRange<Item> {
   readonly #connection: Connection;
-  readonly #range: RangeOptions;
+  readonly #range: CheckedRange;
   readonly #convert: (entry: JsonEntry) => Item;
   readonly #query: URLSearchParams;
 
@@ -27,15 +27,15 @@ export class PagedRange<Item> implements StoreRange<Item> {
     convert: (entry: JsonEntry) => Item,
   ) {
     this.#connection = connection;
-    this.#range = range;
+    this.#range = checkRange(range);
     this.#convert = convert;
-    this.#query = new URLSearchParams({ ...boundTexts(checkRange(range).keys), encoding: 'base64' });
+    this.#query = new URLSearchParams({ ...boundTexts(this.#range.keys), encoding: 'base64' });
     if (range.reverse === true) this.#query.set('reverse', 'true');
     if (!values) this.#query.set('values', 'false');
   }
 
   async *[Symbol.asyncIterator](): AsyncGenerator<Item, void, undefined> {
-    const { limit, signal, isEmpty } = checkRange(this.#range);
+    const { limit, signal, isEmpty } = this.#range;
     let left = isEmpty ? 0 : limit;
     let cursor: string | undefined;
     while (left > 0) {

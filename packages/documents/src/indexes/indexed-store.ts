@@ -1,5 +1,5 @@
 /** An encoded store whose writes keep indexes of its documents. */
-import { ArgumentTypeError, CodedError, errorCode } from '@htkv/state';
+import { ArgumentTypeError, CodedError, errorCode, withOwnBytes } from '@htkv/state';
 import type {
   Awaitable,
   EncodedTransaction,
@@ -114,12 +114,10 @@ class Documents extends EncodedStore<KvStore, unknown, unknown, unknown, unknown
     options?: TransactionOptions,
   ): Promise<Result> {
     checkFunction(body, 'the transaction');
+    const own = withOwnBytes(options);
     for (;;) {
       try {
-        return await this.store.transaction(
-          (inner) => body(this.#over(inner as PrefixedTransaction)),
-          options,
-        );
+        return await this.store.transaction((inner) => body(this.#over(inner as PrefixedTransaction)), own);
       } catch (error) {
         const { index } = error as { index?: string };
         if (

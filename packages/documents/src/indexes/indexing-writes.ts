@@ -156,8 +156,9 @@ export function writeInTransaction(
   const key = copyBytes(keyBytes(given.key));
   const value = given.value === undefined ? undefined : copyBytes(valueBytes(given.value));
   const documentKey = collection.documentKey(key);
-  const options = given.options ?? {};
-  checkKnownOptions(options, ['expiresAt', 'ttl'], 'options');
+  const lent = given.options ?? {};
+  checkKnownOptions(lent, ['expiresAt', 'ttl'], 'options');
+  const options = { expiresAt: lent.expiresAt, ttl: lent.ttl };
   const write = (): Awaitable<void> =>
     whenReady(readAll(whole, [collection.catalogKey, documentKey]), ([catalog, before]) => {
       // A `ttl` ends at a time that only the transaction knows, and that differs from any stored one.

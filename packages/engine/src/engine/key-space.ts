@@ -367,8 +367,8 @@ export class KeySpace extends Reader implements SyncStore {
     const { locks, lifetime } = this.#engine;
     const attempt = <Value>(each: (transaction: KvTransaction) => Value | Promise<Value>, count: number) =>
       attemptOn(new Snapshot(this.#reads), each, count, this);
-    const submit = (command: BatchCommand): Applied | undefined =>
-      this.#writes.batch(command).every(changesState) ? { whenDone: this.#whenDone(options) } : undefined;
+    const submit = (command: BatchCommand, durability: DurabilityOption): Applied | undefined =>
+      this.#writes.batch(command).every(changesState) ? { whenDone: this.#whenDone(durability) } : undefined;
     return lifetime.track(runTransaction({ locks, attempt, submit }, body, options));
   }
 
@@ -442,7 +442,8 @@ export class KeySpace extends Reader implements SyncStore {
 
   async clear(range?: RangeOptions, options: DurabilityOption = NO_OPTIONS): Promise<number> {
     checkSubmitOptions(options);
-    const steps = this.#clear(range, (deletes) => this.submitBatch(deletes, options));
+    const durability = durabilityOf(options);
+    const steps = this.#clear(range, (deletes) => this.submitBatch(deletes, durability));
     return this.#engine.lifetime.track(run(steps));
   }
 
@@ -519,13 +520,17 @@ export class KeySpace extends Reader implements SyncStore {
   }
 
   *#clear(range: RangeOptions | undefined, submit: SubmitDeletes): Steps<number> {
-    const keys = (): Iterable<Uint8Array> => this.keys(range);
+    const keys = this.keys(range);
     const count = yield* clearAtOnce(keys, submit, (step) => this.#withLock(step));
-    return count ?? (yield* clearInBatches(keys()[Symbol.iterator](), submit));
+    return count ?? (yield* clearInBatches(keys[Symbol.iterator](), submit));
   }
 
   #run<Result>(key: BytesLike, step: AtomicStep<Result>, options: DurabilityOption): Promise<Result> {
-    const result = this.#runStep(key, step, options, (command) => this.submit(command, options));
+    const result = this.#runStep(key, step, options, (command) => {
+      const outcome = this.#writes.single(command);
+      // A conflict is reported at once, so that the next attempt runs while the arguments are still borrowed.
+      return changesState(outcome) ? this.#whenDone(options, command.key).then(() => outcome) : outcome;
+    });
     return this.#engine.lifetime.track(Promise.resolve(result));
   }
 

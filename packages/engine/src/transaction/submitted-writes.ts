@@ -22,9 +22,11 @@ import {
   checkSubmitOptions,
   clearInBatches,
   consumeStep,
+  durabilityOf,
   incrementStep,
   KeyLocks,
   NO_OPTIONS,
+  ownChange,
   run,
   runStep,
   runTransaction,
@@ -59,8 +61,11 @@ export class SubmittedWrites {
     body: (transaction: KvTransaction) => Result | Promise<Result>,
     options: TransactionOptions = NO_OPTIONS,
   ): Promise<Result> {
-    const submit = async (command: BatchCommand): Promise<Applied | undefined> => {
-      const outcomes = await this.#submitter.submit(command, { durability: options.durability });
+    const submit = async (
+      command: BatchCommand,
+      { durability }: DurabilityOption,
+    ): Promise<Applied | undefined> => {
+      const outcomes = await this.#submitter.submit(command, { durability });
       return outcomes.every(changesState) ? { whenDone: Promise.resolve() } : undefined;
     };
     const attempt = <Value>(
@@ -81,7 +86,9 @@ export class SubmittedWrites {
     change: ValueChange,
     options: ExpiryOptions = NO_OPTIONS,
   ): Promise<Uint8Array> {
-    return this.#run(key, updateStep(change, options, this.#now), { durability: options.durability });
+    return this.#run(key, updateStep(ownChange(change), options, this.#now), {
+      durability: options.durability,
+    });
   }
 
   /** Deletes a key, and returns the entry that it had. */
@@ -95,15 +102,17 @@ export class SubmittedWrites {
    */
   async clear(range?: RangeOptions, options: DurabilityOption = NO_OPTIONS): Promise<number> {
     checkSubmitOptions(options);
-    const submit: SubmitDeletes = (deletes) => this.#submitter.submitBatch(deletes, options);
+    const durability = durabilityOf(options);
+    const submit: SubmitDeletes = (deletes) => this.#submitter.submitBatch(deletes, durability);
     return run(clearInBatches(this.#reader.keys(range)[Symbol.iterator](), submit));
   }
 
   #run<Result>(key: BytesLike, step: AtomicStep<Result>, options: DurabilityOption): Awaitable<Result> {
     checkSubmitOptions(options);
+    const durability = durabilityOf(options);
     const target: StepTarget = {
       getEntry: (bytes) => this.#reader.getEntry(bytes),
-      submit: (command) => this.#locks.afterRelease(command.key, this.#submitter.submit(command, options)),
+      submit: (command) => this.#locks.afterRelease(command.key, this.#submitter.submit(command, durability)),
     };
     return runStep(target, copyBytes(keyBytes(key)), step);
   }

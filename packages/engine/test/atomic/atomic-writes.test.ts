@@ -48,6 +48,16 @@ describe.for(everywhere)('on $name', ({ make }) => {
     expect(text(engine.get('n'))).toBe('0');
   });
 
+  test('an update that is tried again has the arguments of its call', async () => {
+    const writes = make();
+    await writes.increment('n');
+    const [key, value] = [Buffer.from('n'), Buffer.from('7')];
+    const updating = Promise.all([writes.increment('n'), writes.update(key, value)]);
+    for (const bytes of [key, value]) bytes.fill('z');
+    await updating;
+    expect(textEntries(engine.entries())).toEqual([['n', '7']]);
+  });
+
   test('concurrent increments lose nothing', async () => {
     const writes = make();
     const sums = await Promise.all(Array.from({ length: 50 }, () => writes.increment('n')));

@@ -65,6 +65,14 @@ describe.for([
     expect([await engine.clear({ prefix: 'k' }), engine.clearSync({ prefix: 'k' })]).toEqual([0, 0]);
     expect([engine.clearSync(), engine.size]).toEqual([1, 0]);
   });
+
+  test('the range may change when the call has returned', async () => {
+    const engine = filled(new SimulatedMachine(), config);
+    const range = { prefix: 'k' };
+    const clearing = engine.clear(range);
+    range.prefix = 'other';
+    expect([await clearing, engine.has('other')]).toEqual([KEYS, true]);
+  });
 });
 
 test('a snapshot sees all of a range or nothing of it', async () => {

@@ -97,6 +97,14 @@ test('putMany takes what that of a store takes: expiry times of entries, and a b
   }
 });
 
+test('concurrent updates return their own values, although the encoding reuses its buffer', async () => {
+  const buffer = new Uint8Array(1);
+  const value = { encode: (byte: number) => buffer.fill(byte), decode: (bytes: Uint8Array) => bytes[0]! };
+  const numbers = encoded(engine, { value });
+  await numbers.put('n', 0);
+  expect(await Promise.all([1, 2].map((by) => numbers.update('n', (sum) => sum + by)))).toEqual([1, 3]);
+});
+
 test('a store that is still being opened is refused by name', () => {
   const opening = Promise.resolve(engine) as never;
   expect(() => prefixed(opening, 'a')).toThrow('expected an open store, got a promise');

@@ -47,6 +47,19 @@ describe.for(Object.keys(kinds))('%s', (kind) => {
     },
   );
 
+  test('an update that meets a conflict keeps its key', async () => {
+    const engine = new SimulatedMachine().open();
+    engine.putSync('a', 'first');
+    const key = bytes('a');
+    const updating = engine.update(key, ({ value }) => {
+      if (text(value) === 'first') engine.putSync('a', 'second');
+      return `${text(value)}, updated`;
+    });
+    key.fill(0x20);
+    await updating;
+    expect(textEntries(engine.entries())).toEqual([['a', 'second, updated']]);
+  });
+
   test('one buffer may stand for one key after the other', () => {
     const engine = new SimulatedMachine().open();
     const key = bytes('a');

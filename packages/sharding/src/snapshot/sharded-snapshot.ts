@@ -119,7 +119,7 @@ class MergedReader<Item> implements RangeReader<Item> {
   ) {
     this.#sources = sources;
     this.#keyOf = keyOf;
-    this.#range = range;
+    this.#range = { limit: range.limit, reverse: range.reverse };
   }
 
   *[Symbol.iterator](): Generator<Item, void, undefined> {

@@ -2,15 +2,7 @@
  * The shards of a store with everything that their threads share: the layout of keys, running writes, and batches over several
  * shards. The calls of a store are built on it.
  */
-import type {
-  Awaitable,
-  BytesLike,
-  Commit,
-  CommitOptions,
-  Durability,
-  KvStore,
-  SingleInput,
-} from '@htkv/engine';
+import type { Awaitable, Commit, CommitOptions, Durability, KvStore, SingleInput } from '@htkv/engine';
 import { withOwnBytes } from '@htkv/state';
 import { run, runAtOnce, wait, type Steps } from '@htkv/store/internal';
 
@@ -35,6 +27,14 @@ import { beginOf } from './open-shards.ts';
 const INCOMPLETE = Symbol('incomplete');
 /** Stands for a result: there is a new layout. */
 const OUTDATED = Symbol('outdated');
+
+/** A write of one key in the store below a shard. */
+export type KeyWrite<Value, Options, Result> = (
+  store: KvStore,
+  key: Uint8Array,
+  value: Value,
+  options: Options,
+) => Promise<Result>;
 
 export class ShardGroup implements WatchedShards {
   readonly shards: Shards;
@@ -128,19 +128,25 @@ export class ShardGroup implements WatchedShards {
     }
   }
 
+  /** Checked arguments that stay valid until the shards have used them: engines do so at once, other stores get a copy. */
+  kept<Input>(lent: Input): Input {
+    return this.shards.areEngines ? lent : withOwnBytes(lent);
+  }
+
   /** Runs steps; for engines at once. */
   run<Result>(steps: Steps<Result>): Awaitable<Result> {
     return this.shards.areEngines ? runAtOnce(steps) : run(steps);
   }
 
   /**
-   * Writes to the shard of `key`: `call` gets the store below it, the key there, and `value`. In an engine, the write
+   * Writes to the shard of `key`: `call` gets the store below it, the key there, `value` and `options`. In an engine, the write
    * has taken effect when this returns.
    */
-  write<Result>(
+  write<Value, Options, Result>(
     key: Uint8Array,
-    call: (store: KvStore, key: Uint8Array, value?: BytesLike) => Promise<Result>,
-    value?: BytesLike,
+    value: Value,
+    options: Options,
+    call: KeyWrite<Value, Options, Result>,
   ): Promise<Result> {
     const hash = keyHash(key);
     const writer = this.#enter(hash);
@@ -148,12 +154,12 @@ export class ShardGroup implements WatchedShards {
     const shard = this.shards.at(writer.shard);
     const { location } = shard;
     if (!shard.isImmediate || layout.isMoving) {
-      const [ownKey, ownValue] = [withOwnBytes(key), withOwnBytes(value)];
-      const write = (): Promise<Result> => call(location.base, location.keyInBase(ownKey), ownValue);
-      return this.#writeLater(ownKey, shard, write, layout).finally(() => this.board.leave(writer));
+      return this.#writeLater([key, value, options], call, shard, layout).finally(() =>
+        this.board.leave(writer),
+      );
     }
     try {
-      return call(location.base, location.keyInBase(key), value);
+      return call(location.base, location.keyInBase(key), value, options);
     } finally {
       this.board.leave(writer);
     }
@@ -162,7 +168,7 @@ export class ShardGroup implements WatchedShards {
   /** Commits a batch. One that concerns a single shard costs what it costs there. */
   async commit(lent: ShardedBatch, durability: Durability | undefined): Promise<Commit> {
     const noted = this.#names.note(this.shards.at(0), lent);
-    const batch = noted === undefined && this.shards.areEngines ? lent : withOwnBytes(lent);
+    const batch = noted === undefined ? this.kept(lent) : withOwnBytes(lent);
     const { commands, conditions = [], ranges = [], atomic, freesRoom } = batch;
     if (noted !== undefined) await noted;
     const keys: readonly PlacedKey[] = [...commands, ...conditions];
@@ -194,7 +200,8 @@ export class ShardGroup implements WatchedShards {
   }
 
   /** A commit with a receipt, which only a store of one shard takes: no other knows the result before it writes. */
-  async commitWithReceipt(commands: readonly SingleInput[], options: CommitOptions): Promise<Commit> {
+  async commitWithReceipt(lent: readonly SingleInput[], lentOptions: CommitOptions): Promise<Commit> {
+    const [commands, options] = this.kept([lent, lentOptions] as const);
     const writer = this.#enter(0);
     const leave = (): void => this.board.leave(writer);
     if (writer.layout.width > 1) {
@@ -262,15 +269,18 @@ export class ShardGroup implements WatchedShards {
     return layout;
   }
 
-  async #writeLater<Result>(
-    key: Uint8Array,
+  async #writeLater<Value, Options, Result>(
+    lent: readonly [key: Uint8Array, value: Value, options: Options],
+    call: KeyWrite<Value, Options, Result>,
     shard: Shard,
-    call: () => Promise<Result>,
     layout: Layout,
   ): Promise<Result> {
+    const [key, value, options] = withOwnBytes(lent);
+    const { location } = shard;
     const isHome = layout.isMoving ? this.run(this.#bringHome([{ key }], layout)) : undefined;
     if (isHome instanceof Promise) await isHome;
-    return this.shards.write(shard, call, () => undefined);
+    const write = (): Promise<Result> => call(location.base, location.keyInBase(key), value, options);
+    return this.shards.write(shard, write, () => undefined);
   }
 
   /** Commits a batch over several shards. `before` are the positions at which it began. */

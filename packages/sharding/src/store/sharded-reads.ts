@@ -3,7 +3,8 @@
  * Ranges are read from all shards and merged.
  */
 import type { Awaitable, BytesLike, Entry, KvStore, RangeOptions, StoreRange } from '@htkv/engine';
-import { allKeyBytes, BaseStore, keyBytes } from '@htkv/engine/store';
+import { allKeyBytes, BaseStore, checkRange, keyBytes } from '@htkv/engine/store';
+import { withOwnBytes } from '@htkv/state';
 import { whenReady, type Steps } from '@htkv/store/internal';
 
 import { storeClosed } from '../base/failure.ts';
@@ -66,15 +67,17 @@ export abstract class ShardedReads extends BaseStore {
 
   override async count(range: RangeOptions = {}): Promise<number> {
     this.requireOpen();
+    checkRange(range);
+    const own = withOwnBytes(range);
     const { layout } = this.#group;
     if (!layout.isMoving) {
       const shards = this.#group.inReadingOrder(layout);
-      const counts = await Promise.all(shards.map(async ({ store }) => this.partOf(store).count(range)));
+      const counts = await Promise.all(shards.map(async ({ store }) => this.partOf(store).count(own)));
       const sum = counts.reduce((left, right) => left + right, 0);
-      if (this.#group.layout === layout) return Math.min(sum, range.limit ?? sum);
+      if (this.#group.layout === layout) return Math.min(sum, own.limit ?? sum);
     }
     let count = 0;
-    for await (const _ of this.keys(range)) count += 1;
+    for await (const _ of this.keys(own)) count += 1;
     return count;
   }
 
@@ -103,7 +106,7 @@ export abstract class ShardedReads extends BaseStore {
     read: (store: KvStore, key: Uint8Array) => Awaitable<Found>,
   ): Awaitable<Found> {
     this.requireOpen();
-    const bytes = keyBytes(key);
+    const bytes = this.#group.kept(keyBytes(key));
     return this.#group.find(bytes, (store) => read(this.partOf(store), bytes));
   }
 
@@ -113,7 +116,7 @@ export abstract class ShardedReads extends BaseStore {
   ): Promise<Found[]> {
     this.requireOpen();
     const group = this.#group;
-    const all = allKeyBytes(keys);
+    const all = group.kept(allKeyBytes(keys));
     const partOf = (store: KvStore): KvStore => this.partOf(store);
     const steps = function* (layout: Layout): Steps<Found[]> {
       const found: Found[] = [];
@@ -146,7 +149,7 @@ export abstract class ShardedReads extends BaseStore {
         this.requireOpen();
         return group.run(steps(rest));
       },
-      range,
+      withOwnBytes(range),
       toItem,
     );
   }

@@ -28,7 +28,13 @@ import {
   type WatchOptions,
 } from '@htkv/engine';
 import { boundsOf, checkFollow, checkKnownOptions, keyBytes } from '@htkv/engine/store';
-import { ArgumentRangeError, ArgumentTypeError, systemPrefix, type BatchCommand } from '@htkv/state';
+import {
+  ArgumentRangeError,
+  ArgumentTypeError,
+  systemPrefix,
+  withOwnBytes,
+  type BatchCommand,
+} from '@htkv/state';
 import { ExpiringSource, runAtOnce, wait } from '@htkv/store/internal';
 
 import { notSupported, storeClosed } from '../base/failure.ts';
@@ -53,7 +59,7 @@ import {
   type OpenShard,
 } from './open-shards.ts';
 import { moveAll } from './resize.ts';
-import { ShardGroup } from './shard-group.ts';
+import { ShardGroup, type KeyWrite } from './shard-group.ts';
 import { ShardedReads } from './sharded-reads.ts';
 import { ShardedSystem } from './sharded-system.ts';
 
@@ -252,23 +258,25 @@ export class ShardedStore extends ShardedReads {
   }
 
   override put(key: BytesLike, value: BytesLike, options?: PutOptions): Promise<ApplyOutcome> {
-    return this.#write(key, (store, bytes, own) => store.put(bytes, own!, options), value);
+    return this.#write(key, value, options, (store, bytes, ownValue, own) => store.put(bytes, ownValue, own));
   }
 
   override delete(key: BytesLike, options?: DeleteOptions): Promise<ApplyOutcome> {
-    return this.#write(key, (store, bytes) => store.delete(bytes, options));
+    return this.#write(key, undefined, options, (store, bytes, _, own) => store.delete(bytes, own));
   }
 
   override increment(key: BytesLike, by?: number, options?: DurabilityOption): Promise<number> {
-    return this.#write(key, (store, bytes) => store.increment(bytes, by, options));
+    return this.#write(key, by, options, (store, bytes, ownBy, own) => store.increment(bytes, ownBy, own));
   }
 
   override update(key: BytesLike, change: ValueChange, options?: ExpiryOptions): Promise<Uint8Array> {
-    return this.#write(key, (store, bytes) => store.update(bytes, change, options));
+    return this.#write(key, change, options, (store, bytes, ownChange, own) =>
+      store.update(bytes, ownChange, own),
+    );
   }
 
   override consume(key: BytesLike, options?: DurabilityOption): Promise<Entry | undefined> {
-    return this.#write(key, (store, bytes) => store.consume(bytes, options));
+    return this.#write(key, undefined, options, (store, bytes, _, own) => store.consume(bytes, own));
   }
 
   /** Its reads are of one snapshot, as in an engine; if the shards are other stores, they are checked at the end. */
@@ -298,7 +306,12 @@ export class ShardedStore extends ShardedReads {
     const { since, signal, persistent, expiry, ...filter } = options;
     // Between two batches, so that none is seen in part.
     const now = (): ShardPositions => runAtOnce(group.still(() => wait(group.positions)));
-    const source = new MergedChanges(group, filter, since === undefined ? now() : positionsOf(since));
+    // A shard that a resize adds is watched with the same filter.
+    const source = new MergedChanges(
+      group,
+      withOwnBytes(filter),
+      since === undefined ? now() : positionsOf(since),
+    );
     if (expiry !== true) return new SourceStream(source, { signal, persistent });
     const expiring = expiringShards(group, keys === undefined ? {} : boundsOf(keys));
     return new SourceStream(new ExpiringSource(source, expiring), { signal, persistent });
@@ -328,14 +341,15 @@ export class ShardedStore extends ShardedReads {
     }
   }
 
-  #write<Result>(
+  #write<Value, Options, Result>(
     key: BytesLike,
-    call: (store: KvStore, key: Uint8Array, value?: BytesLike) => Promise<Result>,
-    value?: BytesLike,
+    value: Value,
+    options: Options,
+    call: KeyWrite<Value, Options, Result>,
   ): Promise<Result> {
     try {
       this.requireOpen();
-      return this.#group.write(keyBytes(key), call, value);
+      return this.#group.write(keyBytes(key), value, options, call);
     } catch (error) {
       return Promise.reject(asError(error));
     }

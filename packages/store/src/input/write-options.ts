@@ -6,6 +6,7 @@ import {
   checkAtomicity,
   checkConditions,
   checkTimestamp,
+  copyBytes,
   type Atomicity,
   type Entry,
 } from '@htkv/state';
@@ -125,6 +126,11 @@ export function expiryOf(options: ExpiryOptions, now: () => number): number | un
   if (durability !== undefined) checkDurability(durability);
   checkExpiry(options);
   return ttl === undefined ? expiresAt : expiryAfter(now(), ttl);
+}
+
+/** `change` with a copy of its bytes, for a store that applies it after the call has returned. Throws a `TypeError` or `RangeError`. */
+export function ownChange(change: ValueChange): ValueChange {
+  return typeof change === 'object' ? copyBytes(valueBytes(change)) : change;
 }
 
 /**

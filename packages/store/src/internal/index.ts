@@ -10,7 +10,13 @@ export type { CommitBatch } from '../input/commit-input.ts';
 export { BYTES_PER_CHARACTER, checkTarget, decodeText } from '../input/key-bytes.ts';
 export { firstOf, isInside, rangeAfter } from '../input/range.ts';
 export { batchCommand, deleteCommand, putBatch, setCommand } from '../input/write-commands.ts';
-export { checkDurability, checkSubmitOptions, durabilityOf, NO_OPTIONS } from '../input/write-options.ts';
+export {
+  checkDurability,
+  checkSubmitOptions,
+  durabilityOf,
+  NO_OPTIONS,
+  ownChange,
+} from '../input/write-options.ts';
 export { mappedReader } from '../read/ranges.ts';
 export { consumeStep, incrementStep, runStep, updateStep } from '../transaction/atomic-step.ts';
 export type { AtomicStep, StepTarget } from '../transaction/atomic-step.ts';

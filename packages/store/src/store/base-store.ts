@@ -17,6 +17,7 @@ import {
   checkBatchOptions,
   checkSubmitOptions,
   durabilityOf,
+  ownChange,
   type BatchOptions,
   type DeleteOptions,
   type DurabilityOption,
@@ -150,7 +151,7 @@ export abstract class BaseStore implements KvStore {
   }
 
   async update(key: BytesLike, change: ValueChange, options: ExpiryOptions = {}): Promise<Uint8Array> {
-    const step = updateStep(change, options, () => this.now());
+    const step = updateStep(ownChange(change), options, () => this.now());
     return this.#run(key, step, durabilityOf(options));
   }
 
@@ -161,7 +162,8 @@ export abstract class BaseStore implements KvStore {
   /** Deletes in commits of up to 1,024 keys; keys written in the meantime may be deleted or not. */
   async clear(range?: RangeOptions, options: DurabilityOption = {}): Promise<number> {
     checkSubmitOptions(options);
-    const submit: SubmitDeletes = async (deletes) => (await this.commit(deletes, options)).outcomes;
+    const durability = durabilityOf(options);
+    const submit: SubmitDeletes = async (deletes) => (await this.commit(deletes, durability)).outcomes;
     return run(clearInBatches(this.keys(range)[Symbol.asyncIterator](), submit, Number.POSITIVE_INFINITY));
   }
 
@@ -169,8 +171,11 @@ export abstract class BaseStore implements KvStore {
     body: (transaction: StoreTransaction) => Result | Promise<Result>,
     options: TransactionOptions = {},
   ): Promise<Result> {
-    const submit = async (command: OptimisticCommand): Promise<Applied | undefined> => {
-      const isApplied = await this.#commitTransaction(command, options);
+    const submit = async (
+      command: OptimisticCommand,
+      durability: DurabilityOption,
+    ): Promise<Applied | undefined> => {
+      const isApplied = await this.#commitTransaction(command, durability);
       return isApplied ? { whenDone: Promise.resolve() } : undefined;
     };
     const attempt = <Value>(
@@ -219,10 +224,11 @@ export abstract class BaseStore implements KvStore {
   async #run<Result>(key: BytesLike, step: AtomicStep<Result>, options: DurabilityOption): Promise<Result> {
     checkSubmitOptions(options);
     const bytes = copyBytes(keyBytes(key));
+    const durability = durabilityOf(options);
     const release = await this.#locks.lock({ commands: [{ key: bytes }] });
     const target: StepTarget = {
       getEntry: () => this.getEntry(bytes),
-      submit: (command) => this.#outcomeOf(command, options),
+      submit: (command) => this.#outcomeOf(command, durability),
     };
     try {
       return await runStep(target, bytes, step);

@@ -3,8 +3,9 @@
  * written against it works on all of them.
  *
  * Reads may return a promise or the result itself, so callers await them. Keys and values are bytes, or text that stands for
- * its UTF-8 bytes. Arguments are borrowed until the call has settled; results belong to the caller. A missing key is
- * `undefined`. Wrong arguments are a `TypeError` or `RangeError` (`VALIDATION_TYPE`, `VALIDATION_RANGE`).
+ * its UTF-8 bytes. The stores of Hightower KV borrow buffers, arrays and plain objects until the call returns; other
+ * implementations may do so until it has settled. Results belong to the caller. A missing key is `undefined`. Wrong
+ * arguments are a `TypeError` or `RangeError` (`VALIDATION_TYPE`, `VALIDATION_RANGE`).
  */
 import { ArgumentTypeError, type ApplyOutcome, type Entry } from '@htkv/state';
 
@@ -80,7 +81,7 @@ export interface KvWriter {
   /**
    * Replaces the value of a present key, atomically. `change` is the new value, or a function that makes it
    * from the entry and may be called more than once. The expiry time is kept unless another is given. Returns
-   * the new value. Throws `ENGINE_KEY_ABSENT`.
+   * the new value, which may be the caller's own array and not a copy. Throws `ENGINE_KEY_ABSENT`.
    */
   update(key: BytesLike, change: ValueChange, options?: ExpiryOptions): Promise<Uint8Array>;
   /** Deletes a key and returns the entry that it had, atomically: of several concurrent callers, one gets it. */

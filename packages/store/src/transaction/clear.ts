@@ -24,13 +24,13 @@ export type SubmitDeletes = (deletes: readonly DeleteCommand[]) => Awaitable<rea
  * Undefined, with nothing done, if they are too many for one unit.
  */
 export function* clearAtOnce(
-  keys: () => Iterable<Uint8Array>,
+  keys: Iterable<Uint8Array>,
   submit: SubmitDeletes,
   withLock: <Result>(step: () => Result) => Result,
 ): Steps<number | undefined> {
   const submitAll = (): ReturnType<SubmitDeletes> | undefined => {
     const deletes: DeleteCommand[] = [];
-    for (const key of keys()) {
+    for (const key of keys) {
       if (deletes.length === KEYS_AT_ONCE) return undefined;
       deletes.push({ type: 'delete', key, ifPresent: true });
     }

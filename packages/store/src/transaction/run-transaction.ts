@@ -7,7 +7,7 @@ import { ArgumentRangeError, checkTimestamp } from '@htkv/state';
 
 import { tooManyConflicts } from '../base/failure.ts';
 import { checkFunction, checkKnownOptions } from '../base/known-options.ts';
-import { checkDurability } from '../input/write-options.ts';
+import { checkDurability, durabilityOf, type DurabilityOption } from '../input/write-options.ts';
 import type { KeyLocks, UsedKeys } from './key-locks.ts';
 import type { TransactionOptions } from './kv-transaction.ts';
 
@@ -39,7 +39,7 @@ export interface TransactionTarget<Transaction, Command extends UsedKeys> {
     attempt: number,
   ): Promise<Attempted<Result, Command> | undefined>;
   /** Undefined if something that the command has conditions on was changed. */
-  submit(command: Command): Applied | undefined | Promise<Applied | undefined>;
+  submit(command: Command, options: DurabilityOption): Applied | undefined | Promise<Applied | undefined>;
 }
 
 /**
@@ -53,6 +53,7 @@ export async function runTransaction<Result, Transaction, Command extends UsedKe
   options: TransactionOptions,
 ): Promise<Result> {
   const attempts = checkTransaction(body, options);
+  const durability = durabilityOf(options);
   const locks = options.attempts === undefined ? target.locks : undefined;
   let release: (() => void) | undefined;
   try {
@@ -62,7 +63,7 @@ export async function runTransaction<Result, Transaction, Command extends UsedKe
       const { result, command } = ended;
       if (command === undefined) return result;
       if (locks?.concern(command) === true) release ??= await locks.lock(command);
-      const applied = await target.submit(command);
+      const applied = await target.submit(command, durability);
       if (applied !== undefined) {
         // Transactions that wait for the lock need not wait for the disk.
         release?.();

@@ -1,5 +1,12 @@
 /** A store with the keys and values of the program instead of bytes. */
-import { ArgumentTypeError, copyBytes, errorCode, type ApplyOutcome, type Entry } from '@htkv/state';
+import {
+  ArgumentTypeError,
+  copyBytes,
+  errorCode,
+  withOwnBytes,
+  type ApplyOutcome,
+  type Entry,
+} from '@htkv/state';
 
 import { isPromise } from '../base/awaitable.ts';
 import type { Commit, Position } from '../base/commit.ts';
@@ -278,21 +285,21 @@ export class EncodedStore<
   ): Promise<ValueRead> {
     checkFunction(change, 'the change');
     const { codec } = this;
-    const update = ({ value }: Entry) => codec.valueToWrite(change(codec.decodeExactly(value)));
+    // The result is decoded after the write, when an encoding may have reused its buffer.
+    const update = ({ value }: Entry) => withOwnBytes(codec.valueToWrite(change(codec.decodeExactly(value))));
     if (!Object.hasOwn(options ?? {}, 'initial'))
       return codec.decodeValue(await this.#store.update(codec.key(key), update, options));
     const { initial, ...expiry } = options!;
     const bytes = copyBytes(keyBytes(codec.keyToWrite(key)));
+    const start = initial === undefined ? undefined : copyBytes(valueBytes(codec.valueToWrite(initial)));
     for (;;) {
       try {
         return codec.decodeValue(await this.#store.update(bytes, update, expiry));
       } catch (error) {
-        if (initial === undefined || errorCode(error) !== 'ENGINE_KEY_ABSENT') throw error;
+        if (start === undefined || errorCode(error) !== 'ENGINE_KEY_ABSENT') throw error;
       }
       // A copy, so that a change which modifies its argument starts from the same value at each attempt.
-      const value = copyBytes(
-        valueBytes(update({ value: copyBytes(valueBytes(codec.valueToWrite(initial))) } as Entry)),
-      );
+      const value = valueBytes(update({ value: copyBytes(start) } as Entry));
       if ((await this.#store.put(bytes, value, { ...expiry, ifAbsent: true })) === 'applied')
         return codec.decodeValue(value);
     }
@@ -301,6 +308,7 @@ export class EncodedStore<
   /** Deletes a key and returns the value that it had: of several concurrent callers, one gets it. A value that cannot be decoded stays. */
   async consume(key: Key, options?: DurabilityOption): Promise<ValueRead | undefined> {
     if (options !== undefined) checkSubmitOptions(options);
+    const durability = options?.durability;
     // A copy, since an encoding may reuse its buffer.
     const bytes = copyBytes(keyBytes(this.codec.key(key)));
     for (;;) {
@@ -309,7 +317,7 @@ export class EncodedStore<
       const entry = isPromise(found) ? await found : found;
       if (entry === undefined) return undefined;
       const value = this.codec.decodeExactly(entry.value);
-      if ((await this.#store.delete(bytes, { ...options, ifVersion: entry.version })) !== 'conflict')
+      if ((await this.#store.delete(bytes, { durability, ifVersion: entry.version })) !== 'conflict')
         return value;
     }
   }
@@ -323,6 +331,7 @@ export class EncodedStore<
     options?: DurabilityOption,
   ): Promise<[key: KeyRead, value: ValueRead] | undefined> {
     if (options !== undefined) checkSubmitOptions(options);
+    const durability = options?.durability;
     const entries = this.#store.fullEntries(firstOf(this.codec.range(range as EncodedRange<Key>)));
     for (;;) {
       const found = entries.toArray();
@@ -333,7 +342,7 @@ export class EncodedStore<
         this.codec.decodeKeyExactly(copyBytes(key)),
         this.codec.decodeExactly(value, key),
       ];
-      const outcome = await this.#store.delete(key, { durability: options?.durability, ifVersion: version });
+      const outcome = await this.#store.delete(key, { durability, ifVersion: version });
       if (outcome !== 'conflict') return item;
     }
   }

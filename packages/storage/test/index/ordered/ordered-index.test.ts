@@ -278,7 +278,7 @@ describe('a store that is opened again', () => {
     expect(listed(store)).toEqual(expect.arrayContaining(names));
   });
 
-  test('lists keys without a look at their records, unless one of them may have expired', () => {
+  test('lists the keys of damaged records, also when it reads records for their expiry times', () => {
     const fileSystem = written(300, 3000);
     const store = open({ fileSystem, maxSegmentSize: 2 ** 17, memoryBudget: 1 });
     expect(listed(store)).toHaveLength(300);
@@ -288,7 +288,11 @@ describe('a store that is opened again', () => {
     const keys = (): readonly Uint8Array[] => store.collectEntries(EVERYTHING, false, 1000, false).keys;
     expect(keys()).toHaveLength(300);
     store.apply([{ ...set('last'), expiresAt: 100 } as RecordWrite]);
-    expect(keys).toThrow(expect.objectContaining({ code: 'STORAGE_CORRUPT' }));
+    const entries = store.collectEntries(EVERYTHING, false, 1000, false);
+    expect([entries.count, entries.expiryAt(300)]).toEqual([301, 100]);
+    const withHeaders = (): unknown =>
+      store.collectEntries(EVERYTHING, false, 1000, { values: false, heads: true });
+    expect(withHeaders).toThrow(expect.objectContaining({ code: 'STORAGE_CORRUPT' }));
   });
 
   test('reports damage to a record that it needs, and to no other', () => {

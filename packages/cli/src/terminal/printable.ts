@@ -44,8 +44,8 @@ export function* printablePieces(bytes: Uint8Array): Generator<string, void, und
  * For reading only, because a backslash stays as it is.
  */
 export function* shownPieces(bytes: Uint8Array): Generator<string, void, undefined> {
-  if (!isUtf8(bytes)) return yield* printablePieces(bytes);
-  for (const slice of slicesOf(bytes)) yield decoder.decode(slice).replaceAll(UNSAFE_IN_LINES, escaped);
+  if (!isUtf8(bytes)) yield* printablePieces(bytes);
+  else for (const slice of slicesOf(bytes)) yield decoder.decode(slice).replaceAll(UNSAFE_IN_LINES, escaped);
 }
 
 /** `value` as JSON that no terminal takes for a command and no program for several lines. */

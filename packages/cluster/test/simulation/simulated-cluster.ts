@@ -86,7 +86,7 @@ export function simulate(
 
 /** Expects the same position, keys, values, versions and times at each node. Nothing may be writing. */
 export async function expectSame(...stores: readonly ClusterStore[]): Promise<void> {
-  const entries = await Promise.all(stores.map((store) => store.fullEntries().toArray()));
+  const entries = await Promise.all(stores.map(async (store) => store.fullEntries().toArray()));
   // One barrier in 1,024 advances the position. If it was among those of the reads, not every node may have applied it yet.
   const positions = new Set(stores.map(({ position }) => position));
   if (positions.size > 1) await Promise.all(stores.map((store) => store.reach()));

@@ -36,6 +36,23 @@ test.for(['stays open', 'is closed', 'is killed'])(
   },
 );
 
+test('a segment leaves the history although recovery has rewritten a tombstone with its last sequence', async () => {
+  let machine = new SimulatedMachine({ isManual: true });
+  const config = { ...CONFIG, tombstoneGraceMs: 0, expirySweepIntervalMs: 1_000 };
+  const killed = machine.open(config);
+  for (let write = 0; write < 10; write += 1) killed.putSync('key', VALUE, { durability: 'disk' });
+  killed.putSync('session', '', { ttl: 100, durability: 'disk' });
+  await machine.runFor(2_000);
+  await machine.runUntil(killed.flush());
+  expect(killed.stats().sweep.keysSwept).toBe(1);
+  machine = machine.afterKill();
+  const engine = machine.open(config);
+  await machine.runFor(290_000);
+  expect(engine.commitLog.oldestSequence).toBe(1);
+  await comeToRest(machine);
+  expect(engine.stats().logBytes).toBeLessThan(3 * VALUE.length);
+});
+
 test('changes in the newest historyBytes stay, and the log is within its bound', () => {
   const historyBytes = 5 * SEGMENT_BYTES;
   const engine = new SimulatedMachine({ isManual: true }).open({ ...CONFIG, historyBytes });

@@ -85,7 +85,7 @@ export interface History {
   readonly bytesLeft: number;
 }
 
-type DatedSegment = Pick<Segment, 'bytes' | 'createdAt' | 'firstSequence'>;
+type DatedSegment = Pick<Segment, 'bytes' | 'createdAt' | 'firstSequence' | 'lastSequence'>;
 
 /**
  * The newest part of the log, which compaction leaves to readers that follow it, unless it is forced.
@@ -102,12 +102,16 @@ export function historyOf(
   const since = now - historyMs;
   let fromSequence = Infinity;
   let bytesLeft = bytesMax;
-  for (const { bytes, createdAt, firstSequence } of log.toReversed()) {
-    if (bytesLeft === 0) break;
+  for (let index = log.length - 1; index >= 0 && bytesLeft > 0; index -= 1) {
+    const { bytes, createdAt, firstSequence } = log[index]!;
     fromSequence = Math.max(firstSequence, compactedSequence + 1);
     bytesLeft = Math.max(0, bytesLeft - bytes);
     // A time in the future is from before a reset of the clock, and would keep the older segments until it has come.
-    if (createdAt <= since || createdAt > now) break;
+    if (createdAt <= since || createdAt > now) {
+      // A segment that begins with copies which recovery has rewritten shares their sequence with an older one.
+      for (const older of log.slice(0, index)) fromSequence = Math.max(fromSequence, older.lastSequence + 1);
+      break;
+    }
   }
   return { now, since, fromSequence, bytes: bytesMax - bytesLeft, bytesLeft };
 }

@@ -11,7 +11,7 @@
  * found yet is tracked by the address of its newest record; if its cell is never found, the key is new. So no
  * keys are compared or read.
  */
-import { assert } from '@htkv/base';
+import { assert, CodedError } from '@htkv/base';
 
 import { UNIT_BYTES } from '../format/geometry.ts';
 import type { LogImage } from '../format/page-walk.ts';
@@ -66,6 +66,8 @@ export class IndexBuilder {
   #checkpointKeys = 0;
   /** Hash and mark of the chains whose cell was not found yet, by the address of their newest record. */
   readonly #unmatched = new Map<number, number>();
+  /** Addresses of replaced records from before the end of the checkpoint; see {@link countUnread}. */
+  readonly #unread: number[] = [];
   /** Sink for prefetch reads, so that the JIT does not remove them. */
   readonly #prefetched = new Int32Array(1);
 
@@ -95,6 +97,7 @@ export class IndexBuilder {
     this.#loader.clear();
     this.#garbage.fill(0);
     this.#unmatched.clear();
+    this.#unread.length = 0;
     this.#deletedKeys = 0;
     this.#keysWithDeadline = 0;
     this.#systemKeys = 0;
@@ -182,14 +185,18 @@ export class IndexBuilder {
     if (cell === NOWHERE && isShared) cell = this.#cellOfKey(image, offset, hash);
     const units = unitsAt(words, at);
     if (cell === NOWHERE) {
-      if (previous !== 0 && this.#keysWithoutCell !== undefined)
-        this.#countReplacedWithoutCell(previous >>> 0);
+      if (previous !== 0 && this.#keysWithoutCell !== undefined) {
+        this.#keysWithoutCell -= 1;
+        this.#unread.push(previous >>> 0);
+      }
       loader.insert(hash, address, mark, units);
-    } else this.#countGarbage(cell);
-    if ((mark | (cell === NOWHERE ? 0 : loader.markAt(cell))) !== 0) {
-      this.#count(image, offset, address, mark, cell);
+    } else {
+      const replaced = cells[cell + 1]! >>> 0;
+      if (loader.unitsAt(cell) === 0) this.#unread.push(replaced);
+      else this.#countReplaced(replaced, loader.unitsAt(cell) * UNIT_BYTES, loader.markAt(cell));
+      loader.replace(cell, address, mark, units);
     }
-    if (cell !== NOWHERE) loader.replace(cell, address, mark, units);
+    if (mark !== 0) this.#countNewest(words, at, address >>> 0, mark);
   }
 
   /** Prefetches the cells of the next records' keys, so that the cache misses overlap. */
@@ -242,21 +249,6 @@ export class IndexBuilder {
   }
 
   /**
-   * Counts a key without a cell whose record at `address` was replaced. That record has no expiry time, or
-   * the key would have a cell.
-   */
-  #countReplacedWithoutCell(address: number): void {
-    this.#keysWithoutCell! -= 1;
-    const slot = this.#segments.addresses.slotOf(address);
-    this.#garbage[slot]! += this.#averageUnits(slot);
-    if (this.#deletedKeys + this.#systemKeys === 0) return;
-    this.#reader.open(address);
-    const { isDelete, system } = this.#reader.counted;
-    if (isDelete) this.#deletedKeys -= 1;
-    if (system === true) this.#systemKeys -= 1;
-  }
-
-  /**
    * Called at the end of a checkpoint: chains without a cell belong to new keys, or to keys without a cell.
    */
   endMoving(): void {
@@ -284,50 +276,47 @@ export class IndexBuilder {
     return NOWHERE;
   }
 
-  /** Counts the record of a cell as garbage. If the cell came from a checkpoint, its length is estimated. */
-  #countGarbage(cell: number): void {
-    const slot = this.#segments.addresses.slotOf(this.#loader.cells[cell + 1]! >>> 0);
-    this.#garbage[slot]! +=
-      this.#segments.addresses.aligned(this.#loader.unitsAt(cell) * UNIT_BYTES) / UNIT_BYTES ||
-      this.#averageUnits(slot);
-  }
-
-  #averageUnits(slot: number): number {
-    const { bytes, recordCount } = this.#segments.at(slot);
-    return recordCount === 0 ? 0 : Math.floor(bytes / recordCount / UNIT_BYTES);
-  }
-
-  /** Updates the counts for a record that replaces the one of `cell`, if there is one. */
-  #count({ words }: LogImage, offset: number, address: number, mark: number, cell: number): void {
-    const expiryTimes = this.#expiryTimes;
-    if (cell !== NOWHERE) {
-      const replaced = this.#loader.cells[cell + 1]! >>> 0;
-      const markBefore = this.#knownMark(cell, replaced);
-      if ((markBefore & Mark.isDelete) !== 0) this.#deletedKeys -= 1;
-      if ((markBefore & Mark.isSystem) !== 0) this.#systemKeys -= 1;
-      if ((markBefore & Mark.hasExpiry) !== 0) {
-        this.#keysWithDeadline -= 1;
-        expiryTimes?.delete(replaced);
+  /**
+   * Called at the end of the log: counts the replaced records that the checkpoint gave no length and no mark for. An estimate
+   * would hide garbage from compaction for good. They are read in the order of their addresses, so neighbours share a read.
+   * Throws `STORAGE_CORRUPT` and `STORAGE_IO`.
+   */
+  countUnread(): void {
+    const reader = this.#reader;
+    for (const address of Uint32Array.from(this.#unread.splice(0)).sort()) {
+      try {
+        reader.open(address);
+        this.#countReplaced(address, reader.bytes, markOf(reader.words, reader.word));
+      } catch (error) {
+        // If no record of the checkpoint has a mark, the key counts are right without this one.
+        if (this.#loadedMark !== 0 || !(error instanceof CodedError)) throw error;
+        const { bytes, recordCount } = this.#segments.at(this.#segments.addresses.slotOf(address));
+        this.#countReplaced(address, Math.floor(bytes / recordCount), 0);
       }
     }
+  }
+
+  /** Moves the record at `address` from the key counts to the garbage of its segment. */
+  #countReplaced(address: number, bytes: number, mark: number): void {
+    const { addresses } = this.#segments;
+    this.#garbage[addresses.slotOf(address)]! += addresses.aligned(bytes) / UNIT_BYTES;
+    if ((mark & Mark.isDelete) !== 0) this.#deletedKeys -= 1;
+    if ((mark & Mark.isSystem) !== 0) this.#systemKeys -= 1;
+    if ((mark & Mark.hasExpiry) !== 0) {
+      this.#keysWithDeadline -= 1;
+      this.#expiryTimes?.delete(address);
+    }
+  }
+
+  /** Adds the record at word `at` to the key counts. */
+  #countNewest(words: Int32Array, at: number, address: number, mark: number): void {
     if ((mark & Mark.isDelete) !== 0) this.#deletedKeys += 1;
     const system = (mark & Mark.isSystem) === 0 ? undefined : true;
     if (system === true) this.#systemKeys += 1;
     if ((mark & Mark.hasExpiry) !== 0) {
       this.#keysWithDeadline += 1;
-      const expiry = expiryAt(words, offset >>> 2)!;
-      expiryTimes?.set(address >>> 0, keptExpiry(expiry, system));
+      this.#expiryTimes?.set(address, keptExpiry(expiryAt(words, at)!, system));
     }
-  }
-
-  /** The mark of a cell's record. If the cell came from a checkpoint, the record is read. */
-  #knownMark(cell: number, address: number): number {
-    const mark = this.#loader.markAt(cell);
-    if ((mark & Mark.isUnknown) === 0) return mark;
-    this.#reader.open(address);
-    const { isDelete, expiresAt, system } = this.#reader.counted;
-    const spaceMark = system === true ? Mark.isSystem : 0;
-    return (isDelete ? Mark.isDelete : 0) | (expiresAt === undefined ? 0 : Mark.hasExpiry) | spaceMark;
   }
 }
 

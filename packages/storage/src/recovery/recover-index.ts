@@ -111,6 +111,7 @@ function fromCheckpoint(source: RecoverySource, index: IndexBuilder): RecoveredI
         );
       }
       const recovered = scanSegments(source, index, checkpoint);
+      index.countUnread();
       const { keys } = checkpoint.header;
       const orderRefusal = checkpoint.isCompactedSince ? undefined : restoreOrder(source, checkpointId);
       return {

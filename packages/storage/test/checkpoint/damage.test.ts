@@ -3,6 +3,7 @@
  * byte, with zeroed sectors and garbage after it, a store is the same as without it; and damage to the log is
  * found when the store is opened, when the key is read, or by a check of the store.
  */
+import { utf8 } from '@htkv/base';
 import { IS_FULL_SCALE } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 
@@ -13,7 +14,8 @@ import { decodeSegmentHeader, segmentSeed } from '../../src/format/segment-heade
 import { copyOf, type DamageFixture } from '../corruption/damage-fixtures.ts';
 import { DamageTrial } from '../corruption/every-bit.ts';
 import { judgeDamage } from '../corruption/judge-damage.ts';
-import { DIRECTORY, withTrialStore } from '../trial-store.ts';
+import { set } from '../threads/repair-scripts.ts';
+import { DIRECTORY, openTrialStore, withTrialStore } from '../trial-store.ts';
 import { WriteHistory } from '../write-history.ts';
 import { openBothWays } from './open-both-ways.ts';
 
@@ -101,6 +103,22 @@ test('a flipped bit of the log before a checkpoint is found at opening, by a rea
   // Reading all keys need not touch replaced records; a check of the store does.
   expect(findings.length).toBeGreaterThan(20);
   expect(new Set(findings)).toEqual(new Set([path]));
+});
+
+test('a damaged record that was replaced after the checkpoint does not keep the store from using it', () => {
+  const memory = new MemoryFileSystem();
+  const store = openTrialStore({ fileSystem: memory });
+  store.apply([set('replaced', 1, 3000)]);
+  store.apply([set('lasting', 2, 3000)]);
+  const run = store.beginCheckpoint();
+  while (!run.step());
+  store.apply([set('replaced', 3, 10)]);
+  store.close();
+  memory.corrupt(`${DIRECTORY}/segment-0000000000000001`, 1000, 1);
+  const again = openTrialStore({ fileSystem: memory });
+  expect(again.report.checkpointRefusal).toBeUndefined();
+  expect(again.head(utf8('replaced'))?.version).toBe(3);
+  expect(again.stats().segments[0]!.garbageBytes).toBeGreaterThan(3000);
 });
 
 /** Where a check of the whole store finds the first damage. */

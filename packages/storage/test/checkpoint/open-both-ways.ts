@@ -30,11 +30,7 @@ export function openBothWays(
   }
   const one = look(withCheckpoint, history, bounds);
   const other = look(without, history, bounds);
-  // Of records that a checkpoint knows by their cells only, the garbage is an estimate.
-  const isExact = (name: string): boolean => name !== 'garbageBytes';
-  const shown = (found: Seen): string =>
-    JSON.stringify(found, (name, value: unknown) => (isExact(name) ? value : undefined));
-  const [seen, expected] = [shown(one.seen), shown(other.seen)];
+  const [seen, expected] = [JSON.stringify(one.seen), JSON.stringify(other.seen)];
   if (seen !== expected)
     throw new Error(`seed '${history.seed}': a checkpoint shows ${seen}, not ${expected}`);
   if (other.report.checkpointId !== 0) throw new Error('a checkpoint was used that is not there');

@@ -94,6 +94,10 @@ function requireSameLog(
   for (const { segmentId } of [begin, ...needed, end]) {
     if (!manifest.segments.some((entry) => entry.segmentId === segmentId)) throw refuse('a segment is gone');
   }
+  // A record that replaces one in a removed later segment does not say whether its key is among those without a cell.
+  const later = manifest.segments.filter(({ segmentId }) => segmentId > end.segmentId);
+  if (isPartial === 1 && later.some(({ segmentId }, index) => segmentId !== end.segmentId + 1 + index))
+    throw refuse('a later segment is gone');
 }
 
 function isUnchanged(segment: CheckpointSegment, entry: ManifestEntry): boolean {

@@ -86,8 +86,8 @@ export class ColdTrial {
     this.#staged.push({ name, before: this.model.get(name) });
   }
 
-  compact(): void {
-    const pass = this.store.compactor.begin(true);
+  compact(isForced = true): void {
+    const pass = this.store.compactor.begin(isForced);
     while (pass.step());
     if (pass.report.damages.length > 0) throw pass.report.damages[0]!;
   }

@@ -35,7 +35,10 @@ test.for(['first', 'second', 'third', 'fourth'])('what a map holds, seed %s', (s
         trial.apply(random.chance(0.8) ? trial.set(name()) : trial.remove(name()));
         trial.check(name());
       }
-      if (random.chance(0.3)) trial.compact();
+      // Fills segments after the checkpoint that compaction removes before any older one.
+      const isHot = random.chance(0.4);
+      for (let more = isHot ? 250 : 0; more > 0; more -= 1) trial.apply(trial.set(`hot ${step} ${more % 5}`));
+      if (isHot || random.chance(0.3)) trial.compact(!isHot);
       trial.reopen(random.chance(0.5));
       trial.checkAll();
     } else if (choice < 992) trial.compact();

@@ -4,10 +4,10 @@
  */
 import { errorCode } from '@htkv/engine';
 
-import type { AuthStore } from '../base/auth-store.ts';
+import { keysOf, type AuthStore } from '../base/auth-store.ts';
 import type { ServiceContext } from '../login/service-context.ts';
-import { API_KEY_PREFIX, apiKeyKey, idIn } from '../records/key-space.ts';
-import { ownedKeyIds, ownerOf } from './owned-keys.ts';
+import { apiKeyKey, ownedPrefix } from '../records/key-space.ts';
+import { keyIdsIn, ownedKeyIds } from './owned-keys.ts';
 
 /** One API key, or all those of a user. */
 type Revoked = { readonly keyId: string } | { readonly userId: string };
@@ -35,17 +35,17 @@ export async function revokePastDamage<Result>(
   }
 }
 
-/** From the index of the user's keys, or else from all keys. */
+/** From the index of the user's keys, of which an engine lists the keys even if their records are damaged. */
 function keyIdsOf(store: AuthStore, userId: string): string[] {
   try {
     return ownedKeyIds(store, userId);
   } catch (error) {
     requireDamage(error);
+    const prefix = ownedPrefix(userId);
+    const keys = keysOf(store, prefix);
+    if (keys === undefined) throw error;
+    return keyIdsIn(keys, prefix);
   }
-  const keys = store.getPrefix(API_KEY_PREFIX).map(([key, record]) => ({ keyId: idIn(key), record }));
-  return keys
-    .filter(({ keyId, record }) => ownerOf(store, keyId, record) === userId)
-    .map(({ keyId }) => keyId);
 }
 
 function requireDamage(error: unknown): void {

@@ -2,7 +2,7 @@
 import { cpSync, globSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { AuthService } from '@htkv/auth';
+import { AuthService, type AuthStore, type ReplicatedAuthStore } from '@htkv/auth';
 import { AesGcmEncryptor } from '@htkv/crypto';
 import { SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
@@ -26,18 +26,18 @@ const REVOCATIONS: Record<string, Revoke> = {
   },
 };
 
-function authOf(engine: SingleNodeEngine): AuthService {
+function authOf(engine: AuthStore | ReplicatedAuthStore): AuthService {
   const options = { onNoteFailure: () => {} };
   return new AuthService(engine, new QuickHasher(), new AesGcmEncryptor(masterKey(7)), options);
 }
 
-/** A copy of the store, in which the record of `key` is damaged. */
-function damagedCopy(original: string, key: string): string {
+/** A copy of the store, in which the records of `keys` are damaged. */
+function damagedCopy(original: string, keys: readonly string[]): string {
   const dataDir = freshDirectory();
   cpSync(original, dataDir, { recursive: true });
   const segment = globSync(join(dataDir, 'segment-*'))[0]!;
   const bytes = readFileSync(segment);
-  bytes[bytes.lastIndexOf(key)]! ^= 1;
+  for (const key of keys) bytes[bytes.lastIndexOf(key)]! ^= 1;
   writeFileSync(segment, bytes);
   return dataDir;
 }
@@ -53,16 +53,24 @@ test.for(Object.entries(REVOCATIONS))('%s rejects, and ends all tokens of the us
   await first.checkpoint();
   await first.close();
 
-  for (const key of [`apikey/${keyId}`, `apikey_metadata/${keyId}`, `apikey_by_user/${userId}/${keyId}`]) {
-    await using engine = await SingleNodeEngine.open({ dataDir: damagedCopy(original, key), ...CONFIG });
-    const auth = authOf(engine);
-    if (!key.includes(userId)) expect(await auth.listApiKeys(userId)).toMatchObject([{ keyId: sound.keyId }]);
+  const [record, indexEntry] = [`apikey/${keyId}`, `apikey_by_user/${userId}/${keyId}`];
+  const damages = [[record], [`apikey_metadata/${keyId}`], [indexEntry], [record, indexEntry]];
+  for (const [keys, isReplica] of damages.flatMap((each) => [
+    [each, false] as const,
+    [each, true] as const,
+  ])) {
+    await using engine = await SingleNodeEngine.open({ dataDir: damagedCopy(original, keys), ...CONFIG });
+    const auth = authOf(
+      isReplica ? { replica: engine, submitBatch: engine.submitBatch.bind(engine) } : engine,
+    );
+    if (!keys.includes(indexEntry))
+      expect(await auth.listApiKeys(userId)).toMatchObject([{ keyId: sound.keyId }]);
     await expect(revoke(auth, userId, [sound.keyId, keyId])).rejects.toMatchObject({
       code: 'STORAGE_CORRUPT',
     });
     const isAccepted = async (each: string): Promise<boolean> =>
       (await auth.authenticateApiKey(each).catch(() => undefined)) !== undefined;
-    expect(await Promise.all([soundToken, token, othersToken].map(isAccepted)), key).toEqual([
+    expect(await Promise.all([soundToken, token, othersToken].map(isAccepted)), keys.join()).toEqual([
       false,
       false,
       true,

@@ -40,7 +40,11 @@ await runScript(async () => {
     name: [script, ...names].join(' '),
     command: [process.execPath, '--conditions=built', join(folder, script), ...names],
   }));
-  const ended = await runSideBySide(checks, LANES, { ...process.env, HTKV_SRC: root });
+  // The checks start hundreds of programs, which load the same code.
+  const NODE_COMPILE_CACHE = join(root, 'node_modules/.cache/compiled');
+  const ended = await runSideBySide(checks, LANES, { ...process.env, HTKV_SRC: root, NODE_COMPILE_CACHE });
+  for (const { name, cpuSeconds } of ended)
+    console.log(`${cpuSeconds.toFixed(1).padStart(6)} CPU s  ${name}`);
   const failed = ended.filter(({ passed }) => !passed).map(({ name }) => name);
   if (failed.length > 0) throw new Error(`\nbroken promises to the released versions: ${failed.join('; ')}`);
 });

@@ -6,8 +6,8 @@ import { errorCode } from '@htkv/engine';
 
 import { keysOf, type AuthStore } from '../base/auth-store.ts';
 import type { ServiceContext } from '../login/service-context.ts';
-import { apiKeyKey, ownedPrefix } from '../records/key-space.ts';
-import { keyIdsIn, ownedKeyIds } from './owned-keys.ts';
+import { API_KEY_PREFIX, apiKeyKey, idIn, ownedPrefix } from '../records/key-space.ts';
+import { keyIdsIn, ownedKeyIds, ownerOf } from './owned-keys.ts';
 
 /** One API key, or all those of a user. */
 type Revoked = { readonly keyId: string } | { readonly userId: string };
@@ -35,17 +35,20 @@ export async function revokePastDamage<Result>(
   }
 }
 
-/** From the index of the user's keys, of which an engine lists the keys even if their records are damaged. */
+/** From the index of the user's keys, which an engine lists despite damage; with another store, from all keys. */
 function keyIdsOf(store: AuthStore, userId: string): string[] {
   try {
     return ownedKeyIds(store, userId);
   } catch (error) {
     requireDamage(error);
-    const prefix = ownedPrefix(userId);
-    const keys = keysOf(store, prefix);
-    if (keys === undefined) throw error;
-    return keyIdsIn(keys, prefix);
   }
+  const prefix = ownedPrefix(userId);
+  const listed = keysOf(store, prefix);
+  if (listed !== undefined) return keyIdsIn(listed, prefix);
+  const keys = store.getPrefix(API_KEY_PREFIX).map(([key, record]) => ({ keyId: idIn(key), record }));
+  return keys
+    .filter(({ keyId, record }) => ownerOf(store, keyId, record) === userId)
+    .map(({ keyId }) => keyId);
 }
 
 function requireDamage(error: unknown): void {

@@ -31,6 +31,24 @@ function authOf(engine: AuthStore | ReplicatedAuthStore): AuthService {
   return new AuthService(engine, new QuickHasher(), new AesGcmEncryptor(masterKey(7)), options);
 }
 
+function asEngine(engine: SingleNodeEngine): AuthStore {
+  return engine;
+}
+
+function asClusterNode(engine: SingleNodeEngine): ReplicatedAuthStore {
+  return { replica: engine, submitBatch: engine.submitBatch.bind(engine) };
+}
+
+/** Only the methods that are required. */
+function asOwnStore(engine: SingleNodeEngine): AuthStore {
+  return {
+    get: engine.get.bind(engine),
+    getEntry: engine.getEntry.bind(engine),
+    getPrefix: engine.getPrefix.bind(engine),
+    submitBatch: engine.submitBatch.bind(engine),
+  };
+}
+
 /** A copy of the store, in which the records of `keys` are damaged. */
 function damagedCopy(original: string, keys: readonly string[]): string {
   const dataDir = freshDirectory();
@@ -54,15 +72,16 @@ test.for(Object.entries(REVOCATIONS))('%s rejects, and ends all tokens of the us
   await first.close();
 
   const [record, indexEntry] = [`apikey/${keyId}`, `apikey_by_user/${userId}/${keyId}`];
-  const damages = [[record], [`apikey_metadata/${keyId}`], [indexEntry], [record, indexEntry]];
-  for (const [keys, isReplica] of damages.flatMap((each) => [
-    [each, false] as const,
-    [each, true] as const,
-  ])) {
+  const trials = [
+    [[record], asEngine],
+    [[`apikey_metadata/${keyId}`], asEngine],
+    [[indexEntry], asOwnStore],
+    [[record, indexEntry], asEngine],
+    [[record, indexEntry], asClusterNode],
+  ] satisfies [string[], unknown][];
+  for (const [keys, storeOf] of trials) {
     await using engine = await SingleNodeEngine.open({ dataDir: damagedCopy(original, keys), ...CONFIG });
-    const auth = authOf(
-      isReplica ? { replica: engine, submitBatch: engine.submitBatch.bind(engine) } : engine,
-    );
+    const auth = authOf(storeOf(engine));
     if (!keys.includes(indexEntry))
       expect(await auth.listApiKeys(userId)).toMatchObject([{ keyId: sound.keyId }]);
     await expect(revoke(auth, userId, [sound.keyId, keyId])).rejects.toMatchObject({

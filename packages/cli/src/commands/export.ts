@@ -3,7 +3,7 @@ import { createReadStream } from 'node:fs';
 
 import type { Command } from 'commander';
 import { CodedError, SingleNodeEngine, type KvStore, type RangeOptions } from '@htkv/engine';
-import { entriesPastLoss, LostValues, NO_BUCKET, type EntrySource } from '@htkv/tiering/internal';
+import { entriesPastLoss, type LostValues, NO_BUCKET, type EntrySource } from '@htkv/tiering/internal';
 
 import { findBucket, withBucket } from '../arguments/bucket.ts';
 import { addBoundOptions, rangeAfter, rangeOf, type RangeWords } from '../arguments/range-options.ts';
@@ -18,7 +18,6 @@ import {
   type EncodingOptions,
   type JsonOption,
 } from '../context/command-context.ts';
-import { isFileGone } from '../context/open-store.ts';
 import { progressOf } from '../context/progress.ts';
 import { say } from '../context/say.ts';
 import { partNote } from '../context/store-folder.ts';
@@ -31,6 +30,7 @@ import { pathOf, STANDARD_STREAM } from '../terminal/file-argument.ts';
 import { interruptible } from '../terminal/interruption.ts';
 import { requireOutsideStores } from '../terminal/output-path.ts';
 import { readBegunFile, type BegunFile } from '../transfer/begun-file.ts';
+import { ExportLosses } from '../transfer/export-losses.ts';
 import { findSkippedKeys } from '../transfer/skipped-keys.ts';
 import { TargetFile } from '../transfer/target-file.ts';
 import {
@@ -101,7 +101,7 @@ export const addExport: CommandDefinition = (program, context) => {
       }
       const range = rangeOf(words, encodingOf(words));
       const encoder = await encoderOf(format);
-      const run = { ...words, lost: new LostValues(isFileGone) };
+      const run = { ...words, lost: new ExportLosses() };
       await interruptible(context.io, async (signal) => {
         if (output === undefined) {
           const { stdout } = context;

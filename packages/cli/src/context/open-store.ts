@@ -12,7 +12,7 @@ const ATTEMPTS_MAX = 10;
  *
  * A service may concurrently remove the file of a value that only this opening still refers to. That is no damage:
  * the store is opened again in its current state, and `use` runs again, so it must continue or start over. If a file
- * is missing that the store still needs, opening it again reports that.
+ * is missing that the store still needs, opening it again reports that, or `use` meets it again.
  */
 export async function readStore<Result>(
   dataDir: string,

@@ -21,16 +21,10 @@ export class LostValues {
   readonly keys: Uint8Array[] = [];
   /** The error of the first lost value. */
   cause: Error | undefined;
-  readonly #isTransient: ((error: unknown) => boolean) | undefined;
-
-  /** `isTransient` names errors that look like a loss, but that the caller recovers from. */
-  constructor(isTransient?: (error: unknown) => boolean) {
-    this.#isTransient = isTransient;
-  }
 
   /** Whether `error` means that a value is lost, and not that reading fails for now. */
   isLoss(error: unknown): boolean {
-    return isDamage(error) && this.#isTransient?.(error) !== true;
+    return isDamage(error);
   }
 
   get message(): string {

@@ -50,10 +50,16 @@ test.for([[[]], [[0]], [[255, 256]], [[599, 1300]], [[1499]], [KEYS.slice(300, 1
   },
 );
 
+class NoLosses extends LostValues {
+  override isLoss(): boolean {
+    return false;
+  }
+}
+
 test.for([
-  ['TIERING_UNAVAILABLE', undefined],
-  ['STORAGE_CORRUPT', () => true],
-] as const)('%s is no loss if it may pass', async ([code, isTransient]) => {
-  const entries = readAll(sourceWith(new Set([7]), code), new LostValues(isTransient));
+  ['TIERING_UNAVAILABLE', new LostValues()],
+  ['STORAGE_CORRUPT', new NoLosses()],
+] as const)('%s is no loss if it may pass', async ([code, lost]) => {
+  const entries = readAll(sourceWith(new Set([7]), code), lost);
   await expect(entries).rejects.toMatchObject({ code });
 });

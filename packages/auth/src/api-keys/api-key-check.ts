@@ -1,5 +1,5 @@
 /**
- * Checks tokens. A check takes microseconds: a format check, one read and one keyed hash. An unknown id and a
+ * Checks tokens. A check takes microseconds: a format check, a few reads and one keyed hash. An unknown id and a
  * wrong secret give the same result after the same work, whatever metadata a key has.
  */
 import { equalConstantTime } from '@htkv/crypto';
@@ -18,16 +18,18 @@ import {
   type StoredSecret,
 } from '../records/api-key-record.ts';
 import type { HashingKeys } from '../records/hashing-keys.ts';
-import { apiKeyKey, secretKey } from '../records/key-space.ts';
+import { apiKeyKey, keyEpochKey, ownedKey, secretKey } from '../records/key-space.ts';
 import { apiKeyMetadata, apiKeyWrite, ownedKeyWrite } from '../records/record-writes.ts';
+import { keyEpoch } from './key-epoch.ts';
 
 /** A verified token, with the version of the record that it was verified against. */
 interface VerifiedToken {
   readonly version: number;
   readonly key: StoredApiKey;
   readonly validUntil: number | undefined;
-  /** The key of the record in the store. */
+  /** The keys in the store of the record, and of its owner's epoch. */
   readonly recordKey: Uint8Array;
+  readonly epochKey: Uint8Array;
   /** Whether the key has metadata. This cannot go stale: adding metadata also rewrites the record. */
   readonly hasMetadata: boolean;
 }
@@ -63,7 +65,8 @@ export class ApiKeyCheck {
     if (parsed === undefined || keys === undefined) return undefined;
     const now = service.now();
     const verified = this.#check(parsed, keys, now);
-    const key = verified?.key;
+    const isCurrent = verified !== undefined && verified.key.epoch === keyEpoch(store, verified.epochKey);
+    const key = isCurrent ? verified.key : undefined;
     const isAccepted = key !== undefined && !isExpired(key.expiresAt, now);
     if (!isAccepted || !scopes.every((scope) => key.scopes.includes(scope))) {
       emit('apiKeyRefused', { keyId: parsed.keyId });
@@ -92,10 +95,19 @@ export class ApiKeyCheck {
     const key = decodeApiKey(bytes, keyId);
     const secret = matching(key.secrets, mac, now);
     if (entry === undefined || secret === undefined || key.keyId !== keyId) return undefined;
+    // After a salvage a key can lack its index entry. No revocation of all its owner's keys would find it.
+    if (store.get(ownedKey(key.ownerId, keyId)) === undefined) return undefined;
     if (this.#verified.size >= VERIFIED_MAX) this.#verified.clear();
     const hasMetadata = apiKeyMetadata(store, key) !== undefined;
     const { version } = entry;
-    const verified: VerifiedToken = { version, key, validUntil: secret.validUntil, recordKey, hasMetadata };
+    const verified: VerifiedToken = {
+      version,
+      key,
+      validUntil: secret.validUntil,
+      recordKey,
+      epochKey: keyEpochKey(key.ownerId),
+      hasMetadata,
+    };
     this.#verified.set(token, verified);
     return verified;
   }

@@ -22,10 +22,17 @@ import {
   type StoredApiKey,
   type StoredSecret,
 } from '../records/api-key-record.ts';
-import { apiKeyKey, apiKeyMetadataKey, apiKeyRecordName, userKey } from '../records/key-space.ts';
+import {
+  apiKeyKey,
+  apiKeyMetadataKey,
+  apiKeyRecordName,
+  keyEpochKey,
+  userKey,
+} from '../records/key-space.ts';
 import { metadataBytes, sealMetadata } from '../records/metadata.ts';
 import { apiKeyMetadata, apiKeyWrite, apiKeyWrites, ownedKeyWrite } from '../records/record-writes.ts';
 import { isExpired } from './api-key-check.ts';
+import { keyEpoch } from './key-epoch.ts';
 import { ownedKeyIds, ownerOf, revocation } from './owned-keys.ts';
 
 /** A key as callers get it, and its token, which is only returned here. */
@@ -65,6 +72,7 @@ export class ApiKeys {
         lastUsed: undefined,
         metadata: sealMetadata(encryptor, apiKeyRecordName(keyId), plain),
         secrets: [{ mac: keys.tokenMac(token) }],
+        epoch: keyEpoch(store, keyEpochKey(userId)),
       };
       const writes = [
         ...apiKeyWrites(key, { ifAbsent: true }),
@@ -162,7 +170,7 @@ export class ApiKeys {
         // Between the two reads another thread may have revoked the key.
         if (bytes === undefined) return [];
         const key = decodeApiKey(bytes, keyId);
-        return [apiKeyRecord(key, apiKeyMetadata(store, key))];
+        return this.#isCurrent(key) ? [apiKeyRecord(key, apiKeyMetadata(store, key))] : [];
       } catch (error) {
         if (errorCode(error) === undefined) throw error;
         options.onNoteFailure(error);
@@ -179,8 +187,13 @@ export class ApiKeys {
     const { store } = this.#context;
     return change(store, () => {
       const entry = isKeyId(keyId) ? store.getEntry(apiKeyKey(keyId)) : undefined;
-      if (entry === undefined) throw apiKeyNotFound();
-      return plan(decodeApiKey(entry.value, keyId), entry);
+      const key = entry === undefined ? undefined : decodeApiKey(entry.value, keyId);
+      if (entry === undefined || key === undefined || !this.#isCurrent(key)) throw apiKeyNotFound();
+      return plan(key, entry);
     });
+  }
+
+  #isCurrent({ ownerId, epoch }: StoredApiKey): boolean {
+    return epoch === keyEpoch(this.#context.store, keyEpochKey(ownerId));
   }
 }

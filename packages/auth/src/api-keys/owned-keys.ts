@@ -18,13 +18,10 @@ const decoder = new TextDecoder();
 /** Ids of the API keys of a user, in order. O(keys of the user). */
 export function ownedKeyIds(store: AuthStore, userId: string): string[] {
   const prefix = ownedPrefix(userId);
-  const keys = store.getPrefix(prefix).map(([key]) => key);
-  return keyIdsIn(keys, prefix);
-}
-
-/** The ids in `keys` of a user's index, which begin with `prefix`. */
-export function keyIdsIn(keys: readonly Uint8Array[], prefix: Uint8Array): string[] {
-  return keys.map((key) => decoder.decode(key.subarray(prefix.length))).filter(isKeyId);
+  return store
+    .getPrefix(prefix)
+    .map(([key]) => decoder.decode(key.subarray(prefix.length)))
+    .filter(isKeyId);
 }
 
 /** The writes that revoke an API key. */

@@ -14,20 +14,11 @@ export interface ReplicatedAuthStore extends Pick<AuthStore, 'submitBatch'> {
   readonly replica: Omit<AuthStore, 'submitBatch'>;
 }
 
-type KeyLister = Partial<Pick<KvEngine, 'keys'>>;
-
-/** The keys with `prefix`, whose records are not read; undefined if the store is no engine and cannot list keys. */
-export function keysOf(store: AuthStore & KeyLister, prefix: Uint8Array): Uint8Array[] | undefined {
-  return store.keys?.({ prefix }).toArray();
-}
-
 /** Throws a `TypeError` for a store whose reads return promises, which would be mistaken for records. */
 export function authStoreOf(store: AuthStore | ReplicatedAuthStore): AuthStore {
   if ('replica' in store) {
     const { replica } = store;
-    const { keys } = replica as KeyLister;
     return {
-      ...(keys !== undefined && { keys: keys.bind(replica) }),
       get: (key) => replica.get(key),
       getEntry: (key) => replica.getEntry(key),
       getPrefix: (prefix) => replica.getPrefix(prefix),

@@ -24,6 +24,7 @@ export interface AuthEvent {
   readonly at: number;
   /** None for a login under a name that no user has, and for a key that was refused or revoked by its id. */
   readonly userId?: string | undefined;
+  /** None if all keys of a user were revoked in a damaged store. */
   readonly keyId?: string | undefined;
   /** The `source` option of the call. */
   readonly source?: string | undefined;

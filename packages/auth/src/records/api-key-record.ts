@@ -35,17 +35,30 @@ export interface StoredSecret {
 export interface StoredApiKey extends ApiKeyRecord {
   /** Newest first; one, or two while a rotation overlaps. */
   readonly secrets: readonly StoredSecret[];
+  /** The epoch of its owner's keys in which it was created; see `api-keys/key-epoch.ts`. */
+  readonly epoch?: number | undefined;
 }
 
 const MAC_BYTES = 32;
 const SECRETS_MAX = 2;
 
 export function encodeApiKey(key: StoredApiKey): Uint8Array {
-  const { keyId, ownerId, label, scopes, createdAt, expiresAt, lastUsed, metadata } = key;
+  const { keyId, ownerId, label, scopes, createdAt, expiresAt, lastUsed, metadata, epoch } = key;
   const secrets = key.secrets.map(({ mac, validUntil }) =>
     validUntil === undefined ? { mac } : { mac, validUntil },
   );
-  return encodeRecord({ keyId, ownerId, label, scopes, createdAt, expiresAt, lastUsed, metadata, secrets });
+  return encodeRecord({
+    keyId,
+    ownerId,
+    label,
+    scopes,
+    createdAt,
+    expiresAt,
+    lastUsed,
+    metadata,
+    secrets,
+    epoch,
+  });
 }
 
 /** Throws `AUTH_RECORD_CORRUPT` or `AUTH_RECORD_UNSUPPORTED`, whose message names the key by `id`. */
@@ -71,6 +84,7 @@ export function decodeApiKey(bytes: Uint8Array, id?: string): StoredApiKey {
       lastUsed: fields.optionalCount('lastUsed'),
       metadata: fields.optionalBytes('metadata'),
       secrets,
+      epoch: fields.optionalCount('epoch'),
     };
   });
 }

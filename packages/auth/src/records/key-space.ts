@@ -6,6 +6,7 @@
  *     auth/user_by_name/<normalised name>       the user's id, as text
  *     auth/apikey/<key id>                      the record of an API key
  *     auth/apikey_metadata/<key id>             the key's metadata, encrypted; absent if there is none
+ *     auth/apikey_by_user/<user id>             the epoch of the user's API keys; absent for the first
  *     auth/apikey_by_user/<user id>/<key id>    empty; an index of the API keys of each user
  *     auth/attempts/<64 hex>                    failed logins of one name, known or not; a keyed hash of the name
  *     auth/attempts/<64 hex>/<64 hex>           the same for one source that has logged in under the name
@@ -61,6 +62,10 @@ export function apiKeyKey(keyId: string): Uint8Array {
 
 export function apiKeyMetadataKey(keyId: string): Uint8Array {
   return encoder.encode(`auth/apikey_metadata/${keyId}`);
+}
+
+export function keyEpochKey(userId: string): Uint8Array {
+  return encoder.encode(`auth/apikey_by_user/${userId}`);
 }
 
 /** The prefix of the index entries for one user's API keys. */

@@ -1,5 +1,5 @@
 /** Proves on a real store that a record which is damaged on disk keeps no token valid that a call revokes. */
-import { cpSync, globSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, globSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { AuthService, type AuthStore, type ReplicatedAuthStore } from '@htkv/auth';
@@ -12,6 +12,7 @@ import { QuickHasher } from '../quick-hasher.ts';
 import { masterKey } from '../trial-auth.ts';
 
 const CONFIG = { memoryBudget: 16 * 1024 * 1024, ballastBytes: 0 };
+const UNRELATED = 'unrelated';
 const PASSWORD = 'a long password';
 
 type Revoke = (auth: AuthService, userId: string, keyIds: readonly string[]) => Promise<unknown>;
@@ -57,43 +58,87 @@ function damagedCopy(original: string, keys: readonly string[]): string {
   const bytes = readFileSync(segment);
   for (const key of keys) bytes[bytes.lastIndexOf(key)]! ^= 1;
   writeFileSync(segment, bytes);
+  // Without its saved file, the ordered index cannot be built past a damaged key: all ranges fail.
+  if (keys.includes(UNRELATED)) rmSync(globSync(join(dataDir, 'checkpoint-*')).toSorted().at(-1)!);
   return dataDir;
 }
 
-test.for(Object.entries(REVOCATIONS))('%s rejects, and ends all tokens of the user', async ([, revoke]) => {
+test.for(Object.entries(REVOCATIONS))(
+  '%s rejects, and ends all tokens of the user',
+  async ([name, revoke]) => {
+    const original = freshDirectory();
+    const first = await SingleNodeEngine.open({ dataDir: original, ...CONFIG });
+    await first.put(UNRELATED, 'value');
+    const issuer = authOf(first);
+    const { userId } = await issuer.createUser('ada', PASSWORD);
+    const [sound, soundToken] = await issuer.createApiKey(userId);
+    const [{ keyId }, token] = await issuer.createApiKeyWithMetadata(userId, 'damaged', 'note');
+    const [, othersToken] = await issuer.createApiKey((await issuer.createUser('grace', PASSWORD)).userId);
+    await first.checkpoint();
+    await first.close();
+
+    const [record, indexEntry] = [`apikey/${keyId}`, `apikey_by_user/${userId}/${keyId}`];
+    const trials = [
+      [[UNRELATED], asEngine],
+      [[record], asEngine],
+      [[`apikey_metadata/${keyId}`], asEngine],
+      [[indexEntry], asEngine],
+      [[record, indexEntry], asOwnStore],
+      [[record, indexEntry], asEngine],
+      [[record, indexEntry], asClusterNode],
+    ] satisfies [string[], unknown][];
+    for (const [keys, storeOf] of trials) {
+      // It reads no range, and so succeeds.
+      if (name === 'revokeApiKey' && keys.includes(UNRELATED)) continue;
+      await using engine = await SingleNodeEngine.open({ dataDir: damagedCopy(original, keys), ...CONFIG });
+      const auth = authOf(storeOf(engine));
+      if (!keys.includes(indexEntry) && !keys.includes(UNRELATED))
+        expect(await auth.listApiKeys(userId)).toMatchObject([{ keyId: sound.keyId }]);
+      await expect(revoke(auth, userId, [sound.keyId, keyId])).rejects.toMatchObject({
+        code: 'STORAGE_CORRUPT',
+      });
+      const isAccepted = async (each: string): Promise<boolean> =>
+        (await auth.authenticateApiKey(each).catch(() => undefined)) !== undefined;
+      expect(await Promise.all([soundToken, token, othersToken].map(isAccepted)), keys.join()).toEqual([
+        false,
+        false,
+        true,
+      ]);
+      await auth.settled();
+    }
+  },
+);
+
+test('tokens end although all ranges fail, and stay ended while newer keys are valid', async () => {
   const original = freshDirectory();
   const first = await SingleNodeEngine.open({ dataDir: original, ...CONFIG });
-  const issuer = authOf(first);
-  const { userId } = await issuer.createUser('ada', PASSWORD);
-  const [sound, soundToken] = await issuer.createApiKey(userId);
-  const [{ keyId }, token] = await issuer.createApiKeyWithMetadata(userId, 'damaged', 'note');
-  const [, othersToken] = await issuer.createApiKey((await issuer.createUser('grace', PASSWORD)).userId);
+  await first.put(UNRELATED, 'value');
+  const { userId } = await authOf(first).createUser('ada', PASSWORD);
+  const [{ keyId }, token] = await authOf(first).createApiKey(userId);
   await first.checkpoint();
   await first.close();
 
-  const [record, indexEntry] = [`apikey/${keyId}`, `apikey_by_user/${userId}/${keyId}`];
-  const trials = [
-    [[record], asEngine],
-    [[`apikey_metadata/${keyId}`], asEngine],
-    [[indexEntry], asOwnStore],
-    [[record, indexEntry], asEngine],
-    [[record, indexEntry], asClusterNode],
-  ] satisfies [string[], unknown][];
-  for (const [keys, storeOf] of trials) {
-    await using engine = await SingleNodeEngine.open({ dataDir: damagedCopy(original, keys), ...CONFIG });
-    const auth = authOf(storeOf(engine));
-    if (!keys.includes(indexEntry))
-      expect(await auth.listApiKeys(userId)).toMatchObject([{ keyId: sound.keyId }]);
-    await expect(revoke(auth, userId, [sound.keyId, keyId])).rejects.toMatchObject({
-      code: 'STORAGE_CORRUPT',
-    });
-    const isAccepted = async (each: string): Promise<boolean> =>
-      (await auth.authenticateApiKey(each).catch(() => undefined)) !== undefined;
-    expect(await Promise.all([soundToken, token, othersToken].map(isAccepted)), keys.join()).toEqual([
-      false,
-      false,
-      true,
-    ]);
-    await auth.settled();
+  const dataDir = damagedCopy(original, [UNRELATED]);
+  await using engine = await SingleNodeEngine.open({ dataDir, ...CONFIG });
+  expect(() => engine.keys({ prefix: 'auth/' }).toArray()).toThrow('checksum');
+  const auth = authOf(engine);
+  const tokens = [token];
+  for (let round = 0; round < 2; round += 1) {
+    expect(await auth.authenticateApiKey(tokens.at(-1)!)).toBeDefined();
+    await expect(auth.revokeApiKeys(userId)).rejects.toMatchObject({ code: 'STORAGE_CORRUPT' });
+    for (const ended of tokens) expect(await auth.authenticateApiKey(ended)).toBeUndefined();
+    tokens.push((await auth.createApiKey(userId))[1]);
   }
+  await expect(auth.rotateApiKey(keyId)).rejects.toMatchObject({ code: 'AUTH_API_KEY_NOT_FOUND' });
+  await auth.settled();
+});
+
+test('a token is refused if a salvage has lost the index entry by which a revocation finds its key', async () => {
+  await using engine = await SingleNodeEngine.open({ dataDir: freshDirectory(), ...CONFIG });
+  const auth = authOf(engine);
+  const { userId } = await auth.createUser('ada', PASSWORD);
+  const [{ keyId }, token] = await auth.createApiKey(userId);
+  await engine.delete(`auth/apikey_by_user/${userId}/${keyId}`);
+  expect(await auth.deleteUser(userId)).toBe(true);
+  expect(await auth.authenticateApiKey(token)).toBeUndefined();
 });

@@ -1,0 +1,29 @@
+/**
+ * The epoch of a user's API keys. A key is only valid in the epoch in which it was created, so a new epoch revokes all
+ * keys of the user without finding them. Only damage on disk makes one necessary: most users never have the record.
+ */
+import type { AuthStore } from '../base/auth-store.ts';
+import { change } from '../base/change.ts';
+import { keyEpochKey } from '../records/key-space.ts';
+import { decodeRecord, encodeRecord } from '../records/record-codec.ts';
+
+/** The current epoch; undefined for the first one. `epochKey` is from `keyEpochKey`. */
+export function keyEpoch(store: AuthStore, epochKey: Uint8Array): number | undefined {
+  const bytes = store.get(epochKey);
+  return bytes === undefined ? undefined : decodeEpoch(bytes);
+}
+
+/** Begins the next epoch. Its record is never deleted, not even with the user: that would make keys valid again. */
+export function beginKeyEpoch(store: AuthStore, userId: string): Promise<void> {
+  const key = keyEpochKey(userId);
+  return change(store, () => {
+    const entry = store.getEntry(key);
+    const value = encodeRecord({ epoch: entry === undefined ? 1 : decodeEpoch(entry.value) + 1 });
+    const condition = entry === undefined ? { ifAbsent: true } : { ifVersion: entry.version };
+    return { writes: [{ type: 'set', key, value, ...condition }], result: undefined };
+  });
+}
+
+function decodeEpoch(bytes: Uint8Array): number {
+  return decodeRecord(bytes, "the epoch of a user's API keys", (fields) => fields.count('epoch'));
+}

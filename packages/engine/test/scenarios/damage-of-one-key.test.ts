@@ -19,11 +19,11 @@ let engine: SingleNodeEngine;
 const nameOf = (index: number): string => `key ${String(index).padStart(4, '0')}`;
 
 /** Where the record of a key begins: records of 4,016 bytes and more follow each other in a segment. */
-function damage(index: number, path = FIRST): number {
+function damage(index: number, path = FIRST, afterKeyStart = 100): number {
   const bytes = machine.disk.bytesOf(path);
   const needle = new TextEncoder().encode(nameOf(index));
   const at = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).indexOf(needle);
-  machine.disk.corrupt(path, at + 100, 8);
+  machine.disk.corrupt(path, at + afterKeyStart, 8);
   return at - 48;
 }
 
@@ -100,8 +100,21 @@ test.for([false, true])('its key is listed, also beside a writer; keys that expi
   expect(failureOf(() => engine.versions().toArray()).code).toBe('STORAGE_CORRUPT');
 });
 
-test('the ordered index cannot be built past a damaged record: ranges keep failing, and omit nothing', () => {
-  damage(7);
+test('the ordered index is built past damaged values, and a range fails only at their keys', () => {
+  for (const index of [0, 7, 8, 70]) damage(index);
+  const names = Array.from({ length: ENTRIES }, (_, index) => nameOf(index));
+  expect(
+    engine
+      .keys()
+      .toArray()
+      .map((key) => text(key)),
+  ).toEqual(names);
+  expect(engine.entries({ gt: nameOf(8), lt: nameOf(70) }).toArray()).toHaveLength(61);
+  expect(failureOf(() => engine.entries({ gt: nameOf(8) }).toArray()).code).toBe('STORAGE_CORRUPT');
+});
+
+test('the ordered index cannot be built past a damaged key: ranges keep failing, and omit nothing', () => {
+  damage(7, FIRST, 0);
   for (let attempt = 0; attempt < 3; attempt += 1) {
     expect(failureOf(() => engine.entries({ gt: nameOf(300) }).toArray()).code).toBe('STORAGE_CORRUPT');
   }

@@ -18,7 +18,7 @@ import {
 } from '../../format/record.ts';
 import type { ControlBlock } from '../../threads/control-block.ts';
 import { Field } from '../../threads/store-fields.ts';
-import type { LogLocation, LogWalk, VisitRecord, WalkContext } from '../walk/log-walk.ts';
+import type { LogLocation, LogWalk, VisitDamaged, VisitRecord, WalkContext } from '../walk/log-walk.ts';
 import { KEY_HEADER } from './key-run.ts';
 import { KeyRuns } from './key-runs.ts';
 import type { KeySpace } from './key-space.ts';
@@ -102,9 +102,9 @@ export class OrderFollower {
     const isEnough = (): boolean => this.#stepBytes >= bytesMax;
     const apply: VisitRecord = (image, from, address) =>
       this.#apply(image, from, sequence, known, collected, address);
-    if (collected === undefined) return walk.visit(progress, records, apply, isEnough);
+    if (collected === undefined) return walk.visit(progress, records, apply, isEnough, this.#applyDamaged);
     if (collected.sorted === undefined) {
-      const reached = walk.visit(collected.place, records, apply, isEnough);
+      const reached = walk.visit(collected.place, records, apply, isEnough, this.#applyDamaged);
       if (reached === undefined) return undefined;
       collected.place = reached;
       if (walk.isEnd(reached) || isEnough()) collected.sorted = this.#sort(collected);
@@ -203,6 +203,12 @@ export class OrderFollower {
     else if (!isDelete && previous === 0) space.add(key, length);
     else if (space.set(key, length, isDelete)) this.#recent.note();
   }
+
+  /** The record may have been a delete, but its key counts as live: a range has to fail there, not skip an entry. */
+  readonly #applyDamaged: VisitDamaged = ({ key, bytes, system }) => {
+    this.#stepBytes += 4 * KEY_HEADER + bytes;
+    (system === true ? this.#system : this.#users).set(key, bytes, false);
+  };
 
   /** Whether the replaced record at `address` is known to be a set that was already applied. */
   #wasLive(address: number, known: number): boolean {

@@ -4,8 +4,9 @@
  *
  * Pages in memory are read item by item. Pages that were evicted are read whole from their files, one after
  * the other. There the hash index determines which records to look at, so damage to a length or a type hides
- * none, and each is verified by checksum.
+ * none, and each is verified by checksum. Of a damaged record only the key is used, if the hash index confirms it.
  */
+import { UNIT_BYTES } from '../../format/geometry.ts';
 import type { LogImage } from '../../format/page-walk.ts';
 import { SEGMENT_HEADER_BYTES } from '../../format/segment-header.ts';
 import { PageReader } from '../../segment/page-reader.ts';
@@ -14,6 +15,8 @@ import type { Segment } from '../../segment/segment.ts';
 import type { ControlBlock } from '../../threads/control-block.ts';
 import { Field } from '../../threads/store-fields.ts';
 import type { HashIndex } from '../hash/hash-index.ts';
+import type { LookupKey } from '../hash/lookup-key.ts';
+import { keyOfDamaged } from './damaged-key.ts';
 import { LiveMarks } from './live-marks.ts';
 import { RecordGroup } from './record-group.ts';
 
@@ -32,6 +35,9 @@ const NO_MARKS: ReadonlyMap<number, LiveMarks> = new Map();
  * Receives a record that is the newest of its key: it begins at byte `from` of `image`, which is borrowed.
  */
 export type VisitRecord = (image: LogImage, from: number, address: number) => void;
+
+/** Receives the key of a damaged record that is the newest of its key; borrowed. */
+export type VisitDamaged = (key: LookupKey) => void;
 
 /** The log and the hash index, which determines which of its records are live. */
 export interface WalkContext extends SegmentContext {
@@ -94,13 +100,14 @@ export class LogWalk {
    * Visits the newest records from `location` on, over at most about `records` records of the log, or prepares
    * that for half a millisecond, or until `isEnough` returns true. Returns the position that it has reached;
    * undefined if it came upon bytes that were never written. The caller holds the writer lock. Throws
-   * `STORAGE_CORRUPT` and `STORAGE_IO`, after some visits.
+   * `STORAGE_IO`, after some visits, and `STORAGE_CORRUPT` for a damaged record that `visitDamaged` does not get.
    */
   visit(
     location: LogLocation,
     records: number,
     visit: VisitRecord,
     isEnough?: () => boolean,
+    visitDamaged?: VisitDamaged,
   ): LogLocation | undefined {
     let left = records;
     const { inOrder } = this.#context.segments;
@@ -117,7 +124,7 @@ export class LogWalk {
         if (left <= 0 || isEnough?.() === true) return { segmentId, offset };
         const next = this.#isInMemory(segment, offset)
           ? this.#takeGroup(segment, offset, end)
-          : this.#takeMarked(segment, offset);
+          : this.#takeMarked(segment, offset, visitDamaged);
         if (next < 0) return undefined;
         this.#visitNewest(visit);
         if (next === offset) return { segmentId, offset };
@@ -146,7 +153,7 @@ export class LogWalk {
    * Takes the next live records of an evicted page, and returns the offset of the live record after them;
    * `start` while it is not known which are live.
    */
-  #takeMarked(segment: Segment, start: number): number {
+  #takeMarked(segment: Segment, start: number, visitDamaged: VisitDamaged | undefined): number {
     let marks = this.#marks.get(segment.segmentId);
     if (marks === undefined || start >= marks.bytes) {
       marks = this.#markFrom(segment);
@@ -161,11 +168,15 @@ export class LogWalk {
     const page = this.#page;
     page.load(segment, offset);
     const next = group.takeMarked(page, marks, offset, marks.bytes);
-    for (let record = 0; record < group.count; record += 1) {
-      if (!page.isValid(group.froms[record]!)) throw page.damage(group.froms[record]!);
-    }
-    if (next < 0) throw page.damage(~next - page.shift);
-    return next;
+    let valid = 0;
+    while (valid < group.count && page.isValid(group.froms[valid]!)) valid += 1;
+    if (valid === group.count && next >= 0) return next;
+    const damaged = valid < group.count ? group.froms[valid]! : ~next - page.shift;
+    group.count = valid;
+    const key = visitDamaged && keyOfDamaged(this.#context, page, damaged);
+    if (key === undefined) throw page.damage(damaged);
+    visitDamaged!(key);
+    return marks.next(damaged + page.shift + UNIT_BYTES);
   }
 
   /** Begins to mark the live records of a segment, and of some that follow it: one scan of the hash index is enough. */

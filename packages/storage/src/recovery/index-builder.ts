@@ -68,6 +68,9 @@ export class IndexBuilder {
   readonly #unmatched = new Map<number, number>();
   /** Addresses of replaced records from before the end of the checkpoint; see {@link countUnread}. */
   readonly #unread: number[] = [];
+  /** The same for keys without a cell, which have no expiry time; and whether they have no other mark either. */
+  readonly #unreadCold: number[] = [];
+  #areColdPlain = true;
   /** Sink for prefetch reads, so that the JIT does not remove them. */
   readonly #prefetched = new Int32Array(1);
 
@@ -98,6 +101,7 @@ export class IndexBuilder {
     this.#garbage.fill(0);
     this.#unmatched.clear();
     this.#unread.length = 0;
+    this.#unreadCold.length = 0;
     this.#deletedKeys = 0;
     this.#keysWithDeadline = 0;
     this.#systemKeys = 0;
@@ -120,8 +124,8 @@ export class IndexBuilder {
     this.#deletedKeys = deletedKeys;
     this.#keysWithDeadline = keysWithDeadline;
     this.#systemKeys = expected.systemKeys;
-    const isPlain = deletedKeys + keysWithDeadline + this.#systemKeys === 0;
-    this.#loadedMark = isPlain ? 0 : Mark.isUnknown;
+    this.#areColdPlain = deletedKeys + this.#systemKeys === 0;
+    this.#loadedMark = this.#areColdPlain && keysWithDeadline === 0 ? 0 : Mark.isUnknown;
     if (keysWithDeadline > 0) this.#expiryTimes = undefined;
   }
 
@@ -187,7 +191,7 @@ export class IndexBuilder {
     if (cell === NOWHERE) {
       if (previous !== 0 && this.#keysWithoutCell !== undefined) {
         this.#keysWithoutCell -= 1;
-        this.#unread.push(previous >>> 0);
+        this.#unreadCold.push(previous >>> 0);
       }
       loader.insert(hash, address, mark, units);
     } else {
@@ -282,14 +286,19 @@ export class IndexBuilder {
    * Throws `STORAGE_CORRUPT` and `STORAGE_IO`.
    */
   countUnread(): void {
+    this.#readReplaced(this.#unread.splice(0), this.#loadedMark === 0);
+    this.#readReplaced(this.#unreadCold.splice(0), this.#areColdPlain);
+  }
+
+  /** With `arePlain`, none of the records has a mark, so the key counts are right without one that cannot be read. */
+  #readReplaced(addresses: readonly number[], arePlain: boolean): void {
     const reader = this.#reader;
-    for (const address of Uint32Array.from(this.#unread.splice(0)).sort()) {
+    for (const address of Uint32Array.from(addresses).sort()) {
       try {
         reader.open(address);
         this.#countReplaced(address, reader.bytes, markOf(reader.words, reader.word));
       } catch (error) {
-        // If no record of the checkpoint has a mark, the key counts are right without this one.
-        if (this.#loadedMark !== 0 || !(error instanceof CodedError)) throw error;
+        if (!arePlain || !(error instanceof CodedError)) throw error;
         const { bytes, recordCount } = this.#segments.at(this.#segments.addresses.slotOf(address));
         this.#countReplaced(address, Math.floor(bytes / recordCount), 0);
       }

@@ -85,3 +85,17 @@ test('compaction brings all keys of a segment back before it empties it', () => 
   expect(trial.store.stats().compaction.segmentsRemoved).toBeGreaterThan(3);
   trial.checkAll();
 });
+
+test('damage to a replaced record without a cell does not keep a store with expiry times from opening', () => {
+  const trial = coldTrial('damaged garbage', 1200);
+  trial.apply(trial.set('session', 1000));
+  trial.commit();
+  while (!trial.slice());
+  trial.apply(trial.set('key 3'));
+  trial.commit();
+  const [path] = sealedPaths(trial);
+  damage(trial, path!, () => Buffer.from(trial.disk.bytesOf(path!)).indexOf('key 3'));
+  trial.reopen(false);
+  expect(trial.store.report).toMatchObject({ checkpointKeys: 1201, checkpointRefusal: undefined });
+  trial.check('key 3');
+});

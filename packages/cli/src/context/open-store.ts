@@ -19,21 +19,28 @@ export async function readStore<Result>(
   use: (engine: SingleNodeEngine) => Result | Promise<Result>,
   memoryBudget?: number,
 ): Promise<Result> {
-  for (let attempt = 1; ; attempt += 1) {
+  const missingPaths = new Set<unknown>();
+  // The states of the store that were opened. An attempt that finds the same state again was not caused by a service.
+  const sequences = new Set<number>();
+  for (;;) {
     let isOpen = false;
     try {
       return await withEngine({ dataDir, readOnly: true, createIfMissing: false, memoryBudget }, (engine) => {
         isOpen = true;
+        sequences.add(engine.stats().lastSequence);
         return use(engine);
       });
     } catch (error) {
-      if (!isOpen || attempt === ATTEMPTS_MAX || !isFileGone(error)) throw error;
+      if (!isOpen || sequences.size === ATTEMPTS_MAX || !isFileGone(error)) throw error;
+      const { path } = error.details;
+      if (missingPaths.has(path)) throw error;
+      missingPaths.add(path);
     }
   }
 }
 
 /** Whether {@link readStore} opens the store again after this error. */
-export function isFileGone(error: unknown): boolean {
+export function isFileGone(error: unknown): error is CodedError {
   return (
     error instanceof CodedError && error.code === 'STORAGE_CORRUPT' && error.details['actual'] === 'no file'
   );

@@ -11,7 +11,9 @@ import { freshDirectory } from '../fresh-directory.ts';
 test('the other entries are written, and the command fails at its end', async () => {
   const dataDir = freshDirectory();
   const engine = await SingleNodeEngine.open({ dataDir, memoryBudget: 2 ** 20, ballastBytes: 0 });
-  for (const key of ['lost-1', 'lost-2', 'too-lost']) await engine.put(key, new Uint8Array(300_000));
+  // More of them than a command has attempts beside a service.
+  const lost = [...Array.from({ length: 11 }, (_, index) => `lost-${index + 10}`), 'too-lost'];
+  for (const key of lost) await engine.put(key, new Uint8Array(300_000));
   for (const key of ['first', 'middle', 'worth']) await engine.put(key, 'kept');
   await engine.checkpoint();
   await engine.close();
@@ -20,6 +22,6 @@ test('the other entries are written, and the command fails at its end', async ()
   const { code, stdout, stderr } = await runCommand(['export', '-d', dataDir]);
   expect(code).toBe(5);
   expect(stdout.match(/(?<="key":")[^"]+/g)).toEqual(['first', 'middle', 'worth']);
-  expect(stderr.match(/lost-\d|too-lost/g)).toEqual(['lost-1', 'lost-2', 'too-lost']);
-  expect(stderr).toContain('3 of the values could not be read');
+  expect(stderr.match(/lost-\d+|too-lost/g)).toEqual(lost);
+  expect(stderr).toContain('12 of the values could not be read');
 });

@@ -7,6 +7,7 @@ import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config
 
 import { CpuTimeReporter } from './packages/repo-tests/runner/cpu-time-reporter.ts';
 import { reachesSources } from './packages/repo-tests/runner/reaches-sources.ts';
+import { COMPILE_CACHE } from './packages/repo-tests/runner/run-command.ts';
 
 /** Tests that replace modules by others, or measure the memory of their process. */
 const ALONE = '{packages,apps}/*/test/**/*.isolated.test.ts';
@@ -80,8 +81,7 @@ export default defineConfig(({ mode }) => {
     test: {
       env: {
         HTKV_SEED: process.env['HTKV_SEED'] ?? commit(),
-        // Programs that tests start take half of the time to load.
-        NODE_COMPILE_CACHE: join(import.meta.dirname, 'node_modules/.cache/compiled'),
+        NODE_COMPILE_CACHE: COMPILE_CACHE,
       },
       execArgv: hasOption(COUNT_BUFFERS_AS_HEAP) ? [COUNT_BUFFERS_AS_HEAP] : [],
       // Some tests wait for the disk or for a process.

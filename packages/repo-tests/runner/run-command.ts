@@ -9,6 +9,9 @@ import { fileURLToPath } from 'node:url';
 
 export const root: string = join(dirname(fileURLToPath(import.meta.url)), '../../..');
 
+/** For `NODE_COMPILE_CACHE`: tests and gates start hundreds of programs, which then take half of the time to load. */
+export const COMPILE_CACHE: string = join(root, 'node_modules/.cache/compiled');
+
 export interface CommandOptions {
   /** Where to run it; the root of the repository unless given. */
   readonly directory?: string;

@@ -1,6 +1,6 @@
 /**
  * Takes checkpoints of an engine's store in slices, with the event loop running in between: on request, and
- * when so much was written since the last one that the next opening would take long.
+ * when the next opening would take long, because much was written or compacted since the last one.
  */
 import { CodedError } from '@htkv/state';
 import type { CheckpointResult, CheckpointRun, LogStore } from '@htkv/storage';
@@ -23,6 +23,8 @@ const WRITES_OF_BURST = 4096;
  * A checkpoint that is due waits this long for the end of a burst of writes, and again if there was another.
  */
 const BURST_MS = 50;
+/** A store is at rest after this long without a write. */
+const AT_REST_MS = 1000;
 
 /** A durable checkpoint. */
 export type Checkpoint = CheckpointResult;
@@ -48,6 +50,10 @@ export class Checkpointer {
   readonly #steps: StoreSteps;
   /** Takes a checkpoint in the background. */
   readonly #background: BackgroundTask;
+  /** Waits for the end of the writes, if compaction for them has outdated the checkpoint: the next pass would do so again. */
+  readonly #renewal: BackgroundTask | undefined;
+  /** The last write when that was last checked. */
+  #restingAt = 0;
   /** Whether a checkpoint is due however little the log has grown. */
   #isWanted = false;
   #running: Running | undefined;
@@ -61,6 +67,7 @@ export class Checkpointer {
     environment: Environment,
     tasks: BackgroundTasks,
     mustWait: () => boolean,
+    followsCompaction: boolean,
   ) {
     this.#store = store;
     this.#committer = committer;
@@ -69,6 +76,7 @@ export class Checkpointer {
     this.#steps = new StoreSteps(store, committer);
     this.#mustWait = mustWait;
     this.#background = tasks.add('checkpoint', () => this.#takeIfDue());
+    if (followsCompaction) this.#renewal = tasks.add('checkpoint', () => this.#renewAtRest());
   }
 
   /** Whether compaction has forced the running checkpoint to start again, and should not do so once more. */
@@ -88,6 +96,7 @@ export class Checkpointer {
   /** Schedules a check of whether a checkpoint is due. */
   takeIfDue(): void {
     this.#background.start(0);
+    this.#renewal?.start(AT_REST_MS);
   }
 
   /** Schedules a checkpoint in the background. Only has an effect in the thread that opened the store. */
@@ -99,11 +108,22 @@ export class Checkpointer {
   async #takeIfDue(): Promise<Rest> {
     const { isJoined, space } = this.#store;
     const isWanted = this.#isWanted;
+    if (this.#running !== undefined) return isWanted ? BURST_MS : undefined;
     this.#isWanted = false;
-    if (!this.#tasks.canWrite || isJoined || space.isOut || this.#running !== undefined) return undefined;
+    if (!this.#tasks.canWrite || isJoined || space.isOut) return undefined;
     if (!isWanted && !this.#store.isCheckpointDue) return undefined;
     if (!isWanted && this.#isInBurst() && this.#store.checkpoints.canWait) return BURST_MS;
     await this.#begin().promise;
+    // Compaction may have asked for another one meanwhile.
+    return this.#isWanted ? 0 : undefined;
+  }
+
+  #renewAtRest(): Rest {
+    const before = this.#restingAt;
+    this.#restingAt = this.#store.progress.lastSequence;
+    if (!this.#store.checkpoints.isOutdated) return undefined;
+    if (this.#restingAt !== before) return AT_REST_MS;
+    this.takeQuietly();
     return undefined;
   }
 

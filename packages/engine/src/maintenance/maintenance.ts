@@ -115,6 +115,7 @@ export class Maintenance {
       environment,
       tasks,
       () => this.compaction.isAwaited,
+      config.emitSnapshotAfterCompaction,
     );
     const onRemoved = (): void => {
       if (config.emitSnapshotAfterCompaction) this.checkpointer.takeQuietly();

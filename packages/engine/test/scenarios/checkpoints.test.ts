@@ -105,6 +105,29 @@ test('a burst of writes that does not end puts it off by 64 MiB at most', async 
   expect(hasCheckpoint()).toBe(true);
 });
 
+test.for(['a close', 'a rest'])(
+  'one that compaction for writes has outdated is replaced at %s',
+  async (end) => {
+    engine.closeSync();
+    const config = { maxSegmentSize: 2 ** 16, historyMs: 0 };
+    engine = machine.open(config);
+    const overwrite = async (): Promise<void> => {
+      for (let index = 0; index < 500; index += 1) engine.putSync(`key ${index}`, new Uint8Array(500));
+      await settled(engine.flush());
+    };
+    await overwrite();
+    await settled(engine.checkpoint());
+    for (let round = 0; round < 4; round += 1) await overwrite();
+    expect(engine.stats().compaction.segmentsRemoved).toBeGreaterThan(0);
+    if (end === 'a close') engine.closeSync();
+    else for (let pauses = 0; pauses < 40; pauses += 1) await pass(100);
+    expect(machine.afterKill().open(config).stats().recovery).toMatchObject({
+      checkpointKeys: 500,
+      checkpointRefusal: undefined,
+    });
+  },
+);
+
 test('a failure is reported to the caller that asked, and the engine stays usable', async () => {
   await settled(engine.put('key', '1'));
   machine.faults.plan({ at: 1, kinds: ['create'], code: 'ENOSPC' });

@@ -50,9 +50,16 @@ export class CheckpointKeeper {
     return this.#context.session.run(() => !ordered.isSaveDue && this.#bytesSince() < BURST_BYTES_MAX);
   }
 
-  /** Whether closing takes a checkpoint for the ordered index, even if nothing was written. */
-  get isOrderUnsaved(): boolean {
-    return this.#bytesOrdered() >= CHECKPOINT_LOG_BYTES_MIN;
+  /** Whether compaction has taken segments out of the log since the last checkpoint, so that opening may not use it. */
+  get isOutdated(): boolean {
+    const { control } = this.#context;
+    const hasEmptied = control.peek(Field.segmentsEmptied) !== control.peek(Field.checkpointSegmentsEmptied);
+    return hasEmptied && control.peek(Field.checkpointId) !== 0;
+  }
+
+  /** Whether closing takes a checkpoint even if nothing was written. */
+  get isDueAtClose(): boolean {
+    return this.isOutdated || this.#bytesOrdered() >= CHECKPOINT_LOG_BYTES_MIN;
   }
 
   /** Throws `STORAGE_NOT_OPENER`. */
@@ -103,7 +110,7 @@ export class CheckpointKeeper {
 
   /** A durable checkpoint that only the last manifest has yet to list. */
   #beforeClosing(): CheckpointRun | undefined {
-    if (this.#bytesSince() < CHECKPOINT_LOG_BYTES_MIN && !this.isOrderUnsaved) return undefined;
+    if (this.#bytesSince() < CHECKPOINT_LOG_BYTES_MIN && !this.isDueAtClose) return undefined;
     const run = this.begin();
     try {
       while (!run.isDurable) run.step();

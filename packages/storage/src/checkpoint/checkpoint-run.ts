@@ -70,6 +70,8 @@ export class CheckpointRun {
   #order: OrderSave | undefined;
   /** The value of {@link #changes} when the attempt began. */
   #changesBefore = 0;
+  /** The number of segments that compaction had emptied when the attempt began. */
+  #segmentsEmptied = 0;
   /** Set once files and names are durable. */
   #header: CheckpointHeader | undefined;
   /** The checkpoint that this one replaces; 0 for none. */
@@ -201,6 +203,7 @@ export class CheckpointRun {
     // The next id is for the ordered index.
     control.set(Field.nextGeneration, orderFileId(this.#checkpointId) + 1);
     this.#changesBefore = this.#changes;
+    this.#segmentsEmptied = control.get(Field.segmentsEmptied);
     return {
       begin: positionOf(last),
       nextValueId: control.get(Field.nextValueId),
@@ -310,6 +313,7 @@ export class CheckpointRun {
     control.stage(Field.checkpointId, this.#checkpointId);
     control.stage(Field.checkpointEndSegment, end.segmentId);
     control.stage(Field.checkpointEndBytes, end.bytes);
+    control.stage(Field.checkpointSegmentsEmptied, this.#segmentsEmptied);
     control.publish();
   }
 

@@ -2,6 +2,8 @@
  * Reads a checkpoint: validates it, checks that it belongs to the log that the manifest lists, and loads its
  * cells into the index. Any mismatch is thrown as corruption, and the caller reads the log instead.
  */
+import { CodedError } from '@htkv/base';
+
 import { corrupt, wrapFailure } from '../base/failure.ts';
 import { finished } from '../base/steps.ts';
 import {
@@ -46,14 +48,15 @@ export function loadCheckpoint(
     requireSameLog(path, header, segments, manifest);
     index.expectCheckpoint(header);
     for (const { slot, garbageUnits } of segments) index.expectGarbage(slot, garbageUnits);
+    const present = new Set(manifest.segments.map(({ segmentId }) => segmentId));
+    const isCompactedSince = segments.some(({ segmentId }) => !present.has(segmentId));
     const limits = limitsOf(segments, manifest);
     const addCells = (words: Int32Array, cells: number, offset: number): void => {
       if (areInLog(words, cells, limits)) index.addCells(words, cells);
+      else if (isCompactedSince) throw outdated(path, 'a segment is gone');
       else throw corrupt(path, offset, 'cells that point into the log', 'one that points past its end');
     };
     finished(readCheckpointBlocks(file, header, addCells));
-    const present = new Set(manifest.segments.map(({ segmentId }) => segmentId));
-    const isCompactedSince = segments.some(({ segmentId }) => !present.has(segmentId));
     return { header, path, fileBytes, isCompactedSince };
   } catch (error) {
     throw wrapFailure(path, 'read', error);
@@ -92,12 +95,18 @@ function requireSameLog(
   // are. Outdated cells are brought up to date along chains of records, which a missing segment would break.
   const needed = segments.filter(({ segmentId }) => isPartial === 1 || segmentId > begin.segmentId);
   for (const { segmentId } of [begin, ...needed, end]) {
-    if (!manifest.segments.some((entry) => entry.segmentId === segmentId)) throw refuse('a segment is gone');
+    if (!manifest.segments.some((entry) => entry.segmentId === segmentId))
+      throw outdated(path, 'a segment is gone');
   }
   // A record that replaces one in a removed later segment does not say whether its key is among those without a cell.
   const later = manifest.segments.filter(({ segmentId }) => segmentId > end.segmentId);
   if (isPartial === 1 && later.some(({ segmentId }, index) => segmentId !== end.segmentId + 1 + index))
-    throw refuse('a later segment is gone');
+    throw outdated(path, 'a later segment is gone');
+}
+
+/** The refusal of a checkpoint that is sound, but older than a compaction. It only reaches the report of recovery. */
+function outdated(path: string, reason: string): CodedError {
+  return new CodedError('STORAGE_CORRUPT', `${path} is older than the last compaction: ${reason}`);
 }
 
 function isUnchanged(segment: CheckpointSegment, entry: ManifestEntry): boolean {

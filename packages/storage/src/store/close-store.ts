@@ -30,7 +30,7 @@ export function finishStore(
     const isTimeNoted = context.clock.highWater !== clockHighWaterKept;
     // The manifest may still mark a sealed segment as closed without footer.
     const isUnchanged = control.get(Field.isClean) === 1 && !isTimeNoted && !sealing.hasSealed;
-    if (isUnchanged && !checkpoints.isOrderUnsaved) return;
+    if (isUnchanged && !checkpoints.isDueAtClose) return;
     checkpoints.publishEnd();
   } finally {
     if (!isAttached) control.set(Field.isClosed, 1);

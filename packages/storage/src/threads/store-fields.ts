@@ -150,6 +150,8 @@ export const Field = {
   scatteredReads: 67,
   /** How often the device was found full, since the store was opened. */
   timesFull: 68,
+  /** `segmentsEmptied` when the checkpoint ended. */
+  checkpointSegmentsEmptied: 69,
 } as const;
 
 /**
@@ -161,4 +163,4 @@ export const FillingState = { none: 0, underWay: 1, ending: 2 } as const;
 export const RECORD_FIELDS = 16;
 
 /** Number of fields in the block. */
-export const STORE_FIELDS = 69;
+export const STORE_FIELDS = 70;

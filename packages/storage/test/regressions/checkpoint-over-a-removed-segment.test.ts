@@ -21,8 +21,9 @@ test('a checkpoint needs every segment from its begin to its end', () => {
   const pass = store.compactor.begin(false);
   while (pass.step());
   expect(store.stats().segments.map(({ segmentId }) => segmentId)).toEqual([1, 3]);
-  store.close();
-  const again = openTrialStore({ fileSystem: memory });
+  // A close would take another checkpoint.
+  store.commit(true);
+  const again = openTrialStore({ fileSystem: memory.killed() });
   expect(again.head(utf8('changed'))?.version).toBe(5);
   expect(again.report.checkpointRefusal).toContain('a segment is gone');
 });

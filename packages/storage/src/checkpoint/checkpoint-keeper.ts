@@ -57,9 +57,9 @@ export class CheckpointKeeper {
     return hasEmptied && control.peek(Field.checkpointId) !== 0;
   }
 
-  /** Whether closing takes a checkpoint even if nothing was written. */
+  /** Whether closing takes a checkpoint, even if nothing was written since opening. */
   get isDueAtClose(): boolean {
-    return this.isOutdated || this.#bytesOrdered() >= CHECKPOINT_LOG_BYTES_MIN;
+    return this.isOutdated || Math.max(this.#bytesSince(), this.#bytesOrdered()) >= CHECKPOINT_LOG_BYTES_MIN;
   }
 
   /** Throws `STORAGE_NOT_OPENER`. */
@@ -110,10 +110,11 @@ export class CheckpointKeeper {
 
   /** A durable checkpoint that only the last manifest has yet to list. */
   #beforeClosing(): CheckpointRun | undefined {
-    if (this.#bytesSince() < CHECKPOINT_LOG_BYTES_MIN && !this.isDueAtClose) return undefined;
+    if (!this.isDueAtClose) return undefined;
     const run = this.begin();
     try {
-      while (!run.isDurable) run.step();
+      // A run ends early if compaction has left no record.
+      while (!run.isDurable) if (run.step()) return undefined;
       return run;
     } catch (error) {
       // Closing needs no checkpoint: the log is complete without it.

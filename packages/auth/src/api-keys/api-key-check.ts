@@ -18,7 +18,7 @@ import {
   type StoredSecret,
 } from '../records/api-key-record.ts';
 import type { HashingKeys } from '../records/hashing-keys.ts';
-import { apiKeyKey, keyEpochKey, ownedKey, secretKey } from '../records/key-space.ts';
+import { apiKeyKey, keyEpochKey, ownedKey, secretKey, userKey } from '../records/key-space.ts';
 import { apiKeyMetadata, apiKeyWrite, ownedKeyWrite } from '../records/record-writes.ts';
 import { keyEpoch } from './key-epoch.ts';
 
@@ -27,8 +27,9 @@ interface VerifiedToken {
   readonly version: number;
   readonly key: StoredApiKey;
   readonly validUntil: number | undefined;
-  /** The keys in the store of the record, and of its owner's epoch. */
+  /** The keys in the store of the record, its owner and its owner's epoch. */
   readonly recordKey: Uint8Array;
+  readonly ownerKey: Uint8Array;
   readonly epochKey: Uint8Array;
   /** Whether the key has metadata. This cannot go stale: adding metadata also rewrites the record. */
   readonly hasMetadata: boolean;
@@ -65,8 +66,7 @@ export class ApiKeyCheck {
     if (parsed === undefined || keys === undefined) return undefined;
     const now = service.now();
     const verified = this.#check(parsed, keys, now);
-    const isCurrent = verified !== undefined && verified.key.epoch === keyEpoch(store, verified.epochKey);
-    const key = isCurrent ? verified.key : undefined;
+    const key = verified !== undefined && this.#isOwned(verified) ? verified.key : undefined;
     const isAccepted = key !== undefined && !isExpired(key.expiresAt, now);
     if (!isAccepted || !scopes.every((scope) => key.scopes.includes(scope))) {
       emit('apiKeyRefused', { keyId: parsed.keyId });
@@ -105,11 +105,21 @@ export class ApiKeyCheck {
       key,
       validUntil: secret.validUntil,
       recordKey,
+      ownerKey: userKey(key.ownerId),
       epochKey: keyEpochKey(key.ownerId),
       hasMetadata,
     };
     this.#verified.set(token, verified);
     return verified;
+  }
+
+  /**
+   * Whether the owner exists and has not revoked the key's epoch. Throws if the owner's record is damaged: such a user
+   * cannot be looked up, so the token could not always be revoked.
+   */
+  #isOwned({ key, ownerKey, epochKey }: VerifiedToken): boolean {
+    const { store } = this.#context;
+    return key.epoch === keyEpoch(store, epochKey) && store.get(ownerKey) !== undefined;
   }
 
   /** Makes a miss cost as much as a hit, by reading and copying another record. */

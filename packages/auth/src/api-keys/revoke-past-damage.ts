@@ -2,7 +2,7 @@
  * A revocation reads a range and writes one batch, and fails if either meets damage on disk. That must keep no token
  * valid, so the tokens are then ended by a single write. The call still rejects, because the rest of it was not done.
  */
-import { errorCode } from '@htkv/engine';
+import { CodedError, errorCode } from '@htkv/engine';
 
 import type { ServiceContext } from '../login/service-context.ts';
 import { apiKeyKey } from '../records/key-space.ts';
@@ -25,6 +25,9 @@ export async function revokePastDamage<Result>(
     if ('userId' in revoked) await beginKeyEpoch(store, revoked.userId);
     else await store.submitBatch([{ type: 'delete', key: apiKeyKey(revoked.keyId) }]);
     emit('apiKeyRevoked', revoked);
-    throw error;
+    const { message, details } = error as CodedError;
+    const outcome =
+      'The tokens have ended, but nothing else was done: salvage the store, and repeat the call';
+    throw new CodedError('STORAGE_CORRUPT', `${message}. ${outcome}`, { details, cause: error });
   }
 }

@@ -81,6 +81,7 @@ test.for(Object.entries(REVOCATIONS))(
     const trials = [
       [[UNRELATED], asEngine],
       [[record], asEngine],
+      [[`auth/user/${userId}`], asEngine],
       [[`apikey_metadata/${keyId}`], asEngine],
       [[indexEntry], asEngine],
       [[record, indexEntry], asOwnStore],
@@ -88,11 +89,12 @@ test.for(Object.entries(REVOCATIONS))(
       [[record, indexEntry], asClusterNode],
     ] satisfies [string[], unknown][];
     for (const [keys, storeOf] of trials) {
-      // It reads no range, and so succeeds.
-      if (name === 'revokeApiKey' && keys.includes(UNRELATED)) continue;
+      const isOfKey = keys.some((key) => key.includes(keyId));
+      // It reads neither a range nor the user, and so succeeds.
+      if (name === 'revokeApiKey' && !isOfKey) continue;
       await using engine = await SingleNodeEngine.open({ dataDir: damagedCopy(original, keys), ...CONFIG });
       const auth = authOf(storeOf(engine));
-      if (!keys.includes(indexEntry) && !keys.includes(UNRELATED))
+      if (isOfKey && !keys.includes(indexEntry))
         expect(await auth.listApiKeys(userId)).toMatchObject([{ keyId: sound.keyId }]);
       await expect(revoke(auth, userId, [sound.keyId, keyId])).rejects.toMatchObject({
         code: 'STORAGE_CORRUPT',
@@ -125,7 +127,7 @@ test('tokens end although all ranges fail, and stay ended while newer keys are v
   const tokens = [token];
   for (let round = 0; round < 2; round += 1) {
     expect(await auth.authenticateApiKey(tokens.at(-1)!)).toBeDefined();
-    await expect(auth.revokeApiKeys(userId)).rejects.toMatchObject({ code: 'STORAGE_CORRUPT' });
+    await expect(auth.revokeApiKeys(userId)).rejects.toThrow('The tokens have ended');
     for (const ended of tokens) expect(await auth.authenticateApiKey(ended)).toBeUndefined();
     tokens.push((await auth.createApiKey(userId))[1]);
   }

@@ -27,7 +27,7 @@ export const addRewrap: CommandDefinition = (program, context) => {
     .summary('bring users and API keys under another master key')
     .description(
       'Bring what is encrypted of users and API keys under the master key. After that the old one is not needed for this ' +
-        'store any more. Records that cannot be read are named; then the exit code is 1, and all others are done. Where a ' +
+        'store any more. Records that cannot be decrypted are named; then the exit code is 1, and all others are done. Where a ' +
         'master key is lost for good, --discard-lost deletes what only that key opens: metadata, and all API keys. ' +
         'Passwords stay valid.',
     )

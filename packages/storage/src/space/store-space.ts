@@ -338,7 +338,8 @@ export class StoreSpace {
     if (this.#lacks(needed)) {
       if ((this.#reportedFree ?? 0) < needed) return 'none';
       this.#tryFree(headroom);
-      if (this.#lacks(needed)) return 'none';
+      // Only that much was tried. Whether the ballast fits too shows when it is extended.
+      if (this.#lacks(headroom + copies)) return 'none';
     }
     if (this.isGrowing) {
       const result = this.#extendTo(wanted);

@@ -6,7 +6,9 @@ import { SimulatedMachine } from '../simulated-machine.ts';
 
 test('writes are accepted again when a quota is lifted, also if the ballast has to grow first', async () => {
   const machine = new SimulatedMachine({ isManual: true });
-  machine.disk.room = () => ({ totalBytes: 2 ** 31, freeBytes: 2 ** 30, blockBytes: 4096 });
+  Object.assign(machine.disk, {
+    room: () => ({ totalBytes: 2 ** 31, freeBytes: 2 ** 30, blockBytes: 4096 }),
+  });
   const engine = machine.open({ maxSegmentSize: 2 ** 20, memoryBudget: 2 ** 20 });
   const put = (): string =>
     resultOfSync(() => engine.putSync('key', new Uint8Array(8000), { durability: 'disk' }));

@@ -57,9 +57,14 @@ export class CheckpointKeeper {
     return hasEmptied && control.peek(Field.checkpointId) !== 0;
   }
 
+  /** Whether the ordered index has followed enough of the log since it was saved to be worth a checkpoint. */
+  get isOrderUnsaved(): boolean {
+    return this.#bytesOrdered() >= CHECKPOINT_LOG_BYTES_MIN;
+  }
+
   /** Whether closing takes a checkpoint, even if nothing was written since opening. */
   get isDueAtClose(): boolean {
-    return this.isOutdated || Math.max(this.#bytesSince(), this.#bytesOrdered()) >= CHECKPOINT_LOG_BYTES_MIN;
+    return this.isOutdated || this.isOrderUnsaved || this.#bytesSince() >= CHECKPOINT_LOG_BYTES_MIN;
   }
 
   /** Throws `STORAGE_NOT_OPENER`. */

@@ -7,7 +7,7 @@ import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config
 
 import { CpuTimeReporter } from './packages/repo-tests/runner/cpu-time-reporter.ts';
 import { reachesSources } from './packages/repo-tests/runner/reaches-sources.ts';
-import { COMPILE_CACHE } from './packages/repo-tests/runner/run-command.ts';
+import { TUNING } from './packages/repo-tests/runner/run-command.ts';
 
 /** Tests that replace modules by others, or measure the memory of their process. */
 const ALONE = '{packages,apps}/*/test/**/*.isolated.test.ts';
@@ -81,7 +81,7 @@ export default defineConfig(({ mode }) => {
     test: {
       env: {
         HTKV_SEED: process.env['HTKV_SEED'] ?? commit(),
-        NODE_COMPILE_CACHE: COMPILE_CACHE,
+        ...TUNING,
       },
       execArgv: hasOption(COUNT_BUFFERS_AS_HEAP) ? [COUNT_BUFFERS_AS_HEAP] : [],
       // Some tests wait for the disk or for a process.

@@ -5,7 +5,7 @@
 
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { COMPILE_CACHE, root, runScript } from '../packages/repo-tests/runner/run-command.ts';
+import { root, runScript } from '../packages/repo-tests/runner/run-command.ts';
 import { runSideBySide } from './side-by-side.ts';
 
 const LANES = 6;
@@ -40,11 +40,7 @@ await runScript(async () => {
     name: [script, ...names].join(' '),
     command: [process.execPath, '--conditions=built', join(folder, script), ...names],
   }));
-  const ended = await runSideBySide(checks, LANES, {
-    ...process.env,
-    HTKV_SRC: root,
-    NODE_COMPILE_CACHE: COMPILE_CACHE,
-  });
+  const ended = await runSideBySide(checks, LANES, { HTKV_SRC: root });
   for (const { name, cpuSeconds } of ended)
     console.log(`${cpuSeconds.toFixed(1).padStart(6)} CPU s  ${name}`);
   const failed = ended.filter(({ passed }) => !passed).map(({ name }) => name);

@@ -31,7 +31,7 @@ const gates: readonly Gate[] = [
   { name: 'packages', of: 'build', command: ['node', '.ci/check-packages.ts'] },
   { name: 'install', of: 'sources', command: ['node', '.ci/check-install.ts'] },
   { name: 'browser', of: 'build', command: ['pnpm', 'exec', 'vitest', 'run', '--mode', 'browser'] },
-  { name: 'tidy', of: 'sources', command: ['pnpm', 'exec', 'vitest', 'run', '--mode', 'tidy'] },
+  { name: 'tidy', of: 'build', command: ['pnpm', 'exec', 'vitest', 'run', '--mode', 'tidy'] },
   { name: 'lint', of: 'sources', command: ['pnpm', 'lint'] },
   { name: 'types', of: 'sources', command: ['pnpm', 'types'] },
   { name: 'boundaries', of: 'sources', command: ['pnpm', 'boundaries'] },

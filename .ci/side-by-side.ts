@@ -5,7 +5,7 @@
 
 import { spawn } from 'node:child_process';
 import { cpuSecondsOfChildren } from '../packages/repo-tests/runner/cpu-time.ts';
-import { root } from '../packages/repo-tests/runner/run-command.ts';
+import { root, TUNING } from '../packages/repo-tests/runner/run-command.ts';
 
 export interface Program {
   readonly name: string;
@@ -27,8 +27,9 @@ let cpuSecondsCounted = 0;
 export async function runSideBySide(
   programs: readonly Program[],
   lanes: number,
-  environment: NodeJS.ProcessEnv = process.env,
+  variables: NodeJS.ProcessEnv = {},
 ): Promise<EndedProgram[]> {
+  const environment = { ...process.env, ...TUNING, ...variables };
   const waiting = [...programs];
   const ended: EndedProgram[] = [];
   const runLane = async (): Promise<void> => {

@@ -9,8 +9,13 @@ import { fileURLToPath } from 'node:url';
 
 export const root: string = join(dirname(fileURLToPath(import.meta.url)), '../../..');
 
-/** For `NODE_COMPILE_CACHE`: tests and gates start hundreds of programs, which then take half of the time to load. */
-export const COMPILE_CACHE: string = join(root, 'node_modules/.cache/compiled');
+/** Variables that save CPU time in tests and gates, and change no result. */
+export const TUNING: Readonly<Record<string, string>> = {
+  // They start hundreds of programs, which load the same code.
+  NODE_COMPILE_CACHE: join(root, 'node_modules/.cache/compiled'),
+  // They open thousands of stores. Unless this is fixed, glibc reuses freed memory for their large buffers, and clears all of it.
+  MALLOC_MMAP_THRESHOLD_: String(256 * 1024),
+};
 
 export interface CommandOptions {
   /** Where to run it; the root of the repository unless given. */

@@ -35,7 +35,10 @@ process.env['HTKV_MASTER_KEY'] = '01'.repeat(32);
 let trial: TrialWorkspace;
 
 beforeAll(() => {
-  trial = new TrialWorkspace(members.map(({ label }) => label));
+  trial = new TrialWorkspace(
+    members.map(({ label }) => label),
+    { isBuilt: true },
+  );
   for (const { path, text } of examples) trial.write(path, text);
 });
 

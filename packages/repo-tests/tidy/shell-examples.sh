@@ -1,4 +1,4 @@
-# What the lines of the pages find: the commands of this checkout, a server on a free port of this machine, and a person who
+# What the lines of the pages find: the built commands of this checkout, a server on a free port of this machine, and a person who
 # types a password where one is asked for.
 exec 2>&1 </dev/null
 set -o pipefail
@@ -17,7 +17,7 @@ mark() {
 run() {
   local program=$1
   shift
-  "$NODE" --disable-warning=ExperimentalWarning "$ROOT/apps/$program/src/bin.ts" "$@"
+  "$NODE" --conditions=built "$ROOT/apps/$program/dist/bin.js" "$@"
 }
 
 htkvctl() {
@@ -52,14 +52,14 @@ npx() {
   fi
   case $script in
     htkvctl) htkvctl "$@" ;;
-    exec) "$NODE" --disable-warning=ExperimentalWarning "$ROOT/$2" ;;
+    exec) "$NODE" --disable-warning=ExperimentalWarning --conditions=built "$ROOT/$2" ;;
     serve | htkv-server)
       # As with Ctrl-C.
       if [[ -n $server ]]; then kill "$server" 2>/dev/null; wait "$server"; fi
       server= && rm -f server.out
       if [[ $1 == init ]]; then run htkv-server "$@"; return; fi
       HTTP_HOST=127.0.0.1 HTTP_PORT=0 LOG_LEVEL=error \
-        "$NODE" --disable-warning=ExperimentalWarning "$ROOT/apps/htkv-server/src/bin.ts" "$@" >server.out 2>&1 &
+        "$NODE" --conditions=built "$ROOT/apps/htkv-server/dist/bin.js" "$@" >server.out 2>&1 &
       server=$!
       until grep -qs " is served at " server.out; do kill -0 "$server" || return; sleep 0.1; done
       port=$(sed -n 's/.*:\([0-9]*\)$/\1/p' server.out)

@@ -38,9 +38,15 @@ export interface GateResult {
 
 export class TrialWorkspace {
   readonly directory: string;
+  readonly #nodeOptions: readonly string[];
 
-  /** Holds the named packages (`state`, not `@htkv/state`); their dependencies must be among them. */
-  constructor(labels: readonly string[]) {
+  /**
+   * Holds the named packages (`state`, not `@htkv/state`); their dependencies must be among them. With `isBuilt`,
+   * programs import their `dist`, which loads in a fraction of the time.
+   */
+  constructor(labels: readonly string[], { isBuilt = false }: { readonly isBuilt?: boolean } = {}) {
+    this.#nodeOptions = isBuilt ? ['--conditions=built'] : [];
+    const leftOut = ['node_modules', 'test', '.turbo', ...(isBuilt ? [] : ['dist'])];
     this.directory = realpathSync(mkdtempSync(join(tmpdir(), 'htkv-trial-')));
     for (const file of configuration) cpSync(join(root, file), this.#path(file));
     symlinkSync(join(root, 'node_modules'), this.#path('node_modules'), 'junction');
@@ -50,7 +56,7 @@ export class TrialWorkspace {
     for (const { directory, manifest } of members) {
       cpSync(join(root, directory), this.#path(directory), {
         recursive: true,
-        filter: (source) => !['node_modules', 'dist', 'test', '.turbo'].includes(basename(source)),
+        filter: (source) => !leftOut.includes(basename(source)),
       });
       for (const name of Object.keys({ ...manifest.dependencies, ...manifest.devDependencies })) {
         const target = directoryOf.get(name);
@@ -126,11 +132,15 @@ export class TrialWorkspace {
   }
 
   #run(script: string, options: readonly string[]): GateResult {
-    const { status, stdout, stderr, error } = spawnSync(process.execPath, [script, ...options], {
-      cwd: this.directory,
-      encoding: 'utf8',
-      env: { ...process.env, TURBO_TELEMETRY_DISABLED: '1', NO_COLOR: '1', FORCE_COLOR: '0' },
-    });
+    const { status, stdout, stderr, error } = spawnSync(
+      process.execPath,
+      [...this.#nodeOptions, script, ...options],
+      {
+        cwd: this.directory,
+        encoding: 'utf8',
+        env: { ...process.env, TURBO_TELEMETRY_DISABLED: '1', NO_COLOR: '1', FORCE_COLOR: '0' },
+      },
+    );
     if (error !== undefined) throw error;
     return { passed: status === 0, output: stdout + stderr };
   }

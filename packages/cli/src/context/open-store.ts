@@ -27,7 +27,7 @@ export async function readStore<Result>(
     try {
       return await withEngine({ dataDir, readOnly: true, createIfMissing: false, memoryBudget }, (engine) => {
         isOpen = true;
-        sequences.add(engine.stats().lastSequence);
+        sequences.add(engine.latestSequence());
         return use(engine);
       });
     } catch (error) {

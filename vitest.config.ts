@@ -49,7 +49,7 @@ const KINDS: Readonly<Record<string, string>> = {
  * One run covers every package and every app. `HTKV_SCALE` says how much the simulations try; see `packages/repo-tests/development/trials.ts`.
  *
  * `--mode all`      runs on `dist` the tests that import no source by its path; `packages/repo-tests/runner/run-tests.ts` builds it first.
- * `--mode tidy`     runs the tests of the repository itself instead, and `--mode benchmarks` those of the benchmarks.
+ * `--mode tidy`     runs the tests of the repository itself instead, which need a build, and `--mode benchmarks` those of the benchmarks.
  * `--mode long`     runs the files named `*.long.test.ts` and `*.sweep.test.ts` in the same way; `packages/repo-tests/runner/run-long.ts` gives each its time.
  * `--mode release`  runs those named `*.release.test.ts`, one after the other: they take minutes, or need a quiet machine.
  * `--mode browser`  runs those named `*.browser.test.ts` on `dist`: they need Chromium.

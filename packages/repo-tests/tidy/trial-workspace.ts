@@ -46,7 +46,7 @@ export class TrialWorkspace {
    */
   constructor(labels: readonly string[], { isBuilt = false }: { readonly isBuilt?: boolean } = {}) {
     this.#nodeOptions = isBuilt ? ['--conditions=built'] : [];
-    const leftOut = ['node_modules', 'test', '.turbo', ...(isBuilt ? [] : ['dist'])];
+    const leftOut = new Set(['node_modules', 'test', '.turbo', ...(isBuilt ? [] : ['dist'])]);
     this.directory = realpathSync(mkdtempSync(join(tmpdir(), 'htkv-trial-')));
     for (const file of configuration) cpSync(join(root, file), this.#path(file));
     symlinkSync(join(root, 'node_modules'), this.#path('node_modules'), 'junction');
@@ -56,7 +56,7 @@ export class TrialWorkspace {
     for (const { directory, manifest } of members) {
       cpSync(join(root, directory), this.#path(directory), {
         recursive: true,
-        filter: (source) => !leftOut.includes(basename(source)),
+        filter: (source) => !leftOut.has(basename(source)),
       });
       for (const name of Object.keys({ ...manifest.dependencies, ...manifest.devDependencies })) {
         const target = directoryOf.get(name);

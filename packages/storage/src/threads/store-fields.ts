@@ -150,7 +150,7 @@ export const Field = {
   scatteredReads: 67,
   /** How often the device was found full, since the store was opened. */
   timesFull: 68,
-  /** `segmentsEmptied` when the checkpoint ended. */
+  /** `segmentsEmptied` at the time of the checkpoint. */
   checkpointSegmentsEmptied: 69,
 } as const;
 

@@ -27,18 +27,21 @@ interface VerifiedToken {
   readonly version: number;
   readonly key: StoredApiKey;
   readonly validUntil: number | undefined;
-  /** The keys in the store of the record, its owner and its owner's epoch. */
+  /** The keys in the store of the record, and of its owner's epoch. */
   readonly recordKey: Uint8Array;
-  readonly ownerKey: Uint8Array;
   readonly epochKey: Uint8Array;
   /** Whether the key has metadata. This cannot go stale: adding metadata also rewrites the record. */
   readonly hasMetadata: boolean;
+  /** When the owner's record was last read. */
+  ownerReadAt: number | undefined;
 }
 
 /** Encoded once, so that a miss does not cost more than a hit. */
 const SECRET_KEY = secretKey();
 /** The maximum number of verified tokens that are cached. */
 const VERIFIED_MAX = 10_000;
+/** How often the owner of a cached token is read again. Deleting a user deletes the keys, so only damage shows there. */
+const OWNER_READ_MS = 1000;
 /** A timestamp whose encoding is as long as that of the current time. */
 const DECOY_TIME = 1_800_000_000_000;
 
@@ -66,7 +69,7 @@ export class ApiKeyCheck {
     if (parsed === undefined || keys === undefined) return undefined;
     const now = service.now();
     const verified = this.#check(parsed, keys, now);
-    const key = verified !== undefined && this.#isOwned(verified) ? verified.key : undefined;
+    const key = verified !== undefined && this.#isOwned(verified, now) ? verified.key : undefined;
     const isAccepted = key !== undefined && !isExpired(key.expiresAt, now);
     if (!isAccepted || !scopes.every((scope) => key.scopes.includes(scope))) {
       emit('apiKeyRefused', { keyId: parsed.keyId });
@@ -105,9 +108,9 @@ export class ApiKeyCheck {
       key,
       validUntil: secret.validUntil,
       recordKey,
-      ownerKey: userKey(key.ownerId),
       epochKey: keyEpochKey(key.ownerId),
       hasMetadata,
+      ownerReadAt: undefined,
     };
     this.#verified.set(token, verified);
     return verified;
@@ -117,9 +120,14 @@ export class ApiKeyCheck {
    * Whether the owner exists and has not revoked the key's epoch. Throws if the owner's record is damaged: such a user
    * cannot be looked up, so the token could not always be revoked.
    */
-  #isOwned({ key, ownerKey, epochKey }: VerifiedToken): boolean {
+  #isOwned(verified: VerifiedToken, now: number): boolean {
     const { store } = this.#context;
-    return key.epoch === keyEpoch(store, epochKey) && store.get(ownerKey) !== undefined;
+    const { key, epochKey, ownerReadAt } = verified;
+    if (isDue(ownerReadAt, now, OWNER_READ_MS)) {
+      if (store.get(userKey(key.ownerId)) === undefined) return false;
+      verified.ownerReadAt = now;
+    }
+    return key.epoch === keyEpoch(store, epochKey);
   }
 
   /** Makes a miss cost as much as a hit, by reading and copying another record. */

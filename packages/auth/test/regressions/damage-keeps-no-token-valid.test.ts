@@ -144,3 +144,21 @@ test('a token is refused if a salvage has lost the index entry by which a revoca
   expect(await auth.deleteUser(userId)).toBe(true);
   expect(await auth.authenticateApiKey(token)).toBeUndefined();
 });
+
+test('a cached token is refused within a second after its user is lost', async () => {
+  await using engine = await SingleNodeEngine.open({ dataDir: freshDirectory(), ...CONFIG });
+  let now = 1_800_000_000_000;
+  const auth = new AuthService(engine, new QuickHasher(), new AesGcmEncryptor(masterKey(7)), {
+    now: () => now,
+  });
+  const { userId } = await auth.createUser('ada', PASSWORD);
+  const [, token] = await auth.createApiKey(userId);
+  // The first use rewrites the record of the key, so only the second stays in the cache.
+  for (let use = 0; use < 2; use += 1) {
+    expect(await auth.authenticateApiKey(token)).toBeDefined();
+    await auth.settled();
+  }
+  await engine.delete(`auth/user/${userId}`);
+  now += 1000;
+  expect(await auth.authenticateApiKey(token)).toBeUndefined();
+});

@@ -22,6 +22,13 @@ const COMMON = [
   'steps after hits of the read cache',
 ];
 
+test.runIf(IS_FULL_SCALE)(
+  'a spill that the ordered index begins after the last write is completed',
+  async () => {
+    await expect(live('life 55a433cdd5bc-2026-12-27 515', new Map())).resolves.toBeUndefined();
+  },
+);
+
 test.runIf(IS_FULL_SCALE)('a store that has used all of its segments finds its way out', async () => {
   await forSeeds('life of a full store', 1, (seed) => live(seed, new Map(), true));
 });

@@ -156,7 +156,9 @@ export class OrderedIndex implements SavableOrder {
    */
   settle(): boolean {
     if (!this.#isBegun || this.#nodes.isHalfFull) return true;
-    return this.#withMemory(() => this.#users.settle() && this.#system.settle()) ?? true;
+    const isSettled = this.#withMemory(() => this.#users.settle() && this.#system.settle());
+    // Running out of memory may have begun a spill, which the next steps have to complete.
+    return isSettled ?? !this.#overflow.isSpilling;
   }
 
   /**

@@ -62,6 +62,8 @@ export const eventSteps: Readonly<Record<string, (life: Life) => unknown>> = {
   'await writes one by one': async (life) => {
     for (let writes = life.random.between(2, 12); writes > 0 && !life.hasCrashed; writes -= 1) {
       await writeSteps[life.random.pick(['add jobs', 'change hot keys', 'write a large value'])]!(life);
+      // Writes that a full device has rolled back reject by themselves. A flush that begins after that does not acknowledge them.
+      if (!life.hasCrashed && life.hasRolledBack) life.followRollbacks();
       life.track(life.engine.flush(), 'disk');
       await awaitPending(life);
       if (!life.hasCrashed) life.followRollbacks();

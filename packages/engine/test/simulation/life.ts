@@ -180,6 +180,11 @@ export class Life {
     this.pending.push(settled.catch((error: unknown) => (this.violation ??= String(error))));
   }
 
+  /** Whether the store has rolled back writes that the model still has. */
+  get hasRolledBack(): boolean {
+    return this.engine.stats().rollbacks !== this.#rollbacksSeen;
+  }
+
   /** Follows the store if a full device has rolled writes back. */
   followRollbacks(): void {
     // Takes the writer lock, which applies the result of a job that has ended.

@@ -20,7 +20,7 @@ import {
 import type { HashingKeys } from '../records/hashing-keys.ts';
 import { apiKeyKey, keyEpochKey, ownedKey, secretKey, userKey } from '../records/key-space.ts';
 import { apiKeyMetadata, apiKeyWrite, ownedKeyWrite } from '../records/record-writes.ts';
-import { keyEpoch } from './key-epoch.ts';
+import { isOfCurrentEpoch } from './key-epoch.ts';
 
 /** A verified token, with the version of the record that it was verified against. */
 interface VerifiedToken {
@@ -127,7 +127,7 @@ export class ApiKeyCheck {
       if (store.get(userKey(key.ownerId)) === undefined) return false;
       verified.ownerReadAt = now;
     }
-    return key.epoch === keyEpoch(store, epochKey);
+    return isOfCurrentEpoch(store, key, epochKey);
   }
 
   /** Makes a miss cost as much as a hit, by reading and copying another record. */

@@ -32,7 +32,7 @@ import {
 import { metadataBytes, sealMetadata } from '../records/metadata.ts';
 import { apiKeyMetadata, apiKeyWrite, apiKeyWrites, ownedKeyWrite } from '../records/record-writes.ts';
 import { isExpired } from './api-key-check.ts';
-import { keyEpoch } from './key-epoch.ts';
+import { isOfCurrentEpoch, keyEpoch } from './key-epoch.ts';
 import { ownedKeyIds, ownerOf, revocation } from './owned-keys.ts';
 
 /** A key as callers get it, and its token, which is only returned here. */
@@ -170,7 +170,7 @@ export class ApiKeys {
         // Between the two reads another thread may have revoked the key.
         if (bytes === undefined) return [];
         const key = decodeApiKey(bytes, keyId);
-        return this.#isCurrent(key) ? [apiKeyRecord(key, apiKeyMetadata(store, key))] : [];
+        return isOfCurrentEpoch(store, key) ? [apiKeyRecord(key, apiKeyMetadata(store, key))] : [];
       } catch (error) {
         if (errorCode(error) === undefined) throw error;
         options.onNoteFailure(error);
@@ -188,12 +188,8 @@ export class ApiKeys {
     return change(store, () => {
       const entry = isKeyId(keyId) ? store.getEntry(apiKeyKey(keyId)) : undefined;
       const key = entry === undefined ? undefined : decodeApiKey(entry.value, keyId);
-      if (entry === undefined || key === undefined || !this.#isCurrent(key)) throw apiKeyNotFound();
+      if (entry === undefined || key === undefined || !isOfCurrentEpoch(store, key)) throw apiKeyNotFound();
       return plan(key, entry);
     });
-  }
-
-  #isCurrent({ ownerId, epoch }: StoredApiKey): boolean {
-    return epoch === keyEpoch(this.#context.store, keyEpochKey(ownerId));
   }
 }

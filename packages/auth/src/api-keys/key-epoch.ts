@@ -1,9 +1,10 @@
 /**
  * The epoch of a user's API keys. A key is only valid in the epoch in which it was created, so a new epoch revokes all
- * keys of the user without finding them. Only damage on disk makes one necessary: most users never have the record.
+ * keys of the user without finding them. Only a fault of the store makes one necessary: most users never have the record.
  */
 import type { AuthStore } from '../base/auth-store.ts';
 import { change } from '../base/change.ts';
+import type { StoredApiKey } from '../records/api-key-record.ts';
 import { keyEpochKey } from '../records/key-space.ts';
 import { decodeRecord, encodeRecord } from '../records/record-codec.ts';
 
@@ -13,7 +14,16 @@ export function keyEpoch(store: AuthStore, epochKey: Uint8Array): number | undef
   return bytes === undefined ? undefined : decodeEpoch(bytes);
 }
 
-/** Begins the next epoch. Its record is never deleted, not even with the user: that would make keys valid again. */
+/** Whether no new epoch has revoked the key. */
+export function isOfCurrentEpoch(
+  store: AuthStore,
+  { ownerId, epoch }: StoredApiKey,
+  epochKey: Uint8Array = keyEpochKey(ownerId),
+): boolean {
+  return epoch === keyEpoch(store, epochKey);
+}
+
+/** Begins the next epoch. Its record outlives the user: deleting it would make keys valid again. */
 export function beginKeyEpoch(store: AuthStore, userId: string): Promise<void> {
   const key = keyEpochKey(userId);
   return change(store, () => {

@@ -10,7 +10,7 @@ import { errorCode } from '@htkv/engine';
 
 import { ApiKeyCheck } from '../api-keys/api-key-check.ts';
 import { ApiKeys, type IssuedApiKey } from '../api-keys/api-keys.ts';
-import { revokePastDamage } from '../api-keys/revoke-past-damage.ts';
+import { revokeDespiteFaults } from '../api-keys/revoke-despite-faults.ts';
 import { authStoreOf, type AuthStore, type ReplicatedAuthStore } from '../base/auth-store.ts';
 import { createEmitter } from '../base/event.ts';
 import { kindOf, wrongMasterKey, wrongType } from '../base/failure.ts';
@@ -146,7 +146,7 @@ export class AuthService {
    */
   async deleteUser(userId: string): Promise<boolean> {
     checkId(userId, 'userId');
-    return revokePastDamage(this.#context, { userId }, this.#accounts.delete(userId));
+    return revokeDespiteFaults(this.#context, { userId }, this.#accounts.delete(userId));
   }
 
   /**
@@ -191,7 +191,7 @@ export class AuthService {
     checkId(userId, 'userId');
     const { revokeApiKeys } = checkPasswordOptions(options, ['revokeApiKeys']);
     const reset = this.#accounts.resetPassword(userId, newPassword, revokeApiKeys);
-    return revokeApiKeys ? revokePastDamage(this.#context, { userId }, reset) : reset;
+    return revokeApiKeys ? revokeDespiteFaults(this.#context, { userId }, reset) : reset;
   }
 
   /**
@@ -259,13 +259,13 @@ export class AuthService {
   /** Revokes a key at once; false if there is no such key. */
   async revokeApiKey(keyId: string): Promise<boolean> {
     checkId(keyId, 'keyId');
-    return revokePastDamage(this.#context, { keyId }, this.#apiKeys.revoke(keyId));
+    return revokeDespiteFaults(this.#context, { keyId }, this.#apiKeys.revoke(keyId));
   }
 
   /** Revokes all API keys of a user at once, as one batch; resolves with how many there were. */
   async revokeApiKeys(userId: string): Promise<number> {
     checkId(userId, 'userId');
-    return revokePastDamage(this.#context, { userId }, this.#apiKeys.revokeAll(userId));
+    return revokeDespiteFaults(this.#context, { userId }, this.#apiKeys.revokeAll(userId));
   }
 
   /**

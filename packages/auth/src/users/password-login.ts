@@ -6,7 +6,7 @@
 import { errorCode, type SingleInput } from '@htkv/engine';
 
 import { ownedKeyIds, revocation } from '../api-keys/owned-keys.ts';
-import { revokePastDamage } from '../api-keys/revoke-past-damage.ts';
+import { revokeDespiteFaults } from '../api-keys/revoke-despite-faults.ts';
 import { change } from '../base/change.ts';
 import { isDue } from '../base/coarse-time.ts';
 import { throttled } from '../base/failure.ts';
@@ -61,7 +61,9 @@ export class PasswordLogin {
       if (user === undefined) return false;
       await requireGoodPassword(options, newPassword, user.username);
       const replaced = this.#replaceHash(user, await hasher.hash(bytes), revokes);
-      if (await (revokes ? revokePastDamage(this.#context, { userId: user.userId }, replaced) : replaced)) {
+      if (
+        await (revokes ? revokeDespiteFaults(this.#context, { userId: user.userId }, replaced) : replaced)
+      ) {
         emit('passwordChanged', { userId: user.userId, source });
         return true;
       }

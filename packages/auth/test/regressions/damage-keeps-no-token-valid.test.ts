@@ -1,10 +1,10 @@
-/** Proves on a real store that a record which is damaged on disk keeps no token valid that a call revokes. */
+/** Proves on a real store that neither a record which is damaged on disk nor a full store keeps a token valid that a call revokes. */
 import { cpSync, globSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { AuthService, type AuthStore, type ReplicatedAuthStore } from '@htkv/auth';
 import { AesGcmEncryptor } from '@htkv/crypto';
-import { SingleNodeEngine } from '@htkv/engine';
+import { CodedError, SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
 import { freshDirectory } from '../fresh-directory.ts';
@@ -50,6 +50,17 @@ function asOwnStore(engine: SingleNodeEngine): AuthStore {
   };
 }
 
+/** Takes only batches that delete. */
+function asFullStore(engine: SingleNodeEngine, code = 'STORAGE_NO_SPACE'): AuthStore {
+  return {
+    ...asOwnStore(engine),
+    submitBatch: async (commands, options) => {
+      if (commands.some(({ type }) => type !== 'delete')) throw new CodedError(code, 'full');
+      return engine.submitBatch(commands, options);
+    },
+  };
+}
+
 /** A copy of the store, in which the records of `keys` are damaged. */
 function damagedCopy(original: string, keys: readonly string[]): string {
   const dataDir = freshDirectory();
@@ -87,6 +98,8 @@ test.for(Object.entries(REVOCATIONS))(
       [[record, indexEntry], asOwnStore],
       [[record, indexEntry], asEngine],
       [[record, indexEntry], asClusterNode],
+      [[record], asFullStore],
+      [[`apikey_metadata/${keyId}`], asFullStore],
     ] satisfies [string[], unknown][];
     for (const [keys, storeOf] of trials) {
       const isOfKey = keys.some((key) => key.includes(keyId));
@@ -97,7 +110,7 @@ test.for(Object.entries(REVOCATIONS))(
       if (isOfKey && !keys.includes(indexEntry))
         expect(await auth.listApiKeys(userId)).toMatchObject([{ keyId: sound.keyId }]);
       await expect(revoke(auth, userId, [sound.keyId, keyId])).rejects.toMatchObject({
-        code: 'STORAGE_CORRUPT',
+        code: expect.stringMatching(storeOf === asFullStore ? /CORRUPT|NO_SPACE/ : /CORRUPT/),
       });
       const isAccepted = async (each: string): Promise<boolean> =>
         (await auth.authenticateApiKey(each).catch(() => undefined)) !== undefined;
@@ -110,6 +123,46 @@ test.for(Object.entries(REVOCATIONS))(
     }
   },
 );
+
+test.for(Object.entries(REVOCATIONS))(
+  '%s ends all tokens of the user in a full store',
+  async ([, revoke]) => {
+    for (const code of ['STORAGE_NO_SPACE', 'STORAGE_FULL']) {
+      await using engine = await SingleNodeEngine.open({ dataDir: freshDirectory(), ...CONFIG });
+      const auth = authOf(engine);
+      const { userId } = await auth.createUser('ada', PASSWORD);
+      const issued = [await auth.createApiKey(userId), await auth.createApiKey(userId)];
+      const keyIds = issued.map(([{ keyId }]) => keyId);
+      const outcome = await revoke(authOf(asFullStore(engine, code)), userId, keyIds).then(
+        () => 'done',
+        (error: CodedError) => `${error.code} ${error.message}`,
+      );
+      expect(outcome).toMatch(new RegExp(`^done$|^${code} full. The tokens have ended`));
+      for (const [, token] of issued) expect(await auth.authenticateApiKey(token)).toBeUndefined();
+      await revoke(auth, userId, keyIds);
+      expect(engine.getPrefix('auth/apikey')).toEqual([]);
+    }
+  },
+);
+
+test('if the store is full and all ranges fail, the error says that the tokens may be valid, and each can be revoked by its id', async () => {
+  const original = freshDirectory();
+  const first = await SingleNodeEngine.open({ dataDir: original, ...CONFIG });
+  await first.put(UNRELATED, 'value');
+  const { userId } = await authOf(first).createUser('ada', PASSWORD);
+  const [{ keyId }, token] = await authOf(first).createApiKey(userId);
+  await first.checkpoint();
+  await first.close();
+
+  await using engine = await SingleNodeEngine.open({
+    dataDir: damagedCopy(original, [UNRELATED]),
+    ...CONFIG,
+  });
+  const auth = authOf(asFullStore(engine));
+  await expect(auth.revokeApiKeys(userId)).rejects.toThrow('The tokens may still be valid');
+  expect(await auth.revokeApiKey(keyId)).toBe(true);
+  expect(await auth.authenticateApiKey(token)).toBeUndefined();
+});
 
 test('tokens end although all ranges fail, and stay ended while newer keys are valid', async () => {
   const original = freshDirectory();

@@ -1,0 +1,73 @@
+/**
+ * A revocation reads a range and writes one batch. Either can meet damage on disk, and a full store refuses the batch unless
+ * it only deletes. That should keep no token valid, so the tokens are then ended by smaller writes. The call still rejects,
+ * because the rest of it was not done.
+ */
+import { CodedError, errorCode } from '@htkv/engine';
+
+import type { AuthStore } from '../base/auth-store.ts';
+import type { ServiceContext } from '../login/service-context.ts';
+import { apiKeyKey } from '../records/key-space.ts';
+import { beginKeyEpoch } from './key-epoch.ts';
+import { ownedKeyIds } from './owned-keys.ts';
+
+/** One API key, or all those of a user. */
+type Revoked = { readonly keyId: string } | { readonly userId: string };
+
+/** The faults of a store, by their code, with what the caller does before repeating the call. */
+const REMEDIES: ReadonlyMap<string | undefined, string> = new Map([
+  ['STORAGE_CORRUPT', 'salvage the store'],
+  ['STORAGE_NO_SPACE', 'free space on the device'],
+  ['STORAGE_FULL', 'free space in the store'],
+]);
+
+/** Settles as `revocation` does. If that is with a fault of the store, it first tries to end the tokens, and the message says how that went. */
+export async function revokeDespiteFaults<Result>(
+  { store, emit }: ServiceContext,
+  revoked: Revoked,
+  revocation: Promise<Result>,
+): Promise<Result> {
+  try {
+    return await revocation;
+  } catch (error) {
+    const remedy = REMEDIES.get(errorCode(error));
+    if (remedy === undefined) throw error;
+    const hasEnded = await endTokens(store, revoked);
+    if (hasEnded) emit('apiKeyRevoked', revoked);
+    const outcome = hasEnded
+      ? 'The tokens have ended, but nothing else was done'
+      : 'The tokens may still be valid';
+    const { code, message, details } = error as CodedError;
+    throw new CodedError(code, `${message}. ${outcome}: ${remedy}, and repeat the call`, {
+      details,
+      cause: error,
+    });
+  }
+}
+
+/** A new epoch needs no range, and deletions need no space. */
+async function endTokens(store: AuthStore, revoked: Revoked): Promise<boolean> {
+  if ('keyId' in revoked) return succeeds(() => deleteRecord(store, revoked.keyId));
+  const { userId } = revoked;
+  if (await succeeds(() => beginKeyEpoch(store, userId))) return true;
+  return succeeds(async () => {
+    // An index entry stays, so that the repeated call finds the rest of its key.
+    for (const keyId of ownedKeyIds(store, userId)) await deleteRecord(store, keyId);
+  });
+}
+
+async function deleteRecord(store: AuthStore, keyId: string): Promise<void> {
+  const key = apiKeyKey(keyId);
+  // A record that cannot be read accepts no token.
+  if (await succeeds(() => store.get(key))) await store.submitBatch([{ type: 'delete', key }]);
+}
+
+async function succeeds(attempt: () => unknown): Promise<boolean> {
+  try {
+    await attempt();
+    return true;
+  } catch (error) {
+    if (REMEDIES.has(errorCode(error))) return false;
+    throw error;
+  }
+}

@@ -32,12 +32,12 @@ async function maintain(life: Life, call: Promise<unknown>): Promise<void> {
 
 /** Stalls the commit thread inside of a job, fills every frame with other pages, and lets the thread wake up. */
 async function overwriteDuringStall(life: Life): Promise<void> {
-  const { machine, engine, profile } = life;
+  const { machine, profile } = life;
   const { thread } = machine;
   if (thread?.isUp !== true || profile.hasSmallDevice || thread.nextStallMs > 0) return;
   thread.nextStallMs = 7000;
   await write(life, [['hot:0', newEntry(life)]]);
-  life.track(engine.flush(), 'disk');
+  life.flush();
   for (let turns = 0; turns < 10 && thread.nextStallMs > 0; turns += 1) await machine.turn();
   const bytes = Math.min(profile.config.maxSegmentSize, 30_000);
   for (let left = Math.min(1.3 * 2 ** 20, 10 * profile.config.maxSegmentSize); left > 0; left -= bytes) {
@@ -62,9 +62,7 @@ export const eventSteps: Readonly<Record<string, (life: Life) => unknown>> = {
   'await writes one by one': async (life) => {
     for (let writes = life.random.between(2, 12); writes > 0 && !life.hasCrashed; writes -= 1) {
       await writeSteps[life.random.pick(['add jobs', 'change hot keys', 'write a large value'])]!(life);
-      // Writes that a full device has rolled back reject by themselves. A flush that begins after that does not acknowledge them.
-      if (!life.hasCrashed && life.hasRolledBack) life.followRollbacks();
-      life.track(life.engine.flush(), 'disk');
+      life.flush();
       await awaitPending(life);
       if (!life.hasCrashed) life.followRollbacks();
       // An acknowledgement that came too early only shows if nothing is synced after it.
@@ -72,7 +70,7 @@ export const eventSteps: Readonly<Record<string, (life: Life) => unknown>> = {
       if (life.random.chance(0.1)) life.machine.thread?.die();
     }
   },
-  flush: (life) => life.track(life.engine.flush(), 'disk'),
+  flush: (life) => life.flush(),
   'seconds pass': ({ machine, random }) => machine.runFor(random.between(100, 3000)),
   'minutes pass': ({ machine, random }) => machine.runFor(random.between(1, 7) * MINUTE_MS),
   'nothing happens for a while': rest,

@@ -51,9 +51,12 @@ export class Life {
   passingBytes = 0;
   /** The first thing that went wrong where nothing could be thrown. */
   violation: string | undefined;
+  /** The writes since the last flush that nothing awaits, so that only a flush can report their loss. */
+  unawaited: Write[] = [];
   #callsToCrash = Infinity;
   #crash: Crash | undefined;
   #rollbacksSeen = 0;
+  #flushFailures = 0;
   #serial = 0;
   /** Whether the last call that changed the disk removed a file. */
   #hasRemoved = false;
@@ -105,6 +108,7 @@ export class Life {
     this.ledger.acknowledge(this.ledger.lastId, 'disk');
     this.stepsWithoutRange = this.random.pick([0, 0, 3, 12]);
     this.#rollbacksSeen = 0;
+    this.unawaited = [];
     await continuations();
   }
 
@@ -180,15 +184,35 @@ export class Life {
     this.pending.push(settled.catch((error: unknown) => (this.violation ??= String(error))));
   }
 
-  /** Whether the store has rolled back writes that the model still has. */
-  get hasRolledBack(): boolean {
-    return this.engine.stats().rollbacks !== this.#rollbacksSeen;
+  /** Leaves a flush running. It has to reject if a write in {@link unawaited} is lost, unless another flush has reported that. */
+  flush(): void {
+    // A flush acknowledges no write that was rolled back before it began.
+    if (!this.hasCrashed) this.#followKnownRollbacks();
+    const { machine } = this;
+    const covered = this.unawaited.splice(0);
+    const failuresBefore = this.#flushFailures;
+    const onResolved = (): void => {
+      const lost = covered.find(({ isLost }) => isLost);
+      if (lost !== undefined && machine === this.machine && failuresBefore === this.#flushFailures)
+        this.violation ??= `a flush resolved after write ${lost.id}, which nothing awaits, was lost`;
+    };
+    const onRejected = (): void => {
+      this.#flushFailures += 1;
+      this.unawaited = [];
+    };
+    const flushed = this.engine.flush();
+    this.track(flushed, 'disk');
+    flushed.then(onResolved, onRejected);
   }
 
   /** Follows the store if a full device has rolled writes back. */
   followRollbacks(): void {
     // Takes the writer lock, which applies the result of a job that has ended.
     this.engine.latestVersion();
+    this.#followKnownRollbacks();
+  }
+
+  #followKnownRollbacks(): void {
     const { rollbacks } = this.engine.stats();
     if (rollbacks === this.#rollbacksSeen) return;
     this.#rollbacksSeen = rollbacks;

@@ -50,7 +50,8 @@ export async function write(life: Life, changes: readonly Change[]): Promise<str
       else if (first.expiresAt === undefined && durability === 'memory')
         engine.putSync(first.key, first.value);
       else engine.submitSync(first, { durability });
-      if (durability !== 'memory') ledger.acknowledge(made.id, durability);
+      if (durability === 'memory') life.unawaited.push(made);
+      else ledger.acknowledge(made.id, durability);
       return undefined;
     }
     const level = durability === 'os' ? 'os' : 'disk';

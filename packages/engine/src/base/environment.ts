@@ -25,7 +25,14 @@ export interface Environment {
    */
   readonly atExit?: (task: () => void) => () => void;
   /** Lower limits in bytes for the hash index and the ordered index, which a simulation can reach with few keys. */
-  readonly storeLimits?: { readonly indexBytesMax?: number; readonly orderedBytesMax?: number } | undefined;
+  readonly storeLimits?:
+    | {
+        readonly indexBytesMax?: number;
+        readonly orderedBytesMax?: number;
+        /** @internal Replaces the option of this name, whose minimum holds thousands of keys. */
+        readonly indexMemoryBudget?: number;
+      }
+    | undefined;
 }
 
 /** The real machine. */

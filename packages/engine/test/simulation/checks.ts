@@ -16,7 +16,7 @@ export function checkContents(life: Life, isWhole: boolean, engine: SingleNodeEn
     isWhole || all.length <= SAMPLE ? all : Array.from({ length: SAMPLE }, () => random.pick(all));
   for (const key of sample) agree([key, life.read(key, engine)], [key, ledger.get(key)]);
   agree({ size: engine.size }, { size: keys.length });
-  if (life.stepsWithoutRange > 0 && engine === life.engine) return;
+  if (life.profile.evictsKeys || (life.stepsWithoutRange > 0 && engine === life.engine)) return;
   checkRange(
     life,
     engine,
@@ -54,14 +54,19 @@ function checkRange(life: Life, reader: KvReader, entries: KeptSnapshot['entries
 }
 
 export function checkSnapshot(life: Life, { view, entries }: KeptSnapshot): void {
+  if (life.profile.evictsKeys) {
+    for (const [key, value] of entries) agree([key, text(view.get(key))], [key, value]);
+    return;
+  }
   agree({ size: view.size }, { size: entries.length });
   checkRange(life, view, entries, life.random.chance(0.3));
 }
 
 /** No background task has failed, and nothing has gone wrong in a callback. */
 export function checkHealth(life: Life): void {
-  const { background, readOnlyReason, scrub, readCache } = life.engine.stats();
+  const { background, readOnlyReason, scrub, readCache, coldIndex } = life.engine.stats();
   if (readCache.hits > 0) life.count('steps after hits of the read cache');
+  if ((coldIndex?.coldKeys ?? 0) > 0) life.count('steps with evicted keys');
   if (life.violation !== undefined) throw new Error(life.violation);
   if (life.mayBePoisoned) return;
   agree([background.lastFailure, readOnlyReason === 'poisoned'], [undefined, false]);

@@ -5,16 +5,21 @@ import { checkLogBound, rest } from './bounds.ts';
 import { checkContents, checkHealth, checkImage } from './checks.ts';
 import { awaitPending, eventSteps } from './events.ts';
 import { Life } from './life.ts';
-import { profileOf } from './profile.ts';
+import { profileOf, type KindOfLife } from './profile.ts';
 import { clear, fillSegments, newEntry, write, writeSteps } from './writes.ts';
 
 const STEPS = 120;
 const steps = { ...writeSteps, ...eventSteps };
 
 /** Adds what happened to `met`. What it throws names the last steps. */
-export async function live(seed: string, met: Map<string, number>, fillsSegments = false): Promise<void> {
+export async function live(
+  seed: string,
+  met: Map<string, number>,
+  kind: KindOfLife = 'usual',
+): Promise<void> {
   const random = new SeededRandom(seed);
-  const life = new Life(random, profileOf(random, fillsSegments), met);
+  const life = new Life(random, profileOf(random, kind), met);
+  const { fillsSegments } = life.profile;
   life.onImage = (floor) => checkImage(life, floor);
   const choices = weightedSteps(life.random);
   const taken: string[] = [];

@@ -15,11 +15,16 @@ export interface Profile {
   readonly hasSmallDevice: boolean;
   /** Whether the life begins by filling the store to its limit of segments. */
   readonly fillsSegments: boolean;
+  /** Whether its index has a memory budget, so that the store has no ranges. */
+  readonly evictsKeys: boolean;
 }
+
+export type KindOfLife = 'usual' | 'fills segments' | 'evicts keys';
 
 const KIB = 1024;
 
-export function profileOf(random: SeededRandom, fillsSegments: boolean): Profile {
+export function profileOf(random: SeededRandom, kind: KindOfLife): Profile {
+  const [fillsSegments, evictsKeys] = [kind === 'fills segments', kind === 'evicts keys'];
   // Seven frames and a read cache, and each segment has pages of its own: the eighth segment evicts the first.
   const config = {
     memoryBudget: 1024 * KIB,
@@ -30,12 +35,20 @@ export function profileOf(random: SeededRandom, fillsSegments: boolean): Profile
     historyMs: random.pick([undefined, undefined, 2000, 0]),
     compactionGarbageRatio: random.pick([undefined, undefined, 0.1, 0.9]),
     emitSnapshotAfterCompaction: random.chance(0.7),
+    ...(evictsKeys && {
+      indexMemoryBudget: 1024 * KIB,
+      indexLoadFactor: random.pick([0.1, 0.1, 0.5]),
+      sparseIndexEvery: random.pick([8, 128]),
+      bloomFalsePositiveRate: random.pick([0.01, 0.5]),
+    }),
   };
   const alignmentBytes = fillsSegments ? 16 : random.pick([16, 16, 16, 32, 256]);
-  const storeLimits = {
-    ...(random.chance(0.25) && !fillsSegments && { indexBytesMax: 16 * KIB }),
-    ...(random.chance(0.6) && { orderedBytesMax: random.pick([128, 256]) * KIB }),
-  };
+  const storeLimits = evictsKeys
+    ? { indexMemoryBudget: 32 * KIB }
+    : {
+        ...(random.chance(0.25) && !fillsSegments && { indexBytesMax: 16 * KIB }),
+        ...(random.chance(0.6) && { orderedBytesMax: random.pick([128, 256]) * KIB }),
+      };
   return {
     config: { ...config, maxLogSize: 64 * alignmentBytes * config.maxSegmentSize },
     alignmentBytes,
@@ -45,5 +58,6 @@ export function profileOf(random: SeededRandom, fillsSegments: boolean): Profile
     batchMax: random.pick([5, 30, 30, 150]),
     hasSmallDevice: random.chance(0.25),
     fillsSegments,
+    evictsKeys,
   };
 }

@@ -9,6 +9,7 @@ import { expect, test } from 'vitest';
 import { live } from './live.ts';
 
 const LIVES = 150;
+const LIVES_WITH_EVICTIONS = 40;
 /** What even the few lives of the default run meet. */
 const COMMON = [
   'kills',
@@ -30,7 +31,13 @@ test.runIf(IS_FULL_SCALE)(
 );
 
 test.runIf(IS_FULL_SCALE)('a store that has used all of its segments finds its way out', async () => {
-  await forSeeds('life of a full store', 1, (seed) => live(seed, new Map(), true));
+  await forSeeds('life of a full store', 1, (seed) => live(seed, new Map(), 'fills segments'));
+});
+
+test.runIf(IS_FULL_SCALE)('an engine whose index evicts keys agrees with its model', async () => {
+  const met = new Map<string, number>();
+  await forSeeds('life with evictions', LIVES_WITH_EVICTIONS, (seed) => live(seed, met, 'evicts keys'));
+  expect(met.get('steps with evicted keys')).toBeGreaterThan(0);
 });
 
 test('an engine agrees with its model after every step of a life', async () => {

@@ -100,14 +100,16 @@ function commandOf([key, entry]: Change): SingleInput {
 
 /** Deletes all keys with a prefix, in their order and not atomically. */
 export function clear(life: Life, prefix: string): void {
-  const deletes = life.ledger.keys(prefix).map((key) => life.ledger.add([[key, undefined]]));
+  const keys = life.ledger.keys(prefix);
+  const deletes = keys.map((key) => life.ledger.add([[key, undefined]]));
   noteWrite(
     life,
     deletes.flatMap(({ changes }) => changes),
     deletes.flatMap(({ undo }) => undo),
   );
   try {
-    life.engine.clearSync({ prefix });
+    if (life.profile.evictsKeys) for (const key of keys) life.engine.deleteSync(key);
+    else life.engine.clearSync({ prefix });
   } catch (error) {
     if (errorCode(error) === 'STORAGE_FULL') throw error;
     life.expectRefusal(error);

@@ -33,7 +33,7 @@ export interface StoreOptions extends ThreadSurroundings {
   /** Maximum size of the hash index, in bytes. */
   readonly indexBytesMax: number;
   /**
-   * Memory budget of the hash index in bytes, half of it for footers that a thread caches; at least 64 KiB.
+   * Memory budget of the hash index in bytes, half of it for footers that a thread caches; at least 32 KiB.
    * Keys beyond it are evicted by whole segments, the oldest first, and found through the footers. Undefined
    * keeps all keys. Not available with an ordered index.
    */

@@ -14,7 +14,8 @@ test('a write that finds no space is refused, and nothing else is', async () => 
   const environment = nodeEnvironment();
   const create = vi.spyOn(environment.fileSystem, 'create');
   await using store = await SingleNodeEngine.open(
-    { dataDir, workerThreads: 0, memoryBudget: 2 ** 25 },
+    // This ballast is complete at once. One that grows in the background could get the failure that is meant for the log.
+    { dataDir, workerThreads: 0, memoryBudget: 2 ** 25, ballastBytes: 2 ** 17 },
     environment,
   );
   await using server = await serveStore({ store, port: 0, logLevel: 'silent' });

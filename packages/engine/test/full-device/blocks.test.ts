@@ -93,13 +93,14 @@ test.for(devices)('$name: deletes free space', async (device) => {
   await work(machine);
   const random = new SeededRandom(device.name);
   const order = isRandom ? random.shuffle(keys) : keys;
+  const deletionsPerSecond = Math.min(100, Math.ceil(MIB / valueBytes));
   let deleted = 0;
   while (engine.stats().readOnlyReason !== undefined && deleted < order.length) {
     const commands = order.slice(deleted, deleted + batch).map((key) => ({ type: 'delete', key }) as const);
     const answer = resultOfSync(() => engine.submitBatchSync(commands, { durability: 'disk' }));
     expect(answer, `deletion ${deleted} of ${order.length}`).toHaveLength(commands.length);
     deleted += commands.length;
-    if (deleted % 100 >= batch) continue;
+    if (deleted % deletionsPerSecond >= batch) continue;
     machine.advance(1000);
     await work(machine);
     // In the middle of all that, on a device that is as full as before.

@@ -76,8 +76,8 @@ describe('the ballast', () => {
     }
     const { ballastBytes, ballastBytesWanted } = engine.stats().space;
     expect(ballastBytes).toBe(ballastBytesWanted);
-    // What emptying a segment takes, and a 32nd of the log, up to a power of two.
-    expect(ballastBytes).toBe(2 ** 22 + 2 ** 18 + 2 ** 16 + 2 ** 18);
+    // What emptying a segment takes; and for deletions, their files and a 32nd of the log, up to a power of two.
+    expect(ballastBytes).toBe(2 ** 22 + 2 ** 18 + 2 ** 16 + (2 ** 16 + 2 ** 18));
     expect(sizes.size).toBeGreaterThan(3);
     await engine.close();
   });
@@ -349,8 +349,25 @@ describe('where others fill the device', () => {
       const engine = machine.open(SMALL);
       for (let index = 0; index < count; index += 1) put(engine, `key ${index}`, 100);
       leave(0);
-      expect(remove(engine, 'key 1'), `behind ${count} records`).toBe('removed');
+      expect(remove(engine, 'key 1'), `after ${count} records`).toBe('removed');
       await engine.close();
     }
   });
+
+  test.for([2 ** 16, 2 ** 18, undefined])(
+    'also from a short log whose live data takes all the space to empty a segment, with segments of %s bytes',
+    async (maxSegmentSize) => {
+      for (let count = 12; count < 28; count += 1) {
+        machine = new SimulatedMachine({ isManual: true });
+        const engine = machine.open({ maxSegmentSize, memoryBudget: 2 ** 20 });
+        for (let index = 0; index < count; index += 1) put(engine, `key ${index}`, 10_000);
+        await machine.runFor(2000);
+        leave(0);
+        expect(put(engine, 'more')).toBe('STORAGE_NO_SPACE');
+        for (let index = 0; index < count; index += 1)
+          expect(remove(engine, `key ${index}`), `deletion ${index} of ${count}`).toBe('removed');
+        await machine.runUntil(engine.close());
+      }
+    },
+  );
 });

@@ -54,9 +54,13 @@ function spaceForDeletions(logBytes: number): number {
 
 /**
  * Intended size of the ballast: space to empty the longest segment, with its length rounded up to a power of two, and a
- * share of the log for deletes.
+ * share of the log for deletes. Each of the two needs `filesBytes`, the result of {@link roomForFiles}.
  */
-export function ballastFor(segments: readonly { readonly bytes: number }[], maxSegmentSize: number): number {
+export function ballastFor(
+  segments: readonly { readonly bytes: number }[],
+  maxSegmentSize: number,
+  filesBytes: number,
+): number {
   let logBytes = 0;
   let longest = BALLAST_FIRST_BYTES;
   for (const { bytes } of segments) {
@@ -64,7 +68,8 @@ export function ballastFor(segments: readonly { readonly bytes: number }[], maxS
     longest = Math.max(longest, bytes);
   }
   const rounded = Math.min(maxSegmentSize, 2 ** Math.ceil(Math.log2(longest)));
-  return spaceToEmpty(rounded) + spaceForManifests(segments.length) + spaceForDeletions(logBytes);
+  const forFiles = Math.max(FILES_BYTES_MAX, 2 * filesBytes);
+  return spaceToEmpty(rounded, forFiles) + spaceForManifests(segments.length) + spaceForDeletions(logBytes);
 }
 
 /**

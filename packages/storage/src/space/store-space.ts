@@ -108,12 +108,7 @@ export class StoreSpace {
 
   /** Space for the files that come and go with a few writes. */
   get roomForFiles(): number {
-    const { fileSystem, directory, identity, segments } = this.#context;
-    this.#roomForFiles ??= roomForFiles(
-      identity.maxSegmentSize,
-      fileSystem.room?.(directory)?.blockBytes ?? BLOCK_BYTES,
-    );
-    return this.#roomForFiles + spaceForManifests(segments.inOrder.length);
+    return this.#filesBytes + spaceForManifests(this.#context.segments.inOrder.length);
   }
 
   /** Space needed to empty a segment with `liveBytes` of live records. */
@@ -381,6 +376,15 @@ export class StoreSpace {
     return fileSystem.room?.(directory)?.freeBytes;
   }
 
+  /** {@link roomForFiles} while the manifests are short. */
+  get #filesBytes(): number {
+    const { fileSystem, directory, identity } = this.#context;
+    return (this.#roomForFiles ??= roomForFiles(
+      identity.maxSegmentSize,
+      fileSystem.room?.(directory)?.blockBytes ?? BLOCK_BYTES,
+    ));
+  }
+
   get #held(): number {
     return this.#control.get(Field.ballastBytes);
   }
@@ -394,7 +398,10 @@ export class StoreSpace {
   }
 
   #wantedFor(segments: readonly SizedSegment[]): number {
-    return Math.min(this.#limit, ballastFor(segments, this.#context.identity.maxSegmentSize));
+    return Math.min(
+      this.#limit,
+      ballastFor(segments, this.#context.identity.maxSegmentSize, this.#filesBytes),
+    );
   }
 }
 

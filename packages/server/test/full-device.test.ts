@@ -1,13 +1,13 @@
 /**
  * Proves that reads and backups continue after a full device has rolled a write back, and that the error
- * names no file.
+ * names no file; and that the error of a revocation says whether the tokens have ended.
  */
-import { nodeEnvironment, SingleNodeEngine } from '@htkv/engine';
+import { CodedError, nodeEnvironment, SingleNodeEngine } from '@htkv/engine';
 import { serveStore } from '@htkv/server';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { freshDirectory } from './fresh-directory.ts';
-import { send } from './with-keys.ts';
+import { send, servedWithKeys } from './with-keys.ts';
 
 test('a write that finds no space is refused, and nothing else is', async () => {
   const dataDir = freshDirectory();
@@ -36,3 +36,31 @@ test('a write that finds no space is refused, and nothing else is', async () => 
   expect((await send(url, 'GET /values/new')).status).toBe(404);
   expect((await send(url, 'DELETE /values/old', undefined, { 'idempotency-key': 'k' })).status).toBe(204);
 });
+
+test.for([
+  ['STORAGE_NO_SPACE', 507],
+  ['STORAGE_FULL', 507],
+  ['STORAGE_CORRUPT', 500],
+] as const)(
+  'a revocation that fails with %s says once whether the tokens have ended',
+  async ([code, status]) => {
+    await using served = await servedWithKeys();
+    const { userId } = await served.auth.createUser('grace', 'a long password');
+    const [, token] = await served.auth.createApiKey(userId);
+    const submitBatch = served.engine.submitBatch.bind(served.engine);
+    const spy = vi.spyOn(served.engine, 'submitBatch');
+    for (const takesDeletions of [false, true]) {
+      spy.mockImplementation(async (commands, options) => {
+        if (takesDeletions && commands.every(({ type }) => type === 'delete'))
+          return submitBatch(commands, options);
+        throw new CodedError(code, 'refused');
+      });
+      const answer = await served.admin.send(`DELETE /admin/users/${userId}/keys`);
+      expect([answer.status, answer.text.match(/The tokens (have ended|may still be valid)/g)]).toEqual([
+        status,
+        [takesDeletions ? 'The tokens have ended' : 'The tokens may still be valid'],
+      ]);
+      expect((await served.auth.authenticateApiKey(token)) === undefined).toBe(takesDeletions);
+    }
+  },
+);

@@ -40,6 +40,11 @@ export function ownerOf(store: AuthStore, keyId: string, record: Uint8Array): st
   } catch (error) {
     if (errorCode(error) !== 'AUTH_RECORD_CORRUPT') throw error;
   }
+  return indexedOwnerOf(store, keyId);
+}
+
+/** The user in whose index an API key is. O(API keys). */
+export function indexedOwnerOf(store: AuthStore, keyId: string): string | undefined {
   const indexEntries = store.getPrefix(OWNED_KEYS_PREFIX).map(([key]) => idIn(key));
   const indexEntry = indexEntries.find((name) => name.endsWith(`/${keyId}`));
   return indexEntry?.slice(0, -keyId.length - 1);

@@ -7,9 +7,9 @@ import { CodedError, errorCode } from '@htkv/engine';
 
 import type { AuthStore } from '../base/auth-store.ts';
 import type { ServiceContext } from '../login/service-context.ts';
-import { apiKeyKey } from '../records/key-space.ts';
+import { apiKeyKey, ownedKey } from '../records/key-space.ts';
 import { beginKeyEpoch } from './key-epoch.ts';
-import { ownedKeyIds } from './owned-keys.ts';
+import { indexedOwnerOf, ownedKeyIds } from './owned-keys.ts';
 
 /** One API key, or all those of a user. */
 type Revoked = { readonly keyId: string } | { readonly userId: string };
@@ -21,7 +21,7 @@ const REMEDIES: ReadonlyMap<string | undefined, string> = new Map([
   ['STORAGE_FULL', 'free space in the store'],
 ]);
 
-/** Settles as `revocation` does. If that is with a fault of the store, it first tries to end the tokens, and the message says how that went. */
+/** Settles as `revocation` does. If that is with a fault of the store, it first tries to end the tokens, and the message and `details.haveTokensEnded` say how that went. */
 export async function revokeDespiteFaults<Result>(
   { store, emit }: ServiceContext,
   revoked: Revoked,
@@ -39,7 +39,7 @@ export async function revokeDespiteFaults<Result>(
       : 'The tokens may still be valid';
     const { code, message, details } = error as CodedError;
     throw new CodedError(code, `${message}. ${outcome}: ${remedy}, and repeat the call`, {
-      details,
+      details: { ...details, haveTokensEnded: hasEnded },
       cause: error,
     });
   }
@@ -47,19 +47,25 @@ export async function revokeDespiteFaults<Result>(
 
 /** A new epoch needs no range, and deletions need no space. */
 async function endTokens(store: AuthStore, revoked: Revoked): Promise<boolean> {
-  if ('keyId' in revoked) return succeeds(() => deleteRecord(store, revoked.keyId));
+  if ('keyId' in revoked) return succeeds(() => endKey(store, revoked.keyId));
   const { userId } = revoked;
   if (await succeeds(() => beginKeyEpoch(store, userId))) return true;
   return succeeds(async () => {
-    // An index entry stays, so that the repeated call finds the rest of its key.
-    for (const keyId of ownedKeyIds(store, userId)) await deleteRecord(store, keyId);
+    for (const keyId of ownedKeyIds(store, userId)) await endKey(store, keyId, userId);
   });
 }
 
-async function deleteRecord(store: AuthStore, keyId: string): Promise<void> {
+async function endKey(store: AuthStore, keyId: string, userId?: string): Promise<void> {
+  const remove = (key: Uint8Array): Promise<unknown> => store.submitBatch([{ type: 'delete', key }]);
   const key = apiKeyKey(keyId);
-  // A record that cannot be read accepts no token.
-  if (await succeeds(() => store.get(key))) await store.submitBatch([{ type: 'delete', key }]);
+  // The index entry stays, so that the repeated call finds the rest of its key.
+  if (await succeeds(() => store.get(key))) return void (await remove(key));
+  // A record that cannot be read accepts no token, nor can it be deleted. Without the index entry, neither does the older
+  // version that a salvage brings back.
+  await succeeds(async () => {
+    const ownerId = userId ?? indexedOwnerOf(store, keyId);
+    if (ownerId !== undefined) await remove(ownedKey(ownerId, keyId));
+  });
 }
 
 async function succeeds(attempt: () => unknown): Promise<boolean> {

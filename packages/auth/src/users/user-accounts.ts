@@ -143,7 +143,7 @@ export class UserAccounts {
     });
   }
 
-  /** Sets the password whatever is written concurrently. */
+  /** Sets the password whatever is written concurrently, so that the user can log in again. */
   async resetPassword(userId: string, password: Password, revokes: boolean): Promise<boolean> {
     const { store, hasher, options, secret, throttle, emit } = this.#context;
     const bytes = newPasswordBytes(password, options.passwordForm);
@@ -161,6 +161,7 @@ export class UserAccounts {
       const next: StoredUser = { ...current, passwordHash, passwordForm: options.passwordForm };
       const writes: readonly SingleInput[] = [
         userWrite(next, { ifVersion: entry.version }),
+        ...(name === undefined ? [] : restoredName(store, name, userId)),
         ...(nameTag === undefined ? [] : throttle.forgetAll(nameTag)),
         ...(revokes ? ownedKeyIds(store, userId).flatMap((keyId) => revocation(userId, keyId)) : []),
       ];
@@ -201,6 +202,18 @@ function freeName(store: AuthStore, indexName: string): Condition {
   const userId = decoder.decode(entry.value);
   if (!isUserId(userId) || store.get(userKey(userId)) !== undefined) throw usernameTaken();
   return { ifVersion: entry.version };
+}
+
+/** The write that gives a user's name its index entry again, if a salvage has lost it and nobody has taken the name since. */
+function restoredName(store: AuthStore, indexName: string, userId: string): readonly SingleInput[] {
+  const key = userNameKey(indexName);
+  try {
+    if (store.get(key) !== undefined) return [];
+  } catch (error) {
+    if (errorCode(error) === 'STORAGE_CORRUPT') return [];
+    throw error;
+  }
+  return [{ type: 'set', key, value: encoder.encode(userId), ifAbsent: true }];
 }
 
 /** The index entries of the user's name. O(1), but O(users) if the record is damaged. */

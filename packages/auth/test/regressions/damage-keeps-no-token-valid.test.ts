@@ -4,7 +4,7 @@ import { join } from 'node:path';
 
 import { AuthService, type AuthStore, type ReplicatedAuthStore } from '@htkv/auth';
 import { AesGcmEncryptor } from '@htkv/crypto';
-import { CodedError, SingleNodeEngine } from '@htkv/engine';
+import { CodedError, salvageWrites, SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
 import { freshDirectory } from '../fresh-directory.ts';
@@ -196,6 +196,51 @@ test('a token is refused if a salvage has lost the index entry by which a revoca
   await engine.delete(`auth/apikey_by_user/${userId}/${keyId}`);
   expect(await auth.deleteUser(userId)).toBe(true);
   expect(await auth.authenticateApiKey(token)).toBeUndefined();
+});
+
+test.for(Object.entries(REVOCATIONS))(
+  '%s ends a token whose record is damaged so that a salvage does not bring it back',
+  async ([, revoke]) => {
+    const original = freshDirectory();
+    const first = await SingleNodeEngine.open({ dataDir: original, ...CONFIG });
+    const { userId } = await authOf(first).createUser('ada', PASSWORD);
+    const [{ keyId }, token] = await authOf(first).createApiKey(userId);
+    await authOf(first).updateApiKey(keyId, { label: 'the version that is damaged' });
+    await first.checkpoint();
+    await first.close();
+
+    const dataDir = damagedCopy(original, [`apikey/${keyId}`]);
+    const damaged = await SingleNodeEngine.open({ dataDir, ...CONFIG });
+    await expect(revoke(authOf(asFullStore(damaged)), userId, [keyId])).rejects.toMatchObject({
+      details: { haveTokensEnded: true },
+    });
+    await damaged.close();
+
+    await using engine = await SingleNodeEngine.open({ dataDir: freshDirectory(), ...CONFIG });
+    for (const { writes } of salvageWrites(dataDir)) {
+      for (const { key, value } of writes) {
+        if (value === undefined) engine.deleteSync(key);
+        else engine.putSync(key, value);
+      }
+    }
+    expect(engine.has(`auth/apikey/${keyId}`)).toBe(true);
+    expect(await authOf(engine).authenticateApiKey(token)).toBeUndefined();
+  },
+);
+
+test.for([
+  ['restores the lost entry of a name', false],
+  ['leaves a name to the user who has taken it since', true],
+] as const)('a reset of the password %s', async ([, isTaken]) => {
+  await using engine = await SingleNodeEngine.open({ dataDir: freshDirectory(), ...CONFIG });
+  const auth = authOf(engine);
+  const first = await auth.createUser('ada', PASSWORD);
+  await engine.delete('auth/user_by_name/ada');
+  const { userId } = isTaken ? await auth.createUser('ada', PASSWORD) : first;
+  expect(await auth.resetPassword(first.userId, 'another password')).toBe(true);
+  expect(await auth.findUser('ada')).toMatchObject({ userId });
+  expect(await auth.verifyPassword('ada', 'another password')).toBe(!isTaken);
+  await auth.settled();
 });
 
 test('a cached token is refused within a second after its user is lost', async () => {

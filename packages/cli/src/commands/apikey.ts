@@ -16,7 +16,7 @@ import { confirmOrRefuse } from '../context/prompts.ts';
 import { confirmDone, say } from '../context/say.ts';
 import { readableTime, tableOf } from '../print/plain-table.ts';
 import { changeUsers, readUsersOf, usersLocation } from '../store/auth-store.ts';
-import { reportDamaged, shownKey, userNamed, type ShownKey } from '../store/users.ts';
+import { reportDamaged, shownKey, userIdOf, type ShownKey } from '../store/users.ts';
 import { apiKeyNotFound } from '../terminal/failure.ts';
 import { withoutControls } from '../terminal/printable.ts';
 import { describeUpdate, gathered, SCOPE_HELP, UPDATE_EXAMPLE } from './apikey-update.ts';
@@ -72,7 +72,7 @@ function describeCreate(create: Command, context: CommandContext): void {
       const location = usersLocation(command, context);
       const { label, scope: scopes, expires: expiresAt } = words;
       const issued = await changeUsers(location, false, async (auth) => {
-        const { userId } = await userNamed(auth, nameOrId);
+        const userId = await userIdOf(auth, nameOrId);
         return auth.createApiKey(userId, label, { scopes, expiresAt });
       });
       await printIssued(context, words, issued);
@@ -93,7 +93,7 @@ function describeList(list: Command, context: CommandContext): void {
       const damaged: unknown[] = [];
       const keys = await readUsersOf(
         location,
-        async (auth) => auth.listApiKeys((await userNamed(auth, nameOrId)).userId),
+        async (auth) => auth.listApiKeys(await userIdOf(auth, nameOrId)),
         (error) => damaged.push(error),
       );
       await printKeys(context, words, keys);
@@ -143,7 +143,7 @@ function describeRevoke(revoke: Command, context: CommandContext): void {
       if (words.all === true) {
         await confirmOrRefuse(context, 'End all API keys of this user now?', words.yes === true);
         const revoked = await changeUsers(location, false, async (auth) =>
-          auth.revokeApiKeys((await userNamed(auth, keyId)).userId),
+          auth.revokeApiKeys(await userIdOf(auth, keyId)),
         );
         if (words.json === true) await context.stdout.writeJson({ revoked });
         else await confirmDone(context, `${revoked} revoked, on disk`);

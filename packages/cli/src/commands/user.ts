@@ -14,7 +14,7 @@ import {
 import { confirmOrRefuse, SecretReader } from '../context/prompts.ts';
 import { confirmDone } from '../context/say.ts';
 import { changeUsers, usersLocation } from '../store/auth-store.ts';
-import { shownUser, userNamed } from '../store/users.ts';
+import { shownUser, userIdOf } from '../store/users.ts';
 import { passwordWrong, usage, userNotFound } from '../terminal/failure.ts';
 import { describeListUsers } from './list-users.ts';
 import { describeUserImport, IMPORT_EXAMPLE } from './user-import.ts';
@@ -84,7 +84,7 @@ function describePasswd(passwd: Command, context: CommandContext): void {
       const next = await reader.read('the new password', true);
       const changed = await changeUsers(location, false, async (auth) => {
         if (old !== undefined) return auth.changePassword(user, old, next, { revokeApiKeys });
-        return auth.resetPassword((await userNamed(auth, user)).userId, next, { revokeApiKeys });
+        return auth.resetPassword(await userIdOf(auth, user), next, { revokeApiKeys });
       });
       if (!changed) throw old === undefined ? userNotFound() : passwordWrong();
       if (words.json === true) await context.stdout.writeJson({ changed });
@@ -107,7 +107,7 @@ function describeDelete(remove: Command, context: CommandContext): void {
       const deleted = await changeUsers(location, false, async (auth) => {
         // By the id first, which also deletes a user whose record is damaged.
         if (await auth.deleteUser(nameOrId)) return nameOrId;
-        const { userId } = await userNamed(auth, nameOrId);
+        const userId = await userIdOf(auth, nameOrId);
         await auth.deleteUser(userId);
         return userId;
       });

@@ -7,6 +7,7 @@ import type {
   RotateOptions,
   UserRecord,
 } from '@htkv/auth';
+import { errorCode } from '@htkv/engine';
 
 import type { CommandContext } from '../context/command-context.ts';
 import { errorLine, userNotFound } from '../terminal/failure.ts';
@@ -15,6 +16,9 @@ export type ShownUser = Pick<UserRecord, 'userId' | 'username' | 'createdAt' | '
 export type ShownKey = Omit<ApiKeyRecord, 'metadata'>;
 type Password = Parameters<AuthService['createUser']>[1];
 type PasswordOptions = Parameters<AuthService['resetPassword']>[2];
+
+const USER_ID = /^usr-[0-9a-f]{16}$/;
+const DAMAGE: ReadonlySet<string | undefined> = new Set(['STORAGE_CORRUPT', 'AUTH_RECORD_CORRUPT']);
 
 /** What commands do with users and API keys, wherever these are. The calls are those of an `AuthService`. */
 export interface Users {
@@ -44,12 +48,17 @@ export async function reportDamaged({ stderr }: CommandContext, damaged: readonl
 }
 
 /**
- * The user with that id or name. Throws `AUTH_USER_NOT_FOUND`. The id is tried first: a user may choose another
+ * The id of the user with that id or name. Throws `AUTH_USER_NOT_FOUND`. The id is tried first: a user may choose another
  * user's id as a name, but ids cannot be chosen.
  */
-export async function userNamed(auth: Users, nameOrId: string): Promise<ShownUser> {
-  const user = (await auth.getUser(nameOrId)) ?? (await auth.findUser(nameOrId));
-  if (user !== undefined) return user;
+export async function userIdOf(auth: Users, nameOrId: string): Promise<string> {
+  const byId = await auth.getUser(nameOrId).catch((error: unknown) => {
+    // The API keys of a damaged user can be listed and revoked.
+    if (DAMAGE.has(errorCode(error)) && USER_ID.test(nameOrId)) return { userId: nameOrId };
+    throw error;
+  });
+  const user = byId ?? (await auth.findUser(nameOrId));
+  if (user !== undefined) return user.userId;
   throw userNotFound();
 }
 

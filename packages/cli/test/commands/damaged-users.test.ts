@@ -18,6 +18,7 @@ test('what is damaged is named after the rest of the list, and deleted by its id
   const keys = [];
   for (const label of ['one', 'two'])
     keys.push((await run(['apikey', 'create', 'ada', '--label', label])).stdout.slice(0, 20));
+  const bobsKey = (await run(['apikey', 'create', 'bob'])).stdout.slice(0, 20);
   const engine = await SingleNodeEngine.open({ dataDir });
   await engine.put(`auth/user/${bob}`, 'damaged');
   await engine.put(`auth/apikey/${keys[1]}`, 'damaged');
@@ -34,6 +35,11 @@ test('what is damaged is named after the rest of the list, and deleted by its id
   expect(listed).toMatchObject({ code: 1, stderr: named(keys[1]!) });
   expect(listed.stdout).toMatch(/^key-\S+\tone\t.*\n$/);
   expect(await run(['apikey', 'revoke', '--yes', keys[1]!])).toMatchObject({ code: 0 });
+  expect((await run(['apikey', 'list', bob])).stdout).toContain(bobsKey);
+  expect(await run(['apikey', 'revoke', '--all', '--yes', '--json', bob])).toMatchObject({
+    code: 0,
+    stdout: '{"revoked":1}\n',
+  });
   expect(await run(['user', 'delete', '--yes', bob])).toMatchObject({ code: 0 });
   expect(await run(['user', 'list'])).toMatchObject({ code: 0, stderr: '' });
   expect(await run(['apikey', 'list', 'ada'])).toMatchObject({ code: 0, stderr: '' });

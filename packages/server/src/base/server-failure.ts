@@ -1,5 +1,5 @@
 /** The response to a request that was refused or failed: status, and `{ error, code }`. */
-import { errorCode } from '@htkv/engine';
+import { errorCode, type CodedError } from '@htkv/engine';
 import type { FastifyError, FastifyReply, FastifyRequest } from 'fastify';
 
 import { HttpFailure } from './http-failure.ts';
@@ -74,14 +74,28 @@ export function answerTo(error: unknown): Answer {
   const code = errorCode(error) ?? 'INTERNAL_ERROR';
   const { message, statusCode = 500 } = error as FastifyError;
   const status = STATUS_OF_STORE[code];
-  if (status !== undefined) return { status, code, message: PUBLIC_MESSAGES[code] ?? message };
+  if (status !== undefined) {
+    const replaced = PUBLIC_MESSAGES[code];
+    return { status, code, message: replaced === undefined ? message : replaced + remarkOnTokens(error) };
+  }
   if (statusCode >= 400 && statusCode < 500) {
     const reported = statusCode === 415 ? 'expected the header Content-Type: application/json' : message;
     return { status: statusCode, code: REFUSALS[statusCode] ?? 'SERVER_REQUEST_INVALID', message: reported };
   }
   // The message may name files of this machine; it is in the log.
   const reported = code.startsWith('FST_') ? 'INTERNAL_ERROR' : code;
-  return { status: 500, code: reported, message: 'the server failed; its log says more' };
+  return {
+    status: 500,
+    code: reported,
+    message: `the server failed; its log says more${remarkOnTokens(error)}`,
+  };
+}
+
+/** A revocation that fails may have ended the tokens. A message that replaces its own has to say so too. */
+function remarkOnTokens(error: unknown): string {
+  const haveEnded = (error as Partial<CodedError>).details?.['haveTokensEnded'];
+  if (haveEnded === undefined) return '';
+  return haveEnded === true ? '. The tokens have ended all the same' : '. The tokens may still be valid';
 }
 
 export function sendFailure(error: unknown, request: FastifyRequest, reply: FastifyReply): FastifyReply {

@@ -29,6 +29,7 @@ const RUNS_TESTS_ITSELF = Number.parseInt(process.versions.node, 10) >= 24;
 
 /** Puts `dist` behind the names of the packages. */
 const BUILT = '--conditions=built';
+const BUILT_FOR_VITE = { resolve: { conditions: ['built', 'node'] } };
 
 /** Each group has processes of its own, which load its code once and take file after file. So none of them grows large. */
 const GROUPS = {
@@ -53,7 +54,7 @@ const KINDS: Readonly<Record<string, string>> = {
  * `--mode long`     runs the files named `*.long.test.ts` and `*.sweep.test.ts` in the same way; `packages/repo-tests/runner/run-long.ts` gives each its time.
  * `--mode release`  runs those named `*.release.test.ts`, one after the other: they take minutes, or need a quiet machine.
  * `--mode browser`  runs those named `*.browser.test.ts` on `dist`: they need Chromium.
- * `--mode built`    runs all tests with `dist` behind the names of the packages, so that what is published is what
+ * `--mode built`    runs the given tests with `dist` behind the names of the packages, so that what is published is what
  *                   was tested. `.ci/test-built.ts` does so, and in the threads that tests start.
  */
 export default defineConfig(({ mode }) => {
@@ -77,7 +78,7 @@ export default defineConfig(({ mode }) => {
   // What hangs is told from what is slow on a machine that is busy with other things. The long run has a clock of its own.
   const timeoutMs = kind === undefined || mode === 'browser' ? 600_000 : 24 * 3_600_000;
   return {
-    ssr: mode === 'built' ? { resolve: { conditions: ['built', 'node'] } } : {},
+    ssr: mode === 'built' ? BUILT_FOR_VITE : {},
     test: {
       env: {
         HTKV_SEED: process.env['HTKV_SEED'] ?? commit(),
@@ -103,6 +104,7 @@ export default defineConfig(({ mode }) => {
 function shared(name: string, include: string[], isBuilt: boolean): TestProjectInlineConfiguration {
   return {
     extends: true,
+    ...(isBuilt && { ssr: BUILT_FOR_VITE }),
     test: {
       name,
       include,

@@ -1,7 +1,8 @@
 /**
  * Gate: what is built does what its sources do. Runs the tests of what bundling can break on `dist`, on Node 22: entry points, classes
  * of errors across packages, the code of worker threads, the files of the console, and the programs. With the argument
- * `everywhere` it runs all tests on every supported Node.
+ * `everywhere` it runs all tests on every supported Node, each on `dist` unless it imports a source by its path: such a test would
+ * otherwise change one copy of a module, and run another.
  */
 import { testFilesOf } from '../packages/repo-tests/runner/dear-tests.ts';
 import { nodeRuntimes } from './node-runtimes.ts';
@@ -26,11 +27,11 @@ await runScript(() => {
   // The tests are TypeScript, which the very oldest does not run.
   const runtimes = nodeRuntimes().slice(1);
   const isEverywhere = process.argv[2] === 'everywhere';
-  const options = ['--mode=built', '--reporter=dot', ...(isEverywhere ? [] : BREAKABLE.flatMap(testFilesOf))];
+  const options = isEverywhere ? ['--mode=all'] : ['--mode=built', ...BREAKABLE.flatMap(testFilesOf)];
   for (const { version, path } of isEverywhere ? runtimes : runtimes.slice(0, 1)) {
     console.log(`Node ${version}`);
-    runCommand(path, ['node_modules/vitest/vitest.mjs', 'run', ...options], {
-      environment: isEverywhere ? { ...environment, HTKV_SCALE: '1' } : environment,
+    runCommand(path, ['node_modules/vitest/vitest.mjs', 'run', '--reporter=dot', ...options], {
+      environment: isEverywhere ? { ...process.env, HTKV_SCALE: '1' } : environment,
       show: true,
     });
   }

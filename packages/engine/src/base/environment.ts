@@ -24,15 +24,15 @@ export interface Environment {
    * saves the last writes.
    */
   readonly atExit?: (task: () => void) => () => void;
-  /** Lower limits in bytes for the hash index and the ordered index, which a simulation can reach with few keys. */
-  readonly storeLimits?:
-    | {
-        readonly indexBytesMax?: number;
-        readonly orderedBytesMax?: number;
-        /** @internal Replaces the option of this name, whose minimum holds thousands of keys. */
-        readonly indexMemoryBudget?: number;
-      }
-    | undefined;
+  readonly storeLimits?: StoreLimits | undefined;
+}
+
+/** Lower limits in bytes for the hash index and the ordered index, which a simulation can reach with few keys. */
+interface StoreLimits {
+  readonly indexBytesMax?: number;
+  readonly orderedBytesMax?: number;
+  /** @internal Replaces the option of this name, whose minimum holds thousands of keys. */
+  readonly indexMemoryBudget?: number;
 }
 
 /** The real machine. */

@@ -1,11 +1,13 @@
 /**
  * Gate: what is built does what its sources do. Runs the tests of what bundling can break on `dist`, on Node 22: entry points, classes
- * of errors across packages, the code of worker threads, the files of the console, and the programs. With the argument
- * `everywhere` it runs all tests on every supported Node, each on `dist` unless it imports a source by its path: such a test would
- * otherwise change one copy of a module, and run another.
+ * of errors across packages, the code of worker threads, the files of the console, and the programs. On the newest Node it runs those
+ * of streams, which change between versions.
+ *
+ * With the argument `everywhere` it runs all tests on every supported Node, each on `dist` unless it imports a source by its path: such
+ * a test would otherwise change one copy of a module, and run another.
  */
 import { testFilesOf } from '../packages/repo-tests/runner/dear-tests.ts';
-import { nodeRuntimes } from './node-runtimes.ts';
+import { nodeRuntimes, type NodeRuntime } from './node-runtimes.ts';
 import { runCommand, runScript } from '../packages/repo-tests/runner/run-command.ts';
 
 /** Below `packages` and `apps`. Each has to match a file. */
@@ -20,19 +22,33 @@ const BREAKABLE = [
   'sharding/test/threads/threads',
 ];
 
+const OF_STREAMS = [
+  'client/test/connection/connection',
+  'server/test/{access/request-bodies,routes/batches,routes/transfers}',
+];
+
 /** Threads and processes that tests start take what is published as well. Counts are not what this gate is about. */
 const environment = { ...process.env, NODE_OPTIONS: '--conditions=built', HTKV_SCALE: '0.1' };
+
+function runTests(
+  { version, path }: NodeRuntime,
+  options: readonly string[],
+  variables: NodeJS.ProcessEnv,
+): void {
+  console.log(`Node ${version}`);
+  runCommand(path, ['node_modules/vitest/vitest.mjs', 'run', '--reporter=dot', ...options], {
+    environment: variables,
+    show: true,
+  });
+}
 
 await runScript(() => {
   // The tests are TypeScript, which the very oldest does not run.
   const runtimes = nodeRuntimes().slice(1);
-  const isEverywhere = process.argv[2] === 'everywhere';
-  const options = isEverywhere ? ['--mode=all'] : ['--mode=built', ...BREAKABLE.flatMap(testFilesOf)];
-  for (const { version, path } of isEverywhere ? runtimes : runtimes.slice(0, 1)) {
-    console.log(`Node ${version}`);
-    runCommand(path, ['node_modules/vitest/vitest.mjs', 'run', '--reporter=dot', ...options], {
-      environment: isEverywhere ? { ...process.env, HTKV_SCALE: '1' } : environment,
-      show: true,
-    });
+  if (process.argv[2] === 'everywhere') {
+    for (const runtime of runtimes) runTests(runtime, ['--mode=all'], { ...process.env, HTKV_SCALE: '1' });
+    return;
   }
+  runTests(runtimes[0]!, ['--mode=built', ...BREAKABLE.flatMap(testFilesOf)], environment);
+  runTests(runtimes.at(-1)!, ['--mode=built', ...OF_STREAMS.flatMap(testFilesOf)], environment);
 });

@@ -123,8 +123,11 @@ export class RequestBodies {
       done(error as Error);
       return;
     }
-    if (declared !== undefined && raw.complete) {
-      done(null, (raw.read() as Buffer | null) ?? Buffer.alloc(0));
+    if (raw.complete && raw.readableLength === declared) {
+      // Without a size, Node 26 returns only the first chunk. The second call ends the stream.
+      const body = (raw.read(declared) as Buffer | null) ?? Buffer.alloc(0);
+      raw.read();
+      done(null, body);
       return;
     }
     if (declared !== undefined && declared > SMALL_BYTES) whole = Buffer.allocUnsafeSlow(declared);

@@ -299,6 +299,7 @@ export class CheckpointRun {
       lastSequence: control.get(Field.lastSequence),
       nextValueId,
       isPartial: index.cold?.isAnyMissing === true ? 1 : 0,
+      heldSegmentId: control.get(Field.heldSegmentId),
     };
     return { header, segments };
   }

@@ -310,7 +310,10 @@ export class SegmentEvacuation {
     // A separate value may be removed before the segment is, and recovery would miss it, so a delete replaces
     // the record.
     if (head.separated || fateOf(endingOf(head), horizon) !== 'drop') return false;
-    if (control.get(Field.droppingKeys) === 0) control.set(Field.droppingKeys, 1);
+    if (control.get(Field.droppingKeys) === 0) {
+      control.stage(Field.heldSegmentId, this.segment.segmentId);
+      control.set(Field.droppingKeys, 1);
+    }
     // The ordered index comes first: if this thread dies in between, ranges must not list a key that no
     // record will ever remove.
     index.ordered.remove(this.#key(from, head), head.system);

@@ -33,7 +33,8 @@ const HEADER = {
   nextValueId: 8,
   isPartial: 4,
   systemKeys: 8,
-  reserved: 48,
+  heldSegmentId: 8,
+  reserved: 40,
   checksum: 4,
 } as const;
 export const checkpointHeaderLayout: Layout<keyof typeof HEADER> = defineLayout(256, HEADER);
@@ -101,6 +102,8 @@ export interface CheckpointHeader {
   readonly nextValueId: number;
   /** 1 if some keys have no cell and are found through the footers of their segments; else 0. */
   readonly isPartial: number;
+  /** A segment from which compaction has dropped keys: all its other keys have a cell. 0 for none. */
+  readonly heldSegmentId: number;
 }
 
 /** A segment at the end of a checkpoint. */

@@ -24,6 +24,7 @@ import {
   previousAt,
   RecordFlag,
   recordKey,
+  systemAt,
   unitsAt,
 } from '../format/record.ts';
 import { ExpiryTimes, keptExpiry } from '../index/expiry/expiry-times.ts';
@@ -33,11 +34,13 @@ import type { LookupKey } from '../index/hash/lookup-key.ts';
 import type { IndexContext } from '../index/index-context.ts';
 import type { LogReader } from '../index/reader/log-reader.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
+import { OldestTombstones } from './oldest-tombstones.ts';
 
 /** The counts stated in a checkpoint. */
 export interface ExpectedCheckpoint extends RecoveredCounts {
   readonly cellCount: number;
   readonly isPartial: number;
+  readonly heldSegmentId: number;
 }
 
 /** Instead of a cell's word: there is no cell. */
@@ -64,6 +67,9 @@ export class IndexBuilder {
   /** Number of keys of a partial checkpoint that have no cell; undefined if all keys have one. */
   #keysWithoutCell: number | undefined;
   #checkpointKeys = 0;
+  #heldSegmentId = 0;
+  /** Set after the end of a partial checkpoint, unless all keys of the oldest segment have a cell. */
+  #oldestTombstones: OldestTombstones | undefined;
   /** Hash and mark of the chains whose cell was not found yet, by the address of their newest record. */
   readonly #unmatched = new Map<number, number>();
   /** Addresses of replaced records from before the end of the checkpoint; see {@link countUnread}. */
@@ -108,6 +114,7 @@ export class IndexBuilder {
     this.#expiryTimes = new ExpiryTimes();
     this.#loadedMark = 0;
     this.#keysWithoutCell = undefined;
+    this.#oldestTombstones = undefined;
   }
 
   /** Makes space for `count` more keys. */
@@ -120,6 +127,7 @@ export class IndexBuilder {
     const { keys, deletedKeys, keysWithDeadline, cellCount, isPartial } = expected;
     this.#loader.expect(Math.min(keys, cellCount));
     this.#checkpointKeys = keys;
+    this.#heldSegmentId = expected.heldSegmentId;
     this.#keysWithoutCell = isPartial === 1 ? 0 : undefined;
     this.#deletedKeys = deletedKeys;
     this.#keysWithDeadline = keysWithDeadline;
@@ -148,6 +156,7 @@ export class IndexBuilder {
     const { words } = image;
     const loader = this.#loader;
     const { addresses } = this.#segments;
+    const canFill = this.#oldestTombstones === undefined;
     for (let index = 0; index < offsets.length; index += 1) {
       if (index % GROUP === 0) this.#lookAhead(words, offsets, index);
       // The loader replaces its table when that has to grow.
@@ -159,7 +168,7 @@ export class IndexBuilder {
       let word = loader.start(hash);
       while (cells[word] !== 0 && cells[word] !== hash) word = loader.after(word);
       const isNew = cells[word] === 0 && previousAt(words, at) === 0 && markOf(words, at) === 0;
-      if (isNew && loader.fill(word, hash, address, unitsAt(words, at))) continue;
+      if (isNew && canFill && loader.fill(word, hash, address, unitsAt(words, at))) continue;
       this.#takeOne(image, offset, address);
     }
   }
@@ -189,9 +198,10 @@ export class IndexBuilder {
     if (cell === NOWHERE && isShared) cell = this.#cellOfKey(image, offset, hash);
     const units = unitsAt(words, at);
     if (cell === NOWHERE) {
-      if (previous !== 0 && this.#keysWithoutCell !== undefined) {
+      const replaced = previous >>> 0 || (this.#oldestTombstones?.find(hash, keyAt(image, offset)) ?? 0);
+      if (replaced !== 0 && this.#keysWithoutCell !== undefined) {
         this.#keysWithoutCell -= 1;
-        this.#unreadCold.push(previous >>> 0);
+        this.#unreadCold.push(replaced);
       }
       loader.insert(hash, address, mark, units);
     } else {
@@ -260,18 +270,18 @@ export class IndexBuilder {
       this.#loader.insert(hashAndMark | 0, address, Math.floor(hashAndMark / WORD), 0);
     }
     this.#unmatched.clear();
-    if (this.#keysWithoutCell !== undefined)
-      this.#keysWithoutCell = Math.max(0, this.#checkpointKeys - this.#loader.used);
+    if (this.#keysWithoutCell === undefined) return;
+    this.#keysWithoutCell = Math.max(0, this.#checkpointKeys - this.#loader.used);
+    if (this.#segments.inOrder[0]?.segmentId !== this.#heldSegmentId)
+      this.#oldestTombstones = new OldestTombstones(this.#segments);
   }
 
   /**
    * Finds the cell of a record's key, if cells with its hash have other addresses than the one that it
    * replaces.
    */
-  #cellOfKey({ bytes, view }: LogImage, offset: number, hash: number): number {
-    const head = decodeRecordHeader(view, offset);
-    assert(head !== undefined, 'a valid record has a header');
-    this.#lookup.load(recordKey(bytes, offset, head), head.system);
+  #cellOfKey(image: LogImage, offset: number, hash: number): number {
+    this.#lookup.load(keyAt(image, offset), systemAt(image.words, offset >>> 2));
     const loader = this.#loader;
     const { cells } = loader;
     for (let word = loader.start(hash); cells[word] !== 0; word = loader.after(word)) {
@@ -327,6 +337,13 @@ export class IndexBuilder {
       this.#expiryTimes?.set(address, keptExpiry(expiryAt(words, at)!, system));
     }
   }
+}
+
+/** Key of the record at `offset`; borrowed from the image. */
+function keyAt({ bytes, view }: LogImage, offset: number): Uint8Array {
+  const head = decodeRecordHeader(view, offset);
+  assert(head !== undefined, 'a valid record has a header');
+  return recordKey(bytes, offset, head);
 }
 
 /** Mark of the record at word `at`. A delete has no expiry time. */

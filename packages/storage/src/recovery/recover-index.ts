@@ -32,6 +32,8 @@ export interface RecoveredIndex {
   readonly checkpointEnd: LogPosition | undefined;
   /** Whether some keys have no cell in the checkpoint. */
   readonly isPartial: boolean;
+  /** The segment from which compaction had dropped keys by the end of the checkpoint; 0 for none. */
+  readonly heldSegmentId: number;
   /** Why the checkpoint that the manifest lists was not used. */
   readonly checkpointRefusal: string | undefined;
   /** Why the ordered index beside the checkpoint is not used. */
@@ -46,6 +48,7 @@ export const NOTHING_FOUND: RecoveredIndex = {
   checkpointBytes: 0,
   checkpointEnd: undefined,
   isPartial: false,
+  heldSegmentId: 0,
   checkpointRefusal: undefined,
   orderRefusal: undefined,
 };
@@ -73,6 +76,8 @@ export function recoverIndex(source: RecoverySource): RecoveredIndex {
   const found = fromCheckpoint(source, index) ?? fromLog(source, index);
   context.index.restore(index.counts, index.expiryTimes);
   const { control } = context;
+  const held = context.segments.inLog.find(({ segmentId }) => segmentId === found.heldSegmentId);
+  if (held !== undefined) cold?.hold(held);
   if (cold !== undefined && found.isPartial) cold.expectMissing(found.checkpointEnd!.segmentId);
   const kept = cold === undefined ? loader : newLoader();
   if (cold !== undefined) keepHotCells(loader, kept, identity.indexLoadFactor, cold, context.shared);
@@ -86,6 +91,7 @@ export function recoverIndex(source: RecoverySource): RecoveredIndex {
     Field.bytesOpened,
     context.segments.inOrder.reduce((sum, segment) => sum + segment.bytes, 0),
   );
+  control.stage(Field.heldSegmentId, found.heldSegmentId);
   control.stage(Field.checkpointId, found.checkpointId);
   control.stage(Field.checkpointEndSegment, found.checkpointEnd?.segmentId ?? 0);
   control.stage(Field.checkpointEndBytes, found.checkpointEnd?.bytes ?? 0);
@@ -121,6 +127,7 @@ function fromCheckpoint(source: RecoverySource, index: IndexBuilder): RecoveredI
         checkpointBytes: checkpoint.fileBytes,
         checkpointEnd: checkpoint.header.end,
         isPartial,
+        heldSegmentId: checkpoint.header.heldSegmentId,
         checkpointRefusal: refusal,
         orderRefusal,
       };

@@ -152,6 +152,11 @@ export const Field = {
   timesFull: 68,
   /** `segmentsEmptied` at the time of the checkpoint. */
   checkpointSegmentsEmptied: 69,
+  /**
+   * The last segment from which compaction has dropped keys; 0 for none. Its footer still lists them, so none of its keys may be
+   * evicted while it is in the log, also after a restart.
+   */
+  heldSegmentId: 70,
 } as const;
 
 /**
@@ -163,4 +168,4 @@ export const FillingState = { none: 0, underWay: 1, ending: 2 } as const;
 export const RECORD_FIELDS = 16;
 
 /** Number of fields in the block. */
-export const STORE_FIELDS = 70;
+export const STORE_FIELDS = 71;

@@ -147,6 +147,7 @@ const checkpoint: CheckpointHeader = {
   lastSequence: 2,
   nextValueId: most,
   isPartial: 1,
+  heldSegmentId: most,
 };
 
 const checkpointSegments = [

@@ -14,7 +14,7 @@
  * lock, and a version counter changes before the first cell is removed and before a segment is no
  * longer searched. So a reader that finds the counter unchanged has searched every segment that could hold
  * the key. Compaction copies a segment's records once all its keys are back; the segment is not searched from
- * then on, so what compaction drops stays dropped.
+ * then on, so what compaction drops stays dropped. A checkpoint names such a segment, and recovery holds it again.
  *
  * Keys with an expiry time are not evicted, because expired keys are found through the table.
  */
@@ -184,12 +184,12 @@ export class ColdKeys implements CellKeeper {
 
   /**
    * For recovery: marks the sealed segments up to the one with id `segmentId`, whose keys may be missing in
-   * the table.
+   * the table unless they are held.
    */
   expectMissing(segmentId: number): void {
     for (const segment of this.#context.segments.inLog) {
-      const isSealed = segment.state === SegmentState.sealed;
-      if (isSealed && segment.segmentId <= segmentId)
+      const isHeld = this.#states[segment.slot] === ColdState.held;
+      if (segment.state === SegmentState.sealed && !isHeld && segment.segmentId <= segmentId)
         Atomics.store(this.#states, segment.slot, ColdState.missing);
     }
     this.#raiseVersion();

@@ -13,7 +13,7 @@ import type { IndexEntries } from '../../format/sparse-index.ts';
 import type { PageRing } from '../../segment/page-ring.ts';
 import type { Segment } from '../../segment/segment.ts';
 import { collectEntries, sortedByHash } from './collect-entries.ts';
-import { SegmentLookup } from './segment-lookup.ts';
+import { SegmentLookup, type RangedReads } from './segment-lookup.ts';
 
 /** Figures of one thread since it opened the store. */
 export interface FooterStats {
@@ -168,7 +168,7 @@ function entriesOf(segment: Segment, ring: PageRing): IndexEntries {
   throw corrupt(segment.path, 0, 'records that match their checksums', 'other bytes');
 }
 
-function sourceOf(segment: Segment): Parameters<typeof SegmentLookup.open>[0] {
+export function sourceOf(segment: Segment): RangedReads {
   return {
     path: segment.path,
     size: () => segment.file.size(),

@@ -92,6 +92,15 @@ export class ColdTrial {
     if (pass.report.damages.length > 0) throw pass.report.damages[0]!;
   }
 
+  /** Abandons a pass of compaction once it has dropped keys, and before it removes their segment. False if it drops none. */
+  dropKeys(): boolean {
+    const dropped = (): number => this.store.stats().compaction.keysDropped;
+    const before = dropped();
+    const pass = this.store.compactor.begin(true);
+    while (dropped() === before) if (!pass.step()) return false;
+    return true;
+  }
+
   commit(): void {
     this.store.commit(true);
     this.#undo = [];

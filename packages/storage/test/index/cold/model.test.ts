@@ -29,6 +29,7 @@ test.for(['first', 'second', 'third', 'fourth'])('what a map holds, seed %s', (s
     else if (choice < 974) trial.commitWithoutRoom();
     else if (choice < 984) trial.slice();
     else if (choice < 986) {
+      if (random.chance(0.3)) trial.dropKeys();
       // With writes between its slices and after it.
       while (!trial.slice()) trial.apply(random.chance(0.8) ? trial.set(name()) : trial.remove(name()));
       for (let more = random.below(30); more > 0; more -= 1) {
@@ -39,6 +40,7 @@ test.for(['first', 'second', 'third', 'fourth'])('what a map holds, seed %s', (s
       const isHot = random.chance(0.4);
       for (let more = isHot ? 250 : 0; more > 0; more -= 1) trial.apply(trial.set(`hot ${step} ${more % 5}`));
       if (isHot || random.chance(0.3)) trial.compact(!isHot);
+      else if (trial.dropKeys()) for (let more = 0; more < 50; more += 1) trial.apply(trial.set(name()));
       trial.reopen(random.chance(0.5));
       trial.checkAll();
     } else if (choice < 992) trial.compact();

@@ -30,6 +30,14 @@ test.runIf(IS_FULL_SCALE)(
   },
 );
 
+test.runIf(IS_FULL_SCALE)(
+  'opening on a full device removes the manifests that crashes have left',
+  async () => {
+    const seed = 'life with evictions 5dfc967e1e3a-2026-12-28 36';
+    await expect(live(seed, new Map(), 'evicts keys')).resolves.toBeUndefined();
+  },
+);
+
 test.runIf(IS_FULL_SCALE)('a store that has used all of its segments finds its way out', async () => {
   await forSeeds('life of a full store', 1, (seed) => live(seed, new Map(), 'fills segments'));
 });

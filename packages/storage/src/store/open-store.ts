@@ -201,7 +201,7 @@ function openScanned(
     if (manifest === undefined) context.catalog.publish(false);
     else if (!isClean) {
       orphans.push(...store.withLock(() => repairTail(store.rewriter, context, unproven)));
-    } else if (scan.manifests.length > 1 && !republish(context.catalog))
+    } else if (scan.manifests.length > 1 && !republish(context, scan))
       context.catalog.orphans = orphans.splice(0);
     removeOrphans(fileSystem, directory, orphans);
     if (options.ballastBytes > 0 || scan.hasBallast) context.space.adopt(scan.hasBallast);
@@ -215,9 +215,19 @@ function openScanned(
 
 /**
  * Replaces a clean manifest that has others beside it: the process that wrote it may have been killed before its sync,
- * and then a power failure brings back an older one. False if the device is full.
+ * and then a power failure brings back an older one. False if the device is full, and the ballast does not help.
  */
-function republish(catalog: Catalog): boolean {
+function republish({ catalog, space }: StoreContext, { hasBallast }: DirectoryScan): boolean {
+  if (publishIfRoom(catalog)) return true;
+  if (!hasBallast) return false;
+  space.adopt(true);
+  space.lend(space.roomForFiles);
+  const isPublished = publishIfRoom(catalog);
+  space.retake();
+  return isPublished;
+}
+
+function publishIfRoom(catalog: Catalog): boolean {
   try {
     catalog.publish(true);
     return true;

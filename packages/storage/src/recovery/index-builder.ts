@@ -273,7 +273,7 @@ export class IndexBuilder {
     if (this.#keysWithoutCell === undefined) return;
     this.#keysWithoutCell = Math.max(0, this.#checkpointKeys - this.#loader.used);
     if (this.#segments.inOrder[0]?.segmentId !== this.#heldSegmentId)
-      this.#oldestTombstones = new OldestTombstones(this.#segments);
+      this.#oldestTombstones = OldestTombstones.open(this.#segments);
   }
 
   /**

@@ -9,16 +9,22 @@ import { SegmentLookup } from '../index/cold/segment-lookup.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
 
 export class OldestTombstones {
-  readonly #footer: SegmentLookup | undefined;
+  readonly #footer: SegmentLookup;
 
-  constructor({ inOrder: [oldest], addresses }: SegmentTable) {
-    if (oldest === undefined || oldest.deleteCount === 0) return;
-    this.#footer = unlessUnreadable(() => SegmentLookup.open(sourceOf(oldest), addresses));
+  /** Undefined if the oldest segment has no tombstones, or no footer that can be read. */
+  static open({ inOrder: [oldest], addresses }: SegmentTable): OldestTombstones | undefined {
+    if (oldest === undefined || oldest.deleteCount === 0) return undefined;
+    const footer = unlessUnreadable(() => SegmentLookup.open(sourceOf(oldest), addresses));
+    return footer && new OldestTombstones(footer);
+  }
+
+  private constructor(footer: SegmentLookup) {
+    this.#footer = footer;
   }
 
   /** Address of the tombstone of a key that has no cell; 0 if there is none. */
   find(keyHash: number, key: Uint8Array): number {
-    return unlessUnreadable(() => this.#footer?.find(keyHash, key)) ?? 0;
+    return unlessUnreadable(() => this.#footer.find(keyHash, key)) ?? 0;
   }
 }
 

@@ -76,3 +76,17 @@ test('without any manifest that can be read, the error names the command that sa
   machine.disk.remove(unfinished);
   expect(() => machine.open()).toThrow(expect.objectContaining(refusal));
 });
+
+test.for(['full', 'over its quota'])('opening removes leftover manifests on a device that is %s', (state) => {
+  const machine = killedAfterFirstWrite(closedStore());
+  const { disk } = machine;
+  expect(manifestsOf(machine)).toHaveLength(2);
+  disk.capacity = disk.usedBytes;
+  if (state === 'over its quota')
+    Object.assign(disk, { room: () => ({ totalBytes: 2 ** 31, freeBytes: 2 ** 30, blockBytes: 4096 }) });
+  const engine = machine.open();
+  expect(manifestsOf(machine)).toHaveLength(1);
+  expect(engine.getString('user:1')).toBe('Ada');
+  expect(engine.stats().space.ballastBytes).toBeGreaterThan(0);
+  engine.closeSync();
+});

@@ -93,24 +93,8 @@ export class CheckpointKeeper {
     } catch (error) {
       // The ballast is there for operations that can succeed with its space.
       if (!isNoSpaceFailure(error)) throw error;
-      this.#publishUsingBallast();
+      space.retryWithBallast(() => catalog.publish(true));
     }
-  }
-
-  /**
-   * Publishes the last manifest with space from the ballast, and takes no more than necessary: the next
-   * opening needs some too.
-   */
-  #publishUsingBallast(): void {
-    const { catalog, space } = this.#context;
-    space.lend(space.roomForFiles);
-    try {
-      catalog.publish(true);
-    } catch (error) {
-      if (!isNoSpaceFailure(error) || !space.release()) throw error;
-      catalog.publish(true);
-    }
-    space.retake();
   }
 
   /** A durable checkpoint that only the last manifest has yet to list. */

@@ -17,7 +17,7 @@
  */
 import { errorCode } from '@htkv/base';
 
-import { isNoSpace, stillFull } from '../base/failure.ts';
+import { isNoSpace, isNoSpaceFailure, stillFull } from '../base/failure.ts';
 import { bytesOfWrites, type WriteDraft } from '../format/stored-record.ts';
 import type { SegmentContext } from '../segment/segment-context.ts';
 import type { SegmentFigures } from '../segment/segment.ts';
@@ -297,6 +297,22 @@ export class StoreSpace {
    */
   retake(): void {
     if (this.isGrowing && this.#free) this.#extendTo(Math.min(this.#wanted, this.#held + this.#free));
+  }
+
+  /**
+   * Repeats `publish`, which has found no space for a manifest, with space from the ballast: a part of it, and all of it if that
+   * does not help. Takes back what is left, since the next opening needs some too. Throws what `publish` throws.
+   */
+  retryWithBallast(publish: () => void): void {
+    this.lend(this.roomForFiles);
+    try {
+      publish();
+    } catch (error) {
+      if (!isNoSpaceFailure(error) || !this.release()) throw error;
+      publish();
+    } finally {
+      this.retake();
+    }
   }
 
   /** Removes the ballast; false if there was none. */

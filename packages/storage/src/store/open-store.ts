@@ -35,7 +35,6 @@ import { findOrphans, removeOrphans } from '../recovery/orphans.ts';
 import { NOTHING_FOUND, recoverIndex, type RecoveredIndex } from '../recovery/recover-index.ts';
 import type { RecoveryReport } from '../recovery/recovery-report.ts';
 import { repairTail } from '../recovery/tail-rewriter.ts';
-import type { Catalog } from '../segment/catalog.ts';
 import {
   holdsNoStore,
   isSameScan,
@@ -218,18 +217,16 @@ function openScanned(
  * and then a power failure brings back an older one. False if the device is full, and the ballast does not help.
  */
 function republish({ catalog, space }: StoreContext, { hasBallast }: DirectoryScan): boolean {
-  if (publishIfRoom(catalog)) return true;
+  const publish = (): void => catalog.publish(true);
+  if (findsSpace(publish)) return true;
   if (!hasBallast) return false;
   space.adopt(true);
-  space.lend(space.roomForFiles);
-  const isPublished = publishIfRoom(catalog);
-  space.retake();
-  return isPublished;
+  return findsSpace(() => space.retryWithBallast(publish));
 }
 
-function publishIfRoom(catalog: Catalog): boolean {
+function findsSpace(write: () => void): boolean {
   try {
-    catalog.publish(true);
+    write();
     return true;
   } catch (error) {
     if (isNoSpaceFailure(error)) return false;

@@ -5,7 +5,6 @@
  */
 import { CodedError } from '@htkv/base';
 
-import { corrupt } from '../base/failure.ts';
 import type { AddressSpace } from '../format/address.ts';
 import type { LogPosition } from '../format/checkpoint.ts';
 import type { Manifest } from '../format/manifest.ts';
@@ -109,12 +108,8 @@ function fromCheckpoint(source: RecoverySource, index: IndexBuilder): RecoveredI
       const checkpoint = loadCheckpoint(context, manifest, checkpointId, index);
       const isPartial = checkpoint.header.isPartial === 1;
       if (isPartial && source.context.index.cold === undefined) {
-        throw corrupt(
-          checkpoint.path,
-          0,
-          'a checkpoint of all keys',
-          'one of the keys that were in a smaller index',
-        );
+        const reason = 'lacks the keys that were evicted, and the store is opened without indexMemoryBudget';
+        throw new CodedError('STORAGE_CORRUPT', `${checkpoint.path} ${reason}`);
       }
       const recovered = scanSegments(source, index, checkpoint);
       index.countUnread();

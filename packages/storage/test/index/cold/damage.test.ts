@@ -6,6 +6,7 @@ import { errorCode, utf8 } from '@htkv/base';
 import { SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
+import { openTrialStore } from '../../trial-store.ts';
 import { ColdTrial } from './cold-trial.ts';
 
 /** Several segments, most of whose keys are not in the index. */
@@ -98,4 +99,13 @@ test('damage to a replaced record without a cell does not keep a store with expi
   trial.reopen(false);
   expect(trial.store.report).toMatchObject({ checkpointKeys: 1201, checkpointRefusal: undefined });
   trial.check('key 3');
+});
+
+test('a partial checkpoint is not called damaged when a store without a budget cannot use it', () => {
+  const trial = coldTrial('no budget');
+  while (!trial.slice());
+  trial.store.close();
+  const store = openTrialStore({ ...trial.options, indexMemoryBudget: undefined, fileSystem: trial.disk });
+  expect(store.report.checkpointRefusal).toMatch(/^\S+ lacks the keys that were evicted/);
+  expect(store.liveKeys(0)).toBe(400);
 });

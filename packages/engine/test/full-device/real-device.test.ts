@@ -1,5 +1,5 @@
 /** Proves on a real file system of a few megabytes what `blocks.test.ts` proves on a simulated one. It takes root to mount it. */
-import { appendFileSync, cpSync } from 'node:fs';
+import { appendFileSync, cpSync, readdirSync } from 'node:fs';
 
 import { until } from '@htkv/development/real-time';
 import { SingleNodeEngine } from '@htkv/engine';
@@ -51,3 +51,14 @@ test.skipIf(reason !== undefined)(
     });
   },
 );
+
+test.skipIf(reason !== undefined)('opening that finds no space leaves no file', async () => {
+  await withDevice({ kind: 'tmpfs', megabytes: 8 }, async (directory) => {
+    const config = { dataDir: `${directory}/store`, ballastBytes: 0 };
+    await (await SingleNodeEngine.open(config)).close();
+    fillDevice(directory);
+    const before = readdirSync(config.dataDir);
+    await expect(SingleNodeEngine.open(config)).rejects.toMatchObject({ code: 'STORAGE_NO_SPACE' });
+    expect(readdirSync(config.dataDir)).toEqual(before);
+  });
+});

@@ -188,7 +188,13 @@ export class LockFile {
 
   #writeTemporary(): string {
     const name = `${LOCK_FILE_NAME}.new-${this.#holder.token}-${this.#temporaryCount++}`;
-    this.#write(name);
+    try {
+      this.#write(name);
+    } catch (error) {
+      // A full device may have space for the name and none for the content.
+      this.#remove(name);
+      throw error;
+    }
     return name;
   }
 

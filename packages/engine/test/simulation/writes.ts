@@ -20,12 +20,19 @@ export function newKey(life: Life, kind: string): string {
   );
 }
 
+/** What values are filled with. Parts of the second one look like the header of a set to a reader with a stale address. */
+const FILLERS = ['.', '\u0001'.padEnd(33, '\0')];
+
 export function newEntry(
   life: Life,
   ttl = Infinity,
   bytes = life.random.below(life.profile.valueBytes),
 ): Stored {
-  return { value: `${life.next()}`.padEnd(bytes, '.'), expiresAt: life.machine.now + ttl };
+  const count = life.next();
+  return {
+    value: `${count}`.padEnd(bytes, FILLERS[count % FILLERS.length]),
+    expiresAt: life.machine.now + ttl,
+  };
 }
 
 function some(life: Life, make: () => Change): Change[] {

@@ -210,8 +210,12 @@ export class OrderFollower {
     (system === true ? this.#system : this.#users).set(key, bytes, false);
   };
 
-  /** Whether the replaced record at `address` is known to be a set that was already applied. */
+  /**
+   * Whether the replaced record at `address` is known to be a set that was already applied. With `known` 0 the address is not read:
+   * a later segment may have its slot, and any bytes there, such as those of a value, may look like a set with sequence 0.
+   */
   #wasLive(address: number, known: number): boolean {
+    if (known === 0) return false;
     const { ring } = this.#context;
     const at = ring.findWord(address);
     return at >= 0 && sequenceAt(ring.words, at) <= known && isSetAt(ring.words, at);

@@ -17,6 +17,8 @@ interface Shape {
   readonly keyBytes: number;
   readonly writesMax: number;
   readonly steps: number;
+  /** Makes the value of a set; by default, 8 zeros. */
+  readonly value?: (random: SeededRandom) => Uint8Array;
   readonly options: Omit<TrialOptions, 'fileSystem'>;
 }
 
@@ -27,6 +29,15 @@ const SHAPES: Readonly<Record<string, Shape>> = {
     keyBytes: 8,
     writesMax: 60,
     steps: 600,
+    options: { memoryBudget: 2 ** 22 },
+  },
+  // An address in a removed segment is likely to be inside a value later, each unit of which begins as a set with sequence 0 does.
+  'values that look like records, in slots that are reused': {
+    keys: 300,
+    keyBytes: 16,
+    writesMax: 60,
+    steps: 600,
+    value: (random) => Uint8Array.from({ length: random.below(200) }, (_, at) => Number(at % 16 === 2)),
     options: { memoryBudget: 2 ** 22 },
   },
   'keys that overflow the memory again and again': {
@@ -94,7 +105,7 @@ class OrderTrial {
       const head = { key: random.pick(this.#keys), version: 1, timestamp: 0 };
       const write: RecordWrite = random.chance(deleteShare)
         ? { ...head, type: 'delete' }
-        : { ...head, type: 'set', value: new Uint8Array(8) };
+        : { ...head, type: 'set', value: this.#shape.value?.(random) ?? new Uint8Array(8) };
       this.#store.apply([random.chance(0.1) ? { ...write, system: true } : write]);
     }
   }

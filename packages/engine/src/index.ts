@@ -3,6 +3,8 @@ export type {
   BackgroundFailure,
   BackgroundStats,
   CommitThreadStats,
+  DamageFinding,
+  DamageStats,
   EngineStats,
   RecoveryReport,
   ScrubStats,

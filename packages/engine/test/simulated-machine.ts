@@ -60,6 +60,8 @@ export class SimulatedMachine {
   /** The disk as the engine sees it: plan faults here. */
   readonly faults: FaultyFileSystem;
   readonly environment: Environment;
+  /** The messages of the process warnings. */
+  readonly warnings: string[] = [];
   /** Milliseconds since the epoch. Setting it moves the clock of the system only; see {@link advance}. */
   now: number;
   /** The thread of the engine that was opened last, once it has one. */
@@ -93,6 +95,7 @@ export class SimulatedMachine {
     this.environment = {
       fileSystem: this.syncs ?? this.faults,
       storeLimits,
+      warn: (message) => void this.warnings.push(message),
       systemTime: () => this.now,
       monotonicTime: () => this.#elapsed,
       startCommitThread: this.#threadStart(),

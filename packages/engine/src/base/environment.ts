@@ -24,6 +24,8 @@ export interface Environment {
    * saves the last writes.
    */
   readonly atExit?: (task: () => void) => () => void;
+  /** Reports what an operator has to know, and no call returns. */
+  readonly warn?: (message: string, code: string) => void;
   readonly storeLimits?: StoreLimits | undefined;
 }
 
@@ -53,6 +55,7 @@ export function nodeEnvironment(): Environment {
       return () => clearTimeout(timer);
     },
     atExit,
+    warn: (message, code) => process.emitWarning(message, { code }),
   };
 }
 

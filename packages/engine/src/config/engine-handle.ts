@@ -18,6 +18,8 @@ export interface EngineHandle {
   readonly store: StoreHandle;
   /** The shared memory of the engine's read marks. */
   readonly marks: SharedArrayBuffer;
+  /** @internal The shared memory of `stats().damage`. */
+  readonly damage?: SharedArrayBuffer;
 }
 
 /** Throws a `TypeError` unless `handle` came from `share`. */

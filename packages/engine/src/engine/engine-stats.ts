@@ -4,12 +4,15 @@ import type { CommitThreadStats } from '@htkv/storage/internal';
 
 import type { BackgroundFailure, BackgroundStats } from '../maintenance/background-tasks.ts';
 import type { SweepStats } from '../maintenance/expiry-sweeper.ts';
+import type { DamageFinding, DamageStats } from '../maintenance/known-damage.ts';
 import type { ScrubStats } from '../maintenance/scrubber.ts';
 
 export type {
   BackgroundFailure,
   BackgroundStats,
   CommitThreadStats,
+  DamageFinding,
+  DamageStats,
   RecoveryReport,
   ScrubStats,
   SegmentStats,
@@ -20,6 +23,8 @@ export interface EngineStats extends StoreStats {
   readonly latestVersion: number;
   /** The background checks of this engine object; attached threads run no scrubber. */
   readonly scrub: ScrubStats;
+  /** The damage that any thread has found, and that still holds. An engine always sets it. */
+  readonly damage?: DamageStats;
   readonly sweep: SweepStats;
   /** Errors of compaction, checkpoints and other background tasks that no call has thrown. */
   readonly background: BackgroundStats;

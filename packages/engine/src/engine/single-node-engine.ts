@@ -72,7 +72,13 @@ export class SingleNodeEngine
   /** Removes the exit handler, which commits the last writes when the program ends. */
   #removeExitHandler: (() => void) | undefined;
 
-  private constructor(config: CheckedConfig, store: LogStore, environment: Environment, marks?: ReadMarks) {
+  private constructor(
+    config: CheckedConfig,
+    store: LogStore,
+    environment: Environment,
+    handle?: EngineHandle,
+  ) {
+    const marks = handle && new ReadMarks(handle.marks);
     const clock = new Clock(environment.systemTime, store, config.clock);
     const lifetime = new Lifetime(store);
     const committer = new Committer(store, environment, config.fsyncIntervalMs);
@@ -105,7 +111,7 @@ export class SingleNodeEngine
     this.#committer = committer;
     this.#leaks = leaks;
     this.#portable = new PortableSnapshots(store, clock, environment.soon, () => lifetime.requireOpen());
-    this.#maintenance = new Maintenance(store, committer, clock, environment, config);
+    this.#maintenance = new Maintenance(store, committer, clock, environment, config, handle?.damage);
   }
 
   /**
@@ -140,7 +146,7 @@ export class SingleNodeEngine
     // The configured clock stays in its thread; with a clock at 0, this one uses the latest time that the
     // store has recorded.
     const config = handle.hasClock ? { ...handle.config, clock: () => 0 } : handle.config;
-    const engine = new SingleNodeEngine(config, store, environment, new ReadMarks(handle.marks));
+    const engine = new SingleNodeEngine(config, store, environment, handle);
     engine.#writes.isShared = true;
     return engine;
   }
@@ -163,6 +169,7 @@ export class SingleNodeEngine
       hasClock: clock !== undefined,
       store,
       marks: this.readMarks().memory,
+      damage: this.#maintenance.damage.share(),
     };
   }
 
@@ -277,6 +284,7 @@ export class SingleNodeEngine
       ...stats,
       latestVersion: stats.highestVersion,
       scrub: this.#maintenance.scrubber.stats,
+      damage: this.#maintenance.damage.stats,
       sweep: this.#maintenance.sweeper.stats,
       background: this.#maintenance.tasks.stats,
       // An attached thread does not have the `clock` of the configuration.
@@ -290,7 +298,8 @@ export class SingleNodeEngine
    * damage is reported, never thrown. O(log).
    */
   async verify(options: VerifyOptions = {}): Promise<VerifyReport> {
-    return runVerify(this.#store, options, this.#environment, () => this.#lifetime.requireOpen());
+    const { damage } = this.#maintenance;
+    return runVerify(this.#store, damage, options, this.#environment, () => this.#lifetime.requireOpen());
   }
 
   /**

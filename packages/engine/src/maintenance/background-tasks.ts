@@ -58,6 +58,8 @@ export interface BackgroundTask {
 }
 
 export class BackgroundTasks {
+  /** Gets each error that is reported. */
+  onFailure: ((error: unknown) => void) | undefined;
   readonly #store: Pick<LogStore, 'hasEnded' | 'poison' | 'endWriting'>;
   readonly #environment: Environment;
   readonly #cancels = new Set<() => void>();
@@ -134,6 +136,7 @@ export class BackgroundTasks {
     if (EXPECTED.has(code)) return 'passing';
     const message = error instanceof Error ? error.message : String(error);
     this.#failures += 1;
+    this.onFailure?.(error);
     this.#lastFailure = { task, code, message, at: this.#environment.systemTime() };
     if (code !== 'INVARIANT_VIOLATED') return 'passing';
     this.#store.endWriting(error);

@@ -30,6 +30,8 @@ function intervalOf(config: CheckedConfig, store: LogStore): number {
 export interface CompactionNeighbours {
   /** Called after a pass that has removed segments, unless it only freed space for writes. */
   onRemoved(): void;
+  /** Called after every pass, also one that has failed. */
+  onEnded(): void;
   /** Whether something is running that compaction would disturb and that ends soon. */
   mustWait(): boolean;
 }
@@ -166,7 +168,7 @@ export class CompactionSchedule {
       if (report.segmentsRemoved > 0) this.#others.onRemoved();
       return report;
     } finally {
-      this.#isRunning = false;
+      this.#end();
     }
   }
 
@@ -184,8 +186,13 @@ export class CompactionSchedule {
         await this.#rest();
       }
     } finally {
-      this.#isRunning = false;
+      this.#end();
     }
+  }
+
+  #end(): void {
+    this.#isRunning = false;
+    if (!this.#isClosed && !this.#store.hasEnded) this.#others.onEnded();
   }
 
   get #urgency(): number {

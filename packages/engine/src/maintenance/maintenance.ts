@@ -14,6 +14,7 @@ import { Checkpointer } from './checkpointer.ts';
 import { ClockReset } from './clock-reset.ts';
 import { CompactionSchedule } from './compaction-schedule.ts';
 import { ExpirySweeper } from './expiry-sweeper.ts';
+import { KnownDamage } from './known-damage.ts';
 import { Scrubber } from './scrubber.ts';
 import { SpaceWatch } from './space-watch.ts';
 
@@ -44,6 +45,7 @@ export class Maintenance {
   readonly checkpointer: Checkpointer;
   readonly clockReset: ClockReset;
   readonly compaction: CompactionSchedule;
+  readonly damage: KnownDamage;
   readonly scrubber: Scrubber;
   readonly space: SpaceWatch;
   readonly sweeper: ExpirySweeper;
@@ -75,6 +77,7 @@ export class Maintenance {
     clock: Clock,
     environment: Environment,
     config: CheckedConfig,
+    sharedDamage?: SharedArrayBuffer,
   ) {
     this.#isReadOnly = config.readOnly;
     this.#isCold = config.indexMemoryBudget !== undefined;
@@ -99,6 +102,7 @@ export class Maintenance {
     this.#ordering = tasks.add('ordered index', () => this.#advanceOrder());
     this.#following = tasks.add('following', () => {
       store.refresh();
+      this.scrubber.followDamage();
       this.checkpointer.takeIfDue();
       return FOLLOWING_MS;
     });
@@ -106,7 +110,9 @@ export class Maintenance {
       store.missingFile();
       return undefined;
     });
-    this.scrubber = new Scrubber(store, environment, tasks, config);
+    this.damage = new KnownDamage(store, environment, config.readOnly, sharedDamage);
+    tasks.onFailure = (error) => this.damage.noteFailure(error, 'read');
+    this.scrubber = new Scrubber(store, environment, tasks, this.damage, config);
     this.sweeper = new ExpirySweeper(store, committer, clock, tasks, config);
     this.clockReset = new ClockReset({ store, committer, clock, environment, config, sweeper: this.sweeper });
     this.checkpointer = new Checkpointer(
@@ -122,6 +128,7 @@ export class Maintenance {
     };
     this.compaction = new CompactionSchedule(store, environment, tasks, committer, config, {
       onRemoved,
+      onEnded: () => this.damage.dropRemoved(),
       mustWait: () => this.checkpointer.isDisturbed,
     });
     this.space = new SpaceWatch(store, tasks, this.compaction);
@@ -131,8 +138,9 @@ export class Maintenance {
   /** Must be called by the thread that opened the store. */
   start(): void {
     this.#preloading.start(REST_MS);
+    if (!this.#isReadOnly) this.scrubber.start();
+    for (const finding of this.#store.report.findings ?? []) this.damage.note(finding, 'opening');
     if (this.#isReadOnly) return;
-    this.scrubber.start();
     this.space.start();
     if (this.#isCold) this.#sealing.start(REST_MS);
     this.sweeper.start();

@@ -1,10 +1,12 @@
 /** Checks all files of an engine's store on request, in slices, with the event loop running in between. */
 import { ArgumentTypeError, assert } from '@htkv/state';
 import type { LogStore, StoreCheck, VerifyProgress, VerifyReport } from '@htkv/storage';
+import { checksOf } from '@htkv/storage/internal';
 import { checkKnownOptions } from '@htkv/store';
 import { shown } from '@htkv/store/internal';
 
 import type { Environment } from '../base/environment.ts';
+import type { KnownDamage } from './known-damage.ts';
 
 export interface VerifyOptions {
   /** Aborting it ends the check, which rejects with the signal's reason. */
@@ -30,6 +32,7 @@ function checkVerifyOptions(options: VerifyOptions): void {
  */
 export async function runVerify(
   store: LogStore,
+  damage: KnownDamage,
   options: VerifyOptions,
   environment: Environment,
   requireOpen: () => void,
@@ -37,19 +40,23 @@ export async function runVerify(
   checkVerifyOptions(options);
   requireOpen();
   const { signal, onProgress } = options;
-  const check = store.check();
+  const round = damage.beginCheck();
+  const check = checksOf(store).begin((found) => damage.note(found, 'verify'));
   try {
     for (;;) {
       requireOpen();
       signal?.throwIfAborted();
       const progress = check.step();
-      if (progress === undefined) return reportOf(check);
+      if (progress === undefined) break;
       onProgress?.(progress);
       await new Promise<void>((resolve) => environment.soon(resolve));
     }
   } finally {
     check.stop();
   }
+  const report = reportOf(check);
+  damage.endCheck(round, report, 'verify');
+  return report;
 }
 
 function reportOf({ report }: StoreCheck): VerifyReport {

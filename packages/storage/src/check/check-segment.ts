@@ -42,6 +42,8 @@ export interface SegmentCheckContext extends CheckContext {
   readonly addresses: AddressSpace;
   readonly pageBytes: number;
   readonly onRecord: (record: CheckedRecord) => void;
+  /** The start of the first page to check, for a check that is resumed. */
+  readonly firstPageAt?: number;
 }
 
 /** A separate value, as its record describes it. */
@@ -122,13 +124,14 @@ export function* checkSegment(
 }
 
 function* checkGroups(
-  { pageBytes }: SegmentCheckContext,
+  { pageBytes, firstPageAt = 0 }: SegmentCheckContext,
   seen: SegmentExtentSeen,
   file: CheckedFile,
   check: PageCheck,
 ): Generator<number, number, undefined> {
   const buffer = new Uint8Array(Math.min(pageBytes, seen.bytes));
-  for (let start = 0; start < seen.bytes; start += pageBytes) {
+  if (firstPageAt > 0) check.skip(firstPageAt);
+  for (let start = firstPageAt; start < seen.bytes; start += pageBytes) {
     const end = Math.min(seen.bytes, start + pageBytes);
     const page = file.read(buffer.subarray(0, end - start), start);
     if (page === undefined) check.skip(end);

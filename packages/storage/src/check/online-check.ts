@@ -28,6 +28,32 @@ import {
 /** Beyond this number, findings are only counted. */
 const FINDINGS_MAX = 1000;
 
+/** How far a check has come, as plain data from which another can resume it. */
+export interface CheckState {
+  /** The log is checked up to this offset of this segment; 0 while the manifest and the checkpoint are not. */
+  readonly segmentId: number;
+  readonly offset: number;
+  /** The end of the log when the check began. */
+  readonly lastSegmentId: number;
+  readonly filesChecked: number;
+  readonly bytesChecked: number;
+  readonly damages: readonly KeptDamage[];
+  readonly findingsOmitted: number;
+}
+
+/** `segmentId` is that of the damaged record, or of the record of a damaged value. */
+type KeptDamage = Damage & { readonly segmentId: number | undefined };
+
+const NOT_BEGUN: CheckState = {
+  segmentId: 0,
+  offset: 0,
+  lastSegmentId: 0,
+  filesChecked: 0,
+  bytesChecked: 0,
+  damages: [],
+  findingsOmitted: 0,
+};
+
 export class StoreCheck {
   readonly #context: IndexContext;
 
@@ -36,13 +62,31 @@ export class StoreCheck {
   #bytesChecked = 0;
   #segmentsLeft = 0;
   #findingsOmitted = 0;
-  readonly #damages: Damage[] = [];
+  #damages: readonly KeptDamage[] = [];
+  #state = NOT_BEGUN;
+  #onFound: ((damage: Damage) => void) | undefined;
   #report: VerifyReport | undefined;
 
   constructor(context: IndexContext) {
     this.#context = context;
 
     this.#steps = this.#run();
+  }
+
+  /** @internal Before the first step: sets the listener for each damage, and the state to resume from. */
+  continuing(onFound: (damage: Damage) => void, state: CheckState = NOT_BEGUN): this {
+    this.#onFound = onFound;
+    this.#state = state;
+    this.#filesChecked = state.filesChecked;
+    this.#bytesChecked = state.bytesChecked;
+    this.#damages = state.damages;
+    this.#findingsOmitted = state.findingsOmitted;
+    return this;
+  }
+
+  /** @internal The last state from which the check can be resumed: between two pages, or two separate values. */
+  get state(): CheckState {
+    return this.#state;
   }
 
   /** Checks the next slice, at most a mebibyte; undefined once there is none. Throws `STORAGE_BUSY`. */
@@ -62,44 +106,85 @@ export class StoreCheck {
   }
 
   *#run(): Generator<VerifyProgress, void, undefined> {
-    yield* this.#counted(this.#checkManifest());
-    yield* this.#checkCheckpoint();
-    const segments = this.#context.session.run(() => extentsOf(this.#context.segments));
+    const from = this.#state;
+    const isResumed = from.segmentId > 0;
+    if (!isResumed) {
+      yield* this.#counted(this.#checkManifest());
+      yield* this.#checkCheckpoint();
+    }
+    const all = this.#context.session.run(() => extentsOf(this.#context.segments));
+    const lastSegmentId = isResumed ? from.lastSegmentId : (all.at(-1)?.segmentId ?? 0);
+    this.#state = { ...from, lastSegmentId };
+    const segments = all.filter(({ segmentId }) => segmentId >= from.segmentId && segmentId <= lastSegmentId);
     this.#segmentsLeft = segments.length;
     for (const seen of segments) {
-      yield* this.#checkSegment(seen);
+      yield* this.#checkSegment(seen, seen.segmentId === from.segmentId ? from.offset : 0);
       this.#segmentsLeft -= 1;
     }
-    yield* this.#checkOrder();
+    this.#reach(lastSegmentId + 1, 0);
+    // The comparison of the indexes in memory cannot be resumed. If it began again each time, the check might never end.
+    if (from.segmentId <= lastSegmentId) yield* this.#checkOrder();
     const { filesChecked, bytesChecked } = this.#progress();
     const findings = this.#context.session.run(() => this.#findings());
     this.#report = { filesChecked, bytesChecked, findings, findingsOmitted: this.#findingsOmitted };
   }
 
-  *#checkSegment(seen: SegmentExtentSeen): Generator<VerifyProgress, void, undefined> {
+  *#checkSegment(seen: SegmentExtentSeen, from: number): Generator<VerifyProgress, void, undefined> {
+    const { segmentId } = seen;
     const found: Damage[] = [];
     const { addresses, pageBytes } = this.#context.ring;
-    let values: SeparatedValueSeen[] = [];
+    const values: SeparatedValueSeen[] = [];
     const onRecord = (record: CheckedRecord): void => {
       const value = separatedValueOf(record, seen.slot, addresses);
-      if (value !== undefined) values.push(value);
+      if (value !== undefined && record.offset >= from) values.push(value);
     };
-    const checkContext = { ...this.#checkContext(found), addresses, pageBytes, onRecord };
-    for (const progress of this.#counted(checkSegment(checkContext, seen))) {
-      yield progress;
-      const seenValues = values;
-      values = [];
-      for (const value of seenValues) {
+    const keepFound = (): void => {
+      const damages = found.splice(0);
+      if (damages.length > 0 && this.#context.session.run(() => this.#has(segmentId)))
+        this.#keep(damages, segmentId);
+    };
+    let pageAt = from - (from % pageBytes);
+    const checkContext = {
+      ...this.#checkContext(found),
+      addresses,
+      pageBytes,
+      onRecord,
+      firstPageAt: pageAt,
+    };
+    this.#reach(segmentId, from);
+    // The file was counted when its check began.
+    if (from > 0) this.#filesChecked -= 1;
+    for (const _ of this.#counted(checkSegment(checkContext, seen))) {
+      keepFound();
+      for (const value of values.splice(0)) {
+        this.#reach(segmentId, addresses.offsetOf(value.address));
         const ofValue: Damage[] = [];
         yield* this.#counted(checkValue(this.#checkContext(ofValue), value));
         // The value of a replaced record may have been removed, as it is not needed.
         if (!ofValue.some(isMissing) || this.#isNewest(value)) found.push(...ofValue);
+        keepFound();
       }
+      // The slices after the last page are those of the footer.
+      if (pageAt < seen.bytes) this.#reach(segmentId, (pageAt += pageBytes));
+      yield this.#progress();
     }
-    const isThere = this.#context.session.run(() =>
-      this.#context.segments.inOrder.some(({ segmentId }) => segmentId === seen.segmentId),
-    );
-    if (isThere) this.#keep(found);
+    keepFound();
+  }
+
+  #reach(segmentId: number, offset: number): void {
+    this.#state = {
+      segmentId,
+      offset,
+      lastSegmentId: this.#state.lastSegmentId,
+      filesChecked: this.#filesChecked,
+      bytesChecked: this.#bytesChecked,
+      damages: this.#damages,
+      findingsOmitted: this.#findingsOmitted,
+    };
+  }
+
+  #has(segmentId: number): boolean {
+    return this.#context.segments.inOrder.some((segment) => segment.segmentId === segmentId);
   }
 
   #checkContext(found: Damage[]): CheckContext {
@@ -199,15 +284,21 @@ export class StoreCheck {
     };
   }
 
-  #keep(found: readonly Damage[]): void {
+  #keep(found: readonly Damage[], segmentId?: number): void {
     for (const damage of found) {
-      if (this.#damages.length < FINDINGS_MAX) this.#damages.push(damage);
+      const isSame = ({ path, offset, expected }: Damage): boolean =>
+        path === damage.path && offset === damage.offset && expected === damage.expected;
+      // A resumed check may repeat a page.
+      if (this.#damages.some(isSame)) continue;
+      if (this.#damages.length < FINDINGS_MAX) this.#damages = [...this.#damages, { ...damage, segmentId }];
       else this.#findingsOmitted += 1;
+      this.#onFound?.(damage);
     }
   }
 
   /** The findings, each with the number of affected keys. O(keys) if there are any. */
   #findings(): VerifyFinding[] {
+    this.#damages = this.#damages.filter(({ segmentId }) => segmentId === undefined || this.#has(segmentId));
     const affected = new Map<Damage, number>();
     const ranges = this.#damages
       .filter(({ from, end }) => from < end)

@@ -49,6 +49,8 @@ export class Compactor {
   readonly #unneededValues = new Map<number, readonly number[]>();
   /** Whether the log was near its size limit at the last check. */
   isWanted = false;
+  /** @internal Gets the error of each segment that a pass of this thread cannot empty. */
+  onDamage: ((error: CodedError) => void) | undefined;
   /** By how much the log exceeded its limit after the last {@link relieve}, if history is not allowed for. */
   #excessBytes: number;
 
@@ -227,6 +229,7 @@ export class Compactor {
       if (!(error instanceof CodedError) || error.details['path'] !== segment.path) throw error;
       this.#planner.damaged.add(segment.segmentId);
       pass.damages.push(error);
+      this.onDamage?.(error);
       pass.finish(evacuation);
       return;
     }

@@ -11,6 +11,9 @@ export const LOCK_FILE_NAME = 'LOCK';
  */
 export const KERNEL_LOCK_FILE_NAME = '.htkv-lock';
 
+/** The progress and the findings of the scrub. Versions that do not know it ignore it as a dot file. */
+export const SCRUB_FILE_NAME = '.htkv-scrub';
+
 /** A file that only reserves space, and is removed when the device is full. */
 export const BALLAST_FILE_NAME = 'BALLAST';
 

@@ -238,8 +238,9 @@ export class RecordView {
     } catch (error) {
       const newest = this.head(key, upTo);
       // An entry that expired long ago is replaced by a delete with the same sequence.
-      if (newest?.sequence === head.sequence && !newest.deleted) throw error;
-      return undefined;
+      if (newest?.sequence !== head.sequence || newest.deleted) return undefined;
+      this.#reader.onFailure?.(error);
+      throw error;
     }
   }
 

@@ -24,4 +24,12 @@ export interface RecoveryReport {
   readonly rewrittenGroups: number;
   /** Leftover files of interrupted operations that were removed. */
   readonly orphans: number;
+  /** The damage in spite of which the store was opened. The members are those of a `VerifyFinding`. */
+  readonly findings?: readonly {
+    readonly path: string;
+    readonly offset: number;
+    readonly expected: string;
+    readonly actual: string;
+    readonly affectedKeys: number;
+  }[];
 }

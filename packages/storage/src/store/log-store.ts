@@ -14,6 +14,7 @@
 import { assert, type CodedError } from '@htkv/base';
 
 import { StoreCheck } from '../check/online-check.ts';
+import { StoreChecks } from '../check/store-checks.ts';
 import { CheckpointKeeper } from '../checkpoint/checkpoint-keeper.ts';
 import type { CheckpointRun } from '../checkpoint/checkpoint-run.ts';
 import { BackgroundCommit, type BegunCommit, type StartRunner } from '../commit/background-commit.ts';
@@ -73,6 +74,8 @@ export class LogStore extends EarlierNames {
   readonly #sharing: StoreSharing;
   readonly #progress: StoreProgress;
   readonly checkpoints: CheckpointKeeper;
+  /** @internal */
+  readonly checks: StoreChecks;
   readonly report: RecoveryReport;
   /** Turns writes into records; under the writer lock. */
   readonly writing: LockedWrites;
@@ -124,6 +127,8 @@ export class LogStore extends EarlierNames {
     this.sealing = new SegmentSealing(context);
     this.filling = new StoreFilling(context, this.writing);
     this.checkpoints = new CheckpointKeeper(context);
+    this.checks = new StoreChecks(context);
+    this.compactor.onDamage = (error) => this.checks.onFailure?.(error, 'compaction');
     this.time = new StoreTime(context);
     this.#sharing = new StoreSharing(context);
     const progress = (this.#progress = new StoreProgress(context));
@@ -388,4 +393,9 @@ export class LogStore extends EarlierNames {
   stats(now = 0): StoreStats {
     return statsOf(this.#context, this.#background.stats, this.report, now);
   }
+}
+
+/** For the engine: the member is not part of the public types. */
+export function checksOf(store: LogStore): StoreChecks {
+  return store.checks;
 }

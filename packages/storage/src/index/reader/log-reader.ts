@@ -57,6 +57,8 @@ export class LogReader implements KeyMatcher {
   #cold: ColdReader;
   /** Number of reads of separate values. */
   valueReads = 0;
+  /** Gets each error with which the read of a record or of a separate value fails. */
+  onFailure: ((error: unknown) => void) | undefined;
 
   constructor(segments: SegmentTable, ring: PageRing, lookup: LookupKey, cache: ReadCache) {
     this.cache = cache;
@@ -288,6 +290,7 @@ export class LogReader implements KeyMatcher {
       this.#residentAddress = 0;
     } catch (error) {
       // A segment that was removed during the read is not damaged.
+      if (segment.isCommitted(offset)) this.onFailure?.(error);
       if (segment.isPresent) throw error;
     }
     this.#isGone = !segment.isPresent;

@@ -1,0 +1,52 @@
+/** What the owner of a store needs in order to keep track of its damage. Any thread may use it without the writer lock. */
+import { CodedError, errorCode } from '@htkv/base';
+
+import type { IndexContext } from '../index/index-context.ts';
+import { damageOf, type Damage } from '../segment/checked-file.ts';
+import { StoreCheck, type CheckState } from './online-check.ts';
+import { ScrubFile } from './scrub-file.ts';
+
+export type ResumableCheck = StoreCheck & { readonly state: CheckState };
+
+export class StoreChecks {
+  readonly #context: IndexContext;
+  readonly scrubFile: ScrubFile;
+  /** Gets the errors with which this thread fails to read a record or a value. It must not read the store. */
+  onFailure: ((error: unknown, during: 'read' | 'compaction') => void) | undefined;
+
+  constructor(context: IndexContext) {
+    this.#context = context;
+    this.scrubFile = new ScrubFile(context);
+    context.reader.onFailure = (error) => this.onFailure?.(error, 'read');
+  }
+
+  /** Begins a check that reports each damage as it finds it, or resumes one, also of an earlier process. */
+  begin(onFound: (damage: Damage) => void, resumed?: CheckState): ResumableCheck {
+    return new StoreCheck(this.#context).continuing(onFound, resumed);
+  }
+
+  /** The damage that an error shows: wrong bytes, or bytes that the device cannot read. */
+  damageIn(error: unknown): Damage | undefined {
+    if (!(error instanceof CodedError)) return undefined;
+    const isUnreadable = error.details['operation'] === 'read' && errorCode(error.cause) === 'EIO';
+    if (error.code !== 'STORAGE_CORRUPT' && !isUnreadable) return undefined;
+    const damage = damageOf(error, this.#context.directory);
+    return isUnreadable ? { ...damage, actual: 'one that cannot be read: EIO' } : damage;
+  }
+
+  /** Whether the file exists, or is a segment of the log and so has to. */
+  hasFile(path: string): boolean {
+    const { fileSystem, segments } = this.#context;
+    if (segments.list().some((segment) => segment.path === path)) return true;
+    try {
+      fileSystem.open(path, 'read').close();
+      return true;
+    } catch (error) {
+      return errorCode(error) !== 'ENOENT';
+    }
+  }
+
+  get oldestSegment(): { readonly segmentId: number; readonly createdAt: number } | undefined {
+    return this.#context.segments.list()[0];
+  }
+}

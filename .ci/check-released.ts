@@ -21,6 +21,14 @@ const SECOND_RELEASE = [
   'api/surface.mjs',
   'api/openapi.mjs',
 ];
+const THIRD_RELEASE = [
+  'data/check.mjs',
+  'api/requests-and-commands.mjs',
+  'api/program.mjs',
+  'api/types.mjs',
+  'api/surface.mjs',
+  'api/openapi.mjs',
+];
 
 await runScript(async () => {
   const stores = readdirSync(join(root, folder, 'golden/stores')).toSorted();
@@ -30,6 +38,7 @@ await runScript(async () => {
   const checks = [
     ['api/commands.mjs'],
     ...SECOND_RELEASE.map((script) => [`5900646/${script}`]),
+    ...THIRD_RELEASE.map((script) => [`f87adfe/${script}`]),
     ...dealt.map((names) => ['golden/check.mjs', ...names]),
     ['golden/check.mjs', 'files', 'vectors', 'lock'],
     ['behaviours/check.mjs'],

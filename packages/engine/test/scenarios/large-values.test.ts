@@ -6,6 +6,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
+import { until } from '@htkv/development/real-time';
 import { SingleNodeEngine } from '@htkv/engine';
 import { beforeEach, expect, test } from 'vitest';
 
@@ -86,7 +87,8 @@ test('the real commit thread makes it durable, also when it has to start first',
     const real = await SingleNodeEngine.open({ dataDir });
     const puts = [1, 2, 3].map((byte) => real.put(`key ${byte}`, filled(byte)));
     expect(await Promise.all(puts)).toEqual(['applied', 'applied', 'applied']);
-    expect(real.stats().commitThread.state).toBe('running');
+    // On a busy machine the caller commits first.
+    await until(() => real.stats().commitThread.state === 'running');
     await real.close();
     const again = await SingleNodeEngine.open({ dataDir, readOnly: true });
     expect(again.get('key 3')).toEqual(filled(3));

@@ -24,3 +24,34 @@ export function crc32Range(bytes: Uint8Array, start: number, end: number, seed: 
   if (end - start > TABLES_BYTES_MAX) return zlibCrc32(bytes.subarray(start, end), seed) >>> 0;
   return tablesCrc32Range(bytes, start, end, seed);
 }
+
+/**
+ * Whether at most one bit of `bytes` and `checksum` together is flipped; one in `bytes` is corrected. Other damage passes
+ * for that with a chance of the number of bits in 2^32, so callers confirm the result. O(bits).
+ */
+export function correctBit(bytes: Uint8Array, checksum: number, seed = 0): boolean {
+  let difference = crc32(bytes, seed) ^ checksum;
+  if ((difference & (difference - 1)) === 0) return true;
+  // A CRC is linear: a flipped bit enters the register as 1, and is shifted once for each bit from there on.
+  for (let bit = 8 * bytes.length - 1; bit >= 0; bit -= 1) {
+    difference = shiftBack(difference);
+    if (difference !== 1) continue;
+    bytes[bit >>> 3]! ^= 1 << (bit & 7);
+    return true;
+  }
+  return false;
+}
+
+/** The seed with which `bytes` have that checksum. O(bits). */
+export function seedFor(bytes: Uint8Array, checksum: number): number {
+  let seed = crc32(bytes) ^ checksum;
+  for (let bit = 0; bit < 8 * bytes.length; bit += 1) seed = shiftBack(seed);
+  return seed >>> 0;
+}
+
+const POLYNOMIAL = 0xedb88320;
+
+/** Undoes one shift of the register, a signed word. */
+function shiftBack(register: number): number {
+  return register < 0 ? ((register ^ POLYNOMIAL) << 1) | 1 : register << 1;
+}

@@ -22,6 +22,31 @@ export function corrupt(
   );
 }
 
+/** `EBADMSG` and `EUCLEAN` on Linux, by which file systems report their own checksums; Node has no names for them. */
+const BAD_DATA_ERRNOS = new Set([-74, -117]);
+
+/** Whether an error of the file system says that stored bytes cannot be read back. */
+export function isBadSector(error: unknown): boolean {
+  return errorCode(error) === 'EIO' || BAD_DATA_ERRNOS.has(errnoOf(error) ?? 0);
+}
+
+/** Whether a read has failed over the stored bytes themselves, as opposed to a lack of descriptors or permission. */
+export function isDamage(error: unknown): error is CodedError {
+  if (!(error instanceof CodedError)) return false;
+  const { code, cause } = error;
+  return (
+    code === 'STORAGE_CORRUPT' || (code === 'STORAGE_IO' && isBadSector(cause) && isSystemCall(cause, 'read'))
+  );
+}
+
+/** The error of damage that `tolerateDamage` would have got past, with that advice. */
+export function withWayOn({ code, message, details, cause }: CodedError): CodedError {
+  const advice =
+    'restore a backup, or read the undamaged keys with tolerateDamage: true (htkvctl --tolerate-damage, or ' +
+    'TOLERATE_DAMAGE=true for the server); htkvctl salvage copies the records into a new store';
+  return new CodedError(code, `${message}; ${advice}`, { details, cause });
+}
+
 /** A file in the directory that this store did not write. */
 export function foreignFile(path: string, why: string): CodedError {
   return new CodedError('STORAGE_FOREIGN_FILE', `${path} does not belong to this store: ${why}`, {

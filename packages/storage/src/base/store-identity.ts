@@ -16,6 +16,8 @@ export interface StoreIdentity {
   readonly recordsSealedAtOnce: number;
   readonly indexMemoryBudget: number | undefined;
   readonly ballastBytes: number;
+  /** @internal */
+  readonly tolerateDamage?: boolean | undefined;
 }
 
 export interface CompactionOptions {

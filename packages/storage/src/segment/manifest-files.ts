@@ -28,6 +28,9 @@ export interface ManifestScan {
   readonly damaged: CodedError | undefined;
 }
 
+/** Replaces the plain read of a file, for callers that expect damage. */
+type ReadManifest = (path: string) => Uint8Array;
+
 /**
  * Reads the newest manifest. Throws `STORAGE_FORMAT_UNSUPPORTED`, and `STORAGE_FOREIGN_FILE` if there are
  * manifests of two stores.
@@ -39,10 +42,11 @@ export function scanManifests(
   fileSystem: FileSystem,
   directory: string,
   generations: readonly number[],
+  read?: ReadManifest,
 ): ManifestScan {
-  const finished = scanFinishedManifests(fileSystem, directory, generations);
+  const finished = scanFinishedManifests(fileSystem, directory, generations, read);
   if (finished.manifest !== undefined) return finished;
-  const unfinished = newestManifest(fileSystem, directory, generations, (bytes) => {
+  const unfinished = newestManifest(fileSystem, directory, generations, read, (bytes) => {
     if (!isUnfinished(bytes)) return false;
     invertChecksum(bytes);
     return true;
@@ -58,8 +62,9 @@ export function scanFinishedManifests(
   fileSystem: FileSystem,
   directory: string,
   generations: readonly number[],
+  read?: ReadManifest,
 ): ManifestScan {
-  return newestManifest(fileSystem, directory, generations, (bytes) => !isUnfinished(bytes));
+  return newestManifest(fileSystem, directory, generations, read, (bytes) => !isUnfinished(bytes));
 }
 
 /** Decodes the files whose bytes `accept` returns true for; it may change them. */
@@ -67,6 +72,7 @@ function newestManifest(
   fileSystem: FileSystem,
   directory: string,
   generations: readonly number[],
+  read: ReadManifest | undefined,
   accept: (bytes: Uint8Array) => boolean,
 ): ManifestScan {
   const newestFirst = [...generations].sort((left, right) => right - left);
@@ -75,7 +81,7 @@ function newestManifest(
   let damaged: CodedError | undefined;
   for (const generation of newestFirst) {
     const path = fileSystem.join(directory, storeFileName('manifest', generation));
-    const bytes = readWhole(fileSystem, path);
+    const bytes = read?.(path) ?? readWhole(fileSystem, path);
     if (!accept(bytes)) continue;
     const reading = decodeGeneration(bytes, generation);
     if (reading.kind === 'damaged') {

@@ -2,7 +2,7 @@
  * Collects values whose files are missing, by key. Compaction removes obsolete values, while the replaced
  * record may stay: only a missing value of the newest record of a key is a loss.
  */
-import { toHex } from '@htkv/base';
+import { nameOf } from '../damage/loss-ledger.ts';
 
 /** `Failure` describes a missing value. */
 export class MissingValues<Failure> {
@@ -22,8 +22,4 @@ export class MissingValues<Failure> {
   get failures(): Iterable<Failure> {
     return this.#failures.values();
   }
-}
-
-function nameOf(key: Uint8Array, system: true | undefined): string {
-  return (system === true ? 'system ' : '') + toHex(key);
 }

@@ -6,6 +6,7 @@
 import { CodedError } from '@htkv/base';
 
 import { finished } from '../base/steps.ts';
+import { readRemains, type LogDamage } from '../damage/segment-remains.ts';
 import { AddressSpace } from '../format/address.ts';
 import { storeFileName } from '../format/file-names.ts';
 import { SegmentState, type ManifestEntry } from '../format/manifest.ts';
@@ -39,7 +40,13 @@ export interface CheckFinding {
   readonly offset: number;
   readonly expected: string;
   readonly actual: string;
+  /** The keys of the damaged records, as far as they can be read. A later write may have replaced such a record. */
+  readonly keys?: readonly { readonly key: Uint8Array; readonly system: true | undefined }[];
+  /** At most this many records are damaged whose keys cannot be read; `Infinity` if nothing bounds that. */
+  readonly unnamedRecords?: number;
 }
+
+type NamedDamage = Damage & Pick<CheckFinding, 'keys'>;
 
 /** Progress of a check, and the findings of its last step. */
 export interface CheckStep {
@@ -67,9 +74,9 @@ export function* checkStore(
   const totals = { files: 0, bytes: 0, groups: 0, records: 0, values: 0 };
   let findings: CheckFinding[] = [];
   const reportAs =
-    (severity: CheckFinding['severity']): CheckContext['found'] =>
-    ({ path, offset, expected, actual }) =>
-      void findings.push({ severity, path, offset, expected, actual });
+    (severity: CheckFinding['severity']): ((damage: NamedDamage) => void) =>
+    ({ path, offset, expected, actual, keys }) =>
+      void findings.push({ severity, path, offset, expected, actual, ...(keys && { keys }) });
   const step = (path: string, bytes: number): CheckStep => {
     totals.files += 1;
     totals.bytes += bytes;
@@ -97,8 +104,14 @@ export function* checkStore(
     const isOpen = entry.state === SegmentState.active && !manifest.clean;
     const seen = isOpen ? extentOfOpen(entry, fileSystem, directory, reportAs('note')) : entry;
     const file = files.find(({ kind, id }) => kind === 'segment' && id === entry.segmentId);
-    log.check(seen);
-    yield step(fileSystem.join(directory, storeFileName('segment', entry.segmentId)), file?.bytes ?? 0);
+    const path = fileSystem.join(directory, storeFileName('segment', entry.segmentId));
+    log.check(seen ?? entry);
+    if (
+      seen === undefined ||
+      findings.some((finding) => finding.path === path && finding.severity === 'damage')
+    )
+      addCosts(findings, unlessDamaged(() => readRemains(context, manifest, entry).damages) ?? []);
+    yield step(path, file?.bytes ?? 0);
   }
   for (const damage of log.missing.failures) context.found(damage);
   for (const { kind, id = 0, path, bytes } of files) {
@@ -113,6 +126,23 @@ export function* checkStore(
     yield step(path, bytes);
   }
   return totals;
+}
+
+/** Adds what each damage of a segment has cost to the last finding that begins at or before it, or else as a finding. */
+function addCosts(findings: CheckFinding[], damages: readonly LogDamage[]): void {
+  for (const { path, offset, expected, actual, record, stretch } of damages) {
+    const isInFile = (finding: CheckFinding): boolean =>
+      finding.path === path && finding.severity === 'damage';
+    let index = findings.findLastIndex((finding) => isInFile(finding) && finding.offset <= offset);
+    if (index < 0) index = findings.findIndex(isInFile);
+    if (index < 0) index = findings.push({ severity: 'damage', path, offset, expected, actual }) - 1;
+    const { keys = [], unnamedRecords = 0 } = findings[index]!;
+    findings[index] = {
+      ...findings[index]!,
+      ...(record && { keys: [...keys, { key: record.key.slice(), system: record.head.system }] }),
+      ...(stretch && { unnamedRecords: unnamedRecords + stretch.records }),
+    };
+  }
 }
 
 /** Checks segments, in log order, and the separate values of their records. */
@@ -146,9 +176,10 @@ class LogCheck {
     this.values.add(value.pointer.valueId);
     this.#totals.values = this.values.size;
     const found = (damage: Damage): void => {
+      const named: NamedDamage = { ...damage, keys: [{ key: key.slice(), system: head.system }] };
       // A missing file only matters if no newer record of the key follows.
-      if (isMissing(damage)) this.missing.add(key, head.system, damage);
-      else this.#context.found(damage);
+      if (isMissing(damage)) this.missing.add(key, head.system, named);
+      else this.#context.found(named);
     };
     finished(checkValue({ ...this.#context, found }, value));
   }
@@ -157,17 +188,17 @@ class LogCheck {
 /**
  * How far the log reaches in the segment that was being written to, which is further than the manifest says.
  * After everything proven durable, there may be a write that was cut short. If there is damage, the segment
- * counts up to the last group, so that checking it finds the damage.
+ * counts up to the last group, so that checking it finds the damage. Undefined if the file cannot be read in one piece.
  */
 function extentOfOpen(
   entry: ManifestEntry,
   fileSystem: FileSystem,
   directory: string,
   note: CheckContext['found'],
-): SegmentExtentSeen {
+): SegmentExtentSeen | undefined {
   const { segmentId } = entry;
   const reading = unlessDamaged(() => readSegment(fileSystem, directory, segmentId));
-  if (reading === undefined) return entry;
+  if (reading === undefined) return undefined;
   const { path, seed, bytes, walk } = reading;
   const [first] = walk.broken;
   const end: ScanEnd =

@@ -1,19 +1,16 @@
-/**
- * Reads every valid record of a damaged store in log order, to fill a new store with them. If there is a
- * manifest, it reads the segments that the manifest lists, as far as they belong to the log; otherwise every
- * segment in the directory.
- */
-import { CodedError, errorCode } from '@htkv/base';
+/** Reads every valid record of a damaged store in log order, to fill a new store with them, and accounts for the others. */
+import type { CodedError } from '@htkv/base';
 
-import { corrupt } from '../base/failure.ts';
-import { storeFileName } from '../format/file-names.ts';
-import { SegmentState } from '../format/manifest.ts';
-import { RecordType } from '../format/record.ts';
+import { isDamage, storeIncomplete } from '../base/failure.ts';
+import { errorOf, LossLedger } from '../damage/loss-ledger.ts';
+import { recoverManifest } from '../damage/recover-manifest.ts';
+import { readRemains, type LogDamage, type SegmentRemains } from '../damage/segment-remains.ts';
+import type { Manifest, ManifestEntry } from '../format/manifest.ts';
+import { decodeRecordHeader, recordKey, recordPointer, RecordType, recordValue } from '../format/record.ts';
+import { pathOf, type StoreDirectory } from '../fs/checked-io.ts';
 import type { FileSystem } from '../fs/file-system.ts';
 import { ValueFiles } from '../segment/value-files.ts';
-import { MissingValues } from './missing-values.ts';
-import { readSegment, recordAt, type PlacedRecord, type SegmentReading } from './segment-reading.ts';
-import { surveyStore, type StoreSurvey } from './store-survey.ts';
+import { surveyStore, type SurveyedFile } from './store-survey.ts';
 
 /** A write that was found. Key and value are owned by the caller. */
 export interface SalvagedWrite {
@@ -41,134 +38,121 @@ export interface SalvageStep {
 }
 
 /**
- * One step for each segment; consume its writes before the next step. Throws what `surveyStore` throws.
- * O(bytes).
+ * One step for each segment; consume its writes before the next step. The last write of a key wins, whatever its version.
+ * Throws what `surveyStore` throws. O(bytes).
  */
 export function* salvageRecords(
   fileSystem: FileSystem,
   directory: string,
 ): Generator<SalvageStep, void, undefined> {
-  const survey = surveyStore(fileSystem, directory);
-  const plan = planOf(survey);
-  const totalBytes = plan.reduce((sum, { bytes }) => sum + bytes, 0);
-  let doneBytes = 0;
-  const missing = new MissingValues<CodedError>();
-  for (const [index, planned] of plan.entries()) {
-    const { segmentId, bytes } = planned;
-    const losses: CodedError[] = [];
-    doneBytes += bytes;
-    const path = fileSystem.join(directory, storeFileName('segment', segmentId));
-    const isLast = index === plan.length - 1;
-    const writes = withMissing(
-      writesOf(fileSystem, directory, planned, losses, missing),
-      losses,
-      missing,
-      isLast,
-    );
-    yield { path, doneBytes, totalBytes, writes, losses };
+  yield* new LogSalvage({ fileSystem, directory }).steps();
+}
+
+/** One pass over the log. Its results are complete when all steps are consumed. */
+export class LogSalvage {
+  readonly ledger: LossLedger = new LossLedger();
+  /** What is not as written, but has cost no acknowledged write. */
+  readonly notes: string[] = [];
+  /** How far the store had come, lost writes included as far as they are known. */
+  readonly position: { lastSequence: number; highestVersion: number; time: number };
+  readonly #store: StoreDirectory;
+  readonly #files: readonly SurveyedFile[];
+  readonly #manifest: Manifest;
+  readonly #values: ValueFiles;
+  #lossesReturned = 0;
+
+  constructor(store: StoreDirectory) {
+    const { fileSystem, directory } = store;
+    const { files } = surveyStore(fileSystem, directory);
+    const idsOf = (wanted: string): number[] =>
+      files.flatMap(({ kind, id }) => (kind === wanted ? [id!] : []));
+    const scan = { manifests: idsOf('manifest'), segments: new Set(idsOf('segment')) };
+    const { manifest, damage } = recoverManifest(store, scan);
+    const { identity, lastSequence, highestVersion, clockHighWater } = manifest;
+    this.#store = store;
+    this.#files = files;
+    this.#manifest = manifest;
+    this.#values = new ValueFiles(fileSystem, directory, identity);
+    this.position = { lastSequence, highestVersion, time: clockHighWater };
+    if (damage !== undefined) this.#account(damage);
+    if (manifest.incomplete) this.ledger.loseStretch(storeIncomplete(directory), Infinity);
+    this.ledger.endCommit();
   }
-}
 
-/**
- * Adds the missing values to the losses of the last segment, since only then it is known which ones matter.
- */
-function* withMissing(
-  writes: Generator<SalvagedWrite, void, undefined>,
-  losses: CodedError[],
-  missing: MissingValues<CodedError>,
-  isLast: boolean,
-): Generator<SalvagedWrite, void, undefined> {
-  yield* writes;
-  if (isLast) losses.push(...missing.failures);
-}
-
-interface PlannedSegment {
-  readonly segmentId: number;
-  /** Length of the part of the segment that belongs to the log. */
-  readonly limit: number;
-  readonly bytes: number;
-}
-
-function planOf({ manifest, files }: StoreSurvey): readonly PlannedSegment[] {
-  const segments = files.filter(({ kind }) => kind === 'segment');
-  if (manifest === undefined) {
-    return segments.map(({ id = 0, bytes }) => ({ segmentId: id, limit: bytes, bytes }));
+  *steps(): Generator<SalvageStep, void, undefined> {
+    const { segments } = this.#manifest;
+    const sizes = new Map(this.#files.map(({ path, bytes }) => [path, bytes]));
+    const paths = segments.map(({ segmentId }) => pathOf(this.#store, 'segment', segmentId));
+    const totalBytes = paths.reduce((sum, path) => sum + (sizes.get(path) ?? 0), 0);
+    // The loss of a manifest needs a step even if no segment is left.
+    if (paths.length === 0 && this.ledger.losses.length > 0) paths.push(this.#store.directory);
+    let doneBytes = 0;
+    for (const [index, path] of paths.entries()) {
+      const losses: CodedError[] = [];
+      doneBytes += sizes.get(path) ?? 0;
+      yield { path, doneBytes, totalBytes, writes: this.#step(segments[index], losses), losses };
+    }
   }
-  return manifest.segments.map(({ segmentId, state, bytes: proven }) => {
-    const bytes = segments.find(({ id }) => id === segmentId)?.bytes ?? 0;
-    const isOpenEnded = state === SegmentState.active && !manifest.clean;
-    return { segmentId, limit: isOpenEnded ? bytes : proven, bytes };
-  });
-}
 
-function* writesOf(
-  fileSystem: FileSystem,
-  directory: string,
-  { segmentId, limit }: PlannedSegment,
-  losses: CodedError[],
-  missing: MissingValues<CodedError>,
-): Generator<SalvagedWrite, void, undefined> {
-  const reading = attempt(losses, () => readSegment(fileSystem, directory, segmentId));
-  if (reading === undefined) return;
-  for (const { start, end, expected, actual } of reading.walk.broken) {
-    if (start < limit) losses.push(corrupt(reading.path, start, expected, `${actual}, up to byte ${end}`));
+  *#step(entry: ManifestEntry | undefined, losses: CodedError[]): Generator<SalvagedWrite, void, undefined> {
+    const { ledger } = this;
+    if (entry !== undefined) yield* this.#writesOf(readRemains(this.#store, this.#manifest, entry));
+    if (entry === this.#manifest.segments.at(-1)) ledger.finish();
+    for (const { error } of ledger.losses.slice(this.#lossesReturned)) losses.push(error);
+    this.#lossesReturned = ledger.losses.length;
   }
-  const values = new ValueFiles(fileSystem, directory, reading.header.identity);
-  for (const offset of offsetsOf(reading, limit)) {
-    const record = recordAt(reading, offset);
-    if (record === undefined) continue;
-    const write = record.isSound
-      ? attempt(losses, () => writeOf(record, values, missing))
-      : lost(losses, reading.path, offset);
-    if (write !== undefined) yield write;
+
+  *#writesOf(remains: SegmentRemains): Generator<SalvagedWrite, void, undefined> {
+    const { path, records, trailers, tornBytes } = remains;
+    const damages = remains.damages.toReversed();
+    // Recovery may divide a commit among groups when it copies it.
+    const commitEnds = trailers.flatMap(({ rewritten, end }) => (rewritten ? [] : [end])).reverse();
+    for (const offset of [...records, Infinity]) {
+      let isDamaged = false;
+      for (;;) {
+        const [damage, commitEnd] = [damages.at(-1), commitEnds.at(-1)];
+        if (commitEnd !== undefined && commitEnd <= Math.min(offset, damage?.offset ?? Infinity)) {
+          commitEnds.pop();
+          this.ledger.endCommit();
+        } else if (damage !== undefined && damage.offset <= offset) {
+          isDamaged = damage.offset === offset;
+          this.#account(damages.pop()!);
+        } else break;
+      }
+      const write = isDamaged || offset === Infinity ? undefined : this.#writeAt(remains, offset);
+      if (write !== undefined) yield write;
+    }
+    if (trailers.at(-1)?.rewritten !== true) this.ledger.endCommit();
+    const { position } = this;
+    position.lastSequence = Math.max(position.lastSequence, trailers.at(-1)?.lastSequence ?? 0);
+    position.highestVersion = Math.max(position.highestVersion, trailers.at(-1)?.highestVersion ?? 0);
+    if (tornBytes > 0) this.notes.push(`${path} ends with ${tornBytes} bytes of a write that was cut short`);
   }
-}
 
-/** Offsets of committed records, and of valid records in damaged parts of the log, in log order. */
-function offsetsOf({ walk }: SegmentReading, limit: number): readonly number[] {
-  const committed = walk.groups.filter(({ end }) => end <= limit).flatMap(({ records }) => records);
-  const between = walk.broken.filter(({ start }) => start < limit).flatMap(({ records }) => records);
-  // After the last valid group, records below the proven end of the segment were committed.
-  const isBrokenEnd = walk.end.end < limit;
-  const stray = isBrokenEnd ? walk.strayRecords.filter((offset) => offset < limit) : [];
-  return [...committed, ...between, ...stray].sort((left, right) => left - right);
-}
-
-/**
- * The write of a record; undefined if the value is missing, which is only a loss if no newer record of the
- * key follows.
- */
-function writeOf(
-  { head, key, value, pointer }: PlacedRecord,
-  values: ValueFiles,
-  missing: MissingValues<CodedError>,
-): SalvagedWrite | undefined {
-  const { version, timestamp, expiresAt, system } = head;
-  missing.replace(key, system);
-  let found: Uint8Array | undefined = value?.slice();
-  try {
-    if (pointer !== undefined) found = values.read(pointer, head.valueBytes);
-  } catch (error) {
-    if (!(error instanceof CodedError) || errorCode(error.cause) !== 'ENOENT') throw error;
-    missing.add(key, system, error);
-    return undefined;
+  #account(damage: LogDamage): void {
+    const { record, stretch } = damage;
+    if (record !== undefined) this.ledger.loseRecord(errorOf(damage), record.key, record.head);
+    else if (stretch !== undefined) this.ledger.loseStretch(errorOf(damage), stretch.records);
+    else this.notes.push(errorOf(damage).message);
   }
-  const kept = head.type === RecordType.delete ? undefined : found;
-  const copied = head.outside === true ? 'outside' : 'inside';
-  const copy = head.relocated === true && kept !== undefined ? copied : undefined;
-  return { key: key.slice(), value: kept, version, timestamp, expiresAt, system, copy };
-}
 
-function lost(losses: CodedError[], path: string, offset: number): undefined {
-  losses.push(corrupt(path, offset, 'a record that matches its checksum', 'another checksum'));
-}
-
-function attempt<Result>(losses: CodedError[], task: () => Result): Result | undefined {
-  try {
-    return task();
-  } catch (error) {
-    if (!(error instanceof CodedError)) throw error;
-    losses.push(error);
-    return undefined;
+  /** Undefined if the separate value of the record is lost. */
+  #writeAt({ image: { bytes, view } }: SegmentRemains, offset: number): SalvagedWrite | undefined {
+    const head = decodeRecordHeader(view, offset)!;
+    const { version, timestamp, expiresAt, system } = head;
+    const key = recordKey(bytes, offset, head);
+    let value: Uint8Array | undefined;
+    try {
+      if (head.separated) value = this.#values.salvage(recordPointer(view, offset, head), head.valueBytes);
+      else if (head.type === RecordType.set) value = recordValue(bytes, offset, head).slice();
+    } catch (error) {
+      if (!isDamage(error)) throw error;
+      this.ledger.loseValue(error, key, head);
+      return undefined;
+    }
+    this.ledger.save(key, head);
+    const copied = head.outside === true ? 'outside' : 'inside';
+    const copy = head.relocated === true && value !== undefined ? copied : undefined;
+    return { key: key.slice(), value, version, timestamp, expiresAt, system, copy };
   }
 }

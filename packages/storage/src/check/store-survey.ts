@@ -8,6 +8,7 @@ import { ioFailure, storeMissing } from '../base/failure.ts';
 import { parseStoreFileName, storeFileName, type StoreFileName } from '../format/file-names.ts';
 import { SegmentState, type Manifest } from '../format/manifest.ts';
 import type { FileSystem } from '../fs/file-system.ts';
+import { readWholeAround } from '../fs/read-around.ts';
 import { scanManifests } from '../segment/manifest-files.ts';
 
 export interface SurveyedFile {
@@ -45,7 +46,12 @@ export function surveyStore(fileSystem: FileSystem, directory: string): StoreSur
   const isStore = files.some(({ kind }) => !['lock', 'ballast', 'ignored', 'foreign'].includes(kind));
   if (!isStore) throw storeMissing(directory);
   const generations = files.flatMap(({ kind, id }) => (kind === 'manifest' && id !== undefined ? [id] : []));
-  const { manifest, damaged } = scanManifests(fileSystem, directory, generations);
+  const { manifest, damaged } = scanManifests(
+    fileSystem,
+    directory,
+    generations,
+    (path) => readWholeAround(fileSystem, path).bytes,
+  );
   const manifestPath = manifest && fileSystem.join(directory, storeFileName('manifest', manifest.generation));
   return { directory, files, manifest, manifestPath, damagedManifest: damaged };
 }

@@ -127,9 +127,18 @@ export class ValueFiles {
 
   /** The value that a pointer refers to, owned by the caller. Throws `STORAGE_CORRUPT` or `STORAGE_IO`. */
   read(pointer: ValuePointer, valueBytes: number): Uint8Array {
+    return this.#read(pointer, valueBytes, true);
+  }
+
+  /** @internal {@link read} without the header of the file: the checksum in the pointer proves the value. */
+  salvage(pointer: ValuePointer, valueBytes: number): Uint8Array {
+    return this.#read(pointer, valueBytes, false);
+  }
+
+  #read(pointer: ValuePointer, valueBytes: number, needsHeader: boolean): Uint8Array {
     const file = this.#open(this.path(pointer.valueId));
     try {
-      this.#checkHeader(file, pointer, valueBytes);
+      if (needsHeader) this.#checkHeader(file, pointer, valueBytes);
       const value = new Uint8Array(valueBytes);
       const read = file.read(value, VALUE_HEADER_BYTES);
       if (read !== valueBytes || valueChecksum(value, pointer.valueId) !== pointer.checksum) {

@@ -145,6 +145,11 @@ export interface StoreConfig {
   readonly wrapVersions?: boolean | undefined;
   /** Opens without the lock, also while another process writes, and refuses writes. False unless given. */
   readonly readOnly?: boolean | undefined;
+  /**
+   * Opens a store whose log is damaged, with a warning, and lets ranges omit keys whose bytes are lost. If it is unknown which
+   * keys have lost writes, the store is read-only: see `supports.uncertainUpToVersion`. False unless given.
+   */
+  readonly tolerateDamage?: boolean | undefined;
   /** Whether a store is created if the directory has none. True unless given. */
   readonly createIfMissing?: boolean | undefined;
   /** Whether opening fails if the store exists. False unless given. */
@@ -158,8 +163,10 @@ const SEGMENTS_MAX = 16_384;
 const BALLAST_BYTES_MAX = 1024 * 1024 * 1024;
 
 /** A checked configuration with a value for every option. */
-export type CheckedConfig = Pick<StoreConfig, 'maxLogSize'> & {
-  readonly [Option in keyof Omit<StoreConfig, 'maxLogSize'>]-?: Option extends 'indexMemoryBudget' | 'clock'
+export type CheckedConfig = Pick<StoreConfig, 'maxLogSize' | 'tolerateDamage'> & {
+  readonly [Option in keyof Omit<StoreConfig, 'maxLogSize' | 'tolerateDamage'>]-?: Option extends
+    | 'indexMemoryBudget'
+    | 'clock'
     ? StoreConfig[Option]
     : Exclude<StoreConfig[Option], undefined>;
 };
@@ -200,6 +207,7 @@ export const DEFAULT_CONFIG: CheckedConfig = Object.freeze({
   follower: false,
   wrapVersions: false,
   readOnly: false,
+  tolerateDamage: false,
   createIfMissing: true,
   errorIfExists: false,
 });
@@ -211,6 +219,7 @@ const BOOLEANS = [
   'follower',
   'wrapVersions',
   'readOnly',
+  'tolerateDamage',
   'createIfMissing',
   'errorIfExists',
 ] as const;

@@ -151,6 +151,7 @@ export class KeySpace extends Reader implements SyncStore {
 
   get supports(): StoreSupport {
     const { readOnly, follower, ordered } = this.#engine.config;
+    const { uncertainUpToVersion } = this.#engine.store.report;
     return {
       writes: !readOnly && !follower,
       ranges: ordered,
@@ -158,6 +159,7 @@ export class KeySpace extends Reader implements SyncStore {
       synchronous: true,
       systemKeys: true,
       receipts: true,
+      ...(uncertainUpToVersion !== undefined && { uncertainUpToVersion }),
     };
   }
 

@@ -126,8 +126,10 @@ export class SingleNodeEngine
 
   /** The synchronous {@link open}: it throws where that rejects. */
   static openSync(config?: StoreConfig, environment: Environment = nodeEnvironment()): SingleNodeEngine {
-    const checked = checkConfig(config);
-    const engine = new SingleNodeEngine(checked, openEngineStore(checked, environment), environment);
+    const given = checkConfig(config);
+    const store = openEngineStore(given, environment);
+    const checked = store.report.uncertainUpToVersion === undefined ? given : { ...given, readOnly: true };
+    const engine = new SingleNodeEngine(checked, store, environment);
     engine.#maintenance.start();
     if (!checked.readOnly) engine.#removeExitHandler = environment.atExit?.(() => engine.#endWithProgram());
     return engine;

@@ -4,8 +4,9 @@
  * be returned or not. Each is returned in its current state. Entries are read in groups, and each is checked
  * for a later change before it is returned. Those of a snapshot never change.
  */
-import { errorCode, joinBytes } from '@htkv/state';
+import { joinBytes } from '@htkv/state';
 import type { CollectedEntries, EntryHead, EntryParts, KeyRange } from '@htkv/storage';
+import { isDamage } from '@htkv/storage/internal';
 import type { BytesLike, CheckedRange, RangeReader } from '@htkv/store';
 import { decodeText, rangeAfter } from '@htkv/store/internal';
 
@@ -170,7 +171,7 @@ export class EntryRangeReader<
     try {
       return this.#source.liveHeader(key) !== undefined;
     } catch (error) {
-      if (errorCode(error) !== 'STORAGE_CORRUPT') throw error;
+      if (!isDamage(error)) throw error;
       return true;
     }
   }

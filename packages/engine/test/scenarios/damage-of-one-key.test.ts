@@ -60,13 +60,29 @@ test('reading the key fails with file and offset, all others are read', () => {
 
 test('writes and commits of other keys continue, and survive', async () => {
   damage(7);
-  expect(failureOf(() => engine.putSync(nameOf(7), 'new')).code).toBe('STORAGE_CORRUPT');
   expect(await engine.put(nameOf(8), 'new')).toBe('applied');
   expect(await engine.delete(nameOf(9))).toBe('removed');
   expect(engine.putSync('another', 'value')).toBe('applied');
   await engine.flush();
   expect(text(engine.get(nameOf(8)))).toBe('new');
   expect(engine.has(nameOf(9))).toBe(false);
+});
+
+test('a damaged key is overwritten and deleted, but no condition or version is decided by a guess', async () => {
+  for (const index of [7, 8]) damage(index);
+  for (const given of [{ ifAbsent: true }, { ifPresent: true }, { ifVersion: 8 }, { version: 9 }]) {
+    const command = { type: 'set', key: nameOf(7), value: 'new', ...given } as const;
+    expect(failureOf(() => engine.submitSync(command)).code).toBe('STORAGE_CORRUPT');
+  }
+  expect([await engine.put(nameOf(7), 'new'), await engine.delete(nameOf(8))]).toEqual([
+    'applied',
+    'removed',
+  ]);
+  expect([engine.getString(nameOf(7)), engine.has(nameOf(8)), engine.size]).toEqual([
+    'new',
+    false,
+    ENTRIES - 1,
+  ]);
 });
 
 test('a range fails where it meets the entry, and gives everything before it', () => {
@@ -113,8 +129,14 @@ test('the ordered index is built past damaged values, and a range fails only at 
   expect(failureOf(() => engine.entries({ gt: nameOf(8) }).toArray()).code).toBe('STORAGE_CORRUPT');
 });
 
-test('the ordered index cannot be built past a damaged key: ranges keep failing, and omit nothing', () => {
+test('a flipped bit in a key fails no range of other keys', () => {
   damage(7, FIRST, 0);
+  expect(engine.entries({ gt: nameOf(7) }).toArray()).toHaveLength(ENTRIES - 8);
+  expect(failureOf(() => engine.entries().toArray()).code).toBe('STORAGE_CORRUPT');
+});
+
+test('the ordered index cannot be built past a key that is lost: ranges keep failing, and omit nothing', () => {
+  machine.disk.corrupt(FIRST, damage(7, FIRST, 0) + 50, 0xff);
   for (let attempt = 0; attempt < 3; attempt += 1) {
     expect(failureOf(() => engine.entries({ gt: nameOf(300) }).toArray()).code).toBe('STORAGE_CORRUPT');
   }

@@ -1,6 +1,7 @@
 /** What the owner of a store needs in order to keep track of its damage. Any thread may use it without the writer lock. */
-import { CodedError, errorCode } from '@htkv/base';
+import { errorCode } from '@htkv/base';
 
+import { isDamage } from '../base/failure.ts';
 import type { IndexContext } from '../index/index-context.ts';
 import { damageOf, type Damage } from '../segment/checked-file.ts';
 import { StoreCheck, type CheckState } from './online-check.ts';
@@ -18,6 +19,7 @@ export class StoreChecks {
     this.#context = context;
     this.scrubFile = new ScrubFile(context);
     context.reader.onFailure = (error) => this.onFailure?.(error, 'read');
+    context.walk.onOmitted = context.reader.onFailure;
   }
 
   /** Begins a check that reports each damage as it finds it, or resumes one, also of an earlier process. */
@@ -27,9 +29,8 @@ export class StoreChecks {
 
   /** The damage that an error shows: wrong bytes, or bytes that the device cannot read. */
   damageIn(error: unknown): Damage | undefined {
-    if (!(error instanceof CodedError)) return undefined;
-    const isUnreadable = error.details['operation'] === 'read' && errorCode(error.cause) === 'EIO';
-    if (error.code !== 'STORAGE_CORRUPT' && !isUnreadable) return undefined;
+    if (!isDamage(error)) return undefined;
+    const isUnreadable = error.code === 'STORAGE_IO';
     const damage = damageOf(error, this.#context.directory);
     return isUnreadable ? { ...damage, actual: 'one that cannot be read: EIO' } : damage;
   }

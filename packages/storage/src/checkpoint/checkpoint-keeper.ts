@@ -100,6 +100,7 @@ export class CheckpointKeeper {
   /** A durable checkpoint that only the last manifest has yet to list. */
   #beforeClosing(): CheckpointRun | undefined {
     if (!this.isDueAtClose) return undefined;
+    this.#context.index.ordered.complete();
     const run = this.begin();
     try {
       // A run ends early if compaction has left no record.

@@ -145,17 +145,20 @@ export class OrderSave {
     const directory = Buffer.concat(this.#blocks);
     writeFile(this.#file, directory, this.#offset);
     const { segmentId, offset, sequence } = this.progress;
-    const header = encodeOrderHeader({
-      identity: this.#identity,
-      checkpointId: this.checkpointId,
-      fileBytes: this.#offset + directory.length,
-      ...this.#blocksOf,
-      segmentId,
-      offset,
-      sequence,
-      directoryBytes: directory.length,
-      directoryChecksum: crc32(directory, orderSeed(this.#identity)),
-    });
+    const header = encodeOrderHeader(
+      {
+        identity: this.#identity,
+        checkpointId: this.checkpointId,
+        fileBytes: this.#offset + directory.length,
+        ...this.#blocksOf,
+        segmentId,
+        offset,
+        sequence,
+        directoryBytes: directory.length,
+        directoryChecksum: crc32(directory, orderSeed(this.#identity)),
+      },
+      this.#index.hasOmitted !== true,
+    );
     writeFile(this.#file, header, 0);
     this.isComplete = true;
   }

@@ -28,13 +28,22 @@ const IDLE_SURVEY_BYTES = 64 * 1024 * 1024;
 
 export class CompactionPlanner {
   /** Ids of the segments that cannot be emptied, because some of their data cannot be read. */
-  readonly damaged: Set<number> = new Set<number>();
+  readonly #damaged = new Set<number>();
+  #damageReplaced = 0;
   readonly #context: LogContext;
   readonly #ledger: LogLedger;
 
   constructor(context: LogContext, ledger: LogLedger) {
     this.#context = context;
     this.#ledger = ledger;
+  }
+
+  /** The segments that cannot be emptied. They are tried again once a damaged record was replaced. */
+  get damaged(): Set<number> {
+    const damageReplaced = this.#context.control.get(Field.damageReplaced);
+    if (damageReplaced !== this.#damageReplaced) this.#damaged.clear();
+    this.#damageReplaced = damageReplaced;
+    return this.#damaged;
   }
 
   /** Whether a pass that has not begun would make a move. */

@@ -8,7 +8,7 @@
  */
 import { CodedError } from '@htkv/base';
 
-import { corrupt } from '../base/failure.ts';
+import { corrupt, isDamage } from '../base/failure.ts';
 import {
   decodeRecordHeader,
   flagsAt,
@@ -77,10 +77,8 @@ export class SegmentEvacuation {
   #sorted: SortedRecords | undefined;
   /** Bitmap of live records; undefined if each record is checked individually. */
   #marks: LiveMarks | undefined;
-  /**
-   * A bitmap of live records that is only built for damaged records, if each record is checked individually.
-   */
-  #marksBesides: LiveMarks | undefined;
+  /** Whether checking each record has met damage. The sweep of values then finds those of replaced records. */
+  #isDamaged = false;
   /**
    * Whether evicted keys are being put back into the index, which comes before anything is copied or removed.
    */
@@ -122,6 +120,17 @@ export class SegmentEvacuation {
    * stay in the segment.
    */
   step(bytes: number, forgetting: Forgetting): void {
+    try {
+      this.#step(bytes, forgetting);
+    } catch (error) {
+      if (!isDamage(error) || this.#isReturning || this.#marks !== undefined || this.#isDamaged) throw error;
+      // Damaged garbage must not keep the segment: the index alone says which records to read.
+      this.#isDamaged = true;
+      this.#restart();
+    }
+  }
+
+  #step(bytes: number, forgetting: Forgetting): void {
     const { now, tombstoneGraceMs, keptFrom, readAt = Infinity } = forgetting;
     const horizon = horizonAt(now, tombstoneGraceMs, { sequence: keptFrom, takenAt: readAt });
     const rollbacks = this.#context.control.get(Field.rollbacks);
@@ -149,7 +158,8 @@ export class SegmentEvacuation {
     for (let looked = 0; this.#offset < end; looked += group.count) {
       const copied = this.counts.recordsRelocated - copiedBefore;
       if (looked + (COPY_RECORDS - 1) * copied >= STEP_RECORDS) break;
-      this.#page.loadWhole(this.segment, this.#offset, this.#canReadInPlace);
+      if (marks === undefined) this.#page.loadWhole(this.segment, this.#offset, this.#canReadInPlace);
+      else this.#page.load(this.segment, this.#offset, this.#canReadInPlace);
       const groupEnd =
         marks === undefined
           ? group.take(this.#page, this.#offset, end)
@@ -173,7 +183,6 @@ export class SegmentEvacuation {
     this.#offset = SEGMENT_HEADER_BYTES;
     this.#seen = 0;
     this.#marks = undefined;
-    this.#marksBesides = undefined;
     this.#sorted = this.#isInKeyOrder
       ? SortedRecords.of(this.segment, this.#context.ring.addresses)
       : undefined;
@@ -201,7 +210,8 @@ export class SegmentEvacuation {
     if (this.#marks === undefined) {
       const isBegun = this.#offset > SEGMENT_HEADER_BYTES;
       const hasValues = control.get(Field.nextValueId) > FIRST_ID;
-      if (isBegun || hasValues || !LiveMarks.areWorthIt(index.table, this.segment)) return true;
+      const isFaster = !isBegun && !hasValues && LiveMarks.areWorthIt(index.table, this.segment);
+      if (!isFaster && !this.#isDamaged) return true;
       this.#marks = new LiveMarks(index.table, this.#context.ring.addresses, this.segment);
     }
     return this.#marks.isComplete || this.#marks.advance();
@@ -339,32 +349,11 @@ export class SegmentEvacuation {
     } else this.#copier.copyWith(this.#page, from, bytes, address, head);
   }
 
-  /**
-   * Handles a record that is not the newest of its key, if its hash can be trusted: records its separate
-   * value. Damage matters only if the index points at the record after all.
-   */
+  /** Records the separate value of a record that is not the newest of its key, unless damage only makes it seem so. */
   #processReplaced(from: number): void {
-    const { image, shift } = this.#page;
-    if (!this.#page.isValid(from)) {
-      const offset = from + shift;
-      if (this.#allMarks().next(offset) === offset) throw this.#page.damage(from);
-      return;
-    }
-    const flags = flagsAt(image.words, from >>> 2);
+    this.#requireValid(from);
+    const flags = flagsAt(this.#page.image.words, from >>> 2);
     if ((flags & RecordFlag.separated) !== 0) this.#noteValue(from, this.#head(from));
-  }
-
-  /** The live records according to the index alone. O(index), the first time. */
-  #allMarks(): LiveMarks {
-    const marks =
-      this.#marks ??
-      (this.#marksBesides ??= new LiveMarks(
-        this.#context.index.table,
-        this.#context.ring.addresses,
-        this.segment,
-      ));
-    while (!marks.isComplete) marks.advance();
-    return marks;
   }
 
   /**

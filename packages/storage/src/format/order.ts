@@ -76,9 +76,9 @@ export function orderFileId(checkpointId: number): number {
 }
 
 /** Returns a new buffer. */
-export function encodeOrderHeader(header: OrderHeader): Uint8Array {
+export function encodeOrderHeader(header: OrderHeader, isExact = true): Uint8Array {
   const bytes = encodeHeader(FileKind.order, orderHeaderLayout, header.identity, header);
-  new LayoutView(fileHeaderLayout, bytes).set('featuresCompatible', EXACT_KEYS);
+  new LayoutView(fileHeaderLayout, bytes).set('featuresCompatible', isExact ? EXACT_KEYS : 0);
   sealHeader(bytes);
   return bytes;
 }

@@ -3,6 +3,7 @@ import type { SegmentContext } from '../segment/segment-context.ts';
 import { wholeArray } from '../threads/allocate.ts';
 import { Field } from '../threads/store-fields.ts';
 import { ColdKeys } from './cold/cold-keys.ts';
+import { DamagedRecords } from './damaged-records.ts';
 import { ExpirySearch } from './expiry/expiry-search.ts';
 import { ExpiryChanges, KeyCounts } from './expiry/key-counts.ts';
 import { DirectLookup } from './hash/direct-lookup.ts';
@@ -56,5 +57,6 @@ export function indexContext(
     () => new ExpirySearch(walked),
   );
   const index = new KeyIndex(reader, lookup, table, ordered, shared, direct, counts, cold);
+  index.damaged = new DamagedRecords(below, reader);
   return { ...below, reader, index, walk };
 }

@@ -29,6 +29,8 @@ export class LogGuard {
   readonly #log: HybridLog;
   /** Whether this thread has closed the store. */
   isClosed = false;
+  /** @internal Whether damage is why the store is read-only. */
+  isUncertain = false;
 
   constructor(context: IndexContext, space: StoreSpace, log: HybridLog) {
     this.#context = context;
@@ -51,7 +53,10 @@ export class LogGuard {
   requireWritable(): void {
     if (this.#control.get(IS_CLOSED) === 1) throw storeEnded();
     if (this.#context.isReadOnly) {
-      throw new CodedError('STORAGE_READ_ONLY', 'the store was opened for reading only');
+      const why = this.isUncertain
+        ? ', because damage has hidden which writes are lost; restore or salvage it'
+        : '';
+      throw new CodedError('STORAGE_READ_ONLY', `the store was opened for reading only${why}`);
     }
     const cause = this.#context.poison.failure;
     if (cause === undefined) return;

@@ -121,7 +121,7 @@ export class PagePreload {
     const firstKept = Math.max(0, segment.bytes + this.#bytesToCome - frames * pageBytes);
     for (let start = firstKept - (firstKept % pageBytes); start < segment.bytes; start += pageBytes) {
       const end = Math.min(segment.bytes, start + pageBytes);
-      const isContinued = end === segment.bytes && entry.state === SegmentState.active;
+      const isContinued = end === segment.bytes && segment.state === SegmentState.active;
       if (start < from && !isContinued) continue;
       if (start < from) this.bytesRead += end - start;
       const page = start < from ? this.#pages.readVerified(segment, start, end) : bytes.subarray(start, end);

@@ -11,8 +11,9 @@
  * until {@link RecordWriter.end}. If a thread dies in between, `repair-store.ts` completes the record, or
  * rolls the batch back.
  */
-import { assert } from '@htkv/base';
+import { assert, type CodedError } from '@htkv/base';
 
+import { isDamage } from '../base/failure.ts';
 import { COMMIT_TRAILER_BYTES } from '../format/commit-trailer.ts';
 import { IncompatibleFeature } from '../format/file-header.ts';
 import { inlineValueBytesMax, UNIT_LOG2 } from '../format/geometry.ts';
@@ -80,6 +81,8 @@ export class RecordWriter {
   #first = 0;
   /** Whether that record is in memory, so that the index can be updated without another lookup. */
   #isDirect = false;
+  /** Why that record cannot be read, unless it is in memory. */
+  #damage: CodedError | undefined;
   /** Bytes of separate values that were written, and that were replaced, but are not counted yet. */
   #valueBytes = 0;
   #valueGarbage = 0;
@@ -160,8 +163,8 @@ export class RecordWriter {
   }
 
   /**
-   * Version of the newest record of `key`, which the next {@link append} replaces; 0 if it has none. Throws
-   * `STORAGE_CORRUPT` and `STORAGE_IO`.
+   * Version of the newest record of `key`, which the next {@link append} replaces; 0 if it has none, and the
+   * highest of the store if it is damaged. Throws `STORAGE_CORRUPT` and `STORAGE_IO`.
    */
   find(key: Uint8Array, system?: true): number {
     const found = this.#index.findDirectly(key, system);
@@ -181,9 +184,15 @@ export class RecordWriter {
     this.#setPrevious(address);
   }
 
-  /** The newest record of the key looked up last; undefined if it has none. */
+  /** Whether the newest record of the key looked up last is damaged: it can only be replaced, without a condition. */
+  get isDamaged(): boolean {
+    return !this.#isDirect && this.#damage !== undefined;
+  }
+
+  /** The newest record of the key looked up last; undefined if it has none. Throws if it is damaged. */
   get head(): StoredHead | undefined {
     if (this.#previous === 0) return undefined;
+    if (this.isDamaged) throw this.#damage!;
     const words = this.#found;
     const at = this.#word;
     return {
@@ -335,7 +344,14 @@ export class RecordWriter {
 
   /** The slow path of {@link find}, for a key whose record is not in memory, or that has none. */
   #findElsewhere(key: Uint8Array, system: true | undefined, found: number): number {
-    this.#setPrevious(found === DirectResult.absent ? 0 : this.#index.find(key, system));
+    try {
+      this.#setPrevious(found === DirectResult.absent ? 0 : this.#index.find(key, system));
+    } catch (error) {
+      if (!isDamage(error)) throw error;
+      this.#setPrevious(this.#index.findDamaged(key, system, error));
+      this.#damage = error;
+      return this.highestVersion;
+    }
     return this.#previous === 0 ? 0 : versionAt(this.#found, this.#word);
   }
 
@@ -343,6 +359,7 @@ export class RecordWriter {
   #setPrevious(address: number): void {
     const { reader } = this.#context;
     this.#isDirect = false;
+    this.#damage = undefined;
     this.#previous = address;
     this.#word = reader.word;
     this.#first = address === 0 ? 0 : reader.words[reader.word]!;
@@ -424,11 +441,13 @@ function stageRecord(
   fields[at + groupDeletes]! += deletes;
   const added = replaced === 0 ? 1 : 0;
   const deleted = deletes - ((replaced & TYPE_MASK) === DELETE ? 1 : 0);
+  // The stand-in of a damaged system key may have been counted as a user's.
+  if ((first & SYSTEM) !== 0)
+    fields[at + systemKeys]! += 1 - deletes - ((replaced & (TYPE_MASK | SYSTEM)) === (SET | SYSTEM) ? 1 : 0);
   if (added === 0 && deleted === 0) return;
   fields[at + keys]! += added;
   fields[at + deletedKeys]! += deleted;
   fields[at + keyChanges]! += 1;
-  if ((first & SYSTEM) !== 0) fields[at + systemKeys]! += added - deleted;
 }
 
 /** From now on, appended records are pending: readers skip them, and if the writer dies, they are rolled back. */

@@ -4,8 +4,9 @@
  *
  * The caller holds the writer lock, so the entries are a consistent view.
  */
-import { CodedError, errorCode } from '@htkv/base';
+import { CodedError } from '@htkv/base';
 
+import { isDamage } from '../base/failure.ts';
 import {
   expiryAt,
   flagsAt,
@@ -163,7 +164,7 @@ export class EntryCollector {
       this.#takeSlowly(entries, keys, index);
       return true;
     } catch (error) {
-      if (errorCode(error) === 'STORAGE_CORRUPT' && !this.#wantsValues && !this.#wantsHeaders) {
+      if (isDamage(error) && !this.#wantsValues && !this.#wantsHeaders) {
         entries.add(this.#key(entries, keys, index), undefined, 0, 0);
         return true;
       }

@@ -11,7 +11,7 @@
  * found yet is tracked by the address of its newest record; if its cell is never found, the key is new. So no
  * keys are compared or read.
  */
-import { assert, CodedError } from '@htkv/base';
+import { assert } from '@htkv/base';
 
 import { UNIT_BYTES } from '../format/geometry.ts';
 import type { LogImage } from '../format/page-walk.ts';
@@ -24,13 +24,12 @@ import {
   previousAt,
   RecordFlag,
   recordKey,
-  systemAt,
   unitsAt,
 } from '../format/record.ts';
+import type { DamagedRecords } from '../index/damaged-records.ts';
 import { ExpiryTimes, keptExpiry } from '../index/expiry/expiry-times.ts';
 import type { RecoveredCounts } from '../index/expiry/key-counts.ts';
 import { Mark, type IndexLoader } from '../index/hash/index-loader.ts';
-import type { LookupKey } from '../index/hash/lookup-key.ts';
 import type { IndexContext } from '../index/index-context.ts';
 import type { LogReader } from '../index/reader/log-reader.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
@@ -53,7 +52,7 @@ const GROUP = 32;
 export class IndexBuilder {
   readonly #loader: IndexLoader;
   readonly #reader: LogReader;
-  readonly #lookup: LookupKey;
+  readonly #damaged: DamagedRecords;
   readonly #segments: SegmentTable;
   /** Units of records that are not the newest of their keys, by slot. */
   readonly #garbage: Int32Array;
@@ -83,7 +82,7 @@ export class IndexBuilder {
   constructor(loader: IndexLoader, context: IndexContext) {
     this.#loader = loader;
     this.#reader = context.reader;
-    this.#lookup = context.index.lookup;
+    this.#damaged = context.index.damaged;
     this.#segments = context.segments;
     this.#garbage = context.shared.garbage;
   }
@@ -281,38 +280,42 @@ export class IndexBuilder {
    * replaces.
    */
   #cellOfKey(image: LogImage, offset: number, hash: number): number {
-    this.#lookup.load(keyAt(image, offset), systemAt(image.words, offset >>> 2));
+    const key = keyAt(image, offset);
+    let unnamed = NOWHERE;
     const loader = this.#loader;
     const { cells } = loader;
     for (let word = loader.start(hash); cells[word] !== 0; word = loader.after(word)) {
-      if (cells[word] === hash && this.#reader.matches(cells[word + 1]! >>> 0)) return word;
+      const hasKey = cells[word] === hash && this.#damaged.hasKey(cells[word + 1]! >>> 0, key);
+      if (hasKey === true) return word;
+      if (hasKey === undefined) unnamed = word;
     }
-    return NOWHERE;
+    return unnamed;
   }
 
   /**
    * Called at the end of the log: counts the replaced records that the checkpoint gave no length and no mark for. An estimate
    * would hide garbage from compaction for good. They are read in the order of their addresses, so neighbours share a read.
-   * Throws `STORAGE_CORRUPT` and `STORAGE_IO`.
+   * False if the header of one is lost, and the keys have to be counted again. Throws `STORAGE_IO`.
    */
-  countUnread(): void {
-    this.#readReplaced(this.#unread.splice(0), this.#loadedMark === 0);
-    this.#readReplaced(this.#unreadCold.splice(0), this.#areColdPlain);
+  countUnread(): boolean {
+    const areKnown = this.#readReplaced(this.#unread.splice(0)) || this.#loadedMark === 0;
+    return (this.#readReplaced(this.#unreadCold.splice(0)) || this.#areColdPlain) && areKnown;
   }
 
-  /** With `arePlain`, none of the records has a mark, so the key counts are right without one that cannot be read. */
-  #readReplaced(addresses: readonly number[], arePlain: boolean): void {
+  /** Whether all marks could be read. */
+  #readReplaced(addresses: readonly number[]): boolean {
     const reader = this.#reader;
+    let areKnown = true;
     for (const address of Uint32Array.from(addresses).sort()) {
-      try {
-        reader.open(address);
+      if (this.#damaged.open(address)) {
         this.#countReplaced(address, reader.bytes, markOf(reader.words, reader.word));
-      } catch (error) {
-        if (!arePlain || !(error instanceof CodedError)) throw error;
-        const { bytes, recordCount } = this.#segments.at(this.#segments.addresses.slotOf(address));
-        this.#countReplaced(address, Math.floor(bytes / recordCount), 0);
+        continue;
       }
+      const { bytes, recordCount } = this.#segments.at(this.#segments.addresses.slotOf(address));
+      this.#countReplaced(address, Math.floor(bytes / recordCount), 0);
+      areKnown = false;
     }
+    return areKnown;
   }
 
   /** Moves the record at `address` from the key counts to the garbage of its segment. */

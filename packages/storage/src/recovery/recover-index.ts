@@ -20,6 +20,7 @@ import { Field } from '../threads/store-fields.ts';
 import { loadCheckpoint, type LoadedCheckpoint } from './checkpoint-reader.ts';
 import { IndexBuilder } from './index-builder.ts';
 import { NOTHING_RECOVERED, recoverSegments, type RecoveredSegments } from './recover-segments.ts';
+import { ToleratedDamage } from './tolerated-damage.ts';
 
 export interface RecoveredIndex {
   readonly recovered: RecoveredSegments;
@@ -31,6 +32,8 @@ export interface RecoveredIndex {
   readonly checkpointEnd: LogPosition | undefined;
   /** Whether some keys have no cell in the checkpoint. */
   readonly isPartial: boolean;
+  /** False if damage has left the key counts in doubt. */
+  readonly areKeysCounted: boolean;
   /** The segment from which compaction had dropped keys by the end of the checkpoint; 0 for none. */
   readonly heldSegmentId: number;
   /** Why the checkpoint that the manifest lists was not used. */
@@ -47,6 +50,7 @@ export const NOTHING_FOUND: RecoveredIndex = {
   checkpointBytes: 0,
   checkpointEnd: undefined,
   isPartial: false,
+  areKeysCounted: true,
   heldSegmentId: 0,
   checkpointRefusal: undefined,
   orderRefusal: undefined,
@@ -55,6 +59,8 @@ export const NOTHING_FOUND: RecoveredIndex = {
 export interface RecoverySource {
   /** Whether the store has an ordered index. */
   readonly isOrdered: boolean;
+  /** Whether damage in the log is collected instead of thrown. */
+  readonly isTolerant: boolean;
   readonly scan: DirectoryScan;
   readonly manifest: Manifest;
   readonly context: IndexContext;
@@ -77,6 +83,7 @@ export function recoverIndex(source: RecoverySource): RecoveredIndex {
   const { control } = context;
   const held = context.segments.inLog.find(({ segmentId }) => segmentId === found.heldSegmentId);
   if (held !== undefined) cold?.hold(held);
+  for (const damaged of found.recovered.tolerated?.segments ?? []) cold?.hold(damaged);
   if (cold !== undefined && found.isPartial) cold.expectMissing(found.checkpointEnd!.segmentId);
   const kept = cold === undefined ? loader : newLoader();
   if (cold !== undefined) keepHotCells(loader, kept, identity.indexLoadFactor, cold, context.shared);
@@ -95,6 +102,8 @@ export function recoverIndex(source: RecoverySource): RecoveredIndex {
   control.stage(Field.checkpointEndSegment, found.checkpointEnd?.segmentId ?? 0);
   control.stage(Field.checkpointEndBytes, found.checkpointEnd?.bytes ?? 0);
   control.publish();
+  if (!found.areKeysCounted) context.index.recount();
+  found.recovered.tolerated?.countKeys(context);
   return found;
 }
 
@@ -112,7 +121,13 @@ function fromCheckpoint(source: RecoverySource, index: IndexBuilder): RecoveredI
         throw new CodedError('STORAGE_CORRUPT', `${checkpoint.path} ${reason}`);
       }
       const recovered = scanSegments(source, index, checkpoint);
-      index.countUnread();
+      const areKeysCounted = index.countUnread();
+      const hasDamage = (recovered.tolerated?.segments.length ?? 0) > 0;
+      if ((isPartial && hasDamage) || (!areKeysCounted && context.index.cold !== undefined))
+        throw new CodedError(
+          'STORAGE_CORRUPT',
+          `${checkpoint.path} cannot account for evicted keys in a damaged log`,
+        );
       const { keys } = checkpoint.header;
       const orderRefusal = checkpoint.isCompactedSince ? undefined : restoreOrder(source, checkpointId);
       return {
@@ -122,6 +137,7 @@ function fromCheckpoint(source: RecoverySource, index: IndexBuilder): RecoveredI
         checkpointBytes: checkpoint.fileBytes,
         checkpointEnd: checkpoint.header.end,
         isPartial,
+        areKeysCounted,
         heldSegmentId: checkpoint.header.heldSegmentId,
         checkpointRefusal: refusal,
         orderRefusal,
@@ -177,7 +193,7 @@ function startOver(context: IndexContext, index: IndexBuilder): void {
 }
 
 function scanSegments(
-  { scan, manifest, context }: RecoverySource,
+  { scan, manifest, context, isTolerant }: RecoverySource,
   index: IndexBuilder,
   checkpoint: LoadedCheckpoint | undefined,
 ): RecoveredSegments {
@@ -190,6 +206,7 @@ function scanSegments(
 
     checkpoint: checkpoint?.header,
     index,
+    tolerated: isTolerant ? new ToleratedDamage() : undefined,
     onSegment: (segment, entry, bytes, from) => preload.take(segment, entry, bytes, from),
   });
   return { ...recovered, bytes: recovered.bytes + preload.bytesRead };

@@ -4,13 +4,13 @@
  * them.
  *
  * With a checkpoint, it starts where the checkpoint began. Of earlier segments, it only checks header and
- * end; their records are verified when they are read.
+ * length; their records are verified when they are read. So are footers, which a lookup can do without.
  */
 import { assert, equalBytes, errorCode } from '@htkv/base';
 import { Buffer } from 'node:buffer';
 
-import { corrupt, foreignFile, wrapFailure } from '../base/failure.ts';
-import { finished } from '../base/steps.ts';
+import { corrupt, foreignFile, isDamage, wrapFailure } from '../base/failure.ts';
+import { UNCOUNTED } from '../damage/segment-remains.ts';
 import type { CheckpointHeader } from '../format/checkpoint.ts';
 import { requireValid } from '../format/file-header.ts';
 import { SegmentState, type Manifest, type ManifestEntry } from '../format/manifest.ts';
@@ -22,12 +22,9 @@ import {
   recordPointer,
   type ValuePointer,
 } from '../format/record.ts';
-import { SEGMENT_FOOTER_BYTES } from '../format/segment-footer.ts';
 import { chainStart, decodeSegmentHeader, SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import { pathOf } from '../fs/checked-io.ts';
-import type { File, FileSystem } from '../fs/file-system.ts';
-import { validateFooter, validateSections } from '../index/cold/segment-ending.ts';
-import { CheckedFile } from '../segment/checked-file.ts';
+import type { FileSystem } from '../fs/file-system.ts';
 import {
   validateTail,
   scanGroups,
@@ -38,6 +35,7 @@ import {
 import type { SegmentContext } from '../segment/segment-context.ts';
 import type { Segment } from '../segment/segment.ts';
 import type { IndexBuilder } from './index-builder.ts';
+import type { RecoveredGroup, ScannedSegment, ToleratedDamage } from './tolerated-damage.ts';
 
 /** A valid group that may not be on disk, as offsets into `bytes`. */
 export interface UnprovenGroup {
@@ -59,6 +57,7 @@ export interface RecoveredSegments {
   readonly valueIds: ReadonlySet<number>;
   /** Values with a lower id may belong to records that were not read. */
   readonly valuesKeptBelow: number;
+  readonly tolerated?: ToleratedDamage | undefined;
 }
 
 /** The start of a newly created store. */
@@ -83,6 +82,8 @@ export interface RecoverOptions {
   /** The checkpoint whose cells are in the index; undefined to read the whole log. */
   readonly checkpoint: CheckpointHeader | undefined;
   readonly index: IndexBuilder;
+  /** Takes the damage that is otherwise thrown. */
+  readonly tolerated: ToleratedDamage | undefined;
   /**
    * Called once for each segment, when its part of the log is determined. `bytes` is borrowed, and was read
    * and verified from byte `from` on.
@@ -107,7 +108,8 @@ export function recoverSegments(options: RecoverOptions): RecoveredSegments {
   const buffer = new SegmentBuffer();
   for (const entry of manifest.segments) {
     const from = startOf(entry, checkpoint);
-    const { segment, image, bytesRead } = openSegment(options, entry, predecessor, from, buffer);
+    const scanned = scanOrTolerate(options, entry, predecessor, from, buffer);
+    const { segment, image, bytesRead, groups, verifiedFrom } = scanned;
     const { bytes } = image;
     predecessor = entry;
     sum.bytes += bytesRead;
@@ -118,13 +120,12 @@ export function recoverSegments(options: RecoverOptions): RecoveredSegments {
       continue;
     }
     if (from > SEGMENT_HEADER_BYTES) segment.extend(checkpoint!.begin);
-    const { groups, verdict } = scanSegment(manifest, entry, segment, bytes, from);
-    sum.tornBytes += verdict.tornBytes;
+    sum.tornBytes += scanned.tornBytes;
     options.index.expectMore(groups.reduce((count, group) => count + group.newKeyCount, 0));
     for (const group of groups) {
-      const isProven = group.end <= verdict.provenBytes;
+      const isProven = group.end <= scanned.provenBytes;
       const values = separatedValues(image, group);
-      if (!isProven && !values.every((value) => options.context.values.exists(value.pointer, value.bytes))) {
+      if (!isProven && !values.every((value) => wasWritten(options, value))) {
         // Values are durable before their group is written, so this group was being written when the store
         // stopped.
         sum.tornBytes += groups.at(-1)!.end - group.trailer.groupStart;
@@ -155,12 +156,20 @@ export function recoverSegments(options: RecoverOptions): RecoveredSegments {
     }
     progress.requireReached(segment);
     segment.markDurable();
-    options.onSegment(segment, entry, bytes, from === SEGMENT_HEADER_BYTES ? 0 : from);
+    options.onSegment(segment, entry, bytes, verifiedFrom);
   }
   progress.finish();
   requireNewestValues(options, missingValues);
   const valuesKeptBelow = checkpoint?.nextValueId ?? 0;
-  return { ...sum, unproven, highestVersion, lastSequence, valueIds, valuesKeptBelow };
+  return {
+    ...sum,
+    unproven,
+    highestVersion,
+    lastSequence,
+    valueIds,
+    valuesKeptBelow,
+    tolerated: options.tolerated,
+  };
 }
 
 /** Where reading a segment begins; undefined if the checkpoint covers all of it. */
@@ -185,7 +194,7 @@ class CheckpointProgress {
   }
 
   /** Processes the records of the next group, which begins at the current end of `segment`. */
-  take(segment: Segment, image: LogImage, group: CommittedGroup): void {
+  take(segment: Segment, image: LogImage, group: RecoveredGroup): void {
     if (this.#isMoving && this.#isAtEnd(segment)) this.#end(segment);
     if (this.#isMoving) this.#index.move(segment.slot, image, group.records);
     else this.#index.take(segment.slot, image, group.records);
@@ -221,18 +230,42 @@ class CheckpointProgress {
   }
 }
 
+/** Adds a segment to the table, and reads its groups from byte `from` on. */
+function scanOrTolerate(
+  options: RecoverOptions,
+  entry: ManifestEntry,
+  predecessor: ManifestEntry | undefined,
+  from: number | undefined,
+  buffer: SegmentBuffer,
+): ScannedSegment {
+  const { context, manifest, checkpoint, tolerated } = options;
+  if (entry.recordCount === UNCOUNTED) return tolerated!.scan(context, manifest, entry, checkpoint, from);
+  try {
+    const opened = openSegment(options, entry, predecessor, from, buffer);
+    if (from === undefined)
+      return { ...opened, groups: [], verifiedFrom: entry.bytes, provenBytes: entry.bytes, tornBytes: 0 };
+    const isWhole = from === SEGMENT_HEADER_BYTES;
+    const start = { bytes: from, chain: isWhole ? opened.segment.chain : checkpoint!.begin.chain };
+    const { groups, verdict } = scanSegment(manifest, entry, opened.segment, opened.image.bytes, start);
+    return { ...opened, ...verdict, groups, verifiedFrom: isWhole ? 0 : from };
+  } catch (error) {
+    if (tolerated === undefined || !isDamage(error)) throw error;
+    if (context.segments.last?.segmentId === entry.segmentId) context.segments.removeLast();
+    return tolerated.scan(context, manifest, entry, checkpoint, from);
+  }
+}
+
 /** The valid groups of a segment, and how far they are proven durable. */
 function scanSegment(
   manifest: Manifest,
   entry: ManifestEntry,
   segment: Segment,
   bytes: Uint8Array,
-  from: number,
+  start: Pick<ManifestEntry, 'bytes' | 'chain'>,
 ): { groups: readonly CommittedGroup[]; verdict: TailVerdict } {
   const groups: CommittedGroup[] = [];
   const isActive = entry.state === SegmentState.active;
-  const extent = isActive ? bytes : bytes.subarray(0, entry.bytes);
-  const end = scanGroups(extent, segment.seed, from, segment.chain, (group) => groups.push(group));
+  const end = scanGroups(bytes, segment.seed, start.bytes, start.chain, (group) => groups.push(group));
   if (isActive && !manifest.clean) {
     return { groups, verdict: validateTail(segment, bytes, entry.bytes, groups, end) };
   }
@@ -240,7 +273,7 @@ function scanSegment(
   return { groups, verdict: { provenBytes: entry.bytes, tornBytes: 0 } };
 }
 
-/** Opens a segment and reads it from byte `from` on; without `from`, only its header and end. */
+/** Opens a segment and reads it from byte `from` on; without `from`, only its header. */
 function openSegment(
   options: RecoverOptions,
   entry: ManifestEntry,
@@ -252,7 +285,7 @@ function openSegment(
   const path = pathOf(context, 'segment', entry.segmentId);
   let read: PartialRead;
   try {
-    read = readPart(context.fileSystem, path, from, entry.bytes, buffer);
+    read = readPart(context.fileSystem, path, from, entry, buffer);
   } catch (error) {
     const failure = wrapFailure(path, 'read', error);
     if (errorCode(failure.cause) !== 'ENOENT') throw failure;
@@ -273,20 +306,17 @@ function openSegment(
   }
   const segment = options.context.segments.add(header, chainStart(bytes));
   segment.end(entry.state);
-  if (from === undefined) requireEnd(segment, entry, read);
+  // A file that is cut before the checkpoint hides whether groups followed.
+  const isOpenEnded = entry.state === SegmentState.active && !manifest.clean;
+  if (read.fileBytes < (from === undefined ? entry.bytes : isOpenEnded ? from : 0))
+    throw corrupt(path, 0, `${entry.bytes} bytes of a segment`, 'a shorter file');
   return { segment, image: imageOf(bytes), bytesRead: read.bytesRead };
 }
 
-/**
- * Checks a segment whose end the manifest states: it must be complete up to that end, including its footer.
- */
+/** Checks a segment whose end the manifest states: it must be complete up to that end. */
 function requireWhole(segment: Segment, entry: ManifestEntry, bytes: Uint8Array, end: ScanEnd): void {
   if (end.end !== entry.bytes || end.chain !== entry.chain) {
     throw corrupt(segment.path, end.end, end.expected, end.actual);
-  }
-  if (entry.state === SegmentState.sealed) {
-    const file = CheckedFile.over(segment.path, bytes, 0);
-    finished(validateSections(file, segment.seed, validateFooter(file, segment.seed, entry.bytes)!));
   }
   const excess = bytes.length - entry.bytes;
   if (entry.state === SegmentState.active && excess > 0) {
@@ -294,17 +324,7 @@ function requireWhole(segment: Segment, entry: ManifestEntry, bytes: Uint8Array,
   }
 }
 
-/** Checks the length and the footer of a segment whose groups were not read. */
-function requireEnd(segment: Segment, entry: ManifestEntry, { end, endOffset }: PartialRead): void {
-  if (end === undefined) {
-    throw corrupt(segment.path, 0, `${entry.bytes} bytes of a segment`, 'a shorter file');
-  }
-  // Sections are verified when they are read.
-  if (entry.state === SegmentState.sealed)
-    validateFooter(CheckedFile.over(segment.path, end, endOffset), segment.seed, entry.bytes);
-}
-
-function accept(segment: Segment, group: CommittedGroup): void {
+function accept(segment: Segment, group: RecoveredGroup): void {
   segment.extend({
     bytes: group.end,
     chain: group.trailer.chain,
@@ -330,7 +350,7 @@ interface MissingValue extends SeparatedValue {
 
 function separatedValues(
   { words, view }: LogImage,
-  { records, hasSeparated }: CommittedGroup,
+  { records, hasSeparated }: RecoveredGroup,
 ): readonly SeparatedValue[] {
   if (!hasSeparated) return NO_VALUES;
   const values: SeparatedValue[] = [];
@@ -342,6 +362,16 @@ function separatedValues(
     values.push({ pointer: recordPointer(view, offset, head), bytes: valueBytes, keyHash, offset });
   }
   return values;
+}
+
+/** Whether the value of an unproven group was written. A bad sector in its file says nothing against that. */
+function wasWritten({ context, tolerated }: RecoverOptions, { pointer, bytes }: SeparatedValue): boolean {
+  try {
+    return context.values.exists(pointer, bytes);
+  } catch (error) {
+    if (tolerated === undefined || !isDamage(error)) throw error;
+    return true;
+  }
 }
 
 /**
@@ -358,57 +388,43 @@ function hasValueFile({ context, valueIds }: RecoverOptions, { pointer, bytes }:
 function requireNewestValues(options: RecoverOptions, missing: readonly MissingValue[]): void {
   for (const { keyHash, address, pointer } of missing) {
     if (!options.index.holds(keyHash, address)) continue;
-    throw corrupt(options.context.values.path(pointer.valueId), 0, 'the file of a value', 'no file');
+    const [path, expected, actual] = [
+      options.context.values.path(pointer.valueId),
+      'the file of a value',
+      'no file',
+    ];
+    if (options.tolerated === undefined) throw corrupt(path, 0, expected, actual);
+    options.tolerated.loseValue({ path, offset: 0, expected, actual });
   }
 }
 
 interface PartialRead {
-  /**
-   * As long as the file; undefined content where it was not read. Only the header if the segment is not to be
-   * read.
-   */
+  /** The header, and the groups if they were asked for; undefined content in between. */
   readonly bytes: Uint8Array;
-  /**
-   * The last bytes of a segment that is not to be read, and their offset; undefined if the file is too short.
-   */
-  readonly end: Uint8Array | undefined;
-  readonly endOffset: number;
+  readonly fileBytes: number;
   readonly bytesRead: number;
 }
 
-/**
- * Reads the header of a segment, and then either the segment from byte `from` on, or what follows its
- * `groupsEnd` bytes.
- */
+/** Reads the header of a segment, and its groups from byte `from` on. */
 function readPart(
   fileSystem: FileSystem,
   path: string,
   from: number | undefined,
-  groupsEnd: number,
+  entry: ManifestEntry,
   buffer: SegmentBuffer,
 ): PartialRead {
   const file = fileSystem.open(path, 'read');
   try {
-    const size = file.size();
-    if (from === undefined) {
-      const header = readRange(file, 0, Math.min(size, SEGMENT_HEADER_BYTES));
-      const endOffset = Math.max(groupsEnd, size - SEGMENT_FOOTER_BYTES);
-      const end = size < groupsEnd ? undefined : readRange(file, endOffset, size - endOffset);
-      return { bytes: header, end, endOffset, bytesRead: header.length + (end?.length ?? 0) };
-    }
-    const bytes = buffer.take(size);
-    const header = file.read(bytes.subarray(0, Math.min(size, SEGMENT_HEADER_BYTES)), 0);
-    const start = Math.min(from, size);
-    const read = file.read(bytes.subarray(start), start);
-    return { bytes: bytes.subarray(0, start + read), end: undefined, endOffset: 0, bytesRead: header + read };
+    const fileBytes = file.size();
+    const groupsEnd = entry.state === SegmentState.active ? fileBytes : entry.bytes;
+    const bytes = buffer.take(Math.min(fileBytes, from === undefined ? SEGMENT_HEADER_BYTES : groupsEnd));
+    const header = file.read(bytes.subarray(0, SEGMENT_HEADER_BYTES), 0);
+    const start = Math.min(from ?? Infinity, bytes.length);
+    const read = from === undefined ? 0 : file.read(bytes.subarray(start), start);
+    return { bytes: bytes.subarray(0, start + read), fileBytes, bytesRead: header + read };
   } finally {
     file.close();
   }
-}
-
-function readRange(file: File, offset: number, count: number): Uint8Array {
-  const bytes = new Uint8Array(count);
-  return bytes.subarray(0, file.read(bytes, offset));
 }
 
 /**

@@ -32,4 +32,9 @@ export interface RecoveryReport {
     readonly actual: string;
     readonly affectedKeys: number;
   }[];
+  /**
+   * Set if writes are lost with their keys: a key that is absent, or has no higher version, may show an older state.
+   * The store is then read-only.
+   */
+  readonly uncertainUpToVersion?: number;
 }

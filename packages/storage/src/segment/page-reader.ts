@@ -6,9 +6,11 @@ import { assert, CodedError } from '@htkv/base';
 
 import { corrupt, wrapFailure } from '../base/failure.ts';
 import { decodeCommitTrailer } from '../format/commit-trailer.ts';
+import type { ItemSource } from '../format/damaged-item.ts';
 import { newImage, PageWalk, type LogImage } from '../format/page-walk.ts';
 import { isValidRecord, RecordType } from '../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
+import { readAround, type ReadAround } from '../fs/read-around.ts';
 import type { PageRing } from './page-ring.ts';
 import type { Segment } from './segment.ts';
 
@@ -37,7 +39,7 @@ export class PageReader {
 
   /**
    * Makes the page with byte `offset` of a segment the current one, and returns the number of bytes that its
-   * file lacks, which read as zeros. Without `isInPlace`, a page in memory is copied, so that it survives its
+   * file lacks, or all if it has a bad sector; both read as zeros. Without `isInPlace`, a page in memory is copied, so that it survives its
    * eviction. The caller holds the writer lock. Throws `STORAGE_IO`.
    */
   load(segment: Segment, offset: number, isInPlace = true): number {
@@ -56,15 +58,15 @@ export class PageReader {
       page = this.#fill(segment, start, length, frame);
     }
     this.#select(this.#buffer!, 0, start, page.isFromMemory);
-    return length - page.filled;
+    return page.failure === undefined ? length - page.filled : length;
   }
 
   /** Loads a page that must be complete: throws `STORAGE_CORRUPT` if the file ends too early. */
   loadWhole(segment: Segment, offset: number, isInPlace = true): void {
     if (this.load(segment, offset, isInPlace) === 0) return;
-    const { start, filled } = this.#buffered!;
+    const { start, filled, failure } = this.#buffered!;
     this.forget();
-    throw corrupt(segment.path, start + filled, 'a record', 'the end of the file');
+    throw failure ?? corrupt(segment.path, start + filled, 'a record', 'the end of the file');
   }
 
   /** Loads a page for a caller that can do without it; false if it cannot be read in full. */
@@ -95,6 +97,15 @@ export class PageReader {
     this.#buffered = undefined;
   }
 
+  /** @internal The rest of the page from byte `from` of the image on; borrowed. */
+  itemAt(from: number): ItemSource {
+    return {
+      bytes: this.image.bytes.subarray(from, this.end),
+      offset: from + this.shift,
+      seed: this.#segment!.seed,
+    };
+  }
+
   /** Whether the record at byte `from` of the image is as written. */
   isValid(from: number): boolean {
     const { bytes, view } = this.image;
@@ -112,8 +123,13 @@ export class PageReader {
   }
 
   /** The error for the record at byte `from` of the image; `actual` is what was found instead of a valid one. */
-  damage(from: number, actual = 'another checksum'): Error {
-    return corrupt(this.#segment!.path, from + this.shift, 'a record that matches its checksum', actual);
+  damage(from: number, actual = 'another checksum'): CodedError {
+    const failure = this.isFromMemory ? undefined : this.#buffered?.failure;
+    // The next attempt asks the device again.
+    if (failure !== undefined) this.forget();
+    return (
+      failure ?? corrupt(this.#segment!.path, from + this.shift, 'a record that matches its checksum', actual)
+    );
   }
 
   /** The error for a record whose lengths are inconsistent. */
@@ -131,16 +147,18 @@ export class PageReader {
   /** Fills the buffer from byte `frame` of the ring, or from the file if that is negative. */
   #fill(segment: Segment, start: number, length: number, frame: number): BufferedPage {
     const { bytes } = (this.#buffer ??= newImage(this.#ring.pageBytes));
-    let filled = length;
+    let read: ReadAround = { filled: length, bad: undefined };
     this.forget();
     try {
       if (frame >= 0) bytes.set(this.#ring.bytes.subarray(frame, frame + length));
-      else filled = segment.file.read(bytes.subarray(0, length), start);
+      else read = readAround(segment.file, bytes.subarray(0, length), start);
     } catch (error) {
       throw wrapFailure(segment.path, 'read', error);
     }
+    const { filled, bad } = read;
+    const failure = bad && wrapFailure(segment.path, 'read', bad.error);
     bytes.fill(0, filled);
-    return (this.#buffered = { segment, start, length, filled, isFromMemory: frame >= 0 });
+    return (this.#buffered = { segment, start, length, filled, failure, isFromMemory: frame >= 0 });
   }
 }
 
@@ -150,6 +168,8 @@ interface BufferedPage {
   readonly start: number;
   readonly length: number;
   readonly filled: number;
+  /** The error of a bad sector among them. */
+  readonly failure: CodedError | undefined;
   readonly isFromMemory: boolean;
 }
 

@@ -97,13 +97,13 @@ export class SegmentTable {
     return active === 0 ? undefined : this.at(active - 1);
   }
 
-  /** Adds an empty segment after all others. `chain` is the chain value of its header. */
-  add(header: SegmentHeader, chain: number): Segment {
+  /** Adds an empty segment after all others. `chain` is the chain value of its header, and `seed` replaces a lost salt. */
+  add(header: SegmentHeader, chain: number, seed?: number): Segment {
     const { slot } = header;
     const block = this.#control.segmentBlock(slot);
     assert(Segment.idIn(block) === 0, 'a slot holds one segment');
     this.#refresh();
-    Segment.describe(block, header, chain);
+    Segment.describe(block, header, chain, seed);
     const segment = new Segment(this.#fileSystem, this.#directory, slot, block);
     this.#inOrder.push(segment);
     this.#bySlot[slot] = segment;

@@ -31,6 +31,7 @@ const Field = {
   emptiedAt: 10,
   goneWithGeneration: 11,
   createdAt: 12,
+  isFileLost: 13,
 } as const;
 
 /** A consistent snapshot of a segment's figures. */
@@ -83,10 +84,15 @@ export class Segment {
   /**
    * Makes `block` describe an empty, active and durable segment. `chain` is the chain value of its header.
    */
-  static describe(block: ControlBlock, header: SegmentHeader, chain: number): void {
+  static describe(
+    block: ControlBlock,
+    header: SegmentHeader,
+    chain: number,
+    seed: number = segmentSeed(header),
+  ): void {
     block.drop();
     block.stage(Field.segmentId, header.segmentId);
-    block.stage(Field.seed, segmentSeed(header));
+    block.stage(Field.seed, seed);
     block.stage(Field.state, SegmentState.active);
     block.stage(Field.bytes, SEGMENT_HEADER_BYTES);
     block.stage(Field.durableBytes, SEGMENT_HEADER_BYTES);
@@ -98,6 +104,7 @@ export class Segment {
     block.stage(Field.emptiedAt, 0);
     block.stage(Field.goneWithGeneration, 0);
     block.stage(Field.createdAt, header.createdAt);
+    block.stage(Field.isFileLost, 0);
     block.publish();
   }
 
@@ -224,10 +231,18 @@ export class Segment {
     this.#block.set(Field.segmentId, 0);
   }
 
+  /** @internal Records that opening has not found the segment's file: it reads as an empty one. */
+  markFileLost(): void {
+    this.#block.set(Field.isFileLost, 1);
+  }
+
   /** The open file; opened for reading on first use. */
   get file(): File {
     assert(!this.#isClosed, 'a closed segment is not read');
-    this.#file ??= this.#fileSystem.open(this.path, 'read');
+    this.#file ??=
+      this.#block.peek(Field.isFileLost) === 1
+        ? emptyFile(this.path)
+        : this.#fileSystem.open(this.path, 'read');
     return this.#file;
   }
 
@@ -270,4 +285,17 @@ export class Segment {
     this.#file?.close();
     this.#file = undefined;
   }
+}
+
+function emptyFile(path: string): File {
+  const refuse = (): void => assert(false, 'a lost file is not written');
+  return {
+    path,
+    size: () => 0,
+    read: () => 0,
+    write: refuse,
+    sync: refuse,
+    truncate: refuse,
+    close: () => undefined,
+  };
 }

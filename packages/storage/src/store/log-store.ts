@@ -13,6 +13,7 @@
  */
 import { assert, type CodedError } from '@htkv/base';
 
+import { isDamage } from '../base/failure.ts';
 import { StoreCheck } from '../check/online-check.ts';
 import { StoreChecks } from '../check/store-checks.ts';
 import { CheckpointKeeper } from '../checkpoint/checkpoint-keeper.ts';
@@ -113,6 +114,7 @@ export class LogStore extends EarlierNames {
     this.#leave = leave;
     this.#clockHighWaterKept = context.clock.highWater;
     this.report = report;
+    context.guard.isUncertain = report.uncertainUpToVersion !== undefined;
     this.space = context.space;
     this.view = new RecordView(context);
     this.many = new ManyReader(context, this.view);
@@ -212,7 +214,12 @@ export class LogStore extends EarlierNames {
 
   /** Prefetches what a write to `key` will read; changes nothing. */
   prefetch(key: Uint8Array, system?: true): void {
-    this.#context.index.find(key, system);
+    try {
+      this.#context.index.find(key, system);
+    } catch (error) {
+      // The write decides what damage means.
+      if (!isDamage(error)) throw error;
+    }
   }
 
   /** Header of the newest record of `key`, deletes included. Any thread may call it at any time. */

@@ -7,20 +7,26 @@
  *    group is verified, and the index is built (`recovery/recover-index.ts`).
  * 4. After an unclean stop, the end of the log is rewritten to a new segment (`recovery/tail-rewriter.ts`).
  * 5. Unreferenced files are removed (`recovery/orphans.ts`), once a manifest without them is known to be durable.
+ *
+ * If that meets damage, `tolerateDamage` repeats it from step 2 with readers that get past it (`recovery/tolerated-damage.ts`).
  */
 import { assert, CodedError, toHex } from '@htkv/base';
 
 import {
   corrupt,
+  isDamage,
   isNoSpace,
   isNoSpaceFailure,
   isSystemFailure,
   storeExists,
   storeIncomplete,
   storeMissing,
+  withWayOn,
   wrapFailure,
 } from '../base/failure.ts';
 import type { StartRunner } from '../commit/background-commit.ts';
+import { recoverManifest } from '../damage/recover-manifest.ts';
+import type { LogDamage } from '../damage/segment-remains.ts';
 import { AddressSpace } from '../format/address.ts';
 import { FORMAT_MAJOR, formatUnsupported } from '../format/file-header.ts';
 import { storeFileName } from '../format/file-names.ts';
@@ -35,6 +41,8 @@ import { findOrphans, removeOrphans } from '../recovery/orphans.ts';
 import { NOTHING_FOUND, recoverIndex, type RecoveredIndex } from '../recovery/recover-index.ts';
 import type { RecoveryReport } from '../recovery/recovery-report.ts';
 import { repairTail } from '../recovery/tail-rewriter.ts';
+import { toleranceReport } from '../recovery/tolerated-damage.ts';
+import { damageOf } from '../segment/checked-file.ts';
 import {
   holdsNoStore,
   isSameScan,
@@ -67,6 +75,21 @@ import type { StoreOptions } from './store-options.ts';
  */
 export function openStore(options: StoreOptions): LogStore {
   try {
+    return attemptOpening(options);
+  } catch (error) {
+    if (!isDamage(error)) throw error;
+    if (options.tolerateDamage !== true) throw withWayOn(error);
+    return attemptOpening({ ...options, refusal: error });
+  }
+}
+
+interface Attempt extends StoreOptions {
+  /** The damage over which an earlier attempt has failed, and which this one tolerates. */
+  readonly refusal?: CodedError;
+}
+
+function attemptOpening(options: Attempt): LogStore {
+  try {
     return options.readOnly ? openForReading(options) : openForWriting(options);
   } catch (error) {
     throw isSystemFailure(error) ? wrapFailure(options.directory, 'open', error) : error;
@@ -79,7 +102,7 @@ export function openStore(options: StoreOptions): LogStore {
  */
 const READ_ATTEMPTS = 5;
 
-function openForReading(options: StoreOptions): LogStore {
+function openForReading(options: Attempt): LogStore {
   const { fileSystem, directory } = options;
   let scan = scanDirectory(fileSystem, directory);
   for (let attempt = 1; ; attempt += 1) {
@@ -110,12 +133,12 @@ function isSuperseded(options: StoreOptions, scan: DirectoryScan, manifest: Mani
   }
 }
 
-function openForWriting(options: StoreOptions): LogStore {
+function openForWriting(options: Attempt): LogStore {
   const { fileSystem, directory, createIfMissing } = options;
   const before = scanDirectory(fileSystem, directory);
   if (!createIfMissing && (before === undefined || holdsNoStore(before))) throw storeMissing(directory);
   if (before === undefined) fileSystem.makeDirectory(directory);
-  else refuseRemains(fileSystem, directory, before);
+  else if (options.refusal === undefined) refuseRemains(fileSystem, directory, before);
   const lock = takeLock(fileSystem, directory);
   try {
     return openLocked(options, lock);
@@ -144,7 +167,7 @@ function takeLock(fileSystem: FileSystem, directory: string): Lock {
 }
 
 /** Opens the store once it is locked. On a full device, tries again after removing the ballast. */
-function openLocked(options: StoreOptions, lock: Lock): LogStore {
+function openLocked(options: Attempt, lock: Lock): LogStore {
   const { fileSystem, directory } = options;
   const scan = scanDirectory(fileSystem, directory);
   if (scan === undefined) throw storeMissing(directory);
@@ -159,28 +182,43 @@ function openLocked(options: StoreOptions, lock: Lock): LogStore {
   }
 }
 
-/** Opens the store found by a scan of the directory; read-only without `lock`. */
+/** Opens the store found by a scan of the directory. One that is read-only needs no `lock`. */
 function openScanned(
-  options: StoreOptions,
+  options: Attempt,
   scan: DirectoryScan,
   lock: Lock | undefined,
   chosen?: ChosenManifest,
 ): LogStore {
-  const { fileSystem, directory } = options;
+  const { fileSystem, directory, readOnly, refusal } = options;
+  const isTolerant = refusal !== undefined;
   const startedAt = options.monotonicTime();
-  const { manifest, damaged } = chosen ?? chooseManifest(options, scan, lock);
-  const context = preparedContext(options, scan, manifest);
+  const { manifest, damaged, tolerated } = chosen ?? chooseManifest(options, scan, lock);
+  // A rebuilt manifest does not know for which size the store was made.
+  const context = preparedContext(
+    tolerated?.stretch ? { ...options, maxLogSize: undefined } : options,
+    scan,
+    manifest,
+  );
   try {
     const found =
       manifest === undefined
         ? NOTHING_FOUND
-        : recoverIndex({ context, scan, manifest, isOrdered: options.orderedBytesMax !== 0 });
+        : recoverIndex({ context, scan, manifest, isTolerant, isOrdered: options.orderedBytesMax !== 0 });
     if (manifest === undefined) context.index.restore(NO_KEYS, new ExpiryTimes());
     const { recovered, checkpointId } = found;
     const milliseconds = options.monotonicTime() - startedAt;
-    const orphans = findOrphans({ fileSystem, directory, scan, manifest, recovered, checkpointId, damaged });
+    const damage = refusal && toleranceReport(recovered.tolerated!, tolerated, damageOf(refusal, directory));
+    if (damage?.uncertainUpToVersion !== undefined && !readOnly) {
+      context.segments.close();
+      releaseMemory(context);
+      return openScanned({ ...options, readOnly: true }, scan, lock);
+    }
+    // In a damaged store, a file may only seem unreferenced.
+    const orphans = isTolerant
+      ? []
+      : findOrphans({ fileSystem, directory, scan, manifest, recovered, checkpointId, damaged });
     const isClean = manifest?.clean ?? false;
-    const report = reportOf(found, manifest, milliseconds, lock === undefined ? undefined : orphans);
+    const report = { ...reportOf(found, manifest, milliseconds, readOnly ? undefined : orphans), ...damage };
     const startRunner = commitRunnerStart(options, context);
     const store = new LogStore({
       context,
@@ -188,7 +226,7 @@ function openScanned(
       startRunner,
       leave: () => lock?.release(),
     } satisfies OpenedStore);
-    if (lock === undefined) return store;
+    if (readOnly) return store;
     const { unproven } = recovered;
     const taken = store.withLock(() => freeSlots(context, unproven));
     if (taken !== undefined) {
@@ -200,7 +238,7 @@ function openScanned(
     if (manifest === undefined) context.catalog.publish(false);
     else if (!isClean) {
       orphans.push(...store.withLock(() => repairTail(store.rewriter, context, unproven)));
-    } else if (scan.manifests.length > 1 && !republish(context, scan))
+    } else if ((scan.manifests.length > 1 || isTolerant) && !republish(context, scan))
       context.catalog.orphans = orphans.splice(0);
     removeOrphans(fileSystem, directory, orphans);
     if (options.ballastBytes > 0 || scan.hasBallast) context.space.adopt(scan.hasBallast);
@@ -267,6 +305,7 @@ function preparedContext(
     recordsSealedAtOnce,
     indexMemoryBudget,
     ballastBytes,
+    tolerateDamage: options.tolerateDamage,
   };
   leftMemory.collectIfOver();
   const memory = planMemory(options, pageLog2, options.memoryBudget, chooseAddresses(options, manifest));
@@ -314,10 +353,9 @@ function refuseRemains(fileSystem: FileSystem, directory: string, scan: Director
 /** The error for a store without a readable manifest; `damaged` is the reason, if there is a file. */
 function noManifest(fileSystem: FileSystem, directory: string, damaged?: CodedError): CodedError {
   const path = fileSystem.join(directory, storeFileName('manifest', 1));
-  const { code, message, details } =
-    damaged ??
-    corrupt(path, 0, 'a manifest', 'no file beside others of a store, as in a copy that broke off');
-  return new CodedError(code, `${message}; htkvctl salvage copies the records into a new store`, { details });
+  return (
+    damaged ?? corrupt(path, 0, 'a manifest', 'no file beside others of a store, as in a copy that broke off')
+  );
 }
 
 function nextId(stated: number | undefined, present: Iterable<number>): number {
@@ -340,12 +378,19 @@ function commitRunnerStart(
   };
 }
 
-type ChosenManifest = Pick<ManifestScan, 'manifest' | 'damaged'>;
+interface ChosenManifest extends Pick<ManifestScan, 'manifest' | 'damaged'> {
+  /** The damage in spite of which the manifest was recovered. */
+  readonly tolerated?: LogDamage | undefined;
+}
 
 /** The current manifest; `undefined` if a store is to be created. */
-function chooseManifest(options: StoreOptions, scan: DirectoryScan, lock: Lock | undefined): ChosenManifest {
-  const { fileSystem, directory } = options;
-  const { manifest, readOnlyFeatures, damaged } = scanManifests(fileSystem, directory, scan.manifests);
+function chooseManifest(options: Attempt, scan: DirectoryScan, lock: Lock | undefined): ChosenManifest {
+  const { fileSystem, directory, refusal } = options;
+  const recovered = refusal && recoverManifest(options, scan);
+  if (recovered?.hasIdentity === false) throw refusal!;
+  const { manifest, readOnlyFeatures, damaged } = recovered
+    ? { ...recovered, damaged: undefined }
+    : scanManifests(fileSystem, directory, scan.manifests);
   if (manifest === undefined) {
     if (needsManifest(scan)) throw noManifest(fileSystem, directory, damaged);
     if (lock === undefined || !options.createIfMissing) throw storeMissing(directory, damaged);
@@ -356,7 +401,7 @@ function chooseManifest(options: StoreOptions, scan: DirectoryScan, lock: Lock |
   if (lock !== undefined && readOnlyFeatures !== 0) {
     throw formatUnsupported(`${FORMAT_MAJOR}, to be opened for reading only,`, readOnlyFeatures);
   }
-  return { manifest, damaged };
+  return { manifest, damaged, tolerated: recovered?.damage };
 }
 
 /**

@@ -51,6 +51,8 @@ export interface StoreOptions extends ThreadSurroundings {
   readonly syncIntervalMs?: number;
   /** Opens without the lock and writes nothing. */
   readonly readOnly: boolean;
+  /** Opens a store whose log is damaged, and lets ranges omit keys that cannot be read; see `tolerated-damage.ts`. */
+  readonly tolerateDamage?: boolean | undefined;
   readonly createIfMissing: boolean;
   readonly errorIfExists: boolean;
 

@@ -157,6 +157,10 @@ export const Field = {
    * evicted while it is in the log, also after a restart.
    */
   heldSegmentId: 70,
+  /** 1 once the ordered index has passed over a live record whose key cannot be read. */
+  hasOrderOmitted: 71,
+  /** Grows whenever a write is about to replace a damaged record. */
+  damageReplaced: 72,
 } as const;
 
 /**
@@ -168,4 +172,4 @@ export const FillingState = { none: 0, underWay: 1, ending: 2 } as const;
 export const RECORD_FIELDS = 16;
 
 /** Number of fields in the block. */
-export const STORE_FIELDS = 71;
+export const STORE_FIELDS = 73;

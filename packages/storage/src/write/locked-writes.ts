@@ -175,7 +175,7 @@ export class LockedWrites {
     const { index } = this.#context;
     const isStored = (write: WriteDraft): boolean =>
       write.type === 'set' || write.version !== undefined || write.ifVersion !== undefined;
-    return writes.filter((write) => isStored(write) && index.find(write.key, write.system) === 0).length;
+    return writes.filter((write) => isStored(write) && index.findAny(write.key, write.system) === 0).length;
   }
 
   /**

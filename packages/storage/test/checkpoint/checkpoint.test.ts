@@ -163,7 +163,8 @@ test('one is due when the log since the last one is long, and a clean close take
   for (let index = 0; index * 30_000 < CHECKPOINT_LOG_BYTES_MIN; index += 1) set(store, `${index}`, 30_000);
   const [before] = checkpointsOf(memory);
   store.close();
-  expect(checkpointsOf(memory)).toHaveLength(1);
+  // The checkpoint, and the ordered index that closing has completed.
+  expect(checkpointsOf(memory)).toHaveLength(2);
   expect(checkpointsOf(memory)[0]).toBeGreaterThan(before!);
   const opened = openTrialStore(options);
   expect(opened.report).toMatchObject({ clean: true, records: 0, checkpointRefusal: undefined });

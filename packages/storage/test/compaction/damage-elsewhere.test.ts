@@ -88,7 +88,8 @@ test('a damaged newest record of a key whose older one has a value in a file of 
   store.commit(true);
   damage(memory, path);
   expect(() => store.read(utf8('b'))).toThrow('damaged');
-  expect(compact(store)).toContain('STORAGE_CORRUPT');
+  expect(compact(store)).toEqual([]);
+  expect(() => store.read(utf8('b'))).toThrow('damaged');
 });
 
 test('a segment that cannot be opened for the moment stays, and writing continues', () => {

@@ -68,12 +68,12 @@ test('a damaged length that spans the next record is harmless if its record is g
   expect(store.read(utf8('kept'))?.value).toHaveLength(100);
 });
 
-test('where every record is examined because of separate values, such a length is detected, and the segment stays', () => {
+test('where every record is examined because of separate values, such a length is harmless too', () => {
   const trial = trialOf({}, 100, (store) => void store.apply([set('key 0', 3, 40_000)]));
   leadOverKept(trial);
   const { store, path } = trial;
-  expect(compact(store).damages).toMatchObject([{ code: 'STORAGE_CORRUPT', details: { path } }]);
-  expect(store.stats().segments[0]!.path).toBe(path);
+  expect(compact(store).damages).toEqual([]);
+  expect(store.stats().segments.map((segment) => segment.path)).not.toContain(path);
   expect(store.read(utf8('kept'))?.value).toHaveLength(100);
 });
 

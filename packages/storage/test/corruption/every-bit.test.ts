@@ -29,8 +29,10 @@ describe.for(someOf('damaged stores', damageFixtures()))('a store that was $name
     expect(trial.table['flipped bit of value']).not.toHaveProperty('harmless');
     expect(trial.table['flipped bit of value']).not.toHaveProperty('shorter');
     if (isClosed) requireNothingDropped(trial);
-    // Of a sealed segment every byte counts, its footer too; of one closed without footer, what is past its
-    // end does not.
+    // Every byte of the groups counts; a footer, or whatever else is past their end, does not.
+    expect({ harmless: 0, ...trial.table['flipped footer bit of segment'] }).toEqual({
+      harmless: expect.any(Number),
+    });
     expect(trial.table['flipped bit of segment-1']).toEqual({ refused: expect.any(Number) });
     if (IS_FULL_SCALE) expect(trial.table['flipped bit of segment-2']?.harmless).toBeGreaterThan(0);
     if (isClosed) expect(trial.table['flipped bit of segment-3']).toEqual({ refused: expect.any(Number) });

@@ -2,8 +2,11 @@
  * Damages each file of a store by flipping bits, truncating it and zeroing sectors, and checks each outcome.
  */
 import { chooseSome } from '@htkv/development/trials';
+import { surveyStore } from '@htkv/storage';
 import { SeededRandom, type MemoryFileSystem } from '@htkv/storage/testing';
 
+import { storeFileName } from '../../src/format/file-names.ts';
+import { SegmentState } from '../../src/format/manifest.ts';
 import { DIRECTORY } from '../trial-store.ts';
 import { copyOf, type DamageFixture } from './damage-fixtures.ts';
 import { judgeDamage, type DamageOutcome } from './judge-damage.ts';
@@ -37,11 +40,15 @@ export class DamageTrial {
   }
 
   flipBits(file: string, effort: DamageEffort): void {
+    const { segments } = surveyStore(this.#fixture.memory, DIRECTORY).manifest!;
+    const entry = segments.find(({ segmentId }) => file === storeFileName('segment', segmentId));
+    const footerAt = entry?.state === SegmentState.sealed ? entry.bytes : Infinity;
     for (const offset of this.#offsets(file, effort)) {
+      const kind = offset < footerAt ? 'flipped bit' : 'flipped footer bit';
       const all = effort.everyBit || offset < headerBytes;
       const bits = all ? [0, 1, 2, 3, 4, 5, 6, 7] : [this.#random.below(8)];
       for (const bit of bits) {
-        this.#judge('flipped bit', file, `bit ${bit} of byte ${offset}`, (memory, path) => {
+        this.#judge(kind, file, `bit ${bit} of byte ${offset}`, (memory, path) => {
           memory.corrupt(path, offset, 1 << bit);
         });
       }

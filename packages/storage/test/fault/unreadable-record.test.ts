@@ -59,14 +59,16 @@ test.for([
   store.apply([set('open')]);
   const places = [store.progress.lastSequence, store.progress.openGroupBytes, store.liveKeys(0)];
   harm();
+  // A damaged record can be replaced, but its value cannot be moved.
+  const needing = { ...set('old 0'), move: code === 'STORAGE_CORRUPT' ? ('inside' as const) : undefined };
   const batch: RecordWrite[] = [
     set('new'),
     { type: 'delete', key: utf8('open'), version: 2, timestamp: 0 },
     set('large', 40_000),
-    set('old 0'),
+    needing,
   ];
   expect(codeOf(() => store.apply(batch))).toBe(code);
-  expect(codeOf(() => store.apply([set('old 0')]))).toBe(code);
+  expect(codeOf(() => store.apply([needing]))).toBe(code);
   expect([store.progress.lastSequence, store.progress.openGroupBytes, store.liveKeys(0)]).toEqual(places);
   expect(store.read(utf8('new'))).toBeUndefined();
   expect(store.read(utf8('open'))?.deleted).toBe(false);

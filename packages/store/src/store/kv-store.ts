@@ -47,6 +47,11 @@ export interface StoreSupport {
   readonly receipts?: boolean | undefined;
   /** It is one node of a replicated store, so a lock in this process does not keep other writers out. */
   readonly replicated?: boolean | undefined;
+  /**
+   * Set if it was opened with `tolerateDamage`, and has lost writes whose keys are unknown. Only entries with a higher version
+   * are certain to be current, and no key is certain to be absent.
+   */
+  readonly uncertainUpToVersion?: number | undefined;
 }
 
 /** A stream of changes like an engine's watch, with the positions of any store. */

@@ -120,16 +120,20 @@ export class ColdKeys implements CellKeeper {
    * Puts no key back. The caller holds the writer lock. Throws `STORAGE_CORRUPT` and `STORAGE_IO`.
    */
   hasNewest(keyHash: number, matches: (address: number) => boolean, isInIndex: IsInIndex): boolean {
-    this.#updateSearched(this.version);
     const reader = this.#reader;
-    const addresses = this.#searched.flatMap((asked) => this.#footers.addressesOf(asked, keyHash));
-    return addresses.some((address) => {
+    return this.candidates(keyHash).some((address) => {
       if (!matches(address)) return false;
       reader.open(address);
       const { system } = reader;
       const key = reader.copyKey();
       return !isInIndex(key, system) && this.resolve(keyHash, key) === address;
     });
+  }
+
+  /** @internal Addresses that the footers have for a hash, from the newest segment on. The caller holds the writer lock. */
+  candidates(keyHash: number): number[] {
+    this.#updateSearched(this.version);
+    return this.#searched.flatMap((asked) => this.#footers.addressesOf(asked, keyHash));
   }
 
   /**

@@ -5,7 +5,7 @@
  */
 import { CodedError } from '@htkv/base';
 
-import { corrupt } from '../../base/failure.ts';
+import { corrupt, isDamage } from '../../base/failure.ts';
 import { finished } from '../../base/steps.ts';
 import type { AddressSpace } from '../../format/address.ts';
 import { UNIT_LOG2 } from '../../format/geometry.ts';
@@ -156,10 +156,6 @@ export class FooterCache {
     if (entries === undefined) this.#damaged.add(segment.segmentId);
     return entries === undefined ? undefined : new RecordLookup(this.#ring.addresses, segment.slot, entries);
   }
-}
-
-function isDamage(error: unknown): boolean {
-  return error instanceof CodedError && error.code === 'STORAGE_CORRUPT';
 }
 
 function entriesOf(segment: Segment, ring: PageRing): IndexEntries {

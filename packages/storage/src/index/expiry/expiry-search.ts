@@ -3,15 +3,12 @@
  * reading the record of each key. Writes may happen between pages: their changes are recorded in
  * `ExpiryChanges`, and applied to the result.
  */
+import { CodedError } from '@htkv/base';
+
+import { COMMIT_TRAILER_BYTES } from '../../format/commit-trailer.ts';
+import { UNIT_BYTES } from '../../format/geometry.ts';
 import { PageWalk } from '../../format/page-walk.ts';
-import {
-  expiryAt,
-  keyHashAt,
-  RECORD_HEADER_BYTES,
-  RecordFlag,
-  RecordType,
-  systemAt,
-} from '../../format/record.ts';
+import { expiryAt, isRecordHeader, keyHashAt, RecordType, systemAt } from '../../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../../format/segment-header.ts';
 import { PageReader } from '../../segment/page-reader.ts';
 import type { Segment } from '../../segment/segment.ts';
@@ -46,7 +43,13 @@ export class ExpirySearch {
     const { segment, start } = part;
     // The live records of a removed segment were copied since, and those changes were recorded.
     if (!segment.isPresent || segment.isCondemned) return true;
-    if (this.#page.tryLoad(segment, start)) this.#visit(part);
+    try {
+      this.#page.load(segment, start);
+      if (!this.#visit(part)) this.#visitDamaged(part);
+    } catch (error) {
+      // The keys of the page count as live, and a reader that needs one reports the error.
+      if (!(error instanceof CodedError)) throw error;
+    }
     return this.#left.length > 0;
   }
 
@@ -61,19 +64,34 @@ export class ExpirySearch {
     return parts;
   }
 
-  /** Adds the expiry times of a page. Damage ends the page: its remaining keys count as live. */
-  #visit({ segment, start, end }: Part): void {
-    const { table, ring } = this.#context;
+  /** Adds the expiry times of a page; false if damage may have hidden some. */
+  #visit({ start, end }: Part): boolean {
     const { image, shift } = this.#page;
-    const { view, words } = image;
-    for (const walk = new PageWalk(view, start - shift, end - shift); walk.next();) {
-      if (walk.type !== RecordType.set || (walk.flags & RecordFlag.expires) === 0) continue;
-      if (walk.bytes <= RECORD_HEADER_BYTES) return;
-      // After a damaged length, the record may not be aligned.
-      const address = ring.addresses.addressAround(segment.slot, walk.at + shift);
-      const at = walk.at >>> 2;
-      if (table.holds(keyHashAt(words, at), address))
-        this.found.set(address, keptExpiry(expiryAt(words, at)!, systemAt(words, at)));
+    const walk = new PageWalk(image.view, start - shift, end - shift);
+    while (walk.next()) {
+      const isTrailer = walk.type === RecordType.commit && walk.bytes === COMMIT_TRAILER_BYTES;
+      if (isRecordHeader(image.view, walk.at)) this.#add(walk.at);
+      else if (!isTrailer && (!walk.isFiller || walk.isDamagedPad)) return false;
     }
+    return walk.isComplete;
+  }
+
+  /** Tries each unit of a damaged page: the hash index confirms where a record begins. */
+  #visitDamaged({ start, end }: Part): void {
+    const { image, shift } = this.#page;
+    for (let at = start - shift; at < end - shift; at += UNIT_BYTES)
+      if (isRecordHeader(image.view, at)) this.#add(at);
+  }
+
+  #add(from: number): void {
+    const { table, ring } = this.#context;
+    const { image, slot, shift } = this.#page;
+    const at = from >>> 2;
+    const expiresAt = expiryAt(image.words, at);
+    if (expiresAt === undefined) return;
+    // After damage, the record may not be aligned.
+    const address = ring.addresses.addressAround(slot, from + shift);
+    if (table.holds(keyHashAt(image.words, at), address))
+      this.found.set(address, keptExpiry(expiresAt, systemAt(image.words, at)));
   }
 }

@@ -105,6 +105,11 @@ export class OrderedIndex implements SavableOrder {
     if (this.#nodes.words.length > 0) this.#loader.restore(checkpointId);
   }
 
+  /** @internal */
+  get hasOmitted(): boolean {
+    return this.#context.control.peek(Field.hasOrderOmitted) === 1;
+  }
+
   beginSave(): OrderProgress | undefined {
     this.#takeSaved();
     return this.#isBegun ? this.#progress.read() : undefined;
@@ -227,6 +232,19 @@ export class OrderedIndex implements SavableOrder {
       this.#overflow.relieve(error);
     }
     return false;
+  }
+
+  /**
+   * @internal Follows the log to its end, for the checkpoint of closing: the saved index then names the keys of records that are
+   * damaged later. Errors are left to the next query.
+   */
+  complete(): void {
+    if (this.#nodes.words.length === 0) return;
+    try {
+      while (!this.advance(Number.POSITIVE_INFINITY));
+    } catch (error) {
+      if (!(error instanceof CodedError)) throw error;
+    }
   }
 
   #advance(records: number): boolean {

@@ -9,6 +9,7 @@
 import { assert } from '@htkv/base';
 
 import { corrupt } from '../../base/failure.ts';
+import type { LogImage } from '../../format/page-walk.ts';
 import {
   decodeRecordHeader,
   expiryAt,
@@ -102,6 +103,14 @@ export class LogReader implements KeyMatcher {
     this.#residentAddress = address;
     this.#evictions = evictions;
     this.#isGone = false;
+  }
+
+  /** @internal Moves to the record at the start of `image`, which stands in for a damaged one. */
+  standIn({ bytes, words, view }: LogImage): void {
+    this.stand(0, 0, 0);
+    this.#bytes = bytes;
+    this.#words = words;
+    this.#view = view;
   }
 
   /** Number of file reads. */

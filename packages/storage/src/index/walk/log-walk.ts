@@ -5,7 +5,10 @@
  * Pages in memory are read item by item. Pages that were evicted are read whole from their files, one after
  * the other. There the hash index determines which records to look at, so damage to a length or a type hides
  * none, and each is verified by checksum. Of a damaged record only the key is used, if the hash index confirms it.
+ * One whose key is lost could belong to any range: it ends the walk, unless the store tolerates damage.
  */
+import { corrupt, withWayOn } from '../../base/failure.ts';
+import { nameRecord } from '../../format/damaged-item.ts';
 import { UNIT_BYTES } from '../../format/geometry.ts';
 import type { LogImage } from '../../format/page-walk.ts';
 import { SEGMENT_HEADER_BYTES } from '../../format/segment-header.ts';
@@ -15,8 +18,7 @@ import type { Segment } from '../../segment/segment.ts';
 import type { ControlBlock } from '../../threads/control-block.ts';
 import { Field } from '../../threads/store-fields.ts';
 import type { HashIndex } from '../hash/hash-index.ts';
-import type { LookupKey } from '../hash/lookup-key.ts';
-import { keyOfDamaged } from './damaged-key.ts';
+import { LookupKey } from '../hash/lookup-key.ts';
 import { LiveMarks } from './live-marks.ts';
 import { RecordGroup } from './record-group.ts';
 
@@ -52,7 +54,13 @@ export class LogWalk {
    * id.
    */
   #marks: ReadonlyMap<number, LiveMarks> = NO_MARKS;
+  /** `damageReplaced` when they were marked. */
+  #markedAt = 0;
   readonly #group: RecordGroup;
+  #damagedKey: LookupKey | undefined;
+  /** @internal Gets the first record of each segment that is omitted. */
+  onOmitted: ((error: unknown) => void) | undefined;
+  #omittedIn = '';
 
   constructor(context: WalkContext) {
     this.#context = context;
@@ -155,7 +163,9 @@ export class LogWalk {
    */
   #takeMarked(segment: Segment, start: number, visitDamaged: VisitDamaged | undefined): number {
     let marks = this.#marks.get(segment.segmentId);
-    if (marks === undefined || start >= marks.bytes) {
+    const damageReplaced = this.#context.control.get(Field.damageReplaced);
+    if (marks === undefined || start >= marks.bytes || damageReplaced !== this.#markedAt) {
+      this.#markedAt = damageReplaced;
       marks = this.#markFrom(segment);
       this.#page.forget();
     }
@@ -173,10 +183,27 @@ export class LogWalk {
     if (valid === group.count && next >= 0) return next;
     const damaged = valid < group.count ? group.froms[valid]! : ~next - page.shift;
     group.count = valid;
-    const key = visitDamaged && keyOfDamaged(this.#context, page, damaged);
-    if (key === undefined) throw page.damage(damaged);
-    visitDamaged!(key);
+    if (visitDamaged === undefined) throw page.damage(damaged);
+    this.#passDamaged(damaged, visitDamaged);
     return marks.next(damaged + page.shift + UNIT_BYTES);
+  }
+
+  /** Visits the key of the damaged record at byte `from` of the page, or omits it. */
+  #passDamaged(from: number, visitDamaged: VisitDamaged): void {
+    const { identity, ring, table, control, segments } = this.#context;
+    const page = this.#page;
+    const key = (this.#damagedKey ??= new LookupKey(identity.keyHashSeed));
+    const address = ring.addresses.addressOf(page.slot, from + page.shift);
+    if (nameRecord(page.itemAt(from), key) !== undefined && table.holds(key.hash, address)) visitDamaged(key);
+    else if (identity.tolerateDamage !== true) throw withWayOn(page.damage(from));
+    else {
+      control.set(Field.hasOrderOmitted, 1);
+      const { path } = segments.at(page.slot);
+      if (path === this.#omittedIn) return;
+      this.#omittedIn = path;
+      const actual = 'one or more whose keys cannot be read: ranges omit them, and verify() counts them';
+      this.onOmitted?.(corrupt(path, from + page.shift, 'records that match their checksums', actual));
+    }
   }
 
   /** Begins to mark the live records of a segment, and of some that follow it: one scan of the hash index is enough. */

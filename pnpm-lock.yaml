@@ -426,7 +426,7 @@ importers:
         specifier: workspace:^
         version: link:../cluster
       '@htkv/engine':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../engine
       '@htkv/tiering':
         specifier: workspace:*

@@ -26,7 +26,9 @@ export {
 } from './engine/offline-inspection.ts';
 export type { ReadMarks } from './base/read-marks.ts';
 export type { PortableSnapshot } from './portable-snapshot/portable-snapshots.ts';
-export type { TakeSnapshotOptions } from './portable-snapshot/replaced-values.ts';
+export type { BackupOptions, BackupReport } from './portable-snapshot/backup-file.ts';
+export type { SkippedKeys } from './portable-snapshot/skipped-keys.ts';
+export type { SkipDamagedOption, TakeSnapshotOptions } from './portable-snapshot/replaced-values.ts';
 export { FOLLOWER_ONLY } from './engine/open-engine-store.ts';
 export { SingleNodeEngine } from './engine/single-node-engine.ts';
 export { DEFAULT_CONFIG } from './config/store-config.ts';

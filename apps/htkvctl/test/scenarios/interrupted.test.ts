@@ -66,7 +66,7 @@ test.runIf(IS_FULL_SCALE).for([
   ['restore', backup],
 ] as const)('%s: neither the new store nor a part of it', async ([command, source]) => {
   const directory = freshDirectory();
-  await interrupt([command, source, join(directory, 'new')], directory, /^\.new-.*segment-/);
+  await interrupt([command, source, join(directory, 'new')], directory, /being-built.*segment-/);
   expect(readdirSync(directory)).toEqual([]);
 });
 

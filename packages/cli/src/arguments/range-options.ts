@@ -68,17 +68,6 @@ export function positiveNumber(text: string): number {
   throw new InvalidArgumentError('Expected a whole number from 1.');
 }
 
-/** The part of `range` that remains after `count` entries up to `lastKey`; all of it before the first one. */
-export function rangeAfter(
-  range: RangeOptions,
-  lastKey: Uint8Array | undefined,
-  count: number,
-): RangeOptions {
-  if (lastKey === undefined) return range;
-  const bounds = range.reverse === true ? { lte: undefined, lt: lastKey } : { gte: undefined, gt: lastKey };
-  return { ...range, ...bounds, limit: range.limit === undefined ? undefined : range.limit - count };
-}
-
 /** Whether `key` satisfies the bounds and the prefix of a range from {@link rangeOf}. */
 export function isWithin({ prefix, gt, gte, lt, lte }: RangeOptions, key: Uint8Array): boolean {
   const order = (bound: RangeOptions['gt']): number | undefined =>

@@ -1,16 +1,24 @@
 /**
- * The backup format: a header line, the entries as a sequence of CBOR maps, and a last line with their number and the
+ * The kinds of backup files. That of a store is a portable snapshot. That of a folder, and that of a store by 0.3.0 and
+ * earlier, has a header line, a body, and a last line with the number of stores or entries and the
  * SHA-256 of everything before it, the number included. Both lines have a fixed length, so the last one is checked
  * first, and a truncated file is recognised.
  */
 import { createHash, type Hash } from 'node:crypto';
 import { closeSync, createReadStream, existsSync, openSync, readSync, statSync } from 'node:fs';
 
-import { CodedError, errorCode, restoreSnapshot } from '@htkv/engine';
+import {
+  CodedError,
+  errorCode,
+  restoreSnapshot,
+  type BackupReport,
+  type SnapshotChunks,
+  type SnapshotPosition,
+} from '@htkv/engine';
 
 import { inputFailure } from '../terminal/failure.ts';
 
-export const BACKUP_START = 'htkv-backup 1\n';
+const BACKUP_START = 'htkv-backup 1\n';
 /** The header line of a folder backup. It has the same length as `BACKUP_START`. */
 export const FOLDER_START = 'htkv-stores 1\n';
 const SNAPSHOT_START = 'HTKVSNAP';
@@ -35,13 +43,9 @@ export function backupEnd(entries: number, digest: Hash): string {
   return `${start}${digest.update(start).digest('hex')}\n`;
 }
 
-export interface VerifiedFile {
-  readonly entries: number;
-  readonly bytes: number;
+export interface VerifiedFile extends BackupReport {
   /** The number of stores, in a folder backup. */
   readonly stores?: number;
-  /** The number of entries that have only a tier pointer, because their value is offloaded. */
-  readonly valuesOutside?: number | undefined;
 }
 
 export interface VerifiedBackup extends VerifiedFile {
@@ -49,17 +53,10 @@ export interface VerifiedBackup extends VerifiedFile {
   readonly body: () => AsyncIterable<Uint8Array>;
 }
 
-/** Whether the file is a backup, or the beginning of one. */
-export function beginsBackup(path: string): boolean {
-  const start = startOf(path, BACKUP_START.length);
-  return BACKUP_START.startsWith(start) || FOLDER_START.startsWith(start);
-}
-
 export function isFolderBackup(path: string): boolean {
   return existsSync(path) && startOf(path, FOLDER_START.length) === FOLDER_START;
 }
 
-/** Whether the file is a portable snapshot, which a server writes. */
 export function beginsSnapshot(path: string): boolean {
   return existsSync(path) && startOf(path, SNAPSHOT_START.length) === SNAPSHOT_START;
 }
@@ -74,22 +71,15 @@ function startOf(path: string, length: number): string {
   }
 }
 
-/** Reads a whole portable snapshot and verifies it. Rejects with `STATE_MALFORMED_SNAPSHOT`. */
-export async function verifySnapshot(
-  path: string,
-  onBytes: (done: number, total: number) => Promise<void>,
-): Promise<VerifiedFile> {
-  const bytes = statSync(path).size;
-  const chunks = async function* (): AsyncGenerator<Uint8Array, void, undefined> {
-    let done = 0;
-    for await (const chunk of createReadStream(path)) {
-      yield chunk as Uint8Array;
-      done += (chunk as Uint8Array).length;
-      await onBytes(done, bytes);
-    }
+/** What the header of a portable snapshot states; undefined if it is damaged, which reading the snapshot reports. */
+export async function statedLogSize(start: SnapshotChunks): Promise<number | undefined> {
+  let maxLogSize: number | undefined;
+  const sink = {
+    begin: (position: SnapshotPosition) => void ({ maxLogSize } = position),
+    put: () => undefined,
   };
-  const { entries, valuesOutside } = await restoreSnapshot(chunks(), { put: () => undefined });
-  return { entries, bytes, valuesOutside };
+  await restoreSnapshot(start, sink).catch(() => undefined);
+  return maxLogSize;
 }
 
 /** Reads the whole file once and verifies it. Throws `CLI_BACKUP_DAMAGED` or `CLI_INPUT`. */

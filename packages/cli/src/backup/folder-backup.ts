@@ -5,7 +5,8 @@
 import { Buffer } from 'node:buffer';
 import { open } from 'node:fs/promises';
 
-import { restoreSnapshot, type SingleNodeEngine } from '@htkv/engine';
+import type { SingleNodeEngine, SkippedKeys } from '@htkv/engine';
+import { readBackup, type BackupContents } from '@htkv/engine/internal';
 
 import {
   backupDigest,
@@ -15,9 +16,7 @@ import {
   verifyBackup,
   type VerifiedFile,
 } from './backup-file.ts';
-
-type OnBytes = (done: number, total: number) => Promise<void>;
-type Summary = Pick<VerifiedFile, 'entries' | 'valuesOutside'>;
+import type { OnBytes } from './meter.ts';
 
 const LENGTH_BYTES = 4;
 
@@ -25,7 +24,7 @@ const LENGTH_BYTES = 4;
 export async function* folderBackup(
   engines: readonly SingleNodeEngine[],
   snapshotOf: (engine: SingleNodeEngine) => AsyncIterable<Uint8Array>,
-): AsyncGenerator<Uint8Array | string, void, undefined> {
+): AsyncGenerator<Uint8Array, void, undefined> {
   const digest = backupDigest().update(FOLDER_START);
   const frameOf = (bytes: Uint8Array): Uint8Array => {
     const frame = Buffer.concat([Buffer.alloc(LENGTH_BYTES), bytes]);
@@ -33,12 +32,12 @@ export async function* folderBackup(
     digest.update(frame);
     return frame;
   };
-  yield FOLDER_START;
+  yield Buffer.from(FOLDER_START);
   for (const engine of engines) {
     for await (const chunk of snapshotOf(engine)) if (chunk.length > 0) yield frameOf(chunk);
     yield frameOf(new Uint8Array(0));
   }
-  yield backupEnd(engines.length, digest);
+  yield Buffer.from(backupEnd(engines.length, digest));
 }
 
 /**
@@ -48,7 +47,7 @@ export async function* folderBackup(
 export async function readFolderBackup(
   path: string,
   onBytes: OnBytes,
-  use: (snapshot: AsyncIterable<Uint8Array>, index: number) => Promise<Summary>,
+  use: (snapshot: AsyncGenerator<Uint8Array, void, undefined>, index: number) => Promise<BackupContents>,
 ): Promise<VerifiedFile> {
   const { entries: stores, bytes } = await verifyBackup(path, onBytes, FOLDER_START);
   const file = await open(path);
@@ -68,21 +67,34 @@ export async function readFolderBackup(
       yield await next(length);
     }
   };
-  let entries = 0;
-  let valuesOutside = 0;
+  const all: BackupContents[] = [];
   try {
     for (let index = 0; index < stores; index += 1) {
-      const summary = await use(snapshot(), index);
-      entries += summary.entries;
-      valuesOutside += summary.valuesOutside ?? 0;
+      all.push(await use(snapshot(), index));
     }
   } finally {
     await file.close();
   }
-  return { entries, bytes, stores, valuesOutside: valuesOutside === 0 ? undefined : valuesOutside };
+  return { bytes, stores, ...totalOf(all) };
+}
+
+export function totalOf(all: readonly BackupContents[]): BackupContents {
+  const sum = (count: (each: BackupContents) => number | undefined): number =>
+    all.reduce((total, each) => total + (count(each) ?? 0), 0);
+  const uncertain = all.flatMap((each) => each.skipped?.uncertainUpToVersion ?? []);
+  const skipped: SkippedKeys = {
+    keys: all.flatMap((each) => each.skipped?.keys ?? []),
+    unnamed: sum((each) => each.skipped?.unnamed),
+    uncertainUpToVersion: uncertain.length === 0 ? undefined : Math.max(...uncertain),
+  };
+  return {
+    entries: sum((each) => each.entries),
+    valuesOutside: sum((each) => each.valuesOutside) || undefined,
+    skipped: all.every((each) => each.skipped === undefined) ? undefined : skipped,
+  };
 }
 
 /** Reads every snapshot of the file, and verifies it. */
 export function verifyFolderBackup(path: string, onBytes: OnBytes): Promise<VerifiedFile> {
-  return readFolderBackup(path, onBytes, (snapshot) => restoreSnapshot(snapshot, { put: () => undefined }));
+  return readFolderBackup(path, onBytes, async (snapshot) => (await readBackup(snapshot)).contents);
 }

@@ -1,31 +1,23 @@
 /** `backup`: writes all entries of a store to one file, also while the store is in use, and verifies the file. */
-import { existsSync, renameSync, rmSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
 
 import type { Command } from 'commander';
-import { CodedError, type SingleNodeEngine } from '@htkv/engine';
+import { CodedError } from '@htkv/engine';
+import {
+  isDamage,
+  readBackup,
+  withSkipHint,
+  writeBackupFile,
+  type BackupContents,
+  type WrittenFile,
+} from '@htkv/engine/internal';
 
-import {
-  addBucketOptions,
-  findBucket,
-  hasBucketFlags,
-  noBucket,
-  openBucket,
-  type Bucket,
-} from '../arguments/bucket.ts';
-import {
-  BACKUP_START,
-  backupDigest,
-  backupEnd,
-  beginsBackup,
-  beginsSnapshot,
-  isFolderBackup,
-  verifyBackup,
-  verifySnapshot,
-  type VerifiedFile,
-} from '../backup/backup-file.ts';
-import { folderBackup, verifyFolderBackup } from '../backup/folder-backup.ts';
-import { readFolder } from '../backup/folder-moment.ts';
+import { addBucketOptions, findBucket, hasBucketFlags } from '../arguments/bucket.ts';
+import type { VerifiedFile } from '../backup/backup-file.ts';
+import { withBackupOf, type BackupSource, type BackupStream } from '../backup/backup-source.ts';
+import { verifyFolderBackup } from '../backup/folder-backup.ts';
+import { metered, withMeter, type OnBytes } from '../backup/meter.ts';
 import {
   addAnyStoreCommand,
   jsonOption,
@@ -34,35 +26,18 @@ import {
   type CommandDefinition,
   type JsonOption,
 } from '../context/command-context.ts';
-import { readStore } from '../context/open-store.ts';
-import { progressOf } from '../context/progress.ts';
 import { say } from '../context/say.ts';
-import { folderAt, partNote } from '../context/store-folder.ts';
-import type { ServerLocation, StoreLocation } from '../context/store-location.ts';
 import { readableBytes } from '../print/plain-table.ts';
-import { isNodeDirectory, valuesAtOtherNodes } from '../store/node-directory.ts';
-import { askServer } from '../store/server-admin.ts';
 import { counted } from '../terminal/counted.ts';
-import { syncDirectory } from '../terminal/directories.ts';
-import { interrupted, outputFailure, targetTaken, usage } from '../terminal/failure.ts';
+import { outputFailure, targetTaken, usage } from '../terminal/failure.ts';
 import { pathOf, STANDARD_STREAM } from '../terminal/file-argument.ts';
 import { interruptible } from '../terminal/interruption.ts';
+import { printSkipped, skippedCounts } from '../terminal/lost-keys.ts';
 import { requireOutsideStores } from '../terminal/output-path.ts';
-import { TargetFile } from '../transfer/target-file.ts';
 
 interface BackupWords extends JsonOption {
   readonly withValues?: boolean;
-}
-
-interface BackupSource {
-  readonly location: StoreLocation;
-  /** Whether offloaded values are saved too. For a directory, they are read from `bucket`. */
-  readonly withValues: boolean;
-  readonly bucket: Bucket | undefined;
-}
-
-interface BackupTarget {
-  readonly write: (piece: Uint8Array | string) => Promise<void> | void;
+  readonly skipDamaged?: boolean;
 }
 
 const EXAMPLE = `htkvctl backup --data-dir ./kv-data kv-2026-11-28.backup
@@ -79,6 +54,7 @@ export const addBackup: CommandDefinition = (program, context) => {
     )
     .argument('<file>', "a new file, or '-' for standard output, which is not read back")
     .option('--with-values', 'also save the values in object storage, so that a restore needs no bucket')
+    .option('--skip-damaged', 'leave out the keys that cannot be read, and print them')
     .addOption(jsonOption('{"entries":7,"bytes":640}'))
     .action(async (name: string, words: BackupWords, command: Command) => {
       const location = placeOrFolderOf(command, context);
@@ -89,15 +65,26 @@ export const addBackup: CommandDefinition = (program, context) => {
       const source = {
         location,
         withValues,
+        skipDamaged: words.skipDamaged === true,
         bucket: readsBucket ? findBucket(context.io.env, command) : undefined,
       };
+      const save = <Result>(
+        write: (stream: BackupStream, onBytes: OnBytes) => Promise<Result>,
+      ): Promise<Result> =>
+        interruptible(context.io, (signal) =>
+          withBackupOf(context, source, (stream) =>
+            withMeter(context, signal, (onBytes) => write(stream, onBytes)),
+          ).catch((error: unknown) => {
+            throw isDamage(error) && !source.skipDamaged ? withSkipHint(error) : error;
+          }),
+        );
       if (name === STANDARD_STREAM) {
         if (words.json === true) throw usage('--json needs a file: standard output carries the backup');
-        const { stdout } = context;
-        const entries = await interruptible(context.io, (signal) =>
-          save(context, source, signal, (write) => write(stdout)),
+        const { entries, skipped } = await save((stream, onBytes) =>
+          toOutput(context, source, stream, onBytes),
         );
-        await stdout.flush();
+        await context.stdout.flush();
+        await printSkipped(context.stderr, skipped);
         const written = entries === undefined ? 'the backup is' : counted(entries, 'entries');
         await say(context, `${written} on standard output, not verified: restore does that`);
         return;
@@ -105,10 +92,9 @@ export const addBackup: CommandDefinition = (program, context) => {
       const file = pathOf(name, context.io.env);
       if (existsSync(file)) throw targetTaken(file, 'the name of a new file');
       if (typeof location === 'string') requireOutsideStores(file, location);
-      const written = await interruptible(context.io, (signal) =>
-        backupToFile(context, source, file, signal),
-      );
-      if (words.json === true) await context.stdout.writeJson(written);
+      const { skipped, ...written } = await save((stream, onBytes) => toFile(file, source, stream, onBytes));
+      await printSkipped(context.stderr, skipped);
+      if (words.json === true) await context.stdout.writeJson({ ...written, ...skippedCounts(skipped) });
       else {
         const { entries, bytes, stores, valuesOutside = 0 } = written;
         const folder = stores === undefined ? '' : ` of ${counted(stores, 'stores')}`;
@@ -121,190 +107,53 @@ export const addBackup: CommandDefinition = (program, context) => {
     });
 };
 
-/** Writes the backup beside `file`, and renames it when it is verified. */
-async function backupToFile(
-  context: CommandContext,
-  source: BackupSource,
+async function toFile(
   file: string,
-  signal: AbortSignal,
+  source: BackupSource,
+  stream: BackupStream,
+  onBytes: OnBytes,
 ): Promise<VerifiedFile> {
-  const partial = `${file}.partial`;
+  const verify = ({ path, bytes, chunks }: WrittenFile): Promise<BackupContents> =>
+    stream.skippedInFolder === undefined
+      ? verifySnapshot(metered(chunks, onBytes, bytes), source)
+      : verifyFolderBackup(path, onBytes);
   try {
-    await save(context, source, signal, async (write) => {
-      removePartial(partial);
-      const target = TargetFile.create(partial);
-      try {
-        const entries = await write(target);
-        target.sync();
-        return entries;
-      } finally {
-        target.close();
-      }
-    });
-    const verified = await verify(context, partial, signal);
-    // An older server ignores `withValues`.
-    if (source.withValues && (verified.valuesOutside ?? 0) > 0)
-      throw new CodedError('SERVER_NOT_SUPPORTED', 'the server has not sent the values in object storage');
-    moveIntoPlace(partial, file);
-    return verified;
-  } finally {
-    removePartial(partial);
-  }
-}
-
-/** Writes a backup to a target, and returns the number of entries if it is known. */
-type Write = (target: BackupTarget) => Promise<number | undefined>;
-
-/** Opens what `source` names, and calls `withTarget`, again if a store must be opened again. */
-async function save(
-  context: CommandContext,
-  source: BackupSource,
-  signal: AbortSignal,
-  withTarget: (write: Write) => Promise<number | undefined>,
-): Promise<number | undefined> {
-  const { location, withValues } = source;
-  if (typeof location !== 'string')
-    return withTarget((target) => copyBackup(location, withValues, target, signal));
-  const folder = folderAt(location);
-  if (folder === undefined) {
-    const note = partNote(location);
-    if (note !== undefined) await say(context, note);
-    return readStore(location, (engine) =>
-      withTarget((target) => writeBackup(context, source, engine, target, signal)),
-    );
-  }
-  for (const name of folder.others) await say(context, `${name} is no store of the folder, and is left out`);
-  return readFolder(folder, (engines) =>
-    withTarget((target) =>
-      copy(
-        folderBackup(engines, (engine) => snapshotOf(source, engine)),
-        target,
-        signal,
-      ),
-    ),
-  );
-}
-
-async function copy(
-  pieces: AsyncIterable<Uint8Array | string>,
-  target: BackupTarget,
-  signal: AbortSignal,
-): Promise<undefined> {
-  for await (const piece of pieces) {
-    if (signal.aborted) throw interrupted();
-    await target.write(piece);
-  }
-}
-
-/**
- * Removes the partial file of an interrupted backup. Any other file at `path` stays, and is refused later.
- */
-function removePartial(path: string): void {
-  if (existsSync(path) && (beginsBackup(path) || beginsSnapshot(path))) rmSync(path);
-}
-
-/** Copies a server's backup, which is a portable snapshot. */
-async function copyBackup(
-  location: ServerLocation,
-  withValues: boolean,
-  target: BackupTarget,
-  signal: AbortSignal,
-): Promise<undefined> {
-  return copy(
-    piecesOf(await askServer(location, 'GET', withValues ? 'backup?withValues=true' : 'backup'), location),
-    target,
-    signal,
-  );
-}
-
-/** A server that fails after it has begun to send can only close the connection. */
-async function* piecesOf({ body }: Response, { url }: ServerLocation): AsyncGenerator<Uint8Array> {
-  try {
-    yield* body!;
-  } catch (cause) {
-    const message = `the server at ${url} has not sent the whole backup; its log may say why`;
-    throw new CodedError('CLIENT_UNREACHABLE', message, { cause });
-  }
-}
-
-/** Returns the number of entries. */
-async function writeBackup(
-  context: CommandContext,
-  source: BackupSource,
-  engine: SingleNodeEngine,
-  target: BackupTarget,
-  signal: AbortSignal,
-): Promise<number> {
-  // Only a portable snapshot can carry tier pointers and system keys.
-  const { hasValuesOutside, hasSystemKeys } = engine.stats();
-  if (hasValuesOutside && isNodeDirectory(engine)) throw valuesAtOtherNodes();
-  if (hasValuesOutside || hasSystemKeys) {
-    await copy(snapshotOf(source, engine), target, signal);
-    return engine.size;
-  }
-  const { encodeCborEntry } = await import('../transfer/cbor-sequence.ts');
-  const progress = progressOf(context);
-  const digest = backupDigest().update(BACKUP_START);
-  const total = engine.size;
-  let entries = 0;
-  try {
-    await target.write(BACKUP_START);
-    for await (const key of engine.keys()) {
-      if (signal.aborted) throw interrupted();
-      const entry = engine.getEntry(key);
-      // The entry may have expired since its key was read.
-      if (entry === undefined) continue;
-      const bytes = encodeCborEntry({ ...entry, key });
-      digest.update(bytes);
-      await target.write(bytes);
-      entries += 1;
-      await progress.at(entries, total, `${entries} entries`);
-    }
-    await target.write(backupEnd(entries, digest));
-    return entries;
-  } finally {
-    await progress.end();
-  }
-}
-
-async function* snapshotOf(
-  { withValues, bucket }: BackupSource,
-  engine: SingleNodeEngine,
-): AsyncGenerator<Uint8Array, void, undefined> {
-  if (!withValues || !engine.stats().hasValuesOutside) {
-    yield* await engine.takeSnapshot();
-    return;
-  }
-  if (bucket === undefined) throw noBucket();
-  const store = await openBucket(engine, bucket);
-  try {
-    yield* await store.takeFullSnapshot();
-  } finally {
-    await store.close();
-  }
-}
-
-async function verify(context: CommandContext, path: string, signal: AbortSignal): Promise<VerifiedFile> {
-  const progress = progressOf(context);
-  const onBytes = async (done: number, total: number): Promise<void> => {
-    if (signal.aborted) throw interrupted();
-    await progress.at(done, total, 'verified');
-  };
-  try {
-    if (isFolderBackup(path)) return await verifyFolderBackup(path, onBytes);
-    if (beginsSnapshot(path)) return await verifySnapshot(path, onBytes);
-    const { entries, bytes } = await verifyBackup(path, onBytes);
-    return { entries, bytes };
-  } finally {
-    await progress.end();
-  }
-}
-
-function moveIntoPlace(partial: string, file: string): void {
-  try {
-    renameSync(partial, file);
-    syncDirectory(dirname(file));
+    return await writeBackupFile(file, metered(stream.chunks, onBytes), verify);
   } catch (error) {
-    throw outputFailure(error);
+    if (!(error instanceof CodedError)) throw error;
+    const { path } = error.details;
+    if (error.code === 'STORAGE_EXISTS') throw targetTaken(String(path), 'the name of a new file');
+    throw path === resolve(file) ? outputFailure(error.cause) : error;
   }
+}
+
+/** A snapshot is decoded as it passes, so that a response that a proxy has cut short is no success. */
+async function toOutput(
+  { stdout }: CommandContext,
+  source: BackupSource,
+  { chunks, skippedInFolder }: BackupStream,
+  onBytes: OnBytes,
+): Promise<Partial<BackupContents>> {
+  if (skippedInFolder !== undefined) {
+    for await (const chunk of metered(chunks, onBytes)) await stdout.write(chunk);
+    return { skipped: skippedInFolder() };
+  }
+  async function* written(): AsyncGenerator<Uint8Array, void, undefined> {
+    for await (const chunk of metered(chunks, onBytes)) {
+      await stdout.write(chunk);
+      yield chunk;
+    }
+  }
+  return verifySnapshot(written(), source);
+}
+
+async function verifySnapshot(
+  chunks: AsyncIterable<Uint8Array>,
+  { withValues }: BackupSource,
+): Promise<BackupContents> {
+  const { contents } = await readBackup(chunks);
+  // An older server ignores `withValues`.
+  if (withValues && contents.valuesOutside !== undefined)
+    throw new CodedError('SERVER_NOT_SUPPORTED', 'the server has not sent the values in object storage');
+  return contents;
 }

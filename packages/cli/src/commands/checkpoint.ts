@@ -1,6 +1,7 @@
 /** `checkpoint`: saves the index of a store beside its log, so that the next opening reads only what comes after. */
 import type { Command } from 'commander';
 import type { SingleNodeEngine } from '@htkv/engine';
+import { repairOrder } from '@htkv/engine/internal';
 
 import {
   addAnyStoreCommand,
@@ -31,7 +32,10 @@ export const addCheckpoint: CommandDefinition = (program, context) => {
       const location = storeLocationOf(command, context, directory);
       const { checkpointId, keys, bytes } =
         typeof location === 'string'
-          ? await maintainStore(context, location, (engine) => engine.checkpoint())
+          ? await maintainStore(context, location, async (engine) => {
+              await repairOrder(engine);
+              return engine.checkpoint();
+            })
           : await askJson<Checkpoint>(location, 'POST', 'checkpoint');
       if (words.json === true) {
         await stdout.writeJson({ checkpointId, keys, bytes });

@@ -2,11 +2,12 @@
 import { createReadStream } from 'node:fs';
 
 import type { Command } from 'commander';
-import { CodedError, SingleNodeEngine, type KvStore, type RangeOptions } from '@htkv/engine';
-import { entriesPastLoss, type LostValues, NO_BUCKET, type EntrySource } from '@htkv/tiering/internal';
+import { SingleNodeEngine, type KvStore, type RangeOptions } from '@htkv/engine';
+import { keysOutOfOrder } from '@htkv/engine/internal';
+import { entriesPastLoss, NO_BUCKET, type EntrySource } from '@htkv/tiering/internal';
 
 import { findBucket, withBucket } from '../arguments/bucket.ts';
-import { addBoundOptions, rangeAfter, rangeOf, type RangeWords } from '../arguments/range-options.ts';
+import { addBoundOptions, rangeOf, type RangeWords } from '../arguments/range-options.ts';
 import {
   addEncodingOptions,
   addAnyStoreCommand,
@@ -21,13 +22,14 @@ import {
 import { progressOf } from '../context/progress.ts';
 import { say } from '../context/say.ts';
 import { partNote } from '../context/store-folder.ts';
-import { directoryOf, knownSize, readStoreAt, type StoreLocation } from '../context/store-location.ts';
+import { directoryOf, holdStoreAt, knownSize, type StoreLocation } from '../context/store-location.ts';
 import { countNamespaces } from '../store/namespace-count.ts';
 import { isNodeDirectory, valuesAtOtherNodes } from '../store/node-directory.ts';
 import { counted } from '../terminal/counted.ts';
-import { reportedCode, targetTaken, usage } from '../terminal/failure.ts';
+import { targetTaken, usage } from '../terminal/failure.ts';
 import { pathOf, STANDARD_STREAM } from '../terminal/file-argument.ts';
 import { interruptible } from '../terminal/interruption.ts';
+import { printSkipped, skippedCounts } from '../terminal/lost-keys.ts';
 import { requireOutsideStores } from '../terminal/output-path.ts';
 import { readBegunFile, type BegunFile } from '../transfer/begun-file.ts';
 import { ExportLosses } from '../transfer/export-losses.ts';
@@ -46,6 +48,7 @@ interface ExportWords extends EncodingOptions, JsonOption, RangeWords {
   readonly format?: ExportFormat;
   readonly resume?: boolean;
   readonly places?: boolean;
+  readonly skipDamaged?: boolean;
 }
 
 /** The destination of an export. */
@@ -55,7 +58,9 @@ interface Target {
 
 /** What the steps of one export share. */
 interface ExportRun extends ExportWords {
-  readonly lost: LostValues;
+  readonly lost: ExportLosses;
+  /** Whether it has no bounds and no prefix. */
+  readonly isWhole: boolean;
 }
 
 const EXAMPLE = `htkvctl export --data-dir ./kv-data --output entries.jsonl.gz
@@ -67,7 +72,7 @@ export const addExport: CommandDefinition = (program, context) => {
     .summary('write entries to a file, or to standard output')
     .description(
       'Write entries in the order of their keys, as import takes them: each with version and times, but ' +
-        'for CSV, which is for spreadsheets. Works beside a service that writes meanwhile; each entry is ' +
+        'for CSV, which is for spreadsheets. Works beside a service that writes meanwhile; with --url, each entry is ' +
         'as it was when it was read. Values in object storage are read from there, by the variables that ' +
         'the command tier takes. Namespaces are left out; backup has them. A value that is lost or damaged ' +
         'is skipped: its key is printed, and the command fails at its end.',
@@ -82,6 +87,7 @@ export const addExport: CommandDefinition = (program, context) => {
       '--places',
       'of values in object storage, say in which object they are; makes no request, and needs JSON',
     )
+    .option('--skip-damaged', 'succeed although keys cannot be read; they are still printed')
     .addOption(jsonOption('{"entries":7} when the file is on disk; lines of JSON are the usual format'))
     .action(async (words: ExportWords, command: Command) => {
       const location = storeLocationOf(command, context);
@@ -101,7 +107,10 @@ export const addExport: CommandDefinition = (program, context) => {
       }
       const range = rangeOf(words, encodingOf(words));
       const encoder = await encoderOf(format);
-      const run = { ...words, lost: new ExportLosses() };
+      const isWhole = [range.prefix, range.gt, range.gte, range.lt, range.lte].every(
+        (bound) => bound === undefined,
+      );
+      const run = { ...words, isWhole, lost: new ExportLosses() };
       await interruptible(context.io, async (signal) => {
         if (output === undefined) {
           const { stdout } = context;
@@ -109,15 +118,23 @@ export const addExport: CommandDefinition = (program, context) => {
           await writeAll(context, location, range, encoder, () => stdout, run, signal);
           await stdout.write(encoder.end ?? '');
         } else await exportToFile(context, location, range, encoder, output, run, signal);
-        requireNoLoss(run.lost);
+        await reportLosses(context, run);
       });
     });
 };
 
-function requireNoLoss({ cause, keys, message }: LostValues): void {
-  if (cause === undefined) return;
-  const failure = new CodedError(reportedCode(cause), `${message}; the first: ${cause.message}`, { cause });
-  throw Object.assign(failure, { keys });
+async function reportLosses({ stderr }: CommandContext, { lost, skipDamaged }: ExportRun): Promise<void> {
+  if (lost.apiKeysEnded > 0) {
+    await stderr.write(
+      `API keys that are exported as invalid, since a revocation may be lost: ${lost.apiKeysEnded}\n`,
+    );
+  }
+  if (skipDamaged !== true) lost.requireNone();
+  if (lost.skipped === undefined) return;
+  await printSkipped(stderr, lost.skipped);
+  await stderr.write(
+    'import mends nothing: rebuild document indexes after it, or use backup --skip-damaged and restore\n',
+  );
 }
 
 async function exportToFile(
@@ -143,7 +160,7 @@ async function exportToFile(
   };
   try {
     // The last key is within the bounds, so it replaces the lower one.
-    const rest = rangeAfter(range, begun?.lastKey, 0);
+    const rest = begun?.lastKey === undefined ? range : { ...range, gte: undefined, gt: begun.lastKey };
     const written = await writeAll(context, location, rest, encoder, openFile, words, signal);
     openFile().write(encoder.end ?? '');
     openFile().sync();
@@ -152,7 +169,10 @@ async function exportToFile(
     }
     const total = written + (begun?.entries ?? 0);
     if (words.json === true && !signal.aborted) {
-      await context.stdout.writeJson({ entries: total });
+      await context.stdout.writeJson({
+        entries: total,
+        ...(words.skipDamaged === true && skippedCounts(words.lost.skipped)),
+      });
       return;
     }
     const resumeHint = encoder.readWritten === undefined ? '' : ': go on with --resume';
@@ -186,20 +206,27 @@ async function begunExport(
   const begun = await readBegunFile(path, readWritten, range);
   if (begun.entries > 0) {
     // Entries may have been changed and deleted since, but hardly all of them.
-    const isSame = await readStoreAt(location, async (store) => {
-      for (const { key, version, timestamp } of begun.last) {
-        // The value may be in object storage, and is not needed.
-        const entry = store instanceof SingleNodeEngine ? store.getHeld(key) : await store.getEntry(key);
-        if (entry?.version === version && entry?.timestamp === timestamp) return true;
-      }
-      return false;
-    });
+    const isSame = await holdStoreAt(
+      location,
+      async (store) => {
+        for (const { key, version, timestamp } of begun.last) {
+          // The value may be in object storage, and is not needed.
+          const entry = store instanceof SingleNodeEngine ? store.getHeld(key) : await store.getEntry(key);
+          if (entry?.version === version && entry?.timestamp === timestamp) return true;
+        }
+        return false;
+      },
+      words.skipDamaged,
+    );
     if (!isSame) throw targetTaken(path, 'a file that an export of this store has begun');
     const done = { ...range, lte: begun.lastKey };
-    await readStoreAt(location, (store) =>
-      withValues(context, store, words, (source) =>
-        findSkippedKeys(source, done, readWritten(createReadStream(path)), words.lost),
-      ),
+    await holdStoreAt(
+      location,
+      (store) =>
+        withValues(context, store, words, (source) =>
+          findSkippedKeys(source, done, readWritten(createReadStream(path)), words.lost),
+        ),
+      words.skipDamaged,
     );
   }
   return begun;
@@ -242,30 +269,37 @@ async function writeAll(
   signal: AbortSignal,
 ): Promise<number> {
   const progress = progressOf(context);
-  let lastKey: Uint8Array | undefined;
   let written = 0;
   let namespaces: number;
   try {
     const write = async (store: EntrySource, total: number | undefined): Promise<void> => {
       const target = openTarget();
-      for await (const [key, entry] of entriesPastLoss(
-        store,
-        rangeAfter(range, lastKey, written),
-        words.lost,
-      )) {
+      for await (const [key, entry] of entriesPastLoss(store, range, words.lost)) {
         if (signal.aborted) break;
+        if (words.lost.endsApiKey(key)) continue;
         if (written > 0 && encoder.between !== undefined) await target.write(encoder.between);
         await target.write(encoder.encode({ ...entry, key }));
-        lastKey = key;
         written += 1;
         await progress.at(written, total, `${written} entries`);
       }
     };
-    namespaces = await readStoreAt(location, async (store) => {
+    const writeStore = async (store: KvStore): Promise<number> => {
+      const { lost, isWhole, skipDamaged = false } = words;
+      lost.uncertainUpToVersion = store.supports.uncertainUpToVersion;
+      const engine = store instanceof SingleNodeEngine && (isWhole || skipDamaged) ? store : undefined;
+      // Before the first entry: it decides whether API keys stay valid.
+      if (engine !== undefined) lost.missing = await keysOutOfOrder(engine);
       const total = range.prefix === undefined ? knownSize(store) : undefined;
       await withValues(context, store, words, (all) => write(all, total));
-      return countNamespaces(location, store);
-    });
+      if (engine !== undefined && isWhole && range.gt === undefined && !signal.aborted) {
+        lost.missing = Math.max(lost.missing, engine.size - written - lost.count - lost.apiKeysEnded);
+      }
+      return countNamespaces(location, store).catch((error: unknown) => {
+        if (skipDamaged && lost.isLoss(error)) return 0;
+        throw error;
+      });
+    };
+    namespaces = await holdStoreAt(location, writeStore, words.skipDamaged);
   } finally {
     await progress.end();
   }

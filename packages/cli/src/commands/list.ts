@@ -1,7 +1,8 @@
 /** `list`: prints any number of entries in key order, one per line, with little memory. */
 import type { Command } from 'commander';
+import type { KvStore } from '@htkv/engine';
 
-import { addRangeOptions, rangeAfter, rangeOf, type RangeWords } from '../arguments/range-options.ts';
+import { addRangeOptions, rangeOf, type RangeWords } from '../arguments/range-options.ts';
 import {
   addEncodingOptions,
   addAnyStoreCommand,
@@ -12,6 +13,7 @@ import {
   type EncodingOptions,
   type JsonOption,
 } from '../context/command-context.ts';
+import { holdStoreAt } from '../context/store-location.ts';
 import { printJson, printLine } from '../print/print-entry.ts';
 import { readValues } from '../store/read-values.ts';
 import {
@@ -51,30 +53,24 @@ export const addList: CommandDefinition = (program, context) => {
       const range = rangeOf(options, encoding);
       const location = storeLocationOf(command, context);
       const isAll = showsAll(location, options);
-      let lastKey: Uint8Array | undefined;
-      let count = 0;
-      await readValues(context.io, location, async (store) => {
-        const rest = rangeAfter(range, lastKey, count);
+      const printAll = async (store: KvStore): Promise<void> => {
         if (options.keysOnly === true) {
           await forEachVisible(
-            rest,
+            range,
             isAll,
             (part) => store.keys(part),
             (key) => print(stdout, encoding, key, undefined),
           );
         } else {
           await forEachVisible(
-            rest,
+            range,
             isAll,
             (part) => store.entries(part),
-            ([key, value]) => {
-              lastKey = key;
-              count += 1;
-              return print(stdout, encoding, key, value);
-            },
+            ([key, value]) => print(stdout, encoding, key, value),
           );
         }
         if (!isAll) await sayHidden(context, await hiddenIn(store, range));
-      });
+      };
+      await readValues(context.io, location, printAll, holdStoreAt);
     });
 };

@@ -11,7 +11,8 @@ const ATTEMPTS_MAX = 10;
  * Runs `use` on the store in `dataDir`, opened read-only: nothing is created, changed or locked.
  *
  * A service may concurrently remove the file of a value that only this opening still refers to. That is no damage:
- * the store is opened again in its current state, and `use` runs again, so it must continue or start over. If a file
+ * the store is opened again in its current state, and `use` runs again, so it must print nothing before its last read of a
+ * value; other commands use `holdStore`. If a file
  * is missing that the store still needs, opening it again reports that, or `use` meets it again.
  */
 export async function readStore<Result>(
@@ -40,7 +41,7 @@ export async function readStore<Result>(
 }
 
 /** Whether {@link readStore} opens the store again after this error. */
-export function isFileGone(error: unknown): error is CodedError {
+function isFileGone(error: unknown): error is CodedError {
   return (
     error instanceof CodedError && error.code === 'STORAGE_CORRUPT' && error.details['actual'] === 'no file'
   );

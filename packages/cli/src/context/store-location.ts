@@ -6,6 +6,7 @@ import type { HttpStore } from '@htkv/client';
 
 import { usage } from '../terminal/failure.ts';
 import type { Io } from '../terminal/io.ts';
+import { holdStore } from './held-stores.ts';
 import { changeStore, readStore } from './open-store.ts';
 
 export interface ServerLocation {
@@ -48,6 +49,17 @@ export function readStoreAt<Result>(
   use: (store: KvStore) => Result | Promise<Result>,
 ): Promise<Result> {
   return typeof location === 'string' ? readStore(location, use) : withServer(location, use);
+}
+
+/** Runs `use` once on the store, as {@link holdStore} does on that of a directory. */
+export function holdStoreAt<Result>(
+  location: StoreLocation,
+  use: (store: KvStore) => Result | Promise<Result>,
+  tolerateDamage = false,
+): Promise<Result> {
+  return typeof location === 'string'
+    ? holdStore(location, use, { tolerateDamage })
+    : withServer(location, use);
 }
 
 /** Runs `use` on the store, opened for writing. Only in a directory can one be created. */

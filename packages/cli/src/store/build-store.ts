@@ -1,32 +1,12 @@
-/**
- * Builds a new store atomically: in a directory beside the target, which is checked and then renamed. If the command
- * ends earlier, for whatever reason, the target is unchanged.
- */
-import { mkdtempSync, readdirSync, renameSync, rmdirSync, rmSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+/** Builds a new store, which opens only once it is complete and checked. */
+import { checkFiles, SingleNodeEngine } from '@htkv/engine';
 
-import { checkFiles, errorCode, SingleNodeEngine } from '@htkv/engine';
-
-import { makeDirectory, syncDirectory } from '../terminal/directories.ts';
-import { damageFound, inputFailure, interrupted, outputFailure, targetTaken } from '../terminal/failure.ts';
-import { requireOutsideStores } from '../terminal/output-path.ts';
+import { damageFound, interrupted } from '../terminal/failure.ts';
+import { buildDirectory } from './build-directory.ts';
 
 export interface NewStore {
   readonly dataDir: string;
   readonly maxLogSize?: number | undefined;
-}
-
-/** Throws `CLI_TARGET_TAKEN` unless `target` is missing or an empty directory, and outside other stores. */
-export function requireEmptyTarget(target: string): void {
-  requireOutsideStores(target);
-  let names: string[];
-  try {
-    names = readdirSync(target);
-  } catch (error) {
-    if (errorCode(error) === 'ENOENT') return;
-    throw inputFailure(`cannot look at ${target}`, error);
-  }
-  if (names.length > 0) throw targetTaken(target, 'an empty directory or a new name');
 }
 
 /**
@@ -58,31 +38,6 @@ export async function fillStore<Result>(
   return result;
 }
 
-/** Runs `build` in a new directory, which becomes `target` if it succeeds. */
-export async function buildDirectory<Result>(
-  target: string,
-  build: (directory: string) => Promise<Result>,
-): Promise<Result> {
-  requireEmptyTarget(target);
-  const destination = resolve(target);
-  const parent = dirname(destination);
-  let directory: string;
-  try {
-    makeDirectory(parent);
-    directory = mkdtempSync(join(parent, `.${basename(destination)}-being-built-`));
-  } catch (error) {
-    throw outputFailure(error);
-  }
-  try {
-    const result = await build(directory);
-    moveIntoPlace(directory, destination, parent);
-    return result;
-  } catch (error) {
-    rmSync(directory, { recursive: true, force: true });
-    throw error;
-  }
-}
-
 async function requireUndamaged(directory: string, signal: AbortSignal): Promise<void> {
   let damages = 0;
   for (const { findings } of checkFiles(directory)) {
@@ -93,19 +48,4 @@ async function requireUndamaged(directory: string, signal: AbortSignal): Promise
   }
   if (damages > 0) throw damageFound(damages);
   if (signal.aborted) throw interrupted();
-}
-
-function moveIntoPlace(directory: string, destination: string, parent: string): void {
-  try {
-    try {
-      rmdirSync(destination);
-    } catch (error) {
-      if (errorCode(error) !== 'ENOENT') throw error;
-    }
-    syncDirectory(directory);
-    renameSync(directory, destination);
-    syncDirectory(parent);
-  } catch (error) {
-    throw outputFailure(error);
-  }
 }

@@ -15,8 +15,9 @@ export function readValues<Result>(
   { env }: Io,
   location: StoreLocation,
   use: (store: KvStore) => Promise<Result>,
+  open: typeof readStoreAt = readStoreAt,
 ): Promise<Result> {
-  return readStoreAt(location, async (store) => {
+  return open(location, async (store) => {
     if (!(store instanceof SingleNodeEngine) || !store.stats().hasValuesOutside) return use(store);
     const isNode = isNodeDirectory(store);
     const bucket = isNode ? undefined : findBucket(env);

@@ -1,5 +1,5 @@
 /** Names the keys whose values are lost. An error's message never has a key, so they get lines of their own. */
-import { CodedError } from '@htkv/engine';
+import { CodedError, type SkippedKeys } from '@htkv/engine';
 
 import type { Output } from './output.ts';
 import { printable, withoutControls } from './printable.ts';
@@ -14,6 +14,28 @@ export interface Damage {
 export async function printLostKeys(output: Output, error: unknown): Promise<void> {
   const { keys = [] }: Partial<Damage> = error instanceof CodedError ? error : {};
   for (const key of keys) await output.write(`lost key ${printable(key)}\n`);
+}
+
+/** Prints what `--skip-damaged` has left out, also with `--quiet`. */
+export async function printSkipped(output: Output, skipped: SkippedKeys | undefined): Promise<void> {
+  if (skipped === undefined) return;
+  for (const { key, system } of skipped.keys) {
+    await output.write(
+      `lost key ${printable(key)}${system === undefined ? '' : ` (system key of ${system})`}\n`,
+    );
+  }
+  if (skipped.unnamed > 0) await output.write(`losses whose keys cannot be read: ${skipped.unnamed}\n`);
+  if (skipped.uncertainUpToVersion === undefined) return;
+  await output.write(
+    `writes of unknown keys are lost: entries up to version ${skipped.uncertainUpToVersion} may be outdated, and others missing\n`,
+  );
+}
+
+/** The members that `--json` has if anything was skipped. */
+export function skippedCounts(skipped: SkippedKeys | undefined): object {
+  if (skipped === undefined) return {};
+  const { keys, ...numbers } = skipped;
+  return { skipped: keys.length, ...numbers };
 }
 
 export async function printDamages(output: Output, damages: readonly Damage[]): Promise<void> {

@@ -1,28 +1,67 @@
-/**
- * The lost values of an export. A service may have removed the file of a value that it has replaced, so the first time that
- * a file is missing, the store is opened again. If the export meets that file again, the store needs it, and its value is lost.
- */
+/** What an export could not read, and what it makes of that at its end. */
+import { CodedError, type SkippedKeys } from '@htkv/engine';
+import { isDamage } from '@htkv/engine/internal';
 import { LostValues } from '@htkv/tiering/internal';
 
-import { isFileGone } from '../context/open-store.ts';
+import { reportedCode } from '../terminal/failure.ts';
+
+const HINT = '--skip-damaged accepts an export without them';
+const OWNER_EPOCH = /^auth\/apikey_by_user\/usr-\w+$/;
+const OWNER_LIST = /^auth\/apikey_by_user\/usr-\w+\//;
 
 export class ExportLosses extends LostValues {
-  readonly #missingPaths = new Set<unknown>();
-  readonly #keys = new Set<string>();
+  /** Keys of the hash index that the export has not come to. */
+  missing = 0;
+  uncertainUpToVersion: number | undefined;
+  /** API keys that the export has made invalid. */
+  apiKeysEnded = 0;
+  #hasLostRevocation = false;
 
-  override isLoss(error: unknown): boolean {
-    if (!isFileGone(error)) return super.isLoss(error);
-    const { path } = error.details;
-    const wasMissing = this.#missingPaths.has(path);
-    this.#missingPaths.add(path);
-    return wasMissing;
-  }
-
-  /** After another opening, the export repeats the keys since the last written entry. */
   override add(key: Uint8Array, cause: Error): void {
-    const name = Buffer.from(key).toString('latin1');
-    if (this.#keys.has(name)) return;
-    this.#keys.add(name);
+    this.#hasLostRevocation ||= OWNER_EPOCH.test(textOf(key));
     super.add(key, cause);
   }
+
+  /**
+   * Whether to leave out `key`, without which an API key is invalid, because its revocation may be lost. The record that
+   * revokes all keys of a user comes just before that user's list.
+   */
+  endsApiKey(key: Uint8Array): boolean {
+    const isInDoubt = this.#hasLostRevocation || this.missing > 0 || this.uncertainUpToVersion !== undefined;
+    if (!isInDoubt || !OWNER_LIST.test(textOf(key))) return false;
+    this.apiKeysEnded += 1;
+    return true;
+  }
+
+  override isLoss(error: unknown): boolean {
+    return isDamage(error) || super.isLoss(error);
+  }
+
+  /** Undefined if nothing is lost. */
+  get skipped(): SkippedKeys | undefined {
+    const { keys, count, missing, uncertainUpToVersion } = this;
+    if (count + missing === 0 && uncertainUpToVersion === undefined) return undefined;
+    return {
+      keys: keys.map((key) => ({ key })),
+      unnamed: missing + count - keys.length,
+      uncertainUpToVersion,
+    };
+  }
+
+  /** Throws an error with the lost `keys`, if there is any loss. */
+  requireNone(): void {
+    const { cause, keys, message, missing } = this;
+    if (this.skipped === undefined) return;
+    const reasons = [
+      ...(cause === undefined ? [] : [`${message}; the first: ${cause.message}`]),
+      ...(missing === 0 ? [] : [`${missing} of the keys were not found`]),
+      ...(this.uncertainUpToVersion === undefined ? [] : ['the store has lost writes of unknown keys']),
+    ];
+    const code = cause === undefined ? 'STORAGE_CORRUPT' : reportedCode(cause);
+    throw Object.assign(new CodedError(code, [...reasons, HINT].join('; '), { cause }), { keys });
+  }
+}
+
+function textOf(key: Uint8Array): string {
+  return Buffer.from(key).toString('latin1');
 }

@@ -108,7 +108,7 @@ test('the snapshot of a server is restored as well', async () => {
   expect(await listed(restored)).toBe(await listed(dataDir));
   writeFileSync(file, readFileSync(file).subarray(0, -1));
   const cut = await runCommand(['restore', file, join(directory, 'another')]);
-  expect(cut).toMatchObject({ code: 1, stderr: expect.stringContaining('STATE_MALFORMED_SNAPSHOT') });
+  expect(cut).toMatchObject({ code: 5, stderr: expect.stringContaining('STATE_MALFORMED_SNAPSHOT') });
   expect(readdirSync(directory)).toEqual(['kv.snapshot', 'restored']);
 });
 
@@ -132,3 +132,26 @@ test('restore makes a store for a larger log, and salvage keeps that size', asyn
     expect(await listed(dataDir)).toBe(await listed(small));
   }
 });
+
+test.for(['a store', 'a folder', 'a program'])(
+  'a restore of the backup of %s keeps the log size and the highest version',
+  async (kind) => {
+    const [source, restored, file] = [
+      freshDirectory(),
+      freshDirectory(),
+      join(freshDirectory(), 'kv.backup'),
+    ];
+    const config = { maxLogSize: 2 ** 38, memoryBudget: 2 ** 20, ballastBytes: 0, tombstoneGraceMs: 0 };
+    const inner = kind === 'a folder' ? '0' : '';
+    await using engine = await SingleNodeEngine.open({ ...config, dataDir: join(source, inner) });
+    await engine.submit({ type: 'set', key: 'lock', value: 'held', version: 50 });
+    await engine.delete('lock');
+    await engine.runCompactionNow({ whole: true });
+    if (kind === 'a program') await engine.backup(file);
+    else await runCommand(['backup', '-d', source, file]);
+    expect(await runCommand(['restore', file, restored])).toMatchObject({ code: 0 });
+    await using copy = await SingleNodeEngine.open({ ...config, dataDir: join(restored, inner) });
+    await copy.put('lock', 'held again');
+    expect(copy.getEntry('lock')?.version).toBe(52);
+  },
+);

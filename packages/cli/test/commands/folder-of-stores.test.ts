@@ -9,7 +9,8 @@ import { dirname, join } from 'node:path';
 import { SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
-import { readFolder } from '../../src/backup/folder-moment.ts';
+import { HeldFiles } from '../../src/context/held-files.ts';
+import { holdStores } from '../../src/context/held-stores.ts';
 import { readStore } from '../../src/context/open-store.ts';
 import { folderAt } from '../../src/context/store-folder.ts';
 import { runCommand } from '../captured-io.ts';
@@ -81,21 +82,25 @@ test('the stores are read as of one moment, or not at all', async () => {
   await using first = await open(folder, 0);
   await using second = await open(folder, 1);
   let writesLeft = 1;
-  const readAfterWrites: typeof readStore = async (path, use, memoryBudget) => {
-    if (path.endsWith('1') && writesLeft > 0) {
-      writesLeft -= 1;
-      for (const engine of [first, second]) await engine.put('key', `turn ${writesLeft}`);
+  class WrittenMeanwhile extends HeldFiles {
+    override capture(path: string): string {
+      if (path.endsWith('1') && writesLeft > 0) {
+        writesLeft -= 1;
+        for (const engine of [first, second])
+          engine.putSync('key', `turn ${writesLeft}`, { durability: 'os' });
+      }
+      return super.capture(path);
     }
-    return readStore(path, use, memoryBudget);
-  };
+  }
   const values = (): Promise<unknown> =>
-    readFolder(
-      folderAt(folder)!,
-      async (engines) => engines.map((engine) => engine.getString('key')),
-      readAfterWrites,
+    holdStores(
+      () => folderAt(folder)!.stores,
+      (engines) => engines.map((engine) => engine.getString('key')),
+      {},
+      new WrittenMeanwhile(),
     );
   expect(await values()).toEqual(['turn 0', 'turn 0']);
-  writesLeft = 100;
+  writesLeft = Infinity;
   await expect(values()).rejects.toMatchObject({ code: 'STORAGE_LOCKED' });
 });
 

@@ -5,9 +5,12 @@
 import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { SingleNodeEngine } from '@htkv/engine';
+import { nodeEnvironment, SingleNodeEngine } from '@htkv/engine';
 import { afterEach, expect, test, vi } from 'vitest';
 
+import { HeldFiles } from '../../src/context/held-files.ts';
+import { holdStores } from '../../src/context/held-stores.ts';
+import { ValueHolder } from '../../src/context/value-holder.ts';
 import { runCommand } from '../captured-io.ts';
 import { freshDirectory, storeOf } from '../fresh-directory.ts';
 
@@ -26,8 +29,8 @@ async function storeThatChanges(): Promise<string> {
     ['c', '3'],
   ]);
   const open = SingleNodeEngine.open.bind(SingleNodeEngine);
-  vi.spyOn(SingleNodeEngine, 'open').mockImplementationOnce(async (config) => {
-    const reader = await open(config);
+  vi.spyOn(SingleNodeEngine, 'open').mockImplementationOnce(async (config, environment) => {
+    const reader = await open(config, environment);
     const service = await open({ dataDir });
     await service.put('b', after);
     await service.runCompactionNow();
@@ -38,7 +41,7 @@ async function storeThatChanges(): Promise<string> {
   return dataDir;
 }
 
-test('get, list and scan print the new value, and every entry once', async () => {
+test('get and scan start again and print the new value; list keeps to the old one', async () => {
   expect(await runCommand(['get', 'b', '-d', await storeThatChanges()])).toMatchObject({
     code: 0,
     stdout: after,
@@ -46,11 +49,11 @@ test('get, list and scan print the new value, and every entry once', async () =>
   const listed = `a\t1\nb\t${after}\nc\t3\n`;
   expect(await runCommand(['list', '-d', await storeThatChanges()])).toMatchObject({
     code: 0,
-    stdout: listed,
+    stdout: listed.replace(after, before),
   });
   expect(await runCommand(['list', '-r', '-n', '2', '-d', await storeThatChanges()])).toMatchObject({
     code: 0,
-    stdout: `c\t3\nb\t${after}\n`,
+    stdout: `c\t3\nb\t${before}\n`,
   });
   expect(await runCommand(['scan', '-d', await storeThatChanges()])).toMatchObject({
     code: 0,
@@ -68,6 +71,29 @@ test('an export has every entry once, a backup is of one moment', async () => {
     code: 0,
     stdout: expect.stringMatching(/^\{"entries":3,/) as unknown,
   });
+});
+
+test('a backup to standard output is written once, and restores the old value', async () => {
+  const { code, bytes } = await runCommand(['backup', '-d', await storeThatChanges(), '-']);
+  const restored = freshDirectory();
+  expect([code, (await runCommand(['restore', '-', restored], { stdin: [bytes] })).code]).toEqual([0, 0]);
+  expect((await runCommand(['get', 'b', '-d', restored])).stdout).toBe(before);
+});
+
+test('values beyond the limit of open files are copied; beyond that, their removal is not called damage', async () => {
+  const dataDir = freshDirectory();
+  await using service = await SingleNodeEngine.open({ dataDir, memoryBudget: 2 ** 20, ballastBytes: 0 });
+  const keys = ['not held', 'copied too', 'copied', 'open'];
+  for (const key of keys) await service.put(key, key + before);
+  const { fileSystem } = nodeEnvironment();
+  const values = new ValueHolder(fileSystem, { descriptors: 1, copiedBytes: 2.5 * before.length });
+  const read = async ([reader]: readonly SingleNodeEngine[]): Promise<void> => {
+    await service.clear();
+    await service.runCompactionNow();
+    for (const key of keys.slice(1)) expect(reader!.getString(key)).toBe(key + before);
+    expect(() => reader!.get('not held')).toThrow(/ulimit -n/);
+  };
+  await holdStores(() => [dataDir], read, {}, new HeldFiles(fileSystem, values));
 });
 
 test('a value that is missing is damage', async () => {

@@ -95,7 +95,10 @@ export class Transfers {
       const isWithheld = mayWithhold && isSharded(key, entry.value.length) && !joined.isOwner(target, key);
       return isWithheld && entry.outside !== true ? { value: stubOf(entry.value), outside: true } : entry;
     };
-    const snapshot = replica.engine.takeSnapshot({ valueOf, hasValuesOutside: true });
+    // Without this node's log size: the target has its own, and 0.3.0 refuses a snapshot that states one.
+    const { lastSequence, latestVersion } = replica.engine.stats();
+    const statedPosition = { lastSequence, latestVersion };
+    const snapshot = replica.engine.takeSnapshot({ valueOf, hasValuesOutside: true, statedPosition });
     const prepare = async (): Promise<PortableSnapshot> => {
       const taken = await snapshot;
       mayWithhold =

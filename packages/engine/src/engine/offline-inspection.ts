@@ -48,11 +48,15 @@ export function* checkFiles(dataDir: string): Generator<CheckStep, CheckTotals, 
   return totals;
 }
 
-/** Opens the store read-only; returns the reason if that fails because of damage. */
+/** Opens the store read-only; returns the reason if that fails because of damage, or if its two indexes differ. */
 function openingFinding(dataDir: string): CheckFinding | undefined {
   try {
-    SingleNodeEngine.openSync({ dataDir, readOnly: true, createIfMissing: false }).closeSync();
-    return undefined;
+    const engine = SingleNodeEngine.openSync({ dataDir, readOnly: true, createIfMissing: false });
+    try {
+      return orderFinding(engine, dataDir);
+    } finally {
+      engine.closeSync();
+    }
   } catch (error) {
     if (errorCode(error) !== 'STORAGE_CORRUPT') throw error;
     const { message, details } = error as CodedError;
@@ -60,6 +64,15 @@ function openingFinding(dataDir: string): CheckFinding | undefined {
     const offset = typeof details?.['offset'] === 'number' ? details['offset'] : 0;
     return { severity: 'damage', path, offset, expected: 'a store that opens', actual: message };
   }
+}
+
+function orderFinding(engine: SingleNodeEngine, path: string): CheckFinding | undefined {
+  const steps = engine.portable.compareOrder();
+  let step = steps.next();
+  while (step.done !== true) step = steps.next();
+  if (step.value === undefined) return undefined;
+  const actual = `${step.value.actual}; htkvctl checkpoint builds the ordered index again`;
+  return { severity: 'damage', path, offset: 0, expected: step.value.expected, actual };
 }
 
 /**

@@ -38,8 +38,9 @@ import type { Checkpoint } from '../maintenance/checkpointer.ts';
 import { commandTime, decidedGraceMs } from '../maintenance/command-time.ts';
 import { Maintenance } from '../maintenance/maintenance.ts';
 import { runVerify, type VerifyOptions } from '../maintenance/verify.ts';
+import { runBackup, type BackupOptions, type BackupReport } from '../portable-snapshot/backup-file.ts';
 import { PortableSnapshots, type PortableSnapshot } from '../portable-snapshot/portable-snapshots.ts';
-import type { TakeSnapshotOptions } from '../portable-snapshot/replaced-values.ts';
+import type { SkipDamagedOption, TakeSnapshotOptions } from '../portable-snapshot/replaced-values.ts';
 import { LeakedSnapshots } from '../read/snapshot.ts';
 import {
   entryOfCommands,
@@ -63,7 +64,6 @@ export class SingleNodeEngine
   readonly #store: LogStore;
   readonly #clock: Clock;
   readonly #lifetime: Lifetime;
-  readonly #counter: VersionCounter;
   readonly #writes: Writes;
   readonly #committer: Committer;
   readonly #portable: PortableSnapshots;
@@ -106,11 +106,12 @@ export class SingleNodeEngine
     this.#store = store;
     this.#clock = clock;
     this.#lifetime = lifetime;
-    this.#counter = counter;
     this.#writes = writes;
     this.#committer = committer;
     this.#leaks = leaks;
-    this.#portable = new PortableSnapshots(store, clock, environment.soon, () => lifetime.requireOpen());
+    this.#portable = new PortableSnapshots(store, clock, counter, environment.soon, () =>
+      lifetime.requireOpen(),
+    );
     this.#maintenance = new Maintenance(store, committer, clock, environment, config, handle?.damage);
   }
 
@@ -259,7 +260,21 @@ export class SingleNodeEngine
     return this.#portable.copy();
   }
 
-  async takeSnapshot(options?: TakeSnapshotOptions): Promise<PortableSnapshot> {
+  /**
+   * Saves the store as it is now to a new file, for `htkvctl restore` or {@link installSnapshot}. The file appears when it
+   * is durable, and was read back and verified. Reads and writes continue. Rejects with `STORAGE_EXISTS`,
+   * `STORAGE_FOREIGN_FILE` for a path inside a store, `STORAGE_CORRUPT`, `STORAGE_NO_SPACE` or `STORAGE_IO`. O(store).
+   */
+  async backup(path: string, options: BackupOptions = {}): Promise<BackupReport> {
+    return this.#lifetime.track(runBackup(path, options, (taken) => this.takeSnapshot(taken)));
+  }
+
+  /** @internal */
+  get portable(): PortableSnapshots {
+    return this.#portable;
+  }
+
+  async takeSnapshot(options?: TakeSnapshotOptions | SkipDamagedOption): Promise<PortableSnapshot> {
     this.#lifetime.requireOpen();
     this.#store.refresh();
     const committer = this.#committer;
@@ -272,11 +287,9 @@ export class SingleNodeEngine
     }, options);
   }
 
-  async installSnapshot(chunks: SnapshotChunks): Promise<SnapshotSummary> {
+  async installSnapshot(chunks: SnapshotChunks, options?: SkipDamagedOption): Promise<SnapshotSummary> {
     this.#lifetime.requireOpen();
-    const summary = await this.#lifetime.track(this.#portable.install(chunks));
-    this.#counter.observe(summary.latestVersion);
-    return summary;
+    return (await this.#lifetime.track(this.#portable.install(chunks, options))).summary;
   }
 
   stats(): EngineStats {

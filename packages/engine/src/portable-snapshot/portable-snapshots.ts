@@ -2,25 +2,35 @@
 import type { SnapshotStream } from '@htkv/replication';
 import {
   ArgumentTypeError,
-  restoreSnapshot,
-  serializeSnapshot,
+  CodedError,
   systemKey,
   type Entry,
   type KvState,
   type SnapshotChunks,
   type SnapshotPosition,
-  type SnapshotSummary,
   type Tombstone,
+  type VersionCounter,
 } from '@htkv/state';
 import type { LogStore, RecordWrite } from '@htkv/storage';
-import { keyBytes, type BytesLike } from '@htkv/store';
+import { StoreCensus, type OrderMismatch } from '@htkv/storage/internal';
+import { checkReleasedOptions, keyBytes, type BytesLike } from '@htkv/store';
 
 import type { Clock } from '../base/clock.ts';
 import type { Environment } from '../base/environment.ts';
 import { applyFailure, snapshotDisposed } from '../base/failure.ts';
+import { readBackup, type ReadBackup } from './backup-file.ts';
 import { copyState } from './copy-state.ts';
-import { checkTakeSnapshotOptions, serializeReplaced, type TakeSnapshotOptions } from './replaced-values.ts';
+import {
+  checkFlag,
+  checkTakeSnapshotOptions,
+  replacesValues,
+  serializeReplaced,
+  type SkipDamagedOption,
+  type TakeSnapshotOptions,
+} from './replaced-values.ts';
+import { serializeSkipping, SkipList, type SkippedKeys } from './skipped-keys.ts';
 import { viewNow, type SnapshotView } from './snapshot-view.ts';
+import { ifOrdered } from './stored-records.ts';
 
 /** Bytes of records after which they are written to the operating system and the event loop runs. */
 const BYTES_PER_STEP = 1024 * 1024;
@@ -31,14 +41,22 @@ const RECORD_BYTES = 64;
 export class PortableSnapshots {
   readonly #store: LogStore;
   readonly #clock: Clock;
+  readonly #counter: VersionCounter;
   readonly #soon: Environment['soon'];
   readonly #requireOpen: () => void;
 
   /** `soon` lets the event loop run between two steps; `requireOpen` throws once the engine is closed. */
-  constructor(store: LogStore, clock: Clock, soon: Environment['soon'], requireOpen: () => void) {
+  constructor(
+    store: LogStore,
+    clock: Clock,
+    counter: VersionCounter,
+    soon: Environment['soon'],
+    requireOpen: () => void,
+  ) {
     this.#requireOpen = requireOpen;
     this.#store = store;
     this.#clock = clock;
+    this.#counter = counter;
     this.#soon = soon;
   }
 
@@ -49,13 +67,14 @@ export class PortableSnapshots {
 
   /**
    * A snapshot of the current state, once all of it is durable; `whenDurable` resolves when a sequence is.
-   * O(1). Rejects with `STORAGE_BUSY`, and with the errors of `whenDurable`.
+   * O(keys with an expiry time). Rejects with `STORAGE_BUSY`, and with the errors of `whenDurable`.
    */
   async take(
     whenDurable: (sequence: number) => Promise<void>,
-    options: TakeSnapshotOptions | undefined,
+    options: TakeSnapshotOptions | SkipDamagedOption = {},
   ): Promise<PortableSnapshot> {
-    if (options !== undefined) checkTakeSnapshotOptions(options);
+    checkTakeSnapshotOptions(options);
+    const given = { ...options };
     const requireOpen = this.#requireOpen;
     const view = viewNow(this.#store, this.#clock.now(), requireOpen);
     try {
@@ -64,7 +83,34 @@ export class PortableSnapshots {
       view.release();
       throw error;
     }
-    return new EngineSnapshot(view, this.#soon, requireOpen, options);
+    return new EngineSnapshot(view, this.#soon, requireOpen, given, () => this.repairOrder());
+  }
+
+  /** Compares the ordered index with the hash index, in steps, and discards it if they differ. */
+  *compareOrder(): Generator<void, OrderMismatch | undefined, undefined> {
+    const steps = new StoreCensus(this.#store).repairOrder();
+    for (;;) {
+      this.#requireOpen();
+      const step = ifOrdered(() => steps.next());
+      if (step === undefined || step.done === true) return step?.value;
+      yield;
+    }
+  }
+
+  keysOutOfOrder(): number {
+    return new StoreCensus(this.#store).keysOutOfOrder();
+  }
+
+  /** Compares, and builds a discarded index again, with the event loop running between the steps. */
+  async repairOrder(): Promise<void> {
+    const steps = this.compareOrder();
+    let step = steps.next();
+    for (; step.done !== true; step = steps.next()) await yieldTo(this.#soon);
+    if (step.value === undefined) return;
+    while (ifOrdered(() => this.#store.advanceOrder()) === false) {
+      await yieldTo(this.#soon);
+      this.#requireOpen();
+    }
   }
 
   /**
@@ -72,8 +118,11 @@ export class PortableSnapshots {
    * an iterable, with `STORAGE_NOT_EMPTY`, `STATE_MALFORMED_SNAPSHOT`, `STATE_SNAPSHOT_UNSUPPORTED`, and with
    * what writing and `chunks` throw. A failure after the first write leaves the store incomplete.
    */
-  async install(chunks: SnapshotChunks): Promise<SnapshotSummary> {
+  async install(chunks: SnapshotChunks, options?: SkipDamagedOption): Promise<ReadBackup> {
     requireIterable(chunks);
+    checkReleasedOptions(options, 'installSnapshot', { known: ['skipDamaged'] });
+    const skipDamaged = options?.skipDamaged;
+    checkFlag(skipDamaged, 'skipDamaged');
     const { filling } = this.#store;
     let openBytes = 0;
     try {
@@ -86,14 +135,16 @@ export class PortableSnapshots {
         filling.write();
         return yieldTo(this.#soon);
       };
-      return await restoreSnapshot(chunks, {
+      const read = await readBackup(chunks, {
         begin: () => filling.begin(),
         put: (key, record) => put(key, record),
         putSystem: (key, record) => put(key, record, true),
-        finish: ({ lastSequence, latestVersion, takenAt }) => {
-          filling.finish({ lastSequence, highestVersion: latestVersion, time: takenAt });
-        },
       });
+      if (read.contents.skipped !== undefined && skipDamaged !== true) throw lacksKeys();
+      const { lastSequence, latestVersion, takenAt } = read.summary;
+      filling.finish({ lastSequence, highestVersion: latestVersion, time: takenAt });
+      this.#counter.observe(latestVersion);
+      return read;
     } catch (error) {
       throw error instanceof Error ? applyFailure(error, this.#store.poison !== undefined) : error;
     }
@@ -102,6 +153,8 @@ export class PortableSnapshots {
 
 /** A portable snapshot whose system keys can be read directly. */
 export interface PortableSnapshot extends SnapshotStream {
+  /** What `skipDamaged` has left out, once the snapshot was read to its end; undefined if nothing. */
+  readonly skipped?: SkippedKeys | undefined;
   /**
    * The value that `system(name)` of the engine had for `key` at the moment of the snapshot. A replica that
    * stores its log position with each entry reads here which entries the snapshot contains.
@@ -111,9 +164,11 @@ export interface PortableSnapshot extends SnapshotStream {
 
 class EngineSnapshot implements PortableSnapshot {
   readonly position: SnapshotPosition;
+  skipped: SkippedKeys | undefined;
   readonly #soon: Environment['soon'];
   readonly #requireOpen: () => void;
-  readonly #options: TakeSnapshotOptions | undefined;
+  readonly #options: TakeSnapshotOptions | SkipDamagedOption;
+  readonly #repairOrder: () => Promise<void>;
   #view: SnapshotView | undefined;
 
   /** Takes ownership of `view`. */
@@ -121,8 +176,10 @@ class EngineSnapshot implements PortableSnapshot {
     view: SnapshotView,
     soon: Environment['soon'],
     requireOpen: () => void,
-    options: TakeSnapshotOptions | undefined,
+    options: TakeSnapshotOptions | SkipDamagedOption,
+    repairOrder: () => Promise<void>,
   ) {
+    this.#repairOrder = repairOrder;
     this.#options = options;
     this.#requireOpen = requireOpen;
     this.position = view.position;
@@ -131,15 +188,25 @@ class EngineSnapshot implements PortableSnapshot {
   }
 
   async *[Symbol.asyncIterator](): AsyncGenerator<Uint8Array, void, undefined> {
-    const chunks =
-      this.#options === undefined
-        ? serializeSnapshot(this.#openView(), this.position)
-        : serializeReplaced(this.#openView(), this.#options);
+    // The count at the end would notice a wrong ordered index too, but could only fail.
+    await this.#repairOrder();
+    const view = this.#openView();
+    const options = this.#options;
+    const skips = options.skipDamaged === true ? new SkipList() : undefined;
+    const source = {
+      ...view,
+      records: () => view.records(skips),
+      systemRecords: () => view.systemRecords(skips),
+    };
+    const chunks = replacesValues(options)
+      ? serializeReplaced(view, options, skips)
+      : serializeSkipping(source, this.position, skips);
     for await (const chunk of chunks) {
       yield chunk;
       await yieldTo(this.#soon);
       this.#openView();
     }
+    this.skipped = skips?.skipped;
   }
 
   record(name: string, key: BytesLike): Uint8Array | undefined {
@@ -162,6 +229,13 @@ function writeOf(key: Uint8Array, record: Entry | Tombstone, system: true | unde
   const { version, timestamp } = record;
   if ('deleted' in record) return { type: 'delete', key, version, timestamp, system };
   return { type: 'set', key, value: record.value, version, timestamp, expiresAt: record.expiresAt, system };
+}
+
+function lacksKeys(): CodedError {
+  return new CodedError(
+    'STORAGE_INCOMPLETE',
+    'the snapshot has skipped damaged keys: htkvctl restore mends what depended on them; skipDamaged installs it as it is',
+  );
 }
 
 function requireIterable(chunks: unknown): void {

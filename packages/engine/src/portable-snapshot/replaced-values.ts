@@ -2,30 +2,36 @@
 import {
   ArgumentTypeError,
   assert,
-  serializeSnapshot,
   type Entry,
   type SnapshotPosition,
   type SnapshotRecord,
 } from '@htkv/state';
+import { isDamage } from '@htkv/storage/internal';
 import { checkKnownOptions } from '@htkv/store';
 import { checkFunction } from '@htkv/store/internal';
 
+import { serializeSkipping, type SkipList } from './skipped-keys.ts';
 import type { SnapshotView } from './snapshot-view.ts';
 
 type HeldValue = Pick<Entry, 'value' | 'outside'>;
 
-export interface TakeSnapshotOptions {
+export interface SkipDamagedOption {
+  /** Whether the snapshot may lack keys that could not be read. False unless given. */
+  readonly skipDamaged?: boolean | undefined;
+}
+
+export interface TakeSnapshotOptions extends SkipDamagedOption {
   /**
    * Returns what the snapshot has for a user's entry, expired ones included: the value, or with `outside` its
    * tier pointer. `entry` is as `getHeld` returns it. It is also called for system keys whose values are
-   * offloaded. Up to 16 calls are under way at a time.
+   * offloaded. Up to 16 calls are under way at a time. With `skipDamaged`, a `STORAGE_CORRUPT` skips the key.
    */
   readonly valueOf: (key: Uint8Array, entry: Entry) => HeldValue | Promise<HeldValue>;
   /** Whether `valueOf` may return tier pointers. False unless given. */
   readonly hasValuesOutside?: boolean | undefined;
   /**
    * The position that the snapshot states instead of the engine's own, which counts writes that a full device
-   * has rolled back. Reading throws a `RangeError` at a record with a higher version.
+   * has rolled back. Reading throws a `RangeError` at a record with a higher version. No `maxLogSize` is stated.
    */
   readonly statedPosition?: Pick<SnapshotPosition, 'lastSequence' | 'latestVersion'> | undefined;
 }
@@ -37,27 +43,48 @@ const CALLS_AT_ONCE = 16;
 const RECORD_BYTES_MIN = 32;
 
 /** Throws a `TypeError` for an invalid option. */
-export function checkTakeSnapshotOptions(options: TakeSnapshotOptions): void {
-  checkKnownOptions(options, ['valueOf', 'hasValuesOutside', 'statedPosition'], 'options');
+export function checkTakeSnapshotOptions(options: TakeSnapshotOptions | SkipDamagedOption): void {
+  checkKnownOptions(options, ['valueOf', 'hasValuesOutside', 'statedPosition', 'skipDamaged'], 'options');
+  checkFlag(options.skipDamaged, 'skipDamaged');
+  if (!replacesValues(options)) return;
   checkKnownOptions(options.statedPosition ?? {}, ['lastSequence', 'latestVersion'], 'statedPosition');
   // Every object inherits a `valueOf`, so only an own property counts.
   checkFunction(Object.hasOwn(options, 'valueOf') ? options.valueOf : undefined, 'valueOf');
-  if (typeof (options.hasValuesOutside ?? false) === 'boolean') return;
-  throw new ArgumentTypeError('expected hasValuesOutside to be a boolean');
+  checkFlag(options.hasValuesOutside, 'hasValuesOutside');
+}
+
+export function checkFlag(flag: boolean | undefined, name: string): void {
+  if (typeof (flag ?? false) !== 'boolean') throw new ArgumentTypeError(`expected ${name} to be a boolean`);
+}
+
+export function replacesValues(
+  options: TakeSnapshotOptions | SkipDamagedOption,
+): options is TakeSnapshotOptions {
+  return Object.keys(options).some((name) => name !== 'skipDamaged');
 }
 
 export async function* serializeReplaced(
   view: SnapshotView,
   { valueOf, hasValuesOutside = false, statedPosition }: TakeSnapshotOptions,
+  skips: SkipList | undefined,
 ): AsyncGenerator<Uint8Array, void, undefined> {
-  const replace = async ([key, record]: SnapshotRecord): Promise<SnapshotRecord> => {
+  const replace = async (
+    [key, record]: SnapshotRecord,
+    system?: true,
+  ): Promise<SnapshotRecord | undefined> => {
     if ('deleted' in record) return [key, record];
-    const { value, outside } = await valueOf(key, record);
-    return [key, { ...record, value, outside }];
+    try {
+      const { value, outside } = await valueOf(key, record);
+      return [key, { ...record, value, outside }];
+    } catch (error) {
+      if (skips === undefined || !isDamage(error)) throw error;
+      skips.add(key, system);
+      return undefined;
+    }
   };
-  const ofUsers = new ReadAhead(view.records(), replace);
-  const ofSystem = new ReadAhead(view.systemRecords(), async (item) =>
-    'outside' in item[1] ? replace(item) : item,
+  const ofUsers = new ReadAhead(view.records(skips), (item) => replace(item));
+  const ofSystem = new ReadAhead(view.systemRecords(skips), async (item) =>
+    'outside' in item[1] ? replace(item, true) : item,
   );
   const source = {
     ...view,
@@ -67,7 +94,10 @@ export async function* serializeReplaced(
   };
   // The header says whether there are system keys.
   await ofSystem.fill();
-  for (const chunk of serializeSnapshot(source, { ...view.position, ...statedPosition })) {
+  const position = statedPosition
+    ? { ...view.position, ...statedPosition, maxLogSize: undefined }
+    : view.position;
+  for (const chunk of serializeSkipping(source, position, skips)) {
     yield chunk;
     await ofUsers.fill();
     await ofSystem.fill();
@@ -77,14 +107,14 @@ export async function* serializeReplaced(
 /** Replaces records asynchronously, ahead of a serializer that takes them synchronously. */
 class ReadAhead {
   readonly #stored: Iterator<SnapshotRecord>;
-  readonly #replace: (record: SnapshotRecord) => Promise<SnapshotRecord>;
+  readonly #replace: (record: SnapshotRecord) => Promise<SnapshotRecord | undefined>;
   readonly #ready: SnapshotRecord[] = [];
   #readyBytes = 0;
   #isAllRead = false;
 
   constructor(
     stored: Iterable<SnapshotRecord>,
-    replace: (record: SnapshotRecord) => Promise<SnapshotRecord>,
+    replace: (record: SnapshotRecord) => Promise<SnapshotRecord | undefined>,
   ) {
     this.#stored = stored[Symbol.iterator]();
     this.#replace = replace;
@@ -99,6 +129,7 @@ class ReadAhead {
         else bytes += bytesOf(group[group.push(next.value) - 1]!);
       }
       for (const record of await Promise.all(group.map(this.#replace))) {
+        if (record === undefined) continue;
         this.#ready.push(record);
         this.#readyBytes += bytesOf(record);
       }

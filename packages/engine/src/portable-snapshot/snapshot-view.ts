@@ -2,14 +2,18 @@
  * The contents of a portable snapshot: all records at one sequence of the commit order. Nothing is copied;
  * records are read on demand, while other threads write.
  */
-import type { RecordSource, SnapshotPosition, SnapshotRecord } from '@htkv/state';
+import { CodedError, type RecordSource, type SnapshotPosition, type SnapshotRecord } from '@htkv/state';
 import type { KeyReads, LogStore, StoredEntry } from '@htkv/storage';
+import { StoreCensus } from '@htkv/storage/internal';
 
+import { withSkipHint, type SkipList } from './skipped-keys.ts';
 import { storedRecords } from './stored-records.ts';
 
 export interface SnapshotView extends RecordSource {
   readonly position: SnapshotPosition;
-  systemRecords(): Iterable<SnapshotRecord>;
+  /** Damaged and missing keys go to `skips`; without it, they throw. */
+  records(skips?: SkipList): Iterable<SnapshotRecord>;
+  systemRecords(skips?: SkipList): Iterable<SnapshotRecord>;
   /** The record of a system key; undefined if there is none, or it is a tombstone. */
   systemEntry(key: Uint8Array): StoredEntry | undefined;
   hasValuesOutside(): boolean;
@@ -20,14 +24,19 @@ export interface SnapshotView extends RecordSource {
 /**
  * The current state; `now` is the engine's time. `requireOpen` throws once the store must not be read any more.
  * Reading the records throws that, what reading throws, `STORAGE_BUSY`, and `STORAGE_SNAPSHOT_REVOKED` if any
- * of them was rolled back since. O(1). Throws `STORAGE_BUSY`.
+ * of them was rolled back since. O(keys with an expiry time). Throws `STORAGE_BUSY`.
  */
 export function viewNow(store: LogStore, now: number, requireOpen: () => void): SnapshotView {
-  const snapshot = store.snapshot(now);
+  const census = new StoreCensus(store);
+  const { maxLogSize } = census;
+  const [userCount, systemCount, snapshot] = store.withLock(
+    () => [census.count(now, undefined), census.count(now, true), store.snapshot(now)] as const,
+  );
   const position: SnapshotPosition = {
     lastSequence: snapshot.sequence,
     latestVersion: snapshot.highestVersion,
     takenAt: now,
+    ...(maxLogSize !== undefined && { maxLogSize }),
   };
   /**
    * Checks for a rollback after a read, which may not notice one: the rollback may have removed every key
@@ -37,28 +46,45 @@ export function viewNow(store: LogStore, now: number, requireOpen: () => void): 
     snapshot.requireWhole();
     return keys;
   };
-  const recordsOf = (
-    keys: KeyReads,
-    read: (key: Uint8Array) => StoredEntry | undefined,
-  ): Iterable<SnapshotRecord> =>
-    storedRecords(
-      {
-        allKeys: () => checked(keys.allKeys()),
-        collectKeys: (range, reverse, limit) => checked(keys.collectKeys(range, reverse, limit)),
-      },
-      (key) => {
-        requireOpen();
-        return read(key);
-      },
-    );
   const systemEntry = (key: Uint8Array): StoredEntry | undefined =>
     checked(store.system.view.entry(key, snapshot.sequence));
+  function* recordsOf(
+    system: true | undefined,
+    skips: SkipList | undefined,
+  ): Generator<SnapshotRecord, void, undefined> {
+    const { uncertainUpToVersion } = store.report;
+    if (uncertainUpToVersion !== undefined && system !== true) {
+      if (skips === undefined) throw keysMissing(census.directory, 'it has lost writes of unknown keys');
+      skips.addNumber('uncertainUpToVersion', uncertainUpToVersion);
+    }
+    const keys: KeyReads = system === true ? store.system : store;
+    const expected = system === true ? systemCount : userCount;
+    const missing = yield* storedRecords(
+      {
+        allKeys: () => checked(keys.allKeys()),
+        collectKeys: (...query) => checked(keys.collectKeys(...query)),
+        read: (key) => {
+          requireOpen();
+          return system === true ? systemEntry(key) : snapshot.entry(key);
+        },
+        expected,
+        takenAt: now,
+      },
+      skips && ((key) => skips.add(key, system)),
+    );
+    if (missing === 0) return;
+    const what = `${expected.live} ${system === true ? 'system keys' : 'keys'}`;
+    // If the ordered index is at fault, the next snapshot is whole.
+    census.discardOrder({ expected: `${what} in order`, actual: `${expected.live - missing}` });
+    if (skips === undefined) throw keysMissing(census.directory, `${missing} of its ${what} were not found`);
+    skips.addNumber('unnamed', missing);
+  }
   return {
     position,
     latestVersion: () => position.latestVersion,
-    records: () => recordsOf(store, (key) => snapshot.entry(key)),
+    records: (skips) => recordsOf(undefined, skips),
     // The store's snapshot also keeps the records of system keys.
-    systemRecords: () => recordsOf(store.system, systemEntry),
+    systemRecords: (skips) => recordsOf(true, skips),
     systemEntry: (key) => {
       const entry = systemEntry(key);
       return entry?.deleted === true ? undefined : entry;
@@ -66,4 +92,9 @@ export function viewNow(store: LogStore, now: number, requireOpen: () => void): 
     hasValuesOutside: () => store.stats().hasValuesOutside,
     release: () => snapshot.release(),
   };
+}
+
+function keysMissing(path: string, loss: string): CodedError {
+  const message = `the store in ${path} is damaged: ${loss}`;
+  return withSkipHint(new CodedError('STORAGE_CORRUPT', message, { details: { path } }));
 }

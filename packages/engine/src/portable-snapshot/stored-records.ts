@@ -3,34 +3,73 @@
  * neither memory nor the time under the writer lock depends on their number. A store without an ordered index
  * returns all its keys at once; values are read one by one there too.
  */
-import { compareBytes, errorCode, type SnapshotRecord } from '@htkv/state';
+import { compareBytes, errorCode, isExpired, type SnapshotRecord } from '@htkv/state';
 import type { LogStore, StoredEntry } from '@htkv/storage';
+import { isDamage, type KeyCount } from '@htkv/storage/internal';
 
 import { heldEntryOf } from '../base/entry-of.ts';
+import { withSkipHint } from './skipped-keys.ts';
+
+/** One key space of a store at one moment. */
+export interface StoredKeys extends Pick<LogStore, 'allKeys' | 'collectKeys'> {
+  readonly read: (key: Uint8Array) => StoredEntry | undefined;
+  /** What the hash index had at `takenAt`. */
+  readonly expected: KeyCount;
+  readonly takenAt: number;
+}
 
 /** Keys that are collected under one hold of the writer lock. */
 const KEYS_PER_STEP = 256;
 
 /**
- * `read` returns the record of a key, and so decides which state is shown. Throws what reading throws, and
- * `STORAGE_BUSY`.
+ * Returns how many keys of the hash index it has not come to. `skip` gets the keys that cannot be read. Throws what
+ * reading throws, and `STORAGE_BUSY`.
  */
 export function* storedRecords(
-  store: Pick<LogStore, 'allKeys' | 'collectKeys'>,
-  read: (key: Uint8Array) => StoredEntry | undefined,
-): Generator<SnapshotRecord, void, undefined> {
+  store: StoredKeys,
+  skip: ((key: Uint8Array) => void) | undefined,
+): Generator<SnapshotRecord, number, undefined> {
+  let { stored, live } = store.expected;
   for (const key of keysInOrder(store)) {
-    const entry = read(key);
-    // The key is not in the state that `read` shows.
+    let entry: StoredEntry | undefined;
+    try {
+      entry = store.read(key);
+    } catch (error) {
+      if (!isDamage(error)) throw error;
+      if (skip === undefined) throw withSkipHint(error);
+      skip(key);
+      if (isDeleted(store, key)) continue;
+      stored -= 1;
+      live -= 1;
+    }
+    // The key is skipped, or not in the state that `read` shows.
     if (entry === undefined) continue;
     const { deleted, version, timestamp } = entry;
+    if (!deleted) stored -= 1;
+    if (!deleted && !isExpired(entry, store.takenAt)) live -= 1;
     yield [key, deleted ? { deleted, version, timestamp } : heldEntryOf(entry, entry.value)];
+  }
+  // Either can be too high: expired entries are swept meanwhile, and those in a damaged page count as live.
+  return Math.max(0, Math.min(stored, live));
+}
+
+/** Asks the ordered index, since the record cannot be read: a damaged tombstone must not make up for a missing entry. */
+function isDeleted(store: StoredKeys, key: Uint8Array): boolean {
+  const range = { lower: key, lowerInclusive: true, upper: key, upperInclusive: true };
+  return ifOrdered(() => store.collectKeys(range, false, 1, Number.POSITIVE_INFINITY))?.length === 0;
+}
+
+/** Undefined if the store has no ordered index, or no memory for it. */
+export function ifOrdered<Result>(use: () => Result): Result | undefined {
+  try {
+    return use();
+  } catch (error) {
+    if (['STORAGE_NOT_ORDERED', 'STORAGE_ORDER_FULL'].includes(errorCode(error) ?? '')) return undefined;
+    throw error;
   }
 }
 
-function* keysInOrder(
-  store: Pick<LogStore, 'allKeys' | 'collectKeys'>,
-): Generator<Uint8Array, void, undefined> {
+function* keysInOrder(store: StoredKeys): Generator<Uint8Array, void, undefined> {
   let last: Uint8Array | undefined;
   for (;;) {
     const keys = keysAfter(store, last);
@@ -41,16 +80,10 @@ function* keysInOrder(
 }
 
 /** The next group of keys, or all that are left. */
-function keysAfter(
-  store: Pick<LogStore, 'allKeys' | 'collectKeys'>,
-  last: Uint8Array | undefined,
-): readonly Uint8Array[] {
+function keysAfter(store: StoredKeys, last: Uint8Array | undefined): readonly Uint8Array[] {
   const range = { lower: last, lowerInclusive: false, upper: undefined, upperInclusive: false };
-  try {
-    return store.collectKeys(range, false, KEYS_PER_STEP);
-  } catch (error) {
-    if (!['STORAGE_NOT_ORDERED', 'STORAGE_ORDER_FULL'].includes(errorCode(error) ?? '')) throw error;
-  }
+  const group = ifOrdered(() => store.collectKeys(range, false, KEYS_PER_STEP));
+  if (group !== undefined) return group;
   const keys = store.allKeys().sort(compareBytes);
   return last === undefined ? keys : keys.filter((key) => compareBytes(key, last) > 0);
 }

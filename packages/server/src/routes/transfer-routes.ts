@@ -72,6 +72,11 @@ const BackupQuery = Type.Object({
   withValues: Type.Optional(
     Type.Boolean({ description: 'With the values of the cold tier, so that a restore needs no bucket.' }),
   ),
+  skipDamaged: Type.Optional(
+    Type.Boolean({
+      description: 'Leaves out keys that cannot be read; the backup lists them. Not in a cluster.',
+    }),
+  ),
 });
 const Snapshot = {
   description: 'The whole store, as `htkvctl restore` takes it.',
@@ -231,7 +236,7 @@ async function hasTierPointers(store: ServerContext['store']): Promise<boolean> 
   );
 }
 
-export function addBackupRoute(server: HttpServer, { store, access }: ServerContext): void {
+export function addBackupRoute(server: HttpServer, { store, access, cluster }: ServerContext): void {
   server.route({
     method: 'GET',
     url: '/admin/backup',
@@ -245,14 +250,18 @@ export function addBackupRoute(server: HttpServer, { store, access }: ServerCont
       response: { 200: Snapshot, '5xx': FailureSchema },
     },
     exposeHeadRoute: false,
-    handler: async ({ exchange, query: { withValues = false, ...others } }, reply) => {
+    handler: async ({ exchange, query: { withValues = false, skipDamaged = false, ...others } }, reply) => {
       // Other parameters are ignored, as released, but this mistake would give a backup without the values.
       if (Object.keys(others).some((name) => /value/i.test(name)))
         throw invalidRequest('expected withValues, in this spelling');
+      if (skipDamaged && cluster !== undefined)
+        throw invalidRequest('expected no skipDamaged in a cluster: back up through another node');
       const isFull = withValues && store.takeFullSnapshot !== undefined;
       if (withValues && !isFull && (await hasTierPointers(store)))
         throw notSupported('settings for the bucket that has its values');
-      const snapshot = await (isFull ? store.takeFullSnapshot?.() : store.takeSnapshot?.());
+      const snapshot = await (isFull
+        ? store.takeFullSnapshot?.({ skipDamaged })
+        : store.takeSnapshot?.({ skipDamaged }));
       if (snapshot === undefined) throw notSupported('snapshots');
       // Release the snapshot when the request ends: it keeps replaced values from being reclaimed.
       exchange.onEnd(() => snapshot[Symbol.dispose]());

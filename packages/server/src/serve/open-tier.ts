@@ -27,7 +27,7 @@ export async function openTier(engine: SingleNodeEngine, options: TieringOptions
     latestVersion: () => engine.latestVersion(),
     runCompactionNow: () => engine.runCompactionNow(),
     stats: () => engine.stats(),
-    takeSnapshot: () => engine.takeSnapshot(),
+    takeSnapshot: engine.takeSnapshot.bind(engine),
   };
   Object.defineProperty(store, 'coldReads', { get: () => engine.coldReads });
   return Object.assign(store, calls);

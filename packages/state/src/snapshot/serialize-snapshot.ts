@@ -35,6 +35,8 @@ export interface RecordSource {
   systemRecords?(): Iterable<SnapshotRecord>;
   /** Whether there may be entries with offloaded values. A source without this method has none. */
   hasValuesOutside?(): boolean;
+  /** Whether damaged keys may be left out. The system records then end with their list, and are read after all others. */
+  readonly skipsDamaged?: boolean | undefined;
   /** The highest version of any record that was ever written; 0 before the first. */
   latestVersion(): number;
 }
@@ -60,17 +62,21 @@ export function* serializeSnapshot(
   view: SnapshotSource,
   position: Partial<SnapshotPosition> = {},
 ): Generator<Uint8Array, SnapshotSummary, undefined> {
-  const { lastSequence = 0, latestVersion = view.latestVersion(), takenAt = 0 } = position;
+  const { lastSequence = 0, latestVersion = view.latestVersion(), takenAt = 0, maxLogSize = 0 } = position;
   checkTimestamp(lastSequence, 'lastSequence');
   checkTimestamp(latestVersion, 'latestVersion');
   checkTimestamp(takenAt, 'takenAt');
+  checkTimestamp(maxLogSize, 'maxLogSize');
+  const stated = { lastSequence, latestVersion, takenAt, ...(maxLogSize > 0 && { maxLogSize }) };
+  const skipsDamaged = 'skipsDamaged' in view && view.skipsDamaged === true;
   const system = (view.systemRecords?.() ?? [])[Symbol.iterator]();
-  const firstSystemRecord = system.next();
+  const firstSystemRecord = skipsDamaged ? undefined : system.next();
   const hasOffloaded = view.hasValuesOutside?.() === true;
   const features =
-    (firstSystemRecord.done === true ? 0 : SnapshotFeature.systemKeys) |
+    (skipsDamaged ? SnapshotFeature.skippedKeys : 0) |
+    (firstSystemRecord?.done === true ? 0 : SnapshotFeature.systemKeys) |
     (hasOffloaded ? SnapshotFeature.outsideValues : 0);
-  const header = encodeSnapshotHeader({ lastSequence, latestVersion, takenAt }, features);
+  const header = encodeSnapshotHeader(stated, features);
   const blocks = new BlockWriter(
     new DataView(header.buffer).getUint32(snapshotHeaderLayout.offsets.checksum, true),
   );
@@ -89,17 +95,18 @@ export function* serializeSnapshot(
   }
   if (!blocks.isEmpty) yield blocks.finish();
   yield encodeSnapshotTrailer(totals.finish(), blocks.chain);
-  return { lastSequence, latestVersion, takenAt, ...totals.finish() };
+  return { ...stated, ...totals.finish() };
 }
 
 function* allRecords(
   view: SnapshotSource,
   system: Iterator<SnapshotRecord>,
-  firstSystemRecord: IteratorResult<SnapshotRecord>,
+  firstSystemRecord: IteratorResult<SnapshotRecord> | undefined,
 ): Generator<MarkedRecord, void, undefined> {
   for (const record of 'records' in view ? view.records() : recordsInOrder(view))
     yield [...record, undefined];
-  for (let next = firstSystemRecord; next.done !== true; next = system.next()) yield [...next.value, true];
+  for (let next = firstSystemRecord ?? system.next(); next.done !== true; next = system.next())
+    yield [...next.value, true];
 }
 
 /** Entries and tombstones as one sequence, ascending by key. */

@@ -26,6 +26,8 @@ export interface SnapshotPosition {
    * time up to then have expired.
    */
   readonly takenAt: number;
+  /** The `maxLogSize` for a copy of the store, in bytes; absent unless the store was made for a larger log than the default. */
+  readonly maxLogSize?: number | undefined;
 }
 
 /** The contents of a complete snapshot. */
@@ -44,7 +46,8 @@ export interface SnapshotSummary extends SnapshotPosition {
 export type SnapshotTotals = Omit<SnapshotSummary, keyof SnapshotPosition>;
 
 const HEADER_BYTES = snapshotHeaderLayout.totalBytes;
-const KNOWN_FEATURES = SnapshotFeature.systemKeys | SnapshotFeature.outsideValues;
+const KNOWN_FEATURES = Object.values(SnapshotFeature).reduce((all: number, bit) => all | bit, 0);
+const GIB = 2 ** 30;
 const TRAILER_BYTES = snapshotTrailerLayout.totalBytes;
 
 export function encodeSnapshotHeader(position: SnapshotPosition, features: number): Uint8Array {
@@ -53,7 +56,9 @@ export function encodeSnapshotHeader(position: SnapshotPosition, features: numbe
   bytes.set(SNAPSHOT_MAGIC);
   snapshotHeaderLayout.write(view, 0, 'formatVersion', SNAPSHOT_FORMAT_VERSION);
   snapshotHeaderLayout.write(view, 0, 'headerBytes', HEADER_BYTES);
-  snapshotHeaderLayout.write(view, 0, 'features', features);
+  const maxLogGib = Math.ceil((position.maxLogSize ?? 0) / GIB);
+  snapshotHeaderLayout.write(view, 0, 'features', features | (maxLogGib > 0 ? SnapshotFeature.logSize : 0));
+  snapshotHeaderLayout.write(view, 0, 'maxLogGib', maxLogGib);
   snapshotHeaderLayout.write(view, 0, 'lastSequence', position.lastSequence);
   snapshotHeaderLayout.write(view, 0, 'latestVersion', position.latestVersion);
   snapshotHeaderLayout.write(view, 0, 'takenAt', position.takenAt);
@@ -78,11 +83,13 @@ export function decodeSnapshotHeader(bytes: Uint8Array): SnapshotPosition {
     throw unsupportedSnapshot(formatVersion, features);
   }
   requireField(view, 'headerBytes', HEADER_BYTES);
-  requireField(view, 'reserved', 0);
+  if ((features & SnapshotFeature.logSize) === 0) requireField(view, 'maxLogGib', 0);
+  const maxLogSize = fieldOf(view, 'maxLogGib') * GIB;
   return {
     lastSequence: fieldOf(view, 'lastSequence'),
     latestVersion: fieldOf(view, 'latestVersion'),
     takenAt: fieldOf(view, 'takenAt'),
+    ...(maxLogSize > 0 && { maxLogSize }),
   };
 }
 

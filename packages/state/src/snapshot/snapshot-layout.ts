@@ -78,7 +78,7 @@ const HEADER = {
   lastSequence: 8,
   latestVersion: 8,
   takenAt: 8,
-  reserved: 4,
+  maxLogGib: 4,
   checksum: 4,
 } as const;
 export const snapshotHeaderLayout: SnapshotLayout<keyof typeof HEADER> = new SnapshotLayout(HEADER);
@@ -127,5 +127,5 @@ export const SnapshotRecordKind = {
   outsideSystemEntryWithExpiry: 11,
 } as const;
 
-/** The features that a reader must support: records of system keys, and tier pointers of offloaded values. */
-export const SnapshotFeature = { systemKeys: 1, outsideValues: 2 } as const;
+/** The features that a reader must support: records of system keys, tier pointers, the field `maxLogGib`, and a list of skipped keys. */
+export const SnapshotFeature = { systemKeys: 1, outsideValues: 2, logSize: 4, skippedKeys: 8 } as const;

@@ -22,11 +22,8 @@ import { requireValid } from '../format/file-header.ts';
 import { storeFileName } from '../format/file-names.ts';
 import { pathOf } from '../fs/checked-io.ts';
 import type { FileSystem } from '../fs/file-system.ts';
-import { keysSet } from '../index/expiry/key-counts.ts';
-import type { IndexContext } from '../index/index-context.ts';
 import type { OrderReader } from '../index/ordered/order-reader.ts';
 import { CheckedFile, damageOf, type CheckContext, type Damage } from '../segment/checked-file.ts';
-import { Field } from '../threads/store-fields.ts';
 
 /** Checks a checkpoint file. Yields the number of bytes checked. */
 export function* checkCheckpoint(
@@ -50,10 +47,6 @@ export function* checkCheckpoint(
   }
 }
 
-const KEYS_PER_STEP = 4096;
-/** A count is inconclusive if keys are added or deleted meanwhile, and is made at most this many times. */
-const COUNTS_MAX = 3;
-
 /** Checks the file of the ordered index. Yields the number of bytes checked. */
 export function* checkSavedOrder(
   reader: OrderReader,
@@ -70,45 +63,6 @@ export function* checkSavedOrder(
   } finally {
     reader.close();
   }
-}
-
-/**
- * Compares the user keys of the ordered index with the hash index: their number, and whether it has their
- * hashes. A key missing from ranges would be the only fault that no read reports. An ordered index that
- * differs is built again. Yields after each step; finds nothing if keys are added or deleted all the time.
- */
-export function* checkOrder({
-  index,
-  control,
-  session,
-}: IndexContext): Generator<void, Pick<Damage, 'expected' | 'actual'> | undefined, undefined> {
-  for (let count = 0; count < COUNTS_MAX && index.ordered.bytes > 0; count += 1) {
-    const changes = control.peek(Field.keyChanges);
-    let after: Uint8Array | undefined;
-    let found = 0;
-    let unknown = 0;
-    for (;;) {
-      const range = { lower: after, lowerInclusive: false, upper: undefined, upperInclusive: true };
-      const keys = session.run(() => {
-        const listed = index.ordered.list(range, false, KEYS_PER_STEP, Number.POSITIVE_INFINITY).toArray();
-        unknown += listed.length - index.countKnown(listed);
-        return listed;
-      });
-      found += keys.length;
-      after = keys.at(-1);
-      yield;
-      if (keys.length < KEYS_PER_STEP) break;
-    }
-    const expected = session.run(() =>
-      control.get(Field.keyChanges) === changes ? keysSet(control, undefined) : undefined,
-    );
-    if (expected === undefined) continue;
-    if (expected === found && unknown === 0) return undefined;
-    session.run(() => index.ordered.forget());
-    const more = unknown === 0 ? '' : `, ${unknown} of which do not exist`;
-    return { expected: `${expected} keys in order`, actual: `${found}${more}` };
-  }
-  return undefined;
 }
 
 /** An invalid part of a checkpoint file. */

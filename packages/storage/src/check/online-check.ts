@@ -14,7 +14,8 @@ import type { IndexContext } from '../index/index-context.ts';
 import { OrderReader } from '../index/ordered/order-reader.ts';
 import { CheckedFile, damageAt, isMissing, type CheckContext, type Damage } from '../segment/checked-file.ts';
 import { Field } from '../threads/store-fields.ts';
-import { checkCheckpoint, checkOrder, checkSavedOrder } from './check-checkpoint.ts';
+import { checkCheckpoint, checkSavedOrder } from './check-checkpoint.ts';
+import { checkOrder } from './check-order.ts';
 import {
   checkSegment,
   checkValue,

@@ -17,6 +17,9 @@ export const SCRUB_FILE_NAME = '.htkv-scrub';
 /** A file that only reserves space, and is removed when the device is full. */
 export const BALLAST_FILE_NAME = 'BALLAST';
 
+/** Marks a directory into which a store is being restored or salvaged. Versions that do not know it refuse it as foreign. */
+export const UNFINISHED_FILE_NAME = 'UNFINISHED';
+
 export type StoreFileKind = 'segment' | 'value' | 'manifest' | 'checkpoint';
 
 /** The meaning of a file name in the directory of a store. */

@@ -2,10 +2,10 @@
  * Lists the files in the directory of a store by kind. Refuses foreign files: a store is neither created nor
  * opened beside them.
  */
-import { errorCode } from '@htkv/base';
+import { CodedError, errorCode } from '@htkv/base';
 
 import { foreignFile } from '../base/failure.ts';
-import { parseStoreFileName } from '../format/file-names.ts';
+import { parseStoreFileName, UNFINISHED_FILE_NAME } from '../format/file-names.ts';
 import type { FileSystem } from '../fs/file-system.ts';
 
 export interface DirectoryScan {
@@ -17,7 +17,7 @@ export interface DirectoryScan {
   readonly hasBallast: boolean;
 }
 
-/** Lists the directory; `undefined` if it does not exist. Throws `STORAGE_FOREIGN_FILE`. */
+/** Lists the directory; `undefined` if it does not exist. Throws `STORAGE_FOREIGN_FILE` or `STORAGE_INCOMPLETE`. */
 export function scanDirectory(fileSystem: FileSystem, directory: string): DirectoryScan | undefined {
   let names: string[];
   try {
@@ -25,6 +25,10 @@ export function scanDirectory(fileSystem: FileSystem, directory: string): Direct
   } catch (error) {
     if (errorCode(error) === 'ENOENT') return undefined;
     throw error;
+  }
+  if (names.includes(UNFINISHED_FILE_NAME)) {
+    const message = `a restore or salvage into ${directory} has not finished: wait for it, or run it again`;
+    throw new CodedError('STORAGE_INCOMPLETE', message, { details: { path: directory } });
   }
   const manifests: number[] = [];
   const segments = new Set<number>();

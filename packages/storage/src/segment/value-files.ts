@@ -55,6 +55,17 @@ export function validateValueHeader(
   return isOwn;
 }
 
+/** Whether a file has the length that its header states. False if that cannot be read. */
+export function isWholeValueFile(file: File): boolean {
+  try {
+    const bytes = new Uint8Array(VALUE_HEADER_BYTES);
+    const reading = decodeValueHeader(bytes.subarray(0, file.read(bytes, 0)));
+    return reading.kind === 'ok' && file.size() === VALUE_HEADER_BYTES + reading.header.valueBytes;
+  } catch {
+    return false;
+  }
+}
+
 export class ValueFiles {
   readonly #fileSystem: FileSystem;
   readonly #directory: string;

@@ -387,6 +387,11 @@ export class LogStore extends EarlierNames {
     return new StoreCheck(this.#context);
   }
 
+  /** @internal For `StoreCensus`. */
+  get context(): StoreContext {
+    return this.#context;
+  }
+
   /** Preloads pages that are still on disk after opening, in slices. */
   preload(): LogPreload {
     return new LogPreload(this.#context);

@@ -1,7 +1,14 @@
 /** A store whose values move to an object store when they were not used for a while: puts the parts of a tier together. */
 import { isDeepStrictEqual } from 'node:util';
-import { CodedError, errorCode, type Entry, type KvStore, type PortableSnapshot } from '@htkv/engine';
-import { PartOfStore } from '@htkv/engine/store';
+import {
+  CodedError,
+  errorCode,
+  type Entry,
+  type KvStore,
+  type PortableSnapshot,
+  type SkipDamagedOption,
+} from '@htkv/engine';
+import { checkReleasedOptions, PartOfStore } from '@htkv/engine/store';
 import { ArgumentTypeError, isExpired } from '@htkv/state';
 
 import { tierClosed } from '../base/failure.ts';
@@ -103,15 +110,20 @@ export class TieredStore extends TieredView {
   /**
    * A portable snapshot with the offloaded values in it, which needs no bucket when it is restored. Dispose
    * it when it is read. Reading rejects with a code of `TIERING_*` if a value cannot be fetched; over an
-   * engine, the error's `keys` name a lost one. Rejects with a `TypeError` unless the tier is over a whole engine or a cluster.
+   * engine, the error's `keys` name a lost one, and `skipDamaged` skips it. Rejects with a `TypeError` unless the tier is over a whole engine or a cluster.
    */
-  async takeFullSnapshot(): Promise<PortableSnapshot> {
+  async takeFullSnapshot(options?: SkipDamagedOption): Promise<PortableSnapshot> {
     this.#requireOpen();
+    checkReleasedOptions(options, 'takeFullSnapshot', { known: ['skipDamaged'] });
+    const skipDamaged = options?.skipDamaged;
+    if (this.#port !== undefined && skipDamaged === true)
+      throw new ArgumentTypeError('expected skipDamaged only over an engine, not a cluster');
     if (this.#port !== undefined) return this.#port.takeFullSnapshot();
     const [engine] = enginesOf(this.#store);
     if (engine !== this.#store)
       throw new ArgumentTypeError('expected a whole engine or a cluster below the tier');
     const snapshot: PortableSnapshot = await engine.takeSnapshot({
+      skipDamaged,
       valueOf: async (key, entry) => {
         if (entry.outside !== true) return entry;
         // Only the version of an expired entry still counts, and its object may be gone.
@@ -120,10 +132,9 @@ export class TieredStore extends TieredView {
           return { value: await this.#read(entry) };
         } catch (error) {
           if (!isDamage(error)) throw error;
+          const code = skipDamaged === true ? 'STORAGE_CORRUPT' : errorCode(error)!;
           // A new error, since reads of other keys in that object may share this one.
-          throw withKeys(new CodedError(errorCode(error)!, (error as Error).message, { cause: error }), [
-            key,
-          ]);
+          throw withKeys(new CodedError(code, (error as Error).message, { cause: error }), [key]);
         }
       },
     });

@@ -58,6 +58,8 @@ export class OrderedIndex implements SavableOrder {
    * store knows it.
    */
   savedAt: LogLocation = LOG_START;
+  /** @internal How it differed from the hash index when this thread discarded it, until a check reports that. */
+  unreportedMismatch: { readonly expected: string; readonly actual: string } | undefined;
 
   /**
    * `memory` is zeroed, or holds an ordered index; if it is empty, the store has none. While no other thread
@@ -108,6 +110,12 @@ export class OrderedIndex implements SavableOrder {
   /** @internal */
   get hasOmitted(): boolean {
     return this.#context.control.peek(Field.hasOrderOmitted) === 1;
+  }
+
+  /** @internal Loads the saved index, if one is waiting. False if the index has yet to be built from the log. */
+  load(): boolean {
+    this.#takeSaved();
+    return this.#isBegun;
   }
 
   beginSave(): OrderProgress | undefined {

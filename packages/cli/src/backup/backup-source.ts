@@ -1,0 +1,102 @@
+/** The bytes of a backup: of a store, of a folder of stores, or from a server. */
+import { CodedError, type SingleNodeEngine } from '@htkv/engine';
+import type { BackupContents } from '@htkv/engine/internal';
+
+import { noBucket, openBucket, type Bucket } from '../arguments/bucket.ts';
+import type { CommandContext } from '../context/command-context.ts';
+import { holdStore, holdStores } from '../context/held-stores.ts';
+import { say } from '../context/say.ts';
+import { folderAt, partNote, requireComplete } from '../context/store-folder.ts';
+import type { ServerLocation, StoreLocation } from '../context/store-location.ts';
+import { isNodeDirectory, valuesAtOtherNodes } from '../store/node-directory.ts';
+import { askServer } from '../store/server-admin.ts';
+import { folderBackup, totalOf } from './folder-backup.ts';
+
+export interface BackupSource {
+  readonly location: StoreLocation;
+  /** Whether offloaded values are saved too. For a directory, they are read from `bucket`. */
+  readonly withValues: boolean;
+  readonly bucket: Bucket | undefined;
+  readonly skipDamaged: boolean;
+}
+
+export interface BackupStream {
+  readonly chunks: AsyncIterable<Uint8Array>;
+  /** For a folder, whose chunks are not one portable snapshot: what it has skipped, once they are read. */
+  readonly skippedInFolder?: () => BackupContents['skipped'];
+}
+
+/** Each of up to 256 stores has a cache of its own. */
+const FOLDER_MEMORY_BUDGET = 32 * 1024 * 1024;
+
+/** Opens what `source` names, and calls `use` once. */
+export async function withBackupOf<Result>(
+  context: CommandContext,
+  source: BackupSource,
+  use: (stream: BackupStream) => Promise<Result>,
+): Promise<Result> {
+  const { location, skipDamaged: tolerateDamage } = source;
+  if (typeof location !== 'string') return use({ chunks: download(location, source) });
+  const folder = folderAt(location);
+  if (folder === undefined) {
+    const note = partNote(location);
+    if (note !== undefined) await say(context, note);
+    return holdStore(location, (engine) => use({ chunks: snapshotOf(source, engine) }), { tolerateDamage });
+  }
+  for (const name of folder.others) await say(context, `${name} is no store of the folder, and is left out`);
+  // A resize may add a store.
+  const listStores = (): readonly string[] => {
+    const current = folderAt(location) ?? folder;
+    requireComplete(current);
+    return current.stores;
+  };
+  const saved: BackupContents[] = [];
+  const useAll = (engines: readonly SingleNodeEngine[]): Promise<Result> =>
+    use({
+      chunks: folderBackup(engines, (engine) => snapshotOf(source, engine, saved)),
+      skippedInFolder: () => totalOf(saved).skipped,
+    });
+  return holdStores(listStores, useAll, { memoryBudget: FOLDER_MEMORY_BUDGET, tolerateDamage });
+}
+
+async function* snapshotOf(
+  { withValues, bucket, skipDamaged }: BackupSource,
+  engine: SingleNodeEngine,
+  saved?: BackupContents[],
+): AsyncGenerator<Uint8Array, void, undefined> {
+  const { hasValuesOutside } = engine.stats();
+  if (hasValuesOutside && isNodeDirectory(engine)) throw valuesAtOtherNodes();
+  const readsBucket = withValues && hasValuesOutside;
+  if (readsBucket && bucket === undefined) throw noBucket();
+  const tiered = readsBucket ? await openBucket(engine, bucket!) : undefined;
+  try {
+    const snapshot = await (tiered?.takeFullSnapshot({ skipDamaged }) ??
+      engine.takeSnapshot({ skipDamaged }));
+    yield* snapshot;
+    saved?.push({ entries: engine.size, skipped: snapshot.skipped });
+  } finally {
+    await tiered?.close();
+  }
+}
+
+async function* download(
+  server: ServerLocation,
+  source: BackupSource,
+): AsyncGenerator<Uint8Array, void, undefined> {
+  const query = (['withValues', 'skipDamaged'] as const)
+    .filter((name) => source[name])
+    .map((name) => `${name}=true`);
+  const { body } = await askServer(
+    server,
+    'GET',
+    query.length === 0 ? 'backup' : `backup?${query.join('&')}`,
+  );
+  try {
+    yield* body!;
+  } catch (cause) {
+    // A server that fails after it has begun to send can only close the connection.
+    const hint = source.skipDamaged ? '' : '; if keys are damaged, --skip-damaged saves all others';
+    const message = `the server at ${server.url} has not sent the whole backup; its log may say why${hint}`;
+    throw new CodedError('CLIENT_UNREACHABLE', message, { cause });
+  }
+}

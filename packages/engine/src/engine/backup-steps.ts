@@ -1,0 +1,24 @@
+/** The steps of backups and restores that the command line needs beyond the public calls. */
+import type { SnapshotChunks } from '@htkv/state';
+
+import type { BackupContents } from '../portable-snapshot/backup-file.ts';
+import type { SingleNodeEngine } from './single-node-engine.ts';
+
+/** Installs a backup, also one that has skipped damaged keys: the caller mends what depended on those. */
+export async function installBackup(
+  engine: SingleNodeEngine,
+  chunks: SnapshotChunks,
+): Promise<BackupContents> {
+  return (await engine.portable.install(chunks, { skipDamaged: true })).contents;
+}
+
+/** Compares the ordered index with the hash index, and builds it again if they differ. O(keys). */
+export function repairOrder(engine: SingleNodeEngine): Promise<void> {
+  return engine.portable.repairOrder();
+}
+
+/** Repairs the ordered index of an engine that nothing writes to, and counts the user keys that ranges still do not show. */
+export async function keysOutOfOrder(engine: SingleNodeEngine): Promise<number> {
+  await engine.portable.repairOrder();
+  return engine.portable.keysOutOfOrder();
+}

@@ -1,0 +1,121 @@
+/** A backup is a portable snapshot in a file that was synced, read back and verified before it got its name. */
+import type { SnapshotStream } from '@htkv/replication';
+import {
+  ArgumentTypeError,
+  isExpired,
+  restoreSnapshot,
+  type SnapshotChunks,
+  type SnapshotSink,
+  type SnapshotSummary,
+} from '@htkv/state';
+import { writeNewFile, type WrittenFile } from '@htkv/storage/internal';
+import { checkKnownOptions } from '@htkv/store';
+import { shown } from '@htkv/store/internal';
+
+import { SkipList, type SkippedKeys } from './skipped-keys.ts';
+
+export interface BackupOptions {
+  /** Leaves out the keys that cannot be read, and lists them in `skipped`. Without it, such a key fails the backup. */
+  readonly skipDamaged?: boolean | undefined;
+  /** Aborting it ends the backup, which rejects with the signal's reason and leaves no file. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+export interface BackupReport {
+  /** The `size` of the store at the moment of the backup, less what was skipped. */
+  readonly entries: number;
+  /** The size of the file. */
+  readonly bytes: number;
+  /** How many values are offloaded, so that the file has only their tier pointers; absent if none is. */
+  readonly valuesOutside?: number | undefined;
+  /** Absent if nothing was skipped. */
+  readonly skipped?: SkippedKeys | undefined;
+}
+
+export type BackupContents = Omit<BackupReport, 'bytes'>;
+
+export interface ReadBackup {
+  readonly summary: SnapshotSummary;
+  readonly contents: BackupContents;
+}
+
+const MAGICS: readonly string[] = ['HTKVSNAP', 'htkv-stores ', 'htkv-backup '];
+
+/** Saves the snapshot that `take` returns. */
+export async function runBackup(
+  path: string,
+  options: BackupOptions,
+  take: (options: Pick<BackupOptions, 'skipDamaged'>) => Promise<SnapshotStream>,
+): Promise<BackupReport> {
+  if (typeof path !== 'string' || path === '' || path.includes('\0')) {
+    throw new ArgumentTypeError(`expected the path of a new file, got ${shown(path)}`);
+  }
+  checkKnownOptions(options, ['skipDamaged', 'signal'], 'options');
+  const { skipDamaged, signal } = options;
+  if (signal !== undefined && !(signal instanceof AbortSignal)) {
+    throw new ArgumentTypeError(`expected signal to be an AbortSignal, got ${shown(signal)}`);
+  }
+  async function* abortable(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
+    for await (const chunk of chunks) {
+      signal?.throwIfAborted();
+      yield chunk;
+    }
+  }
+  const snapshot = await take({ skipDamaged });
+  try {
+    return await writeBackupFile(
+      path,
+      abortable(snapshot),
+      async ({ chunks }) => (await readBackup(abortable(chunks))).contents,
+    );
+  } finally {
+    snapshot[Symbol.dispose]();
+  }
+}
+
+/** Writes `chunks` to a new file, which `verify` reads back. Rejects as {@link writeNewFile} does. */
+export function writeBackupFile<Contents extends BackupContents>(
+  path: string,
+  chunks: AsyncIterable<Uint8Array>,
+  verify: (written: WrittenFile) => Promise<Contents>,
+): Promise<BackupReport & Omit<Contents, 'entries'>> {
+  return writeNewFile(path, {
+    chunks,
+    magics: MAGICS,
+    verify: async (written) => {
+      const { entries, ...rest } = await verify(written);
+      return { entries, bytes: written.bytes, ...rest };
+    },
+  });
+}
+
+/** Verifies a backup, and passes its records to `sink`. Rejects as {@link restoreSnapshot} does. */
+export async function readBackup(
+  chunks: SnapshotChunks,
+  sink?: Omit<SnapshotSink, 'finish'>,
+): Promise<ReadBackup> {
+  const list = new SkipList();
+  let takenAt = 0;
+  let entries = 0;
+  const summary = await restoreSnapshot(chunks, {
+    begin: (position) => {
+      ({ takenAt } = position);
+      return sink?.begin?.(position);
+    },
+    put: (key, record) => {
+      if (!('deleted' in record) && !isExpired(record, takenAt)) entries += 1;
+      return sink?.put(key, record);
+    },
+    putSystem: (key, record) => (list.take(key, record) ? undefined : sink?.putSystem?.(key, record)),
+  });
+  const { valuesOutside } = summary;
+  const { skipped } = list;
+  return {
+    summary,
+    contents: {
+      entries,
+      ...(valuesOutside !== undefined && { valuesOutside }),
+      ...(skipped !== undefined && { skipped }),
+    },
+  };
+}

@@ -1,0 +1,95 @@
+/**
+ * The damaged keys that a snapshot has left out. Their list ends the snapshot, so that a restore knows what is missing. It
+ * has the form of system records whose keys begin with a byte that no system key begins with; see `docs/format.md`.
+ */
+import {
+  CodedError,
+  serializeSnapshot,
+  splitSystemKey,
+  type Entry,
+  type RecordSource,
+  type SnapshotPosition,
+  type SnapshotRecord,
+  type Tombstone,
+} from '@htkv/state';
+
+export interface SkippedKeys {
+  /** With `system`, the key is one of `engine.system(system)`. */
+  readonly keys: readonly { readonly key: Uint8Array; readonly system?: string }[];
+  /** Further losses whose keys cannot be read. */
+  readonly unnamed: number;
+  /** Set if the store had lost writes of unknown keys: entries up to this version may be outdated, and others missing uncounted. */
+  readonly uncertainUpToVersion?: number | undefined;
+}
+
+const LIST_MARK = 0xff;
+const LIST_KEY_BYTES = 6;
+const Item = { userKey: 0, systemKey: 1, unnamed: 2, uncertainUpToVersion: 3 } as const;
+
+const SKIP_HINT = 'skipDamaged, or --skip-damaged, saves all other keys';
+
+/** Adds the way on to the damage that ends a backup, once. */
+export function withSkipHint(error: CodedError): CodedError {
+  const { code, message, details, cause } = error;
+  return message.endsWith(SKIP_HINT)
+    ? error
+    : new CodedError(code, `${message}; ${SKIP_HINT}`, { details, cause });
+}
+
+/** Serializes `source`, whose records add to `skips` as they are read, and then that list. */
+export function serializeSkipping(
+  source: RecordSource,
+  position: SnapshotPosition,
+  skips: SkipList | undefined,
+): Iterable<Uint8Array> {
+  if (skips === undefined) return serializeSnapshot(source, position);
+  // The records of the list need a version, even if the store has lost all of its own.
+  const latestVersion = Math.max(1, position.latestVersion);
+  const systemRecords = (): Iterable<SnapshotRecord> => skips.after(source.systemRecords?.() ?? []);
+  return serializeSnapshot({ ...source, systemRecords, skipsDamaged: true }, { ...position, latestVersion });
+}
+
+export class SkipList {
+  readonly #items: (readonly [kind: number, bytes: Uint8Array])[] = [];
+
+  add(key: Uint8Array, system: true | undefined): void {
+    this.#items.push([system === true ? Item.systemKey : Item.userKey, key.slice()]);
+  }
+
+  addNumber(name: 'unnamed' | 'uncertainUpToVersion', number: number): void {
+    this.#items.push([Item[name], new TextEncoder().encode(String(number))]);
+  }
+
+  /** Undefined if nothing was skipped. */
+  get skipped(): SkippedKeys | undefined {
+    if (this.#items.length === 0) return undefined;
+    const keys: SkippedKeys['keys'][number][] = [];
+    let unnamed = 0;
+    let uncertainUpToVersion: number | undefined;
+    for (const [kind, bytes] of this.#items) {
+      if (kind === Item.userKey) keys.push({ key: bytes });
+      else if (kind === Item.systemKey) {
+        const { key, name } = splitSystemKey(bytes);
+        keys.push({ key, system: name });
+      } else if (kind === Item.unnamed) unnamed += Number(new TextDecoder().decode(bytes));
+      else uncertainUpToVersion = Number(new TextDecoder().decode(bytes));
+    }
+    return { keys, unnamed, ...(uncertainUpToVersion !== undefined && { uncertainUpToVersion }) };
+  }
+
+  /** Yields `systemRecords`, and then the list as it is by then. */
+  *after(systemRecords: Iterable<SnapshotRecord>): Generator<SnapshotRecord, void, undefined> {
+    yield* systemRecords;
+    for (const [index, [kind, value]] of this.#items.entries()) {
+      const key = Uint8Array.of(LIST_MARK, index >>> 24, index >>> 16, index >>> 8, index, kind);
+      yield [key, { value, version: 1, timestamp: 0 }];
+    }
+  }
+
+  /** Takes a system record of a snapshot if it belongs to the list, and returns whether it does. */
+  take(key: Uint8Array, record: Entry | Tombstone): boolean {
+    if (key[0] !== LIST_MARK || key.length !== LIST_KEY_BYTES || 'deleted' in record) return false;
+    this.#items.push([key.at(-1)!, record.value]);
+    return true;
+  }
+}

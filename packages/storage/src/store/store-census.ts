@@ -1,0 +1,63 @@
+/** What a copy of a whole store is compared with. A copy takes its keys from the ordered index, so this is the hash index. */
+import type { Steps } from '../base/steps.ts';
+import { discardOrder, repairOrder, type OrderMismatch } from '../check/check-order.ts';
+import { SLOT_BYTES, UNIT_LOG2 } from '../format/geometry.ts';
+import { keysSet } from '../index/expiry/key-counts.ts';
+import { EVERY_KEY, rangeAfter } from '../index/ordered/key-tree/key-range.ts';
+import type { LogStore } from './log-store.ts';
+import type { StoreContext } from './store-context.ts';
+
+/** The keys of one key space that are not deleted. */
+export interface KeyCount {
+  /** Expired ones included. */
+  readonly stored: number;
+  readonly live: number;
+}
+
+const KEYS_PER_STEP = 4096;
+
+export class StoreCensus {
+  readonly #context: StoreContext;
+
+  constructor(store: LogStore) {
+    this.#context = store.context;
+  }
+
+  get directory(): string {
+    return this.#context.directory;
+  }
+
+  /** The `maxLogSize` that gives a new store the same address space; undefined if the default does. */
+  get maxLogSize(): number | undefined {
+    const { alignmentLog2, slotCount } = this.#context.ring.addresses;
+    return alignmentLog2 === UNIT_LOG2 ? undefined : slotCount * SLOT_BYTES;
+  }
+
+  /** The caller holds the writer lock. O(keys with an expiry time). */
+  count(now: number, system: true | undefined): KeyCount {
+    const { control, index } = this.#context;
+    return { stored: keysSet(control, system), live: index.liveKeys(now, system) };
+  }
+
+  /** The user keys that the ordered index lacks. It reads no record, so damage does not stop it. O(keys), under the writer lock. */
+  keysOutOfOrder(): number {
+    const { control, index, session } = this.#context;
+    return session.run(() => {
+      let left = keysSet(control, undefined);
+      for (let range = EVERY_KEY; ;) {
+        const keys = index.ordered.list(range, false, KEYS_PER_STEP, Number.POSITIVE_INFINITY).toArray();
+        left -= keys.length;
+        if (keys.length < KEYS_PER_STEP) return Math.max(0, left);
+        range = rangeAfter(range, keys.at(-1)!, false);
+      }
+    });
+  }
+
+  repairOrder(): Steps<OrderMismatch | undefined> {
+    return repairOrder(this.#context);
+  }
+
+  discardOrder(mismatch: OrderMismatch): void {
+    discardOrder(this.#context, mismatch);
+  }
+}

@@ -74,6 +74,11 @@ export class Collection {
     this.catalogKey = this.#own('catalog');
   }
 
+  /** Never written, but within what a writer of these documents may write. */
+  get unusedKey(): Uint8Array {
+    return this.#own('unused');
+  }
+
   documentKey(key: Uint8Array): Uint8Array {
     return this.view.whole.keys.add(key);
   }

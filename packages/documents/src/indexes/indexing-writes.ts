@@ -6,6 +6,7 @@ import {
   commitCommand,
   keyBytes,
   valueBytes,
+  type ApplyOutcome,
   type Awaitable,
   type BytesLike,
   type Commit,
@@ -20,10 +21,19 @@ import {
   type TransactionEntry,
   type TransactionPutOptions,
 } from '@htkv/store';
-import { KeyLocks, partOf, unsupported, whenReady } from '@htkv/store/internal';
+import { KeyLocks, partOf, tooManyConflicts, unsupported, whenReady } from '@htkv/store/internal';
 
 import type { Collection, EntryReader } from './collection.ts';
 import { entryChanges, readAll, type DocumentChange, type EntryChange } from './entry-changes.ts';
+
+/** Attempts in a row that read the same versions, as from a replica that does not catch up. */
+const REPEATS_MAX = 1_000;
+
+interface Plan {
+  readonly entries: EntryChange[];
+  /** False if, by what was read, the condition of each command fails. */
+  readonly changesAny: boolean;
+}
 
 /** Remembers the versions that it has read. */
 class Reads implements EntryReader {
@@ -39,14 +49,6 @@ class Reads implements EntryReader {
       this.conditions.push({ key, version: entry?.version });
       return entry;
     });
-  }
-
-  async areCurrent(): Promise<boolean> {
-    const entries = await readAll(
-      this.#store,
-      this.conditions.map(({ key }) => key),
-    );
-    return entries.every((entry, at) => entry?.version === this.conditions[at]!.version);
   }
 }
 
@@ -83,32 +85,43 @@ export class IndexingStore extends BaseStore {
 
   async close(): Promise<void> {}
 
-  /** On an engine it has written when it returns, as a plain write has. */
+  /**
+   * On an engine it has written when it returns, as a plain write has. What it reads for the indexes is a condition of the
+   * commit; if only that has failed, it tries again. Rejects with `ENGINE_CONFLICT` if that keeps happening to the same reads.
+   */
   async commit(given: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
     const { root, view } = this.#collection;
     const { keys } = view.whole;
+    const { synchronous } = root.supports;
     const commands = withOwnBytes(commitCommand(given, options).commands);
-    const prefixed = keys.commitOptions(options);
-    const release = root.supports.synchronous ? undefined : await this.#locks.lock({ commands });
+    const [writes, prefixed] = [keys.commands(commands), keys.commitOptions(options)];
+    const hasConditions = (prefixed.conditions?.length ?? 0) + (prefixed.ranges?.length ?? 0) > 0;
+    const release = synchronous ? undefined : await this.#locks.lock({ commands });
     try {
-      for (;;) {
+      let [lastVersions, repeats] = ['', 0];
+      for (let attempt = 1; ; attempt += 1) {
         const reads = new Reads(root);
         const planned = this.#plan(commands, reads);
-        const entries = planned instanceof Promise ? await planned : planned;
+        const { entries, changesAny } = planned instanceof Promise ? await planned : planned;
         const conditions = [...(prefixed.conditions ?? []), ...reads.conditions];
-        const commit = await root.commit([...keys.commands(commands), ...entries], {
-          ...prefixed,
-          conditions,
-        });
-        // If nothing that was read has changed, a condition of the caller does not hold.
-        if (!commit.applied && !(await reads.areCurrent())) continue;
-        const own = <Item>(items: readonly Item[]): Item[] => items.slice(0, commands.length);
-        return {
-          ...commit,
-          outcomes: own(commit.outcomes),
-          existed: own(commit.existed),
-          versions: own(commit.versions),
-        };
+        // An engine decides calls in the order in which they were made, so it is asked before a later call can write.
+        const early =
+          synchronous && (hasConditions || !changesAny) ? this.#refusal(writes, prefixed) : undefined;
+        early?.catch(() => undefined);
+        const commit = await root.commit([...writes, ...entries], { ...prefixed, conditions });
+        // A failed condition of the commit makes every outcome a conflict.
+        if (commit.applied || !commit.outcomes.every(isConflict)) return firstOf(commit, writes.length);
+        if (hasConditions || commands.every(isConditional)) {
+          const refusal = await (early ?? this.#refusal(writes, prefixed));
+          if (refusal !== undefined) return refusal;
+        }
+        const versions = reads.conditions
+          .map(({ version }) => version ?? 0)
+          .toSorted((one, other) => one - other)
+          .join();
+        repeats = versions === lastVersions ? repeats + 1 : 1;
+        lastVersions = versions;
+        if (repeats === REPEATS_MAX) throw tooManyConflicts(attempt);
       }
     } finally {
       release?.();
@@ -119,7 +132,23 @@ export class IndexingStore extends BaseStore {
     return (this.#collection.root as { now?(): number }).now?.() ?? super.now();
   }
 
-  #plan(commands: readonly SingleCommand[], reads: Reads): Awaitable<EntryChange[]> {
+  /**
+   * The result of the caller's commit if its own conditions refuse all of it; writes nothing. Only the store can say that: reading
+   * again would miss a key that was created and deleted meanwhile, and a change that a replica does not have yet.
+   */
+  async #refusal(writes: readonly SingleInput[], options: CommitOptions): Promise<Commit | undefined> {
+    const { root, unusedKey: key } = this.#collection;
+    // The first is refused only by a condition of the commit. The second is always refused, and with it the whole trial.
+    const probes = [
+      { type: 'delete', key },
+      { type: 'delete', key, ifPresent: true },
+    ] as const;
+    const trial = await root.commit([...writes, ...probes], { ...options, atomic: 'allOrNothing' });
+    const isRefused = trial.outcomes.slice(0, Math.max(1, writes.length)).every(isConflict);
+    return isRefused ? firstOf(trial, writes.length) : undefined;
+  }
+
+  #plan(commands: readonly SingleCommand[], reads: Reads): Awaitable<Plan> {
     const collection = this.#collection;
     const keys = commands.map(({ key }) => collection.documentKey(key));
     return whenReady(readAll(reads, [collection.catalogKey, ...keys]), ([catalog, ...stored]) => {
@@ -139,9 +168,32 @@ export class IndexingStore extends BaseStore {
           after: command.type === 'set' ? command : undefined,
         });
       });
-      return entryChanges(collection, reads, collection.indexesToKeep(catalog), [...changes.values()]);
+      const changed = entryChanges(collection, reads, collection.indexesToKeep(catalog), [
+        ...changes.values(),
+      ]);
+      return whenReady(changed, (entries) => ({ entries, changesAny: changes.size > 0 }));
     });
   }
+}
+
+function isConflict(outcome: ApplyOutcome): boolean {
+  return outcome === 'conflict';
+}
+
+function isConditional(command: SingleCommand): boolean {
+  const ifAbsent = command.type === 'set' && command.ifAbsent === true;
+  return ifAbsent || command.ifPresent === true || command.ifVersion !== undefined;
+}
+
+/** The result of the first `count` commands. */
+function firstOf(commit: Commit, count: number): Commit {
+  const { outcomes, existed, versions } = commit;
+  return {
+    ...commit,
+    outcomes: outcomes.slice(0, count),
+    existed: existed.slice(0, count),
+    versions: versions.slice(0, count),
+  };
 }
 
 /** The last write of each transaction whose reads take time. They run one after the other, so that each sees those before. */

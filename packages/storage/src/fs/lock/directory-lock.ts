@@ -8,7 +8,8 @@
  * 1. An abstract unix socket (`node-kernel-lock.ts`), named by device and inode of the directory, so that
  *    every path to it means the same lock. Linux only, and within one network namespace; all versions of the
  *    store use it. On macOS, a lock on the directory is used instead (`node-kernel-lock.ts`).
- * 2. A file that the kernel keeps locked (`node-file-lock.ts`). It works across the containers of a machine.
+ * 2. A file that the kernel keeps locked (`node-file-lock.ts`). It works across the containers of a machine,
+ *    on a local file system.
  * 3. The file `LOCK` (`node-lock-file.ts`), for people, and for holders that the first two do not reach:
  *    those on other machines, and, in other containers, those of earlier versions or of runtimes without file
  *    locks. `lock-verdict.ts` decides whether its holder is still alive.
@@ -72,11 +73,13 @@ export function lockDirectory(path: string, context: LockContext = machineContex
     releaseKernelLocks();
     throw error;
   }
+  const cancelNote = isLocal ? undefined : noteAtExit(lockFile);
   let isHeld = true;
   return {
     release: () => {
       if (!isHeld) return;
       isHeld = false;
+      cancelNote?.();
       try {
         lockFile.release();
       } finally {
@@ -85,6 +88,33 @@ export function lockDirectory(path: string, context: LockContext = machineContex
       }
     },
   };
+}
+
+/** They share one exit listener. */
+const filesToNote = new Set<LockFile>();
+
+/**
+ * Where a free file lock proves nothing, a program that ends without `close()` would lock the next container out. Its file is
+ * marked and not removed, since later exit listeners may still write: whoever can see the process or its locks stays out.
+ * The result cancels that.
+ */
+function noteAtExit(lockFile: LockFile): () => void {
+  if (filesToNote.size === 0) process.on('exit', noteExits);
+  filesToNote.add(lockFile);
+  return () => {
+    filesToNote.delete(lockFile);
+    if (filesToNote.size === 0) process.off('exit', noteExits);
+  };
+}
+
+function noteExits(): void {
+  for (const lockFile of filesToNote) {
+    try {
+      lockFile.noteExit();
+    } catch {
+      // The file stays as after a kill, and the error of the next opening says what to do.
+    }
+  }
 }
 
 export interface LockProbe {

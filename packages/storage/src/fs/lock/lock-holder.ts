@@ -19,6 +19,10 @@ export interface LockHolder extends ProcessIdentity {
   readonly kernelLock: string | undefined;
   /** Inode of the file that the holder has locked; `undefined` if it could lock none. */
   readonly lockedFile: string | undefined;
+  /** Whether the holder has reached the directory through a local file system. Versions up to 0.3.0 do not say. */
+  readonly isLocal?: boolean | undefined;
+  /** Set when the holder's program exits without having released the lock, unless `isLocal`. */
+  readonly isExiting?: boolean | undefined;
 }
 
 /** On Linux, the pid namespace of the machine itself, outside of all containers, always has this number. */
@@ -48,7 +52,7 @@ export function decodeLockHolder(text: string): LockHolder | undefined {
   }
   if (typeof parsed !== 'object' || parsed === null) return undefined;
   const fields: Record<string, unknown> = { ...parsed };
-  const { pid, host, since, token } = fields;
+  const { pid, host, since, token, isLocal, isExiting } = fields;
   if (typeof pid !== 'number' || !Number.isSafeInteger(pid) || pid < 1) return undefined;
   if (typeof host !== 'string' || typeof since !== 'string') return undefined;
   // The token becomes part of a file name.
@@ -67,6 +71,8 @@ export function decodeLockHolder(text: string): LockHolder | undefined {
     directory: textOrNothing(fields['directory']) ?? kernelLock,
     kernelLock,
     lockedFile: textOrNothing(fields['lockedFile']),
+    isLocal: typeof isLocal === 'boolean' ? isLocal : undefined,
+    isExiting: isExiting === true ? true : undefined,
   };
 }
 

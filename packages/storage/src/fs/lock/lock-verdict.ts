@@ -5,8 +5,9 @@
  * The calling process has already taken the two kernel locks, where they exist; if another process has one of
  * them, the store is in use, and this module is not consulted. But having them does not prove that the holder
  * is gone: the socket only counts within one network namespace, the locked file is also free if its holder
- * has copied the directory (`node-file-lock.ts`), and holders of earlier versions only have the socket. So
- * the first matching row decides:
+ * has copied the directory (`node-file-lock.ts`), and holders of earlier versions only have the socket. Network
+ * file systems and the shared folders of virtual machines may even grant a file lock twice, so a free one
+ * counts only if the file system is local, to both processes. The first matching row decides:
  *
  * ```
  * the file was written                                               | verdict
@@ -16,10 +17,12 @@
  * for another directory, of which this is a copy                     | gone
  * by the holder of the socket that is ours now                       | gone
  * by a process that is visible from here and has ended               | gone
+ * by a visible process, if the pid or the directory may be another   | unknown
  * without a start time, by the holder of both locks, now ours        | gone
  * by a process that is visible from here and runs                    | held
- * by the holder of the locked file that is ours now                  | gone
- * otherwise: in another container, by a holder without such a file   | unknown
+ * by the holder of the locked file that is ours now, if it is local  | gone
+ * by the holder of a locked file, who has noted that it exits        | gone
+ * otherwise, in another container or on another host                 | unknown
  * ```
  *
  * Host names are only used if the system does not identify boots, since containers can have any name.
@@ -45,6 +48,8 @@ export interface LockObserver extends ProcessIdentity {
 /** `'unknown'`: the holder is on another machine, or in a container that is not visible from here. */
 export type LockVerdict = 'held' | 'gone' | 'unknown';
 
+type Origin = 'same' | 'copy' | 'otherMount' | 'copyOrOtherMount';
+
 /**
  * Returns the verdict by the table in the module comment. `isAlive` is only called for processes in the
  * observer's pid namespace.
@@ -55,13 +60,16 @@ export function lockVerdictOf(
   isAlive: (pid: number, startTime: string | undefined) => boolean,
 ): LockVerdict {
   const { bootId } = observer;
+  // The disk of a host is a shared folder to its virtual machines.
+  const isLocal = observer.isLocal && holder.isLocal !== false;
   if (holder.bootId !== bootId) {
     const isOtherBoot = holder.bootId !== undefined && bootId !== undefined;
     // On Linux, all current versions name the directory. A holder that does not may run on another system
     // that shares its directories with this one.
-    return isOtherBoot && observer.isLocal && holder.directory !== undefined ? 'gone' : 'unknown';
+    return isOtherBoot && isLocal && holder.directory !== undefined ? 'gone' : 'unknown';
   }
-  if (isCopied(holder, observer)) return 'gone';
+  const origin = originOf(holder, observer, isLocal);
+  if (origin === 'copy') return 'gone';
   const isSameNetwork = isSameAndKnown(holder.networkNamespace, observer.networkNamespace);
   // The holder's socket is free, so the thread that had it has ended, even if its process still runs.
   if (isSameNetwork && isSameAndKnown(holder.kernelLock, observer.kernelLock)) return 'gone';
@@ -72,8 +80,14 @@ export function lockVerdictOf(
     bootId === undefined
       ? holder.host === observer.host
       : isSameAndKnown(holder.pidNamespace, observer.pidNamespace);
-  if (!isVisible) return hasFile ? 'gone' : 'unknown';
+  if (!isVisible) {
+    const haveFiles = holder.lockedFile !== undefined && observer.lockedFile !== undefined;
+    return (hasFile && isLocal) || (haveFiles && holder.isExiting === true) ? 'gone' : 'unknown';
+  }
   if (!isAlive(holder.pid, holder.startTime)) return 'gone';
+  // The locks of this mount say nothing about those of another one, even within a process.
+  if (origin !== 'same')
+    return origin === 'otherMount' && holder.startTime !== undefined ? 'held' : 'unknown';
   if (!hasFile) return 'held';
   // Copying the directory does not free the locked file within the same process, so the thread that had it
   // has ended.
@@ -90,12 +104,22 @@ export function inodeOfDirectory(name: string): string {
   return name.slice(name.lastIndexOf('-') + 1);
 }
 
-/** Whether the file was written for another directory, and was copied with it. */
-function isCopied(holder: LockHolder, { directory, isLocal }: LockObserver): boolean {
-  if (holder.directory === undefined || directory === undefined) return false;
-  if (isLocal) return holder.directory !== directory;
-  // A network file system that is mounted twice has two devices.
-  return inodeOfDirectory(holder.directory) !== inodeOfDirectory(directory);
+/** How the directory that the file was written for relates to the one that has it now. */
+function originOf(holder: LockHolder, observer: LockObserver, isLocal: boolean): Origin {
+  const [written, found] = [holder.directory, observer.directory];
+  if (written === undefined || found === undefined || written === found) return 'same';
+  if (isLocal) return 'copy';
+  // A file system that is mounted twice has two devices.
+  if (inodeOfDirectory(written) === inodeOfDirectory(found)) return 'otherMount';
+  // FUSE and SMB may also number the inodes of each mount differently. Without boot ids the type of a file system is
+  // not known either, and another device of the same host is taken for another disk.
+  const areInodesComparable =
+    observer.bootId === undefined ? holder.host === observer.host : deviceOf(written) === deviceOf(found);
+  return areInodesComparable ? 'copy' : 'copyOrOtherMount';
+}
+
+function deviceOf(name: string): string {
+  return name.slice(0, name.lastIndexOf('-'));
 }
 
 function isSameAndKnown(left: string | undefined, right: string | undefined): boolean {

@@ -38,12 +38,14 @@ export function findDirectoryPlace(path: string): DirectoryPlace | undefined {
 /** Throws the errors of the system: `ENOENT`, `EACCES`, ... */
 export function directoryPlace(path: string): DirectoryPlace {
   const { dev, ino } = statSync(path, { bigint: true });
-  return { name: `htkv-directory-${dev}-${ino}`, isLocal: process.platform === 'linux' && isLocalType(path) };
+  return { name: `htkv-directory-${dev}-${ino}`, isLocal: isLocal(path, dev) };
 }
 
-function isLocalType(path: string): boolean {
+function isLocal(path: string, device: bigint): boolean {
   try {
-    return LOCAL_TYPES.has(statfsSync(path).type);
+    // The types of macOS have no fixed numbers, but the volume that it has started from is local.
+    if (process.platform === 'darwin') return device === statSync('/private/var', { bigint: true }).dev;
+    return process.platform === 'linux' && LOCAL_TYPES.has(statfsSync(path).type);
   } catch {
     return false;
   }

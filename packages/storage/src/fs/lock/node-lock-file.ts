@@ -61,7 +61,7 @@ interface Found {
  */
 export class LockFile {
   readonly #path: string;
-  readonly #holder: LockHolder;
+  #holder: LockHolder;
   readonly #observer: LockObserver;
   readonly #isAlive: LivenessCheck;
   #temporaryCount = 0;
@@ -69,7 +69,7 @@ export class LockFile {
   /** `holder` is the content to write. */
   constructor(path: string, holder: LockHolder, isLocal: boolean, isAlive: LivenessCheck) {
     this.#path = path;
-    this.#holder = holder;
+    this.#holder = { ...holder, isLocal };
     this.#observer = { ...holder, isLocal, keepsFileLocks: process.platform === 'win32' };
     this.#isAlive = isAlive;
   }
@@ -83,6 +83,13 @@ export class LockFile {
   /** Removes the file if it is ours. */
   release(): void {
     this.#giveUp(LOCK_FILE_NAME);
+  }
+
+  /** Notes in the file, if it is ours, that this program exits. Throws the errors of the system. */
+  noteExit(): void {
+    if (this.#find(LOCK_FILE_NAME)?.holder?.token !== this.#holder.token) return;
+    this.#holder = { ...this.#holder, isExiting: true };
+    renameSync(join(this.#path, this.#writeTemporary()), join(this.#path, LOCK_FILE_NAME));
   }
 
   /**

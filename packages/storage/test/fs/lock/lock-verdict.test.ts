@@ -130,6 +130,27 @@ const cases: readonly Case[] = [
     observer: shared,
     verdict: 'unknown',
   },
+  {
+    what: 'a copy in a network file system, or a mount with other inodes, while the holder runs',
+    holder: { ...apart, directory: 'htkv-directory-6-66' },
+    observer: shared,
+    isAlive: true,
+    verdict: 'unknown',
+  },
+  {
+    what: 'the same after the holder has ended',
+    holder: { ...apart, directory: 'htkv-directory-6-66' },
+    observer: shared,
+    isAlive: false,
+    verdict: 'gone',
+  },
+  {
+    what: 'a visible process whose exit listeners still run',
+    holder: { ...apart, isExiting: true },
+    observer: shared,
+    isAlive: true,
+    verdict: 'held',
+  },
 
   // Other boots and other machines.
   { what: 'a process before the reboot', holder: { bootId: 'boot-0' }, verdict: 'gone' },
@@ -211,8 +232,26 @@ const cases: readonly Case[] = [
     verdict: 'gone',
   },
   {
-    what: 'without /proc, a machine that got another name',
+    what: 'without /proc, a machine that got another name, on its own disk',
     holder: { ...withoutProc, host: 'old-name' },
+    observer: withoutProc,
+    verdict: 'gone',
+  },
+  {
+    what: 'without /proc, another host name, where file locks may not be shared',
+    holder: { ...withoutProc, host: 'there' },
+    observer: observerWithoutProc,
+    verdict: 'unknown',
+  },
+  {
+    what: 'without /proc, another host that sees other inodes',
+    holder: { ...withoutProc, host: 'there', directory: 'htkv-directory-5-66' },
+    observer: observerWithoutProc,
+    verdict: 'unknown',
+  },
+  {
+    what: 'without /proc, a copy on another disk',
+    holder: { ...withoutProc, directory: 'htkv-directory-6-66' },
     observer: observerWithoutProc,
     verdict: 'gone',
   },

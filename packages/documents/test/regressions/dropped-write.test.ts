@@ -65,7 +65,9 @@ async function addRival(store: RemoteStore, key: string, name: string, count: nu
   store.aroundAttempt = async (attempt) => {
     if (left-- <= 0) return attempt();
     await rival.put(key, name);
-    return attempt().finally(() => rival.delete(key));
+    const commit = await attempt();
+    await rival.delete(key);
+    return commit;
   };
 }
 

@@ -16,8 +16,16 @@ const LISTED = `${EPOCH}/key-0123456789abcdef`;
 async function damagedStore(before: number, hasCheckpoint: boolean): Promise<string> {
   const dataDir = freshDirectory();
   {
-    await using engine = await SingleNodeEngine.open({ dataDir, memoryBudget: 2 ** 20, ballastBytes: 0, ordered: false });
-    await engine.putMany([['a', 'kept'], [LISTED, '']]);
+    await using engine = await SingleNodeEngine.open({
+      dataDir,
+      memoryBudget: 2 ** 20,
+      ballastBytes: 0,
+      ordered: false,
+    });
+    await engine.putMany([
+      ['a', 'kept'],
+      [LISTED, ''],
+    ]);
     await engine.put(EPOCH, 'revoked');
     await engine.put('z', 'kept');
     if (hasCheckpoint) await engine.checkpoint();
@@ -38,7 +46,10 @@ test.for([
   const dataDir = await damagedStore(before, hasCheckpoint);
   const [file, restored] = [join(freshDirectory(), 'kv.backup'), freshDirectory()];
   const reported = { code: 0, stderr: expect.stringContaining(report) };
-  expect(await runCommand(['backup', '-d', dataDir, file])).toMatchObject({ code: 5, stderr: expect.stringContaining('--skip-damaged') });
+  expect(await runCommand(['backup', '-d', dataDir, file])).toMatchObject({
+    code: 5,
+    stderr: expect.stringContaining('--skip-damaged'),
+  });
   expect(await runCommand(['backup', '-q', '-d', dataDir, '--skip-damaged', file])).toMatchObject(reported);
   expect(await runCommand(['restore', file, restored])).toMatchObject(reported);
   expect((await runCommand(['list', '-d', restored])).stdout).toBe('a\tkept\nz\tkept\n');

@@ -271,10 +271,11 @@ export class SingleNodeEngine
 
   /** @internal */
   get portable(): PortableSnapshots {
+    this.#lifetime.requireOpen();
     return this.#portable;
   }
 
-  async takeSnapshot(options?: TakeSnapshotOptions | SkipDamagedOption): Promise<PortableSnapshot> {
+  async takeSnapshot(options?: TakeSnapshotOptions | Required<SkipDamagedOption>): Promise<PortableSnapshot> {
     this.#lifetime.requireOpen();
     this.#store.refresh();
     const committer = this.#committer;

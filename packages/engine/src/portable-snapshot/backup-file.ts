@@ -45,7 +45,7 @@ const MAGICS: readonly string[] = ['HTKVSNAP', 'htkv-stores ', 'htkv-backup '];
 export async function runBackup(
   path: string,
   options: BackupOptions,
-  take: (options: Pick<BackupOptions, 'skipDamaged'>) => Promise<SnapshotStream>,
+  take: (options: Required<Pick<BackupOptions, 'skipDamaged'>>) => Promise<SnapshotStream>,
 ): Promise<BackupReport> {
   if (typeof path !== 'string' || path === '' || path.includes('\0')) {
     throw new ArgumentTypeError(`expected the path of a new file, got ${shown(path)}`);

@@ -71,7 +71,7 @@ export class PortableSnapshots {
    */
   async take(
     whenDurable: (sequence: number) => Promise<void>,
-    options: TakeSnapshotOptions | SkipDamagedOption = {},
+    options: TakeSnapshotOptions | SkipDamagedOption = { skipDamaged: false },
   ): Promise<PortableSnapshot> {
     checkTakeSnapshotOptions(options);
     const given = { ...options };

@@ -60,7 +60,7 @@ export function checkFlag(flag: boolean | undefined, name: string): void {
 export function replacesValues(
   options: TakeSnapshotOptions | SkipDamagedOption,
 ): options is TakeSnapshotOptions {
-  return Object.keys(options).some((name) => name !== 'skipDamaged');
+  return Object.keys(options).join() !== 'skipDamaged';
 }
 
 export async function* serializeReplaced(

@@ -152,6 +152,7 @@ test('every call of a closed engine says ENGINE_CLOSED', async () => {
     snapshotState: () => engine.snapshotState(),
     watch: () => engine.watch(),
     commitLog: () => engine.commitLog.read(),
+    portable: () => engine.portable,
     stats: () => engine.stats(),
     share: () => engine.share(),
   };
@@ -171,6 +172,7 @@ test('every call of a closed engine says ENGINE_CLOSED', async () => {
     clear: () => engine.clear(),
     flush: () => engine.flush(),
     durable: () => engine.durable(0),
+    backup: () => engine.backup('kv.backup'),
     takeSnapshot: () => engine.takeSnapshot(),
     installSnapshot: () => engine.installSnapshot([]),
     verify: () => engine.verify(),

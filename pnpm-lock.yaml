@@ -541,7 +541,7 @@ importers:
         specifier: workspace:^
         version: link:../engine
       '@htkv/sharding':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../sharding
       '@htkv/state':
         specifier: workspace:^

@@ -46,6 +46,8 @@ test.for([
     durability: 'memory',
   });
   const snapshotDir = freshDirectory();
+  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  onTestFinished(() => warn.mockRestore());
   const work = async (): Promise<boolean> => {
     const storage = await StorageManager.open({ store, snapshotDir });
     await storage.namespace('app').set('c', '333', { ttl: 1e9 });
@@ -64,6 +66,8 @@ test.for([
     );
     restore();
     await using storage = await StorageManager.open({ store });
+    // That version wrote no mark, so its deletion cannot be distinguished from a lost name.
+    await storage.deleteUnnamedNamespace('gone');
     expect(store.system('namespaces').count({ prefix: 'data/gone/' })).toBe(0);
     if (storage.listNamespaces().length === 0) {
       expect(store.system('namespaces').count()).toBe(0);

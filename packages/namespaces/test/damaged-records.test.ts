@@ -4,7 +4,7 @@
  * shows that every call has reported truthfully what it did, and that opening has deleted nothing else.
  */
 import { cpSync, globSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { isAbsolute, join } from 'node:path';
 
 import { forCases } from '@htkv/development/trials';
 import { errorCode, SingleNodeEngine } from '@htkv/engine';
@@ -31,7 +31,10 @@ let warnings: string[];
 
 beforeEach(() => {
   warnings = [];
-  vi.spyOn(process, 'emitWarning').mockImplementation((message) => void warnings.push(String(message)));
+  vi.spyOn(process, 'emitWarning').mockImplementation((message) => {
+    // The engine's own warnings begin with the path of the file.
+    if (!isAbsolute(String(message))) warnings.push(String(message));
+  });
 });
 
 afterEach(() => void vi.restoreAllMocks());
@@ -173,7 +176,10 @@ test('the keys of a load stay if its mark is damaged', async () => {
   await checkpoint(dataDir, 0);
   flip(dataDir, spotsIn(dataDir, /unnamed/g)[0]!);
   await withStorage(dataDir, 0, (storage) => storage.createNamespace('new'));
-  expect(warnings).toEqual([expect.stringMatching(/being loaded or deleted are kept/)]);
+  expect(warnings).toEqual([
+    expect.stringMatching(/being loaded or deleted are kept/),
+    expect.stringMatching(/has no name/),
+  ]);
   await using engine = await SingleNodeEngine.open({ dataDir, ...ENGINE });
   expect(engine.system('namespaces').has(keys[0]!)).toBe(true);
 });
@@ -215,5 +221,8 @@ test('with maxNamespaces, a damaged name fails the creation of others', async ()
   const create = (storage: StorageManager): Promise<void> =>
     expect(storage.createNamespace('new')).rejects.toMatchObject({ code: 'STORAGE_CORRUPT' });
   await withStorage(dataDir, 0, create, { maxNamespaces: 2 });
-  expect(warnings).toEqual([expect.stringMatching(/^the namespace "kept" cannot be used/)]);
+  expect(warnings).toEqual([
+    expect.stringMatching(/^the namespace "kept" cannot be used/),
+    expect.stringMatching(/has no name/),
+  ]);
 });

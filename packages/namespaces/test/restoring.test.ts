@@ -96,6 +96,11 @@ test('whichever commit is the last before a crash, the next opening finds the ol
       await system.submit({ type: 'set', key, value, timestamp: 1 });
     await using reopened = await StorageManager.open({ store, snapshotDir });
     found.add((await contentOf(reopened)).join());
+    // A load that lacks only its name looks like one whose name was lost.
+    for (const { id } of await reopened.listUnnamedNamespaces()) {
+      expect(found.size).toBe(1);
+      await reopened.deleteUnnamedNamespace(id);
+    }
     expect(system.count()).toBe(keyCount);
   }
   expect([...found]).toEqual(['present,present', 'present,saved b']);

@@ -19,6 +19,7 @@ export class Autosaves {
   readonly #files: SnapshotFiles;
   readonly #ofManager: ManagerAutosave | undefined;
   readonly #ofNamespaces = new Map<string, NamespaceAutosave>();
+  readonly #unnamed: string[] = [];
   readonly #tasks = new AutosaveTasks();
 
   constructor(storage: Saves, files: SnapshotFiles, options: StorageOptions) {
@@ -30,6 +31,11 @@ export class Autosaves {
 
   configure(autosave: NamespaceAutosave): void {
     this.#ofNamespaces.set(autosave.namespaceName, autosave);
+  }
+
+  /** The next save of all namespaces lacks an unnamed one, and would replace what may be its only whole copy. */
+  keepLastFileFor(id: string): void {
+    this.#unnamed.push(id);
   }
 
   /** Restarts the task of a namespace, if one is configured. */
@@ -57,7 +63,11 @@ export class Autosaves {
   async startMissing(names: Iterable<string>): Promise<void> {
     if (this.#ofManager !== undefined && !this.#tasks.has(MANAGER_TASK)) {
       const { filename, intervalMs } = this.#ofManager;
-      await this.#tasks.start(MANAGER_TASK, intervalMs, () => this.#storage.saveAll(filename));
+      await this.#tasks.start(MANAGER_TASK, intervalMs, async () => {
+        for (const id of this.#unnamed) await this.#files.copyOnce(filename, `before-unnamed-${id}`);
+        this.#unnamed.length = 0;
+        await this.#storage.saveAll(filename);
+      });
     }
     for (const name of names) if (!this.#tasks.has(NAMESPACE_TASK + name)) await this.restart(name);
   }

@@ -40,6 +40,8 @@ export interface Space {
 
 export interface Backing {
   readonly catalog: Catalog;
+  /** The stores that have the keys of all namespaces. */
+  readonly stores: readonly KvStore[];
   /** Whether it is a folder of engines: only there can a namespace have several shards, and no other storage writes. */
   readonly isSharded: boolean;
   /**
@@ -47,10 +49,13 @@ export interface Backing {
    * its own. Returns no promise unless `isSharded`.
    */
   open(id: string, shardCount: number): Awaitable<Space>;
+  /**
+   * Opens the keys of an existing `id`, and replaces lost records of its shards. Unless it `isUnnamed`, a shard that has
+   * nothing of it is no reason for that: it may be a volume that is not mounted.
+   */
+  reopen(id: string, isUnnamed: boolean): Awaitable<Space>;
   /** Deletes all keys of `id`, durably. Rejects with `STORAGE_CORRUPT` if some are damaged, after deleting the others. */
   clear(id: string): Promise<void>;
-  /** Every `id` that has keys. */
-  ids(): Promise<string[]>;
   close(): Promise<void>;
 }
 

@@ -37,13 +37,15 @@ const NAMES = 'names/';
 const UNNAMED = 'unnamed/';
 const LOADING = 'loading';
 const DELETING = 'deleting';
+/** Like no mark, but with a version on which a change can depend. */
+const KEPT = 'kept';
 /** Versions that keep totals in memory refuse this form, so they cannot write past the totals in the store. */
 const COUNTED_FORM = Uint8Array.of(0xff, 0x48, 0x54, 0x4b, 0x56, 3);
 
 /** A byte order mark is part of a name. */
 const text = new TextDecoder('utf-8', { ignoreBOM: true });
 
-/** The catalog is synced whatever durability the engines have, because opening deletes keys that have no name in it. */
+/** The catalog is synced whatever durability the engines have, so that no key is on disk before its name or mark. */
 const ATOMIC_ON_DISK = { durability: 'disk', atomic: 'allOrNothing' } as const;
 
 export class Catalog {
@@ -204,28 +206,71 @@ export class Catalog {
   }
 
   /**
-   * The ids to delete: those that are marked so, those whose load began before `loadedBefore`, and those of
-   * `ids` that have neither mark nor name. An id goes from loading to named to deleting, so reading the marks
-   * before the names misses no id that is in use. A damaged mark or name may be that of an id in use.
+   * The ids to delete: those that are marked so, and those whose load began before `loadedBefore` and broke off. After a
+   * complete load the mark proves nothing, because it comes back if the commit that named the id is lost.
    */
-  async abandoned(ids: readonly string[], loadedBefore: number): Promise<string[]> {
-    const [abandoned, unmarked] = [new Set<string>(), new Set(ids)];
+  async abandoned(loadedBefore: number, wasLoaded: (id: string) => Promise<boolean>): Promise<string[]> {
+    const abandoned = new Set<string>();
     for (const [id, entry] of await this.#entriesBelow(UNNAMED)) {
-      unmarked.delete(id);
       if (isDamage(entry)) {
         warnOfDamage('the keys of a namespace that was being loaded or deleted are kept', entry);
         continue;
       }
-      const isAbandoned =
-        text.decode(entry.value) === DELETING ||
-        (entry.timestamp < loadedBefore &&
-          (await this.#store.put(UNNAMED + id, DELETING, { ifVersion: entry.version })) === 'applied');
-      if (isAbandoned) abandoned.add(id);
+      let state = text.decode(entry.value);
+      if (state === LOADING && entry.timestamp < loadedBefore) {
+        state = (await wasLoaded(id)) ? KEPT : DELETING;
+        if ((await this.#mark(id, state, entry.version)) === undefined) continue;
+      }
+      if (state === DELETING) abandoned.add(id);
     }
-    const named = await this.readAll();
-    if (this.#damaged.size === 0) for (const id of unmarked) abandoned.add(id);
-    for (const { id } of named.values()) abandoned.delete(id);
+    if (abandoned.size > 0) for (const { id } of (await this.readAll()).values()) abandoned.delete(id);
     return [...abandoned];
+  }
+
+  /**
+   * Those of `ids` that no readable record names, or marks as being loaded or deleted. An id goes from loading to named, so
+   * reading the marks before the names misses no id that is in use.
+   */
+  async withoutOwner(ids: readonly string[]): Promise<string[]> {
+    const left = new Set(ids);
+    for (const [id, entry] of await this.#entriesBelow(UNNAMED))
+      if (!isDamage(entry) && text.decode(entry.value) !== KEPT) left.delete(id);
+    for (const { id } of (await this.readAll()).values()) left.delete(id);
+    return [...left];
+  }
+
+  /** Gives an id without owner a new mark, and returns its version; undefined if it has an owner by now. */
+  async claim(id: string): Promise<number | undefined> {
+    await this.#removeIfDamaged(UNNAMED + id);
+    const entry = await this.#store.getEntry(UNNAMED + id);
+    if (entry !== undefined && text.decode(entry.value) !== KEPT) return undefined;
+    const version = await this.#mark(id, KEPT, entry?.version);
+    if (version === undefined || (await this.withoutOwner([id])).length > 0) return version;
+    await this.#store.delete(UNNAMED + id, { ifVersion: version });
+    return undefined;
+  }
+
+  /** Marks an id for deletion, if its mark still has the version of {@link claim}. */
+  async markDeleting(id: string, version: number): Promise<boolean> {
+    return (await this.#mark(id, DELETING, version)) !== undefined;
+  }
+
+  /** Frees a name whose record is damaged. Its keys stay. */
+  async freeIfDamaged(name: string): Promise<void> {
+    if (await this.#removeIfDamaged(NAMES + name)) this.#note(name, undefined);
+  }
+
+  async #removeIfDamaged(key: string): Promise<boolean> {
+    if (!isDamage(await orDamage(() => this.#store.getEntry(key)))) return false;
+    await this.#store.delete(key, { durability: 'disk' });
+    return true;
+  }
+
+  /** Replaces the mark that has `version`, or none, and returns the new version; undefined if it has changed. */
+  async #mark(id: string, state: string, version: number | undefined): Promise<number | undefined> {
+    const options = { ...ATOMIC_ON_DISK, freesRoom: true, conditions: [{ key: UNNAMED + id, version }] };
+    const { applied, versions } = await this.#store.commit([markOf(id, state)], options);
+    return applied ? versions[0] : undefined;
   }
 
   /** The entries by the rest of their keys, with the error in place of each that is damaged. */

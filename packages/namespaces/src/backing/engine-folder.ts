@@ -4,12 +4,13 @@ import { join } from 'node:path';
 
 import { SingleNodeEngine, type KvStore, type StoreConfig } from '@htkv/engine';
 import { ShardedStore } from '@htkv/sharding';
+import { hasLostRecords, restoreLayout } from '@htkv/sharding/internal';
 import { errorCode } from '@htkv/state';
 
 import { directoryOfStore } from '../base/failure.ts';
 import { clockOf, type Backing, type Space } from './backing.ts';
 import { Catalog } from './catalog.ts';
-import { clearData, dataOf, idsOf } from './key-layout.ts';
+import { clearData, dataOf, RECOUNT, TOTALS } from './key-layout.ts';
 
 /** Each engine has a cache of its own. */
 const MEMORY_BUDGET = 67_108_864;
@@ -36,8 +37,7 @@ export class EngineFolder implements Backing {
     const all = namesIn(directory);
     if (all.some((name) => name.startsWith('manifest-'))) throw directoryOfStore(directory);
     const names = all.filter((name) => /^\d+$/.test(name));
-    // A newly created first engine would have an empty catalog, and the keys in all other engines would be
-    // deleted.
+    // A newly created first engine would have an empty catalog, and no namespace a name.
     const mustExist = names.some((name) => name !== '0');
     const first = await openEngine(
       directory,
@@ -75,10 +75,21 @@ export class EngineFolder implements Backing {
     return clearData(this.#engines, id);
   }
 
-  async ids(): Promise<string[]> {
-    const ids = new Set<string>();
-    for (const engine of this.#engines) for (const id of await idsOf(engine)) ids.add(id);
-    return [...ids];
+  async reopen(id: string, isUnnamed: boolean): Promise<Space> {
+    const shards = this.#engines.map((engine) => dataOf(engine, id));
+    if (isUnnamed || (await hasLostRecords(shards))) {
+      // Counters may be in shards where the restored layout does not look for them.
+      for (const shard of shards) {
+        await shard.system(TOTALS).clear();
+        await shard.system(TOTALS).put(RECOUNT, '', { durability: 'disk' });
+      }
+      await restoreLayout(shards);
+    }
+    return this.open(id, 1);
+  }
+
+  get stores(): readonly KvStore[] {
+    return this.#engines;
   }
 
   async close(): Promise<void> {

@@ -14,6 +14,8 @@ const PAGE_KEYS = 256;
 /** The names of the system keys that a namespace has beside its keys. */
 export const TOTALS = 'namespaces/totals';
 export const MEDIA_TYPES = 'http/type';
+/** The key among the totals that asks for a count of the entries; see `recount-mark.ts`. */
+export const RECOUNT = 'recount';
 
 export function dataOf(store: KvStore, id: string): KvStore {
   return prefixed(store, `${DATA}${id}/`);
@@ -33,8 +35,12 @@ export async function clearData(stores: readonly KvStore[], id: string): Promise
   if (damage !== undefined) throw damage;
 }
 
-/** Every `id` that has keys in `store`. O(ids). */
-export async function idsOf(store: KvStore): Promise<string[]> {
+/** Every `id` that has keys in one of the stores. O(ids). */
+export async function idsOf(stores: readonly KvStore[]): Promise<string[]> {
+  return [...new Set((await Promise.all(stores.map(idsIn))).flat())].sort();
+}
+
+async function idsIn(store: KvStore): Promise<string[]> {
   const text = new TextDecoder();
   const ids: string[] = [];
   for (let gte = DATA; ;) {

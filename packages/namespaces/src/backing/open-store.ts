@@ -5,7 +5,7 @@ import type { PartOfStore } from '@htkv/engine/store';
 import { noSystemKeys } from '../base/failure.ts';
 import { clockOf, type Backing, type Space } from './backing.ts';
 import { Catalog, commandOf, conditionOf, type LocalCatalog } from './catalog.ts';
-import { clearData, dataOf, idsOf } from './key-layout.ts';
+import { clearData, dataOf } from './key-layout.ts';
 
 /** The namespaces are system keys of the store, so its users see only their own keys. */
 const PACKAGE = 'namespaces';
@@ -64,8 +64,12 @@ export class OpenStore implements Backing {
     return clearData([this.#store], id);
   }
 
-  ids(): Promise<string[]> {
-    return idsOf(this.#store);
+  reopen(id: string): Space {
+    return this.open(id);
+  }
+
+  get stores(): readonly KvStore[] {
+    return [this.#store];
   }
 
   async close(): Promise<void> {}

@@ -1,14 +1,18 @@
 /** Damaged records. Such a record cannot be read, written or deleted, but its key is still listed. */
 import type { Awaitable } from '@htkv/engine';
-import { errorCode } from '@htkv/state';
+import { errorCode, type CodedError } from '@htkv/state';
 
 const CODE = 'STORAGE_CORRUPT';
 
 /** The warnings so far. There are a few for each damaged record, and calls meet the same record again and again. */
 const warned = new Set<string>();
 
+/** Whether a record has wrong bytes, or bytes that the device cannot read. */
 export function isDamage(error: unknown): error is Error {
-  return errorCode(error) === CODE;
+  const code = errorCode(error);
+  if (code !== 'STORAGE_IO') return code === CODE;
+  const { details, cause } = error as Partial<CodedError>;
+  return details?.['operation'] === 'read' && errorCode(cause) === 'EIO';
 }
 
 /** The result of `call`, or its error if that is about a damaged record. Throws any other error. */

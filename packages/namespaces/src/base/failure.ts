@@ -19,6 +19,13 @@ export function namespaceNotFound(name: string): CodedError {
   return new CodedError('NAMESPACES_NOT_FOUND', `expected a namespace ${JSON.stringify(name)}, found none`);
 }
 
+export function unnamedNotFound(id: string): CodedError {
+  return new CodedError(
+    'NAMESPACES_NOT_FOUND',
+    `expected an unnamed namespace with the id ${JSON.stringify(id)}, found none`,
+  );
+}
+
 /**
  * The file is valid but lacks the namespace; nothing was loaded. `name` is undefined if the caller has not
  * chosen among several.

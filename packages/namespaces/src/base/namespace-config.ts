@@ -26,7 +26,7 @@ const SHARDS_MAX = 256;
 export function checkName(name: unknown): void {
   if (typeof name !== 'string') throw new ArgumentTypeError(`expected a name, got ${typeof name}`);
   // Two names with unpaired surrogates could share one record of the catalog, and the keys of one of them
-  // would be removed.
+  // would be left without a name.
   if (!name.isWellFormed()) throw new ArgumentRangeError('expected a name without half of a surrogate pair');
   keyBytes(name, 'a name');
 }

@@ -11,6 +11,14 @@ import type { Backing, Space } from '../backing/backing.ts';
 import type { Catalog, CatalogEntry, Listed } from '../backing/catalog.ts';
 import { EngineFolder } from '../backing/engine-folder.ts';
 import { OpenStore } from '../backing/open-store.ts';
+import {
+  claimUnnamed,
+  describeUnnamed,
+  unnamedIds,
+  warnOfUnnamed,
+  wasLoaded,
+  type UnnamedNamespace,
+} from '../backing/unnamed.ts';
 import { checkLoadOptions, checkNoOptions, type LoadOptions } from '../base/call-options.ts';
 import { isDamage, orDamage, warnOfDamage } from '../base/damage.ts';
 import {
@@ -22,6 +30,7 @@ import {
   notSharded,
   storageClosed,
   tooManyNamespaces,
+  unnamedNotFound,
 } from '../base/failure.ts';
 import {
   checkCount,
@@ -32,7 +41,7 @@ import {
 } from '../base/namespace-config.ts';
 import { Ledger } from '../namespace/ledger.ts';
 import { Namespace, type NamespaceContext } from '../namespace/namespace.ts';
-import { NOTHING } from '../namespace/totals.ts';
+import { NOTHING, Totals } from '../namespace/totals.ts';
 import {
   checkNamespaceAutosave,
   checkStorageOptions,
@@ -147,15 +156,84 @@ export class StorageManager {
     checkNoOptions(arguments[1], 'deleteNamespace');
     await this.#serially(async () => {
       for (;;) {
-        const listed = await this.#catalog.read(name);
+        const listed = await orDamage(() => this.#catalog.read(name));
         if (listed === undefined) throw namespaceNotFound(name);
+        // Any of the unnamed namespaces may have the keys of a damaged name.
+        if (isDamage(listed) && (await unnamedIds(this.#backing)).length > 0) throw listed;
         await this.#autosaves.stop(name);
+        if (isDamage(listed)) return this.#catalog.freeIfDamaged(name);
         if (!(await this.#catalog.unname(listed))) continue;
         const open = this.#namespaces.get(name);
         this.#namespaces.delete(name);
         return this.#discard(listed.id, open);
       }
     });
+  }
+
+  /** The namespaces that have keys, and whose names are lost or damaged. O(their keys). */
+  async listUnnamedNamespaces(): Promise<UnnamedNamespace[]> {
+    checkNoOptions(arguments[0], 'listUnnamedNamespaces');
+    this.#requireOpen();
+    return Promise.all((await unnamedIds(this.#backing)).map((id) => describeUnnamed(this.#backing, id)));
+  }
+
+  /**
+   * Gives an unnamed namespace a name, which may be one whose record is damaged, and new limits. Its keys are counted, and
+   * stay even beyond a limit. Rejects with `NAMESPACES_NOT_FOUND` or `NAMESPACES_EXISTS`. O(keys).
+   */
+  async nameNamespace(
+    id: string,
+    name: string,
+    limits: Partial<Omit<NamespaceConfig, 'shardCount'>> = {},
+  ): Promise<Namespace> {
+    checkName(name);
+    checkKnownOptions(limits, ['maxKeys', 'maxValueSize', 'maxTotalSize'], 'the limits');
+    const config = checkNamespaceConfig(limits, this.#defaults);
+    const requireFree = async (): Promise<void> => {
+      if ((await this.#catalog.read(name)) !== undefined) throw namespaceExists(name);
+    };
+    return this.#serially(async () => {
+      await orDamage(requireFree);
+      const wereLoading = new Map([[id, await claimUnnamed(this.#backing, id)]]);
+      const space = await this.#backing.reopen(id, true);
+      const entry = {
+        name,
+        id,
+        config: { ...config, shardCount: space.sharded?.shardCount ?? 1 },
+        stats: NOTHING,
+      };
+      try {
+        // Shards have a mark by which their ledger counts them.
+        const totals = new Totals(space);
+        if (space.sharded === undefined) await totals.reset(await totals.count(), NOTHING);
+        await this.#catalog.freeIfDamaged(name);
+        if (!(await this.#catalog.add([entry], new Map(), { isWhole: false, wereLoading }))) {
+          await requireFree();
+          throw unnamedNotFound(id);
+        }
+      } catch (error) {
+        await space.sharded?.close();
+        throw error;
+      }
+      const { handle } = this.#add(entry, space);
+      await this.#autosaves.restart(name);
+      return handle;
+    });
+  }
+
+  /** Deletes the keys of an unnamed namespace. Rejects with `NAMESPACES_NOT_FOUND`. */
+  async deleteUnnamedNamespace(id: string): Promise<void> {
+    checkNoOptions(arguments[1], 'deleteUnnamedNamespace');
+    await this.#serially(async () => {
+      if (!(await this.#catalog.markDeleting(id, await claimUnnamed(this.#backing, id))))
+        throw unnamedNotFound(id);
+      await this.#discard(id);
+    });
+  }
+
+  /** @internal The engines of a folder, whose damage a server reports. */
+  get engines(): readonly object[] {
+    return this.#backing.isSharded && !this.#isClosed ? this.#backing.stores : [];
   }
 
   /** The `stats` of each namespace, by name. One whose own records are damaged is left out, with a process warning. */
@@ -285,15 +363,18 @@ export class StorageManager {
   async #load(): Promise<void> {
     const backing = this.#backing;
     this.#catalog.follow();
-    if (this.#options.store?.supports.writes !== false) {
+    if (backing.stores.every(({ supports }) => supports.writes)) {
       const loadedBefore = backing.isSharded ? Number.POSITIVE_INFINITY : Date.now() - LOAD_MS_MAX;
-      for (const id of await this.#catalog.abandoned(await backing.ids(), loadedBefore))
+      for (const id of await this.#catalog.abandoned(loadedBefore, (each) => wasLoaded(backing, each)))
         await this.#discard(id);
     }
-    const found = await this.#catalog.readAll();
+    for (const id of await unnamedIds(backing)) {
+      warnOfUnnamed(id);
+      this.#autosaves.keepLastFileFor(id);
+    }
     if (!backing.isSharded) return;
-    for (const listed of found.values()) {
-      const space = await orDamage(() => backing.open(listed.id, 1));
+    for (const listed of (await this.#catalog.readAll()).values()) {
+      const space = await orDamage(() => backing.reopen(listed.id, false));
       if (isDamage(space)) {
         this.#damaged.set(listed.id, space);
         warnOfDamage(`the namespace ${JSON.stringify(listed.name)} cannot be used`, space);
@@ -373,7 +454,7 @@ export class StorageManager {
       });
       const marks = new Map(loaded.map(({ entry, mark }) => [entry.id, mark]));
       const entries = loaded.map(({ entry }) => entry);
-      // This one commit moves a name from the old keys to the new. After a crash, opening removes those without a name.
+      // This one commit moves a name from the old keys to the new. After a crash, opening removes those that it has marked.
       const listed = await this.#name(entries, replace, marks, () => discardLoaded(this.#backing, loaded));
       const replaced = entries.map(({ name }) => this.#namespaces.get(name));
       for (const { entry, space } of loaded) this.#add(entry, space);

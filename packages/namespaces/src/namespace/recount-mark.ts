@@ -6,9 +6,8 @@
 import type { SingleInput } from '@htkv/engine';
 import type { ShardedStore } from '@htkv/sharding';
 
-import { MEDIA_TYPES, TOTALS } from '../backing/key-layout.ts';
+import { MEDIA_TYPES, RECOUNT, TOTALS } from '../backing/key-layout.ts';
 
-const KEY = 'recount';
 const SETTLE_MS = 200;
 
 export class RecountMark {
@@ -28,7 +27,7 @@ export class RecountMark {
   async load(): Promise<void> {
     // Ends with a resize that the opening has resumed.
     this.resize(this.#store.shardCount, false).catch(() => undefined);
-    this.needsCount = await this.#store.system(TOTALS).has(KEY);
+    this.needsCount = await this.#store.system(TOTALS).has(RECOUNT);
   }
 
   get isMoving(): boolean {
@@ -52,7 +51,7 @@ export class RecountMark {
   command(): SingleInput {
     this.#writes += 1;
     this.#settleSoon();
-    return { type: 'set', key: KEY, value: '', system: TOTALS };
+    return { type: 'set', key: RECOUNT, value: '', system: TOTALS };
   }
 
   /** A full device rolls shards back as a crash does. */
@@ -68,7 +67,7 @@ export class RecountMark {
 
   async #prepare(): Promise<void> {
     // A resize moves the system keys whose names a commit has had, and one with a receipt does not count.
-    const refused = { type: 'delete', key: KEY, ifVersion: Number.MAX_SAFE_INTEGER } as const;
+    const refused = { type: 'delete', key: RECOUNT, ifVersion: Number.MAX_SAFE_INTEGER } as const;
     await this.#store.commit([TOTALS, MEDIA_TYPES].map((system) => ({ ...refused, system })));
     // A key must not reach the disk of its new shard while its counter can still be lost.
     await this.#store.flush();
@@ -86,10 +85,10 @@ export class RecountMark {
 
   async #delete(): Promise<void> {
     const records = this.#store.system(TOTALS);
-    const [writes, entry] = [this.#writes, await records.getEntry(KEY)];
+    const [writes, entry] = [this.#writes, await records.getEntry(RECOUNT)];
     if (entry === undefined) return;
     await this.#store.flush();
     if (this.isMoving || this.needsCount) return;
-    if ((await records.delete(KEY, { ifVersion: entry.version })) === 'removed') this.#writes -= writes;
+    if ((await records.delete(RECOUNT, { ifVersion: entry.version })) === 'removed') this.#writes -= writes;
   }
 }

@@ -2,8 +2,8 @@
  * The files of snapshots: in one folder, which no name can escape. A file is written under a temporary name,
  * synced, and renamed when it is complete, so the one that had the name before is there until then.
  */
-import { createReadStream } from 'node:fs';
-import { mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises';
+import { createReadStream, existsSync } from 'node:fs';
+import { link, mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 
 import { ArgumentRangeError, ArgumentTypeError, errorCode } from '@htkv/state';
@@ -35,14 +35,14 @@ export class SnapshotFiles {
   }
 
   /** Rejects with `NAMESPACES_SAVE_FAILED`; then a file that had the name before is as it was. */
-  async write(name: string, chunks: Iterable<Uint8Array>): Promise<void> {
+  async write(name: string, chunks: Iterable<Uint8Array> | AsyncIterable<Uint8Array>): Promise<void> {
     const path = this.pathOf(name);
     const unfinished = `${path}.${crypto.randomUUID()}${UNFINISHED}`;
     try {
       await mkdir(this.#required, { recursive: true, mode: 0o700 });
       const file = await open(unfinished, 'wx', 0o600);
       try {
-        for (const chunk of chunks) await file.writeFile(chunk);
+        for await (const chunk of chunks) await file.writeFile(chunk);
         await file.sync();
       } finally {
         await file.close();
@@ -53,6 +53,14 @@ export class SnapshotFiles {
       await rm(unfinished, { force: true }).catch(() => undefined);
       throw saveFailed(path, error);
     }
+  }
+
+  /** Keeps the file `name`, if there is one, under the name `target` too, unless that exists. */
+  async copyOnce(name: string, target: string): Promise<void> {
+    const [from, to] = [this.pathOf(name), this.pathOf(target)];
+    // Files are replaced and never changed, so a link is a copy.
+    if (existsSync(from) && !existsSync(to))
+      await link(from, to).catch(() => this.write(target, this.read(name)));
   }
 
   /** Rejects with `NAMESPACES_SNAPSHOT_NOT_FOUND`. */

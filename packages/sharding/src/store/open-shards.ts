@@ -19,12 +19,12 @@ export type OpenShard = (index: number) => Awaitable<KvStore>;
  * The system key in the first shard that holds the layout: the old and the new number of shards, which differ
  * while keys move, and the serial.
  */
-const LAYOUT = 'layout';
+export const LAYOUT = 'layout';
 /**
  * The system key in each shard that holds its identity: the id of the sharded store, the shard's index, and
  * for each time that it was added, the serial of the layout and its position in its commit order.
  */
-const IDENTITY = 'place';
+export const IDENTITY = 'place';
 
 const text = new TextDecoder();
 const bytes = new TextEncoder();
@@ -32,7 +32,7 @@ const bytes = new TextEncoder();
 export async function openShards(shards: Shards, open: OpenShard | undefined): Promise<LayoutBoard> {
   const first = shards.all[0];
   if (first === undefined) throw new ArgumentTypeError('expected at least one shard, got none');
-  const saved = await readNumbers(first);
+  const saved = readLayout(await first.records.get(LAYOUT));
   const layout = saved ?? Layout.of(shards.all.length, shards.all.length);
   await addShards(shards, layout.width, open);
   if (saved === undefined) {
@@ -123,8 +123,7 @@ export async function forgetBatches(
   for (const { records } of shards) await records.commit(deletes, { durability: 'memory' });
 }
 
-async function readNumbers(first: Shard): Promise<Layout | undefined> {
-  const record = await first.records.get(LAYOUT);
+export function readLayout(record: Uint8Array | undefined): Layout | undefined {
   if (record === undefined) return undefined;
   const [from = 0, to = from, serial = 0] = text
     .decode(firstForm(record, 'the layout of shards'))
@@ -178,7 +177,7 @@ interface ShardIdentity {
   readonly claims: readonly string[];
 }
 
-function readIdentity(record: Uint8Array | undefined): ShardIdentity | undefined {
+export function readIdentity(record: Uint8Array | undefined): ShardIdentity | undefined {
   if (record === undefined) return undefined;
   const [store, index, claims] = text.decode(firstForm(record, 'the identity of a shard')).split(' ');
   if (store === undefined || index === undefined) throw recordCorrupt('the identity of a shard');

@@ -3,7 +3,7 @@ import { globSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { SingleNodeEngine } from '@htkv/engine';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { TrialTier } from './trial-tier.ts';
 
@@ -34,4 +34,32 @@ test.for([
   expect((await store.tier.status()).values).toBe(count - 1);
   expect(store.tier.stats()).toMatchObject({ values: count - 1, failure: { code: 'STORAGE_CORRUPT' } });
   expect(await store.get('key 4')).toHaveLength(bytes);
+});
+
+test('no object is removed while damage may hide a key from the scan', async () => {
+  const trial = new TrialTier();
+  onTestFinished(() => trial.close());
+  const { engine } = trial;
+  await using store = await trial.open();
+  await store.put('key', 'value'.padEnd(5000));
+  await store.tier.migrate(0);
+  // As with an ordered index that lacks the key, which a check has found.
+  const finding = {
+    path: trial.directory,
+    offset: 0,
+    expected: '1 key',
+    actual: '0',
+    affectedKeys: 0,
+    foundBy: 'scrub',
+    foundAt: 0,
+  } as const;
+  const stats = engine.stats();
+  const heads = engine.heads.bind(engine);
+  const spies = [
+    vi.spyOn(engine, 'heads').mockImplementation(() => heads({ prefix: 'other' })),
+    vi.spyOn(engine, 'stats').mockReturnValue({ ...stats, damage: { findings: [finding] } }),
+  ];
+  await expect(store.tier.erase()).rejects.toMatchObject({ code: 'STORAGE_CORRUPT' });
+  for (const spy of spies) spy.mockRestore();
+  expect(await store.get('key')).toHaveLength(5000);
 });

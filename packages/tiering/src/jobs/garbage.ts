@@ -4,8 +4,10 @@
  * to it, `keepGarbageMs` after the first such scan. So it is safe after a crash, a rollback on a full device, or the restore
  * of a backup.
  */
+import { CodedError } from '@htkv/state';
+
 import { bytesInObject, HEADER_BYTES, TRAILER_BYTES } from '../format/object-format.ts';
-import { holdersOf } from '../local/holders.ts';
+import { enginesOf, holdersOf } from '../local/holders.ts';
 import type { ObjectRecord, ValueCount } from '../local/records.ts';
 import type { LostKeys } from '../base/lost-keys.ts';
 import { moveValues } from './mover.ts';
@@ -121,6 +123,8 @@ export class GarbageCollector {
     const context = this.#context;
     const { records, now } = context;
     const emptied = new Set(keepGarbageMs === undefined ? [] : smallObjects(context, objects, usage));
+    const doubt = doubtOfScan(context);
+    let isWithheld = false;
     let [objectsRemoved, bytesRemoved] = [0, 0];
     for (const [objectId, record] of objects) {
       const used = usage.used.get(objectId);
@@ -132,6 +136,7 @@ export class GarbageCollector {
         const isOverdue = staleSince !== undefined && now() - staleSince >= eraseWithinMs;
         if (isOverdue || used.bytes < USED_SHARE_MIN * capacity) emptied.add(objectId);
       } else if (!usage.isComplete) continue;
+      else if (doubt !== undefined) isWithheld = true;
       else if (keepGarbageMs !== undefined && record.state === 'there') {
         await records.set(objectId, { ...record, state: 'garbage', since: now() });
       } else if (keepGarbageMs === undefined || now() - record.since >= keepGarbageMs) {
@@ -149,6 +154,7 @@ export class GarbageCollector {
       for (const objectId of lost.added === lostBefore ? emptied : [])
         await records.set(objectId, { ...objects.get(objectId)!, state: 'garbage', since: now() });
     }
+    if (isWithheld) throw doubt!;
     return { objectsRemoved, bytesRemoved, objectsEmptied: emptied.size };
   }
 }
@@ -163,6 +169,22 @@ export async function adoptOrphans({ objects, records, now }: TierContext): Prom
     count += 1;
   }
   return count;
+}
+
+/**
+ * An error if an engine knows of damage that can hide a key from a scan without failing it: a record that may be the newest of
+ * its key, or an ordered index that lacks keys. The absence of a pointer then proves nothing.
+ */
+function doubtOfScan({ backend }: TierContext): Error | undefined {
+  const finding = enginesOf(backend.local)
+    .flatMap((engine) => engine.stats().damage?.findings ?? [])
+    .find(({ path, affectedKeys }) =>
+      /segment-\d+$/.test(path) ? affectedKeys !== 0 : !/(value|manifest|checkpoint)-\d+$/.test(path),
+    );
+  if (finding === undefined) return undefined;
+  const { path, offset } = finding;
+  const message = `no object is removed while ${path} is damaged, since a key may point to it; after a repair, verify the store`;
+  return new CodedError('STORAGE_CORRUPT', message, { details: { path, offset } });
 }
 
 /** Objects in use that are due to be merged: each run of the job writes one, however little has moved. */

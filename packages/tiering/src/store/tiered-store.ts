@@ -99,6 +99,11 @@ export class TieredStore extends TieredView {
     });
   }
 
+  /** @internal The store below the tier, whose damage a server reports. */
+  get below(): KvStore {
+    return this.#store;
+  }
+
   /** The system keys of a package. Those of namespaces are read through the tier, so their values can move too. */
   override system(name: string): KvStore {
     const keys = super.system(name);

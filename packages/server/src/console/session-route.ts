@@ -1,14 +1,11 @@
 /** `/console/session`: what the caller's token allows, so that the console offers only that. */
-import type { StorageManager } from '@htkv/namespaces';
-
+import type { ServerContext } from '../context/server-context.ts';
 import type { HttpServer } from '../http/schema-types.ts';
+import { findingsOf } from '../observation/store-damage.ts';
 
 /** `server` has to identify callers. The response is the `Session` of the page. */
-export function addSessionRoute(
-  server: HttpServer,
-  namespaces: StorageManager | undefined,
-  isNode: boolean,
-): void {
+export function addSessionRoute(server: HttpServer, context: ServerContext): void {
+  const { namespaces, cluster } = context;
   server.route({
     method: 'GET',
     url: '/console/session',
@@ -23,7 +20,8 @@ export function addSessionRoute(
         keyId: caller.keyId,
         scopes: caller.scopes,
         hasNamespaces: namespaces !== undefined,
-        isNode,
+        isNode: cluster !== undefined,
+        ...(findingsOf(context).length > 0 && { isDamaged: true }),
         grants: grants.filter(({ read }) => read.length > 0),
       });
     },

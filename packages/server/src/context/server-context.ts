@@ -1,5 +1,6 @@
 /** What the routes share. */
 import type { ClusterStore } from '@htkv/cluster';
+import type { StorageManager } from '@htkv/namespaces';
 import type { FastifyRequest } from 'fastify';
 
 import type { AccessControl } from '../access/access-control.ts';
@@ -15,6 +16,7 @@ export interface ServerContext {
   readonly store: ServedStore;
   /** Undefined unless the server is a node; then `store` reads its replica. */
   readonly cluster: ClusterStore | undefined;
+  readonly namespaces: StorageManager | undefined;
   readonly clock: Clock;
   readonly thread: ThreadPart;
   readonly tiers: TierCount;

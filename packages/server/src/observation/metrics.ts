@@ -1,6 +1,6 @@
 /** Figures for Prometheus: of the process, of requests in all threads, and of the store. */
 import type { ClusterStats, ClusterStore } from '@htkv/cluster';
-import type { SingleNodeEngine } from '@htkv/engine';
+import type { DamageFinding, EngineStats } from '@htkv/engine';
 import type { TierStats } from '@htkv/tiering';
 import { collectDefaultMetrics, Counter, Gauge, Registry } from '@prometheus-io/client';
 
@@ -9,8 +9,8 @@ import type { ServerContext } from '../context/server-context.ts';
 import { RequestDurations } from '../counts/request-durations.ts';
 import type { SharedCounts } from '../counts/shared-counts.ts';
 import type { ThreadPart } from '../counts/thread-part.ts';
+import { engineStatsOf, findingsOf } from './store-damage.ts';
 
-type EngineStats = ReturnType<SingleNodeEngine['stats']>;
 type Figure<Source> = readonly [name: string, help: string, value: (source: Source) => number];
 
 const OF_ENGINE: readonly Figure<EngineStats>[] = [
@@ -42,6 +42,23 @@ const OF_ENGINE: readonly Figure<EngineStats>[] = [
     'htkv_writable',
     '1 if the store takes writes',
     ({ readOnlyReason }) => (readOnlyReason === undefined ? 1 : 0),
+  ],
+];
+
+const OF_DAMAGE: readonly Figure<readonly DamageFinding[]>[] = [
+  ['htkv_damage_findings', 'Parts of files that are known to be damaged', ({ length }) => length],
+  [
+    'htkv_damaged_keys',
+    'Keys whose newest record is in one of those, as last counted',
+    (findings) => findings.reduce((sum, { affectedKeys = 0 }) => sum + affectedKeys, 0),
+  ],
+];
+
+const OF_SCRUBS: readonly Figure<readonly EngineStats[]>[] = [
+  [
+    'htkv_scrub_last_pass_timestamp_seconds',
+    'When the scrub last finished checking all files; 0 before that',
+    (engines) => Math.min(...engines.map(({ scrub }) => scrub.lastPass?.finishedAt ?? 0)) / 1000,
   ],
 ];
 
@@ -108,9 +125,16 @@ export class Metrics {
   readonly #registry = new Registry();
   readonly #store: ServedStore;
   readonly #cluster: ClusterStore | undefined;
+  readonly #namespaces: ServerContext['namespaces'];
   readonly #thread: ThreadPart;
 
-  constructor({ store, cluster, thread }: Pick<ServerContext, 'store' | 'cluster' | 'thread'>) {
+  constructor({
+    store,
+    cluster,
+    namespaces,
+    thread,
+  }: Pick<ServerContext, 'store' | 'cluster' | 'namespaces' | 'thread'>) {
+    this.#namespaces = namespaces;
     this.#store = store;
     this.#cluster = cluster;
     this.#thread = thread;
@@ -124,8 +148,12 @@ export class Metrics {
   async text(): Promise<string> {
     const { counts, durations, otherDurations } = this.#thread;
     this.#update(OF_SERVER, counts);
-    const stats = this.#store.stats?.();
-    if (stats !== undefined) this.#update(OF_ENGINE, stats);
+    const engines = engineStatsOf(this.#store);
+    if (this.#store.stats !== undefined) this.#update(OF_ENGINE, engines[0]!);
+    if (engines.length > 0) {
+      this.#update(OF_SCRUBS, engines);
+      this.#update(OF_DAMAGE, findingsOf({ store: this.#store, namespaces: this.#namespaces }, engines));
+    }
     if (this.#store.tier !== undefined) this.#update(OF_TIER, this.#store.tier.stats());
     if (this.#cluster !== undefined) this.#update(OF_NODE, this.#cluster.stats());
     const all = [await durations.figures(), ...(await otherDurations())];

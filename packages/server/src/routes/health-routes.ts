@@ -6,15 +6,18 @@ import { HttpFailure } from '../base/http-failure.ts';
 import type { ServedStore } from '../base/served-store.ts';
 import type { ServerContext } from '../context/server-context.ts';
 import type { HttpServer } from '../http/schema-types.ts';
+import { engineStatsOf, findingsOf } from '../observation/store-damage.ts';
 import { FailureSchema } from './route-schemas.ts';
 
 const HealthResponse = Type.Object(
   {
     status: Type.String({
-      description: '`healthy`, or `degraded` while the cold tier fails, or has lost a value.',
+      description:
+        '`healthy`, or `degraded` while a file is damaged, or the cold tier fails or has lost a value.',
     }),
     version: Type.String(),
-    tier: Type.Optional(Type.String({ description: 'The code of that failure.' })),
+    tier: Type.Optional(Type.String({ description: "The code of the tier's failure." })),
+    damage: Type.Optional(Type.Integer({ description: 'The number of findings, which `/stats` lists.' })),
   },
   { title: 'Health' },
 );
@@ -22,7 +25,12 @@ const tags = ['status'];
 
 export function addHealthRoutes(
   server: HttpServer,
-  { store, cluster, version }: Pick<ServerContext, 'store' | 'cluster' | 'version'>,
+  {
+    store,
+    cluster,
+    namespaces,
+    version,
+  }: Pick<ServerContext, 'namespaces' | 'store' | 'cluster' | 'version'>,
 ): void {
   server.route({
     method: 'GET',
@@ -50,13 +58,20 @@ export function addHealthRoutes(
         await store.has('');
         if (cluster !== undefined && isCutOff(cluster))
           throw new HttpFailure(503, 'SERVER_NOT_READY', CUT_OFF);
-        const reason = store.stats?.().readOnlyReason;
-        if (reason !== undefined && reason !== 'openedReadOnly')
+        const engines = engineStatsOf(store);
+        const reason = store.stats && engines[0]!.readOnlyReason;
+        if (reason === 'noSpace' || reason === 'poisoned')
           throw new HttpFailure(503, 'SERVER_NOT_READY', `the store takes no writes: ${reason}`);
         // Still 200: all servers share the bucket, and they serve everything else while it is down.
         const failure = store.tier === undefined ? await missingTier(store) : store.tier.stats().failure;
-        if (failure === undefined) return { status: 'healthy', version };
-        return { status: 'degraded', version, tier: failure.code ?? 'INTERNAL_ERROR' };
+        // Likewise: all other keys are served, and a restart mends nothing.
+        const damage = findingsOf({ store, namespaces }, engines).length;
+        return {
+          status: failure === undefined && damage === 0 ? 'healthy' : 'degraded',
+          version,
+          ...(failure !== undefined && { tier: failure.code ?? 'INTERNAL_ERROR' }),
+          ...(damage > 0 && { damage }),
+        };
       },
     });
   }

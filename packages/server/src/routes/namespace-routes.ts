@@ -1,6 +1,7 @@
 /** `/ns/<name>`: namespaces and their limits. Their data is below, at the same routes as that of the store. */
 import { errorCode } from '@htkv/engine';
 import type { NamespaceConfig, StorageManager } from '@htkv/namespaces';
+import type { FastifyBaseLogger } from 'fastify';
 import { Type } from 'typebox';
 
 import { SMALL_BYTES } from '../access/held-memory.ts';
@@ -30,6 +31,21 @@ const NamespaceAnswer = Type.Object(
   { title: 'Namespace' },
 );
 const Params = Type.Object({ namespace: Type.String() });
+const Unnamed = Type.Object(
+  {
+    id: Type.String(),
+    keyCount: Type.Integer(),
+    firstKeys: Type.Array(Type.String(), {
+      description: 'Up to ten, read as UTF-8, by which it can be recognised.',
+    }),
+  },
+  { title: 'UnnamedNamespace' },
+);
+const NamingBody = Type.Object(
+  { name: Type.String({ minLength: 1 }), ...LimitsBody.properties },
+  { title: 'NamespaceNaming' },
+);
+const IdParams = Type.Object({ id: Type.String() });
 const tags = ['namespaces'];
 const failures = { '4xx': FailureSchema };
 
@@ -107,6 +123,80 @@ export function addNamespaceRoutes(server: HttpServer, storage: StorageManager):
     handler: async (request, reply) => {
       const { namespace: name } = request.params;
       await storage.deleteNamespace(name);
+      return reply.code(204).send(undefined);
+    },
+  });
+
+  addUnnamedRoutes(server, storage);
+}
+
+/** Logs the namespaces that have no name. Nothing waits for it. */
+export function logUnnamed(storage: StorageManager, log: Pick<FastifyBaseLogger, 'warn'>): void {
+  const message =
+    'a namespace has no name; its keys are kept until it is named or deleted at /admin/unnamed-namespaces';
+  storage.listUnnamedNamespaces().then(
+    (unnamed) => {
+      for (const { id, keyCount } of unnamed) log.warn({ id, keyCount, code: 'NAMESPACES_UNNAMED' }, message);
+    },
+    // Opening the storage has warned of them, and the route reports the failure.
+    () => undefined,
+  );
+}
+
+function addUnnamedRoutes(server: HttpServer, storage: StorageManager): void {
+  server.route({
+    method: 'GET',
+    url: '/admin/unnamed-namespaces',
+    schema: {
+      operationId: 'listUnnamedNamespaces',
+      tags,
+      summary: 'List the namespaces whose names are lost or damaged',
+      needs: 'admin',
+      response: {
+        200: Type.Object({ namespaces: Type.Array(Unnamed) }, { title: 'UnnamedNamespaces' }),
+        ...failures,
+      },
+    },
+    handler: async () => ({
+      namespaces: (await storage.listUnnamedNamespaces()).map(({ id, keyCount, firstKeys }) => {
+        return { id, keyCount, firstKeys: firstKeys.map((key) => new TextDecoder().decode(key)) };
+      }),
+    }),
+  });
+
+  server.route({
+    method: 'PUT',
+    url: '/admin/unnamed-namespaces/:id',
+    bodyLimit: SMALL_BYTES,
+    schema: {
+      operationId: 'nameNamespace',
+      tags,
+      summary: 'Give an unnamed namespace a name and limits',
+      needs: 'admin',
+      params: IdParams,
+      body: NamingBody,
+      response: { 204: NoBody, ...failures },
+    },
+    handler: async ({ params, body: { name, ...given } }, reply) => {
+      await storage.nameNamespace(params.id, name, given);
+      return reply.code(204).send(undefined);
+    },
+  });
+
+  server.route({
+    method: 'DELETE',
+    url: '/admin/unnamed-namespaces/:id',
+    bodyLimit: SMALL_BYTES,
+    schema: {
+      operationId: 'deleteUnnamedNamespace',
+      tags,
+      summary: 'Delete the keys of an unnamed namespace',
+      needs: 'admin',
+      params: IdParams,
+      response: { 204: NoBody, ...failures },
+    },
+    handler: async ({ params }, reply) => {
+      await storage.deleteUnnamedNamespace(params.id);
       return reply.code(204).send(undefined);
     },
   });

@@ -1,4 +1,7 @@
 /** How much the store has, and where. */
+import { basename, dirname } from 'node:path';
+
+import type { DamageFinding, EngineStats } from '@htkv/engine';
 import type { TierStats } from '@htkv/tiering';
 import { Type } from 'typebox';
 
@@ -6,6 +9,7 @@ import { notSupported } from '../base/http-failure.ts';
 import type { ServerContext } from '../context/server-context.ts';
 import type { HttpServer } from '../http/schema-types.ts';
 import { Metrics } from '../observation/metrics.ts';
+import { engineStatsOf, findingsOf, isPart } from '../observation/store-damage.ts';
 import { FailureSchema } from './route-schemas.ts';
 
 const Time = Type.Optional(Type.Integer({ description: 'In milliseconds since the epoch.' }));
@@ -25,6 +29,18 @@ const TierFigures = Type.Object(
   },
   { title: 'TierStats', description: 'Absent without a cold tier.' },
 );
+const Finding = Type.Object(
+  {
+    file: Type.String({ description: 'Its name, after that of its directory.' }),
+    offset: Type.Integer(),
+    affected_keys: Type.Optional(
+      Type.Integer({ description: 'Absent until a whole check has counted them.' }),
+    ),
+    found_by: Type.String({ description: '`opening`, `scrub`, `verify`, `compaction` or `read`.' }),
+    found_at: Type.Integer({ description: 'In milliseconds since the epoch.' }),
+  },
+  { title: 'DamageFinding' },
+);
 const StatsResponse = Type.Object(
   {
     memory_entries: Type.Integer({
@@ -37,6 +53,9 @@ const StatsResponse = Type.Object(
     disk_usage_percent: Type.Number({ description: 'Of `DISK_MAX_SIZE_GB`.' }),
     migrations_completed: Type.Integer(),
     tier: Type.Optional(TierFigures),
+    damage: Type.Optional(
+      Type.Array(Finding, { description: 'Absent unless files are known to be damaged.' }),
+    ),
   },
   { title: 'Stats' },
 );
@@ -61,11 +80,15 @@ export function addStatsRoutes(server: HttpServer, context: ServerContext): void
     },
     handler: async ({ exchange }) => {
       exchange.caller.requireRole('read');
-      const stats = store.stats?.();
-      if (stats === undefined) throw notSupported('statistics');
-      const { size, logBytes, valueBytes } = stats;
-      const diskBytes = logBytes + valueBytes;
-      const residentBytes = stats.residentBytes + stats.readCache.bytes;
+      const engines = engineStatsOf(store);
+      if (engines.length === 0 || isPart(store)) throw notSupported('statistics');
+      const sum = (figure: (stats: EngineStats) => number): number =>
+        engines.reduce((total, stats) => total + figure(stats), 0);
+      const size = sum((stats) => stats.size);
+      const logBytes = sum((stats) => stats.logBytes);
+      const diskBytes = logBytes + sum((stats) => stats.valueBytes);
+      const residentBytes = sum((stats) => stats.residentBytes + stats.readCache.bytes);
+      const findings = findingsOf(context, engines);
       const residentShare = logBytes === 0 ? 0 : Math.min(1, residentBytes / logBytes);
       return {
         memory_entries: Math.round(size * residentShare),
@@ -76,6 +99,7 @@ export function addStatsRoutes(server: HttpServer, context: ServerContext): void
         disk_usage_percent: (diskBytes / diskBytesMax) * 100,
         migrations_completed: store.tier?.moved.values ?? 0,
         ...(store.tier !== undefined && { tier: figuresOf(store.tier.stats()) }),
+        ...(findings.length > 0 && { damage: findings.map(shownFinding) }),
       };
     },
   });
@@ -95,6 +119,23 @@ export function addStatsRoutes(server: HttpServer, context: ServerContext): void
       return reply.type(metrics.contentType).send(await metrics.text());
     },
   });
+}
+
+/** Whole paths are only for the log. */
+function shownFinding({
+  path,
+  offset,
+  affectedKeys,
+  foundBy,
+  foundAt,
+}: DamageFinding): Type.Static<typeof Finding> {
+  return {
+    file: `${basename(dirname(path))}/${basename(path)}`,
+    offset,
+    ...(affectedKeys !== undefined && { affected_keys: affectedKeys }),
+    found_by: foundBy,
+    found_at: foundAt,
+  };
 }
 
 /** The message of a failure may name accounts of the provider, so only administrators get it. */

@@ -96,6 +96,7 @@ export async function addGuardedRoutes(
   const context: ServerContext = {
     store,
     cluster,
+    namespaces,
     clock: cluster ?? Date,
     thread,
     version,
@@ -139,7 +140,7 @@ export async function addGuardedRoutes(
   // The main thread handles the remaining routes.
   if (thread.handOn !== undefined) return;
   addStatsRoutes(server, context);
-  addSessionRoute(server, namespaces, cluster !== undefined);
+  addSessionRoute(server, context);
   addAdminRoutes(server, context);
   addTierRoutes(server, context);
   addBackupRoute(server, context);

@@ -22,8 +22,10 @@ import type { ThreadPart } from '../counts/thread-part.ts';
 import { reloadCertificate } from '../http/certificate-files.ts';
 import { openSockets, unusedConnections } from '../http/connections.ts';
 import type { HttpServer } from '../http/schema-types.ts';
+import { logDamage } from '../observation/store-damage.ts';
 import { logTier } from '../observation/tier-log.ts';
 import { addHealthRoutes } from '../routes/health-routes.ts';
+import { logUnnamed } from '../routes/namespace-routes.ts';
 import { describeRoutes } from './description.ts';
 import { addGuardedRoutes } from './guarded-routes.ts';
 import { createHttpServer, METHODS } from './http-server.ts';
@@ -51,7 +53,7 @@ export async function startServer(
   placeholder?: AsyncDisposable,
 ): Promise<ThreadServer> {
   const options = resolved(settings);
-  const { store, cluster, auth, isOpen = false, origins = [], tls } = options;
+  const { store, cluster, auth, namespaces, isOpen = false, origins = [], tls } = options;
   const { host = DEFAULT_HOST, port = DEFAULT_PORT, version = PACKAGE_VERSION } = options;
   const limits: CheckedLimits = { ...DEFAULT_LIMITS, ...given(options.limits ?? {}) };
   const access = new AccessControl({ store, cluster, auth, isOpen, origins, counts: thread.counts });
@@ -66,7 +68,9 @@ export async function startServer(
   if (origins.length > 0) {
     await server.register(cors, { origin: [...origins], methods: [...METHODS], exposedHeaders: '*' });
   }
-  await server.register(async (scope) => addHealthRoutes(scope as HttpServer, { store, cluster, version }));
+  await server.register(async (scope) =>
+    addHealthRoutes(scope as HttpServer, { store, cluster, namespaces, version }),
+  );
   await server.register(async (scope) => addConsoleRoutes(scope as HttpServer));
   await server.register(async (scope) =>
     addGuardedRoutes(scope as HttpServer, options, access, limits, thread),
@@ -79,6 +83,8 @@ export async function startServer(
   // Only the main thread runs jobs.
   if (store.tier !== undefined && thread.handOn === undefined)
     server.server.once('close', logTier(store.tier, server.log));
+  if (thread.handOn === undefined) server.server.once('close', logDamage(options, server.log));
+  if (namespaces !== undefined) logUnnamed(namespaces, server.log);
   if (cluster !== undefined && !isOpen && !access.isClosed)
     server.server.once('close', closeAtFirstKey(cluster, access, since));
 

@@ -19,12 +19,17 @@ interface Tab {
 
 const nav = element('nav');
 const account = element('div', { className: 'account' });
+const damage = element(
+  'a',
+  { className: 'danger', href: '#statistics', hidden: true },
+  'The store is damaged',
+);
 const main = element('main');
 /** Ends what the present view does in the background. */
 let shown = new AbortController();
 
 function start(): void {
-  const header = element('header', {}, element('h1', {}, 'Hightower KV'), nav, account);
+  const header = element('header', {}, element('h1', {}, 'Hightower KV'), nav, damage, account);
   document.body.replaceChildren(header, main, notices);
   addEventListener('hashchange', () => void show());
   // Drafts are kept, so that they can be saved with another token.
@@ -55,6 +60,7 @@ async function show(): Promise<void> {
       ),
     );
     showAccount(session);
+    damage.hidden = session.isDamaged !== true;
     const view = await chosen.view();
     if (!signal.aborted) main.replaceChildren(view);
   } catch (error) {
@@ -122,6 +128,7 @@ function showSignIn(problem: string): void {
   setToken(undefined);
   nav.replaceChildren();
   account.replaceChildren();
+  damage.hidden = true;
   main.replaceChildren(signInView(problem, () => void show()));
 }
 

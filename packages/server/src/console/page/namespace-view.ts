@@ -1,7 +1,7 @@
 /** The namespaces with their sizes and limits. Administrators make and delete them here. */
 import { button, element, isConfirmed, labelled, shownBytes, shownCount, table } from './elements.ts';
 import type { KeySpace } from './key-space.ts';
-import { askJson } from './server.ts';
+import { askJson, hasStatus } from './server.ts';
 
 interface Namespace {
   readonly keyCount: number;
@@ -10,6 +10,14 @@ interface Namespace {
   readonly maxKeys: number;
   readonly maxValueSize: number;
 }
+
+interface Unnamed {
+  readonly id: string;
+  readonly keyCount: number;
+  readonly firstKeys: readonly string[];
+}
+
+const UNNAMED = 'admin/unnamed-namespaces';
 
 /** `onChange` shows the view again. */
 export async function namespaceView(
@@ -26,7 +34,47 @@ export async function namespaceView(
     rows.childElementCount === 0
       ? element('p', { className: 'quiet' }, 'No namespaces.')
       : table(['Name', 'Keys', 'Size', 'Most keys', 'Largest value', ''], rows);
-  return element('section', {}, list, ...(isAdmin ? [namespaceForm(onChange)] : []));
+  if (!isAdmin) return element('section', {}, list);
+  const { namespaces: unnamed } = await askJson<{ namespaces: Unnamed[] }>(UNNAMED);
+  return element(
+    'section',
+    {},
+    list,
+    namespaceForm(onChange),
+    ...unnamed.map((each) => unnamedForm(each, onChange)),
+  );
+}
+
+function unnamedForm({ id, keyCount, firstKeys }: Unnamed, onChange: () => Promise<void>): HTMLElement {
+  const path = `${UNNAMED}/${encodeURIComponent(id)}`;
+  const name = element('input', { required: true, spellcheck: false });
+  const giveName = async (): Promise<void> => {
+    if (name.value === '') throw new RangeError('The namespace needs a name.');
+    await askJson(path, 'PUT', { name: name.value });
+    await onChange();
+  };
+  const remove = async (): Promise<void> => {
+    if (!(await isConfirmed(`Delete this namespace with its ${shownCount(keyCount)} for good?`, 'Delete')))
+      return;
+    await askJson(path, 'DELETE');
+    await onChange();
+  };
+  return element(
+    'form',
+    { ariaLabel: `Unnamed namespace ${id}`, onsubmit: () => false },
+    element(
+      'p',
+      { className: 'danger' },
+      `A namespace with ${shownCount(keyCount)} has lost its name. It begins with: ${firstKeys.join(', ')}`,
+    ),
+    element(
+      'div',
+      { className: 'row' },
+      labelled('New name', name),
+      button('Name it', giveName),
+      button('Delete', remove, { className: 'danger' }),
+    ),
+  );
 }
 
 async function namespaceRow(
@@ -42,13 +90,21 @@ async function namespaceRow(
     await onChange();
   };
   // A token for a prefix may not ask about the whole namespace.
-  const figures = space.mayRead('') ? figuresOf(await askJson<Namespace>(pathOf(name))) : ['', '', '', ''];
+  const figures = space.mayRead('')
+    ? await askJson<Namespace>(pathOf(name)).then(figuresOf, unreadable)
+    : ['', '', '', ''];
   const cells = [
     element('a', { href: space.linkTo() }, name),
     ...figures,
     isAdmin ? button('Delete', remove, { className: 'danger' }) : '',
   ];
   return element('tr', {}, ...cells.map((cell) => element('td', {}, cell)));
+}
+
+/** A namespace with damaged records must not hide the others. */
+function unreadable(error: unknown): string[] {
+  if (!hasStatus(error, 500)) throw error;
+  return ['cannot be read', '', '', ''];
 }
 
 function figuresOf({ keyCount, totalSize, maxKeys, maxValueSize }: Namespace): string[] {

@@ -14,6 +14,8 @@ export interface Session {
   readonly hasNamespaces: boolean;
   /** Whether the server is a node of a cluster. */
   readonly isNode: boolean;
+  /** Present if files of the store are known to be damaged. */
+  readonly isDamaged?: true;
   readonly grants: readonly Grant[];
 }
 

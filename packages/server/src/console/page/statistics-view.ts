@@ -1,7 +1,7 @@
 /** Figures of requests and of the store, and how they change while the page is open. */
 import type Plot from 'uplot';
 
-import { element, shownBytes } from './elements.ts';
+import { element, shownBytes, table } from './elements.ts';
 import { keepUpdated } from './keep-updated.ts';
 import {
   requestsBetween,
@@ -20,6 +20,15 @@ interface StoreFigures {
   readonly memory_size_bytes: number;
   readonly memory_hit_rate: number;
   readonly tier?: TierFigures;
+  readonly damage?: readonly Finding[];
+}
+
+interface Finding {
+  readonly file: string;
+  readonly offset: number;
+  readonly affected_keys?: number;
+  readonly found_by: string;
+  readonly found_at: number;
 }
 
 interface TierFigures {
@@ -89,6 +98,7 @@ export function statisticsView(signal: AbortSignal): HTMLElement {
   const panels = PLOTTED.map((plotted) => new Panel(plotted));
   const grid = element('div', { className: 'panels' }, ...panels.map(({ root }) => root));
   const tierState = element('p', { role: 'status', ariaLabel: 'Cold tier', hidden: true });
+  const damage = element('div', { role: 'region', ariaLabel: 'Damage', hidden: true });
   let before: { readonly time: number; readonly totals: RequestTotals } | undefined;
   const update = async (): Promise<void> => {
     const store = await askJson<StoreFigures>('stats');
@@ -96,6 +106,7 @@ export function statisticsView(signal: AbortSignal): HTMLElement {
     const time = Date.now() / 1000;
     const requests = before && requestsBetween(before.totals, totals, time - before.time);
     before = { time, totals };
+    showDamage(damage, store.damage ?? []);
     if (store.tier !== undefined) {
       if (panels.length === PLOTTED.length) {
         panels.push(new Panel(IN_BUCKET));
@@ -107,7 +118,27 @@ export function statisticsView(signal: AbortSignal): HTMLElement {
   };
   const state = element('p', { className: 'quiet', role: 'status' });
   void keepUpdated(update, state, INTERVAL_MS, signal);
-  return element('section', {}, state, tierState, grid);
+  return element('section', {}, state, damage, tierState, grid);
+}
+
+function showDamage(region: HTMLElement, findings: readonly Finding[]): void {
+  const rows = findings.map(({ file, offset, affected_keys: keys, found_by: by, found_at: at }) => {
+    const cells = [
+      file,
+      String(offset),
+      keys?.toLocaleString() ?? 'not counted yet',
+      by,
+      new Date(at).toLocaleString(),
+    ];
+    return element('tr', {}, ...cells.map((cell) => element('td', {}, cell)));
+  });
+  const list = table(
+    ['Damaged file', 'At byte', 'Keys affected', 'Found by', 'Found'],
+    element('tbody', {}, ...rows),
+  );
+  // Replacing it would end a selection.
+  if (region.textContent !== list.textContent) region.replaceChildren(list);
+  region.hidden = findings.length === 0;
 }
 
 function showTier(state: HTMLElement, { last_success_at: at, failures, failure }: TierFigures): void {

@@ -1,0 +1,78 @@
+/** The damage that the engines below a server know of, for its health, its figures and its log. */
+import type { DamageFinding, EngineStats } from '@htkv/engine';
+import type { FastifyBaseLogger } from 'fastify';
+
+import type { ResolvedOptions } from '../base/server-options.ts';
+
+type Served = Pick<ResolvedOptions, 'store' | 'namespaces'>;
+
+/** The members by which stores lead to those below them. Two copies of a package may be installed, so no `instanceof`. */
+interface Layer {
+  readonly stats?: () => Partial<EngineStats>;
+  readonly getHeld?: unknown;
+  /** Of a tier, a prefixed view, a cluster, shards, and a folder of namespaces. */
+  readonly below?: Layer;
+  readonly whole?: { readonly store: Layer };
+  readonly replica?: Layer;
+  readonly shards?: readonly Layer[];
+  readonly engines?: readonly Layer[];
+}
+
+const INTERVAL_MS = 1000;
+
+/** The statistics of each engine of this process that has keys of `store`. */
+export function engineStatsOf(store: Served['store']): EngineStats[] {
+  return store.stats === undefined ? statsBelow(store) : [store.stats()];
+}
+
+/** Whether the figures of those engines are not those of `store`: they have other keys too, or it has keys elsewhere. */
+export function isPart(store: object): boolean {
+  const { stats, whole } = store as Layer;
+  if (stats !== undefined) return false;
+  return (
+    whole !== undefined || layersBelow(store).some((layer) => isPart(layer) || enginesOf(layer).length === 0)
+  );
+}
+
+/** `ofStore` spares a caller that has the result of {@link engineStatsOf} another call. */
+export function findingsOf(
+  { store, namespaces }: Served,
+  ofStore: readonly EngineStats[] = engineStatsOf(store),
+): DamageFinding[] {
+  return [...ofStore, ...statsBelow(namespaces ?? {})].flatMap(({ damage }) => damage?.findings ?? []);
+}
+
+/** Logs each finding once, and returns a function that stops that. */
+export function logDamage(served: Served, log: Pick<FastifyBaseLogger, 'error' | 'info'>): () => void {
+  let logged = new Set<string>();
+  const look = (): void => {
+    let findings: Map<string, DamageFinding>;
+    try {
+      findings = new Map(findingsOf(served).map((finding) => [`${finding.offset} ${finding.path}`, finding]));
+    } catch {
+      // The store was closed before the server, which every request reports.
+      return;
+    }
+    for (const [name, finding] of findings)
+      if (!logged.has(name))
+        log.error({ ...finding, code: 'STORAGE_CORRUPT' }, 'a file of the store is damaged');
+    if (logged.size > 0 && findings.size === 0) log.info('the store has no known damage any more');
+    logged = new Set(findings.keys());
+  };
+  look();
+  const timer = setInterval(look, INTERVAL_MS).unref();
+  return () => clearInterval(timer);
+}
+
+function statsBelow(layer: object): EngineStats[] {
+  return Array.from(new Set(enginesOf(layer)), (engine) => engine.stats!() as EngineStats);
+}
+
+function enginesOf(layer: Layer): Layer[] {
+  if (layer.getHeld !== undefined && layer.stats !== undefined) return [layer];
+  return layersBelow(layer).flatMap(enginesOf);
+}
+
+function layersBelow({ below, whole, replica, shards, engines }: Layer): Layer[] {
+  return [below ?? whole?.store ?? replica ?? shards ?? engines ?? []].flat();
+}

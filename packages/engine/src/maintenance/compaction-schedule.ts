@@ -100,6 +100,10 @@ export class CompactionSchedule {
     return pass;
   }
 
+  get isTimely(): boolean {
+    return this.#isTimely;
+  }
+
   /** Whether a caller waits for a pass. */
   get isAwaited(): boolean {
     return this.#awaited > 0;

@@ -131,7 +131,7 @@ export class Maintenance {
       onEnded: () => this.damage.dropRemoved(),
       mustWait: () => this.checkpointer.isDisturbed,
     });
-    this.space = new SpaceWatch(store, tasks, this.compaction);
+    this.space = new SpaceWatch(store, environment, tasks, this.compaction);
     committer.onFailure = () => this.space.afterFailure();
   }
 
@@ -156,6 +156,7 @@ export class Maintenance {
   afterWrites(count: number, isBatch: boolean): void {
     if (isBatch) this.compaction.afterBatch();
     this.compaction.afterWrites();
+    this.space.afterWrites();
     this.checkpointer.afterWrites(count);
     this.#presence.start(PRESENCE_MS);
     if (this.#isOrdered) this.#ordering.start(ORDERING_MS);

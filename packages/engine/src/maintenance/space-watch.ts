@@ -1,10 +1,12 @@
 /**
  * Handles a full device: keeps a reserve file (the ballast), and when writes are refused for lack of space,
  * compacts and retries until they succeed. Every thread whose write has hit a full device does so. A store
- * that is short of segments or of cells of the index is compacted too.
+ * that is short of space, of segments or of cells of the index is compacted too.
  */
 import type { LogStore } from '@htkv/storage';
+import { shortageOf } from '@htkv/storage/internal';
 
+import type { Environment } from '../base/environment.ts';
 import type { BackgroundTask, BackgroundTasks, Rest } from './background-tasks.ts';
 import type { CompactionSchedule } from './compaction-schedule.ts';
 
@@ -17,6 +19,10 @@ const CHECK_MS = 5_000;
 const RECOVER_MS = 1_000;
 /** Time between two slices of a growing ballast: commits wait for its sync, too. */
 const GROW_MS = 100;
+/** How long after a write the free space is compared with the garbage. */
+const SHORTAGE_MS = 250;
+/** On a device that is short of space, a pass runs once the new garbage is this share of the free space. */
+const GAIN_SHARE = 1 / 8;
 
 export class SpaceWatch {
   readonly #store: LogStore;
@@ -25,20 +31,38 @@ export class SpaceWatch {
   readonly #checking: BackgroundTask;
   readonly #recovering: BackgroundTask;
   readonly #growing: BackgroundTask;
+  readonly #relieving: BackgroundTask;
+  readonly #environment: Environment;
+  /** A shortage counts for a while after it was seen, so that a series of deletes is freed whole. */
+  #shortUntil = Number.NEGATIVE_INFINITY;
+  /** The garbage that the last pass for a shortage could not free. That of values is unknown before the first. */
+  #garbageLeft = Number.NEGATIVE_INFINITY;
 
-  constructor(store: LogStore, tasks: BackgroundTasks, compaction: CompactionSchedule) {
+  constructor(
+    store: LogStore,
+    environment: Environment,
+    tasks: BackgroundTasks,
+    compaction: CompactionSchedule,
+  ) {
     this.#store = store;
     this.#compaction = compaction;
     this.#tasks = tasks;
     this.#checking = tasks.add('look for space', () => this.#check());
     this.#recovering = tasks.add('making room', () => this.#recover());
     this.#growing = tasks.add('ballast', () => this.#grow());
+    this.#relieving = tasks.add('compaction', () => this.#relieve());
+    this.#environment = environment;
   }
 
   /** Must be called by the thread that opened the store. */
   start(): void {
     this.grow();
+    this.afterWrites();
     this.#checking.start(CHECK_MS);
+  }
+
+  afterWrites(): void {
+    if (this.#compaction.isTimely) this.#relieving.start(SHORTAGE_MS);
   }
 
   /** Grows the ballast to the size that the log calls for. */
@@ -53,10 +77,29 @@ export class SpaceWatch {
 
   #check(): Rest {
     this.afterFailure();
+    // Other programs fill the device too.
+    this.afterWrites();
     this.grow();
     const store = this.#store;
     if (store.withLock(() => store.compactor.isAtLimit)) this.#compaction.freeSpace();
     return CHECK_MS;
+  }
+
+  /** Frees space before a write is refused. */
+  #relieve(): Rest | Promise<Rest> {
+    const store = this.#store;
+    if (!this.#tasks.canWrite || store.space.isOut) return undefined;
+    const { isShort, spareBytes, garbageBytes } = store.withLock(() => shortageOf(store.space));
+    const now = this.#environment.monotonicTime();
+    if (isShort) this.#shortUntil = now + CHECK_MS;
+    this.#garbageLeft = Math.min(this.#garbageLeft, garbageBytes);
+    if (now > this.#shortUntil || garbageBytes - this.#garbageLeft <= GAIN_SHARE * spareBytes)
+      return undefined;
+    if (!store.withLock(() => store.compactor.canFree)) return undefined;
+    return this.#compaction.runNow().then(({ bytesReclaimed }) => {
+      this.#garbageLeft = Math.max(0, garbageBytes - bytesReclaimed);
+      return SHORTAGE_MS;
+    });
   }
 
   /** Frees space until writes are accepted again. */

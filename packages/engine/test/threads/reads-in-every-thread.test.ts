@@ -2,6 +2,9 @@
  * Proves that every thread reads the same store: ranges, counts, values of every size, expiry times and what was read back
  * from the disk, whichever thread wrote it, and while others write.
  */
+import { globSync, truncateSync } from 'node:fs';
+import { join } from 'node:path';
+
 import { systemTime, until } from '@htkv/development/real-time';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 
@@ -161,4 +164,21 @@ test('an expiry time that one thread sets has come for all', async () => {
     true,
   ]);
   expect(await one!.run((engine) => engine.size, undefined)).toBe(sizeBefore + 1);
+});
+
+test('damage that one thread reads is known to all, until another has removed it', async () => {
+  const [one, two] = shared.threads;
+  await shared.engine.put('damaged', new Uint8Array(2 ** 20));
+  const path = globSync(join(shared.directory, 'store/value-*')).sort().at(-1)!;
+  truncateSync(path, 1000);
+  const read = one!.run((engine) => {
+    process.removeAllListeners('warning');
+    return engine.get('damaged');
+  }, undefined);
+  await expect(read).rejects.toThrow('is damaged');
+  expect(shared.engine.stats().damage).toMatchObject({ findings: [{ path, foundBy: 'read' }] });
+  expect(await two!.run((engine) => engine.stats().damage, undefined)).toEqual(shared.engine.stats().damage);
+  await shared.engine.delete('damaged');
+  await shared.engine.runCompactionNow();
+  expect(await one!.run((engine) => engine.stats().damage, undefined)).toEqual({ findings: [] });
 });

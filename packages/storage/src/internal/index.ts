@@ -16,3 +16,4 @@ export type { WrittenFile } from '../fs/node-new-file.ts';
 export { StoreCensus } from '../store/store-census.ts';
 export type { KeyCount } from '../store/store-census.ts';
 export { isWholeValueFile } from '../segment/value-files.ts';
+export { shortageOf } from '../space/store-space.ts';

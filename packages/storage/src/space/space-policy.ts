@@ -72,6 +72,9 @@ export function ballastFor(
   return spaceToEmpty(rounded, forFiles) + spaceForManifests(segments.length) + spaceForDeletions(logBytes);
 }
 
+/** A device is short of space if less than this many segments fit beside the ballast. */
+export const SHORT_SEGMENTS = 2;
+
 /**
  * Maximum length of segments: `most`, or on a device smaller than 64 times that, a power of two that is small
  * enough.

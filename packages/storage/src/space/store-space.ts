@@ -18,6 +18,7 @@
 import { errorCode } from '@htkv/base';
 
 import { isNoSpace, isNoSpaceFailure, stillFull } from '../base/failure.ts';
+import { UNIT_BYTES } from '../format/geometry.ts';
 import { bytesOfWrites, type WriteDraft } from '../format/stored-record.ts';
 import type { SegmentContext } from '../segment/segment-context.ts';
 import type { SegmentFigures } from '../segment/segment.ts';
@@ -28,6 +29,7 @@ import {
   BALLAST_FIRST_BYTES,
   ballastFor,
   roomForFiles,
+  SHORT_SEGMENTS,
   spaceForManifests,
   spaceToEmpty,
 } from './space-policy.ts';
@@ -143,8 +145,10 @@ export class StoreSpace {
     const held = Math.min(found, this.#wanted);
     if (hasFile && (held < found || held === 0)) this.#ballast.cut(held);
     this.#hold(held);
+    // The lock may have borrowed more than it took.
+    if (hasFile && this.#isBorrowed) this.retake();
     const first = Math.min(BALLAST_FIRST_BYTES, this.#wanted);
-    if (held < first) this.#extendTo(first);
+    if (this.#held < first) this.#extendTo(first);
   }
 
   /** Truncates a ballast that is far too large because the log got shorter. Never throws. */
@@ -296,7 +300,29 @@ export class StoreSpace {
    * it. Never throws.
    */
   retake(): void {
-    if (this.isGrowing && this.#free) this.#extendTo(Math.min(this.#wanted, this.#held + this.#free));
+    this.#hold(this.#fill(this.#held, this.#wanted));
+  }
+
+  /**
+   * @internal For closing on a full device: returns a step that gives the ballast the blocks of the released lock, which each
+   * restart would otherwise lose to other programs. Should the next writer have begun by then, only the size of its
+   * ballast can differ from what it has recorded.
+   */
+  retakeLater(): (() => void) | undefined {
+    if (!this.#isBorrowed) return undefined;
+    const [held, wanted] = [this.#held, this.#wanted];
+    return () => {
+      if (this.#ballast.size() === held) this.#fill(held, wanted);
+    };
+  }
+
+  /** @internal */
+  get shortage(): Shortage {
+    const { identity, segments, shared } = this.#context;
+    const spareBytes = Math.max(0, this.spareBytes);
+    const units = segments.inOrder.reduce((sum, { slot }) => sum + shared.garbage[slot]!, 0);
+    const garbageBytes = units * UNIT_BYTES + this.#control.get(Field.valueGarbageBytes);
+    return { isShort: spareBytes < SHORT_SEGMENTS * identity.maxSegmentSize, spareBytes, garbageBytes };
   }
 
   /**
@@ -321,6 +347,24 @@ export class StoreSpace {
     this.#ballast.cut(0);
     this.#hold(0);
     return true;
+  }
+
+  /** Whether the ballast lacks something, and the device has hardly more than that. */
+  get #isBorrowed(): boolean {
+    return this.isGrowing && this.#lacks(this.#wanted - this.#held + this.roomForFiles);
+  }
+
+  /** Extends a ballast of `from` bytes towards `wanted` as far as there is space, and returns its size. */
+  #fill(from: number, wanted: number): number {
+    let held = from;
+    for (let most = BALLAST_SLICE_BYTES; most >= BLOCK_BYTES && held < wanted;) {
+      const bytes = Math.min(most, wanted - held, this.#free ?? 0);
+      if (bytes === 0) break;
+      if (this.#attempt(() => this.#ballast.extend(held, bytes)) === 'done') held += bytes;
+      // A file system may need some of the free blocks for itself.
+      else most = bytes >>> 1;
+    }
+    return held;
   }
 
   #lacks(bytes: number): boolean {
@@ -419,6 +463,18 @@ export class StoreSpace {
       ballastFor(segments, this.#context.identity.maxSegmentSize, this.#filesBytes),
     );
   }
+}
+
+/** How close the device is to full, and how much compaction could free. */
+export interface Shortage {
+  readonly isShort: boolean;
+  readonly spareBytes: number;
+  readonly garbageBytes: number;
+}
+
+/** For the engine: the member is not part of the public types. The caller holds the writer lock. O(segments). */
+export function shortageOf(space: StoreSpace): Shortage {
+  return space.shortage;
 }
 
 /** Whether and since when writes are refused, and the state of the ballast. Sizes are in bytes. */

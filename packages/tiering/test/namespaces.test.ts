@@ -1,7 +1,7 @@
 /** Proves that values of namespaces move, and that namespaces and their backups work as before. */
 import { join } from 'node:path';
 
-import { errorCode, prefixed, SingleNodeEngine, type PortableSnapshot } from '@htkv/engine';
+import { errorCode, prefixed, restoreSnapshot, SingleNodeEngine, type PortableSnapshot } from '@htkv/engine';
 import { StorageManager } from '@htkv/namespaces';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 
@@ -72,6 +72,17 @@ test('after a crash a namespace is counted, and written as a store, without the 
   await shop.store.delete('b');
   expect(await shop.stats()).toEqual({ keyCount: 2, totalSize: 505 });
   expect(await shop.get('c').catch(errorCode)).toBe('TIERING_UNAVAILABLE');
+});
+
+test('a snapshot with values skips and names a lost one, on request', async () => {
+  await using store = await trial.open();
+  await store.put('lost', valueOf('lost'));
+  await store.tier.migrate(0);
+  await store.put('local', valueOf('local'));
+  trial.objects.objects.clear();
+  using snapshot = await store.takeFullSnapshot({ skipDamaged: true });
+  expect(await restoreSnapshot(snapshot, { put: () => undefined })).toMatchObject({ entries: 1 });
+  expect(snapshot.skipped).toEqual({ keys: [{ key: new TextEncoder().encode('lost') }], unnamed: 0 });
 });
 
 test.for(['pointers', 'values'])('a snapshot with their %s restores them', async (kind) => {

@@ -72,6 +72,7 @@ test('values that only another node keeps are read, exported, watched and backed
   await using restored = await SingleNodeEngine.open({ dataDir: freshDirectory(), memoryBudget: 2 ** 25 });
   await restored.installSnapshot((await fetch(`${b.url}/admin/backup`)).body!);
   expect(entries.map(([key]) => restored.getString(key))).toEqual(values);
+  expect((await fetch(`${b.url}/admin/backup?skipDamaged=true`)).status).toBe(400);
 });
 
 test('statistics, metrics and maintenance are those of the replica', async () => {

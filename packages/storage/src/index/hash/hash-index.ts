@@ -173,6 +173,8 @@ export class HashIndex {
 
   /** Whether the table has a cell with that hash and address. */
   holds(hash: number, address: number): boolean {
+    // A damaged record may have a marker as its hash, and a probe for that would never end.
+    if (hash === EMPTY || hash === FROZEN) return false;
     const probe = this.#probe;
     for (;;) {
       let found = probe.first(hash);

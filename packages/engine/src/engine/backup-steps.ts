@@ -1,7 +1,8 @@
-/** The steps of backups and restores that the command line needs beyond the public calls. */
+/** The steps of backups, restores and salvages that the command line needs beyond the public calls. */
 import type { SnapshotChunks } from '@htkv/state';
 
 import type { BackupContents } from '../portable-snapshot/backup-file.ts';
+import type { SalvageOptions, SalvageReport } from '../salvage/salvage-store.ts';
 import type { SingleNodeEngine } from './single-node-engine.ts';
 
 /** Installs a backup, also one that has skipped damaged keys: the caller mends what depended on those. */
@@ -21,4 +22,13 @@ export function repairOrder(engine: SingleNodeEngine): Promise<void> {
 export async function keysOutOfOrder(engine: SingleNodeEngine): Promise<number> {
   await engine.portable.repairOrder();
   return engine.portable.keysOutOfOrder();
+}
+
+/** Fills a new engine with what is left of the store in `dataDir`: the caller mends what depended on the losses. */
+export function salvageInto(
+  engine: SingleNodeEngine,
+  dataDir: string,
+  options: SalvageOptions = {},
+): Promise<SalvageReport> {
+  return engine.salvage(dataDir, options);
 }

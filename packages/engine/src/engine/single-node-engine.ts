@@ -42,6 +42,7 @@ import { runBackup, type BackupOptions, type BackupReport } from '../portable-sn
 import { PortableSnapshots, type PortableSnapshot } from '../portable-snapshot/portable-snapshots.ts';
 import type { SkipDamagedOption, TakeSnapshotOptions } from '../portable-snapshot/replaced-values.ts';
 import { LeakedSnapshots } from '../read/snapshot.ts';
+import { salvageStore, type SalvageOptions, type SalvageReport } from '../salvage/salvage-store.ts';
 import {
   entryOfCommands,
   entryOfCommits,
@@ -64,6 +65,7 @@ export class SingleNodeEngine
   readonly #store: LogStore;
   readonly #clock: Clock;
   readonly #lifetime: Lifetime;
+  readonly #counter: VersionCounter;
   readonly #writes: Writes;
   readonly #committer: Committer;
   readonly #portable: PortableSnapshots;
@@ -106,6 +108,7 @@ export class SingleNodeEngine
     this.#store = store;
     this.#clock = clock;
     this.#lifetime = lifetime;
+    this.#counter = counter;
     this.#writes = writes;
     this.#committer = committer;
     this.#leaks = leaks;
@@ -267,6 +270,17 @@ export class SingleNodeEngine
    */
   async backup(path: string, options: BackupOptions = {}): Promise<BackupReport> {
     return this.#lifetime.track(runBackup(path, options, (taken) => this.takeSnapshot(taken)));
+  }
+
+  /** @internal Fills this new engine with what is left of the store in `dataDir`. */
+  async salvage(dataDir: string, options: SalvageOptions): Promise<SalvageReport> {
+    const environment = this.#environment;
+    const { memoryBudget } = this.#config;
+    const config = checkConfig({ dataDir, memoryBudget, readOnly: true, tolerateDamage: true });
+    const source = { directory: dataDir, environment, open: () => openEngineStore(config, environment) };
+    const report = await this.#translated(() => salvageStore(source, this.#store, options));
+    this.#counter.observe(this.#store.progress.highestVersion);
+    return report;
   }
 
   /** @internal */

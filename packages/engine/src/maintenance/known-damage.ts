@@ -60,6 +60,12 @@ export class KnownDamage {
     this.#isReadOnly = isReadOnly;
     this.#shared = new SharedValue<DamageState>({ round: 0, entries: [] }, memory);
     this.#checks.onFailure = (error, during) => this.noteFailure(error, during);
+    this.#checks.onOmitted = (error) => {
+      // No call fails, so the warning is due even where a finding gives none.
+      const wasKnown = this.state.entries.some(({ finding }) => finding.path === error.details['path']);
+      this.noteFailure(error, 'read');
+      if (isReadOnly || wasKnown) environment.warn?.(error.message, error.code);
+    };
   }
 
   get stats(): DamageStats {

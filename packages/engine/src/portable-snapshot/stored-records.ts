@@ -69,7 +69,10 @@ export function ifOrdered<Result>(use: () => Result): Result | undefined {
   }
 }
 
-function* keysInOrder(store: StoredKeys): Generator<Uint8Array, void, undefined> {
+type KeyLists = Pick<LogStore, 'allKeys' | 'collectKeys'>;
+
+/** Deleted keys too. */
+export function* keysInOrder(store: KeyLists): Generator<Uint8Array, void, undefined> {
   let last: Uint8Array | undefined;
   for (;;) {
     const keys = keysAfter(store, last);
@@ -80,7 +83,7 @@ function* keysInOrder(store: StoredKeys): Generator<Uint8Array, void, undefined>
 }
 
 /** The next group of keys, or all that are left. */
-function keysAfter(store: StoredKeys, last: Uint8Array | undefined): readonly Uint8Array[] {
+function keysAfter(store: KeyLists, last: Uint8Array | undefined): readonly Uint8Array[] {
   const range = { lower: last, lowerInclusive: false, upper: undefined, upperInclusive: false };
   const group = ifOrdered(() => store.collectKeys(range, false, KEYS_PER_STEP));
   if (group !== undefined) return group;

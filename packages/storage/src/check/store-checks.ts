@@ -1,5 +1,5 @@
 /** What the owner of a store needs in order to keep track of its damage. Any thread may use it without the writer lock. */
-import { errorCode } from '@htkv/base';
+import { errorCode, type CodedError } from '@htkv/base';
 
 import { isDamage } from '../base/failure.ts';
 import type { IndexContext } from '../index/index-context.ts';
@@ -14,12 +14,14 @@ export class StoreChecks {
   readonly scrubFile: ScrubFile;
   /** Gets the errors with which this thread fails to read a record or a value. It must not read the store. */
   onFailure: ((error: unknown, during: 'read' | 'compaction') => void) | undefined;
+  /** Gets the first record of each segment that ranges omit, in a store that tolerates damage. No call fails over those. */
+  onOmitted: ((error: CodedError) => void) | undefined;
 
   constructor(context: IndexContext) {
     this.#context = context;
     this.scrubFile = new ScrubFile(context);
     context.reader.onFailure = (error) => this.onFailure?.(error, 'read');
-    context.walk.onOmitted = context.reader.onFailure;
+    context.walk.onOmitted = (error) => this.onOmitted?.(error);
   }
 
   /** Begins a check that reports each damage as it finds it, or resumes one, also of an earlier process. */

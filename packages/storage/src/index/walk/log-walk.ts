@@ -7,6 +7,8 @@
  * none, and each is verified by checksum. Of a damaged record only the key is used, if the hash index confirms it.
  * One whose key is lost could belong to any range: it ends the walk, unless the store tolerates damage.
  */
+import type { CodedError } from '@htkv/base';
+
 import { corrupt, withWayOn } from '../../base/failure.ts';
 import { nameRecord } from '../../format/damaged-item.ts';
 import { UNIT_BYTES } from '../../format/geometry.ts';
@@ -59,7 +61,7 @@ export class LogWalk {
   readonly #group: RecordGroup;
   #damagedKey: LookupKey | undefined;
   /** @internal Gets the first record of each segment that is omitted. */
-  onOmitted: ((error: unknown) => void) | undefined;
+  onOmitted: ((error: CodedError) => void) | undefined;
   #omittedIn = '';
 
   constructor(context: WalkContext) {

@@ -1,0 +1,70 @@
+/**
+ * Fills a new store with what is left of a damaged one. Records are appended in the order of the log, without deciding
+ * anything again: versions may have wrapped, or have started over after a deletion was forgotten.
+ */
+import type { LogStore, RecordWrite, SalvagedWrite } from '@htkv/storage';
+import { LogSalvage } from '@htkv/storage/internal';
+
+import type { Environment } from '../base/environment.ts';
+import { nameLosses, type NamedLosses } from './name-losses.ts';
+
+export interface SalvageOptions {
+  /** Called after every slice. What it throws ends the salvage, and leaves the new store incomplete. */
+  readonly onProgress?: (doneBytes: number, totalBytes: number, writes: number) => void | Promise<void>;
+}
+
+export interface SalvageReport extends NamedLosses {
+  readonly writes: number;
+  /** What is not as written, but has cost no acknowledged write. */
+  readonly notes: readonly string[];
+}
+
+export interface SalvageSource {
+  readonly directory: string;
+  readonly environment: Environment;
+  /** Opens it for reading, in spite of damage. */
+  readonly open: () => LogStore;
+}
+
+const SLICE_WRITES = 1024;
+const SLICE_BYTES = 1024 * 1024;
+
+/** Rejects with `STORAGE_NOT_EMPTY`, and with what surveying the source and writing throw. O(log). */
+export async function salvageStore(
+  { directory, environment, open }: SalvageSource,
+  target: LogStore,
+  { onProgress }: SalvageOptions,
+): Promise<SalvageReport> {
+  const salvage = new LogSalvage({ fileSystem: environment.fileSystem, directory });
+  const { filling } = target;
+  let [writes, sliceBytes] = [0, 0];
+  filling.begin();
+  for (const step of salvage.steps()) {
+    for (const write of step.writes) {
+      for (const record of recordsOf(write)) filling.apply([record]);
+      writes += 1;
+      sliceBytes += write.key.length + (write.value?.length ?? 0);
+      if (writes % SLICE_WRITES !== 0 && sliceBytes < SLICE_BYTES) continue;
+      sliceBytes = 0;
+      filling.write();
+      await new Promise<void>((resolve) => environment.soon(resolve));
+      await onProgress?.(step.doneBytes, step.totalBytes, writes);
+    }
+  }
+  filling.finish(salvage.position);
+  return { writes, notes: salvage.notes, ...nameLosses(salvage.ledger.losses, target, open) };
+}
+
+function recordsOf({
+  key,
+  value,
+  version,
+  timestamp,
+  expiresAt,
+  system,
+  copy,
+}: SalvagedWrite): RecordWrite[] {
+  if (value === undefined) return [{ type: 'delete', key, version, timestamp, system }];
+  const set = { type: 'set', key, value, version, timestamp, expiresAt, system } as const;
+  return copy === 'outside' ? [set, { ...set, move: 'outside' }] : [set];
+}

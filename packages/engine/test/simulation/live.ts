@@ -1,8 +1,10 @@
 /** Runs one life: steps that its seed chooses, and the checks after each. */
+import type { DirectoryImage } from '@htkv/development/damage';
 import { SeededRandom } from '@htkv/storage/testing';
 
 import { checkLogBound, rest } from './bounds.ts';
 import { checkContents, checkHealth, checkImage } from './checks.ts';
+import { damageCopies, imageOf } from './damaged-copies.ts';
 import { awaitPending, eventSteps } from './events.ts';
 import { Life } from './life.ts';
 import { profileOf, type KindOfLife } from './profile.ts';
@@ -16,6 +18,7 @@ export async function live(
   seed: string,
   met: Map<string, number>,
   kind: KindOfLife = 'usual',
+  ending: 'is cleared' | 'is damaged' = 'is cleared',
 ): Promise<void> {
   const random = new SeededRandom(seed);
   const life = new Life(random, profileOf(random, kind), met);
@@ -26,7 +29,10 @@ export async function live(
   try {
     await life.open();
     if (fillsSegments) await fill(life, taken);
-    while (taken.length < (fillsSegments ? STEPS / 3 : STEPS)) {
+    const count = fillsSegments ? STEPS / 3 : ending === 'is damaged' ? STEPS / 2 : STEPS;
+    let earlier: DirectoryImage | undefined;
+    while (taken.length < count) {
+      if (ending === 'is damaged' && taken.length > 0.8 * count) earlier ??= imageOf(life.machine.disk);
       const name = life.random.pick(choices);
       taken.push(name);
       await steps[name]!(life);
@@ -34,7 +40,7 @@ export async function live(
     }
     await awaitPending(life);
     await afterStep(life, taken);
-    await checkWayOut(life, taken);
+    await (earlier === undefined ? checkWayOut(life, taken) : damageCopies(life, earlier));
   } catch (error) {
     const context = `step ${taken.length} of ${JSON.stringify(life.profile)}, after ${taken.slice(-12).join(', ')}`;
     throw new Error(`${String(error)}; in ${context}`, { cause: error });

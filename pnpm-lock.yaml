@@ -417,7 +417,7 @@ importers:
         specifier: 'catalog:'
         version: 1.9.0
       '@htkv/auth':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../auth
       '@htkv/client':
         specifier: workspace:*
@@ -610,7 +610,7 @@ importers:
         specifier: 'catalog:'
         version: 9.9.5(supports-color@7.2.0)
       '@htkv/auth':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../auth
       '@htkv/client':
         specifier: workspace:*

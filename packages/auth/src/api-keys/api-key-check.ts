@@ -4,6 +4,7 @@
  */
 import { equalConstantTime } from '@htkv/crypto';
 
+import { mayBeOutdated } from '../base/auth-store.ts';
 import { change } from '../base/change.ts';
 import { isDue } from '../base/coarse-time.ts';
 import { parseToken, type ParsedToken } from '../base/identifier.ts';
@@ -98,6 +99,7 @@ export class ApiKeyCheck {
     const key = decodeApiKey(bytes, keyId);
     const secret = matching(key.secrets, mac, now);
     if (entry === undefined || secret === undefined || key.keyId !== keyId) return undefined;
+    if (mayBeOutdated(store, entry.version)) return undefined;
     // After a salvage a key can lack its index entry. No revocation of all its owner's keys would find it.
     if (store.get(ownedKey(key.ownerId, keyId)) === undefined) return undefined;
     if (this.#verified.size >= VERIFIED_MAX) this.#verified.clear();

@@ -3,11 +3,17 @@
  * batches. Any `KvEngine` has it; so does a reader combined with a `CommandSubmitter`, whose `submitBatch`
  * may go through a replicated log.
  */
-import type { KvEngine } from '@htkv/engine';
+import type { KvEngine, KvStore } from '@htkv/engine';
 
 import { wrongType } from './failure.ts';
 
 export type AuthStore = Pick<KvEngine, 'get' | 'getEntry' | 'getPrefix' | 'submitBatch'>;
+
+/** Whether damage may have hidden a later write of the record with that version, such as a revocation. */
+export function mayBeOutdated(store: AuthStore, version: number): boolean {
+  const { supports } = store as Partial<Pick<KvStore, 'supports'>>;
+  return version <= (supports?.uncertainUpToVersion ?? 0);
+}
 
 /** A node of a cluster. Records are read from its replica, which may lack the latest changes made at other nodes. */
 export interface ReplicatedAuthStore extends Pick<AuthStore, 'submitBatch'> {

@@ -42,7 +42,12 @@ export class StoredSecret {
       return false;
     } catch (error) {
       const code = errorCode(error);
-      if (code === 'AUTH_RECORD_CORRUPT' || code?.startsWith('CRYPTO_') === true) return true;
+      if (
+        code === 'AUTH_RECORD_CORRUPT' ||
+        code === 'STORAGE_CORRUPT' ||
+        code?.startsWith('CRYPTO_') === true
+      )
+        return true;
       throw error;
     }
   }

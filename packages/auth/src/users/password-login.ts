@@ -7,6 +7,7 @@ import { errorCode, type SingleInput } from '@htkv/engine';
 
 import { ownedKeyIds, revocation } from '../api-keys/owned-keys.ts';
 import { revokeDespiteFaults } from '../api-keys/revoke-despite-faults.ts';
+import { mayBeOutdated } from '../base/auth-store.ts';
 import { change } from '../base/change.ts';
 import { isDue } from '../base/coarse-time.ts';
 import { throttled } from '../base/failure.ts';
@@ -97,7 +98,7 @@ export class PasswordLogin {
         }
         const user = userByName(store, name);
         const isRight = await this.#isPasswordOf(user ?? decodeUser(decoy), password);
-        if (user === undefined || !isRight) {
+        if (user === undefined || !isRight || this.#mayBeOutdated(user)) {
           await throttle.recordFailure(tag, isKnown);
           emit('loginFailed', { userId: user?.userId, source });
           return undefined;
@@ -111,6 +112,11 @@ export class PasswordLogin {
         return user;
       },
     );
+  }
+
+  #mayBeOutdated({ userId }: StoredUser): boolean {
+    const { store } = this.#context;
+    return mayBeOutdated(store, store.getEntry(userKey(userId))?.version ?? Infinity);
   }
 
   async #isPasswordOf(user: StoredUser, password: Password): Promise<boolean> {

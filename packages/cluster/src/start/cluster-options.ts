@@ -23,6 +23,7 @@ const FIXED_CONFIG = [
   'follower',
   'wrapVersions',
   'readOnly',
+  'tolerateDamage',
   'createIfMissing',
   'errorIfExists',
 ] as const;

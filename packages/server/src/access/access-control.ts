@@ -4,7 +4,9 @@
  * everyone, who may read and write; or a token is needed.
  */
 import type { AuthService } from '@htkv/auth';
+import { mayHaveHadUsers } from '@htkv/auth/internal';
 import type { ClusterStore } from '@htkv/cluster';
+import { isDamage } from '@htkv/engine/internal';
 import type { FastifyRequest } from 'fastify';
 
 import { HttpFailure } from '../base/http-failure.ts';
@@ -63,6 +65,22 @@ export class AccessControl {
    */
   async hasSecret(): Promise<boolean> {
     return this.#options.store.has('auth/secret');
+  }
+
+  /**
+   * Whether the store has had users, even if damage has taken their records. Where nothing shows that, the master key does:
+   * a server with API keys does not start without one.
+   */
+  async hasHadUsers(): Promise<boolean> {
+    const { store, auth } = this.#options;
+    try {
+      if (await this.hasSecret()) return true;
+      const likelihood = await mayHaveHadUsers(store);
+      return likelihood === 'certainly' || (likelihood === 'perhaps' && auth !== undefined);
+    } catch (error) {
+      if (!isDamage(error)) throw error;
+      return true;
+    }
   }
 
   /** Whether this thread knows that requests need a token. */

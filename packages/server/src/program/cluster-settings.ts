@@ -1,7 +1,15 @@
 /** The variables that make the server a node of a cluster. */
 import type { ClusterOptions } from '@htkv/cluster';
 
-import { configFailure, contentOf, numberOf, scaled, wrong, type Environment } from './variables.ts';
+import {
+  choiceOf,
+  configFailure,
+  contentOf,
+  numberOf,
+  scaled,
+  wrong,
+  type Environment,
+} from './variables.ts';
 
 export type ClusterSettings = Pick<
   ClusterOptions,
@@ -79,12 +87,6 @@ export function unusedClusterVariables(
 
 function isLogServer(text: string): boolean {
   return /^(?:nats|tls):\/\/[^\s/@?#]+$/.test(text) && URL.canParse(text);
-}
-
-function choiceOf(env: Environment, name: string, choices: readonly string[]): string | undefined {
-  const text = env[name];
-  if (text === undefined || choices.includes(text)) return text;
-  throw wrong(name, `one of ${choices.join(', ')}`, text);
 }
 
 function nameOf(env: Environment, name: string): string | undefined {

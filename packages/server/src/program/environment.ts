@@ -11,7 +11,16 @@ import { bucketFrom, NO_BUCKET, TIER_VARIABLES } from '@htkv/tiering/internal';
 import type { LogLevel, ServerOptions } from '../base/server-options.ts';
 import type { TierSettings } from '../serve/open-tier.ts';
 import { clusterOf, unusedClusterVariables, type ClusterSettings } from './cluster-settings.ts';
-import { configFailure, contentOf, listOf, numberOf, scaled, wrong, type Environment } from './variables.ts';
+import {
+  choiceOf,
+  configFailure,
+  contentOf,
+  listOf,
+  numberOf,
+  scaled,
+  wrong,
+  type Environment,
+} from './variables.ts';
 
 export interface Settings {
   /** Undefined if everything stays on disk. */
@@ -53,6 +62,11 @@ export function settingsOf(environment: Environment, isInit = false): Settings {
   const cluster = clusterOf(env, isInit);
   if (cluster !== undefined && threads > 1)
     throw configFailure('expected HTTP_THREADS to be 1 with CLUSTER_SERVERS; start more nodes instead');
+  const tolerateDamage = choiceOf(env, 'TOLERATE_DAMAGE', ['true', 'false']) === 'true';
+  if (cluster !== undefined && tolerateDamage)
+    throw configFailure(
+      'expected TOLERATE_DAMAGE without CLUSTER_SERVERS; a damaged node refills an empty directory',
+    );
   return {
     tier,
     cluster,
@@ -65,6 +79,7 @@ export function settingsOf(environment: Environment, isInit = false): Settings {
       maxLogSize: diskBytesMax && Math.min(2 * diskBytesMax, LOG_BYTES_MAX),
       historyMs: scaled(numberOf(env, 'WATCH_HISTORY_SECONDS', 0, 1_000_000_000), 1000),
       historyBytes: scaled(numberOf(env, 'WATCH_HISTORY_MB', 0, 1024 * 1024), MIB),
+      ...(tolerateDamage && { tolerateDamage }),
     },
     server: {
       host: env['HTTP_HOST'],

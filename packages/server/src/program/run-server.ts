@@ -44,6 +44,7 @@ Environment:
   HTTP_PORT               port, 8080 unless given; 0 takes a free one
   HTTP_HOST               address to listen on, 127.0.0.1 unless given
   LOG_LEVEL               fatal, error, warn, info, debug, trace or silent; info unless given
+  TOLERATE_DAMAGE         true serves the undamaged keys of a damaged store
   CLUSTER_SERVERS         URLs of NATS servers, with commas: makes this server a node of a cluster
   S3_BUCKET               a bucket to which unused values move
   and more in docs/server.md, docs/buckets.md and docs/cluster.md
@@ -129,8 +130,10 @@ async function serve(
     probeBucket(served, warn);
     const namespaces = await StorageManager.open({ store: served });
     const options = { ...server, store: served, auth, namespaces };
+    // Threads cannot share a store that damage has made read-only.
+    if (count > 1 && !engine.supports.writes) warn('HTTP_THREADS has no effect while the store is read-only');
     const running =
-      count === 1 || program === undefined
+      count === 1 || !engine.supports.writes || program === undefined
         ? await serveStore(options)
         : await serveInThreads(options, { engine, tier, count, program, masterKey, warn });
     surroundings.stdout.write(`${store.dataDir} is served at ${running.url}\n`);

@@ -18,6 +18,12 @@ export function numberOf(env: Environment, name: string, least: number, most: nu
 }
 
 /** The items of a comma-separated variable. */
+export function choiceOf(env: Environment, name: string, choices: readonly string[]): string | undefined {
+  const text = env[name];
+  if (text === undefined || choices.includes(text)) return text;
+  throw wrong(name, `one of ${choices.join(', ')}`, text);
+}
+
 export function listOf(
   env: Environment,
   name: string,

@@ -4,6 +4,7 @@ import type { AddressInfo, Socket } from 'node:net';
 
 import cors from '@fastify/cors';
 import { CodedError } from '@htkv/engine';
+import { isDamage } from '@htkv/engine/internal';
 
 import { AccessControl } from '../access/access-control.ts';
 import { closeAtFirstKey } from '../access/first-key.ts';
@@ -126,7 +127,10 @@ async function requireSafe(
   host: string,
   { handOn }: ThreadPart,
 ): Promise<boolean> {
-  await auth?.check();
+  // With a damaged secret no token is accepted, and the finding says why.
+  await auth?.check().catch((error: unknown) => {
+    if (!isDamage(error)) throw error;
+  });
   // The main thread has already made these checks for all threads.
   if (handOn !== undefined) return false;
   const hasKeys = await access.hasKeys();
@@ -136,7 +140,7 @@ async function requireSafe(
   if (!hasKeys && !isOpen && !isLoopback(host)) {
     throw new CodedError('SERVER_CONFIG', `the store has no API key, so it is not served on ${host}`);
   }
-  const isLockedOut = !hasKeys && !isOpen && !trustsLocal && (await access.hasSecret());
+  const isLockedOut = !hasKeys && !isOpen && !trustsLocal && (await access.hasHadUsers());
   if (hasKeys || isLockedOut) access.close();
   return isLockedOut;
 }

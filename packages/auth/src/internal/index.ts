@@ -1,0 +1,1 @@
+export { endDoubtfulAccess, mayHaveHadUsers } from '../service/after-loss.ts';

@@ -10,6 +10,7 @@ import type { CommandContext } from '../context/command-context.ts';
 import { say } from '../context/say.ts';
 import { fillStore } from '../store/build-store.ts';
 import { logSizeOf, type LogSizeOption } from '../store/log-size.ts';
+import { mendAfterLoss } from '../store/mend-after-loss.ts';
 import { counted } from '../terminal/counted.ts';
 import { damageFound } from '../terminal/failure.ts';
 import { importEntries } from '../transfer/import-entries.ts';
@@ -76,6 +77,7 @@ async function restoreStore(
     const maxLogSize = logSizeOf(words, Math.max(logBytesMin, (await statedLogSize(start)) ?? 0));
     return await fillStore({ dataDir, maxLogSize }, signal, async (engine) => {
       const contents = await installBackup(engine, whole());
+      if (contents.skipped !== undefined) notes.push(...(await mendAfterLoss(engine, contents.skipped)));
       if (holdsSavedNamespaces(engine)) notes.push(SAVED_NAMESPACES);
       return contents;
     });

@@ -4,6 +4,7 @@
  */
 import type { Command } from 'commander';
 import type { CheckFinding, CheckStep, CheckTotals } from '@htkv/engine';
+import { publicKey } from '@htkv/engine/internal';
 
 import {
   addStoreCommand,
@@ -17,6 +18,8 @@ import { progressOf } from '../context/progress.ts';
 import { say } from '../context/say.ts';
 import { folderAt, type StoreFolder } from '../context/store-folder.ts';
 import { grouped, readableBytes } from '../print/plain-table.ts';
+import { jsonEntry } from '../print/json-entry.ts';
+import { shownKey } from '../terminal/lost-keys.ts';
 import { damageFound } from '../terminal/failure.ts';
 import { interruptible } from '../terminal/interruption.ts';
 import { jsonLine, withoutControls } from '../terminal/printable.ts';
@@ -65,7 +68,7 @@ async function runCheck(
       if (findings.length > 0) await progress.end();
       for (const finding of findings) {
         counts[finding.severity] += 1;
-        await stdout.write(words.json === true ? jsonLine(finding) : line(context, finding));
+        await stdout.write(words.json === true ? jsonLine(jsonOf(finding)) : line(context, finding));
       }
       await progress.at(doneBytes, totalBytes, `${readableBytes(doneBytes)} checked, ${path}`);
       await new Promise((resolve) => setImmediate(resolve));
@@ -98,9 +101,22 @@ function* checkFolder(
   return sum;
 }
 
-function line({ style }: CommandContext, { severity, path, offset, expected, actual }: CheckFinding): string {
+function line({ style }: CommandContext, finding: CheckFinding): string {
+  const { severity, path, offset, expected, actual, keys = [], unnamedRecords } = finding;
   const word = severity === 'damage' ? style.bad(severity) : style.dim(severity);
-  return `${word} ${withoutControls(path)} at byte ${offset}: expected ${expected}, found ${actual}\n`;
+  const count = unnamedRecords === Infinity ? 'an unknown number of' : `up to ${unnamedRecords}`;
+  return [
+    `${word} ${withoutControls(path)} at byte ${offset}: expected ${expected}, found ${actual}\n`,
+    ...keys.map((key) => `  key ${shownKey(publicKey(key))}\n`),
+    unnamedRecords === undefined ? '' : `  ${count} records whose keys cannot be read\n`,
+  ].join('');
+}
+
+function jsonOf(finding: CheckFinding): object {
+  const keys = finding.keys
+    ?.map(publicKey)
+    .map(({ key, system }) => ({ ...jsonEntry(key, undefined, 'utf8'), system }));
+  return { ...finding, keys };
 }
 
 async function printTotals(

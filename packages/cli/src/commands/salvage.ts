@@ -1,5 +1,6 @@
 /** `salvage`: copies what can still be read of a damaged store into a new one. The damaged store is not changed. */
-import type { CodedError, SalvagedWrite, SingleInput, SingleNodeEngine } from '@htkv/engine';
+import { CodedError, surveyFiles, type SingleNodeEngine } from '@htkv/engine';
+import { salvageInto, type SalvageLoss } from '@htkv/engine/internal';
 
 import {
   addCommand,
@@ -11,10 +12,14 @@ import {
 import { progressOf } from '../context/progress.ts';
 import { say } from '../context/say.ts';
 import { requireOneStore } from '../context/store-folder.ts';
+import { jsonEntry } from '../print/json-entry.ts';
 import { buildStore } from '../store/build-store.ts';
 import { logSizeFor, logSizeOf, logSizeOption, type LogSizeOption } from '../store/log-size.ts';
+import { mendAfterLoss } from '../store/mend-after-loss.ts';
+import { interrupted } from '../terminal/failure.ts';
 import { pathOf } from '../terminal/file-argument.ts';
 import { interruptible } from '../terminal/interruption.ts';
+import { shownKey } from '../terminal/lost-keys.ts';
 import { jsonLine, withoutControls } from '../terminal/printable.ts';
 
 interface SalvageCount {
@@ -23,8 +28,12 @@ interface SalvageCount {
   readonly losses: number;
 }
 
-const BATCH_WRITES = 1024;
-const BATCH_BYTES = 1024 * 1024;
+interface SalvageWords extends JsonOption, LogSizeOption {
+  readonly strict?: boolean;
+}
+
+const UNCERTAIN =
+  'writes of unknown keys are lost: keys that are not named may be missing, or have older values';
 const EXAMPLE = `htkvctl salvage ./kv-data ./kv-saved
 htkvctl check ./kv-saved`;
 
@@ -33,20 +42,21 @@ export const addSalvage: CommandDefinition = (program, context) => {
     .summary('save what is left of a damaged store')
     .description(
       'Fill a new store in DST with every write of the store in SRC that is still valid, with its version ' +
-        'and times. SRC is only read. What cannot be read is printed, with file and byte. A key whose ' +
-        'newest write is lost comes back as it was before, so look at what was lost. DST appears when it ' +
-        'is complete and checked.',
+        'and times. SRC is only read. What cannot be read is printed, with file, byte and keys. A key whose ' +
+        'newest write is lost comes back as it was before, so look at what was lost. API keys that a lost ' +
+        'write may have revoked are deleted. DST appears when it is complete and checked. Exit code 5 if nothing could be saved.',
     )
     .argument('<src>', 'directory of the damaged store')
     .argument('<dst>', 'directory that is empty or not there yet')
     .addOption(logSizeOption('that of SRC'))
+    .option('--strict', 'make no store, and exit with 5, if anything is lost')
     .addOption(jsonOption('one line of JSON for each loss, and one with the totals at the end'))
-    .action(async (sourceName: string, targetName: string, words: JsonOption & LogSizeOption) => {
+    .action(async (sourceName: string, targetName: string, words: SalvageWords) => {
       const source = requireOneStore(pathOf(sourceName, context.io.env));
-      const maxLogSize = logSizeOf(words, await logSizeIn(source));
+      const maxLogSize = logSizeOf(words, logSizeIn(source));
       const target = { dataDir: pathOf(targetName, context.io.env), maxLogSize };
       const count = await interruptible(context.io, (signal) =>
-        buildStore(target, signal, (engine) => salvageInto(context, engine, source, words, signal)),
+        buildStore(target, signal, (engine) => salvage(context, engine, source, words, signal)),
       );
       if (words.json === true) await context.stdout.writeJson(count);
       else {
@@ -57,82 +67,53 @@ export const addSalvage: CommandDefinition = (program, context) => {
 };
 
 /** The source store's log size: from its manifest, or from its segment sizes if the manifest is lost. */
-async function logSizeIn(directory: string): Promise<number> {
-  const { surveyFiles } = await import('@htkv/engine');
+function logSizeIn(directory: string): number {
   const { manifest, files } = surveyFiles(directory);
   return manifest === undefined
     ? files.reduce((sum, { kind, bytes }) => sum + (kind === 'segment' ? bytes : 0), 0)
     : logSizeFor(manifest);
 }
 
-async function salvageInto(
+/** Rejects with `CLI_DAMAGE_FOUND`, after printing the losses, if the result must not pass for a success. */
+async function salvage(
   context: CommandContext,
   engine: SingleNodeEngine,
   source: string,
-  words: JsonOption,
+  words: SalvageWords,
   signal: AbortSignal,
 ): Promise<SalvageCount> {
-  const { salvageWrites } = await import('@htkv/engine');
+  const { stdout, stderr } = context;
   const progress = progressOf(context);
-  let writes = 0;
-  let losses = 0;
-  const seen = { hasOutside: false };
-  try {
-    for (const step of salvageWrites(source)) {
-      writes += await putAll(engine, step.writes, signal, seen);
-      if (signal.aborted) break;
-      losses += step.losses.length;
-      if (step.losses.length > 0) await progress.end();
-      for (const loss of step.losses) await context.stdout.write(lossLine(loss, words));
-      await progress.at(step.doneBytes, step.totalBytes, `${writes} writes saved`);
+  const onProgress = async (doneBytes: number, totalBytes: number, saved: number): Promise<void> => {
+    if (signal.aborted) throw interrupted();
+    await progress.at(doneBytes, totalBytes, `${saved} writes saved`);
+  };
+  const { writes, losses, notes, ...doubt } = await salvageInto(engine, source, { onProgress }).finally(() =>
+    progress.end(),
+  );
+  for (const loss of losses) await stdout.write(words.json === true ? jsonLine(jsonOf(loss)) : linesOf(loss));
+  await stdout.flush();
+  for (const note of notes) await say(context, `note: ${withoutControls(note)}`);
+  if (losses.length > 0) {
+    if (writes === 0 || words.strict === true) {
+      const reason = writes === 0 ? 'nothing could be saved' : '--strict allows no loss';
+      throw new CodedError('CLI_DAMAGE_FOUND', `${reason}, so no store was made; ${losses.length} losses`);
     }
-  } finally {
-    await progress.end();
+    const keys = losses.flatMap((loss) => loss.keys.filter(({ fate }) => fate !== 'split'));
+    const warnings = await mendAfterLoss(engine, { keys, ...doubt });
+    if (doubt.uncertainUpToVersion !== undefined) warnings.unshift(UNCERTAIN);
+    for (const warning of warnings) await stderr.write(`warning: ${withoutControls(warning)}\n`);
   }
-  return { writes, entries: engine.size, losses };
+  return { writes, entries: engine.size, losses: losses.length };
 }
 
-async function putAll(
-  engine: SingleNodeEngine,
-  writes: Iterable<SalvagedWrite>,
-  signal: AbortSignal,
-  seen: { hasOutside: boolean },
-): Promise<number> {
-  let count = 0;
-  let batch: SingleInput[] = [];
-  let bytes = 0;
-  for (const write of writes) {
-    if (signal.aborted) break;
-    batch.push(commandFor(write));
-    if (write.copy === 'outside') seen.hasOutside = true;
-    if (seen.hasOutside) batch.push(...moveFor(write));
-    count += 1;
-    bytes += write.key.length + (write.value?.length ?? 0);
-    if (batch.length < BATCH_WRITES && bytes < BATCH_BYTES) continue;
-    await engine.submitBatch(batch);
-    batch = [];
-    bytes = 0;
-  }
-  if (batch.length > 0) await engine.submitBatch(batch);
-  return count;
+function linesOf({ error: { code, message }, keys }: SalvageLoss): string {
+  const lines = keys.map((key) => `  ${key.fate} key ${shownKey(key)}\n`);
+  return `lost: ${withoutControls(message)} (${code})\n${lines.join('')}`;
 }
 
-function commandFor({ key, value, version, timestamp, expiresAt, system }: SalvagedWrite): SingleInput {
-  if (value === undefined) return { type: 'delete', key, version, timestamp, system };
-  return { type: 'set', key, value, version, timestamp, expiresAt, system };
-}
-
-/**
- * If the write is a copy that only moved an existing value between tiers, the command that repeats the move.
- */
-function moveFor({ key, value, version, system, copy }: SalvagedWrite): SingleInput[] {
-  if (copy === undefined || value === undefined) return [];
-  return [{ type: 'set', key, value, ifVersion: version, system, move: copy }];
-}
-
-function lossLine(loss: CodedError, words: JsonOption): string {
-  const { code, message, details } = loss;
-  if (words.json !== true) return `lost: ${withoutControls(message)} (${code})\n`;
-  const { path, offset } = details ?? {};
-  return jsonLine({ code, path, offset, message });
+function jsonOf({ error: { code, message, details }, keys, unnamedRecords }: SalvageLoss): object {
+  const { path, offset } = details;
+  const named = keys.map(({ key, ...rest }) => ({ ...jsonEntry(key, undefined, 'utf8'), ...rest }));
+  return { code, path, offset, message, keys: named, unnamedRecords };
 }

@@ -11,6 +11,7 @@ import { usage } from '../terminal/failure.ts';
 import type { Io } from '../terminal/io.ts';
 import type { Output } from '../terminal/output.ts';
 import type { ConfigFile } from './config-file.ts';
+import { toleratesDamage } from './damage-tolerance.ts';
 import { chooseDataDir } from './data-dir.ts';
 import { requireOneStore } from './store-folder.ts';
 import { serverLocation, type StoreLocation } from './store-location.ts';
@@ -58,7 +59,9 @@ export function addAnyStoreCommand(program: Command, nameAndArguments: string, e
 
 /** Adds a command that works on the directory of a store. */
 export function addStoreCommand(program: Command, nameAndArguments: string, example: string): Command {
-  return addCommand(program, nameAndArguments, example).addOption(dataDirOption());
+  return addCommand(program, nameAndArguments, example)
+    .addOption(dataDirOption())
+    .addOption(toleranceOption());
 }
 
 /** Adds the options that every command has. `switches.ts` evaluates them. */
@@ -66,6 +69,11 @@ export function addSwitches(command: Command): Command {
   return command
     .addOption(new Option('-q, --quiet', 'say nothing but what was asked for, and failures'))
     .addOption(new Option('--no-color', 'no colours; so does NO_COLOR in the environment'));
+}
+
+/** `switches.ts` evaluates it. */
+export function toleranceOption(): Option {
+  return new Option('--tolerate-damage', 'use the undamaged keys of a damaged store');
 }
 
 export function dataDirOption(): Option {
@@ -130,6 +138,8 @@ export function placeOrFolderOf(command: Command, context: CommandContext, argum
   if (argument !== undefined || command.optsWithGlobals()['dataDir'] !== undefined) {
     throw usage('expected a data directory or --url, got both');
   }
+  if (toleratesDamage())
+    throw usage('expected --tolerate-damage with a directory; a server takes TOLERATE_DAMAGE');
   return serverLocation(url, token, context.io.env);
 }
 

@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 
 import { CodedError, nodeEnvironment, SingleNodeEngine, type StoreConfig } from '@htkv/engine';
 
+import { toleratesDamage } from './damage-tolerance.ts';
 import { HeldFiles } from './held-files.ts';
 
 /** An opening fails if the writer changed its manifest just while the files were captured. */
@@ -31,6 +32,7 @@ export async function holdStores<Result>(
   files: HeldFiles = new HeldFiles(),
 ): Promise<Result> {
   const environment = { ...nodeEnvironment(), fileSystem: files.fileSystem };
+  const isTolerant = config.tolerateDamage === true || toleratesDamage();
   const engines: SingleNodeEngine[] = [];
   const closeAll = (): void => engines.splice(0).forEach((engine) => engine.closeSync());
   const openAll = async (stores: readonly string[], tolerateDamage: boolean): Promise<void> => {
@@ -51,11 +53,11 @@ export async function holdStores<Result>(
         const failed = moment;
         moment = captureAll(files, listStores);
         if (moment.state !== failed.state && attempt < OPENINGS_MAX) continue;
-        if (config.tolerateDamage === true) break;
+        if (isTolerant) break;
         throw error;
       }
     }
-    if (config.tolerateDamage === true) await openAll(moment.stores, true);
+    if (isTolerant) await openAll(moment.stores, true);
     return await use(engines);
   } finally {
     closeAll();

@@ -4,6 +4,8 @@
  */
 import { CodedError, SingleNodeEngine, type StoreConfig } from '@htkv/engine';
 
+import { toleratesDamage } from './damage-tolerance.ts';
+
 /** How often a command starts again because a service has removed a file that it was reading. */
 const ATTEMPTS_MAX = 10;
 
@@ -60,7 +62,7 @@ async function withEngine<Result>(
   config: StoreConfig,
   use: (engine: SingleNodeEngine) => Result | Promise<Result>,
 ): Promise<Result> {
-  const engine = await SingleNodeEngine.open(config);
+  const engine = await SingleNodeEngine.open({ ...config, tolerateDamage: toleratesDamage() });
   try {
     return await use(engine);
   } finally {

@@ -7,6 +7,7 @@ import {
   addSwitches,
   dataDirOption,
   serverOption,
+  toleranceOption,
   type CommandContext,
   type CommandDefinition,
 } from '../context/command-context.ts';
@@ -73,6 +74,7 @@ function createProgram(
 ): Command {
   const { stdout, style } = context;
   const program = addServerOptions(addSwitches(new Command('htkvctl')).addOption(dataDirOption()))
+    .addOption(toleranceOption())
     .description('Look into a Hightower KV store, and change it, from a shell.')
     .version(version, '-V, --version', 'print the version')
     .helpOption('-h, --help', 'print help')

@@ -4,6 +4,7 @@
  */
 import type { CommandContext } from '../context/command-context.ts';
 import { readConfigFile } from '../context/config-file.ts';
+import { withTolerance } from '../context/damage-tolerance.ts';
 import { switchesOf, switchWords } from '../context/switches.ts';
 import { styleOf } from '../terminal/colours.ts';
 import { ExitCode, exitCodeFor } from '../terminal/exit-codes.ts';
@@ -36,16 +37,17 @@ async function attempt(
   const { io, stdout, stderr } = world;
   try {
     const config = readConfigFile(io.env);
-    const { isQuiet, isPlain } = switchesOf(argv, config);
+    const { isQuiet, isPlain, isTolerant } = switchesOf(argv, config);
     const style = styleOf(io.stdout, io.env, isPlain);
-    await runProgram(argv, version, {
+    const context: CommandContext = {
       ...world,
       style,
       isQuiet,
       config,
       runWords: (words, anotherIo) =>
         run([...switchWords({ isQuiet, isPlain }), ...words], anotherIo, version),
-    });
+    };
+    await withTolerance(isTolerant, () => runProgram(argv, version, context));
     await stdout.flush();
     await quietly(() => stderr.flush());
     return ExitCode.ok;

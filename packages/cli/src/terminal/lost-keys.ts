@@ -16,14 +16,14 @@ export async function printLostKeys(output: Output, error: unknown): Promise<voi
   for (const key of keys) await output.write(`lost key ${printable(key)}\n`);
 }
 
+export function shownKey({ key, system }: SkippedKeys['keys'][number]): string {
+  return printable(key) + (system === undefined ? '' : ` (system key of ${withoutControls(system)})`);
+}
+
 /** Prints what `--skip-damaged` has left out, also with `--quiet`. */
 export async function printSkipped(output: Output, skipped: SkippedKeys | undefined): Promise<void> {
   if (skipped === undefined) return;
-  for (const { key, system } of skipped.keys) {
-    await output.write(
-      `lost key ${printable(key)}${system === undefined ? '' : ` (system key of ${system})`}\n`,
-    );
-  }
+  for (const key of skipped.keys) await output.write(`lost key ${shownKey(key)}\n`);
   if (skipped.unnamed > 0) await output.write(`losses whose keys cannot be read: ${skipped.unnamed}\n`);
   if (skipped.uncertainUpToVersion === undefined) return;
   await output.write(

@@ -1,0 +1,20 @@
+/** Mends what depended on the keys that a salvage or a backup has lost. */
+import type { SingleNodeEngine, SkippedKeys } from '@htkv/engine';
+
+const HAD_USERS = {
+  certainly:
+    'the secret of the API keys is lost: the server asks for a token until htkvctl apikey create has made one',
+  perhaps:
+    'users may be lost without a trace: a server with a master key asks for a token, unless it gets --trust-local',
+};
+
+/** Resolves with what the user has to know. */
+export async function mendAfterLoss(engine: SingleNodeEngine, losses: SkippedKeys): Promise<string[]> {
+  const { endDoubtfulAccess } = await import('@htkv/auth/internal');
+  const { keyIds, userIds, hadUsers } = await endDoubtfulAccess(engine, losses);
+  return [
+    ...keyIds.map((keyId) => `the tokens of ${keyId} have ended, since a lost write may have revoked them`),
+    ...userIds.map((userId) => `${userId} may have an earlier password again, or may have been deleted`),
+    ...(hadUsers === undefined ? [] : [HAD_USERS[hadUsers]]),
+  ];
+}

@@ -136,28 +136,39 @@ test.each([
   expect(engine.stats().scrub.passes).toBe(1);
 });
 
-test('lives that are shorter than the check of one file add up to the report of a whole check', async () => {
-  await forSeeds('short lives', 4, async (seed) => {
-    const random = new SeededRandom(seed);
-    const config = { ...CONFIG, maxSegmentSize: random.pick([16_384, 262_144]), memoryBudget: 2 ** 20 };
-    engine.closeSync();
-    await create(config, 600);
-    const damaged = engine
-      .stats()
-      .segments.slice(0, -1)
-      .filter(({ path }) => path === FIRST || random.chance(0.3));
-    for (const { path, bytes } of damaged)
-      machine.disk.corrupt(path, 128 + (random.word() % (bytes - 128)), 1);
-    machine.disk.corrupt(VALUE, 149_000, 1);
-    machine.now += MINUTE;
-    for (let lives = 0; engine.stats().scrub.lastPass === undefined; lives += 1) {
-      expect(lives).toBeLessThan(200);
-      restart(random.pick(['close', 'kill']), config);
-      pass(random.pick([300, 1000]));
-    }
-    const [listed, { lastPass }] = [findings(), engine.stats().scrub];
-    const whole = await engine.verify();
-    expect(lastPass!.findings).toEqual(whole.findings);
-    expect(listed).toMatchObject(whole.findings);
-  });
+test.for([16_384, 262_144])(
+  'short lives add up to a whole check of segments of %i bytes',
+  async (maxSegmentSize) => {
+    await forSeeds('short lives', 2, async (seed) => {
+      const random = new SeededRandom(seed);
+      const config = { ...CONFIG, maxSegmentSize, memoryBudget: 2 ** 20 };
+      engine.closeSync();
+      await create(config, 300);
+      const damaged = engine
+        .stats()
+        .segments.slice(0, -1)
+        .filter(({ path }) => path === FIRST || random.chance(0.3));
+      for (const { path, bytes } of damaged)
+        machine.disk.corrupt(path, 128 + (random.word() % (bytes - 128)), 1);
+      machine.disk.corrupt(VALUE, 149_000, 1);
+      machine.now += MINUTE;
+      for (let lives = 0; engine.stats().scrub.lastPass === undefined; lives += 1) {
+        expect(lives).toBeLessThan(200);
+        restart(random.pick(['close', 'kill']), config);
+        pass(random.pick([300, 1000]));
+      }
+      const [listed, { lastPass }] = [findings(), engine.stats().scrub];
+      const whole = await engine.verify();
+      expect(lastPass!.findings).toEqual(whole.findings);
+      expect(listed).toMatchObject(whole.findings);
+    });
+  },
+);
+
+test('a finding in the log ends once its key is overwritten and its segment compacted', async () => {
+  machine.disk.corrupt(FIRST, 500, 1);
+  await engine.verify();
+  await engine.put('key 0', 'new');
+  await engine.runCompactionNow({ whole: true });
+  expect(findings()).toEqual([]);
 });

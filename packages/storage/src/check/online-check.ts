@@ -158,7 +158,7 @@ export class StoreCheck {
     for (const _ of this.#counted(checkSegment(checkContext, seen))) {
       keepFound();
       for (const value of values.splice(0)) {
-        this.#reach(segmentId, addresses.offsetOf(value.address));
+        this.#reach(segmentId, addresses.offsetOf(value.address), Math.min(pageBytes, seen.bytes - pageAt));
         const ofValue: Damage[] = [];
         yield* this.#counted(checkValue(this.#checkContext(ofValue), value));
         // The value of a replaced record may have been removed, as it is not needed.
@@ -172,13 +172,14 @@ export class StoreCheck {
     keepFound();
   }
 
-  #reach(segmentId: number, offset: number): void {
+  /** `repeatedBytes` are those that a check which resumes here reads, and counts, again. */
+  #reach(segmentId: number, offset: number, repeatedBytes = 0): void {
     this.#state = {
       segmentId,
       offset,
       lastSegmentId: this.#state.lastSegmentId,
       filesChecked: this.#filesChecked,
-      bytesChecked: this.#bytesChecked,
+      bytesChecked: this.#bytesChecked - repeatedBytes,
       damages: this.#damages,
       findingsOmitted: this.#findingsOmitted,
     };

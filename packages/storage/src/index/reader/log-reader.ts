@@ -58,7 +58,7 @@ export class LogReader implements KeyMatcher {
   #cold: ColdReader;
   /** Number of reads of separate values. */
   valueReads = 0;
-  /** Gets each error with which the read of a record or of a separate value fails. */
+  /** @internal Gets each error with which the read of a record or of a separate value fails. */
   onFailure: ((error: unknown) => void) | undefined;
 
   constructor(segments: SegmentTable, ring: PageRing, lookup: LookupKey, cache: ReadCache) {

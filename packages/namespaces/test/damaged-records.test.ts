@@ -226,3 +226,27 @@ test('with maxNamespaces, a damaged name fails the creation of others', async ()
     expect.stringMatching(/has no name/),
   ]);
 });
+
+test.for(Object.entries(KINDS))(
+  'over %s, damaged names are given again, or deleted',
+  async ([, shardCount]) => {
+    const dataDir = await filled(shardCount);
+    for (const spot of spotsIn(dataDir, /"config"/g)) flip(dataDir, spot);
+    const mend = async (storage: StorageManager): Promise<void> => {
+      const [one, other] = await storage.listUnnamedNamespaces();
+      await storage.nameNamespace(one!.id, 'kept');
+      await expect(storage.deleteNamespace('deleted')).rejects.toMatchObject({ code: 'STORAGE_CORRUPT' });
+      await storage.deleteUnnamedNamespace(other!.id);
+      await storage.deleteNamespace('deleted');
+      await storage.createNamespace('new', { shardCount: 1 });
+    };
+    await withStorage(dataDir, shardCount, mend, { maxNamespaces: 2 });
+    await withStorage(dataDir, shardCount, async (storage) => {
+      expect([storage.listNamespaces(), await storage.listUnnamedNamespaces()]).toEqual([
+        ['kept', 'new'],
+        [],
+      ]);
+      expect(await storage.namespace('kept').stats()).toEqual({ keyCount: 3, totalSize: 9 });
+    });
+  },
+);

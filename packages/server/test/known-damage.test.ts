@@ -79,7 +79,7 @@ test.for(Object.entries(STORES))('a server over %s is degraded while a file is d
 test('a node of a cluster reports the damage of its replica', async () => {
   const { url, cluster } = await servedNode(new MemoryLog(), 'a');
   await cluster.put('key', 'value');
-  const replica = cluster.replica as SingleNodeEngine;
+  const { replica } = cluster;
   await replica.flush();
   truncateSync(replica.stats().segments[0]!.path, 100);
   await replica.verify();
@@ -106,7 +106,7 @@ test('an administrator lists, names and deletes unnamed namespaces', async () =>
   const store = openEngine();
   await store.system('namespaces').putMany(['one', 'two'].map((id) => [`data/${id}/key`, id]));
   await using namespaces = await StorageManager.open({ store });
-  expect(await new Promise((warn) => logUnnamed(namespaces, { warn }))).toMatchObject({
+  expect(await new Promise((warn) => void logUnnamed(namespaces, { warn }))).toMatchObject({
     id: 'one',
     keyCount: 1,
   });

@@ -130,17 +130,16 @@ export function addNamespaceRoutes(server: HttpServer, storage: StorageManager):
   addUnnamedRoutes(server, storage);
 }
 
-/** Logs the namespaces that have no name. Nothing waits for it. */
-export function logUnnamed(storage: StorageManager, log: Pick<FastifyBaseLogger, 'warn'>): void {
+/** Logs the namespaces that have no name. Never rejects. */
+export async function logUnnamed(
+  storage: StorageManager,
+  log: Pick<FastifyBaseLogger, 'warn'>,
+): Promise<void> {
   const message =
     'a namespace has no name; its keys are kept until it is named or deleted at /admin/unnamed-namespaces';
-  storage.listUnnamedNamespaces().then(
-    (unnamed) => {
-      for (const { id, keyCount } of unnamed) log.warn({ id, keyCount, code: 'NAMESPACES_UNNAMED' }, message);
-    },
-    // Opening the storage has warned of them, and the route reports the failure.
-    () => undefined,
-  );
+  // Opening the storage has warned of them, and the route reports the failure.
+  const unnamed = await storage.listUnnamedNamespaces().catch(() => []);
+  for (const { id, keyCount } of unnamed) log.warn({ id, keyCount, code: 'NAMESPACES_UNNAMED' }, message);
 }
 
 function addUnnamedRoutes(server: HttpServer, storage: StorageManager): void {

@@ -85,7 +85,7 @@ export async function startServer(
   if (store.tier !== undefined && thread.handOn === undefined)
     server.server.once('close', logTier(store.tier, server.log));
   if (thread.handOn === undefined) server.server.once('close', logDamage(options, server.log));
-  if (namespaces !== undefined) logUnnamed(namespaces, server.log);
+  if (namespaces !== undefined) void logUnnamed(namespaces, server.log);
   if (cluster !== undefined && !isOpen && !access.isClosed)
     server.server.once('close', closeAtFirstKey(cluster, access, since));
 

@@ -23,7 +23,7 @@ import { workspacePackages } from './repository.ts';
 type Call = (...args: unknown[]) => unknown;
 
 const PACKAGES = /^packages\/(adapters|client|namespaces|sharding|tiering)$/;
-const OPTIONS = /^(\w*[oO]ptions|range|config|changes|autosave)$/;
+const OPTIONS = /^(\w*[oO]ptions|range|config|changes|limits|autosave)$/;
 
 const directory = mkdtempSync(join(tmpdir(), 'htkv-options-'));
 const engine = await SingleNodeEngine.open({ dataDir: join(directory, 'data'), workerThreads: 0 });
@@ -83,6 +83,7 @@ const ARGUMENTS: Readonly<Record<string, unknown>> = {
   base: '',
   mode: 'bestEffort',
   name: 'app',
+  id: 'id',
   filename: 'file',
   shardCount: 2,
   maxKeys: 0,

@@ -1,6 +1,7 @@
 // For the engine, the sharded store and the client of exactly this version. No promise is made about these names.
 export { isPromise, run, runAtOnce, wait } from '../base/awaitable.ts';
 export type { Steps } from '../base/awaitable.ts';
+export { catchDamage, isDamage, mayBeRefused } from '../base/damage.ts';
 export { tooManyConflicts } from '../base/failure.ts';
 export { checkFunction, shown } from '../base/known-options.ts';
 export { pooledText, pooledValue } from '../input/byte-pool.ts';

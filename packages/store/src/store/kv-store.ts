@@ -52,6 +52,8 @@ export interface StoreSupport {
    * are certain to be current, and no key is certain to be absent.
    */
   readonly uncertainUpToVersion?: number | undefined;
+  /** Only for shards: when a salvage or restore last lost keys of one of them. What was derived from keys before may be wrong. */
+  readonly lastLossAt?: number | undefined;
 }
 
 /** A stream of changes like an engine's watch, with the positions of any store. */

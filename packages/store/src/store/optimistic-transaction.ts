@@ -4,6 +4,7 @@
  */
 import { copyBytes, type Entry } from '@htkv/state';
 
+import { isDamage } from '../base/damage.ts';
 import { keyBytes, type BytesLike } from '../input/key-bytes.ts';
 import { boundsOf, checkRange, type CheckedRange, type RangeOptions } from '../input/range.ts';
 import type { StoreRange } from '../read/ranges.ts';
@@ -79,14 +80,17 @@ export class OptimisticTransaction extends WritingTransaction implements StoreTr
 
   /** What it has read and written. */
   async command(): Promise<OptimisticCommand> {
-    const conditions = this.#keys.all.map(async ({ key, entry }) => ({
-      key,
-      version: (await entry)?.version,
-    }));
+    // The function has got the error of a damaged key, which has no version, and may have replaced it.
+    const conditions = this.#keys.all.map(({ key, entry }) =>
+      entry.then(
+        (found) => ({ key, version: found?.version }),
+        (error: Error) => (isDamage(error) ? undefined : Promise.reject(error)),
+      ),
+    );
     const ranges = this.#ranges.filter(({ isWhole, reached }) => isWhole || reached !== undefined);
     return {
       commands: [...this.writes.commands, ...this.systemWrites],
-      conditions: await Promise.all(conditions),
+      conditions: (await Promise.all(conditions)).filter((each) => each !== undefined),
       ranges: ranges.map((read) => ({ ...boundsRead(read), versions: read.versions })),
     };
   }

@@ -6,6 +6,7 @@
 import { errorCode, type ApplyOutcome, type DeleteCommand } from '@htkv/state';
 
 import { isPromise, wait, type Awaitable, type Steps } from '../base/awaitable.ts';
+import { catchDamage } from '../base/damage.ts';
 
 /** Maximum number of keys in one unit: about half a second under the writer lock. */
 const KEYS_AT_ONCE = 262_144;
@@ -34,7 +35,7 @@ export function* clearAtOnce(
       if (deletes.length === KEYS_AT_ONCE) return undefined;
       deletes.push({ type: 'delete', key, ifPresent: true });
     }
-    return deletes.length === 0 ? [] : submit(deletes);
+    return deletes.length === 0 ? [] : submitPastDamage(deletes, submit);
   };
   try {
     const outcomes = yield* wait(withLock(submitAll));
@@ -67,12 +68,23 @@ export function* clearInBatches(
         deletes.push({ type: 'delete', key: next.value, ifPresent: true });
         bytes += next.value.length;
       }
-      if (deletes.length > 0) count += countRemoved(yield* wait(submit(deletes)));
+      if (deletes.length > 0) count += countRemoved(yield* wait(submitPastDamage(deletes, submit)));
     }
   } finally {
     if (!isDone) yield keys.return?.();
   }
   return count;
+}
+
+/** A damaged key takes no condition. Without it, a key that another writer has just deleted counts as removed too. */
+function submitPastDamage(
+  deletes: readonly DeleteCommand[],
+  submit: SubmitDeletes,
+): ReturnType<SubmitDeletes> {
+  return catchDamage(
+    () => submit(deletes),
+    () => submit(deletes.map(({ type, key }) => ({ type, key }))),
+  );
 }
 
 function countRemoved(outcomes: readonly ApplyOutcome[]): number {

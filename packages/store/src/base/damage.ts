@@ -1,0 +1,38 @@
+/** Damaged keys. Such a key is listed but cannot be read, and only a write without a condition replaces it. */
+import { errorCode, type CodedError, type SingleCommand } from '@htkv/state';
+
+import { isPromise, type Awaitable } from './awaitable.ts';
+
+/** Whether the record of a key has wrong bytes, or bytes that the device does not return. The store may be in another process. */
+export function isDamage(error: unknown): error is Error {
+  const code = errorCode(error);
+  if (code !== 'STORAGE_IO') return code === 'STORAGE_CORRUPT';
+  return (error as Partial<CodedError>).details?.['operation'] === 'read';
+}
+
+/** The result of `call`, or that of `fallback` if it meets a damaged key. No promise unless one of them returns one. */
+export function catchDamage<Result, Other>(
+  call: () => Awaitable<Result>,
+  fallback: (damage: Error) => Awaitable<Other>,
+): Awaitable<Result | Other> {
+  const recover = (error: unknown): Awaitable<Other> => {
+    if (!isDamage(error)) throw error;
+    return fallback(error);
+  };
+  try {
+    const result = call();
+    return isPromise(result) ? result.then(undefined, recover) : result;
+  } catch (error) {
+    return recover(error);
+  }
+}
+
+/** Whether the outcome of a command depends on what its key has, so that it fails for a damaged one. */
+export function mayBeRefused(command: SingleCommand): boolean {
+  const { version, ifVersion, ifPresent } = command;
+  return (
+    (version ?? ifVersion) !== undefined ||
+    ifPresent === true ||
+    (command.type === 'set' && command.ifAbsent === true)
+  );
+}

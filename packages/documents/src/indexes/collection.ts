@@ -22,6 +22,8 @@ export interface StoredIndex {
   readonly unique: boolean;
   readonly version: number;
   readonly isComplete: boolean;
+  /** Set while it is built again because keys were lost. Writers have relied on it, so they wait if it is unique. */
+  readonly isRepair?: true | undefined;
 }
 
 export interface Catalog {
@@ -29,6 +31,8 @@ export interface Catalog {
   readonly indexes: readonly StoredIndex[];
   /** Ids of indexes whose entries are still to be deleted. */
   readonly obsolete: readonly number[];
+  /** The `lastLossAt` of shards after which the indexes were built. */
+  readonly lastLossAt?: number | undefined;
 }
 
 export interface Index extends StoredIndex, CheckedDefinition {
@@ -42,7 +46,9 @@ export interface EntryReader {
 }
 
 const HASH = 0x23;
-const NO_CATALOG: Catalog = { lastId: 0, indexes: [], obsolete: [] };
+export const CATALOG = 'catalog';
+export const PROGRESS = 'progress/';
+export const NO_CATALOG: Catalog = { lastId: 0, indexes: [], obsolete: [] };
 
 export class Collection {
   /** The store below the view. */
@@ -51,7 +57,7 @@ export class Collection {
   readonly catalogKey: Uint8Array;
   readonly definitions: ReadonlyMap<string, CheckedDefinition>;
   readonly decode: (value: Uint8Array, key: Uint8Array) => unknown;
-  readonly #indexPrefix: Uint8Array;
+  readonly indexPrefix: Uint8Array;
   #last: { readonly version: number; readonly indexes: readonly Index[] } | undefined;
 
   /** Throws a `TypeError` unless `view` has a prefix. */
@@ -62,16 +68,12 @@ export class Collection {
       );
     }
     const { store, keys } = view.whole;
-    const last = keys.bytes.at(-1)!;
     this.root = store;
     this.view = view;
     this.definitions = definitions;
     this.decode = decode;
-    this.#indexPrefix = joinBytes(
-      keys.bytes.subarray(0, -1),
-      Uint8Array.of(last === HASH ? HASH + 1 : HASH, last),
-    );
-    this.catalogKey = this.#own('catalog');
+    this.indexPrefix = indexPrefixOf(keys.bytes);
+    this.catalogKey = this.#own(CATALOG);
   }
 
   /** Never written, but within what a writer of these documents may write. */
@@ -84,7 +86,7 @@ export class Collection {
   }
 
   progressKey(id: number): Uint8Array {
-    return this.#own(`progress/${id}`);
+    return this.#own(`${PROGRESS}${id}`);
   }
 
   entryPrefix(id: number): Uint8Array {
@@ -129,8 +131,14 @@ export class Collection {
   }
 
   #own(name: string): Uint8Array {
-    return joinBytes(this.#indexPrefix, utf8(name));
+    return joinBytes(this.indexPrefix, utf8(name));
   }
+}
+
+/** `user#/` for `user/`. */
+export function indexPrefixOf(documentPrefix: Uint8Array): Uint8Array {
+  const last = documentPrefix.at(-1)!;
+  return joinBytes(documentPrefix.subarray(0, -1), Uint8Array.of(last === HASH ? HASH + 1 : HASH, last));
 }
 
 function isDefinedAs(stored: StoredIndex, { unique, version }: CheckedDefinition): boolean {

@@ -1,13 +1,13 @@
 /** Decides which entries of indexes a change of documents writes and deletes. The caller makes all that it reads a condition. */
 import { CodedError, equalBytes, keyText } from '@htkv/state';
 import type { Awaitable, TransactionEntry } from '@htkv/store';
-import { whenReady } from '@htkv/store/internal';
+import { catchDamage, whenReady } from '@htkv/store/internal';
 
 import type { Collection, EntryReader, Index } from './collection.ts';
 
 type Stored = Pick<TransactionEntry, 'value' | 'expiresAt'>;
 
-/** The net change of one document; `undefined` for an absent one. */
+/** The net change of one document; `undefined` for an absent one, and for a damaged one before. */
 export interface DocumentChange {
   readonly key: Uint8Array;
   readonly before: Stored | undefined;
@@ -41,6 +41,25 @@ export function readAll(
     : (entries as never);
 }
 
+/**
+ * The catalog, and the documents that a write replaces. A damaged one counts as absent: its entries are unknown and stay,
+ * but match no document.
+ */
+export function readReplaced(
+  { catalogKey }: Collection,
+  reader: EntryReader,
+  keys: readonly Uint8Array[],
+): Awaitable<(TransactionEntry | undefined)[]> {
+  const getEntry: EntryReader['getEntry'] = (key) =>
+    key === catalogKey
+      ? reader.getEntry(key)
+      : catchDamage(
+          () => reader.getEntry(key),
+          () => undefined,
+        );
+  return readAll({ getEntry }, [catalogKey, ...keys]);
+}
+
 /** Deletes come first. Throws, or rejects with, `DOCUMENTS_NOT_UNIQUE` and what the functions of the indexes throw. */
 export function entryChanges(
   collection: Collection,
@@ -66,7 +85,10 @@ export function entryChanges(
     }
   }
   if (unique.length === 0) return changes;
-  return whenReady(uniqueChanges(collection, reader, unique), (checked) => [...changes, ...checked]);
+  return whenReady(uniqueChanges(collection, reader, unique, documents), (checked) => [
+    ...changes,
+    ...checked,
+  ]);
 }
 
 /** An entry may belong to another document: while the index is built, and after writes that did not keep it. */
@@ -74,6 +96,7 @@ function uniqueChanges(
   collection: Collection,
   reader: EntryReader,
   entries: readonly UniqueEntry[],
+  changed: readonly DocumentChange[],
 ): Awaitable<EntryChange[]> {
   const keys = entries.map(({ change }) => change.key);
   return whenReady(readAll(reader, keys), (stored) => {
@@ -93,7 +116,9 @@ function uniqueChanges(
       const owner = owners.get(name);
       if (owner !== undefined && !equalBytes(owner, documentKey)) {
         if (taken.has(name)) throw notUnique(index, owner);
-        contested.push({ index, change, documentKey: owner });
+        // The owner may be damaged, and replaced by this commit.
+        if (!changed.some(({ key, before }) => before === undefined && equalBytes(key, owner)))
+          contested.push({ index, change, documentKey: owner });
       }
       taken.add(name);
       owners.set(name, documentKey);

@@ -5,8 +5,17 @@
 import { setImmediate } from 'node:timers/promises';
 import { CodedError, errorCode } from '@htkv/state';
 import type { Awaitable, StoreTransaction } from '@htkv/store';
+import { catchDamage } from '@htkv/store/internal';
 
-import { catalogOf, type Catalog, type Collection, type Index, type StoredIndex } from './collection.ts';
+import { forgottenIds, inRepair } from './after-loss.ts';
+import {
+  catalogOf,
+  NO_CATALOG,
+  type Catalog,
+  type Collection,
+  type Index,
+  type StoredIndex,
+} from './collection.ts';
 import { entryChanges, readAll, type EntryChange } from './entry-changes.ts';
 
 const DOCUMENTS_PER_COMMIT = 128;
@@ -21,30 +30,35 @@ export class IndexBuilds {
     this.#collection = collection;
   }
 
-  /** Adds the indexes that the catalog lacks, or has in a lower version: an old program that starts again takes none back. Writes nothing if there are none. */
+  /**
+   * Adds the indexes that the catalog lacks, or has in a lower version: an old program that starts again takes none back. Writes
+   * nothing if there are none. After a loss of keys, it also waits for the unique indexes.
+   */
   async register(): Promise<void> {
-    const { definitions, view } = this.#collection;
-    await this.#change(async (catalog, transaction) => {
-      const added = [...definitions.values()].filter(
-        (each) =>
-          !catalog.indexes.some((stored) => stored.name === each.name && stored.version >= each.version),
+    const { definitions, root } = this.#collection;
+    const { lastLossAt, writes, uncertainUpToVersion } = root.supports;
+    // Nothing can be written, and the documents can be read even if the catalog is lost.
+    if (uncertainUpToVersion !== undefined) return;
+    let registered = NO_CATALOG;
+    await this.#change(
+      async (stored, transaction) => {
+        registered = stored;
+        if (lastLossAt !== undefined && lastLossAt !== stored.lastLossAt) {
+          for (const { id } of stored.indexes) transaction.delete(this.#collection.progressKey(id));
+          registered = { ...inRepair(stored), lastLossAt };
+        }
+        registered = await this.#withDefined(registered, transaction);
+        return registered === stored ? undefined : registered;
+      },
+      (damage) => warn('the catalog of indexes is replaced, and they are built again', damage),
+    );
+    for (const { name, unique, isRepair } of writes ? registered.indexes : []) {
+      if (!unique || isRepair !== true || !definitions.has(name)) continue;
+      // The program needs the store to correct the document that stops the build.
+      await this.complete(name).catch((error: Error) =>
+        warn(`the unique index ${JSON.stringify(name)} may let duplicates in until ready() succeeds`, error),
       );
-      if (added.length === 0) return undefined;
-      const isComplete =
-        (await transaction.entries(view.whole.keys.range({ limit: 1 })).toArray()).length === 0;
-      const { lastId, indexes, obsolete } = without(
-        catalog,
-        added.map(({ name }) => name),
-      );
-      const fresh = added.map(({ name, unique, version }, at): StoredIndex => ({
-        name,
-        id: lastId + 1 + at,
-        unique,
-        version,
-        isComplete,
-      }));
-      return { lastId: lastId + added.length, indexes: [...indexes, ...fresh], obsolete };
-    });
+    }
   }
 
   /** False if there is no such index. */
@@ -75,6 +89,42 @@ export class IndexBuilds {
     const running = this.#running.get(name) ?? this.#build(name).finally(() => this.#running.delete(name));
     this.#running.set(name, running);
     return running;
+  }
+
+  async #withDefined(catalog: Catalog, transaction: StoreTransaction): Promise<Catalog> {
+    const collection = this.#collection;
+    const added = [...collection.definitions.values()].filter(
+      (each) =>
+        !catalog.indexes.some((stored) => stored.name === each.name && stored.version >= each.version),
+    );
+    if (added.length === 0) return catalog;
+    const first = transaction.entries(collection.view.whole.keys.range({ limit: 1 }));
+    const isComplete = await catchDamage(
+      async () => (await first.toArray()).length === 0,
+      () => false,
+    );
+    const forgotten = await forgottenIds(collection, catalog.lastId);
+    const lastId = Math.max(catalog.lastId, ...forgotten);
+    const { indexes, obsolete } = without(
+      catalog,
+      added.map(({ name }) => name),
+    );
+    const fresh = added.map(({ name, unique, version }, at): StoredIndex => ({
+      name,
+      id: lastId + 1 + at,
+      unique,
+      version,
+      isComplete,
+      isRepair: (!isComplete && forgotten.length > 0) || undefined,
+    }));
+    // A forgotten index may have progress and no entries.
+    for (const { id } of isComplete ? [] : fresh) transaction.delete(collection.progressKey(id));
+    return {
+      ...catalog,
+      lastId: lastId + added.length,
+      indexes: [...indexes, ...fresh],
+      obsolete: [...obsolete, ...forgotten],
+    };
   }
 
   async #build(name: string): Promise<void> {
@@ -125,7 +175,7 @@ export class IndexBuilds {
     }
     const catalog = catalogOf(stored);
     const indexes = catalog.indexes.map((each) =>
-      each.id === index.id ? { ...each, isComplete: true } : each,
+      each.id === index.id ? { ...each, isComplete: true, isRepair: undefined } : each,
     );
     transaction.put(collection.catalogKey, JSON.stringify({ ...catalog, indexes }));
     transaction.delete(progressKey);
@@ -149,10 +199,12 @@ export class IndexBuilds {
   /** False if `change` returns undefined. */
   #change(
     change: (catalog: Catalog, transaction: StoreTransaction) => Awaitable<Catalog | undefined>,
+    onDamage: (damage: Error) => Awaitable<undefined> = (damage) => Promise.reject(damage),
   ): Promise<boolean> {
     const { root, catalogKey } = this.#collection;
     return root.transaction(async (transaction) => {
-      const changed = await change(catalogOf(await transaction.getEntry(catalogKey)), transaction);
+      const stored = await catchDamage(() => transaction.getEntry(catalogKey), onDamage);
+      const changed = await change(catalogOf(stored), transaction);
       if (changed !== undefined) transaction.put(catalogKey, JSON.stringify(changed));
       return changed !== undefined;
     });
@@ -166,4 +218,8 @@ function without(catalog: Catalog, names: readonly string[]): Catalog {
     indexes: catalog.indexes.filter(({ id }) => !ids.includes(id)),
     obsolete: [...catalog.obsolete, ...ids],
   };
+}
+
+function warn(consequence: string, cause: Error): undefined {
+  process.emitWarning(`${consequence}: ${cause.message}`, { code: errorCode(cause) });
 }

@@ -24,7 +24,7 @@ import {
 import { KeyLocks, partOf, tooManyConflicts, unsupported, whenReady } from '@htkv/store/internal';
 
 import type { Collection, EntryReader } from './collection.ts';
-import { entryChanges, readAll, type DocumentChange, type EntryChange } from './entry-changes.ts';
+import { entryChanges, readReplaced, type DocumentChange, type EntryChange } from './entry-changes.ts';
 
 /** Attempts in a row that read the same versions, as from a replica that does not catch up. */
 const REPEATS_MAX = 1_000;
@@ -151,7 +151,7 @@ export class IndexingStore extends BaseStore {
   #plan(commands: readonly SingleCommand[], reads: Reads): Awaitable<Plan> {
     const collection = this.#collection;
     const keys = commands.map(({ key }) => collection.documentKey(key));
-    return whenReady(readAll(reads, [collection.catalogKey, ...keys]), ([catalog, ...stored]) => {
+    return whenReady(readReplaced(collection, reads, keys), ([catalog, ...stored]) => {
       const changes = new Map<string, DocumentChange>();
       commands.forEach((command, at) => {
         const { key, ifVersion, ifPresent } = command;
@@ -212,7 +212,7 @@ export function writeInTransaction(
   checkKnownOptions(lent, ['expiresAt', 'ttl'], 'options');
   const options = { expiresAt: lent.expiresAt, ttl: lent.ttl };
   const write = (): Awaitable<void> =>
-    whenReady(readAll(whole, [collection.catalogKey, documentKey]), ([catalog, before]) => {
+    whenReady(readReplaced(collection, whole, [documentKey]), ([catalog, before]) => {
       // A `ttl` ends at a time that only the transaction knows, and that differs from any stored one.
       const after = value && { value, expiresAt: options.ttl === undefined ? options.expiresAt : -1 };
       const indexes = collection.indexesToKeep(catalog);

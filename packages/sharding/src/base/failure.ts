@@ -37,3 +37,10 @@ export function notSupported(expected: string): CodedError {
 export function storeClosed(): CodedError {
   return new CodedError('SHARDING_CLOSED', 'the store is closed');
 }
+
+export function shardUncertain(): CodedError {
+  return new CodedError(
+    'STORAGE_READ_ONLY',
+    'a shard has lost writes of unknown keys, so all are open for reading only',
+  );
+}

@@ -10,7 +10,7 @@ import {
   type KeyCondition,
   type SingleCommand,
 } from '@htkv/state';
-import { wait, type Steps } from '@htkv/store/internal';
+import { catchDamage, mayBeRefused, wait, type Steps } from '@htkv/store/internal';
 
 import { notSupported } from '../base/failure.ts';
 import { findIn, type PlacedKey } from '../placement/placed-key.ts';
@@ -57,11 +57,13 @@ export interface BatchRouting {
   readonly home: (key: PlacedKey) => Shard;
   /** The shard that a key was moved from; undefined unless keys move. */
   readonly left: ((key: PlacedKey) => Shard) | undefined;
+  /** The commands whose keys are still in the shards that they leave, because they are damaged. */
+  readonly damaged: ReadonlySet<PlacedKey>;
 }
 
 export function* commitAcross(
   writing: PartWriting,
-  { shards, home, left }: BatchRouting,
+  { shards, home, left, damaged }: BatchRouting,
   batch: ShardedBatch,
 ): Steps<BatchResult> {
   if (batch.commands.some((command) => command.type === 'set' && command.move !== undefined)) {
@@ -80,13 +82,16 @@ export function* commitAcross(
   const effective = shares
     .map((share) => (isTried ? withoutRefused(share, draft.outcomes) : share))
     .filter(({ commands }) => commands.length > 0);
-  const parts = left === undefined || effective.length < 2 ? effective : withDeletions(effective, left);
+  const parts =
+    left === undefined || (effective.length < 2 && damaged.size === 0)
+      ? effective
+      : withDeletions(effective, left);
   const commits = parts.length === 0 ? [] : yield* applyParts(writing, parts);
   for (const [index, { indexes }] of effective.entries()) {
     const { outcomes, existed, versions } = commits[index]!;
     for (const [at, batchIndex] of indexes.entries()) {
       draft.outcomes[batchIndex] = outcomes[at]!;
-      draft.existed[batchIndex] = existed[at]!;
+      draft.existed[batchIndex] = existed[at]! || damaged.has(batch.commands[batchIndex]!);
       draft.versions[batchIndex] = versions[at];
     }
   }
@@ -152,7 +157,12 @@ function* refusedAll(shares: readonly Share[], draft: Draft): Steps<BatchResult>
     for (const [at, batchIndex] of indexes.entries()) {
       const [store, key] = findIn(shard.store, commands[at]!);
       draft.outcomes[batchIndex] = 'conflict';
-      draft.existed[batchIndex] = yield* wait(store.has(key));
+      draft.existed[batchIndex] = yield* wait(
+        catchDamage(
+          () => store.has(key),
+          () => true,
+        ),
+      );
     }
   }
   return { ...draft, applied: false, written: [] };
@@ -162,12 +172,8 @@ function* refusedAll(shares: readonly Share[], draft: Draft): Steps<BatchResult>
 function needsTrial({ commands }: BatchCommand): boolean {
   let bytes = 0;
   for (const command of commands) {
-    const { version, ifVersion, ifPresent } = command;
-    if (version !== undefined || ifVersion !== undefined || ifPresent === true) return true;
-    if (command.type === 'set') {
-      if (command.ifAbsent === true) return true;
-      bytes += command.value.length;
-    }
+    if (mayBeRefused(command)) return true;
+    if (command.type === 'set') bytes += command.value.length;
     bytes += command.key.length;
   }
   return bytes > UNTRIED_BYTES_MAX;

@@ -4,7 +4,7 @@
  */
 import type { SingleInput } from '@htkv/engine';
 import { firstForm, type DeleteCommand, type SetCommand, type SingleCommand } from '@htkv/state';
-import { wait, type Steps } from '@htkv/store/internal';
+import { isDamage, wait, type Steps } from '@htkv/store/internal';
 
 import type { LayoutBoard } from '../placement/layout-board.ts';
 import {
@@ -59,7 +59,7 @@ export function* completeBatches(shards: readonly Shard[]): Steps<{ slots: Set<s
       if (part.length === 0 || other === undefined || has(other, name, batch)) continue;
       const record = { ...batch, parts: new Map(Array.from(batch.parts.keys(), (each) => [each, NO_PART])) };
       const records = [setRecord(name, encodeBatchRecord(record, index))];
-      const commands = decodePart(part);
+      const commands = yield* forUndamaged(other.shard, decodePart(part));
       if (batch.isMove) lost.push(...(yield* lostBy(other.shard, commands)));
       const renewed = yield* withVersion(other.shard, commands, batch.targetVersion);
       yield* wait(other.shard.apply([...commands.map(unconditional), ...renewed], { records }));
@@ -70,6 +70,20 @@ export function* completeBatches(shards: readonly Shard[]): Steps<{ slots: Set<s
   const all = found.flatMap(({ batches }) => [...batches]);
   const runs = [...all.map(([, { run }]) => run), ...found.map(({ complete }) => complete.run)];
   return { slots: new Set(all.map(([name]) => name)), run: Math.max(0, ...runs) };
+}
+
+/** A damaged key takes no version, and may have been written after the batch. So it stays damaged. */
+function* forUndamaged(shard: Shard, commands: readonly SingleCommand[]): Steps<SingleCommand[]> {
+  const kept: SingleCommand[] = [];
+  for (const command of commands) {
+    try {
+      yield* wait(heldIn(shard, command));
+      kept.push(command);
+    } catch (error) {
+      if (!isDamage(error)) throw error;
+    }
+  }
+  return kept;
 }
 
 /**

@@ -6,7 +6,7 @@ import type { Awaitable, KvStore, SingleNodeEngine } from '@htkv/engine';
 import { ArgumentTypeError } from '@htkv/state';
 import { run, runAtOnce, type Steps } from '@htkv/store/internal';
 
-import { notSupported } from '../base/failure.ts';
+import { notSupported, shardUncertain } from '../base/failure.ts';
 import { EngineShard, ShardLocation, StoreShard, type Shard } from './shard.ts';
 
 export class Shards {
@@ -16,10 +16,16 @@ export class Shards {
   areEngines = true;
   /** Whether other threads may write to them. */
   isShared = false;
+  lastLossAt: number | undefined;
+  /** The highest of the shards. */
+  uncertainUpToVersion: number | undefined;
 
   add(store: KvStore): void {
     const index = this.#shards.length;
     checkShardStore(store);
+    const { uncertainUpToVersion } = store.supports;
+    if (uncertainUpToVersion !== undefined)
+      this.uncertainUpToVersion = Math.max(this.uncertainUpToVersion ?? 0, uncertainUpToVersion);
     const location = new ShardLocation(store);
     const { base } = location;
     const shard = isEngine(base) ? new EngineShard(index, location, base) : new StoreShard(index, location);
@@ -32,6 +38,11 @@ export class Shards {
 
   get all(): readonly Shard[] {
     return this.#shards;
+  }
+
+  /** Throws `STORAGE_READ_ONLY` if damage has made one shard read-only: the others could get their parts of a batch alone. */
+  requireCertain(): void {
+    if (this.uncertainUpToVersion !== undefined) throw shardUncertain();
   }
 
   at(index: number): Shard {

@@ -1,12 +1,14 @@
 /** Opens the shards of a store: finds out how many there are, and completes what a crash has interrupted. */
 import type { Awaitable, KvStore } from '@htkv/engine';
 import { ArgumentTypeError, firstForm } from '@htkv/state';
-import { run } from '@htkv/store/internal';
+import { catchDamage, run } from '@htkv/store/internal';
 
 import { recordCorrupt, shardMissing, wrongShard } from '../base/failure.ts';
 import { completeBatches, completeRecord, type BatchTurn } from '../commit/complete-batches.ts';
 import { LayoutBoard } from '../placement/layout-board.ts';
+import { layoutOfKeys } from '../placement/layout-of-keys.ts';
 import { Layout, SHARDS_MAX } from '../placement/layout.ts';
+import { lastLossIn } from '../records/last-loss.ts';
 import { BATCHES, deleteRecord, RECORDS, setRecord } from '../records/records.ts';
 import { nextTurn } from '../resize/pace.ts';
 import type { EngineShard, Shard } from '../shard/shard.ts';
@@ -32,9 +34,10 @@ const bytes = new TextEncoder();
 export async function openShards(shards: Shards, open: OpenShard | undefined): Promise<LayoutBoard> {
   const first = shards.all[0];
   if (first === undefined) throw new ArgumentTypeError('expected at least one shard, got none');
-  const saved = readLayout(await first.records.get(LAYOUT));
+  const saved = readLayout(await survivingRecord(first, LAYOUT));
   const layout = saved ?? Layout.of(shards.all.length, shards.all.length);
   await addShards(shards, layout.width, open);
+  if (shards.uncertainUpToVersion !== undefined) return openUncertain(shards, saved);
   if (saved === undefined) {
     await claimShards(shards, 0, layout, { run: 0, turn: 0 });
     await saveLayout(shards, layout);
@@ -45,7 +48,35 @@ export async function openShards(shards: Shards, open: OpenShard | undefined): P
   }
   const { slots, run: lastRun } = await run(completeBatches(shards.all));
   await forgetBatches(shards.all, slots, lastRun);
+  shards.lastLossAt = await run(lastLossIn(shards.all));
   return LayoutBoard.create(layout, lastRun + 1);
+}
+
+/** Writes nothing, so a batch that a crash has interrupted stays incomplete. */
+async function openUncertain(shards: Shards, saved: Layout | undefined): Promise<LayoutBoard> {
+  const { all } = shards;
+  // A new store would have to claim its shards.
+  if (saved === undefined && !isUncertain(all[0]!)) shards.requireCertain();
+  const layout =
+    saved ??
+    (await layoutOfKeys(
+      all.map(({ store }) => store),
+      1,
+    ));
+  await checkIdentities(shards, layout.width);
+  return LayoutBoard.create(layout, 1);
+}
+
+function isUncertain({ store }: Shard): boolean {
+  return store.supports.uncertainUpToVersion !== undefined;
+}
+
+/** In a shard that has lost writes, a damaged record is one more that is missing. */
+async function survivingRecord(shard: Shard, key: string): Promise<Uint8Array | undefined> {
+  return catchDamage(
+    () => shard.records.get(key),
+    (damage) => (isUncertain(shard) ? undefined : Promise.reject(damage)),
+  );
 }
 
 /** Opens shards until there are `count`. */
@@ -151,9 +182,11 @@ async function checkClaimable(
 }
 
 async function checkIdentities({ all }: Shards, count: number): Promise<void> {
-  const first = await identityOf(all[0]!);
+  let first: ShardIdentity | undefined;
   for (const shard of all.slice(0, count)) {
     const identity = await identityOf(shard);
+    first ??= identity;
+    if (identity === undefined && isUncertain(shard)) continue;
     if (identity === undefined) throw wrongShard(shard.index, 'a store that never was one');
     if (identity.store !== first?.store) throw wrongShard(shard.index, 'one of another store');
     if (identity.index !== shard.index) throw wrongShard(shard.index, `shard ${identity.index}`);
@@ -167,8 +200,8 @@ export function beginOf({ records }: EngineShard, serial: number): number {
   return claims.find(([claimed = 0]) => Layout.isLater(claimed, serial))?.[1] ?? 0;
 }
 
-async function identityOf({ records }: Shard): Promise<ShardIdentity | undefined> {
-  return readIdentity(await records.get(IDENTITY));
+async function identityOf(shard: Shard): Promise<ShardIdentity | undefined> {
+  return readIdentity(await survivingRecord(shard, IDENTITY));
 }
 
 interface ShardIdentity {

@@ -1,9 +1,7 @@
 /** Writes the layout and the identities of shards again, after a salvage or an outdated copy has lost them. */
 import type { KvStore } from '@htkv/engine';
 
-import { recordCorrupt } from '../base/failure.ts';
-import { keyHash } from '../placement/key-hash.ts';
-import { Layout } from '../placement/layout.ts';
+import { layoutOfKeys } from '../placement/layout-of-keys.ts';
 import { RECORDS } from '../records/records.ts';
 import { IDENTITY, LAYOUT, readIdentity, readLayout } from './open-shards.ts';
 
@@ -31,22 +29,4 @@ export async function restoreLayout(stores: readonly KvStore[]): Promise<void> {
   }
   if (saved === undefined)
     await records[0]!.put(LAYOUT, `${layout.from} ${layout.to} ${layout.serial}`, ON_DISK);
-}
-
-/** The widest layout by which every key is found where it is. `claimed` stores have been shards at some time. */
-async function layoutOfKeys(stores: readonly KvStore[], claimed: number): Promise<Layout> {
-  const hasKeys = await Promise.all(stores.map(async (store) => (await store.count({ limit: 1 })) > 0));
-  const used = Math.max(1, hasKeys.lastIndexOf(true) + 1);
-  // Fewer shards than are in use stand for a resize, in either direction, that was interrupted.
-  let fitting = Array.from({ length: Math.max(used, claimed) }, (_, index) =>
-    Layout.of(index + 1, Math.max(used, index + 1)),
-  );
-  for (const [index, store] of stores.entries()) {
-    for await (const key of store.keys()) {
-      const hash = keyHash(key);
-      fitting = fitting.filter((layout) => layout.source(hash) === index || layout.target(hash) === index);
-    }
-  }
-  if (fitting.length === 0) throw recordCorrupt('the number of shards');
-  return fitting.at(-1)!;
 }

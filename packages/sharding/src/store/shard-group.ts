@@ -4,7 +4,7 @@
  */
 import type { Awaitable, Commit, CommitOptions, Durability, KvStore, SingleInput } from '@htkv/engine';
 import { withOwnBytes } from '@htkv/state';
-import { run, runAtOnce, wait, type Steps } from '@htkv/store/internal';
+import { isDamage, mayBeRefused, run, runAtOnce, wait, type Steps } from '@htkv/store/internal';
 
 import { notSupported } from '../base/failure.ts';
 import type { PartWriting } from '../commit/apply-parts.ts';
@@ -148,6 +148,7 @@ export class ShardGroup implements WatchedShards {
     options: Options,
     call: KeyWrite<Value, Options, Result>,
   ): Promise<Result> {
+    this.shards.requireCertain();
     const hash = keyHash(key);
     const writer = this.#enter(hash);
     const { layout } = writer;
@@ -167,6 +168,7 @@ export class ShardGroup implements WatchedShards {
 
   /** Commits a batch. One that concerns a single shard costs what it costs there. */
   async commit(lent: ShardedBatch, durability: Durability | undefined): Promise<Commit> {
+    if (lent.commands.length > 0) this.shards.requireCertain();
     const noted = this.#names.note(this.shards.at(0), lent);
     const batch = noted === undefined ? this.kept(lent) : withOwnBytes(lent);
     const { commands, conditions = [], ranges = [], atomic, freesRoom } = batch;
@@ -277,7 +279,7 @@ export class ShardGroup implements WatchedShards {
   ): Promise<Result> {
     const [key, value, options] = withOwnBytes(lent);
     const { location } = shard;
-    const isHome = layout.isMoving ? this.run(this.#bringHome([{ key }], layout)) : undefined;
+    const isHome = layout.isMoving ? this.run(this.#bringHome({ key }, layout)) : undefined;
     if (isHome instanceof Promise) await isHome;
     const write = (): Promise<Result> => call(location.base, location.keyInBase(key), value, options);
     return this.shards.write(shard, write, () => undefined);
@@ -296,14 +298,23 @@ export class ShardGroup implements WatchedShards {
     const shards = this.inReadingOrder(layout);
     let all = concerned;
     let left: ((key: PlacedKey) => Shard) | undefined;
+    const damaged = new Set<PlacedKey>();
     if (layout.isMoving) {
-      yield* this.#bringHome(keys, layout);
+      for (const [index, key] of keys.entries()) {
+        try {
+          yield* this.#bringHome(key, layout);
+        } catch (error) {
+          const command = batch.commands[index];
+          if (!isDamage(error) || command === undefined || mayBeRefused(command)) throw error;
+          damaged.add(command);
+        }
+      }
       const leave = (key: PlacedKey): Shard => this.shards.at(layout.source(placeHash(key)));
       left = leave;
       all = [...new Set([...concerned, ...keys.map(leave)])];
     }
     return yield* this.alone(all, function* () {
-      const result = yield* commitAcross(writing, { shards, home, left }, batch);
+      const result = yield* commitAcross(writing, { shards, home, left, damaged }, batch);
       // Others may have written to other shards in between, which a watch from here on has to show.
       const sequence = textBehind(
         before,
@@ -313,16 +324,15 @@ export class ShardGroup implements WatchedShards {
     });
   }
 
-  /** Moves keys to their new shards, so that they can be written there. Requires that the layout stays. */
-  *#bringHome(keys: readonly PlacedKey[], layout: Layout): Steps<void> {
-    for (const key of keys) {
-      const hash = placeHash(key);
-      const [source, target] = [this.shards.at(layout.source(hash)), this.shards.at(layout.target(hash))];
-      if (source === target) continue;
-      const [store, own] = findIn(source.store, key);
-      if (!(yield* wait(store.has(own)))) continue;
-      yield* this.alone([source, target], () => moveKeys(this.writingBy(layout), source, target, [key]));
-    }
+  /** Moves a key to its new shard, so that it can be written there. Requires that the layout stays. */
+  *#bringHome(key: PlacedKey, layout: Layout): Steps<void> {
+    const hash = placeHash(key);
+    const [source, target] = [this.shards.at(layout.source(hash)), this.shards.at(layout.target(hash))];
+    if (source === target) return;
+    const [store, own] = findIn(source.store, key);
+    if (!(yield* wait(store.has(own)))) return;
+    this.shards.requireCertain();
+    yield* this.alone([source, target], () => moveKeys(this.writingBy(layout), source, target, [key]));
   }
 
   /** Resolves when everything in these shards has the durability. */

@@ -35,13 +35,14 @@ import {
   withOwnBytes,
   type BatchCommand,
 } from '@htkv/state';
-import { ExpiringSource, runAtOnce, wait } from '@htkv/store/internal';
+import { catchDamage, ExpiringSource, runAtOnce, wait } from '@htkv/store/internal';
 
 import { notSupported, storeClosed } from '../base/failure.ts';
 import { completeBatches } from '../commit/complete-batches.ts';
 import { keyHash } from '../placement/key-hash.ts';
 import { LayoutBoard } from '../placement/layout-board.ts';
 import { SHARDS_MAX, type Layout } from '../placement/layout.ts';
+import { lastLossIn } from '../records/last-loss.ts';
 import type { EngineShard } from '../shard/shard.ts';
 import { Shards } from '../shard/shards.ts';
 import { ShardedSnapshot } from '../snapshot/sharded-snapshot.ts';
@@ -117,7 +118,7 @@ export class ShardedStore extends ShardedReads {
     const group = new ShardGroup(shards, board, () => undefined);
     if (shards.areEngines) group.repairLosses();
     const opened = new ShardedStore(group, true, options.open);
-    if (board.layout.isMoving) {
+    if (board.layout.isMoving && shards.uncertainUpToVersion === undefined) {
       opened.#resizing = opened.#move();
       // `resize` and `close` report what it fails with.
       opened.#resizing.catch(() => undefined);
@@ -133,6 +134,7 @@ export class ShardedStore extends ShardedReads {
     const group = new ShardGroup(shards, new LayoutBoard(handle.board), reach);
     shards.isShared = true;
     reach(group.board.layout.width);
+    shards.lastLossAt = runAtOnce(lastLossIn(shards.all));
     return new ShardedStore(group, false, undefined);
   }
 
@@ -153,6 +155,7 @@ export class ShardedStore extends ShardedReads {
 
   get supports(): StoreSupport {
     const all = this.#group.shards.all.map(({ store }) => store.supports);
+    const { uncertainUpToVersion, lastLossAt } = this.#group.shards;
     return {
       writes: all.every(({ writes }) => writes),
       ranges: all.every(({ ranges }) => ranges),
@@ -161,6 +164,8 @@ export class ShardedStore extends ShardedReads {
       synchronous: false,
       systemKeys: true,
       receipts: this.shardCount === 1 && all[0]!.receipts === true,
+      ...(uncertainUpToVersion !== undefined && { uncertainUpToVersion }),
+      ...(lastLossAt !== undefined && { lastLossAt }),
     };
   }
 
@@ -237,6 +242,7 @@ export class ShardedStore extends ShardedReads {
     if (!Number.isInteger(count) || count < 1 || count > SHARDS_MAX) {
       throw new ArgumentRangeError(`expected a number of shards from 1 to ${SHARDS_MAX}, got ${count}`);
     }
+    this.#group.shards.requireCertain();
     const before = this.#resizing;
     const resizing = (async () => {
       await before.catch(() => undefined);
@@ -258,11 +264,23 @@ export class ShardedStore extends ShardedReads {
   }
 
   override put(key: BytesLike, value: BytesLike, options?: PutOptions): Promise<ApplyOutcome> {
-    return this.#write(key, value, options, (store, bytes, ownValue, own) => store.put(bytes, ownValue, own));
+    return this.#write(
+      key,
+      value,
+      options,
+      (store, bytes, ownValue, own) => store.put(bytes, ownValue, own),
+      (...own) => super.put(...own),
+    );
   }
 
   override delete(key: BytesLike, options?: DeleteOptions): Promise<ApplyOutcome> {
-    return this.#write(key, undefined, options, (store, bytes, _, own) => store.delete(bytes, own));
+    return this.#write(
+      key,
+      undefined,
+      options,
+      (store, bytes, _, own) => store.delete(bytes, own),
+      (bytes, _, own) => super.delete(bytes, own),
+    );
   }
 
   override increment(key: BytesLike, by?: number, options?: DurabilityOption): Promise<number> {
@@ -341,15 +359,25 @@ export class ShardedStore extends ShardedReads {
     }
   }
 
+  /** While keys move, a damaged one cannot follow, and only `asBatch` replaces it in both of its shards. */
   #write<Value, Options, Result>(
     key: BytesLike,
     value: Value,
     options: Options,
     call: KeyWrite<Value, Options, Result>,
+    asBatch?: (key: Uint8Array, value: Value, options: Options) => Promise<Result>,
   ): Promise<Result> {
     try {
       this.requireOpen();
-      return this.#group.write(keyBytes(key), value, options, call);
+      if (asBatch === undefined || !this.#group.layout.isMoving)
+        return this.#group.write(keyBytes(key), value, options, call);
+      const own = withOwnBytes([keyBytes(key), value, options] as const);
+      return Promise.resolve(
+        catchDamage(
+          () => this.#group.write(...own, call),
+          () => asBatch(...own),
+        ),
+      );
     } catch (error) {
       return Promise.reject(asError(error));
     }

@@ -425,9 +425,18 @@ importers:
       '@htkv/cluster':
         specifier: workspace:^
         version: link:../cluster
+      '@htkv/documents':
+        specifier: workspace:*
+        version: link:../documents
       '@htkv/engine':
         specifier: workspace:*
         version: link:../engine
+      '@htkv/namespaces':
+        specifier: workspace:*
+        version: link:../namespaces
+      '@htkv/sharding':
+        specifier: workspace:*
+        version: link:../sharding
       '@htkv/tiering':
         specifier: workspace:*
         version: link:../tiering
@@ -546,6 +555,9 @@ importers:
       '@htkv/state':
         specifier: workspace:^
         version: link:../state
+      '@htkv/store':
+        specifier: workspace:*
+        version: link:../store
 
   packages/replication:
     dependencies:

@@ -1,6 +1,6 @@
 /**
- * Proves that a damaged record costs at most its own key, or its own namespace if it is one of the catalog, the
- * totals or the shards. Each record of a small storage gets a flipped bit in turn. The bit is then restored, which
+ * Proves that a damaged record costs at most its own key, or its own namespace if it is one of the catalog
+ * or the shards. Each record of a small storage gets a flipped bit in turn. The bit is then restored, which
  * shows that every call has reported truthfully what it did, and that opening has deleted nothing else.
  */
 import { cpSync, globSync, readFileSync, writeFileSync } from 'node:fs';
@@ -131,7 +131,7 @@ test.for(Object.entries(KINDS))(
       });
       const ownKey = KEYS.find((key) => spot.key.includes(key));
       expect(new Set(failed.map(([name]) => name)).size, spot.key).toBeLessThan(2);
-      if (ownKey !== undefined) expect(failed.filter(([, call]) => call !== ownKey)).toEqual([]);
+      if (ownKey !== undefined || /\/(sum|due)\//.test(spot.key)) expect(failed, spot.key).toEqual([]);
       expect(hasFailed('deleted', 'delete')).toBe(spot.key === 'names/deleted');
 
       const names = [...(hasFailed('deleted', 'delete') ? ['deleted'] : []), 'kept', 'new'];
@@ -149,7 +149,7 @@ test.for(Object.entries(KINDS))(
   },
 );
 
-test('a deleted namespace keeps only its damaged record, which a warning reports', async () => {
+test('a deleted namespace leaves no key, not even a damaged one', async () => {
   const dataDir = freshDirectory();
   const entries = Array.from({ length: 600 }, (_, index) => [`key-${index}.`, 'value'] as const);
   await withStorage(dataDir, 0, async (storage) =>
@@ -159,11 +159,9 @@ test('a deleted namespace keeps only its damaged record, which a warning reports
   flip(dataDir, spotsIn(dataDir, /key-300\./g)[0]!);
   await withStorage(dataDir, 0, (storage) => storage.deleteNamespace('app'));
   await withStorage(dataDir, 0, async (storage) => expect(storage.listNamespaces()).toEqual([]));
-  expect(warnings).toEqual([expect.stringMatching(/deleted namespace .* is damaged at byte/)]);
+  expect(warnings).toEqual([]);
   await using engine = await SingleNodeEngine.open({ dataDir, ...ENGINE });
-  expect(engine.system('namespaces').keys({ prefix: 'data/' }).toArray().map(text)).toEqual([
-    expect.stringMatching(/key-300\.$/),
-  ]);
+  expect(engine.system('namespaces').keys({ prefix: 'data/' }).toArray().map(text)).toEqual([]);
 });
 
 test('the keys of a load stay if its mark is damaged', async () => {
@@ -200,19 +198,42 @@ test('a recount goes past a damaged key', async () => {
   expect(warnings).toEqual([expect.stringMatching(/counted without their sizes/)]);
 });
 
-test('a snapshot replaces a namespace whose totals are damaged', async () => {
+test('calls that need the previous value fail for a damaged key, and the others replace it within the limits', async () => {
   const dataDir = await filled(0);
-  for (const spot of spotsIn(dataDir, /sum\//g)) flip(dataDir, spot);
-  const replace = async (storage: StorageManager): Promise<void> => {
-    await expect(storage.namespace('kept').set('more', 'new')).rejects.toMatchObject({
-      code: 'STORAGE_CORRUPT',
-    });
-    await storage.saveNamespace('kept', 'file');
-    await storage.loadNamespace('file', 'kept', { replace: true });
-    await storage.namespace('kept').set('more', 'new');
-    expect(await storage.stats()).toEqual({ kept: { keyCount: 4, totalSize: 12 } });
-  };
-  await withStorage(dataDir, 0, replace, { snapshotDir: freshDirectory() });
+  for (const spot of spotsIn(dataDir, /old/g)) flip(dataDir, spot);
+  await withStorage(dataDir, 0, async (storage) => {
+    const kept = storage.namespace('kept');
+    await kept.updateConfig({ maxKeys: 3, maxTotalSize: 9 });
+    const calls = [
+      kept.consume('key-plain'),
+      kept.update('key-plain', ''),
+      kept.set('key-plain', '', { ifAbsent: true }),
+    ];
+    await Promise.all(calls.map((call) => expect(call).rejects.toMatchObject({ code: 'STORAGE_CORRUPT' })));
+    expect(await kept.set('key-plain', 'new')).toBeUndefined();
+    expect(await kept.delete('key-typed')).toBe(true);
+    await kept.deleteMultiple(['key-expiring'], 'allOrNothing');
+    expect(await kept.stats()).toEqual({ keyCount: 1, totalSize: 3 });
+  });
+});
+
+test('two storages that count at the same time, beside writes, leave the right totals and expiry times', async () => {
+  const dataDir = await filled(0);
+  flip(dataDir, spotsIn(dataDir, /old/g)[0]!);
+  let now = Date.now();
+  await using store = await SingleNodeEngine.open({ dataDir, ...ENGINE, clock: () => now });
+  await using one = await StorageManager.open({ store });
+  await using other = await StorageManager.open({ store });
+  const kept = one.namespace('kept');
+  await kept.setMaxKeys(0);
+  await kept.store.putMany(Array.from({ length: 600 }, (_, index) => [`${index}`, 'x', { ttl: 1 + index }]));
+  await kept.delete('key-plain');
+  await Promise.all(
+    [one, other].map((storage, index) => storage.namespace('kept').set(`more ${index}`, 'x')),
+  );
+  expect(await kept.stats()).toEqual({ keyCount: 604, totalSize: 608 });
+  now += 1000;
+  expect(await kept.stats()).toEqual({ keyCount: 4, totalSize: 8 });
 });
 
 test('with maxNamespaces, a damaged name fails the creation of others', async () => {

@@ -54,7 +54,7 @@ export interface Backing {
    * nothing of it is no reason for that: it may be a volume that is not mounted.
    */
   reopen(id: string, isUnnamed: boolean): Awaitable<Space>;
-  /** Deletes all keys of `id`, durably. Rejects with `STORAGE_CORRUPT` if some are damaged, after deleting the others. */
+  /** Deletes all keys of `id`, durably. */
   clear(id: string): Promise<void>;
   close(): Promise<void>;
 }

@@ -33,7 +33,7 @@ export interface Listed extends CatalogEntry {
 /** The synchronous reads of a catalog. */
 export type LocalCatalog = Pick<SyncStore, 'getEntry' | 'keys'>;
 
-const NAMES = 'names/';
+export const NAMES = 'names/';
 const UNNAMED = 'unnamed/';
 const LOADING = 'loading';
 const DELETING = 'deleting';

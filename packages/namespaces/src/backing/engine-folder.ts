@@ -4,13 +4,14 @@ import { join } from 'node:path';
 
 import { SingleNodeEngine, type KvStore, type StoreConfig } from '@htkv/engine';
 import { ShardedStore } from '@htkv/sharding';
-import { hasLostRecords, restoreLayout } from '@htkv/sharding/internal';
+import { hasLostRecords, noteLoss, restoreLayout } from '@htkv/sharding/internal';
 import { errorCode } from '@htkv/state';
 
+import { orDamage } from '../base/damage.ts';
 import { directoryOfStore } from '../base/failure.ts';
 import { clockOf, type Backing, type Space } from './backing.ts';
 import { Catalog } from './catalog.ts';
-import { clearData, dataOf, RECOUNT, TOTALS } from './key-layout.ts';
+import { ALL_IDS, clearData, dataOf, LOSSES, RECOUNT, TOTALS } from './key-layout.ts';
 
 /** Each engine has a cache of its own. */
 const MEMORY_BUDGET = 67_108_864;
@@ -47,6 +48,7 @@ export class EngineFolder implements Backing {
     const folder = new EngineFolder(directory, options, first);
     try {
       for (let index = 1; index < names.length; index += 1) await folder.#engine(index);
+      if (folder.#isWritable) await folder.#mendLosses();
     } catch (error) {
       await folder.close();
       throw error;
@@ -76,15 +78,10 @@ export class EngineFolder implements Backing {
   }
 
   async reopen(id: string, isUnnamed: boolean): Promise<Space> {
-    const shards = this.#engines.map((engine) => dataOf(engine, id));
-    if (isUnnamed || (await hasLostRecords(shards))) {
-      // Counters may be in shards where the restored layout does not look for them.
-      for (const shard of shards) {
-        await shard.system(TOTALS).clear();
-        await shard.system(TOTALS).put(RECOUNT, '', { durability: 'disk' });
-      }
-      await restoreLayout(shards);
-    }
+    const shards = this.#shardsOf(id);
+    // Lost records cannot be replaced then, and a lost layout is found from the keys in all engines.
+    if (!this.#isWritable) return this.open(id, shards[0]!.supports.writes ? 1 : shards.length);
+    if (isUnnamed || (await hasLostRecords(shards))) await restoreRecords(shards);
     return this.open(id, 1);
   }
 
@@ -97,6 +94,31 @@ export class EngineFolder implements Backing {
     const closed = await Promise.allSettled(this.#engines.map((engine) => engine.close()));
     const failed = closed.find(({ status }) => status === 'rejected');
     if (failed !== undefined) throw (failed as PromiseRejectedResult).reason;
+  }
+
+  get #isWritable(): boolean {
+    return this.#engines.every(({ supports }) => supports.writes);
+  }
+
+  #shardsOf(id: string): KvStore[] {
+    return this.#engines.map((engine) => dataOf(engine, id));
+  }
+
+  /** Does what the salvage of one engine has left to do, since it needs all of them. */
+  async #mendLosses(): Promise<void> {
+    for (const engine of this.#engines) {
+      const losses = engine.system(LOSSES);
+      const lost = (await (losses as KvStore).keys().toArray()).map((key) => new TextDecoder().decode(key));
+      if (lost.length === 0) continue;
+      for (const { id } of (await this.catalog.readAll()).values()) {
+        if (!lost.includes(id) && !lost.includes(ALL_IDS)) continue;
+        const shards = this.#shardsOf(id);
+        await noteLoss(shards[0]!);
+        // Opening the namespace reports damage in another engine.
+        await orDamage(() => restoreRecords(shards));
+      }
+      await losses.clear();
+    }
   }
 
   /**
@@ -112,6 +134,16 @@ export class EngineFolder implements Backing {
     }
     return this.#engines[index]!;
   }
+}
+
+/** Writes lost records of the shards of a namespace again, and has its keys counted. */
+async function restoreRecords(shards: readonly KvStore[]): Promise<void> {
+  // Counters may be in shards where the restored layout does not look for them.
+  for (const shard of shards) {
+    await shard.system(TOTALS).clear();
+    await shard.system(TOTALS).put(RECOUNT, '', { durability: 'disk' });
+  }
+  await restoreLayout(shards);
 }
 
 function openEngine(directory: string, options: EngineOptions, index: number): Promise<SingleNodeEngine> {

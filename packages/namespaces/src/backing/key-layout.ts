@@ -5,11 +5,12 @@
 import { prefixed, type KvStore } from '@htkv/engine';
 import { clearShard } from '@htkv/sharding';
 
-import { isDamage, orDamage } from '../base/damage.ts';
-
-const DATA = 'data/';
-/** The keys that are deleted together in a store that has damaged ones. */
-const PAGE_KEYS = 256;
+/** Over an open store, the namespaces are its system keys of this name, so its users see only their own keys. */
+export const PACKAGE = 'namespaces';
+export const DATA = 'data/';
+/** The system keys in which a store of a folder lists the ids that a salvage or a restore has lost keys of, or {@link ALL_IDS}. */
+export const LOSSES = 'namespaces/losses';
+export const ALL_IDS = '*';
 
 /** The names of the system keys that a namespace has beside its keys. */
 export const TOTALS = 'namespaces/totals';
@@ -21,18 +22,14 @@ export function dataOf(store: KvStore, id: string): KvStore {
   return prefixed(store, `${DATA}${id}/`);
 }
 
-/** Deletes the keys of `id` and their system keys, durably. Throws the error of a damaged one only at the end. */
+/** Deletes the keys of `id` and their system keys, durably. */
 export async function clearData(stores: readonly KvStore[], id: string): Promise<void> {
-  const results: unknown[] = [];
   for (const store of stores) {
     const data = dataOf(store, id);
-    for (const name of [TOTALS, MEDIA_TYPES]) results.push(await clearUndamaged(data.system(name)));
-    const result = await orDamage(() => clearShard(data));
-    if (isDamage(result)) results.push(result, await clearUndamaged(data));
+    for (const name of [TOTALS, MEDIA_TYPES]) await data.system(name).clear();
+    await clearShard(data);
     await store.commit([], { durability: 'disk' });
   }
-  const damage = results.find(isDamage);
-  if (damage !== undefined) throw damage;
 }
 
 /** Every `id` that has keys in one of the stores. O(ids). */
@@ -50,19 +47,5 @@ async function idsIn(store: KvStore): Promise<string[]> {
     ids.push(id);
     // '0' is the character after '/'.
     gte = `${DATA}${id}0`;
-  }
-}
-
-/** Deletes every key that can be deleted, and returns the error of a damaged one. */
-async function clearUndamaged(store: KvStore): Promise<Error | undefined> {
-  const damage = await orDamage(() => store.clear());
-  if (!isDamage(damage)) return undefined;
-  const clear = (gte?: Uint8Array, lte?: Uint8Array): Promise<unknown> =>
-    orDamage(() => store.clear({ gte, lte }, { durability: 'memory' }));
-  for (let gt: Uint8Array | undefined; ;) {
-    const keys = await store.keys({ gt, limit: PAGE_KEYS }).toArray();
-    if (keys.length === 0) return damage;
-    gt = keys.at(-1);
-    if (isDamage(await clear(keys[0], gt))) for (const key of keys) await clear(key, key);
   }
 }

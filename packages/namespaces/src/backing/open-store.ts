@@ -5,10 +5,7 @@ import type { PartOfStore } from '@htkv/engine/store';
 import { noSystemKeys } from '../base/failure.ts';
 import { clockOf, type Backing, type Space } from './backing.ts';
 import { Catalog, commandOf, conditionOf, type LocalCatalog } from './catalog.ts';
-import { clearData, dataOf } from './key-layout.ts';
-
-/** The namespaces are system keys of the store, so its users see only their own keys. */
-const PACKAGE = 'namespaces';
+import { clearData, dataOf, PACKAGE } from './key-layout.ts';
 
 /** What the system keys of namespaces have beyond `KvStore` over a cold tier. */
 type TierCalls = Pick<Space, 'sizeOf' | 'coldHead'>;

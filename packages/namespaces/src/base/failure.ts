@@ -153,3 +153,18 @@ export function autosaveExists(what: string): CodedError {
 export function autosaveNotFound(what: string): CodedError {
   return new CodedError('NAMESPACES_AUTOSAVE_NOT_FOUND', `expected an autosave task of ${what}, found none`);
 }
+
+export function catalogReadOnly(): CodedError {
+  return new CodedError(
+    'STORAGE_READ_ONLY',
+    'a store of the namespaces has lost writes of unknown keys, and is open for reading only',
+  );
+}
+
+/** Autosave would replace a whole snapshot by one that only seems so. */
+export function uncertainSnapshot(): CodedError {
+  return new CodedError(
+    'STORAGE_CORRUPT',
+    'no snapshot is saved of a store that has lost writes of unknown keys; salvage it first',
+  );
+}

@@ -14,6 +14,8 @@ export interface Item {
   readonly value: Uint8Array | undefined;
   /** Whether the key has to be there. */
   readonly needsKey: boolean;
+  /** Whether the call is of no use without the previous entry, so that it fails for a damaged one. */
+  readonly needsEntry?: boolean | undefined;
   /** Whether an existing value is kept. */
   readonly ifAbsent?: boolean | undefined;
   readonly expiresAt?: number | undefined;

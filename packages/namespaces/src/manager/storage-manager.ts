@@ -2,6 +2,7 @@
  * Namespaces, each with its own keys, limits and snapshots, over a folder of engines or over one open store. What a call has
  * written is on disk when it resolves; snapshots are for copying, and for going back.
  */
+import type { KvStore } from '@htkv/engine';
 import { checkKnownOptions } from '@htkv/engine/store';
 import { errorCode } from '@htkv/state';
 
@@ -23,6 +24,7 @@ import { checkLoadOptions, checkNoOptions, type LoadOptions } from '../base/call
 import { isDamage, orDamage, warnOfDamage } from '../base/damage.ts';
 import {
   autosaveNotFound,
+  catalogReadOnly,
   loadAbandoned,
   namespaceExists,
   namespaceNotFound,
@@ -30,6 +32,7 @@ import {
   notSharded,
   storageClosed,
   tooManyNamespaces,
+  uncertainSnapshot,
   unnamedNotFound,
 } from '../base/failure.ts';
 import {
@@ -413,6 +416,8 @@ export class StorageManager {
   async #save(filename: string, names: readonly string[]): Promise<void> {
     const open = names.map((name) => this.#required(name));
     this.#files.pathOf(filename);
+    if (open.some(({ space }) => isUncertain(space.store)) || isUncertain(this.#backing.stores[0]!))
+      throw uncertainSnapshot();
     const saving = this.#write(filename, open).finally(() => this.#saving.delete(saving));
     this.#saving.add(saving);
     await saving;
@@ -512,20 +517,17 @@ export class StorageManager {
     return (this.#options.maxNamespaces ?? 0) > 0;
   }
 
-  /** Deletes the keys of an id that has no name. If some are damaged, its mark stays, and each opening tries again. */
+  /** Deletes the keys of an id that has no name. */
   async #discard(id: string, open?: OpenNamespace): Promise<void> {
-    try {
-      await open?.ledger.close();
-      await this.#backing.clear(id);
-      await this.#catalog.forget(id);
-    } catch (error) {
-      if (!isDamage(error)) throw error;
-      warnOfDamage('a record of a deleted namespace cannot be removed', error);
-    }
+    // Closing reads records of the shards, which are deleted next.
+    await orDamage(() => open?.ledger.close());
+    await this.#backing.clear(id);
+    await this.#catalog.forget(id);
   }
 
   async #serially<Result>(call: () => Promise<Result>): Promise<Result> {
     this.#requireOpen();
+    if (this.#backing.stores.some(isUncertain)) throw catalogReadOnly();
     const before = this.#turn;
     const turn = (async () => {
       await before.catch(() => undefined);
@@ -559,4 +561,8 @@ export class StorageManager {
   #requireOpen(): void {
     if (this.#isClosed) throw storageClosed();
   }
+}
+
+function isUncertain({ supports }: KvStore): boolean {
+  return supports.uncertainUpToVersion !== undefined;
 }

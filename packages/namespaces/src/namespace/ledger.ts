@@ -5,16 +5,26 @@
  * Writes take turns, and those that have waited go into one commit. Over an engine a turn ends when the commit
  * is applied, so commits share syncs too.
  */
-import type { Awaitable, Commit, CommitOptions, SingleInput } from '@htkv/engine';
+import type { Awaitable, Commit, CommitOptions, Entry, SingleInput } from '@htkv/engine';
 import { errorCode, keyText } from '@htkv/state';
 
 import type { SizedEntry, Space } from '../backing/backing.ts';
 import type { Catalog, Listed } from '../backing/catalog.ts';
-import { isDamage } from '../base/damage.ts';
+import { catchDamage, isDamage } from '../base/damage.ts';
 import { belowTotal, namespaceNotFound, tooManyConflicts } from '../base/failure.ts';
 import type { NamespaceConfig, NamespaceStats } from '../base/namespace-config.ts';
 import { RecountMark } from './recount-mark.ts';
-import { NOTHING, sum, Tally, Totals, unchanged, type Condition, type Counter } from './totals.ts';
+import {
+  NOTHING,
+  staleCommand,
+  sum,
+  Tally,
+  Totals,
+  unchanged,
+  warnOfLostTotals,
+  type Condition,
+  type Counter,
+} from './totals.ts';
 
 /** A command whose key and value are bytes. Those with `system` are not counted. */
 export type Command = SingleInput & { readonly key: Uint8Array; readonly value?: Uint8Array };
@@ -48,6 +58,8 @@ export interface Write<Found extends SizedEntry, Result> {
   readonly isDeleting: boolean;
   readonly durability?: CommitOptions['durability'];
   read(key: Uint8Array): Awaitable<Found | undefined>;
+  /** Whether it writes `key` whatever that has, and so may replace a damaged one. */
+  isBlindTo(key: Uint8Array): boolean;
   decide(situation: Situation<Found>): Awaitable<Decision<Result>>;
 }
 
@@ -56,6 +68,9 @@ interface Waiting {
   readonly outcome: PromiseWithResolvers<unknown>;
   attempts: number;
 }
+
+/** Stands for the entry of a damaged key, whose size and version are unknown. */
+export const DAMAGED: Entry = { value: new Uint8Array(0), version: 0, timestamp: 0 };
 
 const GROUP_WRITES_MAX = 256;
 const GROUP_BYTES_MAX = 65_536;
@@ -194,7 +209,12 @@ export class Ledger {
       ? this.#counters(listed, totals.numbers, 0)
       : this.#counters(listed, [own], UNLIMITED_DELAY_MS));
     if (counters === undefined) return this.#again(group);
-    const before = counters.reduce<NamespaceStats>((all, each) => sum(all, each), listed.stats!);
+    const meetsDamage = currents.some(hasDamaged);
+    // The counters include the sizes of damaged values, which must not keep their replacements out.
+    const before =
+      meetsDamage && (config.maxTotalSize ?? 0) > 0
+        ? await totals.count()
+        : counters.reduce<NamespaceStats>((all, each) => sum(all, each), listed.stats!);
     const tally = new Tally();
     const conditions: Condition[] = [];
     const decisions: Decision<unknown>[] = [];
@@ -203,12 +223,18 @@ export class Ledger {
       const situation = { current, config, stats: sum(before, tally), isRepeated: attempts > 0 };
       const decision = await write.decide(situation);
       addCommands(tally, decision.commands, current);
-      for (const key of write.keys) conditions.push({ key, version: current.get(keyText(key))?.version });
+      for (const key of write.keys) {
+        const entry = current.get(keyText(key));
+        if (entry !== DAMAGED) conditions.push({ key, version: entry?.version });
+      }
       decisions.push(decision);
     }
     const counter = counters.find(({ number }) => number === own)!;
     const given = decisions.flatMap(({ commands }) => commands);
-    const commands: SingleInput[] = [...given, ...(await totals.add(counter, tally))];
+    const commands: SingleInput[] = [
+      ...given,
+      ...(meetsDamage && given.length > 0 ? [staleCommand(counter)] : await totals.add(counter, tally)),
+    ];
     if (given.length > 0 && (numbers.size > 1 || wasMoving)) commands.push(mark!.command());
     const { options } = decisions[0]!;
     const committing = this.#space.commit(
@@ -255,8 +281,9 @@ export class Ledger {
     for (;;) {
       const listed = await this.#catalog.read(this.#name);
       if (listed?.id !== this.#id) throw namespaceNotFound(this.#name);
-      if (this.#mark?.needsCount === true) await this.#recount(listed);
-      if (!listed.isFirstForm || (listed.stats !== undefined && !isForWriting)) return listed;
+      const needsCount = this.#mark?.needsCount === true && this.#space.store.supports.writes;
+      if (needsCount && !listed.isFirstForm) await this.#recount(listed);
+      if (!listed.isFirstForm || (listed.stats !== undefined && !isForWriting && !needsCount)) return listed;
       const stats = listed.stats ?? sum(NOTHING, await this.#totals.count());
       if (!isForWriting && !this.#space.store.supports.writes) return { ...listed, stats };
       await this.#space.sharded?.flush();
@@ -266,26 +293,29 @@ export class Ledger {
 
   async #recount(listed: Listed): Promise<void> {
     const mark = this.#mark!;
-    if (!listed.isFirstForm) {
-      await this.#space.store.commit([mark.command()], { durability: 'disk' });
-      await this.#totals.reset(await this.#totals.count(), listed.stats!);
-      await this.#space.store.commit([mark.command()], { durability: 'memory' });
-    }
+    await this.#space.store.commit([mark.command()], { durability: 'disk' });
+    await this.#totals.reset(await this.#totals.count(), listed.stats!);
+    await this.#space.store.commit([mark.command()], { durability: 'memory' });
     mark.needsCount = false;
   }
 
-  /** The counters, without what has expired if that was `delayMs` ago; undefined if another storage has changed one. */
+  /** The counters, without what has expired if that was `delayMs` ago; undefined if they have to be read again. */
   async #counters(
     listed: Listed,
     numbers: readonly number[],
     delayMs: number,
   ): Promise<Counter[] | undefined> {
     const counters = await Promise.all(numbers.map((number) => this.#totals.read(number)));
+    const stale = this.#mark?.needsCount === true ? counters[0] : counters.find(({ isStale }) => isStale);
+    if (stale !== undefined) return this.#replaceStale(listed, stale, counters);
     const now = this.#space.now();
     for (const [index, found] of counters.entries()) {
       let counter = found;
       while (counter.dueAt <= now - delayMs) {
-        const [commands, after] = await this.#totals.expire(counter, now);
+        const expired = await catchDamage(() => this.#totals.expire(counter, now), warnOfLostTotals);
+        if (expired === undefined)
+          return this.#replaceStale(listed, { ...counter, version: undefined }, counters);
+        const [commands, after] = expired;
         if (!this.#space.store.supports.writes) {
           counter = after;
           continue;
@@ -298,6 +328,21 @@ export class Ledger {
       counters[index] = counter;
     }
     return counters;
+  }
+
+  /** Has the keys counted. A store that takes no writes keeps its counters, and gets others with the right sum. */
+  async #replaceStale(
+    listed: Listed,
+    stale: Counter,
+    all: readonly Counter[],
+  ): Promise<Counter[] | undefined> {
+    if (!this.#space.store.supports.writes) {
+      const counted = sum(await this.#totals.count(), listed.stats!, -1);
+      return all.map((each, index) => ({ ...each, ...(index === 0 ? counted : NOTHING) }));
+    }
+    if (this.#mark === undefined) await this.#totals.recount(stale, (await this.#listed(true)).stats!);
+    else this.#mark.needsCount = true;
+    return undefined;
   }
 
   /** Runs `attempt` in a turn, until it has a result. */
@@ -351,11 +396,24 @@ function isLimited({ maxKeys, maxTotalSize = 0 }: NamespaceConfig): boolean {
 }
 
 async function readCurrent({ write }: Waiting): Promise<Map<string, SizedEntry | undefined>> {
-  const found = write.keys.map((key) => write.read(key));
+  const found = write.keys.map((key) =>
+    catchDamage(
+      () => write.read(key),
+      (damage) => {
+        if (!write.isBlindTo(key)) throw damage;
+        return DAMAGED;
+      },
+    ),
+  );
   const entries = found.some((entry) => entry instanceof Promise)
     ? await Promise.all(found.map(async (entry) => entry))
     : (found as (SizedEntry | undefined)[]);
   return new Map(write.keys.map((key, index) => [keyText(key), entries[index]]));
+}
+
+function hasDamaged(current: Situation<SizedEntry>['current']): boolean {
+  for (const entry of current.values()) if (entry === DAMAGED) return true;
+  return false;
 }
 
 function finishAll(group: readonly Waiting[], decisions: readonly Decision<unknown>[], commit: Commit): void {

@@ -16,7 +16,16 @@ import type {
   WatchOptions,
 } from '@htkv/engine';
 import { BaseStore, commitCommand, keyBytes } from '@htkv/engine/store';
-import { changesState, keyText, splitSystemKey, withOwnBytes, type CodedError } from '@htkv/state';
+import {
+  changesState,
+  equalBytes,
+  keyText,
+  splitSystemKey,
+  withOwnBytes,
+  type CodedError,
+  type SingleCommand,
+} from '@htkv/state';
+import { mayBeRefused } from '@htkv/store/internal';
 
 import type { OffloadedHead, SizedEntry, Space } from '../backing/backing.ts';
 import { MEDIA_TYPES, TOTALS } from '../backing/key-layout.ts';
@@ -94,6 +103,8 @@ export class LimitedStore extends BaseStore {
       isDeleting: commands.every(({ type }) => type === 'delete'),
       durability,
       read: space.sizeOf ?? ((key) => store.getEntry(key)),
+      isBlindTo: (key) =>
+        commands.every((each) => !equalBytes(each.key, key) || !mayBeRefused(each as SingleCommand)),
       decide: async (situation) => {
         const hasConditions = conditions.length + ranges.length > 0 || receipt !== undefined;
         const isCertain =

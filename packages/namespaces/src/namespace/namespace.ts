@@ -22,6 +22,7 @@ import {
   checkUpdateOptions,
   type SetOptions,
 } from '../base/call-options.ts';
+import { catchDamage } from '../base/damage.ts';
 import { notSharded } from '../base/failure.ts';
 import {
   checkCount,
@@ -38,7 +39,7 @@ import {
   type BatchResult,
 } from '../batch/batch-result.ts';
 import { planWrites, type Item, type Plan } from '../batch/planned-writes.ts';
-import type { Command, Ledger } from './ledger.ts';
+import { DAMAGED, type Command, type Ledger } from './ledger.ts';
 import { LimitedStore, type LimitedContext } from './limited-store.ts';
 
 /** What a namespace needs of its storage. */
@@ -109,7 +110,7 @@ export class Namespace {
    */
   async set(key: BytesLike, value: BytesLike, options?: SetOptions): Promise<Uint8Array | undefined> {
     const checked = checkSetOptions(options, () => this.#context.space.now());
-    return this.#writeOne({ ...itemOf(key, valueBytes(value), false), ...checked });
+    return readable(await this.#writeOne({ ...itemOf(key, valueBytes(value), false), ...checked }));
   }
 
   /** The media type with which the value was set; undefined if it has none, or the key is absent. */
@@ -141,7 +142,7 @@ export class Namespace {
    */
   async update(key: BytesLike, value: BytesLike): Promise<Uint8Array> {
     checkUpdateOptions(arguments[2]);
-    return (await this.#writeOne(itemOf(key, valueBytes(value), true)))!;
+    return (await this.#writeOne(reading(itemOf(key, valueBytes(value), true))))!;
   }
 
   async exists(key: BytesLike): Promise<boolean> {
@@ -153,7 +154,7 @@ export class Namespace {
   /** Deletes a key and returns its value. Of several calls at the same time, one gets it. */
   async consume(key: BytesLike): Promise<Uint8Array | undefined> {
     checkNoOptions(arguments[1], 'consume');
-    return this.#writeOne(itemOf(key, undefined, false));
+    return this.#writeOne(reading(itemOf(key, undefined, false)));
   }
 
   /** Deletes a key, and returns whether it was present. */
@@ -199,7 +200,7 @@ export class Namespace {
   /** Deletes several keys and returns their values. A key that is named twice is missing the second time. */
   async consumeMultiple(keys: Iterable<BytesLike>, mode: BatchMode): Promise<BatchResult> {
     checkNoOptions(arguments[2], 'consumeMultiple');
-    return this.#writeAll(removalsOf(keys), mode, 'consume');
+    return this.#writeAll(removalsOf(keys).map(reading), mode, 'consume');
   }
 
   /** All keys, or those of a range, in the order of their bytes. */
@@ -291,7 +292,13 @@ export class Namespace {
       const message = errorCode(error) === 'NAMESPACES_KEY_ABSENT' ? 'Key not found' : error.message;
       return { key: items[index]!.key, operation, message, index };
     });
-    return batchResult(mode, rows, errors, items.length, beganAt);
+    return batchResult(
+      mode,
+      rows.map(([key, before]) => [key, readable(before)] as const),
+      errors,
+      items.length,
+      beganAt,
+    );
   }
 
   async #write(items: readonly Item[], mode: BatchMode): Promise<Plan> {
@@ -301,7 +308,13 @@ export class Namespace {
     // The result has the previous values. Offloaded ones are fetched first, so that no other write waits for the bucket.
     const fetched = new Map<string, Entry | undefined>();
     for (const key of coldHead === undefined ? [] : keys)
-      if (coldHead!(key) !== undefined) fetched.set(keyText(key), await this.#store.getEntry(key));
+      if (
+        catchDamage(
+          () => coldHead!(key),
+          () => undefined,
+        ) !== undefined
+      )
+        fetched.set(keyText(key), await this.#store.getEntry(key));
     return this.#ledger.write<Entry, Plan>({
       keys,
       bytes: items.reduce((sum, { bytes, value }) => sum + bytes.length + (value?.length ?? 0), 0),
@@ -313,6 +326,7 @@ export class Namespace {
           ? entry
           : this.#store.getEntry(key);
       },
+      isBlindTo: () => items.every(({ needsEntry, ifAbsent }) => needsEntry !== true && ifAbsent !== true),
       decide: ({ current, config, stats }) => {
         const plan = planWrites(items, current, config, stats);
         const isRefused = mode === 'allOrNothing' && plan.failed.length > 0;
@@ -327,7 +341,13 @@ export class Namespace {
   /** Whether a key that is deleted may have a media type; true where finding out would take a request. */
   #mayHaveType({ bytes, value }: Item): boolean {
     if (value !== undefined || bytes.length > TYPED_KEY_BYTES_MAX) return false;
-    return !this.#context.space.isImmediate || this.#store.system(MEDIA_TYPES).has(bytes) !== false;
+    return (
+      !this.#context.space.isImmediate ||
+      catchDamage(
+        () => this.#store.system(MEDIA_TYPES).has(bytes),
+        () => true,
+      ) !== false
+    );
   }
 }
 
@@ -348,6 +368,15 @@ function commandsOf({ bytes: key, value, expiresAt, contentType }: Item, deletes
 /** Without a value, the key is deleted. */
 function itemOf(key: BytesLike, value: Uint8Array | undefined, needsKey: boolean): Item {
   return { key, bytes: withOwnBytes(keyBytes(key)), value: withOwnBytes(value), needsKey };
+}
+
+function reading(item: Item): Item {
+  return { ...item, needsEntry: true };
+}
+
+/** A damaged key was present, but has no previous value to return. */
+function readable(before: Uint8Array | undefined): Uint8Array | undefined {
+  return before === DAMAGED.value ? undefined : before;
 }
 
 function removalsOf(keys: Iterable<BytesLike>): Item[] {

@@ -5,12 +5,12 @@
  */
 import { setImmediate } from 'node:timers/promises';
 
-import type { CommitOptions, KvStore, SingleInput } from '@htkv/engine';
+import type { CommitOptions, Entry, KvStore, SingleInput } from '@htkv/engine';
 import { firstForm } from '@htkv/state';
 
 import type { SizedEntry, Space } from '../backing/backing.ts';
 import { TOTALS } from '../backing/key-layout.ts';
-import { isDamage, warnOfDamage } from '../base/damage.ts';
+import { catchDamage, isDamage, warnOfDamage } from '../base/damage.ts';
 import type { NamespaceStats } from '../base/namespace-config.ts';
 
 export interface Counter extends NamespaceStats {
@@ -19,6 +19,8 @@ export interface Counter extends NamespaceStats {
   readonly version: number | undefined;
   /** None of its expiry times is earlier. */
   readonly dueAt: number;
+  /** Whether the keys have to be counted before the next write: a key of unknown size is gone, or a record of the totals. */
+  readonly isStale?: boolean;
 }
 
 export type Condition = NonNullable<CommitOptions['conditions']>[number];
@@ -93,9 +95,16 @@ export class Totals {
   }
 
   async read(number: number): Promise<Counter> {
-    const entry = await this.#records.getEntry(sumKey(number));
-    const [keyCount = 0, totalSize = 0, dueAt = Number.POSITIVE_INFINITY] = numbersOf(entry?.value);
-    return { number, version: entry?.version, keyCount, totalSize, dueAt };
+    let entry: Entry | undefined;
+    try {
+      entry = await this.#records.getEntry(sumKey(number));
+    } catch (error) {
+      if (!isDamage(error)) throw error;
+      warnOfLostTotals(error);
+      return { ...NOTHING, ...FIRST, number, isStale: true };
+    }
+    const [keyCount = 0, totalSize = 0, dueAt = Number.POSITIVE_INFINITY, stale] = numbersOf(entry?.value);
+    return { number, version: entry?.version, keyCount, totalSize, dueAt, isStale: stale === 1 };
   }
 
   /** The commands that add `tally` to a counter. Commit them under {@link unchanged} of it. */
@@ -103,7 +112,8 @@ export class Totals {
     const expiring = [...tally.expiring].filter(([, share]) => !isNothing(share));
     if (expiring.length === 0) return isNothing(tally) ? [] : [sumCommand(counter, sum(counter, tally))];
     const keys = expiring.map(([time]) => dueKey(counter.number, time));
-    const before = await this.#records.getMany(keys);
+    const before = await catchDamage(() => this.#records.getMany(keys), warnOfLostTotals);
+    if (before === undefined) return [staleCommand(counter)];
     const commands = expiring.map(([, share], index) =>
       dueCommand(keys[index]!, sum(statsOf(before[index]), share)),
     );
@@ -140,7 +150,7 @@ export class Totals {
         tally.add(await (sizeOf === undefined ? store.getEntry(key) : sizeOf(key)));
       } catch (error) {
         if (!isDamage(error)) throw error;
-        // Its size is unknown. No write can change the key, so none subtracts another size later.
+        // Its size is unknown. The write that replaces it has the keys counted again.
         tally.add({ value: { length: 0 } });
         damage ??= error;
       }
@@ -150,6 +160,35 @@ export class Totals {
     if (damage !== undefined)
       warnOfDamage('damaged keys of a namespace are counted without their sizes', damage);
     return tally;
+  }
+
+  /**
+   * Like {@link reset} for a stale counter that is the only one, beside other storages. It stays stale until the last commit,
+   * and each depends on its version, so of several storages that count, all but one give up.
+   */
+  async recount(stale: Counter, base: NamespaceStats): Promise<void> {
+    // A damaged counter has no version. The caller reads it again.
+    if (stale.version === undefined) {
+      await this.#space.store.commit([staleCommand(stale)], { durability: 'memory', freesRoom: true });
+      return;
+    }
+    const tally = await this.count();
+    const old = await this.#records.keys({ prefix: DUE }).toArray();
+    const commands = [
+      ...old.map((key) => dueCommand(text.decode(key), NOTHING)),
+      ...Array.from(tally.expiring, ([time, share]) => dueCommand(dueKey(stale.number, time), share)),
+    ];
+    const dueAt = [...tally.expiring.keys()].reduce((first, time) => Math.min(first, time), FIRST.dueAt);
+    const counted = sumCommand({ ...stale, dueAt }, sum(tally, base, -1));
+    for (let [start, counter] = [0, stale]; start <= commands.length; start += PAGE) {
+      const page = commands.slice(start, start + PAGE);
+      const { applied, versions } = await this.#space.store.commit(
+        [...page, page.length < PAGE ? counted : staleCommand(counter)],
+        { conditions: [unchanged(counter)], durability: 'memory', freesRoom: true },
+      );
+      if (!applied) return;
+      counter = { ...counter, version: versions.at(-1) };
+    }
   }
 
   /** Replaces all records by those of `tally`, less `base`. Not atomic: requires that a crash discards or repeats it. */
@@ -164,6 +203,11 @@ export class Totals {
 
 const FIRST = { number: 0, version: undefined, dueAt: Number.POSITIVE_INFINITY };
 
+/** Marks a counter as stale, which is right at any time. Its numbers stay, for versions that do not know the mark. */
+export function staleCommand({ number, keyCount, totalSize, dueAt }: Counter): SingleInput {
+  return { type: 'set', key: sumKey(number), value: `${keyCount} ${totalSize} ${dueAt} 1`, system: TOTALS };
+}
+
 export function unchanged({ number, version }: Counter): Condition {
   return { key: sumKey(number), version, system: TOTALS };
 }
@@ -173,6 +217,10 @@ export function sum(left: NamespaceStats, right: NamespaceStats, sign: 1 | -1 = 
     keyCount: left.keyCount + sign * right.keyCount,
     totalSize: left.totalSize + sign * right.totalSize,
   };
+}
+
+export function warnOfLostTotals(damage: Error): undefined {
+  warnOfDamage('the keys of a namespace are counted again', damage);
 }
 
 function isNothing({ keyCount, totalSize }: NamespaceStats): boolean {

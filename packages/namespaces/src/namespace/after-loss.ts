@@ -1,0 +1,56 @@
+/** Has the keys of namespaces counted again, after a salvage or a restore has lost keys of their store. */
+import type { KvStore } from '@htkv/engine';
+import type { PartOfStore } from '@htkv/engine/store';
+import { RECORDS } from '@htkv/sharding/internal';
+
+import { Catalog, NAMES } from '../backing/catalog.ts';
+import { ALL_IDS, DATA, dataOf, LOSSES, TOTALS } from '../backing/key-layout.ts';
+import { OpenStore } from '../backing/open-store.ts';
+import { staleCommand, Totals } from './totals.ts';
+
+/** The lost keys of all key spaces, as text; undefined if any key may be lost. */
+export type LostKeys = readonly { readonly key: string; readonly system: string | undefined }[] | undefined;
+
+const ID = new RegExp(`${DATA}([\\da-f-]{36})/`);
+
+/** For a storage over `store`. Resolves with the names of the namespaces that it has marked. */
+export async function markTotals(store: KvStore, lost: LostKeys): Promise<string[]> {
+  const backing = new OpenStore(store);
+  const ids = lost && (await affectedIds(backing.catalog, lost));
+  const names: string[] = [];
+  for (const { name, id } of (await backing.catalog.readAll()).values()) {
+    if (ids?.has(id) === false) continue;
+    const space = backing.open(id);
+    await space.store.commit([staleCommand(await new Totals(space).read(0))]);
+    names.push(name);
+  }
+  return names;
+}
+
+/** For one engine of a folder, whose next opening does the rest. Resolves with false if it is none, or no namespace is affected. */
+export async function markTotalsInFolder(engine: KvStore, lost: LostKeys): Promise<boolean> {
+  if (!(await isInFolder(engine, lost))) return false;
+  const ids =
+    lost === undefined ? [ALL_IDS] : [...(await affectedIds(new Catalog(engine, 'exclusive'), lost))];
+  await engine.system(LOSSES).putMany(ids.map((id) => [id, '']));
+  return ids.length > 0;
+}
+
+/** The keys of a namespace and its system keys all have its prefix. Its entry in the catalog has a part of its totals. */
+async function affectedIds(catalog: Catalog, lost: NonNullable<LostKeys>): Promise<Set<string>> {
+  const ids = new Set(lost.flatMap(({ key }) => ID.exec(key)?.[1] ?? []));
+  const entries = lost.filter(({ key }) => key.includes(NAMES));
+  if (entries.length === 0) return ids;
+  for (const { name, id } of (await catalog.readAll()).values())
+    if (entries.some(({ key }) => key.endsWith(NAMES + name))) ids.add(id);
+  return ids;
+}
+
+/** Whether it has, or had, system keys of a namespace. Keys alone could be a user's; if only they are left, opening counts anyway. */
+async function isInFolder(engine: KvStore, lost: LostKeys): Promise<boolean> {
+  const { keys } = (dataOf(engine, crypto.randomUUID()) as PartOfStore).whole;
+  if (lost?.some(({ system }) => system === keys.systemName(RECORDS)) === true) return true;
+  for (const name of [RECORDS, TOTALS])
+    if ((await engine.system(keys.systemName(name)).count({ prefix: DATA, limit: 1 })) > 0) return true;
+  return false;
+}

@@ -12,7 +12,9 @@ const HAD_USERS = {
 export async function mendAfterLoss(engine: SingleNodeEngine, losses: SkippedKeys): Promise<string[]> {
   const { endDoubtfulAccess } = await import('@htkv/auth/internal');
   const { keyIds, userIds, hadUsers } = await endDoubtfulAccess(engine, losses);
+  const { mendDerived } = await import('./mend-derived.ts');
   return [
+    ...(await mendDerived(engine, losses)),
     ...keyIds.map((keyId) => `the tokens of ${keyId} have ended, since a lost write may have revoked them`),
     ...userIds.map((userId) => `${userId} may have an earlier password again, or may have been deleted`),
     ...(hadUsers === undefined ? [] : [HAD_USERS[hadUsers]]),

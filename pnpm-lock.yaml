@@ -631,7 +631,7 @@ importers:
         specifier: workspace:^
         version: link:../cluster
       '@htkv/engine':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../engine
       '@htkv/namespaces':
         specifier: workspace:^
@@ -713,7 +713,7 @@ importers:
   packages/tiering:
     dependencies:
       '@htkv/engine':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../engine
       '@htkv/state':
         specifier: workspace:^

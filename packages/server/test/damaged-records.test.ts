@@ -2,6 +2,7 @@
 import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { someOf } from '@htkv/development/trials';
 import { SingleNodeEngine } from '@htkv/engine';
 import { StorageManager } from '@htkv/namespaces';
 import { openShared, serveStore } from '@htkv/server';
@@ -12,6 +13,31 @@ import { request } from './request.ts';
 
 const CONFIG = { memoryBudget: 2 ** 22, ballastBytes: 0, workerThreads: 0 };
 const FAR = 4e12;
+const BYTES = 'application/octet-stream';
+const batchOf = (command: object) => ({
+  method: 'POST',
+  route: '/batch',
+  body: JSON.stringify({ commands: [command] }),
+  headers: { 'content-type': 'application/json' },
+});
+/** Requests that replace or delete `b`, with the media type that it has afterwards. */
+const REPAIRS = [
+  ...[BYTES, 'text/new'].map((type) => ({
+    method: 'PUT',
+    route: '/values/b',
+    body: 'new',
+    headers: { 'content-type': type },
+    type,
+  })),
+  ...['/values/b', '/entries?lte=b'].map((route) => ({
+    method: 'DELETE',
+    route,
+    headers: {},
+    type: undefined,
+  })),
+  { ...batchOf({ type: 'set', key: 'b', value: 'new' }), type: BYTES },
+  { ...batchOf({ type: 'delete', key: 'b' }), type: undefined },
+].flatMap((each) => [each, { ...each, headers: { ...each.headers, 'idempotency-key': 'once' } }]);
 
 beforeEach(() => void vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined));
 afterEach(() => void vi.restoreAllMocks());
@@ -27,8 +53,8 @@ async function withServer(dataDir: string, use: (url: string) => Promise<void>):
   }
 }
 
-/** A directory with the keys `a`, `b` and `c` below `path`, and a flipped bit in the record that has `text`. */
-async function damaged(path: string, text: string): Promise<string> {
+/** A directory with the keys `a`, `b` and `c` below `path`, and a flipped bit in the records that have `texts`. */
+async function damaged(path: string, ...texts: string[]): Promise<string> {
   const dataDir = freshDirectory();
   {
     await using engine = await SingleNodeEngine.open({ dataDir, ...CONFIG });
@@ -43,7 +69,7 @@ async function damaged(path: string, text: string): Promise<string> {
   }
   const [file = ''] = globSync(join(dataDir, 'segment-*'));
   const bytes = readFileSync(file);
-  bytes[bytes.indexOf(text)]! ^= 1;
+  for (const text of texts) bytes[bytes.indexOf(text)]! ^= 1;
   writeFileSync(file, bytes);
   return dataDir;
 }
@@ -73,16 +99,38 @@ describe.for(['', '/ns/shop'])('below "%s"', (path) => {
         { key: 'c', contentType: 'text/of-c' },
         { code: 'STORAGE_CORRUPT', keys: ['b'] },
       ]);
-      expect((await request(`${url}/entries?gte=a`, { method: 'DELETE' })).status).toBe(500);
+      const conditional = { method: 'PUT', body: 'new', headers: { 'if-match': '"999"' } };
+      expect((await request(`${url}/values/b`, conditional)).status).toBe(text === 'value b' ? 500 : 412);
       expect(await typeAt(`${url}/values/a`)).toBe('text/of-a');
     });
   });
 
-  test('an import that has written its values succeeds, although a media type is damaged', async () => {
+  test.for(someOf(`repairs below ${path}`, REPAIRS))(
+    '$method $route with $headers repairs the key',
+    async ({ route, type, ...init }) => {
+      await withServer(await damaged(path, 'value b', 'text/of-b'), async (server) => {
+        const url = server + path;
+        expect((await request(url + route, init)).status).toBeLessThan(300);
+        expect((await request(`${url}/values/b`)).status).toBe(type === undefined ? 404 : 200);
+        if (type !== undefined) expect(await typeAt(`${url}/values/b`)).toBe(type);
+        await request(`${url}/values/b`, {
+          method: 'PUT',
+          body: 'again',
+          headers: { 'content-type': BYTES },
+        });
+        expect([await typeAt(`${url}/values/b`), await typeAt(`${url}/values/c`)]).toEqual([
+          BYTES,
+          'text/of-c',
+        ]);
+      });
+    },
+  );
+
+  test('an import replaces a damaged media type', async () => {
     await withServer(await damaged(path, 'text/of-b'), async (server) => {
       const lines = ['b', 'c'].map((key) => JSON.stringify({ key, value: 'new', contentType: 'text/new' }));
       const answer = await request(`${server}${path}/import`, { method: 'POST', body: lines.join('\n') });
-      expect([answer.status, await typeAt(`${server}${path}/values/c`)]).toEqual([200, 'text/new']);
+      expect([answer.status, await typeAt(`${server}${path}/values/b`)]).toEqual([200, 'text/new']);
     });
   });
 });

@@ -1,6 +1,7 @@
 /** `delete`: removes a key. Returns when the removal is on disk and the store is closed. */
 import type { Command } from 'commander';
 import type { KvStore, RangeOptions } from '@htkv/engine';
+import { catchDamage } from '@htkv/engine/internal';
 
 import { keyArgument } from '../arguments/key-argument.ts';
 import { addBoundOptions, rangeOf, wholeNumber, type RangeWords } from '../arguments/range-options.ts';
@@ -71,7 +72,13 @@ export const addDelete: CommandDefinition = (program, context) => {
       const key = keyArgument(keyText, encodingOf(options));
       const { ifVersion, ignoreMissing, json } = options;
       const outcome = await changeStoreAt(location, false, async (store) => {
-        if (await store.has(key)) return store.delete(key, { ifVersion, durability: 'disk' });
+        if (
+          await catchDamage(
+            () => store.has(key),
+            () => true,
+          )
+        )
+          return store.delete(key, { ifVersion, durability: 'disk' });
         if (ignoreMissing !== true) throw keyNotFound();
         return 'removed';
       });

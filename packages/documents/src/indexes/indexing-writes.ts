@@ -75,6 +75,10 @@ export class IndexingStore extends BaseStore {
     return this.#collection.view.fullEntries(range);
   }
 
+  override keys(range?: RangeOptions): StoreRange<Uint8Array> {
+    return this.#collection.view.keys(range);
+  }
+
   override versions(range?: RangeOptions): StoreRange<[key: Uint8Array, version: number]> {
     return this.#collection.view.versions(range);
   }

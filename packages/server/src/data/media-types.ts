@@ -4,10 +4,10 @@
  * only takes space.
  */
 import type { Awaitable, Commit, Entry, KvStore, RangeOptions, SingleInput } from '@htkv/engine';
+import { catchDamage } from '@htkv/engine/internal';
 import { firstForm } from '@htkv/engine/store';
 
 import { canHaveType, MEDIA_TYPES } from './own-records.ts';
-import { isDamagedRecord } from './versions-past-damage.ts';
 
 /** A command whose key is bytes. */
 export type KeyCommand = SingleInput & { readonly key: Uint8Array };
@@ -15,11 +15,12 @@ export type KeyCommand = SingleInput & { readonly key: Uint8Array };
 const decoder = new TextDecoder();
 
 export class MediaTypes {
-  readonly #store: KvStore;
+  /** A read would ask other nodes, and damage is that of one replica. */
+  readonly #isReplicated: boolean;
   readonly #records: KvStore;
 
   constructor(store: KvStore) {
-    this.#store = store;
+    this.#isReplicated = store.supports.replicated === true;
     this.#records = store.system(MEDIA_TYPES);
   }
 
@@ -72,34 +73,38 @@ export class MediaTypes {
     if (deletes.length > 0) await this.#records.commit(deletes, { durability: 'memory' });
   }
 
-  /**
-   * Removes the types of ranges whose values are deleted next. A damaged record would stop that deletion, and leave
-   * values without their types, so it throws `STORAGE_CORRUPT` before it removes any.
-   */
+  /** Removes the types of ranges whose values are deleted next. */
   async clear(ranges: readonly RangeOptions[]): Promise<void> {
-    let count = 0;
-    for (const range of ranges) count += await readVersions(this.#records, range);
-    if (count === 0) return;
-    for (const range of ranges) await readVersions(this.#store, range);
     for (const range of ranges) await this.#records.clear(range, { durability: 'memory' });
   }
 
-  /** The values are written already, so a damaged record must not fail the request. Reading its type still fails. */
-  async #commitUndamaged(records: readonly SingleInput[]): Promise<void> {
-    try {
-      await this.#records.commit(records);
-    } catch (error) {
-      if (!isDamagedRecord(error)) throw error;
-      if (records.length > 1) await Promise.all(records.map((record) => this.#commitUndamaged([record])));
+  /**
+   * Removes the damaged types of keys that are written. Nothing shows that such a record is outdated, so it would fail the
+   * reads of the new value. No promise if there is nothing to wait for.
+   */
+  removeDamaged(
+    commands: readonly KeyCommand[],
+    isConcerned: (index: number) => boolean,
+  ): Promise<unknown> | undefined {
+    let pending: Promise<unknown>[] | undefined;
+    for (const [index, { key }] of this.#isReplicated ? [] : commands.entries()) {
+      if (!isConcerned(index) || !canHaveType(key)) continue;
+      const checked = catchDamage(
+        () => this.#records.has(key),
+        () => this.#records.delete(key),
+      );
+      if (checked instanceof Promise) (pending ??= []).push(checked);
     }
+    return pending && Promise.allSettled(pending);
   }
-}
 
-/** Reads each record of a range, and returns their number. */
-async function readVersions(store: KvStore, range: RangeOptions): Promise<number> {
-  let count = 0;
-  for await (const _ of store.versions(range)) count += 1;
-  return count;
+  /** The values are written already, so a damaged record that is left must not fail the request. */
+  async #commitUndamaged(records: readonly SingleInput[]): Promise<void> {
+    await catchDamage(
+      () => this.#records.commit(records),
+      () => Promise.all(records.length > 1 ? records.map((record) => this.#commitUndamaged([record])) : []),
+    );
+  }
 }
 
 function typeIn(record: Entry | undefined, version: number): string | undefined {

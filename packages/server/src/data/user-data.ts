@@ -19,6 +19,7 @@ import type {
   WatchOptions,
 } from '@htkv/engine';
 import { errorCode } from '@htkv/engine';
+import { isDamage } from '@htkv/engine/internal';
 import type { ColdHead } from '@htkv/tiering';
 import { entriesPastLoss, type LostValues } from '@htkv/tiering/internal';
 
@@ -29,7 +30,7 @@ import { checkStamps, hasStamp, withSafeTimestamps, type Reach } from './given-s
 import type { HiddenKeys } from './hidden-keys.ts';
 import type { KeyCommand, MediaTypes } from './media-types.ts';
 import { readKeys } from './read-keys.ts';
-import { isDamagedRecord, versionsPastDamage } from './versions-past-damage.ts';
+import { versionsPastDamage } from './versions-past-damage.ts';
 import type { CounterChange, Writer } from './writer.ts';
 
 export type Access = 'read' | 'write';
@@ -148,7 +149,7 @@ export class UserData {
   /** Entries with their values. The page ends before a damaged record, and fails if that is its first. */
   page(range: RangeOptions, options: PageOptions): Promise<Page<readonly [Uint8Array, Entry]>> {
     const sizeOf = ([, { value }]: readonly [Uint8Array, Entry]): number => value.length;
-    return this.#page(range, options, (part) => this.#store.fullEntries(part), sizeOf, isDamagedRecord);
+    return this.#page(range, options, (part) => this.#store.fullEntries(part), sizeOf, isDamage);
   }
 
   /** Keys and versions. A key whose record is damaged has the version 0. */
@@ -162,7 +163,7 @@ export class UserData {
         () => 0,
       );
     } catch (error) {
-      if (!isDamagedRecord(error)) throw error;
+      if (!isDamage(error)) throw error;
       return this.#page(
         range,
         options,
@@ -191,7 +192,7 @@ export class UserData {
       try {
         contentType = await this.typeOf(key, entry);
       } catch (error) {
-        if (!isDamagedRecord(error)) throw error;
+        if (!isDamage(error)) throw error;
         // Only the media type is lost, so the value is still exported.
         lost.add(key, error as Error);
       }
@@ -233,21 +234,29 @@ export class UserData {
     const { conditions = [], ranges = [] } = options;
     for (const { key } of conditions) this.requireKey('read', bytesOf(key));
     const safe = hasStamps ? await withSafeTimestamps(commands, this.#store) : commands;
+    // Before the values: a later deletion would have a higher version than their types.
+    if (types !== undefined)
+      await this.#types?.removeDamaged(commands, (index) => types[index] !== undefined);
     const commit = await this.#writer.commit(safe, {
       ...options,
       conditions,
       ranges: ranges.flatMap((range) => this.#visibleContent(range)),
     });
+    await this.#types?.removeDamaged(commands, replacedBy(commit));
     if (types !== undefined) await this.#types?.add(commands, types, commit);
     if (commit.outcomes.includes('removed')) await this.#types?.remove(commands, commit).catch(ignoreCoded);
     return commit;
   }
 
   /** Commits one command that gives no version or timestamp, and with it the media type of the value. */
-  commitOne(command: KeyCommand, type: string | undefined, options: DurabilityOption): Promise<Commit> {
+  async commitOne(command: KeyCommand, type: string | undefined, options: DurabilityOption): Promise<Commit> {
     this.requireKey('write', command.key);
     const record = this.#types?.recordFor(command, type);
-    if (record === undefined) return this.#writer.commit([command], options);
+    if (record === undefined) {
+      const commit = await this.#writer.commit([command], options);
+      await this.#types?.removeDamaged([command], replacedBy(commit));
+      return commit;
+    }
     return this.#writer.commit([command, record], { durability: options.durability, atomic: 'allOrNothing' });
   }
 
@@ -363,6 +372,10 @@ async function* itemsOfPages<Item>(
     if (next === undefined) return;
     rest = { ...range, gt: next };
   }
+}
+
+function replacedBy({ existed, versions }: Commit): (index: number) => boolean {
+  return (index) => existed[index] === true && versions[index] !== undefined;
 }
 
 /** The request has succeeded, whatever the store says to the cleanup after it. */

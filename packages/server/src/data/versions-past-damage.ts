@@ -1,5 +1,6 @@
 /** Lists keys past a damaged record, so that a client can find out which key it is, and read all others. */
-import { errorCode, type KvStore, type RangeOptions } from '@htkv/engine';
+import type { KvStore, RangeOptions } from '@htkv/engine';
+import { isDamage } from '@htkv/engine/internal';
 
 /** No entry has this version. */
 const DAMAGED = 0;
@@ -17,12 +18,8 @@ export async function* versionsPastDamage(
     try {
       yield* await store.versions({ gte: key, lte: key }).toArray();
     } catch (error) {
-      if (!isDamagedRecord(error)) throw error;
+      if (!isDamage(error)) throw error;
       yield [key, DAMAGED];
     }
   }
-}
-
-export function isDamagedRecord(error: unknown): boolean {
-  return errorCode(error) === 'STORAGE_CORRUPT';
 }

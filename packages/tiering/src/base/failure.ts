@@ -29,3 +29,10 @@ export function tieringFailure(code: TieringCode, what: string, cause?: unknown)
 export function tierClosed(): Error {
   return tieringFailure('TIERING_CLOSED', 'the tier is closed');
 }
+
+export function storeUncertain(): CodedError {
+  return new CodedError(
+    'STORAGE_READ_ONLY',
+    'the store has lost writes of unknown keys, so its tier only reads',
+  );
+}

@@ -1,4 +1,5 @@
 /** The keys whose values a job could not read. It continues with the others, and reports these at its end. */
+import { isDamage as isLocalDamage } from '@htkv/engine/internal';
 import { CodedError, errorCode, keyText } from '@htkv/state';
 
 /** Codes of errors that say that values are lost. */
@@ -12,7 +13,7 @@ const DAMAGES: ReadonlySet<string | undefined> = new Set([
 export const KEYS_MAX = 10_000;
 
 export function isDamage(error: unknown): boolean {
-  return DAMAGES.has(errorCode(error));
+  return DAMAGES.has(errorCode(error)) || isLocalDamage(error);
 }
 
 export class LostKeys {

@@ -11,6 +11,7 @@ import { enginesOf } from '../local/holders.ts';
 import type { Figures, ValueCount } from '../local/records.ts';
 import { TIMER_MS_MAX } from '../objects/requests.ts';
 import { adoptOrphans, GarbageCollector, type GarbageReport } from './garbage.ts';
+import { storeUncertain } from '../base/failure.ts';
 import { isDamage, LostKeys } from '../base/lost-keys.ts';
 import { Migration } from './migration.ts';
 import { fetchValues, NOTHING_MOVED, sumOfMoves, type MoveReport } from './mover.ts';
@@ -76,7 +77,7 @@ export class TierJobs {
     this.#count = figures.count;
     this.#migration = new Migration(this.#context);
     this.#collector = new GarbageCollector(this.#context, (count) => (this.#count = count));
-    if (this.#context.settings.intervalMs > 0) void this.#runPeriodically();
+    if (this.#context.settings.intervalMs > 0 && !this.#isUncertain) void this.#runPeriodically();
   }
 
   /**
@@ -93,6 +94,7 @@ export class TierJobs {
 
   /** Asks the object store. Rejects with a code of `TIERING_*` that says why values cannot move there now. */
   reach(): Promise<void> {
+    if (this.#isUncertain) return this.#next(async () => void (await readMarker(this.#context)));
     return this.#next(() => this.#inTurn(() => claimPrefix(this.#context, false)));
   }
 
@@ -220,6 +222,11 @@ export class TierJobs {
     await this.#last;
   }
 
+  /** A store that has lost writes does not know which objects are in use, so nothing in the object store may change. */
+  get #isUncertain(): boolean {
+    return this.#context.backend.local.supports.uncertainUpToVersion !== undefined;
+  }
+
   async #migrate(lost: LostKeys, ageMs: number | undefined, restMs?: number): Promise<MoveReport> {
     const { backend, reads } = this.#context;
     for (const engine of enginesOf(backend.local)) reads.of(engine).fit();
@@ -276,6 +283,7 @@ export class TierJobs {
 
   /** Stores the count of values for other programs and nodes. Rejects for the keys that `job` could not read, once it is done. */
   async #writing<Result>(job: (lost: LostKeys) => Promise<Result>): Promise<Result> {
+    if (this.#isUncertain) throw storeUncertain();
     const { records } = this.#context;
     const lost = new LostKeys();
     this.#count = await records.count();

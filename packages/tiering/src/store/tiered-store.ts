@@ -69,7 +69,10 @@ export class TieredStore extends TieredView {
     const given = checkSettings(options);
     checkOptionNames(options);
     const records = new Records(store, backend);
-    const before = await records.settings();
+    // Reads depend on no stored setting.
+    const before = await records
+      .settings()
+      .catch((error: Error) => (isDamage(error) && !store.supports.writes ? {} : Promise.reject(error)));
     const stored = withGiven(before, options);
     const settings = { ...given, ...stored };
     const onFailure = options.onFailure ?? warn;

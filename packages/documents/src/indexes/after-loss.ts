@@ -90,7 +90,7 @@ function asCatalog(value: Uint8Array | undefined): Catalog | undefined {
     const catalog: Catalog = {
       lastId: Math.trunc(found.lastId),
       indexes: found.indexes.map(({ name, id, unique, version, isComplete, isRepair }) => ({
-        name: name.toString(),
+        name: typeof name === 'string' ? name : '',
         id: Math.trunc(id),
         unique: Object.is(unique, true),
         version: Math.trunc(version),

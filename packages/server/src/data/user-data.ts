@@ -194,7 +194,7 @@ export class UserData {
       } catch (error) {
         if (!isDamage(error)) throw error;
         // Only the media type is lost, so the value is still exported.
-        lost.add(key, error as Error);
+        lost.add(key, error);
       }
       yield [key, contentType === undefined ? entry : { ...entry, contentType }];
     }

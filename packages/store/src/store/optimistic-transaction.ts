@@ -84,7 +84,7 @@ export class OptimisticTransaction extends WritingTransaction implements StoreTr
     const conditions = this.#keys.all.map(({ key, entry }) =>
       entry.then(
         (found) => ({ key, version: found?.version }),
-        (error: Error) => (isDamage(error) ? undefined : Promise.reject(error)),
+        (error: unknown) => (isDamage(error) ? undefined : Promise.reject(error as Error)),
       ),
     );
     const ranges = this.#ranges.filter(({ isWhole, reached }) => isWhole || reached !== undefined);

@@ -1,4 +1,5 @@
 /** The fault model of damage: what a disk, a file system or a careless copy does to one file of a store. */
+import { hash } from 'node:crypto';
 
 /** The files of a directory, by name. */
 export type DirectoryImage = ReadonlyMap<string, Uint8Array>;
@@ -23,9 +24,17 @@ export interface Harm {
   readonly files: DirectoryImage;
 }
 
-interface Random {
+export interface Random {
   below(bound: number): number;
   pick<Item>(items: readonly Item[]): Item;
+}
+
+/** For the tests of packages that do not reach the generator of storage. */
+export function randomOf(seed: string): Random {
+  let count = 0;
+  const below = (bound: number): number =>
+    hash('sha256', `${seed} ${(count += 1)}`, 'buffer').readUInt32LE() % bound;
+  return { below, pick: (items) => items[below(items.length)]! };
 }
 
 /** Damages one file, of each kind about as often, but segments more. `earlier` is the same directory at an earlier time. */

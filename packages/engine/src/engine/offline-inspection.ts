@@ -26,6 +26,7 @@ import {
   type StoreSurvey,
 } from '@htkv/storage';
 
+import { nodeEnvironment, type Environment } from '../base/environment.ts';
 import { SingleNodeEngine } from './single-node-engine.ts';
 
 /**
@@ -33,8 +34,16 @@ import { SingleNodeEngine } from './single-node-engine.ts';
  * `STORAGE_NOT_FOUND`, `STORAGE_FOREIGN_FILE`, `STORAGE_FORMAT_UNSUPPORTED` or `STORAGE_IO`. O(bytes).
  */
 export function* checkFiles(dataDir: string): Generator<CheckStep, CheckTotals, undefined> {
+  return yield* checkFilesIn(nodeEnvironment(), dataDir);
+}
+
+/** {@link checkFiles} through the file system of `environment`. */
+export function* checkFilesIn(
+  environment: Environment,
+  dataDir: string,
+): Generator<CheckStep, CheckTotals, undefined> {
   let isValid = true;
-  const steps = checkStore(new NodeFileSystem(), dataDir);
+  const steps = checkStore(environment.fileSystem, dataDir);
   let step = steps.next();
   for (; step.done !== true; step = steps.next()) {
     if (step.value.findings.some(({ severity }) => severity === 'damage')) isValid = false;
@@ -42,16 +51,19 @@ export function* checkFiles(dataDir: string): Generator<CheckStep, CheckTotals, 
   }
   const totals = step.value;
   // A damaged store does not open; trying would only report the same damage again.
-  const finding = isValid ? openingFinding(dataDir) : undefined;
+  const finding = isValid ? openingFinding(environment, dataDir) : undefined;
   const findings = finding === undefined ? [] : [finding];
   yield { path: dataDir, doneBytes: totals.bytes, totalBytes: totals.bytes, findings };
   return totals;
 }
 
 /** Opens the store read-only; returns the reason if that fails because of damage, or if its two indexes differ. */
-function openingFinding(dataDir: string): CheckFinding | undefined {
+function openingFinding(environment: Environment, dataDir: string): CheckFinding | undefined {
   try {
-    const engine = SingleNodeEngine.openSync({ dataDir, readOnly: true, createIfMissing: false });
+    const engine = SingleNodeEngine.openSync(
+      { dataDir, readOnly: true, createIfMissing: false },
+      environment,
+    );
     try {
       return orderFinding(engine, dataDir);
     } finally {

@@ -235,7 +235,7 @@ export class SingleNodeEngine
    * Runs a full compaction pass, and resolves when the freed space is durable. Reads and writes continue. Rejects as a
    * write does, and with `ENGINE_CLOSED` if the engine is closed before the end.
    *
-   * `whole` rewrites the whole log: afterwards older versions open the store, unless it still uses what they do not know.
+   * It also rewrites the segments of `stats().damage`. `whole` rewrites the whole log: afterwards older versions open the store, unless it still uses what they do not know.
    */
   async runCompactionNow(options: { readonly whole?: boolean | undefined } = {}): Promise<CompactionReport> {
     this.#lifetime.requireOpen();
@@ -243,7 +243,9 @@ export class SingleNodeEngine
     this.#store.noteTime(this.#clock.now());
     return this.#translated(() => {
       this.#store.requireWritable();
-      return this.#maintenance.compaction.runNow((options as typeof options | null)?.whole === true);
+      const { compaction, damage } = this.#maintenance;
+      const damaged = damage.stats.findings.map(({ path }) => path);
+      return compaction.runNow((options as typeof options | null)?.whole === true, damaged);
     });
   }
 

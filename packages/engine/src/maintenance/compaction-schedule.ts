@@ -87,12 +87,12 @@ export class CompactionSchedule {
    * Runs a full pass after the running one; it rewrites the whole log if it `isWhole`. Rejects with what a write could
    * reject with, and with `ENGINE_CLOSED`.
    */
-  runNow(isWhole = false): Promise<CompactionReport> {
+  runNow(isWhole = false, paths: readonly string[] = []): Promise<CompactionReport> {
     const end = (): void => {
       this.#awaited -= 1;
     };
     const pass = this.#running.then(() =>
-      this.#drive(this.#store.compactor.begin(true, { sorts: true, isWhole })),
+      this.#drive(this.#store.compactor.begin(true, { sorts: true, isWhole, paths })),
     );
     this.#running = pass.then(end, end);
     this.#awaited += 1;

@@ -67,6 +67,7 @@ export function viewNow(store: LogStore, now: number, requireOpen: () => void): 
           requireOpen();
           return system === true ? systemEntry(key) : snapshot.entry(key);
         },
+        head: (key) => (system === true ? store.system.view : store.view).head(key, snapshot.sequence),
         expected,
         takenAt: now,
       },

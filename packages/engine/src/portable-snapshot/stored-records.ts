@@ -4,7 +4,7 @@
  * returns all its keys at once; values are read one by one there too.
  */
 import { compareBytes, errorCode, isExpired, type SnapshotRecord } from '@htkv/state';
-import type { LogStore, StoredEntry } from '@htkv/storage';
+import type { LogStore, StoredEntry, StoredHead } from '@htkv/storage';
 import { isDamage, type KeyCount } from '@htkv/storage/internal';
 
 import { heldEntryOf } from '../base/entry-of.ts';
@@ -13,6 +13,7 @@ import { withSkipHint } from './skipped-keys.ts';
 /** One key space of a store at one moment. */
 export interface StoredKeys extends Pick<LogStore, 'allKeys' | 'collectKeys'> {
   readonly read: (key: Uint8Array) => StoredEntry | undefined;
+  readonly head: (key: Uint8Array) => StoredHead | undefined;
   /** What the hash index had at `takenAt`. */
   readonly expected: KeyCount;
   readonly takenAt: number;
@@ -33,7 +34,7 @@ export function* storedRecords(
   for (const key of keysInOrder(store)) {
     let entry: StoredEntry | undefined;
     try {
-      entry = store.read(key);
+      entry = readOrExpire(store, key);
     } catch (error) {
       if (!isDamage(error)) throw error;
       if (skip === undefined) throw withSkipHint(error);
@@ -51,6 +52,17 @@ export function* storedRecords(
   }
   // Either can be too high: expired entries are swept meanwhile, and those in a damaged page count as live.
   return Math.max(0, Math.min(stored, live));
+}
+
+/** An entry that has expired needs no value: if that is damaged, a tombstone keeps its version, as after the sweep. */
+function readOrExpire(store: StoredKeys, key: Uint8Array): StoredEntry | undefined {
+  try {
+    return store.read(key);
+  } catch (error) {
+    const head = isDamage(error) ? store.head(key) : undefined;
+    if (head === undefined || !isExpired(head, store.takenAt)) throw error;
+    return { ...head, deleted: true, timestamp: head.expiresAt!, value: new Uint8Array(), valueBytes: 0 };
+  }
 }
 
 /** Asks the ordered index, since the record cannot be read: a damaged tombstone must not make up for a missing entry. */

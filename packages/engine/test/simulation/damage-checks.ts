@@ -31,8 +31,8 @@ const TARGET = { dataDir: '/data/target', memoryBudget: 2 ** 20, ballastBytes: 0
 
 export async function checkDamaged(copy: DamagedCopy): Promise<void> {
   await checkPlainOpening(copy);
-  checkOfflineCheck(copy, await checkSalvage(copy));
-  await checkTolerantOpening(copy);
+  const named = checkOfflineCheck(copy, await checkSalvage(copy));
+  await checkTolerantOpening(copy, named);
 }
 
 async function checkPlainOpening(copy: DamagedCopy): Promise<void> {
@@ -57,7 +57,7 @@ async function checkPlainOpening(copy: DamagedCopy): Promise<void> {
     );
 }
 
-async function checkTolerantOpening(copy: DamagedCopy): Promise<void> {
+async function checkTolerantOpening(copy: DamagedCopy, named: readonly string[]): Promise<void> {
   const machine = copy.start();
   const config = { ...copy.config, tolerateDamage: true };
   if (!machine.disk.list(DIRECTORY).some((name) => name.startsWith('segment-'))) return;
@@ -80,7 +80,7 @@ async function checkTolerantOpening(copy: DamagedCopy): Promise<void> {
   await checkBackup(copy, engine, failing, false);
   if (ranges) await checkBackup(copy, engine, failing, true);
   // An evicted key whose header is lost cannot be told from others.
-  if (writes && (ranges || copy.isOneBit)) await checkRepair(copy, machine, engine, failing);
+  if (writes && (ranges || copy.isOneBit)) await checkRepair(copy, machine, engine, [...failing, ...named]);
 }
 
 /** Returns the keys that do not show their right value. */
@@ -172,11 +172,13 @@ async function checkSalvage(copy: DamagedCopy): Promise<string[]> {
   return wrong;
 }
 
-function checkOfflineCheck(copy: DamagedCopy, lost: readonly string[]): void {
+/** Returns the keys that it names. */
+function checkOfflineCheck(copy: DamagedCopy, lost: readonly string[]): string[] {
   const all = [...checkStore(copy.start().disk, DIRECTORY)].flatMap(({ findings }) => findings);
   const findings = all.filter(({ severity }) => severity === 'damage');
   const named = findings.flatMap(({ keys = [] }) => keys.map(publicKey));
   requireCounted('check', copy, without(lost, named), findings);
+  return named.map(({ key }) => text(key));
 }
 
 function requireCounted(

@@ -34,6 +34,8 @@ export interface PassExtent {
   readonly sorts?: boolean;
   /** Every segment; only for a forced pass. */
   readonly isWhole?: boolean;
+  /** The segments with these paths, however little garbage they have; only for a forced pass. */
+  readonly paths?: readonly string[];
 }
 
 /** The compactor, which performs the steps. */

@@ -61,7 +61,7 @@ export class CompactionPlanner {
       return undefined;
     if (!this.#mayCopy(pass)) return undefined;
     const seal: Move = { kind: 'seal', segment: active };
-    if (pass.extent.isWhole) return seal;
+    if (pass.extent.isWhole || pass.extent.paths?.includes(active.path)) return seal;
     const terms = this.#termsOf(pass);
     const accounts = this.#ledger.accounts(pass.hasSurveyedActive ? 'once' : 'exact');
     const own = accounts.at(-1)!;
@@ -83,6 +83,8 @@ export class CompactionPlanner {
       : this.#forGarbage(leading(closed, isOpen), open, terms);
     if (forGarbage !== undefined) return forGarbage;
     const segments = open.map(({ segment }) => segment);
+    const asked = segments.find(({ path }) => pass.extent.paths?.includes(path));
+    if (asked !== undefined) return { kind: 'empty', segment: asked };
     const unsorted = unsortedSegment(this.#context, pass, segments);
     if (unsorted !== undefined) return { kind: 'sort', segment: unsorted };
     return pass.extent.isWhole ? undefined : this.#idleSurvey(pass, closed, terms);

@@ -11,7 +11,7 @@ import { PAGE_LOG2_MAX, SLOT_COUNT_MAX } from '../format/geometry.ts';
 import { SegmentState, type Manifest, type ManifestEntry } from '../format/manifest.ts';
 import { decodeSegmentHeader, SEGMENT_HEADER_BYTES, type SegmentHeader } from '../format/segment-header.ts';
 import { pathOf, type StoreDirectory } from '../fs/checked-io.ts';
-import { readAround, readWholeAround } from '../fs/read-around.ts';
+import { readStartAround, readWholeAround } from '../fs/read-around.ts';
 import type { DirectoryScan } from '../segment/directory-scan.ts';
 import { scanManifests } from '../segment/manifest-files.ts';
 import { readRemains, UNBOUNDED, UNCOUNTED, type LogDamage } from './segment-remains.ts';
@@ -67,15 +67,9 @@ function correctManifest(bytes: Uint8Array): boolean {
 }
 
 function readHeader(store: StoreDirectory, segmentId: number): SegmentHeader | undefined {
-  const file = store.fileSystem.open(pathOf(store, 'segment', segmentId), 'read');
-  try {
-    const bytes = new Uint8Array(SEGMENT_HEADER_BYTES);
-    readAround(file, bytes, 0);
-    const reading = decodeSegmentHeader(bytes);
-    return reading.kind === 'ok' && reading.header.segmentId === segmentId ? reading.header : undefined;
-  } finally {
-    file.close();
-  }
+  const path = pathOf(store, 'segment', segmentId);
+  const reading = decodeSegmentHeader(readStartAround(store.fileSystem, path, SEGMENT_HEADER_BYTES));
+  return reading.kind === 'ok' && reading.header.segmentId === segmentId ? reading.header : undefined;
 }
 
 /** False if groups were written that only a later manifest can have allowed, or if all segments are of another store. */

@@ -42,3 +42,14 @@ export function readWholeAround(
     file.close();
   }
 }
+
+/** Up to `count` bytes from the start of a file. Throws as {@link readWholeAround} does. */
+export function readStartAround(files: Files, path: string, count: number): Uint8Array {
+  const file = files.open(path, 'read');
+  try {
+    const bytes = new Uint8Array(count);
+    return bytes.subarray(0, readAround(file, bytes, 0).filled);
+  } finally {
+    file.close();
+  }
+}

@@ -20,6 +20,9 @@ import type { LogReader } from './reader/log-reader.ts';
 const PLAIN_SET = newImage(RECORD_HEADER_BYTES);
 PLAIN_SET.words[0] = (RECORD_HEADER_BYTES >>> UNIT_LOG2) | typeBits(RecordType.set);
 
+/** Whether the record at `address` was written with that key hash: a misplaced sector has the records of other keys. */
+export type HasHash = (keyHash: number, address: number) => boolean;
+
 export class DamagedRecords {
   readonly #context: SegmentContext;
   readonly #reader: LogReader;
@@ -34,29 +37,32 @@ export class DamagedRecords {
    * Moves the reader to the record at `address`, or to a stand-in of which only the header may be used. False if nothing is
    * known of the record, so that a plain set stands in. Throws `STORAGE_IO` for other failures than bad sectors.
    */
-  open(address: number): boolean {
+  open(address: number, hasHash: HasHash): boolean {
     try {
       this.#reader.open(address);
       return true;
     } catch (error) {
       if (!isDamage(error)) throw error;
       const named = this.#name(address);
-      this.#reader.standIn(named?.image ?? PLAIN_SET);
-      return named !== undefined;
+      const isKnown = named !== undefined && (named.isExact || hasHash(named.head.keyHash | 0, address));
+      this.#reader.standIn(isKnown ? named.image : PLAIN_SET);
+      return isKnown;
     }
   }
 
   /** {@link open} for a listing of keys, which may only omit one in a store that tolerates damage. */
-  openOrOmit(address: number): boolean {
-    if (this.open(address)) return true;
+  openOrOmit(address: number, hasHash: HasHash): boolean {
+    if (this.open(address, hasHash)) return true;
     if (this.#context.identity.tolerateDamage === true) return false;
     this.#reader.open(address);
     return true;
   }
 
   /** Whether the record at `address`, damaged or not, has `key`; undefined if its key is lost. */
-  hasKey(address: number, key: Uint8Array): boolean | undefined {
-    return this.open(address) ? equalBytes(this.#reader.copyKey(), key) : undefined;
+  hasKey(address: number, key: Uint8Array, keyHash: number): boolean | undefined {
+    return this.open(address, (hash) => hash === keyHash)
+      ? equalBytes(this.#reader.copyKey(), key)
+      : undefined;
   }
 
   /** False if not even the manifest can be read: then the device has failed, perhaps for a moment, and not a sector. */

@@ -26,7 +26,7 @@ import {
   recordKey,
   unitsAt,
 } from '../format/record.ts';
-import type { DamagedRecords } from '../index/damaged-records.ts';
+import type { DamagedRecords, HasHash } from '../index/damaged-records.ts';
 import { ExpiryTimes, keptExpiry } from '../index/expiry/expiry-times.ts';
 import type { RecoveredCounts } from '../index/expiry/key-counts.ts';
 import { Mark, type IndexLoader } from '../index/hash/index-loader.ts';
@@ -71,7 +71,7 @@ export class IndexBuilder {
   #oldestTombstones: OldestTombstones | undefined;
   /** Hash and mark of the chains whose cell was not found yet, by the address of their newest record. */
   readonly #unmatched = new Map<number, number>();
-  /** Addresses of replaced records from before the end of the checkpoint; see {@link countUnread}. */
+  /** Pairs of address and key hash of replaced records from before the end of the checkpoint; see {@link countUnread}. */
   readonly #unread: number[] = [];
   /** The same for keys without a cell, which have no expiry time; and whether they have no other mark either. */
   readonly #unreadCold: number[] = [];
@@ -200,12 +200,12 @@ export class IndexBuilder {
       const replaced = previous >>> 0 || (this.#oldestTombstones?.find(hash, keyAt(image, offset)) ?? 0);
       if (replaced !== 0 && this.#keysWithoutCell !== undefined) {
         this.#keysWithoutCell -= 1;
-        this.#unreadCold.push(replaced);
+        this.#unreadCold.push(replaced | 0, hash);
       }
       loader.insert(hash, address, mark, units);
     } else {
       const replaced = cells[cell + 1]! >>> 0;
-      if (loader.unitsAt(cell) === 0) this.#unread.push(replaced);
+      if (loader.unitsAt(cell) === 0) this.#unread.push(replaced | 0, hash);
       else this.#countReplaced(replaced, loader.unitsAt(cell) * UNIT_BYTES, loader.markAt(cell));
       loader.replace(cell, address, mark, units);
     }
@@ -285,7 +285,7 @@ export class IndexBuilder {
     const loader = this.#loader;
     const { cells } = loader;
     for (let word = loader.start(hash); cells[word] !== 0; word = loader.after(word)) {
-      const hasKey = cells[word] === hash && this.#damaged.hasKey(cells[word + 1]! >>> 0, key);
+      const hasKey = cells[word] === hash && this.#damaged.hasKey(cells[word + 1]! >>> 0, key, hash);
       if (hasKey === true) return word;
       if (hasKey === undefined) unnamed = word;
     }
@@ -303,11 +303,13 @@ export class IndexBuilder {
   }
 
   /** Whether all marks could be read. */
-  #readReplaced(addresses: readonly number[]): boolean {
+  #readReplaced(pairs: readonly number[]): boolean {
     const reader = this.#reader;
     let areKnown = true;
-    for (const address of Uint32Array.from(addresses).sort()) {
-      if (this.#damaged.open(address)) {
+    const addresses = new Uint32Array(pairs.length / 2).map((_, index) => pairs[2 * index]!);
+    const hasHash: HasHash = (keyHash, address) => pairs[2 * addresses.indexOf(address) + 1] === keyHash;
+    for (const address of addresses.toSorted()) {
+      if (this.#damaged.open(address, hasHash)) {
         this.#countReplaced(address, reader.bytes, markOf(reader.words, reader.word));
         continue;
       }

@@ -14,6 +14,7 @@ import { decodeSegmentHeader, SEGMENT_HEADER_BYTES, segmentSeed } from '../forma
 import { VALUE_HEADER_BYTES } from '../format/value-header.ts';
 import { readWhole, removeQuietly } from '../fs/checked-io.ts';
 import type { FileSystem } from '../fs/file-system.ts';
+import { readStartAround } from '../fs/read-around.ts';
 import type { DirectoryScan } from '../segment/directory-scan.ts';
 import { findTrailers } from '../segment/group-scanner.ts';
 
@@ -74,19 +75,23 @@ export function removeOrphans(fileSystem: FileSystem, directory: string, names: 
 function validateUnlistedSegment(search: OrphanSearch, manifest: Manifest, segmentId: number): void {
   const { fileSystem, directory, damaged } = search;
   const path = fileSystem.join(directory, storeFileName('segment', segmentId));
-  const bytes = readWhole(fileSystem, path);
+  // The manifest has dropped such a segment, so damage in it costs nothing.
+  const isObsolete = segmentId < manifest.nextSegmentId;
+  const bytes = isObsolete
+    ? readStartAround(fileSystem, path, SEGMENT_HEADER_BYTES)
+    : readWhole(fileSystem, path);
   const reading = decodeSegmentHeader(bytes);
   if (reading.kind === 'damaged') {
     // A header is durable before anything is written after it: only a file without more than that was being
     // created.
-    if (bytes.length <= SEGMENT_HEADER_BYTES) return;
+    if (isObsolete || bytes.length <= SEGMENT_HEADER_BYTES) return;
     throw corrupt(path, 0, reading.expected, reading.actual, damaged);
   }
   const { header } = reading;
   if (!equalBytes(header.identity.storeId, manifest.identity.storeId)) {
     throw foreignFile(path, 'it is a segment of another store');
   }
-  if (segmentId < manifest.nextSegmentId) return;
+  if (isObsolete) return;
   const trailers = findTrailers(bytes, segmentSeed(header), SEGMENT_HEADER_BYTES);
   if (trailers.some((trailer) => !trailer.rewritten)) {
     throw corrupt(path, 0, 'a manifest that lists this segment', 'no valid one', damaged);
@@ -105,7 +110,11 @@ function validateUnused(
 ): void {
   const path = fileSystem.join(directory, storeFileName(kind, id));
   const headerBytes = kind === 'value' ? VALUE_HEADER_BYTES : CHECKPOINT_HEADER_BYTES;
-  const reading = decodeFileHeader(readWhole(fileSystem, path, headerBytes), FileKind[kind], headerBytes);
+  const reading = decodeFileHeader(
+    readStartAround(fileSystem, path, headerBytes),
+    FileKind[kind],
+    headerBytes,
+  );
   if (reading.kind === 'damaged') return;
   if (!equalBytes(reading.identity.storeId, manifest.identity.storeId)) {
     throw foreignFile(path, `it is a ${kind} of another store`);

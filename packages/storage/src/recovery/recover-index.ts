@@ -120,10 +120,15 @@ function fromCheckpoint(source: RecoverySource, index: IndexBuilder): RecoveredI
         const reason = 'lacks the keys that were evicted, and the store is opened without indexMemoryBudget';
         throw new CodedError('STORAGE_CORRUPT', `${checkpoint.path} ${reason}`);
       }
+      // A damaged segment may hide any evicted key, and so fail the lookups of all.
+      if (isPartial && context.identity.tolerateDamage === true)
+        throw new CodedError(
+          'STORAGE_CORRUPT',
+          `${checkpoint.path} lacks evicted keys, which tolerateDamage needs`,
+        );
       const recovered = scanSegments(source, index, checkpoint);
       const areKeysCounted = index.countUnread();
-      const hasDamage = (recovered.tolerated?.segments.length ?? 0) > 0;
-      if ((isPartial && hasDamage) || (!areKeysCounted && context.index.cold !== undefined))
+      if (!areKeysCounted && context.index.cold !== undefined)
         throw new CodedError(
           'STORAGE_CORRUPT',
           `${checkpoint.path} cannot account for evicted keys in a damaged log`,

@@ -16,7 +16,7 @@ type Revoked = { readonly keyId: string } | { readonly userId: string };
 
 /** The faults of a store, by their code, with what the caller does before repeating the call. */
 const REMEDIES: ReadonlyMap<string | undefined, string> = new Map([
-  ['STORAGE_CORRUPT', 'salvage the store'],
+  ['STORAGE_CORRUPT', 'repair or salvage the store'],
   ['STORAGE_NO_SPACE', 'free space on the device'],
   ['STORAGE_FULL', 'free space in the store'],
 ]);
@@ -60,8 +60,9 @@ async function endKey(store: AuthStore, keyId: string, userId?: string): Promise
   const key = apiKeyKey(keyId);
   // The index entry stays, so that the repeated call finds the rest of its key.
   if (await succeeds(() => store.get(key))) return void (await remove(key));
-  // A record that cannot be read accepts no token, nor can it be deleted. Without the index entry, neither does the older
-  // version that a salvage brings back.
+  // A record that cannot be read accepts no token, and a cluster cannot delete it. Without the index entry, neither does
+  // an older version that comes back.
+  await succeeds(() => remove(key));
   await succeeds(async () => {
     const ownerId = userId ?? indexedOwnerOf(store, keyId);
     if (ownerId !== undefined) await remove(ownedKey(ownerId, keyId));

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 
 import { AuthService, type AuthStore, type ReplicatedAuthStore } from '@htkv/auth';
 import { AesGcmEncryptor } from '@htkv/crypto';
-import { CodedError, salvageWrites, SingleNodeEngine } from '@htkv/engine';
+import { CodedError, errorCode, salvageWrites, SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
 import { freshDirectory } from '../fresh-directory.ts';
@@ -67,7 +67,7 @@ function damagedCopy(original: string, keys: readonly string[]): string {
   cpSync(original, dataDir, { recursive: true });
   const segment = globSync(join(dataDir, 'segment-*'))[0]!;
   const bytes = readFileSync(segment);
-  for (const key of keys) bytes[bytes.lastIndexOf(key)]! ^= 1;
+  for (const key of keys) bytes[bytes.lastIndexOf(key)]! ^= 0xff;
   writeFileSync(segment, bytes);
   // Without its saved file, the ordered index cannot be built past a damaged key: all ranges fail.
   if (keys.includes(UNRELATED)) rmSync(globSync(join(dataDir, 'checkpoint-*')).toSorted().at(-1)!);
@@ -75,7 +75,7 @@ function damagedCopy(original: string, keys: readonly string[]): string {
 }
 
 test.for(Object.entries(REVOCATIONS))(
-  '%s rejects, and ends all tokens of the user',
+  '%s ends all tokens of the user, also where damage makes it reject',
   async ([name, revoke]) => {
     const original = freshDirectory();
     const first = await SingleNodeEngine.open({ dataDir: original, ...CONFIG });
@@ -109,9 +109,12 @@ test.for(Object.entries(REVOCATIONS))(
       const auth = authOf(storeOf(engine));
       if (isOfKey && !keys.includes(indexEntry))
         expect(await auth.listApiKeys(userId)).toMatchObject([{ keyId: sound.keyId }]);
-      await expect(revoke(auth, userId, [sound.keyId, keyId])).rejects.toMatchObject({
-        code: expect.stringMatching(storeOf === asFullStore ? /CORRUPT|NO_SPACE/ : /CORRUPT/),
-      });
+      // A damaged record that is only deleted is no obstacle.
+      const unread = [`apikey_metadata/${keyId}`, name === 'revokeApiKey' ? indexEntry : record];
+      const needsSpace = storeOf === asFullStore && !['deleteUser', 'revokeApiKey'].includes(name);
+      const rest = needsSpace ? 'STORAGE_NO_SPACE' : 'done';
+      const outcome = await revoke(auth, userId, [sound.keyId, keyId]).then(() => 'done', errorCode);
+      expect(outcome, keys.join()).toBe(keys.every((key) => unread.includes(key)) ? rest : 'STORAGE_CORRUPT');
       const isAccepted = async (each: string): Promise<boolean> =>
         (await auth.authenticateApiKey(each).catch(() => undefined)) !== undefined;
       expect(await Promise.all([soundToken, token, othersToken].map(isAccepted)), keys.join()).toEqual([
@@ -211,9 +214,11 @@ test.for(Object.entries(REVOCATIONS))(
 
     const dataDir = damagedCopy(original, [`apikey/${keyId}`]);
     const damaged = await SingleNodeEngine.open({ dataDir, ...CONFIG });
-    await expect(revoke(authOf(asFullStore(damaged)), userId, [keyId])).rejects.toMatchObject({
-      details: { haveTokensEnded: true },
-    });
+    const haveTokensEnded = await revoke(authOf(asFullStore(damaged)), userId, [keyId]).then(
+      () => true,
+      ({ details }: CodedError) => details['haveTokensEnded'],
+    );
+    expect(haveTokensEnded).toBe(true);
     await damaged.close();
 
     await using engine = await SingleNodeEngine.open({ dataDir: freshDirectory(), ...CONFIG });
@@ -223,7 +228,7 @@ test.for(Object.entries(REVOCATIONS))(
         else engine.putSync(key, value);
       }
     }
-    expect(engine.has(`auth/apikey/${keyId}`)).toBe(true);
+    expect(engine.has(`auth/apikey/${keyId}`)).toBe(false);
     expect(await authOf(engine).authenticateApiKey(token)).toBeUndefined();
   },
 );

@@ -4,7 +4,7 @@
  */
 import type { Command } from 'commander';
 import type { CheckFinding, CheckStep, CheckTotals } from '@htkv/engine';
-import { publicKey } from '@htkv/engine/internal';
+import { checkFilesIn, publicKey } from '@htkv/engine/internal';
 
 import {
   addStoreCommand,
@@ -14,6 +14,7 @@ import {
   type CommandDefinition,
   type JsonOption,
 } from '../context/command-context.ts';
+import { holdFiles } from '../context/held-stores.ts';
 import { progressOf } from '../context/progress.ts';
 import { say } from '../context/say.ts';
 import { folderAt, type StoreFolder } from '../context/store-folder.ts';
@@ -40,24 +41,32 @@ export const addCheck: CommandDefinition = (program, context) => {
     .addOption(jsonOption('one line of JSON for each finding, and one with the totals at the end'))
     .action(async (directory: string | undefined, words: JsonOption, command: Command) => {
       const dataDir = directoryOrFolderOf(command, context, directory);
-      const damages = await interruptible(context.io, (signal) => runCheck(context, dataDir, words, signal));
+      const folder = folderAt(dataDir);
+      const damages = await interruptible(context.io, (signal) =>
+        holdFiles(folder?.stores ?? [dataDir], (environment) => {
+          const check = (store: string): CheckSteps => checkFilesIn(environment, store);
+          return runCheck(
+            context,
+            folder === undefined ? check(dataDir) : checkFolder(folder, check),
+            words,
+            signal,
+          );
+        }),
+      );
       if (damages > 0) throw damageFound(damages);
     });
 };
 
 async function runCheck(
   context: CommandContext,
-  dataDir: string,
+  steps: CheckSteps,
   words: JsonOption,
   signal: AbortSignal,
 ): Promise<number> {
   const { stdout } = context;
-  const { checkFiles } = await import('@htkv/engine');
   const progress = progressOf(context);
   const counts = { damage: 0, note: 0 };
   try {
-    const folder = folderAt(dataDir);
-    const steps = folder === undefined ? checkFiles(dataDir) : checkFolder(folder, checkFiles);
     for (let step = steps.next(); !signal.aborted; step = steps.next()) {
       if (step.done === true) {
         await progress.end();

@@ -14,11 +14,12 @@ import type { ServerLocation } from '../context/store-location.ts';
 import { factsOf, grouped, readableBytes } from '../print/plain-table.ts';
 import { maintainStore } from '../store/maintain-store.ts';
 import { askJson } from '../store/server-admin.ts';
-import { damageFound } from '../terminal/failure.ts';
+import { damageFound, needsDirectory } from '../terminal/failure.ts';
 import { withoutControls } from '../terminal/printable.ts';
 
 interface CompactWords extends JsonOption {
   readonly plain?: boolean;
+  readonly whole?: boolean;
 }
 
 type Report = Awaited<ReturnType<SingleNodeEngine['runCompactionNow']>>;
@@ -35,13 +36,15 @@ export const addCompact: CommandDefinition = (program, context) => {
         'cannot be read stays as it is, and is reported with file and byte; exit code 5 then.',
     )
     .argument('[dir]', 'directory of the store, in place of --data-dir')
+    .option('--whole', 'rewrite every segment, which also removes damage that has cost no key')
     .addOption(new Option('--plain', 'one plain line, and no figures').conflicts('json'))
     .addOption(jsonOption('one line of JSON with the figures'))
     .action(async (directory: string | undefined, words: CompactWords, command: Command) => {
       const location = storeLocationOf(command, context, directory);
+      if (words.whole === true && typeof location !== 'string') throw needsDirectory('--whole');
       const report =
         typeof location === 'string'
-          ? await maintainStore(context, location, compactAndSave)
+          ? await maintainStore(context, location, (engine) => compactAndSave(engine, words))
           : await compactServer(location);
       await print(context, words, typeof location === 'string' ? location : location.url, report);
       if (report.damages.length > 0) throw damageFound(report.damages.length);
@@ -53,8 +56,8 @@ export const addCompact: CommandDefinition = (program, context) => {
  * without a valid one the next opening would read the whole log, and fail at a damaged region that compaction
  * left in place.
  */
-async function compactAndSave(engine: SingleNodeEngine): Promise<Report> {
-  const report = await engine.runCompactionNow();
+async function compactAndSave(engine: SingleNodeEngine, { whole }: CompactWords): Promise<Report> {
+  const report = await engine.runCompactionNow({ whole });
   if (report.segmentsRemoved > 0) await engine.checkpoint();
   return report;
 }

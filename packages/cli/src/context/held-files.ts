@@ -3,7 +3,7 @@
  * readers, and removes what it has compacted; an open file stays readable all the same. Segments only grow, so their lengths
  * fix the moment. The reader sees what a kill of the writer at that moment would have left.
  */
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 
 import { CodedError, errorCode, nodeEnvironment } from '@htkv/engine';
 import { parseStoreFileName } from '@htkv/engine/internal';
@@ -31,7 +31,7 @@ export class HeldFiles {
     this.#machine = machine;
     this.#values = values;
     this.fileSystem = Object.assign(Object.create(machine) as FileSystem, {
-      list: (path: string) => [...(this.#listings.get(path) ?? machine.list(path))],
+      list: (path: string) => [...(this.#listings.get(resolve(path)) ?? machine.list(path))],
       open: (path: string, access: 'read' | 'write') => this.#open(path, access),
     });
   }
@@ -111,12 +111,13 @@ export class HeldFiles {
   }
 
   #open(path: string, access: 'read' | 'write'): File {
-    const file = this.#frozen.get(path) ?? this.#files.get(path);
+    const held = resolve(path);
+    const file = this.#frozen.get(held) ?? this.#files.get(held);
     if (file !== undefined) return partOf(file, path, 0, file.size());
     try {
       return this.#machine.open(path, access);
     } catch (cause) {
-      if (errorCode(cause) !== 'ENOENT' || !this.#files.has(path)) throw cause;
+      if (errorCode(cause) !== 'ENOENT' || !this.#files.has(held)) throw cause;
       throw new CodedError(
         'STORAGE_LOCKED',
         `the writer has removed ${path}, and this process may not keep all files of the store open: raise ulimit -n, or use --url`,

@@ -1,7 +1,14 @@
 /** Opens stores read-only for a command that prints as it reads, and so cannot start again. Only the opening is repeated. */
-import { resolve } from 'node:path';
+import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 
-import { CodedError, nodeEnvironment, SingleNodeEngine, type StoreConfig } from '@htkv/engine';
+import {
+  CodedError,
+  nodeEnvironment,
+  SingleNodeEngine,
+  type Environment,
+  type StoreConfig,
+} from '@htkv/engine';
 
 import { toleratesDamage } from './damage-tolerance.ts';
 import { HeldFiles } from './held-files.ts';
@@ -63,6 +70,22 @@ export async function holdStores<Result>(
     closeAll();
     files.release();
   }
+}
+
+/** Runs `use` once on the files of stores as they are now; on the directories themselves if a store does not open. */
+export async function holdFiles<Result>(
+  stores: readonly string[],
+  use: (environment: Environment) => Promise<Result>,
+): Promise<Result> {
+  const machine = nodeEnvironment();
+  if (!stores.some((store) => existsSync(join(store, 'LOCK')))) return use(machine);
+  const files = new HeldFiles();
+  let result: Promise<Result> | undefined;
+  const useHeld = (): Promise<Result> => (result = use({ ...machine, fileSystem: files.fileSystem }));
+  // Opening tells a good capture from one that a writer has disturbed.
+  return holdStores(() => stores, useHeld, { memoryBudget: 2 ** 20 }, files).catch(
+    () => result ?? use(machine),
+  );
 }
 
 /** A double collect: if no store has changed between two captures, all had that state at once. */

@@ -78,12 +78,15 @@ test.for(['value-3-end', 'LLLLLLL'])(
   },
 );
 
-test('a store without its manifest is damaged, and salvage saves all of it', async () => {
+test('a store without its manifest is damaged, and salvage saves all of it without claiming so', async () => {
   const dataDir = await largeStore();
   const expected = await listed(dataDir);
   for (const name of readdirSync(dataDir)) if (name.startsWith('manifest-')) rmSync(join(dataDir, name));
   expect((await findings(dataDir)).code).toBe(5);
   const saved = join(freshDirectory(), 'saved');
-  expect(await runCommand(['salvage', dataDir, saved])).toMatchObject({ code: 0, stdout: '' });
+  expect(await runCommand(['salvage', dataDir, saved])).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(/^lost: .*unknown whether writes are missing.*\n$/) as unknown,
+  });
   expect(await listed(saved)).toBe(expected);
 });

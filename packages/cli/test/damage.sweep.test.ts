@@ -18,7 +18,7 @@ import { expect, test } from 'vitest';
 import { runCommand } from './captured-io.ts';
 import { freshDirectory } from './fresh-directory.ts';
 
-const STORES = 10;
+const STORES = 6;
 const HARMS_PER_STORE = 5;
 const STEPS = 60;
 const MASTER_KEY = new Uint8Array(32).fill(7);

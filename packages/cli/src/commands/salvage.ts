@@ -15,7 +15,7 @@ import { requireOneStore } from '../context/store-folder.ts';
 import { jsonEntry } from '../print/json-entry.ts';
 import { buildStore } from '../store/build-store.ts';
 import { logSizeFor, logSizeOf, logSizeOption, type LogSizeOption } from '../store/log-size.ts';
-import { mendAfterLoss } from '../store/mend-after-loss.ts';
+import { mendAccess, mendAfterLoss } from '../store/mend-after-loss.ts';
 import { interrupted } from '../terminal/failure.ts';
 import { pathOf } from '../terminal/file-argument.ts';
 import { interruptible } from '../terminal/interruption.ts';
@@ -32,6 +32,7 @@ interface SalvageWords extends JsonOption, LogSizeOption {
   readonly strict?: boolean;
 }
 
+const ANY_WRITE = { keys: [], unnamed: 0, uncertainUpToVersion: Number.MAX_SAFE_INTEGER };
 const UNCERTAIN =
   'writes of unknown keys are lost: keys that are not named may be missing, or have older values';
 const EXAMPLE = `htkvctl salvage ./kv-data ./kv-saved
@@ -88,22 +89,28 @@ async function salvage(
     if (signal.aborted) throw interrupted();
     await progress.at(doneBytes, totalBytes, `${saved} writes saved`);
   };
-  const { writes, losses, notes, ...doubt } = await salvageInto(engine, source, { onProgress }).finally(() =>
-    progress.end(),
-  );
+  const { writes, losses, notes, tornBytes, ...doubt } = await salvageInto(engine, source, {
+    onProgress,
+  }).finally(() => progress.end());
   for (const loss of losses) await stdout.write(words.json === true ? jsonLine(jsonOf(loss)) : linesOf(loss));
   await stdout.flush();
   for (const note of notes) await say(context, `note: ${withoutControls(note)}`);
+  const warnings = doubt.uncertainUpToVersion === undefined ? [] : [UNCERTAIN];
   if (losses.length > 0) {
     if (writes === 0 || words.strict === true) {
       const reason = writes === 0 ? 'nothing could be saved' : '--strict allows no loss';
       throw new CodedError('CLI_DAMAGE_FOUND', `${reason}, so no store was made; ${losses.length} losses`);
     }
     const keys = losses.flatMap((loss) => loss.keys.filter(({ fate }) => fate !== 'split'));
-    const warnings = await mendAfterLoss(engine, { keys, ...doubt });
-    if (doubt.uncertainUpToVersion !== undefined) warnings.unshift(UNCERTAIN);
-    for (const warning of warnings) await stderr.write(`warning: ${withoutControls(warning)}\n`);
+    for (const line of await mendAfterLoss(engine, { keys, ...doubt })) warnings.push(line);
   }
+  if (tornBytes > 0) {
+    warnings.push(
+      `the last ${tornBytes} bytes are no whole commit: a crash cut a write short, or the end of the log is lost`,
+    );
+    for (const line of await mendAccess(engine, ANY_WRITE)) if (!warnings.includes(line)) warnings.push(line);
+  }
+  for (const warning of warnings) await stderr.write(`warning: ${withoutControls(warning)}\n`);
   return { writes, entries: engine.size, losses: losses.length };
 }
 

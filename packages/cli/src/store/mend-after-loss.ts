@@ -10,11 +10,15 @@ const HAD_USERS = {
 
 /** Resolves with what the user has to know. */
 export async function mendAfterLoss(engine: SingleNodeEngine, losses: SkippedKeys): Promise<string[]> {
+  const { mendDerived } = await import('./mend-derived.ts');
+  return [...(await mendDerived(engine, losses)), ...(await mendAccess(engine, losses))];
+}
+
+/** The part of {@link mendAfterLoss} that is due even if only whole commits are lost. */
+export async function mendAccess(engine: SingleNodeEngine, losses: SkippedKeys): Promise<string[]> {
   const { endDoubtfulAccess } = await import('@htkv/auth/internal');
   const { keyIds, userIds, hadUsers } = await endDoubtfulAccess(engine, losses);
-  const { mendDerived } = await import('./mend-derived.ts');
   return [
-    ...(await mendDerived(engine, losses)),
     ...keyIds.map((keyId) => `the tokens of ${keyId} have ended, since a lost write may have revoked them`),
     ...userIds.map((userId) => `${userId} may have an earlier password again, or may have been deleted`),
     ...(hadUsers === undefined ? [] : [HAD_USERS[hadUsers]]),

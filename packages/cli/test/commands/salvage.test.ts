@@ -1,7 +1,8 @@
 /** Proves what salvage prints and how it ends, and that the order of the log decides. `damage.sweep.test.ts` tries all kinds of damage. */
-import { existsSync, globSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { cpSync, existsSync, globSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 
+import { createArgon2AesGcmAuth } from '@htkv/auth';
 import { SingleNodeEngine, type StoreConfig } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
@@ -76,6 +77,19 @@ test('a zeroed first block costs only its own keys, which the checkpoint of clos
   const { stdout, stderr } = await runCommand(['salvage', dataDir, freshDirectory()]);
   expect(stdout.match(/lost key .*/g)).toEqual(['lost key order/1000', 'lost key order/1001']);
   expect(stderr).toMatch(/^note: .*\n4198 writes saved, 4198 entries; 1 losses\n$/);
+});
+
+test('tokens end if the log of a killed store ends in the middle of a commit, which may have been a revocation', async () => {
+  const [killed, saved] = [freshDirectory(), freshDirectory()];
+  await written(async (engine) => {
+    const auth = createArgon2AesGcmAuth(engine, new Uint8Array(32).fill(7));
+    const [{ keyId }] = await auth.createApiKey((await auth.createUser('ada', 'a long password')).userId);
+    await auth.revokeApiKey(keyId);
+    cpSync(dirname(engine.stats().segments[0]!.path), killed, { recursive: true });
+  });
+  truncateSync(segmentOf(killed), readFileSync(segmentOf(killed)).length - 100);
+  expect((await runCommand(['salvage', killed, saved])).stderr).toMatch(/no whole commit.*\n.*have ended/);
+  expect((await runCommand(['keys', '--all', '--prefix', 'auth/apikey', '-d', saved])).stdout).toBe('');
 });
 
 test('with --tolerate-damage, commands read and repair a store that does not open', async () => {

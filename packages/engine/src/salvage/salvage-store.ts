@@ -17,6 +17,8 @@ export interface SalvageReport extends NamedLosses {
   readonly writes: number;
   /** What is not as written, but has cost no acknowledged write. */
   readonly notes: readonly string[];
+  /** Bytes after the last whole commit: a write that a crash cut short, or what is left of a damaged end. */
+  readonly tornBytes: number;
 }
 
 export interface SalvageSource {
@@ -52,7 +54,8 @@ export async function salvageStore(
     }
   }
   filling.finish(salvage.position);
-  return { writes, notes: salvage.notes, ...nameLosses(salvage.ledger.losses, target, open) };
+  const { notes, tornBytes, ledger } = salvage;
+  return { writes, notes, tornBytes, ...nameLosses(ledger.losses, target, open) };
 }
 
 function recordsOf({

@@ -53,6 +53,8 @@ export class LogSalvage {
   readonly ledger: LossLedger = new LossLedger();
   /** What is not as written, but has cost no acknowledged write. */
   readonly notes: string[] = [];
+  /** Bytes after the last whole group of a store that was not closed. Nothing tells a torn write from a damaged end. */
+  tornBytes = 0;
   /** How far the store had come, lost writes included as far as they are known. */
   readonly position: { lastSequence: number; highestVersion: number; time: number };
   readonly #store: StoreDirectory;
@@ -103,7 +105,7 @@ export class LogSalvage {
   }
 
   *#writesOf(remains: SegmentRemains): Generator<SalvagedWrite, void, undefined> {
-    const { path, records, trailers, tornBytes } = remains;
+    const { records, trailers, tornBytes } = remains;
     const damages = remains.damages.toReversed();
     // Recovery may divide a commit among groups when it copies it.
     const commitEnds = trailers.flatMap(({ rewritten, end }) => (rewritten ? [] : [end])).reverse();
@@ -126,7 +128,7 @@ export class LogSalvage {
     const { position } = this;
     position.lastSequence = Math.max(position.lastSequence, trailers.at(-1)?.lastSequence ?? 0);
     position.highestVersion = Math.max(position.highestVersion, trailers.at(-1)?.highestVersion ?? 0);
-    if (tornBytes > 0) this.notes.push(`${path} ends with ${tornBytes} bytes of a write that was cut short`);
+    this.tornBytes += tornBytes;
   }
 
   #account(damage: LogDamage): void {

@@ -220,7 +220,8 @@ test('calls that need the previous value fail for a damaged key, and the others 
 test('two storages that count at the same time, beside writes, leave the right totals and expiry times', async () => {
   const dataDir = await filled(0);
   flip(dataDir, spotsIn(dataDir, /old/g)[0]!);
-  let now = Date.now();
+  // `key-expiring` has expired by then.
+  let now = 4e12;
   await using store = await SingleNodeEngine.open({ dataDir, ...ENGINE, clock: () => now });
   await using one = await StorageManager.open({ store });
   await using other = await StorageManager.open({ store });
@@ -231,9 +232,9 @@ test('two storages that count at the same time, beside writes, leave the right t
   await Promise.all(
     [one, other].map((storage, index) => storage.namespace('kept').set(`more ${index}`, 'x')),
   );
-  expect(await kept.stats()).toEqual({ keyCount: 604, totalSize: 608 });
+  expect(await kept.stats()).toEqual({ keyCount: 603, totalSize: 605 });
   now += 1000;
-  expect(await kept.stats()).toEqual({ keyCount: 4, totalSize: 8 });
+  expect(await kept.stats()).toEqual({ keyCount: 3, totalSize: 5 });
 });
 
 test('with maxNamespaces, a damaged name fails the creation of others', async () => {

@@ -1,8 +1,11 @@
 /** The steps of backups, restores and salvages that the command line needs beyond the public calls. */
 import type { SnapshotChunks } from '@htkv/state';
 
+import { applyFailure } from '../base/failure.ts';
+import { checkConfig } from '../config/store-config.ts';
 import type { BackupContents } from '../portable-snapshot/backup-file.ts';
-import type { SalvageOptions, SalvageReport } from '../salvage/salvage-store.ts';
+import { salvageStore, type SalvageOptions, type SalvageReport } from '../salvage/salvage-store.ts';
+import { openEngineStore } from './open-engine-store.ts';
 import type { SingleNodeEngine } from './single-node-engine.ts';
 
 /** Installs a backup, also one that has skipped damaged keys: the caller mends what depended on those. */
@@ -25,10 +28,18 @@ export async function keysOutOfOrder(engine: SingleNodeEngine): Promise<number> 
 }
 
 /** Fills a new engine with what is left of the store in `dataDir`: the caller mends what depended on the losses. */
-export function salvageInto(
+export async function salvageInto(
   engine: SingleNodeEngine,
   dataDir: string,
   options: SalvageOptions = {},
 ): Promise<SalvageReport> {
-  return engine.salvage(dataDir, options);
+  const target = engine.salvageTarget;
+  const { store, environment, memoryBudget } = target;
+  const config = checkConfig({ dataDir, memoryBudget, readOnly: true, tolerateDamage: true });
+  const source = { directory: dataDir, open: () => openEngineStore(config, environment) };
+  try {
+    return await salvageStore(source, target, options);
+  } catch (error) {
+    throw applyFailure(error as Error, store.poison !== undefined);
+  }
 }

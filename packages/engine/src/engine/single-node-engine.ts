@@ -42,7 +42,7 @@ import { runBackup, type BackupOptions, type BackupReport } from '../portable-sn
 import { PortableSnapshots, type PortableSnapshot } from '../portable-snapshot/portable-snapshots.ts';
 import type { SkipDamagedOption, TakeSnapshotOptions } from '../portable-snapshot/replaced-values.ts';
 import { LeakedSnapshots } from '../read/snapshot.ts';
-import { salvageStore, type SalvageOptions, type SalvageReport } from '../salvage/salvage-store.ts';
+import type { SalvageTarget } from '../salvage/salvage-store.ts';
 import {
   entryOfCommands,
   entryOfCommits,
@@ -274,15 +274,11 @@ export class SingleNodeEngine
     return this.#lifetime.track(runBackup(path, options, (taken) => this.takeSnapshot(taken)));
   }
 
-  /** @internal Fills this new engine with what is left of the store in `dataDir`. */
-  async salvage(dataDir: string, options: SalvageOptions): Promise<SalvageReport> {
-    const environment = this.#environment;
+  /** @internal What `salvageInto` fills. */
+  get salvageTarget(): SalvageTarget {
+    this.#lifetime.requireOpen();
     const { memoryBudget } = this.#config;
-    const config = checkConfig({ dataDir, memoryBudget, readOnly: true, tolerateDamage: true });
-    const source = { directory: dataDir, environment, open: () => openEngineStore(config, environment) };
-    const report = await this.#translated(() => salvageStore(source, this.#store, options));
-    this.#counter.observe(this.#store.progress.highestVersion);
-    return report;
+    return { store: this.#store, counter: this.#counter, environment: this.#environment, memoryBudget };
   }
 
   /** @internal */

@@ -7,4 +7,5 @@ export type { BackupContents } from '../portable-snapshot/backup-file.ts';
 export { withSkipHint } from '../portable-snapshot/skipped-keys.ts';
 export { publicKey } from '../salvage/name-losses.ts';
 export type { SalvageLoss } from '../salvage/name-losses.ts';
+export type { SalvageReport } from '../salvage/salvage-store.ts';
 export { checkFilesIn } from '../engine/offline-inspection.ts';

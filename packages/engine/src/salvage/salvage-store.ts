@@ -2,6 +2,7 @@
  * Fills a new store with what is left of a damaged one. Records are appended in the order of the log, without deciding
  * anything again: versions may have wrapped, or have started over after a deletion was forgotten.
  */
+import type { VersionCounter } from '@htkv/state';
 import type { LogStore, RecordWrite, SalvagedWrite } from '@htkv/storage';
 import { LogSalvage } from '@htkv/storage/internal';
 
@@ -21,9 +22,16 @@ export interface SalvageReport extends NamedLosses {
   readonly tornBytes: number;
 }
 
+/** The parts of the new engine that a salvage uses. */
+export interface SalvageTarget {
+  readonly store: LogStore;
+  readonly counter: VersionCounter;
+  readonly environment: Environment;
+  readonly memoryBudget: number;
+}
+
 export interface SalvageSource {
   readonly directory: string;
-  readonly environment: Environment;
   /** Opens it for reading, in spite of damage. */
   readonly open: () => LogStore;
 }
@@ -33,8 +41,8 @@ const SLICE_BYTES = 1024 * 1024;
 
 /** Rejects with `STORAGE_NOT_EMPTY`, and with what surveying the source and writing throw. O(log). */
 export async function salvageStore(
-  { directory, environment, open }: SalvageSource,
-  target: LogStore,
+  { directory, open }: SalvageSource,
+  { store: target, counter, environment }: SalvageTarget,
   { onProgress }: SalvageOptions,
 ): Promise<SalvageReport> {
   const salvage = new LogSalvage({ fileSystem: environment.fileSystem, directory });
@@ -54,6 +62,7 @@ export async function salvageStore(
     }
   }
   filling.finish(salvage.position);
+  counter.observe(target.progress.highestVersion);
   const { notes, tornBytes, ledger } = salvage;
   return { writes, notes, tornBytes, ...nameLosses(ledger.losses, target, open) };
 }

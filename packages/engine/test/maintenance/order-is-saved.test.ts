@@ -2,7 +2,7 @@
  * Proves that the ordered index is saved: the first range after opening then reads a block of its file,
  * instead of the whole log.
  */
-import type { SingleNodeEngine } from '@htkv/engine';
+import type { SingleNodeEngine, StoreConfig } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
 import { SimulatedMachine } from '../simulated-machine.ts';
@@ -11,8 +11,8 @@ const KEYS = 6_000;
 /** The log is then long enough for a checkpoint, and takes several reads. */
 const VALUE = new Uint8Array(1_000);
 
-function load(machine: SimulatedMachine): SingleNodeEngine {
-  const engine = machine.open();
+function load(machine: SimulatedMachine, config?: StoreConfig): SingleNodeEngine {
+  const engine = machine.open(config);
   for (let index = 0; index < KEYS; index += 1) engine.putSync(`key ${(index * 7_919) % KEYS}`, VALUE);
   return engine;
 }
@@ -30,6 +30,14 @@ function firstRangeReadsLog(before: SimulatedMachine): boolean {
   return calls.some(({ kind, path }) => kind === 'read' && path.includes('segment-'));
 }
 
+/** A closed store that has a checkpoint, but no saved ordered index. */
+function withoutOrderedIndex(): SimulatedMachine {
+  const machine = new SimulatedMachine({ isManual: true });
+  load(machine, { ordered: false }).closeSync();
+  expect(firstRangeReadsLog(machine)).toBe(true);
+  return machine;
+}
+
 test('checkpoint() builds the ordered index first', async () => {
   const machine = new SimulatedMachine();
   const engine = load(machine);
@@ -38,10 +46,14 @@ test('checkpoint() builds the ordered index first', async () => {
   engine.closeSync();
 });
 
-test('closing saves an ordered index that was built, also if nothing was written', () => {
+test('closing after a load completes the ordered index, and saves it', () => {
   const machine = new SimulatedMachine({ isManual: true });
   load(machine).closeSync();
-  expect(firstRangeReadsLog(machine)).toBe(true);
+  expect(firstRangeReadsLog(machine)).toBe(false);
+});
+
+test('closing saves an ordered index that was built, also if nothing was written', () => {
+  const machine = withoutOrderedIndex();
   const engine = machine.open();
   engine.count();
   engine.closeSync();
@@ -53,8 +65,7 @@ test('closing saves an ordered index that was built, also if nothing was written
 });
 
 test('an ordered index that was built in the background is saved without a close', async () => {
-  const machine = new SimulatedMachine({ isManual: true });
-  load(machine).closeSync();
+  const machine = withoutOrderedIndex();
   const engine = machine.open();
   for (let step = 0; step < 200; step += 1) {
     machine.advance(1);

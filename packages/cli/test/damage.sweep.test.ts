@@ -130,13 +130,14 @@ async function expectMended(dataDir: string, history: History, report: string): 
 
   const people = await peopleOf(engine);
   await people.ready();
-  const byEmail = (await people.entries().toArray()).sort(([, one], [, other]) =>
-    String(one) < String(other) ? -1 : 1,
-  );
+  const byEmail = people
+    .entries()
+    .toArray()
+    .sort(([, one], [, other]) => (String(one) < String(other) ? -1 : 1));
   expect(await people.by.email.keys().toArray()).toEqual(byEmail.map(([name]) => name));
 
   const storage = await StorageManager.open({ store: engine });
-  for (const name of await storage.listNamespaces()) {
+  for (const name of storage.listNamespaces()) {
     const shop = storage.namespace(name);
     expect((await shop.stats()).keyCount).toBe((await shop.listKeys()).length);
   }

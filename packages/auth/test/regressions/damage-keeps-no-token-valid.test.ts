@@ -110,11 +110,11 @@ test.for(Object.entries(REVOCATIONS))(
       if (isOfKey && !keys.includes(indexEntry))
         expect(await auth.listApiKeys(userId)).toMatchObject([{ keyId: sound.keyId }]);
       // A damaged record that is only deleted is no obstacle.
-      const unread = [`apikey_metadata/${keyId}`, name === 'revokeApiKey' ? indexEntry : record];
+      const unread = new Set([`apikey_metadata/${keyId}`, name === 'revokeApiKey' ? indexEntry : record]);
       const needsSpace = storeOf === asFullStore && !['deleteUser', 'revokeApiKey'].includes(name);
       const rest = needsSpace ? 'STORAGE_NO_SPACE' : 'done';
       const outcome = await revoke(auth, userId, [sound.keyId, keyId]).then(() => 'done', errorCode);
-      expect(outcome, keys.join()).toBe(keys.every((key) => unread.includes(key)) ? rest : 'STORAGE_CORRUPT');
+      expect(outcome, keys.join()).toBe(keys.every((key) => unread.has(key)) ? rest : 'STORAGE_CORRUPT');
       const isAccepted = async (each: string): Promise<boolean> =>
         (await auth.authenticateApiKey(each).catch(() => undefined)) !== undefined;
       expect(await Promise.all([soundToken, token, othersToken].map(isAccepted)), keys.join()).toEqual([

@@ -1,6 +1,6 @@
 /** `salvage`: copies what can still be read of a damaged store into a new one. The damaged store is not changed. */
 import { CodedError, surveyFiles, type SingleNodeEngine } from '@htkv/engine';
-import { salvageInto, type SalvageLoss } from '@htkv/engine/internal';
+import { salvageInto, type SalvageLoss, type SalvageReport } from '@htkv/engine/internal';
 
 import {
   addCommand,
@@ -89,9 +89,13 @@ async function salvage(
     if (signal.aborted) throw interrupted();
     await progress.at(doneBytes, totalBytes, `${saved} writes saved`);
   };
-  const { writes, losses, notes, tornBytes, ...doubt } = await salvageInto(engine, source, {
-    onProgress,
-  }).finally(() => progress.end());
+  let report: SalvageReport;
+  try {
+    report = await salvageInto(engine, source, { onProgress });
+  } finally {
+    await progress.end();
+  }
+  const { writes, losses, notes, tornBytes, ...doubt } = report;
   for (const loss of losses) await stdout.write(words.json === true ? jsonLine(jsonOf(loss)) : linesOf(loss));
   await stdout.flush();
   for (const note of notes) await say(context, `note: ${withoutControls(note)}`);

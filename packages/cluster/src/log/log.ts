@@ -31,8 +31,13 @@ export interface LogState extends LogSettings {
 /** An append that certainly did not reach the log. After any other error, the record may be in it. */
 export class NotAppended extends Error {}
 
-/** One node's connection. Calls reject with `CLUSTER_CONFIG` if trying again cannot help. */
+/**
+ * One node's connection. Calls reject with `CLUSTER_CONFIG` if trying again cannot help. A time-out does not run while a
+ * slow link is busy with large messages.
+ */
 export interface Log {
+  /** Why the log cannot be reached or used at present, if that is known: such as a refusal of the credentials. */
+  readonly problem?: string | undefined;
   /** The state of the log; undefined if there is no log of this name. */
   state(): Promise<LogState | undefined>;
   /** Creates the log, unless it exists. */
@@ -44,8 +49,11 @@ export interface Log {
   append(data: Uint8Array, timeoutMs: number): Promise<number>;
   /** Delivers committed records as they are appended. Some may be missing, repeated or out of order. */
   follow(receive: (record: LogRecord) => void): void;
-  /** A few megabytes of committed records from `index` on, or from the first one, as far as the responding server has them. */
-  read(index: number): Promise<LogRecord[]>;
+  /**
+   * A few megabytes of committed records from `index` on, or from the first one, as far as the responding server has them.
+   * `countMax` limits their number.
+   */
+  read(index: number, countMax?: number): Promise<LogRecord[]>;
   /** Removes the records up to `index`, inclusive. */
   trim(index: number): Promise<void>;
 

@@ -66,6 +66,7 @@ export class Follower {
       tasks.throwIfStopped();
       const applied = this.#replica.index;
       const timeoutMs = Math.min(timeoutFor(data.length), deadline - tasks.now());
+      const dueAt = tasks.now() + timeoutMs;
       const index = await tasks.unlessStopped(this.#log.append(data, timeoutMs)).catch((error: unknown) => {
         if (failure instanceof NotAppended || !(error instanceof NotAppended)) failure = error;
       });
@@ -76,7 +77,8 @@ export class Follower {
       if (index <= applied) tasks.stop(logWentBack(index, applied));
       tasks.throwIfStopped();
       this.lastIndex = Math.max(this.lastIndex, index);
-      if (await this.reach(index, deadline)) return index;
+      // The time for which a slow link has delayed the acknowledgement does not count.
+      if (await this.reach(index, deadline + Math.max(0, tasks.now() - dueAt))) return index;
       throw new Error(`this node is ${index - this.#replica.index} records behind`);
     }
     throw failure;
@@ -100,11 +102,13 @@ export class Follower {
   async #readMissing(): Promise<void> {
     const replica = this.#replica;
     if (this.#mustCompare) {
-      // Reads from the last applied record on, so that it is compared.
-      const records = await this.#log.read(Math.max(1, replica.index));
+      const records = await this.#log.read(Math.max(1, replica.index), 1);
       if (records.length === 0) return;
       this.#agreedAt = this.#tasks.now();
       for (const record of records) this.#receive(record);
+      // On a slow link the silence was the transfer of this record, which must not be read again.
+      const delivered = this.#early.get(replica.index + 1);
+      if (delivered !== undefined) this.#receive(delivered);
     }
     for (;;) {
       const next = replica.index + 1;

@@ -2,7 +2,7 @@
 import { hostname } from 'node:os';
 import { resolve } from 'node:path';
 
-import { DEFAULT_CONFIG, type StoreConfig } from '@htkv/engine';
+import { DEFAULT_CONFIG, type SingleNodeEngine, type StoreConfig } from '@htkv/engine';
 import { checkKnownOptions } from '@htkv/engine/store';
 import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
 
@@ -65,6 +65,8 @@ export interface ClusterOptions {
   readonly signal?: AbortSignal | undefined;
   /** Called with each new reason for which `open` waits. */
   readonly onWait?: ((reason: string) => void) | undefined;
+  /** Called with the replica once it has caught up, and before the node becomes a member. If it rejects, so does `open`. */
+  readonly beforeJoin?: ((replica: SingleNodeEngine) => Promise<void>) | undefined;
   /** Called for what an operator should know of. `process.emitWarning` unless given. */
   readonly onWarning?: ((message: string) => void) | undefined;
 }
@@ -95,6 +97,7 @@ const OPTIONS = [
   'engine',
   'signal',
   'onWait',
+  'beforeJoin',
   'onWarning',
 ];
 const MEBIBYTE = 1024 * 1024;
@@ -123,6 +126,7 @@ export function checkOptions(options: ClusterOptions, randomId: () => string): C
     throw new ArgumentTypeError('expected signal to be an AbortSignal');
   }
   checkType('onWait', options.onWait, 'function');
+  checkType('beforeJoin', options.beforeJoin, 'function');
   checkType('onWarning', options.onWarning, 'function');
   const { onWarning = (message: string): void => process.emitWarning(message, 'HtkvClusterWarning') } =
     options;

@@ -93,7 +93,7 @@ export class RunningNode {
   async #catchUp(): Promise<void> {
     const { node, members, monitor } = this;
     const startup = this.#startup;
-    const { member } = startup.options;
+    const { member, beforeJoin } = startup.options;
     // A full log takes no barrier until it is trimmed, which may need the report of this node.
     if (member) this.#servePeers();
     node.tasks.every(TRIM_MS, 'trimming the log', () => this.trimmer.run());
@@ -102,6 +102,7 @@ export class RunningNode {
     // The first entry fences earlier processes of this name.
     const batch = encodeCommand({ type: 'batch', commands: [] });
     await startup.retry(() => node.submit({ batch, requestId: undefined }));
+    if (beforeJoin !== undefined) await node.tasks.unlessStopped(beforeJoin(node.replica.engine));
     if (member) await startup.retry(() => members.add(node.name));
     node.tasks.throwIfStopped();
     node.tasks.every(MONITOR_MS, 'the roll call', () => (member ? monitor.run() : monitor.compare()));

@@ -43,6 +43,8 @@ export interface ClusterStats {
   readonly valuesDropped: number;
   /** Whether sets are refused with `CLUSTER_NO_SPACE`. */
   readonly isShortOfSpace: boolean;
+  /** Why this node cannot reach or use the log, if that is known. */
+  readonly logProblem: string | undefined;
 }
 
 export class ClusterStore extends ClusterView implements CommandSubmitter, ReplicationHandle {
@@ -168,6 +170,7 @@ export class ClusterStore extends ClusterView implements CommandSubmitter, Repli
       valuesFetched: balancer.valuesFetched,
       valuesDropped: balancer.dropper.valuesDropped,
       isShortOfSpace: monitor.shortage !== undefined,
+      logProblem: node.log.problem,
     };
   }
 

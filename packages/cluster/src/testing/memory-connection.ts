@@ -76,11 +76,14 @@ export class MemoryConnection implements Log {
     this.#receive = receive;
   }
 
-  read(index: number): Promise<LogRecord[]> {
+  read(index: number, countMax: number = READ_RECORDS): Promise<LogRecord[]> {
     return this.#callLeader(timeoutFor(0), () => {
       const { network } = this.#servers;
       const isLagging = network.random() < (network.faults.loss ?? 0);
-      return this.#stream.read(index, isLagging ? Math.floor(network.random() * 3) : READ_RECORDS);
+      return this.#stream.read(
+        index,
+        Math.min(countMax, isLagging ? Math.floor(network.random() * 3) : READ_RECORDS),
+      );
     });
   }
 

@@ -85,7 +85,7 @@ export class SimulatedHost {
         bind: (id) => log.bind(id),
         append: (data, timeoutMs) => inTurn(log.append(data, timeoutMs)),
         follow: (receive) => log.follow((record) => process.run(() => receive(record))),
-        read: (index) => inTurn(log.read(index)),
+        read: (...call) => inTurn(log.read(...call)),
         trim: (index) => inTurn(log.trim(index)),
         serve: (subject, respond) => log.serve(subject, (request) => turn().then(() => respond(request))),
         ask: (subject, request, timeoutMs) => inTurn(log.ask(subject, request, timeoutMs)),

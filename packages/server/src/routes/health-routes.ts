@@ -56,8 +56,10 @@ export function addHealthRoutes(
       },
       handler: async () => {
         await store.has('');
-        if (cluster !== undefined && isCutOff(cluster))
-          throw new HttpFailure(503, 'SERVER_NOT_READY', CUT_OFF);
+        if (cluster !== undefined && isCutOff(cluster)) {
+          const { logProblem } = cluster.stats();
+          throw new HttpFailure(503, 'SERVER_NOT_READY', logProblem ? `${CUT_OFF}: ${logProblem}` : CUT_OFF);
+        }
         const engines = engineStatsOf(store);
         const reason = store.stats && engines[0]!.readOnlyReason;
         if (reason === 'noSpace' || reason === 'poisoned')

@@ -52,7 +52,7 @@ interface StreamReport {
 
 export class NatsServers implements AsyncDisposable {
   readonly urls: string[];
-  readonly #options: NatsServersOptions;
+  #options: NatsServersOptions;
   readonly #endpoints: readonly Endpoints[];
   readonly #directory = mkdtempSync(join(tmpdir(), 'htkv-nats-'));
   readonly #running = new Map<number, ChildProcess>();
@@ -91,6 +91,15 @@ export class NatsServers implements AsyncDisposable {
     const child = this.#running.get(index);
     if (child?.kill(signal) === true && signal !== 'SIGSTOP' && signal !== 'SIGCONT')
       await once(child, 'exit');
+  }
+
+  /** Makes the running servers load other settings. Does not wait for that. */
+  reload(settings: string): void {
+    this.#options = { ...this.#options, settings };
+    for (const [index, child] of this.#running) {
+      writeFileSync(join(this.#directory, `${index}.conf`), this.#configOf(index));
+      child.kill('SIGHUP');
+    }
   }
 
   /** Deletes the files of a server that is not running. */

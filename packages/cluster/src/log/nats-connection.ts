@@ -1,4 +1,6 @@
 /** Connects to a NATS server, and distinguishes setup errors from those that waiting may cure. */
+import type { PeerCertificate } from 'node:tls';
+
 import { errorCode, utf8 } from '@htkv/state';
 import {
   AuthorizationError,
@@ -14,9 +16,16 @@ import {
 import { clusterFailure, messageOf } from '../base/failure.ts';
 import type { NatsOptions } from './nats-options.ts';
 import { checkServer } from './nats-stream.ts';
+import { checkIdentity, probe, type Dialled } from './nats-tls.ts';
 
 /** Codes of Node for a certificate or key that is wrong, and messages of the client for TLS that cannot be set up. */
 const TLS_FAILURE = /CERT|^ERR_(TLS|SSL|OSSL)|UNABLE_TO_VERIFY|doesn't exist|support 'tls'/;
+
+export interface Connection {
+  readonly nats: NatsConnection;
+  /** Why the server that was dialled last cannot be connected to, if that shows before authentication. */
+  readonly diagnose: () => Promise<Error | undefined>;
+}
 
 /** Once connected, the client reconnects for ever. Rejects with `CLUSTER_CONFIG`, or with the reason why no server responds. */
 export async function connectToNats(
@@ -24,26 +33,34 @@ export async function connectToNats(
   cluster: string,
   node: string,
   options: NatsOptions,
-): Promise<NatsConnection> {
+): Promise<Connection> {
+  // The client ignores the scheme. As in NATS's own tools, one such URL demands TLS of all servers.
+  const tls = options.tls ?? (servers.some((url) => /^tls:/i.test(url)) ? {} : undefined);
+  let dialled: Dialled | undefined;
+  const diagnose = async (): Promise<Error | undefined> => dialled && probe(dialled, tls);
+  const checkServerIdentity = (_name: string, certificate: PeerCertificate): Error | undefined =>
+    checkIdentity(dialled!, certificate);
   const nats = await connect({
     ...credentialsOf(options),
+    ...given({ tls: tls && { ...given(tls), checkServerIdentity } }),
     servers: [...servers],
+    // Called before each attempt, with the server that the client has chosen in front.
+    reconnectToServer: (pool) => (dialled = pool[0]!),
     name: `htkv ${cluster} ${node}`,
     inboxPrefix: `htkv.${cluster}.reply`,
     timeout: 2_000,
     maxReconnectAttempts: -1,
     reconnectTimeWait: 250,
     ignoreAuthErrorAbort: true,
-    pingInterval: 1_000,
-    maxPingOut: 3,
     // The client would create two errors for each request, for their stack traces.
     noAsyncTraces: true,
-  }).catch((error: unknown) => {
-    throw setupFailure(error) ?? new Error(`no log server responds: ${messageOf(error)}`, { cause: error });
+  }).catch(async (error: unknown) => {
+    const failure = setupFailure(error) ?? setupFailure(await diagnose());
+    throw failure ?? new Error(`no log server responds: ${messageOf(error)}`, { cause: error });
   });
   try {
     checkServer(nats.info!);
-    return nats;
+    return { nats, diagnose };
   } catch (error) {
     nats.close().catch(() => {});
     throw error;
@@ -65,10 +82,8 @@ export function setupFailure(error: unknown): Error | undefined {
   return undefined;
 }
 
-function credentialsOf({ creds, tls, ...others }: NatsOptions): NodeConnectionOptions {
-  const given = (options: object): object =>
-    Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
-  if (creds === undefined) return given({ ...others, tls: tls && given(tls) });
+function credentialsOf({ user, pass, authenticator: own, creds }: NatsOptions): NodeConnectionOptions {
+  if (creds === undefined) return given({ user, pass, authenticator: own });
   const authenticator = credsAuthenticator(typeof creds === 'string' ? utf8(creds) : creds);
   try {
     authenticator('nonce');
@@ -76,5 +91,9 @@ function credentialsOf({ creds, tls, ...others }: NatsOptions): NodeConnectionOp
     // The cause may quote the secret.
     throw clusterFailure('CLUSTER_CONFIG', 'expected creds to be the content of a .creds file');
   }
-  return given({ authenticator, tls: tls && given(tls) });
+  return { authenticator };
+}
+
+function given(options: object): object {
+  return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
 }

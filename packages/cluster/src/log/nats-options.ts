@@ -7,7 +7,7 @@ export interface NatsOptions {
   readonly creds?: string | Uint8Array | undefined;
   /** An `Authenticator` of the NATS client. */
   readonly authenticator?: ((nonce?: string) => unknown) | undefined;
-  /** Demands TLS. An empty object trusts the system's authorities. */
+  /** Demands TLS, as a URL with `tls://` does. An empty object trusts the system's authorities. */
   readonly tls?: NatsTlsOptions | undefined;
 }
 

@@ -634,7 +634,7 @@ importers:
         specifier: workspace:*
         version: link:../engine
       '@htkv/namespaces':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../namespaces
       '@htkv/tiering':
         specifier: workspace:*

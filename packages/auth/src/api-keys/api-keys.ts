@@ -155,7 +155,7 @@ export class ApiKeys {
         { type: 'set' as const, key: userKey(userId), value: owner.value, ifVersion: owner.version },
         ...keyIds.flatMap((keyId) => revocation(userId, keyId)),
       ];
-      return { writes, result: keyIds };
+      return { writes, result: keyIds, freesRoom: true };
     });
     for (const keyId of revoked) emit('apiKeyRevoked', { userId, keyId });
     return revoked.length;

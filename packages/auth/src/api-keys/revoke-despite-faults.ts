@@ -19,6 +19,7 @@ const REMEDIES: ReadonlyMap<string | undefined, string> = new Map([
   ['STORAGE_CORRUPT', 'repair or salvage the store'],
   ['STORAGE_NO_SPACE', 'free space on the device'],
   ['STORAGE_FULL', 'free space in the store'],
+  ['CLUSTER_NO_SPACE', 'free space in the cluster'],
 ]);
 
 /** Settles as `revocation` does. If that is with a fault of the store, it first tries to end the tokens, and the message and `details.haveTokensEnded` say how that went. */

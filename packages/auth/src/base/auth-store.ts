@@ -3,7 +3,7 @@
  * batches. Any `KvEngine` has it; so does a reader combined with a `CommandSubmitter`, whose `submitBatch`
  * may go through a replicated log.
  */
-import type { KvEngine, KvStore } from '@htkv/engine';
+import type { ApplyOutcome, BatchOptions, KvEngine, KvStore, SingleInput } from '@htkv/engine';
 
 import { wrongType } from './failure.ts';
 
@@ -20,16 +20,33 @@ export interface ReplicatedAuthStore extends Pick<AuthStore, 'submitBatch'> {
   readonly replica: Omit<AuthStore, 'submitBatch'>;
 }
 
+/** Submits a batch that deletes more than it writes, which a cluster that is short of space still accepts. */
+export function submitFreeing(
+  store: AuthStore,
+  commands: readonly SingleInput[],
+  options: BatchOptions,
+): Promise<readonly ApplyOutcome[]> {
+  const { commitToCluster } = store as NodeAuthStore;
+  if (commitToCluster === undefined) return store.submitBatch(commands, options);
+  return commitToCluster(commands, { ...options, freesRoom: true }).then(({ outcomes }) => outcomes);
+}
+
+interface NodeAuthStore extends AuthStore {
+  readonly commitToCluster?: KvStore['commit'] | undefined;
+}
+
 /** Throws a `TypeError` for a store whose reads return promises, which would be mistaken for records. */
 export function authStoreOf(store: AuthStore | ReplicatedAuthStore): AuthStore {
   if ('replica' in store) {
     const { replica } = store;
-    return {
+    const node: NodeAuthStore = {
       get: (key) => replica.get(key),
       getEntry: (key) => replica.getEntry(key),
       getPrefix: (prefix) => replica.getPrefix(prefix),
       submitBatch: (commands, options) => store.submitBatch(commands, options),
+      commitToCluster: (store as Partial<Pick<KvStore, 'commit'>>).commit?.bind(store),
     };
+    return node;
   }
   const { supports } = store as { readonly supports?: { readonly synchronous?: boolean } };
   if (supports?.synchronous !== false) return store;

@@ -7,13 +7,15 @@
  */
 import type { BatchOptions, SingleInput } from '@htkv/engine';
 
-import type { AuthStore } from './auth-store.ts';
+import { submitFreeing, type AuthStore } from './auth-store.ts';
 import { contended } from './failure.ts';
 
 export interface PlannedChange<Result> {
   /** The writes, with conditions on everything that `plan` has read; empty if there is nothing to do. */
   readonly writes: readonly SingleInput[];
   readonly result: Result;
+  /** Whether the writes are deletions, apart from a record that is rewritten unchanged. */
+  readonly freesRoom?: boolean | undefined;
 }
 
 /** Far more attempts than a thousand writers to one record need; it ends the loop if a store always refuses. */
@@ -32,9 +34,11 @@ export async function change<Result>(
   const options: BatchOptions =
     durability === undefined ? { atomic: 'allOrNothing' } : { atomic: 'allOrNothing', durability };
   for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt += 1) {
-    const { writes, result } = plan();
+    const { writes, result, freesRoom = false } = plan();
     if (writes.length === 0) return result;
-    const outcomes = await store.submitBatch(writes, options);
+    const outcomes = await (freesRoom
+      ? submitFreeing(store, writes, options)
+      : store.submitBatch(writes, options));
     if (outcomes.every((outcome) => outcome === 'applied' || outcome === 'removed')) return result;
   }
   throw contended(ATTEMPTS_MAX);

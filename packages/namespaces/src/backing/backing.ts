@@ -19,6 +19,18 @@ export interface OffloadedHead {
   readonly valueBytes: number;
 }
 
+/** Makes a commit in place of `store`, which has all system keys of a cluster, and may add commands after the given ones. */
+export type CommitVia = (
+  store: KvStore,
+  commands: readonly SingleInput[],
+  options: CommitOptions,
+) => Promise<Commit>;
+
+export interface SpaceCommitOptions extends CommitOptions {
+  /** Only if the space `isInCluster`. */
+  readonly via?: CommitVia | undefined;
+}
+
 /** The keys of one namespace, without its limits. */
 export interface Space {
   readonly store: KvStore;
@@ -26,6 +38,7 @@ export interface Space {
   readonly sharded?: ShardedStore | undefined;
   /** Whether a commit has taken effect when its call has returned the promise. */
   readonly isImmediate: boolean;
+  readonly isInCluster?: boolean | undefined;
   /** The time by which its entries expire. */
   now(): number;
   /** Only over a cold tier: these two never fetch a value. */
@@ -33,7 +46,7 @@ export interface Space {
   readonly coldHead?: ((key: Uint8Array) => OffloadedHead | undefined) | undefined;
   readonly snapshot?: (() => Pick<KvSnapshot, 'keys' | 'getEntry'> & Disposable) | undefined;
   /** Commits if the catalog still has `listed`. */
-  commit(commands: readonly SingleInput[], options: CommitOptions, listed: Listed): Promise<Commit>;
+  commit(commands: readonly SingleInput[], options: SpaceCommitOptions, listed: Listed): Promise<Commit>;
   /** Replaces `listed` in the catalog if it is still there and the conditions hold; resolves with whether it did. */
   relist(listed: Listed, conditions: NonNullable<CommitOptions['conditions']>): Promise<boolean>;
 }

@@ -38,14 +38,16 @@ export class OpenStore implements Backing {
     return {
       store,
       isImmediate: this.#isImmediate,
+      isInCluster: 'localKeys' in base,
       now: clockOf(base),
       sizeOf: sizeOf && ((key) => sizeOf.call(base, keys.add(key))),
       coldHead: sizeOf && ((key) => coldHead!.call(base, keys.add(key))),
       snapshot: view.snapshot?.bind(view),
-      commit(commands, options, listed) {
+      commit(commands, { via, ...options }, listed) {
         const own = keys.commitOptions(options);
         const conditions = [...(own.conditions ?? []), inBase(conditionOf(listed))];
-        return base.commit(keys.commands(commands), { ...own, conditions });
+        const commit = [keys.commands(commands), { ...own, conditions }] as const;
+        return via === undefined ? base.commit(...commit) : via(base, ...commit);
       },
       relist: async (listed, given) => {
         const conditions = [...keys.conditions(given), inBase(conditionOf(listed))];

@@ -8,7 +8,7 @@
 import type { Awaitable, Commit, CommitOptions, Entry, SingleInput } from '@htkv/engine';
 import { errorCode, keyText } from '@htkv/state';
 
-import type { SizedEntry, Space } from '../backing/backing.ts';
+import type { SizedEntry, Space, SpaceCommitOptions } from '../backing/backing.ts';
 import type { Catalog, Listed } from '../backing/catalog.ts';
 import { catchDamage, isDamage } from '../base/damage.ts';
 import { belowTotal, namespaceNotFound, tooManyConflicts } from '../base/failure.ts';
@@ -43,7 +43,7 @@ export interface Decision<Result> {
   /** Commands that all take effect. */
   readonly commands: readonly Command[];
   /** Conditions and receipt of a write that `isAlone`. */
-  readonly options?: CommitOptions | undefined;
+  readonly options?: SpaceCommitOptions | undefined;
   /** Makes the result from the commit of `commands`, or throws the reason why there are none. */
   finish(commit: Commit): Result;
 }

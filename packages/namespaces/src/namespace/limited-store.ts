@@ -27,10 +27,11 @@ import {
 } from '@htkv/state';
 import { mayBeRefused } from '@htkv/store/internal';
 
-import type { OffloadedHead, SizedEntry, Space } from '../backing/backing.ts';
+import type { CommitVia, OffloadedHead, SizedEntry, Space } from '../backing/backing.ts';
 import { MEDIA_TYPES, TOTALS } from '../backing/key-layout.ts';
 import { systemKeysRefused } from '../base/failure.ts';
 import { reasonAgainstGrowth, reasonAgainstValue } from '../batch/planned-writes.ts';
+import { resultOfPlan, type CommitPlan } from './commit-plan.ts';
 import { addCommands, sliceOf, type Command, type Decision, type Ledger, type Situation } from './ledger.ts';
 import { ownChanges, type Lifetime } from './own-changes.ts';
 import { Tally } from './totals.ts';
@@ -42,18 +43,28 @@ export interface LimitedContext extends Lifetime {
   readonly requireOpen: () => void;
 }
 
+/** A commit whose caller makes the commit to the cluster, and so can add a record of it. That is skipped if nothing takes effect. */
+export type PlannedCommit = (
+  commands: readonly SingleInput[],
+  options: CommitOptions,
+  via: (plan: CommitPlan) => CommitVia,
+) => Promise<Commit>;
+
 /** Always refused, so it makes an all-or-nothing commit a dry run. */
 const NEVER: SingleInput = { type: 'delete', key: 'never', ifPresent: true, system: TOTALS };
 
 export class LimitedStore extends BaseStore {
   /** Over a cold tier: what is known of an offloaded value without a request. */
   readonly coldHead: ((key: string | Uint8Array) => OffloadedHead | undefined) | undefined;
+  /** Only over a cluster, which takes no receipts. */
+  readonly commitPlanned: PlannedCommit | undefined;
   readonly #context: LimitedContext;
 
   constructor(context: LimitedContext) {
     super();
     this.#context = context;
-    const { coldHead } = context.space;
+    const { coldHead, isInCluster = false } = context.space;
+    this.commitPlanned = isInCluster ? (...all) => this.#commit(...all) : undefined;
     this.coldHead = coldHead && ((key) => coldHead(keyBytes(key)));
   }
 
@@ -86,7 +97,15 @@ export class LimitedStore extends BaseStore {
     return this.#store.count(range);
   }
 
-  async commit(given: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
+  commit(commands: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
+    return this.#commit(commands, options);
+  }
+
+  async #commit(
+    given: readonly SingleInput[],
+    options: CommitOptions,
+    via?: (plan: CommitPlan) => CommitVia,
+  ): Promise<Commit> {
     const store = this.#store;
     const { receipt, ...others } = options;
     const batch = commitCommand(given, others);
@@ -99,7 +118,8 @@ export class LimitedStore extends BaseStore {
     return ledger.write<SizedEntry, Commit>({
       keys: commands.flatMap(({ key, system }) => (system === undefined ? [key] : [])),
       bytes: commands.reduce((bytes, { key, value }) => bytes + key.length + (value?.length ?? 0), 0),
-      isAlone: isStamped || conditions.length + ranges.length > 0 || (receipt ?? freesRoom) !== undefined,
+      isAlone:
+        isStamped || conditions.length + ranges.length > 0 || (receipt ?? freesRoom ?? via) !== undefined,
       isDeleting: commands.every(({ type }) => type === 'delete'),
       durability,
       read: space.sizeOf ?? ((key) => store.getEntry(key)),
@@ -109,7 +129,8 @@ export class LimitedStore extends BaseStore {
         const hasConditions = conditions.length + ranges.length > 0 || receipt !== undefined;
         const isCertain =
           !isStamped && !(hasConditions && situation.isRepeated) && allHold(commands, situation.current);
-        return decide(commands, own, situation, isCertain ? undefined : await tryOut(store, commands, own));
+        const trial = isCertain ? undefined : await tryOut(store, commands, own);
+        return decide(commands, own, situation, trial, via);
       },
     });
   }
@@ -178,6 +199,7 @@ function decide(
   { atomic, receipt, conditions, ranges, freesRoom }: CommitOptions,
   { current, config, stats }: Situation<SizedEntry>,
   trial: Commit | undefined,
+  via: ((plan: CommitPlan) => CommitVia) | undefined,
 ): Decision<Commit> {
   for (const { value, system } of all) {
     const reason =
@@ -192,23 +214,13 @@ function decide(
   addCommands(growth, commands, current);
   const reason = reasonAgainstGrowth(growth, stats, config);
   if (reason !== undefined) return refusal(reason);
-  const finish = (commit: Commit): Commit => {
-    if (trial === undefined) return sliceOf(commit, 0, all.length);
-    const merge = <Item>(made: readonly Item[], tried: readonly Item[]): Item[] => {
-      let next = 0;
-      return isEffective.map((isMade, index) => (isMade ? made[next++]! : tried[index]!));
-    };
-    return {
-      ...commit,
-      outcomes: merge(commit.outcomes, trial.outcomes),
-      existed: merge(commit.existed, trial.existed),
-      versions: merge(commit.versions, []),
-    };
-  };
+  const plan: CommitPlan = { count: all.length, trial };
+  const finish = (commit: Commit): Commit => resultOfPlan(plan, commit);
   const options = {
     conditions,
     ranges,
     ...(freesRoom === undefined ? {} : { freesRoom }),
+    ...(via && { via: via(plan) }),
     ...(receipt && {
       receipt: { ...receipt, describe: (commit: Commit) => receipt.describe(finish(commit)) },
     }),

@@ -36,6 +36,8 @@ export interface LongRequest {
 
 /** The prefix of the records of API keys. */
 export const API_KEYS = 'auth/apikey/key-';
+/** The record that is created with the first user, and never deleted. */
+export const SECRET = 'auth/secret';
 
 const THIS_MACHINE = new Caller(['admin']);
 const EVERYONE = new Caller(['write']);
@@ -64,7 +66,7 @@ export class AccessControl {
    * deleted.
    */
   async hasSecret(): Promise<boolean> {
-    return this.#options.store.has('auth/secret');
+    return this.#options.store.has(SECRET);
   }
 
   /**
@@ -160,10 +162,12 @@ export class AccessControl {
 
   async #ofToken(authorization: string): Promise<Caller> {
     const token = /^Bearer +(\S+)$/i.exec(authorization)?.[1];
+    const position = this.#options.cluster?.position;
     const record = token === undefined ? undefined : await this.#options.auth?.authenticateApiKey(token);
     if (record === undefined) throw unauthenticated('the token is not valid', 'error="invalid_token"');
     this.close();
-    return new Caller(record.scopes, record.keyId);
+    const { scopes, keyId, ownerId } = record;
+    return new Caller(scopes, keyId, position === undefined ? undefined : { ownerId, position });
   }
 
   async #withoutToken(request: FastifyRequest): Promise<Caller> {

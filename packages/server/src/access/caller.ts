@@ -6,17 +6,27 @@ import { HttpFailure } from '../base/http-failure.ts';
 
 const RANKS: Readonly<Record<Role, number>> = { read: 1, write: 2, admin: 3 };
 
+/** What a node needs to know of the check of a token, to make a commit depend on it. */
+export interface TokenCheck {
+  readonly ownerId: string;
+  /** The position of the replica at the check. */
+  readonly position: number;
+}
+
 export class Caller {
   /** Undefined without a token. */
   readonly keyId: string | undefined;
   readonly scopes: readonly string[];
+  /** Only at a node. */
+  readonly check: TokenCheck | undefined;
   /**
    * The rank of the highest role that covers the whole store; 0 for none. Lets most requests skip parsing
    * scopes.
    */
   readonly #rank: number;
 
-  constructor(scopes: readonly string[], keyId?: string) {
+  constructor(scopes: readonly string[], keyId?: string, check?: TokenCheck) {
+    this.check = check;
     this.keyId = keyId;
     this.scopes = scopes;
     this.#rank = scopes.includes('admin')

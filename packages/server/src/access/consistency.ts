@@ -9,6 +9,8 @@ import { UNIDENTIFIED, type Exchange } from './exchange.ts';
 
 /** A node that reaches the log gets a record every second, and an election among the log servers takes up to nine. */
 const SILENCE_MS_MAX = 10_000;
+/** Twice the time after which an idle node sends a barrier. */
+const CONTACT_MS = 1_000;
 
 /**
  * Routes that default to local reads: they describe the node, and are needed most when it cannot reach the
@@ -22,24 +24,34 @@ export function isCutOff(cluster: ClusterStore): boolean {
   return cluster.silenceMs > SILENCE_MS_MAX;
 }
 
+/** Whether the replica is at most a moment behind the log. */
+export function isInContact(cluster: ClusterStore): boolean {
+  return cluster.silenceMs <= CONTACT_MS;
+}
+
 /**
  * What the requests of a route wait for before their token is checked, so that a key which was revoked at another node is refused.
- * A write always passes the barrier: `local` must not let a revoked key write.
+ * `local` must not let a revoked key write, so a write passes the barrier, unless `assume` leaves the check to its commit.
  */
 export function barrierOf(
   cluster: ClusterStore,
   { method, schema, url }: RouteOptions,
+  reach: () => Promise<unknown>,
+  assume: ((request: FastifyRequest) => Promise<void>) | undefined,
 ): (request: FastifyRequest) => Promise<void> {
   const writes = isWrite(method, schema);
   const unlessGiven = LOCAL_ROUTES.has(url) ? 'local' : 'linearizable';
-  return async ({ headers }) => {
+  return async (request) => {
+    const { headers, exchange } = request;
     const { 'htkv-consistency': consistency = unlessGiven, 'htkv-after': after } = headers;
     if (consistency !== 'linearizable' && consistency !== 'local')
       throw invalidRequest('expected Htkv-Consistency to be linearizable or local');
     if (after !== undefined && !/^\d{1,15}$/.test(String(after)))
       throw invalidRequest('expected Htkv-After to be the Htkv-Position of a response');
-    if (writes || consistency === 'linearizable' || Number(after ?? 0) > cluster.position)
-      await cluster.reach();
+    const isBehind = Number(after ?? 0) > cluster.position;
+    if (assume !== undefined && !isBehind) await assume(request);
+    if (exchange.assumed === undefined && (writes || consistency === 'linearizable' || isBehind))
+      await reach();
   };
 }
 

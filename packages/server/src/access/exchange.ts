@@ -2,6 +2,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 
+import type { ConditionInput } from '@htkv/engine';
 import type { FastifyRequest } from 'fastify';
 
 import { Caller } from './caller.ts';
@@ -26,6 +27,8 @@ export class Exchange {
   caller: Caller = UNIDENTIFIED;
   /** The `Authorization` header, or what stands for it. */
   authorization: string | undefined;
+  /** At a node, until the commit of a write that has passed no barrier: the conditions under which the caller is valid. */
+  assumed: readonly ConditionInput[] | undefined;
   hasLostPermission = false;
   /** What the audit log says about the request besides its route. */
   details: object | undefined;

@@ -9,6 +9,7 @@ import { invalidRequest } from '../base/http-failure.ts';
 import type { ThreadPart } from '../counts/thread-part.ts';
 import type { HttpServer } from '../http/schema-types.ts';
 import type { AccessControl } from './access-control.ts';
+import { mayAssumeCaller, type AssumedCallers } from './assumed-callers.ts';
 import { AuditLog } from './audit-log.ts';
 import { barrierOf, requireReached } from './consistency.ts';
 import { isWrite, requireDeclaredParts } from './declared-parts.ts';
@@ -16,13 +17,21 @@ import { Exchange } from './exchange.ts';
 import { limitRequests, type CheckedLimits } from './limits.ts';
 import { needsOf, requireScope } from './route-scope.ts';
 
+/** What guards the routes of a node. */
+export interface NodeGuard {
+  readonly cluster: ClusterStore;
+  readonly callers: AssumedCallers;
+  /** Resolves when the replica has every write that was acknowledged, or accepted by this node. */
+  readonly reach: () => Promise<unknown>;
+}
+
 /** Guards the routes that are added to `server` from now on. */
 export function guardRoutes(
   server: HttpServer,
   access: AccessControl,
   limits: CheckedLimits,
   { counts, durations }: ThreadPart,
-  cluster: ClusterStore | undefined,
+  node: NodeGuard | undefined,
 ): void {
   const admit = limitRequests(server, limits, counts);
   const audit = new AuditLog();
@@ -34,7 +43,8 @@ export function guardRoutes(
     const isAdministration = needs === 'admin' && (writes || url === '/admin/backup');
     const checkHeaders = writes ? requireDeclaredParts(route) : undefined;
     const takesQueryToken = hasParameter(schema, 'access_token');
-    const barrier = cluster && barrierOf(cluster, route);
+    const assume = mayAssumeCaller(route) ? node?.callers.assume.bind(node.callers) : undefined;
+    const barrier = node && barrierOf(node.cluster, route, node.reach, assume);
 
     const guard: onRequestAsyncHookHandler = async (request, reply) => {
       const exchange = (request.exchange = new Exchange(request.raw, reply.raw));
@@ -50,9 +60,9 @@ export function guardRoutes(
       if (isAdministration && exchange.hasEnded) throw invalidRequest('the client has left');
       admit(exchange, request.raw.socket);
       if (barrier !== undefined) await barrier(request);
-      await access.identify(request);
+      if (exchange.assumed === undefined) await access.identify(request);
       requireScope(request, needs);
-      if (cluster !== undefined) await requireReached(cluster, request);
+      if (node !== undefined) await requireReached(node.cluster, request);
       checkHeaders?.(request);
     };
     route.onRequest = [guard, ...[route.onRequest ?? []].flat()];

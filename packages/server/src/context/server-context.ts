@@ -4,6 +4,7 @@ import type { StorageManager } from '@htkv/namespaces';
 import type { FastifyRequest } from 'fastify';
 
 import type { AccessControl } from '../access/access-control.ts';
+import type { AsyncWrites } from '../access/async-writes.ts';
 import type { Quota } from '../access/quota.ts';
 import type { RequestBodies } from '../access/request-bodies.ts';
 import type { ServedStore } from '../base/served-store.ts';
@@ -22,6 +23,7 @@ export interface ServerContext {
   readonly tiers: TierCount;
   readonly access: AccessControl;
   readonly bodies: RequestBodies;
+  readonly asyncWrites: AsyncWrites;
   /**
    * Calls `end` when the server begins to stop, which waits for every response. Returns a function that
    * unsubscribes.

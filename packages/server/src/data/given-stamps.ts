@@ -40,6 +40,10 @@ export function hasStamp({ version, timestamp }: KeyCommand): boolean {
   return version !== undefined || timestamp !== undefined;
 }
 
+export function hasCondition(command: KeyCommand): boolean {
+  return needsKey(command) || (command.type === 'set' && command.ifAbsent === true);
+}
+
 /**
  * Removes each timestamp that could make a condition hold which fails by the server's clock: at a future time a live key has
  * expired, and at a past time an expired key is live.
@@ -53,8 +57,7 @@ export async function withSafeTimestamps(
   const exists = await store.hasMany(needingKey.map(({ key }) => key));
   const lackingKey = new Set(needingKey.filter((_, index) => exists[index] !== true));
   return commands.map((command) => {
-    const hasCondition = needsKey(command) || (command.type === 'set' && command.ifAbsent === true);
-    const isUnsafe = lackingKey.has(command) || (hasCondition && (command.timestamp ?? now) > now);
+    const isUnsafe = lackingKey.has(command) || (hasCondition(command) && (command.timestamp ?? now) > now);
     return isUnsafe ? { ...command, timestamp: undefined } : command;
   });
 }

@@ -24,3 +24,8 @@ export interface Writer {
   /** Resolves with the number of deleted keys. */
   clear(deletion: RangeDeletion): Promise<number>;
 }
+
+/** Whether a commit frees space, so that the record of its request is accepted when space is short. */
+export function onlyDeletes(commands: readonly SingleInput[]): boolean {
+  return commands.every(({ type }) => type === 'delete');
+}

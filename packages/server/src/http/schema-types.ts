@@ -25,6 +25,8 @@ declare module 'fastify' {
      * for a moderate body, which may have only conditions. `admin` is always checked, and implied below `/admin/`.
      */
     needs?: 'read' | 'write' | 'commit' | 'admin';
+    /** The handler reads nothing that decides its response, and makes one commit. At a node it needs no barrier. */
+    isOneCommit?: boolean;
     /** The `body` may be left out. */
     isBodyOptional?: boolean;
   }

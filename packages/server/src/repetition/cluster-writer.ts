@@ -7,34 +7,49 @@
  */
 import { randomUUID } from 'node:crypto';
 
-import type { ClusterStore } from '@htkv/cluster';
-import type { Commit, CommitOptions, SingleInput } from '@htkv/engine';
+import type { ClusterCommitOptions, ClusterStore } from '@htkv/cluster';
+import type { Commit, CommitOptions, KvStore, SingleInput } from '@htkv/engine';
+import type { PartOfStore } from '@htkv/engine/store';
+import { resultOfPlan, type CommitPlan, type PlannedCommit } from '@htkv/namespaces/internal';
 
 import { inProgressElsewhere } from '../base/http-failure.ts';
+import { answerTo } from '../base/server-failure.ts';
 import { addToCounter } from '../data/counter-write.ts';
 import { ANSWERS } from '../data/own-records.ts';
-import type { CounterChange, RangeDeletion, Writer } from '../data/writer.ts';
+import { onlyDeletes, type CounterChange, type RangeDeletion, type Writer } from '../data/writer.ts';
 import type { KeptWrite, Mark } from './kept-write.ts';
 import { deleteAllButLast, removedBy } from './range-deletion.ts';
 
+export interface ClusterTarget {
+  readonly cluster: ClusterStore;
+  /** Reads the keys that are written: the cluster's own, or those of a namespace. */
+  readonly store: KvStore;
+  /** Commits to those keys. Outside of namespaces, it takes a `requestId`. */
+  readonly writer: Writer;
+  /** Only for a namespace. */
+  readonly commitPlanned?: PlannedCommit | undefined;
+}
+
+interface Attempt {
+  readonly commit: Commit;
+  readonly isMarked: boolean;
+}
+
 export class ClusterWriter implements Writer {
-  readonly #cluster: ClusterStore;
-  readonly #writer: Writer;
+  readonly #target: ClusterTarget;
   readonly #mark: Mark;
 
-  /** `writer` makes the commits that need no mark. */
-  constructor(cluster: ClusterStore, writer: Writer, mark: Mark) {
-    this.#cluster = cluster;
-    this.#writer = writer;
+  constructor(target: ClusterTarget, mark: Mark) {
+    this.#target = target;
     this.#mark = mark;
   }
 
   async commit(commands: readonly SingleInput[], options: CommitOptions): Promise<Commit> {
     // Conditions alone change nothing, and a caller who may only read must not take space.
-    if (commands.length === 0) return this.#writer.commit(commands, options);
-    const whole = await this.#commitMarked(commands, options, {});
-    const commit = withoutMark(whole);
-    if (!whole.applied) await this.#commitMarked([], {}, { commit });
+    if (commands.length === 0) return this.#target.writer.commit(commands, options);
+    const { commit, isMarked } = await this.#attempt(commands, options, {});
+    // The commands have passed the check for space, or are deletions.
+    if (!isMarked) await this.#attempt([], {}, { commit });
     return commit;
   }
 
@@ -45,48 +60,87 @@ export class ClusterWriter implements Writer {
       options: CommitOptions,
       sum: number,
     ): Promise<Commit> =>
-      withoutMark(await this.#commitMarked(commands, { ...options, atomic: 'allOrNothing' }, { sum }));
-    return addToCounter(this.#cluster.local, commit, change);
+      (await this.#attempt(commands, { ...options, atomic: 'allOrNothing' }, { sum })).commit;
+    return addToCounter(this.#target.store, commit, change);
   }
 
   async clear(deletion: RangeDeletion): Promise<number> {
-    const { removed, deletes } = await deleteAllButLast(this.#cluster.local, this.#writer, deletion);
-    return removed + removedBy(await this.#commitMarked(deletes, {}, { removedBefore: removed }));
+    const { removed, deletes } = await deleteAllButLast(this.#target.store, this.#target.writer, deletion);
+    return removed + removedBy((await this.#attempt(deletes, {}, { removedBefore: removed })).commit);
+  }
+
+  /** Rejects with `SERVER_BUSY` if another try has left its mark. */
+  async #attempt(
+    commands: readonly SingleInput[],
+    options: CommitOptions,
+    more: Partial<KeptWrite>,
+  ): Promise<Attempt> {
+    const { cluster, writer, commitPlanned } = this.#target;
+    const own = { ...options, freesRoom: onlyDeletes(commands) };
+    if (commitPlanned !== undefined && commands.length > 0)
+      return this.#attemptInNamespace(commitPlanned, commands, own, more);
+    const mark = { system: ANSWERS, key: this.#mark.key };
+    const keep = (requestId: string): Partial<KeptWrite> => ({ requestId, ...more });
+    const whole = await this.#commitMarked(commands.length > 0 ? writer : cluster, commands, own, mark, keep);
+    return { commit: withoutMark(whole), isMarked: whole.applied };
+  }
+
+  /** The namespace plans the commit, which then goes to the cluster's system keys: the mark is one of those too. */
+  async #attemptInNamespace(
+    commitPlanned: PlannedCommit,
+    commands: readonly SingleInput[],
+    options: CommitOptions,
+    more: Partial<KeptWrite>,
+  ): Promise<Attempt> {
+    const answers = this.#target.cluster.local.system(ANSWERS) as PartOfStore;
+    const mark = { key: answers.whole.keys.add(this.#mark.key) };
+    let isMarked = false;
+    const via: Parameters<PlannedCommit>[2] = (plan: CommitPlan) => async (store, planned, conditional) => {
+      const keep = (requestId: string): Partial<KeptWrite> => ({ planned: { ...plan, requestId }, ...more });
+      const whole = await this.#commitMarked(store, planned, conditional, mark, keep);
+      isMarked = whole.applied;
+      return whole;
+    };
+    try {
+      return { commit: await commitPlanned(commands, options, via), isMarked };
+    } catch (error) {
+      // What another try has written may be the reason why the namespace is full.
+      if (answerTo(error).status === 507) await this.#requireNoMark();
+      throw error;
+    }
   }
 
   /** The last item of the result is that of the mark. */
   async #commitMarked(
+    target: Pick<Writer, 'commit'>,
     commands: readonly SingleInput[],
     options: CommitOptions,
-    more: Partial<KeptWrite>,
+    mark: Pick<SingleInput, 'key' | 'system'>,
+    keep: (requestId: string) => Partial<KeptWrite>,
   ): Promise<Commit> {
-    const { key, kept, expiresAt } = this.#mark;
+    const { kept, expiresAt } = this.#mark;
     const requestId = randomUUID();
-    const value = JSON.stringify({ request: kept.request, requestId, ...more });
-    const whole = await this.#cluster.commit(
-      [...commands, { type: 'set', system: ANSWERS, key, value, expiresAt }],
-      {
-        ...options,
-        conditions: [...(options.conditions ?? []), { key, system: ANSWERS }],
-        requestId,
-      },
-    );
-    if (!whole.applied && (await this.#cluster.local.system(ANSWERS).has(key))) throw inProgressElsewhere();
+    const value = JSON.stringify({ request: kept.request, ...keep(requestId) });
+    const conditions = [...(options.conditions ?? []), mark];
+    const marked: ClusterCommitOptions = { ...options, conditions, requestId };
+    const whole = await target.commit([...commands, { type: 'set', ...mark, value, expiresAt }], marked);
+    if (!whole.applied) await this.#requireNoMark();
     return whole;
+  }
+
+  async #requireNoMark(): Promise<void> {
+    if (await this.#target.cluster.local.system(ANSWERS).has(this.#mark.key)) throw inProgressElsewhere();
   }
 }
 
 /** Completes a mark with the result that the cluster keeps. */
 export function withResultOf(cluster: ClusterStore, kept: KeptWrite): KeptWrite {
-  if (kept.commit !== undefined || kept.requestId === undefined) return kept;
-  const whole = cluster.resultOf(kept.requestId);
+  const { planned, removedBefore, sum, requestId = planned?.requestId } = kept;
+  if (kept.commit !== undefined || requestId === undefined) return kept;
+  const whole = cluster.resultOf(requestId);
   if (whole === undefined) return kept;
-  const { removedBefore, sum } = kept;
-  return {
-    ...kept,
-    commit: withoutMark(whole),
-    sum: removedBefore === undefined ? sum : removedBefore + removedBy(whole),
-  };
+  const commit = planned === undefined ? withoutMark(whole) : resultOfPlan(planned, whole);
+  return { ...kept, commit, sum: removedBefore === undefined ? sum : removedBefore + removedBy(commit) };
 }
 
 function withoutMark({ applied, outcomes, existed, versions, sequence }: Commit): Commit {

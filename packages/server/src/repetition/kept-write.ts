@@ -1,6 +1,7 @@
 /** What the server keeps of a write with an `Idempotency-Key`, as JSON. */
 import type { Commit } from '@htkv/engine';
 import { firstForm } from '@htkv/engine/store';
+import type { CommitPlan } from '@htkv/namespaces/internal';
 
 export interface KeptWrite {
   /** A digest of method, URL, conditions and body. */
@@ -13,6 +14,8 @@ export interface KeptWrite {
   readonly sum?: number | undefined;
   /** In a cluster, in place of `commit`: the id under which the nodes keep it. */
   readonly requestId?: string;
+  /** The same for a write to a namespace. 0.3.0 would take a `requestId` for that of a plain commit. */
+  readonly planned?: CommitPlan & { readonly requestId: string };
   /** In a cluster, in place of `sum`: the keys of a range that were deleted before that commit. */
   readonly removedBefore?: number;
 }

@@ -4,7 +4,7 @@ import type { Commit, CommitOptions, KvStore, SingleInput } from '@htkv/engine';
 import { inProgressElsewhere } from '../base/http-failure.ts';
 import { addToCounter } from '../data/counter-write.ts';
 import { ANSWERS } from '../data/own-records.ts';
-import type { CounterChange, RangeDeletion, Writer } from '../data/writer.ts';
+import { onlyDeletes, type CounterChange, type RangeDeletion, type Writer } from '../data/writer.ts';
 import type { KeptWrite, Mark } from './kept-write.ts';
 import { deleteAllButLast, removedBy } from './range-deletion.ts';
 
@@ -61,7 +61,7 @@ export class ReceiptWriter implements Writer {
     const { key, expiresAt } = this.#mark;
     const commit = await writer.commit(commands, {
       ...options,
-      freesRoom: commands.every(({ type }) => type === 'delete'),
+      freesRoom: onlyDeletes(commands),
       receipt: { system: ANSWERS, key, expiresAt, describe },
     });
     if (!commit.applied && (await hasReceipt(key))) throw inProgressElsewhere();

@@ -8,6 +8,7 @@ import { callbackify } from 'node:util';
 import type { ClusterStore } from '@htkv/cluster';
 import type { Entry, KvStore } from '@htkv/engine';
 import type { Namespace } from '@htkv/namespaces';
+import type { PlannedCommit } from '@htkv/namespaces/internal';
 import type { FastifyReply, FastifyRequest, preHandlerHookHandler } from 'fastify';
 
 import { inProgressElsewhere, HttpFailure, invalidRequest, notSupported } from '../base/http-failure.ts';
@@ -33,6 +34,8 @@ export interface RepeatableParts {
   readonly run: string;
   /** The namespace that a request writes to, and how a request without the header would write. */
   readonly targetOf: (request: FastifyRequest) => { readonly namespace?: Namespace; readonly writer: Writer };
+  /** Makes sure of a caller that was only assumed, since no commit will. */
+  readonly confirmCaller: (request: FastifyRequest) => Promise<void> | undefined;
 }
 
 export class RepeatableRequests {
@@ -50,9 +53,19 @@ export class RepeatableRequests {
     return request.headers['idempotency-key'] === undefined ? undefined : this.#writers.get(request);
   }
 
+  /** Looks for the first result of a request that is handled again. */
+  async lookUpAgain(request: FastifyRequest, reply: FastifyReply): Promise<void> {
+    const name = request.headers['idempotency-key']?.toString();
+    if (name !== undefined) this.#writers.set(request, await this.#writerOf(request, reply, name));
+  }
+
   /** Honours `Idempotency-Key` in the routes of `server` that declare it. */
   heedIn(server: HttpServer): void {
     const begin = callbackify(async (request: FastifyRequest, reply: FastifyReply, name: string) => {
+      if (name.length === 0 || name.length > 255)
+        throw invalidRequest('expected Idempotency-Key to have 1 to 255 characters');
+      if (!this.#parts.store.supports.systemKeys) throw notSupported('Idempotency-Key');
+      await this.#awaitTurn(request, markKeyOf(request, name));
       this.#writers.set(request, await this.#writerOf(request, reply, name));
     });
     const preHandler: preHandlerHookHandler = (request, reply, done) => {
@@ -67,13 +80,9 @@ export class RepeatableRequests {
   }
 
   async #writerOf(request: FastifyRequest, reply: FastifyReply, name: string): Promise<Writer> {
-    const { store, cluster, reads, run, targetOf } = this.#parts;
-    if (name.length === 0 || name.length > 255)
-      throw invalidRequest('expected Idempotency-Key to have 1 to 255 characters');
-    if (!store.supports.systemKeys) throw notSupported('Idempotency-Key');
-    const { headers, exchange } = request;
-    const key = digestOf([exchange.caller.keyId ?? '', name]);
-    await this.#awaitTurn(request, key);
+    const { store, cluster, reads, run, targetOf, confirmCaller } = this.#parts;
+    const { headers } = request;
+    const key = markKeyOf(request, name);
     const conditions = [headers['if-match'] ?? '', headers['if-none-match'] ?? ''];
     const parts = [request.method, request.originalUrl, ...conditions, bodyOf(request)];
     // The type is stored with a value; that of JSON changes nothing.
@@ -89,6 +98,7 @@ export class RepeatableRequests {
     // Only a result that is shown has to be on disk.
     const entry = (await findAny()) && (await reads.read(findAny));
     if (entry !== undefined) {
+      await confirmCaller(request);
       const kept = decodeKeptWrite(entry.value);
       const isNew = kept.run === run && Date.now() - entry.timestamp < UNANSWERED_MS;
       if (kept.commit === undefined && isNew) throw inProgressElsewhere();
@@ -105,9 +115,10 @@ export class RepeatableRequests {
       return replay;
     }
     const mark = { key, kept: { request: digest, run }, expiresAt: (cluster ?? Date).now() + KEPT_MS };
-    // A cluster's request ids are for commits of its users' keys.
-    if (cluster !== undefined && namespace === undefined) return new ClusterWriter(cluster, writer, mark);
     const target = namespace?.store ?? store;
+    const { commitPlanned } = target as { readonly commitPlanned?: PlannedCommit | undefined };
+    if (cluster !== undefined && (namespace === undefined || commitPlanned !== undefined))
+      return new ClusterWriter({ cluster, store: target, writer, commitPlanned }, mark);
     if (target.supports.receipts !== true) return writerWithMark(writer, answers, mark);
     const hasReceipt = async (wanted: string): Promise<boolean> => (await find(wanted)) !== undefined;
     return new ReceiptWriter({ store: target, writer, hasReceipt }, mark);
@@ -123,6 +134,10 @@ export class RepeatableRequests {
       resolve();
     });
   }
+}
+
+function markKeyOf({ exchange }: FastifyRequest, name: string): string {
+  return digestOf([exchange.caller.keyId ?? '', name]);
 }
 
 function bodyOf({ body }: FastifyRequest): string | Uint8Array {

@@ -1,9 +1,11 @@
 /** `/batch` and `/read`: several keys in one request, which may be any bytes of any length. */
-import type { RangeContent } from '@htkv/engine';
+import type { Commit, RangeContent } from '@htkv/engine';
 import { Type } from 'typebox';
 
+import { NeedsBarrier } from '../access/assumed-callers.ts';
 import { invalidRequest } from '../base/http-failure.ts';
 import type { ServerContext } from '../context/server-context.ts';
+import { hasCondition, hasStamp } from '../data/given-stamps.ts';
 import type { KeyCommand } from '../data/media-types.ts';
 import type { HttpServer } from '../http/schema-types.ts';
 import { bytesOfText, EncodingSchema } from '../wire/byte-text.ts';
@@ -118,7 +120,7 @@ const ReadResponse = Type.Object(
 );
 const tags = ['batches'];
 
-export function addBatchRoutes(server: HttpServer, { dataFor, clock }: ServerContext): void {
+export function addBatchRoutes(server: HttpServer, { dataFor, clock, asyncWrites }: ServerContext): void {
   server.route({
     method: 'POST',
     url: '/batch',
@@ -127,12 +129,13 @@ export function addBatchRoutes(server: HttpServer, { dataFor, clock }: ServerCon
       tags,
       summary: 'Apply sets and deletes as one atomic unit',
       needs: 'commit',
+      isOneCommit: true,
       heeds: ['Idempotency-Key'],
       querystring: BatchQuery,
       body: BatchBody,
       response: { 200: BatchResponse, '4xx': FailureSchema },
     },
-    handler: async (request) => {
+    handler: async (request, reply) => {
       const {
         commands,
         conditions = [],
@@ -143,9 +146,11 @@ export function addBatchRoutes(server: HttpServer, { dataFor, clock }: ServerCon
       if (durability !== (request.query.durability ?? durability)) {
         throw invalidRequest('expected the same durability in the query and in the body');
       }
-      const { versions, ...result } = await dataFor(request).commit(
-        commands.map((command) => commandOf(command, clock)),
-        {
+      const given = commands.map((command) => commandOf(command, clock));
+      // A client's versions and timestamps are checked against the replica.
+      if (request.exchange.assumed !== undefined && given.some(hasStamp)) throw new NeedsBarrier();
+      const write = (): Promise<Commit> =>
+        dataFor(request).commit(given, {
           atomic,
           durability,
           conditions: conditions.map(({ key, encoding, version }) => ({
@@ -153,8 +158,13 @@ export function addBatchRoutes(server: HttpServer, { dataFor, clock }: ServerCon
             version,
           })),
           ranges: ranges.map(contentOf),
-        },
-      );
+        });
+      const isConditional = conditions.length + ranges.length > 0 || given.some(hasCondition);
+      const commit = await (isConditional || given.length === 0
+        ? write()
+        : asyncWrites.commit(request, reply, write));
+      if (commit === undefined) return reply;
+      const { versions, ...result } = commit;
       return {
         applied: result.applied,
         outcomes: [...result.outcomes],

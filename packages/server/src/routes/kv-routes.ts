@@ -49,7 +49,7 @@ const DeletedResponse = Type.Object(
 const tags = ['TieredKV'];
 const conditionalRead = { tags, heeds: ['If-Match', 'If-None-Match'], sends: ['ETag'] } as const;
 
-export function addKvRoutes(server: HttpServer, { dataFor, tiers, clock }: ServerContext): void {
+export function addKvRoutes(server: HttpServer, { dataFor, tiers, clock, asyncWrites }: ServerContext): void {
   server.route({
     method: 'GET',
     url: '/kv/*',
@@ -105,6 +105,7 @@ export function addKvRoutes(server: HttpServer, { dataFor, tiers, clock }: Serve
       tags,
       summary: 'Store a text value',
       needs: 'write',
+      isOneCommit: true,
       heeds: KEY_WRITE_HEADERS,
       sends: ['ETag'],
       querystring: PutQuery,
@@ -125,11 +126,12 @@ export function addKvRoutes(server: HttpServer, { dataFor, tiers, clock }: Serve
         value: bytesOfText(body.value, 'utf8', 'value'),
         expiresAt: inQuery ?? inBody,
       };
-      const { outcomes, versions } = await dataFor(request).commitOne(
-        { type: 'set', ...set, ...writeCondition(request.headers) },
-        undefined,
-        { durability: query.durability },
+      const command = { type: 'set', ...set, ...writeCondition(request.headers) } as const;
+      const commit = await asyncWrites.commit(request, reply, () =>
+        dataFor(request).commitOne(command, undefined, { durability: query.durability }),
       );
+      if (commit === undefined) return reply;
+      const { outcomes, versions } = commit;
       if (outcomes[0] === 'conflict') throw conditionFailed();
       return reply.code(201).header('etag', tagOf(versions[0]!)).send(undefined);
     },
@@ -143,14 +145,19 @@ export function addKvRoutes(server: HttpServer, { dataFor, tiers, clock }: Serve
       tags,
       summary: 'Delete a value',
       needs: 'write',
+      isOneCommit: true,
       heeds: ['If-Match', 'Idempotency-Key'],
       querystring: DeleteQuery,
       response: { 200: DeletedResponse, '4xx': FailureSchema },
     },
-    handler: async (request) => {
+    handler: async (request, reply) => {
       const key = keyOf(request);
       const command = { type: 'delete', key, ...writeCondition(request.headers) } as const;
-      const { outcomes, existed } = await dataFor(request).commitOne(command, undefined, request.query);
+      const commit = await asyncWrites.commit(request, reply, () =>
+        dataFor(request).commitOne(command, undefined, request.query),
+      );
+      if (commit === undefined) return reply;
+      const { outcomes, existed } = commit;
       if (outcomes[0] === 'conflict') throw conditionFailed();
       return { key: textOfBytes(key, 'utf8'), deleted: existed[0] === true };
     },

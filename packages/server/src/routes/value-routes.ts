@@ -54,7 +54,7 @@ const Bytes = {
 const tags = ['values'];
 
 export function addValueRoutes(server: HttpServer, context: ServerContext): void {
-  const { dataFor, tiers, bodies, clock } = context;
+  const { dataFor, tiers, bodies, clock, asyncWrites } = context;
   // Whatever its type is, a value is stored as it comes.
   bodies.keepBytesIn(server);
 
@@ -108,6 +108,7 @@ export function addValueRoutes(server: HttpServer, context: ServerContext): void
       description:
         'Answers 201 for a new key and 204 for one that was there, with the version as entity tag.',
       needs: 'write',
+      isOneCommit: true,
       heeds: KEY_WRITE_HEADERS,
       sends: ['ETag'],
       querystring: PutQuery,
@@ -116,17 +117,18 @@ export function addValueRoutes(server: HttpServer, context: ServerContext): void
     },
     handler: async (request, reply) => {
       const { encoding, durability, ttl, expires } = request.query;
-      const { outcomes, existed, versions } = await dataFor(request).commitOne(
-        {
-          type: 'set',
-          key: keyOf(request, encoding),
-          value: (request.body as Uint8Array | undefined) ?? new Uint8Array(),
-          expiresAt: expiryOf(clock, ttl, expires, 'expires'),
-          ...writeCondition(request.headers),
-        },
-        typeOf(request.headers),
-        { durability },
+      const command = {
+        type: 'set',
+        key: keyOf(request, encoding),
+        value: (request.body as Uint8Array | undefined) ?? new Uint8Array(),
+        expiresAt: expiryOf(clock, ttl, expires, 'expires'),
+        ...writeCondition(request.headers),
+      } as const;
+      const commit = await asyncWrites.commit(request, reply, () =>
+        dataFor(request).commitOne(command, typeOf(request.headers), { durability }),
       );
+      if (commit === undefined) return reply;
+      const { outcomes, existed, versions } = commit;
       if (outcomes[0] === 'conflict') throw conditionFailed();
       return reply
         .code(existed[0] === true ? 204 : 201)
@@ -143,6 +145,7 @@ export function addValueRoutes(server: HttpServer, context: ServerContext): void
       tags,
       summary: 'Delete a value',
       needs: 'write',
+      isOneCommit: true,
       heeds: ['If-Match', 'Idempotency-Key'],
       querystring: DeleteQuery,
       response: { 204: NoBody, '4xx': FailureSchema },
@@ -151,7 +154,11 @@ export function addValueRoutes(server: HttpServer, context: ServerContext): void
       const { encoding, durability } = request.query;
       const key = keyOf(request, encoding);
       const command = { type: 'delete', key, ...writeCondition(request.headers) } as const;
-      const { outcomes, existed } = await dataFor(request).commitOne(command, undefined, { durability });
+      const commit = await asyncWrites.commit(request, reply, () =>
+        dataFor(request).commitOne(command, undefined, { durability }),
+      );
+      if (commit === undefined) return reply;
+      const { outcomes, existed } = commit;
       if (outcomes[0] === 'conflict') throw conditionFailed();
       if (existed[0] !== true) throw keyNotFound(pathKey(request));
       return reply.code(204).send(undefined);

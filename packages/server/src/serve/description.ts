@@ -2,6 +2,7 @@
 import swagger from '@fastify/swagger';
 import type { FastifySchema } from 'fastify';
 
+import { mayAssumeCaller } from '../access/assumed-callers.ts';
 import { withNamedSchemas } from '../base/named-schemas.ts';
 import type { HttpServer } from '../http/schema-types.ts';
 import { FailureSchema } from '../routes/route-schemas.ts';
@@ -27,7 +28,7 @@ export async function describeRoutes(server: HttpServer, version: string, isNode
     transform: ({ schema, url, route }) => {
       // Fastify names the rest of a path `*`.
       const path = url.replace(/\*$/, ':key');
-      const declared = isNode && !path.startsWith('/health') ? withClusterHeaders(schema) : schema;
+      const declared = isNode && !path.startsWith('/health') ? withClusterHeaders(schema, path) : schema;
       return { schema: operationOf(declared, path, String(route.method)), url: path };
     },
   });
@@ -39,11 +40,20 @@ export async function describeRoutes(server: HttpServer, version: string, isNode
   );
 }
 
-function withClusterHeaders({ heeds = [], sends = [], ...schema }: FastifySchema = {}): FastifySchema {
-  return {
+function withClusterHeaders(declared: FastifySchema | undefined, path: string): FastifySchema {
+  const { heeds = [], sends = [], ...schema } = declared ?? {};
+  const atNode = {
     ...schema,
     heeds: [...heeds, 'Htkv-Consistency', 'Htkv-After'],
     sends: [...sends, 'Htkv-Position'],
+  } as const;
+  if (!mayAssumeCaller({ schema, url: path })) return atNode;
+  const queued = { type: 'null', description: 'The write is queued, and is lost if the node dies.' };
+  return {
+    ...atNode,
+    heeds: [...atNode.heeds, 'Prefer'],
+    sends: [...atNode.sends, 'Preference-Applied'],
+    response: { ...(schema.response as object), 202: queued },
   };
 }
 

@@ -7,6 +7,8 @@ import type { Namespace } from '@htkv/namespaces';
 import type { FastifyRequest } from 'fastify';
 
 import type { AccessControl } from '../access/access-control.ts';
+import { AssumedCallers } from '../access/assumed-callers.ts';
+import { AsyncWrites } from '../access/async-writes.ts';
 import { sendPositions } from '../access/consistency.ts';
 import { namespaceOf } from '../access/exchange.ts';
 import type { CheckedLimits } from '../access/limits.ts';
@@ -26,6 +28,7 @@ import { HiddenKeys } from '../data/hidden-keys.ts';
 import { LoneWrites } from '../data/lone-writes.ts';
 import { MediaTypes } from '../data/media-types.ts';
 import { UserData, type KeySpace } from '../data/user-data.ts';
+import type { Writer } from '../data/writer.ts';
 import type { HttpServer } from '../http/schema-types.ts';
 import { traceRequests } from '../observation/tracing.ts';
 import { RepeatableRequests } from '../repetition/repeatable-requests.ts';
@@ -79,17 +82,24 @@ export async function addGuardedRoutes(
   const reads = new DurableReads(store);
   const writer = new LoneWrites(store, counts);
   const memory = new Quota(counts, 'bodyBytes', limits.memoryBytes);
-  const targetOf = (
-    request: FastifyRequest,
-  ): { readonly namespace?: Namespace; readonly writer: LoneWrites } => {
+  const asyncWrites = new AsyncWrites(cluster);
+  const node = cluster && {
+    cluster,
+    callers: new AssumedCallers(cluster, access, options.isOpen === true),
+    reach: () => asyncWrites.reach(),
+  };
+  const writerOf = (request: FastifyRequest): Writer => node?.callers.writerFor(request, writer) ?? writer;
+  const targetOf = (request: FastifyRequest): { readonly namespace?: Namespace; readonly writer: Writer } => {
     const name = namespaceOf(request);
-    if (name === undefined) return { writer };
+    if (name === undefined) return { writer: writerOf(request) };
     // Check the permission before the lookup, whose 404 would reveal to any token which namespaces exist.
     request.exchange.caller.requireSomeKeys(name);
     const namespace = namespaces!.namespace(name);
     return { namespace, writer: new LoneWrites(namespace.store, counts) };
   };
-  const repeatable = new RepeatableRequests({ store, cluster, reads, run, targetOf });
+  const confirmCaller = (request: FastifyRequest): Promise<void> | undefined =>
+    node?.callers.confirm(request);
+  const repeatable = new RepeatableRequests({ store, cluster, reads, run, targetOf, confirmCaller });
   const types = store.supports.systemKeys ? new MediaTypes(store) : undefined;
   const latestVersion = (): number => store.latestVersion?.() ?? 0;
   const keys: KeySpace = { store, types, reads, hidden: HIDDEN, latestVersion };
@@ -104,21 +114,24 @@ export async function addGuardedRoutes(
     access,
     memory,
     bodies: new RequestBodies(memory, limits.bodyBytes, access),
+    asyncWrites,
     onStop: stopListeners(server),
     tiers: new TierCount(store, counts, cluster !== undefined),
     watches: new Quota(counts, 'watches', limits.watches),
     dataFor: (request) =>
       new UserData(
         keys,
-        repeatable.writerFor(request) ?? writer,
+        repeatable.writerFor(request) ?? writerOf(request),
         new RequestPermission(request.exchange, undefined, memory),
       ),
   };
 
   traceRequests(server, version);
-  guardRoutes(server, access, limits, thread, cluster);
+  guardRoutes(server, access, limits, thread, node);
   if (cluster !== undefined) sendPositions(server, cluster);
   repeatable.heedIn(server);
+  node?.callers.handleAgainIn(server, (request, reply) => repeatable.lookUpAgain(request, reply));
+  server.addHook('onClose', () => asyncWrites.flush());
   context.bodies.parseJsonIn(server);
   await addDataRoutes(server, context, '', () => holdsNamespaces(store));
   if (namespaces !== undefined) {

@@ -10,6 +10,7 @@ export const REQUEST_HEADERS = {
   'Last-Event-ID': 'The id of the last event that the client has.',
   'Htkv-Consistency':
     '`linearizable` unless given. With `local` a read is answered from the replica at once.',
+  Prefer: 'With `respond-async` an unconditional write may get 202 once it is queued at the node.',
   'Htkv-After': 'An `Htkv-Position`: the node catches up to it first.',
 } as const;
 
@@ -22,6 +23,7 @@ export const RESPONSE_HEADERS = {
   'Htkv-Position': 'The position of the node in the commit order of the cluster.',
   'Content-Range': 'The part that the body has.',
   'Idempotency-Replayed': '`true` if this is the first result of a request that was sent before.',
+  'Preference-Applied': '`respond-async`.',
   'Retry-After': 'Seconds after which the request may succeed.',
   'X-Request-Id': 'The `reqId` of the request in the log.',
 } as const;

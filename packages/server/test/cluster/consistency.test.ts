@@ -15,7 +15,7 @@ async function behindBarrier<Result>(
   const reach = vi.spyOn(cluster, 'reach');
   let isAnswered = false;
   const answer = send().finally(() => (isAnswered = true));
-  await until(() => isAnswered || reach.mock.calls.length > 0);
+  await until(() => isAnswered || reach.mock.calls.length > 0 || cluster.stats().waitingCommits > 0);
   log.rejoin(cluster.node);
   return answer;
 }
@@ -116,6 +116,8 @@ test('without the log, writes and linearizable reads get 503; local reads and me
   await a.cluster.put('k', 'v');
   const b = await servedNode(log, 'b', { timeoutMs: 1000 });
   log.isolate('b');
+  // Until the node notices, it sends a write at once, whose outcome is then unknown.
+  await until(() => b.cluster.silenceMs > 1000);
   const unavailable = { status: 503, json: { code: 'CLUSTER_UNAVAILABLE' } };
   expect(await Promise.all([b.send('GET /values/k'), b.send('PUT /values/k', 'w')])).toMatchObject([
     unavailable,

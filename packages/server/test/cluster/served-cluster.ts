@@ -1,6 +1,6 @@
 /** Nodes of one cluster on a log in memory, each behind a server on a free loopback port, for one test. */
 import { createArgon2AesGcmAuth, type AuthService } from '@htkv/auth';
-import { ClusterStore, type ClusterOptions } from '@htkv/cluster';
+import { ClusterStore, type ClusterEnvironment, type ClusterOptions } from '@htkv/cluster';
 import { MemoryLog } from '@htkv/cluster/testing';
 import { StorageManager } from '@htkv/namespaces';
 import { serveStore } from '@htkv/server';
@@ -27,16 +27,20 @@ export async function servedNode(
   node: string,
   options: Partial<ClusterOptions> = {},
   tier?: TieringOptions,
+  environment?: ClusterEnvironment,
 ): Promise<ServedNode> {
   const engine = { memoryBudget: 2 ** 26 };
-  const cluster = await ClusterStore.open({
-    dataDir: freshDirectory(),
-    log,
-    node,
-    create: {},
-    engine,
-    ...options,
-  });
+  const cluster = await ClusterStore.open(
+    {
+      dataDir: freshDirectory(),
+      log,
+      node,
+      create: {},
+      engine,
+      ...options,
+    },
+    environment,
+  );
   const auth = createArgon2AesGcmAuth(cluster, new Uint8Array(32));
   const tiered = tier && (await TieredStore.open(cluster, tier));
   const namespaces = await StorageManager.open({ store: cluster.local });

@@ -1,0 +1,154 @@
+/**
+ * A write in one round trip to the log. The caller is identified from the replica as it is, without a barrier, and the commit
+ * carries the versions of the API key's records as conditions: so the log decides whether the key was valid at the write.
+ * A request that ends before such a commit, or whose conditions fail, is handled again after a barrier.
+ */
+import { keysOfValidity } from '@htkv/auth/internal';
+import type { ClusterStore } from '@htkv/cluster';
+import {
+  errorCode,
+  type Commit,
+  type CommitOptions,
+  type ConditionInput,
+  type SingleInput,
+} from '@htkv/engine';
+import type { FastifyReply, FastifyRequest, RouteOptions } from 'fastify';
+
+import type { Writer } from '../data/writer.ts';
+import type { HttpServer } from '../http/schema-types.ts';
+import { SECRET, type AccessControl } from './access-control.ts';
+import type { Caller } from './caller.ts';
+import { isInContact } from './consistency.ts';
+import { UNIDENTIFIED, type Exchange } from './exchange.ts';
+import { needsOf, requireScope } from './route-scope.ts';
+
+/** Nothing was written, and the request needs a barrier. */
+export class NeedsBarrier extends Error {}
+
+/** Refusals before the log. The conditions may be what makes a commit too large, and an earlier try may have found space. */
+const NOT_SENT: ReadonlySet<string | undefined> = new Set(['CLUSTER_COMMIT_TOO_LARGE', 'CLUSTER_NO_SPACE']);
+
+/** A namespace decides by what it reads, so it needs a barrier anyway. */
+export function mayAssumeCaller({ schema, url }: Pick<RouteOptions, 'schema' | 'url'>): boolean {
+  return schema?.isOneCommit === true && !url.startsWith('/ns/');
+}
+
+export class AssumedCallers {
+  readonly #cluster: ClusterStore;
+  readonly #access: AccessControl;
+  readonly #isOpen: boolean;
+
+  constructor(cluster: ClusterStore, access: AccessControl, isOpen: boolean) {
+    this.#cluster = cluster;
+    this.#access = access;
+    this.#isOpen = isOpen;
+  }
+
+  /** Sets `assumed` of the exchange, unless the replica would refuse the request: it may lack the change that allows it. */
+  async assume(request: FastifyRequest): Promise<void> {
+    const { exchange } = request;
+    // At a node that may be cut off, a barrier keeps the outcome known: nothing is written.
+    if (!isInContact(this.#cluster)) return;
+    try {
+      await this.#identify(request);
+      exchange.assumed = this.#conditionsFor(exchange.caller);
+    } catch {
+      // The check after the barrier reports the reason.
+    }
+    if (exchange.assumed === undefined) exchange.caller = UNIDENTIFIED;
+  }
+
+  /** Identifies an assumed caller again, after a barrier. */
+  confirm(request: FastifyRequest): Promise<void> | undefined {
+    return request.exchange.assumed && this.#identifyAfterBarrier(request);
+  }
+
+  /** Wraps `writer`, so that its commit holds only if the assumed caller is unchanged. It rejects with {@link NeedsBarrier}. */
+  writerFor({ exchange }: FastifyRequest, writer: Writer): Writer {
+    if (exchange.assumed === undefined) return writer;
+    const refuse = (): Promise<never> => Promise.reject(new NeedsBarrier());
+    return {
+      commit: (...commit) => this.#commit(exchange, writer, ...commit),
+      increment: refuse,
+      clear: refuse,
+    };
+  }
+
+  /** Wraps the handlers of routes that are added from now on. `prepare` repeats the steps before a handler. */
+  handleAgainIn(
+    server: HttpServer,
+    prepare: (request: FastifyRequest, reply: FastifyReply) => Promise<void>,
+  ): void {
+    server.addHook('onRoute', (route) => {
+      if (!mayAssumeCaller(route)) return;
+      const { handler } = route;
+      route.handler = async (request, reply) => {
+        const { exchange } = request;
+        if (exchange.assumed === undefined) return handler.call(server, request, reply);
+        try {
+          return await handler.call(server, request, reply);
+        } catch (error) {
+          // `SERVER_BUSY`: the commit has met the mark of an earlier try, whose result the replica now has.
+          const isUnwritten = error instanceof NeedsBarrier || errorCode(error) === 'SERVER_BUSY';
+          if (exchange.assumed === undefined && !isUnwritten) throw error;
+        }
+        await this.#identifyAfterBarrier(request);
+        await prepare(request, reply);
+        return handler.call(server, request, reply);
+      };
+    });
+  }
+
+  async #identify(request: FastifyRequest): Promise<void> {
+    await this.#access.identify(request);
+    requireScope(request, needsOf(request.routeOptions));
+  }
+
+  async #identifyAfterBarrier(request: FastifyRequest): Promise<void> {
+    request.exchange.assumed = undefined;
+    request.exchange.caller = UNIDENTIFIED;
+    await this.#cluster.reach();
+    await this.#identify(request);
+  }
+
+  #conditionsFor({ keyId, check }: Caller): ConditionInput[] | undefined {
+    const { replica, position } = this.#cluster;
+    if (keyId === undefined) {
+      if (this.#isOpen) return [];
+      // The secret is created before the first API key, which ends the trust in this machine.
+      return replica.has(SECRET) ? undefined : [{ key: SECRET }];
+    }
+    // The versions have to be those that the token was checked against.
+    if (check?.position !== position) return undefined;
+    return keysOfValidity(keyId, check.ownerId).map((key) => ({
+      key,
+      version: replica.getEntry(key)?.version,
+    }));
+  }
+
+  async #commit(
+    exchange: Exchange,
+    writer: Writer,
+    commands: readonly SingleInput[],
+    options: CommitOptions,
+  ): Promise<Commit> {
+    const { assumed } = exchange;
+    if (assumed === undefined) return writer.commit(commands, options);
+    // From here on the write may be in the log, so no other failure may repeat it.
+    exchange.assumed = undefined;
+    let commit: Commit;
+    try {
+      commit = await writer.commit(commands, {
+        ...options,
+        conditions: [...(options.conditions ?? []), ...assumed],
+      });
+    } catch (error) {
+      throw NOT_SENT.has(errorCode(error)) ? new NeedsBarrier() : error;
+    }
+    // The replica is past the commit, and versions only grow: what holds now has held at the commit.
+    const { replica } = this.#cluster;
+    if (commit.applied || assumed.every(({ key, version }) => replica.getEntry(key)?.version === version))
+      return commit;
+    throw new NeedsBarrier();
+  }
+}

@@ -1,0 +1,86 @@
+/** Proves, at a node whose commits are held up, which writes get 202, that they keep their order, and that none is dropped. */
+import { until } from '@htkv/development/real-time';
+import { expect, test, vi } from 'vitest';
+
+import { keyAt, servedPair } from './served-cluster.ts';
+
+const ASYNC = { prefer: 'wait=5, respond-async' };
+
+/** The commits of `a` wait until they are released. */
+async function heldUp() {
+  const { a, b } = await servedPair();
+  vi.spyOn(a.cluster, 'silenceMs', 'get').mockReturnValue(0);
+  const { promise: released, resolve: release } = Promise.withResolvers<void>();
+  const commit = a.cluster.local.commit.bind(a.cluster.local);
+  const held = vi
+    .spyOn(a.cluster.local, 'commit')
+    .mockImplementation((...all) => released.then(() => commit(...all)));
+  const waiting = (count: number): Promise<void> => until(() => held.mock.calls.length === count);
+  return { a, b, waiting, release };
+}
+
+test('unconditional writes are accepted before the log has them, and a read at the node waits for them', async () => {
+  const { a, release } = await heldUp();
+  for (const [line, body] of [
+    ['PUT /values/first', '1'],
+    ['PUT /kv/second', { value: '2' }],
+    ['POST /batch', { commands: ['first', 'third'].map((key) => ({ type: 'set', key, value: '3' })) }],
+    ['DELETE /values/second', undefined],
+    ['DELETE /kv/third', undefined],
+  ] as const) {
+    const { status, headers, text } = await a.send(line, body, ASYNC);
+    expect([status, headers.get('preference-applied'), text]).toEqual([202, 'respond-async', '']);
+  }
+  const reach = vi.spyOn(a.cluster, 'reach');
+  const reads = Promise.all([a.send('GET /values/first'), a.send('GET /count')]);
+  await until(() => reach.mock.settledResults.filter(({ type }) => type === 'fulfilled').length === 2);
+  release();
+  expect(await reads).toMatchObject([{ text: '3' }, { json: { count: 1 } }]);
+});
+
+test('a write whose result matters waits for it', async () => {
+  const { a, waiting, release } = await heldUp();
+  const answers = Promise.all([
+    a.send('PUT /values/a', 'v', { ...ASYNC, 'if-none-match': '*' }),
+    a.send('PUT /values/b', 'v', { ...ASYNC, 'idempotency-key': 'once' }),
+    a.send('POST /batch', { commands: [{ type: 'set', key: 'c', value: '', ifAbsent: true }] }, ASYNC),
+    a.send('POST /batch', { commands: [{ type: 'delete', key: 'd' }], conditions: [{ key: 'e' }] }, ASYNC),
+  ]);
+  await waiting(4);
+  release();
+  expect((await answers).map(({ status }) => status)).toEqual([201, 201, 200, 200]);
+});
+
+test('a write that is refused gets its refusal', async () => {
+  const { a } = await servedPair();
+  const { headers } = await keyAt(a, 'write:mine/');
+  const put = async (key: string, value: string): Promise<number> =>
+    (await a.send(`PUT /values/${key}`, value, { ...headers, ...ASYNC })).status;
+  expect([await put('other', 'v'), await put('mine/k', 'v'.repeat(8 * 1024 * 1024))]).toEqual([403, 413]);
+});
+
+test('beyond the bound a write waits', async () => {
+  const { a, waiting, release } = await heldUp();
+  const value = 'v'.repeat(6 * 1024 * 1024);
+  for (const key of ['1', '2']) expect((await a.send(`PUT /values/${key}`, value, ASYNC)).status).toBe(202);
+  const beyond = a.send('PUT /values/3', value, ASYNC);
+  await waiting(3);
+  expect((await a.send('PUT /values/4', 'v', ASYNC)).status).toBe(202);
+  release();
+  expect((await beyond).status).toBe(201);
+});
+
+test('a node that stops first writes what it has accepted', async () => {
+  const { a, b, release } = await heldUp();
+  expect((await a.send('PUT /values/k', 'v', ASYNC)).status).toBe(202);
+  const stopped = a.stop();
+  await until(() =>
+    a.send('GET /health').then(
+      () => false,
+      () => true,
+    ),
+  );
+  release();
+  await stopped;
+  expect(await b.cluster.has('k')).toBe(true);
+});

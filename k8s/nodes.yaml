@@ -60,6 +60,9 @@ spec:
             - { name: CLUSTER_NODE, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
             - { name: CLUSTER_PASSWORD, valueFrom: { secretKeyRef: { name: htkv, key: log-password } } }
             - { name: HTKV_MASTER_KEY, valueFrom: { secretKeyRef: { name: htkv, key: master-key } } }
+            # Only while the master key is being replaced.
+            - name: HTKV_OLD_MASTER_KEY
+              valueFrom: { secretKeyRef: { name: htkv, key: old-master-key, optional: true } }
             - { name: DATA_DIR, value: /data/store }
           ports: [{ name: http, containerPort: 8080 }]
           readinessProbe:

@@ -107,6 +107,11 @@ export class NatsServers implements AsyncDisposable {
     rmSync(join(this.#directory, String(index)), { recursive: true, force: true });
   }
 
+  /** Whether the server's `/healthz` passes: it has caught up with all its streams. */
+  async isHealthy(index: number): Promise<boolean> {
+    return (JSON.parse(await this.#monitor(index, '/healthz')) as { status: string }).status === 'ok';
+  }
+
   /** The index of the server that leads the log of a cluster. Waits until most agree: one that has just started names itself. */
   async leaderOf(cluster: string): Promise<number> {
     const voteOf = async (index: number): Promise<string | undefined> => {

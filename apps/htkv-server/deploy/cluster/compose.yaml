@@ -34,6 +34,7 @@ x-node-environment: &node-environment
   CLUSTER_USER: htkv
   CLUSTER_PASSWORD: ${LOG_PASSWORD:?}
   HTKV_MASTER_KEY: ${HTKV_MASTER_KEY:?}
+  HTKV_OLD_MASTER_KEY: ${HTKV_OLD_MASTER_KEY:-}
 
 services:
   log-1:

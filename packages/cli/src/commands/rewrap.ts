@@ -1,20 +1,26 @@
 /** `rewrap`: re-encrypts users and API keys with another master key. */
 import type { Command } from 'commander';
+import type { RewrapReport } from '@htkv/auth';
 import { CodedError } from '@htkv/engine';
 
 import { masterKeyOption, readKeyFile } from '../arguments/master-key.ts';
 import {
-  addStoreCommand,
+  addAnyStoreCommand,
   jsonOption,
+  type CommandContext,
   type CommandDefinition,
   type JsonOption,
 } from '../context/command-context.ts';
 import { confirmOrRefuse } from '../context/prompts.ts';
 import { say } from '../context/say.ts';
-import { authAccess, changeAuth } from '../store/auth-store.ts';
+import type { ServerLocation } from '../context/store-location.ts';
+import { changeAuth, usersLocation, type AuthAccess } from '../store/auth-store.ts';
+import { askJson } from '../store/server-admin.ts';
 import { reportDamaged } from '../store/users.ts';
+import { usage } from '../terminal/failure.ts';
 
 interface RewrapWords extends JsonOption {
+  readonly masterKeyFile?: string;
   readonly oldMasterKeyFile?: readonly string[];
   readonly discardLost?: boolean;
   readonly yes?: boolean;
@@ -23,13 +29,13 @@ interface RewrapWords extends JsonOption {
 const EXAMPLE = `htkvctl rewrap --data-dir ./kv-data --master-key-file new.key --old-master-key-file old.key`;
 
 export const addRewrap: CommandDefinition = (program, context) => {
-  addStoreCommand(program, 'rewrap', EXAMPLE)
+  addAnyStoreCommand(program, 'rewrap', EXAMPLE)
     .summary('bring users and API keys under another master key')
     .description(
       'Bring what is encrypted of users and API keys under the master key. After that the old one is not needed for this ' +
         'store any more. Records that cannot be decrypted are named; then the exit code is 1, and all others are done. Where a ' +
         'master key is lost for good, --discard-lost deletes what only that key opens: metadata, and all API keys. ' +
-        'Passwords stay valid.',
+        'Passwords stay valid. With --url the server uses the keys that it was started with.',
     )
     .option('--old-master-key-file <file>', 'file with the key until now; may be repeated', gathered)
     .option('--discard-lost', 'delete what none of the keys opens')
@@ -37,13 +43,10 @@ export const addRewrap: CommandDefinition = (program, context) => {
     .addOption(masterKeyOption())
     .addOption(jsonOption('{"examined":9,"rewrapped":4,"discarded":0,"failures":[]}'))
     .action(async (words: RewrapWords, command: Command) => {
-      const { dataDir, masterKey } = authAccess(command, context);
-      const reading = (words.oldMasterKeyFile ?? []).map((path) => readKeyFile(path, context.io));
-      const discardLost = words.discardLost === true;
-      const question = 'Delete the metadata and API keys that none of these keys opens?';
-      if (discardLost) await confirmOrRefuse(context, question, words.yes === true);
-      const access = { dataDir, masterKey: { writing: masterKey, reading } };
-      const report = await changeAuth(access, false, (auth) => auth.rewrapMetadata({ discardLost }));
+      const location = usersLocation(command, context);
+      const report = await ('url' in location
+        ? atServer(location, words)
+        : inDirectory(location, words, context));
       const { examined, rewrapped, discarded, failures } = report;
       if (words.json === true) await context.stdout.writeJson({ examined, rewrapped, discarded, failures });
       else
@@ -52,6 +55,25 @@ export const addRewrap: CommandDefinition = (program, context) => {
       await reportDamaged(context, errors);
     });
 };
+
+async function atServer(location: ServerLocation, words: RewrapWords): Promise<RewrapReport> {
+  if ((words.masterKeyFile ?? words.oldMasterKeyFile ?? words.discardLost) !== undefined)
+    throw usage('expected no key files and no --discard-lost with --url: start the server with both keys');
+  return { ...(await askJson<Omit<RewrapReport, 'discarded'>>(location, 'POST', 'rewrap')), discarded: 0 };
+}
+
+async function inDirectory(
+  { dataDir, masterKey }: AuthAccess,
+  words: RewrapWords,
+  context: CommandContext,
+): Promise<RewrapReport> {
+  const reading = (words.oldMasterKeyFile ?? []).map((path) => readKeyFile(path, context.io));
+  const discardLost = words.discardLost === true;
+  const question = 'Delete the metadata and API keys that none of these keys opens?';
+  if (discardLost) await confirmOrRefuse(context, question, words.yes === true);
+  const access = { dataDir, masterKey: { writing: masterKey, reading } };
+  return changeAuth(access, false, (auth) => auth.rewrapMetadata({ discardLost }));
+}
 
 function gathered(file: string, before: string[] | undefined): string[] {
   return [...(before ?? []), file];

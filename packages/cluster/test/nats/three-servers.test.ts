@@ -42,6 +42,26 @@ describe.runIf(NATS_SERVER !== undefined)('three log servers', () => {
     await Promise.all(stores.map((store) => store.close()));
   });
 
+  test('each log server is replaced by an empty one of its name, and no write fails or is lost', async () => {
+    const { nats } = cluster;
+    const a = await cluster.open('a', { name: 'replace' });
+    let [count, isOver] = [0, false];
+    const writing = (async () => {
+      while (!isOver) expect(await a.increment('count')).toBe((count += 1));
+    })();
+    for (const index of [0, 1, 2]) {
+      await nats.kill(index, 'SIGTERM');
+      nats.wipe(index);
+      await nats.start(index);
+      await until(() => nats.isHealthy(index));
+    }
+    isOver = true;
+    await writing;
+    const b = await cluster.open('b', { name: 'replace' });
+    expect(text(await b.get('count'))).toBe(String(count));
+    await Promise.all([a.close(), b.close()]);
+  });
+
   test('a write waits for the next leader and is applied once; without a quorum only local reads work', async () => {
     const { nats } = cluster;
     const a = await cluster.open('a');

@@ -1,10 +1,10 @@
-/** `htkv-server init`: makes the first user of a store or a cluster, with an API key that may do everything. */
+/** `htkv-server init`: makes the first user of a store or a cluster, with an API key that may do everything, or another such key. */
 import { randomBytes } from 'node:crypto';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-import { createArgon2AesGcmAuth } from '@htkv/auth';
+import { createArgon2AesGcmAuth, type MasterKeys } from '@htkv/auth';
 import type { ClusterStore } from '@htkv/cluster';
 import { errorCode, SingleNodeEngine } from '@htkv/engine';
 
@@ -15,29 +15,31 @@ import { openEngine } from './open-engine.ts';
 import { stopRequestOf, type Surroundings } from './surroundings.ts';
 import { configFailure } from './variables.ts';
 
-/** Resolves with the token, which is stored nowhere. Rejects with `SERVER_CONFIG` if the store has users. */
+/** Resolves with the token, which is stored nowhere. Rejects with `SERVER_CONFIG` if the store has users, unless the key `isAnother`. */
 export async function createFirstKey(
   { store, cluster }: Settings,
-  masterKey: Uint8Array,
+  masterKey: MasterKeys,
+  isAnother: boolean,
   surroundings: Surroundings,
 ): Promise<string> {
-  if (cluster !== undefined) return createInCluster(store, cluster, masterKey, surroundings);
+  if (cluster !== undefined) return createInCluster(store, cluster, masterKey, isAnother, surroundings);
   // The server warns of a store that is too small when it starts.
   const engine = await openEngine(store, () => undefined);
-  return createAndClose(engine, engine, masterKey);
+  return createAndClose(engine, engine, masterKey, isAnother);
 }
 
 /** Creates the key through a temporary non-member replica, so it works with or without running nodes. */
 async function createInCluster(
   { dataDir: ofNode, ...engine }: Settings['store'],
   settings: ClusterSettings,
-  masterKey: Uint8Array,
+  masterKey: MasterKeys,
+  isAnother: boolean,
   surroundings: Surroundings,
 ): Promise<string> {
   const { signal } = stopRequestOf(surroundings);
   // Create no log if the directory has data: an empty log would lock that data out.
-  const create = (await hasData(ofNode)) ? undefined : settings.create;
-  if (create === undefined)
+  const create = isAnother || (await hasData(ofNode)) ? undefined : settings.create;
+  if (create === undefined && !isAnother)
     surroundings.stderr.write(
       `${ofNode} has data, so init joins a log and creates none: see docs/cluster.md\n`,
     );
@@ -45,7 +47,7 @@ async function createInCluster(
   try {
     const options = { ...settings, node: undefined, member: false, create, dataDir, engine, signal };
     const cluster = await openCluster(options, surroundings);
-    return await createAndClose(cluster, cluster.replica, masterKey);
+    return await createAndClose(cluster, cluster.replica, masterKey, isAnother);
   } finally {
     await rm(dataDir, { recursive: true, force: true });
   }
@@ -66,17 +68,22 @@ async function hasData(dataDir: string): Promise<boolean> {
 async function createAndClose(
   store: SingleNodeEngine | ClusterStore,
   reader: SingleNodeEngine,
-  masterKey: Uint8Array,
+  masterKey: MasterKeys,
+  isAnother: boolean,
 ): Promise<string> {
   try {
     const auth = createArgon2AesGcmAuth(store, masterKey);
     await auth.check();
-    if (reader.count({ prefix: 'auth/user/usr-', limit: 1 }) > 0) {
-      throw configFailure('the store has users already; `htkvctl apikey create` makes another key');
+    if (!isAnother && reader.count({ prefix: 'auth/user/usr-', limit: 1 }) > 0) {
+      throw configFailure(
+        'the store has users already; `htkvctl apikey create` makes another key, and so does `init --another-key`',
+      );
     }
     // The password is random and not kept: `htkvctl user passwd --reset` sets one.
-    const { userId } = await auth.createUser('admin', randomBytes(32));
-    const [, token] = await auth.createApiKey(userId, 'first key', { scopes: ['admin'] });
+    const { userId } = (await auth.findUser('admin')) ?? (await auth.createUser('admin', randomBytes(32)));
+    const [, token] = await auth.createApiKey(userId, isAnother ? 'made by init' : 'first key', {
+      scopes: ['admin'],
+    });
     await auth.settled();
     return token;
   } finally {

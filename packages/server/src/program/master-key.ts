@@ -1,15 +1,30 @@
 /** Reads the master key from a file or the environment. It is never an argument, because other users of the machine can read command lines. */
 import { readFileSync } from 'node:fs';
 
-import { parseMasterKey } from '@htkv/auth';
+import { parseMasterKey, type MasterKeys } from '@htkv/auth';
 
 import { configFailure, type Environment } from './variables.ts';
 
-/** Undefined if there is none. Throws `SERVER_CONFIG`, without any part of the key in the message. */
-export function masterKeyOf(env: Environment, file: string | undefined): Uint8Array | undefined {
+/**
+ * The master key, with the one that it replaces; undefined if there is none. Throws `SERVER_CONFIG`, without any part of a key in
+ * the message.
+ */
+export function masterKeysOf(
+  env: Environment,
+  file: string | undefined,
+  oldFile: string | undefined,
+): MasterKeys | undefined {
+  const writing = givenKey(env, 'HTKV_MASTER_KEY', file);
+  const old = givenKey(env, 'HTKV_OLD_MASTER_KEY', oldFile);
+  if (writing !== undefined) return { writing, reading: old === undefined ? [] : [old] };
+  if (old === undefined) return undefined;
+  throw configFailure('expected a master key beside the old one');
+}
+
+function givenKey(env: Environment, name: string, file: string | undefined): Uint8Array | undefined {
   if (file !== undefined) return keyOfFile(file);
-  const text = env['HTKV_MASTER_KEY'];
-  return text === undefined || text === '' ? undefined : keyOf(text, 'HTKV_MASTER_KEY');
+  const text = env[name];
+  return text === undefined || text === '' ? undefined : keyOf(text, name);
 }
 
 function keyOfFile(path: string): Uint8Array {

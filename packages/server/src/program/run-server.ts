@@ -3,7 +3,7 @@
  */
 import { parseArgs, type ParseArgsOptionsConfig } from 'node:util';
 
-import { createArgon2AesGcmAuth } from '@htkv/auth';
+import { createArgon2AesGcmAuth, type MasterKeys } from '@htkv/auth';
 import { errorCode, type SingleNodeEngine } from '@htkv/engine';
 import { StorageManager } from '@htkv/namespaces';
 import { NO_BUCKET } from '@htkv/tiering/internal';
@@ -15,7 +15,7 @@ import { httpThreadData, runHttpThread } from '../threads/http-thread.ts';
 import { serveInThreads } from '../threads/serve-in-threads.ts';
 import { createFirstKey } from './create-first-key.ts';
 import { settingsOf, type Settings } from './environment.ts';
-import { masterKeyOf } from './master-key.ts';
+import { masterKeysOf } from './master-key.ts';
 import { openEngine } from './open-engine.ts';
 import { serveNode } from './serve-node.ts';
 import { stopRequestOf, type Surroundings } from './surroundings.ts';
@@ -25,6 +25,8 @@ const OPTIONS = {
   open: { type: 'boolean' },
   'trust-local': { type: 'boolean' },
   'master-key-file': { type: 'string' },
+  'old-master-key-file': { type: 'string' },
+  'another-key': { type: 'boolean' },
   help: { type: 'boolean', short: 'h' },
   version: { type: 'boolean', short: 'V' },
 } as const satisfies ParseArgsOptionsConfig;
@@ -34,6 +36,9 @@ const HELP = `Usage: htkv-server [options]        serve the store in DATA_DIR ov
 
 Options:
   --master-key-file FILE  the master key, which encrypts what is secret about users; else HTKV_MASTER_KEY
+  --old-master-key-file FILE
+                          the key that it replaces, until \`htkvctl rewrap\` has run; else HTKV_OLD_MASTER_KEY
+  --another-key           with init: make another API key for the user admin, as when all tokens are lost
   --open                  let everyone read and write without an API key
   --trust-local           while there is no API key, let this machine do everything, though there have been users
   -h, --help              print this
@@ -74,18 +79,20 @@ export async function runServer(
     if (others.length > 0 || (command !== undefined && command !== 'init')) {
       throw configFailure('expected no command, or init; see htkv-server --help');
     }
+    const isAnother = values['another-key'] === true;
+    if (isAnother && command !== 'init') throw configFailure('expected --another-key only with init');
     if (values.help === true || values.version === true) {
       stdout.write(values.help === true ? HELP : `${version}\n`);
       return 0;
     }
     const settings = settingsOf(env, command === 'init');
     for (const warning of settings.warnings) stderr.write(`warning: ${warning}\n`);
-    const masterKey = masterKeyOf(env, values['master-key-file']);
+    const masterKey = masterKeysOf(env, values['master-key-file'], values['old-master-key-file']);
     if (command === 'init') {
       if (masterKey === undefined) {
         throw configFailure('expected a master key; `openssl rand -hex 32 > master.key` makes one');
       }
-      stdout.write(`${await createFirstKey(settings, masterKey, surroundings)}\n`);
+      stdout.write(`${await createFirstKey(settings, masterKey, isAnother, surroundings)}\n`);
       stderr.write('This token may do everything, and is not shown again.\n');
       return 0;
     }
@@ -112,7 +119,7 @@ export async function runServer(
 
 async function serve(
   { store, server, tier: wanted, threads: count }: Settings,
-  masterKey: Uint8Array | undefined,
+  masterKey: MasterKeys | undefined,
   surroundings: Surroundings,
   program: URL | undefined,
 ): Promise<void> {

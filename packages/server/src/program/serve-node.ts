@@ -1,10 +1,12 @@
 /** The program as a node of a cluster: listens at once, serves when it has caught up, and ends if the node does. */
-import { createArgon2AesGcmAuth } from '@htkv/auth';
+import { createArgon2AesGcmAuth, type AuthService, type MasterKeys } from '@htkv/auth';
 import type { ClusterStore } from '@htkv/cluster';
+import { errorCode, type RangeOptions, type SingleNodeEngine } from '@htkv/engine';
 import { StorageManager } from '@htkv/namespaces';
 import type { TieredStore } from '@htkv/tiering';
 
-import { API_KEYS } from '../access/access-control.ts';
+import { API_KEYS, SECRET } from '../access/access-control.ts';
+import { checkMasterKey, masterKeyNeeded } from '../access/master-key-check.ts';
 import { isLoopback } from '../access/request-source.ts';
 import { DEFAULT_HOST } from '../base/server-options.ts';
 import { onlyThread } from '../counts/thread-part.ts';
@@ -17,26 +19,42 @@ import { listenWhileStarting } from './starting-server.ts';
 import { stopRequestOf, type Surroundings } from './surroundings.ts';
 import { configFailure } from './variables.ts';
 
+type KeyRange = Pick<RangeOptions, 'prefix' | 'gte' | 'lte'>;
+
+const ANY_API_KEY: KeyRange = { prefix: API_KEYS };
+
 /** Resolves after SIGINT or SIGTERM. Rejects with the reason if the node has ended by itself. */
 export async function serveNode(
   { store: { dataDir, ...engine }, server, tier }: Settings,
   settings: ClusterSettings,
-  masterKey: Uint8Array | undefined,
+  masterKey: MasterKeys | undefined,
   surroundings: Surroundings,
 ): Promise<void> {
   const { host = DEFAULT_HOST, isOpen } = server;
   const needsKey = isOpen !== true && !isLoopback(host);
   if (needsKey && masterKey === undefined)
     throw configFailure(`expected a master key, or --open: a node on ${host} has to check API keys`);
+  // A node that could not serve must not become an owner of shards.
+  const beforeJoin = async (replica: SingleNodeEngine): Promise<void> => {
+    if (needsKey && !hasKey(replica, ANY_API_KEY)) {
+      surroundings.stderr.write(
+        hasKey(replica, { gte: SECRET, lte: SECRET })
+          ? 'waiting: the cluster has no API key; htkv-server init --another-key makes one\n'
+          : 'waiting: the cluster has no API key; htkv-server init makes the first\n',
+      );
+      await awaitKey(replica, ANY_API_KEY);
+    }
+    if (masterKey !== undefined) await checkMasterKey(createArgon2AesGcmAuth(replica, masterKey));
+    else if (isOpen !== true && hasKey(replica, ANY_API_KEY)) throw masterKeyNeeded();
+  };
   const { signal, stopped } = stopRequestOf(surroundings);
   const placeholder = await listenWhileStarting(server);
   let cluster: ClusterStore | undefined;
   let tiered: TieredStore | undefined;
   try {
-    cluster = await openCluster({ ...settings, dataDir, engine, signal }, surroundings);
-    const over = Promise.race([stopped, cluster.ended]);
-    if (needsKey && !(await awaitFirstKey(cluster, over, surroundings))) return rethrow(await over);
+    cluster = await openCluster({ ...settings, dataDir, engine, signal, beforeJoin }, surroundings);
     const auth = masterKey === undefined ? undefined : createArgon2AesGcmAuth(cluster, masterKey);
+    const over = Promise.race([stopped, cluster.ended, leaveIfKeyIsWrong(cluster, auth)]);
     if (tier !== undefined) {
       tiered = await openTieredStore(cluster, tier);
       probeBucket(tiered, (message) => surroundings.stderr.write(`warning: ${message}\n`));
@@ -60,20 +78,26 @@ export async function serveNode(
   }
 }
 
-/** Resolves with whether the cluster has an API key before `over` settles. */
-async function awaitFirstKey(
-  cluster: ClusterStore,
-  over: Promise<unknown>,
-  { stderr }: Surroundings,
-): Promise<boolean> {
-  if (cluster.replica.count({ prefix: API_KEYS, limit: 1 }) > 0) return true;
-  stderr.write('waiting: the cluster has no API key; htkv-server init makes the first\n');
-  const keys = cluster.replica.watch({ prefix: API_KEYS });
-  try {
-    return await Promise.race([keys.next().then(({ done }) => done !== true), over.then(() => false)]);
-  } finally {
-    await keys.return();
-  }
+/** A node that joined before the first user learns only then whether its master key is right. Resolves only if it is not. */
+async function leaveIfKeyIsWrong(cluster: ClusterStore, auth: AuthService | undefined): Promise<Error> {
+  const failure = await awaitKey(cluster.replica, { gte: SECRET, lte: SECRET })
+    .then(() => checkMasterKey(auth))
+    .catch((error: unknown) => error as Error);
+  if (errorCode(failure) !== 'AUTH_MASTER_KEY_WRONG') return new Promise(() => {});
+  // The last member cannot be removed, and the others remove an absent one in time.
+  await cluster.removeNode(cluster.node).catch(() => {});
+  return failure!;
+}
+
+function hasKey(replica: SingleNodeEngine, range: KeyRange): boolean {
+  return replica.count({ ...range, limit: 1 }) > 0;
+}
+
+/** Resolves when the replica has a key in the range, or is closed. */
+async function awaitKey(replica: SingleNodeEngine, range: KeyRange): Promise<void> {
+  if (hasKey(replica, range)) return;
+  await using changes = replica.watch(range);
+  await changes.next();
 }
 
 function rethrow(failure: Error | void): void {

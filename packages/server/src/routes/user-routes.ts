@@ -83,6 +83,19 @@ const KeyBody = Type.Object(
   },
   { title: 'NewApiKey', ...strict },
 );
+const RewrapResponse = Type.Object(
+  {
+    examined: Type.Integer(),
+    rewrapped: Type.Integer(),
+    failures: Type.Array(
+      Type.Object({ record: Type.String(), code: Type.String() }, { title: 'RewrapFailure' }),
+      {
+        description: 'Records that are damaged, or that none of the keys decrypts.',
+      },
+    ),
+  },
+  { title: 'RewrapReport' },
+);
 const tags = ['users'];
 const failures = { '4xx': FailureSchema };
 
@@ -248,6 +261,21 @@ export function addUserRoutes(server: HttpServer, auth: AuthService, access: Acc
     handler: async ({ params }, reply) => {
       if (!(await auth.revokeApiKey(params.keyId))) throw absent('API key');
       return reply.code(204).send(undefined);
+    },
+  });
+
+  server.route({
+    method: 'POST',
+    url: '/admin/rewrap',
+    schema: {
+      operationId: 'rewrap',
+      tags,
+      summary: 'Bring what the old master key encrypts under the master key',
+      response: { 200: RewrapResponse, ...failures },
+    },
+    handler: async () => {
+      const report = await auth.rewrapMetadata();
+      return { examined: report.examined, rewrapped: report.rewrapped, failures: [...report.failures] };
     },
   });
 }

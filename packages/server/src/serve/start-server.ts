@@ -4,11 +4,11 @@ import type { AddressInfo, Socket } from 'node:net';
 
 import cors from '@fastify/cors';
 import { CodedError } from '@htkv/engine';
-import { isDamage } from '@htkv/engine/internal';
 
 import { AccessControl } from '../access/access-control.ts';
 import { closeAtFirstKey } from '../access/first-key.ts';
 import { DEFAULT_LIMITS, type CheckedLimits } from '../access/limits.ts';
+import { checkMasterKey, masterKeyNeeded } from '../access/master-key-check.ts';
 import { isLoopback } from '../access/request-source.ts';
 import {
   DEFAULT_HOST,
@@ -37,9 +37,7 @@ export interface ThreadServer extends KvServer {
   readonly answer: RequestListener;
 }
 
-const LOCKED_OUT =
-  'the store has had users or API keys, so every request needs a token, and it has no key: ' +
-  'make one with htkvctl apikey create, or start with --trust-local';
+const LOCKED_OUT = 'the store has had users or API keys, so every request needs a token, and it has no key';
 
 /** How long requests may still run when the server stops. `docker stop` kills after ten seconds, and the store has to close too. */
 const STOP_MS = 5000;
@@ -62,7 +60,8 @@ export async function startServer(
   const isLockedOut = await requireSafe(access, options, host, thread);
 
   const server = createHttpServer(options, limits, thread);
-  if (isLockedOut) server.log.warn(LOCKED_OUT);
+  const keyMaker = cluster === undefined ? 'htkvctl apikey create' : 'htkv-server init --another-key';
+  if (isLockedOut) server.log.warn(`${LOCKED_OUT}: make one with ${keyMaker}, or start with --trust-local`);
   const unused = unusedConnections(server);
   const open = openSockets(server);
   await describeRoutes(server, version, cluster !== undefined);
@@ -127,16 +126,11 @@ async function requireSafe(
   host: string,
   { handOn }: ThreadPart,
 ): Promise<boolean> {
-  // With a damaged secret no token is accepted, and the finding says why.
-  await auth?.check().catch((error: unknown) => {
-    if (!isDamage(error)) throw error;
-  });
+  await checkMasterKey(auth);
   // The main thread has already made these checks for all threads.
   if (handOn !== undefined) return false;
   const hasKeys = await access.hasKeys();
-  if (hasKeys && auth === undefined && !isOpen) {
-    throw new CodedError('SERVER_CONFIG', 'the store has API keys, and checking them takes its master key');
-  }
+  if (hasKeys && auth === undefined && !isOpen) throw masterKeyNeeded();
   if (!hasKeys && !isOpen && !isLoopback(host)) {
     throw new CodedError('SERVER_CONFIG', `the store has no API key, so it is not served on ${host}`);
   }

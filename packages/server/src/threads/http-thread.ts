@@ -4,7 +4,7 @@
  */
 import { isMainThread, parentPort, workerData } from 'node:worker_threads';
 
-import { createArgon2AesGcmAuth } from '@htkv/auth';
+import { createArgon2AesGcmAuth, type MasterKeys } from '@htkv/auth';
 import { SingleNodeEngine } from '@htkv/engine';
 
 import type { ServerOptions } from '../base/server-options.ts';
@@ -17,7 +17,7 @@ import { handOnTo, type MainThread } from './handed-on.ts';
 export interface ThreadData {
   readonly isHttpThread: true;
   readonly engine: ReturnType<SingleNodeEngine['share']>;
-  readonly masterKey: Uint8Array | undefined;
+  readonly masterKey: MasterKeys | undefined;
   readonly tier: TierSettings | undefined;
   /** The server options that can be cloned to a worker. */
   readonly options: Omit<ServerOptions, 'store' | 'auth' | 'namespaces'>;

@@ -7,6 +7,7 @@ import { randomBytes, randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 
+import type { MasterKeys } from '@htkv/auth';
 import type { SingleNodeEngine } from '@htkv/engine';
 
 import type { KvServer, ServerOptions } from '../base/server-options.ts';
@@ -24,7 +25,7 @@ export interface Threads extends Pick<ThreadStart, 'program' | 'warn'> {
   readonly tier: TierSettings | undefined;
   /** The number of threads, including the main one. */
   readonly count: number;
-  readonly masterKey: Uint8Array | undefined;
+  readonly masterKey: MasterKeys | undefined;
 }
 
 /**

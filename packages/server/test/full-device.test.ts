@@ -6,6 +6,10 @@ import { CodedError, nodeEnvironment, SingleNodeEngine } from '@htkv/engine';
 import { serveStore } from '@htkv/server';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
+import { SharedCounts } from '../src/counts/shared-counts.ts';
+import { LoneWrites } from '../src/data/lone-writes.ts';
+import type { Writer } from '../src/data/writer.ts';
+import { writerWithMark } from '../src/repetition/write-behind-mark.ts';
 import { freshDirectory } from './fresh-directory.ts';
 import { send, servedWithKeys } from './with-keys.ts';
 
@@ -64,3 +68,25 @@ test.for([
     }
   },
 );
+
+test('over a store without receipts, the records of a repeatable deletion are accepted on a full device', async () => {
+  await using engine = await SingleNodeEngine.open({ dataDir: freshDirectory(), memoryBudget: 2 ** 25 });
+  await engine.putMany(['a', 'b/1'].map((key) => [key, 'v'] as const));
+  const answers = engine.system('http/answer');
+  const commit = answers.commit.bind(answers);
+  vi.spyOn(answers, 'commit').mockImplementation(async (commands, options) => {
+    if (options?.freesRoom === true) return commit(commands, options);
+    throw new CodedError('STORAGE_NO_SPACE', 'refused');
+  });
+  const writerFor = (key: string): Writer =>
+    writerWithMark(new LoneWrites(engine, new SharedCounts()), answers, {
+      key,
+      kept: { request: key },
+      expiresAt: 2 ** 50,
+    });
+  const set = { type: 'set', key: 'c', value: 'v' } as const;
+  await expect(writerFor('set').commit([set], {})).rejects.toMatchObject({ code: 'STORAGE_NO_SPACE' });
+  await writerFor('delete').commit([{ type: 'delete', key: 'a' }], {});
+  await writerFor('clear').clear({ parts: [{ prefix: 'b/' }], prepare: async () => {} });
+  expect([engine.size, answers.count()]).toEqual([0, 2]);
+});

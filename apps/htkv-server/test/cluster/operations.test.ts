@@ -70,9 +70,16 @@ describe.runIf(NATS_SERVER !== undefined)('an operator', () => {
     const nodes = new Nodes(servers, CREDENTIALS);
     expect(await nodes.init('a')).toMatchObject({ code: 0 });
     const deleteAs = async (user: string, pass: string): Promise<unknown> => {
-      const connection = await connect({ servers, user, pass, inboxPrefix: 'htkv.reply' });
+      const connection = await connect({ servers, user, pass });
+      const { promise, resolve, reject } = Promise.withResolvers<unknown>();
+      const watch = async (): Promise<void> => {
+        for await (const status of connection.status()) if (status.type === 'error') reject(status.error);
+      };
+      void watch();
+      connection.subscribe('htkv.reply', { callback: (_error, message) => resolve(message.json()) });
+      connection.publish('$JS.API.STREAM.DELETE.htkv-htkv', '', { reply: 'htkv.reply' });
       try {
-        return (await connection.request('$JS.API.STREAM.DELETE.htkv-htkv', '', { timeout: 600_000 })).json();
+        return await promise;
       } finally {
         await connection.close();
       }

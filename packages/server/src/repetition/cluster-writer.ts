@@ -48,7 +48,6 @@ export class ClusterWriter implements Writer {
     // Conditions alone change nothing, and a caller who may only read must not take space.
     if (commands.length === 0) return this.#target.writer.commit(commands, options);
     const { commit, isMarked } = await this.#attempt(commands, options, {});
-    // The commands have passed the check for space, or are deletions.
     if (!isMarked) await this.#attempt([], {}, { commit });
     return commit;
   }

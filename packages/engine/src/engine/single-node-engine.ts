@@ -274,6 +274,16 @@ export class SingleNodeEngine
     return this.#lifetime.track(runBackup(path, options, (taken) => this.takeSnapshot(taken)));
   }
 
+  /** @internal What the steps of `replica-steps.ts` work on. */
+  get replicaParts(): {
+    readonly store: LogStore;
+    readonly writes: Writes;
+    readonly counter: VersionCounter;
+  } {
+    this.#lifetime.requireOpen();
+    return { store: this.#store, writes: this.#writes, counter: this.#counter };
+  }
+
   /** @internal What `salvageInto` fills. */
   get salvageTarget(): SalvageTarget {
     this.#lifetime.requireOpen();

@@ -58,6 +58,8 @@ export interface LogEntry<Result> {
   readonly commands: readonly Command[];
   /** The batches whose timestamps age the tombstones. */
   readonly timed: readonly BatchCommand[];
+  /** Whether it is accepted on a full device too. */
+  readonly freesRoom?: boolean;
   /** Decides the entry under the writer lock. Nothing is written. */
   plan(base: EntryBase): { readonly mutations: readonly Mutation[]; readonly result: Result };
 }
@@ -100,6 +102,8 @@ export interface ApplyCommitsOptions {
   readonly now: number;
   /** Makes more writes from the results, such as a record of how far the log was applied. */
   readonly extraWrites?: ((commits: readonly Commit<number>[]) => readonly SingleInput[]) | undefined;
+  /** Lets the entry use the reserve of a full device, as in `commit`. False unless given. */
+  readonly freesRoom?: boolean | undefined;
 }
 
 /**
@@ -112,13 +116,15 @@ export function entryOfCommits(
   options: ApplyCommitsOptions,
 ): LogEntry<Commit<number>[]> {
   if (!Array.isArray(inputs)) throw new ArgumentTypeError('expected batches to be an array');
-  checkKnownOptions(options, ['now', 'extraWrites'], 'options');
-  const { now, extraWrites } = options;
+  checkKnownOptions(options, ['now', 'extraWrites', 'freesRoom'], 'options');
+  const { now, extraWrites, freesRoom = false } = options;
+  if (typeof freesRoom !== 'boolean') throw new ArgumentTypeError('expected freesRoom to be a boolean');
   checkTimestamp(now, 'now');
   if (extraWrites !== undefined) checkFunction(extraWrites, 'extraWrites');
   const batches = inputs.map(batchFrom);
   return {
     commands: batches,
+    freesRoom,
     // Only `now` ages tombstones: a timestamp in the future must not make compaction forget them.
     timed: [{ type: 'batch', commands: [{ type: 'delete', key: new Uint8Array(), timestamp: now }] }],
     plan(base) {

@@ -69,8 +69,8 @@ export class Compactor {
    * Measures the age of deletes by the latest `time` passed here, and not by the clock. If it is used, it
    * must be called from the start.
    */
-  noteCommandTime(time: number): void {
-    this.#ledger.noteCommandTime(time);
+  noteCommandTime(time: number, mayGoBack = false): void {
+    this.#ledger.noteCommandTime(time, mayGoBack);
   }
 
   /** Lets time pass by `clock` too, so that deletes and history grow old while nothing is written. */

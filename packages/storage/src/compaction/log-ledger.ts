@@ -73,8 +73,8 @@ export class LogLedger {
     return Math.max(this.#context.clock.highWater, this.clock?.() ?? 0);
   }
 
-  noteCommandTime(time: number): void {
-    if (this.#commandTime === undefined || time > this.#commandTime) this.#commandTime = time;
+  noteCommandTime(time: number, mayGoBack = false): void {
+    if (mayGoBack || this.#commandTime === undefined || time > this.#commandTime) this.#commandTime = time;
   }
 
   horizonAt(now: number = this.time): Horizon {

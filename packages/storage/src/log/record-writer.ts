@@ -226,14 +226,14 @@ export class RecordWriter {
   /**
    * Appends a copy of the record looked up last with another value, or, for `outside`, with a tier pointer.
    * It is not a new write: sequence, version, timestamp and expiry time stay. Throws what writing a separate
-   * value throws, with nothing appended.
+   * value throws, with nothing appended. A caller that replaces a damaged record gives its `head`.
    */
-  move(value: Uint8Array, to: 'outside' | 'inside'): void {
-    const { head } = this;
+  move(value: Uint8Array, to: 'outside' | 'inside', head: StoredHead | undefined = this.head): void {
     assert(head?.deleted === false, 'only a value that is there moves');
     const { sequence, version, timestamp, expiresAt } = head;
     const { lookup } = this.#index;
-    let kind = SET | RELOCATED | (this.#first & EXPIRES) | (lookup.system === true ? SYSTEM : 0);
+    let kind =
+      SET | RELOCATED | (expiresAt === undefined ? 0 : EXPIRES) | (lookup.system === true ? SYSTEM : 0);
     let stored: Uint8Array | ValuePointer = value;
     if (to === 'outside') kind |= OUTSIDE;
     else if (value.length > this.#inlineBytesMax) {

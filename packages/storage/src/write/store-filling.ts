@@ -86,14 +86,8 @@ export class StoreFilling {
       assert(control.get(Field.filling) === FillingState.underWay, 'a snapshot install that ends has begun');
       this.#context.guard.commit(true);
       clock.note(position.time);
-      const lastSequence = Math.max(position.lastSequence, control.get(Field.lastSequence));
-      control.stage(Field.lastSequence, lastSequence);
-      control.stage(Field.writtenSequence, lastSequence);
-      control.stage(Field.durableSequence, lastSequence);
-      const highestVersion = Math.max(position.highestVersion, control.get(Field.highestVersion));
-      control.stage(Field.highestVersion, highestVersion);
       // The records came in key order, so they are not the history of the store.
-      control.stage(Field.compactedSequence, lastSequence);
+      this.#stagePosition(position);
       control.stage(Field.filling, FillingState.ending);
       control.publish();
       try {
@@ -104,6 +98,31 @@ export class StoreFilling {
       }
       control.set(Field.filling, FillingState.none);
     });
+  }
+
+  /**
+   * Continues the commit order and the versions from a higher position, durably. The changes up to there count as compacted.
+   * Throws what writing throws.
+   */
+  skipTo(position: Omit<FilledPosition, 'time'>): void {
+    this.#step(() => {
+      this.requireNone();
+      this.#context.guard.commit(true);
+      this.#stagePosition(position);
+      this.#control.publish();
+      this.#context.guard.publish();
+    });
+  }
+
+  #stagePosition(position: Omit<FilledPosition, 'time'>): void {
+    const control = this.#control;
+    const lastSequence = Math.max(position.lastSequence, control.get(Field.lastSequence));
+    control.stage(Field.lastSequence, lastSequence);
+    control.stage(Field.writtenSequence, lastSequence);
+    control.stage(Field.durableSequence, lastSequence);
+    const highestVersion = Math.max(position.highestVersion, control.get(Field.highestVersion));
+    control.stage(Field.highestVersion, highestVersion);
+    control.stage(Field.compactedSequence, lastSequence);
   }
 
   #step(step: () => void): void {

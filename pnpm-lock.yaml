@@ -459,7 +459,7 @@ importers:
   packages/cluster:
     dependencies:
       '@htkv/engine':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../engine
       '@htkv/replication':
         specifier: workspace:^

@@ -193,6 +193,7 @@ test('a single node writes until the log is full; a second one lets it continue'
     );
     expect(text(await a.local.get('k0'))).toBe(longValue('k0'));
     expect(await cluster.firstIndex()).toBe(1);
+    expect(cluster.warnings).toContainEqual(expect.stringContaining('nearly full'));
     const b = await cluster.open('b');
     await writeLongValues(a, 200);
     await expectSame(a, b);
@@ -274,3 +275,61 @@ test("a log server's clock that is ahead makes entries expire early, alike on al
     expect(await stores[1].put('k', 'again', { ifAbsent: true })).toBe('applied');
     await expectSame(...stores);
   }));
+
+test('a time that stands still is reported, and is reset alike on nodes that have compacted and have not', () =>
+  simulate(async (cluster) => {
+    const { time, log } = cluster;
+    const YEAR_MS = 365 * 86_400_000;
+    const [a, b, c] = await cluster.openAll(ABC);
+    await a.put('expired', 'v', { ttl: 3_600_000 });
+    await a.put('deleted', 'v');
+    await a.delete('deleted');
+    log.clockAheadMs = YEAR_MS;
+    await b.put('ahead', 'v');
+    await b.replica.runCompactionNow({ whole: true });
+    log.clockAheadMs = 0;
+    await time.sleep(3_000);
+    expect(a.stats().clockAheadMs / YEAR_MS).toBeCloseTo(1);
+    expect(cluster.warnings).toEqual(ABC.map(() => expect.stringContaining('reset-clock')));
+
+    log.isolate('c');
+    await expect(a.resetClock()).rejects.toMatchObject({ code: 'CLUSTER_CONFIG' });
+    log.rejoin('c');
+    await c.reach();
+    c.replica.snapshot();
+    expect((await a.resetClock()) / YEAR_MS).toBeCloseTo(1);
+    expect(await c.ended).toMatchObject({ code: 'CLUSTER_BEHIND' });
+    expect([await b.resetClock(), await a.has('expired')]).toEqual([0, false]);
+    // Only a tombstone that still counted would refuse these.
+    for (const key of ['expired', 'deleted'])
+      expect(await a.submit({ type: 'set', key, value: 'again', version: 1 })).toBe('applied');
+    await a.put('lock', 'v', { ttl: 1_000 });
+    await a.put('session', 'v', { expiresAt: time.systemTime() + 60_000 });
+    await time.sleep(2_000);
+    for (const { replica } of [a, b]) await replica.runCompactionNow({ whole: true });
+    cluster.host('b').crash('power');
+    const stores = [a, await cluster.open('b'), await cluster.open('c'), await cluster.open('d')];
+    for (const store of stores) expect(await store.hasMany(['lock', 'session'])).toEqual([false, true]);
+    await expectSame(...stores);
+  }));
+
+test.for([false, true])(
+  'an empty node serves nothing from a log that has lost all records; written to: %s',
+  (isWritten) =>
+    simulate(async (cluster) => {
+      const a = await cluster.open('a');
+      await a.putMany([['k', 'v']]);
+      const observer = await cluster.log.connect('htkv', 'observer');
+      const settings = (await observer.state())!;
+      // As log servers with new disks do it: the stream is back with its settings.
+      cluster.log.destroy();
+      await observer.create(settings, 1);
+      if (isWritten) await a.put('k', 'later').catch(() => {});
+      await a.ended;
+      const abort = new AbortController();
+      const onWait = (reason: string): void => abort.abort(new Error(reason));
+      await expect(cluster.open('b', { create: undefined, signal: abort.signal, onWait })).rejects.toThrow(
+        isWritten ? 'the log has lost records' : 'the log has no entries',
+      );
+    }),
+);

@@ -172,6 +172,36 @@ test('a backup has the values of its moment although all are overwritten, and be
     expect(await next[1].count()).toBe(keys.length);
   }));
 
+test('a restored cluster uses no position or version of the old one again, nor does a second restore', () =>
+  simulate(async (cluster) => {
+    const a = await cluster.open('a');
+    await a.put('k', 'in the backup');
+    const names = ['first', 'second'];
+    for (const name of names) {
+      using backup = await a.takeSnapshot();
+      await using restored = await openPlain(cluster, name);
+      await restored.installSnapshot(backup);
+    }
+    let before = await a.commit([{ type: 'set', key: 'k', value: 'after it' }]);
+    for (const name of names) {
+      await cluster.time.sleep(1_000);
+      await leaveCluster(DATA_DIR, {}, cluster.host(name).environment);
+      cluster.host(name).crash('power');
+      const next = await cluster.open(name, { name });
+      await next.reach(before.sequence);
+      const commit = await next.commit([{ type: 'set', key: 'k', value: name }]);
+      expect(commit.versions[0]).toBeGreaterThan(before.versions[0]!);
+      await expect(async () => next.watch({ since: before.sequence }).next()).rejects.toMatchObject({
+        code: 'ENGINE_SEQUENCE_COMPACTED',
+      });
+      expect((await next.watch({ since: commit.sequence - 1 }).next()).value).toMatchObject({
+        sequence: commit.sequence,
+      });
+      expect((await next.replica.verify()).findings).toEqual([]);
+      before = commit;
+    }
+  }));
+
 test('a local backup works while the log is down, and fails if a value is missing', () =>
   simulate(async (cluster) => {
     const stores = await cluster.openAll(['a', 'b'], { copies: 1 });

@@ -133,6 +133,34 @@ test('a local read that lags behind the owner gets the later value', () =>
     ]);
   }));
 
+test('a read of several keys shows one state, although their values are overwritten while they are fetched', () =>
+  simulate(async (cluster) => {
+    const stores = await cluster.openAll(['a', 'b'], { copies: 1 });
+    const keys = Array.from({ length: 100 }, (_, index) => `k${index}`);
+    cluster.log.faults = { delayMs: 5 };
+    for (let round = 0; round < 6; round += 1) {
+      await stores[0].putMany(keys.map((key) => [key, longValue('old')]));
+      await balanced(cluster, stores, keys, 1);
+      const read = stores[1].local.getMany(keys);
+      await cluster.time.sleep(5 * round);
+      await stores[0].putMany(keys.map((key) => [key, longValue('new')]));
+      expect(new Set((await read).map(text)).size).toBe(1);
+    }
+    await balanced(cluster, stores, keys, 1);
+    const totals: number[] = [];
+    await stores[1].getEntries(keys, { onBytes: (bytes) => totals.push(bytes) });
+    expect(totals[keys.length - 1]).toBe(300 * keys.length);
+  }));
+
+test('with more copies than nodes, a majority of the nodes lets the log be trimmed', () =>
+  simulate(async (cluster) => {
+    const [a] = await cluster.openAll(['a', 'b', 'c'], { copies: 9 });
+    cluster.host('c').crash('kill');
+    await expectValues(a, await writeLongValues(a, 250));
+    expect(await cluster.firstIndex()).toBeGreaterThan(1);
+    expect(cluster.warnings.at(-1)).toContain('set to 9 copies');
+  }, SMALL_LOG));
+
 test('an absent member is replaced after `replaceAfterMs`, and adds itself again when it returns', () =>
   simulate(async (cluster) => {
     const stores = await cluster.openAll(['a', 'b', 'c'], { copies: 2, replaceAfterMs: 60_000 });

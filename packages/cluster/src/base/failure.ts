@@ -34,6 +34,13 @@ export class LogWentBack extends CodedError {
   }
 }
 
+/** The replica cannot be repaired in place. The next start copies that of another node. */
+export class NeedsRefill extends CodedError {
+  constructor(code: 'CLUSTER_DIVERGED' | 'STORAGE_CORRUPT', found: string) {
+    super(code, `${found}; start the node again, and it refills from another`);
+  }
+}
+
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }

@@ -1,5 +1,5 @@
 /**
- * The records of the log, format 1: a barrier, or an entry with the commits of one node. `docs/format.md` has
+ * The records of the log, format 1: a barrier, a reset of the clock, or an entry with the commits of one node. `docs/format.md` has
  * the bytes. The format number also covers the rules that decide outcomes, so a node stops at a number that
  * it does not know.
  */
@@ -23,6 +23,13 @@ export interface LogEntry {
 }
 
 export const BARRIER: Uint8Array = Uint8Array.of(0);
+
+/** Sets the time back to that of this record. 0.3.0 stops at it, so it is sent only if all members know it. */
+export const CLOCK_RESET: Uint8Array = Uint8Array.of(3);
+
+export function isClockReset(data: Uint8Array): boolean {
+  return data.length === 1 && data[0] === CLOCK_RESET[0];
+}
 
 const FORMAT = 1;
 const CHECKSUM = 1;
@@ -58,11 +65,11 @@ export function encodeEntry({ node, epoch, serial, commits }: LogEntry): Uint8Ar
 }
 
 /**
- * Decodes an entry; undefined for a barrier. The batches are views of `data`. Throws
+ * Decodes an entry; undefined for a barrier or a reset. The batches are views of `data`. Throws
  * `CLUSTER_LOG_UNREADABLE`.
  */
 export function decodeEntry(data: Uint8Array): (LogEntry & { readonly checksum: number }) | undefined {
-  if (data.length === 1 && data[0] === BARRIER[0]) return undefined;
+  if ((data.length === 1 && data[0] === BARRIER[0]) || isClockReset(data)) return undefined;
   if (data[0] !== FORMAT) {
     throw clusterFailure(
       'CLUSTER_LOG_UNREADABLE',

@@ -146,7 +146,7 @@ export class Follower {
    * record at an applied index cannot have a later one.
    */
   #compare({ index, time }: LogRecord): void {
-    if (time > this.#replica.time) this.#tasks.stop(logWentBack(index, this.#replica.index));
+    if (this.#replica.isTooLate(index, time)) this.#tasks.stop(logWentBack(index, this.#replica.index));
   }
 
   #apply(record: LogRecord): void {

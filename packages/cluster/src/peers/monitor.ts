@@ -1,8 +1,8 @@
-/** What a node learns from its regular roll call: whether it has diverged, whether space is short, and who is absent. */
-import { clusterFailure } from '../base/failure.ts';
+/** What a node learns from its regular roll call: whether it has diverged, whether space is short, and which nodes and copies are missing. */
+import { clusterFailure, NeedsRefill } from '../base/failure.ts';
 import type { ClusterNode } from '../node/cluster-node.ts';
 import type { Members } from './members.ts';
-import { rollCall, type NodeReport } from './roll-call.ts';
+import { rollCall, type Digest, type NodeReport } from './roll-call.ts';
 import { shortageOf } from './space.ts';
 
 /** A node that has had no record for so long may be the one that is cut off, and counts no member as absent. */
@@ -13,12 +13,21 @@ const MISSED_MIN = 3;
 export class Monitor {
   /** Why sets are refused. */
   shortage: string | undefined;
+  /** The members that have missed the last two roll calls. */
+  absentMembers: readonly string[] = [];
+  /** The values that the other running members lack of their shards, summed. */
+  valuesMissingElsewhere = 0;
+  /** The nodes whose contents differed from this node's, when they were last compared. */
+  readonly differing: Set<string> = new Set();
+  #silent: readonly string[] = [];
   readonly #node: ClusterNode;
   readonly #members: Members;
   readonly #replaceAfterMs: number;
+  readonly #digest: () => Digest | undefined;
   #absent = new Map<string, { readonly since: number; readonly missed: number }>();
 
-  constructor(node: ClusterNode, members: Members, replaceAfterMs: number) {
+  constructor(node: ClusterNode, members: Members, replaceAfterMs: number, digest: () => Digest | undefined) {
+    this.#digest = digest;
     this.#node = node;
     this.#members = members;
     this.#replaceAfterMs = replaceAfterMs;
@@ -36,9 +45,48 @@ export class Monitor {
         clusterFailure('CLUSTER_DIVERGED', `from ${others.join(', ')} at record ${index}; ${advice}`),
       );
     }
+    this.#compareDigests(reports);
     tasks.throwIfStopped();
-    if (reports.length > 0) this.shortage = shortageOf(reports);
+    if (reports.length > 0) this.#note(reports);
     return reports;
+  }
+
+  #note(reports: readonly NodeReport[]): void {
+    const { name } = this.#node;
+    const others = this.#members.list.nodes.filter((node) => node !== name);
+    const silent = others.filter((member) => !reports.some(({ node }) => node === member));
+    this.absentMembers = silent.filter((node) => this.#silent.includes(node));
+    this.#silent = silent;
+    this.valuesMissingElsewhere = reports
+      .filter(({ node }) => others.includes(node))
+      .reduce((sum, { valuesMissing = 0 }) => sum + valuesMissing, 0);
+    this.shortage = shortageOf(reports);
+    for (const node of this.differing) if (!others.includes(node)) this.differing.delete(node);
+  }
+
+  /** Warns of each node with other contents, and stops this one if a majority of the members, and at least two, agree against it. */
+  #compareDigests(reports: readonly NodeReport[]): void {
+    const { tasks } = this.#node;
+    const own = this.#digest();
+    if (own === undefined) return;
+    for (const { node, digest } of reports) {
+      if (!this.#members.list.nodes.includes(node)) continue;
+      // A node without a digest has started since, and may have been refilled.
+      if (digest === undefined || digest.checksum === own.checksum) this.differing.delete(node);
+      else if (digest.index === own.index && !this.differing.has(node)) {
+        this.differing.add(node);
+        tasks.warn(`the contents of this replica differ from those of ${node} at record ${own.index}`);
+      }
+    }
+    const compared = reports.filter(({ digest }) => digest?.index === own.index);
+    for (const [checksum, camp] of Map.groupBy(compared, ({ digest }) => digest!.checksum)) {
+      if (checksum === own.checksum || camp.length <= Math.max(1, this.#members.list.nodes.length / 2))
+        continue;
+      const names = camp.map(({ node }) => node).join(', ');
+      tasks.stop(
+        new NeedsRefill('CLUSTER_DIVERGED', `the contents of this replica differ from those of ${names}`),
+      );
+    }
   }
 
   async run(): Promise<void> {

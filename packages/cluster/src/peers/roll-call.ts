@@ -3,6 +3,12 @@ import { decodeJson, encodeJson } from '../log/json-message.ts';
 import type { Log } from '../log/log.ts';
 import type { ClusterNode } from '../node/cluster-node.ts';
 
+/** A checksum of a replica's contents at a record of the log. */
+export interface Digest {
+  readonly index: number;
+  readonly checksum: number;
+}
+
 /** What other parts of a node add to its report. */
 export interface ReportDetails {
   /** The oldest index from which a node continues that is installing a snapshot of this one. */
@@ -11,6 +17,13 @@ export interface ReportDetails {
   readonly whole?: number | undefined;
   readonly valuesElsewhere: number;
   readonly shortage?: 'disk' | 'engine' | undefined;
+  /** Nodes of 0.3.0 report none of the following. */
+  readonly valuesMissing?: number | undefined;
+  /** The names in the member list that `whole` refers to. */
+  readonly members?: readonly string[] | undefined;
+  readonly isDamaged?: boolean | undefined;
+  readonly knowsClockReset?: true | undefined;
+  readonly digest?: Digest | undefined;
 }
 
 export interface NodeReport extends ReportDetails {

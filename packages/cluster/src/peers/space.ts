@@ -22,8 +22,12 @@ export function isEngineNearLimits(
   return segments.length > segmentsMax * FULL_SHARE || indexedKeys > KEYS_MAX * FULL_SHARE;
 }
 
-export function isDeviceNearlyFull(space: { totalBytes: number; freeBytes: number } | undefined): boolean {
-  return space !== undefined && space.freeBytes < Math.min(FREE_BYTES, space.totalBytes * FREE_SHARE);
+type DeviceSpace = { readonly totalBytes: number; readonly freeBytes: number } | undefined;
+
+/** The free bytes above the limit at which sets are refused; negative below it. Background jobs use no others. */
+export function spareBytesOf(space: DeviceSpace): number {
+  if (space === undefined) return Infinity;
+  return space.freeBytes - Math.min(FREE_BYTES, space.totalBytes * FREE_SHARE);
 }
 
 /**

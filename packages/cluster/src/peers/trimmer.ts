@@ -1,12 +1,14 @@
 /**
  * Trims the log. The replicas are its only snapshots, so a record is removed only after a majority of
- * `copies` nodes has just confirmed to have it on disk. Every node does this; none coordinates.
+ * `copies` nodes, or of the members if they are fewer, has just confirmed to have it on disk. Every node does this; none coordinates.
  */
 import type { LogState } from '../log/log.ts';
 import type { ClusterNode } from '../node/cluster-node.ts';
 import type { Members } from './members.ts';
 import { rollCall, type NodeReport } from './roll-call.ts';
 
+/** Fewer members count as so many, so that a lone node is never the only one with a record. */
+const COUNTED_MIN = 3;
 const TRIM_FROM = 1 / 2;
 /**
  * From this share of the log's size on, a slow node or a transfer no longer holds trimming back; such a node
@@ -26,17 +28,32 @@ export class Trimmer {
     this.#members = members;
   }
 
+  /** Warns if more copies were asked for than the usual three, and there are too few members for them. */
+  checkCopies(): void {
+    const { copies, tasks } = this.#node;
+    const { length } = this.#members.list.nodes;
+    if (copies > Math.max(COUNTED_MIN, length))
+      tasks.warn(
+        `the cluster is set to ${copies} copies, and keeps only one for each of its ${length} members`,
+      );
+  }
+
   async run(): Promise<void> {
-    const { log, replica, copies } = this.#node;
+    const { log, replica } = this.#node;
     await this.#refresh();
     while (this.state.bytes > this.state.bytesMax * TRIM_FROM) {
       const { nodes } = this.#members.list;
+      const copies = Math.min(this.#node.copies, Math.max(COUNTED_MIN, nodes.length));
       // A full log keeps a new node from becoming a member, so its report has to be waited for.
       const reports = await rollCall(log, replica.mark.index, nodes.length >= copies ? nodes : undefined);
       // Trimming addresses the log by its name, so its id is checked at the last moment.
       await this.#refresh();
       const index = trimIndex(this.state, reports, copies);
-      if (index < this.state.first) return;
+      if (index < this.state.first) {
+        if (this.state.bytes <= this.state.bytesMax * URGENT_FROM) return;
+        const needed = Math.floor(copies / 2) + 1;
+        throw new Error(`it is nearly full, and fewer than ${needed} running nodes have its records`);
+      }
       await log.trim(index);
       await this.#refresh();
     }

@@ -11,6 +11,9 @@ const STAGING = '.filling';
 const REMOVING_OLD = 'REPLACING-1';
 const MOVING_NEW = 'REPLACING-2';
 export const LOG_WENT_BACK = '.log-went-back';
+export const REFILL = '.refill';
+/** Followed by the id of the log, which a damaged store may be unable to tell. */
+const LOG_ID = '.replica-of-';
 /** What belongs to the directory rather than to the store in it. */
 const KEPT = /^(\.|LOCK($|\.)|lost\+found$|REPLACING-[12]$)/;
 
@@ -43,21 +46,48 @@ export class ReplicaDirectory {
   }
 
   set logWentBack(wentBack: boolean) {
-    const { fileSystem } = this.#environment;
-    if (wentBack === this.logWentBack) return;
-    if (wentBack) this.#createEmpty(LOG_WENT_BACK);
-    else fileSystem.remove(fileSystem.join(this.#path, LOG_WENT_BACK));
+    this.#setFlag(LOG_WENT_BACK, wentBack);
+  }
+
+  /** Whether the store is damaged or differs from the others, and must not be used again. */
+  get needsRefill(): boolean {
+    return this.#list(this.#path).includes(REFILL);
+  }
+
+  set needsRefill(needs: boolean) {
+    this.#setFlag(REFILL, needs);
+  }
+
+  /** The log that the store was last seen to be a replica of. */
+  get logId(): string | undefined {
+    return this.#list(this.#path)
+      .find((name) => name.startsWith(LOG_ID))
+      ?.slice(LOG_ID.length);
+  }
+
+  set logId(id: string | undefined) {
+    const before = this.logId;
+    if (before !== undefined) this.#setFlag(LOG_ID + before, before === id);
+    if (id !== undefined) this.#setFlag(LOG_ID + id, true);
+  }
+
+  get hasStore(): boolean {
+    return this.#storeFiles(this.#path).length > 0;
+  }
+
+  /** Keeps other processes out while no engine has the store open for writing. Throws `STORAGE_LOCKED`. */
+  lock(): { release(): void } {
+    return this.#environment.fileSystem.lock(this.#path);
   }
 
   /**
-   * Replaces the old store by the staged one. Requires that both are closed, and the new one is complete and
-   * durable. Throws `STORAGE_LOCKED`, and errors of the file system.
+   * Replaces the old store by the staged one, or by none if none is staged. Requires the {@link lock}, that both are closed,
+   * and that the new one is complete and durable. Throws errors of the file system.
    */
   replace(): void {
-    this.#locked(() => {
-      this.#createEmpty(REMOVING_OLD);
-      this.#complete();
-    });
+    this.#environment.fileSystem.makeDirectory(this.staging);
+    this.#createEmpty(REMOVING_OLD);
+    this.#complete();
   }
 
   /** Completes a replacement that a crash has interrupted. */
@@ -72,6 +102,7 @@ export class ReplicaDirectory {
     const has = (name: string): boolean => this.#list(this.#path).includes(name);
     if (has(REMOVING_OLD)) {
       for (const name of this.#storeFiles(this.#path)) fileSystem.remove(pathOf(name));
+      this.needsRefill = false;
       if (!has(MOVING_NEW)) this.#createEmpty(MOVING_NEW);
       this.#endStep(REMOVING_OLD);
     }
@@ -80,6 +111,13 @@ export class ReplicaDirectory {
       moveFile(fileSystem.join(this.staging, name), pathOf(name));
     this.#endStep(MOVING_NEW);
     this.discardStaging();
+  }
+
+  #setFlag(name: string, isSet: boolean): void {
+    const { fileSystem } = this.#environment;
+    if (isSet === this.#list(this.#path).includes(name)) return;
+    if (isSet) this.#createEmpty(name);
+    else fileSystem.remove(fileSystem.join(this.#path, name));
   }
 
   #createEmpty(name: string): void {
@@ -97,7 +135,7 @@ export class ReplicaDirectory {
   }
 
   #locked(step: () => void): void {
-    const lock = this.#environment.fileSystem.lock(this.#path);
+    const lock = this.lock();
     try {
       step();
     } finally {

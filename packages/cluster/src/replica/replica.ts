@@ -12,13 +12,25 @@ import {
   type StoreConfig,
   type SyncStore,
 } from '@htkv/engine';
-import { assert, decodeCommand, type BatchCommand, type Move } from '@htkv/state';
+import { rewindTime } from '@htkv/engine/internal';
+import type { PartOfStore } from '@htkv/engine/store';
+import { assert, decodeCommand, encodeCommand, equalBytes, type BatchCommand, type Move } from '@htkv/state';
 
-import { clusterFailure } from '../base/failure.ts';
-import { decodeEntry, type LogEntry } from '../log/entry.ts';
+import { clusterFailure, LogWentBack } from '../base/failure.ts';
+import { decodeEntry, isClockReset, type LogEntry } from '../log/entry.ts';
 import type { LogRecord } from '../log/log.ts';
 import { RecentChains } from './recent-chains.ts';
-import { CLUSTER, decodeRecord, MARK, resultKey, setRecord, writerKey, type Mark } from './system-records.ts';
+import {
+  CLUSTER,
+  decodeMark,
+  decodeRecord,
+  MARK,
+  resultKey,
+  setMark,
+  setRecord,
+  writerKey,
+  type Mark,
+} from './system-records.ts';
 
 export interface AppliedEntry {
   readonly entry: LogEntry;
@@ -29,6 +41,9 @@ export interface AppliedEntry {
   readonly commits: readonly Commit<number>[] | undefined;
 }
 
+/** The users' keys of a replica, or all of its system keys. */
+export type KeySpace = Pick<SingleNodeEngine, 'getHeld' | 'keys' | 'snapshot'>;
+
 export interface ValueMove {
   readonly key: Uint8Array;
   readonly version: number;
@@ -38,6 +53,9 @@ export interface ValueMove {
 
 /** How long a deletion or an expired entry is remembered. */
 export const GRACE_MS = 300_000;
+
+/** The commit of each process's first entry. */
+export const EMPTY_BATCH: Uint8Array = encodeCommand({ type: 'batch', commands: [] });
 
 /** These engine options decide outcomes, so they are part of the log's format. */
 const FIXED = { follower: true, tombstoneGraceBy: 'commands', tombstoneGraceMs: GRACE_MS } as const;
@@ -52,6 +70,10 @@ export class Replica {
   /** The last record that was applied, and the log's time then. Barriers take both past the mark. */
   index = 0;
   time = 0;
+  /** By how much {@link time} is ahead of the last record's own. It stands still for so long. */
+  aheadMs = 0;
+  /** Called when an entry or a barrier has moved the mark. */
+  onMark: ((before: Mark, mark: Mark) => void) | undefined;
   /** Called with each batch of an entry, after it is applied. */
   readonly onBatch: Set<(batch: BatchCommand) => void> = new Set();
   #mark: Mark | undefined;
@@ -91,11 +113,27 @@ export class Replica {
     return this.records.getEntry(MARK)?.version !== this.#markVersion;
   }
 
+  keySpace(system: true | undefined): KeySpace {
+    return system === true
+      ? ((this.records as unknown as PartOfStore).whole.store as unknown as KeySpace)
+      : this.engine;
+  }
+
+  /** Whether the log has had an entry. */
+  get hasEntries(): boolean {
+    return this.records.count({ prefix: writerKey(''), limit: 1 }) > 0;
+  }
+
+  /** Whether a record that this replica has applied, or skipped by a snapshot, cannot have had this time. */
+  isTooLate(index: number, time: number): boolean {
+    return time > this.time && index >= (this.mark.resetIndex ?? 0);
+  }
+
   /** Reads the mark again, after a snapshot was installed. */
   load(): void {
     const entry = this.records.getEntry(MARK);
     if (entry === undefined) return;
-    this.#adopt(decodeRecord(entry.value) as Mark, entry.version);
+    this.#adopt(decodeMark(entry.value), entry.version);
   }
 
   /** Makes the store's contents the state of the log `id` at `index`. */
@@ -105,7 +143,7 @@ export class Replica {
     const time = snapshot.timestamp;
     snapshot[Symbol.dispose]();
     const mark: Mark = { id, index, time, position: engine.latestSequence() + 2, chain: 0 };
-    const commands = [{ type: 'set', ...FOLLOWER_ONLY, value: '' } as const, setRecord(MARK, mark)];
+    const commands = [{ type: 'set', ...FOLLOWER_ONLY, value: '' } as const, setMark(mark)];
     engine.applyCommitsSync([{ type: 'batch', commands }], { now: time });
     await engine.flush();
     this.load();
@@ -123,9 +161,13 @@ export class Replica {
   apply({ index, time, data }: LogRecord): AppliedEntry | undefined {
     assert(index === this.index + 1, 'records are applied in order');
     const entry = decodeEntry(data);
-    this.time = Math.max(this.time, time);
-    const commits = entry !== undefined && this.#isNew(entry) ? this.#write(index, entry) : undefined;
-    if (commits === undefined && index % MARK_EVERY === 0) this.#write(index, undefined);
+    const isReset = isClockReset(data) && time < this.time;
+    if (isReset) this.#rewind();
+    this.time = isReset ? time : Math.max(this.time, time);
+    this.aheadMs = this.time - time;
+    const commits = entry !== undefined && this.#isNew(index, entry) ? this.#write(index, entry) : undefined;
+    if (isReset || (commits === undefined && index % MARK_EVERY === 0))
+      this.#write(index, undefined, isReset);
     this.index = index;
     return entry && { entry, commits };
   }
@@ -138,14 +180,30 @@ export class Replica {
     );
   }
 
-  #isNew({ node, epoch, serial }: LogEntry): boolean {
+  #rewind(): void {
+    if (this.engine.stats().openSnapshots > 0)
+      throw clusterFailure(
+        'CLUSTER_BEHIND',
+        'it cannot reset its clock while a snapshot is open; start it again',
+      );
+    rewindTime(this.engine, this.time, GRACE_MS);
+  }
+
+  #isNew(index: number, { node, epoch, serial, commits }: LogEntry): boolean {
     const bytes = this.records.get(writerKey(node));
+    // A node writes nothing before the log has its first entry, which is empty.
+    if (bytes === undefined && commits.some(({ batch }) => !equalBytes(batch, EMPTY_BATCH)))
+      throw new LogWentBack(`its record ${index} is a write of ${node}, whose start is not in it`);
     if (bytes === undefined) return true;
     const [lastEpoch, lastSerial] = decodeRecord(bytes) as [number, number];
     return epoch > lastEpoch || (epoch === lastEpoch && serial > lastSerial);
   }
 
-  #write(index: number, entry: (LogEntry & { checksum: number }) | undefined): Commit<number>[] {
+  #write(
+    index: number,
+    entry: (LogEntry & { checksum: number }) | undefined,
+    isReset = false,
+  ): Commit<number>[] {
     const { engine, time } = this;
     const before = this.mark;
     const submitted = entry?.commits ?? [];
@@ -157,6 +215,8 @@ export class Replica {
     let mark = before;
     const commits = engine.applyCommitsSync(batches, {
       now: time,
+      // Deletes come with system keys, such as the mark, and have to work on a full device.
+      freesRoom: !batches.some(setsUserKey),
       extraWrites: (results) => {
         // Nothing may be written after writes that were rolled back.
         if (this.isRolledBack) throw writesLost();
@@ -167,12 +227,20 @@ export class Replica {
         const position = (results.at(-1)?.sequence ?? before.position) + writes.length + 1;
         const outcomes = results.map((result) => result.outcomes.join()).join();
         const chain = crc32(`${index} ${time} ${entry?.checksum ?? 0} ${position} ${outcomes}`, before.chain);
-        mark = { id: before.id, index, time, position, chain };
-        return [...writes, setRecord(MARK, mark)];
+        mark = {
+          id: before.id,
+          index,
+          time,
+          position,
+          chain,
+          resetIndex: isReset ? index : before.resetIndex,
+        };
+        return [...writes, setMark(mark)];
       },
     });
     if (engine.latestSequence() !== mark.position) throw writesLost();
     this.#adopt(mark, engine.latestVersion());
+    this.onMark?.(before, mark);
     for (const listener of this.onBatch) batches.forEach(listener);
     let next = 0;
     return known.map((result) => result ?? commits[next++]!);
@@ -185,6 +253,10 @@ export class Replica {
     this.time = mark.time;
     this.chains.add(mark.index, mark.chain);
   }
+}
+
+function setsUserKey({ commands }: BatchCommand): boolean {
+  return commands.some(({ type, system }) => type === 'set' && system !== true);
 }
 
 export function writesLost(): Error {

@@ -1,6 +1,6 @@
 /** The system keys in which a replica keeps its part of the cluster's state. `docs/format.md` lists them. */
 import type { SingleInput } from '@htkv/engine';
-import { firstForm } from '@htkv/state';
+import { firstForm, joinBytes, startsWith } from '@htkv/state';
 
 import { decodeJson, encodeJson } from '../log/json-message.ts';
 
@@ -12,13 +12,17 @@ export interface Mark {
   /** The id of the log. */
   readonly id: string;
   readonly index: number;
-  /** The highest time of any record up to `index`. */
+  /** The highest time of any record up to `index`, since the last reset of the clock. */
   readonly time: number;
   /** The engine's sequence, the mark itself included. */
   readonly position: number;
   /** A checksum of all entries and their outcomes so far. */
   readonly chain: number;
+  /** The index of the last reset of the clock. */
+  readonly resetIndex?: number | undefined;
 }
+
+const SECOND_FORM = Uint8Array.of(0xff, 0x48, 0x54, 0x4b, 0x56, 2);
 
 export const MARK = 'mark';
 export const MEMBERS = 'members';
@@ -34,6 +38,16 @@ export function resultKey(requestId: string): string {
 
 export function setRecord(key: string, value: unknown, expiresAt?: number): SingleInput {
   return { type: 'set', system: CLUSTER, key, value: encodeJson(value), expiresAt };
+}
+
+/** 0.3.0 would take the later times of the records before a reset for a log that went back, so it has to refuse such a mark. */
+export function setMark(mark: Mark): SingleInput {
+  const value = mark.resetIndex === undefined ? encodeJson(mark) : joinBytes(SECOND_FORM, encodeJson(mark));
+  return { type: 'set', system: CLUSTER, key: MARK, value };
+}
+
+export function decodeMark(value: Uint8Array): Mark {
+  return decodeRecord(startsWith(value, SECOND_FORM) ? value.subarray(SECOND_FORM.length) : value) as Mark;
 }
 
 /** Throws `STATE_RECORD_UNSUPPORTED` for what a later version has written. */

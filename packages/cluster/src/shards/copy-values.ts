@@ -1,5 +1,6 @@
 /** Gives a replica the values that it has dropped and that other stores on this machine hold. */
-import type { SingleNodeEngine } from '@htkv/engine';
+import type { Entry, SingleNodeEngine } from '@htkv/engine';
+import { isDamage } from '@htkv/engine/internal';
 
 import type { Replica } from '../replica/replica.ts';
 import { droppedKeys } from './header-pages.ts';
@@ -16,7 +17,7 @@ export async function copyValues(
     for (const key of keys) {
       const dropped = target.engine.getHeld(key)!;
       const value = sources.reduce<Uint8Array | undefined>(
-        (found, source) => found ?? valueFor(dropped, source.getHeld(key)),
+        (found, source) => found ?? valueFor(dropped, undamaged(source, key)),
         undefined,
       );
       if (value === undefined) {
@@ -29,4 +30,13 @@ export async function copyValues(
     }
   }
   return { copied, missing };
+}
+
+function undamaged(source: SingleNodeEngine, key: Uint8Array): Entry | undefined {
+  try {
+    return source.getHeld(key);
+  } catch (error) {
+    if (isDamage(error)) return undefined;
+    throw error;
+  }
 }

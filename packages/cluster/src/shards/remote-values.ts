@@ -2,12 +2,14 @@
 import type { Entry, RangeOptions } from '@htkv/engine';
 
 import { clusterFailure } from '../base/failure.ts';
+import { inParallel } from '../base/in-parallel.ts';
 import type { ClusterNode } from '../node/cluster-node.ts';
 import { rollCall } from '../peers/roll-call.ts';
+import type { Dropper } from './dropper.ts';
 import type { OffloadedValues } from './offloaded-values.ts';
 import type { ShardMap } from './shard-map.ts';
 import { askForValue, type ValueResponse } from './value-requests.ts';
-import { isStub, isUnchanged } from './value-stub.ts';
+import { isStub, isUnchanged, valueBytesOf } from './value-stub.ts';
 
 /** Limits the bytes on their way to this node. */
 export const FETCHES_AT_ONCE = 16;
@@ -18,11 +20,13 @@ export class RemoteValues {
   readonly #node: ClusterNode;
   readonly #shards: ShardMap;
   readonly #offloaded: OffloadedValues;
+  readonly #dropper: Dropper;
   readonly #suspectUntil = new Map<string, number>();
   readonly #waiting: (() => void)[] = [];
   #fetches = 0;
 
-  constructor(node: ClusterNode, shards: ShardMap, offloaded: OffloadedValues) {
+  constructor(node: ClusterNode, shards: ShardMap, offloaded: OffloadedValues, dropper: Dropper) {
+    this.#dropper = dropper;
     this.#node = node;
     this.#offloaded = offloaded;
     this.#shards = shards;
@@ -37,6 +41,54 @@ export class RemoteValues {
     if (stored?.outside === true) return this.#fetchEntry(key, stored, true);
     if (stored !== undefined) this.#offloaded.reader?.onRead(key, stored);
     return stored;
+  }
+
+  /**
+   * The entries of one moment. The owners keep no older values, so if one is overwritten before it is fetched, all keys are
+   * read again. This node then has the new values itself, and keeps them until the read ends.
+   */
+  async getEntries(
+    keys: readonly Uint8Array[],
+    onBytes?: (bytes: number) => void,
+  ): Promise<(Entry | undefined)[]> {
+    const { engine } = this.#node.replica;
+    const fetched = new Map<number, { readonly stored: Entry; readonly value: Uint8Array }>();
+    let endHold: (() => void) | undefined;
+    try {
+      for (;;) {
+        const lacking: number[] = [];
+        let bytes = 0;
+        const entries = keys.map((key, at) => {
+          const stored = engine.getHeld(key);
+          const known = fetched.get(at);
+          if (known !== undefined && !isUnchanged(known.stored, stored)) fetched.delete(at);
+          if (stored === undefined) return undefined;
+          if (stored.outside !== true) this.#offloaded.reader?.onRead(key, stored);
+          else if (!fetched.has(at)) lacking.push(at);
+          bytes += fetched.get(at)?.value.length ?? knownBytesOf(stored);
+          onBytes?.(bytes);
+          return stored;
+        });
+        let isOutdated = false;
+        await inParallel(lacking, FETCHES_AT_ONCE, async (at) => {
+          if (isOutdated) return;
+          const stored = entries[at]!;
+          const value = await this.#valueOf(keys[at]!, stored, true);
+          isOutdated ||= value === undefined;
+          if (value === undefined) return;
+          fetched.set(at, { stored, value });
+          bytes += value.length - knownBytesOf(stored);
+          onBytes?.(bytes);
+        });
+        if (!isOutdated)
+          return entries.map((entry, at) =>
+            fetched.has(at) ? withValue(entry!, fetched.get(at)!.value) : entry,
+          );
+        endHold ??= this.#dropper.hold();
+      }
+    } finally {
+      endHold?.();
+    }
   }
 
   /** The entries of a range. Values are fetched ahead of the reader. */
@@ -68,9 +120,14 @@ export class RemoteValues {
 
   /**
    * The value of which `dropped` is the stub; undefined if no node has it, or once `isNeeded` says that this replica has
-   * applied a later write.
+   * applied a later write. A caller that knows which nodes are `running` saves a roll call.
    */
-  async fetch(key: Uint8Array, dropped: Entry, isNeeded: () => boolean): Promise<Uint8Array | undefined> {
+  async fetch(
+    key: Uint8Array,
+    dropped: Entry,
+    isNeeded: () => boolean,
+    running?: readonly string[],
+  ): Promise<Uint8Array | undefined> {
     const { log, tasks, follower, timeoutMs } = this.#node;
     const deadline = tasks.now() + timeoutMs;
     if (this.#fetches < FETCHES_AT_ONCE) this.#fetches += 1;
@@ -80,7 +137,11 @@ export class RemoteValues {
       // While shards move, the value may be with a node that is no longer a member. A roll call takes a
       // second, so it comes last.
       const known = [...placement.ranking(key), ...list.retired.toReversed()];
-      for (const listNodes of [() => known, async () => (await rollCall(log, 0)).map(({ node }) => node)]) {
+      const rounds: (() => string[] | Promise<string[]>)[] =
+        running === undefined
+          ? [() => known, async () => (await rollCall(log, 0)).map(({ node }) => node)]
+          : [() => [...new Set([...known, ...running])].filter((node) => running.includes(node))];
+      for (const listNodes of rounds) {
         if (tasks.now() >= deadline) break;
         for (const node of this.#inOrderOfAsking(await listNodes())) {
           const response = await this.#ask(node, key, dropped);
@@ -100,20 +161,25 @@ export class RemoteValues {
     }
   }
 
-  /** Only a read of a single key counts as a use of an offloaded value. */
-  async #fetchEntry(key: Uint8Array, stored: Entry, isSingle: boolean): Promise<Entry | undefined> {
-    const { outside, ...entry } = stored;
-    const isCurrent = (): boolean => isUnchanged(stored, this.#node.replica.engine.getHeld(key));
-    const isDropped = isStub(outside, stored.value.length);
-    const value = await (isDropped
-      ? this.fetch(key, stored, isCurrent)
-      : this.#offloaded.readCurrent(key, stored));
-    if (value === undefined) {
-      if (isDropped && isCurrent()) throw clusterFailure('CLUSTER_VALUE_UNAVAILABLE');
-      return this.getEntry(key);
+  async #fetchEntry(key: Uint8Array, stored: Entry, isByKey: boolean): Promise<Entry | undefined> {
+    const value = await this.#valueOf(key, stored, isByKey);
+    return value === undefined ? this.getEntry(key) : withValue(stored, value);
+  }
+
+  /**
+   * The value of a stub or pointer; undefined if the key has changed since. A read of a range does not count as a use of an
+   * offloaded value.
+   */
+  async #valueOf(key: Uint8Array, stored: Entry, isByKey: boolean): Promise<Uint8Array | undefined> {
+    if (!isStub(stored.outside, stored.value.length)) {
+      const value = await this.#offloaded.readCurrent(key, stored);
+      if (isByKey && value !== undefined) this.#offloaded.reader?.onRead(key, stored, value);
+      return value;
     }
-    if (isSingle && !isDropped) this.#offloaded.reader?.onRead(key, stored, value);
-    return { ...entry, value };
+    const isCurrent = (): boolean => isUnchanged(stored, this.#node.replica.engine.getHeld(key));
+    const value = await this.fetch(key, stored, isCurrent);
+    if (value === undefined && isCurrent()) throw clusterFailure('CLUSTER_VALUE_UNAVAILABLE');
+    return value;
   }
 
   /** Asks one node for the value; undefined if it does not respond. */
@@ -136,4 +202,14 @@ export class RemoteValues {
     const rank = (node: string): number => Number(this.#suspectUntil.has(node));
     return nodes.filter((node) => node !== this.#node.name).sort((left, right) => rank(left) - rank(right));
   }
+}
+
+function withValue(stored: Entry, value: Uint8Array): Entry {
+  const { outside: _, ...entry } = stored;
+  return { ...entry, value };
+}
+
+/** The length of the value, or of the pointer of a tier, which only the tier can read. */
+function knownBytesOf({ outside, value }: Entry): number {
+  return isStub(outside, value.length) ? valueBytesOf(value) : value.length;
 }

@@ -1,5 +1,9 @@
-/** The request for one value between two nodes: version and key. The response is the value, or how far the other node is. */
+/**
+ * The request for one value between two nodes: version and key. The response is the value, or how far the other node is.
+ * Rebalancing sends lists of these requests.
+ */
 import type { Entry, KvSnapshot } from '@htkv/engine';
+import { isDamage } from '@htkv/engine/internal';
 import { errorCode, joinBytes, valueOutside } from '@htkv/state';
 
 import { timeoutFor, type Log } from '../log/log.ts';
@@ -22,11 +26,37 @@ export function serveValues(node: ClusterNode, pinned: () => Iterable<KvSnapshot
     }
     return undefined;
   };
+  const findUndamaged = (request: Uint8Array): Uint8Array | undefined => {
+    try {
+      return find(request.subarray(NUMBER_BYTES), decodeNumber(request));
+    } catch (error) {
+      if (isDamage(error)) return undefined;
+      throw error;
+    }
+  };
   log.serve(`value.${name}`, async (request) => {
     tasks.throwIfStopped();
     // The two kinds of response differ in length: no sharded value is as short as a number.
-    return find(request.subarray(NUMBER_BYTES), decodeNumber(request)) ?? encodeNumber(replica.index);
+    return findUndamaged(request) ?? encodeNumber(replica.index);
   });
+  log.serve(`values.${name}`, async (requests) => {
+    tasks.throwIfStopped();
+    return encodeList(decodeList(requests).map((request) => findUndamaged(request) ?? new Uint8Array()));
+  });
+}
+
+/** Asks one node for several values; undefined for each that it lacks. Rejects if it does not respond, as 0.3.0 does not. */
+export async function askForValues(
+  log: Log,
+  node: string,
+  stubs: readonly (readonly [key: Uint8Array, dropped: Entry])[],
+): Promise<(Uint8Array | undefined)[]> {
+  const request = encodeList(stubs.map(([key, { version }]) => joinBytes(encodeNumber(version), key)));
+  const bytes = stubs.reduce((sum, [, { value }]) => sum + valueBytesOf(value), request.length);
+  const values = decodeList(await log.ask(`values.${node}`, request, timeoutFor(bytes)));
+  return stubs.map(([, dropped], at) =>
+    valueFor(dropped, { ...dropped, outside: undefined, value: values[at]! }),
+  );
 }
 
 /** Asks one node for the value of which `dropped` is the stub. Rejects if it does not respond. */
@@ -50,6 +80,20 @@ function entryIn(snapshot: KvSnapshot, key: Uint8Array): Entry | undefined {
     if (errorCode(error) === valueOutside().code) return undefined;
     throw error;
   }
+}
+
+function encodeList(items: readonly Uint8Array[]): Uint8Array {
+  return Buffer.concat(items.flatMap((item) => [encodeNumber(item.length), item]));
+}
+
+/** The items are views of `bytes`. */
+function decodeList(bytes: Uint8Array): Uint8Array[] {
+  const items: Uint8Array[] = [];
+  for (let offset = 0; offset < bytes.length; offset += NUMBER_BYTES + items.at(-1)!.length) {
+    const rest = bytes.subarray(offset);
+    items.push(rest.subarray(NUMBER_BYTES, NUMBER_BYTES + decodeNumber(rest)));
+  }
+  return items;
 }
 
 function encodeNumber(number: number): Uint8Array {

@@ -1,33 +1,144 @@
 /**
- * Installs a snapshot of a running node, when the log no longer reaches back to its replica. The new replica
- * is built beside the old one, which may hold the only copy of some values.
+ * Installs a snapshot of a running node, when the replica is damaged or the log no longer reaches back to it. The new replica
+ * is built beside the old one, which may hold the only copy of some values. If both do not fit, the old one is removed first,
+ * provided that running nodes hold every value.
  */
-import type { Log } from '../log/log.ts';
-import { rollCall } from '../peers/roll-call.ts';
+import { SingleNodeEngine } from '@htkv/engine';
+import { isDamage } from '@htkv/engine/internal';
+import { errorCode } from '@htkv/state';
+
+import type { Log, LogState } from '../log/log.ts';
+import { rollCall, type NodeReport } from '../peers/roll-call.ts';
 import type { Replica } from '../replica/replica.ts';
 import { copyValues } from '../shards/copy-values.ts';
 import { receiveSnapshot } from '../shards/transfers.ts';
 import { randomId, type Startup } from './startup.ts';
 
+/** After a second copy did not fit, it is tried again once the device has so much more space. */
+const GAIN_BYTES = 1024 * 1024;
+const ADVICE = 'or empty this directory if the others have its values';
+
+class NoSpaceForCopy extends Error {}
+
 /**
- * Leaves the new replica closed, in `directory.staging`. Waits until a node has the state before the log's
- * first record.
+ * Leaves the new replica closed, in `directory.staging`. Waits until a node has the state before the log's first record. The
+ * old replica is closed, and the caller has the directory's lock.
  */
-export function fill(startup: Startup, log: Log, old: Replica): Promise<void> {
-  const { options, environment, tasks } = startup;
-  return startup.retry(async () => {
-    const first = (await tasks.unlessStopped(log.state()))?.first ?? Infinity;
-    const sources = (await tasks.unlessStopped(rollCall(log, 0))).filter(({ index }) => index + 1 >= first);
-    if (sources.length === 0)
-      throw new Error('no running node has the state before the first record of the log');
-    const source = sources[environment.randomBytes(1)[0]! % sources.length]!.node;
-    startup.report(`filling this node from ${source}`);
-    await startup.buildReplica(async (replica) => {
-      const attempt = { id: randomId(environment), target: options.node };
-      await replica.engine.installSnapshot(receiveSnapshot(log, tasks, source, attempt));
-      replica.load();
-      const pause = (): Promise<void> => tasks.unlessStopped(tasks.nextTurn());
-      if (old.hasMark) await copyValues(replica, [old.engine], pause);
-    });
+export async function fill(startup: Startup, log: Log, { copies }: LogState, hasOld: boolean): Promise<void> {
+  const { environment, directory } = startup;
+  let old = hasOld ? openOld(startup) : undefined;
+  /** The spare bytes with which a second copy has failed. */
+  let tooFewBytes = -Infinity;
+  const attempt = async (): Promise<void> => {
+    const sources = await findSources(startup, log);
+    if (sources.length === 0) {
+      const reason = 'no running node has the state before the first record of the log';
+      throw new Error(hasOld && directory.needsRefill ? `this replica is damaged, and ${reason}` : reason);
+    }
+    const spareBytes = startup.spareBytes();
+    const mayFit = old !== undefined && spareBytes > tooFewBytes + GAIN_BYTES;
+    if (hasOld && !(mayFit && spareBytes >= bytesOf(old!)) && haveAllValues(sources, copies)) {
+      startup.report('removing the old replica, whose values the other nodes hold');
+      await old?.close();
+      [old, hasOld] = [undefined, false];
+      directory.replace();
+    } else if (hasOld && !mayFit) {
+      const [problem, remedy] =
+        old === undefined ? ['cannot be read', ''] : ['leaves no space for a second copy', 'free space, '];
+      throw new Error(
+        `the old replica ${problem}, and may hold the only copy of values; start all other nodes, ${remedy}${ADVICE}`,
+      );
+    }
+    const { node } = sources[environment.randomBytes(1)[0]! % sources.length]!;
+    startup.report(`filling this node from ${node}`);
+    try {
+      await startup.buildReplica((replica) => install(startup, log, node, replica, old));
+    } catch (error) {
+      if (!hasOld || !(error instanceof NoSpaceForCopy || errorCode(error) === 'STORAGE_NO_SPACE'))
+        throw error;
+      tooFewBytes = spareBytes;
+      throw new NoSpaceForCopy('the device has no space for a second copy of the replica');
+    }
+  };
+  try {
+    await startup.retry(attempt);
+  } finally {
+    await old?.close();
+  }
+}
+
+/** Whether a replica that has to be rebuilt is better filled: a second copy would not fit, and the others hold every value. */
+export async function isDispensable(
+  startup: Startup,
+  log: Log,
+  { copies }: LogState,
+  { engine }: Replica,
+): Promise<boolean> {
+  return startup.spareBytes() < bytesOf(engine) && haveAllValues(await findSources(startup, log), copies);
+}
+
+/** Whether the nodes of `reports` together hold every value. */
+function haveAllValues(reports: readonly NodeReport[], copies: number): boolean {
+  return reports.some(({ whole, members, valuesElsewhere, isDamaged }) => {
+    if (whole === undefined || isDamaged === true) return false;
+    if (members === undefined) return valuesElsewhere === 0;
+    const lacking = members.filter(
+      (member) => !reports.some((report) => report.node === member && report.whole === whole),
+    );
+    return lacking.length < Math.min(copies, members.length);
   });
+}
+
+/** The running nodes from whose state the log continues. Those that know of damage only if there are no others. */
+async function findSources({ tasks }: Startup, log: Log): Promise<NodeReport[]> {
+  const first = (await tasks.unlessStopped(log.state().catch(() => undefined)))?.first ?? Infinity;
+  const sources = (await tasks.unlessStopped(rollCall(log, 0))).filter(({ index }) => index + 1 >= first);
+  const undamaged = sources.filter(({ isDamaged }) => isDamaged !== true);
+  return undamaged.length > 0 ? undamaged : sources;
+}
+
+async function install(
+  startup: Startup,
+  log: Log,
+  source: string,
+  replica: Replica,
+  old: SingleNodeEngine | undefined,
+): Promise<void> {
+  const { options, environment, tasks } = startup;
+  // The only copy may use all of the device: the others may be as full, and need this node to take deletes.
+  const requireSpace = (bytes: number): void => {
+    if (old !== undefined && startup.spareBytes() < bytes) throw new NoSpaceForCopy();
+  };
+  async function* pieces(): AsyncGenerator<Uint8Array, void, undefined> {
+    const attempt = { id: randomId(environment), target: options.node };
+    for await (const piece of receiveSnapshot(log, tasks, source, attempt)) {
+      requireSpace(piece.length);
+      yield piece;
+    }
+  }
+  await replica.engine.installSnapshot(pieces());
+  replica.load();
+  if (old === undefined) return;
+  await copyValues(replica, [old], () => {
+    requireSpace(0);
+    return tasks.unlessStopped(tasks.nextTurn());
+  });
+}
+
+/** The old replica, for its values; undefined if it is too damaged to open. */
+function openOld({ options, environment }: Startup): SingleNodeEngine | undefined {
+  const { dataDir, engine } = options;
+  const config = { dataDir, memoryBudget: engine.memoryBudget, readOnly: true, tolerateDamage: true };
+  try {
+    // With a clock at 0, entries expire by the latest time that the store has recorded.
+    return SingleNodeEngine.openSync({ ...config, clock: () => 0 }, environment);
+  } catch (error) {
+    if (isDamage(error)) return undefined;
+    throw error;
+  }
+}
+
+function bytesOf(engine: SingleNodeEngine): number {
+  const { logBytes, valueBytes } = engine.stats();
+  return logBytes + valueBytes;
 }

@@ -15,11 +15,13 @@ const NOTHING = new Uint8Array();
 /** The highest version that an adopted store may have; it leaves the counter 2^51 versions. */
 const ADOPTED_VERSION_MAX = 1.5 * VERSION_MAX;
 
-/** Binds `log` to the log that it finds. Waits while there is none. */
-export async function findLog(startup: Startup, log: Log, replica: Replica): Promise<LogState> {
-  const { options, environment, tasks } = startup;
+/** Binds `log` to the log that it finds. Waits while there is none. `replica` is undefined if it is damaged. */
+export async function findLog(startup: Startup, log: Log, replica: Replica | undefined): Promise<LogState> {
+  const { options, environment, tasks, directory } = startup;
   const { name, node, create, copies = COPIES } = options;
-  const isPlain = !replica.hasMark && replica.engine.latestSequence() > 0;
+  const ownId =
+    replica?.hasMark === true ? replica.mark.id : replica === undefined ? directory.logId : undefined;
+  const isPlain = replica?.hasMark === false && replica.engine.latestSequence() > 0;
   if (isPlain) await checkPlainStore(startup, replica.engine);
   // The founder includes the store's position, so that a store which was written to after a failed start is
   // not taken for the same.
@@ -28,7 +30,7 @@ export async function findLog(startup: Startup, log: Log, replica: Replica): Pro
     let found = await tasks.unlessStopped(log.state());
     if (found !== undefined) return found;
     // A replica never creates a log: another one may have applied more of the lost one.
-    if (replica.hasMark)
+    if (ownId !== undefined)
       throw new Error(`the log of ${name} is missing; if it is lost, use \`htkvctl cluster leave\``);
     if (create !== undefined) {
       const settings = { id: randomId(environment), copies, founder, bytesMax: create.logBytes };
@@ -38,7 +40,7 @@ export async function findLog(startup: Startup, log: Log, replica: Replica): Pro
     if (found !== undefined) return found;
     throw new Error(`the cluster ${name} has no log yet; one node has to create it`);
   });
-  if (replica.hasMark && replica.mark.id !== state.id) {
+  if (ownId !== undefined && ownId !== state.id) {
     const advice =
       'check the servers and the name; if its log is lost, keep the directory and use `htkvctl cluster leave`';
     throw clusterFailure(
@@ -46,7 +48,11 @@ export async function findLog(startup: Startup, log: Log, replica: Replica): Pro
       `it is a replica of another cluster, or of an earlier log of ${name}; ${advice}`,
     );
   }
-  if (replica.hasMark && state.first <= replica.index && state.firstTime > replica.time)
+  if (
+    replica?.hasMark === true &&
+    state.first <= replica.index &&
+    replica.isTooLate(state.first, state.firstTime)
+  )
     throw new LogWentBack('its first record is later than all that this node has applied');
   if (isPlain && (state.founder !== founder || state.last > 1)) {
     const advice = 'start with an empty directory, or create a cluster of another name';
@@ -64,7 +70,7 @@ export async function findLog(startup: Startup, log: Log, replica: Replica): Pro
   log.bind(state.id);
   await claimName(startup, log);
   if (isPlain) await replica.begin(state.id, 1);
-  else if (!replica.hasMark && state.first === 1) await replica.begin(state.id, 0);
+  else if (replica?.hasMark === false && state.first === 1) await replica.begin(state.id, 0);
   return state;
 }
 

@@ -1,9 +1,11 @@
 /** The first half of a start: connects, and returns a replica from which the log continues. */
-import { LogWentBack } from '../base/failure.ts';
+import { errorCode } from '@htkv/state';
+
+import { LogWentBack, messageOf } from '../base/failure.ts';
 import type { Log, LogServers, LogState } from '../log/log.ts';
 import { LOG_WENT_BACK } from '../replica/replica-directory.ts';
 import type { Replica } from '../replica/replica.ts';
-import { fill } from './fill.ts';
+import { fill, isDispensable } from './fill.ts';
 import { findLog } from './find-log.ts';
 import { hasLostWrites, rebuild } from './rebuild.ts';
 import type { Startup } from './startup.ts';
@@ -18,28 +20,61 @@ export interface Joined {
 export async function joinLog(startup: Startup): Promise<Joined> {
   const { directory } = startup;
   directory.recover();
-  let replica = startup.openReplica();
+  let replica = openUnlessDamaged(startup);
+  let lock = replica === undefined ? directory.lock() : undefined;
   let log: Log | undefined;
   try {
     directory.discardStaging();
-    if (!replica.hasMark) directory.logWentBack = false;
+    if (replica?.hasMark === false) [directory.logWentBack, directory.logId] = [false, undefined];
     if (directory.logWentBack)
       throw new LogWentBack(`an earlier start has recorded that in ${LOG_WENT_BACK}`);
-    const hasGap = await hasLostWrites(replica);
+    const hasGap = replica !== undefined && (await hasLostWrites(replica));
     log = await connect(startup);
     const state = await findLog(startup, log, replica);
-    const isBehind = !replica.hasMark || replica.index + 1 < state.first;
-    if (isBehind || hasGap) {
-      await (isBehind ? fill(startup, log, replica) : rebuild(startup, replica));
-      await replica.engine.close();
+    const isBehind = replica === undefined || !replica.hasMark || replica.index + 1 < state.first;
+    if (replica === undefined || isBehind || hasGap) {
+      const isRebuilt = !isBehind && !(await isDispensable(startup, log, state, replica!));
+      if (isRebuilt) await rebuild(startup, replica!);
+      const hasOld = replica?.hasMark ?? true;
+      // On a full device it may be unable to close cleanly.
+      await replica?.engine.close().catch(() => {});
+      lock ??= directory.lock();
+      if (!isRebuilt) await fill(startup, log, state, hasOld);
       directory.replace();
+      lock.release();
+      lock = undefined;
       replica = startup.openReplica();
     }
+    noteLogId(startup, state.id);
     return { log, replica, state };
   } catch (error) {
     log?.close();
-    await replica.engine.close().catch(() => {});
+    lock?.release();
+    await replica?.engine.close().catch(() => {});
     throw error;
+  }
+}
+
+function openUnlessDamaged(startup: Startup): Replica | undefined {
+  const { directory, tasks } = startup;
+  if (!directory.hasStore) directory.needsRefill = false;
+  if (directory.needsRefill) return undefined;
+  try {
+    return startup.openReplica();
+  } catch (error) {
+    if (!startup.callsForRefill(error)) throw error;
+    // The advice after the first clause is for a store without other copies.
+    tasks.warn(`this replica is damaged, and refills from another node: ${messageOf(error).split(';')[0]}`);
+    return undefined;
+  }
+}
+
+/** A node on a full device has to start all the same, to take deletes. */
+function noteLogId({ directory }: Startup, id: string): void {
+  try {
+    directory.logId = id;
+  } catch (error) {
+    if (errorCode(error) !== 'ENOSPC' && errorCode(error) !== 'EDQUOT') throw error;
   }
 }
 

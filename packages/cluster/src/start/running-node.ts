@@ -1,15 +1,22 @@
 /** The second half of a start: puts the parts of a node together, catches up, and becomes a member. */
-import { encodeCommand, errorCode } from '@htkv/state';
+import { catchDamage } from '@htkv/engine/internal';
+import { errorCode } from '@htkv/state';
 
 import type { ClusterEnvironment } from '../base/environment.ts';
 import { ClusterNode } from '../node/cluster-node.ts';
+import { watchClock } from '../peers/log-clock.ts';
 import { Members } from '../peers/members.ts';
 import { Monitor } from '../peers/monitor.ts';
 import { serveRollCall, type ReportDetails } from '../peers/roll-call.ts';
-import { isDeviceNearlyFull, isEngineNearLimits } from '../peers/space.ts';
+import { isEngineNearLimits } from '../peers/space.ts';
 import { Trimmer } from '../peers/trimmer.ts';
+import { EMPTY_BATCH } from '../replica/replica.ts';
 import { Backups, Pins } from '../shards/backups.ts';
 import { Balancer } from '../shards/balancer.ts';
+import { Digests } from '../shards/digests.ts';
+import { Dropper } from '../shards/dropper.ts';
+import { serveEntries } from '../shards/entry-requests.ts';
+import { Mender } from '../shards/mender.ts';
 import { OffloadedValues } from '../shards/offloaded-values.ts';
 import { RemoteValues } from '../shards/remote-values.ts';
 import { ShardMap } from '../shards/shard-map.ts';
@@ -22,6 +29,7 @@ import { randomId, Startup } from './startup.ts';
 const TRIM_MS = 500;
 const MONITOR_MS = 1_000;
 const BALANCE_MS = 1_000;
+const MEND_MS = 1_000;
 const LIMITS_MS = 10_000;
 /** After this time without its first barrier, a start reports why it waits. */
 const FIRST_BARRIER_MS = 3_000;
@@ -34,16 +42,19 @@ export class RunningNode {
   readonly offloaded: OffloadedValues;
   readonly values: RemoteValues;
   readonly balancer: Balancer;
+  readonly dropper: Dropper;
+  readonly mender: Mender;
   readonly backups: Backups;
   /** Settles when the node has stopped and released its directory; rejects as closing the engine does. */
   readonly released: Promise<void>;
   readonly #startup: Startup;
   readonly #shards: ShardMap;
+  readonly #digests: Digests;
 
   /** Resolves when the node has caught up. */
   static async start(options: CheckedOptions, environment: ClusterEnvironment): Promise<RunningNode> {
     const { signal } = options;
-    for (;;) {
+    for (let hasRefilled = false; ;) {
       signal?.throwIfAborted();
       const startup = new Startup(options, environment);
       const abort = (): void => startup.tasks.stop(new Error('the start was aborted'));
@@ -57,8 +68,12 @@ export class RunningNode {
         startup.tasks.stop(error as Error);
         await running?.released.catch(() => {});
         signal?.throwIfAborted();
-        // The log was trimmed during the start, so the next one installs a snapshot.
-        if (errorCode(error) !== 'CLUSTER_BEHIND') throw error;
+        // The log was trimmed during the start, or the replica is damaged, so the next one installs a snapshot.
+        await startup.tasks.stopped;
+        const refills: boolean =
+          startup.callsForRefill(error) && startup.directory.needsRefill && !hasRefilled;
+        hasRefilled ||= refills;
+        if (errorCode(error) !== 'CLUSTER_BEHIND' && !refills) throw error;
       } finally {
         signal?.removeEventListener('abort', abort);
       }
@@ -80,38 +95,65 @@ export class RunningNode {
     this.node = node;
     this.members = members;
     this.trimmer = new Trimmer(node, members, state);
-    this.monitor = new Monitor(node, members, options.replaceAfterMs);
+    const spareBytes = (): number => startup.spareBytes();
+    this.#digests = new Digests(node, () => spareBytes() < 0);
+    this.monitor = new Monitor(node, members, options.replaceAfterMs, () => this.#digests.latest);
     this.#shards = new ShardMap(node, members);
     this.offloaded = new OffloadedValues(node);
-    this.values = new RemoteValues(node, this.#shards, this.offloaded);
-    this.balancer = new Balancer(node, this.#shards, this.values);
-    const { values, offloaded, balancer } = this;
-    const context = { node, members, values, offloaded, dropper: balancer.dropper };
+    this.dropper = new Dropper(node, this.#shards);
+    this.values = new RemoteValues(node, this.#shards, this.offloaded, this.dropper);
+    const { values, offloaded, dropper } = this;
+    this.balancer = new Balancer({ node, shards: this.#shards, values, dropper, spareBytes });
+    this.mender = new Mender(node, this.#shards, this.balancer);
+    const context = { node, members, values, offloaded, dropper };
     this.backups = new Backups({ ...context, randomId: () => randomId(environment) });
+  }
+
+  /** Whether another node may be stopped now, as far as it depends on this one. */
+  get isReady(): boolean {
+    const { balancer, monitor } = this;
+    if (!this.#startup.options.member || balancer.isRestored) return true;
+    // If most disks are full, deletes are the way out, and they need nodes that take requests.
+    return balancer.isOutOfSpace && monitor.shortage !== undefined;
   }
 
   async #catchUp(): Promise<void> {
     const { node, members, monitor } = this;
     const startup = this.#startup;
-    const { member, beforeJoin } = startup.options;
+    const { member, create, beforeJoin } = startup.options;
     // A full log takes no barrier until it is trimmed, which may need the report of this node.
     if (member) this.#servePeers();
     node.tasks.every(TRIM_MS, 'trimming the log', () => this.trimmer.run());
     await startup.retry(() => node.start(FIRST_BARRIER_MS));
+    await startup.retry(async () => {
+      // The creator of a log writes its first entry. Without one, the log servers may have lost their disks.
+      if (create !== undefined || node.replica.hasEntries) return;
+      throw new Error(
+        'the log has no entries: the node that created it has not started, or its records are lost',
+      );
+    });
     await monitor.compare();
     // The first entry fences earlier processes of this name.
-    const batch = encodeCommand({ type: 'batch', commands: [] });
-    await startup.retry(() => node.submit({ batch, requestId: undefined }));
+    await startup.retry(() => node.submit({ batch: EMPTY_BATCH, requestId: undefined }));
     if (beforeJoin !== undefined) await node.tasks.unlessStopped(beforeJoin(node.replica.engine));
     if (member) await startup.retry(() => members.add(node.name));
+    // So that a node which lacks nothing is ready at once. Damage is left to the mender.
+    if (member)
+      await catchDamage(
+        () => node.tasks.unlessStopped(this.balancer.count()),
+        () => 0,
+      );
     node.tasks.throwIfStopped();
+    this.trimmer.checkCopies();
+    watchClock(node);
+    node.tasks.every(MEND_MS, 'mending damage', () => this.mender.run());
     node.tasks.every(MONITOR_MS, 'the roll call', () => (member ? monitor.run() : monitor.compare()));
     if (member) node.tasks.every(BALANCE_MS, 'moving values', () => this.balancer.run());
   }
 
   #servePeers(): void {
     const { node, balancer } = this;
-    const { options, environment } = this.#startup;
+    const { options } = this.#startup;
     const pins = new Pins(node);
     const transfers = new Transfers(node, this.#shards);
     const checkLimits = (): boolean =>
@@ -120,14 +162,20 @@ export class RunningNode {
     node.tasks.every(LIMITS_MS, 'checking the limits of the store', () => (isNearLimits = checkLimits()));
     const shortage = (): ReportDetails['shortage'] => {
       if (isNearLimits) return 'engine';
-      return isDeviceNearlyFull(environment.fileSystem.room?.(options.dataDir)) ? 'disk' : undefined;
+      return balancer.isOutOfSpace || this.#startup.spareBytes() < 0 ? 'disk' : undefined;
     };
     serveValues(node, () => pins.snapshots);
+    serveEntries(node);
     serveRollCall(node, () => ({
       transferIndex: transfers.oldestIndex,
-      whole: balancer.whole,
+      whole: balancer.wholeFor?.version,
       valuesElsewhere: balancer.valuesElsewhere,
       shortage: shortage(),
+      valuesMissing: balancer.valuesMissing,
+      members: balancer.wholeFor?.nodes,
+      isDamaged: this.mender.isDamaged,
+      knowsClockReset: true,
+      digest: this.#digests.latest,
     }));
   }
 }

@@ -1,9 +1,11 @@
 /** What the steps of a node's start share, and how they wait for log servers and other nodes. */
+import { isDamage } from '@htkv/engine/internal';
 import { errorCode, InvariantError, toHex } from '@htkv/state';
 
 import type { ClusterEnvironment } from '../base/environment.ts';
-import { LogWentBack, messageOf } from '../base/failure.ts';
+import { LogWentBack, messageOf, NeedsRefill } from '../base/failure.ts';
 import { Tasks } from '../node/tasks.ts';
+import { spareBytesOf } from '../peers/space.ts';
 import { ReplicaDirectory } from '../replica/replica-directory.ts';
 import { Replica } from '../replica/replica.ts';
 import type { CheckedOptions } from './cluster-options.ts';
@@ -25,10 +27,26 @@ export class Startup {
     this.tasks = new Tasks(environment, options.onWarning);
     this.directory = new ReplicaDirectory(options.dataDir, environment);
     this.tasks.stopped
-      .then((reason) => reason instanceof LogWentBack && (this.directory.logWentBack = true))
+      .then((reason) => this.#record(reason))
       .catch((error: unknown) =>
-        options.onWarning(`cannot record that the log went back: ${messageOf(error)}`),
+        options.onWarning(`cannot record why the node has ended: ${messageOf(error)}`),
       );
+  }
+
+  /** Leaves in the directory what the next start has to know of why the node has ended. */
+  #record(reason: Error): void {
+    if (reason instanceof LogWentBack) this.directory.logWentBack = true;
+    else if (this.callsForRefill(reason)) this.directory.needsRefill = true;
+  }
+
+  /** Whether an error shows that the replica has to be replaced. What is not known to be a replica is never replaced. */
+  callsForRefill(error: unknown): boolean {
+    return (error instanceof NeedsRefill || isDamage(error)) && this.directory.logId !== undefined;
+  }
+
+  /** The bytes that the device has beyond the limit at which sets are refused. */
+  spareBytes(): number {
+    return spareBytesOf(this.environment.fileSystem.room?.(this.options.dataDir));
   }
 
   openReplica(dataDir: string = this.options.dataDir): Replica {

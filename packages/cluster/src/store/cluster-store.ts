@@ -8,6 +8,7 @@ import { ArgumentRangeError, checkTimestamp, errorCode, type StateView } from '@
 
 import { clusterEnvironment, type ClusterEnvironment } from '../base/environment.ts';
 import { clusterFailure } from '../base/failure.ts';
+import { resetClock } from '../peers/log-clock.ts';
 import { rollCall } from '../peers/roll-call.ts';
 import { checkRequestId } from '../replica/check-commit.ts';
 import { checkName, checkOptions, type ClusterOptions } from '../start/cluster-options.ts';
@@ -43,6 +44,17 @@ export interface ClusterStats {
   readonly valuesDropped: number;
   /** Whether sets are refused with `CLUSTER_NO_SPACE`. */
   readonly isShortOfSpace: boolean;
+  /** Values of its shards that this node lacks, and the sum of that over all running members. */
+  readonly valuesMissing: number;
+  readonly copiesMissing: number;
+  /** Members that do not respond. The values of their shards have one copy less. */
+  readonly membersAbsent: number;
+  /** Members whose contents differed from this node's, when they were last compared. */
+  readonly membersDiffering: number;
+  /** Damaged keys that this node has replaced by the copies of others, since it started. */
+  readonly keysMended: number;
+  /** By how much the cluster's time is ahead of the clock of the log. Nothing expires for so long. */
+  readonly clockAheadMs: number;
   /** Why this node cannot reach or use the log, if that is known. */
   readonly logProblem: string | undefined;
 }
@@ -96,6 +108,14 @@ export class ClusterStore extends ClusterView implements CommandSubmitter, Repli
   /** Milliseconds since the last record of the log came. A node that reaches the log gets one every second. */
   get silenceMs(): number {
     return this.#running.node.silenceMs;
+  }
+
+  /**
+   * Whether the next node may be stopped or replaced: false from the start until this node holds all values of its shards. It
+   * waits half a minute for those that no running node has. A node that is not ready serves all the same.
+   */
+  get isReady(): boolean {
+    return this.#running.isReady;
   }
 
   /** The names of all members, sorted, as far as this node has applied the log. */
@@ -156,8 +176,17 @@ export class ClusterStore extends ClusterView implements CommandSubmitter, Repli
     return this.#running.members.remove(node, 'retired');
   }
 
+  /**
+   * Sets the cluster's time back to the clock of the log, after that was ahead, and resolves with the milliseconds that it
+   * went back. What has expired stays expired. Rejects with `CLUSTER_CONFIG` while a member is absent or runs 0.3.0, which
+   * cannot join afterwards.
+   */
+  resetClock(): Promise<number> {
+    return resetClock(this.#running.node, this.#running.members);
+  }
+
   stats(): ClusterStats {
-    const { node, trimmer, balancer, members, monitor } = this.#running;
+    const { node, trimmer, balancer, dropper, mender, members, monitor } = this.#running;
     return {
       position: this.position,
       silenceMs: node.silenceMs,
@@ -168,8 +197,14 @@ export class ClusterStore extends ClusterView implements CommandSubmitter, Repli
       waitingCommits: node.writer.waitingCommits,
       valuesElsewhere: balancer.valuesElsewhere,
       valuesFetched: balancer.valuesFetched,
-      valuesDropped: balancer.dropper.valuesDropped,
+      valuesDropped: dropper.valuesDropped,
       isShortOfSpace: monitor.shortage !== undefined,
+      valuesMissing: balancer.valuesMissing,
+      copiesMissing: balancer.valuesMissing + monitor.valuesMissingElsewhere,
+      membersAbsent: monitor.absentMembers.length,
+      membersDiffering: monitor.differing.size,
+      keysMended: mender.keysMended,
+      clockAheadMs: node.replica.aheadMs,
       logProblem: node.log.problem,
     };
   }

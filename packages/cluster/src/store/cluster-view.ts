@@ -23,12 +23,14 @@ import {
   type SyncStore,
   type WatchOptions,
 } from '@htkv/engine';
+import { isDamage } from '@htkv/engine/internal';
 import { allKeyBytes, checkKnownOptions, checkRange, commandFrom } from '@htkv/engine/store';
 import { commitCommand, keyBytes, PartOfStore } from '@htkv/engine/store';
 import { ArgumentTypeError, withOwnBytes, type BatchCommand } from '@htkv/state';
 
 import { clusterFailure } from '../base/failure.ts';
 import { checkRequestId, encodeCommit } from '../replica/check-commit.ts';
+import { KEYS_PER_CHECK } from '../shards/mender.ts';
 import type { RunningNode } from '../start/running-node.ts';
 
 export interface ClusterCommitOptions extends Omit<CommitOptions, 'receipt'> {
@@ -36,9 +38,16 @@ export interface ClusterCommitOptions extends Omit<CommitOptions, 'receipt'> {
   readonly requestId?: string | undefined;
 }
 
+export interface GetEntriesOptions {
+  /** Called with the total length of the values so far, where possible before they are fetched. It may throw to end the read. */
+  readonly onBytes?: ((bytes: number) => void) | undefined;
+}
+
 /** What {@link ClusterStore} and its `local` have in common. */
 export interface ClusterKvStore extends KvStore {
   commit(commands: readonly SingleInput[], options?: ClusterCommitOptions): Promise<Commit<number>>;
+  /** The entries of `keys`, in their order, as they were at one moment. So are the values of `getMany`. */
+  getEntries(keys: Iterable<BytesLike>, options?: GetEntriesOptions): Promise<(Entry | undefined)[]>;
   /** A backup: a portable snapshot with all values, also those that this node has dropped. Dispose it when it is read. */
   takeSnapshot(): Promise<PortableSnapshot>;
 }
@@ -78,28 +87,46 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
 
   async getEntry(key: BytesLike): Promise<Entry | undefined> {
     const bytes = withOwnBytes(keyBytes(key));
-    return this.#read(() => this.#entryOf(bytes));
+    return this.#read(() => this.#entryOf(bytes), [bytes]);
   }
 
   override async getMany(keys: Iterable<BytesLike>): Promise<(Uint8Array | undefined)[]> {
+    return (await this.getEntries(keys)).map((entry) => entry?.value);
+  }
+
+  async getEntries(
+    keys: Iterable<BytesLike>,
+    options: GetEntriesOptions = {},
+  ): Promise<(Entry | undefined)[]> {
+    checkKnownOptions(options, ['onBytes'], 'options');
+    const { onBytes } = options;
+    if (onBytes !== undefined && typeof onBytes !== 'function')
+      throw new ArgumentTypeError('expected onBytes to be a function');
+    const { systemKeys, running } = this.#context;
     const all = withOwnBytes(allKeyBytes(keys));
-    return this.#read(() => Promise.all(all.map(async (key) => (await this.#entryOf(key))?.value)));
+    return this.#read(
+      () =>
+        systemKeys === undefined
+          ? running.values.getEntries(all, onBytes)
+          : all.map((key) => systemKeys.getEntry(key)),
+      all,
+    );
   }
 
   override async has(key: BytesLike): Promise<boolean> {
     const bytes = withOwnBytes(keyBytes(key));
-    return this.#read(() => this.#keys.has(bytes));
+    return this.#read(() => this.#keys.has(bytes), [bytes]);
   }
 
   override async hasMany(keys: Iterable<BytesLike>): Promise<boolean[]> {
     const all = withOwnBytes(allKeyBytes(keys));
-    return this.#read(() => this.#keys.hasMany(all));
+    return this.#read(() => this.#keys.hasMany(all), all);
   }
 
   override async count(range?: RangeOptions): Promise<number> {
     checkRange(range);
     const own = withOwnBytes(range);
-    return this.#read(() => this.#keys.count(own));
+    return this.#read(() => this.#keys.count(own), []);
   }
 
   fullEntries(range?: RangeOptions): StoreRange<[key: Uint8Array, entry: Entry]> {
@@ -198,11 +225,36 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
     return running.node.submit({ batch: bytes, requestId });
   }
 
-  async #read<Result>(read: () => Awaitable<Result>): Promise<Result> {
+  /** If one of `keys` is damaged, it is mended, and the read is repeated. */
+  async #read<Result>(read: () => Awaitable<Result>, keys: readonly Uint8Array[]): Promise<Result> {
     await this.#beforeRead();
-    const result = await read();
-    this.#context.running.node.requireRunning();
-    return result;
+    for (let isRepeated = false; ; isRepeated = true) {
+      try {
+        const result = await read();
+        this.#context.running.node.requireRunning();
+        return result;
+      } catch (error) {
+        if (!isDamage(error)) throw error;
+        await this.#mend(error, isRepeated ? undefined : () => keys);
+      }
+    }
+  }
+
+  /** Without `keys`, mending was tried already, and this throws what the caller gets. */
+  async #mend(damage: Error, keys: (() => readonly Uint8Array[]) | undefined): Promise<void> {
+    const { running, systemKeys } = this.#context;
+    try {
+      if (keys !== undefined) return await running.mender.mend(keys(), systemKeys && true);
+    } catch (error) {
+      if (!isDamage(error)) throw error;
+    } finally {
+      running.node.requireRunning();
+    }
+    // With this code a client tries another node.
+    const hasOthers = running.members.list.nodes.some((node) => node !== running.node.name);
+    throw hasOthers
+      ? clusterFailure('CLUSTER_VALUE_UNAVAILABLE', 'its copy on this node is damaged', damage)
+      : damage;
   }
 
   #beforeRead(): Promise<void> | void {
@@ -215,8 +267,8 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
     return systemKeys === undefined ? running.values.getEntry(key) : systemKeys.getEntry(key);
   }
 
-  /** Each iteration passes a barrier of its own. */
-  #range<Item>(
+  /** Each iteration passes a barrier of its own. At damage, the next keys are mended, and it continues after its last item. */
+  #range<Item extends Uint8Array | readonly [Uint8Array, unknown]>(
     range: RangeOptions | undefined,
     open: (range: RangeOptions | undefined) => AsyncIterable<Item>,
   ): StoreRange<Item> {
@@ -224,18 +276,30 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
     const own = withOwnBytes(range);
     const { node } = this.#context.running;
     const beforeRead = (): Promise<void> | void => this.#beforeRead();
+    const mend = (damage: Error, rest: RangeOptions | undefined): Promise<void> =>
+      this.#mend(damage, rest && (() => this.#keys.keys({ ...rest, limit: 2 * KEYS_PER_CHECK }).toArray()));
     async function* items(): AsyncGenerator<Item, void, undefined> {
       await beforeRead();
-      try {
-        for await (const item of open(own)) {
+      let [count, mendedAt] = [0, -1];
+      let last: Uint8Array | undefined;
+      for (let rest = own; ;) {
+        try {
+          for await (const item of open(rest)) {
+            node.requireRunning();
+            count += 1;
+            // The caller owns the key, and may change it.
+            last = (item instanceof Uint8Array ? item : item[0]).slice();
+            yield item;
+          }
+          return node.requireRunning();
+        } catch (error) {
           node.requireRunning();
-          yield item;
+          if (!isDamage(error)) throw error;
+          rest = restOf(own ?? {}, last, count);
+          await mend(error, count === mendedAt ? undefined : rest);
+          mendedAt = count;
         }
-      } catch (error) {
-        node.requireRunning();
-        throw error;
       }
-      node.requireRunning();
     }
     return {
       [Symbol.asyncIterator]: items,
@@ -246,6 +310,13 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
       },
     };
   }
+}
+
+/** What is left of a range after `count` items, of which `last` is the key of the last. */
+function restOf(range: RangeOptions, last: Uint8Array | undefined, count: number): RangeOptions {
+  if (last === undefined) return range;
+  const bound = range.reverse === true ? { lt: last, lte: undefined } : { gt: last, gte: undefined };
+  return { ...range, ...bound, limit: range.limit === undefined ? undefined : range.limit - count };
 }
 
 function onSystemKeys(batch: BatchCommand): BatchCommand {

@@ -1,5 +1,6 @@
-/** Makes the directory of a stopped node a plain store again, with the cluster's versions and positions. */
+/** Makes the directory of a stopped node a plain store again, with the cluster's entries and their versions. */
 import { FOLLOWER_ONLY, type SingleInput } from '@htkv/engine';
+import { skipAhead } from '@htkv/engine/internal';
 import { checkKnownOptions } from '@htkv/engine/store';
 import { ArgumentTypeError } from '@htkv/state';
 
@@ -29,6 +30,11 @@ export interface LeaveReport {
 }
 
 const DELETES_PER_COMMIT = 1_000;
+/** New sequences and versions are at least so far above the old ones. */
+const SKIP_MIN = 2 ** 32;
+/** They also grow with the date, faster than any store is written, so that two restores of one backup differ. */
+const SKIP_SINCE = Date.UTC(2026, 0);
+const SKIP_PER_MS = 200;
 
 /**
  * Turns a node's directory into a plain store. A store that has ever dropped a value is compacted as a whole.
@@ -76,6 +82,8 @@ export async function leaveCluster(
       throw clusterFailure('CLUSTER_VALUE_UNAVAILABLE', `${missing} values are on other nodes; ${advice}`);
     }
     const deletedKeys = missing > 0 ? await deleteDropped(replica, pause) : [];
+    [directory.logId, directory.needsRefill] = [undefined, false];
+    await skipPastCluster(replica, environment.systemTime());
     deleteRecords(replica);
     await removeStubs(replica);
     await replica.engine.close();
@@ -83,6 +91,16 @@ export async function leaveCluster(
   } finally {
     for (const { engine } of opened) await engine.close().catch(() => {});
   }
+}
+
+/**
+ * The cluster may have got further than this directory, as it has after a backup. Clients still have its positions and
+ * versions, which must not come to mean other writes.
+ */
+function skipPastCluster({ engine }: Replica, now: number): Promise<void> {
+  const past = (used: number): number =>
+    Math.max(used + SKIP_MIN, Math.floor(now - SKIP_SINCE) * SKIP_PER_MS);
+  return skipAhead(engine, past(engine.latestSequence()), past(engine.latestVersion()));
 }
 
 function commit({ engine, time }: Replica, commands: readonly SingleInput[]): void {

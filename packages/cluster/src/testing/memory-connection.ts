@@ -57,19 +57,23 @@ export class MemoryConnection implements Log {
   append(data: Uint8Array, timeoutMs: number): Promise<number> {
     const { network } = this.#servers;
     let isRefused: boolean | undefined;
-    return this.#callLeader(timeoutMs, () => {
-      // A refusal is final, so the copies of one message have to share their fate.
-      if (isRefused === true) throw new NotAppended('the log has refused the record');
-      try {
-        const record = this.#stream.append(data, network.timers.systemTime() + this.#servers.clockAheadMs);
-        isRefused = false;
-        for (const peer of this.#peers) peer.#deliver(() => peer.#receive?.(record));
-        return record.index;
-      } catch (error) {
-        isRefused ??= true;
-        throw isRefused ? error : new Error('the log has refused a duplicate');
-      }
-    });
+    return this.#callLeader(
+      timeoutMs,
+      () => {
+        // A refusal is final, so the copies of one message have to share their fate.
+        if (isRefused === true) throw new NotAppended('the log has refused the record');
+        try {
+          const record = this.#stream.append(data, network.timers.systemTime() + this.#servers.clockAheadMs);
+          isRefused = false;
+          for (const peer of this.#peers) peer.#deliver(() => peer.#receive?.(record), data.length);
+          return record.index;
+        } catch (error) {
+          isRefused ??= true;
+          throw isRefused ? error : new Error('the log has refused a duplicate');
+        }
+      },
+      data.length,
+    );
   }
 
   follow(receive: (record: LogRecord) => void): void {
@@ -145,7 +149,8 @@ export class MemoryConnection implements Log {
     for (const peer of responders) {
       peer.#deliver(() => {
         peer.#responders.get(subject)!(request).then(
-          (response) => peer.#send(() => this.#deliver(() => receive(response))),
+          (response) =>
+            peer.#send(() => this.#deliver(() => receive(response), response.length), response.length),
           () => {},
         );
       });
@@ -153,42 +158,51 @@ export class MemoryConnection implements Log {
     return responders.length;
   }
 
-  #callLeader<Result>(timeoutMs: number, step: () => Result): Promise<Result> {
-    return this.#call(timeoutMs, (resolve, reject) => {
-      if (this.#servers.isDown) return;
-      try {
-        const result = step();
-        this.#deliver(() => resolve(result));
-      } catch (error) {
-        this.#deliver(() => reject(error as Error));
-      }
-    });
+  #callLeader<Result>(timeoutMs: number, step: () => Result, bytes = 0): Promise<Result> {
+    return this.#call(
+      timeoutMs,
+      (resolve, reject) => {
+        if (this.#servers.isDown) return;
+        try {
+          const result = step();
+          this.#deliver(() => resolve(result), Array.isArray(result) ? bytesOf(result as LogRecord[]) : 0);
+        } catch (error) {
+          this.#deliver(() => reject(error as Error));
+        }
+      },
+      bytes,
+    );
   }
 
   /** `arrive` runs at the servers, possibly after the caller has given up or closed. */
   #call<Result>(
     timeoutMs: number,
     arrive: (resolve: (result: Result) => void, reject: (error: Error) => void) => void,
+    bytes = 0,
   ): Promise<Result> {
     const { promise, resolve, reject } = Promise.withResolvers<Result>();
     const timeOut = (): void => reject(new Error('timeout'));
     const cancel = this.#servers.network.timers.later(timeoutMs, timeOut);
     if (this.#servers.connections.has(this)) this.#timeouts.add(timeOut);
     else timeOut();
-    this.#send(() => arrive(resolve, reject));
+    this.#send(() => arrive(resolve, reject), bytes);
     return promise.finally(() => {
       cancel();
       this.#timeouts.delete(timeOut);
     });
   }
 
-  #send(arrive: () => void): void {
-    if (this.#servers.connections.has(this)) this.#servers.network.send(this.node, arrive);
+  #send(arrive: () => void, bytes: number): void {
+    if (this.#servers.connections.has(this)) this.#servers.network.send(this.node, arrive, bytes);
   }
 
-  #deliver(arrive: () => void): void {
+  #deliver(arrive: () => void, bytes = 0): void {
     this.#send(() => {
       if (this.#servers.connections.has(this)) arrive();
-    });
+    }, bytes);
   }
+}
+
+function bytesOf(records: readonly LogRecord[]): number {
+  return records.reduce((sum, { data }) => sum + data.length, 0);
 }

@@ -38,7 +38,7 @@ export class MemoryLog implements LogServers {
   }
 
   set faults(faults: NetworkFaults) {
-    checkKnownOptions(faults, ['loss', 'duplication', 'delayMs'], 'faults');
+    checkKnownOptions(faults, ['loss', 'duplication', 'delayMs', 'bytesPerSecond'], 'faults');
     this.#servers.network.faults = faults;
   }
 

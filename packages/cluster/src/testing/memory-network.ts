@@ -10,6 +10,8 @@ export interface NetworkFaults {
   readonly duplication?: number | undefined;
   /** A message takes up to so long, and one in fifty up to a hundred times that. So messages overtake each other. */
   readonly delayMs?: number | undefined;
+  /** The speed of each node's link. A message waits for those before it. */
+  readonly bytesPerSecond?: number | undefined;
 }
 
 export type NetworkTimers = Pick<Environment, 'soon' | 'later' | 'systemTime'>;
@@ -18,6 +20,8 @@ export class MemoryNetwork {
   faults: NetworkFaults = {};
   readonly isolated: Set<string> = new Set();
   readonly timers: NetworkTimers;
+  /** The messages that each node's link is busy with, in order. */
+  readonly #queues = new Map<string, (() => void)[]>();
   #state: number;
 
   constructor(seed: string, timers: NetworkTimers) {
@@ -25,8 +29,23 @@ export class MemoryNetwork {
     this.timers = timers;
   }
 
-  /** Sends a message to or from `node`. */
-  send(node: string, deliver: () => void): void {
+  /** Sends a message of `bytes` to or from `node`. */
+  send(node: string, deliver: () => void, bytes = 0): void {
+    const { bytesPerSecond = Infinity } = this.faults;
+    const queue = this.#queues.get(node) ?? [];
+    if (queue.length === 0 && (bytes === 0 || bytesPerSecond === Infinity))
+      return this.#travel(node, deliver);
+    const transmit = (): void =>
+      void this.timers.later((1_000 * bytes) / (this.faults.bytesPerSecond ?? Infinity), () => {
+        queue.shift();
+        queue[0]?.();
+        this.#travel(node, deliver);
+      });
+    this.#queues.set(node, queue);
+    if (queue.push(transmit) === 1) transmit();
+  }
+
+  #travel(node: string, deliver: () => void): void {
     const { loss = 0, duplication = 0, delayMs = 0 } = this.faults;
     if (this.isolated.has(node) || this.random() < loss) return;
     for (let copies = this.random() < duplication ? 2 : 1; copies > 0; copies -= 1) {

@@ -5,10 +5,10 @@ import { RUN_SEED } from '@htkv/development/trials';
 import { SeededRandom } from '@htkv/storage/testing';
 import { expect } from 'vitest';
 
-import { SimulatedHost } from './simulated-host.ts';
+import { DATA_DIR, SimulatedHost } from './simulated-host.ts';
 import { VirtualTime } from './virtual-time.ts';
 
-export const DATA_DIR = '/data';
+export { DATA_DIR };
 
 export interface SimulationOptions {
   readonly seed?: string;

@@ -5,6 +5,8 @@ import { MemoryFileSystem, type SeededRandom } from '@htkv/storage/testing';
 
 import type { VirtualTime } from './virtual-time.ts';
 
+export const DATA_DIR = '/data';
+
 type Connection = Awaited<ReturnType<MemoryLog['connect']>>;
 
 /** One run of a node. Once it is dead, none of its timers fires, and it has no connection. */
@@ -105,6 +107,22 @@ export class SimulatedHost {
     if (how === 'wipe') this.disk = new MemoryFileSystem();
     else if (how === 'kill') this.disk = this.disk.killed();
     else this.disk = this.disk.crashed({ random: this.#random });
+  }
+
+  /** Flips a bit wherever a segment of the store has `text`, and returns how often. The node should be down. */
+  damage(text: string): number {
+    let count = 0;
+    for (const path of this.segments) {
+      const bytes = Buffer.from(this.disk.bytesOf(path));
+      for (let at = bytes.indexOf(text); at >= 0; at = bytes.indexOf(text, at + 1), count += 1)
+        this.disk.corrupt(path, at, 1);
+    }
+    return count;
+  }
+
+  get segments(): string[] {
+    const names = this.disk.list(DATA_DIR).filter((name) => name.startsWith('segment-'));
+    return names.map((name) => this.disk.join(DATA_DIR, name));
   }
 
   suspend(): void {

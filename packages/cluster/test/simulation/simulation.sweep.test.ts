@@ -1,6 +1,6 @@
 /**
- * Proves that a cluster is linearizable and loses nothing under losses, duplicates, delays, partitions, crashes, full and wiped
- * disks, wrong clocks and scaling. `trial.ts` is one run; `packages/repo-tests/planted/cluster.json` has faults that these runs have to find.
+ * Proves that a cluster is linearizable and loses nothing under losses, duplicates, delays, partitions, slow links, crashes,
+ * full, small, damaged and replaced disks, wrong clocks and scaling. `trial.ts` is one run; `packages/repo-tests/planted/cluster.json` has faults that these runs have to find.
  */
 import { forSeeds, RUN_SEED } from '@htkv/development/trials';
 import { expect, test } from 'vitest';

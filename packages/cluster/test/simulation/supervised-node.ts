@@ -17,6 +17,8 @@ export class SupervisedNode {
   store: ClusterStore | undefined;
   /** Whether its disk was full since its last start, which excuses errors of storage. */
   hasHadFullDisk = false;
+  /** Whether its disk may have damage, which excuses errors of that. */
+  mayBeDamaged = false;
   /** Whether it opens a cold tier, and runs its jobs again and again. */
   hasTier = false;
   /** Called before each step of those jobs. */
@@ -47,7 +49,13 @@ export class SupervisedNode {
     const death = this.#death?.promise;
     if (store === undefined || death === undefined) return undefined;
     return {
-      getEntry: (key) => Promise.race([store.getEntry(key), death]),
+      getEntry: (key) =>
+        Promise.race([store.getEntry(key), death]).catch((error: unknown) => {
+          // The last member has no other copy.
+          const isExcused =
+            this.mayBeDamaged && errorCode(error) === 'STORAGE_CORRUPT' && store.members.length === 1;
+          throw isExcused ? new CodedError('CLUSTER_VALUE_UNAVAILABLE', 'it is damaged') : error;
+        }),
       commit: async (commands, options) => {
         const commit = await Promise.race([store.commit(commands, options), death]);
         if (options.requestId === undefined || this.#cluster.random.chance(0.9)) return commit;
@@ -135,6 +143,7 @@ export class SupervisedNode {
       this.closeTier();
       const allowed = ['CLUSTER_BEHIND', 'CLUSTER_CLOSED'];
       if (this.hasHadFullDisk) allowed.push('CLUSTER_DIVERGED', 'STORAGE_NO_SPACE');
+      if (this.mayBeDamaged) allowed.push('STORAGE_CORRUPT');
       ok(allowed.includes(errorCode(reason) ?? ''), reason);
       await this.#cluster.time.sleep(1_000);
     }

@@ -2,9 +2,11 @@
  * One run of the simulation. Clients work while faults come and go, several at a time. Then everything is repaired, and the
  * cluster has to have every value, `copies` times, and a linearizable history.
  */
-import { ok } from 'node:assert/strict';
+import { equal, ok } from 'node:assert/strict';
 
 import type { ClusterStore } from '@htkv/cluster';
+import { errorCode } from '@htkv/engine';
+import { catchDamage } from '@htkv/engine/internal';
 
 import { Clients } from '../history/clients.ts';
 import { findViolation, type Operation } from '../history/linearizable.ts';
@@ -13,6 +15,8 @@ import { SupervisedNode } from './supervised-node.ts';
 
 const CLIENTS = 4;
 const STEPS = 14;
+/** Keys that are always written together. */
+const GROUP = Array.from({ length: 12 }, (_, index) => `k-group-${index}`);
 const NAMES = ['a', 'b', 'c', 'd', 'e'];
 
 /** `hasTier` gives every node a cold tier. That takes its object ids and its pauses from the machine, so such a run may not repeat. */
@@ -38,7 +42,16 @@ class Trial {
     const { random, time } = cluster;
     this.#cluster = cluster;
     this.#copies = random.pick([1, 2, 2, 3, 3]);
-    const options = { copies: this.#copies, timeoutMs: 4_000, replaceAfterMs: random.pick([5_000, 600_000]) };
+    // Nodes take digests at the full hour, which is when the virtual time begins.
+    cluster.log.clockAheadMs = -random.between(10_000, 40_000);
+    // A node that removes its old replica counts as a lost disk.
+    const onWait = (reason: string): void => void (reason.startsWith('removing') && (this.#mayWipe = false));
+    const options = {
+      onWait,
+      copies: this.#copies,
+      timeoutMs: 4_000,
+      replaceAfterMs: random.pick([5_000, 600_000]),
+    };
     this.#nodes = NAMES.map((name) => new SupervisedNode(cluster, name, options, this.#failure.reject));
     this.#hasTier = hasTier;
     for (const node of this.#nodes) node.hasTier = hasTier;
@@ -66,6 +79,7 @@ class Trial {
     const running = Array.from({ length: CLIENTS }, () =>
       clients.run(() => this.#isOver).catch(this.#failure.reject),
     );
+    this.#readGroups().catch(this.#failure.reject);
     for (let step = 0; step < STEPS; step += 1) {
       if (this.#hasTier && random.chance(0.4)) await this.#interruptMover();
       else await random.pick(Object.values(this.#steps))(random.pick([...this.#wanted]));
@@ -85,6 +99,7 @@ class Trial {
         loss: random.pick([0, 0.02, 0.1]),
         duplication: random.pick([0, 0.2]),
         delayMs: random.pick([1, 40]),
+        bytesPerSecond: random.pick([undefined, 50_000]),
       };
     },
     isolate: (node) => this.#cluster.log.isolate(node.name),
@@ -96,6 +111,46 @@ class Trial {
       node.host.disk.capacity = node.host.disk.usedBytes + this.#cluster.random.below(4_000);
     },
     wipe: (node) => this.#wipe(node),
+    // As a budget of disruptions allows it: each node once the one before is ready.
+    replaceDisks: async () => {
+      if (this.#copies === 1) return;
+      await this.#repair();
+      await this.#trimLog();
+      for (const node of this.#wanted) {
+        node.crash('wipe');
+        node.start();
+        await this.#cluster.time.until(() => node.store?.isReady === true);
+      }
+    },
+    fallBehindOnSmallDisk: async (node) => {
+      if (this.#copies === 1 || this.#wanted.size < 3) return;
+      await this.#repair();
+      // Garbage, so that one copy certainly fits where this one is.
+      await this.#trimLog();
+      node.crash('kill');
+      node.host.disk.capacity = Math.ceil(1.5 * node.host.disk.usedBytes);
+      await this.#trimLog();
+      node.start();
+      await this.#cluster.time.until(() => node.store !== undefined);
+    },
+    damage: async (node) => {
+      const { random } = this.#cluster;
+      if (!this.#mayWipe || this.#hasTier) return;
+      this.#mayWipe = false;
+      // Damage before a checkpoint shows only when it is read.
+      if (random.chance(0.8)) void node.store?.replica.checkpoint().catch(() => {});
+      await this.#cluster.time.sleep(100);
+      node.crash('kill');
+      node.mayBeDamaged = true;
+      const { disk, segments } = node.host;
+      const path = segments.at(-1);
+      const length = path === undefined ? 0 : disk.bytesOf(path).length;
+      // The end of the log has most of the records that still count.
+      if (length > 0)
+        disk.corrupt(path!, length - 1 - random.below(Math.min(length, 30_000)), 1 << random.below(8));
+      node.start();
+    },
+    resetClock: (node) => void node.store?.resetClock().catch(() => {}),
     loseQuorum: async () => {
       this.#cluster.log.isDown = true;
       await this.#cluster.time.sleep(this.#cluster.random.below(8_000));
@@ -132,6 +187,43 @@ class Trial {
     revive: () => this.#revive(),
     reviveAgain: () => this.#revive(),
   };
+
+  /** Reads a group of keys while it is overwritten, once its values have had time to move. */
+  async #readGroups(): Promise<void> {
+    const { random, time } = this.#cluster;
+    for (let round = 0; !this.#isOver; round += 1) {
+      const [reader, writer] = [random.pick(this.#nodes).store, random.pick(this.#nodes).store];
+      void writer?.putMany(GROUP.map((key) => [key, `${round}`.padEnd(256)])).catch(() => {});
+      await time.sleep(random.below(4));
+      void reader?.local
+        .getEntries(GROUP)
+        .then(
+          (entries) =>
+            equal(
+              new Set(entries.map((entry) => text(entry?.value))).size,
+              1,
+              'a read of several keys shows one state',
+            ),
+          (error: unknown) => ok(errorCode(error) !== undefined, error as Error),
+        )
+        .catch(this.#failure.reject);
+      await time.sleep(4_000);
+    }
+  }
+
+  /** Writes until the log has none of its present records. Requires that the running nodes have no faults. */
+  async #trimLog(): Promise<void> {
+    const { time } = this.#cluster;
+    const first = await this.#cluster.firstIndex();
+    const writes = Array.from({ length: 32 }, () => ['filler', new Uint8Array(200)] as const);
+    for (let round = 0; round < 6 || (await this.#cluster.firstIndex()) === first; round += 1) {
+      void [...this.#wanted]
+        .find(({ store }) => store !== undefined)
+        ?.store!.putMany(writes)
+        .catch(() => {});
+      await time.sleep(1_000);
+    }
+  }
 
   /** Kills the next mover at one of its steps, or stops it until the others have taken over. */
   async #interruptMover(): Promise<void> {
@@ -174,7 +266,7 @@ class Trial {
     log.faults = { delayMs: 2 };
     this.#revive([...wanted, ...leaving]);
     const names = wanted.map(({ name }) => name).sort();
-    await time.until(async () => {
+    const isRepaired = async (): Promise<boolean> => {
       const running = (nodes: SupervisedNode[]): ClusterStore[] => nodes.flatMap(({ store }) => store ?? []);
       const [first] = running(wanted);
       for (const { name } of leaving) await first?.removeNode(name).catch(() => {});
@@ -182,12 +274,28 @@ class Trial {
       if (members.length + others.length < wanted.length + leaving.length) return false;
       const isSettled = (store: ClusterStore): boolean =>
         store.silenceMs < 1_000 && store.members.join() === names.join();
-      return [...members, ...others].every(isSettled) && this.#isPlaced(members, others);
-    });
+      return (
+        [...members, ...others].every(isSettled) &&
+        (await this.#isUndamaged()) &&
+        this.#isPlaced(members, others)
+      );
+    };
+    await time.until(async () => catchDamage(isRepaired, () => false));
     // Values that clients have written meanwhile are on the disks of their owners after this.
     await time.sleep(2_000);
     for (const node of leaving) node.crash('wipe');
     this.#mayWipe = this.#copies > 1;
+  }
+
+  /** Checks the nodes that may be damaged, as their daily scrub would. */
+  async #isUndamaged(): Promise<boolean> {
+    for (const node of this.#nodes.filter(({ mayBeDamaged }) => mayBeDamaged)) {
+      const report = await node.store?.replica.verify().catch(() => undefined);
+      const findings = report && node.store?.replica.stats().damage!.findings;
+      if (findings?.length !== 0) return false;
+      node.mayBeDamaged = false;
+    }
+    return true;
   }
 
   /** Whether each long value is with `copies` members, and no others; with a tier, with all. Clients may be writing the latest ones. */
@@ -219,6 +327,7 @@ class Trial {
     await this.#cluster.time.sleep(2_000);
     await expectSame(...nodes.map(({ store }) => store!));
     ok(!this.#hasTier || this.#cluster.objectsWritten > 1, 'values have moved');
+    ok(!this.#cluster.warnings.some((warning) => warning.includes('differ from')), 'digests agree');
     const { history } = this.#clients;
     const violation = findViolation(history);
     const near = history.filter(

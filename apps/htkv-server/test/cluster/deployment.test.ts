@@ -123,6 +123,8 @@ test.runIf(NATS_SERVER !== undefined)(
 
     const cluster = (...words: string[]): ReturnType<typeof htkvctl> =>
       htkvctl(['cluster', ...words, '--url', urls[0]!], { env: { HTKV_TOKEN: token } });
+    const reset = await htkvctl(['reset-clock', '--json', '--url', urls[0]!], { env: { HTKV_TOKEN: token } });
+    expect(JSON.parse(reset.stdout)).toEqual({ setBackMs: expect.any(Number) });
     await running[2]!.stop();
     await expect
       .poll(async () => (await cluster('status')).stdout)

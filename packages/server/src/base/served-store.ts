@@ -3,6 +3,7 @@
  * lack the rest; then its responses are as durable as its reads are, and the routes that need more refuse
  * with `SERVER_NOT_SUPPORTED`.
  */
+import type { ClusterStore } from '@htkv/cluster';
 import type { KvStore, SingleNodeEngine } from '@htkv/engine';
 import type { TieredStore } from '@htkv/tiering';
 
@@ -22,4 +23,5 @@ type EngineCalls = Pick<
 
 export type ServedStore = KvStore &
   Partial<EngineCalls> &
+  Partial<Pick<ClusterStore, 'getEntries'>> &
   Partial<Pick<TieredStore, 'coldHead' | 'takeFullSnapshot' | 'tier'>>;

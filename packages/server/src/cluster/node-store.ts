@@ -45,6 +45,14 @@ export class NodeStore extends BaseStore implements ServedStore {
     return this.#local.getEntry(...all);
   }
 
+  getEntries(...all: Parameters<ClusterStore['getEntries']>): ReturnType<ClusterStore['getEntries']> {
+    return this.#cluster.local.getEntries(...all);
+  }
+
+  override getMany(...all: Arguments<'getMany'>): Promise<(Uint8Array | undefined)[]> {
+    return Promise.resolve(this.#local.getMany(...all));
+  }
+
   override has(...all: Arguments<'has'>): ReturnType<KvStore['has']> {
     return this.#local.has(...all);
   }
@@ -93,7 +101,7 @@ export class NodeStore extends BaseStore implements ServedStore {
   }
 
   stats(): ReturnType<SingleNodeEngine['stats']> {
-    return this.#cluster.replica.stats();
+    return { ...this.#cluster.replica.stats(), clockAheadMs: this.#cluster.stats().clockAheadMs };
   }
 
   flush(): ReturnType<SingleNodeEngine['flush']> {

@@ -1,7 +1,8 @@
 /** Reads the entries of many keys, and stops as soon as they are too long for one response. */
-import type { Entry, KvStore } from '@htkv/engine';
+import type { Entry } from '@htkv/engine';
 
 import { HttpFailure } from '../base/http-failure.ts';
+import type { ServedStore } from '../base/served-store.ts';
 
 /** The limit on all values together. It does not apply to a single key. */
 const VALUES_BYTES_MAX = 64 * 1024 * 1024;
@@ -10,10 +11,18 @@ const READS_AT_ONCE = 16;
 
 /** `hold` counts the bytes that were read, and may throw. Throws `SERVER_BODY_TOO_LARGE`. */
 export async function readKeys(
-  store: KvStore,
+  store: ServedStore,
   keys: readonly Uint8Array[],
   hold: (bytes: number) => void,
 ): Promise<(Entry | undefined)[]> {
+  // A node of a cluster has to fetch some values, and sees to it that all are of one moment.
+  if (store.getEntries !== undefined) {
+    const onBytes = (total: number): void => {
+      if (total > VALUES_BYTES_MAX && keys.length > 1) throw tooLarge();
+      hold(total);
+    };
+    return store.getEntries(keys, { onBytes });
+  }
   const entries: (Entry | undefined)[] = keys.map(() => undefined);
   const unread = keys.entries();
   let bytes = 0;
@@ -30,5 +39,13 @@ export async function readKeys(
   };
   await Promise.all(Array.from({ length: READS_AT_ONCE }, readOn));
   if (bytes <= VALUES_BYTES_MAX || keys.length === 1) return entries;
-  throw new HttpFailure(413, 'SERVER_BODY_TOO_LARGE', 'the values have more than 64 MiB; ask for fewer keys');
+  throw tooLarge();
+}
+
+function tooLarge(): HttpFailure {
+  return new HttpFailure(
+    413,
+    'SERVER_BODY_TOO_LARGE',
+    'the values have more than 64 MiB; ask for fewer keys',
+  );
 }

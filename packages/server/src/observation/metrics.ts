@@ -90,6 +90,27 @@ const OF_NODE: readonly Figure<ClusterStats>[] = [
   ],
   ['htkv_cluster_values_dropped_total', 'Values left to their owners', ({ valuesDropped }) => valuesDropped],
   [
+    'htkv_cluster_values_missing',
+    'Values of its shards that this node lacks',
+    ({ valuesMissing }) => valuesMissing,
+  ],
+  [
+    'htkv_cluster_copies_missing',
+    'The sum of that over all running members',
+    ({ copiesMissing }) => copiesMissing,
+  ],
+  ['htkv_cluster_members_absent', 'Members that do not respond', ({ membersAbsent }) => membersAbsent],
+  [
+    'htkv_cluster_members_differing',
+    'Members whose contents differ from those of this node',
+    ({ membersDiffering }) => membersDiffering,
+  ],
+  [
+    'htkv_cluster_keys_mended_total',
+    'Damaged keys replaced by the copies of other nodes',
+    ({ keysMended }) => keysMended,
+  ],
+  [
     'htkv_cluster_short_of_space',
     '1 if sets are refused because a node is nearly full',
     ({ isShortOfSpace }) => Number(isShortOfSpace),

@@ -1,5 +1,6 @@
 /** `/cluster`: the nodes of the cluster that the server belongs to. */
 import type { ClusterStore } from '@htkv/cluster';
+import { errorCode } from '@htkv/engine';
 import { Type } from 'typebox';
 
 import { HttpFailure } from '../base/http-failure.ts';
@@ -41,6 +42,30 @@ export function addClusterRoutes(server: HttpServer, cluster: ClusterStore): voi
       const nodes = await cluster.nodes();
       const absent = cluster.members.filter((member) => !nodes.some(({ node }) => node === member));
       return { nodes: [...nodes], absent };
+    },
+  });
+
+  server.route({
+    method: 'POST',
+    url: '/cluster/reset-clock',
+    schema: {
+      operationId: 'resetClusterClock',
+      tags,
+      summary: "Set the cluster's time back to the clock of its log",
+      description: 'For after the clock of a log server was ahead. All members have to run.',
+      needs: 'admin',
+      response: {
+        200: Type.Object({ setBackMs: Type.Integer() }, { title: 'ClockReset' }),
+        '4xx': FailureSchema,
+      },
+    },
+    handler: async () => {
+      try {
+        return { setBackMs: await cluster.resetClock() };
+      } catch (error) {
+        if (errorCode(error) !== 'CLUSTER_CONFIG') throw error;
+        throw new HttpFailure(409, 'CLUSTER_CONFIG', (error as Error).message);
+      }
     },
   });
 

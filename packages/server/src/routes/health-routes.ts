@@ -1,4 +1,5 @@
 /** Health checks. They need no token, because process supervisors have none. */
+import type { ClusterStats } from '@htkv/cluster';
 import { Type } from 'typebox';
 
 import { CUT_OFF, isCutOff } from '../access/consistency.ts';
@@ -13,15 +14,27 @@ const HealthResponse = Type.Object(
   {
     status: Type.String({
       description:
-        '`healthy`, or `degraded` while a file is damaged, or the cold tier fails or has lost a value.',
+        '`healthy`, or `degraded` while a file is damaged, the cold tier fails or has lost a value, or a cluster has one of the counts below.',
     }),
     version: Type.String(),
     tier: Type.Optional(Type.String({ description: "The code of the tier's failure." })),
     damage: Type.Optional(Type.Integer({ description: 'The number of findings, which `/stats` lists.' })),
+    copiesMissing: Type.Optional(
+      Type.Integer({ description: 'Values that running members lack of their shards.' }),
+    ),
+    membersAbsent: Type.Optional(Type.Integer({ description: 'Members that do not respond.' })),
+    membersDiffering: Type.Optional(
+      Type.Integer({ description: 'Members whose contents differ from those of this node.' }),
+    ),
+    clockAheadMs: Type.Optional(
+      Type.Integer({ description: "How far the cluster's time is ahead of the clock of its log." }),
+    ),
   },
   { title: 'Health' },
 );
 const tags = ['status'];
+/** The clocks of log servers differ a little, which shows after each change of their leader. */
+const CLOCK_AHEAD_MS_MAX = 10_000;
 
 export function addHealthRoutes(
   server: HttpServer,
@@ -60,6 +73,10 @@ export function addHealthRoutes(
           const { logProblem } = cluster.stats();
           throw new HttpFailure(503, 'SERVER_NOT_READY', logProblem ? `${CUT_OFF}: ${logProblem}` : CUT_OFF);
         }
+        if (cluster?.isReady === false) {
+          const reason = `this node lacks ${cluster.stats().valuesMissing} values of its shards`;
+          throw new HttpFailure(503, 'SERVER_NOT_READY', reason);
+        }
         const engines = engineStatsOf(store);
         const reason = store.stats && engines[0]!.readOnlyReason;
         if (reason === 'noSpace' || reason === 'poisoned')
@@ -68,15 +85,25 @@ export function addHealthRoutes(
         const failure = store.tier === undefined ? await missingTier(store) : store.tier.stats().failure;
         // Likewise: all other keys are served, and a restart mends nothing.
         const damage = findingsOf({ store, namespaces }, engines).length;
-        return {
-          status: failure === undefined && damage === 0 ? 'healthy' : 'degraded',
-          version,
+        const problems = {
           ...(failure !== undefined && { tier: failure.code ?? 'INTERNAL_ERROR' }),
           ...(damage > 0 && { damage }),
+          ...(cluster !== undefined && problemsOf(cluster.stats())),
         };
+        return { status: Object.keys(problems).length === 0 ? 'healthy' : 'degraded', version, ...problems };
       },
     });
   }
+}
+
+/** They concern all nodes alike, so none of them makes a node unready. */
+function problemsOf({ copiesMissing, membersAbsent, membersDiffering, clockAheadMs }: ClusterStats): object {
+  return {
+    ...(copiesMissing > 0 && { copiesMissing }),
+    ...(membersAbsent > 0 && { membersAbsent }),
+    ...(membersDiffering > 0 && { membersDiffering }),
+    ...(clockAheadMs > CLOCK_AHEAD_MS_MAX && { clockAheadMs }),
+  };
 }
 
 /** A failure if the store has offloaded values, and the server no bucket. A tier that was retired has left no claim. */

@@ -154,3 +154,52 @@ test('the description of a node is valid, and has its routes and headers', async
   );
   expect(JSON.stringify(description.paths['/count'])).toMatch(/Htkv-Consistency.*Htkv-After.*Htkv-Position/);
 });
+
+test('/health and the metrics show missing copies, and a node that still fetches is not ready', async () => {
+  const { a, b } = await servedPair();
+  const stats = { ...a.cluster.stats(), valuesMissing: 2, copiesMissing: 5, membersDiffering: 1 };
+  vi.spyOn(a.cluster, 'stats').mockReturnValue(stats);
+  expect((await a.send('GET /health')).json).toMatchObject({
+    status: 'degraded',
+    copiesMissing: 5,
+    membersDiffering: 1,
+  });
+  expect((await a.send('GET /metrics')).text).toMatch(/^htkv_cluster_copies_missing 5$/m);
+  vi.spyOn(a.cluster, 'isReady', 'get').mockReturnValue(false);
+  const statuses = [
+    await a.send('GET /health/ready'),
+    await a.send('GET /values/k'),
+    await b.send('GET /health/ready'),
+  ];
+  expect(statuses.map(({ status }) => status)).toEqual([503, 404, 200]);
+});
+
+test('a time that is ahead shows, and an administrator resets it', async () => {
+  const log = new MemoryLog();
+  const a = await servedNode(log, 'a');
+  const [admin, writer] = [await keyAt(a, 'admin'), await keyAt(a, 'write')];
+  log.clockAheadMs = 3_600_000;
+  await a.cluster.reach();
+  log.clockAheadMs = 0;
+  await a.cluster.reach();
+  expect((await a.send('GET /health')).json).toMatchObject({
+    status: 'degraded',
+    clockAheadMs: expect.any(Number),
+  });
+  expect((await a.send('GET /metrics', undefined, admin.headers)).text).toMatch(
+    /^htkv_clock_ahead_seconds 3\d{3}/m,
+  );
+  expect((await a.send('POST /cluster/reset-clock', undefined, writer.headers)).status).toBe(403);
+  const { json } = await a.send('POST /cluster/reset-clock', undefined, admin.headers);
+  expect((json as { setBackMs: number }).setBackMs).toBeGreaterThan(3_000_000);
+  expect((await a.send('GET /health')).json).toMatchObject({ status: 'healthy' });
+});
+
+test('POST /read at a node gets all keys in one call, which bounds their size', async () => {
+  const a = await servedNode(new MemoryLog(), 'a');
+  await a.cluster.put('k', new Uint8Array(1024 * 1024));
+  const getEntries = vi.spyOn(a.cluster.local, 'getEntries');
+  const read = async (count: number): Promise<number> =>
+    (await a.send('POST /read', { keys: Array.from({ length: count }, () => 'k') })).status;
+  expect([await read(2), await read(65), getEntries.mock.calls.length]).toEqual([200, 413, 2]);
+});

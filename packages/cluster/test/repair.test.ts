@@ -106,8 +106,12 @@ describe('small disks', () => {
       );
       const { disk } = cluster.host('a');
       await a.close();
+      // On a small device, a start cuts the reserve down, which frees space once.
+      disk.capacity = disk.usedBytes + 100;
+      await (await cluster.open('a', { engine: { ballastBytes: 1024 * 1024 } })).close();
       disk.capacity = disk.usedBytes + 100;
       const again = await cluster.open('a', { engine: { ballastBytes: 1024 * 1024 } });
+      expect(again.replica.stats().readOnlyReason).toBe('noSpace');
       expect(await again.clear({ prefix: 'k' })).toBe(10);
       await again.replica.flush();
       expect(await again.count()).toBe(0);

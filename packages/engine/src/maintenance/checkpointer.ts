@@ -4,6 +4,7 @@
  */
 import { CodedError } from '@htkv/state';
 import type { CheckpointResult, CheckpointRun, LogStore } from '@htkv/storage';
+import { beginProvisionalCheckpoint } from '@htkv/storage/internal';
 
 import type { Environment } from '../base/environment.ts';
 import { engineClosed } from '../base/failure.ts';
@@ -182,7 +183,7 @@ export class Checkpointer {
   }
 
   #begin(): Running {
-    const run = this.#store.beginCheckpoint();
+    const run = beginProvisionalCheckpoint(this.#store);
     const running: Running = { run, ...Promise.withResolvers<Checkpoint>(), isAwaited: false };
     this.#running = running;
     void this.#drive(running);

@@ -23,6 +23,8 @@ const BURST_BYTES_MAX = 64 * 1024 * 1024;
 
 export class CheckpointKeeper {
   readonly #context: LogContext;
+  /** Whether the last provisional checkpoint began before the ordered index had all keys. */
+  #lacksKeys = false;
 
   constructor(context: LogContext) {
     this.#context = context;
@@ -64,7 +66,8 @@ export class CheckpointKeeper {
 
   /** Whether closing takes a checkpoint, even if nothing was written since opening. */
   get isDueAtClose(): boolean {
-    return this.isOutdated || this.isOrderUnsaved || this.#bytesSince() >= CHECKPOINT_LOG_BYTES_MIN;
+    if (this.#lacksKeys || this.isOutdated || this.isOrderUnsaved) return true;
+    return this.#bytesSince() >= CHECKPOINT_LOG_BYTES_MIN;
   }
 
   /** Throws `STORAGE_NOT_OPENER`. */
@@ -77,6 +80,14 @@ export class CheckpointKeeper {
     }
     const salt = this.#context.catalog.newSalt();
     return new CheckpointRun(this.#context, salt);
+  }
+
+  /** @internal Like {@link begin}; if the ordered index has not caught up, closing takes another checkpoint with all keys. */
+  beginProvisional(): CheckpointRun {
+    const { session, index } = this.#context;
+    const run = this.begin();
+    this.#lacksKeys = session.run(() => index.ordered.isLagging);
+    return run;
   }
 
   /**

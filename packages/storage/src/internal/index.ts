@@ -5,7 +5,7 @@ export { CommitWork } from '../commit/commit-work.ts';
 export type { PerformedCommit } from '../commit/commit-work.ts';
 export type { CheckState } from '../check/online-check.ts';
 export type { ResumableCheck, StoreChecks } from '../check/store-checks.ts';
-export { checksOf } from '../store/log-store.ts';
+export { beginProvisionalCheckpoint, checksOf } from '../store/log-store.ts';
 export { isDamage, withWayOn } from '../base/failure.ts';
 export { LogSalvage } from '../check/salvage-records.ts';
 export { nameOf, type LogLoss, type SpacedKey } from '../damage/loss-ledger.ts';

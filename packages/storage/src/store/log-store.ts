@@ -411,3 +411,9 @@ export class LogStore extends EarlierNames {
 export function checksOf(store: LogStore): StoreChecks {
   return store.checks;
 }
+
+/** For the engine, whose checkpoints begin while writes continue. */
+export function beginProvisionalCheckpoint(store: LogStore): CheckpointRun {
+  store.requireWritable();
+  return store.checkpoints.beginProvisional();
+}

@@ -139,6 +139,15 @@ export class OrderedIndex implements SavableOrder {
     return this.#isBegun ? this.#progress.read() : this.savedAt;
   }
 
+  /** @internal Whether keys may have been added or deleted that it has yet to follow. */
+  get isLagging(): boolean {
+    if (this.#nodes.words.length === 0) return false;
+    if (!this.load()) return true;
+    const { control } = this.#context;
+    const { sequence, changes } = this.#progress.read();
+    return sequence < control.get(Field.lastSequence) && changes !== control.get(Field.keyChanges);
+  }
+
   /** Whether the index must switch to the next checkpoint's file: some of it is not in memory, or has to leave it. */
   get needsSaved(): boolean {
     return this.#isBegun && (this.#nodes.words[TreeWord.unloaded]! > 0 || this.#nodes.isHalfFull);

@@ -1,5 +1,5 @@
 /** Proves on a real file system of a few megabytes what `blocks.test.ts` proves on a simulated one. It takes root to mount it. */
-import { appendFileSync, cpSync, readdirSync } from 'node:fs';
+import { appendFileSync, cpSync, readdirSync, statSync } from 'node:fs';
 
 import { until } from '@htkv/development/real-time';
 import { SingleNodeEngine } from '@htkv/engine';
@@ -51,6 +51,20 @@ test.skipIf(reason !== undefined)(
     });
   },
 );
+
+test.skipIf(reason !== undefined)('restarts beside such a program do not use up the ballast', async () => {
+  await withDevice({ kind: 'tmpfs', megabytes: 8 }, async (directory) => {
+    const config = { dataDir: `${directory}/store`, memoryBudget: 2 ** 20, workerThreads: 0 };
+    await (await SingleNodeEngine.open(config)).close();
+    const sizes: number[] = [];
+    for (let restarts = 0; restarts < 5; restarts += 1) {
+      fillDevice(directory);
+      await (await SingleNodeEngine.open(config)).close();
+      sizes.push(statSync(`${config.dataDir}/BALLAST`).size);
+    }
+    expect(new Set(sizes).size).toBe(1);
+  });
+});
 
 test.skipIf(reason !== undefined)('opening that finds no space leaves no file', async () => {
   await withDevice({ kind: 'tmpfs', megabytes: 8 }, async (directory) => {

@@ -30,14 +30,19 @@ function takeSpace(machine: SimulatedMachine, left = 0): void {
   write(machine, `/data/other-${machine.disk.list('/data').length}`, freeOn(machine) - left);
 }
 
-/** The lock takes a block, as the real one does. */
+/** The lock takes a block, and keeps it for the next holder, as the real one does on a full device. */
 function open(machine: SimulatedMachine): SingleNodeEngine {
   const { disk, faults } = machine;
   faults.lock = (directory) => {
+    if (disk.list(directory).includes('LOCK.spare')) disk.remove(`${directory}/LOCK.spare`);
     write(machine, `${directory}/LOCK.new`, BLOCK);
     for (const name of disk.list(directory)) if (name.startsWith('LOCK')) disk.remove(`${directory}/${name}`);
     write(machine, `${directory}/LOCK`, BLOCK);
-    return { release: () => disk.remove(`${directory}/LOCK`) };
+    const release = (): void => {
+      disk.remove(`${directory}/LOCK`);
+      write(machine, `${directory}/LOCK.spare`, BLOCK);
+    };
+    return { release };
   };
   return machine.open({ memoryBudget: MIB });
 }

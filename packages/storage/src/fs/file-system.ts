@@ -113,7 +113,7 @@ export interface FileSystem extends Files {
   /**
    * Takes the writer lock of an existing directory. If another writer has it, in this process or another,
    * throws a `CodedError` with code `STORAGE_LOCKED` that names the holder, as far as it is known. An
-   * implementation may keep a file `LOCK` in the directory and, after a crash, files whose names begin with
+   * implementation may keep a file `LOCK` in the directory and, after a crash or on a full device, files whose names begin with
    * `LOCK.`.
    */
   lock(path: string): Lock;

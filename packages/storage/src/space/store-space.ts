@@ -300,20 +300,15 @@ export class StoreSpace {
    * it. Never throws.
    */
   retake(): void {
-    this.#hold(this.#fill(this.#held, this.#wanted));
-  }
-
-  /**
-   * @internal For closing on a full device: returns a step that gives the ballast the blocks of the released lock, which each
-   * restart would otherwise lose to other programs. Should the next writer have begun by then, only the size of its
-   * ballast can differ from what it has recorded.
-   */
-  retakeLater(): (() => void) | undefined {
-    if (!this.#isBorrowed) return undefined;
-    const [held, wanted] = [this.#held, this.#wanted];
-    return () => {
-      if (this.#ballast.size() === held) this.#fill(held, wanted);
-    };
+    let held = this.#held;
+    for (let most = BALLAST_SLICE_BYTES; most >= BLOCK_BYTES && held < this.#wanted;) {
+      const bytes = Math.min(most, this.#wanted - held, this.#free ?? 0);
+      if (bytes === 0) break;
+      if (this.#attempt(() => this.#ballast.extend(held, bytes)) === 'done') held += bytes;
+      // A file system may need some of the free blocks for itself.
+      else most = bytes >>> 1;
+    }
+    this.#hold(held);
   }
 
   /** @internal */
@@ -352,19 +347,6 @@ export class StoreSpace {
   /** Whether the ballast lacks something, and the device has hardly more than that. */
   get #isBorrowed(): boolean {
     return this.isGrowing && this.#lacks(this.#wanted - this.#held + this.roomForFiles);
-  }
-
-  /** Extends a ballast of `from` bytes towards `wanted` as far as there is space, and returns its size. */
-  #fill(from: number, wanted: number): number {
-    let held = from;
-    for (let most = BALLAST_SLICE_BYTES; most >= BLOCK_BYTES && held < wanted;) {
-      const bytes = Math.min(most, wanted - held, this.#free ?? 0);
-      if (bytes === 0) break;
-      if (this.#attempt(() => this.#ballast.extend(held, bytes)) === 'done') held += bytes;
-      // A file system may need some of the free blocks for itself.
-      else most = bytes >>> 1;
-    }
-    return held;
   }
 
   #lacks(bytes: number): boolean {

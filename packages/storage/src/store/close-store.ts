@@ -51,16 +51,11 @@ export function leaveStore(
     context.signal.notify();
     sharing.stop();
     background.close();
-    const retake =
-      context.isAttached || context.isReadOnly || context.poison.failure !== undefined
-        ? undefined
-        : context.space.retakeLater();
     context.segments.close();
     context.values.closeSynced(Infinity);
     // Before the lock is released: the ordered index removes its temporary file.
     releaseMemory(context);
     leave();
-    retake?.();
   };
   background.abandon();
   if (context.isAttached || endWriting(context, background.cell)) return release();

@@ -1,4 +1,4 @@
-/** Identifies the directory that a path leads to, and whether other machines can use it as well. */
+/** Identifies the directory that a path leads to, whether other machines can use it as well, and whether its device is full. */
 
 import { statfsSync, statSync } from 'node:fs';
 
@@ -26,6 +26,8 @@ const LOCAL_TYPES: ReadonlySet<number> = new Set([
   0x794c7630, // overlayfs, whose upper layer is one of these
 ]);
 
+const NEARLY_FULL_BYTES = 1024 * 1024;
+
 /** The identity of a directory; `undefined` if it is not accessible. */
 export function findDirectoryPlace(path: string): DirectoryPlace | undefined {
   try {
@@ -39,6 +41,16 @@ export function findDirectoryPlace(path: string): DirectoryPlace | undefined {
 export function directoryPlace(path: string): DirectoryPlace {
   const { dev, ino } = statSync(path, { bigint: true });
   return { name: `htkv-directory-${dev}-${ino}`, isLocal: isLocal(path, dev) };
+}
+
+/** False if that is not known. */
+export function isNearlyFull(path: string): boolean {
+  try {
+    const { blocks, bavail, bsize } = statfsSync(path);
+    return blocks > 0 && bavail * bsize < NEARLY_FULL_BYTES;
+  } catch {
+    return false;
+  }
 }
 
 function isLocal(path: string, device: bigint): boolean {

@@ -38,9 +38,11 @@ import type { FileSystem } from '../file-system.ts';
 import { inheritOwner } from '../node-file-owner.ts';
 import { decodeLockHolder, encodeLockHolder, type LockHolder } from './lock-holder.ts';
 import { inodeOfDirectory, lockVerdictOf, type LockObserver, type LockVerdict } from './lock-verdict.ts';
-import { findDirectoryPlace } from './node-directory-place.ts';
+import { findDirectoryPlace, isNearlyFull } from './node-directory-place.ts';
 import type { ProcessIdentity } from './node-process-identity.ts';
 
+/** Names no holder; like every `LOCK.*`, earlier versions remove it when they take the lock. */
+const SPARE_NAME = `${LOCK_FILE_NAME}.spare`;
 const attemptsMax = 100;
 /** Without kernel locks and hard links, the file is empty for the moment in which it is written. */
 const malformedGraceMs = 10_000;
@@ -76,18 +78,26 @@ export class LockFile {
 
   /** Makes the file name us as the holder, or throws `STORAGE_LOCKED`, or an error of the system. */
   acquire(): void {
+    this.#remove(SPARE_NAME);
     this.#acquire(LOCK_FILE_NAME);
     this.#removeLeftovers();
   }
 
-  /** Removes the file if it is ours. */
+  /** Removes the file if it is ours. On a full device it keeps its block for the next holder, or other programs would take that. */
   release(): void {
+    if (isNearlyFull(this.#path) && this.#isOurs(LOCK_FILE_NAME)) {
+      try {
+        return renameSync(join(this.#path, LOCK_FILE_NAME), join(this.#path, SPARE_NAME));
+      } catch {
+        // Even a name may need space.
+      }
+    }
     this.#giveUp(LOCK_FILE_NAME);
   }
 
   /** Notes in the file, if it is ours, that this program exits. Throws the errors of the system. */
   noteExit(): void {
-    if (this.#find(LOCK_FILE_NAME)?.holder?.token !== this.#holder.token) return;
+    if (!this.#isOurs(LOCK_FILE_NAME)) return;
     this.#holder = { ...this.#holder, isExiting: true };
     renameSync(join(this.#path, this.#writeTemporary()), join(this.#path, LOCK_FILE_NAME));
   }
@@ -120,7 +130,11 @@ export class LockFile {
   }
 
   #giveUp(name: string): void {
-    if (this.#find(name)?.holder?.token === this.#holder.token) this.#remove(name);
+    if (this.#isOurs(name)) this.#remove(name);
+  }
+
+  #isOurs(name: string): boolean {
+    return this.#find(name)?.holder?.token === this.#holder.token;
   }
 
   /**

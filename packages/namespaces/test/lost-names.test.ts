@@ -5,9 +5,10 @@ import { join } from 'node:path';
 import { until } from '@htkv/development/real-time';
 import { SingleNodeEngine } from '@htkv/engine';
 import type { StorageManager } from '@htkv/namespaces';
+import { markTotals } from '@htkv/namespaces/internal';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 
-import { dataOf } from '../src/backing/key-layout.ts';
+import { dataOf, TOTALS } from '../src/backing/key-layout.ts';
 import { freshDirectory } from './fresh-directory.ts';
 import { storageOf, text } from './storage-of.ts';
 
@@ -87,6 +88,17 @@ test('a loaded namespace stays if the commit that named it is lost', async () =>
   await store
     .system('namespaces')
     .submit({ type: 'set', key: `unnamed/${id}`, value: 'loading', timestamp: 1 });
+  expect(await (await storageOf({ store })).listUnnamedNamespaces()).toMatchObject([{ id, keyCount: 40 }]);
+});
+
+test('after a loss, the mark of a load neither hides nor deletes keys, although their totals are lost too', async () => {
+  const { store } = await shopInStore();
+  const id = await loseName(store);
+  await dataOf(store.system('namespaces'), id).system(TOTALS).clear();
+  await store
+    .system('namespaces')
+    .submit({ type: 'set', key: `unnamed/${id}`, value: 'loading', timestamp: 1 });
+  await markTotals(store, undefined);
   expect(await (await storageOf({ store })).listUnnamedNamespaces()).toMatchObject([{ id, keyCount: 40 }]);
 });
 

@@ -227,14 +227,23 @@ export class Catalog {
     return [...abandoned];
   }
 
+  /** After a loss of records: the end of any load may be among them, so its keys are kept as those of an unnamed namespace. */
+  async keepLoads(): Promise<void> {
+    for (const [id, entry] of await this.#entriesBelow(UNNAMED))
+      if (!isDamage(entry) && text.decode(entry.value) === LOADING) await this.#mark(id, KEPT, entry.version);
+  }
+
   /**
    * Those of `ids` that no readable record names, or marks as being loaded or deleted. An id goes from loading to named, so
    * reading the marks before the names misses no id that is in use.
    */
   async withoutOwner(ids: readonly string[]): Promise<string[]> {
     const left = new Set(ids);
-    for (const [id, entry] of await this.#entriesBelow(UNNAMED))
-      if (!isDamage(entry) && text.decode(entry.value) !== KEPT) left.delete(id);
+    // In a store that has lost writes, a mark may be outdated.
+    if (this.#store.supports.uncertainUpToVersion === undefined) {
+      for (const [id, entry] of await this.#entriesBelow(UNNAMED))
+        if (!isDamage(entry) && text.decode(entry.value) !== KEPT) left.delete(id);
+    }
     for (const { id } of (await this.readAll()).values()) left.delete(id);
     return [...left];
   }

@@ -16,6 +16,7 @@ const ID = new RegExp(`${DATA}([\\da-f-]{36})/`);
 /** For a storage over `store`. Resolves with the names of the namespaces that it has marked. */
 export async function markTotals(store: KvStore, lost: LostKeys): Promise<string[]> {
   const backing = new OpenStore(store);
+  await backing.catalog.keepLoads();
   const ids = lost && (await affectedIds(backing.catalog, lost));
   const names: string[] = [];
   for (const { name, id } of (await backing.catalog.readAll()).values()) {
@@ -30,10 +31,23 @@ export async function markTotals(store: KvStore, lost: LostKeys): Promise<string
 /** For one engine of a folder, whose next opening does the rest. Resolves with false if it is none, or no namespace is affected. */
 export async function markTotalsInFolder(engine: KvStore, lost: LostKeys): Promise<boolean> {
   if (!(await isInFolder(engine, lost))) return false;
-  const ids =
-    lost === undefined ? [ALL_IDS] : [...(await affectedIds(new Catalog(engine, 'exclusive'), lost))];
+  const catalog = new Catalog(engine, 'exclusive');
+  await catalog.keepLoads();
+  const ids = lost === undefined ? [ALL_IDS] : [...(await affectedIds(catalog, lost))];
   await engine.system(LOSSES).putMany(ids.map((id) => [id, '']));
   return ids.length > 0;
+}
+
+/** For the engines of a folder: each namespace as a view of each of them. None if a salvage has left work to the next opening. */
+export async function shardsOfNamespaces(engines: readonly KvStore[]): Promise<KvStore[][]> {
+  for (const engine of engines) if ((await engine.system(LOSSES).count({ prefix: ALL_IDS })) > 0) return [];
+  const text = new TextDecoder();
+  const ids = new Set<string>();
+  for await (const key of engines[0]!.system(nameInEngine(engines[0]!, RECORDS)).keys({ prefix: DATA })) {
+    const id = ID.exec(text.decode(key))?.[1];
+    if (id !== undefined) ids.add(id);
+  }
+  return Array.from(ids, (id) => engines.map((engine) => dataOf(engine, id)));
 }
 
 /** The keys of a namespace and its system keys all have its prefix. Its entry in the catalog has a part of its totals. */
@@ -48,9 +62,13 @@ async function affectedIds(catalog: Catalog, lost: NonNullable<LostKeys>): Promi
 
 /** Whether it has, or had, system keys of a namespace. Keys alone could be a user's; if only they are left, opening counts anyway. */
 async function isInFolder(engine: KvStore, lost: LostKeys): Promise<boolean> {
-  const { keys } = (dataOf(engine, crypto.randomUUID()) as PartOfStore).whole;
-  if (lost?.some(({ system }) => system === keys.systemName(RECORDS)) === true) return true;
+  if (lost?.some(({ system }) => system === nameInEngine(engine, RECORDS)) === true) return true;
   for (const name of [RECORDS, TOTALS])
-    if ((await engine.system(keys.systemName(name)).count({ prefix: DATA, limit: 1 })) > 0) return true;
+    if ((await engine.system(nameInEngine(engine, name)).count({ prefix: DATA, limit: 1 })) > 0) return true;
   return false;
+}
+
+/** The name that an engine of a folder has for those system keys of any namespace. */
+function nameInEngine(engine: KvStore, name: string): string {
+  return (dataOf(engine, crypto.randomUUID()) as PartOfStore).whole.keys.systemName(name);
 }

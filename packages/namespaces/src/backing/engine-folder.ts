@@ -60,7 +60,7 @@ export class EngineFolder implements Backing {
     const open = async (index: number): Promise<KvStore> => dataOf(await this.#engine(index), id);
     const shards: KvStore[] = [];
     for (let index = 0; index < shardCount; index += 1) shards.push(await open(index));
-    const store = await ShardedStore.open(shards, { open });
+    const store = await ShardedStore.open(shards, this.#isWritable ? { open } : {});
     return {
       store,
       sharded: store,
@@ -80,7 +80,7 @@ export class EngineFolder implements Backing {
   async reopen(id: string, isUnnamed: boolean): Promise<Space> {
     const shards = this.#shardsOf(id);
     // Lost records cannot be replaced then, and a lost layout is found from the keys in all engines.
-    if (!this.#isWritable) return this.open(id, shards[0]!.supports.writes ? 1 : shards.length);
+    if (!this.#isWritable) return this.open(id, shards.length);
     if (isUnnamed || (await hasLostRecords(shards))) await restoreRecords(shards);
     return this.open(id, 1);
   }

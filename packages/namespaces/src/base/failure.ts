@@ -168,3 +168,17 @@ export function uncertainSnapshot(): CodedError {
     'no snapshot is saved of a store that has lost writes of unknown keys; salvage it first',
   );
 }
+
+/** Names the namespace and the ways on, if `cause` says that a store of its folder is not the one that it was. */
+export function lostStore(name: string, cause: unknown): CodedError | undefined {
+  if (!(cause instanceof CodedError)) return undefined;
+  const { code, message, details } = cause;
+  if (code !== 'SHARDING_WRONG_SHARD' && code !== 'SHARDING_SHARD_MISSING') return undefined;
+  const advice =
+    'put that store back, restore a backup, or use the other namespaces with engine: { tolerateDamage: true }';
+  return new CodedError(
+    code,
+    `the namespace ${JSON.stringify(name)} lacks a store of its folder: ${message}; ${advice}`,
+    { cause, details },
+  );
+}

@@ -26,6 +26,7 @@ import {
   autosaveNotFound,
   catalogReadOnly,
   loadAbandoned,
+  lostStore,
   namespaceExists,
   namespaceNotFound,
   noSnapshotDir,
@@ -75,7 +76,7 @@ export class StorageManager {
   #options: StorageOptions;
   /** The namespaces that were used here, by name. The catalog says whether they still exist. */
   readonly #namespaces = new Map<string, OpenNamespace>();
-  /** By id, why a namespace of a folder is not open: a record of its shards is damaged. */
+  /** By id, why a namespace of a folder is not open: damage, or the loss of one of its stores. */
   readonly #damaged = new Map<string, Error>();
   readonly #autosaves: Autosaves;
   /** Calls that write the catalog run one after the other. */
@@ -377,8 +378,12 @@ export class StorageManager {
     }
     if (!backing.isSharded) return;
     for (const listed of (await this.#catalog.readAll()).values()) {
-      const space = await orDamage(() => backing.reopen(listed.id, false));
-      if (isDamage(space)) {
+      const space = await orDamage(() => backing.reopen(listed.id, false)).catch((error: unknown) => {
+        const lost = lostStore(listed.name, error);
+        if (lost === undefined || this.#options.engine?.tolerateDamage !== true) throw lost ?? error;
+        return lost;
+      });
+      if (space instanceof Error) {
         this.#damaged.set(listed.id, space);
         warnOfDamage(`the namespace ${JSON.stringify(listed.name)} cannot be used`, space);
       } else this.#add(listed, space);

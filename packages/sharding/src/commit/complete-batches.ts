@@ -2,9 +2,9 @@
  * Completes the batches that some shards have and others have not: after a crash, after the death of a
  * thread, and after a full device rolled a part back. Requires that nothing else writes to the shards.
  */
-import type { SingleInput } from '@htkv/engine';
+import type { Awaitable, SingleInput } from '@htkv/engine';
 import { firstForm, type DeleteCommand, type SetCommand, type SingleCommand } from '@htkv/state';
-import { isDamage, wait, type Steps } from '@htkv/store/internal';
+import { catchDamage, isDamage, wait, type Steps } from '@htkv/store/internal';
 
 import type { LayoutBoard } from '../placement/layout-board.ts';
 import {
@@ -14,7 +14,7 @@ import {
   NO_PART,
   type BatchRecord,
 } from '../records/batch-record.ts';
-import { setRecord } from '../records/records.ts';
+import { BATCHES, setRecord } from '../records/records.ts';
 import { heldIn } from '../shard/held-entry.ts';
 import type { Shard } from '../shard/shard.ts';
 
@@ -39,16 +39,14 @@ interface Found {
   readonly shard: Shard;
   readonly complete: BatchTurn;
   readonly batches: Map<string, BatchRecord>;
+  /** The names of the batch records that cannot be read. */
+  readonly damaged: ReadonlySet<string>;
 }
 
 /** Returns the names of all batch records, and the last run that has any. */
 export function* completeBatches(shards: readonly Shard[]): Steps<{ slots: Set<string>; run: number }> {
   const found: Found[] = [];
-  for (const shard of shards) {
-    const records = yield* wait(shard.records.entries({ prefix: 'batch/' }).toArray());
-    const batches = new Map(records.map(([name, bytes]) => [text.decode(name), decodeBatchRecord(bytes)]));
-    found.push({ shard, complete: yield* completeOf(shard), batches });
-  }
+  for (const shard of shards) found.push(yield* recordsOf(shard));
   const lost: DeleteCommand[] = [];
   const inOrder = found
     .flatMap(({ batches }) => [...batches])
@@ -69,7 +67,25 @@ export function* completeBatches(shards: readonly Shard[]): Steps<{ slots: Set<s
   if (lost.length > 0) yield* writeAgain(shards, lost);
   const all = found.flatMap(({ batches }) => [...batches]);
   const runs = [...all.map(([, { run }]) => run), ...found.map(({ complete }) => complete.run)];
-  return { slots: new Set(all.map(([name]) => name)), run: Math.max(0, ...runs) };
+  const slots = new Set(found.flatMap(({ batches, damaged }) => [...batches.keys(), ...damaged]));
+  return { slots, run: Math.max(0, ...runs) };
+}
+
+function* recordsOf(shard: Shard): Steps<Found> {
+  const [batches, damaged] = [new Map<string, BatchRecord>(), new Set<string>()];
+  const read = (name: string, slot: string): Awaitable<Uint8Array | undefined> =>
+    catchDamage(
+      () => shard.records.get(name),
+      () => void damaged.add(slot),
+    );
+  for (const key of yield* wait(shard.records.keys({ prefix: BATCHES }).toArray())) {
+    const name = text.decode(key);
+    const bytes = yield* wait(read(name, name));
+    if (bytes !== undefined) batches.set(name, decodeBatchRecord(bytes));
+  }
+  // Forgetting any slot writes this record again, so its damage is listed under a name that no batch has.
+  const complete = decodeComplete(yield* wait(read(COMPLETE_RUN, BATCHES)));
+  return { shard, complete, batches, damaged };
 }
 
 /** A damaged key takes no version, and may have been written after the batch. So it stays damaged. */
@@ -151,8 +167,7 @@ export function* completeIfNeeded(board: LayoutBoard, shards: readonly Shard[]):
   for (const { index } of shards) board.markUnfinished(index, false);
 }
 
-function* completeOf({ records }: Shard): Steps<BatchTurn> {
-  const bytes = yield* wait(records.get(COMPLETE_RUN));
+function decodeComplete(bytes: Uint8Array | undefined): BatchTurn {
   const [run = 0, turn = Number.POSITIVE_INFINITY] = text
     .decode(bytes && firstForm(bytes, 'the last complete batch'))
     .split(' ')
@@ -160,7 +175,9 @@ function* completeOf({ records }: Shard): Steps<BatchTurn> {
   return { run, turn };
 }
 
-function has({ complete, batches }: Found, name: string, { run, turn }: BatchRecord): boolean {
+/** A damaged record counts as that of the batch: applying an old batch again could bring back keys that were deleted since. */
+function has({ complete, batches, damaged }: Found, name: string, { run, turn }: BatchRecord): boolean {
+  if (damaged.has(name)) return true;
   return [complete, batches.get(name)].some(
     (own) => own !== undefined && (own.run > run || (own.run === run && own.turn >= turn)),
   );

@@ -1,4 +1,4 @@
 /** What namespaces need beyond the public interface. Internal: it may change in each version. */
-export { hasLostRecords, restoreLayout } from '../store/restore-layout.ts';
+export { absentShards, hasLostRecords, restoreLayout } from '../store/restore-layout.ts';
 export { noteLoss } from '../records/last-loss.ts';
 export { RECORDS } from '../records/records.ts';

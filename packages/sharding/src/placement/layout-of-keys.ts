@@ -5,18 +5,26 @@ import { recordCorrupt } from '../base/failure.ts';
 import { keyHash } from './key-hash.ts';
 import { Layout } from './layout.ts';
 
-/** The widest layout by which every key is found where it is. `claimed` stores have been shards at some time. */
-export async function layoutOfKeys(stores: readonly KvStore[], claimed: number): Promise<Layout> {
+/**
+ * A layout by which every key is found where it is: `saved` if it is one, else the widest. `claimed` stores have been shards
+ * at some time.
+ */
+export async function layoutOfKeys(
+  stores: readonly KvStore[],
+  claimed: number,
+  saved?: Layout,
+): Promise<Layout> {
   const hasKeys = await Promise.all(stores.map(async (store) => (await store.count({ limit: 1 })) > 0));
   const used = Math.max(1, hasKeys.lastIndexOf(true) + 1);
   // Fewer shards than are in use stand for a resize, in either direction, that was interrupted.
   let fitting = Array.from({ length: Math.max(used, claimed) }, (_, index) =>
-    Layout.of(index + 1, Math.max(used, index + 1)),
+    Layout.of(index + 1, Math.max(used, index + 1), saved === undefined ? 0 : saved.serial + 1),
   );
+  if (saved !== undefined) fitting.push(saved);
   for (const [index, store] of stores.entries()) {
     for await (const key of store.keys()) {
       const hash = keyHash(key);
-      fitting = fitting.filter((layout) => layout.source(hash) === index || layout.target(hash) === index);
+      fitting = fitting.filter((layout) => layout.allows(hash, index));
     }
   }
   if (fitting.length === 0) throw recordCorrupt('the number of shards');

@@ -59,6 +59,11 @@ export class Layout {
     return Math.max(this.from, this.to);
   }
 
+  /** Whether a key with this hash is found in that shard. */
+  allows(hash: number, shard: number): boolean {
+    return this.source(hash) === shard || this.target(hash) === shard;
+  }
+
   /** The shard of a key with this hash before the resize. */
   source(hash: number): number {
     return this.from === 1 ? 0 : jumpHash(hash, this.from);

@@ -7,7 +7,7 @@ import { catchDamage, wait, type Steps } from '@htkv/store/internal';
 
 import { RECORDS } from './records.ts';
 
-const LOSS = 'loss';
+export const LOSS = 'loss';
 
 export async function noteLoss(shard: KvStore): Promise<void> {
   await shard.system(RECORDS).put(LOSS, '', { durability: 'disk' });

@@ -1,32 +1,35 @@
 /** Opens the shards of a store: finds out how many there are, and completes what a crash has interrupted. */
 import type { Awaitable, KvStore } from '@htkv/engine';
-import { ArgumentTypeError, firstForm } from '@htkv/state';
-import { catchDamage, run } from '@htkv/store/internal';
+import { ArgumentTypeError } from '@htkv/state';
+import { run } from '@htkv/store/internal';
 
-import { recordCorrupt, shardMissing, wrongShard } from '../base/failure.ts';
+import { shardMissing, shardUncertain, wrongShard } from '../base/failure.ts';
 import { completeBatches, completeRecord, type BatchTurn } from '../commit/complete-batches.ts';
+import { keyHash } from '../placement/key-hash.ts';
 import { LayoutBoard } from '../placement/layout-board.ts';
 import { layoutOfKeys } from '../placement/layout-of-keys.ts';
 import { Layout, SHARDS_MAX } from '../placement/layout.ts';
 import { lastLossIn } from '../records/last-loss.ts';
-import { BATCHES, deleteRecord, RECORDS, setRecord } from '../records/records.ts';
+import {
+  hasRecord,
+  IDENTITY,
+  identityIn,
+  layoutIn,
+  readIdentity,
+  saveLayout,
+  type ShardIdentity,
+} from '../records/layout-records.ts';
+import { BATCHES, deleteRecord, setRecord } from '../records/records.ts';
 import { nextTurn } from '../resize/pace.ts';
 import type { EngineShard, Shard } from '../shard/shard.ts';
 import { checkShardStore, isStore, type Shards } from '../shard/shards.ts';
+import { hasKeys, isBlank, isIdentityLost, isLayoutDoubtful, restoreLayout } from './restore-layout.ts';
 
 /** Opens the shard with this index, which may be new. */
 export type OpenShard = (index: number) => Awaitable<KvStore>;
 
-/**
- * The system key in the first shard that holds the layout: the old and the new number of shards, which differ
- * while keys move, and the serial.
- */
-export const LAYOUT = 'layout';
-/**
- * The system key in each shard that holds its identity: the id of the sharded store, the shard's index, and
- * for each time that it was added, the serial of the layout and its position in its commit order.
- */
-export const IDENTITY = 'place';
+/** A store that has lost all system keys is taken for a shard if so many of its keys belong there. */
+const KEYS_AS_PROOF = 32;
 
 const text = new TextDecoder();
 const bytes = new TextEncoder();
@@ -34,15 +37,25 @@ const bytes = new TextEncoder();
 export async function openShards(shards: Shards, open: OpenShard | undefined): Promise<LayoutBoard> {
   const first = shards.all[0];
   if (first === undefined) throw new ArgumentTypeError('expected at least one shard, got none');
-  const saved = readLayout(await survivingRecord(first, LAYOUT));
-  const layout = saved ?? Layout.of(shards.all.length, shards.all.length);
-  await addShards(shards, layout.width, open);
-  if (shards.uncertainUpToVersion !== undefined) return openUncertain(shards, saved);
+  let saved = await layoutIn(first.store);
+  await addShards(shards, saved?.width ?? 0, open);
+  const isDoubtful = await isLayoutDoubtful(storesOf(shards));
+  if (isDoubtful && open !== undefined) await addFormerShards(shards, open);
+  const stores = storesOf(shards);
+  const hasLost = isDoubtful || (saved !== undefined && (await isIdentityLost(stores.slice(0, saved.width))));
+  if (hasLost) await checkIdentities(shards, saved);
+  if (
+    shards.uncertainUpToVersion !== undefined ||
+    (hasLost && !stores.every(({ supports }) => supports.writes))
+  )
+    return openWithoutWrites(shards, saved, isDoubtful);
+  if (hasLost) saved = await restoreLayout(stores);
+  const layout = saved ?? Layout.of(stores.length, stores.length);
   if (saved === undefined) {
     await claimShards(shards, 0, layout, { run: 0, turn: 0 });
-    await saveLayout(shards, layout);
+    await saveLayout(first.store, layout);
   } else {
-    await checkIdentities(shards, layout.width);
+    await checkIdentities(shards, layout);
     // Surplus shards wait for a resize, but snapshots and the completion of batches already read them.
     for (const { store, index } of shards.all.slice(layout.width)) await checkClaimable(first, store, index);
   }
@@ -53,30 +66,30 @@ export async function openShards(shards: Shards, open: OpenShard | undefined): P
 }
 
 /** Writes nothing, so a batch that a crash has interrupted stays incomplete. */
-async function openUncertain(shards: Shards, saved: Layout | undefined): Promise<LayoutBoard> {
-  const { all } = shards;
+async function openWithoutWrites(
+  shards: Shards,
+  saved: Layout | undefined,
+  isDoubtful: boolean,
+): Promise<LayoutBoard> {
   // A new store would have to claim its shards.
-  if (saved === undefined && !isUncertain(all[0]!)) shards.requireCertain();
-  const layout =
-    saved ??
-    (await layoutOfKeys(
-      all.map(({ store }) => store),
-      1,
-    ));
-  await checkIdentities(shards, layout.width);
+  if (saved === undefined && !isDoubtful) throw shardUncertain();
+  const layout = isDoubtful ? await layoutOfKeys(storesOf(shards), 1, saved) : saved!;
+  await checkIdentities(shards, layout);
   return LayoutBoard.create(layout, 1);
 }
 
-function isUncertain({ store }: Shard): boolean {
-  return store.supports.uncertainUpToVersion !== undefined;
+function storesOf({ all }: Shards): KvStore[] {
+  return all.map(({ store }) => store);
 }
 
-/** In a shard that has lost writes, a damaged record is one more that is missing. */
-async function survivingRecord(shard: Shard, key: string): Promise<Uint8Array | undefined> {
-  return catchDamage(
-    () => shard.records.get(key),
-    (damage) => (isUncertain(shard) ? undefined : Promise.reject(damage)),
-  );
+/** Without a layout, only a blank store shows where the shards end. */
+async function addFormerShards(shards: Shards, open: OpenShard): Promise<void> {
+  for (let count = shards.all.length; count < SHARDS_MAX; count += 1) {
+    const { store, index } = shards.at(count - 1);
+    if (index > 0 && (await isBlank(store))) return;
+    if (((await identityIn(store))?.index ?? index) !== index) return;
+    await addShards(shards, count + 1, open);
+  }
 }
 
 /** Opens shards until there are `count`. */
@@ -105,11 +118,6 @@ export function openingClaimable({ all }: Shards, open: OpenShard): OpenShard {
   };
 }
 
-export async function saveLayout({ all }: Shards, { from, to, serial }: Layout): Promise<void> {
-  const numbers = [from, to, serial];
-  await all[0]!.records.commit([setRecord(LAYOUT, bytes.encode(numbers.join(' ')))], { durability: 'disk' });
-}
-
 /**
  * Makes shards part of the store. Their next versions are higher than all before, so that a key that moves or is created again
  * never has a version a second time. No batch up to `last` is incomplete in them.
@@ -120,7 +128,7 @@ export async function claimShards(
   { serial }: Layout,
   last: BatchTurn,
 ): Promise<void> {
-  const store = (await identityOf(all[0]!))?.store ?? crypto.randomUUID();
+  const store = (await identityIn(all[0]!.store))?.store ?? crypto.randomUUID();
   for (const shard of all.slice(from)) {
     const identity = await checkClaimable(all[0]!, shard.store, shard.index);
     const version = Math.max(...all.map((each) => each.nextVersion() ?? 0));
@@ -154,43 +162,45 @@ export async function forgetBatches(
   for (const { records } of shards) await records.commit(deletes, { durability: 'memory' });
 }
 
-export function readLayout(record: Uint8Array | undefined): Layout | undefined {
-  if (record === undefined) return undefined;
-  const [from = 0, to = from, serial = 0] = text
-    .decode(firstForm(record, 'the layout of shards'))
-    .split(' ')
-    .map(Number);
-  const isCount = (count: number): boolean => Number.isInteger(count) && count >= 1 && count <= SHARDS_MAX;
-  if (!isCount(from) || !isCount(to)) throw recordCorrupt('the number of shards');
-  return Layout.of(from, to, serial);
-}
-
 /** Throws `SHARDING_WRONG_SHARD` unless `store` is empty, or had this index beside `first`; then it returns that record. */
 async function checkClaimable(
   first: Shard,
   store: KvStore,
   index: number,
 ): Promise<ShardIdentity | undefined> {
-  const identity = readIdentity(await store.system(RECORDS).get(IDENTITY));
+  const identity = await identityIn(store);
   if (identity === undefined) {
-    if ((await store.keys({ limit: 1 }).toArray()).length === 0) return undefined;
+    if (!(await hasKeys(store))) return undefined;
     throw wrongShard(index, 'a store that has keys of its own');
   }
-  const isOurs = identity.store === (await identityOf(first))?.store;
+  const isOurs = identity.store === (await identityIn(first.store))?.store;
   if (isOurs && identity.index === index) return identity;
   throw wrongShard(index, `shard ${identity.index} of ${isOurs ? 'it' : 'another'}`);
 }
 
-async function checkIdentities({ all }: Shards, count: number): Promise<void> {
+/** Throws `SHARDING_WRONG_SHARD` unless the stores are the shards of `layout`; without one, all up to the last that has keys. */
+async function checkIdentities(shards: Shards, layout: Layout | undefined): Promise<void> {
+  const stores = storesOf(shards);
+  const count = layout?.width ?? Math.max(1, (await Promise.all(stores.map(hasKeys))).lastIndexOf(true) + 1);
   let first: ShardIdentity | undefined;
-  for (const shard of all.slice(0, count)) {
-    const identity = await identityOf(shard);
+  for (const [index, store] of stores.slice(0, count).entries()) {
+    const identity = await identityIn(store);
     first ??= identity;
-    if (identity === undefined && isUncertain(shard)) continue;
-    if (identity === undefined) throw wrongShard(shard.index, 'a store that never was one');
-    if (identity.store !== first?.store) throw wrongShard(shard.index, 'one of another store');
-    if (identity.index !== shard.index) throw wrongShard(shard.index, `shard ${identity.index}`);
+    if (identity === undefined) {
+      if (await hasLostIdentity(store, index, layout ?? Layout.of(count, count))) continue;
+      throw wrongShard(index, (await hasKeys(store)) ? 'a store that never was one' : 'an empty store');
+    }
+    if (identity.store !== first?.store) throw wrongShard(index, 'one of another store');
+    if (identity.index !== index) throw wrongShard(index, `shard ${identity.index}`);
   }
+}
+
+/** Whether a store without an identity has been that shard. A blank one is not: it may be a volume that is not mounted. */
+async function hasLostIdentity(store: KvStore, index: number, layout: Layout): Promise<boolean> {
+  if (store.supports.uncertainUpToVersion !== undefined) return true;
+  const keys = await store.keys({ limit: KEYS_AS_PROOF }).toArray();
+  if (!keys.every((key) => layout.allows(keyHash(key), index))) return false;
+  return (await hasRecord(store)) || (keys.length === KEYS_AS_PROOF && layout.from > 1);
 }
 
 /** Where the changes of a shard begin that was made part of the store after the layout with this serial. */
@@ -198,21 +208,4 @@ export function beginOf({ records }: EngineShard, serial: number): number {
   const claims =
     readIdentity(records.get(IDENTITY))?.claims.map((claim) => claim.split(':').map(Number)) ?? [];
   return claims.find(([claimed = 0]) => Layout.isLater(claimed, serial))?.[1] ?? 0;
-}
-
-async function identityOf(shard: Shard): Promise<ShardIdentity | undefined> {
-  return readIdentity(await survivingRecord(shard, IDENTITY));
-}
-
-interface ShardIdentity {
-  readonly store: string;
-  readonly index: number;
-  readonly claims: readonly string[];
-}
-
-export function readIdentity(record: Uint8Array | undefined): ShardIdentity | undefined {
-  if (record === undefined) return undefined;
-  const [store, index, claims] = text.decode(firstForm(record, 'the identity of a shard')).split(' ');
-  if (store === undefined || index === undefined) throw recordCorrupt('the identity of a shard');
-  return { store, index: Number(index), claims: claims?.split(',') ?? [] };
 }

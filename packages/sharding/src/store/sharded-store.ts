@@ -43,6 +43,7 @@ import { keyHash } from '../placement/key-hash.ts';
 import { LayoutBoard } from '../placement/layout-board.ts';
 import { SHARDS_MAX, type Layout } from '../placement/layout.ts';
 import { lastLossIn } from '../records/last-loss.ts';
+import { saveLayout } from '../records/layout-records.ts';
 import type { EngineShard } from '../shard/shard.ts';
 import { Shards } from '../shard/shards.ts';
 import { ShardedSnapshot } from '../snapshot/sharded-snapshot.ts';
@@ -56,7 +57,6 @@ import {
   forgetBatches,
   openingClaimable,
   openShards,
-  saveLayout,
   type OpenShard,
 } from './open-shards.ts';
 import { moveAll } from './resize.ts';
@@ -390,7 +390,7 @@ export class ShardedStore extends ShardedReads {
     if (shards.areEngines) this.#group.repairLosses();
     const next = layout.next(layout.to, count);
     await claimShards(shards, layout.to, next, { run: board.run, turn: board.nextTurn() });
-    await saveLayout(shards, next);
+    await saveLayout(shards.at(0).store, next);
     await board.change(next);
   }
 
@@ -399,7 +399,7 @@ export class ShardedStore extends ShardedReads {
     const { shards, layout, board } = this.#group;
     if (!(await moveAll(this.#group, layout, () => this.#closing !== undefined))) return;
     const next = layout.next(layout.to, layout.to);
-    await saveLayout(shards, next);
+    await saveLayout(shards.at(0).store, next);
     await board.change(next);
   }
 }

@@ -1,4 +1,6 @@
 /** The bytes of a backup: of a store, of a folder of stores, or from a server. */
+import { join } from 'node:path';
+
 import { CodedError, type SingleNodeEngine } from '@htkv/engine';
 import type { BackupContents } from '@htkv/engine/internal';
 
@@ -6,10 +8,17 @@ import { noBucket, openBucket, type Bucket } from '../arguments/bucket.ts';
 import type { CommandContext } from '../context/command-context.ts';
 import { holdStore, holdStores } from '../context/held-stores.ts';
 import { say } from '../context/say.ts';
-import { folderAt, partNote, requireComplete } from '../context/store-folder.ts';
+import {
+  FOLDER_MEMORY_BUDGET,
+  folderAt,
+  partNote,
+  requireComplete,
+  storeAbsent,
+} from '../context/store-folder.ts';
 import type { ServerLocation, StoreLocation } from '../context/store-location.ts';
 import { isNodeDirectory, valuesAtOtherNodes } from '../store/node-directory.ts';
 import { askServer } from '../store/server-admin.ts';
+import { withoutControls } from '../terminal/printable.ts';
 import { folderBackup, totalOf } from './folder-backup.ts';
 
 export interface BackupSource {
@@ -25,9 +34,6 @@ export interface BackupStream {
   /** For a folder, whose chunks are not one portable snapshot: what it has skipped, once they are read. */
   readonly skippedInFolder?: () => BackupContents['skipped'];
 }
-
-/** Each of up to 256 stores has a cache of its own. */
-const FOLDER_MEMORY_BUDGET = 32 * 1024 * 1024;
 
 /** Opens what `source` names, and calls `use` once. */
 export async function withBackupOf<Result>(
@@ -51,11 +57,19 @@ export async function withBackupOf<Result>(
     return current.stores;
   };
   const saved: BackupContents[] = [];
-  const useAll = (engines: readonly SingleNodeEngine[]): Promise<Result> =>
-    use({
+  const useAll = async (engines: readonly SingleNodeEngine[]): Promise<Result> => {
+    const { absentStores } = await import('../store/absent-stores.ts');
+    for (const index of await absentStores(engines)) {
+      const path = join(location, String(index));
+      if (!source.skipDamaged) throw storeAbsent(path);
+      const warning = `the keys of ${path} are lost, and the shards or namespaces that need it will not open`;
+      await context.stderr.write(`warning: ${withoutControls(warning)}\n`);
+    }
+    return use({
       chunks: folderBackup(engines, (engine) => snapshotOf(source, engine, saved)),
       skippedInFolder: () => totalOf(saved).skipped,
     });
+  };
   return holdStores(listStores, useAll, { memoryBudget: FOLDER_MEMORY_BUDGET, tolerateDamage });
 }
 

@@ -55,9 +55,16 @@ export async function restoreFile(restore: Restore): Promise<BackupContents> {
 }
 
 async function restoreFolder(run: Run): Promise<BackupContents> {
-  const restored = await readFolderBackup(run.file, run.onBytes, (snapshot, index) =>
-    restoreStore({ ...run, dataDir: join(run.dataDir, String(index)) }, snapshot, 0),
-  );
+  const restored = await readFolderBackup(run.file, run.onBytes, async (snapshot, index) => {
+    const notes: string[] = [];
+    const contents = await restoreStore(
+      { ...run, notes, dataDir: join(run.dataDir, String(index)) },
+      snapshot,
+      0,
+    );
+    run.notes.push(...notes.map((note) => `store ${index}: ${note}`));
+    return contents;
+  });
   run.notes.push(`a folder of ${counted(restored.stores ?? 0, 'stores')}`);
   return restored;
 }

@@ -2,8 +2,10 @@
  * `check`: checks every byte of a store without opening it for writing, and prints what is damaged, and where.
  * Changes nothing.
  */
+import { join } from 'node:path';
+
 import type { Command } from 'commander';
-import type { CheckFinding, CheckStep, CheckTotals } from '@htkv/engine';
+import { CodedError, type CheckFinding, type CheckStep, type CheckTotals } from '@htkv/engine';
 import { checkFilesIn, publicKey } from '@htkv/engine/internal';
 
 import {
@@ -14,10 +16,10 @@ import {
   type CommandDefinition,
   type JsonOption,
 } from '../context/command-context.ts';
-import { holdFiles } from '../context/held-stores.ts';
+import { holdFiles, holdStores } from '../context/held-stores.ts';
 import { progressOf } from '../context/progress.ts';
 import { say } from '../context/say.ts';
-import { folderAt, type StoreFolder } from '../context/store-folder.ts';
+import { FOLDER_MEMORY_BUDGET, folderAt, type StoreFolder } from '../context/store-folder.ts';
 import { grouped, readableBytes } from '../print/plain-table.ts';
 import { jsonEntry } from '../print/json-entry.ts';
 import { shownKey } from '../terminal/lost-keys.ts';
@@ -41,7 +43,7 @@ export const addCheck: CommandDefinition = (program, context) => {
     .addOption(jsonOption('one line of JSON for each finding, and one with the totals at the end'))
     .action(async (directory: string | undefined, words: JsonOption, command: Command) => {
       const dataDir = directoryOrFolderOf(command, context, directory);
-      const folder = folderAt(dataDir);
+      const folder = await withAbsentStores(folderAt(dataDir));
       const damages = await interruptible(context.io, (signal) =>
         holdFiles(folder?.stores ?? [dataDir], (environment) => {
           const check = (store: string): CheckSteps => checkFilesIn(environment, store);
@@ -56,6 +58,21 @@ export const addCheck: CommandDefinition = (program, context) => {
       if (damages > 0) throw damageFound(damages);
     });
 };
+
+/** Adds the stores that only the layouts show to be missing. If those cannot be read, the check of the files says why. */
+async function withAbsentStores(folder: StoreFolder | undefined): Promise<StoreFolder | undefined> {
+  if (folder === undefined || folder.missing.length > 0) return folder;
+  const { absentStores } = await import('../store/absent-stores.ts');
+  try {
+    const absent = await holdStores(() => folder.stores, absentStores, {
+      memoryBudget: FOLDER_MEMORY_BUDGET,
+    });
+    return { ...folder, missing: absent.map((index) => join(folder.path, String(index))) };
+  } catch (error) {
+    if (!(error instanceof CodedError)) throw error;
+    return folder;
+  }
+}
 
 async function runCheck(
   context: CommandContext,
@@ -99,7 +116,7 @@ function* checkFolder(
     path: each,
     offset: 0,
     expected: 'a store',
-    actual: 'none',
+    actual: stores.includes(each) ? 'one that lacks its part of the shards or of a namespace' : 'none',
   }));
   yield { path, doneBytes: 0, totalBytes: 1, findings };
   const sum = { stores: stores.length, files: 0, bytes: 0, groups: 0, records: 0, values: 0 };

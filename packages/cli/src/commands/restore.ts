@@ -1,4 +1,5 @@
 /** `restore`: creates a new store from a backup, and verifies both. */
+import { createReadStream, statSync } from 'node:fs';
 import { join } from 'node:path';
 
 import type { Command } from 'commander';
@@ -47,8 +48,14 @@ export const addRestore: CommandDefinition = (program, context) => {
         skipped,
       } = await interruptible(context.io, (signal) =>
         buildDirectory(target, async (dataDir, scratch) => {
-          const file = name === STANDARD_STREAM ? await spool(stdin, scratch, signal) : pathOf(name, env);
-          return restoreFile({ context, file, dataDir, words, signal });
+          const path = name === STANDARD_STREAM ? undefined : pathOf(name, env);
+          if (path !== undefined && !statSync(path).isFIFO())
+            return restoreFile({ context, file: path, dataDir, words, signal });
+          const file = await spool(path === undefined ? stdin : createReadStream(path), scratch, signal);
+          return restoreFile({ context, file, dataDir, words, signal }).catch((error: unknown) => {
+            if (error instanceof Error) error.message = error.message.replace(file, path ?? 'standard input');
+            throw error;
+          });
         }),
       );
       await printSkipped(context.stderr, skipped);
@@ -70,12 +77,12 @@ export const addRestore: CommandDefinition = (program, context) => {
     });
 };
 
-/** Copies `stdin` to a file in `directory`, and returns its path: a restore needs the size and the end of a backup first. */
-async function spool(stdin: InputStream, directory: string, signal: AbortSignal): Promise<string> {
+/** Copies a pipe to a file in `directory`, and returns its path: a restore needs the size and the end of a backup first. */
+async function spool(pipe: InputStream, directory: string, signal: AbortSignal): Promise<string> {
   const path = join(directory, 'standard-input');
   const file = TargetFile.create(path);
   try {
-    for await (const chunk of untilAborted(stdin, signal)) file.write(chunk);
+    for await (const chunk of untilAborted(pipe, signal)) file.write(chunk);
     file.sync();
   } finally {
     file.close();

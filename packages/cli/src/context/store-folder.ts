@@ -16,6 +16,9 @@ export interface StoreFolder {
   readonly others: readonly string[];
 }
 
+/** Each of up to 256 stores has a cache of its own. */
+export const FOLDER_MEMORY_BUDGET: number = 32 * 1024 * 1024;
+
 const NUMBER = /^(?:0|[1-9]\d{0,2})$/;
 
 /** `undefined` if `path` is a store itself, has no stores, or cannot be read, which opening it reports. */
@@ -57,6 +60,18 @@ export function requireComplete({ path, missing: [first] }: StoreFolder): void {
   throw new CodedError('STORAGE_INCOMPLETE', `the folder ${path} is incomplete: ${first} has no store`, {
     details: { path: first },
   });
+}
+
+/** For a store that the shards or namespaces of its folder need, and that is missing or has nothing of them. */
+export function storeAbsent(path: string): CodedError {
+  const hint = '--skip-damaged accepts a backup without its keys';
+  return new CodedError(
+    'STORAGE_INCOMPLETE',
+    `${path} is missing, or is not the store that its folder needs; ${hint}`,
+    {
+      details: { path },
+    },
+  );
 }
 
 function namesIn(path: string): string[] {

@@ -38,9 +38,11 @@ export async function mendDerived(engine: SingleNodeEngine, losses: SkippedKeys)
       lines.add(`the keys of the namespace ${JSON.stringify(name)} are counted again at its next use`);
   }
   if (await markTotalsInFolder(engine, lost))
-    lines.add('the namespaces that have lost keys are counted again when this store is back in their folder');
-  for (const { store, prefix } of await viewsWith(engine, RECORDS)) {
-    if (!mayBeLost(prefix)) continue;
+    lines.add('the namespaces that have lost keys are counted again at the next opening of their folder');
+  // The lost keys may be all that showed the store to be a shard.
+  const hasLostRecord = losses.keys.some(({ system }) => system === RECORDS);
+  for (const { store, prefix, system } of await viewsWith(engine, RECORDS, hasLostRecord)) {
+    if (!mayBeLost(prefix) && !mayBeLost(prefix, system)) continue;
     await noteLoss(store);
     lines.add(
       'this store is a shard: the next indexed() builds the indexes of documents in all shards again',
@@ -61,9 +63,9 @@ export async function mendDerived(engine: SingleNodeEngine, losses: SkippedKeys)
 }
 
 /** The views that have system keys of a package. Those of a prefixed view have its prefix, and its length in their name. */
-async function viewsWith(engine: KvStore, name: string): Promise<View[]> {
+async function viewsWith(engine: KvStore, name: string, hadSome = false): Promise<View[]> {
   const views: View[] = [];
-  if ((await engine.system(name).count({ limit: 1 })) > 0)
+  if (hadSome || (await engine.system(name).count({ limit: 1 })) > 0)
     views.push({ store: engine, prefix: new Uint8Array(), system: name });
   for (let length = 0; length <= PREFIX_BYTES_MAX; length += 1) {
     const system = `${name}:${length}`;

@@ -106,7 +106,9 @@ export function inputFailure(message: string, cause: unknown): CodedError {
 /** Writing the output failed, for another reason than that its reader closed it. */
 export function outputFailure(cause: unknown): CodedError {
   const reason = errorCode(cause) ?? 'unknown reason';
-  return new CodedError('CLI_OUTPUT', `cannot write the output: ${reason}`, { cause });
+  const { path } = (cause ?? {}) as { readonly path?: unknown };
+  const where = reason === 'ENOENT' && typeof path === 'string' ? `, at ${path}` : '';
+  return new CodedError('CLI_OUTPUT', `cannot write the output: ${reason}${where}`, { cause });
 }
 
 /** The code that an error is reported with; unexpected errors have one, too. */

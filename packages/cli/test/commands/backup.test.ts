@@ -2,7 +2,9 @@
  * Proves that a restored backup is the store that was backed up, also of a store in use, that it is refused
  * with any byte changed, and that an existing target is left alone.
  */
+import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 
@@ -51,6 +53,19 @@ test('a backup has the system keys', async () => {
   const again = await SingleNodeEngine.open({ dataDir: restored });
   expect([again.getString('key'), again.system('package').getString('key')]).toEqual(['value', 'record']);
   await again.close();
+});
+
+test('a pipe that has a name is restored like standard input', async () => {
+  const dataDir = join(freshDirectory(), 'store');
+  await runCommand(['put', '-d', dataDir, 'key', 'value']);
+  const { bytes } = await runCommand(['backup', '-d', dataDir, '-']);
+  const [pipe, restored] = [join(freshDirectory(), 'pipe'), freshDirectory()];
+  execFileSync('mkfifo', [pipe]);
+  const [result] = await Promise.all([runCommand(['restore', pipe, restored]), writeFile(pipe, bytes)]);
+  expect(result).toMatchObject({ code: 0 });
+  expect(await listed(restored)).toBe(await listed(dataDir));
+  const cut = await runCommand(['restore', '-', freshDirectory()], { stdin: [bytes.subarray(0, -1)] });
+  expect(cut.stderr).toMatch(/^error: standard input is not whole/);
 });
 
 test('an empty store has a backup, too', async () => {

@@ -59,3 +59,24 @@ test.for([
   expect(exported).toMatchObject(reported);
   expect(exported.stdout.match(/(?<="key":")[^"]+/g)).toEqual(['a', 'z']);
 });
+
+test('a damaged tombstone does not make up for an entry whose key is lost', async () => {
+  const config = { dataDir: freshDirectory(), memoryBudget: 2 ** 20, ballastBytes: 0, ordered: false };
+  {
+    await using engine = await SingleNodeEngine.open(config);
+    for (const key of ['deleted', 'before', 'precious', 'after']) await engine.put(key, 'value');
+    await engine.delete('deleted');
+    await engine.checkpoint();
+  }
+  const [path] = globSync(join(config.dataDir, 'segment-*')) as [string];
+  const bytes = readFileSync(path);
+  bytes[bytes.lastIndexOf('deleted')]! ^= 1;
+  writeFileSync(path, bytes.fill(0, bytes.indexOf('precious') - 30, bytes.indexOf('precious') + 8));
+  for (const words of [['export'], ['backup', '-']]) {
+    const { stderr } = await runCommand([...words, '-d', config.dataDir, '--skip-damaged']);
+    expect(stderr, words[0]).toContain('losses whose keys cannot be read: 1');
+  }
+  await using engine = await SingleNodeEngine.open({ ...config, tolerateDamage: true });
+  const { skipped } = await engine.backup(join(freshDirectory(), 'kv.backup'), { skipDamaged: true });
+  expect(skipped?.unnamed).toBe(1);
+});

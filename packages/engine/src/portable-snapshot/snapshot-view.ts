@@ -68,6 +68,7 @@ export function viewNow(store: LogStore, now: number, requireOpen: () => void): 
           return system === true ? systemEntry(key) : snapshot.entry(key);
         },
         head: (key) => (system === true ? store.system.view : store.view).head(key, snapshot.sequence),
+        isDeleted: (key) => census.isDeleted(key, system),
         expected,
         takenAt: now,
       },

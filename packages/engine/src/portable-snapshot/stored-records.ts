@@ -14,6 +14,8 @@ import { withSkipHint } from './skipped-keys.ts';
 export interface StoredKeys extends Pick<LogStore, 'allKeys' | 'collectKeys'> {
   readonly read: (key: Uint8Array) => StoredEntry | undefined;
   readonly head: (key: Uint8Array) => StoredHead | undefined;
+  /** Whether the newest record is a tombstone, damaged or not; undefined if its header is lost. */
+  readonly isDeleted: (key: Uint8Array) => boolean | undefined;
   /** What the hash index had at `takenAt`. */
   readonly expected: KeyCount;
   readonly takenAt: number;
@@ -39,7 +41,8 @@ export function* storedRecords(
       if (!isDamage(error)) throw error;
       if (skip === undefined) throw withSkipHint(error);
       skip(key);
-      if (isDeleted(store, key)) continue;
+      // A damaged tombstone must not make up for a missing entry.
+      if (store.isDeleted(key) ?? isDeletedInOrder(store, key)) continue;
       stored -= 1;
       live -= 1;
     }
@@ -65,8 +68,7 @@ function readOrExpire(store: StoredKeys, key: Uint8Array): StoredEntry | undefin
   }
 }
 
-/** Asks the ordered index, since the record cannot be read: a damaged tombstone must not make up for a missing entry. */
-function isDeleted(store: StoredKeys, key: Uint8Array): boolean {
+function isDeletedInOrder(store: StoredKeys, key: Uint8Array): boolean {
   const range = { lower: key, lowerInclusive: true, upper: key, upperInclusive: true };
   return ifOrdered(() => store.collectKeys(range, false, 1, Number.POSITIVE_INFINITY))?.length === 0;
 }

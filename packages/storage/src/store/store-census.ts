@@ -39,14 +39,24 @@ export class StoreCensus {
     return { stored: keysSet(control, system), live: index.liveKeys(now, system) };
   }
 
-  /** The user keys that the ordered index lacks. It reads no record, so damage does not stop it. O(keys), under the writer lock. */
+  /** Whether the newest record of `key` is a tombstone, damaged or not; undefined if its header is lost. */
+  isDeleted(key: Uint8Array, system: true | undefined): boolean | undefined {
+    const { index, session } = this.#context;
+    return session.run(() => index.isDeleted(key, system));
+  }
+
+  /** The user keys that the ordered index lacks. Damage does not stop it. O(keys), under the writer lock. */
   keysOutOfOrder(): number {
     const { control, index, session } = this.#context;
     return session.run(() => {
       let left = keysSet(control, undefined);
       for (let range = EVERY_KEY; ;) {
         const keys = index.ordered.list(range, false, KEYS_PER_STEP, Number.POSITIVE_INFINITY).toArray();
-        left -= keys.length;
+        // An index that was built past damage lists the keys of damaged tombstones, which must not make up for others.
+        const listed = index.ordered.hasOmitted
+          ? keys.filter((key) => !index.isDeleted(key, undefined))
+          : keys;
+        left -= listed.length;
         if (keys.length < KEYS_PER_STEP) return Math.max(0, left);
         range = rangeAfter(range, keys.at(-1)!, false);
       }

@@ -45,11 +45,13 @@ export function findItems(
   seed: number,
   firstSequence: number,
   hasher: KeyHasher,
+  isHeaderValid: boolean,
 ): FoundItems {
   const { bytes, view, words } = image;
   const found: FoundItems = { records: [], trailers: [], gaps: [] };
   const { records, trailers, gaps } = found;
-  let nextSequence = firstSequence;
+  /** Undefined after a gap, until a write is found. */
+  let nextSequence: number | undefined = firstSequence;
 
   // Each of these returns the length of the item at `at`, or 0 if it is not of its kind.
   const takeRecord = (at: number): number => {
@@ -68,13 +70,17 @@ export function findItems(
       return takeTrailer(at, decodeCommitTrailer(bytes, at, at, seed));
     return isValidRecord(bytes, view, at, seed, at) ? takeRecord(at) : 0;
   };
+  // A sector that was written to the wrong offset has records too, whose keys are not the lost ones.
+  const belongsAt = ({ head }: NamedRecord, at: number): boolean => {
+    if (head.relocated !== true && nextSequence !== undefined) return head.sequence === nextSequence;
+    const isAfterValid = at === SEGMENT_HEADER_BYTES ? isHeaderValid : gaps.at(-1)?.end !== at;
+    return isAfterValid && sharesSectorWithItemBefore(at);
+  };
   const takeDamaged = (at: number): number => {
     const source = { bytes: bytes.subarray(at), offset: at, seed };
     const record = nameRecord(source, hasher);
     if (record !== undefined) {
-      // A sector that was written to the wrong offset has records too, whose keys are not the lost ones.
-      const isInValidSector = gaps.at(-1)?.end !== at && sharesSectorWithItemBefore(at);
-      if (!record.isExact && !isInValidSector && record.head.sequence !== nextSequence) return 0;
+      if (!record.isExact && !belongsAt(record, at)) return 0;
       bytes.set(record.image.bytes, at);
     }
     const length = record === undefined ? takeTrailer(at, correctedTrailer(source)) : takeRecord(at);
@@ -88,7 +94,10 @@ export function findItems(
     const length = takeValid(at) || (open === undefined ? padBytes(view, at) || takeDamaged(at) : 0);
     if (length > 0) open = undefined;
     else if (open !== undefined) open.end += UNIT_BYTES;
-    else gaps.push((open = { offset: at, end: at + UNIT_BYTES, record: undefined }));
+    else {
+      gaps.push((open = { offset: at, end: at + UNIT_BYTES, record: undefined }));
+      nextSequence = undefined;
+    }
     at += length || UNIT_BYTES;
   }
   return found;

@@ -89,7 +89,8 @@ export function readRemains(store: StoreDirectory, manifest: Manifest, entry: Ma
   const seed = header ? segmentSeed(header) : (recoverSeed(imageOf(file.bytes), entry.segmentId) ?? 0);
   const footer = decodeSegmentFooter(file.bytes.subarray(-SEGMENT_FOOTER_BYTES), seed);
   const searched = file.bytes.subarray(0, isOpenEnded ? footer?.bodyBytes : entry.bytes);
-  const found = findItems(imageOf(searched), seed, entry.firstSequence, new LookupKey(manifest.keyHashSeed));
+  const hasher = new LookupKey(manifest.keyHashSeed);
+  const found = findItems(imageOf(searched), seed, entry.firstSequence, hasher, header !== undefined);
   const { trailers } = found;
 
   let provenBytes = Math.max(entry.bytes, isOpenEnded ? (footer?.bodyBytes ?? 0) : 0);

@@ -91,7 +91,8 @@ export class ExpirySearch {
     if (expiresAt === undefined) return;
     // After damage, the record may not be aligned.
     const address = ring.addresses.addressAround(slot, from + shift);
-    if (table.holds(keyHashAt(image.words, at), address))
+    // The expiry time of a damaged record may be wrong, so its key counts as live.
+    if (table.holds(keyHashAt(image.words, at), address) && this.#page.isValid(from))
       this.found.set(address, keptExpiry(expiresAt, systemAt(image.words, at)));
   }
 }

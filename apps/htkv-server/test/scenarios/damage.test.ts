@@ -45,6 +45,26 @@ test('the refusal names TOLERATE_DAMAGE, with which the undamaged keys are read'
   expect(await statusesWith({ ...env, TOLERATE_DAMAGE: 'true' })).toEqual([200, 403]);
 });
 
+test('a server that has lost writes of unknown keys says so wherever its values could pass for current', async () => {
+  const program = start([], { DATA_DIR: await damagedStore(false), TOLERATE_DAMAGE: 'true' });
+  const url = await addressOf(program);
+  const get = (path: string): Promise<Response> => fetch(`${url}/${path}`);
+  const upTo = Number((await get('values/kept')).headers.get('htkv-uncertain-up-to'));
+  expect(upTo).toBeGreaterThan(0);
+  expect(await (await get('health')).json()).toMatchObject({ status: 'degraded', readOnly: true });
+  expect(await (await get('stats')).json()).toMatchObject({ uncertain_up_to_version: upTo });
+  expect(await (await get('metrics')).text()).toMatch(/^htkv_writes_lost 1$/m);
+  await expect(get('export').then((response) => response.text())).rejects.toThrow('terminated');
+  expect(await htkvctl(['export', '--url', url])).toMatchObject({ code: 5 });
+  expect(await htkvctl(['export', '--url', url, '--skip-damaged'])).toMatchObject({
+    code: 0,
+    stdout: expect.stringContaining('kept'),
+    stderr: expect.stringContaining('may be outdated'),
+  });
+  program.kill('SIGTERM');
+  await once(program, 'exit');
+});
+
 test('a server whose users are lost without a trace stays closed, also after a salvage', async () => {
   const [damaged, saved] = [await damagedStore(true), freshDirectory()];
   const env = { HTKV_MASTER_KEY: MASTER_KEY.toString('hex') };

@@ -291,6 +291,8 @@ async function writeAll(
       if (engine !== undefined) lost.missing = await keysOutOfOrder(engine);
       const total = range.prefix === undefined ? knownSize(store) : undefined;
       await withValues(context, store, words, (all) => write(all, total));
+      // A server says it with its responses.
+      lost.uncertainUpToVersion ??= store.supports.uncertainUpToVersion;
       if (engine !== undefined && isWhole && range.gt === undefined && !signal.aborted) {
         lost.missing = Math.max(lost.missing, engine.size - written - lost.count - lost.apiKeysEnded);
       }

@@ -109,6 +109,11 @@ export async function withServer<Result>(
   try {
     return await use(store);
   } finally {
+    // As the opening of such a directory warns.
+    if (store.supports.uncertainUpToVersion !== undefined)
+      process.emitWarning('the store has lost writes of unknown keys, so keys may show older values', {
+        code: 'STORAGE_CORRUPT',
+      });
     await store.close();
   }
 }

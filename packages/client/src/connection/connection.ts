@@ -9,6 +9,8 @@ import { toBase64Url } from '../wire/wire.ts';
 import { clientClosed, commitUnknown, refused, unreachable } from './client-failure.ts';
 
 export interface ConnectionOptions {
+  /** Called for each response, with a version if the server's store has lost writes of unknown keys. */
+  readonly onCertainty?: ((uncertainUpToVersion: number | undefined) => void) | undefined;
   readonly token: string | undefined;
   readonly timeoutMs: number;
   readonly fetch: typeof fetch;
@@ -190,6 +192,8 @@ export class Connection {
       signal,
     });
     if (readsLocally) this.notePosition(Number(response.headers.get('htkv-position')));
+    const upTo = response.headers.get('htkv-uncertain-up-to');
+    this.#options.onCertainty?.(upTo === null ? undefined : Number(upTo));
     if (response.ok) return response;
     throw refused(response.status, await response.json().catch(() => undefined));
   }

@@ -116,7 +116,14 @@ export class HttpStore extends BaseStore {
     if (consistency !== 'linearizable' && consistency !== 'local')
       throw new TypeError(`expected consistency to be linearizable or local, got ${String(consistency)}`);
     const readsLocally = consistency === 'local';
-    this.#connection = new Connection(url, { token, timeoutMs, fetch: send, readsLocally });
+    const onCertainty = (upTo: number | undefined): void => this.#noteCertainty(upTo);
+    this.#connection = new Connection(url, { token, timeoutMs, fetch: send, readsLocally, onCertainty });
+  }
+
+  /** Keeps `supports` as the last response has said. */
+  #noteCertainty(uncertainUpToVersion: number | undefined): void {
+    if (uncertainUpToVersion === this.supports.uncertainUpToVersion) return;
+    Object.assign(this.supports, { writes: uncertainUpToVersion === undefined, uncertainUpToVersion });
   }
 
   override async getEntry(key: BytesLike): Promise<Entry | undefined> {

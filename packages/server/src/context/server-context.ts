@@ -18,6 +18,8 @@ export interface ServerContext {
   /** Undefined unless the server is a node; then `store` reads its replica. */
   readonly cluster: ClusterStore | undefined;
   readonly namespaces: StorageManager | undefined;
+  /** Set if writes of unknown keys are lost: entries up to this version may be outdated. */
+  readonly uncertainUpToVersion: number | undefined;
   readonly clock: Clock;
   readonly thread: ThreadPart;
   readonly tiers: TierCount;

@@ -9,7 +9,7 @@ import type { ServerContext } from '../context/server-context.ts';
 import { RequestDurations } from '../counts/request-durations.ts';
 import type { SharedCounts } from '../counts/shared-counts.ts';
 import type { ThreadPart } from '../counts/thread-part.ts';
-import { engineStatsOf, findingsOf } from './store-damage.ts';
+import { engineStatsOf, findingsOf, uncertainUpTo } from './store-damage.ts';
 
 type Figure<Source> = readonly [name: string, help: string, value: (source: Source) => number];
 
@@ -51,6 +51,14 @@ const OF_DAMAGE: readonly Figure<readonly DamageFinding[]>[] = [
     'htkv_damaged_keys',
     'Keys whose newest record is in one of those, as last counted',
     (findings) => findings.reduce((sum, { affectedKeys = 0 }) => sum + affectedKeys, 0),
+  ],
+];
+
+const OF_DOUBT: readonly Figure<number | undefined>[] = [
+  [
+    'htkv_writes_lost',
+    '1 if writes of unknown keys are lost, so that any key may be outdated',
+    (uncertainUpToVersion) => Number(uncertainUpToVersion !== undefined),
   ],
 ];
 
@@ -173,7 +181,9 @@ export class Metrics {
     if (this.#store.stats !== undefined) this.#update(OF_ENGINE, engines[0]!);
     if (engines.length > 0) {
       this.#update(OF_SCRUBS, engines);
-      this.#update(OF_DAMAGE, findingsOf({ store: this.#store, namespaces: this.#namespaces }, engines));
+      const served = { store: this.#store, namespaces: this.#namespaces };
+      this.#update(OF_DAMAGE, findingsOf(served, engines));
+      this.#update(OF_DOUBT, uncertainUpTo(served));
     }
     if (this.#store.tier !== undefined) this.#update(OF_TIER, this.#store.tier.stats());
     if (this.#cluster !== undefined) this.#update(OF_NODE, this.#cluster.stats());

@@ -1,5 +1,5 @@
 /** The damage that the engines below a server know of, for its health, its figures and its log. */
-import type { DamageFinding, EngineStats } from '@htkv/engine';
+import type { DamageFinding, EngineStats, StoreSupport } from '@htkv/engine';
 import type { FastifyBaseLogger } from 'fastify';
 
 import type { ResolvedOptions } from '../base/server-options.ts';
@@ -10,6 +10,7 @@ type Served = Pick<ResolvedOptions, 'store' | 'namespaces'>;
 interface Layer {
   readonly stats?: () => Partial<EngineStats>;
   readonly getHeld?: unknown;
+  readonly supports?: StoreSupport;
   /** Of a tier, a prefixed view, a cluster, shards, and a folder of namespaces. */
   readonly below?: Layer;
   readonly whole?: { readonly store: Layer };
@@ -40,6 +41,14 @@ export function findingsOf(
   ofStore: readonly EngineStats[] = engineStatsOf(store),
 ): DamageFinding[] {
   return [...ofStore, ...statsBelow(namespaces ?? {})].flatMap(({ damage }) => damage?.findings ?? []);
+}
+
+/** Set if a store has lost writes of unknown keys: entries up to this version may be outdated. Only opening decides that. */
+export function uncertainUpTo({ store, namespaces }: Served): number | undefined {
+  const versions = [store, ...enginesOf((namespaces ?? {}) as Layer)].flatMap(
+    ({ supports }) => supports?.uncertainUpToVersion ?? [],
+  );
+  return versions.length === 0 ? undefined : Math.max(...versions);
 }
 
 /** Logs each finding once, and returns a function that stops that. */

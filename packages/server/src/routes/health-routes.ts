@@ -7,7 +7,7 @@ import { HttpFailure } from '../base/http-failure.ts';
 import type { ServedStore } from '../base/served-store.ts';
 import type { ServerContext } from '../context/server-context.ts';
 import type { HttpServer } from '../http/schema-types.ts';
-import { engineStatsOf, findingsOf } from '../observation/store-damage.ts';
+import { engineStatsOf, findingsOf, uncertainUpTo } from '../observation/store-damage.ts';
 import { FailureSchema } from './route-schemas.ts';
 
 const HealthResponse = Type.Object(
@@ -19,6 +19,11 @@ const HealthResponse = Type.Object(
     version: Type.String(),
     tier: Type.Optional(Type.String({ description: "The code of the tier's failure." })),
     damage: Type.Optional(Type.Integer({ description: 'The number of findings, which `/stats` lists.' })),
+    readOnly: Type.Optional(
+      Type.Boolean({
+        description: 'Set if damage has hidden which writes are lost, so that only reads are served.',
+      }),
+    ),
     copiesMissing: Type.Optional(
       Type.Integer({ description: 'Values that running members lack of their shards.' }),
     ),
@@ -88,6 +93,7 @@ export function addHealthRoutes(
         const problems = {
           ...(failure !== undefined && { tier: failure.code ?? 'INTERNAL_ERROR' }),
           ...(damage > 0 && { damage }),
+          ...(uncertainUpTo({ store, namespaces }) !== undefined && { readOnly: true }),
           ...(cluster !== undefined && problemsOf(cluster.stats())),
         };
         return { status: Object.keys(problems).length === 0 ? 'healthy' : 'degraded', version, ...problems };

@@ -56,6 +56,11 @@ const StatsResponse = Type.Object(
     damage: Type.Optional(
       Type.Array(Finding, { description: 'Absent unless files are known to be damaged.' }),
     ),
+    uncertain_up_to_version: Type.Optional(
+      Type.Integer({
+        description: 'Set if writes of unknown keys are lost: entries up to it may be outdated.',
+      }),
+    ),
   },
   { title: 'Stats' },
 );
@@ -66,7 +71,7 @@ const MetricsText = {
 const tags = ['status'];
 
 export function addStatsRoutes(server: HttpServer, context: ServerContext): void {
-  const { store, tiers, diskBytesMax } = context;
+  const { store, tiers, diskBytesMax, uncertainUpToVersion } = context;
   const metrics = new Metrics(context);
 
   server.route({
@@ -100,6 +105,7 @@ export function addStatsRoutes(server: HttpServer, context: ServerContext): void
         migrations_completed: store.tier?.moved.values ?? 0,
         ...(store.tier !== undefined && { tier: figuresOf(store.tier.stats()) }),
         ...(findings.length > 0 && { damage: findings.map(shownFinding) }),
+        ...(uncertainUpToVersion !== undefined && { uncertain_up_to_version: uncertainUpToVersion }),
       };
     },
   });

@@ -86,7 +86,7 @@ const Snapshot = {
 /** `leavesNamespacesOut` says whether the exported store holds namespaces, which no range reaches. */
 export function addTransferRoutes(
   server: HttpServer,
-  { dataFor, memory, access, clock }: ServerContext,
+  { dataFor, memory, access, clock, uncertainUpToVersion }: ServerContext,
   leavesNamespacesOut: () => Promise<boolean>,
 ): void {
   // The body is streamed, so its length does not matter.
@@ -120,9 +120,10 @@ export function addTransferRoutes(
       if (request.method === 'HEAD') return reply.send(Readable.from([]));
       const lost = new LostValues();
       const entries = data.entries(range, () => access.recheck(request, check), lost);
-      const body = Readable.from(writtenEntries(entries, format, lost), { objectMode: false });
+      const isUncertain = uncertainUpToVersion !== undefined;
+      const body = Readable.from(writtenEntries(entries, format, lost, isUncertain), { objectMode: false });
       body.once('end', () => {
-        if (lost.count === 0) return;
+        if (lost.count === 0 && !isUncertain) return;
         request.log.error({ reqId: request.id, lost: lost.count, err: lost.cause }, 'an export lacks values');
         // All of the body is sent, but not the chunk that ends it: the status has gone, and clients must still see a failure.
         request.raw.socket.destroySoon();

@@ -30,6 +30,7 @@ import { MediaTypes } from '../data/media-types.ts';
 import { UserData, type KeySpace } from '../data/user-data.ts';
 import type { Writer } from '../data/writer.ts';
 import type { HttpServer } from '../http/schema-types.ts';
+import { uncertainUpTo } from '../observation/store-damage.ts';
 import { traceRequests } from '../observation/tracing.ts';
 import { RepeatableRequests } from '../repetition/repeatable-requests.ts';
 import { addAdminRoutes } from '../routes/admin-routes.ts';
@@ -107,6 +108,7 @@ export async function addGuardedRoutes(
     store,
     cluster,
     namespaces,
+    uncertainUpToVersion: uncertainUpTo(options),
     clock: cluster ?? Date,
     thread,
     version,
@@ -129,6 +131,12 @@ export async function addGuardedRoutes(
   traceRequests(server, version);
   guardRoutes(server, access, limits, thread, node);
   if (cluster !== undefined) sendPositions(server, cluster);
+  if (context.uncertainUpToVersion !== undefined) {
+    server.addHook('onSend', (_request, reply, payload, done) => {
+      void reply.header('htkv-uncertain-up-to', context.uncertainUpToVersion);
+      done(null, payload);
+    });
+  }
   repeatable.heedIn(server);
   node?.callers.handleAgainIn(server, (request, reply) => repeatable.lookUpAgain(request, reply));
   server.addHook('onClose', () => asyncWrites.flush());

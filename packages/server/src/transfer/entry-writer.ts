@@ -19,13 +19,18 @@ export const MEDIA_TYPES: Readonly<Record<TransferFormat, string>> = {
 
 /** Written at a time, so that small entries do not take a packet each. */
 const PIECE_BYTES = 64 * 1024;
+const UNCERTAIN = {
+  error: 'the store has lost writes of unknown keys: entries may be outdated or missing',
+  code: 'STORAGE_CORRUPT',
+};
 const LINE_FEED = Buffer.from('\n');
 
-/** The bytes of `entries`, in pieces. If reading them has filled `lost`, a last record names those keys. */
+/** The bytes of `entries`, in pieces. If reading them has filled `lost`, or the store `isUncertain`, a last record says so. */
 export async function* writtenEntries(
   entries: AsyncIterable<readonly [key: Uint8Array, entry: TypedEntry]>,
   format: TransferFormat,
   lost: LostValues,
+  isUncertain: boolean,
 ): AsyncGenerator<Uint8Array, void, undefined> {
   let pieces: Uint8Array[] = [];
   let bytes = 0;
@@ -45,11 +50,15 @@ export async function* writtenEntries(
     }
   }
   if (bytes > 0) yield Buffer.concat(pieces, bytes);
-  if (lost.count > 0) yield lossRecord(lost, format);
+  if (lost.count > 0 || isUncertain) yield lossRecord(lost, isUncertain, format);
 }
 
-function lossRecord({ message, keys, cause }: LostValues, format: TransferFormat): Uint8Array {
-  const failure = { error: message, code: errorCode(cause) };
+function lossRecord(
+  { message, keys, cause }: LostValues,
+  isUncertain: boolean,
+  format: TransferFormat,
+): Uint8Array {
+  const failure = isUncertain ? UNCERTAIN : { error: message, code: errorCode(cause) };
   if (format === 'cbor') return cbor.encode({ ...failure, keys });
   const encoding = encodingFor('utf8', ...keys);
   const texts = keys.map((key) => textOfBytes(key, encoding));

@@ -21,6 +21,7 @@ interface StoreFigures {
   readonly memory_hit_rate: number;
   readonly tier?: TierFigures;
   readonly damage?: readonly Finding[];
+  readonly uncertain_up_to_version?: number;
 }
 
 interface Finding {
@@ -106,7 +107,7 @@ export function statisticsView(signal: AbortSignal): HTMLElement {
     const time = Date.now() / 1000;
     const requests = before && requestsBetween(before.totals, totals, time - before.time);
     before = { time, totals };
-    showDamage(damage, store.damage ?? []);
+    showDamage(damage, store.damage ?? [], store.uncertain_up_to_version !== undefined);
     if (store.tier !== undefined) {
       if (panels.length === PLOTTED.length) {
         panels.push(new Panel(IN_BUCKET));
@@ -121,12 +122,12 @@ export function statisticsView(signal: AbortSignal): HTMLElement {
   return element('section', {}, state, damage, tierState, grid);
 }
 
-function showDamage(region: HTMLElement, findings: readonly Finding[]): void {
+function showDamage(region: HTMLElement, findings: readonly Finding[], hasLostWrites: boolean): void {
   const rows = findings.map(({ file, offset, affected_keys: keys, found_by: by, found_at: at }) => {
     const cells = [
       file,
       String(offset),
-      keys?.toLocaleString() ?? 'not counted yet',
+      hasLostWrites ? 'any: the store is read-only' : (keys?.toLocaleString() ?? 'not counted yet'),
       by,
       new Date(at).toLocaleString(),
     ];

@@ -153,6 +153,7 @@ test('every call of a closed engine says ENGINE_CLOSED', async () => {
     watch: () => engine.watch(),
     commitLog: () => engine.commitLog.read(),
     portable: () => engine.portable,
+    replicaParts: () => engine.replicaParts,
     salvageTarget: () => engine.salvageTarget,
     stats: () => engine.stats(),
     share: () => engine.share(),

@@ -121,6 +121,8 @@ export class ApiKeys {
       // A key of the first version has no expiry time in the store, and gets none here: it may have expired
       // long ago.
       const writes = [{ ...apiKeyWrite({ ...key, secrets }, { ifVersion: version }), expiresAt }];
+      // That is a revocation of the old token, which `keysOfRevocation` has to show.
+      if (overlapMs === 0) writes.push({ ...ownedKeyWrite(key), expiresAt });
       return { writes, result: [apiKeyRecord(key, apiKeyMetadata(store, key)), token] };
     });
     if (isExpired(issued[0].expiresAt, service.now())) warnOfExpiredKey();

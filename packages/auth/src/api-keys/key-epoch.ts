@@ -5,7 +5,7 @@
 import type { AuthStore } from '../base/auth-store.ts';
 import { change } from '../base/change.ts';
 import type { StoredApiKey } from '../records/api-key-record.ts';
-import { apiKeyKey, keyEpochKey } from '../records/key-space.ts';
+import { apiKeyKey, keyEpochKey, ownedKey } from '../records/key-space.ts';
 import { decodeRecord, encodeRecord } from '../records/record-codec.ts';
 
 /** The current epoch; undefined for the first one. `epochKey` is from `keyEpochKey`. */
@@ -26,6 +26,11 @@ export function isOfCurrentEpoch(
 /** The keys of the store of which one changes when an API key is revoked, rotated or given other scopes. */
 export function keysOfValidity(keyId: string, ownerId: string): Uint8Array[] {
   return [apiKeyKey(keyId), keyEpochKey(ownerId)];
+}
+
+/** Like {@link keysOfValidity}, but a use of the key changes none of these. Nor does a rotation with an overlap, or one by 0.3.0. */
+export function keysOfRevocation(keyId: string, ownerId: string): Uint8Array[] {
+  return [ownedKey(ownerId, keyId), keyEpochKey(ownerId)];
 }
 
 /** Begins the next epoch. Its record outlives the user: deleting it would make keys valid again. */

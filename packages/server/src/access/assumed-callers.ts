@@ -3,7 +3,7 @@
  * carries the versions of the API key's records as conditions: so the log decides whether the key was valid at the write.
  * A request that ends before such a commit, or whose conditions fail, is handled again after a barrier.
  */
-import { keysOfValidity } from '@htkv/auth/internal';
+import { keysOfRevocation, keysOfValidity } from '@htkv/auth/internal';
 import type { ClusterStore } from '@htkv/cluster';
 import {
   errorCode,
@@ -56,6 +56,18 @@ export class AssumedCallers {
       // The check after the barrier reports the reason.
     }
     if (exchange.assumed === undefined) exchange.caller = UNIDENTIFIED;
+  }
+
+  /**
+   * For a write that cannot be tried again: replaces the conditions of an assumed caller by ones that the noting of `lastUsed`
+   * does not fail. False if its API key has changed since it was checked.
+   */
+  assumeForGood(exchange: Exchange): boolean {
+    const { assumed, caller } = exchange;
+    if (assumed === undefined || !this.#holds(assumed)) return false;
+    if (caller.keyId !== undefined)
+      exchange.assumed = this.#unchanged(keysOfRevocation(caller.keyId, caller.check!.ownerId));
+    return true;
   }
 
   /** Identifies an assumed caller again, after a barrier. */
@@ -120,10 +132,15 @@ export class AssumedCallers {
     }
     // The versions have to be those that the token was checked against.
     if (check?.position !== position) return undefined;
-    return keysOfValidity(keyId, check.ownerId).map((key) => ({
-      key,
-      version: replica.getEntry(key)?.version,
-    }));
+    return this.#unchanged(keysOfValidity(keyId, check.ownerId));
+  }
+
+  #unchanged(keys: readonly Uint8Array[]): ConditionInput[] {
+    return keys.map((key) => ({ key, version: this.#cluster.replica.getEntry(key)?.version }));
+  }
+
+  #holds(conditions: readonly ConditionInput[]): boolean {
+    return conditions.every(({ key, version }) => this.#cluster.replica.getEntry(key)?.version === version);
   }
 
   async #commit(
@@ -146,9 +163,7 @@ export class AssumedCallers {
       throw NOT_SENT.has(errorCode(error)) ? new NeedsBarrier() : error;
     }
     // The replica is past the commit, and versions only grow: what holds now has held at the commit.
-    const { replica } = this.#cluster;
-    if (commit.applied || assumed.every(({ key, version }) => replica.getEntry(key)?.version === version))
-      return commit;
+    if (commit.applied || this.#holds(assumed)) return commit;
     throw new NeedsBarrier();
   }
 }

@@ -9,6 +9,7 @@ import type { Commit } from '@htkv/engine';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 
 import { KEY_WRITE_HEADERS } from '../wire/headers.ts';
+import { NeedsBarrier, type AssumedCallers } from './assumed-callers.ts';
 import { declaredBytes } from './route-scope.ts';
 
 /** These bound what a killed node loses. */
@@ -21,12 +22,14 @@ const NEED_RESULT = KEY_WRITE_HEADERS.map((name) => name.toLowerCase());
 
 export class AsyncWrites {
   readonly #cluster: ClusterStore | undefined;
+  readonly #callers: AssumedCallers | undefined;
   #writes = 0;
   #bytes = 0;
   /** Resolves when all writes so far have their results. */
   #settled: Promise<unknown> = Promise.resolve();
 
-  constructor(cluster: ClusterStore | undefined) {
+  constructor(cluster: ClusterStore | undefined, callers: AssumedCallers | undefined) {
+    this.#callers = callers;
     this.#cluster = cluster;
   }
 
@@ -42,7 +45,8 @@ export class AsyncWrites {
       return write();
     const bytes = declaredBytes(request) ?? Infinity;
     const hasRoom = this.#writes < WRITES_MAX && this.#bytes + bytes <= BYTES_MAX;
-    return hasRoom && !NEED_RESULT.some((name) => name in headers)
+    // A second try would overtake later writes, so only a change of the API key may fail the commit.
+    return hasRoom && !NEED_RESULT.some((name) => name in headers) && this.#callers!.assumeForGood(exchange)
       ? this.#enqueue(request, reply, write, bytes)
       : write();
   }
@@ -63,14 +67,15 @@ export class AsyncWrites {
     write: () => Promise<Commit>,
     bytes: number,
   ): Promise<undefined> {
-    // No client would hear of a failed condition, and a second try would overtake later writes.
-    request.exchange.assumed = [];
     const written = write();
     this.#writes += 1;
     this.#bytes += bytes;
     const ended = written
       .catch((error: unknown) => {
-        if (reply.statusCode === 202) request.log.error({ err: error }, 'an asynchronous write may be lost');
+        if (reply.statusCode !== 202) return;
+        if (error instanceof NeedsBarrier)
+          request.log.error('an asynchronous write is dropped: its API key has changed');
+        else request.log.error({ err: error }, 'an asynchronous write may be lost');
       })
       .finally(() => {
         this.#writes -= 1;

@@ -83,12 +83,9 @@ export async function addGuardedRoutes(
   const reads = new DurableReads(store);
   const writer = new LoneWrites(store, counts);
   const memory = new Quota(counts, 'bodyBytes', limits.memoryBytes);
-  const asyncWrites = new AsyncWrites(cluster);
-  const node = cluster && {
-    cluster,
-    callers: new AssumedCallers(cluster, access, options.isOpen === true),
-    reach: () => asyncWrites.reach(),
-  };
+  const callers = cluster && new AssumedCallers(cluster, access, options.isOpen === true);
+  const asyncWrites = new AsyncWrites(cluster, callers);
+  const node = cluster && { cluster, callers: callers!, reach: () => asyncWrites.reach() };
   const writerOf = (request: FastifyRequest): Writer => node?.callers.writerFor(request, writer) ?? writer;
   const targetOf = (request: FastifyRequest): { readonly namespace?: Namespace; readonly writer: Writer } => {
     const name = namespaceOf(request);

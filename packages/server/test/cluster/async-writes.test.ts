@@ -1,4 +1,5 @@
 /** Proves, at a node whose commits are held up, which writes get 202, that they keep their order, and that none is dropped. */
+import type { AuthService } from '@htkv/auth';
 import { until } from '@htkv/development/real-time';
 import { expect, test, vi } from 'vitest';
 
@@ -58,6 +59,26 @@ test('a write that is refused gets its refusal', async () => {
     (await a.send(`PUT /values/${key}`, value, { ...headers, ...ASYNC })).status;
   expect([await put('other', 'v'), await put('mine/k', 'v'.repeat(8 * 1024 * 1024))]).toEqual([403, 413]);
 });
+
+test.for([
+  ['revoked', false, (auth, keyId) => auth.revokeApiKey(keyId)],
+  ['narrowed', false, (auth, keyId) => auth.updateApiKey(keyId, { scopes: ['read'] })],
+  ['rotated at once', false, (auth, keyId) => auth.rotateApiKey(keyId, { overlapMs: 0 })],
+  ['rotated with an overlap', true, (auth, keyId) => auth.rotateApiKey(keyId, { overlapMs: 60_000 })],
+] satisfies [string, boolean, (auth: AuthService, keyId: string) => Promise<unknown>][])(
+  'a queued write of a key that is %s is made: %s',
+  async ([, isMade, change]) => {
+    const { a, b, release } = await heldUp();
+    const { keyId, headers } = await keyAt(b, 'write');
+    expect((await a.send('GET /values/k', undefined, headers)).status).toBe(404);
+    await a.auth.settled();
+    expect((await a.send('PUT /values/k', 'v', { ...headers, ...ASYNC })).status).toBe(202);
+    await change(b.auth, keyId);
+    release();
+    await a.stop();
+    expect(await b.cluster.has('k')).toBe(isMade);
+  },
+);
 
 test('beyond the bound a write waits', async () => {
   const { a, waiting, release } = await heldUp();

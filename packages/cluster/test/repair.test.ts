@@ -214,6 +214,21 @@ describe('damage', () => {
       expect(cluster.warnings).toEqual([expect.stringContaining('is damaged, and refills')]);
     }));
 
+  test('replicas that are all damaged start, and mend each other', () =>
+    simulate(async (cluster) => {
+      const stores = await cluster.openAll(ABC);
+      const values = ABC.map((name) => longValue(`OF-${name}`));
+      await stores[0].putMany(ABC.map((name, at) => [name, values[at]!]));
+      for (const store of stores) await store.put('later', 'v');
+      for (const store of stores) await store.close();
+      for (const name of ABC) expect(cluster.host(name).damage(`OF-${name}`)).toBe(1);
+      const again = await Promise.all(ABC.map((name) => cluster.open(name)));
+      for (const store of again) expect((await store.getMany(ABC)).map(text)).toEqual(values);
+      await cluster.time.until(() =>
+        again.every(({ replica }) => replica.stats().damage?.findings.length === 0),
+      );
+    }));
+
   test('a damaged replica keeps the values that only it has, and is never replaced from another log', () =>
     simulate(async (cluster) => {
       const stores = await cluster.openAll(['a', 'b'], { copies: 1 });

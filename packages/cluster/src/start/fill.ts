@@ -33,7 +33,10 @@ export async function fill(startup: Startup, log: Log, { copies }: LogState, has
     const sources = await findSources(startup, log);
     if (sources.length === 0) {
       const reason = 'no running node has the state before the first record of the log';
-      throw new Error(hasOld && directory.needsRefill ? `this replica is damaged, and ${reason}` : reason);
+      const isDamaged = hasOld && (directory.needsRefill || old?.stats().recovery.findings !== undefined);
+      throw new Error(
+        isDamaged ? `this replica is damaged, and ${reason}; start another, or salvage it` : reason,
+      );
     }
     const spareBytes = startup.spareBytes();
     const mayFit = old !== undefined && spareBytes > tooFewBytes + GAIN_BYTES;
@@ -90,7 +93,7 @@ function haveAllValues(reports: readonly NodeReport[], copies: number): boolean 
 }
 
 /** The running nodes from whose state the log continues. Those that know of damage only if there are no others. */
-async function findSources({ tasks }: Startup, log: Log): Promise<NodeReport[]> {
+export async function findSources({ tasks }: Startup, log: Log): Promise<NodeReport[]> {
   const first = (await tasks.unlessStopped(log.state().catch(() => undefined)))?.first ?? Infinity;
   const sources = (await tasks.unlessStopped(rollCall(log, 0))).filter(({ index }) => index + 1 >= first);
   const undamaged = sources.filter(({ isDamaged }) => isDamaged !== true);

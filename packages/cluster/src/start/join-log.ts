@@ -1,11 +1,12 @@
 /** The first half of a start: connects, and returns a replica from which the log continues. */
+import { isDamage } from '@htkv/engine/internal';
 import { errorCode } from '@htkv/state';
 
 import { LogWentBack, messageOf } from '../base/failure.ts';
 import type { Log, LogServers, LogState } from '../log/log.ts';
 import { LOG_WENT_BACK } from '../replica/replica-directory.ts';
-import type { Replica } from '../replica/replica.ts';
-import { fill, isDispensable } from './fill.ts';
+import { Replica } from '../replica/replica.ts';
+import { fill, findSources, isDispensable } from './fill.ts';
 import { findLog } from './find-log.ts';
 import { hasLostWrites, rebuild } from './rebuild.ts';
 import type { Startup } from './startup.ts';
@@ -17,7 +18,7 @@ export interface Joined {
 }
 
 /** The caller closes the log and the replica. If this rejects, nothing is left open. */
-export async function joinLog(startup: Startup): Promise<Joined> {
+export async function joinLog(startup: Startup, hasSkippedDamage = false): Promise<Joined> {
   const { directory } = startup;
   directory.recover();
   let replica = openUnlessDamaged(startup);
@@ -31,6 +32,14 @@ export async function joinLog(startup: Startup): Promise<Joined> {
     const hasGap = replica !== undefined && (await hasLostWrites(replica));
     log = await connect(startup);
     const state = await findLog(startup, log, replica);
+    const isOwnOnly = replica === undefined && !hasSkippedDamage && !directory.needsRefill;
+    if (isOwnOnly && (await findSources(startup, log)).length === 0) {
+      log.close();
+      lock!.release();
+      [log, lock] = [undefined, undefined];
+      await skipDamage(startup);
+      return await joinLog(startup, true);
+    }
     const isBehind = replica === undefined || !replica.hasMark || replica.index + 1 < state.first;
     if (replica === undefined || isBehind || hasGap) {
       const isRebuilt = !isBehind && !(await isDispensable(startup, log, state, replica!));
@@ -66,6 +75,29 @@ function openUnlessDamaged(startup: Startup): Replica | undefined {
     // The advice after the first clause is for a store without other copies.
     tasks.warn(`this replica is damaged, and refills from another node: ${messageOf(error).split(';')[0]}`);
     return undefined;
+  }
+}
+
+/**
+ * For a damaged replica that no node can refill, as when all are damaged. If it is known which keys the damage has cost, a
+ * checkpoint lets the next opening begin after it; those keys then fail until they are mended.
+ */
+async function skipDamage(startup: Startup): Promise<void> {
+  const { options, environment, tasks } = startup;
+  try {
+    const { engine } = new Replica(
+      { ...options.engine, dataDir: options.dataDir, tolerateDamage: true },
+      environment,
+    );
+    try {
+      if (engine.supports.uncertainUpToVersion !== undefined) return;
+      tasks.warn('no node runs from which to refill, so this one starts with its undamaged keys');
+      await engine.checkpoint();
+    } finally {
+      await engine.close();
+    }
+  } catch (error) {
+    if (!isDamage(error)) throw error;
   }
 }
 

@@ -22,5 +22,16 @@ export async function mendAccess(engine: SingleNodeEngine, losses: SkippedKeys):
     ...keyIds.map((keyId) => `the tokens of ${keyId} have ended, since a lost write may have revoked them`),
     ...userIds.map((userId) => `${userId} may have an earlier password again, or may have been deleted`),
     ...(hadUsers === undefined ? [] : [HAD_USERS[hadUsers]]),
+    ...(await fenceReplica(engine)),
+  ];
+}
+
+/** A replica that has lost writes would pass for complete at its position. No node starts on one that was written after its mark. */
+async function fenceReplica(engine: SingleNodeEngine): Promise<string[]> {
+  const records = engine.system('cluster');
+  if (!records.has('mark')) return [];
+  await records.put('lossy', '');
+  return [
+    'this is the replica of a node, which cannot join its cluster again: start the node with an empty directory, or if no other has the data, use htkvctl cluster leave',
   ];
 }

@@ -3,6 +3,8 @@ import { cpSync, existsSync, globSync, readFileSync, truncateSync, writeFileSync
 import { dirname, join } from 'node:path';
 
 import { createArgon2AesGcmAuth } from '@htkv/auth';
+import { ClusterStore } from '@htkv/cluster';
+import { MemoryLog } from '@htkv/cluster/testing';
 import { SingleNodeEngine, type StoreConfig } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
@@ -108,4 +110,21 @@ test('with --tolerate-damage, commands read and repair a store that does not ope
   ])
     codes.push((await runCommand([...words, '--tolerate-damage', '-d', dataDir])).code);
   expect([...codes, (await runCommand(['check', dataDir])).code]).toEqual([0, 5, 5, 0, 0, 0, 0]);
+});
+
+test('no node starts on a replica that has lost writes, but it can become a plain store', async () => {
+  const [dataDir, saved] = [freshDirectory(), freshDirectory()];
+  const options = { log: new MemoryLog(), node: 'a', engine: { workerThreads: 0 } };
+  {
+    await using node = await ClusterStore.open({ ...options, dataDir, create: {} });
+    for (const value of ['an old balance', 'the new balance']) await node.put('balance', value);
+    await node.put('later', 'write');
+  }
+  damage(dataDir, 'the new balance');
+  expect((await runCommand(['salvage', dataDir, saved])).stderr).toContain('cannot join its cluster');
+  await expect(ClusterStore.open({ ...options, dataDir: saved })).rejects.toMatchObject({
+    code: 'CLUSTER_REPLICA_CHANGED',
+  });
+  expect(await runCommand(['cluster', 'leave', '--yes', saved])).toMatchObject({ code: 0 });
+  expect((await runCommand(['list', '-d', saved])).stdout).toBe('balance\tan old balance\nlater\twrite\n');
 });

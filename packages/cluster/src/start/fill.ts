@@ -35,7 +35,9 @@ export async function fill(startup: Startup, log: Log, { copies }: LogState, has
       const reason = 'no running node has the state before the first record of the log';
       const isDamaged = hasOld && (directory.needsRefill || old?.stats().recovery.findings !== undefined);
       throw new Error(
-        isDamaged ? `this replica is damaged, and ${reason}; start another, or salvage it` : reason,
+        isDamaged
+          ? `this replica is damaged, and ${reason}; start another node, or see the manual on damage`
+          : reason,
       );
     }
     const spareBytes = startup.spareBytes();

@@ -8,13 +8,14 @@ import type { ClusterStore } from '@htkv/cluster';
 import type { Commit } from '@htkv/engine';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 
+import type { SharedCounts } from '../counts/shared-counts.ts';
 import { KEY_WRITE_HEADERS } from '../wire/headers.ts';
 import { NeedsBarrier, type AssumedCallers } from './assumed-callers.ts';
 import { declaredBytes } from './route-scope.ts';
 
-/** These bound what a killed node loses. */
+/** These bound what a killed node loses. A link of 1 MB/s has to carry a full queue both ways before its writes time out. */
 const WRITES_MAX = 1_000;
-const BYTES_MAX = 16 * 1024 * 1024;
+const BYTES_MAX = 4 * 1024 * 1024;
 
 const RESPOND_ASYNC = /(?:^|,)\s*respond-async\s*(?:[,;]|$)/i;
 /** Their point is in the response. */
@@ -23,12 +24,14 @@ const NEED_RESULT = KEY_WRITE_HEADERS.map((name) => name.toLowerCase());
 export class AsyncWrites {
   readonly #cluster: ClusterStore | undefined;
   readonly #callers: AssumedCallers | undefined;
+  readonly #counts: SharedCounts;
   #writes = 0;
   #bytes = 0;
   /** Resolves when all writes so far have their results. */
   #settled: Promise<unknown> = Promise.resolve();
 
-  constructor(cluster: ClusterStore | undefined, callers: AssumedCallers | undefined) {
+  constructor(cluster: ClusterStore | undefined, callers: AssumedCallers | undefined, counts: SharedCounts) {
+    this.#counts = counts;
     this.#callers = callers;
     this.#cluster = cluster;
   }
@@ -73,6 +76,7 @@ export class AsyncWrites {
     const ended = written
       .catch((error: unknown) => {
         if (reply.statusCode !== 202) return;
+        this.#counts.add('asyncLost', 1);
         if (error instanceof NeedsBarrier)
           request.log.error('an asynchronous write is dropped: its API key has changed');
         else request.log.error({ err: error }, 'an asynchronous write may be lost');

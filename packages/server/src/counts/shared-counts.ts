@@ -7,13 +7,13 @@
 const HELD = ['connections', 'requests', 'watches', 'bodyBytes'] as const;
 /** Counts of values read, by the tier that served them. */
 const READS = ['memory', 'disk', 'object'] as const;
-const NAMES: readonly Name[] = [...HELD, ...READS, 'closed'];
+const NAMES: readonly Name[] = [...HELD, ...READS, 'closed', 'asyncLost'];
 
 export type HeldCount = (typeof HELD)[number];
 export type Tier = (typeof READS)[number];
 
-/** `closed` is above 0 once any thread knows that the store has had API keys. */
-type Name = HeldCount | Tier | 'closed';
+/** `closed` is above 0 once any thread knows that the store has had API keys. `asyncLost` counts writes that got 202 and failed. */
+type Name = HeldCount | Tier | 'closed' | 'asyncLost';
 
 export class SharedCounts {
   readonly memory: SharedArrayBuffer;

@@ -148,6 +148,11 @@ const OF_SERVER: readonly Figure<SharedCounts>[] = [
   ['htkv_memory_reads_total', 'Values that were in memory', (counts) => counts.sum('memory')],
   ['htkv_disk_reads_total', 'Values that were read from disk', (counts) => counts.sum('disk')],
   ['htkv_object_reads_total', 'Values that were read from object storage', (counts) => counts.sum('object')],
+  [
+    'htkv_async_writes_lost_total',
+    'Writes that got 202, and may not have been made',
+    (counts) => counts.sum('asyncLost'),
+  ],
 ];
 
 export class Metrics {

@@ -84,7 +84,7 @@ export async function addGuardedRoutes(
   const writer = new LoneWrites(store, counts);
   const memory = new Quota(counts, 'bodyBytes', limits.memoryBytes);
   const callers = cluster && new AssumedCallers(cluster, access, options.isOpen === true);
-  const asyncWrites = new AsyncWrites(cluster, callers);
+  const asyncWrites = new AsyncWrites(cluster, callers, counts);
   const node = cluster && { cluster, callers: callers!, reach: () => asyncWrites.reach() };
   const writerOf = (request: FastifyRequest): Writer => node?.callers.writerFor(request, writer) ?? writer;
   const targetOf = (request: FastifyRequest): { readonly namespace?: Namespace; readonly writer: Writer } => {

@@ -69,20 +69,22 @@ test.for([
   'a queued write of a key that is %s is made: %s',
   async ([, isMade, change]) => {
     const { a, b, release } = await heldUp();
-    const { keyId, headers } = await keyAt(b, 'write');
+    const [{ keyId, headers }, reader] = [await keyAt(b, 'write'), await keyAt(b, 'read')];
     expect((await a.send('GET /values/k', undefined, headers)).status).toBe(404);
     await a.auth.settled();
     expect((await a.send('PUT /values/k', 'v', { ...headers, ...ASYNC })).status).toBe(202);
     await change(b.auth, keyId);
     release();
-    await a.stop();
-    expect(await b.cluster.has('k')).toBe(isMade);
+    expect((await a.send('GET /values/k', undefined, reader.headers)).status).toBe(isMade ? 200 : 404);
+    expect((await a.send('GET /metrics', undefined, reader.headers)).text).toContain(
+      `htkv_async_writes_lost_total ${Number(!isMade)}`,
+    );
   },
 );
 
 test('beyond the bound a write waits', async () => {
   const { a, waiting, release } = await heldUp();
-  const value = 'v'.repeat(6 * 1024 * 1024);
+  const value = 'v'.repeat(1.5 * 1024 * 1024);
   for (const key of ['1', '2']) expect((await a.send(`PUT /values/${key}`, value, ASYNC)).status).toBe(202);
   const beyond = a.send('PUT /values/3', value, ASYNC);
   await waiting(3);

@@ -1,5 +1,5 @@
 /**
- * The records of the log, format 1: a barrier, a reset of the clock, or an entry with the commits of one node. `docs/format.md` has
+ * The records of the log, format 1: a barrier, a reset of the clock, a lease, or an entry with the commits of one node. `docs/format.md` has
  * the bytes. The format number also covers the rules that decide outcomes, so a node stops at a number that
  * it does not know.
  */
@@ -31,7 +31,11 @@ export function isClockReset(data: Uint8Array): boolean {
   return data.length === 1 && data[0] === CLOCK_RESET[0];
 }
 
+/** How long the other nodes wait for the sender of a lease record. */
+export const LEASE_MS = 1_000;
+
 const FORMAT = 1;
+const LEASE = 2;
 const CHECKSUM = 1;
 const EPOCH = 5;
 const SERIAL = 11;
@@ -40,6 +44,19 @@ const HEADER_BYTES = 18;
 const COUNTER_BYTES = 6;
 /** The length of the request id in 2 bytes, and that of the batch in 4. */
 const COMMIT_HEADER_BYTES = 6;
+
+/** 0.3.0 stops at a lease record, so one is sent only after the member list allows it. */
+export function encodeLease(epoch: number): Uint8Array {
+  const bytes = Buffer.alloc(1 + COUNTER_BYTES, LEASE);
+  bytes.writeUIntLE(epoch, 1, COUNTER_BYTES);
+  return bytes;
+}
+
+/** The epoch of the holder; undefined for any other record. */
+export function decodeLease(data: Uint8Array): number | undefined {
+  if (data[0] !== LEASE || data.length !== 1 + COUNTER_BYTES) return undefined;
+  return Buffer.from(data).readUIntLE(1, COUNTER_BYTES);
+}
 
 export function commitBytes({ batch, requestId = '' }: EncodedCommit): number {
   return COMMIT_HEADER_BYTES + Buffer.byteLength(requestId) + batch.length;
@@ -65,11 +82,12 @@ export function encodeEntry({ node, epoch, serial, commits }: LogEntry): Uint8Ar
 }
 
 /**
- * Decodes an entry; undefined for a barrier or a reset. The batches are views of `data`. Throws
+ * Decodes an entry; undefined for a barrier, a reset or a lease. The batches are views of `data`. Throws
  * `CLUSTER_LOG_UNREADABLE`.
  */
 export function decodeEntry(data: Uint8Array): (LogEntry & { readonly checksum: number }) | undefined {
   if ((data.length === 1 && data[0] === BARRIER[0]) || isClockReset(data)) return undefined;
+  if (decodeLease(data) !== undefined) return undefined;
   if (data[0] !== FORMAT) {
     throw clusterFailure(
       'CLUSTER_LOG_UNREADABLE',

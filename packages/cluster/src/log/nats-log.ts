@@ -191,6 +191,11 @@ class NatsLog implements Log {
     }
   }
 
+  broadcast(subject: string, request: Uint8Array): void {
+    if (this.#link.isConnected && !this.#nats.isClosed())
+      this.#nats.publish(`${this.#prefix}.${subject}`, request);
+  }
+
   reconnect(): void {
     this.#link.reconnect();
   }

@@ -4,20 +4,19 @@
  * all reads that arrive meanwhile share the next.
  */
 import { clusterFailure } from '../base/failure.ts';
-import { BARRIER } from '../log/entry.ts';
-import type { Follower } from './follower.ts';
 import type { Tasks } from './tasks.ts';
 
 export class Barriers {
-  readonly #follower: Follower;
+  readonly #append: (deadline: number) => Promise<number>;
   readonly #tasks: Tasks;
   /** Settles when no barrier is under way. */
   #last: Promise<unknown> = Promise.resolve();
   /** The next barrier, which has not been sent yet. */
   #next: Promise<number> | undefined;
 
-  constructor(follower: Follower, tasks: Tasks) {
-    this.#follower = follower;
+  /** `append` sends one barrier, and resolves with its index once the replica has applied it. */
+  constructor(append: (deadline: number) => Promise<number>, tasks: Tasks) {
+    this.#append = append;
     this.#tasks = tasks;
   }
 
@@ -38,7 +37,7 @@ export class Barriers {
     await this.#last;
     await this.#tasks.nextTurn();
     this.#next = undefined;
-    const passed = this.#follower.append(BARRIER, deadline);
+    const passed = this.#append(deadline);
     this.#last = passed.catch(() => {});
     return passed;
   }

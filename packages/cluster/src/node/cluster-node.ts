@@ -2,11 +2,12 @@
 import type { Commit } from '@htkv/engine';
 
 import { clusterFailure } from '../base/failure.ts';
-import type { EncodedCommit } from '../log/entry.ts';
+import { BARRIER, LEASE_MS, type EncodedCommit } from '../log/entry.ts';
 import type { Log } from '../log/log.ts';
 import { writesLost, type Replica } from '../replica/replica.ts';
 import { Barriers } from './barriers.ts';
 import { Follower } from './follower.ts';
+import { ReadLease } from './read-lease.ts';
 import type { Tasks } from './tasks.ts';
 import { Writer } from './writer.ts';
 
@@ -34,6 +35,8 @@ export class ClusterNode implements NodeContext {
   readonly follower: Follower;
   readonly writer: Writer;
   readonly #barriers: Barriers;
+  #epoch = 0;
+  #lease: ReadLease | undefined;
   #isClosing = false;
 
   constructor({ name, log, replica, tasks, copies, timeoutMs }: NodeContext) {
@@ -45,7 +48,7 @@ export class ClusterNode implements NodeContext {
     this.timeoutMs = timeoutMs;
     this.follower = new Follower(log, replica, tasks);
     this.writer = new Writer(name, this.follower, tasks, timeoutMs);
-    this.#barriers = new Barriers(this.follower, tasks);
+    this.#barriers = new Barriers((deadline) => this.follower.append(BARRIER, deadline), tasks);
     replica.engine.onWritesLost(() => tasks.stop(writesLost()));
     tasks.every(RECONNECT_AFTER_MS, 'reconnecting', () => {
       if (this.silenceMs >= RECONNECT_AFTER_MS) log.reconnect();
@@ -57,6 +60,11 @@ export class ClusterNode implements NodeContext {
     return this.tasks.now() - this.follower.appliedAt;
   }
 
+  /** The linearizable reads that have needed no barrier. */
+  get leaseReads(): number {
+    return this.#lease?.reads ?? 0;
+  }
+
   /** The log's time, estimated from its last record. */
   now(): number {
     return this.replica.time + Math.floor(this.silenceMs);
@@ -65,20 +73,30 @@ export class ClusterNode implements NodeContext {
   /** Catches up, and lets the node write. Rejects with `CLUSTER_UNAVAILABLE`, and may then be called again. */
   async start(timeoutMs: number): Promise<void> {
     this.follower.catchUp();
-    this.writer.begin(await this.#barriers.pass(this.tasks.now() + timeoutMs));
+    this.#epoch = await this.#barriers.pass(this.tasks.now() + timeoutMs);
+    this.writer.begin(this.#epoch);
+    this.follower.holders.ownEpoch = this.#epoch;
     this.tasks.every(HEARTBEAT_MS / 2, 'reaching the log', async () => {
       if (this.silenceMs >= HEARTBEAT_MS) await this.#barriers.pass(this.tasks.now() + this.timeoutMs);
     });
   }
 
+  /** From now on, reads take a lease. Requires that the node has started, and that the member list allows leases. */
+  useLeases(): void {
+    this.#lease ??= new ReadLease(this.log, this.follower, this.tasks, this.#epoch);
+  }
+
   /** Resolves when the replica has every write that was acknowledged before the call. */
-  async barrier(): Promise<void> {
-    this.requireOpen();
-    try {
-      await this.#barriers.pass(this.tasks.now() + this.timeoutMs);
-    } finally {
-      this.requireRunning();
-    }
+  beforeRead(): Promise<void> {
+    const lease = this.#lease;
+    // A node that receives nothing could not announce, so its leases would only delay the others.
+    if (lease === undefined || this.silenceMs >= LEASE_MS) return this.barrier();
+    return this.#whileRunning((deadline) => lease.reach(deadline));
+  }
+
+  /** As {@link beforeRead}, but always through the log, so that the replica's time is current too. */
+  barrier(): Promise<void> {
+    return this.#whileRunning((deadline) => this.#barriers.pass(deadline));
   }
 
   submit(commit: EncodedCommit): Promise<Commit<number>> {
@@ -89,6 +107,7 @@ export class ClusterNode implements NodeContext {
   /** Refuses new calls, and stops once the writes under way have their results. */
   async close(): Promise<void> {
     this.#isClosing = true;
+    this.#lease?.release();
     await this.writer.drain();
     this.tasks.stop(clusterFailure('CLUSTER_CLOSED'));
   }
@@ -111,5 +130,14 @@ export class ClusterNode implements NodeContext {
     throw 'code' in reason && reason.code === 'CLUSTER_CLOSED'
       ? reason
       : clusterFailure('CLUSTER_CLOSED', reason);
+  }
+
+  async #whileRunning(wait: (deadline: number) => Promise<unknown>): Promise<void> {
+    this.requireOpen();
+    try {
+      await wait(this.tasks.now() + this.timeoutMs);
+    } finally {
+      this.requireRunning();
+    }
   }
 }

@@ -2,6 +2,7 @@
 import { clusterFailure, LogWentBack } from '../base/failure.ts';
 import { NotAppended, timeoutFor, type Log, type LogRecord } from '../log/log.ts';
 import type { AppliedEntry, Replica } from '../replica/replica.ts';
+import { LeaseHolders } from './lease-holders.ts';
 import type { Tasks } from './tasks.ts';
 
 /** How long a record that is known to exist may take to be delivered, before it is read. */
@@ -19,14 +20,16 @@ const SILENCE_MS = 1_000;
 export class Follower {
   /** When the last record was applied, in monotonic time. */
   appliedAt: number;
-  /** The highest index that is known to be in the log. */
-  lastIndex = 0;
   onEntry: ((applied: AppliedEntry) => void) | undefined;
+  /** Called when {@link lastIndex} has risen. */
+  onLastIndex: (() => void) | undefined;
+  readonly holders: LeaseHolders;
   readonly #log: Log;
   readonly #replica: Replica;
   readonly #tasks: Tasks;
   readonly #early = new Map<number, LogRecord>();
   #earlyBytes = 0;
+  #lastIndex = 0;
   #progress: PromiseWithResolvers<void> | undefined;
   #isReading = false;
   /** When the log was last seen to agree with the replica, in monotonic time. */
@@ -37,10 +40,24 @@ export class Follower {
     this.#replica = replica;
     this.#tasks = tasks;
     this.appliedAt = tasks.now();
+    this.holders = new LeaseHolders(log, tasks, () => this.#resume());
     log.follow((record) => {
       this.#receive(record);
       if (record.index > replica.index) this.catchUp();
     });
+  }
+
+  /** The highest index that is known to be in the log. */
+  get lastIndex(): number {
+    return this.#lastIndex;
+  }
+
+  /** Notes that the log has committed the record at `index`. */
+  learnOf(index: number): void {
+    if (index <= this.#lastIndex) return;
+    this.#lastIndex = index;
+    this.holders.noteCommitted(index);
+    this.onLastIndex?.();
   }
 
   /** Whether the replica has applied `index` by the deadline. Rejects if the node stops. */
@@ -76,7 +93,7 @@ export class Follower {
       }
       if (index <= applied) tasks.stop(logWentBack(index, applied));
       tasks.throwIfStopped();
-      this.lastIndex = Math.max(this.lastIndex, index);
+      this.learnOf(index);
       // The time for which a slow link has delayed the acknowledgement does not count.
       if (await this.reach(index, deadline + Math.max(0, tasks.now() - dueAt))) return index;
       throw new Error(`this node is ${index - this.#replica.index} records behind`);
@@ -86,7 +103,7 @@ export class Follower {
 
   /** Reads from the log until it has nothing new. */
   catchUp(): void {
-    if (this.#isReading || this.#tasks.reason !== undefined) return;
+    if (this.#isReading || this.#tasks.reason !== undefined || this.#isHeldBack) return;
     this.#isReading = true;
     void this.#readMissing()
       // A call that waits for these records starts another read.
@@ -97,6 +114,19 @@ export class Follower {
   /** After a start or a silence, nothing is applied before the last applied record is compared with the log. */
   get #mustCompare(): boolean {
     return this.#tasks.now() - this.#agreedAt >= SILENCE_MS;
+  }
+
+  /** Whether the next record is here, and waits for the holder of a lease. */
+  get #isHeldBack(): boolean {
+    const next = this.#replica.index + 1;
+    return this.#early.has(next) && this.holders.holdsBack(next);
+  }
+
+  #resume(): void {
+    const next = this.#early.get(this.#replica.index + 1);
+    if (next === undefined) return;
+    this.#receive(next);
+    if (this.#early.size > 0) this.catchUp();
   }
 
   async #readMissing(): Promise<void> {
@@ -114,20 +144,20 @@ export class Follower {
       const next = replica.index + 1;
       const records = await this.#log.read(next);
       for (const record of records) this.#receive(record);
-      if (this.#tasks.reason !== undefined) return;
+      if (this.#tasks.reason !== undefined || this.#isHeldBack) return;
       if (replica.index < next) break;
       if (replica.index >= this.lastIndex) return;
     }
     // Either the next record is trimmed, or the server that responded lags.
     const state = this.lastIndex > replica.index ? await this.#log.state() : undefined;
-    if (state?.id !== replica.mark.id || state.first <= replica.index + 1) return;
+    if (state?.id !== replica.mark.id || state.first <= replica.index + 1 || this.#isHeldBack) return;
     const advice =
       'the log no longer has its next record; start it again, and it fills itself from another node';
     this.#tasks.stop(clusterFailure('CLUSTER_BEHIND', advice));
   }
 
   #receive(record: LogRecord): void {
-    this.lastIndex = Math.max(this.lastIndex, record.index);
+    this.learnOf(record.index);
     if (record.index <= this.#replica.index) return this.#compare(record);
     if (record.index > this.#replica.index + 1 || this.#mustCompare) return this.#keep(record);
     for (
@@ -136,6 +166,7 @@ export class Follower {
       next = this.#early.get(next.index + 1)
     ) {
       if (this.#tasks.reason !== undefined) return;
+      if (this.holders.holdsBack(next.index)) return this.#keep(next);
       this.#apply(next);
       this.#forget(next.index);
     }
@@ -152,6 +183,7 @@ export class Follower {
   #apply(record: LogRecord): void {
     try {
       const applied = this.#replica.apply(record);
+      this.holders.noteApplied(record);
       if (applied !== undefined) this.onEntry?.(applied);
     } catch (error) {
       this.#tasks.stop(error as Error);
@@ -163,7 +195,8 @@ export class Follower {
 
   #keep(record: LogRecord): void {
     const bytes = EARLY_RECORD_BYTES + record.data.length;
-    if (this.#early.has(record.index) || this.#earlyBytes + bytes > EARLY_BYTES_MAX) return;
+    const isNext = record.index === this.#replica.index + 1;
+    if (this.#early.has(record.index) || (this.#earlyBytes + bytes > EARLY_BYTES_MAX && !isNext)) return;
     // A view would keep the whole buffer of the socket.
     this.#early.set(record.index, { ...record, data: new Uint8Array(record.data) });
     this.#earlyBytes += bytes;

@@ -4,7 +4,7 @@ import { InvariantError } from '@htkv/state';
 
 import { messageOf } from '../base/failure.ts';
 
-type Timers = Pick<Environment, 'soon' | 'later' | 'monotonicTime'>;
+type Timers = Pick<Environment, 'soon' | 'later' | 'monotonicTime' | 'systemTime'>;
 
 /** How many failures in a row are reported; fewer are usual during an election. */
 const FAILURES_REPORTED = 10;
@@ -42,6 +42,11 @@ export class Tasks {
   /** Monotonic milliseconds. */
   now(): number {
     return this.#timers.monotonicTime();
+  }
+
+  /** Milliseconds since the epoch, by this machine's clock. */
+  systemTime(): number {
+    return this.#timers.systemTime();
   }
 
   /** Lets the event loop run. */

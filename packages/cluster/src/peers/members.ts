@@ -3,7 +3,7 @@ import { commitCommand } from '@htkv/engine';
 import { ArgumentRangeError, encodeCommand } from '@htkv/state';
 
 import type { ClusterNode } from '../node/cluster-node.ts';
-import { CLUSTER, decodeRecord, MEMBERS, setRecord } from '../replica/system-records.ts';
+import { CLUSTER, decodeEitherForm, MEMBERS, setRecord, setSecondForm } from '../replica/system-records.ts';
 
 interface Membership {
   /** The names of the members, sorted. */
@@ -12,6 +12,8 @@ interface Membership {
   readonly retired: readonly string[];
   /** Set by a cold tier: every node keeps all values that are not offloaded. */
   readonly keepsAllValues?: true | undefined;
+  /** Whether the log may have lease records. 0.3.0 has to refuse such a list, since a snapshot could take it past them. */
+  readonly allowsLeases?: true | undefined;
 }
 
 export interface MemberList extends Membership {
@@ -34,7 +36,7 @@ export class Members {
     if (this.#node.tasks.reason !== undefined) return this.#list;
     const entry = this.#node.replica.records.getEntry(MEMBERS);
     if (entry !== undefined && entry.version !== this.#list.version) {
-      this.#list = { ...(decodeRecord(entry.value) as Membership), version: entry.version };
+      this.#list = { ...(decodeEitherForm(entry.value) as Membership), version: entry.version };
     }
     return this.#list;
   }
@@ -67,6 +69,11 @@ export class Members {
     await this.#change((list) => (list.keepsAllValues === keepsAllValues ? undefined : { keepsAllValues }));
   }
 
+  /** Allows leases, unless the list has changed since `version`: a node that has joined meanwhile may run 0.3.0. */
+  async allowLeases(version: number | undefined): Promise<void> {
+    await this.#change(() => (this.list.version === version ? { allowsLeases: true } : undefined));
+  }
+
   /** Commits a change of the list, and retries after a conflict. False if `change` returns undefined. */
   async #change(change: (list: Membership) => Partial<Membership> | undefined): Promise<boolean> {
     for (;;) {
@@ -74,9 +81,9 @@ export class Members {
       const changed = change(list);
       if (changed === undefined) return false;
       const conditions = [{ system: CLUSTER, key: MEMBERS, version }];
-      const batch = encodeCommand(
-        commitCommand([setRecord(MEMBERS, { ...list, ...changed })], { conditions }),
-      );
+      const next = { ...list, ...changed };
+      const set = next.allowsLeases ? setSecondForm(MEMBERS, next) : setRecord(MEMBERS, next);
+      const batch = encodeCommand(commitCommand([set], { conditions }));
       if ((await this.#node.submit({ batch, requestId: undefined })).applied) return true;
     }
   }

@@ -23,6 +23,7 @@ export interface ReportDetails {
   readonly members?: readonly string[] | undefined;
   readonly isDamaged?: boolean | undefined;
   readonly knowsClockReset?: true | undefined;
+  readonly knowsLeases?: true | undefined;
   readonly digest?: Digest | undefined;
 }
 

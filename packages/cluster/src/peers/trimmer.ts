@@ -67,7 +67,7 @@ export class Trimmer {
     if (state?.id !== this.state.id)
       throw new Error('the log is missing; if it is lost, use `htkvctl cluster leave`');
     this.state = state;
-    follower.lastIndex = Math.max(follower.lastIndex, state.last);
+    follower.learnOf(state.last);
   }
 }
 

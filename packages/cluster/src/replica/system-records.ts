@@ -42,12 +42,20 @@ export function setRecord(key: string, value: unknown, expiresAt?: number): Sing
 
 /** 0.3.0 would take the later times of the records before a reset for a log that went back, so it has to refuse such a mark. */
 export function setMark(mark: Mark): SingleInput {
-  const value = mark.resetIndex === undefined ? encodeJson(mark) : joinBytes(SECOND_FORM, encodeJson(mark));
-  return { type: 'set', system: CLUSTER, key: MARK, value };
+  return mark.resetIndex === undefined ? setRecord(MARK, mark) : setSecondForm(MARK, mark);
 }
 
 export function decodeMark(value: Uint8Array): Mark {
-  return decodeRecord(startsWith(value, SECOND_FORM) ? value.subarray(SECOND_FORM.length) : value) as Mark;
+  return decodeEitherForm(value) as Mark;
+}
+
+/** As {@link setRecord}, in the form that 0.3.0 refuses. */
+export function setSecondForm(key: string, value: unknown): SingleInput {
+  return { type: 'set', system: CLUSTER, key, value: joinBytes(SECOND_FORM, encodeJson(value)) };
+}
+
+export function decodeEitherForm(value: Uint8Array): unknown {
+  return decodeRecord(startsWith(value, SECOND_FORM) ? value.subarray(SECOND_FORM.length) : value);
 }
 
 /** Throws `STATE_RECORD_UNSUPPORTED` for what a later version has written. */

@@ -59,6 +59,11 @@ export interface ClusterOptions {
   readonly replaceAfterMs?: number | undefined;
   /** False for a temporary replica: it owns no shards, and no other node relies on it. True unless given. */
   readonly member?: boolean | undefined;
+  /**
+   * Serves linearizable reads under a lease, without a round trip. That relies on clocks, makes all writes wait for this node,
+   * and keeps nodes of 0.3.0 out of the cluster for good. False unless given.
+   */
+  readonly readLeases?: boolean | undefined;
   /** `memoryBudget` is at least 64 MiB, so that the largest entry fits. */
   readonly engine?: Omit<StoreConfig, FixedOption> | undefined;
   /** Ends the waiting of `open`, which then rejects with the signal's reason. */
@@ -94,6 +99,7 @@ const OPTIONS = [
   'timeoutMs',
   'replaceAfterMs',
   'member',
+  'readLeases',
   'engine',
   'signal',
   'onWait',
@@ -113,6 +119,7 @@ export function checkOptions(options: ClusterOptions, randomId: () => string): C
   checkKnownOptions(options, OPTIONS, 'options');
   const { name = 'htkv', timeoutMs = 15_000, replaceAfterMs = 600_000, member = true } = options;
   checkType('member', member, 'boolean');
+  checkType('readLeases', options.readLeases, 'boolean');
   const { node = member ? hostname().replaceAll('.', '-').slice(0, 64) : `temporary-${randomId()}` } =
     options;
   checkPath('dataDir', options.dataDir);

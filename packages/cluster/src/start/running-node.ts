@@ -4,6 +4,7 @@ import { errorCode } from '@htkv/state';
 
 import type { ClusterEnvironment } from '../base/environment.ts';
 import { ClusterNode } from '../node/cluster-node.ts';
+import { useLeasesWhenAllowed } from '../peers/lease-switch.ts';
 import { watchClock } from '../peers/log-clock.ts';
 import { Members } from '../peers/members.ts';
 import { Monitor } from '../peers/monitor.ts';
@@ -120,7 +121,9 @@ export class RunningNode {
   async #catchUp(): Promise<void> {
     const { node, members, monitor } = this;
     const startup = this.#startup;
-    const { member, create, beforeJoin } = startup.options;
+    const { member, create, beforeJoin, readLeases } = startup.options;
+    // Before the first record is applied.
+    if (members.list.allowsLeases) node.follower.holders.waitForUnseen();
     // A full log takes no barrier until it is trimmed, which may need the report of this node.
     if (member) this.#servePeers();
     node.tasks.every(TRIM_MS, 'trimming the log', () => this.trimmer.run());
@@ -146,6 +149,7 @@ export class RunningNode {
     node.tasks.throwIfStopped();
     this.trimmer.checkCopies();
     watchClock(node);
+    if (readLeases === true) useLeasesWhenAllowed(node, members, member);
     node.tasks.every(MEND_MS, 'mending damage', () => this.mender.run());
     node.tasks.every(MONITOR_MS, 'the roll call', () => (member ? monitor.run() : monitor.compare()));
     if (member) node.tasks.every(BALANCE_MS, 'moving values', () => this.balancer.run());
@@ -175,6 +179,7 @@ export class RunningNode {
       members: balancer.wholeFor?.nodes,
       isDamaged: this.mender.isDamaged,
       knowsClockReset: true,
+      knowsLeases: true,
       digest: this.#digests.latest,
     }));
   }

@@ -55,6 +55,8 @@ export interface ClusterStats {
   readonly keysMended: number;
   /** By how much the cluster's time is ahead of the clock of the log. Nothing expires for so long. */
   readonly clockAheadMs: number;
+  /** Linearizable reads that this node has served under a lease, without a barrier, since it started. */
+  readonly leaseReads: number;
   /** Why this node cannot reach or use the log, if that is known. */
   readonly logProblem: string | undefined;
 }
@@ -129,10 +131,10 @@ export class ClusterStore extends ClusterView implements CommandSubmitter, Repli
    */
   async reach(position?: number): Promise<void> {
     const { node } = this.#running;
-    if (position === undefined) return node.barrier();
+    if (position === undefined) return node.beforeRead();
     checkTimestamp(position, 'position');
     node.requireOpen();
-    if (position > this.position) await node.barrier();
+    if (position > this.position) await node.beforeRead();
     if (position <= this.position) return;
     throw new ArgumentRangeError(
       `expected a position of this cluster, at most ${this.position}, got ${position}`,
@@ -205,6 +207,7 @@ export class ClusterStore extends ClusterView implements CommandSubmitter, Repli
       membersDiffering: monitor.differing.size,
       keysMended: mender.keysMended,
       clockAheadMs: node.replica.aheadMs,
+      leaseReads: node.leaseReads,
       logProblem: node.log.problem,
     };
   }

@@ -1,4 +1,4 @@
-/** The cluster as a `KvStore`: writes go through the log, and reads come from the replica, after a barrier or at once. */
+/** The cluster as a `KvStore`: writes go through the log, and reads come from the replica, after a barrier, under a lease, or at once. */
 import {
   BaseStore,
   type ApplyOutcome,
@@ -259,7 +259,7 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
 
   #beforeRead(): Promise<void> | void {
     const { running, isLocal } = this.#context;
-    return isLocal ? running.node.requireOpen() : running.node.barrier();
+    return isLocal ? running.node.requireOpen() : running.node.beforeRead();
   }
 
   #entryOf(key: Uint8Array): Awaitable<Entry | undefined> {

@@ -123,6 +123,10 @@ export class MemoryConnection implements Log {
     isOver = true;
   }
 
+  broadcast(subject: string, request: Uint8Array): void {
+    this.#send(() => this.#publish(subject, request, undefined), 0);
+  }
+
   /** There is no other server to change to. */
   reconnect(): void {}
 
@@ -144,12 +148,17 @@ export class MemoryConnection implements Log {
   }
 
   /** Sends a request to all responders, and returns their number. */
-  #publish(subject: string, request: Uint8Array, receive: (response: Uint8Array) => void): number {
+  #publish(
+    subject: string,
+    request: Uint8Array,
+    receive: ((response: Uint8Array) => void) | undefined,
+  ): number {
     const responders = this.#peers.filter((peer) => peer.#responders.has(subject));
     for (const peer of responders) {
       peer.#deliver(() => {
         peer.#responders.get(subject)!(request).then(
           (response) =>
+            receive &&
             peer.#send(() => this.#deliver(() => receive(response), response.length), response.length),
           () => {},
         );

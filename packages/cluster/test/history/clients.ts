@@ -55,6 +55,15 @@ export class Clients {
     await Promise.all(this.keys.map((key) => this.#read(node, key)));
   }
 
+  /** One client that only reads, and stays with its node also while that is cut off. It keeps a lease there. */
+  async readAt(node: () => ReachedNode | undefined, pauseMs: number, isOver: () => boolean): Promise<void> {
+    const { random, sleep } = this.#setting;
+    for (; !isOver(); await sleep(pauseMs)) {
+      const reached = node();
+      if (reached !== undefined) await this.#tryRead(reached, this.keys[random.below(HOT_KEYS)]!);
+    }
+  }
+
   /** One client. */
   async run(isOver: () => boolean): Promise<void> {
     const { random, sleep, pauseMsMax } = this.#setting;
@@ -64,10 +73,14 @@ export class Clients {
       if (random.chance(0.5)) {
         await this.#write(key, random.pick(['write', 'write', 'write', 'swap', 'swap', 'delete']));
       }
-      await this.#read(await this.#anyNode(), key).catch((error: unknown) => {
-        codeOf(error, [...NOT_WRITTEN, 'CLUSTER_VALUE_UNAVAILABLE', 'CLUSTER_OUTCOME_UNKNOWN']);
-      });
+      await this.#tryRead(await this.#anyNode(), key);
     }
+  }
+
+  async #tryRead(node: ReachedNode, key: string): Promise<void> {
+    await this.#read(node, key).catch((error: unknown) => {
+      codeOf(error, [...NOT_WRITTEN, 'CLUSTER_VALUE_UNAVAILABLE', 'CLUSTER_OUTCOME_UNKNOWN']);
+    });
   }
 
   async #read(node: ReachedNode, key: string): Promise<void> {

@@ -2,6 +2,7 @@
 import { forSeeds } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 
+import { runLeaseTrial } from '../simulation/lease-trial.ts';
 import { runTrial } from '../simulation/trial.ts';
 import { EXAMPLES } from './examples.ts';
 import { porcupineAccepts } from './porcupine.ts';
@@ -14,4 +15,10 @@ test('it accepts and refuses the known histories', () => {
 
 test('it accepts the histories of the simulation', async () => {
   await forSeeds('porcupine', 10, async (seed) => expect(porcupineAccepts(await runTrial(seed))).toBe(true));
+});
+
+test('it accepts those with holders of leases that are paused and cut off', async () => {
+  await forSeeds('porcupine with leases', 10, async (seed) =>
+    expect(porcupineAccepts(await runLeaseTrial(seed))).toBe(true),
+  );
 });

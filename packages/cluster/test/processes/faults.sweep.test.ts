@@ -1,8 +1,9 @@
 /**
  * Proves on real processes and real log servers that a cluster stays linearizable and loses nothing. Clients work all the time.
  * Each fault comes once, in a random order, and lasts until they have made progress in spite of it. The long run repeats
- * that, and gives the histories to Porcupine too.
+ * that, and gives the histories to Porcupine too. Half of the seeds use read leases; with `HTKV_READ_LEASES=true` or `false`, all or none do.
  */
+import type { ClusterStats } from '@htkv/cluster';
 import { IS_LONG_RUN } from '@htkv/development/long-run';
 import { NATS_SERVER } from '@htkv/development/nats-servers';
 import { jitter, until } from '@htkv/development/real-time';
@@ -15,11 +16,15 @@ import { Clients, type ReachedNode } from '../history/clients.ts';
 import { findViolation, type Operation } from '../history/linearizable.ts';
 import { porcupineAccepts } from '../history/porcupine.ts';
 import { HAS_NAMESPACES } from './network.ts';
+import type { NodeProcess } from './node-process.ts';
 import { NODES, ProcessCluster } from './process-cluster.ts';
 
 const CLIENTS = 6;
 /** After this time a client tries another node. The history holds whenever that happens. */
 const PATIENCE_MS = 500;
+/** The pause of a client that keeps a node's lease alive. */
+const READER_PAUSE_MS = 100;
+const READ_LEASES = process.env['HTKV_READ_LEASES'];
 
 interface Scene {
   readonly cluster: ProcessCluster;
@@ -128,6 +133,11 @@ function impatient(node: ReachedNode): ReachedNode {
   };
 }
 
+async function hasReadUnderLease(node: NodeProcess): Promise<boolean> {
+  await node.getEntry('k').catch(expectTransient);
+  return ((await node.call('stats')) as ClusterStats).leaseReads > 0;
+}
+
 async function play(cluster: ProcessCluster, faults: typeof FAULTS, random: SeededRandom): Promise<Clients> {
   const clients = new Clients({
     random: random.fork('clients'),
@@ -152,6 +162,14 @@ async function play(cluster: ProcessCluster, faults: typeof FAULTS, random: Seed
   const running = Array.from({ length: CLIENTS }, () =>
     clients.run(() => isOver).catch(cluster.failure.reject),
   );
+  for (const node of cluster.readLeases ? NODES : []) {
+    await until(() => hasReadUnderLease(cluster.nodes.get(node)!));
+    const reached = (): ReachedNode | undefined => {
+      const process = cluster.nodes.get(node);
+      return process?.isOpen === true ? impatient(process) : undefined;
+    };
+    running.push(clients.readAt(reached, READER_PAUSE_MS, () => isOver).catch(cluster.failure.reject));
+  }
   try {
     for (const [name, fault] of random.shuffle(Object.entries(faults))) {
       played.push(`${name} at ${clients.history.at(-1)!.returnedAt}`);
@@ -187,11 +205,11 @@ function expectTransient(error: unknown): false {
 }
 
 async function expectLinearizable(seed: string, faults: typeof FAULTS, hasTier: boolean): Promise<void> {
-  await using cluster = await ProcessCluster.start(hasTier);
-  const { history } = await Promise.race([
-    play(cluster, faults, new SeededRandom(seed)),
-    cluster.failure.promise,
-  ]);
+  expect([undefined, 'true', 'false'], 'HTKV_READ_LEASES').toContain(READ_LEASES);
+  const random = new SeededRandom(seed);
+  const readLeases = READ_LEASES === undefined ? random.fork('leases').chance(0.5) : READ_LEASES === 'true';
+  await using cluster = await ProcessCluster.start(hasTier, readLeases);
+  const { history } = await Promise.race([play(cluster, faults, random), cluster.failure.promise]);
   const violation = findViolation(history);
   expect(violation, violation && callsBefore(violation, history)).toBeUndefined();
   if (IS_LONG_RUN) expect(porcupineAccepts(history)).toBe(true);

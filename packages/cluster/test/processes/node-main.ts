@@ -11,7 +11,7 @@ export interface NodeOptions extends ClusterOptions {
 
 export interface Call {
   readonly id: number;
-  readonly method: 'getEntry' | 'commit' | 'nodes' | 'count' | 'peakBytes';
+  readonly method: 'getEntry' | 'commit' | 'nodes' | 'count' | 'stats' | 'peakBytes';
   readonly words: readonly unknown[];
 }
 

@@ -20,6 +20,7 @@ export const NODES = [0, 1, 2, 3] as const;
 export class ProcessCluster implements AsyncDisposable {
   readonly network: Network;
   readonly nats: NatsServers;
+  readonly readLeases: boolean;
   /** The nodes that should be running. */
   readonly nodes = new Map<number, NodeProcess>();
   /** Rejects if a node ends for a reason that no fault explains. */
@@ -28,16 +29,18 @@ export class ProcessCluster implements AsyncDisposable {
   readonly #bucket: string | undefined;
   #isDiskFull = false;
 
-  static async start(hasTier = false): Promise<ProcessCluster> {
+  static async start(hasTier = false, readLeases = false): Promise<ProcessCluster> {
     const network = await Network.create(SERVERS + NODES.length);
     return new ProcessCluster(
       network,
       await startNatsServers({ count: SERVERS, hosts: network.hosts }),
       hasTier,
+      readLeases,
     );
   }
 
-  private constructor(network: Network, nats: NatsServers, hasTier: boolean) {
+  private constructor(network: Network, nats: NatsServers, hasTier: boolean, readLeases: boolean) {
+    this.readLeases = readLeases;
     this.#bucket = hasTier ? mkdtempSync(join(this.#directory, 'bucket-')) : undefined;
     this.network = network;
     this.nats = nats;
@@ -105,6 +108,7 @@ export class ProcessCluster implements AsyncDisposable {
       node: `node-${node}`,
       create: { logBytes: 32 * MEBIBYTE },
       timeoutMs: 5_000,
+      readLeases: this.readLeases,
       engine: { memoryBudget: 64 * MEBIBYTE, historyMs: 0, compactionIntervalMs: 2_000 },
     };
     const process = new NodeProcess(options, this.hostOf(node).prefix);

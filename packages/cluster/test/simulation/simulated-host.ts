@@ -27,6 +27,8 @@ export class SimulatedHost {
   disk = new MemoryFileSystem();
   /** By how much its own clock is wrong. */
   clockOffsetMs = 0;
+  /** For how long its monotonic clock has stood still. */
+  sleptMs = 0;
   readonly #time: VirtualTime;
   readonly #log: MemoryLog;
   readonly #random: SeededRandom;
@@ -51,7 +53,7 @@ export class SimulatedHost {
     return {
       fileSystem: disk,
       systemTime: () => time.systemTime() + this.clockOffsetMs,
-      monotonicTime: time.monotonicTime,
+      monotonicTime: () => time.monotonicTime() - this.sleptMs,
       randomBytes: (count) => this.#random.bytes(count),
       startCommitThread: undefined,
       soon: (task) => void later(0, task),
@@ -92,6 +94,7 @@ export class SimulatedHost {
         serve: (subject, respond) => log.serve(subject, (request) => turn().then(() => respond(request))),
         ask: (subject, request, timeoutMs) => inTurn(log.ask(subject, request, timeoutMs)),
         askAll: (...call) => inTurn(log.askAll(...call)),
+        broadcast: (...call) => log.broadcast(...call),
         reconnect: () => log.reconnect(),
         close: () => log.close(),
       };

@@ -52,7 +52,17 @@ class Trial {
       timeoutMs: 4_000,
       replaceAfterMs: random.pick([5_000, 600_000]),
     };
-    this.#nodes = NAMES.map((name) => new SupervisedNode(cluster, name, options, this.#failure.reject));
+    // In half of the runs, most nodes take leases.
+    const leaseShare = random.pick([0, 0.8]);
+    this.#nodes = NAMES.map(
+      (name) =>
+        new SupervisedNode(
+          cluster,
+          name,
+          { ...options, readLeases: random.chance(leaseShare) },
+          this.#failure.reject,
+        ),
+    );
     this.#hasTier = hasTier;
     for (const node of this.#nodes) node.hasTier = hasTier;
     this.#wanted = new Set(this.#nodes.slice(0, 3));

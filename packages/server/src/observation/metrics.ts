@@ -83,6 +83,11 @@ const OF_NODE: readonly Figure<ClusterStats>[] = [
     'Its commits that wait for the log',
     ({ waitingCommits }) => waitingCommits,
   ],
+  [
+    'htkv_cluster_lease_reads_total',
+    'Linearizable reads that needed no barrier',
+    ({ leaseReads }) => leaseReads,
+  ],
   ['htkv_cluster_log_bytes', 'Size of the replicated log', ({ logBytes }) => logBytes],
   ['htkv_cluster_log_max_bytes', 'Size at which that takes no more writes', ({ logBytesMax }) => logBytesMax],
   ['htkv_cluster_members', 'Members of the cluster, absent ones too', ({ members }) => members],

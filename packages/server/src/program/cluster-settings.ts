@@ -13,7 +13,7 @@ import {
 
 export type ClusterSettings = Pick<
   ClusterOptions,
-  'servers' | 'name' | 'node' | 'create' | 'copies' | 'replaceAfterMs' | 'nats'
+  'servers' | 'name' | 'node' | 'create' | 'copies' | 'replaceAfterMs' | 'readLeases' | 'nats'
 >;
 
 const MIB = 1024 ** 2;
@@ -28,6 +28,7 @@ const OF_NODE = [
   'CLUSTER_CREATE',
   'CLUSTER_COPIES',
   'CLUSTER_REPLACE_AFTER_MINUTES',
+  'CLUSTER_READ_LEASES',
   'CLUSTER_USER',
   'CLUSTER_PASSWORD',
   'CLUSTER_CREDS_FILE',
@@ -62,6 +63,7 @@ export function clusterOf(env: Environment, isInit: boolean): ClusterSettings | 
     create: creates || isInit ? log : undefined,
     copies: numberOf(env, 'CLUSTER_COPIES', 1, 9),
     replaceAfterMs: scaled(numberOf(env, 'CLUSTER_REPLACE_AFTER_MINUTES', 1, 1_000_000), MINUTE_MS),
+    readLeases: choiceOf(env, 'CLUSTER_READ_LEASES', ['true', 'false']) === 'true' || undefined,
     nats: { ...credentialsOf(env), tls: tlsOf(env) },
   };
 }

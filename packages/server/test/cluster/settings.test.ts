@@ -16,6 +16,7 @@ test('each variable reaches the node', () => {
     CLUSTER_LOG_MB: '32',
     CLUSTER_COPIES: '2',
     CLUSTER_REPLACE_AFTER_MINUTES: '3',
+    CLUSTER_READ_LEASES: 'true',
     CLUSTER_USER: 'htkv',
     CLUSTER_PASSWORD: 'secret',
     CLUSTER_CA_FILE: FILE,
@@ -30,6 +31,7 @@ test('each variable reaches the node', () => {
     create: { logReplicas: 5, logBytes: 2 ** 25 },
     copies: 2,
     replaceAfterMs: 180_000,
+    readLeases: true,
     nats: { user: 'htkv', pass: 'secret', tls: { caFile: FILE, certFile: FILE, keyFile: FILE } },
   });
   expect(settingsOf({ CLUSTER_SERVERS, CLUSTER_CREDS_FILE: FILE }).cluster?.nats?.creds).toBeInstanceOf(
@@ -44,6 +46,7 @@ test.for<[string, string, object?]>([
   ['CLUSTER_NAME', 'a.b'],
   ['CLUSTER_NODE', 'n'.repeat(65)],
   ['CLUSTER_CREATE', 'yes'],
+  ['CLUSTER_READ_LEASES', 'yes'],
   ['CLUSTER_LOG_REPLICAS', '2'],
   ['CLUSTER_LOG_MB', '31'],
   ['CLUSTER_COPIES', '0'],

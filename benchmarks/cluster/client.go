@@ -12,6 +12,7 @@ import (
 	"math/rand/v2"
 	"net/http"
 	"os"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -19,10 +20,10 @@ import (
 
 var (
 	store      = flag.String("store", "", "htkv or etcd")
-	url        = flag.String("url", "", "address of the store; the token of htkv is in HTKV_TOKEN")
-	task       = flag.String("task", "", "fill; put or get, which print calls a second; probe, which ends at the first put that succeeds")
+	url        = flag.String("url", "", "addresses of the store, with commas, which the clients take in turn; the token of htkv is in HTKV_TOKEN")
+	task       = flag.String("task", "", "fill; put, get or mix, which print calls a second; probe, which ends at the first put that succeeds")
 	clients    = flag.Int("clients", 256, "calls at a time")
-	seconds    = flag.Int("seconds", 1, "how long put and get run")
+	seconds    = flag.Int("seconds", 1, "how long put, get and mix run")
 	keys       = flag.Int("keys", 1, "number of keys")
 	valueBytes = flag.Int("value-bytes", 1, "length of each value")
 )
@@ -30,19 +31,25 @@ var (
 // A put that the dead leader has lost may wait for a time-out, so a new one is sent this often.
 const probeInterval = 100 * time.Millisecond
 
+// The share of gets in the task mix.
+const getShare = 0.95
+
 // A call puts the value, or without one makes a linearizable get. It returns the body of the response.
 type call func(key string, value []byte) ([]byte, error)
 
 func main() {
 	flag.Parse()
-	send := map[string]call{"htkv": htkvCall(), "etcd": etcdCall()}[*store]
+	var sends []call
+	for _, address := range strings.Split(*url, ",") {
+		sends = append(sends, map[string]call{"htkv": htkvCall(address), "etcd": etcdCall(address)}[*store])
+	}
 	value := bytes.Repeat([]byte("v"), *valueBytes)
-	put := func(key int) error {
-		_, err := send(fmt.Sprint("key:", key), value)
+	put := func(client, key int) error {
+		_, err := sends[client%len(sends)](fmt.Sprint("key:", key), value)
 		return err
 	}
-	get := func(key int) error {
-		body, err := send(fmt.Sprint("key:", key), nil)
+	get := func(client, key int) error {
+		body, err := sends[client%len(sends)](fmt.Sprint("key:", key), nil)
 		if err == nil && !bytes.Contains(body, value) {
 			return fmt.Errorf("key %d has another value", key)
 		}
@@ -52,17 +59,24 @@ func main() {
 	case "fill":
 		inParallel(func(client int) {
 			for key := client; key < *keys; key += *clients {
-				must(put(key))
+				must(put(client, key))
 			}
 		})
 	case "put":
 		fmt.Println(rateOf(put))
 	case "get":
 		fmt.Println(rateOf(get))
+	case "mix":
+		fmt.Println(rateOf(func(client, key int) error {
+			if rand.Float64() < getShare {
+				return get(client, key)
+			}
+			return put(client, key)
+		}))
 	case "probe":
 		for ; ; time.Sleep(probeInterval) {
 			go func() {
-				if put(0) == nil {
+				if put(0, 0) == nil {
 					os.Exit(0)
 				}
 			}()
@@ -73,14 +87,14 @@ func main() {
 }
 
 // Each client sends its next call, for a random key, when it has the response to the last.
-func rateOf(send func(key int) error) float64 {
+func rateOf(send func(client, key int) error) float64 {
 	// Opens the connections.
-	inParallel(func(int) { must(send(0)) })
+	inParallel(func(client int) { must(send(client, 0)) })
 	var calls atomic.Int64
 	began := time.Now()
-	inParallel(func(int) {
+	inParallel(func(client int) {
 		for time.Since(began) < time.Duration(*seconds)*time.Second {
-			must(send(rand.IntN(*keys)))
+			must(send(client, rand.IntN(*keys)))
 			calls.Add(1)
 		}
 	})
@@ -88,7 +102,7 @@ func rateOf(send func(key int) error) float64 {
 }
 
 // One connection for each client.
-func htkvCall() call {
+func htkvCall(address string) call {
 	transport := &http.Transport{MaxIdleConnsPerHost: *clients, DisableCompression: true}
 	header := http.Header{"Authorization": {"Bearer " + os.Getenv("HTKV_TOKEN")}, "Content-Type": {"application/octet-stream"}}
 	return func(key string, value []byte) ([]byte, error) {
@@ -96,7 +110,7 @@ func htkvCall() call {
 		if value == nil {
 			method = http.MethodGet
 		}
-		response, body, err := exchange(transport, method, "/values/"+key, header, value)
+		response, body, err := exchange(transport, method, address+"/values/"+key, header, value)
 		if err == nil && response.StatusCode >= 300 {
 			return nil, fmt.Errorf("%s", body)
 		}
@@ -105,7 +119,7 @@ func htkvCall() call {
 }
 
 // One connection for all clients, as in etcd's own client.
-func etcdCall() call {
+func etcdCall(address string) call {
 	transport := &http.Transport{Protocols: new(http.Protocols), MaxConnsPerHost: 1, DisableCompression: true}
 	transport.Protocols.SetUnencryptedHTTP2(true)
 	header := http.Header{"Content-Type": {"application/grpc"}, "Te": {"trailers"}}
@@ -115,7 +129,7 @@ func etcdCall() call {
 			method, message = "Put", withField(message, 2, value)
 		}
 		binary.BigEndian.PutUint32(message[1:], uint32(len(message)-5))
-		response, body, err := exchange(transport, http.MethodPost, "/etcdserverpb.KV/"+method, header, message)
+		response, body, err := exchange(transport, http.MethodPost, address+"/etcdserverpb.KV/"+method, header, message)
 		if err == nil && response.Trailer.Get("Grpc-Status") != "0" {
 			return nil, fmt.Errorf("%s failed: %v %v", method, response.Header, response.Trailer)
 		}
@@ -128,8 +142,8 @@ func withField(message []byte, number byte, field []byte) []byte {
 	return append(binary.AppendUvarint(append(message, number<<3|2), uint64(len(field))), field...)
 }
 
-func exchange(transport *http.Transport, method, path string, header http.Header, body []byte) (*http.Response, []byte, error) {
-	request, err := http.NewRequest(method, *url+path, bytes.NewReader(body))
+func exchange(transport *http.Transport, method, target string, header http.Header, body []byte) (*http.Response, []byte, error) {
+	request, err := http.NewRequest(method, target, bytes.NewReader(body))
 	must(err)
 	request.Header = header
 	response, err := transport.RoundTrip(request)

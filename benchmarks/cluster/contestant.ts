@@ -8,6 +8,8 @@ export interface Target {
 }
 
 export interface Contestant extends AsyncDisposable {
+  /** The addresses of all three processes that take requests. */
+  readonly urls: readonly string[];
   target(): Promise<Target>;
   /**
    * Kills the leader of the log. Resolves with a surviving process, and with a function that restarts the

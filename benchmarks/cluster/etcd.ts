@@ -50,6 +50,7 @@ export async function startEtcd(directory: string): Promise<Contestant> {
     return roles.indexOf('leader');
   };
   return {
+    urls: urls.slice(0, MEMBERS.length),
     // The leader responds without a hop to another member.
     target: async () => ({ store: 'etcd', url: urls[await leader()]! }),
     async killLeader() {

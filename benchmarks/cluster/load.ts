@@ -32,14 +32,16 @@ export class Load {
     await this.#run(await contestant.target(), { task: 'fill' });
   }
 
-  /** Calls a second. */
+  /** Calls a second. The clients of `mix`, which is 95 % gets, are spread over all processes. */
   async rateOf(
     contestant: Contestant,
-    task: 'put' | 'get',
+    task: 'put' | 'get' | 'mix',
     clients: number,
     seconds: number,
   ): Promise<number> {
-    return Number(await this.#run(await contestant.target(), { task, clients, seconds }));
+    const target = await contestant.target();
+    const url = task === 'mix' ? contestant.urls.join(',') : target.url;
+    return Number(await this.#run({ ...target, url }, { task, clients, seconds }));
   }
 
   /** Seconds from the kill of the leader to the first put that succeeds, to a tenth. */

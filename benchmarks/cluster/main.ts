@@ -1,6 +1,7 @@
 /**
  * A cluster beside three members of etcd, in turns on one machine: `npx -y pnpm@12 bench:cluster`. Needs Go, `nats-server`, and `etcd` on
  * the path or named by `ETCD`. With `--publish` it rewrites `results.json`, whose figures docs/cluster.md shows.
+ * With `--leases` the nodes take read leases, and the file is `results-with-leases.json`.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -19,8 +20,14 @@ import { tableOf, type ClusterResults, type RateRow } from './table.ts';
 
 const ROUNDS = 3;
 const SECONDS = 3;
+const TASKS = [
+  { task: 'put', call: 'put', clientCounts: [256, 1] },
+  { task: 'get', call: 'linearizable get', clientCounts: [256, 1] },
+  { task: 'mix', call: '95 % gets at three nodes', clientCounts: [3] },
+] as const;
 
-const { values } = parseArgs({ options: { publish: { type: 'boolean' } } });
+const { values } = parseArgs({ options: { publish: { type: 'boolean' }, leases: { type: 'boolean' } } });
+const readLeases = values.leases === true;
 const etcd = etcdVersion();
 if (NATS_SERVER === undefined || etcd === undefined) {
   console.error('expected nats-server and etcd on the path, or named by NATS_SERVER and ETCD');
@@ -29,7 +36,7 @@ if (NATS_SERVER === undefined || etcd === undefined) {
 
 const directory = mkdtempSync(join(tmpdir(), 'htkv-cluster-bench-'));
 try {
-  await using ours = await startHtkv(directory);
+  await using ours = await startHtkv(directory, readLeases);
   await using theirs = await startEtcd(directory);
   const results: ClusterResults = {
     machine: describeMachine(directory),
@@ -37,11 +44,13 @@ try {
     keys: KEYS,
     valueBytes: VALUE_BYTES,
     rounds: ROUNDS,
+    readLeases,
     ...(await measure(await Load.build(directory), { htkv: ours, etcd: theirs })),
   };
   console.log(tableOf(results));
+  const file = readLeases ? 'results-with-leases.json' : 'results.json';
   if (values.publish === true)
-    writeFileSync(new URL('results.json', import.meta.url), `${JSON.stringify(results, undefined, 2)}\n`);
+    writeFileSync(new URL(file, import.meta.url), `${JSON.stringify(results, undefined, 2)}\n`);
 } finally {
   rmSync(directory, { recursive: true });
 }
@@ -57,16 +66,12 @@ async function measure(
     alternate(rounds, Object.keys(contestants), (name) => step(contestants[name]!));
   await inTurns(1, (each) => load.fill(each));
   const rates: RateRow[] = [];
-  for (const task of ['put', 'get'] as const) {
+  for (const { task, call, clientCounts } of TASKS) {
     // Warms up.
     await inTurns(1, (each) => load.rateOf(each, task, 256, SECONDS));
-    for (const clients of [256, 1]) {
+    for (const clients of clientCounts) {
       const rounds = await inTurns(ROUNDS, (each) => load.rateOf(each, task, clients, SECONDS));
-      rates.push({
-        call: task === 'get' ? 'linearizable get' : task,
-        clients,
-        perSecond: mediansOf(rounds, Math.round),
-      });
+      rates.push({ call, clients, perSecond: mediansOf(rounds, Math.round) });
     }
   }
   return { rates, failoverSeconds: await inTurns(ROUNDS, (each) => load.failoverSeconds(each)) };

@@ -13,6 +13,7 @@ export interface ClusterResults {
   readonly keys: number;
   readonly valueBytes: number;
   readonly rounds: number;
+  readonly readLeases?: boolean;
   readonly rates: readonly RateRow[];
   /** The failover time of each round. */
   readonly failoverSeconds: Readonly<Record<string, readonly number[]>>;
@@ -24,6 +25,7 @@ export function tableOf({
   keys,
   valueBytes,
   rounds,
+  readLeases = false,
   rates,
   failoverSeconds,
 }: ClusterResults): string {
@@ -35,7 +37,7 @@ export function tableOf({
   ]);
   const pauses = ['htkv', 'etcd'].map((name) => `${failoverSeconds[name]!.join(', ')} s`);
   return [
-    `| | Hightower KV | etcd ${etcd} | ratio |`,
+    `| | Hightower KV${readLeases ? ' with leases' : ''} | etcd ${etcd} | ratio |`,
     '|---|--:|--:|--:|',
     ...[...rows, ['no writes after the leader is killed', ...pauses, '']].map(
       (row) => `| ${row.join(' | ')} |`,

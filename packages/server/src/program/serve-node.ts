@@ -96,8 +96,12 @@ function hasKey(replica: SingleNodeEngine, range: KeyRange): boolean {
 /** Resolves when the replica has a key in the range, or is closed. */
 async function awaitKey(replica: SingleNodeEngine, range: KeyRange): Promise<void> {
   if (hasKey(replica, range)) return;
-  await using changes = replica.watch(range);
-  await changes.next();
+  const changes = replica.watch(range);
+  try {
+    await changes.next();
+  } finally {
+    await changes.return();
+  }
 }
 
 function rethrow(failure: Error | void): void {

@@ -60,11 +60,15 @@ export class SimulatedHost {
       later,
       whenever: later,
       moveFile: (source, target) => {
+        // A rename needs no space for a second copy.
+        const { capacity } = disk;
+        disk.capacity = Infinity;
         const file = disk.create(target);
         file.write(disk.bytesOf(source), 0);
         file.sync();
         file.close();
         disk.remove(source);
+        disk.capacity = capacity;
       },
       // Directories in memory stay, empty.
       removeDirectory: () => {},

@@ -208,6 +208,27 @@ describe('damage', () => {
       await expectSame(a, b, await cluster.open('c'));
     }));
 
+  test('a batch that meets damage at every node is applied', () =>
+    simulate(async (cluster) => {
+      const stores = await cluster.openAll(ABC);
+      await stores[0].putMany(ABC.map((name) => [name, longValue(`OF-${name}`)]));
+      for (const store of stores) await store.put('later', 'v');
+      for (const store of stores) await store.replica.checkpoint();
+      for (const store of stores) await store.close();
+      for (const name of ABC) expect(cluster.host(name).damage(`OF-${name}`)).toBe(1);
+      const again = await Promise.all(ABC.map((name) => cluster.open(name)));
+      const ended = new Set<string>();
+      for (const store of again) void store.ended.then(() => ended.add(store.node));
+      await again[0]!.putMany(ABC.map((name) => [name, 'new'])).catch(() => undefined);
+      await cluster.time.sleep(10_000);
+      // A node that is too late for the old values of the others ends, and refills.
+      const running = await Promise.all(
+        again.map(async (store) => (ended.has(store.node) ? cluster.open(store.node) : store)),
+      );
+      for (const store of running)
+        expect((await store.getMany(ABC)).map(text)).toEqual(['new', 'new', 'new']);
+    }));
+
   test('a replica that does not open refills', () =>
     simulate(async (cluster) => {
       await expectSame(...(await withDamage(cluster, { hasCheckpoint: false })));

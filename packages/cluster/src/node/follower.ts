@@ -1,4 +1,6 @@
 /** Keeps a replica up with the log: applies records in order as they are delivered, and reads those that were missed. */
+import { isDamage } from '@htkv/engine/internal';
+
 import { clusterFailure, LogWentBack } from '../base/failure.ts';
 import { NotAppended, timeoutFor, type Log, type LogRecord } from '../log/log.ts';
 import type { AppliedEntry, Replica } from '../replica/replica.ts';
@@ -23,6 +25,8 @@ export class Follower {
   onEntry: ((applied: AppliedEntry) => void) | undefined;
   /** Called when {@link lastIndex} has risen. */
   onLastIndex: (() => void) | undefined;
+  /** Called for a record that touches a damaged key, which waits meanwhile. Resolves with whether to try it again. */
+  onDamage: ((record: LogRecord) => Promise<boolean>) | undefined;
   readonly holders: LeaseHolders;
   readonly #log: Log;
   readonly #replica: Replica;
@@ -32,6 +36,9 @@ export class Follower {
   #lastIndex = 0;
   #progress: PromiseWithResolvers<void> | undefined;
   #isReading = false;
+  /** Whether {@link onDamage} is running, and the index of the last record that it was called for. */
+  #isMending = false;
+  #mendedFor = 0;
   /** When the log was last seen to agree with the replica, in monotonic time. */
   #agreedAt = -Infinity;
 
@@ -116,10 +123,10 @@ export class Follower {
     return this.#tasks.now() - this.#agreedAt >= SILENCE_MS;
   }
 
-  /** Whether the next record is here, and waits for the holder of a lease. */
+  /** Whether the next record is here, and waits for the holder of a lease, or for its keys to be mended. */
   get #isHeldBack(): boolean {
     const next = this.#replica.index + 1;
-    return this.#early.has(next) && this.holders.holdsBack(next);
+    return this.#early.has(next) && (this.#isMending || this.holders.holdsBack(next));
   }
 
   #resume(): void {
@@ -166,8 +173,9 @@ export class Follower {
       next = this.#early.get(next.index + 1)
     ) {
       if (this.#tasks.reason !== undefined) return;
-      if (this.holders.holdsBack(next.index)) return this.#keep(next);
+      if (this.#isMending || this.holders.holdsBack(next.index)) return this.#keep(next);
       this.#apply(next);
+      if (this.#isMending) return;
       this.#forget(next.index);
     }
   }
@@ -186,11 +194,32 @@ export class Follower {
       this.holders.noteApplied(record);
       if (applied !== undefined) this.onEntry?.(applied);
     } catch (error) {
+      if (isDamage(error) && this.#mendFor(record, error)) return;
       this.#tasks.stop(error as Error);
     }
     this.#agreedAt = this.appliedAt = this.#tasks.now();
     this.#progress?.resolve();
     this.#progress = undefined;
+  }
+
+  /** Begins the one attempt to mend what keeps the next record from being applied; false if there is none. */
+  #mendFor(record: LogRecord, damage: Error): boolean {
+    const { onDamage } = this;
+    if (
+      onDamage === undefined ||
+      record.index !== this.#replica.index + 1 ||
+      this.#mendedFor === record.index
+    )
+      return false;
+    [this.#isMending, this.#mendedFor] = [true, record.index];
+    this.#keep(record);
+    const end = (isMended: boolean): void => {
+      if (!isMended) return this.#tasks.stop(damage);
+      this.#isMending = false;
+      this.#resume();
+    };
+    onDamage(this.#early.get(record.index)!).then(end, () => end(false));
+    return true;
   }
 
   #keep(record: LogRecord): void {

@@ -2,12 +2,15 @@
  * Replaces damaged records by the copies of other nodes, and then has the damaged files rewritten. Damage that remains ends
  * the node, and its next start refills it.
  *
- * An entry that touches a damaged key cannot be decided, and ends the node too. So a key that is still damaged here has not
+ * An entry that touches a damaged key cannot be decided, and is not applied. So a key that is still damaged here has not
  * changed since any earlier record, and the copy of a node at such a record is the right one.
  */
 import { isDamage, mendEntry } from '@htkv/engine/internal';
+import { decodeCommand, type BatchCommand } from '@htkv/state';
 
 import { NeedsRefill } from '../base/failure.ts';
+import { decodeEntry } from '../log/entry.ts';
+import type { LogRecord } from '../log/log.ts';
 import type { ClusterNode } from '../node/cluster-node.ts';
 import { rollCall, type NodeReport } from '../peers/roll-call.ts';
 import type { Balancer } from './balancer.ts';
@@ -36,6 +39,7 @@ export class Mender {
     this.#node = node;
     this.#shards = shards;
     this.#balancer = balancer;
+    node.follower.onDamage = (record) => this.#mendFor(record);
   }
 
   /** Mends those of `keys` that are damaged, as far as other nodes have them. */
@@ -69,6 +73,21 @@ export class Mender {
     if (!this.#look()) tasks.warn('mended the damage of this replica from the other nodes');
   }
 
+  /**
+   * Mends the keys of the next record from nodes that have not applied it either, and resolves with whether that has worked. It
+   * matters if the record meets damage at every node: else this one could end, and refill from one that has applied it.
+   */
+  async #mendFor({ data }: LogRecord): Promise<boolean> {
+    const touched = (decodeEntry(data)?.commits ?? []).flatMap(({ batch }) => {
+      const { commands, conditions = [] } = decodeCommand(batch) as BatchCommand;
+      return [...commands, ...conditions];
+    });
+    const damaged = touched.filter(({ key, system }) => this.#isKeyDamaged(key, system));
+    const running = damaged.length === 0 ? [] : (await this.#others()).map(({ node }) => node);
+    for (const { key, system } of damaged) await this.#mendKey(key, system, running, 0);
+    return damaged.length > 0 && !damaged.some(({ key, system }) => this.#isKeyDamaged(key, system));
+  }
+
   /** Whether the engine knows of damage. */
   #look(): boolean {
     this.isDamaged = (this.#node.replica.engine.stats().damage?.findings.length ?? 0) > 0;
@@ -97,8 +116,14 @@ export class Mender {
     }
   }
 
-  async #mendKey(key: Uint8Array, system: true | undefined, running: readonly string[]): Promise<void> {
-    const { replica, follower, tasks, timeoutMs } = this.#node;
+  /** `timeoutMs` is for catching up with a node that is further. */
+  async #mendKey(
+    key: Uint8Array,
+    system: true | undefined,
+    running: readonly string[],
+    timeoutMs: number = this.#node.timeoutMs,
+  ): Promise<void> {
+    const { replica, follower, tasks } = this.#node;
     // Owners first, since the others may have only a stub.
     const ranking = system === true ? [] : this.#shards.layout.placement.ranking(key);
     for (const source of new Set([...ranking.filter((node) => running.includes(node)), ...running])) {

@@ -71,8 +71,8 @@ export interface Log {
     timeoutMs: number,
     receive: (response: Uint8Array) => boolean,
   ): Promise<void>;
-  /** Sends a request to all nodes, and takes no responses. It may be lost. */
-  broadcast(subject: string, request: Uint8Array): void;
+  /** Sends a request to all nodes, and takes no responses. It may be lost. Without this method, `askAll` is called. */
+  broadcast?(subject: string, request: Uint8Array): void;
 
   /** Changes to another server, since this one may be cut off from the others. */
   reconnect(): void;

@@ -91,6 +91,8 @@ export class ReadLease {
 
   #announce(): void {
     const index = this.#isReleased ? Number.MAX_SAFE_INTEGER : this.#follower.lastIndex;
-    this.#log.broadcast(ANNOUNCEMENTS, encodeJson({ epoch: this.#epoch, index } satisfies Announcement));
+    const message = encodeJson({ epoch: this.#epoch, index } satisfies Announcement);
+    if (this.#log.broadcast !== undefined) this.#log.broadcast(ANNOUNCEMENTS, message);
+    else this.#log.askAll(ANNOUNCEMENTS, message, LEASE_MS, () => true).catch(() => {});
   }
 }

@@ -98,7 +98,7 @@ export class SimulatedHost {
         serve: (subject, respond) => log.serve(subject, (request) => turn().then(() => respond(request))),
         ask: (subject, request, timeoutMs) => inTurn(log.ask(subject, request, timeoutMs)),
         askAll: (...call) => inTurn(log.askAll(...call)),
-        broadcast: (...call) => log.broadcast(...call),
+        broadcast: (...call) => log.broadcast!(...call),
         reconnect: () => log.reconnect(),
         close: () => log.close(),
       };

@@ -1,18 +1,26 @@
 /**
- * Proves that the four descriptions of the layer graph agree, by reading them all, and that the comparison
- * notices each kind of difference, by changing one description at a time in memory.
+ * Proves that sources, manifests and TypeScript references follow the drawing of the layers, by reading them all, and that the
+ * comparison notices each kind of difference, by changing one of them at a time in memory.
  */
 
 import { describe, expect, test } from 'vitest';
-import { disagreements, parseDrawing, reachable, type TurboTagRules, type Workspace } from './layer-graph.ts';
-import { parseJson, read, workspacePackages, type WorkspacePackage } from './repository.ts';
+import { disagreements, parseDrawing, reachable, type Workspace } from './layer-graph.ts';
+import {
+  isSource,
+  listFiles,
+  parseJson,
+  read,
+  workspacePackages,
+  type WorkspacePackage,
+} from './repository.ts';
 
-const turbo = parseJson(read('turbo.json')) as { boundaries: { tags: TurboTagRules } };
+const isProgram = (path: string): boolean => /^(benchmarks|examples)\/(?!test\/).*\.ts$/.test(path);
+const sources = listFiles((path) => isSource(path) || isProgram(path));
 const typescript = parseJson(read('tsconfig.json')) as { references: { path: string }[] };
 
 const real: Workspace = {
   drawing: parseDrawing(read('docs/architecture.md')),
-  tagRules: turbo.boundaries.tags,
+  sources: new Map(sources.map((path) => [path, read(path)])),
   packages: workspacePackages(),
   rootReferences: typescript.references
     .map(({ path }) => path)
@@ -20,7 +28,7 @@ const real: Workspace = {
     .filter((path) => path !== 'tsconfig.tests.json' && !path.includes('/src/')),
 };
 
-test('the drawing, the tags, the manifests and the TypeScript references agree', () => {
+test('the drawing, the imports, the manifests and the TypeScript references agree', () => {
   expect(disagreements(real)).toEqual([]);
 });
 
@@ -42,38 +50,43 @@ describe('a difference is noticed', () => {
     packages: real.packages.map((each) => (each.label === label ? change(each) : each)),
   });
 
-  test('an arrow that is drawn and not declared', () => {
+  test('an arrow that is drawn and not used', () => {
     const drawing = new Map(real.drawing).set('replication', new Set(['state', 'storage']));
     const found = disagreements({ ...real, drawing });
     expect(found).toContain(
-      'workspace dependencies of packages/replication: expected [state, storage] as drawn, got [state]',
+      'imports of packages/replication: expected [state, storage] as drawn, got [state]',
     );
-    expect(found.some((line) => line.startsWith('tag replication of turbo.json allows'))).toBe(true);
+    expect(found).toContain(
+      'dependencies of packages/replication: expected [state, storage] as drawn, got [state]',
+    );
   });
 
-  test('a dependency that is declared and not drawn, even one for development only', () => {
-    const changed = edit('replication', (each) => ({
+  test('a dependency that is declared and not drawn, unless only tests have it', () => {
+    const declare = (kind: 'peerDependencies' | 'devDependencies'): Workspace =>
+      edit('replication', (each) => ({
+        ...each,
+        manifest: { ...each.manifest, [kind]: { '@htkv/storage': 'workspace:^' } },
+      }));
+    expect(disagreements(declare('peerDependencies'))).toEqual([
+      'dependencies of packages/replication: expected [state] as drawn, got [state, storage]',
+    ]);
+    expect(disagreements(declare('devDependencies'))).toEqual([]);
+  });
+
+  test('a source that imports what is not drawn, even a type', () => {
+    const text = "import type { LogStore } from '@htkv/storage/testing';";
+    const changed = new Map(real.sources).set('packages/replication/src/trial.ts', text);
+    expect(disagreements({ ...real, sources: changed })).toEqual([
+      'imports of packages/replication: expected [state] as drawn, got [state, storage]',
+    ]);
+  });
+
+  test('a cycle that only a dependency of tests closes', () => {
+    const changed = edit('base', (each) => ({
       ...each,
-      manifest: { ...each.manifest, devDependencies: { '@htkv/storage': 'workspace:^' } },
+      manifest: { ...each.manifest, devDependencies: { '@htkv/state': 'workspace:^' } },
     }));
-    expect(disagreements(changed)).toEqual([
-      'workspace dependencies of packages/replication: expected [state] as drawn, got [state, storage]',
-    ]);
-  });
-
-  test('a tag that allows more than is drawn', () => {
-    const tagRules = { ...real.tagRules, state: { dependencies: { allow: ['base', 'storage'] } } };
-    expect(disagreements({ ...real, tagRules })).toEqual([
-      'tag state of turbo.json allows: expected [base] as drawn, got [base, storage]',
-    ]);
-  });
-
-  test('a tag without a rule, and a package with the tag of another', () => {
-    const tagRules = { ...real.tagRules, base: {} };
-    expect(disagreements({ ...real, tagRules })).toHaveLength(1);
-    expect(disagreements(edit('state', (each) => ({ ...each, tags: ['base'] })))).toEqual([
-      'tags of packages/state/turbo.json: expected [state] as drawn, got [base]',
-    ]);
+    expect(() => disagreements(changed)).toThrow('a cycle');
   });
 
   test('a TypeScript reference that was forgotten', () => {
@@ -89,7 +102,6 @@ describe('a difference is noticed', () => {
       ...first!,
       directory: 'packages/stray',
       label: 'stray',
-      tags: ['stray'],
       references: undefined,
       manifest: { name: '@htkv/stray', version: '0.0.0' },
     };

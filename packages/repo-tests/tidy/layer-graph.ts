@@ -1,9 +1,6 @@
 /**
- * The layer graph, described in four ways: the drawing in `docs/architecture.md`, the tags of `turbo.json`,
- * the package.json files and the TypeScript references. {@link disagreements} says where two of them differ.
- *
- * The drawing is the `layers` block of the page, one `a, b -> c, d` a line. It may show packages that do not exist
- * yet; their tags must exist, their manifests cannot.
+ * The layer graph is the `layers` block of `docs/architecture.md`, one `a, b -> c, d` a line. {@link disagreements} says where
+ * the imports of the sources, the package.json files or the TypeScript references differ from it.
  */
 
 import type { WorkspacePackage } from './repository.ts';
@@ -11,13 +8,10 @@ import type { WorkspacePackage } from './repository.ts';
 /** What each label may import directly. */
 export type LayerGraph = ReadonlyMap<string, ReadonlySet<string>>;
 
-export interface TurboTagRules {
-  readonly [tag: string]: { readonly dependencies?: { readonly allow?: readonly string[] } };
-}
-
 export interface Workspace {
   readonly drawing: LayerGraph;
-  readonly tagRules: TurboTagRules;
+  /** The text of each file that is no test, by its path. */
+  readonly sources: ReadonlyMap<string, string>;
   readonly packages: readonly WorkspacePackage[];
   /** Directories that the root `tsconfig.json` refers to. */
   readonly rootReferences: readonly string[];
@@ -48,61 +42,58 @@ export function parseDrawing(page: string): LayerGraph {
 }
 
 /** Everything that `label` reaches, itself excluded. Throws on a cycle. */
-export function reachable(graph: LayerGraph, label: string, path: readonly string[] = []): Set<string> {
-  if (path.includes(label)) throw new Error(`a cycle: ${[...path, label].join(' -> ')}`);
+export function reachable(graph: LayerGraph, label: string): Set<string> {
   const found = new Set<string>();
-  for (const target of graph.get(label) ?? []) {
-    found.add(target);
-    for (const further of reachable(graph, target, [...path, label])) found.add(further);
-  }
+  const visit = (path: readonly string[]): void => {
+    for (const target of graph.get(path.at(-1)!) ?? []) {
+      if (path.includes(target)) throw new Error(`a cycle: ${[...path, target].join(' -> ')}`);
+      if (found.has(target)) continue;
+      found.add(target);
+      visit([...path, target]);
+    }
+  };
+  visit([label]);
   return found;
 }
 
-/** Every difference between the four descriptions, one sentence each; empty when they agree. */
+/** Every difference from the drawing, one sentence each; empty when all agree. Throws on a cycle, also one that only tests close. */
 export function disagreements(workspace: Workspace): string[] {
-  const { drawing, tagRules, packages, rootReferences } = workspace;
+  const { drawing, sources, packages, rootReferences } = workspace;
   const found: string[] = [];
   const compare = (what: string, expected: Iterable<string>, actual: Iterable<string>): void => {
-    const [wanted, got] = [[...expected].toSorted().join(', '), [...actual].toSorted().join(', ')];
+    const [wanted, got] = [[...expected].toSorted().join(', '), [...new Set(actual)].toSorted().join(', ')];
     if (wanted !== got) found.push(`${what}: expected [${wanted}] as drawn, got [${got}]`);
   };
-
-  compare('tags of turbo.json', drawing.keys(), Object.keys(tagRules));
-  for (const label of drawing.keys()) {
-    compare(
-      `tag ${label} of turbo.json allows`,
-      reachable(drawing, label),
-      tagRules[label]?.dependencies?.allow ?? ['(anything)'],
-    );
-  }
-
   const labelOf = new Map(packages.map((each) => [each.manifest.name, each.label]));
+  const labelsOf = (names: readonly string[]): string[] => names.flatMap((name) => labelOf.get(name) ?? []);
   const directoryOf = new Map(packages.map((each) => [each.label, each.directory]));
-  for (const { label, directory, manifest, tags, references } of packages) {
+  const declared = new Map<string, Set<string>>();
+
+  for (const { label, directory, manifest, references } of packages) {
     if (!drawing.has(label)) found.push(`${directory} is missing from the drawing`);
-    compare(`tags of ${directory}/turbo.json`, [label], tags);
-    const drawn = [...(drawing.get(label) ?? [])].filter((target) => directoryOf.has(target));
-    const declared = Object.keys({
-      ...manifest.dependencies,
-      ...manifest.devDependencies,
-      ...manifest.peerDependencies,
-      ...manifest.optionalDependencies,
-    });
-    compare(
-      `workspace dependencies of ${directory}`,
-      drawn,
-      declared.flatMap((name) => labelOf.get(name) ?? []),
+    const drawn = [...(drawing.get(label) ?? [])];
+
+    const texts = [...sources].flatMap(([path, text]) => (path.startsWith(`${directory}/`) ? text : []));
+    const imported = texts.flatMap((text) => text.match(/(?<=(?:from |import[ (])')@htkv\/[\w-]+/g) ?? []);
+    compare(`imports of ${directory}`, drawn, labelsOf(imported.filter((name) => name !== manifest.name)));
+
+    const { dependencies, peerDependencies, optionalDependencies, devDependencies = {} } = manifest;
+    const atRunTime = labelsOf(
+      Object.keys({ ...dependencies, ...peerDependencies, ...optionalDependencies }),
     );
-    if (references !== undefined) {
-      compare(
-        `references of ${directory}/tsconfig.json`,
-        drawn.flatMap((each) => directoryOf.get(each) ?? []),
-        references,
-      );
-    }
+    const inDevelopment = labelsOf(Object.keys(devDependencies));
+    // A program bundles the packages that it imports, so they are among its development dependencies.
+    const bundled = manifest.bin === undefined ? [] : inDevelopment.filter((each) => drawn.includes(each));
+    compare(`dependencies of ${directory}`, drawn, [...atRunTime, ...bundled]);
+    declared.set(label, new Set([...atRunTime, ...inDevelopment]));
+
+    if (references === undefined) continue;
+    const directories = drawn.map((each) => directoryOf.get(each) ?? each);
+    compare(`references of ${directory}/tsconfig.json`, directories, references);
   }
 
   const built = packages.filter((each) => each.references !== undefined).map((each) => each.directory);
   compare('references of tsconfig.json', built, rootReferences);
+  for (const label of declared.keys()) reachable(declared, label);
   return found;
 }

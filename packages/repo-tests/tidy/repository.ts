@@ -72,14 +72,13 @@ export function readCatalog(): ReadonlyMap<string, string> {
   return new Map(Array.from(lines, ([, name = '', version = '']) => [name, version]));
 }
 
-/** One member of the workspace that holds code, which its `turbo.json` has tags for. */
+/** One member of the workspace that holds code of the product, or programs that use it. */
 export interface WorkspacePackage {
   /** Where it lives, such as `packages/state`. */
   readonly directory: string;
-  /** What the drawing and the tags call it: the folder's name for a package, the path for everything else. */
+  /** What the drawing calls it: the folder's name for a package, the path for everything else. */
   readonly label: string;
   readonly manifest: Manifest;
-  readonly tags: readonly string[];
   /** Directories that its `tsconfig.json` refers to; `undefined` where it is not built. */
   readonly references: readonly string[] | undefined;
 }
@@ -92,12 +91,11 @@ export function workspacePackages(): WorkspacePackage[] {
       : [pattern],
   );
   return directories
-    .filter((directory) => exists(`${directory}/turbo.json`))
+    .filter((directory) => exists(`${directory}/package.json`) && !directory.includes('/repo-tests'))
     .map((directory) => ({
       directory,
       label: directory.startsWith('packages/') ? directory.slice('packages/'.length) : directory,
       manifest: parseJson(read(`${directory}/package.json`)) as Manifest,
-      tags: (parseJson(read(`${directory}/turbo.json`)) as { tags?: string[] }).tags ?? [],
       references: readReferences(directory),
     }));
 }

@@ -10,7 +10,6 @@ import {
   existsSync,
   mkdirSync,
   mkdtempSync,
-  readFileSync,
   realpathSync,
   rmSync,
   symlinkSync,
@@ -24,7 +23,6 @@ const configuration = [
   'package.json',
   'pnpm-workspace.yaml',
   'pnpm-lock.yaml',
-  'turbo.json',
   'tsconfig.base.json',
   'tsconfig.json',
   'tsconfig.tests.json',
@@ -77,17 +75,6 @@ export class TrialWorkspace {
     rmSync(this.#path(path), { recursive: true, force: true });
   }
 
-  /** Adds a dependency to the package.json in `directory` and links it, as `pnpm add` would. */
-  declare(directory: string, name: string, target: string): void {
-    const path = this.#path(`${directory}/package.json`);
-    const manifest = JSON.parse(readFileSync(path, 'utf8')) as { dependencies?: Record<string, string> };
-    this.write(
-      `${directory}/package.json`,
-      JSON.stringify({ ...manifest, dependencies: { ...manifest.dependencies, [name]: 'workspace:^' } }),
-    );
-    this.link(directory, name, this.#path(target));
-  }
-
   /** Makes the package at `target`, an absolute path, resolve as `name` in `directory`. */
   link(directory: string, name: string, target: string): void {
     const path = this.#path(`${directory}/node_modules/${name}`);
@@ -104,10 +91,6 @@ export class TrialWorkspace {
       '--pretty',
       'false',
     ]);
-  }
-
-  boundaries(): GateResult {
-    return this.#run(join(root, 'node_modules/turbo/bin/turbo'), ['boundaries', '--no-color']);
   }
 
   lint(path: string): GateResult {
@@ -138,7 +121,7 @@ export class TrialWorkspace {
       {
         cwd: this.directory,
         encoding: 'utf8',
-        env: { ...process.env, TURBO_TELEMETRY_DISABLED: '1', NO_COLOR: '1', FORCE_COLOR: '0' },
+        env: { ...process.env, NO_COLOR: '1', FORCE_COLOR: '0' },
       },
     );
     if (error !== undefined) throw error;

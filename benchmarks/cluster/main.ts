@@ -18,8 +18,10 @@ import { startHtkv } from './htkv.ts';
 import { KEYS, Load, VALUE_BYTES } from './load.ts';
 import { tableOf, type ClusterResults, type RateRow } from './table.ts';
 
-const ROUNDS = 3;
+const ROUNDS = 5;
+const FAILOVER_ROUNDS = 3;
 const SECONDS = 3;
+const WARM_UP_SECONDS = 6;
 const TASKS = [
   { task: 'put', call: 'put', clientCounts: [256, 1] },
   { task: 'get', call: 'linearizable get', clientCounts: [256, 1] },
@@ -67,12 +69,12 @@ async function measure(
   await inTurns(1, (each) => load.fill(each));
   const rates: RateRow[] = [];
   for (const { task, call, clientCounts } of TASKS) {
-    // Warms up.
-    await inTurns(1, (each) => load.rateOf(each, task, 256, SECONDS));
     for (const clients of clientCounts) {
+      // Each count warms up by itself: many clients share few log entries, which leaves the code of an entry cold.
+      await inTurns(1, (each) => load.rateOf(each, task, clients, WARM_UP_SECONDS));
       const rounds = await inTurns(ROUNDS, (each) => load.rateOf(each, task, clients, SECONDS));
       rates.push({ call, clients, perSecond: mediansOf(rounds, Math.round) });
     }
   }
-  return { rates, failoverSeconds: await inTurns(ROUNDS, (each) => load.failoverSeconds(each)) };
+  return { rates, failoverSeconds: await inTurns(FAILOVER_ROUNDS, (each) => load.failoverSeconds(each)) };
 }

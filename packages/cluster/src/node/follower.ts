@@ -85,14 +85,15 @@ export class Follower {
    */
   async append(data: Uint8Array, deadline: number, isNeeded: () => boolean = () => true): Promise<number> {
     const tasks = this.#tasks;
-    let failure: unknown = new NotAppended('the time was up before it was sent');
+    let failure: unknown;
     while (tasks.now() < deadline && isNeeded()) {
       tasks.throwIfStopped();
       const applied = this.#replica.index;
       const timeoutMs = Math.min(timeoutFor(data.length), deadline - tasks.now());
       const dueAt = tasks.now() + timeoutMs;
       const index = await tasks.unlessStopped(this.#log.append(data, timeoutMs)).catch((error: unknown) => {
-        if (failure instanceof NotAppended || !(error instanceof NotAppended)) failure = error;
+        const isUnknownSoFar = failure !== undefined && !(failure instanceof NotAppended);
+        if (!isUnknownSoFar || !(error instanceof NotAppended)) failure = error;
       });
       if (index === undefined) {
         await tasks.sleep(RETRY_MS);
@@ -105,7 +106,7 @@ export class Follower {
       if (await this.reach(index, deadline + Math.max(0, tasks.now() - dueAt))) return index;
       throw new Error(`this node is ${index - this.#replica.index} records behind`);
     }
-    throw failure;
+    throw failure ?? new NotAppended('the time was up before it was sent');
   }
 
   /** Reads from the log until it has nothing new. */

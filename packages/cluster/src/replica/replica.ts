@@ -59,6 +59,8 @@ export const EMPTY_BATCH: Uint8Array = encodeCommand({ type: 'batch', commands: 
 
 /** These engine options decide outcomes, so they are part of the log's format. */
 const FIXED = { follower: true, tombstoneGraceBy: 'commands', tombstoneGraceMs: GRACE_MS } as const;
+/** Each sync competes with those of a log server on the same disk, for which every write waits. */
+const SYNC_INTERVAL_MS = 1_000;
 const RESULT_MS = 10 * 60_000;
 /** A barrier writes nothing, except one in so many: otherwise a log of barriers could never be trimmed. */
 const MARK_EVERY = 1_024;
@@ -83,7 +85,8 @@ export class Replica {
   constructor(config: StoreConfig, environment: Environment) {
     // The log has each entry on disk already, and a replica replays what it loses.
     const own = { ...FIXED, durability: 'memory', clock: () => this.time } as const;
-    this.engine = SingleNodeEngine.openSync({ ...config, ...own }, environment);
+    const fsyncIntervalMs = config.fsyncIntervalMs ?? SYNC_INTERVAL_MS;
+    this.engine = SingleNodeEngine.openSync({ ...config, fsyncIntervalMs, ...own }, environment);
     try {
       this.records = this.engine.system(CLUSTER);
       this.load();

@@ -90,6 +90,20 @@ test('a holder that keeps reading never waits, and sees the writes of others, wh
     }
   }));
 
+test('a holder announces through a log that has no broadcast', () =>
+  simulate(async (cluster) => {
+    const servers = cluster.host('b').log;
+    const connect = async (...names: [string, string]): Promise<Log> => {
+      const { broadcast: _, ...log } = await servers.connect(...names);
+      return log;
+    };
+    const a = await cluster.open('a', LEASES);
+    const b = await cluster.open('b', { ...LEASES, log: { connect } });
+    await takeLease(cluster, b);
+    expect(await msOf(cluster, () => a.put('k', 'v'))).toBeLessThan(1);
+    expect(text(await b.get('k'))).toBe('v');
+  }));
+
 test('a node that serves no reads takes no lease, and still gets a record every second', () =>
   simulate(async (cluster) => {
     const [a, b] = await cluster.openAll(['a', 'b'], LEASES);

@@ -229,6 +229,62 @@ describe('damage', () => {
         expect((await store.getMany(ABC)).map(text)).toEqual(['new', 'new', 'new']);
     }));
 
+  /** Each node meets its damage at another write, so `a` and `b` end, and `c` is left. */
+  async function blockedInTurn(cluster: SimulatedCluster, beforeDamage?: string): Promise<ClusterStore> {
+    const stores = await cluster.openAll(ABC);
+    await stores[0].putMany(
+      ABC.flatMap((name) => [name, `cold-${name}`].map((key) => [key, longValue(`OF-${key}`)] as const)),
+    );
+    for (const store of stores) await store.put('later', 'v');
+    for (const store of stores) await store.replica.checkpoint();
+    for (const store of stores) await store.close();
+    for (const name of ['a', 'b']) cluster.host(name).damage(`OF-${name}`);
+    for (const name of ABC) expect(cluster.host(name).damage(`OF-cold-${name}`)).toBe(1);
+    const [a, b, c] = await Promise.all(ABC.map((name) => cluster.open(name)));
+    for (const store of [a!, b!]) {
+      await c!.put(store.node, 'new');
+      expect(await store.ended).toMatchObject({ code: 'STORAGE_CORRUPT' });
+    }
+    if (beforeDamage !== undefined) await c!.put('c', beforeDamage);
+    await c!.put('later', 'v');
+    await c!.replica.checkpoint();
+    await c!.close();
+    expect(cluster.host('c').damage(beforeDamage ?? 'OF-c.')).toBe(1);
+    const again = await cluster.open('c');
+    await expect(again.put('c', 'new')).rejects.toMatchObject({ code: 'CLUSTER_OUTCOME_UNKNOWN' });
+    expect(cluster.warnings.at(-1)).toContain('start the other nodes');
+    return again;
+  }
+
+  test.for(['stays up', 'is killed'])(
+    'the last node to meet damage %s, and is mended from the older replicas of those that wait for it',
+    (fate) =>
+      simulate(async (cluster) => {
+        const blocked = await blockedInTurn(cluster);
+        if (fate === 'is killed') cluster.host('c').crash('kill');
+        const stores = await Promise.all(
+          ABC.map(async (name) => (name === 'c' && fate === 'stays up' ? blocked : cluster.open(name))),
+        );
+        for (const store of stores) {
+          expect((await store.getMany(ABC)).map(text)).toEqual(['new', 'new', 'new']);
+          for (const name of ABC)
+            expect(text(await store.get(`cold-${name}`))).toBe(longValue(`OF-cold-${name}`));
+        }
+        await expectSame(...stores);
+      }),
+  );
+
+  test('an older replica mends no key that has been written since', () =>
+    simulate(async (cluster) => {
+      const c = await blockedInTurn(cluster, 'A-LATER-VALUE');
+      const abort = new AbortController();
+      const waiting = cluster.open('a', { signal: abort.signal }).catch(() => 'aborted');
+      await cluster.time.sleep(60_000);
+      expect(() => c.replica.get('c')).toThrow(expect.objectContaining({ code: 'STORAGE_CORRUPT' }));
+      abort.abort();
+      expect(await waiting).toBe('aborted');
+    }));
+
   test('a replica that does not open refills', () =>
     simulate(async (cluster) => {
       await expectSame(...(await withDamage(cluster, { hasCheckpoint: false })));

@@ -59,6 +59,11 @@ export class Follower {
     return this.#lastIndex;
   }
 
+  /** Whether the next record waits for its keys to be mended. */
+  get isBlocked(): boolean {
+    return this.#isMending;
+  }
+
   /** Notes that the log has committed the record at `index`. */
   learnOf(index: number): void {
     if (index <= this.#lastIndex) return;

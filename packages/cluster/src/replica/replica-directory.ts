@@ -11,7 +11,8 @@ const STAGING = '.filling';
 const REMOVING_OLD = 'REPLACING-1';
 const MOVING_NEW = 'REPLACING-2';
 export const LOG_WENT_BACK = '.log-went-back';
-export const REFILL = '.refill';
+const REFILL = '.refill';
+const DIVERGED = '.diverged';
 /** Followed by the id of the log, which a damaged store may be unable to tell. */
 const LOG_ID = '.replica-of-';
 /** What belongs to the directory rather than to the store in it. */
@@ -56,6 +57,16 @@ export class ReplicaDirectory {
 
   set needsRefill(needs: boolean) {
     this.#setFlag(REFILL, needs);
+    if (!needs) this.hasDiverged = false;
+  }
+
+  /** Whether entries of the store may be wrong although their checksums match, so that no node may copy them. */
+  get hasDiverged(): boolean {
+    return this.#list(this.#path).includes(DIVERGED);
+  }
+
+  set hasDiverged(hasDiverged: boolean) {
+    this.#setFlag(DIVERGED, hasDiverged);
   }
 
   /** The log that the store was last seen to be a replica of. */

@@ -117,9 +117,7 @@ export class Replica {
   }
 
   keySpace(system: true | undefined): KeySpace {
-    return system === true
-      ? ((this.records as unknown as PartOfStore).whole.store as unknown as KeySpace)
-      : this.engine;
+    return system === true ? systemKeysOf(this.engine) : this.engine;
   }
 
   /** Whether the log has had an entry. */
@@ -256,6 +254,10 @@ export class Replica {
     this.time = mark.time;
     this.chains.add(mark.index, mark.chain);
   }
+}
+
+export function systemKeysOf(engine: SingleNodeEngine): KeySpace {
+  return (engine.system(CLUSTER) as unknown as PartOfStore).whole.store as unknown as KeySpace;
 }
 
 function setsUserKey({ commands }: BatchCommand): boolean {

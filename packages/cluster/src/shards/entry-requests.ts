@@ -1,15 +1,27 @@
-/** The request for an entry as another node stores it, to replace a damaged record. */
+/**
+ * The request for an entry as another node stores it, to replace a damaged record. A node that cannot apply the log, or that
+ * waits to be refilled, responds too: if all nodes are damaged, it may have the only intact copy.
+ */
 import type { Entry } from '@htkv/engine';
 import { isDamage } from '@htkv/engine/internal';
 import { joinBytes } from '@htkv/state';
 
 import { decodeJson, encodeJson } from '../log/json-message.ts';
-import { MESSAGE_BYTES_MAX, timeoutFor } from '../log/log.ts';
+import { MESSAGE_BYTES_MAX, timeoutFor, type Log } from '../log/log.ts';
 import type { ClusterNode } from '../node/cluster-node.ts';
 import { COMMIT_BYTES_MAX } from '../replica/check-commit.ts';
 
+/** An entry as it was after the record `index`. */
+export interface EntryCopy {
+  readonly index: number;
+  readonly entry: Entry;
+}
+
+/** Reads a key of a replica; undefined if it has no entry that it can vouch for. */
+export type EntryReader = (key: Uint8Array, system: true | undefined) => EntryCopy | undefined;
+
 interface Question {
-  /** The responding node first applies the log up to here. */
+  /** The responding node first tries to apply the log up to here. */
   readonly index: number;
   readonly system?: true | undefined;
 }
@@ -17,46 +29,84 @@ interface Question {
 interface Response {
   readonly index: number;
   /** Undefined if the node has no entry that it can send. */
-  readonly head?: Omit<Entry, 'value'>;
+  readonly header?: Omit<Entry, 'value'>;
 }
 
 /** A message is a line of JSON, and then the key or the value. */
 const LINE_END = Uint8Array.of(10);
 const CATCH_UP_MS = 1_000;
+const WAITING = 'waiting';
+const WAITING_MS = 500;
 
 export function serveEntries({ name, log, replica, follower, tasks }: ClusterNode): void {
+  serve(log, name, async (index) => {
+    if (!follower.isBlocked) await follower.reach(index, tasks.now() + CATCH_UP_MS);
+    tasks.throwIfStopped();
+    return (key, system) => {
+      const entry = replica.keySpace(system).getHeld(key);
+      return entry === undefined || replica.isRolledBack ? undefined : { index: replica.index, entry };
+    };
+  });
+}
+
+/** Serves the entries of a replica that waits to be refilled, for as long as `reader` returns a reader. */
+export function serveOldEntries(log: Log, name: string, reader: () => EntryReader | undefined): void {
+  // A subscription cannot be ended, and a request whose handler rejects gets no response from it.
+  const requireReader = (): EntryReader => {
+    const read = reader();
+    if (read === undefined) throw new Error('the old replica is closed');
+    return read;
+  };
+  serve(log, name, async () => (key, system) => requireReader()(key, system));
+  log.serve(WAITING, async () => {
+    requireReader();
+    return encodeJson(name);
+  });
+}
+
+/** The names of the nodes that serve entries while they wait to be refilled. */
+export async function waitingNodes({ log, tasks }: ClusterNode): Promise<string[]> {
+  const names: string[] = [];
+  const receive = (name: Uint8Array): boolean => {
+    names.push(decodeJson(name) as string);
+    return false;
+  };
+  await tasks.unlessStopped(log.askAll(WAITING, encodeJson({}), WAITING_MS, receive).catch(() => {}));
+  return names;
+}
+
+/** The entry that `source` has, which may be further in the log than this node, or less far. Undefined if it sends none. */
+export async function askForEntry(
+  { log, replica, tasks }: ClusterNode,
+  source: string,
+  key: Uint8Array,
+  system: true | undefined,
+): Promise<EntryCopy | undefined> {
+  const request = encodeMessage({ index: replica.index, system }, key);
+  const asked = log.ask(`entry.${source}`, request, timeoutFor(MESSAGE_BYTES_MAX));
+  const bytes = await tasks.unlessStopped(asked.catch(() => undefined));
+  if (bytes === undefined) return undefined;
+  const [response, value] = decodeMessage(bytes);
+  const { index, header } = response as Response;
+  return header && { index, entry: { ...header, value } };
+}
+
+function serve(log: Log, name: string, readerAt: (index: number) => Promise<EntryReader>): void {
   log.serve(`entry.${name}`, async (request) => {
     const [question, key] = decodeMessage(request);
     const { index, system } = question as Question;
-    const hasReached = await follower.reach(index, tasks.now() + CATCH_UP_MS);
-    tasks.throwIfStopped();
+    const read = await readerAt(index);
     try {
-      const entry = hasReached ? replica.keySpace(system).getHeld(key) : undefined;
-      if (entry !== undefined && entry.value.length <= COMMIT_BYTES_MAX && !replica.isRolledBack) {
-        const { value, ...head } = entry;
-        return encodeMessage({ index: replica.index, head }, value);
+      const copy = read(key, system);
+      if (copy !== undefined && copy.entry.value.length <= COMMIT_BYTES_MAX) {
+        const { value, ...header } = copy.entry;
+        return encodeMessage({ index: copy.index, header }, value);
       }
     } catch (error) {
       if (!isDamage(error)) throw error;
     }
     return encodeMessage({ index: 0 }, new Uint8Array());
   });
-}
-
-/** The entry that `source` has at the record `index`, which this node may have yet to apply. Undefined if it sends none. */
-export async function askForEntry(
-  { log, replica, tasks }: ClusterNode,
-  source: string,
-  key: Uint8Array,
-  system: true | undefined,
-): Promise<{ readonly index: number; readonly entry: Entry } | undefined> {
-  const request = encodeMessage({ index: replica.index, system }, key);
-  const asked = log.ask(`entry.${source}`, request, timeoutFor(MESSAGE_BYTES_MAX));
-  const bytes = await tasks.unlessStopped(asked.catch(() => undefined));
-  if (bytes === undefined) return undefined;
-  const [response, value] = decodeMessage(bytes);
-  const { index, head } = response as Response;
-  return head && { index, entry: { ...head, value } };
 }
 
 function encodeMessage(line: Question | Response, rest: Uint8Array): Uint8Array {

@@ -3,18 +3,20 @@
  * the node, and its next start refills it.
  *
  * An entry that touches a damaged key cannot be decided, and is not applied. So a key that is still damaged here has not
- * changed since any earlier record, and the copy of a node at such a record is the right one.
+ * changed since the damage: a copy from a later record is the right one once this node has got there, and a copy from an
+ * earlier record if no entry since has written the key.
  */
 import { isDamage, mendEntry } from '@htkv/engine/internal';
-import { decodeCommand, type BatchCommand } from '@htkv/state';
+import { decodeCommand, equalBytes, splitSystemKey, type BatchCommand } from '@htkv/state';
 
 import { NeedsRefill } from '../base/failure.ts';
-import { decodeEntry } from '../log/entry.ts';
+import { decodeEntry, isClockReset } from '../log/entry.ts';
 import type { LogRecord } from '../log/log.ts';
 import type { ClusterNode } from '../node/cluster-node.ts';
-import { rollCall, type NodeReport } from '../peers/roll-call.ts';
+import { rollCall } from '../peers/roll-call.ts';
+import { CLUSTER } from '../replica/system-records.ts';
 import type { Balancer } from './balancer.ts';
-import { askForEntry } from './entry-requests.ts';
+import { askForEntry, waitingNodes } from './entry-requests.ts';
 import type { ShardMap } from './shard-map.ts';
 import { isStub } from './value-stub.ts';
 
@@ -24,14 +26,23 @@ export const KEYS_PER_CHECK = 256;
 const ATTEMPTS = 3;
 const PAUSE_MS = 10_000;
 const PAUSE_MS_MAX = 3_600_000;
+/** The pause between attempts to mend the keys of the next record. */
+const BLOCKED_PAUSE_MS = 1_000;
+
+interface Sources {
+  /** The nodes that respond to requests for entries. */
+  readonly names: readonly string[];
+  /** Whether one of them runs and knows of no damage, so that this node could refill from it. */
+  readonly canRefill: boolean;
+}
 
 export class Mender {
   keysMended = 0;
-  /** Whether the engine knew of damage at the last look. */
-  isDamaged = false;
   readonly #node: ClusterNode;
   readonly #shards: ShardMap;
   readonly #balancer: Balancer;
+  /** Whether the engine knew of damage at the last look. */
+  #hasFindings = false;
   #attempts = 0;
   #nextAttemptAt = 0;
 
@@ -42,22 +53,26 @@ export class Mender {
     node.follower.onDamage = (record) => this.#mendFor(record);
   }
 
+  get isDamaged(): boolean {
+    return this.#hasFindings || this.#node.follower.isBlocked;
+  }
+
   /** Mends those of `keys` that are damaged, as far as other nodes have them. */
   async mend(keys: readonly Uint8Array[], system: true | undefined): Promise<void> {
     const damaged = keys.filter((key) => this.#isKeyDamaged(key, system));
     if (damaged.length === 0) return;
-    const running = (await this.#others()).map(({ node }) => node);
-    for (const key of damaged) await this.#mendKey(key, system, running);
+    const { names } = await this.#sources();
+    for (const key of damaged) await this.#mendKey(key, system, names);
   }
 
   async run(): Promise<void> {
     const { replica, tasks } = this.#node;
     if (!this.#look() || tasks.now() < this.#nextAttemptAt) return;
-    const others = await this.#others();
-    if (others.length === 0) return;
+    const { names, canRefill } = await this.#sources();
+    if (names.length === 0) return;
     // An open snapshot keeps a damaged file that is no longer needed.
     const isHopeless = this.#attempts >= ATTEMPTS && replica.engine.stats().openSnapshots === 0;
-    if (isHopeless && others.some(({ isDamaged }) => isDamaged !== true))
+    if (isHopeless && canRefill)
       return tasks.stop(new NeedsRefill('STORAGE_CORRUPT', 'this replica has damage that cannot be mended'));
     try {
       await this.#mendAll(undefined);
@@ -74,34 +89,47 @@ export class Mender {
   }
 
   /**
-   * Mends the keys of the next record from nodes that have not applied it either, and resolves with whether that has worked. It
-   * matters if the record meets damage at every node: else this one could end, and refill from one that has applied it.
+   * Mends the keys of the next record from nodes that have not applied it either, and resolves with whether that has worked.
+   * It gives up only if this node can refill instead. Else the last node to meet damage would end too, and none could start.
    */
   async #mendFor({ data }: LogRecord): Promise<boolean> {
-    const touched = (decodeEntry(data)?.commits ?? []).flatMap(({ batch }) => {
-      const { commands, conditions = [] } = decodeCommand(batch) as BatchCommand;
-      return [...commands, ...conditions];
-    });
-    const damaged = touched.filter(({ key, system }) => this.#isKeyDamaged(key, system));
-    const running = damaged.length === 0 ? [] : (await this.#others()).map(({ node }) => node);
-    for (const { key, system } of damaged) await this.#mendKey(key, system, running, 0);
-    return damaged.length > 0 && !damaged.some(({ key, system }) => this.#isKeyDamaged(key, system));
+    const { tasks } = this.#node;
+    const touched = batchesOf(data).flatMap(({ commands, conditions = [] }) => [...commands, ...conditions]);
+    const damaged = (): typeof touched =>
+      touched.filter(({ key, system }) => this.#isKeyDamaged(key, system));
+    if (damaged().length === 0) return false;
+    for (let attempt = 1; ; attempt += 1) {
+      const { names, canRefill } = await this.#sources();
+      for (const { key, system } of damaged()) await this.#mendKey(key, system, names, 0);
+      if (damaged().length === 0) return true;
+      if (canRefill) return false;
+      if (attempt === 1)
+        tasks.warn(
+          'the next write touches a damaged key, and no running node has that intact; start the other nodes',
+        );
+      await tasks.sleep(BLOCKED_PAUSE_MS);
+    }
   }
 
   /** Whether the engine knows of damage. */
   #look(): boolean {
-    this.isDamaged = (this.#node.replica.engine.stats().damage?.findings.length ?? 0) > 0;
-    if (!this.isDamaged) this.#attempts = this.#nextAttemptAt = 0;
-    return this.isDamaged;
+    this.#hasFindings = (this.#node.replica.engine.stats().damage?.findings.length ?? 0) > 0;
+    if (!this.#hasFindings) this.#attempts = this.#nextAttemptAt = 0;
+    return this.#hasFindings;
   }
 
-  async #others(): Promise<NodeReport[]> {
+  async #sources(): Promise<Sources> {
     const { name, log, tasks } = this.#node;
     // The member list may be what is damaged.
     const members = await Promise.resolve()
       .then(() => this.#shards.layout.list.nodes)
       .catch(() => undefined);
-    return (await tasks.unlessStopped(rollCall(log, 0, members))).filter(({ node }) => node !== name);
+    const running = (await tasks.unlessStopped(rollCall(log, 0, members))).filter(
+      ({ node }) => node !== name,
+    );
+    const canRefill = running.some(({ isDamaged }) => isDamaged !== true);
+    const waiting = canRefill ? [] : await waitingNodes(this.#node);
+    return { names: [...running.map(({ node }) => node), ...waiting], canRefill };
   }
 
   /** Reads every entry: a finding names a file, and not its keys. */
@@ -120,15 +148,20 @@ export class Mender {
   async #mendKey(
     key: Uint8Array,
     system: true | undefined,
-    running: readonly string[],
+    sources: readonly string[],
     timeoutMs: number = this.#node.timeoutMs,
   ): Promise<void> {
     const { replica, follower, tasks } = this.#node;
     // Owners first, since the others may have only a stub.
     const ranking = system === true ? [] : this.#shards.layout.placement.ranking(key);
-    for (const source of new Set([...ranking.filter((node) => running.includes(node)), ...running])) {
+    for (const source of new Set([...ranking.filter((node) => sources.includes(node)), ...sources])) {
       const copy = await askForEntry(this.#node, source, key, system);
-      if (copy === undefined || !(await follower.reach(copy.index, tasks.now() + timeoutMs))) continue;
+      if (copy === undefined) continue;
+      const isCurrent =
+        copy.index < replica.index
+          ? await this.#isUnwrittenSince(copy.index, key, system)
+          : await follower.reach(copy.index, tasks.now() + timeoutMs);
+      if (!isCurrent) continue;
       tasks.throwIfStopped();
       if (!this.#isKeyDamaged(key, system)) return;
       mendEntry(replica.engine, key, copy.entry, system);
@@ -136,6 +169,27 @@ export class Mender {
       if (isStub(copy.entry.outside, copy.entry.value.length)) this.#balancer.recount();
       return;
     }
+  }
+
+  /** Whether the log shows that no record after `index`, as far as this node has applied them, has changed the key. */
+  async #isUnwrittenSince(index: number, key: Uint8Array, system: true | undefined): Promise<boolean> {
+    const { log, replica, tasks } = this.#node;
+    // Replicas write these without a command in the log.
+    if (system === true && splitSystemKey(key).name === CLUSTER) return false;
+    const writesKey = ({ commands }: BatchCommand): boolean =>
+      commands.some(
+        (command) => (command.system === true) === (system === true) && equalBytes(command.key, key),
+      );
+    for (let next = index + 1, last = replica.index; next <= last;) {
+      const records = await tasks.unlessStopped(log.read(next).catch(() => []));
+      if (records[0]?.index !== next) return false;
+      for (const record of records.filter((each) => each.index <= last)) {
+        if (record.index !== next || isClockReset(record.data) || batchesOf(record.data).some(writesKey))
+          return false;
+        next += 1;
+      }
+    }
+    return true;
   }
 
   #isKeyDamaged(key: Uint8Array, system: true | undefined): boolean {
@@ -147,4 +201,8 @@ export class Mender {
       throw error;
     }
   }
+}
+
+function batchesOf(record: Uint8Array): BatchCommand[] {
+  return (decodeEntry(record)?.commits ?? []).map(({ batch }) => decodeCommand(batch) as BatchCommand);
 }

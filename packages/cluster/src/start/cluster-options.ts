@@ -64,7 +64,10 @@ export interface ClusterOptions {
    * and keeps nodes of 0.3.0 out of the cluster for good. False unless given.
    */
   readonly readLeases?: boolean | undefined;
-  /** `memoryBudget` is at least 64 MiB, so that the largest entry fits. */
+  /**
+   * `memoryBudget` is at least 64 MiB, so that the largest entry fits. `fsyncIntervalMs` is 1,000 by default, since the log has
+   * every write on disk.
+   */
   readonly engine?: Omit<StoreConfig, FixedOption> | undefined;
   /** Ends the waiting of `open`, which then rejects with the signal's reason. */
   readonly signal?: AbortSignal | undefined;

@@ -9,8 +9,10 @@ import { errorCode } from '@htkv/state';
 
 import type { Log, LogState } from '../log/log.ts';
 import { rollCall, type NodeReport } from '../peers/roll-call.ts';
-import type { Replica } from '../replica/replica.ts';
+import { systemKeysOf, type Replica } from '../replica/replica.ts';
+import { CLUSTER, decodeMark, MARK } from '../replica/system-records.ts';
 import { copyValues } from '../shards/copy-values.ts';
+import { serveOldEntries, type EntryReader } from '../shards/entry-requests.ts';
 import { receiveSnapshot } from '../shards/transfers.ts';
 import { randomId, type Startup } from './startup.ts';
 
@@ -25,8 +27,15 @@ class NoSpaceForCopy extends Error {}
  * old replica is closed, and the caller has the directory's lock.
  */
 export async function fill(startup: Startup, log: Log, { copies }: LogState, hasOld: boolean): Promise<void> {
-  const { environment, directory } = startup;
+  const { options, environment, directory } = startup;
   let old = hasOld ? openOld(startup) : undefined;
+  const closeOld = async (): Promise<void> => {
+    const closing = old;
+    old = undefined;
+    await closing?.close();
+  };
+  if (old !== undefined && !directory.hasDiverged)
+    serveOldEntries(log, options.node, () => old && readerOf(old));
   /** The spare bytes with which a second copy has failed. */
   let tooFewBytes = -Infinity;
   const attempt = async (): Promise<void> => {
@@ -44,8 +53,8 @@ export async function fill(startup: Startup, log: Log, { copies }: LogState, has
     const mayFit = old !== undefined && spareBytes > tooFewBytes + GAIN_BYTES;
     if (hasOld && !(mayFit && spareBytes >= bytesOf(old!)) && haveAllValues(sources, copies)) {
       startup.report('removing the old replica, whose values the other nodes hold');
-      await old?.close();
-      [old, hasOld] = [undefined, false];
+      await closeOld();
+      hasOld = false;
       directory.replace();
     } else if (hasOld && !mayFit) {
       const [problem, remedy] =
@@ -68,7 +77,7 @@ export async function fill(startup: Startup, log: Log, { copies }: LogState, has
   try {
     await startup.retry(attempt);
   } finally {
-    await old?.close();
+    await closeOld();
   }
 }
 
@@ -141,6 +150,18 @@ function openOld({ options, environment }: Startup): SingleNodeEngine | undefine
     if (isDamage(error)) return undefined;
     throw error;
   }
+}
+
+/** Reads the old replica, unless it may have lost writes or has some after its mark. */
+function readerOf(old: SingleNodeEngine): EntryReader {
+  return (key, system) => {
+    const bytes = old.system(CLUSTER).get(MARK);
+    const mark = bytes && decodeMark(bytes);
+    if (mark?.position !== old.latestSequence() || old.supports.uncertainUpToVersion !== undefined)
+      return undefined;
+    const entry = (system === true ? systemKeysOf(old) : old).getHeld(key);
+    return entry && { index: mark.index, entry };
+  };
 }
 
 function bytesOf(engine: SingleNodeEngine): number {

@@ -36,7 +36,9 @@ export class Startup {
   /** Leaves in the directory what the next start has to know of why the node has ended. */
   #record(reason: Error): void {
     if (reason instanceof LogWentBack) this.directory.logWentBack = true;
-    else if (this.callsForRefill(reason)) this.directory.needsRefill = true;
+    if (!this.callsForRefill(reason)) return;
+    if (!isDamage(reason)) this.directory.hasDiverged = true;
+    this.directory.needsRefill = true;
   }
 
   /** Whether an error shows that the replica has to be replaced. What is not known to be a replica is never replaced. */

@@ -19,13 +19,8 @@ import type { Segment } from '../segment/segment.ts';
 import { stepBytesOf } from '../space/space-policy.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
-import {
-  beginFeatures,
-  endFeatures,
-  PassState,
-  type CompactionPass,
-  type PassExtent,
-} from './compaction-pass.ts';
+import { PassState, type CompactionPass, type PassExtent } from './compaction-pass.ts';
+import { beginFeatures, endFeatures } from './feature-bits.ts';
 import { CompactionPlanner } from './compaction-planner.ts';
 import { ExpirySweep } from './expiry-sweep.ts';
 import { LogLedger } from './log-ledger.ts';

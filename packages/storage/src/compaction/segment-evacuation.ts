@@ -27,7 +27,7 @@ import type { LogContext } from '../log/log-context.ts';
 import { PageReader } from '../segment/page-reader.ts';
 import type { Segment } from '../segment/segment.ts';
 import { Field } from '../threads/store-fields.ts';
-import { noteFeatures } from './compaction-pass.ts';
+import { noteFeatures } from './feature-bits.ts';
 import { replaceExpired } from './expiry-sweep.ts';
 import { RecordCopier, type CopyCounts } from './record-copier.ts';
 import { endingOf, fateOf, horizonAt, type Forgetting, type Horizon } from './retention.ts';

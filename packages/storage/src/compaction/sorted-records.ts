@@ -17,7 +17,6 @@ import type { RecordGroup } from '../index/walk/record-group.ts';
 import type { LogContext } from '../log/log-context.ts';
 import type { Segment } from '../segment/segment.ts';
 import { Field } from '../threads/store-fields.ts';
-import type { PassState } from './compaction-pass.ts';
 import type { CopySource, RecordCopier } from './record-copier.ts';
 
 export class SortedRecords implements CopySource {
@@ -114,13 +113,19 @@ export function readsFromDisk({ index, ring, segments, space }: LogContext): boo
   return index.ordered.isRead && logBytes > ring.frames * ring.pageBytes;
 }
 
+/** What of a pass decides which segments it sorts. */
+interface SortingPass {
+  readonly isForced: boolean;
+  readonly extent: { readonly sorts?: boolean; readonly isWhole?: boolean };
+}
+
 /**
  * A segment that has to be put in order although it has no garbage, or any for a pass that takes all. `open` has the segments
  * that the pass may empty. O(segments).
  */
 export function unsortedSegment(
   context: LogContext,
-  { isForced, extent: { sorts, isWhole } }: PassState,
+  { isForced, extent: { sorts, isWhole } }: SortingPass,
   open: readonly Segment[],
 ): Segment | undefined {
   if (!isWhole && (!sorts || !readsFromDisk(context))) return undefined;

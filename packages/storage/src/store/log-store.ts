@@ -51,7 +51,7 @@ import type { StoreContext } from './store-context.ts';
 import type { StoreHandle } from './store-options.ts';
 import { StoreSharing } from './store-sharing.ts';
 import { statsOf, type StoreStats } from './store-stats.ts';
-import { SystemKeys } from './system-keys.ts';
+import { SystemKeys, type KeyReads } from './system-keys.ts';
 
 /** What `openStore` and `attachStore` make a store from. */
 export interface OpenedStore {
@@ -63,7 +63,7 @@ export interface OpenedStore {
   readonly leave: () => void;
 }
 
-export class LogStore extends EarlierNames {
+export class LogStore extends EarlierNames implements KeyReads {
   readonly #context: StoreContext;
   readonly #control: ControlBlock;
   readonly #guard: LogGuard;

@@ -6,34 +6,37 @@ import type { EntryQuery } from '../read/entry-collector.ts';
 import { ManyReader } from '../read/group-lookup.ts';
 import { RecordView } from '../read/record-view.ts';
 import type { OpenSnapshots, StoreSnapshot } from '../read/store-snapshot.ts';
-import type { LogStore } from './log-store.ts';
+import type { StoreFilling } from '../write/store-filling.ts';
 import type { StoreContext } from './store-context.ts';
 
 /** What readers use of a store, whichever keys they read. */
-export type KeyReads = Pick<
-  LogStore,
-  | 'advanceOrder'
-  | 'allKeys'
-  | 'collectEntries'
-  | 'collectKeys'
-  | 'filling'
-  | 'hasEnded'
-  | 'head'
-  | 'liveKeys'
-  | 'many'
-  | 'noteTime'
-  | 'read'
-  | 'snapshot'
-  | 'view'
->;
+export interface KeyReads {
+  readonly view: RecordView;
+  readonly many: ManyReader;
+  readonly filling: StoreFilling;
+  readonly hasEnded: boolean;
+  noteTime(now: number): void;
+  head(key: Uint8Array): StoredValueHead | undefined;
+  read(key: Uint8Array): StoredEntry | undefined;
+  snapshot(now: number): StoreSnapshot;
+  liveKeys(now: number, system?: true): number;
+  allKeys(system?: true): Uint8Array[];
+  collectKeys(range: KeyRange, reverse: boolean, limit: number, since?: number): readonly Uint8Array[];
+  collectEntries(range: KeyRange, reverse: boolean, limit: number, query: EntryQuery): CollectedEntries;
+  advanceOrder(settles?: boolean): boolean;
+}
+
+interface LockableStore extends KeyReads {
+  withLock<Result>(step: () => Result): Result;
+}
 
 export class SystemKeys implements KeyReads {
-  readonly #store: LogStore;
+  readonly #store: LockableStore;
   readonly #snapshots: OpenSnapshots;
   readonly view: RecordView;
   readonly many: ManyReader;
 
-  constructor(store: LogStore, context: StoreContext, snapshots: OpenSnapshots) {
+  constructor(store: LockableStore, context: StoreContext, snapshots: OpenSnapshots) {
     this.#store = store;
     this.#snapshots = snapshots;
     this.view = new RecordView(context, true);
@@ -44,7 +47,7 @@ export class SystemKeys implements KeyReads {
     return this.#store.hasEnded;
   }
 
-  get filling(): LogStore['filling'] {
+  get filling(): StoreFilling {
     return this.#store.filling;
   }
 

@@ -16,7 +16,6 @@
 import { CodedError, InvariantError } from '@htkv/base';
 
 import { copyWords } from '../../../base/copy-words.ts';
-import type { NodeImage } from './node-image.ts';
 
 /**
  * Words of the memory before the nodes. The first ones are the state of the ordered index (`ordered-index.ts`). Then
@@ -54,6 +53,17 @@ export const NODE_HEADER_BYTES: number = HEADER_WORDS * 4;
 const SIZE_MASK = 31;
 const INNER = 32;
 const COUNT_SHIFT = 8;
+
+/** What a node is written from; see `node-image.ts`. */
+export interface NodeContent {
+  readonly words: Int32Array;
+  readonly children: Int32Array;
+  readonly isInner: boolean;
+  /** Bytes of all entries, and their number. */
+  readonly used: number;
+  readonly count: number;
+  readonly nodeBytes: number;
+}
 
 /** The blocks of a saved ordered index. */
 export interface SavedBlocks {
@@ -228,7 +238,7 @@ export class TreeNodes {
   }
 
   /** Writes `image` to a new node. Throws `STORAGE_ORDER_FULL`; the caller then calls {@link abandon}. */
-  write(image: NodeImage): number {
+  write(image: NodeContent): number {
     const log2 = log2Of(image.nodeBytes);
     const node = this.#allocate(log2);
     const { words } = this;

@@ -440,6 +440,9 @@ importers:
       '@htkv/tiering':
         specifier: workspace:*
         version: link:../tiering
+      '@htkv/transfer':
+        specifier: workspace:*
+        version: link:../transfer
       cbor-x:
         specifier: 'catalog:'
         version: 1.6.8
@@ -639,6 +642,9 @@ importers:
       '@htkv/tiering':
         specifier: workspace:*
         version: link:../tiering
+      '@htkv/transfer':
+        specifier: workspace:*
+        version: link:../transfer
       '@opentelemetry/api':
         specifier: 'catalog:'
         version: 1.10.0
@@ -728,6 +734,12 @@ importers:
       '@htkv/sharding':
         specifier: workspace:^
         version: link:../sharding
+
+  packages/transfer:
+    dependencies:
+      '@htkv/store':
+        specifier: workspace:^
+        version: link:../store
 
 packages:
 

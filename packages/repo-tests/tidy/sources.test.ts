@@ -65,6 +65,13 @@ function folderGraph(files: ReadonlyMap<string, string>, folder: (path: string) 
   return graph;
 }
 
+test('no files import each other, not even types or on demand', () => {
+  const fileOf = (path: string): string => path;
+  const graph = folderGraph(new Map(sources.map((path) => [path, read(path)])), fileOf);
+  expect(graph.size).toBeGreaterThan(100);
+  for (const each of graph.keys()) reachable(graph, each);
+});
+
 test.each([folderOf, topFolderOf])('no folders of a package import each other, by %o', (folder) => {
   const graph = folderGraph(new Map(sources.map((path) => [path, read(path)])), folder);
   expect(graph.size).toBeGreaterThan(10);

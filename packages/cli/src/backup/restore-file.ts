@@ -2,7 +2,7 @@
 import { createReadStream, statSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { CborEntries, entriesOf } from '@htkv/client/internal';
+import { entriesOf } from '@htkv/transfer/internal';
 import { CodedError, errorCode, type SingleNodeEngine } from '@htkv/engine';
 import { installBackup, type BackupContents } from '@htkv/engine/internal';
 
@@ -102,11 +102,11 @@ async function restoreEntries(
   { file, dataDir, words, signal, onBytes, notes }: Run,
   logBytesMin: number,
 ): Promise<BackupContents> {
-  const { cborCodec } = await import('../transfer/cbor-sequence.ts');
+  const { writtenCborParser } = await import('../transfer/cbor-sequence.ts');
   const backup = await verifyBackup(file, onBytes);
   notes.push(NO_HIGHEST_VERSION);
   return fillStore({ dataDir, maxLogSize: logSizeOf(words, logBytesMin) }, signal, async (engine) => {
-    const { done } = await importEntries(engine, entriesOf(backup.body(), new CborEntries(cborCodec)), {
+    const { done } = await importEntries(engine, entriesOf(backup.body(), writtenCborParser()), {
       skip: 0,
       keepsVersions: true,
       signal,

@@ -4,7 +4,8 @@ import { createReadStream } from 'node:fs';
 import type { Command } from 'commander';
 import { SingleNodeEngine, type KvStore, type RangeOptions } from '@htkv/engine';
 import { keysOutOfOrder } from '@htkv/engine/internal';
-import { entriesPastLoss, NO_BUCKET, type EntrySource } from '@htkv/tiering/internal';
+import { NO_BUCKET } from '@htkv/tiering/internal';
+import { entriesPastLoss, type EntrySource } from '@htkv/transfer/internal';
 
 import { findBucket, withBucket } from '../arguments/bucket.ts';
 import { addBoundOptions, rangeOf, type RangeWords } from '../arguments/range-options.ts';

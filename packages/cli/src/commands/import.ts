@@ -1,7 +1,7 @@
 /** `import`: puts the entries of a file, of any size and of many forms, into a store. */
 import { Option, type Command } from 'commander';
 
-import { ImportNotes, SOURCE_FORMS, type SourceForm } from '@htkv/client/internal';
+import { ImportNotes, SOURCE_FORMS, type SourceForm } from '@htkv/transfer/internal';
 
 import { wholeNumber } from '../arguments/range-options.ts';
 import {
@@ -20,6 +20,7 @@ import { pathOf, STANDARD_STREAM } from '../terminal/file-argument.ts';
 import { interruptible } from '../terminal/interruption.ts';
 import { requireOutsideStores } from '../terminal/output-path.ts';
 import type { Existing } from '../transfer/import-entries.ts';
+import { OPTION_NAMES } from '../transfer/option-names.ts';
 import { dryRun, runImport, type ImportRequest, type ImportResult } from '../transfer/run-import.ts';
 
 interface ImportWords extends JsonOption {
@@ -107,7 +108,7 @@ export const addImport: CommandDefinition = (program, context) => {
         skip: words.skip ?? 0,
         resume,
       };
-      const notes = new ImportNotes();
+      const notes = new ImportNotes(OPTION_NAMES);
       const run = words.dryRun === true ? dryRun : runImport;
       let result: ImportResult;
       try {

@@ -22,11 +22,19 @@ const ESCAPE_LENGTH = 6;
 
 /** The members that describe an entry, or its key alone. */
 export function jsonEntry(key: Uint8Array, value: Uint8Array | undefined, asked: ByteEncoding): JsonEntry {
-  const isText = isUtf8(key) && (value === undefined || isUtf8(value));
-  const isPossible = (asked !== 'utf8' || isText) && (value === undefined || fitsInString(value, asked));
-  const encoding = isPossible ? asked : 'base64';
+  const encoding = encodingFor(key, value, asked);
   if (value === undefined) return { key: encoded(key, encoding), encoding };
   return { key: encoded(key, encoding), value: encoded(value, encoding), encoding };
+}
+
+export function encodingFor(
+  key: Uint8Array,
+  value: Uint8Array | undefined,
+  asked: ByteEncoding,
+): ByteEncoding {
+  const isText = isUtf8(key) && (value === undefined || isUtf8(value));
+  const isPossible = (asked !== 'utf8' || isText) && (value === undefined || fitsInString(value, asked));
+  return isPossible ? asked : 'base64';
 }
 
 function fitsInString(value: Uint8Array, encoding: ByteEncoding): boolean {

@@ -4,7 +4,7 @@
  */
 import { createReadStream } from 'node:fs';
 
-import type { TransferEntry } from '@htkv/client/internal';
+import type { TransferEntry } from '@htkv/transfer/internal';
 import { CodedError, errorCode, type RangeOptions } from '@htkv/engine';
 
 import { isWithin } from '../arguments/range-options.ts';

@@ -6,12 +6,14 @@ import {
   CBOR_FORM,
   CborEntries,
   cborPieces,
+  ImportNotes,
   type CborCodec,
   type TransferEntry,
-} from '@htkv/client/internal';
+} from '@htkv/transfer/internal';
 
 import { malformedInput } from '../terminal/failure.ts';
 import type { WrittenEntry } from './begun-file.ts';
+import { OPTION_NAMES } from './option-names.ts';
 
 /** How an entry begins: a map of four or five members, the first of which is `key`. */
 const ENTRY_STARTS = ['\u00a4ckey', '\u00a5ckey'];
@@ -24,11 +26,16 @@ export function encodeCborEntry({ key, value, version, timestamp, expiresAt }: T
   return Buffer.concat(cborPieces(cborCodec, { key, value, version, timestamp, expiresAt }));
 }
 
+/** A parser for what {@link encodeCborEntry} has written. */
+export function writtenCborParser(): CborEntries {
+  return new CborEntries(cborCodec, { keepsVersions: true }, new ImportNotes(OPTION_NAMES));
+}
+
 /** The complete entries of an earlier export. Throws `CLI_INPUT` if anything else is in the file. */
 export async function* readWrittenCbor(
   chunks: AsyncIterable<Uint8Array>,
 ): AsyncGenerator<WrittenEntry, void, undefined> {
-  const parser = new CborEntries(cborCodec);
+  const parser = writtenCborParser();
   const written = (entries: readonly TransferEntry[]): WrittenEntry[] =>
     entries.map((entry) => ({ entry, end: parser.completeBytes }));
   const entries: TransferEntry[] = [];

@@ -2,22 +2,20 @@
  * Entries as rows of CSV for a spreadsheet. Text that a spreadsheet would take for a formula has an apostrophe before
  * it, as spreadsheets show text, and the import removes it again.
  */
-import { cellOf, type TransferEntry } from '@htkv/client/internal';
+import { cellOf, type TransferEntry } from '@htkv/transfer/internal';
 
 import { jsonEntry } from '../print/json-entry.ts';
-import type { EntryEncoder } from './transfer-format.ts';
 
 const YEAR_10000 = Date.UTC(10_000, 0);
 
-export const csvEncoder: EntryEncoder = {
-  // Without the byte-order mark, Excel takes the text for another encoding.
-  start: '\uFEFFkey,value,encoding,expiresAt\r\n',
-  encode: ({ key, value, expiresAt }: TransferEntry) => {
-    const entry = jsonEntry(key, value, 'utf8');
-    const expiry = expiresAt === undefined ? '' : dateOf(expiresAt);
-    return `${cellOf(entry.key)},${cellOf(entry.value ?? '')},${entry.encoding},${expiry}\r\n`;
-  },
-};
+/** Without the byte-order mark, Excel takes the text for another encoding. */
+export const CSV_HEADER = '\uFEFFkey,value,encoding,expiresAt\r\n';
+
+export function encodeCsvRow({ key, value, expiresAt }: TransferEntry): string {
+  const entry = jsonEntry(key, value, 'utf8');
+  const expiry = expiresAt === undefined ? '' : dateOf(expiresAt);
+  return `${cellOf(entry.key)},${cellOf(entry.value ?? '')},${entry.encoding},${expiry}\r\n`;
+}
 
 /** A date, which spreadsheets do not round; milliseconds after the year 9999, for which they have none. */
 function dateOf(milliseconds: number): string {

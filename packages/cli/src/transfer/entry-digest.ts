@@ -2,7 +2,7 @@
 import { Buffer } from 'node:buffer';
 import { createHash } from 'node:crypto';
 
-import type { TransferEntry } from '@htkv/client/internal';
+import type { TransferEntry } from '@htkv/transfer/internal';
 
 /** Before each entry, those of its key and its value. */
 const LENGTHS_BYTES = 8;

@@ -1,7 +1,7 @@
 /** What an export could not read, and what it makes of that at its end. */
 import { CodedError, type SkippedKeys } from '@htkv/engine';
-import { isDamage } from '@htkv/engine/internal';
-import { LostValues } from '@htkv/tiering/internal';
+import { isDamage } from '@htkv/tiering/internal';
+import { LostValues } from '@htkv/transfer/internal';
 
 import { reportedCode } from '../terminal/failure.ts';
 
@@ -17,6 +17,10 @@ export class ExportLosses extends LostValues {
   apiKeysEnded = 0;
   #hasLostRevocation = false;
 
+  constructor() {
+    super(isDamage);
+  }
+
   override add(key: Uint8Array, cause: Error): void {
     this.#hasLostRevocation ||= OWNER_EPOCH.test(textOf(key));
     super.add(key, cause);
@@ -31,10 +35,6 @@ export class ExportLosses extends LostValues {
     if (!isInDoubt || !OWNER_LIST.test(textOf(key))) return false;
     this.apiKeysEnded += 1;
     return true;
-  }
-
-  override isLoss(error: unknown): boolean {
-    return isDamage(error) || super.isLoss(error);
   }
 
   /** Undefined if nothing is lost. */

@@ -2,7 +2,7 @@
  * Imports entries in batches. Each batch is on disk before the next one begins, so the store always has the first
  * entries of the file, and their number is known.
  */
-import type { TransferEntry } from '@htkv/client/internal';
+import type { TransferEntry } from '@htkv/transfer/internal';
 import type { BatchOptions, KvStore, SingleInput } from '@htkv/engine';
 
 import { keyTaken } from '../terminal/failure.ts';

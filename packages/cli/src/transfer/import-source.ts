@@ -10,7 +10,7 @@ import {
   type CborCodec,
   type EntryFileOptions,
   type TransferEntry,
-} from '@htkv/client/internal';
+} from '@htkv/transfer/internal';
 
 import { usage } from '../terminal/failure.ts';
 import type { InputStream } from '../terminal/io.ts';

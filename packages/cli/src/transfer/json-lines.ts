@@ -1,13 +1,14 @@
 /** The JSON lines of an export, in the form that `list --json` prints, with version and times. */
 import { Buffer } from 'node:buffer';
 
-import { entryFrom, placed, type TransferEntry } from '@htkv/client/internal';
+import { entryFrom, jsonEntryPieces, placed, type TransferEntry } from '@htkv/transfer/internal';
 import { decodePlace } from '@htkv/tiering';
 
-import { jsonEntry } from '../print/json-entry.ts';
+import { encodingFor, jsonEntry } from '../print/json-entry.ts';
 import { malformedInput } from '../terminal/failure.ts';
-import { jsonLine } from '../terminal/printable.ts';
+import { jsonLine, jsonText } from '../terminal/printable.ts';
 import type { WrittenEntry } from './begun-file.ts';
+import { OPTION_NAMES } from './option-names.ts';
 
 const LINE_FEED = 0x0a;
 /** What comes before each text of a line. */
@@ -17,11 +18,16 @@ const ENDS = [',"version":0,"timestamp":0}', ',"version":0,"timestamp":0,"expire
 
 export function encodeJsonLine(entry: TransferEntry): string {
   const { key, value, version, timestamp, expiresAt, outside } = entry;
-  const told = { version, timestamp, expiresAt };
-  if (outside !== true) return jsonLine({ ...jsonEntry(key, value, 'utf8'), ...told });
-  const { objectId, offset, valueBytes } = decodePlace(value);
-  const place = { object: objectId, offset, bytes: valueBytes };
-  return jsonLine({ ...jsonEntry(key, undefined, 'utf8'), place, ...told });
+  if (outside === true) {
+    const { objectId, offset, valueBytes } = decodePlace(value);
+    const place = { object: objectId, offset, bytes: valueBytes };
+    return jsonLine({ ...jsonEntry(key, undefined, 'utf8'), place, version, timestamp, expiresAt });
+  }
+  const encoding = encodingFor(key, value, 'utf8');
+  let line = '';
+  for (const piece of jsonEntryPieces({ key, value, version, timestamp, expiresAt }, encoding, jsonText))
+    line += piece;
+  return `${line}\n`;
 }
 
 /** The complete lines of an earlier export. Throws `CLI_INPUT` if anything else is in the file. */
@@ -42,7 +48,7 @@ export async function* readWrittenLines(
     yield {
       entry: placed(
         () => place,
-        () => entryFrom(parsed(text, place)),
+        () => entryFrom(parsed(text, place), OPTION_NAMES),
       ),
       end,
     };

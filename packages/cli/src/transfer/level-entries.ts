@@ -5,7 +5,7 @@
 import { copyFileSync, linkSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 
-import { checkedEntry, type TransferEntry } from '@htkv/client/internal';
+import { checkedEntry, type TransferEntry } from '@htkv/transfer/internal';
 
 import { inputFailure } from '../terminal/failure.ts';
 import { loadOptional } from './optional-package.ts';

@@ -1,7 +1,7 @@
 /** Entries of a running Redis or Valkey, with the package `redis`, which is used if it is installed. It is only read. */
 import { Buffer } from 'node:buffer';
 
-import { checkedEntry, type ImportNotes, type TransferEntry } from '@htkv/client/internal';
+import { checkedEntry, type ImportNotes, type TransferEntry } from '@htkv/transfer/internal';
 
 import { inputFailure } from '../terminal/failure.ts';
 import { loadOptional } from './optional-package.ts';

@@ -1,7 +1,7 @@
 /** Runs an import from its source to the store, or only counts what it would do. */
 import { Buffer } from 'node:buffer';
 
-import type { ImportNotes, SourceForm, TransferEntry } from '@htkv/client/internal';
+import type { ImportNotes, SourceForm, TransferEntry } from '@htkv/transfer/internal';
 import { errorCode, type KvStore } from '@htkv/engine';
 
 import type { CommandContext } from '../context/command-context.ts';

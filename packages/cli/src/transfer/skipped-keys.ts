@@ -1,6 +1,6 @@
 /** Finds the lost values that an earlier run of an export has skipped, since its file has no trace of them. */
 import type { RangeOptions } from '@htkv/engine';
-import type { EntrySource, LostValues } from '@htkv/tiering/internal';
+import type { EntrySource, LostValues } from '@htkv/transfer/internal';
 
 import type { WrittenEntry } from './begun-file.ts';
 

@@ -1,7 +1,7 @@
 /** The file formats in which entries are exported, and how one is chosen. */
 import { Option } from 'commander';
 
-import type { TransferEntry } from '@htkv/client/internal';
+import type { TransferEntry } from '@htkv/transfer/internal';
 
 import type { ReadWritten } from './begun-file.ts';
 
@@ -37,7 +37,10 @@ export async function encoderOf(format: ExportFormat): Promise<EntryEncoder> {
     const { encodeCborEntry, readWrittenCbor } = await import('./cbor-sequence.ts');
     return { encode: encodeCborEntry, readWritten: readWrittenCbor };
   }
-  if (format === 'csv') return (await import('./csv-rows.ts')).csvEncoder;
+  if (format === 'csv') {
+    const { CSV_HEADER, encodeCsvRow } = await import('./csv-rows.ts');
+    return { start: CSV_HEADER, encode: encodeCsvRow };
+  }
   const { encodeJsonLine, readWrittenLines } = await import('./json-lines.ts');
   if (format === 'jsonl') return { encode: encodeJsonLine, readWritten: readWrittenLines };
   return { start: '[\n', between: ',', end: ']\n', encode: encodeJsonLine };

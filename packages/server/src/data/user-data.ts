@@ -21,7 +21,7 @@ import type {
 import { errorCode } from '@htkv/engine';
 import { isDamage } from '@htkv/engine/internal';
 import type { ColdHead } from '@htkv/tiering';
-import { entriesPastLoss, type LostValues } from '@htkv/tiering/internal';
+import { entriesPastLoss, type LostValues } from '@htkv/transfer/internal';
 
 import { HttpFailure } from '../base/http-failure.ts';
 import type { ServedStore } from '../base/served-store.ts';

@@ -1,16 +1,16 @@
 /** `/kv/<key>`: text values in JSON, as TieredKV serves them. */
 import { isUtf8 } from 'node:buffer';
 
+import { objectPieces, textOfBytes } from '@htkv/transfer/internal';
 import { Type } from 'typebox';
 
 import { conditionFailed, HttpFailure, invalidRequest, keyNotFound } from '../base/http-failure.ts';
 import type { ServerContext } from '../context/server-context.ts';
 import type { HttpServer } from '../http/schema-types.ts';
-import { bytesOfText, textOfBytes } from '../wire/byte-text.ts';
+import { bytesOfText } from '../wire/byte-text.ts';
 import { evaluateRead, tagOf, writeCondition } from '../wire/entity-tag.ts';
 import { expiryOf } from '../wire/expiry.ts';
 import { KEY_WRITE_HEADERS } from '../wire/headers.ts';
-import { objectPieces } from '../wire/json-pieces.ts';
 import { keyOf } from '../wire/path-key.ts';
 import { DurabilitySchema, EXPIRY, FailureSchema, NoBody, sendPieces } from './route-schemas.ts';
 

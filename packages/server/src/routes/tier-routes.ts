@@ -1,6 +1,7 @@
 /** The jobs of the cold tier, for administrators. */
 import { errorCode } from '@htkv/engine';
 import type { TierJobs } from '@htkv/tiering';
+import { textOfBytes } from '@htkv/transfer/internal';
 import type { FastifyReply } from 'fastify';
 import { Type } from 'typebox';
 
@@ -8,7 +9,6 @@ import { notSupported } from '../base/http-failure.ts';
 import { answerTo } from '../base/server-failure.ts';
 import type { ServerContext } from '../context/server-context.ts';
 import type { HttpServer } from '../http/schema-types.ts';
-import { textOfBytes } from '../wire/byte-text.ts';
 import { sendWhenDone, type JobResponse } from './long-response.ts';
 import { FailureSchema } from './route-schemas.ts';
 

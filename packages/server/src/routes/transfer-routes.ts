@@ -1,8 +1,8 @@
 /** `/export`, `/import` and `/admin/backup`: many entries as a stream of any length. */
 import { Readable } from 'node:stream';
 
-import { ImportNotes, SOURCE_FORMS, type SourceForm } from '@htkv/client/internal';
-import { LostValues } from '@htkv/tiering/internal';
+import { isDamage } from '@htkv/tiering/internal';
+import { ImportNotes, LostValues, SOURCE_FORMS, type SourceForm } from '@htkv/transfer/internal';
 import type { FastifyReply } from 'fastify';
 import { Type } from 'typebox';
 
@@ -12,7 +12,7 @@ import { HeldMemory } from '../access/held-memory.ts';
 import { invalidRequest, notSupported } from '../base/http-failure.ts';
 import type { ServerContext } from '../context/server-context.ts';
 import type { HttpServer } from '../http/schema-types.ts';
-import { linesOf, readEntries } from '../transfer/entry-reader.ts';
+import { linesOf, PARAMETER_NAMES, readEntries } from '../transfer/entry-reader.ts';
 import { MEDIA_TYPES, writtenEntries, type TransferFormat } from '../transfer/entry-writer.ts';
 import { importEntries } from '../transfer/import-entries.ts';
 import { writeCondition } from '../wire/entity-tag.ts';
@@ -118,7 +118,7 @@ export function addTransferRoutes(
       void reply.type(request.headers.accept === BYTES ? BYTES : MEDIA_TYPES[format]);
       // Fastify would read all of a stream that it does not send.
       if (request.method === 'HEAD') return reply.send(Readable.from([]));
-      const lost = new LostValues();
+      const lost = new LostValues(isDamage);
       const entries = data.entries(range, () => access.recheck(request, check), lost);
       const isUncertain = uncertainUpToVersion !== undefined;
       const body = Readable.from(writtenEntries(entries, format, lost, isUncertain), { objectMode: false });
@@ -157,7 +157,7 @@ export function addTransferRoutes(
       if (condition?.ifVersion !== undefined) throw invalidRequest('expected If-Match of an import to be *');
       const expiresAt = expiryOf(clock, ttl, expires, 'expires');
       const data = dataFor(request);
-      const notes = new ImportNotes();
+      const notes = new ImportNotes(PARAMETER_NAMES);
       const chunks: AsyncIterator<Uint8Array> = request.raw.iterator({ destroyOnReturn: false });
       // The remaining keys are unknown, so the import ends if the caller loses write access to any prefix.
       const prefixes = exchange.caller.prefixesFor('write', namespaceOf(request));

@@ -1,14 +1,15 @@
 /** `/tree`: the keys as folders, for people who look for something. */
 import { Buffer } from 'node:buffer';
 
+import { jsonLine, textOfBytes } from '@htkv/transfer/internal';
 import { Type } from 'typebox';
 
 import type { ServerContext } from '../context/server-context.ts';
 import { readTree, type TreeItem } from '../data/folders.ts';
 import type { HttpServer } from '../http/schema-types.ts';
-import { bytesOfQuery, encodingFor, EncodingSchema, textOfBytes } from '../wire/byte-text.ts';
+import { bytesOfQuery, encodingFor, EncodingSchema } from '../wire/byte-text.ts';
 import { cursorOf, keyOfCursor } from '../wire/cursor.ts';
-import { jsonLine, listPieces } from '../wire/json-pieces.ts';
+import { listPieces } from '../wire/json-pieces.ts';
 import { FailureSchema, sendPieces, SequenceSchema } from './route-schemas.ts';
 
 const ITEMS = 100;

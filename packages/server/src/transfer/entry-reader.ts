@@ -1,19 +1,20 @@
 /** Reads the entries of a body as they arrive, with the reader that `htkvctl import` has. */
 import {
+  countCborValues,
   decoderOf,
   MalformedFile,
   readEntryFile,
   type CborCodec,
   type ImportNotes,
+  type OptionNames,
   type SourceForm,
   type TransferEntry,
-} from '@htkv/client/internal';
+} from '@htkv/transfer/internal';
 
 import type { HeldMemory } from '../access/held-memory.ts';
 import { JSON_VALUE_BYTES } from '../access/request-bodies.ts';
 import { invalidRequest } from '../base/http-failure.ts';
 import { cbor } from './cbor-codec.ts';
-import { countCborValues } from './cbor-size.ts';
 
 export interface ImportParameters {
   readonly format?: SourceForm | 'jsonl';
@@ -46,14 +47,13 @@ function cborCodec(valuesMax: number): CborCodec {
   return { decodeMultiple, encode: (value) => cbor.encode(value) };
 }
 
-/** The parameter for each option that the reader's messages name. */
-const PARAMETERS: Readonly<Record<string, string>> = {
-  '--from ': '?format=',
-  '--from names': '?format names',
-  '--key': '?key',
-  '--value': '?value',
-  '--charset': '?charset',
-  '--json-values': '?jsonValues=true',
+export const PARAMETER_NAMES: OptionNames = {
+  form: '?format',
+  formOf: (form) => `?format=${form}`,
+  key: '?key',
+  value: '?value',
+  charset: '?charset',
+  jsonValues: '?jsonValues=true',
 };
 
 /** Throws `SERVER_REQUEST_INVALID` at the first entry that is wrong, and says where it is. */
@@ -95,16 +95,12 @@ export async function* readEntries(
       held.hold(0);
     }
   } catch (error) {
-    throw error instanceof MalformedFile ? invalidRequest(withParameters(error.message)) : error;
+    throw error instanceof MalformedFile ? invalidRequest(error.message) : error;
   }
 }
 
 /** How the body was read and what was left out, for the response. */
 export function linesOf({ reading, counts }: ImportNotes): string[] {
   const lines = Array.from(counts, ([what, count]) => `${what}: ${count}`);
-  return (reading === undefined ? lines : [reading, ...lines]).map(withParameters);
-}
-
-function withParameters(message: string): string {
-  return message.replaceAll(/--from (?:names)?|--[a-z-]+/g, (option) => PARAMETERS[option] ?? option);
+  return reading === undefined ? lines : [reading, ...lines];
 }

@@ -1,12 +1,12 @@
 /** Entries as `htkvctl export` writes them: lines of JSON, or a sequence of CBOR maps (RFC 8742). */
 import { Buffer } from 'node:buffer';
 
-import { cborPieces } from '@htkv/client/internal';
+import { cborPieces, textOfBytes } from '@htkv/transfer/internal';
 import { errorCode } from '@htkv/engine';
-import type { LostValues } from '@htkv/tiering/internal';
+import type { LostValues } from '@htkv/transfer/internal';
 
 import type { TypedEntry } from '../data/user-data.ts';
-import { encodingFor, textOfBytes } from '../wire/byte-text.ts';
+import { encodingFor } from '../wire/byte-text.ts';
 import { entryPieces } from '../wire/json-entry.ts';
 import { cbor } from './cbor-codec.ts';
 

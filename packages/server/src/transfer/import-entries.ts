@@ -2,7 +2,7 @@
  * Puts entries in batches, each of which is on disk before the next one begins: what is imported is always the beginning of what
  * was sent.
  */
-import type { ImportNotes, TransferEntry } from '@htkv/client/internal';
+import type { ImportNotes, TransferEntry } from '@htkv/transfer/internal';
 import { errorCode } from '@htkv/engine';
 
 import { HttpFailure } from '../base/http-failure.ts';

@@ -56,10 +56,6 @@ export function encodingFor(asked: ByteEncoding = 'utf8', ...all: readonly Uint8
   return asked === 'utf8' && !all.every((bytes) => isUtf8(bytes)) ? 'base64' : asked;
 }
 
-export function textOfBytes(bytes: Uint8Array, encoding: ByteEncoding): string {
-  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString(encoding);
-}
-
 function isBase64(text: string): boolean {
   const padding = text.endsWith('==') ? 2 : Number(text.endsWith('='));
   const digits = text.slice(0, text.length - padding);

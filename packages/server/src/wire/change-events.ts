@@ -3,10 +3,11 @@ import { Readable } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
 
 import type { Change, ExpireChange, ExpiryWatch, Position } from '@htkv/engine';
+import { jsonLine, objectPieces, textOfBytes } from '@htkv/transfer/internal';
 
 import { answerTo } from '../base/server-failure.ts';
-import { encodingFor, textOfBytes, type ByteEncoding } from './byte-text.ts';
-import { joined, jsonLine, objectPieces } from './json-pieces.ts';
+import { encodingFor, type ByteEncoding } from './byte-text.ts';
+import { joined } from './json-pieces.ts';
 
 /** Proxies close connections that are silent for a minute or so. */
 const SILENCE_MS = 15_000;

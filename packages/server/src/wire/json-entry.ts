@@ -1,9 +1,9 @@
 /** Entries in JSON, in the form that `htkvctl --json` prints. */
 import type { Entry } from '@htkv/engine';
+import { jsonEntryPieces, jsonLine, textOfBytes } from '@htkv/transfer/internal';
 import { Type } from 'typebox';
 
-import { encodingFor, EncodingSchema, textOfBytes, type ByteEncoding } from './byte-text.ts';
-import { jsonLine, objectPieces } from './json-pieces.ts';
+import { encodingFor, EncodingSchema, type ByteEncoding } from './byte-text.ts';
 
 export interface JsonEntry {
   readonly key: string;
@@ -46,14 +46,10 @@ export function entryPieces(
   }: Entry & { readonly contentType?: string | undefined },
   asked?: ByteEncoding,
 ): Iterable<string> {
-  const encoding = encodingFor(asked, key, value);
-  return objectPieces(textOfBytes(key, encoding), value, encoding, {
-    encoding,
-    version,
-    timestamp,
-    expiresAt,
-    contentType,
-  });
+  return jsonEntryPieces(
+    { key, value, version, timestamp, expiresAt, contentType },
+    encodingFor(asked, key, value),
+  );
 }
 
 export function keyPieces(key: Uint8Array, version: number, asked?: ByteEncoding): Iterable<string> {

@@ -5,11 +5,11 @@
 import { VALUE_BYTES_MAX } from '@htkv/store';
 
 import { rowsOf, textOfCell, type Dialect } from './csv-cells.ts';
-import { EntryFault, malformedInput } from './entry-fault.ts';
-import { placed, type EntryParser } from './entry-parser.ts';
-import type { ImportNotes } from './import-notes.ts';
-import { RecordEntries, type RecordOptions } from './record-entries.ts';
-import type { Members, TransferEntry } from './transfer-entry.ts';
+import { EntryFault, malformedInput } from '../base/entry-fault.ts';
+import { placed, type EntryParser } from '../parser/entry-parser.ts';
+import type { ImportNotes, OptionNames } from '../base/import-notes.ts';
+import { RecordEntries, type RecordOptions } from '../parser/record-entries.ts';
+import type { Members, TransferEntry } from '../base/transfer-entry.ts';
 
 interface Header extends Dialect {
   /** The column titles as the file has them, trimmed. */
@@ -38,11 +38,11 @@ export function findHeader(text: string, options: RecordOptions): Header | undef
 }
 
 /** The error for a table in which {@link findHeader} finds no header. */
-export function withoutHeader({ key, value }: RecordOptions): Error {
+export function withoutHeader({ key, value }: RecordOptions, names: OptionNames): Error {
   const named = [key, value].filter((name) => name !== undefined).join(' and ');
   return named === ''
     ? malformedInput(
-        'row 1, found others or none: begin the table with the line key,value, or name the column of keys with --key',
+        `row 1, found others or none: begin the table with the line key,value, or name the column of keys with ${names.key}`,
         'the names of its columns',
       )
     : malformedInput('row 1', `a header with ${named} among its names`);
@@ -85,14 +85,14 @@ export class CsvEntries implements EntryParser {
     } catch {
       throw malformedInput(
         `row ${this.#row + 1} or later`,
-        'text in UTF-8, or the name of its encoding with --charset,',
+        `text in UTF-8, or the name of its encoding with ${this.#notes.optionNames.charset},`,
       );
     }
   }
 
   #parse(entries: TransferEntry[], isPart: boolean): void {
     const header = (this.#header ??= findHeader(this.#text, this.#options));
-    if (header === undefined) throw withoutHeader(this.#options);
+    if (header === undefined) throw withoutHeader(this.#options, this.#notes.optionNames);
     const { rows, end, isMalformed, isTooLong } = rowsOf(this.#text, header, isPart, this.#options.valuesMax);
     if (isTooLong === true) throw malformedInput(`row ${this.#row + 1} or later`, 'fewer cells');
     const location = (): string => `row ${this.#row}`;

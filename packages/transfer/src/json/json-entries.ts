@@ -4,8 +4,8 @@
  */
 import { Buffer, isUtf8 } from 'node:buffer';
 
-import { EntryFault, malformedInput } from './entry-fault.ts';
-import { placed, type EntryParser } from './entry-parser.ts';
+import { EntryFault, malformedInput } from '../base/entry-fault.ts';
+import { placed, type EntryParser } from '../parser/entry-parser.ts';
 import {
   foreignEntry,
   foreignFormOf,
@@ -18,10 +18,10 @@ import {
   partialFormOf,
   type ForeignForm,
 } from './foreign-json.ts';
-import type { ImportNotes } from './import-notes.ts';
+import type { ImportNotes } from '../base/import-notes.ts';
 import { JsonValues } from './json-values.ts';
-import { RecordEntries, type FileRecord, type RecordOptions } from './record-entries.ts';
-import { isObject, type Members, type TransferEntry } from './transfer-entry.ts';
+import { RecordEntries, type FileRecord, type RecordOptions } from '../parser/record-entries.ts';
+import { isObject, type Members, type TransferEntry } from '../base/transfer-entry.ts';
 
 /** The store whose form the entries have; `json` is this store's own. */
 export type JsonForm = 'json' | ForeignForm;
@@ -138,7 +138,7 @@ export class JsonEntries implements EntryParser {
     const form = foreignFormOf(entries, evidence);
     const partial = form === undefined ? partialFormOf(entries, evidence) : undefined;
     if (partial !== undefined) {
-      const found = `some that are like those of ${partial}: choose with --from ${partial} or --from json`;
+      const found = `some that are like those of ${partial}: ${this.#choice(partial)}`;
       throw new EntryFault('entries of one form', found).at(`line ${buffered[0]!.line} or later`);
     }
     if (form !== undefined) this.#notes.recognise(form);
@@ -162,10 +162,7 @@ export class JsonEntries implements EntryParser {
         : record.members;
     if (!this.#isGuessed) return this.#foreignEntry(form, members);
     if (hasShapeOf(form, record.members)) return this.#records.guessed(this.#foreignEntry(form, members));
-    throw new EntryFault(
-      `an entry of ${form}, as others of the file,`,
-      `another: choose with --from ${form} or --from json`,
-    );
+    throw new EntryFault(`an entry of ${form}, as others of the file,`, `another: ${this.#choice(form)}`);
   }
 
   /** Changes to Cloudflare's form for a late entry that needs it, unless earlier entries would have been stored differently. */
@@ -177,25 +174,31 @@ export class JsonEntries implements EntryParser {
     if (this.#hasExpiration) {
       throw new EntryFault(
         'an ordinary entry, as those before, whose expiration was not used,',
-        'one of cloudflare: choose with --from cloudflare or --from json',
+        `one of cloudflare: ${this.#choice('cloudflare')}`,
       );
     }
     this.#form = 'cloudflare';
     this.#notes.recognise('cloudflare');
   }
 
+  /** The advice for a file that may be of `form` or of this store's own. */
+  #choice(form: ForeignForm): string {
+    const { formOf } = this.#notes.optionNames;
+    return `choose with ${formOf(form)} or ${formOf('json')}`;
+  }
+
   #foreignEntry(form: ForeignForm, members: Members): TransferEntry {
     for (const name in members)
       if (!isMemberOf(form, name, members[name])) this.#notes.addUnused('member', name, false);
     this.#records.countUnpairedSurrogate(members['key'] ?? members['Key'], members['value']);
-    return foreignEntry(form, members, this.#now);
+    return foreignEntry(form, members, this.#now, this.#notes.optionNames);
   }
 
   #parsed(bytes: Buffer, line: number, isRepaired = false): JsonRecord {
     if (!isUtf8(bytes)) {
       throw malformedInput(
         `line ${line}`,
-        'a line of JSON in UTF-8, or the name of its encoding with --charset,',
+        `a line of JSON in UTF-8, or the name of its encoding with ${this.#notes.optionNames.charset},`,
       );
     }
     const text = bytes.toString('utf8');

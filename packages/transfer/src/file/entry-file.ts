@@ -1,17 +1,17 @@
 /** Reads the entries of a file in any known form, as they arrive. */
-import { CborEntries, type CborCodec } from './cbor-entries.ts';
-import { CsvEntries } from './csv-entries.ts';
-import { LdbScanEntries, MdbDumpEntries } from './dump-entries.ts';
-import { MalformedFile } from './entry-fault.ts';
-import { entriesOf, type EntryParser } from './entry-parser.ts';
+import { CborEntries, type CborCodec } from '../cbor/cbor-entries.ts';
+import { CsvEntries } from '../csv/csv-entries.ts';
+import { LdbScanEntries, MdbDumpEntries } from '../dumps/dump-entries.ts';
+import { MalformedFile } from '../base/entry-fault.ts';
+import { entriesOf, type EntryParser } from '../parser/entry-parser.ts';
 import { fileBytesOf, type Decoder } from './file-bytes.ts';
-import type { ImportNotes } from './import-notes.ts';
-import { JsonEntries } from './json-entries.ts';
+import type { ImportNotes } from '../base/import-notes.ts';
+import { JsonEntries } from '../json/json-entries.ts';
 import { RecentKeys } from './recent-keys.ts';
 import { recogniseForm, type SourceForm } from './recognise-form.ts';
-import type { RecordOptions } from './record-entries.ts';
-import { RedisEntries } from './redis-entries.ts';
-import type { TransferEntry } from './transfer-entry.ts';
+import type { RecordOptions } from '../parser/record-entries.ts';
+import { RedisEntries } from '../dumps/redis-entries.ts';
+import type { TransferEntry } from '../base/transfer-entry.ts';
 
 export interface EntryFileOptions extends RecordOptions {
   /** The form of the file; recognised from its content unless given. */
@@ -30,9 +30,9 @@ export async function* readEntryFile(
   bytes: AsyncIterable<Uint8Array>,
   options: EntryFileOptions,
 ): AsyncGenerator<readonly TransferEntry[], void, undefined> {
-  const { sample, chunks } = await fileBytesOf(bytes, options.decoder);
-  const parser = await parserOf(options.form ?? recogniseForm(sample, options), options);
   const { notes } = options;
+  const { sample, chunks } = await fileBytesOf(bytes, options.decoder, notes.optionNames);
+  const parser = await parserOf(options.form ?? recogniseForm(sample, options, notes.optionNames), options);
   const keys = new RecentKeys();
   const now = Date.now();
   for await (const entries of entriesOf(chunks, parser, options.onBytes)) {
@@ -61,7 +61,10 @@ async function parserOf(found: SourceForm, options: EntryFileOptions): Promise<E
   if (found === 'csv') return new CsvEntries(options, notes);
   if (found !== 'json') {
     if ((key ?? value) !== undefined) {
-      throw new MalformedFile(`--key and --value are for JSON, CSV and CBOR, not for the form ${found}`);
+      const names = notes.optionNames;
+      throw new MalformedFile(
+        `${names.key} and ${names.value} are for JSON, CSV and CBOR, not for the form ${found}`,
+      );
     }
     if (form === undefined) notes.recognise(found);
   }

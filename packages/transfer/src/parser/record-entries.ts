@@ -2,8 +2,8 @@
  * Makes entries of the objects of JSON and CBOR and the rows of CSV. One with a key and a value is an entry. Any other
  * record, such as a row of a table, becomes the value of the member that is its key. The first one decides for the file.
  */
-import { EntryFault } from './entry-fault.ts';
-import type { ImportNotes } from './import-notes.ts';
+import { EntryFault } from '../base/entry-fault.ts';
+import type { ImportNotes } from '../base/import-notes.ts';
 import {
   bytesOf,
   checkedEntry,
@@ -12,7 +12,7 @@ import {
   stampsOf,
   type Members,
   type TransferEntry,
-} from './transfer-entry.ts';
+} from '../base/transfer-entry.ts';
 
 export interface RecordOptions {
   /** The member or column that has the key; `key` unless given. */
@@ -114,7 +114,7 @@ export class RecordEntries {
   #isRecord(members: Members, keyName: string, valueName: string | undefined): boolean {
     const { key, value } = this.#options;
     const others = Object.keys(members).filter((name) => name !== keyName && name !== valueName);
-    // Without --key, `encoding` marks the output of another command that has left the values out.
+    // Without the option `key`, `encoding` marks the output of another command that has left the values out.
     const hasNoValue =
       valueName === undefined && !('encoding' in members) && others.some((name) => !ATTRIBUTES.has(name));
     const isRecord =
@@ -133,7 +133,7 @@ export class RecordEntries {
 
   #entryFrom(members: Members): TransferEntry {
     this.countUnpairedSurrogate(members['key'], members['value']);
-    return entryFrom(members);
+    return entryFrom(members, this.#notes.optionNames);
   }
 
   /** Counts an entry whose key or value has an unpaired surrogate. */
@@ -160,7 +160,7 @@ export class RecordEntries {
     if (key !== undefined) return new EntryFault(`the ${this.#noun} ${key}`);
     return new EntryFault(
       'key to be there',
-      `a record without: name the ${this.#noun} that is the key with --key`,
+      `a record without: name the ${this.#noun} that is the key with ${this.#notes.optionNames.key}`,
     );
   }
 }

@@ -4,9 +4,10 @@
  */
 import { Buffer } from 'node:buffer';
 
-import { malformedInput } from './entry-fault.ts';
-import { findHeader, withoutHeader } from './csv-entries.ts';
-import type { RecordOptions } from './record-entries.ts';
+import { malformedInput } from '../base/entry-fault.ts';
+import type { OptionNames } from '../base/import-notes.ts';
+import { findHeader, withoutHeader } from '../csv/csv-entries.ts';
+import type { RecordOptions } from '../parser/record-entries.ts';
 
 export const SOURCE_FORMS = [
   'json',
@@ -68,7 +69,7 @@ const FORMS: readonly (readonly [form: SourceForm, start: RegExp])[] = [
 ];
 
 /** Throws `MalformedFile` for a file of another kind. JSON if nothing is recognised: its reader names the line. */
-export function recogniseForm(sample: Uint8Array, options: RecordOptions): SourceForm {
+export function recogniseForm(sample: Uint8Array, options: RecordOptions, names: OptionNames): SourceForm {
   const start = Buffer.from(sample.buffer, sample.byteOffset, sample.byteLength).toString('latin1');
   const form = FORMS.find(([, pattern]) => pattern.test(start))?.[0];
   if (form !== undefined) return form;
@@ -77,6 +78,6 @@ export function recogniseForm(sample: Uint8Array, options: RecordOptions): Sourc
   );
   if (other !== undefined) throw malformedInput(`the first byte, found ${other[1]}`, 'entries');
   if (findHeader(new TextDecoder().decode(sample), options) !== undefined) return 'csv';
-  if (TABLE.test(start.slice(0, TABLE_BYTES))) throw withoutHeader(options);
+  if (TABLE.test(start.slice(0, TABLE_BYTES))) throw withoutHeader(options, names);
   return 'json';
 }

@@ -6,8 +6,16 @@
  */
 import { Buffer, isUtf8 } from 'node:buffer';
 
-import { EntryFault } from './entry-fault.ts';
-import { bytesOf, checkedEntry, isObject, type Members, type TransferEntry } from './transfer-entry.ts';
+import { EntryFault } from '../base/entry-fault.ts';
+import type { OptionNames } from '../base/import-notes.ts';
+import {
+  bytesOf,
+  checkedEntry,
+  isObject,
+  valueBytesOf,
+  type Members,
+  type TransferEntry,
+} from '../base/transfer-entry.ts';
 
 export type ForeignForm = 'etcd' | 'consul' | 'cloudflare';
 
@@ -158,12 +166,17 @@ export function isMemberOf(form: ForeignForm, name: string, member: unknown): bo
 }
 
 /** Converts an entry of a foreign form. Throws {@link EntryFault}. */
-export function foreignEntry(form: ForeignForm, members: Members, now: number): TransferEntry {
-  if (form === 'cloudflare') return checkedEntry(cloudflareEntry(members, now));
+export function foreignEntry(
+  form: ForeignForm,
+  members: Members,
+  now: number,
+  names: OptionNames,
+): TransferEntry {
+  if (form === 'cloudflare') return checkedEntry(cloudflareEntry(members, now, names));
   return checkedEntry({
     key: bytesOf(members['key'] ?? members['Key'], form === 'etcd' ? 'base64' : 'utf8', 'key'),
     // An empty value is absent, or null.
-    value: bytesOf(encodedValue(members), 'base64', 'value'),
+    value: valueBytesOf(encodedValue(members), 'base64', names),
   });
 }
 
@@ -206,12 +219,12 @@ function isConsul(entries: readonly Members[], isArray: boolean): boolean {
   return isArray ? isInOrder || isEncoded : isInOrder && isEncoded;
 }
 
-function cloudflareEntry(members: Members, now: number): TransferEntry {
+function cloudflareEntry(members: Members, now: number, names: OptionNames): TransferEntry {
   const { key, value, base64, expiration, expiration_ttl: ttl } = members;
   const durationMs = millisecondsOf(ttl, 'expiration_ttl');
   return {
     key: bytesOf(key, 'utf8', 'key'),
-    value: bytesOf(value, base64 === true ? 'base64' : 'utf8', 'value'),
+    value: valueBytesOf(value, base64 === true ? 'base64' : 'utf8', names),
     // The duration wins if there are both, as at Cloudflare.
     expiresAt: durationMs === undefined ? millisecondsOf(expiration, 'expiration') : now + durationMs,
   };

@@ -1,6 +1,6 @@
 /** How the readers of the file formats are used: they get the bytes of a file piece by piece, and give its entries. */
-import { EntryFault } from './entry-fault.ts';
-import { type TransferEntry } from './transfer-entry.ts';
+import { EntryFault } from '../base/entry-fault.ts';
+import { type TransferEntry } from '../base/transfer-entry.ts';
 
 export interface EntryParser {
   /** Adds the entries that `chunk`, borrowed for the call, completes to `entries`. Throws `MalformedFile`. */

@@ -5,12 +5,12 @@
  */
 import { Buffer } from 'node:buffer';
 
-import { placed, type EntryParser } from './entry-parser.ts';
-import type { ImportNotes } from './import-notes.ts';
-import { Lines } from './lines.ts';
+import { placed, type EntryParser } from '../parser/entry-parser.ts';
+import type { ImportNotes } from '../base/import-notes.ts';
+import { Lines } from '../parser/lines.ts';
 import { RedisTexts } from './redis-texts.ts';
-import { EntryFault, malformedInput } from './entry-fault.ts';
-import { type TransferEntry } from './transfer-entry.ts';
+import { EntryFault, malformedInput } from '../base/entry-fault.ts';
+import { type TransferEntry } from '../base/transfer-entry.ts';
 
 const STAR = 0x2a;
 const LINE_FEED = 0x0a;

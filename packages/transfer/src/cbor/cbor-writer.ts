@@ -1,6 +1,6 @@
 /** Writes an entry as a CBOR map, for the exports of the command line and of the server. */
 import type { CborCodec } from './cbor-entries.ts';
-import type { TransferEntry } from './transfer-entry.ts';
+import type { TransferEntry } from '../base/transfer-entry.ts';
 
 /** The options of `cbor-x` for plain maps and byte strings, which any CBOR tool reads. */
 export const CBOR_FORM = {

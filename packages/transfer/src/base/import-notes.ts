@@ -16,9 +16,25 @@ const FORM_OF_MEMBER: ReadonlyMap<string, string> = new Map([
   ['expiration_ttl', 'cloudflare'],
 ]);
 
+/** How a program spells the options that messages advise. */
+export interface OptionNames {
+  readonly form: string;
+  /** The option `form` with a value, such as `--from csv`. */
+  readonly formOf: (form: string) => string;
+  readonly key: string;
+  readonly value: string;
+  readonly charset: string;
+  readonly jsonValues: string;
+}
+
 export class ImportNotes {
+  readonly optionNames: OptionNames;
   #reading: string | undefined;
   readonly #counts = new Map<string, number>();
+
+  constructor(optionNames: OptionNames) {
+    this.optionNames = optionNames;
+  }
 
   /**
    * Counts a note. `what` must read well after a number, as in `12 entries with the unknown member flags`.
@@ -35,13 +51,13 @@ export class ImportNotes {
     const form = isOwnForm && noun === 'member' ? FORM_OF_MEMBER.get(name) : undefined;
     const advice =
       isOwnForm && MEANINGFUL_NAME.test(name) ? '; only expiresAt and encoding change an entry' : '';
-    const hint = form === undefined ? advice : `; it has one with --from ${form}`;
+    const hint = form === undefined ? advice : `; it has one with ${this.optionNames.formOf(form)}`;
     this.add(`entries without their ${noun} ${name}, which has no meaning here${hint}`);
   }
 
   /** Records that the file was recognised as the output of another store. */
   recognise(form: string): void {
-    this.readAs(`${form}; --from names another form`);
+    this.readAs(`${form}; ${this.optionNames.form} names another form`);
   }
 
   /** Records how the file is interpreted, where its content decided that. */

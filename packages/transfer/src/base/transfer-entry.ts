@@ -7,6 +7,7 @@ import { Buffer } from 'node:buffer';
 import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from '@htkv/store';
 
 import { EntryFault } from './entry-fault.ts';
+import type { OptionNames } from './import-notes.ts';
 import { momentOf } from './written-date.ts';
 
 export interface TransferEntry {
@@ -27,7 +28,7 @@ export interface TransferEntry {
 
 export type Members = Readonly<Record<string, unknown>>;
 
-type ByteEncoding = 'utf8' | 'hex' | 'base64';
+export type ByteEncoding = 'utf8' | 'hex' | 'base64';
 
 const ENCODINGS: ReadonlySet<unknown> = new Set(['utf8', 'hex', 'base64']);
 /** A smaller time in milliseconds is in the first years of the epoch, so it is probably meant as seconds. */
@@ -38,13 +39,13 @@ export function isObject(value: unknown): value is Members {
 }
 
 /** The entry of an object in the form that `export` writes. Throws {@link EntryFault}. */
-export function entryFrom(members: Members): TransferEntry {
+export function entryFrom(members: Members, names: OptionNames): TransferEntry {
   const encoding = members['encoding'] ?? 'utf8';
   if (!ENCODINGS.has(encoding)) throw new EntryFault("encoding to be 'utf8', 'hex' or 'base64'");
   const { version, timestamp } = stampsOf(members);
   return checkedEntry({
     key: bytesOf(members['key'], encoding as ByteEncoding, 'key'),
-    value: bytesOf(members['value'], encoding as ByteEncoding, 'value'),
+    value: valueBytesOf(members['value'], encoding as ByteEncoding, names),
     version,
     timestamp,
     expiresAt: expiryOf(members['expiresAt']),
@@ -68,12 +69,16 @@ export function checkedEntry(entry: TransferEntry): TransferEntry {
   return entry;
 }
 
+/** {@link bytesOf} for a value, which an option can take as JSON. */
+export function valueBytesOf(member: unknown, encoding: ByteEncoding, names: OptionNames): Uint8Array {
+  return bytesOf(member, encoding, 'value', `; ${names.jsonValues} takes it as JSON`);
+}
+
 /** Decodes a text, or takes bytes as they are. Throws {@link EntryFault}. */
-export function bytesOf(member: unknown, encoding: ByteEncoding, name: string): Uint8Array {
+export function bytesOf(member: unknown, encoding: ByteEncoding, name: string, hint = ''): Uint8Array {
   if (member instanceof Uint8Array) return member;
   if (member === undefined) throw new EntryFault(`${name} to be there`);
   if (typeof member !== 'string') {
-    const hint = name === 'value' ? '; --json-values takes it as JSON' : '';
     throw new EntryFault(`${name} to be there`, `${kindOf(member)} and no text${hint}`);
   }
   // The file was decoded as UTF-8, so U+FFFD is an ordinary character here.

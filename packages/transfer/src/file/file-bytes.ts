@@ -9,7 +9,8 @@ import { createGunzip } from 'node:zlib';
 
 import { errorCode } from '@htkv/store';
 
-import { MalformedFile } from './entry-fault.ts';
+import { MalformedFile } from '../base/entry-fault.ts';
+import type { OptionNames } from '../base/import-notes.ts';
 
 export interface FileBytes {
   /** The first bytes, by which the format is recognised. */
@@ -34,12 +35,16 @@ const UTF8_MARK = [0xef, 0xbb, 0xbf];
  * `decoder` is for a text that is neither UTF-8 nor UTF-16. Throws {@link MalformedFile}, and what `raw`
  * throws.
  */
-export async function fileBytesOf(raw: Chunks, decoder: Decoder | undefined): Promise<FileBytes> {
+export async function fileBytesOf(
+  raw: Chunks,
+  decoder: Decoder | undefined,
+  names: OptionNames,
+): Promise<FileBytes> {
   const packed = await peek(raw);
   const isGzip = packed.sample[0] === 0x1f && packed.sample[1] === 0x8b;
   const plain = isGzip ? await peek(unpacked(packed.chunks)) : packed;
   const encoding = decoder ?? utf16DecoderOf(plain.sample);
-  const text = encoding === undefined ? plain : await peek(decoded(plain.chunks, encoding));
+  const text = encoding === undefined ? plain : await peek(decoded(plain.chunks, encoding, names));
   return withoutMark(text);
 }
 
@@ -84,13 +89,17 @@ async function* unpacked(chunks: Chunks): AsyncGenerator<Uint8Array, void, undef
   await done;
 }
 
-async function* decoded(chunks: Chunks, decoder: Decoder): AsyncGenerator<Uint8Array, void, undefined> {
+async function* decoded(
+  chunks: Chunks,
+  decoder: Decoder,
+  names: OptionNames,
+): AsyncGenerator<Uint8Array, void, undefined> {
   const utf8Of = (chunk?: Uint8Array): Uint8Array => {
     try {
       return Buffer.from(decoder.decode(chunk, { stream: chunk !== undefined }), 'utf8');
     } catch {
       throw new MalformedFile(
-        `expected text in ${decoder.encoding}, or the name of its encoding with --charset`,
+        `expected text in ${decoder.encoding}, or the name of its encoding with ${names.charset}`,
       );
     }
   };

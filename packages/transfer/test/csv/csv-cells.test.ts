@@ -2,7 +2,7 @@
 import { forSeeds, numberOf } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 
-import { rowsOf } from '../../src/internal/csv-cells.ts';
+import { rowsOf } from '../../src/csv/csv-cells.ts';
 
 test('any table comes back cell for cell, with any line ends, wherever its text is split', async () => {
   const pieces = ['a', ' ', '"', ',', ';', '\r', '\n', '\r\n', ''];

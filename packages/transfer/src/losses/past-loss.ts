@@ -1,7 +1,5 @@
 /** Reads a range whose values may be missing or damaged: an export saves everything else, and names the keys. */
-import type { Awaitable, Entry, RangeOptions } from '@htkv/engine';
-
-import { isDamage, KEYS_MAX } from '../base/lost-keys.ts';
+import type { Awaitable, Entry, RangeOptions } from '@htkv/store';
 
 /** A store, or what a caller may read of one. */
 export interface EntrySource<Item = Entry> {
@@ -13,6 +11,7 @@ export interface EntrySource<Item = Entry> {
 /** Range reads resume after this many single reads without a loss. */
 const KEYS_PER_ROUND = 256;
 const READS_AT_ONCE = 16;
+const KEYS_MAX = 10_000;
 
 /** The values that could not be read. */
 export class LostValues {
@@ -22,9 +21,11 @@ export class LostValues {
   /** The error of the first lost value. */
   cause: Error | undefined;
 
-  /** Whether `error` means that a value is lost, and not that reading fails for now. */
-  isLoss(error: unknown): boolean {
-    return isDamage(error);
+  /** Whether an error means that a value is lost, and not that reading fails for now. */
+  readonly isLoss: (error: unknown) => boolean;
+
+  constructor(isLoss: (error: unknown) => boolean) {
+    this.isLoss = isLoss;
   }
 
   get message(): string {

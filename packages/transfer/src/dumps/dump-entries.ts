@@ -4,10 +4,10 @@
  */
 import { Buffer } from 'node:buffer';
 
-import { placed, type EntryParser } from './entry-parser.ts';
-import { Lines } from './lines.ts';
-import { EntryFault, malformedInput } from './entry-fault.ts';
-import { bytesOf, checkedEntry, type TransferEntry } from './transfer-entry.ts';
+import { placed, type EntryParser } from '../parser/entry-parser.ts';
+import { Lines } from '../parser/lines.ts';
+import { EntryFault, malformedInput } from '../base/entry-fault.ts';
+import { bytesOf, checkedEntry, type TransferEntry } from '../base/transfer-entry.ts';
 
 /** A dump that is parsed line by line. */
 abstract class LineEntries implements EntryParser {

@@ -6,7 +6,7 @@ import { Buffer } from 'node:buffer';
 
 import { VALUE_BYTES_MAX } from '@htkv/store';
 
-import { malformedInput } from './entry-fault.ts';
+import { malformedInput } from '../base/entry-fault.ts';
 
 /** Called with the bytes of a value, borrowed for the call, and the number of the line on which it begins. */
 export type OnValue = (bytes: Buffer, line: number, isInArray: boolean) => void;

@@ -1,12 +1,14 @@
 /** Proves that each key of a range is either read or named, once and in order, wherever values are lost. */
-import type { RangeOptions } from '@htkv/engine';
-import { entriesPastLoss, LostValues, type EntrySource } from '@htkv/tiering/internal';
+import { errorCode, type RangeOptions } from '@htkv/store';
+import { entriesPastLoss, LostValues, type EntrySource } from '@htkv/transfer/internal';
 import { expect, test } from 'vitest';
 
 const KEYS = Array.from({ length: 1500 }, (_, index) => index);
 const READ_AHEAD = 600;
 const keyOf = (index: number): Uint8Array => Uint8Array.of(index >> 8, index & 0xff);
 const indexOf = (key: Uint8Array): number => key[0]! * 256 + key[1]!;
+
+const isMissing = (error: unknown): boolean => errorCode(error) === 'TIERING_OBJECT_MISSING';
 
 /** As in a tier, a range fails for a whole group, long before it reaches the lost key. */
 function sourceWith(lost: ReadonlySet<number>, code: string): EntrySource<number> & { singleReads: number } {
@@ -42,7 +44,7 @@ test.for([[[]], [[0]], [[255, 256]], [[599, 1300]], [[1499]], [KEYS.slice(300, 1
   async ([indexes]) => {
     const gone = new Set<number>(indexes);
     const source = sourceWith(gone, 'TIERING_OBJECT_MISSING');
-    const lost = new LostValues();
+    const lost = new LostValues(isMissing);
     const read = await readAll(source, lost);
     expect(read).toEqual(KEYS.filter((index) => !gone.has(index)));
     expect(lost.keys.map(indexOf)).toEqual(indexes);
@@ -50,16 +52,8 @@ test.for([[[]], [[0]], [[255, 256]], [[599, 1300]], [[1499]], [KEYS.slice(300, 1
   },
 );
 
-class NoLosses extends LostValues {
-  override isLoss(): boolean {
-    return false;
-  }
-}
-
-test.for([
-  ['TIERING_UNAVAILABLE', new LostValues()],
-  ['STORAGE_CORRUPT', new NoLosses()],
-] as const)('%s is no loss if it may pass', async ([code, lost]) => {
-  const entries = readAll(sourceWith(new Set([7]), code), lost);
+test('an error that is no loss ends the reading', async () => {
+  const code = 'TIERING_UNAVAILABLE';
+  const entries = readAll(sourceWith(new Set([7]), code), new LostValues(isMissing));
   await expect(entries).rejects.toMatchObject({ code });
 });

@@ -8,11 +8,11 @@ import { Buffer } from 'node:buffer';
 import { VALUE_BYTES_MAX } from '@htkv/store';
 
 import { arrayHeaderOf, type ArrayHeader } from './cbor-array.ts';
-import { placed, type EntryParser } from './entry-parser.ts';
-import { ImportNotes } from './import-notes.ts';
-import { EntryFault, malformedInput } from './entry-fault.ts';
-import { RecordEntries, type FileRecord, type RecordOptions } from './record-entries.ts';
-import { isObject, type TransferEntry } from './transfer-entry.ts';
+import { placed, type EntryParser } from '../parser/entry-parser.ts';
+import type { ImportNotes } from '../base/import-notes.ts';
+import { EntryFault, malformedInput } from '../base/entry-fault.ts';
+import { RecordEntries, type FileRecord, type RecordOptions } from '../parser/record-entries.ts';
+import { isObject, type TransferEntry } from '../base/transfer-entry.ts';
 
 /** The calls of `cbor-x`, which this package does not depend on. It decodes maps as objects. */
 export interface CborCodec {
@@ -39,11 +39,7 @@ export class CborEntries implements EntryParser {
   /** Offset of the end of the last complete entry. */
   #end = 0;
 
-  constructor(
-    codec: CborCodec,
-    options: RecordOptions = { keepsVersions: true },
-    notes: ImportNotes = new ImportNotes(),
-  ) {
+  constructor(codec: CborCodec, options: RecordOptions, notes: ImportNotes) {
     this.#codec = codec;
     this.#records = new RecordEntries(options, notes, 'member');
   }

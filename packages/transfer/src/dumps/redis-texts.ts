@@ -4,9 +4,9 @@
  */
 import { Buffer } from 'node:buffer';
 
-import type { ImportNotes } from './import-notes.ts';
-import { EntryFault } from './entry-fault.ts';
-import { checkedEntry, type TransferEntry } from './transfer-entry.ts';
+import type { ImportNotes } from '../base/import-notes.ts';
+import { EntryFault } from '../base/entry-fault.ts';
+import { checkedEntry, type TransferEntry } from '../base/transfer-entry.ts';
 
 interface Text {
   readonly value: Buffer;

@@ -1,0 +1,19 @@
+/** What the command line and the server share. Internal: it may change in each version. */
+export { MalformedFile } from '../base/entry-fault.ts';
+export { ImportNotes } from '../base/import-notes.ts';
+export type { OptionNames } from '../base/import-notes.ts';
+export { checkedEntry, entryFrom } from '../base/transfer-entry.ts';
+export type { TransferEntry } from '../base/transfer-entry.ts';
+export { CborEntries } from '../cbor/cbor-entries.ts';
+export type { CborCodec } from '../cbor/cbor-entries.ts';
+export { countCborValues } from '../cbor/cbor-size.ts';
+export { CBOR_FORM, cborPieces } from '../cbor/cbor-writer.ts';
+export { cellOf } from '../csv/csv-cells.ts';
+export { decoderOf, readEntryFile } from '../file/entry-file.ts';
+export type { EntryFileOptions } from '../file/entry-file.ts';
+export { SOURCE_FORMS } from '../file/recognise-form.ts';
+export type { SourceForm } from '../file/recognise-form.ts';
+export { jsonEntryPieces, jsonLine, objectPieces, textOfBytes } from '../json/json-writer.ts';
+export { entriesPastLoss, LostValues } from '../losses/past-loss.ts';
+export type { EntrySource } from '../losses/past-loss.ts';
+export { entriesOf, placed } from '../parser/entry-parser.ts';

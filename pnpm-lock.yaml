@@ -420,7 +420,7 @@ importers:
         specifier: workspace:*
         version: link:../auth
       '@htkv/client':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../client
       '@htkv/cluster':
         specifier: workspace:^
@@ -437,6 +437,12 @@ importers:
       '@htkv/sharding':
         specifier: workspace:*
         version: link:../sharding
+      '@htkv/shared-store':
+        specifier: workspace:*
+        version: link:../shared-store
+      '@htkv/store':
+        specifier: workspace:*
+        version: link:../store
       '@htkv/tiering':
         specifier: workspace:*
         version: link:../tiering
@@ -627,9 +633,6 @@ importers:
       '@htkv/auth':
         specifier: workspace:*
         version: link:../auth
-      '@htkv/client':
-        specifier: workspace:*
-        version: link:../client
       '@htkv/cluster':
         specifier: workspace:^
         version: link:../cluster
@@ -639,6 +642,9 @@ importers:
       '@htkv/namespaces':
         specifier: workspace:*
         version: link:../namespaces
+      '@htkv/shared-store':
+        specifier: workspace:^
+        version: link:../shared-store
       '@htkv/tiering':
         specifier: workspace:*
         version: link:../tiering
@@ -664,6 +670,9 @@ importers:
         specifier: 'catalog:'
         version: 1.4.7
     devDependencies:
+      '@htkv/client':
+        specifier: workspace:^
+        version: link:../client
       '@htkv/coordination':
         specifier: workspace:^
         version: link:../coordination
@@ -694,6 +703,19 @@ importers:
       '@htkv/store':
         specifier: workspace:*
         version: link:../store
+
+  packages/shared-store:
+    dependencies:
+      '@htkv/engine':
+        specifier: workspace:^
+        version: link:../engine
+      '@htkv/store':
+        specifier: workspace:*
+        version: link:../store
+    devDependencies:
+      '@htkv/namespaces':
+        specifier: workspace:^
+        version: link:../namespaces
 
   packages/state:
     dependencies:

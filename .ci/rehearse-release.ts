@@ -20,9 +20,17 @@ import { workspacePackages, type WorkspacePackage } from '../packages/repo-tests
 const PATCHED = '@htkv/store';
 /** Those that import its internals, those that import theirs, and the bundles. A caret range covers the patch for all others. */
 const MOVED = [
-  ...['cli', 'client', 'coordination', 'documents', 'engine', 'server', 'sharding', 'store'].map(
-    (name) => `@htkv/${name}`,
-  ),
+  ...[
+    'cli',
+    'client',
+    'coordination',
+    'documents',
+    'engine',
+    'server',
+    'sharding',
+    'shared-store',
+    'store',
+  ].map((name) => `@htkv/${name}`),
   'htkv-server',
   'htkvctl',
 ];

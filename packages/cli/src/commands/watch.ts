@@ -5,7 +5,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 
 import { InvalidArgumentError, type Command } from 'commander';
-import type { Expiries } from '@htkv/client/internal';
+import type { Expiries } from '@htkv/store/internal';
 import type { Change, ChangeFilter, ExpireChange, Position, SingleNodeEngine } from '@htkv/engine';
 
 import { keyArgument } from '../arguments/key-argument.ts';
@@ -199,7 +199,7 @@ async function expiriesOf(
   engine: SingleNodeEngine,
   { key, ...range }: ChangeFilter,
 ): Promise<Expiries<number>> {
-  const expiries = new (await import('@htkv/client/internal')).Expiries<number>();
+  const expiries = new (await import('@htkv/store/internal')).Expiries<number>();
   for (const head of engine.heads(key === undefined ? range : { gte: key, lte: key })) expiries.add(head);
   return expiries;
 }

@@ -1,5 +1,4 @@
 /** Where the store of a command is: in a directory, or behind a server that has it open. */
-import { resolve } from 'node:path';
 
 import { CodedError, errorCode, SingleNodeEngine, type KvStore } from '@htkv/engine';
 import type { HttpStore } from '@htkv/client';
@@ -87,10 +86,10 @@ async function changeDirectory<Result>(
     });
   } catch (error) {
     if (isOpen || errorCode(error) !== 'STORAGE_LOCKED') throw error;
-    const { isShared, joinShared } = await import('@htkv/client/internal');
+    const { isShared } = await import('@htkv/shared-store/internal');
     if (!isShared(dataDir)) throw error;
-    const open = (): Promise<SingleNodeEngine> => SingleNodeEngine.open({ dataDir, createIfMissing: false });
-    const store = await joinShared({ dataDir: resolve(dataDir), open, timeoutMs: TAKEOVER_MS });
+    const { openShared } = await import('@htkv/shared-store');
+    const store = await openShared({ dataDir, createIfMissing: false, timeoutMs: TAKEOVER_MS });
     try {
       return await use(store);
     } finally {

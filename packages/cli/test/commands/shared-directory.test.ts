@@ -1,6 +1,6 @@
 /** Proves that commands write to a directory that processes share, and that `watch` reports expiry. */
-import { joinShared } from '@htkv/client/internal';
 import { SingleNodeEngine } from '@htkv/engine';
+import { openShared } from '@htkv/shared-store';
 import { expect, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
@@ -8,11 +8,7 @@ import { freshDirectory } from '../fresh-directory.ts';
 
 test('put, import and delete go through the owner', async () => {
   const dataDir = freshDirectory();
-  await using store = await joinShared({
-    dataDir,
-    open: () => SingleNodeEngine.open({ dataDir }),
-    timeoutMs: 0,
-  });
+  await using store = await openShared({ dataDir, timeoutMs: 0 });
   expect(await runCommand(['put', '-d', dataDir, 'a', '1'])).toMatchObject({ code: 0 });
   const stdin = ['{"key":"b","value":"2"}\n{"key":"c","value":"3"}\n'];
   expect(await runCommand(['import', '-d', dataDir, '-'], { stdin })).toMatchObject({ code: 0 });

@@ -1,9 +1,10 @@
 /** One directory for several processes. */
 import { resolve } from 'node:path';
 
-import { joinShared } from '@htkv/client/internal';
-import { CodedError, SingleNodeEngine, type KvStore, type StoreConfig } from '@htkv/engine';
-import { checkKnownOptions } from '@htkv/engine/store';
+import { SingleNodeEngine, type StoreConfig } from '@htkv/engine';
+import { checkKnownOptions, CodedError, type KvStore } from '@htkv/store';
+
+import { joinShared } from './shared-store.ts';
 
 const TIMEOUT_MS = 30_000;
 /** Options that cannot hold for an engine that changes hands. */

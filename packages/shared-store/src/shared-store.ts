@@ -32,9 +32,8 @@ import {
   withOwnBytes,
 } from '@htkv/store/internal';
 
-import { clientClosed } from '../connection/client-failure.ts';
 import { Membership, type MembershipOptions } from './membership.ts';
-import type { Read, Write } from './requests.ts';
+import { clientClosed, type Read, type Write } from './requests.ts';
 import { SharedWatch } from './shared-watch.ts';
 
 const PAGE_ENTRIES = 1000;

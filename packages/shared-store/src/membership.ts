@@ -7,8 +7,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 
 import { CodedError } from '@htkv/store';
 
-import { clientClosed } from '../connection/client-failure.ts';
-import { OwnerGone, type Link, type Once, type OwnedEngine, type Request } from './requests.ts';
+import { clientClosed, OwnerGone, type Link, type Once, type OwnedEngine, type Request } from './requests.ts';
 import { writeUnknown } from './session.ts';
 import { listen, reach } from './socket-link.ts';
 

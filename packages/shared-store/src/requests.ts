@@ -1,13 +1,14 @@
 /** What the processes that share a directory ask of its owner, the one that has the engine open. */
-import type {
-  Change,
-  ChangeFilter,
-  CommitOptions,
-  DurabilityOption,
-  KvEngine,
-  RangeOptions,
-  SingleInput,
-  SyncStore,
+import {
+  CodedError,
+  type Change,
+  type ChangeFilter,
+  type CommitOptions,
+  type DurabilityOption,
+  type KvEngine,
+  type RangeOptions,
+  type SingleInput,
+  type SyncStore,
 } from '@htkv/store';
 import type { KeyHead } from '@htkv/store/internal';
 
@@ -74,3 +75,7 @@ export interface Link {
 }
 
 export class OwnerGone extends Error {}
+
+export function clientClosed(): CodedError {
+  return new CodedError('CLIENT_CLOSED', 'the store is closed');
+}

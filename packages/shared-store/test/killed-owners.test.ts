@@ -7,10 +7,10 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 
 import { until } from '@htkv/development/real-time';
-import { openShared } from '@htkv/server';
+import { openShared } from '@htkv/shared-store';
 import { expect, onTestFinished, test } from 'vitest';
 
-import { freshDirectory } from '../fresh-directory.ts';
+import { freshDirectory } from './fresh-directory.ts';
 
 const CONFIG = { memoryBudget: 2 ** 24, ballastBytes: 0 };
 
@@ -66,7 +66,7 @@ test('counts and commits survive owners that are killed in the middle of them', 
 
 test('a program ends by itself without closing, as a guest and as an owner', async () => {
   const dataDir = freshDirectory();
-  const program = `import { openShared } from '@htkv/server';
+  const program = `import { openShared } from '@htkv/shared-store';
     const [owner, guest] = [await openShared({ dataDir: process.argv[1] }), await openShared({ dataDir: process.argv[1] })];
     for (const store of [owner, guest]) void store.watch({ key: 'idle', persistent: false }).next();
     console.log(await owner.increment('count'), await guest.increment('count'));`;

@@ -6,10 +6,10 @@ import { until } from '@htkv/development/real-time';
 import { SingleNodeEngine, type KvStore } from '@htkv/engine';
 import { storeSuite } from '@htkv/engine/testing';
 import { StorageManager } from '@htkv/namespaces';
-import { openShared, type SharedOptions } from '@htkv/server';
+import { openShared, type SharedOptions } from '@htkv/shared-store';
 import { describe, expect, onTestFinished, test } from 'vitest';
 
-import { freshDirectory } from '../fresh-directory.ts';
+import { freshDirectory } from './fresh-directory.ts';
 
 const CONFIG = { memoryBudget: 2 ** 22, ballastBytes: 0, workerThreads: 0 };
 

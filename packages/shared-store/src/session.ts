@@ -13,8 +13,15 @@ import {
 } from '@htkv/store';
 import { checkFilter, incrementStep, snapshotHeads, type KeyHead } from '@htkv/store/internal';
 
-import { clientClosed } from '../connection/client-failure.ts';
-import type { OwnedEngine, Read, Request, WatchReply, WatchStep, Write } from './requests.ts';
+import {
+  clientClosed,
+  type OwnedEngine,
+  type Read,
+  type Request,
+  type WatchReply,
+  type WatchStep,
+  type Write,
+} from './requests.ts';
 import { Turns, type AllTurns } from './turns.ts';
 
 const RECEIPTS = '@htkv/shared';

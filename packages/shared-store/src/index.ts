@@ -1,0 +1,2 @@
+export { openShared } from './open-shared.ts';
+export type { SharedOptions } from './open-shared.ts';

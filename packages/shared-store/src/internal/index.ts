@@ -1,0 +1,2 @@
+// For the command line of exactly this version. No promise is made about these names.
+export { isShared } from '../socket-link.ts';

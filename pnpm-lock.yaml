@@ -738,6 +738,18 @@ importers:
         specifier: workspace:^
         version: link:../state
 
+  packages/store/test:
+    devDependencies:
+      '@htkv/engine':
+        specifier: workspace:^
+        version: link:../../engine
+      '@htkv/storage':
+        specifier: workspace:^
+        version: link:../../storage
+      '@htkv/store':
+        specifier: workspace:^
+        version: link:..
+
   packages/tiering:
     dependencies:
       '@htkv/engine':

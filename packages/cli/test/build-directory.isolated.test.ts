@@ -6,12 +6,13 @@ import type * as fileModule from 'node:fs';
 import { cpSync, existsSync, mkdirSync, readdirSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { errorCode, SingleNodeEngine } from '@htkv/engine';
 import { expect, test, vi } from 'vitest';
 
 import { buildDirectory } from '../src/store/build-directory.ts';
 import { runCommand } from './captured-io.ts';
-import { freshDirectory, storeOf } from './fresh-directory.ts';
+import { storeOf } from './store-of.ts';
 
 const watcher = vi.hoisted(() => ({ beforeChange: undefined as (() => void) | undefined }));
 

@@ -4,12 +4,12 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import type * as engineModule from '@htkv/engine';
 import { checkFiles } from '@htkv/engine';
 import { expect, test, vi } from 'vitest';
 
 import { buildStore } from '../src/store/build-store.ts';
-import { freshDirectory } from './fresh-directory.ts';
 
 vi.mock('@htkv/engine', async (original) => {
   const engine = await original<typeof engineModule>();

@@ -5,10 +5,11 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { describe, expect, test } from 'vitest';
 
 import { runCommand } from './captured-io.ts';
-import { freshDirectory, storeOf } from './fresh-directory.ts';
+import { storeOf } from './store-of.ts';
 
 /** Commands that work on the store of a directory that is named by an option. */
 const STORE_COMMANDS = [

@@ -5,10 +5,11 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { expect, test } from 'vitest';
 
 import { runCommand } from './captured-io.ts';
-import { freshDirectory, storeOf } from './fresh-directory.ts';
+import { storeOf } from './store-of.ts';
 
 function configOf(content: string): { HTKV_CONFIG: string } {
   const path = join(freshDirectory(), 'config.json');

@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { createArgon2AesGcmAuth, type AuthService } from '@htkv/auth';
 import { mayHaveHadUsers } from '@htkv/auth/internal';
 import { harmOneFile, randomOf, type DirectoryImage, type Random } from '@htkv/development/damage';
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { forSeeds } from '@htkv/development/trials';
 import { indexed } from '@htkv/documents';
 import { encoded, nodeEnvironment, prefixed, SingleNodeEngine, type StoreConfig } from '@htkv/engine';
@@ -16,7 +17,6 @@ import { StorageManager } from '@htkv/namespaces';
 import { expect, test } from 'vitest';
 
 import { runCommand } from './captured-io.ts';
-import { freshDirectory } from './fresh-directory.ts';
 
 const STORES = 6;
 const HARMS_PER_STORE = 5;

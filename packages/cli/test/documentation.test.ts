@@ -6,11 +6,11 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { expect, test } from 'vitest';
 
 import { ExitCode } from '../src/terminal/exit-codes.ts';
 import { runCommand } from './captured-io.ts';
-import { freshDirectory } from './fresh-directory.ts';
 
 const packageDirectory = join(import.meta.dirname, '..');
 const readme = readFileSync(join(packageDirectory, 'README.md'), 'utf8');

@@ -5,6 +5,7 @@
 import { cpSync, globSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { forCases } from '@htkv/development/trials';
 import { SingleNodeEngine, type KvStore } from '@htkv/engine';
 import { StorageManager } from '@htkv/namespaces';
@@ -12,7 +13,6 @@ import { ShardedStore } from '@htkv/sharding';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
 import { runCommand } from './captured-io.ts';
-import { freshDirectory } from './fresh-directory.ts';
 
 const ENGINE = { memoryBudget: 2 ** 20, workerThreads: 0, ballastBytes: 0, durability: 'os' } as const;
 const KEYS = Array.from({ length: 150 }, (_, index) => `key ${index}`).toSorted();

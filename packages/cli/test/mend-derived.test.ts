@@ -3,6 +3,7 @@ import { Buffer } from 'node:buffer';
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { someOf } from '@htkv/development/trials';
 import { indexed } from '@htkv/documents';
 import { encoded, prefixed, SingleNodeEngine, type KvStore } from '@htkv/engine';
@@ -11,7 +12,6 @@ import { StorageManager, type Namespace } from '@htkv/namespaces';
 import { expect, test } from 'vitest';
 
 import { mendDerived } from '../src/store/mend-derived.ts';
-import { freshDirectory } from './fresh-directory.ts';
 
 const ENGINE = { memoryBudget: 2 ** 20, workerThreads: 0, ballastBytes: 0, durability: 'memory' } as const;
 const KINDS = ['an engine', 'a namespace', 'a namespace over a view', 'a folder'] as const;

@@ -9,7 +9,7 @@ import { expect, test } from 'vitest';
 import { run } from '../src/program/run.ts';
 import { Output } from '../src/terminal/output.ts';
 import { CapturedStream } from './captured-io.ts';
-import { storeOf } from './fresh-directory.ts';
+import { storeOf } from './store-of.ts';
 
 /** Takes `chunks` chunks, then fails as the system does. */
 function failingStream(code: string, chunks = 0): Writable & { taken: number } {

@@ -5,12 +5,13 @@
  */
 import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { expect, test } from 'vitest';
 
 import { completeLine } from '../src/shell/complete-line.ts';
 import { quoteWord, splitWords } from '../src/shell/split-words.ts';
 import { runCommand } from './captured-io.ts';
-import { freshDirectory, storeOf } from './fresh-directory.ts';
+import { storeOf } from './store-of.ts';
 
 test.for<[line: string, words: string[]]>([
   ['', []],

@@ -4,10 +4,11 @@
 import * as fs from 'node:fs';
 import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { expect, test, vi } from 'vitest';
 
 import { runCommand } from './captured-io.ts';
-import { freshDirectory, storeOf } from './fresh-directory.ts';
+import { storeOf } from './store-of.ts';
 
 vi.mock('node:fs', { spy: true });
 

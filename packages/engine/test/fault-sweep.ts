@@ -5,12 +5,12 @@
  * and is gone is reported by the next flush or by close, and no call waits for ever.
  */
 
+import { resultOf, resultOfSync } from '@htkv/development/results';
 import { someNumbers } from '@htkv/development/trials';
 import type { SingleNodeEngine } from '@htkv/engine';
 import { SeededRandom } from '@htkv/storage/testing';
 import { expect } from 'vitest';
 
-import { resultOf, resultOfSync } from './result-of.ts';
 import { SimulatedMachine } from './simulated-machine.ts';
 
 const LEVELS = ['disk', 'os', 'memory'] as const;

@@ -6,6 +6,7 @@
  * one of them, because recovery yields a prefix of the commit order that holds everything acknowledged.
  */
 
+import { texts } from '@htkv/development/text';
 import type { SingleInput, SingleNodeEngine, StoreConfig } from '@htkv/engine';
 import { SeededRandom } from '@htkv/storage/testing';
 import * as fc from 'fast-check';
@@ -21,7 +22,6 @@ import {
 import type { SimulatedMachine } from './simulated-machine.ts';
 import { movingCommands, maintenanceCommands } from './model-maintenance.ts';
 import { viewCommands } from './model-views.ts';
-import { texts } from './text.ts';
 
 /**
  * A small memory budget, which is quick to allocate, and short intervals: expired entries are swept and

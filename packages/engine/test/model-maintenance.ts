@@ -2,11 +2,11 @@
  * Still more commands of the model test: what an engine does to its store beside what its users do, and what users do
  * seldom. None of it changes what a reader sees, whatever it removes, copies or saves.
  */
+import { text, textEntries } from '@htkv/development/text';
 import { digestState, restoreSnapshot } from '@htkv/state';
 import * as fc from 'fast-check';
 
 import { agree, valuesOutside, visibleIn, type Model, type ModelCommand, type Real } from './model-state.ts';
-import { text, textEntries } from './text.ts';
 
 /** A command that is a function; `name` is what a failure shows. */
 function command(name: string, run: (model: Model, real: Real) => void | Promise<void>): ModelCommand {

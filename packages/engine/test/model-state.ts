@@ -4,11 +4,11 @@
  */
 import { deepStrictEqual } from 'node:assert';
 
+import { text } from '@htkv/development/text';
 import type { SingleNodeEngine } from '@htkv/engine';
 import type * as fc from 'fast-check';
 
 import type { SimulatedMachine } from './simulated-machine.ts';
-import { text } from './text.ts';
 
 export interface ModelEntry {
   readonly value: string;

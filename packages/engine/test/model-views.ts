@@ -3,13 +3,13 @@
  * transactions that conflict with other writes, and the calls that read and write at once. A restart and a
  * crash end all snapshots.
  */
+import { resultOfSync } from '@htkv/development/results';
+import { text, textEntries } from '@htkv/development/text';
 import type { KvSnapshot } from '@htkv/engine';
 import * as fc from 'fast-check';
 import { expect } from 'vitest';
 
 import { agree, type Model, type ModelCommand, type Real } from './model-state.ts';
-import { resultOfSync } from './result-of.ts';
-import { text, textEntries } from './text.ts';
 
 /** A snapshot and what it has to show. */
 interface Kept {

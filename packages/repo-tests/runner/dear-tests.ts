@@ -28,7 +28,7 @@ const PATTERNS = [
   // A suite of stores once more.
   'adapters/test/level/abstract-level',
   'cluster/test/store-suite',
-  'engine/test/store/views-are-stores',
+  'store/test/views/views-are-stores',
   'server/test/http-store',
   'shared-store/test/open-shared',
   'tiering/test/{store-suite,stores-below}',

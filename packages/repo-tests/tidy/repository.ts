@@ -91,7 +91,7 @@ export function workspacePackages(): WorkspacePackage[] {
       : [pattern],
   );
   return directories
-    .filter((directory) => exists(`${directory}/package.json`) && !directory.includes('/repo-tests'))
+    .filter((directory) => exists(`${directory}/package.json`) && !/\/(repo-tests|test)\b/.test(directory))
     .map((directory) => ({
       directory,
       label: directory.startsWith('packages/') ? directory.slice('packages/'.length) : directory,

@@ -8,10 +8,10 @@ import { closeSync, openSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { expect, test } from 'vitest';
 
 import { nodeArguments, plainEnvironment, runBinary, startBinary } from '../binary.ts';
-import { freshDirectory } from '../fresh-directory.ts';
 
 /** A store whose list is much longer than any pipe. */
 async function longStore(): Promise<string> {

@@ -9,12 +9,12 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { IS_FULL_SCALE } from '@htkv/development/trials';
 import { until } from '@htkv/development/real-time';
 import { expect, test } from 'vitest';
 
 import { nodeArguments, plainEnvironment, runBinary, startBinary } from '../binary.ts';
-import { freshDirectory } from '../fresh-directory.ts';
 
 /** Processes come up slowly on a machine that is busy with other tests. */
 

@@ -5,10 +5,10 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { expect, test } from 'vitest';
 
 import { runBinary } from '../binary.ts';
-import { freshDirectory } from '../fresh-directory.ts';
 
 /** Changes one bit of a value in the log. */
 function damage(dataDir: string): void {

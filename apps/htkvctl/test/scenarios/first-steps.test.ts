@@ -6,11 +6,11 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { IS_FULL_SCALE, someOf } from '@htkv/development/trials';
 import { expect, onTestFinished, test } from 'vitest';
 
 import { plainEnvironment, runBinary } from '../binary.ts';
-import { freshDirectory } from '../fresh-directory.ts';
 
 const root = join(import.meta.dirname, '../../../..');
 

@@ -7,11 +7,11 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { IS_FULL_SCALE } from '@htkv/development/trials';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
 import { runBinary } from '../binary.ts';
-import { freshDirectory } from '../fresh-directory.ts';
 
 /** Processes come up slowly on a machine that is busy with other tests. */
 const ENTRIES = 12_000;

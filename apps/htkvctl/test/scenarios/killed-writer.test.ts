@@ -7,10 +7,10 @@ import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { expect, onTestFinished, test } from 'vitest';
 
 import { plainEnvironment, runBinary } from '../binary.ts';
-import { freshDirectory } from '../fresh-directory.ts';
 
 const KEYS = 200;
 const WRITER = join(import.meta.dirname, '../../../../packages/cli/test/hold-store.ts');

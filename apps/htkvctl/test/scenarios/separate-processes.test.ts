@@ -5,11 +5,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { IS_FULL_SCALE } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 
 import { manifestVersion, runBinary } from '../binary.ts';
-import { freshDirectory } from '../fresh-directory.ts';
 
 const SILENCE = { code: 0, stdout: '', stderr: '' };
 

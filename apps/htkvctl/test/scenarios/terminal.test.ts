@@ -4,11 +4,11 @@
  */
 import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { IS_FULL_SCALE } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 
 import { runBinary } from '../binary.ts';
-import { freshDirectory } from '../fresh-directory.ts';
 import { Terminal } from '../terminal.ts';
 
 /** Processes come up slowly on a machine that is busy with other tests. */

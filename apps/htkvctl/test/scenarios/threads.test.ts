@@ -4,10 +4,10 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { expect, test } from 'vitest';
 
 import { nodeArguments, plainEnvironment, runBinary } from '../binary.ts';
-import { freshDirectory } from '../fresh-directory.ts';
 
 /** Enough entries for several commits. */
 const ENTRIES = 40_000;

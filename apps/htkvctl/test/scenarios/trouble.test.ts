@@ -9,12 +9,12 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { IS_FULL_SCALE } from '@htkv/development/trials';
 import { until } from '@htkv/development/real-time';
 import { expect, onTestFinished, test } from 'vitest';
 
 import { nodeArguments, plainEnvironment, runBinary, startBinary } from '../binary.ts';
-import { freshDirectory } from '../fresh-directory.ts';
 import { Terminal } from '../terminal.ts';
 
 /** Processes come up slowly on a machine that is busy with other tests. */

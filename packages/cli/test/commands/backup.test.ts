@@ -8,11 +8,12 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
-import { freshDirectory, storeOf } from '../fresh-directory.ts';
+import { storeOf } from '../store-of.ts';
 import { holdStore } from '../store-holder.ts';
 
 async function listed(dataDir: string): Promise<string> {

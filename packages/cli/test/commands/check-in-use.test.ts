@@ -6,11 +6,11 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { expect, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
 import { contents } from '../damaged-store.ts';
-import { freshDirectory } from '../fresh-directory.ts';
 import { holdStore } from '../store-holder.ts';
 
 interface Finding {

@@ -6,11 +6,12 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { expect, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
 import { contents } from '../damaged-store.ts';
-import { freshDirectory, storeOf } from '../fresh-directory.ts';
+import { storeOf } from '../store-of.ts';
 
 async function storeWithCheckpoint(): Promise<string> {
   const dataDir = await storeOf([

@@ -5,11 +5,12 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { systemTime } from '@htkv/development/real-time';
 import { expect, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
-import { freshDirectory, storeOf } from '../fresh-directory.ts';
+import { storeOf } from '../store-of.ts';
 
 const REFUSED = {
   code: 6,

@@ -1,11 +1,11 @@
 /** Proves that a damaged user or API key is named, keeps no other from being listed, and can be deleted. */
 import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
 import { runCommand, type Completed } from '../captured-io.ts';
-import { freshDirectory } from '../fresh-directory.ts';
 
 const env = { HTKV_MASTER_KEY: '0123456789abcdef'.repeat(4) };
 

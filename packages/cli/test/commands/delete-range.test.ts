@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
-import { storeOf } from '../fresh-directory.ts';
+import { storeOf } from '../store-of.ts';
 
 const ENTRIES = ['a', 'session:1', 'session:2', 'session:3', 'z'].map((key) => [key, '1'] as const);
 

@@ -3,7 +3,7 @@ import { SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
-import { storeOf } from '../fresh-directory.ts';
+import { storeOf } from '../store-of.ts';
 
 async function keysOf(dataDir: string): Promise<string[]> {
   const engine = await SingleNodeEngine.open({ dataDir, readOnly: true });

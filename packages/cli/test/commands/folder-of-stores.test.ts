@@ -6,6 +6,7 @@ import { mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 
 import { writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
@@ -14,7 +15,6 @@ import { holdStores } from '../../src/context/held-stores.ts';
 import { readStore } from '../../src/context/open-store.ts';
 import { folderAt } from '../../src/context/store-folder.ts';
 import { runCommand } from '../captured-io.ts';
-import { freshDirectory } from '../fresh-directory.ts';
 
 const open = (folder: string, index: number): Promise<SingleNodeEngine> =>
   SingleNodeEngine.open({ dataDir: join(folder, String(index)), memoryBudget: 2 ** 24, ballastBytes: 0 });

@@ -6,7 +6,7 @@ import { SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
-import { storeOf } from '../fresh-directory.ts';
+import { storeOf } from '../store-of.ts';
 
 const ALL_BYTES = Uint8Array.from({ length: 256 }, (_, index) => index);
 

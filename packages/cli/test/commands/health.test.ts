@@ -2,12 +2,12 @@
 import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
 import { contents, damage } from '../damaged-store.ts';
-import { freshDirectory } from '../fresh-directory.ts';
 
 const ENTRIES = Array.from({ length: 30 }, (_, index) => [`key:${index}`, `value-${index}-end`] as const);
 

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 
 import { AUTH_RANGES } from '../../src/store/auth-keys.ts';
 import { runCommand } from '../captured-io.ts';
-import { storeOf } from '../fresh-directory.ts';
+import { storeOf } from '../store-of.ts';
 
 const ENTRIES = ['a', 'auth', 'auth/secret', 'auth/user/usr-1', 'auth0', 'z'].map(
   (key) => [key, '1'] as const,

@@ -5,11 +5,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { expect, test } from 'vitest';
 
 import { hashedUsers } from '../../src/arguments/hashed-users.ts';
 import { runCommand, type Completed } from '../captured-io.ts';
-import { freshDirectory } from '../fresh-directory.ts';
 
 const env = { HTKV_MASTER_KEY: '0123456789abcdef'.repeat(4) };
 /** Of `correct horse €`. */

@@ -2,6 +2,7 @@
  * Proves that inspect, stats and space say what is in the files, as tables of facts and as JSON, and that
  * none of them changes anything.
  */
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { SingleNodeEngine } from '@htkv/engine';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -9,7 +10,7 @@ import { expect, test } from 'vitest';
 import { spaceBar } from '../../src/commands/space.ts';
 import { runCommand } from '../captured-io.ts';
 import { contents, damage } from '../damaged-store.ts';
-import { freshDirectory, storeOf } from '../fresh-directory.ts';
+import { storeOf } from '../store-of.ts';
 
 async function shown(...words: string[]): Promise<unknown[]> {
   const completed = await runCommand(words);

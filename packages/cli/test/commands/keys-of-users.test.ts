@@ -2,11 +2,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { systemTime } from '@htkv/development/real-time';
 import { expect, test } from 'vitest';
 
 import { runCommand, type Completed } from '../captured-io.ts';
-import { freshDirectory } from '../fresh-directory.ts';
 
 interface Shell {
   readonly directory: string;

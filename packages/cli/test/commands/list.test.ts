@@ -8,7 +8,7 @@ import { expect, test } from 'vitest';
 
 import { run } from '../../src/program/run.ts';
 import { CapturedStream, runCommand } from '../captured-io.ts';
-import { storeOf } from '../fresh-directory.ts';
+import { storeOf } from '../store-of.ts';
 
 const USERS = [
   ['user:2', 'Grace'],

@@ -5,11 +5,11 @@
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { KEY_BYTES_MAX, SingleNodeEngine, VALUE_BYTES_MAX } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
 import { runCommand, type Surroundings } from '../captured-io.ts';
-import { freshDirectory } from '../fresh-directory.ts';
 
 const ALL_BYTES = Uint8Array.from({ length: 256 }, (_, index) => index);
 

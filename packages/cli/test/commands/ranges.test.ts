@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
-import { storeOf } from '../fresh-directory.ts';
+import { storeOf } from '../store-of.ts';
 
 const FRUIT = ['apple', 'banana', 'cherry', 'date', 'elder'].map((key) => [key, key.toUpperCase()] as const);
 

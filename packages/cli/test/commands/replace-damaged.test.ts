@@ -1,10 +1,10 @@
 /** Proves that `put` and `delete` repair a damaged key. */
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
 import { damage } from '../damaged-store.ts';
-import { freshDirectory } from '../fresh-directory.ts';
 
 test.for([
   ['put key new', 0],

@@ -1,9 +1,9 @@
 /** Proves that `stats` shows a store whose time is ahead, and that `reset-clock` sets it back. */
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
-import { freshDirectory } from '../fresh-directory.ts';
 
 test('an entry that only the wrong time had expired is there again', async () => {
   const dataDir = freshDirectory();

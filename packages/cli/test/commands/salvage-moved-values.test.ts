@@ -1,10 +1,10 @@
 /** Proves that a salvaged store holds tier pointers for offloaded values, and the values that came back. */
 import { join } from 'node:path';
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { SingleNodeEngine, type SingleInput } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
-import { freshDirectory } from '../fresh-directory.ts';
 
 test('tier pointers stay pointers, and values that came back are values', async () => {
   const directory = freshDirectory();

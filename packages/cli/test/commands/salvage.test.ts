@@ -5,12 +5,12 @@ import { dirname, join } from 'node:path';
 import { createArgon2AesGcmAuth } from '@htkv/auth';
 import { ClusterStore } from '@htkv/cluster';
 import { MemoryLog } from '@htkv/cluster/testing';
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { SingleNodeEngine, type StoreConfig } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
 import { damage } from '../damaged-store.ts';
-import { freshDirectory } from '../fresh-directory.ts';
 
 async function written(
   write: (engine: SingleNodeEngine) => Promise<unknown>,

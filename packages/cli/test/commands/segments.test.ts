@@ -4,7 +4,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { expect, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
-import { storeOf } from '../fresh-directory.ts';
+import { storeOf } from '../store-of.ts';
 
 const SEGMENT_BYTES = 4096;
 

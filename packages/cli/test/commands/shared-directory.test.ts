@@ -1,10 +1,10 @@
 /** Proves that commands write to a directory that processes share, and that `watch` reports expiry. */
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { SingleNodeEngine } from '@htkv/engine';
 import { openShared } from '@htkv/shared-store';
 import { expect, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
-import { freshDirectory } from '../fresh-directory.ts';
 
 test('put, import and delete go through the owner', async () => {
   const dataDir = freshDirectory();

@@ -5,7 +5,7 @@ import { SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
-import { storeOf } from '../fresh-directory.ts';
+import { storeOf } from '../store-of.ts';
 
 const env = { AWS_ACCESS_KEY_ID: 'id', AWS_SECRET_ACCESS_KEY: 'secret' };
 

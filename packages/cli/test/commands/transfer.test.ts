@@ -6,12 +6,13 @@
 import { appendFileSync, existsSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { systemTime } from '@htkv/development/real-time';
 import { SingleNodeEngine } from '@htkv/engine';
 import { describe, expect, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
-import { freshDirectory, storeOf } from '../fresh-directory.ts';
+import { storeOf } from '../store-of.ts';
 
 const ENTRIES = [
   ['text', 'Zoë\n"quoted"'],

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
-import { storeOf } from '../fresh-directory.ts';
+import { storeOf } from '../store-of.ts';
 import { holdStore } from '../store-holder.ts';
 
 test('unlock names who holds the store, and frees only what no process can hold any more', async () => {

@@ -6,11 +6,12 @@ import { randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { expect, test } from 'vitest';
 
 import { runCommand, type Completed } from '../captured-io.ts';
 import { contents } from '../damaged-store.ts';
-import { freshDirectory, storeOf } from '../fresh-directory.ts';
+import { storeOf } from '../store-of.ts';
 
 const MASTER_KEY = '0123456789abcdef'.repeat(4);
 

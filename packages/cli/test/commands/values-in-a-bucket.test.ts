@@ -7,13 +7,14 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { SingleNodeEngine } from '@htkv/engine';
 import { TieredStore } from '@htkv/tiering';
 import { MemoryObjects } from '@htkv/tiering/testing';
 import { expect, onTestFinished, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
-import { freshDirectory, storeOf } from '../fresh-directory.ts';
+import { storeOf } from '../store-of.ts';
 
 /** Serves objects on loopback, to be read; resolves with the environment that names the bucket. */
 async function serve({ objects }: MemoryObjects): Promise<Record<string, string>> {

@@ -5,6 +5,7 @@
 import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { nodeEnvironment, SingleNodeEngine } from '@htkv/engine';
 import { afterEach, expect, test, vi } from 'vitest';
 
@@ -12,7 +13,7 @@ import { HeldFiles } from '../../src/context/held-files.ts';
 import { holdStores } from '../../src/context/held-stores.ts';
 import { ValueHolder } from '../../src/context/value-holder.ts';
 import { runCommand } from '../captured-io.ts';
-import { freshDirectory, storeOf } from '../fresh-directory.ts';
+import { storeOf } from '../store-of.ts';
 
 const before = 'old '.repeat(100_000);
 const after = 'new '.repeat(100_000);

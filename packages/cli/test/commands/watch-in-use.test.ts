@@ -5,10 +5,10 @@
  */
 import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { expect, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
-import { freshDirectory } from '../fresh-directory.ts';
 import { holdStore } from '../store-holder.ts';
 
 test('it prints what the other process has written', async () => {

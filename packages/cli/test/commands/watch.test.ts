@@ -4,11 +4,11 @@
  */
 import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
-import { freshDirectory } from '../fresh-directory.ts';
 
 async function storeWithPast(): Promise<string> {
   const dataDir = join(freshDirectory(), 'store');

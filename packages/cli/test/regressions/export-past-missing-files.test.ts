@@ -2,11 +2,11 @@
 import { globSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
-import { freshDirectory } from '../fresh-directory.ts';
 
 test('the other entries are written, and the command fails at its end', async () => {
   const dataDir = freshDirectory();

@@ -2,11 +2,11 @@
 import { copyFileSync, cpSync, globSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { restoreSnapshot, SingleNodeEngine, type KvStore } from '@htkv/engine';
 import { describe, expect, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
-import { freshDirectory } from '../fresh-directory.ts';
 
 const open = (dataDir: string): Promise<SingleNodeEngine> =>
   SingleNodeEngine.open({ dataDir, memoryBudget: 2 ** 22, ballastBytes: 0 });

@@ -6,10 +6,10 @@ import { Buffer } from 'node:buffer';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { expect, test } from 'vitest';
 
 import { runCommand, type Completed } from '../captured-io.ts';
-import { freshDirectory } from '../fresh-directory.ts';
 
 interface Imported extends Completed {
   /** The entries as `list` shows them. */

@@ -2,12 +2,12 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { ClassicLevel } from 'classic-level';
 import { expect, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
 import { contents } from '../damaged-store.ts';
-import { freshDirectory } from '../fresh-directory.ts';
 
 test('the entries of a LevelDB directory are imported, and nothing in it changes', async () => {
   const parent = freshDirectory();

@@ -3,11 +3,11 @@ import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { systemTime } from '@htkv/development/real-time';
 import { expect, onTestFinished, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
-import { freshDirectory } from '../fresh-directory.ts';
 
 const text = (value: string): string => `$${value.length}\r\n${value}\r\n`;
 const array = (...items: string[]): string => `*${items.length}\r\n${items.join('')}`;

@@ -5,11 +5,12 @@
 import { Buffer } from 'node:buffer';
 import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { someOf } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
-import { freshDirectory, storeOf } from '../fresh-directory.ts';
+import { storeOf } from '../store-of.ts';
 
 interface Imported {
   readonly code: number;

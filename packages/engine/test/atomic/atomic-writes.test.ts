@@ -2,14 +2,14 @@
  * Proves the read-modify-write calls and the calls on many keys: their exact results, that nothing comes in
  * between, and their errors; on an engine and over a replicated log.
  */
+import { errorOf, resultOf, resultOfSync } from '@htkv/development/results';
+import { text, textEntries } from '@htkv/development/text';
 import { SubmittedWrites, type SingleNodeEngine } from '@htkv/engine';
 import { digestState } from '@htkv/state';
 import { beforeEach, describe, expect, test } from 'vitest';
 
 import { ReplicatedLog } from '../replicated-log.ts';
-import { errorOf, resultOf, resultOfSync } from '../result-of.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
-import { text, textEntries } from '../text.ts';
 
 let machine: SimulatedMachine;
 let engine: SingleNodeEngine;

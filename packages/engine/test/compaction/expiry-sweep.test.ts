@@ -3,12 +3,12 @@
  * sequences and digests do not show whether they were swept: not while snapshots are open, not after a crash,
  * not when the clock is set back.
  */
+import { texts } from '@htkv/development/text';
 import type { SingleNodeEngine, StoreConfig } from '@htkv/engine';
 import { digestState, type StateView } from '@htkv/state';
 import { describe, expect, test } from 'vitest';
 
 import { SimulatedMachine } from '../simulated-machine.ts';
-import { texts } from '../text.ts';
 
 const MINUTE = 60_000;
 const GRACE = 1_000;

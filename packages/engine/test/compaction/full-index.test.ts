@@ -1,8 +1,8 @@
 /** Proves that a full index refuses new keys only, and takes them again by itself once tombstones can be dropped. */
+import { resultOfSync } from '@htkv/development/results';
 import type { SingleNodeEngine, StoreConfig } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
-import { resultOfSync } from '../result-of.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
 
 function fill(config: StoreConfig): { machine: SimulatedMachine; engine: SingleNodeEngine } {

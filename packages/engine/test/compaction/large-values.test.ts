@@ -4,11 +4,11 @@
  * snapshot, a watch or a recovery needs is removed with them. The values of these tests are long enough to
  * have files of their own.
  */
+import { resultOf } from '@htkv/development/results';
 import { expect, test } from 'vitest';
 
 import type { StoreConfig } from '@htkv/engine';
 
-import { resultOf } from '../result-of.ts';
 import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
 
 const SEGMENT_BYTES = 256 * 1024;

@@ -2,12 +2,12 @@
  * Proves on devices with blocks, filled to the last one in every way: deletions are taken one after the other until writes are taken
  * again, nothing that was acknowledged is lost, and the store closes and opens. The device is simulated.
  */
+import { resultOf, resultOfSync } from '@htkv/development/results';
 import { expect, test } from 'vitest';
 
 import type { SingleNodeEngine, StoreConfig } from '@htkv/engine';
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 
-import { resultOf, resultOfSync } from '../result-of.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
 
 const MIB = 2 ** 20;

@@ -7,10 +7,10 @@
 
 import { deepStrictEqual, strictEqual } from 'node:assert/strict';
 
+import { resultOf, resultOfSync } from '@htkv/development/results';
 import type { SingleNodeEngine, StoreConfig } from '@htkv/engine';
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 
-import { resultOf, resultOfSync } from '../result-of.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
 
 const CONFIG: StoreConfig = {

@@ -1,8 +1,8 @@
 /** Proves that a store finds its way out of a full device when tombstones fill it, and when another limit is reached too. */
+import { resultOfSync } from '@htkv/development/results';
 import type { SingleNodeEngine, StoreConfig } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
-import { resultOfSync } from '../result-of.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
 
 const CONFIG: StoreConfig = { maxSegmentSize: 4096, memoryBudget: 2 ** 20, tombstoneGraceMs: 10_000 };

@@ -4,10 +4,10 @@
  * simulated and holds so many bytes.
  */
 
+import { resultOf, resultOfSync } from '@htkv/development/results';
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { SingleNodeEngine, StoreConfig } from '@htkv/engine';
 
-import { resultOf, resultOfSync } from '../result-of.ts';
 import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
 
 const SMALL: StoreConfig = { maxSegmentSize: 4096, memoryBudget: 2 ** 20, tombstoneGraceMs: 0 };

@@ -2,10 +2,10 @@
  * Proves that values can be offloaded from a store on a full device, with the system keys that a tier writes
  * for that, until the device has space again and takes writes. The device is simulated.
  */
+import { resultOfSync } from '@htkv/development/results';
 import { MemoryFileSystem } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
-import { resultOfSync } from '../result-of.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
 
 const MIB = 2 ** 20;

@@ -2,11 +2,11 @@
  * Proves that a snapshot which is garbage collected is released. It has a process to itself: what is collected, and when,
  * depends on the code that ran before.
  */
+import { texts } from '@htkv/development/text';
 import { expect, test } from 'vitest';
 
 import { collectGarbage } from '../regressions/memory-of-the-process.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
-import { texts } from '../text.ts';
 
 test('a snapshot that is forgotten is released, and one that is read from is not', async () => {
   const engine = new SimulatedMachine({ now: 1_000 }).open();

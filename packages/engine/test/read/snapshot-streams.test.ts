@@ -3,11 +3,11 @@
  * stays while others write, sweep and compact, and what it holds is released in every case. Also for a store
  * that has no ordered index.
  */
+import { resultOf } from '@htkv/development/results';
 import type { SingleNodeEngine, SnapshotStream, StoreConfig } from '@htkv/engine';
 import { digestState, restoreSnapshot } from '@htkv/state';
 import { describe, expect, test } from 'vitest';
 
-import { resultOf } from '../result-of.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
 
 const SMALL: StoreConfig = { maxSegmentSize: 65_536, memoryBudget: 2 ** 20, compactionIntervalMs: 0 };

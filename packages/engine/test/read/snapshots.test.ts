@@ -3,12 +3,12 @@
  * order, with the time and the count of that moment, whatever is written meanwhile; and what it says when it
  * is used too late.
  */
+import { errorOf, resultOfSync } from '@htkv/development/results';
+import { text, textEntries, texts } from '@htkv/development/text';
 import { errorCode, type KvSnapshot, type SingleNodeEngine } from '@htkv/engine';
 import { beforeEach, expect, test } from 'vitest';
 
-import { errorOf, resultOfSync } from '../result-of.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
-import { text, textEntries, texts } from '../text.ts';
 
 let machine: SimulatedMachine;
 let engine: SingleNodeEngine;

@@ -3,9 +3,9 @@
  * taken for "not found". Here the index knows every key, and a failure is a failure.
  */
 
+import { errorOf } from '@htkv/development/results';
 import { expect, test } from 'vitest';
 
-import { errorOf } from '../result-of.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
 
 test('a lookup of an absent key reads no file, however many segments there are', () => {

@@ -3,10 +3,10 @@
  * and it was never found. The same for the first record of a segment and of a store that was opened again.
  */
 
+import { text } from '@htkv/development/text';
 import { expect, test } from 'vitest';
 
 import { SimulatedMachine } from '../simulated-machine.ts';
-import { text } from '../text.ts';
 
 test('the first record of a store, of a session and of each segment is found', () => {
   const machine = new SimulatedMachine();

@@ -2,9 +2,9 @@
  * Proves that a store opens whose log has more keys than its index may take. A crash leaves such a log when a full
  * index has dropped keys and taken new ones before the segment of the dropped ones was removed.
  */
+import { resultOfSync } from '@htkv/development/results';
 import { expect, test } from 'vitest';
 
-import { resultOfSync } from '../result-of.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
 
 test('it takes overwrites and deletes, and new keys again once it is below the limit', async () => {

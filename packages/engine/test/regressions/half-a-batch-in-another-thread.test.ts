@@ -8,10 +8,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
+import { text } from '@htkv/development/text';
 import { SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
-
-import { text } from '../text.ts';
 
 /** What the writing thread gets. */
 export interface BatchWriterData {

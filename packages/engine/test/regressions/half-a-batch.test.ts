@@ -2,9 +2,9 @@
  * In an earlier system a batch was a loop: readers saw half of it, and so did the next start after a crash.
  */
 
+import { errorOf } from '@htkv/development/results';
 import { expect, test } from 'vitest';
 
-import { errorOf } from '../result-of.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
 
 test('a batch that spans segments and fails half way is nowhere', () => {

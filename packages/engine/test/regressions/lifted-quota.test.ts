@@ -1,7 +1,7 @@
 /** A device that refuses writes although it reports free space, as with a quota, once kept a store read-only for good. */
+import { resultOfSync } from '@htkv/development/results';
 import { expect, test } from 'vitest';
 
-import { resultOfSync } from '../result-of.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
 
 test('writes are accepted again when a quota is lifted, also if the ballast has to grow first', async () => {

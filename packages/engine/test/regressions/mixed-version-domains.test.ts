@@ -4,10 +4,10 @@
  * applied live and dropped by the replay.
  */
 
+import { text } from '@htkv/development/text';
 import { expect, test } from 'vitest';
 
 import { SimulatedMachine } from '../simulated-machine.ts';
-import { text } from '../text.ts';
 
 test('put and delete win over any version that a caller chose, live and after a restart', () => {
   const machine = new SimulatedMachine();

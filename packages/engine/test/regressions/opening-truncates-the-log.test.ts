@@ -3,10 +3,10 @@
  * keys and not one could be read, and new writes reused the addresses of the old ones.
  */
 
+import { text } from '@htkv/development/text';
 import { expect, test } from 'vitest';
 
 import { SimulatedMachine } from '../simulated-machine.ts';
-import { text } from '../text.ts';
 
 test('all keys can be read after every one of many opens, and new ones do not harm them', () => {
   const machine = new SimulatedMachine();

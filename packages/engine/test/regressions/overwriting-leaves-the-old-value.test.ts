@@ -3,10 +3,10 @@
  * acknowledged and the old value came back.
  */
 
+import { text } from '@htkv/development/text';
 import { expect, test } from 'vitest';
 
 import { SimulatedMachine } from '../simulated-machine.ts';
-import { text } from '../text.ts';
 
 const replacements: readonly (readonly [string, string, string])[] = [
   ['the same length', 'aaaa', 'bbbb'],

@@ -3,9 +3,9 @@
  * segments behind, and what went wrong in the background came out of an unrelated put.
  */
 
+import { resultOf, resultOfSync } from '@htkv/development/results';
 import { expect, test } from 'vitest';
 
-import { resultOf, resultOfSync } from '../result-of.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
 
 test('many writers at once fill one segment after the other and leave none empty', async () => {

@@ -4,12 +4,12 @@
  * tail is dropped, reported and not written over, and a flipped bit of what was proven is refused.
  */
 
+import { errorOf } from '@htkv/development/results';
+import { text, texts } from '@htkv/development/text';
 import { someNumbers } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 
-import { errorOf } from '../result-of.ts';
 import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
-import { text, texts } from '../text.ts';
 
 function stopped(): { machine: SimulatedMachine; segment: string; length: number } {
   const machine = new SimulatedMachine();

@@ -9,10 +9,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { errorOf } from '@htkv/development/results';
 import { SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
-import { errorOf } from '../result-of.ts';
 import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
 
 const program = fileURLToPath(new URL('./open-store.ts', import.meta.url));

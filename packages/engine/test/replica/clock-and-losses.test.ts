@@ -2,9 +2,9 @@
  * Proves that an engine uses the clock that it is given, in all threads, and reports when a full device has
  * rolled writes back.
  */
+import { errorOf, resultOf } from '@htkv/development/results';
 import { expect, test } from 'vitest';
 
-import { errorOf, resultOf } from '../result-of.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
 import { SharedEngine } from '../threads/shared-engine.ts';
 

@@ -2,6 +2,8 @@
  * Proves that an engine applies the entries of a log as a replica has to: many commands in one atomic unit end as they do one by
  * one, with what is written beside them, and nothing else changes the store.
  */
+import { errorOf, resultOf } from '@htkv/development/results';
+import { text, texts } from '@htkv/development/text';
 import { scaled } from '@htkv/development/trials';
 import type { SingleNodeEngine } from '@htkv/engine';
 import { decodeCommand, digestState, digestVersions } from '@htkv/state';
@@ -10,9 +12,7 @@ import { expect, test } from 'vitest';
 
 import { submissions } from '../random-submissions.ts';
 import { ReplicatedLog } from '../replicated-log.ts';
-import { errorOf, resultOf } from '../result-of.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
-import { text, texts } from '../text.ts';
 
 const REMEMBERING = { tombstoneGraceMs: Number.MAX_SAFE_INTEGER };
 

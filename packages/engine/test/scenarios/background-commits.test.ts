@@ -5,12 +5,12 @@
  * test wants.
  */
 
+import { resultOf, resultOfSync } from '@htkv/development/results';
+import { texts } from '@htkv/development/text';
 import type { SingleNodeEngine } from '@htkv/engine';
 import { beforeEach, describe, expect, test } from 'vitest';
 
-import { resultOf, resultOfSync } from '../result-of.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
-import { texts } from '../text.ts';
 
 let machine: SimulatedMachine;
 let engine: SingleNodeEngine;

@@ -3,10 +3,10 @@
  * and what came, repeats no key and no value, and changes nothing.
  */
 
+import { errorOf } from '@htkv/development/results';
 import { KEY_BYTES_MAX, SingleNodeEngine, SubmittedWrites, VALUE_BYTES_MAX } from '@htkv/engine';
 import { beforeEach, describe, expect, test } from 'vitest';
 
-import { errorOf } from '../result-of.ts';
 import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
 
 /** What no type would let through, for callers without types. */

@@ -3,12 +3,12 @@
  * that after a crash at any call to the disk all of a batch is there or nothing of it.
  */
 
+import { textEntries } from '@htkv/development/text';
 import type { SingleInput } from '@htkv/engine';
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { describe, expect, test } from 'vitest';
 
 import { SimulatedMachine } from '../simulated-machine.ts';
-import { textEntries } from '../text.ts';
 
 const set = (key: string, value: string, extras: object = {}): SingleInput => ({
   type: 'set',

@@ -4,10 +4,10 @@
  * `Buffer`, whose `slice` does not copy.
  */
 
+import { text, textEntries, texts } from '@htkv/development/text';
 import { describe, expect, test } from 'vitest';
 
 import { SimulatedMachine } from '../simulated-machine.ts';
-import { text, textEntries, texts } from '../text.ts';
 
 const kinds: Readonly<Record<string, (content: string) => Uint8Array>> = {
   'plain arrays': (content) => new TextEncoder().encode(content),

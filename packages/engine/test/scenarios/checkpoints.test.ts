@@ -3,10 +3,10 @@
  * what was written before; one is taken by itself when much was written; reads and writes continue meanwhile;
  * a failure is reported to the caller that asked and to no other; and a closed engine leaves none half done.
  */
+import { resultOf } from '@htkv/development/results';
 import type { SingleNodeEngine } from '@htkv/engine';
 import { beforeEach, expect, test } from 'vitest';
 
-import { resultOf } from '../result-of.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
 
 let machine: SimulatedMachine;

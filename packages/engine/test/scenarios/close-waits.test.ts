@@ -2,12 +2,12 @@
  * Proves that `close` waits for what was begun before it: transactions and other calls of several steps come to their end,
  * and one that never does holds the engine up for a bounded time only.
  */
+import { resultOf, resultOfSync } from '@htkv/development/results';
+import { texts } from '@htkv/development/text';
 import type { SingleNodeEngine } from '@htkv/engine';
 import { beforeEach, expect, test } from 'vitest';
 
-import { resultOf, resultOfSync } from '../result-of.ts';
 import { continuations, SimulatedMachine } from '../simulated-machine.ts';
-import { texts } from '../text.ts';
 
 const PATIENCE_MS = 5_000;
 

@@ -2,10 +2,10 @@
  * Proves what `commit` returns about each command beyond its outcome: whether its key was there, the version
  * that was written, whether anything was applied, and the sequence.
  */
+import { errorOf } from '@htkv/development/results';
 import type { SingleNodeEngine } from '@htkv/engine';
 import { beforeEach, expect, test } from 'vitest';
 
-import { errorOf } from '../result-of.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
 
 let machine: SimulatedMachine;

@@ -15,10 +15,9 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { resultOfSync } from '@htkv/development/results';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { SingleNodeEngine } from '@htkv/engine';
-
-import { resultOfSync } from '../result-of.ts';
 
 let parent: string;
 let dataDir: string;

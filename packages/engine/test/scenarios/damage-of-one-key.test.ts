@@ -3,11 +3,11 @@
  * the file and the offset, every other key is read and written, commits continue. A range gives what comes
  * before the damaged entry and fails when it gets there; it never leaves an entry out.
  */
+import { text } from '@htkv/development/text';
 import { CodedError, type SingleNodeEngine } from '@htkv/engine';
 import { beforeEach, expect, test } from 'vitest';
 
 import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
-import { text } from '../text.ts';
 
 const FIRST = `${DIRECTORY}/segment-0000000000000001`;
 const MEBIBYTE = 1024 * 1024;

@@ -4,11 +4,11 @@
  * hand.
  */
 
+import { text, textEntries, texts } from '@htkv/development/text';
 import type { SingleNodeEngine } from '@htkv/engine';
 import { beforeEach, describe, expect, test } from 'vitest';
 
 import { SimulatedMachine } from '../simulated-machine.ts';
-import { text, textEntries, texts } from '../text.ts';
 
 let machine: SimulatedMachine;
 let engine: SingleNodeEngine;

@@ -4,12 +4,12 @@
  * a store that works. The disk fails on request.
  */
 
+import { resultOf, resultOfSync } from '@htkv/development/results';
+import { text } from '@htkv/development/text';
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { SingleNodeEngine } from '@htkv/engine';
 
-import { resultOf, resultOfSync } from '../result-of.ts';
 import { continuations, SimulatedMachine } from '../simulated-machine.ts';
-import { text } from '../text.ts';
 
 let machine: SimulatedMachine;
 let engine: SingleNodeEngine;

@@ -3,11 +3,11 @@
  * promise resolves at its level and not before: by looking at the disk between the steps of the engine.
  */
 
+import { texts } from '@htkv/development/text';
 import type { SingleNodeEngine } from '@htkv/engine';
 import { beforeEach, describe, expect, test } from 'vitest';
 
 import { SimulatedMachine } from '../simulated-machine.ts';
-import { texts } from '../text.ts';
 
 let machine: SimulatedMachine;
 let engine: SingleNodeEngine;

@@ -3,12 +3,12 @@
  * order, whatever is put, deleted or replaced around it, over many more keys than are looked up at a time.
  */
 
+import { resultOf } from '@htkv/development/results';
+import { text, texts } from '@htkv/development/text';
 import { SeededRandom } from '@htkv/storage/testing';
 import { describe, expect, test } from 'vitest';
 
-import { resultOf } from '../result-of.ts';
 import { continuations, SimulatedMachine } from '../simulated-machine.ts';
-import { text, texts } from '../text.ts';
 
 const name = (index: number): string => `key ${String(index).padStart(6, '0')}`;
 

@@ -7,10 +7,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 import { until } from '@htkv/development/real-time';
+import { resultOf } from '@htkv/development/results';
 import { SingleNodeEngine } from '@htkv/engine';
 import { beforeEach, expect, test } from 'vitest';
 
-import { resultOf } from '../result-of.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
 
 const VALUE_BYTES = 300_000;

@@ -1,8 +1,7 @@
 /** A thread for the test of modules that are loaded twice: it loads one twice, and says what came of it. */
 import { parentPort, workerData } from 'node:worker_threads';
+import { errorOf } from '@htkv/development/results';
 import { SingleNodeEngine } from '@htkv/engine';
-
-import { errorOf } from '../result-of.ts';
 
 const load = (version: number): Promise<{ readonly store: SingleNodeEngine }> =>
   import(`./kept-store.ts?version=${version}`) as Promise<{ readonly store: SingleNodeEngine }>;

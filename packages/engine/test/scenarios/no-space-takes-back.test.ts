@@ -4,12 +4,12 @@
  * disk is full on request.
  */
 
+import { resultOf, resultOfSync } from '@htkv/development/results';
+import { text, texts } from '@htkv/development/text';
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { SingleNodeEngine } from '@htkv/engine';
 
-import { resultOf, resultOfSync } from '../result-of.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
-import { text, texts } from '../text.ts';
 
 let machine: SimulatedMachine;
 let engine: SingleNodeEngine;

@@ -17,13 +17,13 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { errorOf, resultOf, resultOfSync } from '@htkv/development/results';
+import { text } from '@htkv/development/text';
 import { someNumbers } from '@htkv/development/trials';
 import { SingleNodeEngine, type StoreConfig } from '@htkv/engine';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 
-import { errorOf, resultOf, resultOfSync } from '../result-of.ts';
 import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
-import { text } from '../text.ts';
 
 let parent: string;
 let dataDir: string;

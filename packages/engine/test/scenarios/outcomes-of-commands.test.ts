@@ -4,11 +4,11 @@
  * its result is looked at in all three ways, too.
  */
 
+import { text } from '@htkv/development/text';
 import type { CommandInput, SingleNodeEngine } from '@htkv/engine';
 import { describe, expect, test } from 'vitest';
 
 import { SimulatedMachine } from '../simulated-machine.ts';
-import { text } from '../text.ts';
 
 interface Row {
   readonly what: string;

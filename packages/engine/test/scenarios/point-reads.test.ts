@@ -6,6 +6,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { text } from '@htkv/development/text';
 import { scaled } from '@htkv/development/trials';
 import { KEY_BYTES_MAX, SingleNodeEngine } from '@htkv/engine';
 import { SeededRandom } from '@htkv/storage/testing';
@@ -13,7 +14,6 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 
 import { SimulatedMachine } from '../simulated-machine.ts';
-import { text } from '../text.ts';
 
 const MEBIBYTE = 1024 * 1024;
 

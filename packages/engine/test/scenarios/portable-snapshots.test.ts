@@ -4,14 +4,14 @@
  * refuses the install; and that an installation which did not come to its end is never taken for a store.
  */
 
+import { errorOf, resultOf, resultOfSync } from '@htkv/development/results';
+import { text } from '@htkv/development/text';
 import type { SingleNodeEngine, SnapshotStream } from '@htkv/engine';
 import { digestState, restoreSnapshot, utf8 } from '@htkv/state';
 import { SeededRandom } from '@htkv/storage/testing';
 import { describe, expect, test } from 'vitest';
 
-import { errorOf, resultOf, resultOfSync } from '../result-of.ts';
 import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
-import { text } from '../text.ts';
 
 const NOW = 1_700_000_000_000;
 

@@ -2,6 +2,7 @@
  * Proves with a seeded model that every way to take the first entry of a range takes that one, whatever was written, has
  * expired or was compacted since the last time.
  */
+import { text, texts } from '@htkv/development/text';
 import { forSeeds } from '@htkv/development/trials';
 import { encoded, prefixed, type SingleNodeEngine } from '@htkv/engine';
 import { DistantStore } from '@htkv/engine/testing';
@@ -10,7 +11,6 @@ import { expect, test } from 'vitest';
 
 import { agree } from '../model-state.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
-import { text, texts } from '../text.ts';
 
 type Job = [key: string, value: string];
 type Take = (engine: SingleNodeEngine, prefix: string, reverse: boolean) => Promise<Job | undefined>;

@@ -3,13 +3,13 @@
  * step that read it and the moment it is given out, it is given out as it is then; counting agrees with
  * iterating; an iteration can be aborted; and a store without an ordered index says so.
  */
+import { resultOf, resultOfSync } from '@htkv/development/results';
+import { text, texts } from '@htkv/development/text';
 import { LogStore } from '@htkv/storage';
 import { SeededRandom } from '@htkv/storage/testing';
 import { describe, expect, test, vi } from 'vitest';
 
-import { resultOf, resultOfSync } from '../result-of.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
-import { text, texts } from '../text.ts';
 
 const name = (index: number): string => `key ${String(index).padStart(4, '0')}`;
 

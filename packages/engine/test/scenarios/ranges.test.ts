@@ -3,13 +3,13 @@
  * sorted list of keys that are few and close together, and the corners by hand. Options and keys are random by seed.
  */
 
+import { textEntries, texts } from '@htkv/development/text';
 import { scaled } from '@htkv/development/trials';
 import type { RangeOptions, SingleNodeEngine } from '@htkv/engine';
 import * as fc from 'fast-check';
 import { beforeAll, describe, expect, test } from 'vitest';
 
 import { SimulatedMachine } from '../simulated-machine.ts';
-import { textEntries, texts } from '../text.ts';
 
 const SEED = 20_261_120;
 

@@ -3,11 +3,11 @@
  * write whatever it would come to, and changes nothing on disk.
  */
 
+import { resultOf, resultOfSync } from '@htkv/development/results';
+import { text, texts } from '@htkv/development/text';
 import { beforeEach, expect, test } from 'vitest';
 
-import { resultOf, resultOfSync } from '../result-of.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
-import { text, texts } from '../text.ts';
 
 let machine: SimulatedMachine;
 

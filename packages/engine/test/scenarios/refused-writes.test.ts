@@ -2,10 +2,10 @@
  * Proves that a write which changes nothing leaves nothing: no record, no version, no file of its value, and
  * no need of space.
  */
+import { resultOfSync } from '@htkv/development/results';
 import type { SingleNodeEngine } from '@htkv/engine';
 import { beforeEach, expect, test } from 'vitest';
 
-import { resultOfSync } from '../result-of.ts';
 import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
 
 const LARGE = new Uint8Array(300_000).fill(7);

@@ -1,10 +1,10 @@
 /** Proves that calls which an earlier release accepted are accepted, with one warning where they are probably a mistake. */
+import { textEntries, texts } from '@htkv/development/text';
 import { prefixed, type SingleNodeEngine } from '@htkv/engine';
 import { checkReleasedOptions } from '@htkv/engine/store';
 import { afterEach, beforeEach, expect, test, vi, type MockInstance } from 'vitest';
 
 import { SimulatedMachine } from '../simulated-machine.ts';
-import { textEntries, texts } from '../text.ts';
 
 let engine: SingleNodeEngine;
 let warnings: MockInstance<typeof process.emitWarning>;

@@ -2,11 +2,11 @@
  * Proves that an engine whose directory was removed under it says so soon: the system keeps accepting what is
  * written to its files, and forgets it with the process.
  */
+import { resultOf, resultOfSync } from '@htkv/development/results';
+import { text } from '@htkv/development/text';
 import { beforeEach, expect, test } from 'vitest';
 
-import { resultOf, resultOfSync } from '../result-of.ts';
 import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
-import { text } from '../text.ts';
 
 let machine: SimulatedMachine;
 

@@ -4,6 +4,8 @@
  * that joins late or starts from a snapshot.
  */
 
+import { resultOf } from '@htkv/development/results';
+import { text } from '@htkv/development/text';
 import type { SingleNodeEngine } from '@htkv/engine';
 import { LocalReplication, type ReplicationHandle } from '@htkv/replication';
 import {
@@ -20,9 +22,7 @@ import { SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
 import { ReplicatedLog, replay } from '../replicated-log.ts';
-import { resultOf } from '../result-of.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
-import { text } from '../text.ts';
 
 const digest = (engine: SingleNodeEngine): string =>
   digestState(engine.snapshotState(), { tombstones: true });

@@ -2,13 +2,13 @@
  * Proves what a store does with a key whose value is offloaded: everything but the value is as before, reads
  * of the value report that it is offloaded, and no watcher sees the move.
  */
+import { resultOf, resultOfSync } from '@htkv/development/results';
+import { text, texts } from '@htkv/development/text';
 import type { SingleInput, SingleNodeEngine } from '@htkv/engine';
 import { digestState } from '@htkv/state';
 import { beforeEach, expect, test } from 'vitest';
 
-import { resultOf, resultOfSync } from '../result-of.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
-import { text, texts } from '../text.ts';
 
 let machine: SimulatedMachine;
 let engine: SingleNodeEngine;

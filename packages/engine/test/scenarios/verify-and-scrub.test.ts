@@ -2,10 +2,10 @@
  * Proves that a check of all files can be asked for, watched and ended, that one runs in the background at the rate that
  * was configured, that both report damage and block no other call, and that neither outlives the engine.
  */
+import { resultOf } from '@htkv/development/results';
 import type { SingleNodeEngine, VerifyProgress } from '@htkv/engine';
 import { beforeEach, expect, test } from 'vitest';
 
-import { resultOf } from '../result-of.ts';
 import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
 
 const FIRST = `${DIRECTORY}/segment-0000000000000001`;

@@ -3,12 +3,12 @@
  * have no effect, reads continue, and the next write is taken when there are descriptors again. A failed sync
  * still ends writing.
  */
+import { resultOf, resultOfSync } from '@htkv/development/results';
+import { text, texts } from '@htkv/development/text';
 import type { SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
-import { resultOf, resultOfSync } from '../result-of.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
-import { text, texts } from '../text.ts';
 
 const CONFIG = { maxSegmentSize: 4096, memoryBudget: 2 ** 20 };
 

@@ -1,8 +1,8 @@
 /** What must hold after each step of a life, seen through the public calls of its engine. */
+import { text, textEntries, texts } from '@htkv/development/text';
 import type { KvReader, SingleNodeEngine } from '@htkv/engine';
 
 import { agree } from '../model-state.ts';
-import { text, textEntries, texts } from '../text.ts';
 import { SYSTEM, type KeptSnapshot, type Life } from './life.ts';
 
 /** Keys that are read after each step; after some, and after each opening, all are. */

@@ -1,11 +1,11 @@
 /** Ends a life, and damages copies of its store one at a time; `damage-checks.ts` says what must hold of each. */
 import { harmOneFile, kindOf, type DirectoryImage, type Harm } from '@htkv/development/damage';
+import { text } from '@htkv/development/text';
 import { splitSystemKey } from '@htkv/state';
 import { salvageRecords, surveyStore, type File } from '@htkv/storage';
 import { MemoryFileSystem } from '@htkv/storage/testing';
 
 import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
-import { text } from '../text.ts';
 import { checkDamaged, type DamagedCopy } from './damage-checks.ts';
 import type { Life } from './life.ts';
 

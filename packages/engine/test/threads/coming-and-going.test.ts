@@ -8,13 +8,13 @@ import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
+import { errorOf, resultOf, resultOfSync } from '@htkv/development/results';
+import { text } from '@htkv/development/text';
 import { scaled } from '@htkv/development/trials';
 import { until } from '@htkv/development/real-time';
 import { SingleNodeEngine } from '@htkv/engine';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 
-import { errorOf, resultOf, resultOfSync } from '../result-of.ts';
-import { text } from '../text.ts';
 import { JoinedThread } from './joined-thread.ts';
 import { IS_BUILT } from './load-engine.ts';
 import { SharedEngine } from './shared-engine.ts';

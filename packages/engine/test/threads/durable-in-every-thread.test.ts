@@ -6,11 +6,11 @@
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import { until } from '@htkv/development/real-time';
+import { resultOf } from '@htkv/development/results';
+import { text } from '@htkv/development/text';
 import { SingleNodeEngine } from '@htkv/engine';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
-import { resultOf } from '../result-of.ts';
-import { text } from '../text.ts';
 import { JoinedThread } from './joined-thread.ts';
 import { IS_BUILT } from './load-engine.ts';
 import { SharedEngine } from './shared-engine.ts';

@@ -4,13 +4,13 @@
  * wait passes at once.
  */
 import { until } from '@htkv/development/real-time';
+import { resultOfSync } from '@htkv/development/results';
 import { nodeEnvironment, SingleNodeEngine } from '@htkv/engine';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
-import { resultOfSync } from '../result-of.ts';
 import { JoinedThread } from './joined-thread.ts';
 
 interface Timer {

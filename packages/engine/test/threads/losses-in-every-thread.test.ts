@@ -1,9 +1,9 @@
 /**
  * Proves that a thread hears of writes of its own that were rolled back when another thread found no space.
  */
+import { resultOf } from '@htkv/development/results';
 import { afterEach, expect, test } from 'vitest';
 
-import { resultOf } from '../result-of.ts';
 import { SharedEngine } from './shared-engine.ts';
 
 let shared: SharedEngine;

@@ -6,9 +6,9 @@ import { globSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { systemTime, until } from '@htkv/development/real-time';
+import { textEntries } from '@htkv/development/text';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 
-import { textEntries } from '../text.ts';
 import { JoinedThread } from './joined-thread.ts';
 import { SharedEngine } from './shared-engine.ts';
 

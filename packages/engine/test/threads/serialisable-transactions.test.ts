@@ -3,10 +3,10 @@
  * key of its own, whose version says where in the order it took effect. Run again one after the other in that
  * order, over a map, each has to read the very same.
  */
+import { text } from '@htkv/development/text';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
 import { JoinedThread } from './joined-thread.ts';
-import { text } from '../text.ts';
 import { SharedEngine } from './shared-engine.ts';
 
 const THREADS = 4;

@@ -2,13 +2,13 @@
  * Proves that transactions on the same keys all get through: after a few conflicts they lock the keys and take turns, which
  * calls that wait for their writes respect and synchronous ones ignore, and which ends even if a function does not.
  */
+import { resultOf } from '@htkv/development/results';
+import { text } from '@htkv/development/text';
 import { SubmittedWrites, type KvTransaction, type SingleNodeEngine } from '@htkv/engine';
 import { beforeEach, expect, test } from 'vitest';
 
 import { ReplicatedLog } from '../replicated-log.ts';
-import { resultOf } from '../result-of.ts';
 import { continuations, SimulatedMachine } from '../simulated-machine.ts';
-import { text } from '../text.ts';
 
 let machine: SimulatedMachine;
 let engine: SingleNodeEngine;

@@ -3,14 +3,14 @@
  * writes over them, everything it has read is still so when it takes effect, it begins again where it is not, and
  * what is used too late says so.
  */
+import { errorOf, resultOf, resultOfSync } from '@htkv/development/results';
+import { text, textEntries } from '@htkv/development/text';
 import { SubmittedWrites, type KvTransaction, type SingleNodeEngine } from '@htkv/engine';
 import { digestState } from '@htkv/state';
 import { beforeEach, describe, expect, test } from 'vitest';
 
 import { ReplicatedLog } from '../replicated-log.ts';
-import { errorOf, resultOf, resultOfSync } from '../result-of.ts';
 import { continuations, SimulatedMachine } from '../simulated-machine.ts';
-import { text, textEntries } from '../text.ts';
 
 let machine: SimulatedMachine;
 let engine: SingleNodeEngine;

@@ -1,7 +1,6 @@
 /** Changes as texts, and ways to take some of a stream. */
+import { text } from '@htkv/development/text';
 import type { Change, ChangeStream } from '@htkv/engine';
-
-import { text } from '../text.ts';
 
 /** `3 set key = value` or `4 delete key`. */
 export function shown(change: Change): string {

@@ -3,11 +3,11 @@
  * resumable, with a position that says how far it has come; bounded, ended by close, abort and return, and
  * ended by an error when compaction overtakes it.
  */
+import { resultOf } from '@htkv/development/results';
 import { describe, expect, test } from 'vitest';
 
 import { SingleNodeEngine, type Change, type StoreConfig } from '@htkv/engine';
 
-import { resultOf } from '../result-of.ts';
 import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
 import { all, isWaiting, shown, take } from './changes.ts';
 

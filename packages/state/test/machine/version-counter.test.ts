@@ -3,7 +3,7 @@
  * highest safe integer, and that nothing is ever rounded.
  */
 
-import { errorCode } from '@htkv/base';
+import { codeOf } from '@htkv/development/results';
 import { describe, expect, test } from 'vitest';
 
 import type { EntryHead } from '../../src/command/entry.ts';
@@ -13,15 +13,6 @@ const MAX = Number.MAX_SAFE_INTEGER;
 
 function headAt(version: number): EntryHead {
   return { version, timestamp: 0, deleted: false };
-}
-
-function codeOf(action: () => unknown): string | undefined {
-  try {
-    action();
-  } catch (error) {
-    return errorCode(error);
-  }
-  return undefined;
 }
 
 describe('nextVersion', () => {

@@ -4,8 +4,9 @@
  * that the checksum is CRC-32, and that memory is bounded on both sides.
  */
 
+import { rejectionOf } from '@htkv/development/results';
 import { scaled } from '@htkv/development/trials';
-import { errorCode, toHex, utf8 } from '@htkv/base';
+import { toHex, utf8 } from '@htkv/base';
 import { crc32 } from '@htkv/base';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -20,10 +21,6 @@ import { joined, mend, pieces, restored, smallState, snapshotBytes } from './sna
 
 const VALUE_BYTES = 300_000;
 const everything = { tombstones: true };
-
-async function codeOf(promise: Promise<unknown>): Promise<string | undefined> {
-  return promise.then(() => undefined, errorCode);
-}
 
 describe('a state is restored', () => {
   test('whatever it holds, and however the bytes are split', async () => {
@@ -71,7 +68,7 @@ describe('a state is restored', () => {
     expect(summary).toMatchObject({ entries: 3, valuesOutside: 2 });
     const unannounced = bytes.slice();
     unannounced[12] = 0;
-    expect(await codeOf(restored([mend(unannounced)]))).toBe('STATE_MALFORMED_SNAPSHOT');
+    expect(await rejectionOf(restored([mend(unannounced)]))).toBe('STATE_MALFORMED_SNAPSHOT');
   });
 
   test('byte by byte, and from a source that is asynchronous', async () => {
@@ -164,7 +161,7 @@ describe('the sink', () => {
         isFinished = true;
       },
     });
-    expect(await codeOf(cut)).toBe('STATE_MALFORMED_SNAPSHOT');
+    expect(await rejectionOf(cut)).toBe('STATE_MALFORMED_SNAPSHOT');
     expect(isFinished).toBe(false);
     const failure = new Error('full');
     const failed = restoreSnapshot([bytes], { put: () => Promise.reject(failure) });
@@ -173,7 +170,7 @@ describe('the sink', () => {
 
   test('a chunk that is not a Uint8Array is an argument error', async () => {
     const chunks = ['text'] as unknown as Uint8Array[];
-    expect(await codeOf(restored(chunks))).toBe('VALIDATION_TYPE');
+    expect(await rejectionOf(restored(chunks))).toBe('VALIDATION_TYPE');
   });
 });
 

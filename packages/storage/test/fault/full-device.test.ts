@@ -3,7 +3,8 @@
  * stays, not even its value file; however often that happens, no segment is used up by it; what was written
  * before stays readable; and when there is space again, writing continues.
  */
-import { errorCode, utf8 } from '@htkv/base';
+import { utf8 } from '@htkv/base';
+import { codeOf } from '@htkv/development/results';
 import type { LogStore } from '@htkv/storage';
 import { FaultyFileSystem, MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
@@ -14,15 +15,6 @@ import { DIRECTORY, openTrialStore } from '../trial-store.ts';
 function set(store: LogStore, name: string, bytes: number): void {
   const version = store.progress.lastSequence + 1;
   store.apply([{ type: 'set', key: utf8(name), value: new Uint8Array(bytes), version, timestamp: 0 }]);
-}
-
-function codeOf(call: () => void): string | undefined {
-  try {
-    call();
-    return undefined;
-  } catch (error) {
-    return errorCode(error);
-  }
 }
 
 /**

@@ -3,7 +3,8 @@
  * as a whole, nothing of it was ever visible, writing continues, and what is committed afterwards has nothing
  * of it either.
  */
-import { errorCode, utf8 } from '@htkv/base';
+import { utf8 } from '@htkv/base';
+import { codeOf } from '@htkv/development/results';
 import type { LogStore, RecordWrite } from '@htkv/storage';
 import { FaultyFileSystem, MemoryFileSystem } from '@htkv/storage/testing';
 import { beforeEach, expect, test } from 'vitest';
@@ -37,15 +38,6 @@ beforeEach(() => {
   for (let index = 0; index < 80; index += 1) store.apply([set(`old ${index}`, 30_000)]);
   store.commit(true);
 });
-
-function codeOf(call: () => unknown): string | undefined {
-  try {
-    call();
-    return undefined;
-  } catch (error) {
-    return errorCode(error);
-  }
-}
 
 test.for([
   ['damaged', () => memory.corrupt(path, 300, 1), () => memory.corrupt(path, 300, 1), 'STORAGE_CORRUPT'],

@@ -3,20 +3,12 @@
  * rewrote its files under it, and a file of anything at all was read as a log. A second writer is refused here, also in
  * the same process, while readers are welcome; and the lock is free as soon as its holder is gone.
  */
-import { errorCode, utf8 } from '@htkv/base';
+import { utf8 } from '@htkv/base';
+import { codeOf } from '@htkv/development/results';
 import { MemoryFileSystem } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
 import { DIRECTORY, openTrialStore } from '../trial-store.ts';
-
-function codeOf(call: () => unknown): string | undefined {
-  try {
-    call();
-    return undefined;
-  } catch (error) {
-    return errorCode(error);
-  }
-}
 
 test('a second writer is refused and changes nothing, a reader is not', () => {
   const memory = new MemoryFileSystem();

@@ -3,10 +3,8 @@
  * writer out when no lock of the kernel does, for each pair of places and mounts; and that a program's exit still frees the store.
  */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { freshDirectory } from '@htkv/development/fresh-directory';
+import { expect, test } from 'vitest';
 
 import { lockDirectory, machineContext, type LockContext } from '../../src/fs/lock/directory-lock.ts';
 import type { DirectoryPlace } from '../../src/fs/lock/node-directory-place.ts';
@@ -29,12 +27,6 @@ const MOUNTS = [
   { ...FOLDER, name: 'htkv-directory-4-9' },
 ];
 const LOCKED: unknown = expect.objectContaining({ code: 'STORAGE_LOCKED' });
-
-function freshDirectory(): string {
-  const directory = mkdtempSync(join(tmpdir(), 'htkv-lock-'));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
-  return directory;
-}
 
 /** Every file lock is granted; a socket only once in each network. */
 function contextOf(identity: ProcessIdentity, mount: DirectoryPlace, sockets: Set<string>): LockContext {

@@ -3,6 +3,7 @@
  * process stops and whichever call to the disk fails, the directory opens empty, refuses to open, or holds
  * everything. And that a store continues from the other one's position after an install.
  */
+import { codeOf } from '@htkv/development/results';
 import { IS_FULL_SCALE } from '@htkv/development/trials';
 import { errorCode, utf8 } from '@htkv/base';
 import type { LogStore, RecordWrite } from '@htkv/storage';
@@ -26,15 +27,6 @@ function fill(store: LogStore): void {
     if (index % 9 === 0) store.filling.write();
   }
   store.filling.finish(POSITION);
-}
-
-function codeOf(call: () => unknown): string | undefined {
-  try {
-    call();
-    return undefined;
-  } catch (error) {
-    return errorCode(error) ?? String(error);
-  }
 }
 
 /** What opening the directory finds. */

@@ -2,7 +2,7 @@
  * Proves that a value in a file of its own comes back or is reported, is durable before anything refers to it, and
  * leaves nothing when it is given up. Which values a group has is in values-of-groups.test.ts.
  */
-import { errorCode } from '@htkv/base';
+import { codeOf } from '@htkv/development/results';
 import { FaultyFileSystem, MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { beforeEach, expect, test } from 'vitest';
 
@@ -26,15 +26,6 @@ beforeEach(() => {
 
 function write(value: Uint8Array, valueId: number): ValuePointer {
   return values.write(value, valueId, { keyHash: 1, sequence: 1 });
-}
-
-function codeOf(call: () => unknown): string | undefined {
-  try {
-    call();
-    return undefined;
-  } catch (error) {
-    return errorCode(error);
-  }
 }
 
 test('a value comes back, an empty one too, and one whose name is not durable yet', () => {

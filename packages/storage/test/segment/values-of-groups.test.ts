@@ -2,7 +2,8 @@
  * Proves that values in files of their own belong to the group of their records: they stay once it is written and go
  * when it is given up, also while the group before is being written; and that their ids are never used twice.
  */
-import { errorCode, utf8 } from '@htkv/base';
+import { utf8 } from '@htkv/base';
+import { codeOf } from '@htkv/development/results';
 import type { LogStore } from '@htkv/storage';
 import { FaultyFileSystem, MemoryFileSystem } from '@htkv/storage/testing';
 import { beforeEach, expect, test } from 'vitest';
@@ -41,15 +42,6 @@ function put(name: string, bytes = VALUE_BYTES): void {
 function valueIds(): number[] {
   const names = memory.list(DIRECTORY).filter((name) => name.startsWith('value-'));
   return names.map((name) => Number(name.slice('value-'.length))).sort((one, other) => one - other);
-}
-
-function codeOf(call: () => unknown): string | undefined {
-  try {
-    call();
-    return undefined;
-  } catch (error) {
-    return errorCode(error);
-  }
 }
 
 /** Fails the first write of `call` for lack of space. */

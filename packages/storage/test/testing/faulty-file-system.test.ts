@@ -3,8 +3,8 @@
  * and that nothing else is disturbed. The workload below makes every kind of call once or more.
  */
 
+import { codeOf } from '@htkv/development/results';
 import { describe, expect, test } from 'vitest';
-import { errorCode } from '@htkv/base';
 import {
   CrashSignal,
   FaultyFileSystem,
@@ -39,15 +39,6 @@ function workload(fileSystem: FileSystem): void {
     fileSystem.remove('/d/a');
   } finally {
     lock.release();
-  }
-}
-
-function codeOf(call: () => unknown): string | undefined {
-  try {
-    call();
-    return undefined;
-  } catch (error) {
-    return errorCode(error) ?? String(error);
   }
 }
 

@@ -4,6 +4,7 @@
  */
 
 import { errorCode } from '@htkv/base';
+import { codeOf } from '@htkv/development/results';
 import { expect, test } from 'vitest';
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 
@@ -184,7 +185,7 @@ test('a device is full when its bytes are used: what fits is written, and removi
   expect([write(3, 2), file.size(), write(5, 4), file.size()]).toEqual([undefined, 5, 'ENOSPC', 7]);
   // Overwriting takes no space.
   expect(write(7, 0)).toBeUndefined();
-  expect(errorOf(() => fileSystem.create('/data/c'))).toBe('ENOSPC');
+  expect(codeOf(() => fileSystem.create('/data/c'))).toBe('ENOSPC');
   fileSystem.remove('/data/b');
   expect(write(3, 7)).toBeUndefined();
   fileSystem.remove('/data/a');
@@ -192,15 +193,6 @@ test('a device is full when its bytes are used: what fits is written, and removi
   file.close();
   expect(fileSystem.usedBytes).toBe(0);
   fileSystem.capacity = -1;
-  expect(errorOf(() => fileSystem.create('/data/c'))).toBe('ENOSPC');
+  expect(codeOf(() => fileSystem.create('/data/c'))).toBe('ENOSPC');
   expect(fileSystem.killed().capacity).toBe(-1);
 });
-
-function errorOf(call: () => unknown): string | undefined {
-  try {
-    call();
-    return undefined;
-  } catch (error) {
-    return errorCode(error);
-  }
-}

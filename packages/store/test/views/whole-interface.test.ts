@@ -1,9 +1,9 @@
 /** Proves the typed calls beyond reads and single writes: bounds, commits, watches, snapshots, and transactions over several stores. */
-import { encoded, json, prefixed, tuple, type KvStore } from '@htkv/engine';
+import { DistantStore } from '@htkv/engine/testing';
+import { encoded, json, prefixed, tuple, type KvStore } from '@htkv/store';
 import { describe, expect, expectTypeOf, test } from 'vitest';
 
-import { DistantStore } from '../../src/testing/distant-store.ts';
-import { SimulatedMachine } from '../simulated-machine.ts';
+import { openEngine } from '../open-engine.ts';
 
 const eventsIn = (store: KvStore) =>
   encoded(prefixed(store, 'event/'), {
@@ -13,7 +13,7 @@ const eventsIn = (store: KvStore) =>
 
 describe.for(['an engine', 'a store that responds later'])('over %s', (kind) => {
   const open = (): KvStore => {
-    const engine = new SimulatedMachine().open({ durability: 'memory' });
+    const engine = openEngine({ durability: 'memory' });
     return kind === 'an engine' ? engine : new DistantStore(engine);
   };
 
@@ -80,8 +80,7 @@ describe.for(['an engine', 'a store that responds later'])('over %s', (kind) => 
 });
 
 test('a snapshot and a watch have the keys and values of the program', async () => {
-  const machine = new SimulatedMachine();
-  const engine = machine.open({ durability: 'memory' });
+  const engine = openEngine({ durability: 'memory' });
   const events = eventsIn(engine);
   const changes = events.watch({ startsWith: ['m'] });
   await events.putMany([
@@ -96,15 +95,12 @@ test('a snapshot and a watch have the keys and values of the program', async () 
     2,
     false,
   ]);
-  await machine.runUntil(engine.flush());
-  expect([
-    (await machine.runUntil(changes.next())).value,
-    (await machine.runUntil(changes.next())).value,
-  ]).toMatchObject([
+  await engine.flush();
+  expect([(await changes.next()).value, (await changes.next()).value]).toMatchObject([
     { type: 'set', key: ['mon', true], value: { count: 1 } },
     { type: 'delete', key: ['mon', true] },
   ]);
-  await expect(machine.runUntil(changes.next())).rejects.toMatchObject({ code: 'ENGINE_NOT_DECODABLE' });
+  await expect(changes.next()).rejects.toMatchObject({ code: 'ENGINE_NOT_DECODABLE' });
   expect((await changes.next()).done).toBe(true);
   expect(() => eventsIn(new DistantStore(engine)).snapshot()).toThrow('snapshots');
 });

@@ -1,9 +1,9 @@
 /**
- * Proves that a store which has only the six calls of its own passes the suite, over an engine that responds asynchronously, and that
- * what stores share runs without Node.
+ * Proves that a store which has only the six calls of its own passes the suite, over an engine that responds asynchronously.
  */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { text } from '@htkv/development/text';
+import type { SingleNodeEngine } from '@htkv/engine';
+import { storeSuite } from '@htkv/engine/testing';
 import {
   BaseStore,
   type Commit,
@@ -11,30 +11,22 @@ import {
   type Entry,
   type RangeOptions,
   type SingleInput,
-  type SingleNodeEngine,
   type StoreRange,
   type StoreSupport,
   type StoreWatch,
-} from '@htkv/engine';
-import { storeSuite } from '@htkv/engine/testing';
+} from '@htkv/store';
 import { describe, expect, test } from 'vitest';
 
-import { SimulatedMachine } from '../simulated-machine.ts';
-import { text } from '../text.ts';
+import { openEngine } from '../open-engine.ts';
 
 class DistantStore extends BaseStore {
-  readonly #machine = new SimulatedMachine();
-  readonly #engine: SingleNodeEngine = this.#machine.open();
+  readonly #engine: SingleNodeEngine = openEngine();
   readonly supports: StoreSupport;
   commits = 0;
 
   constructor() {
     super();
     this.supports = { ...this.#engine.supports, synchronous: false, systemKeys: false };
-  }
-
-  protected override now(): number {
-    return this.#machine.now;
   }
 
   async getEntry(key: string | Uint8Array): Promise<Entry | undefined> {
@@ -97,9 +89,4 @@ test('a function that has read two moments runs again, even if it has failed or 
     return `${left}${right}`;
   });
   expect([seen, result]).toEqual([['12', '23', '33'], '33']);
-});
-
-test('the released entry point of stores loads nothing but the package of stores', () => {
-  const source = readFileSync(join(import.meta.dirname, '../../src/store/index.ts'), 'utf8');
-  expect(new Set(source.match(/(?<= from ')[^']+/g))).toEqual(new Set(['@htkv/store']));
 });

@@ -2,13 +2,14 @@
  * Proves that a prefixed view of a store is a store: it passes the suite, beside keys of others that it must neither show nor change,
  * and over an engine it reads synchronously.
  */
-import { prefixed, type KvStore, type SingleNodeEngine, type SyncStore } from '@htkv/engine';
+import { errorOf } from '@htkv/development/results';
+import { text, textEntries, texts } from '@htkv/development/text';
+import type { SingleNodeEngine } from '@htkv/engine';
 import { storeSuite } from '@htkv/engine/testing';
+import { prefixed, type KvStore, type SyncStore } from '@htkv/store';
 import { beforeEach, describe, expect, expectTypeOf, test } from 'vitest';
 
-import { errorOf } from '../result-of.ts';
-import { SimulatedMachine } from '../simulated-machine.ts';
-import { text, textEntries, texts } from '../text.ts';
+import { openEngine } from '../open-engine.ts';
 
 /** Keys around those of the prefixed view `app/`. */
 const OTHERS = ['', 'app', 'app.', 'app0', 'b', '\u{10ffff}'];
@@ -16,7 +17,7 @@ const OTHERS = ['', 'app', 'app.', 'app0', 'b', '\u{10ffff}'];
 let engine: SingleNodeEngine;
 
 beforeEach(() => {
-  engine = new SimulatedMachine().open();
+  engine = openEngine();
   engine.putManySync(OTHERS.map((key) => [key, 'of others']));
 });
 

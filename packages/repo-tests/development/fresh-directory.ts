@@ -7,7 +7,7 @@ import { onTestFinished } from 'vitest';
 
 /** The path of an empty directory that is removed after the test that asks for it. */
 export function freshDirectory(): string {
-  const directory = mkdtempSync(join(tmpdir(), 'htkvctl-'));
+  const directory = mkdtempSync(join(tmpdir(), 'htkv-test-'));
   onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
   return directory;
 }

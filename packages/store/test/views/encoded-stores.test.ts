@@ -1,9 +1,10 @@
 /** Proves that a store can have keys and values of the program: types, ranges, and what is refused. */
-import { encoded, json, prefixed, type KvStore, type SingleNodeEngine } from '@htkv/engine';
+import { errorOf } from '@htkv/development/results';
+import type { SingleNodeEngine } from '@htkv/engine';
+import { encoded, json, prefixed, type KvStore } from '@htkv/store';
 import { beforeEach, expect, expectTypeOf, test } from 'vitest';
 
-import { errorOf } from '../result-of.ts';
-import { SimulatedMachine } from '../simulated-machine.ts';
+import { openEngine } from '../open-engine.ts';
 
 interface User {
   readonly name: string;
@@ -13,7 +14,7 @@ interface User {
 let engine: SingleNodeEngine;
 
 beforeEach(() => {
-  engine = new SimulatedMachine().open();
+  engine = openEngine();
 });
 
 test('values have the type of the program', async () => {

@@ -1,10 +1,9 @@
 /** Proves that the bytes of tuples have the order of the tuples, lead back to them, and begin with those of shorter ones. */
+import { errorOf, resultOfSync } from '@htkv/development/results';
 import { scaled } from '@htkv/development/trials';
-import { encodings, type KeyPart } from '@htkv/engine';
+import { encodings, type KeyPart } from '@htkv/store';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-
-import { errorOf, resultOfSync } from '../result-of.ts';
 
 type Tuple = readonly KeyPart[];
 

@@ -5,21 +5,22 @@
 import { deepStrictEqual } from 'node:assert';
 import { runInNewContext } from 'node:vm';
 
+import { errorOf } from '@htkv/development/results';
 import { numberOf, RUN_SEED, scaled } from '@htkv/development/trials';
-import { encoded, type EncodedStore, type Encoding, type KvStore, type SingleNodeEngine } from '@htkv/engine';
+import type { SingleNodeEngine } from '@htkv/engine';
 import { DistantStore } from '@htkv/engine/testing';
+import { encoded, type EncodedStore, type Encoding, type KvStore } from '@htkv/store';
 import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 
-import { errorOf } from '../result-of.ts';
-import { SimulatedMachine } from '../simulated-machine.ts';
+import { openEngine } from '../open-engine.ts';
 
 type AnyStore = EncodedStore<KvStore, unknown, unknown, unknown, unknown>;
 
 let engine: SingleNodeEngine;
 
 beforeEach(() => {
-  engine = new SimulatedMachine().open({ durability: 'memory' });
+  engine = openEngine({ durability: 'memory' });
 });
 
 afterEach(() => engine.closeSync());

@@ -1,17 +1,8 @@
-/** A directory of one test's own, and a store to put there. */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+/** A store in a directory of one test's own. */
 import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { SingleNodeEngine, type BytesLike } from '@htkv/engine';
-import { onTestFinished } from 'vitest';
-
-/** The path of an empty directory that is removed after the test that asks for it. */
-export function freshDirectory(): string {
-  const directory = mkdtempSync(join(tmpdir(), 'htkv-cli-'));
-  onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
-  return directory;
-}
 
 /** The directory of a store with these entries that was closed in good order. */
 export async function storeOf(

@@ -13,6 +13,7 @@
 import type { Durability } from '@htkv/replication';
 import { errorCode } from '@htkv/state';
 import type { LogStore } from '@htkv/storage';
+import { beginCommit, type CommitStart } from '@htkv/storage/internal';
 
 import type { Environment } from '../base/environment.ts';
 import { commitFailure, commitUnknown, writesRolledBack } from '../base/failure.ts';
@@ -172,9 +173,9 @@ export class Committer {
   }
 
   /**
-   * Must be called after each write, before a caller waits for it. The write may have filled a segment, and then
-   * everything before it is durable, or memory, and then everything before it is written. Throws what a commit
-   * throws.
+   * Must be called after each write, before a caller waits for it, because a write can commit the earlier ones as a side
+   * effect. If it fills a segment, they become durable. If it fills the pages in memory, they are written but not synced;
+   * callers that wait for the disk then get their sync here. Throws what a commit throws.
    */
   afterApply(): void {
     this.#detectLosses();
@@ -223,31 +224,35 @@ export class Committer {
   }
 
   /**
-   * Commits in the background if possible, else on the calling thread. One at a time, unless only the event loop
-   * reports the end of the other one, and this call does not return to it. Throws what {@link commitNow} throws.
+   * Commits in the background if possible, else on the calling thread. Throws what {@link commitNow} throws.
+   *
+   * While a commit is running, no other begins. But if only the event loop reports its end, a caller that never
+   * `returnsToLoop` would wait for ever, and so commits on its own thread.
    */
-  #commitAsync(level: 'os' | 'disk', returns = false): void {
+  #commitAsync(level: 'os' | 'disk', returnsToLoop = false): void {
+    if (this.#running !== undefined) {
+      if (this.#running.needsLoop && !returnsToLoop) this.commitNow(level);
+      return;
+    }
     const [forDisk, forOs] = [this.#forDisk, this.#forOs];
-    if (this.#running !== undefined)
-      return this.#running.needsLoop && !returns ? this.commitNow(level) : undefined;
     const isDurable = level === 'disk' || forDisk !== undefined;
     const beganAt = this.#environment.systemTime();
     this.#running = { forDisk, forOs, beganAt, needsLoop: false };
-    let hasBegun: ReturnType<LogStore['commitInBackground']>;
+    let start: CommitStart;
     try {
-      hasBegun = this.#store.commitInBackground(isDurable, (error) => this.#applyResult(error), returns);
+      start = beginCommit(this.#store, isDurable, (error) => this.#applyResult(error), returnsToLoop);
     } catch (error) {
       this.#running = undefined;
       throw this.#failed(error);
     }
-    if (hasBegun === false) {
+    if (start === 'declined') {
       this.#running = undefined;
       this.commitNow(level);
-    } else if (hasBegun === 'busy') {
+    } else if (start === 'otherJobRunning') {
       // Another thread's writes are being committed; these come next.
       this.#running = { forDisk: undefined, forOs: undefined, beganAt, needsLoop: false };
     } else {
-      this.#running = { forDisk, forOs, beganAt, needsLoop: hasBegun === 'synced' };
+      this.#running = { forDisk, forOs, beganAt, needsLoop: start === 'syncing' };
       this.#forDisk = undefined;
       this.#forOs = undefined;
     }

@@ -11,6 +11,9 @@ import { expect, test } from 'vitest';
 
 import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
 
+/** The group of the write of `b`. */
+const LAST_GROUP_BYTES = 128;
+
 function stopped(): { machine: SimulatedMachine; segment: string; length: number } {
   const machine = new SimulatedMachine();
   const engine = machine.open();
@@ -24,12 +27,13 @@ function stopped(): { machine: SimulatedMachine; segment: string; length: number
 test('a last group that is cut anywhere is dropped, and the store stays usable', () => {
   const { length } = stopped();
   for (const cut of someNumbers('torn tails', 1)) {
-    if (cut > 120) break;
+    if (cut >= LAST_GROUP_BYTES) break;
     const { machine, segment } = stopped();
     machine.disk.truncateDurable(segment, length - cut);
     const engine = machine.open();
     expect(text(engine.get('a'))).toBe('first');
-    expect(engine.stats().recovery.tornBytes, `${cut} bytes cut`).toBeGreaterThanOrEqual(0);
+    expect(engine.has('b'), `${cut} bytes cut`).toBe(false);
+    expect(engine.stats().recovery.tornBytes).toBe(LAST_GROUP_BYTES - cut);
     engine.putSync('c', 'third', { durability: 'disk' });
     const again = machine.afterPowerLoss().open();
     expect(texts(again.keys())).toContain('c');

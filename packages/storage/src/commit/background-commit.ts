@@ -15,11 +15,16 @@ import { applyResult, CommitJobCell, postJob, type JobContext } from './commit-j
 import type { CommitRunner } from './commit-runner.ts';
 import { AsyncCommit, type OnCommitted } from './async-commit.ts';
 
-/**
- * Whether a commit has begun: `busy` if it is that of another thread, `synced` if only its sync is running, of which
- * this thread learns in its event loop.
- */
-export type BegunCommit = boolean | 'busy' | 'synced';
+/** How a commit in the background has begun. Unless it is `declined`, its callback is called once, when it has ended. */
+export type CommitStart =
+  /** Nothing was begun: there is nothing to write, this thread already waits for a commit, or the caller has to commit by itself. */
+  | 'declined'
+  /** The commit thread writes the group. */
+  | 'posted'
+  /** The commit thread is busy with the job of another thread, which lacks this thread's writes. The callback reports the end of that job. */
+  | 'otherJobRunning'
+  /** There is no commit thread yet. The group is written, and the system syncs it; only the event loop reports the end. */
+  | 'syncing';
 
 /** Starting a thread takes longer than a few commits. */
 const COMMITS_BEFORE_RUNNER = 2;
@@ -103,18 +108,18 @@ export class BackgroundCommit {
   }
 
   /**
-   * Begins to write the open group, and to sync if `durable`. Returns `false` if the runner is not up, if
-   * this thread already waits for a job, or if there is nothing to do; `busy` if the job of another thread is
-   * running. With `true` and `busy`, `onCommitted` is called once when the job has ended and its result was
-   * applied, with the error if it failed. So it is with `synced`, which needs no runner, but a thread that `returns`
-   * to its event loop.
+   * Begins to write the open group, and to sync it if `durable`. `onCommitted` gets the error if that fails, after the result
+   * was applied. Only a caller that `returnsToLoop` can learn of a sync without the commit thread.
    */
-  begin(durable: boolean, onCommitted: OnCommitted, returns: boolean): BegunCommit {
-    if (this.#start === undefined) return false;
+  begin(durable: boolean, onCommitted: OnCommitted, returnsToLoop: boolean): CommitStart {
+    if (this.#start === undefined) return 'declined';
     const segment = this.#segments.active;
     const runner = this.#available();
-    if (segment === undefined || this.#waiting !== undefined) return false;
-    if (runner === undefined) return returns && durable && this.#async.begin(onCommitted) && 'synced';
+    if (segment === undefined || this.#waiting !== undefined) return 'declined';
+    if (runner === undefined) {
+      const isSyncing = returnsToLoop && durable && this.#async.begin(onCommitted);
+      return isSyncing ? 'syncing' : 'declined';
+    }
     // Called before the job is posted or looked at, since it may end at once.
     runner.begin();
     const isOwn = this.cell.isIdle;
@@ -122,10 +127,10 @@ export class BackgroundCommit {
     const lastSequence = isOwn ? postJob(this.#jobs, durable) : ofOther;
     if (lastSequence === undefined) {
       runner.rest();
-      return false;
+      return 'declined';
     }
     this.#waiting = { job: this.#control.get(Field.jobsBegun), lastSequence, onCommitted };
-    return isOwn || 'busy';
+    return isOwn ? 'posted' : 'otherJobRunning';
   }
 
   /** The runner, if it will do a job that is posted now; it is started if commits come often. */

@@ -1,11 +1,11 @@
-export type { CommitThreadStats } from '../commit/background-commit.ts';
+export type { CommitStart, CommitThreadStats } from '../commit/background-commit.ts';
 export { addressSpaceLeft, memoryLimit } from '../fs/node-memory-limits.ts';
 export { EVERY_KEY } from '../index/ordered/key-tree/key-range.ts';
 export { CommitWork } from '../commit/commit-work.ts';
 export type { PerformedCommit } from '../commit/commit-work.ts';
 export type { CheckState } from '../check/online-check.ts';
 export type { ResumableCheck, StoreChecks } from '../check/store-checks.ts';
-export { beginProvisionalCheckpoint, checksOf } from '../store/log-store.ts';
+export { beginCommit, beginProvisionalCheckpoint, checksOf } from '../store/log-store.ts';
 export { isDamage, withWayOn } from '../base/failure.ts';
 export { LogSalvage } from '../check/salvage-records.ts';
 export { nameOf, type LogLoss, type SpacedKey } from '../damage/loss-ledger.ts';

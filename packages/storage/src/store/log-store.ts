@@ -18,9 +18,10 @@ import { StoreCheck } from '../check/online-check.ts';
 import { StoreChecks } from '../check/store-checks.ts';
 import { CheckpointKeeper } from '../checkpoint/checkpoint-keeper.ts';
 import type { CheckpointRun } from '../checkpoint/checkpoint-run.ts';
-import { BackgroundCommit, type BegunCommit, type StartRunner } from '../commit/background-commit.ts';
+import { BackgroundCommit, type CommitStart, type StartRunner } from '../commit/background-commit.ts';
 import type { OnCommitted } from '../commit/async-commit.ts';
 import { Compactor } from '../compaction/compactor.ts';
+import { BEGUN_COMMITS, type BegunCommit } from '../compat/begun-commit.ts';
 import { EarlierNames } from '../compat/earlier-names.ts';
 import { PlainPut } from '../compat/plain-put.ts';
 import { LogFeed } from '../feed/log-feed.ts';
@@ -294,21 +295,26 @@ export class LogStore extends EarlierNames implements KeyReads {
     this.#guard.commit(durable);
   }
 
+  /** @internal See {@link BackgroundCommit.begin}. */
+  beginCommit(durable: boolean, onCommitted: OnCommitted, returnsToLoop: boolean): CommitStart {
+    return this.withLock(() => {
+      this.requireWritable();
+      if (!this.#context.log.isDirty) return 'declined';
+      this.#context.index.followLog();
+      return this.#guard.attempt(() => this.#background.begin(durable, onCommitted, returnsToLoop));
+    });
+  }
+
   /**
-   * Commits in the commit thread. Returns false if it is not up or already has a job of this thread, and
-   * `busy` if it has another thread's job, without this thread's writes. With `true` and `busy`,
-   * `onCommitted` is called once when the job has ended, with the error that `commit` would have thrown. See
-   * {@link BackgroundCommit.begin}.
+   * Commits in the commit thread. Returns false if it is not up or already has a job of this thread, and `busy` if it has
+   * another thread's job, without this thread's writes. If the caller `returns` to its event loop, the result may be `synced`:
+   * the group is written without that thread, and its sync is running. Unless the result is false, `onCommitted` is called once
+   * when the commit has ended, with the error that `commit` would have thrown.
    */
   commitInBackground(durable: boolean, onCommitted: OnCommitted): boolean | 'busy';
   commitInBackground(durable: boolean, onCommitted: OnCommitted, returns: boolean): BegunCommit;
   commitInBackground(durable: boolean, onCommitted: OnCommitted, returns = false): BegunCommit {
-    return this.withLock(() => {
-      this.requireWritable();
-      if (!this.#context.log.isDirty) return false;
-      this.#context.index.followLog();
-      return this.#guard.attempt(() => this.#background.begin(durable, onCommitted, returns));
-    });
+    return BEGUN_COMMITS[this.beginCommit(durable, onCommitted, returns)];
   }
 
   /**
@@ -387,7 +393,7 @@ export class LogStore extends EarlierNames implements KeyReads {
     return new StoreCheck(this.#context);
   }
 
-  /** @internal For `StoreCensus`. */
+  /** @internal For opening, and for `StoreCensus`. */
   get context(): StoreContext {
     return this.#context;
   }
@@ -410,6 +416,16 @@ export class LogStore extends EarlierNames implements KeyReads {
 /** For the engine: the member is not part of the public types. */
 export function checksOf(store: LogStore): StoreChecks {
   return store.checks;
+}
+
+/** For the engine, likewise. */
+export function beginCommit(
+  store: LogStore,
+  durable: boolean,
+  onCommitted: OnCommitted,
+  returnsToLoop: boolean,
+): CommitStart {
+  return store.beginCommit(durable, onCommitted, returnsToLoop);
 }
 
 /** For the engine, whose checkpoints begin while writes continue. */

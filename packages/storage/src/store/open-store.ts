@@ -4,9 +4,9 @@
  * 1. Foreign files cause a refusal before anything is changed; the lock excludes other writers.
  * 2. The newest valid manifest lists the segments; an empty directory gets its first manifest.
  * 3. The index is loaded from a checkpoint, or starts empty. From there on, segments are read in order, every
- *    group is verified, and the index is built (`recovery/recover-index.ts`).
- * 4. After an unclean stop, the end of the log is rewritten to a new segment (`recovery/tail-rewriter.ts`).
- * 5. Unreferenced files are removed (`recovery/orphans.ts`), once a manifest without them is known to be durable.
+ *    group is verified, and the index is built (`recover-store.ts`).
+ * 4. After an unclean stop, the end of the log is rewritten to a new segment. Unreferenced files are removed, once a
+ *    manifest without them is known to be durable (`repair-files.ts`).
  *
  * If that meets damage, `tolerateDamage` repeats it from step 2 with readers that get past it (`recovery/tolerated-damage.ts`).
  */
@@ -26,7 +26,6 @@ import {
 } from '../base/failure.ts';
 import type { StartRunner } from '../commit/background-commit.ts';
 import { recoverManifest } from '../damage/recover-manifest.ts';
-import type { LogDamage } from '../damage/segment-remains.ts';
 import { AddressSpace } from '../format/address.ts';
 import { FORMAT_MAJOR, formatUnsupported } from '../format/file-header.ts';
 import { storeFileName } from '../format/file-names.ts';
@@ -34,15 +33,7 @@ import { pageLog2For } from '../format/geometry.ts';
 import type { Manifest } from '../format/manifest.ts';
 import type { FileSystem, Lock } from '../fs/file-system.ts';
 import { hasCopiedLock } from '../fs/lock/node-lock-file.ts';
-import { ExpiryTimes } from '../index/expiry/expiry-times.ts';
-import { NO_KEYS } from '../index/expiry/key-counts.ts';
 import { planMemory, readCacheOf } from '../index/store-memory.ts';
-import { findOrphans, removeOrphans } from '../recovery/orphans.ts';
-import { NOTHING_FOUND, recoverIndex, type RecoveredIndex } from '../recovery/recover-index.ts';
-import type { RecoveryReport } from '../recovery/recovery-report.ts';
-import { repairTail } from '../recovery/tail-rewriter.ts';
-import { toleranceReport } from '../recovery/tolerated-damage.ts';
-import { damageOf } from '../segment/checked-file.ts';
 import {
   holdsNoStore,
   isSameScan,
@@ -50,12 +41,7 @@ import {
   scanDirectory,
   type DirectoryScan,
 } from '../segment/directory-scan.ts';
-import {
-  compactedSequenceOf,
-  scanFinishedManifests,
-  scanManifests,
-  type ManifestScan,
-} from '../segment/manifest-files.ts';
+import { compactedSequenceOf, scanFinishedManifests, scanManifests } from '../segment/manifest-files.ts';
 import { HOW_TO_ENLARGE } from '../segment/segment-table.ts';
 import { Ballast } from '../space/ballast.ts';
 import { segmentBytesOn } from '../space/space-policy.ts';
@@ -63,8 +49,9 @@ import { NO_ARRAY } from '../threads/allocate.ts';
 import { leftMemory } from '../threads/left-memory.ts';
 import { Field } from '../threads/store-fields.ts';
 import { releaseMemory } from './close-store.ts';
-import { freeSlots } from './free-slots.ts';
 import { LogStore, type OpenedStore } from './log-store.ts';
+import { recoverStore, type Attempt, type ChosenManifest } from './recover-store.ts';
+import { repairFiles } from './repair-files.ts';
 import { storeContext, type StoreContext } from './store-context.ts';
 import type { StoreOptions } from './store-options.ts';
 
@@ -81,11 +68,6 @@ export function openStore(options: StoreOptions): LogStore {
     if (options.tolerateDamage !== true) throw withWayOn(error);
     return attemptOpening({ ...options, refusal: error });
   }
-}
-
-interface Attempt extends StoreOptions {
-  /** The damage over which an earlier attempt has failed, and which this one tolerates. */
-  readonly refusal?: CodedError;
 }
 
 function attemptOpening(options: Attempt): LogStore {
@@ -182,94 +164,41 @@ function openLocked(options: Attempt, lock: Lock): LogStore {
   }
 }
 
-/** Opens the store found by a scan of the directory. One that is read-only needs no `lock`. */
+/** Opens the store found by a scan of the directory: recovers it, and repairs it unless it is read-only, which needs no `lock`. */
 function openScanned(
   options: Attempt,
   scan: DirectoryScan,
   lock: Lock | undefined,
-  chosen?: ChosenManifest,
+  chosenBefore?: ChosenManifest,
 ): LogStore {
-  const { fileSystem, directory, readOnly, refusal } = options;
-  const isTolerant = refusal !== undefined;
+  const { fileSystem, directory, readOnly } = options;
   const startedAt = options.monotonicTime();
-  const { manifest, damaged, tolerated } = chosen ?? chooseManifest(options, scan, lock);
+  const chosen = chosenBefore ?? chooseManifest(options, scan, lock);
   // A rebuilt manifest does not know for which size the store was made.
-  const context = preparedContext(
-    tolerated?.stretch ? { ...options, maxLogSize: undefined } : options,
-    scan,
-    manifest,
-  );
+  const sized = chosen.tolerated?.stretch ? { ...options, maxLogSize: undefined } : options;
+  const context = preparedContext(sized, scan, chosen.manifest);
   try {
-    const found =
-      manifest === undefined
-        ? NOTHING_FOUND
-        : recoverIndex({ context, scan, manifest, isTolerant, isOrdered: options.orderedBytesMax !== 0 });
-    if (manifest === undefined) context.index.restore(NO_KEYS, new ExpiryTimes());
-    const { recovered, checkpointId } = found;
-    const milliseconds = options.monotonicTime() - startedAt;
-    const damage = refusal && toleranceReport(recovered.tolerated!, tolerated, damageOf(refusal, directory));
-    if (damage?.uncertainUpToVersion !== undefined && !readOnly) {
-      context.segments.close();
-      releaseMemory(context);
+    const recovery = recoverStore(context, options, scan, chosen, startedAt);
+    const { report } = recovery;
+    if (report.uncertainUpToVersion !== undefined && !readOnly) {
+      discard(context);
       return openScanned({ ...options, readOnly: true }, scan, lock);
     }
-    // In a damaged store, a file may only seem unreferenced.
-    const orphans = isTolerant
-      ? []
-      : findOrphans({ fileSystem, directory, scan, manifest, recovered, checkpointId, damaged });
-    const isClean = manifest?.clean ?? false;
-    const report = { ...reportOf(found, manifest, milliseconds, readOnly ? undefined : orphans), ...damage };
     const startRunner = commitRunnerStart(options, context);
-    const store = new LogStore({
-      context,
-      report,
-      startRunner,
-      leave: () => lock?.release(),
-    } satisfies OpenedStore);
-    if (readOnly) return store;
-    const { unproven } = recovered;
-    const taken = store.withLock(() => freeSlots(context, unproven));
-    if (taken !== undefined) {
-      store.withLock(() => repairTail(store.rewriter, context, unproven, taken));
-      context.segments.close();
-      releaseMemory(context);
-      return openScanned(options, scanDirectory(fileSystem, directory) ?? scan, lock);
-    }
-    if (manifest === undefined) context.catalog.publish(false);
-    else if (!isClean) {
-      orphans.push(...store.withLock(() => repairTail(store.rewriter, context, unproven)));
-    } else if ((scan.manifests.length > 1 || isTolerant) && !republish(context, scan))
-      context.catalog.orphans = orphans.splice(0);
-    removeOrphans(fileSystem, directory, orphans);
-    if (options.ballastBytes > 0 || scan.hasBallast) context.space.adopt(scan.hasBallast);
-    return store;
+    const leave = (): void => lock?.release();
+    const store = new LogStore({ context, report, startRunner, leave } satisfies OpenedStore);
+    if (readOnly || repairFiles(store, options, scan, recovery) === 'repaired') return store;
+    discard(context);
+    return openScanned(options, scanDirectory(fileSystem, directory) ?? scan, lock);
   } catch (error) {
-    context.segments.close();
-    releaseMemory(context);
+    discard(context);
     throw error;
   }
 }
 
-/**
- * Replaces a clean manifest that has others beside it: the process that wrote it may have been killed before its sync,
- * and then a power failure brings back an older one. False if the device is full, and the ballast does not help.
- */
-function republish({ catalog, space }: StoreContext, { hasBallast }: DirectoryScan): boolean {
-  const publish = (): void => catalog.publish(true);
-  if (findsSpace(publish)) return true;
-  if (!hasBallast) return false;
-  space.adopt(true);
-  return findsSpace(() => space.retryWithBallast(publish));
-}
-
-function findsSpace(write: () => void): boolean {
-  try {
-    write();
-    return true;
-  } catch (error) {
-    if (isNoSpaceFailure(error)) return false;
-    throw error;
-  }
+function discard(context: StoreContext): void {
+  context.segments.close();
+  releaseMemory(context);
 }
 
 /**
@@ -378,11 +307,6 @@ function commitRunnerStart(
   };
 }
 
-interface ChosenManifest extends Pick<ManifestScan, 'manifest' | 'damaged'> {
-  /** The damage in spite of which the manifest was recovered. */
-  readonly tolerated?: LogDamage | undefined;
-}
-
 /** The current manifest; `undefined` if a store is to be created. */
 function chooseManifest(options: Attempt, scan: DirectoryScan, lock: Lock | undefined): ChosenManifest {
   const { fileSystem, directory, refusal } = options;
@@ -402,36 +326,6 @@ function chooseManifest(options: Attempt, scan: DirectoryScan, lock: Lock | unde
     throw formatUnsupported(`${FORMAT_MAJOR}, to be opened for reading only,`, readOnlyFeatures);
   }
   return { manifest, damaged, tolerated: recovered?.damage };
-}
-
-/**
- * The report of opening. `orphans` is undefined for a read-only store, in which nothing is removed or
- * rewritten.
- */
-function reportOf(
-  found: RecoveredIndex,
-  manifest: Manifest | undefined,
-  milliseconds: number,
-  orphans: readonly string[] | undefined,
-): RecoveryReport {
-  const { bytes, groups, records, tornBytes, unproven } = found.recovered;
-  const { checkpointId, checkpointKeys, checkpointBytes, checkpointRefusal, orderRefusal } = found;
-  return {
-    clean: manifest?.clean ?? true,
-    segments: manifest?.segments.length ?? 0,
-    bytes,
-    groups,
-    records,
-    milliseconds,
-    checkpointId,
-    checkpointKeys,
-    checkpointBytes,
-    checkpointRefusal,
-    orderRefusal,
-    tornBytes,
-    rewrittenGroups: orphans === undefined ? 0 : unproven.length,
-    orphans: orphans?.length ?? 0,
-  };
 }
 
 /**

@@ -405,6 +405,9 @@ importers:
       '@htkv/engine':
         specifier: workspace:^
         version: link:../engine
+      '@htkv/store':
+        specifier: workspace:*
+        version: link:../store
       cbor-x:
         specifier: 'catalog:'
         version: 1.6.8
@@ -476,6 +479,9 @@ importers:
       '@htkv/state':
         specifier: workspace:^
         version: link:../state
+      '@htkv/store':
+        specifier: workspace:*
+        version: link:../store
       '@nats-io/jetstream':
         specifier: 'catalog:'
         version: 3.4.0
@@ -645,6 +651,9 @@ importers:
       '@htkv/shared-store':
         specifier: workspace:^
         version: link:../shared-store
+      '@htkv/store':
+        specifier: workspace:*
+        version: link:../store
       '@htkv/tiering':
         specifier: workspace:*
         version: link:../tiering
@@ -695,7 +704,7 @@ importers:
   packages/sharding:
     dependencies:
       '@htkv/engine':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../engine
       '@htkv/state':
         specifier: workspace:^
@@ -758,6 +767,9 @@ importers:
       '@htkv/state':
         specifier: workspace:^
         version: link:../state
+      '@htkv/store':
+        specifier: workspace:*
+        version: link:../store
     devDependencies:
       '@aws-sdk/client-s3':
         specifier: 'catalog:'

@@ -7,7 +7,7 @@ import { freshDirectory } from '@htkv/development/fresh-directory';
 import { someOf } from '@htkv/development/trials';
 import { indexed } from '@htkv/documents';
 import { encoded, prefixed, SingleNodeEngine, type KvStore } from '@htkv/engine';
-import type { PartOfStore } from '@htkv/engine/store';
+import { systemKeysOf } from '@htkv/engine/internal';
 import { StorageManager, type Namespace } from '@htkv/namespaces';
 import { expect, test } from 'vitest';
 
@@ -37,7 +37,7 @@ async function withStore(
 }
 
 async function allKeys(engine: SingleNodeEngine): Promise<{ key: Uint8Array; system?: string }[]> {
-  const systemKeys = await (engine.system('any') as unknown as PartOfStore).whole.store.keys().toArray();
+  const systemKeys = systemKeysOf(engine).keys().toArray();
   return [
     ...engine
       .keys()

@@ -94,7 +94,8 @@ test('a holder announces through a log that has no broadcast', () =>
   simulate(async (cluster) => {
     const servers = cluster.host('b').log;
     const connect = async (...names: [string, string]): Promise<Log> => {
-      const { broadcast: _, ...log } = await servers.connect(...names);
+      const log = { ...(await servers.connect(...names)) };
+      delete log.broadcast;
       return log;
     };
     const a = await cluster.open('a', LEASES);

@@ -15,18 +15,19 @@
  * Metadata is bound to the key of the record that it belongs to. It has an entry of its own, so that a login and a check
  * of a token read and write little.
  */
+import { AUTH_KEYS } from '@htkv/store/internal';
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 
 // The prefixes include the beginning of an id: a key such as `auth/user/42` is a program's own.
-export const USER_PREFIX: Uint8Array = encoder.encode('auth/user/usr-');
+export const USER_PREFIX: Uint8Array = encoder.encode(AUTH_KEYS.users);
 export const USER_NAME_PREFIX: Uint8Array = encoder.encode('auth/user_by_name/');
-export const API_KEY_PREFIX: Uint8Array = encoder.encode('auth/apikey/key-');
+export const API_KEY_PREFIX: Uint8Array = encoder.encode(AUTH_KEYS.apiKeys);
 export const API_KEY_METADATA_PREFIX: Uint8Array = encoder.encode('auth/apikey_metadata/key-');
 export const OWNED_KEYS_PREFIX: Uint8Array = encoder.encode('auth/apikey_by_user/usr-');
 /** The key of the secret's record. It is text, because an encrypted field is bound to it. */
-export const SECRET_RECORD = 'auth/secret';
+export const SECRET_RECORD: string = AUTH_KEYS.secret;
 
 /** What follows `auth/<kind>/` in the key of a record. */
 export function idIn(key: Uint8Array): string {

@@ -16,6 +16,7 @@
 import { Buffer } from 'node:buffer';
 
 import type { BytesLike, RangeOptions } from '@htkv/engine';
+import { AUTH_KEYS } from '@htkv/store/internal';
 
 import { AUTH_RANGES } from './record-ranges.ts';
 
@@ -50,7 +51,7 @@ interface Span {
 }
 
 /** What all keys of {@link AUTH_RANGES} begin with. */
-export const AUTH_PREFIX = 'auth/';
+export const AUTH_PREFIX: 'auth/' = AUTH_KEYS.prefix;
 
 const AUTH_SPANS: readonly Span[] = AUTH_RANGES.map(({ gte, lt }) => ({ start: gte, end: lt }));
 

@@ -3,6 +3,7 @@ import { Buffer } from 'node:buffer';
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { errorCode, type SingleNodeEngine } from '@htkv/engine';
+import { SHARD_KEYS } from '@htkv/store/internal';
 import type { GarbageReport, MoveReport, TieredStore, TierStats } from '@htkv/tiering';
 import { parseBytes } from '@htkv/tiering/internal';
 
@@ -261,7 +262,7 @@ function asOwner<Result>(run: Run, job: (store: TieredStore) => Promise<Result>)
   const { command, location } = run;
   if (typeof location !== 'string') return askTier(location, 'POST', `/${command.name()}`);
   return change(run, location, (store, engine) => {
-    if (!engine.system('sharding').has('place')) return job(store);
+    if (!engine.system(SHARD_KEYS.system).has(SHARD_KEYS.identity)) return job(store);
     throw usage(
       'this store is a shard, and other shards may need its objects: run the job in the program that opens them all',
     );

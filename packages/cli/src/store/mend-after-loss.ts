@@ -1,5 +1,6 @@
 /** Mends what depended on the keys that a salvage or a backup has lost. */
 import type { SingleNodeEngine, SkippedKeys } from '@htkv/engine';
+import { REPLICA_KEYS } from '@htkv/store/internal';
 
 const HAD_USERS = {
   certainly:
@@ -28,9 +29,9 @@ export async function mendAccess(engine: SingleNodeEngine, losses: SkippedKeys):
 
 /** A replica that has lost writes would pass for complete at its position. No node starts on one that was written after its mark. */
 async function fenceReplica(engine: SingleNodeEngine): Promise<string[]> {
-  const records = engine.system('cluster');
-  if (!records.has('mark')) return [];
-  await records.put('lossy', '');
+  const records = engine.system(REPLICA_KEYS.system);
+  if (!records.has(REPLICA_KEYS.mark)) return [];
+  await records.put(REPLICA_KEYS.lossy, '');
   return [
     'this is the replica of a node, which cannot join its cluster again: start the node with an empty directory, or if no other has the data, use htkvctl cluster leave',
   ];

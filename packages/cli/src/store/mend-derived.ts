@@ -6,8 +6,9 @@ import { Buffer } from 'node:buffer';
 
 import { markIndexes } from '@htkv/documents/internal';
 import { prefixed, type KvStore, type SingleNodeEngine, type SkippedKeys } from '@htkv/engine';
-import { markTotals, markTotalsInFolder, PACKAGE } from '@htkv/namespaces/internal';
+import { markTotals, markTotalsInFolder } from '@htkv/namespaces/internal';
 import { noteLoss, RECORDS } from '@htkv/sharding/internal';
+import { NAMESPACE_KEYS } from '@htkv/store/internal';
 
 /** An engine, or a prefixed view of it, with the name that the engine has for some of its system keys. */
 interface View {
@@ -32,7 +33,7 @@ export async function mendDerived(engine: SingleNodeEngine, losses: SkippedKeys)
       ({ key, system }) => system === name && Buffer.compare(key.subarray(0, prefix.length), prefix) === 0,
     );
   const lines = new Set<string>();
-  const storages = await viewsWith(engine, PACKAGE);
+  const storages = await viewsWith(engine, NAMESPACE_KEYS.system);
   for (const { store } of storages) {
     for (const name of await markTotals(store, lost))
       lines.add(`the keys of the namespace ${JSON.stringify(name)} are counted again at its next use`);

@@ -1,12 +1,13 @@
 /** How many namespaces a store holds. Their entries are system keys, which ranges and exports do not reach. */
 import type { KvStore } from '@htkv/engine';
+import { NAMESPACE_KEYS } from '@htkv/store/internal';
 
 import { impatientFetch, type ServerLocation, type StoreLocation } from '../context/store-location.ts';
 
 /** Returns 0 if a server does not list namespaces to this token. */
 export async function countNamespaces(location: StoreLocation, store: KvStore): Promise<number> {
   return typeof location === 'string'
-    ? store.system('namespaces').count({ prefix: 'names/' })
+    ? store.system(NAMESPACE_KEYS.system).count({ prefix: NAMESPACE_KEYS.names })
     : askCount(location);
 }
 

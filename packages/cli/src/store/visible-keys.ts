@@ -4,12 +4,12 @@
  */
 import { Option } from 'commander';
 import type { KvStore, RangeOptions, StoreRange } from '@htkv/engine';
+import { AUTH_KEY_RANGES } from '@htkv/store/internal';
 
 import type { CommandContext } from '../context/command-context.ts';
 import { say } from '../context/say.ts';
 import { directoryOf, type StoreLocation } from '../context/store-location.ts';
 import { needsDirectory } from '../terminal/failure.ts';
-import { AUTH_RANGES } from './auth-keys.ts';
 
 export interface AllOption {
   readonly all?: boolean;
@@ -63,7 +63,7 @@ function isIterable<Item>(items: StoreRange<Item>): items is StoreRange<Item> & 
 /** The number of keys that {@link forEachVisible} leaves out of `range`. */
 export async function hiddenIn(store: KvStore, range: RangeOptions): Promise<number> {
   let hidden = 0;
-  for (const { gte, lt } of AUTH_RANGES)
+  for (const { gte, lt } of AUTH_KEY_RANGES)
     hidden += await store.count({ ...narrowed(range, gte, lt), limit: undefined });
   return hidden;
 }
@@ -77,8 +77,8 @@ export async function sayHidden(context: CommandContext, hidden: number): Promis
 
 /** The parts of `range` between the records of users and API keys. */
 export function partsOf(range: RangeOptions): readonly RangeOptions[] {
-  const parts = [undefined, ...AUTH_RANGES].map((before, index) =>
-    narrowed(range, before?.lt, AUTH_RANGES[index]?.gte),
+  const parts = [undefined, ...AUTH_KEY_RANGES].map((before, index) =>
+    narrowed(range, before?.lt, AUTH_KEY_RANGES[index]?.gte),
   );
   return range.reverse === true ? parts.toReversed() : parts;
 }

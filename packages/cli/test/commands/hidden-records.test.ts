@@ -1,8 +1,7 @@
 /** Proves that lists and counts are of the user's own entries, and say what they leave out; exports carry everything. */
-import * as auth from '@htkv/auth';
+import { AUTH_RANGES } from '@htkv/auth';
 import { expect, test } from 'vitest';
 
-import { AUTH_RANGES } from '../../src/store/auth-keys.ts';
 import { runCommand } from '../captured-io.ts';
 import { storeOf } from '../store-of.ts';
 
@@ -44,7 +43,6 @@ test('an export has all of them', async () => {
 });
 
 test("a program's own keys below auth/ are shown, however close to a record they are", async () => {
-  expect(AUTH_RANGES).toEqual(auth.AUTH_RANGES);
   const own = [
     'auth/',
     'auth/apikey/stripe',

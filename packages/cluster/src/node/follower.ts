@@ -111,7 +111,8 @@ export class Follower {
       if (await this.reach(index, deadline + Math.max(0, tasks.now() - dueAt))) return index;
       throw new Error(`this node is ${index - this.#replica.index} records behind`);
     }
-    throw failure ?? new NotAppended('the time was up before it was sent');
+    if (failure === undefined) throw new NotAppended('the time was up before it was sent');
+    throw failure as Error;
   }
 
   /** Reads from the log until it has nothing new. */

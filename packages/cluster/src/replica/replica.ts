@@ -12,8 +12,7 @@ import {
   type StoreConfig,
   type SyncStore,
 } from '@htkv/engine';
-import { rewindTime } from '@htkv/engine/internal';
-import type { PartOfStore } from '@htkv/engine/store';
+import { rewindTime, systemKeysOf, type KeySpace } from '@htkv/engine/internal';
 import { assert, decodeCommand, encodeCommand, equalBytes, type BatchCommand, type Move } from '@htkv/state';
 
 import { clusterFailure, LogWentBack } from '../base/failure.ts';
@@ -40,9 +39,6 @@ export interface AppliedEntry {
    */
   readonly commits: readonly Commit<number>[] | undefined;
 }
-
-/** The users' keys of a replica, or all of its system keys. */
-export type KeySpace = Pick<SingleNodeEngine, 'getHeld' | 'keys' | 'snapshot'>;
 
 export interface ValueMove {
   readonly key: Uint8Array;
@@ -254,10 +250,6 @@ export class Replica {
     this.time = mark.time;
     this.chains.add(mark.index, mark.chain);
   }
-}
-
-export function systemKeysOf(engine: SingleNodeEngine): KeySpace {
-  return (engine.system(CLUSTER) as unknown as PartOfStore).whole.store as unknown as KeySpace;
 }
 
 function setsUserKey({ commands }: BatchCommand): boolean {

@@ -1,11 +1,12 @@
 /** The system keys in which a replica keeps its part of the cluster's state. `docs/format.md` lists them. */
 import type { SingleInput } from '@htkv/engine';
 import { firstForm, joinBytes, startsWith } from '@htkv/state';
+import { REPLICA_KEYS } from '@htkv/store/internal';
 
 import { decodeJson, encodeJson } from '../log/json-message.ts';
 
 /** The name of these system keys in `KvStore.system`. */
-export const CLUSTER = 'cluster';
+export const CLUSTER: string = REPLICA_KEYS.system;
 
 /** How far the log is applied. Written in the same atomic unit as each entry. */
 export interface Mark {
@@ -24,7 +25,7 @@ export interface Mark {
 
 const SECOND_FORM = Uint8Array.of(0xff, 0x48, 0x54, 0x4b, 0x56, 2);
 
-export const MARK = 'mark';
+export const MARK: string = REPLICA_KEYS.mark;
 export const MEMBERS = 'members';
 
 /** Holds the epoch and serial of the node's last applied entry. */

@@ -4,6 +4,7 @@
  */
 import type { Entry, KvSnapshot, PortableSnapshot } from '@htkv/engine';
 import { isExpired } from '@htkv/state';
+import { TIER_KEYS } from '@htkv/store/internal';
 
 import { clusterFailure } from '../base/failure.ts';
 import { decodeJson, encodeJson } from '../log/json-message.ts';
@@ -25,7 +26,6 @@ interface PinResponse {
   readonly index: number;
 }
 
-const TIERING = 'tiering';
 const SUBJECT = 'pin';
 const PIN_MS = 1_000;
 const RENEWAL_MS = 10_000;
@@ -104,7 +104,8 @@ export class Backups {
       }
       // A tier that begins during the backup may offload values of the snapshot; those are read back.
       const keepsPointers =
-        !withOffloaded && replica.engine.system(TIERING).count({ prefix: 'object/', limit: 1 }) > 0;
+        !withOffloaded &&
+        replica.engine.system(TIER_KEYS.system).count({ prefix: TIER_KEYS.objects, limit: 1 }) > 0;
       const snapshot: PortableSnapshot = await replica.engine.takeSnapshot({
         valueOf: (key, entry) => {
           const isPointer = entry.outside === true && !isStub(entry.outside, entry.value.length);

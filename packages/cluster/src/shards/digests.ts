@@ -6,6 +6,7 @@
 import { crc32 } from 'node:zlib';
 
 import type { KvSnapshot, SingleNodeEngine } from '@htkv/engine';
+import { TIER_KEYS } from '@htkv/store/internal';
 
 import type { ClusterNode } from '../node/cluster-node.ts';
 import type { Digest } from '../peers/roll-call.ts';
@@ -49,7 +50,7 @@ export class Digests {
       // While it replays the log, an engine may know a later time, by which more has expired.
       if (snapshots.some(({ timestamp }) => timestamp !== mark.time)) return;
       // A tier's moves take no sequence, so a snapshot does not fix whether a key has its value or a pointer.
-      const hasTier = replica.engine.system('tiering').count({ limit: 1 }) > 0;
+      const hasTier = replica.engine.system(TIER_KEYS.system).count({ limit: 1 }) > 0;
       const part = hasTier ? undefined : periodOf(mark) % PARTS;
       let checksum: number | undefined = 0;
       for (const snapshot of snapshots) {

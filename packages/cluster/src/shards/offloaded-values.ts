@@ -1,21 +1,14 @@
 /** Reads the values that a cold tier has offloaded. Every node has their pointers, and reads them with a tier of its own. */
 import type { Entry } from '@htkv/engine';
+import type { OffloadedReader } from '@htkv/engine/internal';
 import { errorCode, valueOutside, type BatchCommand } from '@htkv/state';
 
 import type { ClusterNode } from '../node/cluster-node.ts';
 import { isUnchanged } from './value-stub.ts';
 
-/** What a tier gives its node; `@htkv/tiering` has the same type. */
-export interface ColdReader {
-  read(entry: Entry): Promise<Uint8Array>;
-  onRead(key: Uint8Array, entry: Entry, value?: Uint8Array): void;
-  onFailure(error: Error): void;
-  onReturn(key: Uint8Array): void;
-}
-
 export class OffloadedValues {
   /** Undefined while no tier is open on this node. */
-  reader: ColdReader | undefined;
+  reader: OffloadedReader | undefined;
   /** The number of commands on user keys that the replica has applied, without moves. */
   writes = 0;
   readonly #node: ClusterNode;

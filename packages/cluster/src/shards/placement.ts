@@ -5,6 +5,7 @@
 import { crc32 } from 'node:zlib';
 
 import { startsWith, utf8 } from '@htkv/state';
+import { AUTH_KEYS } from '@htkv/store/internal';
 
 import { COMMIT_BYTES_MAX } from '../replica/check-commit.ts';
 
@@ -12,7 +13,7 @@ const SHARDS = 1_024;
 /** A shorter value stays on every node: a stub would save too little. */
 const VALUE_BYTES_MIN = 256;
 /** Users and API keys are read synchronously, from the replica. */
-const EVERYWHERE = utf8('auth/');
+const EVERYWHERE = utf8(AUTH_KEYS.prefix);
 
 /** Whether only its owners keep a user's value. One that is too long for a message comes from a plain store, and stays. */
 export function isSharded(key: Uint8Array, valueBytes: number): boolean {

@@ -4,12 +4,12 @@
  * provided that running nodes hold every value.
  */
 import { SingleNodeEngine } from '@htkv/engine';
-import { isDamage } from '@htkv/engine/internal';
+import { isDamage, systemKeysOf } from '@htkv/engine/internal';
 import { errorCode } from '@htkv/state';
 
 import type { Log, LogState } from '../log/log.ts';
 import { rollCall, type NodeReport } from '../peers/roll-call.ts';
-import { systemKeysOf, type Replica } from '../replica/replica.ts';
+import type { Replica } from '../replica/replica.ts';
 import { CLUSTER, decodeMark, MARK } from '../replica/system-records.ts';
 import { copyValues } from '../shards/copy-values.ts';
 import { serveOldEntries, type EntryReader } from '../shards/entry-requests.ts';

@@ -1,6 +1,7 @@
 /** Finds or creates the log, and checks that this directory and this name may join it. */
 import type { SingleNodeEngine } from '@htkv/engine';
-import type { PartOfStore } from '@htkv/engine/store';
+import { systemKeysOf, type KeySpace } from '@htkv/engine/internal';
+import { SHARD_KEYS, TIER_KEYS } from '@htkv/store/internal';
 
 import { clusterFailure, LogWentBack } from '../base/failure.ts';
 import type { Log, LogState } from '../log/log.ts';
@@ -101,21 +102,20 @@ async function checkPlainStore({ options, tasks }: Startup, engine: SingleNodeEn
     throw clusterFailure('CLUSTER_WRONG_LOG', `it has a plain store; ${advice}`);
   }
   if (!options.member) refuse('a temporary replica would be its only copy');
-  if (hasRecords('sharding'))
+  if (hasRecords(SHARD_KEYS.system))
     refuse('it is a shard; export the sharded store, and import it into the cluster');
   if (engine.latestVersion() > ADOPTED_VERSION_MAX)
     refuse('its versions are nearly used up; export and import it');
   if (!engine.stats().hasValuesOutside) return;
-  const hasPointers = async (keys: Pick<SingleNodeEngine, 'heads'>): Promise<boolean> => {
+  const hasPointers = async (keys: KeySpace): Promise<boolean> => {
     for await (const page of headerPages(keys, () => tasks.nextTurn()))
       if (page.some(([, { outside }]) => outside === true)) return true;
     return false;
   };
-  if (!hasRecords('tiering', 'object/') && (await hasPointers(engine)))
+  if (!hasRecords(TIER_KEYS.system, TIER_KEYS.objects) && (await hasPointers(engine)))
     refuse('it has pointers that are not those of a cold tier of its own; bring their values back first');
   // A node reads system keys from its replica alone.
-  const { store: systemKeys } = (engine.system('namespaces') as unknown as PartOfStore).whole;
-  if (await hasPointers(systemKeys as unknown as SingleNodeEngine))
+  if (await hasPointers(systemKeysOf(engine)))
     refuse(
       'it has offloaded values of namespaces; run `htkvctl tier migrate --namespaces false` on it first',
     );

@@ -3,8 +3,10 @@
  * batches, transactions, ranges and watches mean what they mean on one engine. Its reads are linearizable.
  */
 import type { Commit, SingleNodeEngine } from '@htkv/engine';
+import { TIER_PORT } from '@htkv/engine/internal';
 import type { CommandSubmitter, ReplicationHandle } from '@htkv/replication';
 import { ArgumentRangeError, checkTimestamp, errorCode, type StateView } from '@htkv/state';
+import type { Clocked, ReplicatedStore } from '@htkv/store/internal';
 
 import { clusterEnvironment, type ClusterEnvironment } from '../base/environment.ts';
 import { clusterFailure } from '../base/failure.ts';
@@ -15,7 +17,7 @@ import { checkName, checkOptions, type ClusterOptions } from '../start/cluster-o
 import { RunningNode } from '../start/running-node.ts';
 import { randomId } from '../start/startup.ts';
 import { ClusterView, type ClusterKvStore, type ViewContext } from './cluster-view.ts';
-import { TIER_PORT, TierPort } from './tier-port.ts';
+import { NodeTierPort } from './tier-port.ts';
 
 export interface NodeStatus {
   readonly node: string;
@@ -71,7 +73,7 @@ export class ClusterStore extends ClusterView implements CommandSubmitter, Repli
   private constructor(running: RunningNode) {
     super({ running, isLocal: false } satisfies ViewContext);
     this.#running = running;
-    Object.defineProperty(this, TIER_PORT, { value: new TierPort(running) });
+    Object.defineProperty(this, TIER_PORT, { value: new NodeTierPort(running) });
     this.local = new ClusterView({ running, isLocal: true } satisfies ViewContext);
     const reason = (): Promise<Error> => running.node.tasks.stopped;
     this.ended = running.released.then(reason, reason);
@@ -89,7 +91,8 @@ export class ClusterStore extends ClusterView implements CommandSubmitter, Repli
     environment: ClusterEnvironment = clusterEnvironment(),
   ): Promise<ClusterStore> {
     const checked = checkOptions(options, () => randomId(environment));
-    return new ClusterStore(await RunningNode.start(checked, environment));
+    return new ClusterStore(await RunningNode.start(checked, environment)) satisfies ReplicatedStore &
+      Clocked;
   }
 
   /** The name of this node. */

@@ -23,10 +23,11 @@ import {
   type SyncStore,
   type WatchOptions,
 } from '@htkv/engine';
-import { isDamage } from '@htkv/engine/internal';
+import { isDamage, systemKeysOf } from '@htkv/engine/internal';
 import { allKeyBytes, checkKnownOptions, checkRange, commandFrom } from '@htkv/engine/store';
 import { commitCommand, keyBytes, PartOfStore } from '@htkv/engine/store';
 import { ArgumentTypeError, withOwnBytes, type BatchCommand } from '@htkv/state';
+import { wholeOf, type Clocked, type ReplicatedKeys } from '@htkv/store/internal';
 
 import { clusterFailure } from '../base/failure.ts';
 import { checkRequestId, encodeCommit } from '../replica/check-commit.ts';
@@ -80,7 +81,7 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
     this.#keys = this.#context.systemKeys ?? this.#context.running.node.replica.engine;
   }
 
-  /** @internal The same keys in this node's engine. Namespaces look for this member, to read their names at once. */
+  /** @internal The same keys in this node's engine. Namespaces read their names through it. */
   get localKeys(): SyncStore {
     return this.#keys;
   }
@@ -187,8 +188,10 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
 
   override system(name: string): KvStore {
     this.#context.running.node.requireOpen();
-    const { store, keys } = (this.#keys.system(name) as unknown as PartOfStore).whole;
-    return new PartOfStore(new ClusterView({ ...this.#context, systemKeys: store }), keys);
+    const { keys } = wholeOf(this.#keys.system(name));
+    const systemKeys = systemKeysOf(this.#context.running.node.replica.engine);
+    const all = new ClusterView({ ...this.#context, systemKeys }) satisfies ReplicatedKeys & Clocked;
+    return new PartOfStore(all, keys);
   }
 
   async takeSnapshot(): Promise<PortableSnapshot> {

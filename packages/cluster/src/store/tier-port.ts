@@ -1,19 +1,14 @@
-/**
- * What a cold tier needs of a node beyond `KvStore`. It finds this under {@link TIER_PORT}; neither package imports the other,
- * and `@htkv/tiering` documents the members.
- */
+/** What a cold tier needs of a node beyond `KvStore`. `TierPort` documents the members. */
 import type { Commit, CommitOptions, PortableSnapshot, SingleInput, SingleNodeEngine } from '@htkv/engine';
+import type { OffloadedReader, TierPort } from '@htkv/engine/internal';
 import { commitCommand } from '@htkv/engine/store';
 import { ArgumentTypeError, KEY_BYTES_MAX } from '@htkv/state';
 
 import { clusterFailure } from '../base/failure.ts';
 import { COMMIT_BYTES_MAX, encodeCommit } from '../replica/check-commit.ts';
-import type { ColdReader } from '../shards/offloaded-values.ts';
 import type { RunningNode } from '../start/running-node.ts';
 
-export const TIER_PORT: symbol = Symbol.for('htkv.cluster.tier-port');
-
-export class TierPort {
+export class NodeTierPort implements TierPort {
   /** A value comes back in one commit, with its key and the tier's lease. */
   readonly valueBytesMax: number = COMMIT_BYTES_MAX - KEY_BYTES_MAX - 1_024;
   readonly replica: SingleNodeEngine;
@@ -41,7 +36,7 @@ export class TierPort {
     this.#running.node.tasks.every(pauseMs, name, task);
   }
 
-  attach(reader: ColdReader | undefined): void {
+  attach(reader: OffloadedReader | undefined): void {
     const { offloaded } = this.#running;
     if (reader !== undefined && offloaded.reader !== undefined)
       throw new ArgumentTypeError('expected a node without a tier: close the one that it has first');

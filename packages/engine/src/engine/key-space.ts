@@ -72,6 +72,7 @@ import {
   updateStep,
   type Applied,
   type AtomicStep,
+  type Clocked,
   type KeyLocks,
   type Steps,
   type StepTarget,
@@ -166,7 +167,7 @@ export class KeySpace extends Reader implements SyncStore {
   /** The system keys of the package with this name, as a store of their own; see `KvStore.system`. */
   system(name: string): SyncStore {
     this.#source.requireOpen();
-    this.#system ??= new KeySpace(this.#engine, true);
+    this.#system ??= new KeySpace(this.#engine, true) satisfies Clocked;
     return new PrefixedSyncStore(this.#system, prefixOfSystem(name));
   }
 

@@ -4,7 +4,7 @@
  * not at all, in every replica alike. One that lost against another command is decided again.
  */
 import type { CommandSubmitter } from '@htkv/replication';
-import { changesState, copyBytes, type BatchCommand, type Entry } from '@htkv/state';
+import { copyBytes, type Entry } from '@htkv/state';
 import {
   keyBytes,
   type Awaitable,
@@ -29,21 +29,20 @@ import {
   ownChange,
   run,
   runStep,
-  runTransaction,
   updateStep,
-  type Applied,
   type AtomicStep,
   type StepTarget,
   type SubmitDeletes,
 } from '@htkv/store/internal';
 
-import { attemptOn } from './transaction.ts';
+import { SubmittedTransactions, type SubmitBatch } from './submitted-transactions.ts';
 
 export class SubmittedWrites {
-  readonly #reader: KvReader & Pick<KvEngine, 'snapshot'>;
+  readonly #reader: KvReader;
   readonly #submitter: CommandSubmitter;
   readonly #now: () => number;
   readonly #locks = new KeyLocks();
+  readonly #transactions: SubmittedTransactions;
 
   /** When a call of `submitter` has resolved, its write is visible in `reader`. A `ttl` counts from `now`. */
   constructor(
@@ -54,6 +53,8 @@ export class SubmittedWrites {
     this.#reader = reader;
     this.#submitter = submitter;
     this.#now = now;
+    const submit: SubmitBatch = (command, options) => submitter.submit(command, options);
+    this.#transactions = new SubmittedTransactions(reader, submit, this.#locks);
   }
 
   /** Runs a serializable transaction, which is submitted as one batch with conditions. */
@@ -61,18 +62,7 @@ export class SubmittedWrites {
     body: (transaction: KvTransaction) => Result | Promise<Result>,
     options: TransactionOptions = NO_OPTIONS,
   ): Promise<Result> {
-    const submit = async (
-      command: BatchCommand,
-      { durability }: DurabilityOption,
-    ): Promise<Applied | undefined> => {
-      const outcomes = await this.#submitter.submit(command, { durability });
-      return outcomes.every(changesState) ? { whenDone: Promise.resolve() } : undefined;
-    };
-    const attempt = <Value>(
-      each: (transaction: KvTransaction) => Value | Promise<Value>,
-      count: number,
-    ): ReturnType<typeof attemptOn<Value>> => attemptOn(this.#reader.snapshot(), each, count, this.#reader);
-    return runTransaction({ locks: this.#locks, attempt, submit }, body, options);
+    return this.#transactions.run(body, options);
   }
 
   /** Adds to a counter, and returns the sum. */

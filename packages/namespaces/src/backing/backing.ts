@@ -1,23 +1,9 @@
 /** The backing of a storage: the engines or the store in which its namespaces are stored. */
 import type { Awaitable, Commit, CommitOptions, KvSnapshot, KvStore, SingleInput } from '@htkv/engine';
 import type { ShardedStore } from '@htkv/sharding';
+import type { OffloadedKeys } from '@htkv/store/internal';
 
 import type { Catalog, Listed } from './catalog.ts';
-
-/** An entry of which only the length of the value is known. */
-export interface SizedEntry {
-  readonly version: number;
-  readonly expiresAt?: number | undefined;
-  readonly value: { readonly length: number };
-}
-
-/** What a cold tier knows of an offloaded value without a request. */
-export interface OffloadedHead {
-  readonly version: number;
-  readonly timestamp: number;
-  readonly expiresAt: number | undefined;
-  readonly valueBytes: number;
-}
 
 /** Makes a commit in place of `store`, which has all system keys of a cluster, and may add commands after the given ones. */
 export type CommitVia = (
@@ -31,8 +17,11 @@ export interface SpaceCommitOptions extends CommitOptions {
   readonly via?: CommitVia | undefined;
 }
 
+/** Only over a cold tier. */
+export type TierCalls = { readonly [Call in keyof OffloadedKeys]?: OffloadedKeys[Call] | undefined };
+
 /** The keys of one namespace, without its limits. */
-export interface Space {
+export interface Space extends TierCalls {
   readonly store: KvStore;
   /** The same store, in a folder of engines. */
   readonly sharded?: ShardedStore | undefined;
@@ -41,9 +30,6 @@ export interface Space {
   readonly isInCluster?: boolean | undefined;
   /** The time by which its entries expire. */
   now(): number;
-  /** Only over a cold tier: these two never fetch a value. */
-  readonly sizeOf?: ((key: Uint8Array) => SizedEntry | undefined) | undefined;
-  readonly coldHead?: ((key: Uint8Array) => OffloadedHead | undefined) | undefined;
   readonly snapshot?: (() => Pick<KvSnapshot, 'keys' | 'getEntry'> & Disposable) | undefined;
   /** Commits if the catalog still has `listed`. */
   commit(commands: readonly SingleInput[], options: SpaceCommitOptions, listed: Listed): Promise<Commit>;
@@ -70,10 +56,4 @@ export interface Backing {
   /** Deletes all keys of `id`, durably. */
   clear(id: string): Promise<void>;
   close(): Promise<void>;
-}
-
-/** The clock of an engine or a cluster, which `KvStore` does not declare. */
-export function clockOf(store: KvStore): () => number {
-  const { now } = store as { now?: () => number };
-  return now === undefined ? () => Date.now() : now.bind(store);
 }

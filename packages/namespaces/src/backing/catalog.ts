@@ -12,6 +12,7 @@ import type {
   SyncStore,
 } from '@htkv/engine';
 import { CodedError, firstForm, joinBytes, startsWith } from '@htkv/state';
+import { NAMESPACE_KEYS } from '@htkv/store/internal';
 
 import { isDamage, orDamage, warnOfDamage } from '../base/damage.ts';
 import type { NamespaceConfig, NamespaceStats } from '../base/namespace-config.ts';
@@ -33,7 +34,7 @@ export interface Listed extends CatalogEntry {
 /** The synchronous reads of a catalog. */
 export type LocalCatalog = Pick<SyncStore, 'getEntry' | 'keys'>;
 
-export const NAMES = 'names/';
+export const NAMES: string = NAMESPACE_KEYS.names;
 const UNNAMED = 'unnamed/';
 const LOADING = 'loading';
 const DELETING = 'deleting';

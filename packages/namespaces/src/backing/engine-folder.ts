@@ -6,10 +6,11 @@ import { SingleNodeEngine, type KvStore, type StoreConfig } from '@htkv/engine';
 import { ShardedStore } from '@htkv/sharding';
 import { hasLostRecords, noteLoss, restoreLayout } from '@htkv/sharding/internal';
 import { errorCode } from '@htkv/state';
+import { clockOf } from '@htkv/store/internal';
 
 import { orDamage } from '../base/damage.ts';
 import { directoryOfStore } from '../base/failure.ts';
-import { clockOf, type Backing, type Space } from './backing.ts';
+import type { Backing, Space } from './backing.ts';
 import { Catalog } from './catalog.ts';
 import { ALL_IDS, clearData, dataOf, LOSSES, RECOUNT, TOTALS } from './key-layout.ts';
 

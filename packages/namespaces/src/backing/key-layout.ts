@@ -4,17 +4,18 @@
  */
 import { prefixed, type KvStore } from '@htkv/engine';
 import { clearShard } from '@htkv/sharding';
+import { MEDIA_TYPE_KEYS, NAMESPACE_KEYS } from '@htkv/store/internal';
 
 /** Over an open store, the namespaces are its system keys of this name, so its users see only their own keys. */
-export const PACKAGE = 'namespaces';
-export const DATA = 'data/';
+export const PACKAGE: string = NAMESPACE_KEYS.system;
+export const DATA: string = NAMESPACE_KEYS.data;
 /** The system keys in which a store of a folder lists the ids that a salvage or a restore has lost keys of, or {@link ALL_IDS}. */
 export const LOSSES = 'namespaces/losses';
 export const ALL_IDS = '*';
 
 /** The names of the system keys that a namespace has beside its keys. */
 export const TOTALS = 'namespaces/totals';
-export const MEDIA_TYPES = 'http/type';
+export const MEDIA_TYPES: string = MEDIA_TYPE_KEYS.system;
 /** The key among the totals that asks for a count of the entries; see `recount-mark.ts`. */
 export const RECOUNT = 'recount';
 

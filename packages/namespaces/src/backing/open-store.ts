@@ -1,14 +1,18 @@
 /** A backing over a store that is already open, and is left open. Its namespaces have one shard. */
-import { prefixed, type KvStore, type SyncStore } from '@htkv/engine';
-import type { PartOfStore } from '@htkv/engine/store';
+import { prefixed, type KvEngine, type KvStore, type SyncStore } from '@htkv/engine';
+import {
+  clockOf,
+  hasMembers,
+  isOffloadedKeys,
+  isPrefixedView,
+  isReplicatedKeys,
+  wholeOf,
+} from '@htkv/store/internal';
 
 import { noSystemKeys } from '../base/failure.ts';
-import { clockOf, type Backing, type Space } from './backing.ts';
+import type { Backing, Space } from './backing.ts';
 import { Catalog, commandOf, conditionOf, type LocalCatalog } from './catalog.ts';
 import { clearData, dataOf, PACKAGE } from './key-layout.ts';
-
-/** What the system keys of namespaces have beyond `KvStore` over a cold tier. */
-type TierCalls = Pick<Space, 'sizeOf' | 'coldHead'>;
 
 export class OpenStore implements Backing {
   readonly isSharded = false;
@@ -21,7 +25,7 @@ export class OpenStore implements Backing {
     if (!this.#store.supports.systemKeys) throw noSystemKeys();
     const { store: base } = wholeOf(dataOf(this.#store, ''));
     // A cold tier waits only for offloaded values, and the catalog has none.
-    this.#isImmediate = base.supports.synchronous || 'sizeOf' in base;
+    this.#isImmediate = base.supports.synchronous || isOffloadedKeys(base);
     const local = this.#isImmediate ? this.#store : replicaOf(base, this.#store);
     this.catalog = new Catalog(this.#store, local as LocalCatalog | undefined);
   }
@@ -30,19 +34,19 @@ export class OpenStore implements Backing {
     const store = dataOf(this.#store, id);
     const { store: base, keys } = wholeOf(store);
     // The catalog and the keys are two views of `base`, where one commit reaches both.
-    const root = 'whole' in this.#store ? wholeOf(this.#store).keys : undefined;
+    const root = isPrefixedView(this.#store) ? this.#store.whole.keys : undefined;
     const inBase = <Item extends { readonly key: string | Uint8Array }>(item: Item): Item =>
       root === undefined ? item : { ...item, key: root.add(item.key) };
-    const { sizeOf, coldHead } = base as TierCalls;
-    const view = prefixed(base, keys.bytes) as KvStore & Pick<Space, 'snapshot'>;
+    const tier = isOffloadedKeys(base) ? base : undefined;
+    const view = prefixed(base, keys.bytes);
     return {
       store,
       isImmediate: this.#isImmediate,
-      isInCluster: 'localKeys' in base,
+      isInCluster: isReplicatedKeys(base),
       now: clockOf(base),
-      sizeOf: sizeOf && ((key) => sizeOf.call(base, keys.add(key))),
-      coldHead: sizeOf && ((key) => coldHead!.call(base, keys.add(key))),
-      snapshot: view.snapshot?.bind(view),
+      sizeOf: tier && ((key) => tier.sizeOf(keys.add(key))),
+      coldHead: tier && ((key) => tier.coldHead(keys.add(key))),
+      snapshot: hasMembers<KvEngine>(view, 'snapshot') ? () => view.snapshot() : undefined,
       commit(commands, { via, ...options }, listed) {
         const own = keys.commitOptions(options);
         const conditions = [...(own.conditions ?? []), inBase(conditionOf(listed))];
@@ -74,12 +78,7 @@ export class OpenStore implements Backing {
   async close(): Promise<void> {}
 }
 
-function wholeOf(view: KvStore): PartOfStore['whole'] {
-  return (view as PartOfStore).whole;
-}
-
 /** The keys of `view` in the engine of this node, if `base` is a view of a cluster. */
 function replicaOf(base: KvStore, view: KvStore): SyncStore | undefined {
-  const { localKeys } = base as { localKeys?: SyncStore };
-  return localKeys && prefixed(localKeys, wholeOf(view).keys.bytes);
+  return isReplicatedKeys(base) ? prefixed(base.localKeys, wholeOf(view).keys.bytes) : undefined;
 }

@@ -5,6 +5,7 @@
 import type { KvStore } from '@htkv/engine';
 import { checkKnownOptions } from '@htkv/engine/store';
 import { errorCode } from '@htkv/state';
+import type { EngineOwner } from '@htkv/store/internal';
 
 import type { AutosaveState } from '../autosave/autosave-tasks.ts';
 import { Autosaves } from '../autosave/autosaves.ts';
@@ -97,7 +98,7 @@ export class StorageManager {
     checkStorageOptions(options);
     const { dataDir, store, engine } = options;
     const backing = store === undefined ? await EngineFolder.open(dataDir!, engine) : new OpenStore(store);
-    const storage = new StorageManager(backing, options);
+    const storage = new StorageManager(backing, options) satisfies EngineOwner;
     try {
       await storage.#load();
     } catch (error) {
@@ -236,7 +237,7 @@ export class StorageManager {
   }
 
   /** @internal The engines of a folder, whose damage a server reports. */
-  get engines(): readonly object[] {
+  get engines(): readonly KvStore[] {
     return this.#backing.isSharded && !this.#isClosed ? this.#backing.stores : [];
   }
 

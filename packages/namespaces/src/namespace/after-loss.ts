@@ -1,7 +1,7 @@
 /** Has the keys of namespaces counted again, after a salvage or a restore has lost keys of their store. */
 import type { KvStore } from '@htkv/engine';
-import type { PartOfStore } from '@htkv/engine/store';
 import { RECORDS } from '@htkv/sharding/internal';
+import { wholeOf } from '@htkv/store/internal';
 
 import { Catalog, NAMES } from '../backing/catalog.ts';
 import { ALL_IDS, DATA, dataOf, LOSSES, TOTALS } from '../backing/key-layout.ts';
@@ -70,5 +70,5 @@ async function isInFolder(engine: KvStore, lost: LostKeys): Promise<boolean> {
 
 /** The name that an engine of a folder has for those system keys of any namespace. */
 function nameInEngine(engine: KvStore, name: string): string {
-  return (dataOf(engine, crypto.randomUUID()) as PartOfStore).whole.keys.systemName(name);
+  return wholeOf(dataOf(engine, crypto.randomUUID())).keys.systemName(name);
 }

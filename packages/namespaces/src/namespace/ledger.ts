@@ -7,8 +7,9 @@
  */
 import type { Awaitable, Commit, CommitOptions, Entry, SingleInput } from '@htkv/engine';
 import { errorCode, keyText } from '@htkv/state';
+import type { SizedEntry } from '@htkv/store/internal';
 
-import type { SizedEntry, Space, SpaceCommitOptions } from '../backing/backing.ts';
+import type { Space, SpaceCommitOptions } from '../backing/backing.ts';
 import type { Catalog, Listed } from '../backing/catalog.ts';
 import { catchDamage, isDamage } from '../base/damage.ts';
 import { belowTotal, namespaceNotFound, tooManyConflicts } from '../base/failure.ts';

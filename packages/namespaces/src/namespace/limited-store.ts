@@ -25,9 +25,9 @@ import {
   type CodedError,
   type SingleCommand,
 } from '@htkv/state';
-import { mayBeRefused } from '@htkv/store/internal';
+import { hasMembers, mayBeRefused, type OffloadedHeader, type SizedEntry } from '@htkv/store/internal';
 
-import type { CommitVia, OffloadedHead, SizedEntry, Space } from '../backing/backing.ts';
+import type { CommitVia, Space, TierCalls } from '../backing/backing.ts';
 import { MEDIA_TYPES, TOTALS } from '../backing/key-layout.ts';
 import { systemKeysRefused } from '../base/failure.ts';
 import { reasonAgainstGrowth, reasonAgainstValue } from '../batch/planned-writes.ts';
@@ -50,12 +50,17 @@ export type PlannedCommit = (
   via: (plan: CommitPlan) => CommitVia,
 ) => Promise<Commit>;
 
+/** The planned commit of a namespace in a cluster; undefined for any other store. */
+export function plannedCommitOf(store: KvStore): PlannedCommit | undefined {
+  return hasMembers<LimitedStore>(store, 'commitPlanned') ? store.commitPlanned : undefined;
+}
+
 /** Always refused, so it makes an all-or-nothing commit a dry run. */
 const NEVER: SingleInput = { type: 'delete', key: 'never', ifPresent: true, system: TOTALS };
 
-export class LimitedStore extends BaseStore {
+export class LimitedStore extends BaseStore implements Pick<TierCalls, 'coldHead'> {
   /** Over a cold tier: what is known of an offloaded value without a request. */
-  readonly coldHead: ((key: string | Uint8Array) => OffloadedHead | undefined) | undefined;
+  readonly coldHead: ((key: string | Uint8Array) => OffloadedHeader | undefined) | undefined;
   /** Only over a cluster, which takes no receipts. */
   readonly commitPlanned: PlannedCommit | undefined;
   readonly #context: LimitedContext;

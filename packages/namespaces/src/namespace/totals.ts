@@ -7,8 +7,9 @@ import { setImmediate } from 'node:timers/promises';
 
 import type { CommitOptions, Entry, KvStore, SingleInput } from '@htkv/engine';
 import { firstForm } from '@htkv/state';
+import type { SizedEntry } from '@htkv/store/internal';
 
-import type { SizedEntry, Space } from '../backing/backing.ts';
+import type { Space } from '../backing/backing.ts';
 import { TOTALS } from '../backing/key-layout.ts';
 import { catchDamage, isDamage, warnOfDamage } from '../base/damage.ts';
 import type { NamespaceStats } from '../base/namespace-config.ts';

@@ -7,6 +7,7 @@ import type { AuthService } from '@htkv/auth';
 import { mayHaveHadUsers } from '@htkv/auth/internal';
 import type { ClusterStore } from '@htkv/cluster';
 import { isDamage } from '@htkv/engine/internal';
+import { AUTH_KEYS } from '@htkv/store/internal';
 import type { FastifyRequest } from 'fastify';
 
 import { HttpFailure } from '../base/http-failure.ts';
@@ -34,11 +35,6 @@ export interface LongRequest {
   readonly fail: (error: unknown) => void;
 }
 
-/** The prefix of the records of API keys. */
-export const API_KEYS = 'auth/apikey/key-';
-/** The record that is created with the first user, and never deleted. */
-export const SECRET = 'auth/secret';
-
 const THIS_MACHINE = new Caller(['admin']);
 const EVERYONE = new Caller(['write']);
 
@@ -57,7 +53,7 @@ export class AccessControl {
   }
 
   async hasKeys(): Promise<boolean> {
-    const first = await this.#options.store.keys({ prefix: API_KEYS, limit: 1 }).toArray();
+    const first = await this.#options.store.keys({ prefix: AUTH_KEYS.apiKeys, limit: 1 }).toArray();
     return first.length > 0;
   }
 
@@ -66,7 +62,7 @@ export class AccessControl {
    * deleted.
    */
   async hasSecret(): Promise<boolean> {
-    return this.#options.store.has(SECRET);
+    return this.#options.store.has(AUTH_KEYS.secret);
   }
 
   /**

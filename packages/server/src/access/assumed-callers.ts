@@ -12,11 +12,12 @@ import {
   type ConditionInput,
   type SingleInput,
 } from '@htkv/engine';
+import { AUTH_KEYS } from '@htkv/store/internal';
 import type { FastifyReply, FastifyRequest, RouteOptions } from 'fastify';
 
 import type { Writer } from '../data/writer.ts';
 import type { HttpServer } from '../http/schema-types.ts';
-import { SECRET, type AccessControl } from './access-control.ts';
+import type { AccessControl } from './access-control.ts';
 import type { Caller } from './caller.ts';
 import { isInContact } from './consistency.ts';
 import { UNIDENTIFIED, type Exchange } from './exchange.ts';
@@ -128,7 +129,7 @@ export class AssumedCallers {
     if (keyId === undefined) {
       if (this.#isOpen) return [];
       // The secret is created before the first API key, which ends the trust in this machine.
-      return replica.has(SECRET) ? undefined : [{ key: SECRET }];
+      return replica.has(AUTH_KEYS.secret) ? undefined : [{ key: AUTH_KEYS.secret }];
     }
     // The versions have to be those that the token was checked against.
     if (check?.position !== position) return undefined;

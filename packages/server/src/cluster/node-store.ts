@@ -5,6 +5,7 @@
 import type { ClusterStore } from '@htkv/cluster';
 import type { KvStore, SingleNodeEngine, StoreSupport } from '@htkv/engine';
 import { BaseStore } from '@htkv/engine/store';
+import { hasMembers } from '@htkv/store/internal';
 import type { TieredStore } from '@htkv/tiering';
 
 import type { ServedStore } from '../base/served-store.ts';
@@ -15,7 +16,7 @@ type Arguments<Call extends keyof KvStore> = KvStore[Call] extends (...all: infe
 
 /** Tests members, not the class, so that a server without a cluster need not load it. */
 export function isCluster(store: ServedStore | ClusterStore): store is ClusterStore {
-  return 'replica' in store && 'reach' in store;
+  return hasMembers<ClusterStore>(store, 'replica', 'reach');
 }
 
 /** What a cold tier adds to a node. Reads need nothing of it: a node with a tier fetches offloaded values by itself. */

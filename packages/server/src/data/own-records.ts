@@ -1,8 +1,9 @@
 /** The names of the system key spaces (`KvStore.system`) that the server uses. */
 import { KEY_BYTES_MAX } from '@htkv/engine';
+import { MEDIA_TYPE_KEYS } from '@htkv/store/internal';
 
 /** The media type of a value, under its key. */
-export const MEDIA_TYPES = 'http/type';
+export const MEDIA_TYPES: string = MEDIA_TYPE_KEYS.system;
 
 /** The stored results of requests with an `Idempotency-Key`. */
 export const ANSWERS = 'http/answer';

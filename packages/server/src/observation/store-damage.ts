@@ -1,23 +1,12 @@
 /** The damage that the engines below a server know of, for its health, its figures and its log. */
-import type { DamageFinding, EngineStats, StoreSupport } from '@htkv/engine';
+import type { DamageFinding, EngineStats } from '@htkv/engine';
+import { enginesBelow } from '@htkv/engine/internal';
+import { isPrefixedView, storesBelow } from '@htkv/store/internal';
 import type { FastifyBaseLogger } from 'fastify';
 
 import type { ResolvedOptions } from '../base/server-options.ts';
 
 type Served = Pick<ResolvedOptions, 'store' | 'namespaces'>;
-
-/** The members by which stores lead to those below them. Two copies of a package may be installed, so no `instanceof`. */
-interface Layer {
-  readonly stats?: () => Partial<EngineStats>;
-  readonly getHeld?: unknown;
-  readonly supports?: StoreSupport;
-  /** Of a tier, a prefixed view, a cluster, shards, and a folder of namespaces. */
-  readonly below?: Layer;
-  readonly whole?: { readonly store: Layer };
-  readonly replica?: Layer;
-  readonly shards?: readonly Layer[];
-  readonly engines?: readonly Layer[];
-}
 
 const INTERVAL_MS = 1000;
 
@@ -27,11 +16,11 @@ export function engineStatsOf(store: Served['store']): EngineStats[] {
 }
 
 /** Whether the figures of those engines are not those of `store`: they have other keys too, or it has keys elsewhere. */
-export function isPart(store: object): boolean {
-  const { stats, whole } = store as Layer;
-  if (stats !== undefined) return false;
+export function isPart(store: Served['store']): boolean {
+  if (store.stats !== undefined) return false;
   return (
-    whole !== undefined || layersBelow(store).some((layer) => isPart(layer) || enginesOf(layer).length === 0)
+    isPrefixedView(store) ||
+    storesBelow(store).some((below) => isPart(below) || enginesBelow(below).length === 0)
   );
 }
 
@@ -45,8 +34,8 @@ export function findingsOf(
 
 /** Set if a store has lost writes of unknown keys: entries up to this version may be outdated. Only opening decides that. */
 export function uncertainUpTo({ store, namespaces }: Served): number | undefined {
-  const versions = [store, ...enginesOf((namespaces ?? {}) as Layer)].flatMap(
-    ({ supports }) => supports?.uncertainUpToVersion ?? [],
+  const versions = [store, ...enginesBelow(namespaces ?? {})].flatMap(
+    ({ supports }) => supports.uncertainUpToVersion ?? [],
   );
   return versions.length === 0 ? undefined : Math.max(...versions);
 }
@@ -74,14 +63,5 @@ export function logDamage(served: Served, log: Pick<FastifyBaseLogger, 'error' |
 }
 
 function statsBelow(layer: object): EngineStats[] {
-  return Array.from(new Set(enginesOf(layer)), (engine) => engine.stats!() as EngineStats);
-}
-
-function enginesOf(layer: Layer): Layer[] {
-  if (layer.getHeld !== undefined && layer.stats !== undefined) return [layer];
-  return layersBelow(layer).flatMap(enginesOf);
-}
-
-function layersBelow({ below, whole, replica, shards, engines }: Layer): Layer[] {
-  return [below ?? whole?.store ?? replica ?? shards ?? engines ?? []].flat();
+  return enginesBelow(layer).map((engine) => engine.stats());
 }

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { createArgon2AesGcmAuth, type MasterKeys } from '@htkv/auth';
 import type { ClusterStore } from '@htkv/cluster';
 import { errorCode, SingleNodeEngine } from '@htkv/engine';
+import { AUTH_KEYS } from '@htkv/store/internal';
 
 import type { ClusterSettings } from './cluster-settings.ts';
 import type { Settings } from './environment.ts';
@@ -74,7 +75,7 @@ async function createAndClose(
   try {
     const auth = createArgon2AesGcmAuth(store, masterKey);
     await auth.check();
-    if (!isAnother && reader.count({ prefix: 'auth/user/usr-', limit: 1 }) > 0) {
+    if (!isAnother && reader.count({ prefix: AUTH_KEYS.users, limit: 1 }) > 0) {
       throw configFailure(
         'the store has users already; `htkvctl apikey create` makes another key, and so does `init --another-key`',
       );

@@ -3,9 +3,9 @@ import { createArgon2AesGcmAuth, type AuthService, type MasterKeys } from '@htkv
 import type { ClusterStore } from '@htkv/cluster';
 import { errorCode, type RangeOptions, type SingleNodeEngine } from '@htkv/engine';
 import { StorageManager } from '@htkv/namespaces';
+import { AUTH_KEYS } from '@htkv/store/internal';
 import type { TieredStore } from '@htkv/tiering';
 
-import { API_KEYS, SECRET } from '../access/access-control.ts';
 import { checkMasterKey, masterKeyNeeded } from '../access/master-key-check.ts';
 import { isLoopback } from '../access/request-source.ts';
 import { DEFAULT_HOST } from '../base/server-options.ts';
@@ -21,7 +21,7 @@ import { configFailure } from './variables.ts';
 
 type KeyRange = Pick<RangeOptions, 'prefix' | 'gte' | 'lte'>;
 
-const ANY_API_KEY: KeyRange = { prefix: API_KEYS };
+const ANY_API_KEY: KeyRange = { prefix: AUTH_KEYS.apiKeys };
 
 /** Resolves after SIGINT or SIGTERM. Rejects with the reason if the node has ended by itself. */
 export async function serveNode(
@@ -38,7 +38,7 @@ export async function serveNode(
   const beforeJoin = async (replica: SingleNodeEngine): Promise<void> => {
     if (needsKey && !hasKey(replica, ANY_API_KEY)) {
       surroundings.stderr.write(
-        hasKey(replica, { gte: SECRET, lte: SECRET })
+        hasKey(replica, { gte: AUTH_KEYS.secret, lte: AUTH_KEYS.secret })
           ? 'waiting: the cluster has no API key; htkv-server init --another-key makes one\n'
           : 'waiting: the cluster has no API key; htkv-server init makes the first\n',
       );
@@ -80,7 +80,7 @@ export async function serveNode(
 
 /** A node that joined before the first user learns only then whether its master key is right. Resolves only if it is not. */
 async function leaveIfKeyIsWrong(cluster: ClusterStore, auth: AuthService | undefined): Promise<Error> {
-  const failure = await awaitKey(cluster.replica, { gte: SECRET, lte: SECRET })
+  const failure = await awaitKey(cluster.replica, { gte: AUTH_KEYS.secret, lte: AUTH_KEYS.secret })
     .then(() => checkMasterKey(auth))
     .catch((error: unknown) => error as Error);
   if (errorCode(failure) !== 'AUTH_MASTER_KEY_WRONG') return new Promise(() => {});

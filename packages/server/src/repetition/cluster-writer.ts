@@ -9,8 +9,8 @@ import { randomUUID } from 'node:crypto';
 
 import type { ClusterCommitOptions, ClusterStore } from '@htkv/cluster';
 import type { Commit, CommitOptions, KvStore, SingleInput } from '@htkv/engine';
-import type { PartOfStore } from '@htkv/engine/store';
 import { resultOfPlan, type CommitPlan, type PlannedCommit } from '@htkv/namespaces/internal';
+import { wholeOf } from '@htkv/store/internal';
 
 import { inProgressElsewhere } from '../base/http-failure.ts';
 import { answerTo } from '../base/server-failure.ts';
@@ -91,8 +91,8 @@ export class ClusterWriter implements Writer {
     options: CommitOptions,
     more: Partial<KeptWrite>,
   ): Promise<Attempt> {
-    const answers = this.#target.cluster.local.system(ANSWERS) as PartOfStore;
-    const mark = { key: answers.whole.keys.add(this.#mark.key) };
+    const answers = wholeOf(this.#target.cluster.local.system(ANSWERS));
+    const mark = { key: answers.keys.add(this.#mark.key) };
     let isMarked = false;
     const via: Parameters<PlannedCommit>[2] = (plan: CommitPlan) => async (store, planned, conditional) => {
       const keep = (requestId: string): Partial<KeptWrite> => ({ planned: { ...plan, requestId }, ...more });

@@ -8,7 +8,7 @@ import { callbackify } from 'node:util';
 import type { ClusterStore } from '@htkv/cluster';
 import type { Entry, KvStore } from '@htkv/engine';
 import type { Namespace } from '@htkv/namespaces';
-import type { PlannedCommit } from '@htkv/namespaces/internal';
+import { plannedCommitOf } from '@htkv/namespaces/internal';
 import type { FastifyReply, FastifyRequest, preHandlerHookHandler } from 'fastify';
 
 import { inProgressElsewhere, HttpFailure, invalidRequest, notSupported } from '../base/http-failure.ts';
@@ -116,7 +116,7 @@ export class RepeatableRequests {
     }
     const mark = { key, kept: { request: digest, run }, expiresAt: (cluster ?? Date).now() + KEPT_MS };
     const target = namespace?.store ?? store;
-    const { commitPlanned } = target as { readonly commitPlanned?: PlannedCommit | undefined };
+    const commitPlanned = plannedCommitOf(target);
     if (cluster !== undefined && (namespace === undefined || commitPlanned !== undefined))
       return new ClusterWriter({ cluster, store: target, writer, commitPlanned }, mark);
     if (target.supports.receipts !== true) return writerWithMark(writer, answers, mark);

@@ -1,5 +1,6 @@
 /** Health checks. They need no token, because process supervisors have none. */
 import type { ClusterStats } from '@htkv/cluster';
+import { TIER_KEYS } from '@htkv/store/internal';
 import { Type } from 'typebox';
 
 import { CUT_OFF, isCutOff } from '../access/consistency.ts';
@@ -115,6 +116,8 @@ function problemsOf({ copiesMissing, membersAbsent, membersDiffering, clockAhead
 /** A failure if the store has offloaded values, and the server no bucket. A tier that was retired has left no claim. */
 async function missingTier(store: ServedStore): Promise<{ code: string } | undefined> {
   if (store.stats?.().hasValuesOutside !== true) return undefined;
-  const hasClaim = (await store.system('tiering').hasMany(['claims', 'owner'])).includes(true);
+  const hasClaim = (
+    await store.system(TIER_KEYS.system).hasMany([TIER_KEYS.claims, TIER_KEYS.owner])
+  ).includes(true);
   return hasClaim ? { code: 'STORAGE_VALUE_OUTSIDE' } : undefined;
 }

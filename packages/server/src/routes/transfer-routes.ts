@@ -1,6 +1,7 @@
 /** `/export`, `/import` and `/admin/backup`: many entries as a stream of any length. */
 import { Readable } from 'node:stream';
 
+import { TIER_KEYS } from '@htkv/store/internal';
 import { isDamage } from '@htkv/tiering/internal';
 import { ImportNotes, LostValues, SOURCE_FORMS, type SourceForm } from '@htkv/transfer/internal';
 import type { FastifyReply } from 'fastify';
@@ -233,7 +234,7 @@ async function drain(chunks: AsyncIterator<Uint8Array>): Promise<void> {
 async function hasTierPointers(store: ServerContext['store']): Promise<boolean> {
   return (
     store.stats?.().hasValuesOutside === true &&
-    (await store.system('tiering').count({ prefix: 'object/', limit: 1 })) > 0
+    (await store.system(TIER_KEYS.system).count({ prefix: TIER_KEYS.objects, limit: 1 })) > 0
   );
 }
 

@@ -4,6 +4,7 @@
  */
 import { AUTH_RANGES } from '@htkv/auth';
 import type { Namespace } from '@htkv/namespaces';
+import { NAMESPACE_KEYS } from '@htkv/store/internal';
 import type { FastifyRequest } from 'fastify';
 
 import type { AccessControl } from '../access/access-control.ts';
@@ -182,7 +183,8 @@ function stopListeners(server: HttpServer): ServerContext['onStop'] {
 
 async function holdsNamespaces(store: ServedStore): Promise<boolean> {
   return (
-    store.supports.systemKeys && (await store.system('namespaces').count({ prefix: 'names/', limit: 1 })) > 0
+    store.supports.systemKeys &&
+    (await store.system(NAMESPACE_KEYS.system).count({ prefix: NAMESPACE_KEYS.names, limit: 1 })) > 0
   );
 }
 

@@ -1,7 +1,7 @@
 /** The system keys that say which stores are the shards, and which of them has a key. */
 import type { Entry, KvStore } from '@htkv/engine';
 import { firstForm } from '@htkv/state';
-import { catchDamage } from '@htkv/store/internal';
+import { catchDamage, SHARD_KEYS } from '@htkv/store/internal';
 
 import { recordCorrupt } from '../base/failure.ts';
 import { Layout, SHARDS_MAX } from '../placement/layout.ts';
@@ -16,7 +16,7 @@ export const LAYOUT = 'layout';
  * The system key in each shard that holds its identity: the id of the sharded store, the shard's index, and
  * for each time that it was added, the serial of the layout and its position in its commit order.
  */
-export const IDENTITY = 'place';
+export const IDENTITY: string = SHARD_KEYS.identity;
 
 export interface ShardIdentity {
   readonly store: string;

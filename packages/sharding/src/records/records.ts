@@ -1,8 +1,9 @@
 /** The system keys that a sharded store keeps in each shard, written in the same commits as user keys. */
 import type { KvStore, SingleInput } from '@htkv/engine';
+import { SHARD_KEYS } from '@htkv/store/internal';
 
 /** The name of these system keys in `KvStore.system`. */
-export const RECORDS = 'sharding';
+export const RECORDS: string = SHARD_KEYS.system;
 
 /** The prefix of the keys of batch records. */
 export const BATCHES = 'batch/';

@@ -9,13 +9,13 @@ import type {
   KvStore,
   Position,
   SingleInput,
-  SingleNodeEngine,
   SourceOptions,
   SyncStore,
 } from '@htkv/engine';
-import { keyBytes, type KeyPrefix, type PartOfStore } from '@htkv/engine/store';
+import type { KeySpace } from '@htkv/engine/internal';
+import { keyBytes, type KeyPrefix } from '@htkv/engine/store';
 import { systemKey } from '@htkv/state';
-import { PrefixedSnapshot } from '@htkv/store/internal';
+import { isPrefixedView, PrefixedSnapshot } from '@htkv/store/internal';
 
 import { BATCHES, RECORDS } from '../records/records.ts';
 
@@ -53,7 +53,7 @@ export class ShardLocation {
   readonly keys: KeyPrefix | undefined;
 
   constructor(store: KvStore) {
-    const whole = 'whole' in store ? (store as PartOfStore).whole : undefined;
+    const whole = isPrefixedView(store) ? store.whole : undefined;
     this.store = store;
     this.base = whole?.store ?? store;
     this.keys = whole?.keys;
@@ -87,12 +87,12 @@ export class EngineShard implements Shard {
   readonly index: number;
   readonly store: KvStore;
   readonly records: SyncStore;
-  readonly engine: SingleNodeEngine;
+  readonly engine: KeySpace;
   readonly location: ShardLocation;
   readonly isImmediate = true;
 
   /** `engine` is the store below. */
-  constructor(index: number, location: ShardLocation, engine: SingleNodeEngine) {
+  constructor(index: number, location: ShardLocation, engine: KeySpace) {
     this.index = index;
     this.store = location.store;
     this.records = location.store.system(RECORDS) as SyncStore;

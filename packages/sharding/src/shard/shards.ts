@@ -2,7 +2,8 @@
  * The stores of a sharded store, and the locking that keeps other writers out of operations on several of
  * them.
  */
-import type { Awaitable, KvStore, SingleNodeEngine } from '@htkv/engine';
+import type { Awaitable, KvStore } from '@htkv/engine';
+import { isEngine, isKeySpace } from '@htkv/engine/internal';
 import { ArgumentTypeError } from '@htkv/state';
 import { run, runAtOnce, type Steps } from '@htkv/store/internal';
 
@@ -28,7 +29,7 @@ export class Shards {
       this.uncertainUpToVersion = Math.max(this.uncertainUpToVersion ?? 0, uncertainUpToVersion);
     const location = new ShardLocation(store);
     const { base } = location;
-    const shard = isEngine(base) ? new EngineShard(index, location, base) : new StoreShard(index, location);
+    const shard = isKeySpace(base) ? new EngineShard(index, location, base) : new StoreShard(index, location);
     if (index === 0) this.areEngines = shard.isImmediate;
     if (shard.isImmediate !== this.areEngines) {
       throw new ArgumentTypeError('expected the shards to be engines, or other stores, got both');
@@ -51,7 +52,7 @@ export class Shards {
 
   /** Whether the shards can be watched; shards that consist of system keys cannot. */
   get areWatched(): boolean {
-    return this.areEngines && this.#shards.every(({ location }) => 'takeSnapshot' in location.base);
+    return this.areEngines && this.#shards.every(({ location }) => isEngine(location.base));
   }
 
   /** Whether the shards are whole engines, not prefixed views. */
@@ -94,11 +95,6 @@ export function checkShardStore(store: KvStore): void {
   // Batches over several shards are kept apart by gates in this process.
   if (store.supports.replicated === true)
     throw notSupported('expected shards that are no nodes of a cluster');
-}
-
-/** Two copies of the package may be installed side by side, so `instanceof` would not work. */
-function isEngine(store: KvStore): store is SingleNodeEngine {
-  return 'commitSync' in store && 'transactionSync' in store;
 }
 
 /** Calls `call` while this thread holds the writer locks of the engines from `next` on. */

@@ -1,10 +1,10 @@
 /** What a worker thread needs to join a sharded store, and how it gets shards that were added since. */
 import { BroadcastChannel, receiveMessageOnPort } from 'node:worker_threads';
 
-import { SingleNodeEngine, type EngineHandle } from '@htkv/engine';
-import { ArgumentTypeError, CodedError } from '@htkv/state';
+import { SingleNodeEngine, type EngineHandle, type KvStore } from '@htkv/engine';
+import { isEngine } from '@htkv/engine/internal';
+import { ArgumentTypeError, assert, CodedError } from '@htkv/state';
 
-import type { EngineShard } from '../shard/shard.ts';
 import type { Shards } from '../shard/shards.ts';
 
 const KIND = 'htkv sharded store';
@@ -52,7 +52,7 @@ export class ShardedHandles {
 
   get #all(): readonly EngineHandle[] {
     for (const shard of this.#shards.all.slice(this.#handles.length)) {
-      this.#handles.push((shard as EngineShard).engine.share());
+      this.#handles.push(shareEngine(shard.location.base));
     }
     return this.#handles;
   }
@@ -95,4 +95,9 @@ function askFor(channelName: string, count: number): readonly EngineHandle[] {
     'SHARDING_NOT_REACHED',
     `expected the thread that opened the store to reply within ${PATIENCE_MS} ms; it has closed it, or is busy`,
   );
+}
+
+function shareEngine(store: KvStore): EngineHandle {
+  assert(isEngine(store), 'only whole engines are shared');
+  return store.share();
 }

@@ -5,7 +5,6 @@
 import {
   commitCommand,
   SourceStream,
-  SubmittedWrites,
   type ApplyOutcome,
   type BytesLike,
   type Commit,
@@ -27,6 +26,7 @@ import {
   type ValueChange,
   type WatchOptions,
 } from '@htkv/engine';
+import { SubmittedTransactions } from '@htkv/engine/internal';
 import { boundsOf, checkFollow, checkKnownOptions, keyBytes } from '@htkv/engine/store';
 import {
   ArgumentRangeError,
@@ -35,7 +35,7 @@ import {
   withOwnBytes,
   type BatchCommand,
 } from '@htkv/state';
-import { catchDamage, ExpiringSource, runAtOnce, wait } from '@htkv/store/internal';
+import { catchDamage, ExpiringSource, runAtOnce, wait, type ShardSet } from '@htkv/store/internal';
 
 import { notSupported, storeClosed } from '../base/failure.ts';
 import { completeBatches } from '../commit/complete-batches.ts';
@@ -74,7 +74,7 @@ export class ShardedStore extends ShardedReads {
   /** Opens further shards; undefined in an attached thread. */
   readonly #open: OpenShard | undefined;
   readonly #isOpener: boolean;
-  readonly #transactions: SubmittedWrites;
+  readonly #transactions: SubmittedTransactions;
   /**
    * The system keys of each name, cached because the store holds the locks that serialise changes of one key.
    */
@@ -91,8 +91,7 @@ export class ShardedStore extends ShardedReads {
     this.#open = open;
     const submit = async (batch: BatchCommand, options: DurabilityOption): Promise<readonly ApplyOutcome[]> =>
       (await group.commit(batch, options.durability)).outcomes;
-    // Transactions take snapshots and submit batches, and need no more of a reader and a submitter.
-    this.#transactions = new SubmittedWrites(this as never, { submit } as never);
+    this.#transactions = new SubmittedTransactions(this, submit);
   }
 
   /**
@@ -117,7 +116,7 @@ export class ShardedStore extends ShardedReads {
     });
     const group = new ShardGroup(shards, board, () => undefined);
     if (shards.areEngines) group.repairLosses();
-    const opened = new ShardedStore(group, true, options.open);
+    const opened = new ShardedStore(group, true, options.open) satisfies ShardSet;
     if (board.layout.isMoving && shards.uncertainUpToVersion === undefined) {
       opened.#resizing = opened.#move();
       // `resize` and `close` report what it fails with.
@@ -303,7 +302,7 @@ export class ShardedStore extends ShardedReads {
     options?: TransactionOptions,
   ): Promise<Result> {
     return this.#group.shards.areEngines
-      ? this.#transactions.transaction(body, options)
+      ? this.#transactions.run(body, options)
       : super.transaction(body, options);
   }
 

@@ -55,4 +55,36 @@ export type { PrefixedTransaction } from '../views/prefixed-store.ts';
 export { checkStore } from '../store/kv-store.ts';
 export { addLastStep, partOf, runLastSteps } from '../transaction/last-steps.ts';
 export { snapshotHeads } from '../views/snapshot-heads.ts';
+export type { EngineSnapshot } from '../views/snapshot-heads.ts';
 export { withOwnBytes } from '@htkv/state';
+export {
+  AUTH_KEY_RANGES,
+  AUTH_KEYS,
+  MEDIA_TYPE_KEYS,
+  NAMESPACE_KEYS,
+  REPLICA_KEYS,
+  SHARD_KEYS,
+  TIER_KEYS,
+} from '../layers/shared-keys.ts';
+export {
+  clockOf,
+  hasMembers,
+  isOffloadedKeys,
+  isPrefixedView,
+  isReplicatedKeys,
+  isShardSet,
+  storesBelow,
+  wholeOf,
+} from '../layers/store-kinds.ts';
+export type {
+  Clocked,
+  EngineOwner,
+  OffloadedHeader,
+  OffloadedKeys,
+  OffloadingStore,
+  PrefixedView,
+  ReplicatedKeys,
+  ReplicatedStore,
+  ShardSet,
+  SizedEntry,
+} from '../layers/store-kinds.ts';

@@ -4,7 +4,8 @@ import type { KvSnapshot } from '../read/kv-reader.ts';
 import type { KeyHead } from '../watch/expiries.ts';
 import type { KeyPrefix } from './key-prefix.ts';
 
-interface EngineSnapshot extends KvSnapshot {
+/** What the snapshots of an engine have beyond `KvSnapshot`. */
+export interface EngineSnapshot extends KvSnapshot {
   heads(range: RangeOptions): AsyncIterable<KeyHead>;
 }
 

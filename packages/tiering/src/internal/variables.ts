@@ -1,4 +1,6 @@
 /** The options of a tier as environment variables and flags: one table, for `htkv-server` and `htkvctl`. */
+import { AUTH_KEYS } from '@htkv/store/internal';
+
 import { ADDRESSINGS, checkS3Options, ENCRYPTIONS, type S3Options } from '../objects/s3-options.ts';
 import type { TierSettings } from '../settings/options.ts';
 
@@ -74,7 +76,7 @@ const PREFIXES: Syntax = {
   parse: (text) => {
     const prefixes = text.split(',').map((prefix) => prefix.trim());
     // Users and API keys are read without the tier, so a list without them would lock everyone out.
-    return prefixes.includes('') ? undefined : [...new Set(['auth/', ...prefixes])];
+    return prefixes.includes('') ? undefined : [...new Set([AUTH_KEYS.prefix, ...prefixes])];
   },
 };
 

@@ -1,11 +1,12 @@
 /** How a tier writes to the store below it: directly to engines here, or through the log of a cluster (`cluster-backend.ts`). */
 import type { ApplyOutcome, KvStore, SingleInput } from '@htkv/engine';
 import { changesState, type SetCommand } from '@htkv/state';
+import { TIER_KEYS } from '@htkv/store/internal';
 
 import { enginesOf, type Holder } from './holders.ts';
 
 /** The name of the tier's system keys. */
-export const TIERING = 'tiering';
+export const TIERING: string = TIER_KEYS.system;
 
 export interface Backend {
   /** The store whose engines hold the keys in this process. */

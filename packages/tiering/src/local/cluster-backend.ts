@@ -4,58 +4,19 @@
  * The key `running` expires unless the job renews it, and keeps other nodes from taking over meanwhile.
  */
 import { crc32 } from 'node:zlib';
-import type { ApplyOutcome, Commit, CommitOptions, Entry, KvStore, SingleInput } from '@htkv/engine';
-import type { PortableSnapshot, SingleNodeEngine } from '@htkv/engine';
+import type { ApplyOutcome, KvStore, SingleInput } from '@htkv/engine';
+import type { TierPort } from '@htkv/engine/internal';
 import type { SetCommand } from '@htkv/state';
 
 import { tieringFailure } from '../base/failure.ts';
 import { TIERING, type Backend } from './backend.ts';
 import type { Holder } from './holders.ts';
 
-/** How a node reads offloaded values. */
-export interface ColdReader {
-  /** The value at the pointer of `entry`. */
-  read(entry: Entry): Promise<Uint8Array>;
-  /** Called after each read of a single key; `value` is given if it came from {@link read}. */
-  onRead(key: Uint8Array, entry: Entry, value?: Uint8Array): void;
-  /** Called with the error of a read whose entry has not changed meanwhile. */
-  onFailure(error: Error): void;
-  /** Called when the log has brought a value back, which any node may have read. */
-  onReturn(key: Uint8Array): void;
-}
-
-/** What a node of a cluster offers a tier, under {@link TIER_PORT}, so that neither package depends on the other. */
-export interface TierPort {
-  readonly replica: SingleNodeEngine;
-  readonly node: string;
-  readonly logId: string;
-  readonly valueBytesMax: number;
-  /** The number of commands on user keys that the replica has applied, without moves. */
-  readonly writes: number;
-  /** The time of the log. */
-  now(): number;
-  every(pauseMs: number, name: string, task: () => unknown): void;
-  /** Undefined detaches the reader. */
-  attach(reader: ColdReader | undefined): void;
-  /** Whether every node keeps all values that are not offloaded, instead of those of its shards. */
-  keepAllValues(keeps: boolean): Promise<void>;
-  /** A commit through the log, which may have moves. */
-  commit(commands: readonly SingleInput[], options: CommitOptions): Promise<Commit>;
-  /** A backup with the offloaded values in it. */
-  takeFullSnapshot(): Promise<PortableSnapshot>;
-}
-
-const TIER_PORT = Symbol.for('htkv.cluster.tier-port');
 const LEASE = 'tiering/lease';
 const MOVER = 'mover';
 const RUNNING = 'running';
 const LEASE_MS = 30_000;
 const TAKEN_OVER = 'another node has taken over while this one did not respond';
-
-/** The port of a node; undefined unless `store` is a `ClusterStore`. */
-export function tierPortOf(store: KvStore): TierPort | undefined {
-  return (store as { [TIER_PORT]?: TierPort } | null)?.[TIER_PORT];
-}
 
 export class ClusterBackend implements Backend {
   readonly local: KvStore;

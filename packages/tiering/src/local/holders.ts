@@ -3,14 +3,9 @@
  * go to the store, which may be an engine, a prefixed view of one, shards of either, or a prefixed view of those.
  */
 import type { Entry, KvStore, RangeOptions, RangeReader, SingleNodeEngine } from '@htkv/engine';
-import type { PartOfStore } from '@htkv/engine/store';
+import { isEngine, isKeySpace, type KeySpace } from '@htkv/engine/internal';
 import { ArgumentTypeError, joinBytes } from '@htkv/state';
-
-/** The users' keys of an engine, or its system keys. */
-export type KeySpace = Pick<
-  SingleNodeEngine,
-  'getHeld' | 'getInto' | 'hashOf' | 'heads' | 'heldEntries' | 'keys' | 'readMarks' | 'submitBatchSync'
->;
+import { isPrefixedView, isShardSet, NAMESPACE_KEYS, type PrefixedView } from '@htkv/store/internal';
 
 /** The keys of a store that one engine has: those of `space` that begin with `prefix`. */
 export interface Holder {
@@ -27,26 +22,16 @@ export interface LocatedEntry {
   readonly entry: Entry;
 }
 
-/** What the tier uses of a `ShardedStore`. */
-interface Sharded {
-  readonly shards: readonly KvStore[];
-  shardsToRead(key?: Uint8Array): Iterable<KvStore>;
-}
-
-/** The name of the system keys in which `@htkv/namespaces` keeps a storage. */
-export const NAMESPACES = 'namespaces';
-/** What the keys of all namespaces begin with there. The others are the catalog, which stays local. */
-const NAMESPACE_DATA = 'data/';
 const NO_PREFIX = new Uint8Array();
 
 const enginesOfSystemKeys = new WeakMap<object, SingleNodeEngine>();
 
 /** The engines of a store; the first one is always the same. Throws a `TypeError` if it is made of anything else. */
 export function enginesOf(store: KvStore): SingleNodeEngine[] {
-  const engine = engineOf(store);
+  const engine = isKeySpace(store) ? engineOf(store) : undefined;
   if (engine !== undefined) return [engine];
   if (isPrefixedView(store)) return enginesOf(store.whole.store);
-  if (isSharded(store)) return [...new Set(store.shards.flatMap(enginesOf))];
+  if (isShardSet(store)) return [...new Set(store.shards.flatMap(enginesOf))];
   throw new ArgumentTypeError(
     'expected an open engine, a prefixed view of one, shards of these, or a cluster below a tier',
   );
@@ -57,29 +42,31 @@ export function enginesOf(store: KvStore): SingleNodeEngine[] {
  * another shard meanwhile; it may be met twice.
  */
 export function* holdersOf(store: KvStore, key?: Uint8Array): Generator<Holder, void, undefined> {
-  const engine = engineOf(store);
-  if (engine !== undefined) yield { engine, space: store as KvStore & KeySpace, prefix: NO_PREFIX };
-  else if (isPrefixedView(store)) {
+  if (isKeySpace(store)) {
+    const engine = engineOf(store);
+    if (engine !== undefined) yield { engine, space: store, prefix: NO_PREFIX };
+  } else if (isPrefixedView(store)) {
     const { store: whole, keys } = store.whole;
     for (const holder of holdersOf(whole, key && keys.add(key))) {
       yield { ...holder, prefix: joinBytes(holder.prefix, keys.bytes) };
     }
-  } else if (isSharded(store)) {
+  } else if (isShardSet(store)) {
     for (const shard of store.shardsToRead(key)) yield* holdersOf(shard, key);
   }
 }
 
 /** The system keys in which a store has its namespaces; undefined for shards, whose namespaces stay local. */
-export function namespaceKeysOf(store: KvStore): PartOfStore | undefined {
-  const system = store.system(NAMESPACES);
-  if (!isPrefixedView(system) || !has(system.whole.store, 'getHeld')) return undefined;
+export function namespaceKeysOf(store: KvStore): PrefixedView | undefined {
+  const system = store.system(NAMESPACE_KEYS.system);
+  if (!isPrefixedView(system) || !isKeySpace(system.whole.store)) return undefined;
   enginesOfSystemKeys.set(system.whole.store, enginesOf(store)[0]!);
   return system;
 }
 
+/** The holders of the keys of all namespaces. Their catalog stays local. */
 export function namespaceHoldersOf(store: KvStore): Holder[] {
   const system = namespaceKeysOf(store);
-  return system === undefined ? [] : [...holdersOf(system.part(NAMESPACE_DATA))];
+  return system === undefined ? [] : [...holdersOf(system.part(NAMESPACE_KEYS.data))];
 }
 
 /** The entry of `key` as its engine stores it; undefined if the key is absent. */
@@ -97,31 +84,13 @@ export function storedRange(
   store: KvStore,
   range: RangeOptions | undefined,
 ): RangeReader<[key: Uint8Array, entry: Entry]> | undefined {
-  if (engineOf(store) !== undefined) return (store as KvStore & KeySpace).heldEntries(range);
+  if (isKeySpace(store)) return engineOf(store) && store.heldEntries(range);
   if (!isPrefixedView(store)) return undefined;
   const { store: whole, keys } = store.whole;
   return storedRange(whole, keys.range(range))?.behind?.(keys.bytes);
 }
 
-/**
- * Recognises a store by its members: two copies of a package may be installed side by side, so `instanceof`
- * is unreliable.
- */
-function has(store: unknown, name: string): boolean {
-  return typeof store === 'object' && store !== null && name in store;
-}
-
 /** The engine of which `store` is a key space. */
-function engineOf(store: KvStore): SingleNodeEngine | undefined {
-  return has(store, 'getHeld') && has(store, 'stats')
-    ? (store as SingleNodeEngine)
-    : enginesOfSystemKeys.get(store);
-}
-
-function isPrefixedView(store: KvStore): store is PartOfStore {
-  return has(store, 'whole');
-}
-
-function isSharded(store: KvStore): store is KvStore & Sharded {
-  return has(store, 'shardsToRead');
+function engineOf(store: KeySpace): SingleNodeEngine | undefined {
+  return isEngine(store) ? store : enginesOfSystemKeys.get(store);
 }

@@ -4,11 +4,11 @@
  * a read more, never a value.
  */
 import type { ReadMarks, SingleNodeEngine } from '@htkv/engine';
+import type { KeySpace } from '@htkv/engine/internal';
 
 import { tierClosed } from '../base/failure.ts';
 import { TIMER_MS_MAX } from '../objects/requests.ts';
 import type { CheckedSettings } from '../settings/options.ts';
-import type { KeySpace } from './holders.ts';
 
 const STAMPS = 255;
 /** Stamps in the migration age. */

@@ -9,6 +9,7 @@
  */
 import type { KvStore } from '@htkv/engine';
 import { firstForm } from '@htkv/state';
+import { TIER_KEYS } from '@htkv/store/internal';
 
 import { tieringFailure } from '../base/failure.ts';
 import type { StoredSettings } from '../settings/options.ts';
@@ -55,10 +56,10 @@ export interface Claim {
   readonly nonce: string;
 }
 
-const OBJECTS = 'object/';
-const CLAIMS = 'claims';
+const OBJECTS = TIER_KEYS.objects;
+const CLAIMS = TIER_KEYS.claims;
 /** The only claim of a store from before generations: its name. */
-const OWNER = 'owner';
+const OWNER = TIER_KEYS.owner;
 const LOCATION = 'location';
 const SETTINGS = 'settings';
 const COUNT = 'count';

@@ -1,6 +1,7 @@
 /** The settings of a tier, with their defaults. */
 import { checkReleasedOptions } from '@htkv/engine/store';
 import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
+import { AUTH_KEYS } from '@htkv/store/internal';
 
 import type { ObjectStore } from '../objects/object-store.ts';
 import { S3_OPTION_NAMES, type S3Options } from '../objects/s3-options.ts';
@@ -82,7 +83,7 @@ const DEFAULTS: CheckedSettings = {
   migrationAgeMs: DAY_MS,
   diskBytesMax: Number.POSITIVE_INFINITY,
   intervalMs: 600_000,
-  keep: ['auth/'],
+  keep: [AUTH_KEYS.prefix],
   valueBytesMin: 256,
   objectBytes: 32 * 1024 * 1024,
   keepGarbageMs: 35 * DAY_MS,

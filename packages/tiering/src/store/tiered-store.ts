@@ -8,8 +8,10 @@ import {
   type PortableSnapshot,
   type SkipDamagedOption,
 } from '@htkv/engine';
+import { tierPortOf, type TierPort } from '@htkv/engine/internal';
 import { checkReleasedOptions, PartOfStore } from '@htkv/engine/store';
 import { ArgumentTypeError, isExpired } from '@htkv/state';
+import { NAMESPACE_KEYS, type OffloadingStore } from '@htkv/store/internal';
 
 import { tierClosed } from '../base/failure.ts';
 import { isDamage, withKeys } from '../base/lost-keys.ts';
@@ -17,8 +19,8 @@ import { SpareMemory } from '../base/spare-memory.ts';
 import { decodePlace } from '../format/pointer.ts';
 import { TierJobs } from '../jobs/tier-jobs.ts';
 import { EngineBackend } from '../local/backend.ts';
-import { ClusterBackend, tierPortOf, type TierPort } from '../local/cluster-backend.ts';
-import { enginesOf, holdersOf, NAMESPACES, namespaceKeysOf, type LocatedEntry } from '../local/holders.ts';
+import { ClusterBackend } from '../local/cluster-backend.ts';
+import { enginesOf, holdersOf, namespaceKeysOf, type LocatedEntry } from '../local/holders.ts';
 import { ReadAges } from '../local/read-ages.ts';
 import { NO_FIGURES, Records, type Figures } from '../local/records.ts';
 import { Requests } from '../objects/requests.ts';
@@ -99,7 +101,7 @@ export class TieredStore extends TieredView {
       onStep: options.onStep ?? ((): void => undefined),
       onFailure,
       hasOwnClock: options.now !== undefined,
-    });
+    }) satisfies OffloadingStore;
   }
 
   /** @internal The store below the tier, whose damage a server reports. */
@@ -110,7 +112,7 @@ export class TieredStore extends TieredView {
   /** The system keys of a package. Those of namespaces are read through the tier, so their values can move too. */
   override system(name: string): KvStore {
     const keys = super.system(name);
-    if (name !== NAMESPACES || this.#port !== undefined) return keys;
+    if (name !== NAMESPACE_KEYS.system || this.#port !== undefined) return keys;
     this.#namespaces ??= this.#openNamespaces() ?? keys;
     return this.#namespaces;
   }

@@ -1,0 +1,27 @@
+/** How the layers over a store find the engines below it. `store-kinds.ts` of `@htkv/store` has the other kinds of store. */
+import { assert } from '@htkv/state';
+import { hasMembers, storesBelow, wholeOf } from '@htkv/store/internal';
+
+import type { KeySpace } from '../engine/key-space.ts';
+import type { SingleNodeEngine } from '../engine/single-node-engine.ts';
+
+/** Whether `store` is an engine or all of its system keys, which have the same calls for reading and writing. */
+export function isKeySpace(store: object): store is KeySpace {
+  return hasMembers<KeySpace>(store, 'getHeld', 'commitSync');
+}
+
+export function isEngine(store: object): store is SingleNodeEngine {
+  return hasMembers<SingleNodeEngine>(store, 'getHeld', 'stats');
+}
+
+/** The system keys of all names. Each key begins with its name, as `systemKey` joins them. */
+export function systemKeysOf(engine: KeySpace): KeySpace {
+  const { store } = wholeOf(engine.system('any'));
+  assert(isKeySpace(store), 'the system keys of an engine are a key space');
+  return store;
+}
+
+/** The engines of this process that have keys of `layer`, each once. */
+export function enginesBelow(layer: object): SingleNodeEngine[] {
+  return isEngine(layer) ? [layer] : [...new Set(storesBelow(layer).flatMap(enginesBelow))];
+}

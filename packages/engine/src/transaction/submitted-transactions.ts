@@ -1,0 +1,42 @@
+/** Serializable transactions over any store that has snapshots: each reads one, and is submitted as one batch with conditions. */
+import { changesState, type ApplyOutcome, type BatchCommand } from '@htkv/state';
+import type { DurabilityOption, KvEngine, KvTransaction, TransactionOptions } from '@htkv/store';
+import { KeyLocks, NO_OPTIONS, runTransaction, type Applied } from '@htkv/store/internal';
+
+import { attemptOn } from './transaction.ts';
+
+/** When it has resolved, the batch is visible in new snapshots. */
+export type SubmitBatch = (
+  batch: BatchCommand,
+  options: DurabilityOption,
+) => Promise<readonly ApplyOutcome[]>;
+
+export class SubmittedTransactions {
+  readonly #store: Pick<KvEngine, 'snapshot'>;
+  readonly #submit: SubmitBatch;
+  readonly #locks: KeyLocks;
+
+  constructor(store: Pick<KvEngine, 'snapshot'>, submit: SubmitBatch, locks: KeyLocks = new KeyLocks()) {
+    this.#store = store;
+    this.#submit = submit;
+    this.#locks = locks;
+  }
+
+  async run<Result>(
+    body: (transaction: KvTransaction) => Result | Promise<Result>,
+    options: TransactionOptions = NO_OPTIONS,
+  ): Promise<Result> {
+    const submit = async (
+      batch: BatchCommand,
+      { durability }: DurabilityOption,
+    ): Promise<Applied | undefined> => {
+      const outcomes = await this.#submit(batch, { durability });
+      return outcomes.every(changesState) ? { whenDone: Promise.resolve() } : undefined;
+    };
+    const attempt = <Value>(
+      each: (transaction: KvTransaction) => Value | Promise<Value>,
+      count: number,
+    ): ReturnType<typeof attemptOn<Value>> => attemptOn(this.#store.snapshot(), each, count, this.#store);
+    return runTransaction({ locks: this.#locks, attempt, submit }, body, options);
+  }
+}

@@ -1,9 +1,16 @@
 /** Proves what indexes find and refuse on an engine. `server/test/layers` has the model, on every kind of store. */
-import { indexed, structured } from '@htkv/documents';
-import { encoded, errorCode, prefixed, tuple, type SingleNodeEngine } from '@htkv/engine';
-import { expect, test, vi } from 'vitest';
+import { indexed, structured, type IndexedDocuments, type IndexedStore } from '@htkv/documents';
+import {
+  encoded,
+  prefixed,
+  tuple,
+  type EncodedStore,
+  type EngineView,
+  type SingleNodeEngine,
+} from '@htkv/engine';
+import { expect, expectTypeOf, test, vi } from 'vitest';
 
-import { trialEngine } from './trial-engine.ts';
+import { codeOf, trialEngine, warningsOfTest } from './trial-engine.ts';
 
 interface User {
   readonly email: string;
@@ -17,7 +24,6 @@ const TAG = { each: ({ tags = [] }: User) => tags.map((tag) => [tag]) };
 
 const usersIn = (engine: SingleNodeEngine) =>
   encoded(prefixed(engine, 'user/'), { key: tuple<[id: number]>(), value: structured<User>() });
-const codeOf = (call: unknown): Promise<unknown> => Promise.resolve(call).then(() => 'done', errorCode);
 
 async function filled(engine: SingleNodeEngine, count: number): Promise<void> {
   await usersIn(engine).putMany(
@@ -115,6 +121,7 @@ test('a transaction spans stores, sees its own writes in the indexes, and writes
 test('a later index is built beside writes, continues in the next program, and its queries wait', async () => {
   const engine = trialEngine();
   await filled(engine, 1_000);
+  const warnings = warningsOfTest();
   let calls = 0;
   const failing = {
     of: (user: User) => ((calls += 1) > 500 ? (undefined as never as number[]).slice() : DAY.of(user)),
@@ -124,6 +131,7 @@ test('a later index is built beside writes, continues in the next program, and i
     index: 'day',
     cause: expect.any(TypeError),
   });
+  expect(warnings).toEqual(['DOCUMENTS_BUILD_FAILED']);
   const of = vi.fn<typeof DAY.of>(DAY.of);
   const people = await indexed(usersIn(engine), { day: { of } });
   expect(await codeOf(engine.transaction((tx) => people.in(tx).by.day.count()))).toBe(
@@ -139,6 +147,7 @@ test('a later index is built beside writes, continues in the next program, and i
 
 test('a unique index over duplicates fails its queries until they are gone', async () => {
   const engine = trialEngine();
+  warningsOfTest();
   await filled(engine, 300);
   await usersIn(engine).put([299], { email: '5@' });
   const people = await indexed(usersIn(engine), { email: EMAIL });
@@ -169,11 +178,58 @@ test('entries that a plain write has left are not found, and block no other docu
   const engine = trialEngine();
   const people = await indexed(usersIn(engine), { email: EMAIL });
   await people.put([1], { email: 'a' });
-  await people.store.put(tuple().encode([1]), Uint8Array.of(0xff, 0xff));
+  await usersIn(engine).put([1], { email: 'other' });
   await people.put([2], { email: 'a' });
   await people.put([1], { email: 'b' });
   await usersIn(engine).delete([1]);
   expect(await people.by.email.keys().toArray()).toEqual([[2]]);
+});
+
+test('pages continue among equal terms, in both directions, and with each document once', async () => {
+  const people = await indexed(usersIn(trialEngine()), { tag: TAG });
+  const ids = Array.from({ length: 30 }, (_, id) => id);
+  await people.putMany(ids.map((id) => [[id], { email: '', tags: [`${id % 3}`, `${id % 2}`, 'z'] }]));
+  for (const reverse of [false, true]) {
+    for (const distinct of [false, true]) {
+      const range = { lt: ['z'], reverse, distinct };
+      const pages = [await people.by.tag.page({ ...range, limit: 5 })];
+      for (let cursor; (cursor = pages.at(-1)!.cursor) !== undefined;)
+        pages.push(await people.by.tag.page({ ...range, limit: 5, cursor }));
+      const keys = pages.flatMap((page) => page.keys);
+      expect(keys).toEqual(await people.by.tag.keys(range).toArray());
+      expect([keys.length, pages.length, new Set(keys.flat()).size]).toEqual(
+        distinct ? [30, 6, 30] : [50, 10, 30],
+      );
+      expect(await people.by.tag.count(range)).toBe(keys.length);
+    }
+  }
+});
+
+test('a transaction updates a document, its entries, and keeps its expiry time', async () => {
+  const people = await indexed(usersIn(trialEngine()), { email: EMAIL });
+  await people.put([1], { email: 'a' }, { expiresAt: 4e12 });
+  const longer = ({ email }: User): User => ({ email: `${email}a` });
+  const results = await people.transaction((tx) =>
+    Promise.all([tx.update([1], longer), tx.update([1], longer)]),
+  );
+  expect([results, await people.by.email.get(['aaa']), people.getEntry([1])?.expiresAt]).toEqual([
+    [{ email: 'aa' }, { email: 'aaa' }],
+    { email: 'aaa' },
+    4e12,
+  ]);
+  expect(await codeOf(people.transaction((tx) => tx.update([2], longer)))).toBe('ENGINE_KEY_ABSENT');
+  expect(await people.verify()).toEqual([]);
+});
+
+test('the result has a short type, the long one of earlier releases, and is an encoded store', async () => {
+  const people = await indexed(usersIn(trialEngine()), { email: EMAIL });
+  type Key = readonly [id: number];
+  expectTypeOf(people).toExtend<IndexedDocuments<Key, User, 'email'>>();
+  expectTypeOf(people).toExtend<IndexedStore<EngineView, Key, [id: number], User, User, 'email'>>();
+  expectTypeOf(people).toExtend<EncodedStore<EngineView, Key, [id: number], User, User>>();
+  await people.put([1], { email: 'a' });
+  const error: unknown = await people.put([2], { email: 'a' }).catch((thrown: unknown) => thrown);
+  expect([people.keyOf(error)?.[0], people.keyOf(new Error('other'))]).toEqual([1, undefined]);
 });
 
 test('a query reads what it returns', async () => {
@@ -181,9 +237,9 @@ test('a query reads what it returns', async () => {
   await filled(engine, 2_000);
   const people = await indexed(usersIn(engine), { day: DAY });
   await people.ready();
-  const reads = vi.spyOn(engine, 'getEntry');
+  const reads = vi.spyOn(engine, 'getMany');
   expect(await people.by.day.values({ gte: [5], limit: 3 }).toArray()).toHaveLength(3);
-  expect(reads).toHaveBeenCalledTimes(1 + 3);
+  expect(reads.mock.calls.map(([keys]) => [...keys].length)).toEqual([1 + 3]);
 });
 
 test('bad input changes nothing', async () => {

@@ -1,4 +1,5 @@
 /** Values as CBOR, which has what JSON lacks: `Date`, `Map`, `Set`, `bigint` and bytes. */
+import { types } from 'node:util';
 import { ArgumentTypeError, CodedError } from '@htkv/state';
 import type { Encoding } from '@htkv/store';
 import { Encoder, Tag } from 'cbor-x';
@@ -9,10 +10,17 @@ const DEPTH_MAX = 256;
 /** The decoder drops a byte order mark at the start of a long text. A value with one has this tag, and a blank before each text. */
 const PADDED_TEXTS = 0x68746b76;
 
+const PROTOTYPES: ReadonlySet<unknown> = new Set([
+  null,
+  ...[Object, Array, Set, Map, Date].map(({ prototype }) => prototype as unknown),
+]);
+
 /** What a value has that needs another encoding. */
 interface Findings {
   hasNegativeZero: boolean;
   hasByteOrderMark: boolean;
+  /** The encoder knows only the classes of its own realm. Under Jest, Node's functions return objects of another. */
+  isOfOtherRealm: boolean;
 }
 
 // Plain maps with the shortest headers and untagged byte strings, which any CBOR tool reads. A `Map` has tag 259.
@@ -30,14 +38,16 @@ export function structured<Value = unknown>(): Encoding<Value> {
 }
 
 function encode(value: unknown): Uint8Array {
-  const found = { hasNegativeZero: false, hasByteOrderMark: false };
+  const found = { hasNegativeZero: false, hasByteOrderMark: false, isOfOtherRealm: false };
   check(value, 0, found);
   const item = found.hasByteOrderMark
     ? new Tag(
         withTexts(value, (text) => ` ${text}`),
         PADDED_TEXTS,
       )
-    : value;
+    : found.isOfOtherRealm
+      ? withTexts(value, (text) => text)
+      : value;
   return (found.hasNegativeZero ? floatCodec : codec).encode(item);
 }
 
@@ -63,7 +73,11 @@ function check(value: unknown, depth: number, found: Findings): void {
     return;
   }
   if (depth === DEPTH_MAX) refuse(`a value that contains itself, or has more than ${DEPTH_MAX} levels`);
-  const prototype: unknown = Object.getPrototypeOf(value);
+  let prototype: unknown = Object.getPrototypeOf(value);
+  if (!PROTOTYPES.has(prototype) && !(value instanceof Uint8Array)) {
+    prototype = counterpartOf(value) ?? refuse(`an instance of ${value.constructor?.name ?? 'a class'}`);
+    found.isOfOtherRealm = true;
+  }
   if (prototype === Object.prototype || prototype === null) {
     for (const name of Object.keys(value)) {
       if (name === '__proto__' || !name.isWellFormed()) refuse('a property whose name CBOR would change');
@@ -78,19 +92,39 @@ function check(value: unknown, depth: number, found: Findings): void {
     const time = Number(value);
     // CBOR has seconds, whose fractions are no longer exact after the year 70,000 or so.
     if (Math.round((time / 1_000) * 1_000) !== time) refuse('an invalid Date, or one too far from today');
-  } else if (!(value instanceof Uint8Array)) refuse(`an instance of ${value.constructor?.name ?? 'a class'}`);
+  }
 }
 
-/** A copy of a checked value, with all texts and names of properties converted. */
+/** Whether it is an object literal, of any realm. */
+export function isPlainObject(value: unknown): value is object {
+  if (typeof value !== 'object' || value === null) return false;
+  return Object.getPrototypeOf(value) === null || counterpartOf(value) === Object.prototype;
+}
+
+/** This realm's prototype for a direct instance of a built-in class of any realm. */
+function counterpartOf(value: object): object | undefined {
+  if (types.isUint8Array(value)) return Uint8Array.prototype;
+  const prototype = Object.getPrototypeOf(value) as object;
+  const above: unknown = Object.getPrototypeOf(prototype);
+  if (above === null) return prototype.constructor?.name === 'Object' ? Object.prototype : undefined;
+  if (Object.getPrototypeOf(above) !== null) return undefined;
+  if (Array.isArray(value)) return Array.prototype;
+  if (types.isDate(value)) return Date.prototype;
+  if (types.isSet(value)) return Set.prototype;
+  return types.isMap(value) ? Map.prototype : undefined;
+}
+
+/** A copy of a checked value in this realm, with all texts and names of properties converted. */
 function withTexts(value: unknown, convert: (text: string) => string): unknown {
   const copy = (item: unknown): unknown => withTexts(item, convert);
   if (typeof value === 'string') return convert(value);
-  if (typeof value !== 'object' || value === null || value instanceof Date || value instanceof Uint8Array)
-    return value;
-  if (Array.isArray(value)) return value.map(copy);
-  if (value instanceof Set) return new Set(Array.from(value, copy));
-  const pairs = copy(value instanceof Map ? [...value] : Object.entries(value)) as [string, unknown][];
-  return value instanceof Map ? new Map(pairs) : Object.fromEntries(pairs);
+  if (typeof value !== 'object' || value === null) return value;
+  if (types.isDate(value)) return new Date(value.getTime());
+  if (types.isUint8Array(value)) return new Uint8Array(value.buffer, value.byteOffset, value.length);
+  if (Array.isArray(value)) return Array.from(value, copy);
+  if (types.isSet(value)) return new Set(Array.from(value, copy));
+  const pairs = copy(types.isMap(value) ? [...value] : Object.entries(value)) as [string, unknown][];
+  return types.isMap(value) ? new Map(pairs) : Object.fromEntries(pairs);
 }
 
 function refuse(found: string): never {

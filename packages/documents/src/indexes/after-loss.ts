@@ -2,11 +2,12 @@
  * Indexes after a store has lost keys. Queries and unique constraints check each entry against its document, so only a
  * missing entry does harm: an index is repaired by building it again over the entries that it has.
  */
-import { equalBytes, errorCode, joinBytes, startsWith, utf8 } from '@htkv/state';
+import { equalBytes, errorCode, joinBytes, utf8 } from '@htkv/state';
 import type { KvStore } from '@htkv/store';
 import { catchDamage } from '@htkv/store/internal';
 
-import { CATALOG, indexPrefixOf, PROGRESS, type Catalog, type Collection } from './collection.ts';
+import { asCatalog, catalogText, inRepair, type Catalog } from './catalog.ts';
+import { CATALOG, documentPrefixOf, indexPrefixOf, PROGRESS, type Layout } from './layout.ts';
 
 export interface AffectedDocuments {
   readonly prefix: Uint8Array;
@@ -24,7 +25,9 @@ export async function markIndexes(
 ): Promise<AffectedDocuments[]> {
   const affected: AffectedDocuments[] = [];
   for await (const key of store.keys()) {
-    const prefix = documentPrefixOf(key);
+    const prefix = endsWith(key, CATALOG_BYTES)
+      ? documentPrefixOf(key.subarray(0, -CATALOG_BYTES.length))
+      : undefined;
     if (prefix === undefined || ![prefix, indexPrefixOf(prefix)].some(mayBeLost)) continue;
     let catalog: Catalog | undefined;
     try {
@@ -36,22 +39,14 @@ export async function markIndexes(
     if (catalog === undefined || catalog.indexes.length === 0) continue;
     for (const { id } of catalog.indexes)
       await store.delete(joinBytes(indexPrefixOf(prefix), utf8(`${PROGRESS}${id}`)));
-    await store.put(key, JSON.stringify(inRepair(catalog)));
+    await store.put(key, catalogText(inRepair(catalog)));
     affected.push({ prefix, isMarked: true });
   }
   return affected;
 }
 
-/** The caller deletes the progress of earlier builds. */
-export function inRepair(catalog: Catalog): Catalog {
-  return {
-    ...catalog,
-    indexes: catalog.indexes.map((each) => ({ ...each, isComplete: false, isRepair: true })),
-  };
-}
-
 /** The ids above `lastId` that have entries: a catalog that knew them is lost. O(ids). */
-export async function forgottenIds({ root, indexPrefix }: Collection, lastId: number): Promise<number[]> {
+export async function forgottenIds({ root, indexPrefix }: Layout, lastId: number): Promise<number[]> {
   const own = (rest: string): Uint8Array => joinBytes(indexPrefix, utf8(rest));
   const ids: number[] = [];
   // ':' is the character after '9', and '0' the one after '/'.
@@ -72,38 +67,6 @@ function isEntry(key: Uint8Array, documentKey: Uint8Array | undefined): boolean 
   return (
     key.at(-1) === 0 || (documentKey !== undefined && endsWith(key, joinBytes(Uint8Array.of(0), documentKey)))
   );
-}
-
-/** Undefined unless a catalog could have this key. */
-function documentPrefixOf(key: Uint8Array): Uint8Array | undefined {
-  const end = key.length - CATALOG_BYTES.length;
-  if (end < 2 || !endsWith(key, CATALOG_BYTES)) return undefined;
-  const prefix = joinBytes(key.subarray(0, end - 2), key.subarray(end - 1, end));
-  return startsWith(key, indexPrefixOf(prefix)) ? prefix : undefined;
-}
-
-/** Undefined unless `value` is, byte for byte, what this package writes: any other belongs to a user. */
-function asCatalog(value: Uint8Array | undefined): Catalog | undefined {
-  const json = text.decode(value);
-  try {
-    const found = JSON.parse(json) as Catalog;
-    const catalog: Catalog = {
-      lastId: Math.trunc(found.lastId),
-      indexes: found.indexes.map(({ name, id, unique, version, isComplete, isRepair }) => ({
-        name: typeof name === 'string' ? name : '',
-        id: Math.trunc(id),
-        unique: Object.is(unique, true),
-        version: Math.trunc(version),
-        isComplete: Object.is(isComplete, true),
-        isRepair,
-      })),
-      obsolete: found.obsolete.map(Math.trunc),
-      lastLossAt: found.lastLossAt,
-    };
-    return JSON.stringify(catalog) === json ? catalog : undefined;
-  } catch {
-    return undefined;
-  }
 }
 
 function endsWith(bytes: Uint8Array, end: Uint8Array): boolean {

@@ -3,6 +3,8 @@ import { ArgumentTypeError } from '@htkv/state';
 import { checkKnownOptions, type KeyPart } from '@htkv/store';
 import { checkFunction, encodeTuple, isPromise, kindOf } from '@htkv/store/internal';
 
+import { isPlainObject } from '../encodings/structured.ts';
+
 /** The terms by which a document is found, in the order of their importance. */
 export type Terms = readonly KeyPart[];
 
@@ -12,6 +14,8 @@ export type IndexDefinition<Document> = {
   readonly unique?: boolean | undefined;
   /** Raise it when the function or `unique` changes: the index is then built again. 0 unless given. */
   readonly version?: number | undefined;
+  /** The program keeps the index if the store has it, and does not add it: for a rolling deployment. */
+  readonly standby?: boolean | undefined;
 } & (
   | {
       /** The terms of a document; undefined to leave it out. */
@@ -29,13 +33,16 @@ export interface CheckedDefinition {
   readonly name: string;
   readonly unique: boolean;
   readonly version: number;
+  readonly standby: boolean;
+  /** Whether a document can have several entries. */
+  readonly hasSeveral: boolean;
   /** Each as the bytes of a tuple. Throws a `TypeError`, and what the program's function throws. */
   readonly termsOf: (document: unknown) => Uint8Array[];
 }
 
 /** By name. Throws a `TypeError`. */
 export function checkDefinitions(definitions: unknown): Map<string, CheckedDefinition> {
-  if (typeof definitions !== 'object' || Object.getPrototypeOf(definitions ?? []) !== Object.prototype)
+  if (!isPlainObject(definitions))
     throw new ArgumentTypeError(`expected the indexes to be an object, got ${kindOf(definitions)}`);
   const all = Object.entries(definitions as Record<string, IndexDefinition<unknown>>);
   return new Map(all.map(([name, definition]) => [name, checkDefinition(name, definition)]));
@@ -43,12 +50,14 @@ export function checkDefinitions(definitions: unknown): Map<string, CheckedDefin
 
 function checkDefinition(name: string, definition: IndexDefinition<unknown>): CheckedDefinition {
   const what = `the index ${JSON.stringify(name)}`;
-  checkKnownOptions(definition, ['of', 'each', 'unique', 'version'], what);
-  const { of, each, unique = false, version = 0 } = definition;
+  checkKnownOptions(definition, ['of', 'each', 'unique', 'version', 'standby'], what);
+  const { of, each, unique = false, version = 0, standby = false } = definition;
   if (of !== undefined && each !== undefined)
     throw new ArgumentTypeError(`expected ${what} to have of or each, got both`);
   checkFunction(of ?? each, `of or each of ${what}`);
   if (typeof unique !== 'boolean') throw new ArgumentTypeError(`expected unique of ${what} to be a boolean`);
+  if (typeof standby !== 'boolean')
+    throw new ArgumentTypeError(`expected standby of ${what} to be a boolean`);
   if (!Number.isSafeInteger(version))
     throw new ArgumentTypeError(`expected version of ${what} to be an integer`);
   const listOf = <Item>(list: readonly Item[]): readonly Item[] => {
@@ -62,5 +71,5 @@ function checkDefinition(name: string, definition: IndexDefinition<unknown>): Ch
     const terms = of(document);
     return terms === undefined ? [] : [encodeTuple(listOf(terms))];
   };
-  return { name, unique, version, termsOf };
+  return { name, unique, version, standby, hasSeveral: each !== undefined, termsOf };
 }

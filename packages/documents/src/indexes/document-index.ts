@@ -1,21 +1,20 @@
 /** Queries by an index, of a store or in a transaction. */
-import { setImmediate } from 'node:timers/promises';
-import { joinBytes } from '@htkv/state';
+import { ArgumentTypeError, joinBytes } from '@htkv/state';
 import {
-  boundsOf,
   checkRange,
   encodings,
   tuple,
+  type Awaitable,
   type EncodedRange,
   type RangeOptions,
   type StoreRange,
-  type StoreTransaction,
 } from '@htkv/store';
-import { EntryCodec, KeyPrefix, MappedRange } from '@htkv/store/internal';
+import { checkRangeNames, EntryCodec, shown, whenReady } from '@htkv/store/internal';
 
-import type { Collection, Index } from './collection.ts';
+import type { BoundTypes, TermRange } from './bound-types.ts';
+import { pageOf, splitPage, type Found, type Page, type PageOptions } from './cursor.ts';
 import type { Terms } from './definitions.ts';
-import { includes, readAll } from './entry-changes.ts';
+import { completeIndex, countEntries, IndexScan, type Query, type QuerySource } from './index-scan.ts';
 
 /** Bounds of terms. Documents with the same terms are in the order of their keys. */
 export type IndexRange = EncodedRange<Terms>;
@@ -30,100 +29,126 @@ export interface DocumentIndex<Key, Document> {
   count(range?: IndexRange): Promise<number>;
 }
 
-export interface QuerySource {
-  readonly collection: Collection;
-  /** The store below the view, or a transaction of it. */
-  readonly reader: Pick<StoreTransaction, 'getEntry' | 'entries'>;
-  /** Resolves when the index is complete. */
-  readonly whenComplete: (name: string) => Promise<void>;
-  readonly decodeKey: (key: Uint8Array) => unknown;
+export interface Distinct {
+  /** Whether a document with several terms in the range comes only once, at the first. */
+  readonly distinct?: boolean | undefined;
 }
 
-/** Entries that are read at a time; fewer at first, since many ranges are left early. */
-const ENTRIES_FIRST = 16;
-const ENTRIES_MAX = 256;
+/** An index with pages and distinct results. */
+export interface PagedIndex<Key, Document, Term = Terms, Range = IndexRange> {
+  /** The first document with exactly these terms; in a unique index, the only one. */
+  get(terms: Term): Promise<Document | undefined>;
+  /** The same call with the page's `cursor` continues, also among equal terms. */
+  page(range?: Range & Distinct & PageOptions): Promise<Page<Key, Document>>;
+  entries(range?: Range & Distinct): StoreRange<[key: Key, document: Document]>;
+  keys(range?: Range & Distinct): StoreRange<Key>;
+  values(range?: Range & Distinct): StoreRange<Document>;
+  count(range?: Range & Distinct): Promise<number>;
+}
+
+/** How the ranges of a program become those of the keys of an index. All three throw a `TypeError` or `RangeError`. */
+export interface RangeSyntax {
+  /** With each bound as a tuple of its own. */
+  terms(range: object): TermRange;
+  exactly(terms: unknown): TermRange;
+  bounds(range: TermRange): RangeOptions;
+}
+
 /** After the terms of an entry comes 0, and after those of longer ones a higher byte. */
 const AFTER_TERMS = Uint8Array.of(1);
-const terms = new EntryCodec(tuple(), encodings.bytes);
+const NAMES = [
+  'gt',
+  'gte',
+  'lt',
+  'lte',
+  'prefix',
+  'through',
+  'startsWith',
+  'reverse',
+  'limit',
+  'signal',
+  'distinct',
+];
+const termCodec = new EntryCodec(tuple(), encodings.bytes);
 
-export function documentIndex(source: QuerySource, name: string): DocumentIndex<unknown, unknown> {
-  const entries = (range?: IndexRange): StoreRange<[key: unknown, document: unknown]> => {
-    const bounds = entryBounds(range);
+export const TUPLE_RANGES: RangeSyntax = {
+  terms(range) {
+    checkRangeNames(range, NAMES);
+    return range as TermRange;
+  },
+  exactly: (terms) => ({ gte: terms ?? null, lte: terms }),
+  bounds(range) {
+    const { gt, lte, ...others } = termCodec.bounds(range) as RangeOptions & {
+      gt?: Uint8Array;
+      lte?: Uint8Array;
+    };
+    return { ...others, gt: gt && joinBytes(gt, AFTER_TERMS), lte: lte && joinBytes(lte, AFTER_TERMS) };
+  },
+};
+
+export function pagedIndex(
+  source: QuerySource,
+  name: string,
+  syntax: RangeSyntax,
+  types: BoundTypes,
+): PagedIndex<unknown, unknown, unknown, object> {
+  const { layout } = source;
+  const decodeKey = (key: Uint8Array): unknown => layout.codec.decodeKey(key);
+  const queryOf = ({ distinct = false, ...range }: TermRange): Query => {
+    if (typeof distinct !== 'boolean')
+      throw new ArgumentTypeError(`expected distinct to be a boolean, got ${shown(distinct)}`);
+    return { ...checkRange(syntax.bounds(range)), distinct };
+  };
+  /** Checks and copies the range at once. */
+  const prepare = (range: TermRange): (() => Awaitable<Query>) => {
+    const query = queryOf(range);
+    if (types.areConfirmed(range)) return () => query;
+    const own = Object.fromEntries(
+      Object.entries(range).map(([each, bound]) => [
+        each,
+        Array.isArray(bound) ? structuredClone(bound) : bound,
+      ]),
+    );
+    return async () => queryOf(await types.adapted(await completeIndex(source, name), own));
+  };
+  const scan = (query: Query, position?: Uint8Array): Awaitable<IndexScan> => {
+    // A scan that reads anything finds out whether the index is still current.
+    const latest = query.isEmpty ? undefined : layout.latest.indexes.find((each) => each.name === name);
+    const index = latest?.isComplete === true ? latest : completeIndex(source, name);
+    return whenReady(index, (current) => new IndexScan(source, current, query, position));
+  };
+  const items = <Item>(range: TermRange, toItem: (found: Found) => Item): StoreRange<Item> => {
+    const query = prepare(range);
     return {
-      [Symbol.asyncIterator]: () => documentsIn(source, name, bounds),
-      toArray: async () => {
-        const all: [unknown, unknown][] = [];
-        for await (const item of documentsIn(source, name, bounds)) all.push(item);
-        return all;
+      async *[Symbol.asyncIterator]() {
+        for (const each = await scan(await query()); !each.isDone;)
+          for (const found of await each.next()) yield toItem(found);
       },
+      toArray: async () => (await whenReady(whenReady(query(), scan), (each) => each.all())).map(toItem),
     };
   };
   return {
-    entries,
-    keys: (range) => new MappedRange(entries(range), ([key]) => key),
-    values: (range) => new MappedRange(entries(range), ([, document]) => document),
-    get: async (exact) =>
-      (await entries({ gte: exact ?? (null as never), lte: exact, limit: 1 }).toArray())[0]?.[1],
-    count: async (range) => {
+    entries: (range = {}) => items(syntax.terms(range), ({ key, document }) => [decodeKey(key), document]),
+    keys: (range = {}) => items(syntax.terms(range), ({ key }) => decodeKey(key)),
+    values: (range = {}) => items(syntax.terms(range), ({ document }) => document),
+    async get(terms) {
+      const query = prepare({ ...syntax.exactly(terms), limit: 1 })();
+      return (await whenReady(whenReady(query, scan), (each) => each.all()))[0]?.document;
+    },
+    async page(options) {
+      const { range, position } = splitPage(options);
+      const started = whenReady(prepare(syntax.terms(range))(), (query) =>
+        scan({ ...query, limit: query.limit + 1 }, position),
+      );
+      return pageOf(await whenReady(started, (each) => each.all()), range.limit, decodeKey);
+    },
+    async count(range = {}) {
+      const query = await prepare(syntax.terms(range))();
+      if (layout.isStrict) return countEntries(source, name, query);
+      // Other writes of the same keys leave stale entries, which only their documents show.
       let count = 0;
-      for await (const _ of entries(range)) count += 1;
+      for (const each = await scan(query); !each.isDone;) count += (await each.next()).length;
       return count;
     },
   };
-}
-
-/** Throws a `TypeError` or `RangeError`. */
-function entryBounds(range: IndexRange | undefined): RangeOptions {
-  const { gt, lte, ...others } = terms.range(range) as RangeOptions & { gt?: Uint8Array; lte?: Uint8Array };
-  const bounds = { ...others, gt: gt && joinBytes(gt, AFTER_TERMS), lte: lte && joinBytes(lte, AFTER_TERMS) };
-  checkRange(bounds);
-  return bounds;
-}
-
-/** Each document is checked against its entry, since it may have changed between the two reads. */
-async function* documentsIn(
-  source: QuerySource,
-  name: string,
-  bounds: RangeOptions,
-): AsyncGenerator<[unknown, unknown], void, undefined> {
-  const { collection, reader } = source;
-  const index = await completeIndex(source, name);
-  const { reverse, signal } = bounds;
-  const range = checkRange(new KeyPrefix(index.prefix).range(bounds));
-  const rest: { -readonly [Name in keyof RangeOptions]: RangeOptions[Name] } = {
-    ...boundsOf(range.keys),
-    reverse,
-    signal,
-  };
-  let left = range.isEmpty ? 0 : range.limit;
-  for (let most = ENTRIES_FIRST; left > 0; most = Math.min(ENTRIES_MAX, 4 * most)) {
-    const limit = Math.min(left, most);
-    const entries = await reader.entries({ ...rest, limit }).toArray();
-    const stored = await readAll(
-      reader,
-      entries.map(([, key]) => collection.documentKey(key)),
-    );
-    for (const [at, [entryKey, key]] of entries.entries()) {
-      if (stored[at] === undefined) continue;
-      const document = collection.decode(stored[at].value, key);
-      if (!includes(collection.entryKeys(index, document, key), entryKey)) continue;
-      left -= 1;
-      yield [source.decodeKey(key), document];
-    }
-    if (entries.length < limit) return;
-    rest[reverse === true ? 'lt' : 'gt'] = entries.at(-1)![0];
-    // A store that responds at once would keep the event loop from running.
-    if (most === ENTRIES_MAX) await setImmediate();
-  }
-}
-
-async function completeIndex(
-  { collection, reader, whenComplete }: QuerySource,
-  name: string,
-): Promise<Index> {
-  for (;;) {
-    const index = collection.index(await reader.getEntry(collection.catalogKey), name);
-    if (index.isComplete) return index;
-    await whenComplete(name);
-  }
 }

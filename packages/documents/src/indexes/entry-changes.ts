@@ -1,9 +1,10 @@
 /** Decides which entries of indexes a change of documents writes and deletes. The caller makes all that it reads a condition. */
-import { CodedError, equalBytes, keyText } from '@htkv/state';
+import { equalBytes, KEY_BYTES_MAX, keyText } from '@htkv/state';
 import type { Awaitable, TransactionEntry } from '@htkv/store';
 import { catchDamage, whenReady } from '@htkv/store/internal';
 
-import type { Collection, EntryReader, Index } from './collection.ts';
+import type { Index, Layout } from './layout.ts';
+import { readAll, readPastDamage, type EntryReader } from './reads.ts';
 
 type Stored = Pick<TransactionEntry, 'value' | 'expiresAt'>;
 
@@ -30,138 +31,216 @@ interface UniqueEntry {
   readonly documentKey: Uint8Array;
 }
 
-/** Several entries at once; no promise if the reader returns none. */
-export function readAll(
-  reader: EntryReader,
-  keys: readonly Uint8Array[],
-): Awaitable<(TransactionEntry | undefined)[]> {
-  const entries = keys.map((key) => reader.getEntry(key));
-  return entries.some((entry) => entry instanceof Promise)
-    ? Promise.all(entries.map(async (entry) => entry))
-    : (entries as never);
-}
+/** Up to this many keys, comparing each is faster than making a set. */
+const FEW_KEYS = 8;
+/** A key of this length fits every store, also one that adds a prefix, as a namespace does. */
+const SAFE_KEY_BYTES = 65_000;
 
 /**
  * The catalog, and the documents that a write replaces. A damaged one counts as absent: its entries are unknown and stay,
  * but match no document.
  */
 export function readReplaced(
-  { catalogKey }: Collection,
+  { catalogKey }: Layout,
   reader: EntryReader,
   keys: readonly Uint8Array[],
 ): Awaitable<(TransactionEntry | undefined)[]> {
-  const getEntry: EntryReader['getEntry'] = (key) =>
-    key === catalogKey
-      ? reader.getEntry(key)
-      : catchDamage(
-          () => reader.getEntry(key),
-          () => undefined,
-        );
-  return readAll({ getEntry }, [catalogKey, ...keys]);
+  return readPastDamage(reader, [catalogKey, ...keys], (damage, key) => {
+    if (key === catalogKey) throw damage;
+    return undefined;
+  });
 }
 
 /** Deletes come first. Throws, or rejects with, `DOCUMENTS_NOT_UNIQUE` and what the functions of the indexes throw. */
 export function entryChanges(
-  collection: Collection,
+  layout: Layout,
   reader: EntryReader,
   indexes: readonly Index[],
   documents: readonly DocumentChange[],
 ): Awaitable<EntryChange[]> {
+  if (indexes.length === 0) return [];
+  const known = documents.map(({ key, before }) => storedEntryKeys(layout, indexes, before, key));
+  const oldKeys =
+    layout.isStrict && known.includes(undefined) ? search(layout, indexes, documents, known) : known;
+  return whenReady(oldKeys, (found) => {
+    const changes: EntryChange[] = [];
+    const unique: UniqueEntry[] = [];
+    documents.forEach(({ key, after }, at) => {
+      const document = after && layout.codec.decodeValue(after.value, key);
+      indexes.forEach((index, indexAt) => {
+        const newKeys = after === undefined ? [] : layout.entryKeysToWrite(index, document, key);
+        for (const change of differences(
+          layout,
+          index,
+          documents[at]!,
+          found[at]?.[indexAt] ?? [],
+          newKeys,
+        )) {
+          if (index.unique) unique.push({ index, change, documentKey: key });
+          else changes.push(change);
+        }
+      });
+    });
+    if (unique.length === 0) return changes;
+    return whenReady(uniqueChanges(layout, reader, unique, documents), (checked) => changes.concat(checked));
+  });
+}
+
+function differences(
+  layout: Layout,
+  index: Index,
+  { key, before, after }: DocumentChange,
+  oldKeys: readonly Uint8Array[],
+  newKeys: readonly Uint8Array[],
+): EntryChange[] {
+  const [isOld, isNew] = [memberOf(oldKeys), memberOf(newKeys)];
   const changes: EntryChange[] = [];
-  const unique: UniqueEntry[] = [];
-  for (const { key, before, after } of indexes.length === 0 ? [] : documents) {
-    const oldKeysIn = storedEntryKeys(collection, before, key);
-    const document = after && collection.decode(after.value, key);
-    for (const index of indexes) {
-      const add = (change: EntryChange): unknown =>
-        index.unique ? unique.push({ index, change, documentKey: key }) : changes.push(change);
-      const oldKeys = oldKeysIn(index);
-      const newKeys = after === undefined ? [] : collection.entryKeys(index, document, key);
-      for (const old of oldKeys) if (!includes(newKeys, old)) add({ type: 'delete', key: old });
-      // While an index is built, the entries of the old document may be missing.
-      const kept = index.isComplete && before?.expiresAt === after?.expiresAt ? oldKeys : [];
-      for (const each of newKeys)
-        if (!includes(kept, each)) add({ type: 'set', key: each, value: key, expiresAt: after!.expiresAt });
-    }
+  // A document from before the index may have terms that no key can hold.
+  const bytesMax = index.isComplete ? KEY_BYTES_MAX : SAFE_KEY_BYTES;
+  for (const old of oldKeys)
+    if (old.length <= bytesMax && !isNew(old)) changes.push({ type: 'delete', key: old });
+  for (const each of newKeys) {
+    const { expiresAt } = after!;
+    if (!isOld(each) || before!.expiresAt !== expiresAt || !isKnownToExist(layout, each, key, expiresAt))
+      changes.push({ type: 'set', key: each, value: key, expiresAt });
   }
-  if (unique.length === 0) return changes;
-  return whenReady(uniqueChanges(collection, reader, unique, documents), (checked) => [
-    ...changes,
-    ...checked,
-  ]);
+  return changes;
+}
+
+/**
+ * The entry of a stored document is missing while the index is built, and after a write that went past it. Where asking
+ * takes a request, writing it again is cheaper.
+ */
+function isKnownToExist(
+  { root }: Layout,
+  entryKey: Uint8Array,
+  key: Uint8Array,
+  expiresAt: number | undefined,
+): boolean {
+  if (!root.supports.synchronous) return false;
+  const entry = catchDamage(
+    () => root.getEntry(entryKey),
+    () => undefined,
+  ) as TransactionEntry | undefined;
+  return entry !== undefined && entry.expiresAt === expiresAt && equalBytes(entry.value, key);
 }
 
 /** An entry may belong to another document: while the index is built, and after writes that did not keep it. */
 function uniqueChanges(
-  collection: Collection,
+  layout: Layout,
   reader: EntryReader,
   entries: readonly UniqueEntry[],
   changed: readonly DocumentChange[],
 ): Awaitable<EntryChange[]> {
   const keys = entries.map(({ change }) => change.key);
   return whenReady(readAll(reader, keys), (stored) => {
-    const owners = new Map(keys.map((key, at) => [keyText(key), stored[at]?.value]));
     const changes: EntryChange[] = [];
-    for (const { change, documentKey } of entries) {
-      const owner = owners.get(keyText(change.key));
-      if (change.type !== 'delete' || owner === undefined || !equalBytes(owner, documentKey)) continue;
-      owners.delete(keyText(change.key));
-      changes.push(change);
-    }
     const contested: UniqueEntry[] = [];
-    const taken = new Set<string>();
-    for (const { index, change, documentKey } of entries) {
-      if (change.type !== 'set') continue;
-      const name = keyText(change.key);
-      const owner = owners.get(name);
-      if (owner !== undefined && !equalBytes(owner, documentKey)) {
-        if (taken.has(name)) throw notUnique(index, owner);
-        // The owner may be damaged, and replaced by this commit.
-        if (!changed.some(({ key, before }) => before === undefined && equalBytes(key, owner)))
-          contested.push({ index, change, documentKey: owner });
-      }
-      taken.add(name);
-      owners.set(name, documentKey);
+    const taken = new Map<string, Uint8Array>();
+    const released = new Set<string>();
+    entries.forEach(({ change, documentKey }, at) => {
+      const owner = stored[at]?.value;
+      if (change.type !== 'delete' || owner === undefined || !equalBytes(owner, documentKey)) return;
+      released.add(keyText(change.key));
       changes.push(change);
-    }
-    const documentKeys = contested.map(({ documentKey }) => collection.documentKey(documentKey));
-    return whenReady(readAll(reader, documentKeys), (documents) => {
-      contested.forEach(({ index, change, documentKey }, at) => {
-        if (includes(storedEntryKeys(collection, documents[at], documentKey)(index), change.key))
-          throw notUnique(index, documentKey);
-      });
-      return changes;
     });
+    entries.forEach(({ index, change, documentKey }, at) => {
+      if (change.type !== 'set') return;
+      const name = entries.length === 1 ? '' : keyText(change.key);
+      const rival = taken.get(name);
+      if (rival !== undefined && !equalBytes(rival, documentKey)) throw layout.notUnique(index, rival);
+      const owner = released.has(name) ? undefined : stored[at]?.value;
+      if (owner !== undefined && !equalBytes(owner, documentKey))
+        contested.push({ index, change, documentKey: owner });
+      taken.set(name, documentKey);
+      changes.push(change);
+    });
+    if (contested.length === 0) return changes;
+    return whenReady(requireStale(layout, reader, contested, changed), () => changes);
   });
 }
 
-/** A stored document that cannot be decoded or indexed has no entries, so that it can be replaced and deleted. */
+/** Throws `DOCUMENTS_NOT_UNIQUE` unless the documents that own these entries lack their terms after the commit. */
+function requireStale(
+  layout: Layout,
+  reader: EntryReader,
+  entries: readonly UniqueEntry[],
+  changed: readonly DocumentChange[],
+): Awaitable<void> {
+  const changes = new Map(changed.map((change) => [keyText(change.key), change]));
+  const unchanged = entries.filter(({ documentKey }) => !changes.has(keyText(documentKey)));
+  const keys = unchanged.map(({ documentKey }) => layout.documentKey(documentKey));
+  return whenReady(readAll(reader, keys), (stored) => {
+    const owners = new Map(unchanged.map((entry, at) => [entry, stored[at]]));
+    for (const entry of entries) {
+      const owner = owners.get(entry) ?? changes.get(keyText(entry.documentKey))?.after;
+      const claim = claimOf(layout, entry.index, entry.change.key, entry.documentKey, owner);
+      if (claim !== undefined) throw layout.notUnique(entry.index, entry.documentKey, claim.cause);
+    }
+  });
+}
+
+/** Undefined if the document that an entry names is known to lack its terms. One that cannot be read keeps them, and `cause` says why. */
+export function claimOf(
+  layout: Layout,
+  index: Index,
+  entryKey: Uint8Array,
+  key: Uint8Array,
+  owner: Stored | undefined,
+): { readonly cause?: unknown } | undefined {
+  if (owner === undefined) return undefined;
+  try {
+    const keys = layout.entryKeys(index, layout.codec.decodeValue(owner.value, key), key);
+    return keys.some((each) => equalBytes(each, entryKey)) ? {} : undefined;
+  } catch (cause) {
+    return { cause };
+  }
+}
+
+/**
+ * The entries of a stored document in each index; undefined if it cannot be decoded. It can be replaced and deleted all the
+ * same. A function that throws has never given it an entry.
+ */
 function storedEntryKeys(
-  collection: Collection,
+  layout: Layout,
+  indexes: readonly Index[],
   stored: Stored | undefined,
   key: Uint8Array,
-): (index: Index) => Uint8Array[] {
+): Uint8Array[][] | undefined {
+  if (stored === undefined) return [];
   let document: unknown;
-  return (index) => {
+  try {
+    document = layout.codec.decodeValue(stored.value, key);
+  } catch {
+    return undefined;
+  }
+  return indexes.map((index) => {
     try {
-      return stored === undefined
-        ? []
-        : collection.entryKeys(index, (document ??= collection.decode(stored.value, key)), key);
+      return layout.entryKeys(index, document, key);
     } catch {
       return [];
     }
-  };
+  });
 }
 
-export function includes(keys: readonly Uint8Array[], key: Uint8Array): boolean {
-  return keys.some((each) => equalBytes(each, key));
+/** `known`, with the entries of the documents that cannot be decoded. O(entries). */
+async function search(
+  { root }: Layout,
+  indexes: readonly Index[],
+  documents: readonly DocumentChange[],
+  known: readonly (Uint8Array[][] | undefined)[],
+): Promise<Uint8Array[][][]> {
+  const sought = new Map<string, Uint8Array[][]>();
+  const all = documents.map((_, at) => known[at] ?? indexes.map((): Uint8Array[] => []));
+  documents.forEach(({ key }, at) => known[at] ?? sought.set(keyText(key), all[at]!));
+  for (const [at, { prefix }] of indexes.entries())
+    for await (const [entryKey, key] of root.entries({ prefix }))
+      sought.get(keyText(key))?.[at]!.push(entryKey);
+  return all;
 }
 
-/** `key` is not enumerable, so that a logged error does not show it. */
-function notUnique({ name }: Index, key: Uint8Array): Error {
-  const error = new CodedError(
-    'DOCUMENTS_NOT_UNIQUE',
-    `another document has the same terms in the index ${JSON.stringify(name)}`,
-  );
-  return Object.defineProperties(error, { index: { value: name, enumerable: true }, key: { value: key } });
+function memberOf(keys: readonly Uint8Array[]): (key: Uint8Array) => boolean {
+  if (keys.length <= FEW_KEYS) return (key) => keys.some((each) => equalBytes(each, key));
+  const texts = new Set(keys.map((key) => keyText(key)));
+  return (key) => texts.has(keyText(key));
 }

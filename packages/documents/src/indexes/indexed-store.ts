@@ -4,7 +4,6 @@ import type {
   Awaitable,
   EncodedTransaction,
   KvStore,
-  StoreTransaction,
   TransactionOptions,
   TransactionPutOptions,
 } from '@htkv/store';
@@ -18,13 +17,31 @@ import {
 } from '@htkv/store/internal';
 
 import { checkEncoded } from '../encodings/check-encoded.ts';
-import { Collection } from './collection.ts';
+import { BoundTypes } from './bound-types.ts';
 import { checkDefinitions, type IndexDefinition } from './definitions.ts';
-import { documentIndex, type DocumentIndex, type QuerySource } from './document-index.ts';
-import { IndexBuilds } from './index-builds.ts';
-import { IndexingStore, writeInTransaction } from './indexing-writes.ts';
+import {
+  pagedIndex,
+  TUPLE_RANGES,
+  type DocumentIndex,
+  type PagedIndex,
+  type RangeSyntax,
+} from './document-index.ts';
+import type { QuerySource } from './index-scan.ts';
+import { IndexingStore } from './indexing-writes.ts';
+import { inspect, type IndexFault } from './inspection.ts';
+import { Layout, type KnownCatalog } from './layout.ts';
+import { Registry } from './registry.ts';
+import {
+  documentWrite,
+  inTurn,
+  newerCatalog,
+  useNewerCatalog,
+  writeInTransaction,
+  type Expiry,
+} from './transaction-writes.ts';
 
 type Indexes<Name extends string, Key, Document> = Readonly<Record<Name, DocumentIndex<Key, Document>>>;
+type PagedIndexes<Name extends string, Key, Document> = Readonly<Record<Name, PagedIndex<Key, Document>>>;
 
 /** Its writes read the document before, so await them. One that fails has written nothing. */
 export interface IndexedTransaction<Key, KeyRead, Value, ValueRead, Name extends string> extends Omit<
@@ -36,7 +53,7 @@ export interface IndexedTransaction<Key, KeyRead, Value, ValueRead, Name extends
   delete(key: Key): Awaitable<void>;
 }
 
-/** An encoded store with indexes. Its writes reject with `DOCUMENTS_NOT_UNIQUE` and `DOCUMENTS_INDEX_UNKNOWN` too. */
+/** A part of {@link IndexedDocuments}, which has more calls and needs fewer type arguments. */
 export interface IndexedStore<
   Store extends KvStore,
   Key,
@@ -45,18 +62,62 @@ export interface IndexedStore<
   ValueRead,
   Name extends string,
 > extends Omit<EncodedStore<Store, Key, KeyRead, Value, ValueRead>, 'in' | 'transaction'> {
-  /** Queries wait until their index is complete. */
   readonly by: Indexes<Name, KeyRead, ValueRead>;
   transaction<Result>(
     body: (transaction: IndexedTransaction<Key, KeyRead, Value, ValueRead, Name>) => Result | Promise<Result>,
     options?: TransactionOptions,
   ): Promise<Result>;
-  /** The documents in a transaction of the same store. A query there cannot wait, and rejects with `DOCUMENTS_INDEX_INCOMPLETE`. */
   in(transaction: AnyTransaction): IndexedTransaction<Key, KeyRead, Value, ValueRead, Name>;
+  ready(): Promise<void>;
+  dropIndex(name: string): Promise<boolean>;
+}
+
+/** The calls that look after indexes. */
+export interface IndexCare<Key> {
   /** Resolves when all indexes are complete. Rejects with what has stopped a build, such as `DOCUMENTS_NOT_UNIQUE`. */
   ready(): Promise<void>;
   /** Deletes an index, also one that this program does not define; false if there is none. */
   dropIndex(name: string): Promise<boolean>;
+  /** Compares the indexes with the documents, beside other writers; an empty array if they agree. O(documents + entries). */
+  verify(): Promise<IndexFault<Key>[]>;
+  /** Writes the missing entries and deletes the stale ones. `faults` are those that only a change of a document corrects. */
+  repair(): Promise<{ readonly repaired: number; readonly faults: IndexFault<Key>[] }>;
+  /** The key of the document that an error of these documents names, if it names one. */
+  keyOf(error: unknown): Key | undefined;
+}
+
+interface DocumentsTransaction<
+  Key,
+  KeyRead,
+  Value,
+  ValueRead,
+  Name extends string,
+> extends IndexedTransaction<Key, KeyRead, Value, ValueRead, Name> {
+  readonly by: PagedIndexes<Name, KeyRead, ValueRead>;
+  /** Keeps the expiry time unless another is given. An absent key is `ENGINE_KEY_ABSENT`. */
+  update(key: Key, change: (value: ValueRead) => Value, options?: Expiry): Promise<ValueRead>;
+}
+
+/** An encoded store with indexes. Its writes reject with `DOCUMENTS_NOT_UNIQUE` and `DOCUMENTS_INDEX_UNKNOWN` too. */
+export interface IndexedDocuments<
+  Key,
+  Value,
+  Name extends string = never,
+  Store extends KvStore = KvStore,
+  KeyRead = Key,
+  ValueRead = Value,
+>
+  extends EncodedStore<Store, Key, KeyRead, Value, ValueRead>, IndexCare<KeyRead> {
+  /** Queries wait until their index is complete. */
+  readonly by: PagedIndexes<Name, KeyRead, ValueRead>;
+  transaction<Result>(
+    body: (
+      transaction: DocumentsTransaction<Key, KeyRead, Value, ValueRead, Name>,
+    ) => Result | Promise<Result>,
+    options?: TransactionOptions,
+  ): Promise<Result>;
+  /** The documents in a transaction of the same store. A query there cannot wait, and rejects with `DOCUMENTS_INDEX_INCOMPLETE`. */
+  in(transaction: AnyTransaction): DocumentsTransaction<Key, KeyRead, Value, ValueRead, Name>;
 }
 
 /**
@@ -66,47 +127,76 @@ export interface IndexedStore<
 export async function indexed<Store extends KvStore, Key, KeyRead, Value, ValueRead, Name extends string>(
   documents: EncodedStore<Store, Key, KeyRead, Value, ValueRead>,
   indexes: Readonly<Record<Name, IndexDefinition<NoInfer<ValueRead>>>>,
-): Promise<IndexedStore<Store, Key, KeyRead, Value, ValueRead, Name>> {
+): Promise<IndexedDocuments<Key, Value, Name, Store, KeyRead, ValueRead>> {
   checkEncoded(documents);
   if (documents instanceof Documents)
     throw new ArgumentTypeError('expected an encoded store without indexes');
-  const { store, codec } = documents;
-  const collection = new Collection(store, checkDefinitions(indexes), (value, key) =>
-    codec.decodeValue(value, key),
-  );
-  const builds = new IndexBuilds(collection);
-  await builds.register();
-  const result = new Documents(documents, collection, builds);
-  // A query, or `ready`, continues a build that has failed, and reports why.
-  result
-    .ready()
-    .then(() => builds.clearObsolete())
-    .catch(() => undefined);
-  return result as never;
+  const layout = new Layout(documents.store, documents.codec, checkDefinitions(indexes), false);
+  return (await Documents.open(layout, TUPLE_RANGES)) as never;
 }
 
-type Plain = EncodedStore<KvStore, unknown, unknown, unknown, unknown>;
-type Transaction = IndexedTransaction<unknown, unknown, unknown, unknown, string>;
+type Transaction = DocumentsTransaction<unknown, unknown, unknown, unknown, string>;
 
-class Documents extends EncodedStore<KvStore, unknown, unknown, unknown, unknown> {
-  readonly by: Indexes<string, unknown, unknown>;
-  readonly #collection: Collection;
-  readonly #builds: IndexBuilds;
+/** For each `DOCUMENTS_INDEX_INCOMPLETE`, what a transaction can wait for before it runs again. */
+const remedies = new WeakMap<object, () => Promise<void>>();
 
-  constructor({ store, codec }: Plain, collection: Collection, builds: IndexBuilds) {
-    super(store, codec, new IndexingStore(collection));
-    this.#collection = collection;
-    this.#builds = builds;
-    this.by = this.#indexes(collection.root, (name) => builds.complete(name));
+export class Documents
+  extends EncodedStore<KvStore, unknown, unknown, unknown, unknown>
+  implements IndexCare<unknown>
+{
+  readonly by: PagedIndexes<string, unknown, unknown>;
+  readonly #layout: Layout;
+  readonly #registry: Registry;
+  readonly #syntax: RangeSyntax;
+  readonly #boundTypes: ReadonlyMap<string, BoundTypes>;
+
+  static async open(layout: Layout, syntax: RangeSyntax): Promise<Documents> {
+    const registry = new Registry(layout);
+    await registry.register('start');
+    return new Documents(registry, syntax);
+  }
+
+  constructor(registry: Registry, syntax: RangeSyntax) {
+    const { layout } = registry;
+    super(layout.documents, layout.codec, new IndexingStore(registry));
+    this.#layout = layout;
+    this.#registry = registry;
+    this.#syntax = syntax;
+    this.#boundTypes = new Map(
+      [...layout.definitions.keys()].map((name) => [name, new BoundTypes(layout.root)]),
+    );
+    this.by = this.#indexes({
+      layout,
+      reader: layout.root,
+      catalogFor: (value) => layout.read(value),
+      whenComplete: (known, name) => this.#whenComplete(known, name),
+    });
   }
 
   async ready(): Promise<void> {
-    await Promise.all([...this.#collection.definitions.keys()].map((name) => this.#builds.complete(name)));
+    const registry = this.#registry;
+    await Promise.all((await registry.activeNames()).map((name) => registry.builds.complete(name)));
   }
 
   async dropIndex(name: string): Promise<boolean> {
     if (typeof name !== 'string') throw new ArgumentTypeError('expected the name of an index');
-    return this.#builds.drop(name);
+    return this.#registry.drop(name);
+  }
+
+  async verify(): Promise<IndexFault<unknown>[]> {
+    return this.#inspect('verify');
+  }
+
+  async repair(): Promise<{ readonly repaired: number; readonly faults: IndexFault<unknown>[] }> {
+    const all = await this.#inspect('repair');
+    const faults = all.filter(({ error }) => error !== undefined);
+    return { repaired: all.length - faults.length, faults };
+  }
+
+  keyOf(error: unknown): unknown {
+    if (errorCode(error) === undefined) return undefined;
+    const { key } = error as { key?: unknown };
+    return key instanceof Uint8Array ? this.#layout.decodedKey(key) : key;
   }
 
   override async transaction<Result>(
@@ -119,57 +209,104 @@ class Documents extends EncodedStore<KvStore, unknown, unknown, unknown, unknown
       try {
         return await this.store.transaction((inner) => body(this.#over(inner as PrefixedTransaction)), own);
       } catch (error) {
-        const { index } = error as { index?: string };
-        if (
-          errorCode(error) !== 'DOCUMENTS_INDEX_INCOMPLETE' ||
-          (error as { store?: unknown }).store !== this
-        )
-          throw error;
-        await this.#builds.complete(index!);
+        const remedy = remedies.get(error as object);
+        if (remedy === undefined) throw error;
+        await remedy();
       }
     }
   }
 
   override in(transaction: AnyTransaction): Transaction {
-    return this.#over(joinTransaction(this.store, transaction) as PrefixedTransaction);
+    return this.#over(joinTransaction(this.#layout.view, transaction) as PrefixedTransaction);
+  }
+
+  /** Runs `step` in turn with the other writes of a transaction. It writes through its argument; without a value, that deletes. */
+  inTurn<Result>(
+    transaction: AnyTransaction,
+    step: (write: (...given: Parameters<typeof documentWrite>) => Awaitable<void>) => Awaitable<Result>,
+  ): Awaitable<Result> {
+    const { whole } = joinTransaction(this.#layout.view, transaction) as PrefixedTransaction;
+    return inTurn(whole, () =>
+      step((...given) => writeInTransaction(this.#registry, whole, documentWrite(...given))),
+    );
+  }
+
+  async #inspect(mode: 'verify' | 'repair'): Promise<IndexFault<unknown>[]> {
+    const layout = this.#layout;
+    const faults: IndexFault<unknown>[] = [];
+    for (const name of await this.#registry.activeNames()) {
+      // What stops the build is among the faults.
+      await this.#registry.builds.complete(name).catch(() => undefined);
+      for (const fault of await inspect(layout, name, mode))
+        faults.push({ ...fault, key: fault.key && layout.decodedKey(fault.key) });
+    }
+    return faults;
+  }
+
+  async #whenComplete(known: KnownCatalog, name: string): Promise<void> {
+    if (this.#registry.hasLost(known)) await this.#registry.register('query');
+    await this.#registry.builds.complete(name);
   }
 
   #over(inner: PrefixedTransaction): Transaction {
     const { codec } = this;
     const { whole } = inner;
-    const refuse = async (index: string): Promise<never> => {
-      const message = `the index ${JSON.stringify(index)} is still being built; await ready() before the transaction`;
-      throw Object.defineProperties(new CodedError('DOCUMENTS_INDEX_INCOMPLETE', message), {
-        index: { value: index, enumerable: true },
-        store: { value: this },
-      });
+    const write = (...given: Parameters<typeof documentWrite>): Awaitable<void> => {
+      const own = documentWrite(...given);
+      return inTurn(whole, () => writeInTransaction(this.#registry, whole, own));
     };
     return {
-      ...encodedTransaction(inner, codec),
-      by: this.#indexes(whole, refuse),
-      put: (key, value, options) =>
-        writeInTransaction(this.#collection, whole, {
-          key: codec.keyToWrite(key),
-          value: codec.valueToWrite(value),
-          options,
-        }),
-      delete: (key) => writeInTransaction(this.#collection, whole, { key: codec.key(key) }),
+      ...encodedTransaction(this.#layout.ownKeysOf(inner), codec),
+      by: this.#indexes(this.#sourceIn(inner)),
+      put: (key, value, options) => write(codec.keyToWrite(key), codec.valueToWrite(value), options),
+      delete: (key) => write(codec.key(key)),
+      update: (key, change, options) => {
+        checkFunction(change, 'the change');
+        const own = documentWrite(codec.key(key), undefined, options);
+        return inTurn(whole, async () => {
+          const entry = requirePresent(await inner.getEntry(own.key));
+          const value = codec.valueToWrite(change(codec.decodeExactly(entry.value)));
+          const changed = documentWrite(own.key, value, expiryAfter(entry, own.expiry));
+          await writeInTransaction(this.#registry, whole, changed);
+          return codec.decodeValue(changed.value!);
+        }) as Promise<unknown>;
+      },
     };
   }
 
-  #indexes(
-    reader: StoreTransaction | KvStore,
-    whenComplete: QuerySource['whenComplete'],
-  ): Indexes<string, unknown, unknown> {
-    const collection = this.#collection;
-    const source: QuerySource = {
-      collection,
-      reader,
-      whenComplete,
-      decodeKey: (key) => this.codec.decodeKey(key),
+  #sourceIn(inner: PrefixedTransaction): QuerySource {
+    const [layout, registry, { whole }] = [this.#layout, this.#registry, inner];
+    return {
+      layout,
+      reader: whole,
+      catalogFor: (value) => newerCatalog(registry, whole) ?? layout.read(value),
+      whenComplete: async (known, name) => {
+        if (!registry.hasLost(known)) layout.index(known, name);
+        // After a `clear` of the store, any index is right about no documents.
+        else if ((await inner.entries({ limit: 1 }).toArray()).length === 0)
+          return useNewerCatalog(registry, whole, await registry.register('query'));
+        const message = `the index ${JSON.stringify(name)} is still being built; await ready() before the transaction`;
+        const error = new CodedError('DOCUMENTS_INDEX_INCOMPLETE', message, { details: { index: name } });
+        remedies.set(error, () => this.#whenComplete(known, name));
+        throw Object.assign(error, { index: name });
+      },
     };
+  }
+
+  #indexes(source: QuerySource): PagedIndexes<string, unknown, unknown> {
     return Object.fromEntries(
-      [...collection.definitions.keys()].map((name) => [name, documentIndex(source, name)]),
+      [...this.#boundTypes].map(([name, types]) => [name, pagedIndex(source, name, this.#syntax, types)]),
     );
   }
+}
+
+/** Throws `ENGINE_KEY_ABSENT`. */
+export function requirePresent<Entry>(entry: Entry | undefined): Entry {
+  if (entry === undefined) throw new CodedError('ENGINE_KEY_ABSENT', 'expected the document to exist');
+  return entry;
+}
+
+/** The expiry time that is given, or else that of the entry. */
+export function expiryAfter({ expiresAt }: Expiry, given: Expiry): Expiry {
+  return (given.ttl ?? given.expiresAt) === undefined ? { expiresAt } : given;
 }

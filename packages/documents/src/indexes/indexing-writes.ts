@@ -1,11 +1,8 @@
-/** Writes of documents, as bytes, that keep the indexes in the same commit: by themselves, and in a transaction. */
-import { copyBytes, keyText, withOwnBytes, type SingleCommand } from '@htkv/state';
+/** Writes of documents, as bytes, that keep the indexes in the same commit. */
+import { keyText, withOwnBytes, type SingleCommand } from '@htkv/state';
 import {
   BaseStore,
-  checkKnownOptions,
   commitCommand,
-  keyBytes,
-  valueBytes,
   type ApplyOutcome,
   type Awaitable,
   type BytesLike,
@@ -16,15 +13,15 @@ import {
   type SingleInput,
   type StoreRange,
   type StoreSupport,
-  type StoreTransaction,
   type StoreWatch,
   type TransactionEntry,
-  type TransactionPutOptions,
 } from '@htkv/store';
-import { KeyLocks, partOf, tooManyConflicts, unsupported, whenReady } from '@htkv/store/internal';
+import { KeyLocks, tooManyConflicts, unsupported, whenReady } from '@htkv/store/internal';
 
-import type { Collection, EntryReader } from './collection.ts';
 import { entryChanges, readReplaced, type DocumentChange, type EntryChange } from './entry-changes.ts';
+import type { Layout } from './layout.ts';
+import type { EntryReader } from './reads.ts';
+import type { Registry } from './registry.ts';
 
 /** Attempts in a row that read the same versions, as from a replica that does not catch up. */
 const REPEATS_MAX = 1_000;
@@ -54,37 +51,39 @@ class Reads implements EntryReader {
 
 /** The view of the documents, whose commits also write their index entries. */
 export class IndexingStore extends BaseStore {
-  readonly #collection: Collection;
+  readonly #registry: Registry;
+  readonly #layout: Layout;
   /** Writers of one document take turns, where reads take time. */
   readonly #locks = new KeyLocks();
 
-  constructor(collection: Collection) {
+  constructor(registry: Registry) {
     super();
-    this.#collection = collection;
+    this.#registry = registry;
+    this.#layout = registry.layout;
   }
 
   get supports(): StoreSupport {
-    return this.#collection.view.supports;
+    return this.#layout.view.supports;
   }
 
   getEntry(key: BytesLike): Awaitable<Entry | undefined> {
-    return this.#collection.view.getEntry(key);
+    return this.#layout.view.getEntry(key);
   }
 
   fullEntries(range?: RangeOptions): StoreRange<[key: Uint8Array, entry: Entry]> {
-    return this.#collection.view.fullEntries(range);
+    return this.#layout.documents.fullEntries(range);
   }
 
   override keys(range?: RangeOptions): StoreRange<Uint8Array> {
-    return this.#collection.view.keys(range);
+    return this.#layout.documents.keys(range);
   }
 
   override versions(range?: RangeOptions): StoreRange<[key: Uint8Array, version: number]> {
-    return this.#collection.view.versions(range);
+    return this.#layout.documents.versions(range);
   }
 
   watch(): StoreWatch {
-    return this.#collection.view.watch();
+    return this.#layout.view.watch();
   }
 
   async close(): Promise<void> {}
@@ -94,7 +93,7 @@ export class IndexingStore extends BaseStore {
    * commit; if only that has failed, it tries again. Rejects with `ENGINE_CONFLICT` if that keeps happening to the same reads.
    */
   async commit(given: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
-    const { root, view } = this.#collection;
+    const { root, view } = this.#layout;
     const { keys } = view.whole;
     const { synchronous } = root.supports;
     const commands = withOwnBytes(commitCommand(given, options).commands);
@@ -106,7 +105,13 @@ export class IndexingStore extends BaseStore {
       for (let attempt = 1; ; attempt += 1) {
         const reads = new Reads(root);
         const planned = this.#plan(commands, reads);
-        const { entries, changesAny } = planned instanceof Promise ? await planned : planned;
+        const plan = planned instanceof Promise ? await planned : planned;
+        if (plan === undefined) {
+          if (attempt >= REPEATS_MAX) throw tooManyConflicts(attempt);
+          await this.#registry.register('write');
+          continue;
+        }
+        const { entries, changesAny } = plan;
         const conditions = [...(prefixed.conditions ?? []), ...reads.conditions];
         // An engine decides calls in the order in which they were made, so it is asked before a later call can write.
         const early =
@@ -133,7 +138,7 @@ export class IndexingStore extends BaseStore {
   }
 
   protected override now(): number {
-    return (this.#collection.root as { now?(): number }).now?.() ?? super.now();
+    return (this.#layout.root as { now?(): number }).now?.() ?? super.now();
   }
 
   /**
@@ -141,7 +146,7 @@ export class IndexingStore extends BaseStore {
    * again would miss a key that was created and deleted meanwhile, and a change that a replica does not have yet.
    */
   async #refusal(writes: readonly SingleInput[], options: CommitOptions): Promise<Commit | undefined> {
-    const { root, unusedKey: key } = this.#collection;
+    const { root, unusedKey: key } = this.#layout;
     // The first is refused only by a condition of the commit. The second is always refused, and with it the whole trial.
     const probes = [
       { type: 'delete', key },
@@ -152,10 +157,13 @@ export class IndexingStore extends BaseStore {
     return isRefused ? firstOf(trial, writes.length) : undefined;
   }
 
-  #plan(commands: readonly SingleCommand[], reads: Reads): Awaitable<Plan> {
-    const collection = this.#collection;
-    const keys = commands.map(({ key }) => collection.documentKey(key));
-    return whenReady(readReplaced(collection, reads, keys), ([catalog, ...stored]) => {
+  /** Undefined if the catalog has to be changed first. */
+  #plan(commands: readonly SingleCommand[], reads: Reads): Awaitable<Plan | undefined> {
+    const layout = this.#layout;
+    const keys = commands.map(({ key }) => layout.documentKey(key));
+    return whenReady(readReplaced(layout, reads, keys), ([catalog, ...stored]) => {
+      const indexes = this.#registry.indexesToKeep(layout.read(catalog?.value));
+      if (indexes === undefined) return undefined;
       const changes = new Map<string, DocumentChange>();
       commands.forEach((command, at) => {
         const { key, ifVersion, ifPresent } = command;
@@ -172,9 +180,7 @@ export class IndexingStore extends BaseStore {
           after: command.type === 'set' ? command : undefined,
         });
       });
-      const changed = entryChanges(collection, reads, collection.indexesToKeep(catalog), [
-        ...changes.values(),
-      ]);
+      const changed = entryChanges(layout, reads, indexes, [...changes.values()]);
       return whenReady(changed, (entries) => ({ entries, changesAny: changes.size > 0 }));
     });
   }
@@ -198,40 +204,4 @@ function firstOf(commit: Commit, count: number): Commit {
     existed: existed.slice(0, count),
     versions: versions.slice(0, count),
   };
-}
-
-/** The last write of each transaction whose reads take time. They run one after the other, so that each sees those before. */
-const pending = new WeakMap<StoreTransaction, Promise<void>>();
-
-/** Writes a document, or without `value` deletes it, in a transaction of the store below the view. */
-export function writeInTransaction(
-  collection: Collection,
-  whole: StoreTransaction,
-  given: { key: BytesLike; value?: BytesLike; options?: TransactionPutOptions | undefined },
-): Awaitable<void> {
-  const key = copyBytes(keyBytes(given.key));
-  const value = given.value === undefined ? undefined : copyBytes(valueBytes(given.value));
-  const documentKey = collection.documentKey(key);
-  const lent = given.options ?? {};
-  checkKnownOptions(lent, ['expiresAt', 'ttl'], 'options');
-  const options = { expiresAt: lent.expiresAt, ttl: lent.ttl };
-  const write = (): Awaitable<void> =>
-    whenReady(readReplaced(collection, whole, [documentKey]), ([catalog, before]) => {
-      // A `ttl` ends at a time that only the transaction knows, and that differs from any stored one.
-      const after = value && { value, expiresAt: options.ttl === undefined ? options.expiresAt : -1 };
-      const indexes = collection.indexesToKeep(catalog);
-      return whenReady(entryChanges(collection, whole, indexes, [{ key, before, after }]), (entries) => {
-        if (value === undefined) whole.delete(documentKey);
-        else whole.put(documentKey, value, options);
-        for (const entry of entries) {
-          if (entry.type === 'delete') whole.delete(entry.key);
-          else whole.put(entry.key, entry.value, options);
-        }
-      });
-    });
-  const earlier = pending.get(whole);
-  const written = earlier === undefined ? write() : earlier.then(write, write);
-  if (!(written instanceof Promise)) return written;
-  pending.set(whole, written);
-  return partOf(whole, written);
 }

@@ -302,7 +302,7 @@ test.for(Object.entries({ 'an engine': engine, 'a guest': guest }))(
     const [view, part] = ofView(prefixed(store, 'indexed/'));
     const documents = await indexed(view, { value: { of: (value) => [value] } });
     await documents.ready();
-    await checkView([documents as unknown as BytesView, part]);
+    await checkView([documents, part]);
     const byValue = lending(documents.by.value, lendAndDestroy);
     expect(await byValue.keys({ prefix: [b('initial')] }).toArray()).toEqual([Uint8Array.of(0x75)]);
     expect(await byValue.get([b('initial')])).toBeDefined();

@@ -1,22 +1,24 @@
 /**
- * Proves that indexes agree with their documents on every kind of store: writers at two handles use every kind of write at once,
- * an index is added meanwhile, and then each index is compared with a scan. The same holds after a process is killed.
+ * Proves that indexes agree with their documents on every kind of store: writers at two handles use every kind of write at once.
+ * They are several releases that restart, add, change and drop indexes, and clear the store. Then each index is compared with a scan. The same holds after a process is killed.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 
+import { until } from '@htkv/development/real-time';
 import { forSeeds, numberOf } from '@htkv/development/trials';
-import { SingleNodeEngine, type KvStore } from '@htkv/engine';
+import { prefixed, SingleNodeEngine, type KvStore } from '@htkv/engine';
 import { expect, onTestFinished, test } from 'vitest';
 
-import { openPeople, writeAtRandom } from './document-writers.ts';
+import { LAST_RELEASE, openPeople, writeAtRandom } from './document-writers.ts';
 import { KINDS, openTwo } from './kinds-of-store.ts';
 
-async function expectIndexesToAgree(store: KvStore, prefix: string): Promise<void> {
-  const people = await openPeople(store, prefix, true);
+async function expectIndexesToAgree(store: KvStore, wasCleared = false): Promise<void> {
+  const people = await openPeople(store, LAST_RELEASE);
   const all = await people.entries().toArray();
   const sorted = (termsOf: (person: (typeof all)[number][1]) => readonly number[]): unknown[] =>
     all
@@ -28,25 +30,32 @@ async function expectIndexesToAgree(store: KvStore, prefix: string): Promise<voi
   expect([await people.by.email.entries().toArray(), await people.by.tag.entries().toArray()]).toEqual(
     expected,
   );
-  // Queries would hide entries that no document has.
-  expect(await store.count({ prefix: `${prefix.slice(0, -1)}#/` })).toBe(1 + expected.flat().length);
+  // A `clear` that is not atomic can delete a document after a build has indexed it.
+  expect((await people.verify()).filter(({ kind }) => !wasCleared || kind !== 'stale')).toEqual([]);
+  if (wasCleared) await people.repair();
+  // Queries would hide entries that no document has. Those of replaced indexes are deleted in the background.
+  await until(async () => (await store.count({ prefix: 'people#/' })) === 1 + expected.flat().length);
 }
 
-test.for(KINDS)('on %s, indexes agree with their documents after concurrent writes', async (kind) => {
-  const stores = await openTwo(kind);
-  await forSeeds(`documents on ${kind}`, 3, async (seed) => {
-    const prefix = `${seed}/`;
-    const writers = [0, 1, 2, 3].map((writer) =>
-      writeAtRandom(stores[writer % 2]!, prefix, `${seed} ${writer}`, 25),
-    );
-    await Promise.all(writers);
-    await expectIndexesToAgree(stores[0], prefix);
-  });
-});
+test.for([...KINDS, 'a shared store'] as const)(
+  'on %s, indexes agree with their documents after concurrent writes',
+  async (kind) => {
+    const stores = await openTwo(kind);
+    await forSeeds(`documents on ${kind}`, 3, async (seed) => {
+      const tenants = stores.map((store) => prefixed(store, `${seed}/`));
+      const life = { steps: 25, clears: numberOf(seed) % 2 === 0 };
+      const writers = [0, 1, 2, 3].map((writer) =>
+        writeAtRandom(tenants[writer % 2]!, `${seed} ${writer}`, life),
+      );
+      await Promise.all(writers);
+      await expectIndexesToAgree(tenants[0]!, life.clears);
+    });
+  },
+);
 
 test('over HTTP, a transaction waits for a write that its function has not awaited, and fails with it', async () => {
   const [store] = await openTwo('a server');
-  const people = await openPeople(store, 'people/', true);
+  const people = await openPeople(store, LAST_RELEASE);
   const person = { email: 1, tags: new Set([1]) };
   await store.transaction((tx) => void people.in(tx).put([1], person));
   await expect(store.transaction((tx) => void people.in(tx).put([2], person))).rejects.toThrow(
@@ -56,6 +65,41 @@ test('over HTTP, a transaction waits for a write that its function has not await
     Promise.resolve(people.in(tx).put([3], person)).catch(() => people.in(tx).delete([1])),
   );
   expect(await people.count()).toBe(0);
+});
+
+test('a rolling deployment adds and drops an index, and no write fails', async () => {
+  const [owner, guest] = await openTwo('a shared store');
+  const workers = [await openPeople(owner, 0), await openPeople(guest, 0)];
+  let [count, isOver] = [0, false];
+  const write = async (at: number): Promise<void> => {
+    for (; !isOver; await setImmediate()) {
+      const id = (count += 1) % 50;
+      await workers[at]!.put([id], { email: id, tags: new Set([count % 4]) });
+    }
+  };
+  const writing = Promise.all([write(0), write(1)]);
+  const deploy = async (release: number): Promise<void> => {
+    for (const [at, store] of [owner, guest].entries()) {
+      workers[at] = await openPeople(store, release);
+      const target = count + 30;
+      await Promise.race([writing, until(() => count >= target)]);
+    }
+  };
+  await deploy(1);
+  await deploy(2);
+  expect([await workers[0]!.by.tag.count({ gte: [0] }), await workers[0]!.verify()]).toEqual([
+    expect.any(Number),
+    [],
+  ]);
+  await deploy(1);
+  expect(await workers[0]!.dropIndex('tag')).toBe(true);
+  await deploy(0);
+  // A forgotten job of an old release.
+  await openPeople(guest, 2);
+  await deploy(0);
+  isOver = true;
+  await writing;
+  await until(async () => (await owner.count({ prefix: 'people#/' })) === 1 + 50);
 });
 
 test('they agree after their writers were killed', () =>
@@ -71,5 +115,5 @@ test('they agree after their writers were killed', () =>
     const [, signal] = await once(spawn(process.execPath, program, { stdio: 'inherit' }), 'exit');
     expect(signal).toBe('SIGKILL');
     await using engine = await SingleNodeEngine.open({ dataDir });
-    await expectIndexesToAgree(engine, 'people/');
+    await expectIndexesToAgree(engine);
   }));

@@ -8,5 +8,7 @@ const engine = await SingleNodeEngine.open({ dataDir });
 let steps = 0;
 const onStep = (): void => void ((steps += 1) > Number(lastStep) && process.kill(process.pid, 'SIGKILL'));
 await Promise.all(
-  [0, 1, 2, 3].map((writer) => writeAtRandom(engine, 'people/', `${seed} ${writer}`, 100, onStep)),
+  [0, 1, 2, 3].map((writer) =>
+    writeAtRandom(engine, `${seed} ${writer}`, { steps: 100, clears: false, onStep }),
+  ),
 );

@@ -58,7 +58,7 @@ export function encodeTuple(tuple: readonly KeyPart[]): Uint8Array {
 export function encodeTupleStart(start: readonly KeyPart[]): Uint8Array {
   const bytes = encodeTuple(start);
   const last = start.at(-1);
-  return typeof last === 'string' || last instanceof Uint8Array ? bytes.subarray(0, -1) : bytes;
+  return typeof last === 'string' || isBytes(last) ? bytes.subarray(0, -1) : bytes;
 }
 
 /** Throws `ENGINE_NOT_DECODABLE` for a key that is no tuple. */
@@ -79,14 +79,23 @@ function addPart(bytes: number[], part: KeyPart, index: number): void {
   if (typeof part === 'string') {
     if (!part.isWellFormed()) refuse('well-formed text', 'half of a surrogate pair');
     addText(bytes, part);
-  } else if (typeof part === 'number' || part instanceof Date) {
+  } else if (typeof part === 'number' || isDate(part)) {
     if (Number.isNaN(Number(part))) refuse('a number or a valid Date', 'NaN');
     addNumber(bytes, typeof part === 'number' ? PartType.number : PartType.date, Number(part));
   } else if (typeof part === 'bigint') addBigint(bytes, part);
-  else if (part instanceof Uint8Array) addEscaped(bytes, PartType.bytes, part);
+  else if (isBytes(part)) addEscaped(bytes, PartType.bytes, part);
   else if (typeof part === 'boolean') bytes.push(part ? PartType.true : PartType.false);
   else if (part === null) bytes.push(PartType.null);
   else refuse('a string, number, bigint, Date, Uint8Array, boolean or null', kindOf(part));
+}
+
+/** Neither check relies on `instanceof`, which fails for objects of another realm, such as those of a test in Jest. */
+function isDate(part: unknown): part is Date {
+  return part instanceof Date || Object.prototype.toString.call(part) === '[object Date]';
+}
+
+function isBytes(part: unknown): part is Uint8Array {
+  return ArrayBuffer.isView(part) && Reflect.get(part, Symbol.toStringTag) === 'Uint8Array';
 }
 
 function partAt(key: Uint8Array, at: number): [part: KeyPart, end: number] {

@@ -9,7 +9,7 @@ export { encodeInput } from '../input/command-input.ts';
 export { commitWithReceipt } from '../input/commit-input.ts';
 export type { CommitBatch } from '../input/commit-input.ts';
 export { BYTES_PER_CHARACTER, checkTarget, decodeText } from '../input/key-bytes.ts';
-export { firstOf, isInside, rangeAfter } from '../input/range.ts';
+export { checkRangeNames, firstOf, isInside, rangeAfter } from '../input/range.ts';
 export { batchCommand, deleteCommand, putBatch, setCommand } from '../input/write-commands.ts';
 export {
   checkDurability,

@@ -1,0 +1,99 @@
+/** The catalog: the indexes that a store has for some documents. Every write of a document has its version as a condition. */
+import { CodedError, firstForm } from '@htkv/state';
+
+/** An index as the catalog has it. Ids are never used again, so a new index meets no entry of an old one. */
+export interface StoredIndex {
+  readonly name: string;
+  readonly id: number;
+  readonly unique: boolean;
+  readonly version: number;
+  readonly isComplete: boolean;
+  /** Set while it is built in place of one that was lost or replaced. Writers have relied on that, so they wait if it is unique. */
+  readonly isRepair?: true | undefined;
+}
+
+export interface DroppedIndex {
+  readonly name: string;
+  readonly version: number;
+  /** Set if the program that dropped it had no use for it. Then it stops no writer, even if an older release adds it again. */
+  readonly isRetired?: true | undefined;
+}
+
+export interface Catalog {
+  readonly lastId: number;
+  readonly indexes: readonly StoredIndex[];
+  /** Ids of indexes whose entries are still to be deleted. */
+  readonly obsolete: readonly number[];
+  /** The `lastLossAt` of shards after which the indexes were built. */
+  readonly lastLossAt?: number | undefined;
+  /** An index that is neither here nor in `indexes` was lost, as by a `clear` of the store. */
+  readonly dropped?: readonly DroppedIndex[] | undefined;
+}
+
+export const NO_CATALOG: Catalog = { lastId: 0, indexes: [], obsolete: [] };
+
+const decoder = new TextDecoder();
+
+/** Throws `ENGINE_NOT_DECODABLE` if another program has written to its key. */
+export function catalogOf(value: Uint8Array | undefined): Catalog {
+  if (value === undefined) return NO_CATALOG;
+  const text = decoder.decode(firstForm(value, 'the catalog of indexes'));
+  try {
+    const catalog = JSON.parse(text) as Catalog;
+    return { ...catalog, indexes: [...catalog.indexes], obsolete: [...catalog.obsolete] };
+  } catch {
+    throw new CodedError('ENGINE_NOT_DECODABLE', 'expected the catalog of indexes, found another value');
+  }
+}
+
+/** With its members in a fixed order and of fixed types. */
+export function catalogText({ lastId, indexes, obsolete, lastLossAt, dropped = [] }: Catalog): string {
+  const nameOf = (name: unknown): string => (typeof name === 'string' ? name : '');
+  return JSON.stringify({
+    lastId: Math.trunc(lastId),
+    indexes: indexes.map(({ name, id, unique, version, isComplete, isRepair }) => ({
+      name: nameOf(name),
+      id: Math.trunc(id),
+      unique: Object.is(unique, true),
+      version: Math.trunc(version),
+      isComplete: Object.is(isComplete, true),
+      isRepair,
+    })),
+    obsolete: obsolete.map(Math.trunc),
+    lastLossAt,
+    dropped: dropped.length === 0 ? undefined : dropped,
+  });
+}
+
+/** Undefined unless `value` is, byte for byte, what this package writes: any other belongs to a user. */
+export function asCatalog(value: Uint8Array | undefined): Catalog | undefined {
+  const text = decoder.decode(value);
+  try {
+    const catalog = JSON.parse(text) as Catalog;
+    return catalogText(catalog) === text ? catalog : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+export function without(catalog: Catalog, names: readonly string[]): Catalog {
+  const ids = catalog.indexes.filter(({ name }) => names.includes(name)).map(({ id }) => id);
+  return {
+    ...catalog,
+    indexes: catalog.indexes.filter(({ id }) => !ids.includes(id)),
+    obsolete: [...catalog.obsolete, ...ids],
+  };
+}
+
+/** The record of a drop of this version of an index, or of a later one. */
+export function dropOf(catalog: Catalog, { name, version }: DroppedIndex): DroppedIndex | undefined {
+  return catalog.dropped?.find((each) => each.name === name && each.version >= version);
+}
+
+/** The caller deletes the progress of earlier builds. */
+export function inRepair(catalog: Catalog): Catalog {
+  return {
+    ...catalog,
+    indexes: catalog.indexes.map((each) => ({ ...each, isComplete: false, isRepair: true })),
+  };
+}

@@ -1,0 +1,84 @@
+/** Cursors of pages: a form byte and the key at which a page has ended, in base64url. */
+import { Buffer } from 'node:buffer';
+import { ArgumentRangeError, ArgumentTypeError, compareBytes, KEY_BYTES_MAX } from '@htkv/state';
+import type { CheckedRange } from '@htkv/store';
+import { checkRangeNames, isInside, rangeAfter, shown } from '@htkv/store/internal';
+
+export interface PageOptions {
+  /** The most items of the page, 100 unless given. */
+  readonly limit?: number | undefined;
+  /** That of the page before. Without one, as also with `null` or `''`, it is the first page. */
+  readonly cursor?: string | null | undefined;
+}
+
+export interface Page<Key, Document> {
+  readonly items: Document[];
+  /** The key of each item. */
+  readonly keys: Key[];
+  /** Continues after this page; the last page has none. It is safe in a URL, and not secret: it has the last item's terms and key. */
+  readonly cursor?: string;
+}
+
+/** A document, and the key in the range that has found it, whose prefix is no part of a cursor. */
+export interface Found {
+  readonly entryKey: Uint8Array;
+  readonly prefixBytes: number;
+  readonly key: Uint8Array;
+  readonly document: unknown;
+}
+
+const FORM = 1;
+const LIMIT = 100;
+
+/** The options of a page without the cursor, and the position in that. Throws a `TypeError` or `RangeError`. */
+export function splitPage<Options extends PageOptions>(
+  options: Options | undefined,
+): { range: Omit<Options, 'cursor'> & { limit: number }; position: Uint8Array | undefined } {
+  // The names are checked with the bounds.
+  if (options !== undefined) checkRangeNames(options, Object.keys(options ?? {}));
+  const { cursor, limit = LIMIT, ...range } = options ?? {};
+  if (limit === 0) throw new ArgumentRangeError('expected the limit of a page to be at least 1, got 0');
+  return { range: { ...(range as Options), limit }, position: positionOf(cursor) };
+}
+
+/** The rest of a range after a position, which may be outside of it: a cursor can only narrow a range. */
+export function restOf(range: CheckedRange, position: Uint8Array | undefined): CheckedRange {
+  if (position === undefined) return range;
+  if (isInside(position, range.keys)) return { ...range, keys: rangeAfter(range, position) };
+  const start = range.reverse ? range.keys.upper : range.keys.lower;
+  const isBefore = start !== undefined && compareBytes(position, start) * (range.reverse ? -1 : 1) <= 0;
+  return isBefore ? range : { ...range, isEmpty: true };
+}
+
+/** `found` has one item more than `limit`, unless it is the last page. */
+export function pageOf(
+  found: readonly Found[],
+  limit: number,
+  decodeKey: (key: Uint8Array) => unknown,
+): Page<unknown, unknown> {
+  const shownItems = found.slice(0, limit);
+  // Before the keys are decoded, which takes their bytes.
+  const cursor = found.length > limit && cursorOf(found[limit - 1]!);
+  const page = {
+    items: shownItems.map(({ document }) => document),
+    keys: shownItems.map(({ key }) => decodeKey(key)),
+  };
+  return cursor === false ? page : { ...page, cursor };
+}
+
+function cursorOf({ entryKey, prefixBytes }: Found): string {
+  const bytes = Buffer.allocUnsafe(1 + entryKey.length - prefixBytes);
+  bytes[0] = FORM;
+  for (let at = prefixBytes; at < entryKey.length; at += 1) bytes[1 + at - prefixBytes] = entryKey[at]!;
+  return bytes.toString('base64url');
+}
+
+function positionOf(cursor: unknown): Uint8Array | undefined {
+  if (cursor === undefined || cursor === null || cursor === '') return undefined;
+  if (typeof cursor !== 'string')
+    throw new ArgumentTypeError(`expected the cursor to be text, got ${shown(cursor)}`);
+  const bytes = Buffer.from(cursor, 'base64url');
+  if (bytes[0] !== FORM || bytes.length > KEY_BYTES_MAX || bytes.toString('base64url') !== cursor)
+    throw new ArgumentRangeError('expected the cursor of a page, got other text');
+  return new Uint8Array(bytes.subarray(1));
+}

@@ -1,0 +1,182 @@
+/**
+ * Compares an index with its documents, a few at a time and each time in a transaction, so writers can continue. A build, `verify`
+ * and `repair` are made of these steps.
+ */
+import { setImmediate } from 'node:timers/promises';
+import { CodedError, equalBytes, errorCode, keyText } from '@htkv/state';
+import type { DurabilityOption, StoreTransaction, TransactionEntry } from '@htkv/store';
+
+import { claimOf } from './entry-changes.ts';
+import type { Index, Layout } from './layout.ts';
+import { readPastDamage } from './reads.ts';
+
+/** A difference between an index and the documents. */
+export interface IndexFault<Key> {
+  /**
+   * `missing`: queries do not find the document. `stale`: an entry matches no document. `duplicate`: another document has
+   * its unique terms. `unreadable`: it cannot be decoded, or the function throws.
+   */
+  readonly kind: 'missing' | 'stale' | 'duplicate' | 'unreadable';
+  readonly index: string;
+  /** The document's key; undefined if that is damaged too. */
+  readonly key: Key | undefined;
+  /** Set for the last two kinds, which only a change of the document corrects. */
+  readonly error?: Error;
+}
+
+export type Fault = IndexFault<Uint8Array>;
+
+/** The keys that a step has read, and what it has found. */
+export interface Step {
+  /** Undefined after the last step. */
+  readonly last: Uint8Array | undefined;
+  readonly faults: Fault[];
+}
+
+/** A build does not ask whether an entry is there, unless it has to know its owner. */
+type Mode = 'verify' | 'repair' | 'build';
+
+const KEYS_PER_STEP = 128;
+/** With a number of attempts, a transaction waits for no lock, so a write can wait for it inside another. */
+const ATTEMPTS = 100;
+
+/** Runs `step` until it has no conflict. */
+export async function runStep<Result>(
+  { root }: Layout,
+  step: (transaction: StoreTransaction) => Promise<Result>,
+  options?: DurabilityOption,
+): Promise<Result> {
+  for (;;) {
+    try {
+      return await root.transaction(step, { ...options, attempts: ATTEMPTS });
+    } catch (error) {
+      if (errorCode(error) !== 'ENGINE_CONFLICT') throw error;
+      await setImmediate();
+    }
+  }
+}
+
+/** All faults of an index. O(documents + entries). */
+export async function inspect(layout: Layout, name: string, mode: 'verify' | 'repair'): Promise<Fault[]> {
+  const faults: Fault[] = [];
+  for (const inspectNext of [inspectDocuments, inspectEntries]) {
+    let after: Uint8Array | undefined;
+    const next = async (transaction: StoreTransaction): Promise<Step> => {
+      const index = layout.index(layout.read(await transaction.get(layout.catalogKey)), name);
+      return inspectNext(layout, transaction, index, after, mode);
+    };
+    do {
+      const step = await runStep(layout, next);
+      for (const fault of step.faults) faults.push(fault);
+      after = step.last;
+      // A store that responds at once would keep the event loop from running.
+      await setImmediate();
+    } while (after !== undefined);
+  }
+  return faults;
+}
+
+/** Finds the entries that the next documents lack, and unless it only verifies, writes them. */
+export async function inspectDocuments(
+  layout: Layout,
+  transaction: StoreTransaction,
+  index: Index,
+  after: Uint8Array | undefined,
+  mode: Mode,
+): Promise<Step> {
+  const limit = limitOf(transaction);
+  // Not a range of the transaction: a document that is added meanwhile is indexed by its writer.
+  const keys = await layout.documents.keys({ gt: after, limit }).toArray();
+  const documents = await readDocuments(layout, transaction, keys);
+  const faults: Fault[] = [];
+  const report = (kind: Fault['kind'], key: Uint8Array, error?: Error): [] => {
+    faults.push({ kind, index: index.name, key, ...(error && { error }) });
+    return [];
+  };
+  const wanted = keys.flatMap((key, at) => {
+    const stored = documents[at];
+    if (stored === undefined) return [];
+    if (stored instanceof Damage) return report('unreadable', key, stored.error);
+    try {
+      const entryKeys = layout.entryKeysToWrite(index, layout.codec.decodeValue(stored.value, key), key);
+      return entryKeys.map((entryKey) => ({ entryKey, key, expiresAt: stored.expiresAt }));
+    } catch (cause) {
+      return report('unreadable', key, buildFailed(layout, index, key, cause));
+    }
+  });
+  const entryKeys = mode === 'build' && !index.unique ? [] : wanted.map(({ entryKey }) => entryKey);
+  const entries = await readPastDamage(transaction, entryKeys, () => undefined);
+  const taken = new Map<string, Uint8Array>();
+  for (const [at, { entryKey, key, expiresAt }] of wanted.entries()) {
+    const name = keyText(entryKey);
+    const owner = taken.get(name) ?? entries[at]?.value;
+    if (owner !== undefined && equalBytes(owner, key)) {
+      if (taken.has(name) || entries[at]!.expiresAt === expiresAt) continue;
+    } else if (owner !== undefined && index.unique) {
+      const [other] = await readDocuments(layout, transaction, [owner]);
+      const claim =
+        other instanceof Damage ? { cause: other.error } : claimOf(layout, index, entryKey, owner, other);
+      if (claim !== undefined) {
+        report('duplicate', key, layout.notUnique(index, owner, claim.cause));
+        continue;
+      }
+    }
+    taken.set(name, key);
+    report('missing', key);
+    if (mode !== 'verify') transaction.put(entryKey, key, { expiresAt });
+  }
+  return { last: keys.length === limit ? keys.at(-1) : undefined, faults };
+}
+
+/** Finds those of the next entries that match no document, and unless it only verifies, deletes them. */
+async function inspectEntries(
+  layout: Layout,
+  transaction: StoreTransaction,
+  index: Index,
+  after: Uint8Array | undefined,
+  mode: Mode,
+): Promise<Step> {
+  const limit = limitOf(transaction);
+  const listed = await layout.root.keys({ prefix: index.prefix, gt: after, limit }).toArray();
+  const entries = await readPastDamage(transaction, listed, () => ({ value: undefined }));
+  const present = listed.flatMap((entryKey, at) => (entries[at] ? { entryKey, key: entries[at].value } : []));
+  const keys = present.map(({ key = new Uint8Array() }) => key);
+  const documents = await readDocuments(layout, transaction, keys);
+  const faults: Fault[] = [];
+  for (const [at, { entryKey, key }] of present.entries()) {
+    const stored = documents[at];
+    if (key !== undefined && (stored instanceof Damage || claimOf(layout, index, entryKey, key, stored)))
+      continue;
+    faults.push({ kind: 'stale', index: index.name, key });
+    if (mode !== 'verify') transaction.delete(entryKey);
+  }
+  return { last: listed.length === limit ? listed.at(-1) : undefined, faults };
+}
+
+class Damage {
+  readonly error: Error;
+
+  constructor(error: Error) {
+    this.error = error;
+  }
+}
+
+async function readDocuments(
+  layout: Layout,
+  transaction: StoreTransaction,
+  keys: readonly Uint8Array[],
+): Promise<(TransactionEntry | Damage | undefined)[]> {
+  const documentKeys = keys.map((key) => layout.documentKey(key));
+  return readPastDamage(transaction, documentKeys, (error) => new Damage(error));
+}
+
+/** Fewer keys conflict less with their writers. */
+function limitOf({ attempt }: StoreTransaction): number {
+  return Math.ceil(KEYS_PER_STEP / 2 ** (attempt - 1));
+}
+
+function buildFailed(layout: Layout, index: Index, key: Uint8Array, cause: unknown): Error {
+  const message = `the index ${JSON.stringify(index.name)} cannot be built: a document cannot be decoded, or has no valid terms`;
+  const options = { cause, details: { index: index.name } };
+  return layout.about(new CodedError('DOCUMENTS_BUILD_FAILED', message, options), index, key);
+}

@@ -1,0 +1,203 @@
+/**
+ * Documents and their indexes, as keys of the store below the prefixed view. For documents under `user/`:
+ *
+ * ```
+ * user/<key>                          the document
+ * user#/catalog                       JSON: the indexes, and whether each is complete
+ * user#/progress/<id>                 the key of the last document that the build of an index has read
+ * user#/<id>/<terms> 00 <key>         an entry of an index, with the document's key as its value; a unique one has no <key>
+ * ```
+ *
+ * They are ordinary keys, so transactions read them, and they work over HTTP.
+ */
+import {
+  ArgumentRangeError,
+  ArgumentTypeError,
+  CodedError,
+  equalBytes,
+  joinBytes,
+  KEY_BYTES_MAX,
+  utf8,
+} from '@htkv/state';
+import { PartOfStore, type KvStore } from '@htkv/store';
+import type { EntryCodec } from '@htkv/store/internal';
+
+import { catalogOf, NO_CATALOG, type Catalog, type StoredIndex } from './catalog.ts';
+import type { CheckedDefinition } from './definitions.ts';
+import { withoutNeighbour } from './neighbour.ts';
+
+export interface Index extends StoredIndex, CheckedDefinition {
+  /** What the keys of its entries begin with. */
+  readonly prefix: Uint8Array;
+}
+
+/** A catalog as this program sees it. */
+export interface KnownCatalog {
+  readonly catalog: Catalog;
+  /** The indexes that this program can keep. */
+  readonly indexes: readonly Index[];
+}
+
+export type Codec = EntryCodec<unknown, unknown, unknown, unknown>;
+
+const HASH = 0x23;
+export const CATALOG = 'catalog';
+export const PROGRESS = 'progress/';
+const NONE_KNOWN: KnownCatalog = { catalog: NO_CATALOG, indexes: [] };
+
+export class Layout {
+  /** The store below the view. */
+  readonly root: KvStore;
+  readonly view: PartOfStore;
+  /** The view without the indexes of other documents, which it may contain. */
+  readonly documents: KvStore;
+  readonly codec: Codec;
+  readonly definitions: ReadonlyMap<string, CheckedDefinition>;
+  /**
+   * Set for a collection, which has its keys to itself: no write leaves a stale entry, so entries can be counted. Its errors
+   * have decoded keys, and it waits for every unique index.
+   */
+  readonly isStrict: boolean;
+  readonly catalogKey: Uint8Array;
+  readonly indexPrefix: Uint8Array;
+  /** The catalog that was read last. */
+  latest: KnownCatalog = NONE_KNOWN;
+  /** The highest id in any catalog that was read. */
+  highestId = 0;
+  #latestValue: Uint8Array | undefined;
+
+  /** Throws a `TypeError` unless `view` has a prefix. */
+  constructor(view: KvStore, codec: Codec, definitions: Layout['definitions'], isStrict: boolean) {
+    if (!(view instanceof PartOfStore) || view.whole.keys.bytes.length === 0) {
+      throw new ArgumentTypeError(
+        "expected documents in a prefixed view, such as prefixed(store, 'user/'): indexes are stored beside it",
+      );
+    }
+    const { store, keys } = view.whole;
+    this.root = store;
+    this.view = view;
+    this.codec = codec;
+    this.definitions = definitions;
+    this.isStrict = isStrict;
+    this.indexPrefix = indexPrefixOf(keys.bytes);
+    this.catalogKey = this.#own(CATALOG);
+    this.documents = this.ownKeysOf(view);
+  }
+
+  /** Never written, but within what a writer of these documents may write. */
+  get unusedKey(): Uint8Array {
+    return this.#own('unused');
+  }
+
+  documentKey(key: Uint8Array): Uint8Array {
+    return this.view.whole.keys.add(key);
+  }
+
+  progressKey(id: number): Uint8Array {
+    return this.#own(`${PROGRESS}${id}`);
+  }
+
+  entryPrefix(id: number): Uint8Array {
+    return this.#own(`${id}/`);
+  }
+
+  /** `reader`, which has the keys of the view, with ranges that have only documents. */
+  ownKeysOf<Reader extends object>(reader: Reader): Reader {
+    if (documentPrefixOf(this.view.whole.keys.bytes) === undefined) return reader;
+    return withoutNeighbour(reader, () => this.view.get(CATALOG));
+  }
+
+  /** The same object for the same bytes. Throws `ENGINE_NOT_DECODABLE`. */
+  read(value: Uint8Array | undefined): KnownCatalog {
+    if (value === undefined) return NONE_KNOWN;
+    if (this.#latestValue !== undefined && equalBytes(value, this.#latestValue)) return this.latest;
+    const catalog = catalogOf(value);
+    const indexes = catalog.indexes.flatMap((stored) => {
+      const definition = this.definitions.get(stored.name);
+      if (definition?.unique !== stored.unique || definition.version !== stored.version) return [];
+      return { ...stored, ...definition, prefix: this.entryPrefix(stored.id) };
+    });
+    this.#latestValue = value;
+    this.highestId = Math.max(this.highestId, catalog.lastId);
+    return (this.latest = { catalog, indexes });
+  }
+
+  /** Throws `DOCUMENTS_INDEX_UNKNOWN` if the catalog lacks it, or has it in another version. */
+  index({ catalog, indexes }: KnownCatalog, name: string): Index {
+    const index = indexes.find((each) => each.name === name);
+    if (index !== undefined) return index;
+    const stored = catalog.indexes.find((each) => each.name === name);
+    if (stored !== undefined) throw cannotKeep(stored);
+    const state = this.definitions.get(name)?.standby === true ? 'is on standby' : 'was dropped';
+    throw new CodedError('DOCUMENTS_INDEX_UNKNOWN', `the index ${JSON.stringify(name)} ${state}`);
+  }
+
+  /** The keys of a document's entries in an index, however long. Throws what the index's function throws. */
+  entryKeys({ prefix, unique, termsOf }: Index, document: unknown, key: Uint8Array): Uint8Array[] {
+    return termsOf(document).map((terms) => {
+      const entryKey = new Uint8Array(prefix.length + terms.length + 1 + (unique ? 0 : key.length));
+      entryKey.set(prefix);
+      entryKey.set(terms, prefix.length);
+      if (!unique) entryKey.set(key, prefix.length + terms.length + 1);
+      return entryKey;
+    });
+  }
+
+  /** The same for a document that is to be indexed. Throws a `RangeError` too. */
+  entryKeysToWrite(index: Index, document: unknown, key: Uint8Array): Uint8Array[] {
+    const keys = this.entryKeys(index, document, key);
+    const overlong = keys.find(({ length }) => length > KEY_BYTES_MAX);
+    if (overlong === undefined) return keys;
+    const message = `expected an entry of the index ${JSON.stringify(index.name)} to have at most ${KEY_BYTES_MAX} bytes, got terms that make ${overlong.length}`;
+    throw this.about(new ArgumentRangeError(message), index, key);
+  }
+
+  /** `cause` is why the document that has the entry could not be read. */
+  notUnique(index: Index, key: Uint8Array, cause?: unknown): Error {
+    const other = cause === undefined ? 'another document' : 'a document that this program cannot read';
+    const message = `${other} has the same terms in the index ${JSON.stringify(index.name)}`;
+    const options = { cause, details: { index: index.name } };
+    return this.about(new CodedError('DOCUMENTS_NOT_UNIQUE', message, options), index, key);
+  }
+
+  /** Names an index and a document. `key` is not enumerable, so that a logged error does not show it. */
+  about(error: Error, { name }: Index, key: Uint8Array): Error {
+    return Object.defineProperties(error, {
+      index: { value: name, enumerable: true },
+      key: { value: this.isStrict ? this.decodedKey(key) : key },
+    });
+  }
+
+  /** Undefined for bytes that are no key of the program. */
+  decodedKey(key: Uint8Array): unknown {
+    try {
+      return this.codec.decodeKey(new Uint8Array(key));
+    } catch {
+      return undefined;
+    }
+  }
+
+  #own(name: string): Uint8Array {
+    return joinBytes(this.indexPrefix, utf8(name));
+  }
+}
+
+/** `user#/` for `user/`. */
+export function indexPrefixOf(documentPrefix: Uint8Array): Uint8Array {
+  const last = documentPrefix.at(-1)!;
+  return joinBytes(documentPrefix.subarray(0, -1), Uint8Array.of(last === HASH ? HASH + 1 : HASH, last));
+}
+
+/** `user/` for `user#/`; undefined unless indexes could have this prefix. */
+export function documentPrefixOf(indexPrefix: Uint8Array): Uint8Array | undefined {
+  if (indexPrefix.length < 2) return undefined;
+  const prefix = joinBytes(indexPrefix.subarray(0, -2), indexPrefix.subarray(-1));
+  return equalBytes(indexPrefixOf(prefix), indexPrefix) ? prefix : undefined;
+}
+
+export function cannotKeep({ name, version }: StoredIndex): Error {
+  return new CodedError(
+    'DOCUMENTS_INDEX_UNKNOWN',
+    `the store has an index ${JSON.stringify(name)} in version ${version}, which this program cannot keep: define it, or drop it`,
+  );
+}

@@ -1,0 +1,217 @@
+/** Keeps the catalog in line with the indexes that a program defines: at its start, and whenever a call finds that it is not. */
+import { CodedError } from '@htkv/state';
+import type { Awaitable, StoreTransaction } from '@htkv/store';
+import { catchDamage } from '@htkv/store/internal';
+
+import { forgottenIds } from './after-loss.ts';
+import {
+  catalogOf,
+  catalogText,
+  dropOf,
+  inRepair,
+  without,
+  type Catalog,
+  type StoredIndex,
+} from './catalog.ts';
+import type { CheckedDefinition } from './definitions.ts';
+import { IndexBuilds, warn } from './index-builds.ts';
+import { runStep } from './inspection.ts';
+import { cannotKeep, type Index, type KnownCatalog, type Layout } from './layout.ts';
+
+/** A start also adds what was dropped. A write also drops the retired indexes that it cannot keep. */
+type Occasion = 'start' | 'query' | 'write';
+
+export class Registry {
+  readonly layout: Layout;
+  readonly builds: IndexBuilds;
+  /** The last catalog that was found to need nothing before a write. */
+  #accepted: KnownCatalog | undefined;
+  readonly #warned = new Set<string>();
+
+  constructor(layout: Layout) {
+    this.layout = layout;
+    this.builds = new IndexBuilds(layout);
+  }
+
+  /**
+   * Adds the indexes that the catalog lacks, or has in a lower version: an old program that starts again takes none back. Writes
+   * nothing if there are none. Starts the builds, and waits for those of unique indexes that writers rely on.
+   */
+  async register(occasion: Occasion): Promise<KnownCatalog> {
+    const { layout, builds } = this;
+    const { root, catalogKey } = layout;
+    const { lastLossAt, uncertainUpToVersion } = root.supports;
+    // Nothing can be written, and the documents can be read even if the catalog is lost.
+    if (uncertainUpToVersion !== undefined && occasion === 'start') return layout.latest;
+    await this.#change(
+      async (stored, transaction) => {
+        let catalog = stored;
+        if (lastLossAt !== undefined && lastLossAt !== stored.lastLossAt) {
+          for (const { id } of stored.indexes) transaction.delete(layout.progressKey(id));
+          catalog = { ...inRepair(stored), lastLossAt };
+        }
+        const retired = occasion === 'write' ? this.#retired(catalog) : [];
+        if (retired.length > 0) catalog = without(catalog, retired);
+        catalog = await this.#withDefined(catalog, occasion, transaction);
+        return catalog === stored ? undefined : catalog;
+      },
+      (damage) => warn('the catalog of indexes is replaced, and they are built again', damage),
+    );
+    const known = layout.read(await root.get(catalogKey));
+    const attempts = known.indexes.map((index) => builds.attempt(index));
+    // Entries that stay are deleted at the next start.
+    if (known.catalog.obsolete.length > 0)
+      Promise.all(attempts)
+        .then(() => this.#clearObsolete())
+        .catch(() => undefined);
+    await Promise.all(attempts.filter((_, at) => this.#isAwaited(known.indexes[at]!, occasion)));
+    return known;
+  }
+
+  /**
+   * The indexes that a write has to keep; undefined if it has to {@link register} first. Throws `DOCUMENTS_INDEX_UNKNOWN` if this
+   * program does not define one of them.
+   */
+  indexesToKeep(known: KnownCatalog): readonly Index[] | undefined {
+    const { catalog, indexes } = known;
+    if (known === this.#accepted) return indexes;
+    const retired = this.#retired(catalog);
+    const missing = this.#missing(catalog, 'write').map(({ name }) => name);
+    const unknown = catalog.indexes.find(
+      ({ id, name }) => !indexes.some((each) => each.id === id) && ![...retired, ...missing].includes(name),
+    );
+    if (unknown !== undefined) throw cannotKeep(unknown);
+    if (retired.length + missing.length > 0) return undefined;
+    if (indexes.some((index) => this.#isAwaited(index, 'write'))) return undefined;
+    for (const { name, unique, standby } of this.layout.definitions.values()) {
+      if (!unique || standby || this.#warned.has(name) || indexes.some((each) => each.name === name))
+        continue;
+      this.#warned.add(name);
+      const cause = new CodedError('DOCUMENTS_INDEX_UNKNOWN', 'it was dropped');
+      warn(`the unique index ${JSON.stringify(name)} lets duplicates in`, cause);
+    }
+    this.#accepted = known;
+    return indexes;
+  }
+
+  /** Whether the catalog has lost an index that this program needs. */
+  hasLost({ catalog }: KnownCatalog): boolean {
+    return this.#missing(catalog, 'query').length > 0;
+  }
+
+  /** The names of the indexes that this program needs, and of those on standby that the store has. */
+  async activeNames(): Promise<string[]> {
+    const { layout } = this;
+    let known = layout.read(await layout.root.get(layout.catalogKey));
+    if (this.hasLost(known)) known = await this.register('query');
+    return [...layout.definitions.values()]
+      .filter(({ name, standby }) => !standby || known.indexes.some((each) => each.name === name))
+      .map(({ name }) => name);
+  }
+
+  /** False if there is no such index. */
+  async drop(name: string): Promise<boolean> {
+    // A program that defines the index adds it again at its next start, as one of its own.
+    const isRetired = this.layout.definitions.get(name)?.standby !== false || undefined;
+    const isDropped = await this.#change((catalog) => {
+      const index = catalog.indexes.find((each) => each.name === name);
+      if (index === undefined) return undefined;
+      const others = (catalog.dropped ?? []).filter((each) => each.name !== name);
+      return {
+        ...without(catalog, [name]),
+        dropped: [...others, { name, version: index.version, isRetired }],
+      };
+    });
+    await this.#clearObsolete();
+    return isDropped;
+  }
+
+  /** Deletes the entries of indexes that were dropped or replaced. */
+  async #clearObsolete(): Promise<void> {
+    const { layout } = this;
+    const { root } = layout;
+    for (const id of catalogOf(await root.get(layout.catalogKey)).obsolete) {
+      await root.clear({ prefix: layout.entryPrefix(id) });
+      await this.#change((catalog, transaction) => {
+        transaction.delete(layout.progressKey(id));
+        if (catalog.obsolete.includes(id))
+          return { ...catalog, obsolete: catalog.obsolete.filter((each) => each !== id) };
+        // The store was cleared meanwhile, and a new index with this id may have lost entries.
+        const indexes = inRepair(catalog).indexes.map((each, at) =>
+          each.id === id ? each : catalog.indexes[at]!,
+        );
+        return indexes.some((each) => each.id === id) ? { ...catalog, indexes } : undefined;
+      });
+    }
+  }
+
+  #isAwaited(index: Index, occasion: Occasion): boolean {
+    const isReliedOn =
+      index.isRepair === true || (this.layout.isStrict && occasion === 'start' && !index.standby);
+    return index.unique && isReliedOn && this.builds.isDue(index);
+  }
+
+  /** Indexes that an older release has added again, and this one does not define. */
+  #retired(catalog: Catalog): string[] {
+    return catalog.indexes
+      .filter((each) => !this.layout.definitions.has(each.name) && dropOf(catalog, each)?.isRetired === true)
+      .map(({ name }) => name);
+  }
+
+  #missing(catalog: Catalog, occasion: Occasion): CheckedDefinition[] {
+    return [...this.layout.definitions.values()].filter((definition) => {
+      const stored = catalog.indexes.find(({ name }) => name === definition.name);
+      if (stored !== undefined) return stored.version < definition.version;
+      return !definition.standby && (occasion === 'start' || dropOf(catalog, definition) === undefined);
+    });
+  }
+
+  async #withDefined(catalog: Catalog, occasion: Occasion, transaction: StoreTransaction): Promise<Catalog> {
+    const { layout } = this;
+    const added = this.#missing(catalog, occasion);
+    if (added.length === 0) return catalog;
+    const first = transaction.entries(layout.view.whole.keys.range({ limit: 1 }));
+    const isComplete = await catchDamage(
+      async () => (await first.toArray()).length === 0,
+      () => false,
+    );
+    const forgotten = await forgottenIds(layout, catalog.lastId);
+    // The ids that this program has seen before a loss are not used again either.
+    const lastId = Math.max(catalog.lastId, layout.highestId, ...forgotten);
+    const fresh = added.map(({ name, unique, version }, at): StoredIndex => {
+      const old = catalog.indexes.find((each) => each.name === name);
+      const wasEnforced = old?.unique === true && (old.isComplete || old.isRepair === true);
+      const isRepair = !isComplete && (wasEnforced || forgotten.length > 0 || occasion !== 'start');
+      return { name, id: lastId + 1 + at, unique, version, isComplete, isRepair: isRepair || undefined };
+    });
+    // A forgotten index may have progress and no entries.
+    for (const { id } of isComplete ? [] : fresh) transaction.delete(layout.progressKey(id));
+    const { indexes, obsolete } = without(
+      catalog,
+      added.map(({ name }) => name),
+    );
+    return {
+      ...catalog,
+      lastId: lastId + added.length,
+      indexes: [...indexes, ...fresh],
+      obsolete: [...obsolete, ...forgotten],
+      dropped: catalog.dropped?.filter(({ name, version, isRetired }) =>
+        added.every((each) => each.name !== name || (isRetired === true && each.version <= version)),
+      ),
+    };
+  }
+
+  /** False if `change` returns undefined. */
+  #change(
+    change: (catalog: Catalog, transaction: StoreTransaction) => Awaitable<Catalog | undefined>,
+    onDamage: (damage: Error) => Awaitable<undefined> = (damage) => Promise.reject(damage),
+  ): Promise<boolean> {
+    const { catalogKey } = this.layout;
+    return runStep(this.layout, async (transaction) => {
+      const stored = await catchDamage(() => transaction.get(catalogKey), onDamage);
+      const changed = await change(catalogOf(stored), transaction);
+      if (changed !== undefined) transaction.put(catalogKey, catalogText(changed));
+      return changed !== undefined;
+    });
+  }
+}

@@ -24,6 +24,17 @@ test('there is a report for each library, and no other', () => {
   );
 });
 
+/** What this test counts at 0.3.0. It may only fall. */
+const RELEASED_WORDS_OF_STORAGE = 4313;
+
+test('no more of the inside of storage is reached than was released: a new member or parameter is `@internal`', () => {
+  const report = surfaceOf(libraries.find(({ label }) => label === 'storage')!);
+  const declarations = report.split(/^# Not exported.*/m)[1]!.split('\n\n');
+  // It names only members of the released `NodeImage`.
+  const inside = declarations.filter((text) => !text.startsWith('interface NodeContent '));
+  expect(inside.join('\n').match(/\w+/g)!.length).toBeLessThanOrEqual(RELEASED_WORDS_OF_STORAGE);
+});
+
 test('a report has values, types, inherited members and no internals', () => {
   const report = surfaceOf(libraries.find(({ label }) => label === 'engine')!);
   expect(report).toMatch(/^SingleNodeEngine$/m);

@@ -13,18 +13,18 @@ export async function installBackup(
   engine: SingleNodeEngine,
   chunks: SnapshotChunks,
 ): Promise<BackupContents> {
-  return (await engine.portable.install(chunks, { skipDamaged: true })).contents;
+  return (await engine.parts.portable.install(chunks, { skipDamaged: true })).contents;
 }
 
 /** Compares the ordered index with the hash index, and builds it again if they differ. O(keys). */
 export function repairOrder(engine: SingleNodeEngine): Promise<void> {
-  return engine.portable.repairOrder();
+  return engine.parts.portable.repairOrder();
 }
 
 /** Repairs the ordered index of an engine that nothing writes to, and counts the user keys that ranges still do not show. */
 export async function keysOutOfOrder(engine: SingleNodeEngine): Promise<number> {
-  await engine.portable.repairOrder();
-  return engine.portable.keysOutOfOrder();
+  await engine.parts.portable.repairOrder();
+  return engine.parts.portable.keysOutOfOrder();
 }
 
 /** Fills a new engine with what is left of the store in `dataDir`: the caller mends what depended on the losses. */
@@ -33,7 +33,7 @@ export async function salvageInto(
   dataDir: string,
   options: SalvageOptions = {},
 ): Promise<SalvageReport> {
-  const target = engine.salvageTarget;
+  const target = engine.parts;
   const { store, environment, memoryBudget } = target;
   const config = checkConfig({ dataDir, memoryBudget, readOnly: true, tolerateDamage: true });
   const source = { directory: dataDir, open: () => openEngineStore(config, environment) };

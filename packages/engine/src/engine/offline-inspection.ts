@@ -79,7 +79,7 @@ function openingFinding(environment: Environment, dataDir: string): CheckFinding
 }
 
 function orderFinding(engine: SingleNodeEngine, path: string): CheckFinding | undefined {
-  const steps = engine.portable.compareOrder();
+  const steps = engine.parts.portable.compareOrder();
   let step = steps.next();
   while (step.done !== true) step = steps.next();
   if (step.value === undefined) return undefined;

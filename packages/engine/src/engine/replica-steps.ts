@@ -1,5 +1,6 @@
 /** The repairs of a replica that a cluster needs beyond the public calls. */
 import type { Entry } from '@htkv/state';
+import { resetCommandTime, skipTo } from '@htkv/storage/internal';
 
 import type { SingleNodeEngine } from './single-node-engine.ts';
 
@@ -7,7 +8,7 @@ const KEYS_PER_STEP = 1_024;
 
 /** Replaces the damaged record of a key by `entry`, as `getHeld` of another replica returns it. Takes no sequence. */
 export function mendEntry(engine: SingleNodeEngine, key: Uint8Array, entry: Entry, system?: true): void {
-  const { writes } = engine.replicaParts;
+  const { writes } = engine.parts;
   writes.mend(key, entry, system);
   writes.finishSync('memory');
 }
@@ -19,8 +20,8 @@ export async function skipAhead(
   highestVersion: number,
 ): Promise<void> {
   await engine.flush();
-  const { store, counter } = engine.replicaParts;
-  store.filling.skipTo({ lastSequence, highestVersion });
+  const { store, counter } = engine.parts;
+  skipTo(store, lastSequence, highestVersion);
   counter.observe(highestVersion);
 }
 
@@ -30,7 +31,7 @@ export async function skipAhead(
  * open, since it would keep them. Blocks for O(expired entries + segments with tombstones).
  */
 export function rewindTime(engine: SingleNodeEngine, now: number, graceMs: number): void {
-  const { store } = engine.replicaParts;
+  const { store } = engine.parts;
   store.compactor.noteCommandTime(now + graceMs);
   for (;;) {
     const sweep = store.withLock(() => store.compactor.beginSweep(now));
@@ -38,7 +39,7 @@ export function rewindTime(engine: SingleNodeEngine, now: number, graceMs: numbe
     if (sweep === undefined || sweep.keysSwept === 0) break;
   }
   store.time.reset(0);
-  store.compactor.noteCommandTime(0, true);
+  resetCommandTime(store);
   const restamp = store.time.beginRestamping();
   while (!restamp());
 }

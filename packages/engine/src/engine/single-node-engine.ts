@@ -274,27 +274,17 @@ export class SingleNodeEngine
     return this.#lifetime.track(runBackup(path, options, (taken) => this.takeSnapshot(taken)));
   }
 
-  /** @internal What the steps of `replica-steps.ts` work on. */
-  get replicaParts(): {
-    readonly store: LogStore;
-    readonly writes: Writes;
-    readonly counter: VersionCounter;
-  } {
+  /** @internal What the steps of `replica-steps.ts` and `backup-steps.ts` work on. */
+  get parts(): SalvageTarget & { readonly writes: Writes; readonly portable: PortableSnapshots } {
     this.#lifetime.requireOpen();
-    return { store: this.#store, writes: this.#writes, counter: this.#counter };
-  }
-
-  /** @internal What `salvageInto` fills. */
-  get salvageTarget(): SalvageTarget {
-    this.#lifetime.requireOpen();
-    const { memoryBudget } = this.#config;
-    return { store: this.#store, counter: this.#counter, environment: this.#environment, memoryBudget };
-  }
-
-  /** @internal */
-  get portable(): PortableSnapshots {
-    this.#lifetime.requireOpen();
-    return this.#portable;
+    return {
+      store: this.#store,
+      counter: this.#counter,
+      environment: this.#environment,
+      memoryBudget: this.#config.memoryBudget,
+      writes: this.#writes,
+      portable: this.#portable,
+    };
   }
 
   async takeSnapshot(options?: TakeSnapshotOptions | Required<SkipDamagedOption>): Promise<PortableSnapshot> {

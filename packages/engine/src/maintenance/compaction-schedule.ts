@@ -6,6 +6,7 @@
  * A pass that fails ends there; what it had done counts, and the next one continues from it.
  */
 import type { CompactionPass, CompactionReport, LogStore } from '@htkv/storage';
+import { beginForcedPass } from '@htkv/storage/internal';
 
 import type { Environment } from '../base/environment.ts';
 import type { Committer } from '../commit/committer.ts';
@@ -91,9 +92,7 @@ export class CompactionSchedule {
     const end = (): void => {
       this.#awaited -= 1;
     };
-    const pass = this.#running.then(() =>
-      this.#drive(this.#store.compactor.begin(true, { sorts: true, isWhole, paths })),
-    );
+    const pass = this.#running.then(() => this.#drive(beginForcedPass(this.#store, isWhole, paths)));
     this.#running = pass.then(end, end);
     this.#awaited += 1;
     this.#endRest?.();

@@ -152,9 +152,7 @@ test('every call of a closed engine says ENGINE_CLOSED', async () => {
     snapshotState: () => engine.snapshotState(),
     watch: () => engine.watch(),
     commitLog: () => engine.commitLog.read(),
-    portable: () => engine.portable,
-    replicaParts: () => engine.replicaParts,
-    salvageTarget: () => engine.salvageTarget,
+    parts: () => engine.parts,
     stats: () => engine.stats(),
     share: () => engine.share(),
   };

@@ -29,7 +29,7 @@ export interface PassExtent {
   readonly sorts?: boolean;
   /** Every segment; only for a forced pass. */
   readonly isWhole?: boolean;
-  /** The segments with these paths, however little garbage they have; only for a forced pass. */
+  /** @internal The segments with these paths, however little garbage they have; only for a forced pass. */
   readonly paths?: readonly string[];
 }
 

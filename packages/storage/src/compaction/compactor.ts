@@ -64,8 +64,13 @@ export class Compactor {
    * Measures the age of deletes by the latest `time` passed here, and not by the clock. If it is used, it
    * must be called from the start.
    */
-  noteCommandTime(time: number, mayGoBack = false): void {
-    this.#ledger.noteCommandTime(time, mayGoBack);
+  noteCommandTime(time: number): void {
+    this.#ledger.noteCommandTime(time);
+  }
+
+  /** @internal Lets the time of {@link noteCommandTime} begin again. */
+  resetCommandTime(): void {
+    this.#ledger.noteCommandTime(0, true);
   }
 
   /** Lets time pass by `clock` too, so that deletes and history grow old while nothing is written. */

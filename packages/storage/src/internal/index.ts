@@ -5,7 +5,16 @@ export { CommitWork } from '../commit/commit-work.ts';
 export type { PerformedCommit } from '../commit/commit-work.ts';
 export type { CheckState } from '../check/online-check.ts';
 export type { ResumableCheck, StoreChecks } from '../check/store-checks.ts';
-export { beginCommit, beginProvisionalCheckpoint, checksOf } from '../store/log-store.ts';
+export {
+  beginCommit,
+  beginForcedPass,
+  beginProvisionalCheckpoint,
+  checksOf,
+  resetCommandTime,
+  skipTo,
+  writerOf,
+} from './engine-access.ts';
+export type { MendingWriter } from './engine-access.ts';
 export { isDamage, withWayOn } from '../base/failure.ts';
 export { LogSalvage } from '../check/salvage-records.ts';
 export { nameOf, type LogLoss, type SpacedKey } from '../damage/loss-ledger.ts';

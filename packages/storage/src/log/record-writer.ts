@@ -184,7 +184,7 @@ export class RecordWriter {
     this.#setPrevious(address);
   }
 
-  /** Whether the newest record of the key looked up last is damaged: it can only be replaced, without a condition. */
+  /** @internal Whether the newest record of the key looked up last is damaged: it can only be replaced, without a condition. */
   get isDamaged(): boolean {
     return !this.#isDirect && this.#damage !== undefined;
   }
@@ -226,8 +226,11 @@ export class RecordWriter {
   /**
    * Appends a copy of the record looked up last with another value, or, for `outside`, with a tier pointer.
    * It is not a new write: sequence, version, timestamp and expiry time stay. Throws what writing a separate
-   * value throws, with nothing appended. A caller that replaces a damaged record gives its `head`.
+   * value throws, with nothing appended.
    */
+  move(value: Uint8Array, to: 'outside' | 'inside'): void;
+  /** @internal Replaces a damaged record, whose header the caller knows. */
+  move(value: Uint8Array, to: 'outside' | 'inside', head: StoredHead): void;
   move(value: Uint8Array, to: 'outside' | 'inside', head: StoredHead | undefined = this.head): void {
     assert(head?.deleted === false, 'only a value that is there moves');
     const { sequence, version, timestamp, expiresAt } = head;

@@ -97,7 +97,10 @@ export class SegmentTable {
     return active === 0 ? undefined : this.at(active - 1);
   }
 
-  /** Adds an empty segment after all others. `chain` is the chain value of its header, and `seed` replaces a lost salt. */
+  /** Adds an empty segment after all others. `chain` is the chain value of its header. */
+  add(header: SegmentHeader, chain: number): Segment;
+  /** @internal `seed` replaces a lost salt. */
+  add(header: SegmentHeader, chain: number, seed: number | undefined): Segment;
   add(header: SegmentHeader, chain: number, seed?: number): Segment {
     const { slot } = header;
     const block = this.#control.segmentBlock(slot);

@@ -84,6 +84,9 @@ export class Segment {
   /**
    * Makes `block` describe an empty, active and durable segment. `chain` is the chain value of its header.
    */
+  static describe(block: ControlBlock, header: SegmentHeader, chain: number): void;
+  /** @internal `seed` replaces a lost salt. */
+  static describe(block: ControlBlock, header: SegmentHeader, chain: number, seed: number | undefined): void;
   static describe(
     block: ControlBlock,
     header: SegmentHeader,

@@ -412,24 +412,3 @@ export class LogStore extends EarlierNames implements KeyReads {
     return statsOf(this.#context, this.#background.stats, this.report, now);
   }
 }
-
-/** For the engine: the member is not part of the public types. */
-export function checksOf(store: LogStore): StoreChecks {
-  return store.checks;
-}
-
-/** For the engine, likewise. */
-export function beginCommit(
-  store: LogStore,
-  durable: boolean,
-  onCommitted: OnCommitted,
-  returnsToLoop: boolean,
-): CommitStart {
-  return store.beginCommit(durable, onCommitted, returnsToLoop);
-}
-
-/** For the engine, whose checkpoints begin while writes continue. */
-export function beginProvisionalCheckpoint(store: LogStore): CheckpointRun {
-  store.requireWritable();
-  return store.checkpoints.beginProvisional();
-}

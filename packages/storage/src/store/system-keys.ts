@@ -6,6 +6,7 @@ import type { EntryQuery } from '../read/entry-collector.ts';
 import { ManyReader } from '../read/group-lookup.ts';
 import { RecordView } from '../read/record-view.ts';
 import type { OpenSnapshots, StoreSnapshot } from '../read/store-snapshot.ts';
+import type { StoreSession } from '../threads/store-session.ts';
 import type { StoreFilling } from '../write/store-filling.ts';
 import type { StoreContext } from './store-context.ts';
 
@@ -26,18 +27,16 @@ export interface KeyReads {
   advanceOrder(settles?: boolean): boolean;
 }
 
-interface LockableStore extends KeyReads {
-  withLock<Result>(step: () => Result): Result;
-}
-
 export class SystemKeys implements KeyReads {
-  readonly #store: LockableStore;
+  readonly #store: KeyReads;
+  readonly #session: StoreSession;
   readonly #snapshots: OpenSnapshots;
   readonly view: RecordView;
   readonly many: ManyReader;
 
-  constructor(store: LockableStore, context: StoreContext, snapshots: OpenSnapshots) {
+  constructor(store: KeyReads, context: StoreContext, snapshots: OpenSnapshots) {
     this.#store = store;
+    this.#session = context.session;
     this.#snapshots = snapshots;
     this.view = new RecordView(context, true);
     this.many = new ManyReader(context, this.view);
@@ -64,7 +63,7 @@ export class SystemKeys implements KeyReads {
   }
 
   snapshot(now: number): StoreSnapshot {
-    return this.#store.withLock(() => this.#snapshots.take(now, this.view));
+    return this.#session.run(() => this.#snapshots.take(now, this.view));
   }
 
   liveKeys(now: number): number {

@@ -101,7 +101,7 @@ export class StoreFilling {
   }
 
   /**
-   * Continues the commit order and the versions from a higher position, durably. The changes up to there count as compacted.
+   * @internal Continues the commit order and the versions from a higher position, durably. The changes up to there count as compacted.
    * Throws what writing throws.
    */
   skipTo(position: Omit<FilledPosition, 'time'>): void {

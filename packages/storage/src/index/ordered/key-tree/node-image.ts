@@ -13,7 +13,7 @@ import {
   putEntryHeader,
   restBytesAt,
 } from './key-entries.ts';
-import { NODE_BYTES, NODE_HEADER_BYTES, type NodeContent, type TreeNodes } from './tree-nodes.ts';
+import { NODE_BYTES, NODE_HEADER_BYTES, type TreeNodes } from './tree-nodes.ts';
 
 /** An inner node has up to three entries of the longest keys before it is divided, and one more then. */
 const IMAGE_BYTES = 2 * NODE_BYTES + 4 * (KEY_BYTES_MAX + 8);
@@ -22,7 +22,7 @@ const CHILDREN_MAX = NODE_BYTES;
 const LONG_KEY_BYTES: number = NODE_BYTES / 4;
 const NO_KEY = new Uint8Array();
 
-export class NodeImage implements NodeContent {
+export class NodeImage {
   readonly words: Int32Array = new Int32Array(Math.ceil(IMAGE_BYTES / 4));
   readonly bytes: Uint8Array = new Uint8Array(this.words.buffer);
   readonly children: Int32Array = new Int32Array(CHILDREN_MAX);

@@ -1,0 +1,54 @@
+/**
+ * The members that the engine uses and users may not. They are marked as internal, and so are missing from the declarations that
+ * other packages compile against.
+ */
+import type { StoreChecks } from '../check/store-checks.ts';
+import type { CheckpointRun } from '../checkpoint/checkpoint-run.ts';
+import type { OnCommitted } from '../commit/async-commit.ts';
+import type { CommitStart } from '../commit/background-commit.ts';
+import type { CompactionPass } from '../compaction/compaction-pass.ts';
+import type { StoredHead } from '../format/stored-record.ts';
+import type { RecordWriter } from '../log/record-writer.ts';
+import type { LogStore } from '../store/log-store.ts';
+
+/** A writer that can replace damaged records. */
+export type MendingWriter = RecordWriter & {
+  readonly isDamaged: boolean;
+  move(value: Uint8Array, to: 'outside' | 'inside', head: StoredHead): void;
+};
+
+export function writerOf(store: LogStore): MendingWriter {
+  return store.writing.writer;
+}
+
+export function checksOf(store: LogStore): StoreChecks {
+  return store.checks;
+}
+
+export function beginCommit(
+  store: LogStore,
+  durable: boolean,
+  onCommitted: OnCommitted,
+  returnsToLoop: boolean,
+): CommitStart {
+  return store.beginCommit(durable, onCommitted, returnsToLoop);
+}
+
+/** Begins a checkpoint while writes continue. */
+export function beginProvisionalCheckpoint(store: LogStore): CheckpointRun {
+  store.requireWritable();
+  return store.checkpoints.beginProvisional();
+}
+
+/** Begins a forced pass that sorts. It takes the segments with `paths` however little garbage they have, and all if it `isWhole`. */
+export function beginForcedPass(store: LogStore, isWhole: boolean, paths: readonly string[]): CompactionPass {
+  return store.compactor.begin(true, { sorts: true, isWhole, paths });
+}
+
+export function resetCommandTime(store: LogStore): void {
+  store.compactor.resetCommandTime();
+}
+
+export function skipTo(store: LogStore, lastSequence: number, highestVersion: number): void {
+  store.filling.skipTo({ lastSequence, highestVersion });
+}

@@ -8,8 +8,8 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { SharedCounts } from '../src/counts/shared-counts.ts';
 import { LoneWrites } from '../src/data/lone-writes.ts';
-import type { Writer } from '../src/data/writer.ts';
-import { writerWithMark } from '../src/repetition/write-behind-mark.ts';
+import type { RequestWriter } from '../src/data/writer.ts';
+import { writerWithMark } from '../src/repetition/write-after-mark.ts';
 import { freshDirectory } from './fresh-directory.ts';
 import { send, servedWithKeys } from './with-keys.ts';
 
@@ -78,7 +78,7 @@ test('over a store without receipts, the records of a repeatable deletion are ac
     if (options?.freesRoom === true) return commit(commands, options);
     throw new CodedError('STORAGE_NO_SPACE', 'refused');
   });
-  const writerFor = (key: string): Writer =>
+  const writerFor = (key: string): RequestWriter =>
     writerWithMark(new LoneWrites(engine, new SharedCounts()), answers, {
       key,
       kept: { request: key },

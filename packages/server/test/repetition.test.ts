@@ -9,7 +9,7 @@ import { prefixed, type Commit, type SingleNodeEngine } from '@htkv/engine';
 import { serveStore } from '@htkv/server';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 
-import { request, type Answer } from './request.ts';
+import { request, type ErrorResponse } from './request.ts';
 import { served, type Served } from './served.ts';
 import { send as sendTo, servedWithKeys } from './with-keys.ts';
 
@@ -19,7 +19,7 @@ beforeAll(async () => {
 });
 afterAll(() => server[Symbol.asyncDispose]());
 
-function send(key: string, path: string, method = 'POST', body?: string): Promise<Answer> {
+function send(key: string, path: string, method = 'POST', body?: string): Promise<ErrorResponse> {
   const headers = {
     'idempotency-key': key,
     ...(body?.startsWith('{') === true ? { 'content-type': 'application/json' } : {}),
@@ -66,7 +66,7 @@ test('and if they arrive in one packet', async () => {
 
 test('and if another thread gets the same request', async () => {
   await using other = await serveStore({ store: server.engine, port: 0, logLevel: 'silent' });
-  const increment = (url: string): Promise<Answer> =>
+  const increment = (url: string): Promise<ErrorResponse> =>
     sendTo(url, 'POST /counters/threads', undefined, { 'idempotency-key': 'threads' });
   const answers = await Promise.all([server.url, other.url].map(increment));
   for (const { json } of answers)
@@ -124,7 +124,7 @@ test.for(['', '/ns/shop'])(
 
 test('a batch whose commands were all refused is evaluated again', async () => {
   const commands = ['p', 'q'].map((key) => ({ type: 'set', key, value: '1', ifPresent: true }));
-  const batch = (): Promise<Answer> => send('refused', '/batch', 'POST', JSON.stringify({ commands }));
+  const batch = (): Promise<ErrorResponse> => send('refused', '/batch', 'POST', JSON.stringify({ commands }));
   expect((await batch()).json).toMatchObject({ applied: false });
   await server.engine.put('p', '0');
   expect((await batch()).json).toMatchObject({ outcomes: ['applied', 'conflict'] });
@@ -144,7 +144,7 @@ test('a store without receipts writes once too', async () => {
 });
 
 test('what was refused may succeed later', async () => {
-  const guarded = (): Promise<Answer> =>
+  const guarded = (): Promise<ErrorResponse> =>
     request(`${server.url}/values/later`, {
       method: 'PUT',
       body: 'x',
@@ -212,7 +212,7 @@ test('system keys of the server in a later form are refused by name', async () =
   const laterForm = Uint8Array.of(0xff, 0x48, 0x54, 0x4b, 0x56, 2);
   await using own = await served();
   const headers = { 'idempotency-key': 'once', 'content-type': 'image/png' };
-  const put = (): Promise<Answer> =>
+  const put = (): Promise<ErrorResponse> =>
     request(`${own.url}/values/photo`, { method: 'PUT', headers, body: 'png' });
   await put();
   const [answers, types] = [own.engine.system('http/answer'), own.engine.system('http/type')];

@@ -1,5 +1,5 @@
 /** One request through a socket, and its whole response. */
-export interface Answer {
+export interface ErrorResponse {
   readonly status: number;
   readonly headers: Headers;
   readonly text: string;
@@ -7,7 +7,7 @@ export interface Answer {
   readonly json: unknown;
 }
 
-export async function request(url: string, init: RequestInit = {}): Promise<Answer> {
+export async function request(url: string, init: RequestInit = {}): Promise<ErrorResponse> {
   const response = await fetch(url, init);
   const { status, headers } = response;
   const text = await response.text();
@@ -16,7 +16,7 @@ export async function request(url: string, init: RequestInit = {}): Promise<Answ
 }
 
 /** `method` is POST unless given. */
-export function sendJson(url: string, body: unknown, method = 'POST'): Promise<Answer> {
+export function sendJson(url: string, body: unknown, method = 'POST'): Promise<ErrorResponse> {
   const text = typeof body === 'string' ? body : JSON.stringify(body);
   return request(url, { method, body: text, headers: { 'content-type': 'application/json' } });
 }

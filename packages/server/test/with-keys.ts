@@ -5,13 +5,13 @@ import { StorageManager } from '@htkv/namespaces';
 import { serveStore, type ServerOptions } from '@htkv/server';
 
 import { freshDirectory } from './fresh-directory.ts';
-import { request, type Answer } from './request.ts';
+import { request, type ErrorResponse } from './request.ts';
 
 export interface Key {
   readonly keyId: string;
   readonly headers: { readonly authorization: string };
   /** `line` is method and path. An object as `body` is sent as JSON. */
-  send(line: string, body?: string | object, headers?: Record<string, string>): Promise<Answer>;
+  send(line: string, body?: string | object, headers?: Record<string, string>): Promise<ErrorResponse>;
 }
 
 export interface ServedWithKeys extends AsyncDisposable {
@@ -62,7 +62,7 @@ export function send(
   line: string,
   body?: string | object,
   headers: Record<string, string> = {},
-): Promise<Answer> {
+): Promise<ErrorResponse> {
   const [method = '', path = ''] = line.split(' ');
   if (typeof body !== 'object') return request(url + path, { method, headers, body: body ?? null });
   return request(url + path, {

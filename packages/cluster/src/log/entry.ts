@@ -13,7 +13,7 @@ export interface EncodedCommit {
   readonly requestId: string | undefined;
 }
 
-export interface LogEntry {
+export interface WriterEntry {
   readonly node: string;
   /** Identifies one run of the node: the index of its first barrier. */
   readonly epoch: number;
@@ -62,7 +62,7 @@ export function commitBytes({ batch, requestId = '' }: EncodedCommit): number {
   return COMMIT_HEADER_BYTES + Buffer.byteLength(requestId) + batch.length;
 }
 
-export function encodeEntry({ node, epoch, serial, commits }: LogEntry): Uint8Array {
+export function encodeEntry({ node, epoch, serial, commits }: WriterEntry): Uint8Array {
   let offset = HEADER_BYTES + node.length;
   const bytes = Buffer.allocUnsafe(commits.reduce((sum, commit) => sum + commitBytes(commit), offset));
   bytes[0] = FORMAT;
@@ -85,7 +85,7 @@ export function encodeEntry({ node, epoch, serial, commits }: LogEntry): Uint8Ar
  * Decodes an entry; undefined for a barrier, a reset or a lease. The batches are views of `data`. Throws
  * `CLUSTER_LOG_UNREADABLE`.
  */
-export function decodeEntry(data: Uint8Array): (LogEntry & { readonly checksum: number }) | undefined {
+export function decodeEntry(data: Uint8Array): (WriterEntry & { readonly checksum: number }) | undefined {
   if ((data.length === 1 && data[0] === BARRIER[0]) || isClockReset(data)) return undefined;
   if (decodeLease(data) !== undefined) return undefined;
   if (data[0] !== FORMAT) {

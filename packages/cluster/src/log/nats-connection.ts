@@ -21,7 +21,7 @@ import { checkIdentity, probe, type Dialled } from './nats-tls.ts';
 /** Codes of Node for a certificate or key that is wrong, and messages of the client for TLS that cannot be set up. */
 const TLS_FAILURE = /CERT|^ERR_(TLS|SSL|OSSL)|UNABLE_TO_VERIFY|doesn't exist|support 'tls'/;
 
-export interface Connection {
+export interface Connected {
   readonly nats: NatsConnection;
   /** Why the server that was dialled last cannot be connected to, if that shows before authentication. */
   readonly diagnose: () => Promise<Error | undefined>;
@@ -33,7 +33,7 @@ export async function connectToNats(
   cluster: string,
   node: string,
   options: NatsOptions,
-): Promise<Connection> {
+): Promise<Connected> {
   // The client ignores the scheme. As in NATS's own tools, one such URL demands TLS of all servers.
   const tls = options.tls ?? (servers.some((url) => /^tls:/i.test(url)) ? {} : undefined);
   let dialled: Dialled | undefined;

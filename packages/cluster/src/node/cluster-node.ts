@@ -9,7 +9,7 @@ import { Barriers } from './barriers.ts';
 import { Follower } from './follower.ts';
 import { ReadLease } from './read-lease.ts';
 import type { Tasks } from './tasks.ts';
-import { Writer } from './writer.ts';
+import { LogWriter } from './log-writer.ts';
 
 export interface NodeContext {
   readonly name: string;
@@ -33,7 +33,7 @@ export class ClusterNode implements NodeContext {
   readonly copies: number;
   readonly timeoutMs: number;
   readonly follower: Follower;
-  readonly writer: Writer;
+  readonly writer: LogWriter;
   readonly #barriers: Barriers;
   #epoch = 0;
   #lease: ReadLease | undefined;
@@ -47,7 +47,7 @@ export class ClusterNode implements NodeContext {
     this.copies = copies;
     this.timeoutMs = timeoutMs;
     this.follower = new Follower(log, replica, tasks);
-    this.writer = new Writer(name, this.follower, tasks, timeoutMs);
+    this.writer = new LogWriter(name, this.follower, tasks, timeoutMs);
     this.#barriers = new Barriers((deadline) => this.follower.append(BARRIER, deadline), tasks);
     replica.engine.onWritesLost(() => tasks.stop(writesLost()));
     tasks.every(RECONNECT_AFTER_MS, 'reconnecting', () => {

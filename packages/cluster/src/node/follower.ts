@@ -3,7 +3,7 @@ import { isDamage } from '@htkv/engine/internal';
 
 import { clusterFailure, LogWentBack } from '../base/failure.ts';
 import { NotAppended, timeoutFor, type Log, type LogRecord } from '../log/log.ts';
-import type { AppliedEntry, Replica } from '../replica/replica.ts';
+import type { AppliedRecord, Replica } from '../replica/replica.ts';
 import { LeaseHolders } from './lease-holders.ts';
 import type { Tasks } from './tasks.ts';
 
@@ -22,7 +22,7 @@ const SILENCE_MS = 1_000;
 export class Follower {
   /** When the last record was applied, in monotonic time. */
   appliedAt: number;
-  onEntry: ((applied: AppliedEntry) => void) | undefined;
+  onEntry: ((applied: AppliedRecord) => void) | undefined;
   /** Called when {@link lastIndex} has risen. */
   onLastIndex: (() => void) | undefined;
   /** Called for a record that touches a damaged key, which waits meanwhile. Resolves with whether to try it again. */
@@ -165,8 +165,7 @@ export class Follower {
     // Either the next record is trimmed, or the server that responded lags.
     const state = this.lastIndex > replica.index ? await this.#log.state() : undefined;
     if (state?.id !== replica.mark.id || state.first <= replica.index + 1 || this.#isHeldBack) return;
-    const advice =
-      'the log no longer has its next record; start it again, and it fills itself from another node';
+    const advice = 'the log no longer has its next record; start it again, and it refills from another node';
     this.#tasks.stop(clusterFailure('CLUSTER_BEHIND', advice));
   }
 

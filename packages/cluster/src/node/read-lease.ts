@@ -39,7 +39,7 @@ export class ReadLease {
     this.#tasks = tasks;
     this.#epoch = epoch;
     this.#requests = new Barriers((deadline) => this.#request(deadline), tasks);
-    follower.onLastIndex = () => this.#announceSoon();
+    follower.onLastIndex = () => this.#scheduleAnnouncement();
   }
 
   /** Resolves when the replica has every write that was acknowledged before the call. Rejects as a barrier does. */
@@ -80,7 +80,7 @@ export class ReadLease {
   }
 
   /** Records that arrive together share an announcement. */
-  #announceSoon(): void {
+  #scheduleAnnouncement(): void {
     if (this.#isAnnouncementDue || !this.#isAwaited) return;
     this.#isAnnouncementDue = true;
     queueMicrotask(() => {

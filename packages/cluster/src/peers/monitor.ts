@@ -40,7 +40,7 @@ export class Monitor {
     const reports = await rollCall(log, index, expected);
     const others = reports.filter((report) => (report.chain ?? chain) !== chain).map(({ node }) => node);
     if (others.length >= 2) {
-      const advice = 'empty its directory, and it fills itself';
+      const advice = 'empty its directory, and it refills';
       tasks.stop(
         clusterFailure('CLUSTER_DIVERGED', `from ${others.join(', ')} at record ${index}; ${advice}`),
       );

@@ -16,7 +16,7 @@ import { rewindTime, systemKeysOf, type KeySpace } from '@htkv/engine/internal';
 import { assert, decodeCommand, encodeCommand, equalBytes, type BatchCommand, type Move } from '@htkv/state';
 
 import { clusterFailure, LogWentBack } from '../base/failure.ts';
-import { decodeEntry, isClockReset, type LogEntry } from '../log/entry.ts';
+import { decodeEntry, isClockReset, type WriterEntry } from '../log/entry.ts';
 import type { LogRecord } from '../log/log.ts';
 import { RecentChains } from './recent-chains.ts';
 import {
@@ -31,8 +31,8 @@ import {
   type Mark,
 } from './system-records.ts';
 
-export interface AppliedEntry {
-  readonly entry: LogEntry;
+export interface AppliedRecord {
+  readonly entry: WriterEntry;
   /**
    * The results of the entry's commits; undefined if the entry is a duplicate, or a later one of its node
    * came first.
@@ -155,7 +155,7 @@ export class Replica {
   }
 
   /** Applies the next record; undefined for a barrier. After an error the replica must not be used any more. */
-  apply({ index, time, data }: LogRecord): AppliedEntry | undefined {
+  apply({ index, time, data }: LogRecord): AppliedRecord | undefined {
     assert(index === this.index + 1, 'records are applied in order');
     const entry = decodeEntry(data);
     const isReset = isClockReset(data) && time < this.time;
@@ -186,7 +186,7 @@ export class Replica {
     rewindTime(this.engine, this.time, GRACE_MS);
   }
 
-  #isNew(index: number, { node, epoch, serial, commits }: LogEntry): boolean {
+  #isNew(index: number, { node, epoch, serial, commits }: WriterEntry): boolean {
     const bytes = this.records.get(writerKey(node));
     // A node writes nothing before the log has its first entry, which is empty.
     if (bytes === undefined && commits.some(({ batch }) => !equalBytes(batch, EMPTY_BATCH)))
@@ -198,7 +198,7 @@ export class Replica {
 
   #write(
     index: number,
-    entry: (LogEntry & { checksum: number }) | undefined,
+    entry: (WriterEntry & { checksum: number }) | undefined,
     isReset = false,
   ): Commit<number>[] {
     const { engine, time } = this;

@@ -14,7 +14,7 @@ import type { Mark } from '../replica/system-records.ts';
 import { isStub, stubOf } from './value-stub.ts';
 
 /** An engine's snapshot has all of its reading calls. */
-type HeldSnapshot = KvSnapshot & Pick<SingleNodeEngine, 'getHeld' | 'heads'>;
+type ReplicaSnapshot = KvSnapshot & Pick<SingleNodeEngine, 'getHeld' | 'heads'>;
 
 const PERIOD_MS = 3_600_000;
 /** Each digest covers all keys, and one of so many parts of the values. */
@@ -43,10 +43,10 @@ export class Digests {
   async #take(mark: Mark): Promise<void> {
     const { replica } = this.#node;
     this.#index = mark.index;
-    const snapshots: HeldSnapshot[] = [];
+    const snapshots: ReplicaSnapshot[] = [];
     try {
       for (const system of [undefined, true] as const)
-        snapshots.push(replica.keySpace(system).snapshot() as HeldSnapshot);
+        snapshots.push(replica.keySpace(system).snapshot() as ReplicaSnapshot);
       // While it replays the log, an engine may know a later time, by which more has expired.
       if (snapshots.some(({ timestamp }) => timestamp !== mark.time)) return;
       // A tier's moves take no sequence, so a snapshot does not fix whether a key has its value or a pointer.
@@ -65,7 +65,7 @@ export class Digests {
 
   /** Continues `checksum` over a snapshot; undefined if it had to give up. */
   async #digest(
-    snapshot: HeldSnapshot,
+    snapshot: ReplicaSnapshot,
     index: number,
     part: number | undefined,
     checksum: number,

@@ -18,7 +18,7 @@ export interface EntryCopy {
 }
 
 /** Reads a key of a replica; undefined if it has no entry that it can vouch for. */
-export type EntryReader = (key: Uint8Array, system: true | undefined) => EntryCopy | undefined;
+export type ReplicaReader = (key: Uint8Array, system: true | undefined) => EntryCopy | undefined;
 
 interface Question {
   /** The responding node first tries to apply the log up to here. */
@@ -50,9 +50,9 @@ export function serveEntries({ name, log, replica, follower, tasks }: ClusterNod
 }
 
 /** Serves the entries of a replica that waits to be refilled, for as long as `reader` returns a reader. */
-export function serveOldEntries(log: Log, name: string, reader: () => EntryReader | undefined): void {
+export function serveOldEntries(log: Log, name: string, reader: () => ReplicaReader | undefined): void {
   // A subscription cannot be ended, and a request whose handler rejects gets no response from it.
-  const requireReader = (): EntryReader => {
+  const requireReader = (): ReplicaReader => {
     const read = reader();
     if (read === undefined) throw new Error('the old replica is closed');
     return read;
@@ -91,7 +91,7 @@ export async function askForEntry(
   return header && { index, entry: { ...header, value } };
 }
 
-function serve(log: Log, name: string, readerAt: (index: number) => Promise<EntryReader>): void {
+function serve(log: Log, name: string, readerAt: (index: number) => Promise<ReplicaReader>): void {
   log.serve(`entry.${name}`, async (request) => {
     const [question, key] = decodeMessage(request);
     const { index, system } = question as Question;

@@ -79,7 +79,7 @@ export interface ClusterOptions {
   readonly onWarning?: ((message: string) => void) | undefined;
 }
 
-export interface CheckedOptions extends ClusterOptions {
+export interface CheckedClusterOptions extends ClusterOptions {
   readonly name: string;
   readonly node: string;
   readonly create: Required<{ [Name in keyof CreateOptions]: number }> | undefined;
@@ -118,7 +118,7 @@ const SERVER_URL = /^((nats|tls):\/\/)?([\w.-]+|\[[\d:a-f.]+\])(:\d{1,5})?\/?$/i
  * Checks the options and fills in their defaults. Throws a `TypeError` or `RangeError`. `randomId` names a
  * temporary replica.
  */
-export function checkOptions(options: ClusterOptions, randomId: () => string): CheckedOptions {
+export function checkOptions(options: ClusterOptions, randomId: () => string): CheckedClusterOptions {
   checkKnownOptions(options, OPTIONS, 'options');
   const { name = 'htkv', timeoutMs = 15_000, replaceAfterMs = 600_000, member = true } = options;
   checkType('member', member, 'boolean');
@@ -202,7 +202,7 @@ function checkNats(nats: NatsOptions): void {
   for (const [option, value] of Object.entries(tls)) checkType(`nats.tls.${option}`, value, 'string');
 }
 
-function checkCreate(create: CreateOptions): CheckedOptions['create'] {
+function checkCreate(create: CreateOptions): CheckedClusterOptions['create'] {
   checkKnownOptions(create, ['logReplicas', 'logBytes'], 'create');
   const { logReplicas = 3, logBytes = 1024 * MEBIBYTE } = create;
   checkInteger('create.logReplicas', logReplicas, 1, 5);

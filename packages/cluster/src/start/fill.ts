@@ -12,7 +12,7 @@ import { rollCall, type NodeReport } from '../peers/roll-call.ts';
 import type { Replica } from '../replica/replica.ts';
 import { CLUSTER, decodeMark, MARK } from '../replica/system-records.ts';
 import { copyValues } from '../shards/copy-values.ts';
-import { serveOldEntries, type EntryReader } from '../shards/entry-requests.ts';
+import { serveOldEntries, type ReplicaReader } from '../shards/entry-requests.ts';
 import { receiveSnapshot } from '../shards/transfers.ts';
 import { randomId, type Startup } from './startup.ts';
 
@@ -153,7 +153,7 @@ function openOld({ options, environment }: Startup): SingleNodeEngine | undefine
 }
 
 /** Reads the old replica, unless it may have lost writes or has some after its mark. */
-function readerOf(old: SingleNodeEngine): EntryReader {
+function readerOf(old: SingleNodeEngine): ReplicaReader {
   return (key, system) => {
     const bytes = old.system(CLUSTER).get(MARK);
     const mark = bytes && decodeMark(bytes);

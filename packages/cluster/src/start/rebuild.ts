@@ -46,6 +46,6 @@ export async function rebuild(startup: Startup, old: Replica): Promise<void> {
 }
 
 function replicaChanged(): Error {
-  const advice = 'empty it, and it fills itself; or keep it as a plain store with `htkvctl cluster leave`';
+  const advice = 'empty it, and it refills; or keep it as a plain store with `htkvctl cluster leave`';
   return clusterFailure('CLUSTER_REPLICA_CHANGED', advice);
 }

@@ -23,7 +23,7 @@ import { RemoteValues } from '../shards/remote-values.ts';
 import { ShardMap } from '../shards/shard-map.ts';
 import { Transfers } from '../shards/transfers.ts';
 import { serveValues } from '../shards/value-requests.ts';
-import type { CheckedOptions } from './cluster-options.ts';
+import type { CheckedClusterOptions } from './cluster-options.ts';
 import { joinLog, type Joined } from './join-log.ts';
 import { randomId, Startup } from './startup.ts';
 
@@ -53,7 +53,7 @@ export class RunningNode {
   readonly #digests: Digests;
 
   /** Resolves when the node has caught up. */
-  static async start(options: CheckedOptions, environment: ClusterEnvironment): Promise<RunningNode> {
+  static async start(options: CheckedClusterOptions, environment: ClusterEnvironment): Promise<RunningNode> {
     const { signal } = options;
     for (let hasRefilled = false; ;) {
       signal?.throwIfAborted();

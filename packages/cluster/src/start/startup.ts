@@ -8,20 +8,20 @@ import { Tasks } from '../node/tasks.ts';
 import { spareBytesOf } from '../peers/space.ts';
 import { ReplicaDirectory } from '../replica/replica-directory.ts';
 import { Replica } from '../replica/replica.ts';
-import type { CheckedOptions } from './cluster-options.ts';
+import type { CheckedClusterOptions } from './cluster-options.ts';
 
 const RETRY_MS = 250;
 /** Errors of our own packages are final, except those that say that the log did not respond. */
 const FINAL = /^(CLUSTER_(?!UNAVAILABLE|OUTCOME_UNKNOWN)|STORAGE_|ENGINE_|VALIDATION_|STATE_\w+_UNSUPPORTED)/;
 
 export class Startup {
-  readonly options: CheckedOptions;
+  readonly options: CheckedClusterOptions;
   readonly environment: ClusterEnvironment;
   readonly tasks: Tasks;
   readonly directory: ReplicaDirectory;
   #reason: string | undefined;
 
-  constructor(options: CheckedOptions, environment: ClusterEnvironment) {
+  constructor(options: CheckedClusterOptions, environment: ClusterEnvironment) {
     this.options = options;
     this.environment = environment;
     this.tasks = new Tasks(environment, options.onWarning);

@@ -16,7 +16,7 @@ import { checkRequestId } from '../replica/check-commit.ts';
 import { checkName, checkOptions, type ClusterOptions } from '../start/cluster-options.ts';
 import { RunningNode } from '../start/running-node.ts';
 import { randomId } from '../start/startup.ts';
-import { ClusterView, type ClusterKvStore, type ViewContext } from './cluster-view.ts';
+import { ClusterView, type ClusterKvStore, type ClusterViewContext } from './cluster-view.ts';
 import { NodeTierPort } from './tier-port.ts';
 
 export interface NodeStatus {
@@ -71,10 +71,10 @@ export class ClusterStore extends ClusterView implements CommandSubmitter, Repli
   readonly #running: RunningNode;
 
   private constructor(running: RunningNode) {
-    super({ running, isLocal: false } satisfies ViewContext);
+    super({ running, isLocal: false } satisfies ClusterViewContext);
     this.#running = running;
     Object.defineProperty(this, TIER_PORT, { value: new NodeTierPort(running) });
-    this.local = new ClusterView({ running, isLocal: true } satisfies ViewContext);
+    this.local = new ClusterView({ running, isLocal: true } satisfies ClusterViewContext);
     const reason = (): Promise<Error> => running.node.tasks.stopped;
     this.ended = running.released.then(reason, reason);
   }

@@ -53,7 +53,7 @@ export interface ClusterKvStore extends KvStore {
   takeSnapshot(): Promise<PortableSnapshot>;
 }
 
-export interface ViewContext {
+export interface ClusterViewContext {
   readonly running: RunningNode;
   readonly isLocal: boolean;
   /** The replica's system keys, if this is a view of system keys. */
@@ -71,13 +71,13 @@ const SUPPORTS: StoreSupport = Object.freeze({
 
 export class ClusterView extends BaseStore implements ClusterKvStore {
   readonly supports: StoreSupport = SUPPORTS;
-  readonly #context: ViewContext;
+  readonly #context: ClusterViewContext;
   readonly #keys: SyncStore;
 
-  /** `parts` is a {@link ViewContext}. The signature does not say so, because that type is internal. */
+  /** `parts` is a {@link ClusterViewContext}. The signature does not say so, because that type is internal. */
   constructor(parts: object) {
     super();
-    this.#context = parts as ViewContext;
+    this.#context = parts as ClusterViewContext;
     this.#keys = this.#context.systemKeys ?? this.#context.running.node.replica.engine;
   }
 

@@ -3,7 +3,7 @@ import type { Awaitable, Commit, CommitOptions, KvSnapshot, KvStore, SingleInput
 import type { ShardedStore } from '@htkv/sharding';
 import type { OffloadedKeys } from '@htkv/store/internal';
 
-import type { Catalog, Listed } from './catalog.ts';
+import type { NamespaceCatalog, Listed } from './catalog.ts';
 
 /** Makes a commit in place of `store`, which has all system keys of a cluster, and may add commands after the given ones. */
 export type CommitVia = (
@@ -38,7 +38,7 @@ export interface Space extends TierCalls {
 }
 
 export interface Backing {
-  readonly catalog: Catalog;
+  readonly catalog: NamespaceCatalog;
   /** The stores that have the keys of all namespaces. */
   readonly stores: readonly KvStore[];
   /** Whether it is a folder of engines: only there can a namespace have several shards, and no other storage writes. */

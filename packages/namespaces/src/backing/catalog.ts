@@ -49,7 +49,7 @@ const text = new TextDecoder('utf-8', { ignoreBOM: true });
 /** The catalog is synced whatever durability the engines have, so that no key is on disk before its name or mark. */
 const ATOMIC_ON_DISK = { durability: 'disk', atomic: 'allOrNothing' } as const;
 
-export class Catalog {
+export class NamespaceCatalog {
   readonly #store: KvStore;
   readonly #local: LocalCatalog | undefined;
   readonly #isExclusive: boolean;

@@ -11,7 +11,7 @@ import { clockOf } from '@htkv/store/internal';
 import { orDamage } from '../base/damage.ts';
 import { directoryOfStore } from '../base/failure.ts';
 import type { Backing, Space } from './backing.ts';
-import { Catalog } from './catalog.ts';
+import { NamespaceCatalog } from './catalog.ts';
 import { ALL_IDS, clearData, dataOf, LOSSES, RECOUNT, TOTALS } from './key-layout.ts';
 
 /** Each engine has a cache of its own. */
@@ -21,7 +21,7 @@ export type EngineOptions = Omit<StoreConfig, 'dataDir' | 'readOnly'>;
 
 export class EngineFolder implements Backing {
   readonly isSharded = true;
-  readonly catalog: Catalog;
+  readonly catalog: NamespaceCatalog;
   readonly #directory: string;
   readonly #options: EngineOptions;
   readonly #engines: SingleNodeEngine[];
@@ -32,7 +32,7 @@ export class EngineFolder implements Backing {
     this.#directory = directory;
     this.#options = options;
     this.#engines = [first];
-    this.catalog = new Catalog(first, 'exclusive');
+    this.catalog = new NamespaceCatalog(first, 'exclusive');
   }
 
   static async open(directory: string, options: EngineOptions = {}): Promise<EngineFolder> {

@@ -7,7 +7,7 @@ import { clearShard } from '@htkv/sharding';
 import { MEDIA_TYPE_KEYS, NAMESPACE_KEYS } from '@htkv/store/internal';
 
 /** Over an open store, the namespaces are its system keys of this name, so its users see only their own keys. */
-export const PACKAGE: string = NAMESPACE_KEYS.system;
+export const SYSTEM_NAME: string = NAMESPACE_KEYS.system;
 export const DATA: string = NAMESPACE_KEYS.data;
 /** The system keys in which a store of a folder lists the ids that a salvage or a restore has lost keys of, or {@link ALL_IDS}. */
 export const LOSSES = 'namespaces/losses';

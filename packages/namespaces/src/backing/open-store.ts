@@ -11,23 +11,23 @@ import {
 
 import { noSystemKeys } from '../base/failure.ts';
 import type { Backing, Space } from './backing.ts';
-import { Catalog, commandOf, conditionOf, type LocalCatalog } from './catalog.ts';
-import { clearData, dataOf, PACKAGE } from './key-layout.ts';
+import { NamespaceCatalog, commandOf, conditionOf, type LocalCatalog } from './catalog.ts';
+import { clearData, dataOf, SYSTEM_NAME } from './key-layout.ts';
 
 export class OpenStore implements Backing {
   readonly isSharded = false;
-  readonly catalog: Catalog;
+  readonly catalog: NamespaceCatalog;
   readonly #store: KvStore;
   readonly #isImmediate: boolean;
 
   constructor(store: KvStore) {
-    this.#store = store.system(PACKAGE);
+    this.#store = store.system(SYSTEM_NAME);
     if (!this.#store.supports.systemKeys) throw noSystemKeys();
     const { store: base } = wholeOf(dataOf(this.#store, ''));
     // A cold tier waits only for offloaded values, and the catalog has none.
     this.#isImmediate = base.supports.synchronous || isOffloadedKeys(base);
     const local = this.#isImmediate ? this.#store : replicaOf(base, this.#store);
-    this.catalog = new Catalog(this.#store, local as LocalCatalog | undefined);
+    this.catalog = new NamespaceCatalog(this.#store, local as LocalCatalog | undefined);
   }
 
   open(id: string): Space {

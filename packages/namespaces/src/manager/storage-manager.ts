@@ -10,7 +10,7 @@ import type { EngineOwner } from '@htkv/store/internal';
 import type { AutosaveState } from '../autosave/autosave-tasks.ts';
 import { Autosaves } from '../autosave/autosaves.ts';
 import type { Backing, Space } from '../backing/backing.ts';
-import type { Catalog, CatalogEntry, Listed } from '../backing/catalog.ts';
+import type { NamespaceCatalog, CatalogEntry, Listed } from '../backing/catalog.ts';
 import { EngineFolder } from '../backing/engine-folder.ts';
 import { OpenStore } from '../backing/open-store.ts';
 import {
@@ -72,7 +72,7 @@ interface OpenNamespace {
 
 export class StorageManager {
   readonly #backing: Backing;
-  readonly #catalog: Catalog;
+  readonly #catalog: NamespaceCatalog;
   readonly #files: SnapshotFiles;
   #options: StorageOptions;
   /** The namespaces that were used here, by name. The catalog says whether they still exist. */

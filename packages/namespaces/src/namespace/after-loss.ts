@@ -3,7 +3,7 @@ import type { KvStore } from '@htkv/engine';
 import { RECORDS } from '@htkv/sharding/internal';
 import { wholeOf } from '@htkv/store/internal';
 
-import { Catalog, NAMES } from '../backing/catalog.ts';
+import { NamespaceCatalog, NAMES } from '../backing/catalog.ts';
 import { ALL_IDS, DATA, dataOf, LOSSES, TOTALS } from '../backing/key-layout.ts';
 import { OpenStore } from '../backing/open-store.ts';
 import { staleCommand, Totals } from './totals.ts';
@@ -31,7 +31,7 @@ export async function markTotals(store: KvStore, lost: LostKeys): Promise<string
 /** For one engine of a folder, whose next opening does the rest. Resolves with false if it is none, or no namespace is affected. */
 export async function markTotalsInFolder(engine: KvStore, lost: LostKeys): Promise<boolean> {
   if (!(await isInFolder(engine, lost))) return false;
-  const catalog = new Catalog(engine, 'exclusive');
+  const catalog = new NamespaceCatalog(engine, 'exclusive');
   await catalog.keepLoads();
   const ids = lost === undefined ? [ALL_IDS] : [...(await affectedIds(catalog, lost))];
   await engine.system(LOSSES).putMany(ids.map((id) => [id, '']));
@@ -51,7 +51,7 @@ export async function shardsOfNamespaces(engines: readonly KvStore[]): Promise<K
 }
 
 /** The keys of a namespace and its system keys all have its prefix. Its entry in the catalog has a part of its totals. */
-async function affectedIds(catalog: Catalog, lost: NonNullable<LostKeys>): Promise<Set<string>> {
+async function affectedIds(catalog: NamespaceCatalog, lost: NonNullable<LostKeys>): Promise<Set<string>> {
   const ids = new Set(lost.flatMap(({ key }) => ID.exec(key)?.[1] ?? []));
   const entries = lost.filter(({ key }) => key.includes(NAMES));
   if (entries.length === 0) return ids;

@@ -10,7 +10,7 @@ import { errorCode, keyText } from '@htkv/state';
 import type { SizedEntry } from '@htkv/store/internal';
 
 import type { Space, SpaceCommitOptions } from '../backing/backing.ts';
-import type { Catalog, Listed } from '../backing/catalog.ts';
+import type { NamespaceCatalog, Listed } from '../backing/catalog.ts';
 import { catchDamage, isDamage } from '../base/damage.ts';
 import { belowTotal, namespaceNotFound, tooManyConflicts } from '../base/failure.ts';
 import type { NamespaceConfig, NamespaceStats } from '../base/namespace-config.ts';
@@ -85,7 +85,7 @@ export class Ledger {
   readonly #name: string;
   readonly #id: string;
   readonly #space: Space;
-  readonly #catalog: Catalog;
+  readonly #catalog: NamespaceCatalog;
   readonly #totals: Totals;
   readonly #mark: RecountMark | undefined;
   readonly #waiting: Waiting[] = [];
@@ -94,7 +94,7 @@ export class Ledger {
   readonly #systems = new Set<unknown>();
   #turn: Promise<unknown> = Promise.resolve();
 
-  constructor({ name, id }: Pick<Listed, 'name' | 'id'>, space: Space, catalog: Catalog) {
+  constructor({ name, id }: Pick<Listed, 'name' | 'id'>, space: Space, catalog: NamespaceCatalog) {
     this.#name = name;
     this.#id = id;
     this.#space = space;

@@ -33,10 +33,10 @@ import { systemKeysRefused } from '../base/failure.ts';
 import { reasonAgainstGrowth, reasonAgainstValue } from '../batch/planned-writes.ts';
 import { resultOfPlan, type CommitPlan } from './commit-plan.ts';
 import { addCommands, sliceOf, type Command, type Decision, type Ledger, type Situation } from './ledger.ts';
-import { ownChanges, type Lifetime } from './own-changes.ts';
+import { ownChanges, type NamespaceLifetime } from './own-changes.ts';
 import { Tally } from './totals.ts';
 
-export interface LimitedContext extends Lifetime {
+export interface LimitedContext extends NamespaceLifetime {
   readonly space: Space;
   readonly ledger: Ledger;
   /** Throws unless the namespace exists and the storage is open. */

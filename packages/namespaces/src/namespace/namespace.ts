@@ -56,10 +56,10 @@ export class Namespace {
   /** The store that all callers share: it holds the locks that serialise changes of one key. */
   readonly #limited: LimitedStore;
 
-  /** `surroundings` is a `NamespaceContext`. The signature does not say so, because that type is internal. */
-  constructor(name: string, surroundings: object) {
+  /** `context` is a `NamespaceContext`. The signature does not say so, because that type is internal. */
+  constructor(name: string, context: object) {
     this.name = name;
-    this.#context = surroundings as NamespaceContext;
+    this.#context = context as NamespaceContext;
     this.#store = this.#context.space.store;
     this.#ledger = this.#context.ledger;
     this.#limited = new LimitedStore(this.#context);

@@ -5,13 +5,13 @@
 import type { Change, Position, StoreWatch } from '@htkv/engine';
 
 /** How long a namespace can be watched: until it is deleted or replaced, or its storage is closed. */
-export interface Lifetime {
+export interface NamespaceLifetime {
   readonly hasEnded: () => Promise<boolean>;
   /** Calls `end` when it has ended, or when the returned function is called. */
   readonly onEnd: (end: () => void) => () => void;
 }
 
-export function ownChanges(watch: StoreWatch, { hasEnded, onEnd }: Lifetime): StoreWatch {
+export function ownChanges(watch: StoreWatch, { hasEnded, onEnd }: NamespaceLifetime): StoreWatch {
   const stop = onEnd(() => void watch.return());
   const end = (): ReturnType<StoreWatch['return']> => {
     stop();

@@ -8,7 +8,7 @@ import type { ShardedStore } from '@htkv/sharding';
 
 import { MEDIA_TYPES, RECOUNT, TOTALS } from '../backing/key-layout.ts';
 
-const SETTLE_MS = 200;
+const REMOVE_AFTER_MS = 200;
 
 export class RecountMark {
   /** Whether the totals cannot be trusted until they are counted. */
@@ -18,7 +18,7 @@ export class RecountMark {
   #resizes = 0;
   #writes = 0;
   #timer: NodeJS.Timeout | undefined;
-  #settling: Promise<void> = Promise.resolve();
+  #removing: Promise<void> = Promise.resolve();
 
   constructor(store: ShardedStore) {
     this.#store = store;
@@ -44,13 +44,13 @@ export class RecountMark {
       throw error;
     }
     this.#resizes -= 1;
-    if (this.#writes > 0) this.#settleSoon();
+    if (this.#writes > 0) this.#scheduleRemoval();
   }
 
   /** The command that writes the mark. Commit it at once. */
   command(): SingleInput {
     this.#writes += 1;
-    this.#settleSoon();
+    this.#scheduleRemoval();
     return { type: 'set', key: RECOUNT, value: '', system: TOTALS };
   }
 
@@ -61,8 +61,8 @@ export class RecountMark {
 
   /** Deletes the mark now, if that is due. */
   async close(): Promise<void> {
-    if (this.#timer !== undefined) this.#settle();
-    await this.#settling;
+    if (this.#timer !== undefined) this.#removeMark();
+    await this.#removing;
   }
 
   async #prepare(): Promise<void> {
@@ -73,14 +73,14 @@ export class RecountMark {
     await this.#store.flush();
   }
 
-  #settleSoon(): void {
-    this.#timer ??= setTimeout(() => this.#settle(), SETTLE_MS).unref();
+  #scheduleRemoval(): void {
+    this.#timer ??= setTimeout(() => this.#removeMark(), REMOVE_AFTER_MS).unref();
   }
 
-  #settle(): void {
+  #removeMark(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    this.#settling = this.#settling.then(() => this.#delete()).catch(() => this.noteFailure());
+    this.#removing = this.#removing.then(() => this.#delete()).catch(() => this.noteFailure());
   }
 
   async #delete(): Promise<void> {

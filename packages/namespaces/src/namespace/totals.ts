@@ -60,7 +60,7 @@ export class Totals {
   /** The counters that may exist. Only a folder has more than the first, and there no other storage adds one. */
   readonly #numbers = new Set([0]);
   /** For the shards of one layout, a counter in each. */
-  #placed = { shardCount: 0, numbers: new Map<KvStore, number>() };
+  #shardNumbers = { shardCount: 0, numbers: new Map<KvStore, number>() };
 
   constructor(space: Space) {
     this.#space = space;
@@ -83,16 +83,16 @@ export class Totals {
     if (sharded === undefined || sharded.shardCount === 1) return 0;
     const shardOf = (each: Uint8Array): KvStore => [...sharded.shardsToRead(each)].at(-1)!;
     const { shardCount } = sharded;
-    if (this.#placed.shardCount !== shardCount) {
+    if (this.#shardNumbers.shardCount !== shardCount) {
       const numbers = new Map<KvStore, number>();
       for (let number = 0; numbers.size < shardCount; number += 1) {
         const shard = shardOf(new TextEncoder().encode(sumKey(number)));
         if (!numbers.has(shard)) numbers.set(shard, number);
       }
       for (const number of numbers.values()) this.#numbers.add(number);
-      this.#placed = { shardCount, numbers };
+      this.#shardNumbers = { shardCount, numbers };
     }
-    return this.#placed.numbers.get(shardOf(key))!;
+    return this.#shardNumbers.numbers.get(shardOf(key))!;
   }
 
   async read(number: number): Promise<Counter> {

@@ -15,7 +15,7 @@ import {
 import { AUTH_KEYS } from '@htkv/store/internal';
 import type { FastifyReply, FastifyRequest, RouteOptions } from 'fastify';
 
-import type { Writer } from '../data/writer.ts';
+import type { RequestWriter } from '../data/writer.ts';
 import type { HttpServer } from '../http/schema-types.ts';
 import type { AccessControl } from './access-control.ts';
 import type { Caller } from './caller.ts';
@@ -77,7 +77,7 @@ export class AssumedCallers {
   }
 
   /** Wraps `writer`, so that its commit holds only if the assumed caller is unchanged. It rejects with {@link NeedsBarrier}. */
-  writerFor({ exchange }: FastifyRequest, writer: Writer): Writer {
+  writerFor({ exchange }: FastifyRequest, writer: RequestWriter): RequestWriter {
     if (exchange.assumed === undefined) return writer;
     const refuse = (): Promise<never> => Promise.reject(new NeedsBarrier());
     return {
@@ -146,7 +146,7 @@ export class AssumedCallers {
 
   async #commit(
     exchange: Exchange,
-    writer: Writer,
+    writer: RequestWriter,
     commands: readonly SingleInput[],
     options: CommitOptions,
   ): Promise<Commit> {

@@ -1,6 +1,6 @@
 /**
  * `Prefer: respond-async` at a node: an unconditional write gets 202 once it is queued for the log. The queue is bounded, and
- * beyond that a write is answered as if it had no preference. Queued writes keep their order, also among the node's others.
+ * beyond that a write is acknowledged as if it had no preference. Queued writes keep their order, also among the node's others.
  */
 import { setImmediate } from 'node:timers/promises';
 
@@ -47,9 +47,11 @@ export class AsyncWrites {
     if (exchange.assumed === undefined || !RESPOND_ASYNC.test(String(headers['prefer'] ?? '')))
       return write();
     const bytes = declaredBytes(request) ?? Infinity;
-    const hasRoom = this.#writes < WRITES_MAX && this.#bytes + bytes <= BYTES_MAX;
+    const hasCapacity = this.#writes < WRITES_MAX && this.#bytes + bytes <= BYTES_MAX;
     // A second try would overtake later writes, so only a change of the API key may fail the commit.
-    return hasRoom && !NEED_RESULT.some((name) => name in headers) && this.#callers!.assumeForGood(exchange)
+    return hasCapacity &&
+      !NEED_RESULT.some((name) => name in headers) &&
+      this.#callers!.assumeForGood(exchange)
       ? this.#enqueue(request, reply, write, bytes)
       : write();
   }

@@ -1,6 +1,6 @@
 /** A quota that the requests of all threads share, in slots or bytes. */
 import { HttpFailure } from '../base/http-failure.ts';
-import type { HeldCount, SharedCounts } from '../counts/shared-counts.ts';
+import type { Gauge, SharedCounts } from '../counts/shared-counts.ts';
 import type { Exchange } from './exchange.ts';
 
 /** What the requests of one API key hold in this thread. */
@@ -12,12 +12,12 @@ interface Share {
 
 export class Quota {
   readonly #counts: SharedCounts;
-  readonly #name: HeldCount;
+  readonly #name: Gauge;
   /** By key id. Keys that may write everything have no share: their requests are never ended for others. */
   readonly #shares = new Map<string, Share>();
   readonly most: number;
 
-  constructor(counts: SharedCounts, name: HeldCount, most: number) {
+  constructor(counts: SharedCounts, name: Gauge, most: number) {
     this.#counts = counts;
     this.#name = name;
     this.most = most;

@@ -8,7 +8,7 @@ import { HttpFailure, invalidRequest } from '../base/http-failure.ts';
 import type { HttpServer } from '../http/schema-types.ts';
 import { countJsonValues } from '../wire/json-size.ts';
 import type { AccessControl } from './access-control.ts';
-import { HeldMemory, SMALL_BYTES } from './held-memory.ts';
+import { RequestMemory, SMALL_BYTES } from './request-memory.ts';
 import type { Quota } from './quota.ts';
 import { declaredBytes, needsOf, requireScope } from './route-scope.ts';
 
@@ -45,7 +45,7 @@ export class RequestBodies {
     server.removeAllContentTypeParsers();
     const parse = server.getDefaultJsonParser('error', 'error');
     server.addContentTypeParser('application/json', (request, _stream, done) => {
-      const held = new HeldMemory(this.#memory, request.exchange);
+      const held = new RequestMemory(this.#memory, request.exchange);
       this.#read(request, held, JSON_COPIES, (error, body) => {
         if (body === undefined || body.length === 0) return done(error);
         try {
@@ -65,11 +65,11 @@ export class RequestBodies {
   keepBytesIn(server: HttpServer): void {
     server.removeAllContentTypeParsers();
     server.addContentTypeParser('*', (request, _stream, done) => {
-      this.#read(request, new HeldMemory(this.#memory, request.exchange), 0, done);
+      this.#read(request, new RequestMemory(this.#memory, request.exchange), 0, done);
     });
   }
 
-  #admitJson(body: Buffer, held: HeldMemory): void {
+  #admitJson(body: Buffer, held: RequestMemory): void {
     // Decoding would put U+FFFD in place of other bytes, and the original ones would be lost.
     if (!isUtf8(body)) throw invalidRequest('expected JSON in UTF-8');
     if (body.length <= SMALL_BYTES) return;
@@ -79,7 +79,7 @@ export class RequestBodies {
     held.grow(body.length, JSON_COPIES * body.length + JSON_VALUE_BYTES * values);
   }
 
-  #read(request: FastifyRequest, held: HeldMemory, copies: number, done: Done): void {
+  #read(request: FastifyRequest, held: RequestMemory, copies: number, done: Done): void {
     const { raw } = request;
     const declared = declaredBytes(request);
     const admit = (bytes: number, extraCopies: number): void => {

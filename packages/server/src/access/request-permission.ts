@@ -4,14 +4,14 @@ import type { RangeOptions } from '@htkv/engine';
 import type { Reach } from '../data/given-stamps.ts';
 import type { Access, Permission } from '../data/user-data.ts';
 import type { Exchange } from './exchange.ts';
-import { HeldMemory, SMALL_BYTES } from './held-memory.ts';
+import { RequestMemory, SMALL_BYTES } from './request-memory.ts';
 import type { Quota } from './quota.ts';
 
 export class RequestPermission implements Permission {
   readonly #exchange: Exchange;
   readonly #namespace: string | undefined;
   readonly #memory: Quota;
-  #held: HeldMemory | undefined;
+  #held: RequestMemory | undefined;
 
   constructor(exchange: Exchange, namespace: string | undefined, memory: Quota) {
     this.#exchange = exchange;
@@ -34,7 +34,7 @@ export class RequestPermission implements Permission {
   }
 
   hold(bytes: number): void {
-    if (bytes > SMALL_BYTES) this.#held ??= new HeldMemory(this.#memory, this.#exchange);
+    if (bytes > SMALL_BYTES) this.#held ??= new RequestMemory(this.#memory, this.#exchange);
     this.#held?.hold(bytes);
   }
 }

@@ -4,7 +4,7 @@ import type { FastifyRequest, FastifySchema } from 'fastify';
 import { HttpFailure } from '../base/http-failure.ts';
 import { keyOf } from '../wire/path-key.ts';
 import { namespaceOf } from './exchange.ts';
-import { SMALL_BYTES } from './held-memory.ts';
+import { SMALL_BYTES } from './request-memory.ts';
 
 /** The body limit of a commit by a read-only caller, which only validates a transaction's reads. */
 const CONDITIONS_BYTES_MAX = 8 * 1024 * 1024;

@@ -5,12 +5,12 @@
  */
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 
-export function inBatches(answer: RequestListener): RequestListener {
+export function inBatches(respond: RequestListener): RequestListener {
   let waiting: [IncomingMessage, ServerResponse][] = [];
   const start = (): void => {
     const batch = waiting;
     waiting = [];
-    for (const [request, response] of batch) answer(request, response);
+    for (const [request, response] of batch) respond(request, response);
   };
   return (request, response) => {
     if (waiting.push([request, response]) === 1) setImmediate(start);

@@ -60,14 +60,14 @@ const REFUSALS: Readonly<Record<number, string>> = {
   415: 'SERVER_MEDIA_TYPE',
 };
 
-export interface Answer {
+export interface ErrorResponse {
   readonly status: number;
   readonly code: string;
   readonly message: string;
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-export function answerTo(error: unknown): Answer {
+export function responseTo(error: unknown): ErrorResponse {
   if (error instanceof HttpFailure) {
     const { statusCode, code, message, headers } = error;
     return { status: statusCode, code, message, headers };
@@ -100,7 +100,7 @@ function remarkOnTokens(error: unknown): string {
 }
 
 export function sendFailure(error: unknown, request: FastifyRequest, reply: FastifyReply): FastifyReply {
-  const { status, code, message, headers = {} } = answerTo(error);
+  const { status, code, message, headers = {} } = responseTo(error);
   const reqId = request.id;
   const hasLeft = code === 'ECONNRESET' && request.raw.readableAborted;
   // A namespace at its limit is the client's concern, and no failure of the server.

@@ -4,16 +4,16 @@
  */
 
 /** What requests hold while they last. */
-const HELD = ['connections', 'requests', 'watches', 'bodyBytes'] as const;
+const GAUGES = ['connections', 'requests', 'watches', 'bodyBytes'] as const;
 /** Counts of values read, by the tier that served them. */
 const READS = ['memory', 'disk', 'object'] as const;
-const NAMES: readonly Name[] = [...HELD, ...READS, 'closed', 'asyncLost'];
+const NAMES: readonly Name[] = [...GAUGES, ...READS, 'closed', 'asyncLost'];
 
-export type HeldCount = (typeof HELD)[number];
+export type Gauge = (typeof GAUGES)[number];
 export type Tier = (typeof READS)[number];
 
 /** `closed` is above 0 once any thread knows that the store has had API keys. `asyncLost` counts writes that got 202 and failed. */
-type Name = HeldCount | Tier | 'closed' | 'asyncLost';
+type Name = Gauge | Tier | 'closed' | 'asyncLost';
 
 export class SharedCounts {
   readonly memory: SharedArrayBuffer;
@@ -46,6 +46,6 @@ export class SharedCounts {
 
   /** Gives back what a thread that has ended still held. */
   releaseThread(thread: number): void {
-    for (const name of HELD) Atomics.store(this.#cells, thread * NAMES.length + NAMES.indexOf(name), 0n);
+    for (const name of GAUGES) Atomics.store(this.#cells, thread * NAMES.length + NAMES.indexOf(name), 0n);
   }
 }

@@ -15,7 +15,7 @@ export interface ThreadPart {
   /** Whether other threads listen on the same port. */
   readonly sharesPort: boolean;
   /** Forwards the requests that only the main thread handles; undefined in the main thread. */
-  readonly handOn?: { readonly isNeeded: (url: string) => boolean; readonly answer: RequestListener };
+  readonly handOn?: { readonly isNeeded: (url: string) => boolean; readonly respond: RequestListener };
 }
 
 /** The `ThreadPart` of a single-threaded server. */

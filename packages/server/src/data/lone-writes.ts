@@ -10,7 +10,7 @@ import type { Commit, CommitOptions, SingleInput } from '@htkv/engine';
 import type { ServedStore } from '../base/served-store.ts';
 import type { SharedCounts } from '../counts/shared-counts.ts';
 import { addToCounter } from './counter-write.ts';
-import type { CounterChange, RangeDeletion, Writer } from './writer.ts';
+import type { CounterChange, RangeDeletion, RequestWriter } from './writer.ts';
 
 /** Larger values go to the commit thread, because they take longer to sync. */
 const VALUE_BYTES_MAX = 64 * 1024;
@@ -23,7 +23,7 @@ const SLOW_MS = 2;
 const WEIGHT = 1 / 8;
 const PAUSE_MS = 1000;
 
-export class LoneWrites implements Writer {
+export class LoneWrites implements RequestWriter {
   readonly #store: ServedStore;
   readonly #counts: SharedCounts;
   #slowShare = 0;

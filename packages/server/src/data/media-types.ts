@@ -7,7 +7,7 @@ import type { Awaitable, Commit, Entry, KvStore, RangeOptions, SingleInput } fro
 import { catchDamage } from '@htkv/engine/internal';
 import { firstForm } from '@htkv/engine/store';
 
-import { canHaveType, MEDIA_TYPES } from './own-records.ts';
+import { canHaveType, MEDIA_TYPES } from './system-keys.ts';
 
 /** A command whose key is bytes. */
 export type KeyCommand = SingleInput & { readonly key: Uint8Array };

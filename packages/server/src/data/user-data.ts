@@ -31,12 +31,12 @@ import type { HiddenKeys } from './hidden-keys.ts';
 import type { KeyCommand, MediaTypes } from './media-types.ts';
 import { readKeys } from './read-keys.ts';
 import { versionsPastDamage } from './versions-past-damage.ts';
-import type { CounterChange, Writer } from './writer.ts';
+import type { CounterChange, RequestWriter } from './writer.ts';
 
 export type Access = 'read' | 'write';
 
 /** The keys of the store, or those of a namespace. */
-export interface KeySpace {
+export interface ServedKeys {
   readonly store: ServedStore;
   /** Undefined if its values can have none. */
   readonly types: MediaTypes | undefined;
@@ -83,12 +83,12 @@ export class UserData {
   readonly #reads: DurableReads;
   readonly #hidden: HiddenKeys;
   readonly #latestVersion: () => number;
-  readonly #writer: Writer;
+  readonly #writer: RequestWriter;
   readonly #permission: Permission;
 
   constructor(
-    { store, types, reads, hidden, latestVersion }: KeySpace,
-    writer: Writer,
+    { store, types, reads, hidden, latestVersion }: ServedKeys,
+    writer: RequestWriter,
     permission: Permission,
   ) {
     this.#store = store;

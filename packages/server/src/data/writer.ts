@@ -17,7 +17,7 @@ export interface RangeDeletion extends DurabilityOption {
   readonly prepare: () => Promise<void>;
 }
 
-export interface Writer {
+export interface RequestWriter {
   commit(commands: readonly SingleInput[], options: CommitOptions): Promise<Commit>;
   /** Resolves with the sum. Rejects with `SERVER_CONDITION`. */
   increment(change: CounterChange): Promise<number>;

@@ -45,7 +45,7 @@ const LEVELS = ['fatal', 'error', 'warn', 'info', 'debug', 'trace'] as const;
 /** Variables of TieredKV that change nothing here, and why. */
 const WITHOUT_EFFECT: Readonly<Record<string, string>> = {
   MEMORY_MAX_ENTRIES: 'memory is limited in bytes, by MEMORY_MAX_SIZE_MB',
-  FLUSH_EVERY_N_WRITES: 'each write is answered once it is on disk',
+  FLUSH_EVERY_N_WRITES: 'each write is acknowledged once it is on disk',
   TTL_RULES: 'give each value its ttl',
 };
 

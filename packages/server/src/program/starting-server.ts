@@ -22,7 +22,7 @@ const NOT_READY = {
 
 export async function listenWhileStarting(options: Omit<ServerOptions, 'store'>): Promise<StartingServer> {
   const { host = DEFAULT_HOST, port = DEFAULT_PORT, tls, version, limits } = options;
-  const answer: RequestListener = ({ url = '' }, response) => {
+  const respond: RequestListener = ({ url = '' }, response) => {
     const isLive = url.split('?')[0] === '/health/live';
     response
       .writeHead(isLive ? 200 : 503, {
@@ -34,7 +34,7 @@ export async function listenWhileStarting(options: Omit<ServerOptions, 'store'>)
       .end(JSON.stringify(isLive ? { status: 'healthy', version } : NOT_READY));
   };
   const server =
-    tls === undefined ? createServer(answer) : createSecureServer(tls as SecureContextOptions, answer);
+    tls === undefined ? createServer(respond) : createSecureServer(tls as SecureContextOptions, respond);
   server.maxConnections = limits?.connections ?? DEFAULT_LIMITS.connections;
   await once(server.listen({ host, port }), 'listening');
   return {

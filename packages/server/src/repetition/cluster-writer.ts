@@ -13,11 +13,11 @@ import { resultOfPlan, type CommitPlan, type PlannedCommit } from '@htkv/namespa
 import { wholeOf } from '@htkv/store/internal';
 
 import { inProgressElsewhere } from '../base/http-failure.ts';
-import { answerTo } from '../base/server-failure.ts';
+import { responseTo } from '../base/server-failure.ts';
 import { addToCounter } from '../data/counter-write.ts';
-import { ANSWERS } from '../data/own-records.ts';
-import { onlyDeletes, type CounterChange, type RangeDeletion, type Writer } from '../data/writer.ts';
-import type { KeptWrite, Mark } from './kept-write.ts';
+import { RESPONSES } from '../data/system-keys.ts';
+import { onlyDeletes, type CounterChange, type RangeDeletion, type RequestWriter } from '../data/writer.ts';
+import type { KeptWrite, RequestMark } from './kept-write.ts';
 import { deleteAllButLast, removedBy } from './range-deletion.ts';
 
 export interface ClusterTarget {
@@ -25,7 +25,7 @@ export interface ClusterTarget {
   /** Reads the keys that are written: the cluster's own, or those of a namespace. */
   readonly store: KvStore;
   /** Commits to those keys. Outside of namespaces, it takes a `requestId`. */
-  readonly writer: Writer;
+  readonly writer: RequestWriter;
   /** Only for a namespace. */
   readonly commitPlanned?: PlannedCommit | undefined;
 }
@@ -35,11 +35,11 @@ interface Attempt {
   readonly isMarked: boolean;
 }
 
-export class ClusterWriter implements Writer {
+export class ClusterWriter implements RequestWriter {
   readonly #target: ClusterTarget;
-  readonly #mark: Mark;
+  readonly #mark: RequestMark;
 
-  constructor(target: ClusterTarget, mark: Mark) {
+  constructor(target: ClusterTarget, mark: RequestMark) {
     this.#target = target;
     this.#mark = mark;
   }
@@ -78,7 +78,7 @@ export class ClusterWriter implements Writer {
     const own = { ...options, freesRoom: onlyDeletes(commands) };
     if (commitPlanned !== undefined && commands.length > 0)
       return this.#attemptInNamespace(commitPlanned, commands, own, more);
-    const mark = { system: ANSWERS, key: this.#mark.key };
+    const mark = { system: RESPONSES, key: this.#mark.key };
     const keep = (requestId: string): Partial<KeptWrite> => ({ requestId, ...more });
     const whole = await this.#commitMarked(commands.length > 0 ? writer : cluster, commands, own, mark, keep);
     return { commit: withoutMark(whole), isMarked: whole.applied };
@@ -91,8 +91,8 @@ export class ClusterWriter implements Writer {
     options: CommitOptions,
     more: Partial<KeptWrite>,
   ): Promise<Attempt> {
-    const answers = wholeOf(this.#target.cluster.local.system(ANSWERS));
-    const mark = { key: answers.keys.add(this.#mark.key) };
+    const responses = wholeOf(this.#target.cluster.local.system(RESPONSES));
+    const mark = { key: responses.keys.add(this.#mark.key) };
     let isMarked = false;
     const via: Parameters<PlannedCommit>[2] = (plan: CommitPlan) => async (store, planned, conditional) => {
       const keep = (requestId: string): Partial<KeptWrite> => ({ planned: { ...plan, requestId }, ...more });
@@ -104,14 +104,14 @@ export class ClusterWriter implements Writer {
       return { commit: await commitPlanned(commands, options, via), isMarked };
     } catch (error) {
       // What another try has written may be the reason why the namespace is full.
-      if (answerTo(error).status === 507) await this.#requireNoMark();
+      if (responseTo(error).status === 507) await this.#requireNoMark();
       throw error;
     }
   }
 
   /** The last item of the result is that of the mark. */
   async #commitMarked(
-    target: Pick<Writer, 'commit'>,
+    target: Pick<RequestWriter, 'commit'>,
     commands: readonly SingleInput[],
     options: CommitOptions,
     mark: Pick<SingleInput, 'key' | 'system'>,
@@ -128,7 +128,7 @@ export class ClusterWriter implements Writer {
   }
 
   async #requireNoMark(): Promise<void> {
-    if (await this.#target.cluster.local.system(ANSWERS).has(this.#mark.key)) throw inProgressElsewhere();
+    if (await this.#target.cluster.local.system(RESPONSES).has(this.#mark.key)) throw inProgressElsewhere();
   }
 }
 

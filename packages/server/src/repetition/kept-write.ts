@@ -21,8 +21,8 @@ export interface KeptWrite {
 }
 
 /** The record of a write with an `Idempotency-Key`: its key, content and expiry. */
-export interface Mark {
-  /** Its key in the `ANSWERS` system key space. */
+export interface RequestMark {
+  /** Its key in the `RESPONSES` system key space. */
   readonly key: string;
   readonly kept: KeptWrite;
   /** In milliseconds since the epoch. */
@@ -31,7 +31,7 @@ export interface Mark {
 
 export function decodeKeptWrite(bytes: Uint8Array): KeptWrite {
   const kept = JSON.parse(
-    new TextDecoder().decode(firstForm(bytes, 'the kept answer to a request')),
+    new TextDecoder().decode(firstForm(bytes, 'the stored response to a request')),
   ) as KeptWrite;
   if (kept.commit === undefined) return kept;
   // JSON has turned the versions of unapplied commands into `null`.

@@ -1,7 +1,7 @@
 /** Deletes a range in several commits, and leaves the last to the caller, who adds the record of the request to it. */
 import type { Commit, KvStore, SingleInput } from '@htkv/engine';
 
-import type { RangeDeletion, Writer } from '../data/writer.ts';
+import type { RangeDeletion, RequestWriter } from '../data/writer.ts';
 
 /** Keys that one commit deletes. */
 const KEYS_AT_ONCE = 1024;
@@ -9,7 +9,7 @@ const KEYS_AT_ONCE = 1024;
 /** Resolves with the number of keys that it has deleted, and the commands for the rest. */
 export async function deleteAllButLast(
   store: KvStore,
-  writer: Writer,
+  writer: RequestWriter,
   { parts, prepare, durability }: RangeDeletion,
 ): Promise<{ readonly removed: number; readonly deletes: readonly SingleInput[] }> {
   await prepare();

@@ -3,9 +3,9 @@ import type { Commit, CommitOptions, KvStore, SingleInput } from '@htkv/engine';
 
 import { inProgressElsewhere } from '../base/http-failure.ts';
 import { addToCounter } from '../data/counter-write.ts';
-import { ANSWERS } from '../data/own-records.ts';
-import { onlyDeletes, type CounterChange, type RangeDeletion, type Writer } from '../data/writer.ts';
-import type { KeptWrite, Mark } from './kept-write.ts';
+import { RESPONSES } from '../data/system-keys.ts';
+import { onlyDeletes, type CounterChange, type RangeDeletion, type RequestWriter } from '../data/writer.ts';
+import type { KeptWrite, RequestMark } from './kept-write.ts';
 import { deleteAllButLast, removedBy } from './range-deletion.ts';
 
 /** The length that a range deletion's receipt is padded to. It does not grow with the commit. */
@@ -13,15 +13,15 @@ const RANGE_RECEIPT_CHARACTERS = 200;
 
 export interface ReceiptTarget {
   readonly store: KvStore;
-  readonly writer: Writer;
+  readonly writer: RequestWriter;
   readonly hasReceipt: (key: string) => Promise<boolean>;
 }
 
-export class ReceiptWriter implements Writer {
+export class ReceiptWriter implements RequestWriter {
   readonly #target: ReceiptTarget;
-  readonly #mark: Mark;
+  readonly #mark: RequestMark;
 
-  constructor(target: ReceiptTarget, mark: Mark) {
+  constructor(target: ReceiptTarget, mark: RequestMark) {
     this.#target = target;
     this.#mark = mark;
   }
@@ -62,7 +62,7 @@ export class ReceiptWriter implements Writer {
     const commit = await writer.commit(commands, {
       ...options,
       freesRoom: onlyDeletes(commands),
-      receipt: { system: ANSWERS, key, expiresAt, describe },
+      receipt: { system: RESPONSES, key, expiresAt, describe },
     });
     if (!commit.applied && (await hasReceipt(key))) throw inProgressElsewhere();
     return commit;

@@ -13,13 +13,13 @@ import type { FastifyReply, FastifyRequest, preHandlerHookHandler } from 'fastif
 
 import { inProgressElsewhere, HttpFailure, invalidRequest, notSupported } from '../base/http-failure.ts';
 import type { DurableReads } from '../data/durable-reads.ts';
-import { ANSWERS } from '../data/own-records.ts';
-import type { Writer } from '../data/writer.ts';
+import { RESPONSES } from '../data/system-keys.ts';
+import type { RequestWriter } from '../data/writer.ts';
 import type { HttpServer } from '../http/schema-types.ts';
 import { ClusterWriter, withResultOf } from './cluster-writer.ts';
 import { decodeKeptWrite, type KeptWrite } from './kept-write.ts';
 import { ReceiptWriter } from './receipt-writer.ts';
-import { writerWithMark } from './write-behind-mark.ts';
+import { writerWithMark } from './write-after-mark.ts';
 
 const KEPT_MS = 10 * 60 * 1000;
 
@@ -33,14 +33,17 @@ export interface RepeatableParts {
   /** The same in all threads of the server. */
   readonly run: string;
   /** The namespace that a request writes to, and how a request without the header would write. */
-  readonly targetOf: (request: FastifyRequest) => { readonly namespace?: Namespace; readonly writer: Writer };
+  readonly targetOf: (request: FastifyRequest) => {
+    readonly namespace?: Namespace;
+    readonly writer: RequestWriter;
+  };
   /** Makes sure of a caller that was only assumed, since no commit will. */
   readonly confirmCaller: (request: FastifyRequest) => Promise<void> | undefined;
 }
 
 export class RepeatableRequests {
   readonly #parts: RepeatableParts;
-  readonly #writers = new WeakMap<FastifyRequest, Writer>();
+  readonly #writers = new WeakMap<FastifyRequest, RequestWriter>();
   /** Requests that this thread is handling, by the keys of their receipts. */
   readonly #running = new Map<string, Promise<void>>();
 
@@ -49,7 +52,7 @@ export class RepeatableRequests {
   }
 
   /** Makes the write of a request with the header; of one that was sent before, it only returns the first result. */
-  writerFor(request: FastifyRequest): Writer | undefined {
+  writerFor(request: FastifyRequest): RequestWriter | undefined {
     return request.headers['idempotency-key'] === undefined ? undefined : this.#writers.get(request);
   }
 
@@ -79,7 +82,7 @@ export class RepeatableRequests {
     });
   }
 
-  async #writerOf(request: FastifyRequest, reply: FastifyReply, name: string): Promise<Writer> {
+  async #writerOf(request: FastifyRequest, reply: FastifyReply, name: string): Promise<RequestWriter> {
     const { store, cluster, reads, run, targetOf, confirmCaller } = this.#parts;
     const { headers } = request;
     const key = markKeyOf(request, name);
@@ -89,12 +92,12 @@ export class RepeatableRequests {
     const isValue = request.routeOptions.url?.endsWith('/values/*') === true && request.method === 'PUT';
     const digest = digestOf(isValue ? [...parts, headers['content-type'] ?? ''] : parts);
     const { namespace, writer } = targetOf(request);
-    const answers = store.system(ANSWERS);
+    const responses = store.system(RESPONSES);
     const find = async (wanted: string): Promise<Entry | undefined> =>
-      (await namespace?.getReceipt(ANSWERS, wanted)) ?? answers.getEntry(wanted);
+      (await namespace?.getReceipt(RESPONSES, wanted)) ?? responses.getEntry(wanted);
     // Earlier versions keyed by the token, which changes with a rotation.
     const findAny = async (): Promise<Entry | undefined> =>
-      (await find(key)) ?? answers.getEntry(digestOf([headers.authorization ?? '', name]));
+      (await find(key)) ?? responses.getEntry(digestOf([headers.authorization ?? '', name]));
     // Only a result that is shown has to be on disk.
     const entry = (await findAny()) && (await reads.read(findAny));
     if (entry !== undefined) {
@@ -119,7 +122,7 @@ export class RepeatableRequests {
     const commitPlanned = plannedCommitOf(target);
     if (cluster !== undefined && (namespace === undefined || commitPlanned !== undefined))
       return new ClusterWriter({ cluster, store: target, writer, commitPlanned }, mark);
-    if (target.supports.receipts !== true) return writerWithMark(writer, answers, mark);
+    if (target.supports.receipts !== true) return writerWithMark(writer, responses, mark);
     const hasReceipt = async (wanted: string): Promise<boolean> => (await find(wanted)) !== undefined;
     return new ReceiptWriter({ store: target, writer, hasReceipt }, mark);
   }
@@ -154,7 +157,7 @@ function digestOf(parts: readonly (string | Uint8Array)[]): string {
   return hash.digest('base64url');
 }
 
-function replayOf({ commit, sum }: KeptWrite): Writer {
+function replayOf({ commit, sum }: KeptWrite): RequestWriter {
   if (commit === undefined) {
     throw new HttpFailure(
       409,

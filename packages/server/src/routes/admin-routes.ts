@@ -2,7 +2,7 @@
 import { Type } from 'typebox';
 
 import { HttpFailure, notSupported } from '../base/http-failure.ts';
-import { answerTo } from '../base/server-failure.ts';
+import { responseTo } from '../base/server-failure.ts';
 import type { ServerContext } from '../context/server-context.ts';
 import type { HttpServer } from '../http/schema-types.ts';
 import { FailureSchema, NoBody } from './route-schemas.ts';
@@ -95,7 +95,7 @@ export function addAdminRoutes(server: HttpServer, { store }: ServerContext): vo
 /** TieredKV has one code for every failure of a route; the message names the cause. */
 function failAs(code: string): (error: unknown) => never {
   return (error) => {
-    const cause = answerTo(error);
+    const cause = responseTo(error);
     throw Object.assign(new HttpFailure(500, code, `${cause.message} (${cause.code})`), { cause: error });
   };
 }

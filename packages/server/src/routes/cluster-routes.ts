@@ -20,7 +20,7 @@ const NodeStatus = Type.Object(
 );
 const ClusterResponse = Type.Object(
   {
-    nodes: Type.Array(NodeStatus, { description: 'Those that answer.' }),
+    nodes: Type.Array(NodeStatus, { description: 'Those that respond.' }),
     absent: Type.Array(Type.String(), { description: 'The other members.' }),
   },
   { title: 'Cluster' },

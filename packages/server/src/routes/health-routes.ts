@@ -57,7 +57,7 @@ export function addHealthRoutes(
     schema: {
       operationId: 'isLive',
       tags,
-      summary: 'Whether the process answers',
+      summary: 'Whether the process responds',
       response: { 200: HealthResponse },
     },
     handler: async () => ({ status: 'healthy', version }),

@@ -4,7 +4,7 @@ import type { NamespaceConfig, StorageManager } from '@htkv/namespaces';
 import type { FastifyBaseLogger } from 'fastify';
 import { Type } from 'typebox';
 
-import { SMALL_BYTES } from '../access/held-memory.ts';
+import { SMALL_BYTES } from '../access/request-memory.ts';
 import type { HttpServer } from '../http/schema-types.ts';
 import { FailureSchema, NoBody } from './route-schemas.ts';
 
@@ -21,7 +21,7 @@ const LimitsBody = Type.Object(
   },
   { title: 'NamespaceLimits' },
 );
-const NamespaceAnswer = Type.Object(
+const NamespaceResponse = Type.Object(
   {
     name: Type.String(),
     ...limits,
@@ -76,7 +76,7 @@ export function addNamespaceRoutes(server: HttpServer, storage: StorageManager):
       tags,
       summary: 'Get the limits of a namespace, and how much it has',
       params: Params,
-      response: { 200: NamespaceAnswer, ...failures },
+      response: { 200: NamespaceResponse, ...failures },
     },
     handler: async (request) => {
       const { namespace: name } = request.params;

@@ -31,7 +31,7 @@ export const DurabilitySchema: Type.TUnsafe<Durability> = Type.Unsafe<Durability
   title: 'Durability',
   type: 'string',
   enum: ['memory', 'os', 'disk'],
-  description: 'When a write is answered: once it is on disk unless given.',
+  description: 'When a write is acknowledged: once it is on disk unless given.',
 });
 
 /** The parameters by which a write says when its value is gone. */

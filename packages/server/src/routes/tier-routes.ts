@@ -6,7 +6,7 @@ import type { FastifyReply } from 'fastify';
 import { Type } from 'typebox';
 
 import { notSupported } from '../base/http-failure.ts';
-import { answerTo } from '../base/server-failure.ts';
+import { responseTo } from '../base/server-failure.ts';
 import type { ServerContext } from '../context/server-context.ts';
 import type { HttpServer } from '../http/schema-types.ts';
 import { sendWhenDone, type JobResponse } from './long-response.ts';
@@ -176,8 +176,11 @@ function failureOf(error: Error): JobResponse {
   if (code?.startsWith('TIERING_') === true) {
     return { status: STATUS_OF_CODE[code] ?? 502, body: { error: error.message, code, keys: keysOf(error) } };
   }
-  const answer = answerTo(error);
-  return { status: answer.status, body: { error: answer.message, code: answer.code, keys: keysOf(error) } };
+  const response = responseTo(error);
+  return {
+    status: response.status,
+    body: { error: response.message, code: response.code, keys: keysOf(error) },
+  };
 }
 
 function keysOf({ keys }: Error & { readonly keys?: readonly Uint8Array[] }): string[] | undefined {

@@ -9,7 +9,7 @@ import { Type } from 'typebox';
 
 import { encodingRefused } from '../access/declared-parts.ts';
 import { namespaceOf } from '../access/exchange.ts';
-import { HeldMemory } from '../access/held-memory.ts';
+import { RequestMemory } from '../access/request-memory.ts';
 import { invalidRequest, notSupported } from '../base/http-failure.ts';
 import type { ServerContext } from '../context/server-context.ts';
 import type { HttpServer } from '../http/schema-types.ts';
@@ -165,10 +165,10 @@ export function addTransferRoutes(
       const check = (): void => prefixes.forEach((prefix) => data.requireRange('write', { prefix }));
       const { body, fail } = interruptible(chunks);
       access.follow(request, { check, fail });
-      const held = new HeldMemory(memory, exchange);
-      const room = { held, memoryBytes: memory.most, keepsTypes: data.hasTypes };
+      const held = new RequestMemory(memory, exchange);
+      const limits = { held, memoryBytes: memory.most, keepsTypes: data.hasTypes };
       try {
-        const imported = await importEntries(data, readEntries(body, request.query, room, notes), {
+        const imported = await importEntries(data, readEntries(body, request.query, limits, notes), {
           keepsVersions,
           expiresAt,
           condition,

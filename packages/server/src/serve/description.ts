@@ -87,7 +87,7 @@ function responsesOf(
       : { ...FailureSchema, 'x-response-description': description };
   const guarded = {
     '4xx': failure('The request was refused.'),
-    503: failure('The server is busy or stops, or the store cannot answer now.'),
+    503: failure('The server is busy or stops, or the store cannot respond now.'),
     ...(method === 'GET' || method === 'HEAD'
       ? {}
       : { 507: failure('The device or the namespace is full.') }),
@@ -99,7 +99,7 @@ function responsesOf(
   };
   const replayed: ResponseHeader[] = heeds.includes('Idempotency-Key') ? ['Idempotency-Replayed'] : [];
   return Object.fromEntries(
-    Object.entries(all).map(([status, answer]) => {
+    Object.entries(all).map(([status, response]) => {
       const own: ResponseHeader[] =
         status < '4' ? [...sends, ...replayed] : status === '503' ? ['Retry-After'] : [];
       const headers = [...own, 'X-Request-Id' as const].map((name) => [
@@ -107,10 +107,10 @@ function responsesOf(
         { type: 'string', description: RESPONSE_HEADERS[name] },
       ]);
       const described =
-        'description' in answer || 'x-response-description' in answer
+        'description' in response || 'x-response-description' in response
           ? {}
           : { 'x-response-description': summary };
-      return [status, { ...described, ...answer, headers: Object.fromEntries(headers) }];
+      return [status, { ...described, ...response, headers: Object.fromEntries(headers) }];
     }),
   );
 }

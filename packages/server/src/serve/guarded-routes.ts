@@ -28,8 +28,8 @@ import { DurableReads } from '../data/durable-reads.ts';
 import { HiddenKeys } from '../data/hidden-keys.ts';
 import { LoneWrites } from '../data/lone-writes.ts';
 import { MediaTypes } from '../data/media-types.ts';
-import { UserData, type KeySpace } from '../data/user-data.ts';
-import type { Writer } from '../data/writer.ts';
+import { UserData, type ServedKeys } from '../data/user-data.ts';
+import type { RequestWriter } from '../data/writer.ts';
 import type { HttpServer } from '../http/schema-types.ts';
 import { uncertainUpTo } from '../observation/store-damage.ts';
 import { traceRequests } from '../observation/tracing.ts';
@@ -87,8 +87,11 @@ export async function addGuardedRoutes(
   const callers = cluster && new AssumedCallers(cluster, access, options.isOpen === true);
   const asyncWrites = new AsyncWrites(cluster, callers, counts);
   const node = cluster && { cluster, callers: callers!, reach: () => asyncWrites.reach() };
-  const writerOf = (request: FastifyRequest): Writer => node?.callers.writerFor(request, writer) ?? writer;
-  const targetOf = (request: FastifyRequest): { readonly namespace?: Namespace; readonly writer: Writer } => {
+  const writerOf = (request: FastifyRequest): RequestWriter =>
+    node?.callers.writerFor(request, writer) ?? writer;
+  const targetOf = (
+    request: FastifyRequest,
+  ): { readonly namespace?: Namespace; readonly writer: RequestWriter } => {
     const name = namespaceOf(request);
     if (name === undefined) return { writer: writerOf(request) };
     // Check the permission before the lookup, whose 404 would reveal to any token which namespaces exist.
@@ -101,7 +104,7 @@ export async function addGuardedRoutes(
   const repeatable = new RepeatableRequests({ store, cluster, reads, run, targetOf, confirmCaller });
   const types = store.supports.systemKeys ? new MediaTypes(store) : undefined;
   const latestVersion = (): number => store.latestVersion?.() ?? 0;
-  const keys: KeySpace = { store, types, reads, hidden: HIDDEN, latestVersion };
+  const keys: ServedKeys = { store, types, reads, hidden: HIDDEN, latestVersion };
   const context: ServerContext = {
     store,
     cluster,

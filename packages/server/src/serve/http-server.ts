@@ -48,9 +48,9 @@ export function createHttpServer(
   { handOn }: Pick<ThreadPart, 'handOn'>,
 ): HttpServer {
   const serverFactory: FastifyServerFactory = (route) => {
-    const answer = inBatches(route);
+    const respond = inBatches(route);
     const listener: RequestListener = (request, response) =>
-      (handOn?.isNeeded(request.url ?? '/') === true ? handOn.answer : answer)(request, response);
+      (handOn?.isNeeded(request.url ?? '/') === true ? handOn.respond : respond)(request, response);
     // An import may take longer than Node lets a request last. Without that limit Node has none for the
     // headers either.
     const options = { keepAliveTimeout: IDLE_MS, requestTimeout: 0, headersTimeout: HEADERS_MS };

@@ -34,7 +34,7 @@ import { PACKAGE_VERSION } from './package-version.ts';
 
 export interface ThreadServer extends KvServer {
   /** Handles a request that another thread has forwarded. */
-  readonly answer: RequestListener;
+  readonly respond: RequestListener;
 }
 
 const LOCKED_OUT = 'the store has had users or API keys, so every request needs a token, and it has no key';
@@ -95,7 +95,7 @@ export async function startServer(
   return {
     url,
     close,
-    answer: (request, response) => server.routing(request, response),
+    respond: (request, response) => server.routing(request, response),
     [Symbol.asyncDispose]: close,
   };
 }

@@ -28,7 +28,7 @@ export interface MainThread {
 
 export async function takeHandedOn(
   { socketPath, secret }: MainThread,
-  answer: RequestListener,
+  respond: RequestListener,
 ): Promise<Server> {
   const server = createServer({ requestTimeout: 0, keepAliveTimeout: 0 }, (request, response) => {
     const [given, address, version, connection] = request.headers[SENDER]?.toString().split(' ') ?? [];
@@ -42,7 +42,7 @@ export async function takeHandedOn(
     request.httpVersion = version!;
     request.headers.connection = connection;
     Object.defineProperty(request.socket, 'remoteAddress', { value: address, configurable: true });
-    answer(request, response);
+    respond(request, response);
   });
   server.listen(socketPath);
   await once(server, 'listening');
@@ -52,7 +52,7 @@ export async function takeHandedOn(
 /** The forwarding side, for a worker thread. */
 export function handOnTo({ socketPath, secret }: MainThread): NonNullable<ThreadPart['handOn']> {
   const agent = new Agent({ keepAlive: true });
-  const answer: RequestListener = (request, response) => {
+  const respond: RequestListener = (request, response) => {
     const { method, url: path, socket } = request;
     const { connection = '', expect: _expect, ...headers } = request.headers;
     const sender = `${secret} ${socket.remoteAddress ?? ''} ${request.httpVersion} ${connection}`;
@@ -63,15 +63,15 @@ export function handOnTo({ socketPath, secret }: MainThread): NonNullable<Thread
       path,
       headers: { ...headers, [SENDER]: sender },
     });
-    further.once('response', (answered) => {
-      const { connection: _close, 'keep-alive': _time, ...others } = answered.headers;
-      response.writeHead(answered.statusCode ?? 500, others);
-      pipeline(answered, response, () => undefined);
+    further.once('response', (received) => {
+      const { connection: _close, 'keep-alive': _time, ...others } = received.headers;
+      response.writeHead(received.statusCode ?? 500, others);
+      pipeline(received, response, () => undefined);
     });
     // Drop the connection on failure, so that the client retries.
     further.once('error', () => response.destroy());
     response.once('close', () => further.destroy());
     pipeline(request, further, () => undefined);
   };
-  return { isNeeded: (url) => !FOR_EVERY_THREAD.test(url), answer };
+  return { isNeeded: (url) => !FOR_EVERY_THREAD.test(url), respond };
 }

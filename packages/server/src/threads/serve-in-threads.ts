@@ -51,7 +51,7 @@ export async function serveInThreads(
     },
   );
   const main: MainThread = { socketPath: `\0htkv-${run}`, secret: randomBytes(16).toString('hex') };
-  const inner = await takeHandedOn(main, server.answer);
+  const inner = await takeHandedOn(main, server.respond);
   const close = async (): Promise<void> => {
     await Promise.all([server.close(), ...others.map((each) => each.stop())]);
     inner.close();

@@ -11,7 +11,7 @@ import {
   type TransferEntry,
 } from '@htkv/transfer/internal';
 
-import type { HeldMemory } from '../access/held-memory.ts';
+import type { RequestMemory } from '../access/request-memory.ts';
 import { JSON_VALUE_BYTES } from '../access/request-bodies.ts';
 import { invalidRequest } from '../base/http-failure.ts';
 import { cbor } from './cbor-codec.ts';
@@ -26,8 +26,8 @@ export interface ImportParameters {
 }
 
 /** What the store and the server's memory allow. */
-export interface ImportRoom {
-  readonly held: HeldMemory;
+export interface ImportLimits {
+  readonly held: RequestMemory;
   /** Of all bodies together. */
   readonly memoryBytes: number;
   readonly keepsTypes: boolean;
@@ -60,7 +60,7 @@ export const PARAMETER_NAMES: OptionNames = {
 export async function* readEntries(
   body: AsyncIterable<Uint8Array>,
   { format, key, value, charset, jsonValues = false, keepVersions = false }: ImportParameters,
-  { held, memoryBytes, keepsTypes }: ImportRoom,
+  { held, memoryBytes, keepsTypes }: ImportLimits,
   notes: ImportNotes,
 ): AsyncGenerator<readonly TransferEntry[], void, undefined> {
   const textDecoder = charset === undefined ? undefined : decoderOf(charset);

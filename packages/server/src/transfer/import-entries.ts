@@ -6,7 +6,7 @@ import type { ImportNotes, TransferEntry } from '@htkv/transfer/internal';
 import { errorCode } from '@htkv/engine';
 
 import { HttpFailure } from '../base/http-failure.ts';
-import { answerTo } from '../base/server-failure.ts';
+import { responseTo } from '../base/server-failure.ts';
 import type { KeyCommand } from '../data/media-types.ts';
 import type { UserData } from '../data/user-data.ts';
 import type { WriteCondition } from '../wire/entity-tag.ts';
@@ -77,7 +77,7 @@ export async function importEntries(
     return imported;
   } catch (error) {
     if (errorCode(error) === undefined) throw error;
-    const { status, code, message, headers } = answerTo(error);
+    const { status, code, message, headers } = responseTo(error);
     const failure = new HttpFailure(status, code, `${message}; ${imported} entries are imported`, headers);
     throw Object.assign(failure, { cause: error });
   }

@@ -18,7 +18,7 @@ export const EncodingSchema: Type.TUnsafe<ByteEncoding> = Type.Unsafe<ByteEncodi
 });
 
 /** A pattern that repeats a group would overflow the stack for a value of some megabytes. */
-const DIGITS = {
+const BYTE_TEXTS = {
   hex: {
     isRight: (text) => text.length % 2 === 0 && !/[^0-9a-fA-F]/.test(text),
     name: 'hexadecimal digits in pairs',
@@ -36,7 +36,7 @@ export function bytesOfText(text: string, encoding: ByteEncoding = 'utf8', name 
     if (!text.isWellFormed()) throw invalidRequest(`expected ${name} to be well-formed text`);
     return Buffer.from(text);
   }
-  const { isRight, name: digits } = DIGITS[encoding];
+  const { isRight, name: digits } = BYTE_TEXTS[encoding];
   if (!isRight(text)) throw invalidRequest(`expected ${name} to be ${digits}`);
   return Buffer.from(text, encoding);
 }

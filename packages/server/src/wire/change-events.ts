@@ -5,7 +5,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Change, ExpireChange, ExpiryWatch, Position } from '@htkv/engine';
 import { jsonLine, objectPieces, textOfBytes } from '@htkv/transfer/internal';
 
-import { answerTo } from '../base/server-failure.ts';
+import { responseTo } from '../base/server-failure.ts';
 import { encodingFor, type ByteEncoding } from './byte-text.ts';
 import { joined } from './json-pieces.ts';
 
@@ -119,13 +119,13 @@ export class ChangeEvents extends Readable {
       if (!this.#hasEnded) this.#pushPiece();
     } catch (error) {
       // Without memory for now the response just ends, and the client asks again.
-      if (answerTo(error).code !== 'SERVER_BUSY') this.#pushError(error);
+      if (responseTo(error).code !== 'SERVER_BUSY') this.#pushError(error);
       this.#end();
     }
   }
 
   #pushError(error: unknown): void {
-    const { code, message } = answerTo(error);
+    const { code, message } = responseTo(error);
     if (!this.#hasEnded) this.push(`event: error\ndata: ${jsonLine({ error: message, code })}\n\n`);
   }
 

@@ -8,8 +8,7 @@ export const REQUEST_HEADERS = {
   Range: 'A part of the value, such as `bytes=0-99`.',
   'If-Range': 'The entity tag for which `Range` holds.',
   'Last-Event-ID': 'The id of the last event that the client has.',
-  'Htkv-Consistency':
-    '`linearizable` unless given. With `local` a read is answered from the replica at once.',
+  'Htkv-Consistency': '`linearizable` unless given. With `local` a read is served from the replica at once.',
   Prefer: 'With `respond-async` an unconditional write may get 202 once it is queued at the node.',
   'Htkv-After': 'An `Htkv-Position`: the node catches up to it first.',
 } as const;

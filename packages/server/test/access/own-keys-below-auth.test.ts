@@ -7,7 +7,7 @@ import { AUTH_RANGES, createArgon2AesGcmAuth, type AuthService } from '@htkv/aut
 import { forSeeds, numberOf } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 
-import { request, type Answer } from '../request.ts';
+import { request, type ErrorResponse } from '../request.ts';
 import { served } from '../served.ts';
 
 const NEIGHBOURS = AUTH_RANGES.flatMap(({ gte, lt }) => [gte.slice(0, -1), lt, `${lt}x`]);
@@ -36,7 +36,7 @@ test('no range, prefix or key reaches a record, and each reaches the keys around
   await auth.createApiKeyWithMetadata(userId, 'other', 'metadata');
   await auth.verifyPassword('ada', 'a wrong password');
   const [, token] = await auth.createApiKey(userId, 'test', { scopes: ['admin', 'write:auth/'] });
-  const send = (method: string, path: string, body?: unknown): Promise<Answer> =>
+  const send = (method: string, path: string, body?: unknown): Promise<ErrorResponse> =>
     request(server.url + path, {
       method,
       headers: {

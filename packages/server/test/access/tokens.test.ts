@@ -3,7 +3,7 @@ import { systemTime } from '@htkv/development/real-time';
 import { createArgon2AesGcmAuth, type AuthService } from '@htkv/auth';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 
-import { request, type Answer } from '../request.ts';
+import { request, type ErrorResponse } from '../request.ts';
 import { served, type Served } from '../served.ts';
 
 let server: Served;
@@ -34,7 +34,12 @@ async function tokenFor(...scopes: string[]): Promise<string> {
   return token;
 }
 
-function send(token: string | undefined, path: string, method = 'GET', body?: unknown): Promise<Answer> {
+function send(
+  token: string | undefined,
+  path: string,
+  method = 'GET',
+  body?: unknown,
+): Promise<ErrorResponse> {
   return request(server.url + path, {
     method,
     headers: {

@@ -3,7 +3,7 @@ import { MemoryLog } from '@htkv/cluster/testing';
 import { until } from '@htkv/development/real-time';
 import { expect, test, vi } from 'vitest';
 
-import type { Answer } from '../request.ts';
+import type { ErrorResponse } from '../request.ts';
 import { keyAt, LOCAL, servedNode, servedPair, type ServedNode } from './served-cluster.ts';
 
 /** Sends a request to a node that is cut off, and lets the node come back once the request waits for the log. */
@@ -20,7 +20,7 @@ async function behindBarrier<Result>(
   return answer;
 }
 
-const positionOf = ({ headers }: Answer): string => headers.get('htkv-position')!;
+const positionOf = ({ headers }: ErrorResponse): string => headers.get('htkv-position')!;
 
 test('a lagging node shows the latest write after one barrier, and the old value locally', async () => {
   const { log, a, b } = await servedPair();

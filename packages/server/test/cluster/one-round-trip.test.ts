@@ -3,7 +3,7 @@ import { MemoryLog } from '@htkv/cluster/testing';
 import { until } from '@htkv/development/real-time';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
-import type { Answer } from '../request.ts';
+import type { ErrorResponse } from '../request.ts';
 import { keyAt, servedNode, servedPair, type ServedNode } from './served-cluster.ts';
 
 const ONCE = { 'idempotency-key': 'once' };
@@ -37,7 +37,10 @@ async function laggingPair() {
     await a.cluster.reach();
     return key;
   };
-  const lagging = async (change: () => Promise<unknown>, send: () => Promise<Answer>): Promise<Answer> => {
+  const lagging = async (
+    change: () => Promise<unknown>,
+    send: () => Promise<ErrorResponse>,
+  ): Promise<ErrorResponse> => {
     log.isolate('b');
     await change();
     const reach = vi.spyOn(b.cluster, 'reach');

@@ -8,7 +8,7 @@ import { TieredStore, type TieringOptions } from '@htkv/tiering';
 import { onTestFinished } from 'vitest';
 
 import { freshDirectory } from '../fresh-directory.ts';
-import type { Answer } from '../request.ts';
+import type { ErrorResponse } from '../request.ts';
 import { send } from '../with-keys.ts';
 
 export interface ServedNode {
@@ -16,7 +16,7 @@ export interface ServedNode {
   readonly cluster: ClusterStore;
   readonly auth: AuthService;
   /** `line` is method and path. An object as `body` is sent as JSON. */
-  send(line: string, body?: string | object, headers?: Record<string, string>): Promise<Answer>;
+  send(line: string, body?: string | object, headers?: Record<string, string>): Promise<ErrorResponse>;
   readonly stop: () => Promise<void>;
 }
 

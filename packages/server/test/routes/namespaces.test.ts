@@ -7,7 +7,7 @@ import { serveStore } from '@htkv/server';
 import { expect, onTestFinished, test } from 'vitest';
 
 import { freshDirectory } from '../fresh-directory.ts';
-import { request, sendJson, type Answer } from '../request.ts';
+import { request, sendJson, type ErrorResponse } from '../request.ts';
 
 async function served(): Promise<{
   url: string;
@@ -31,7 +31,7 @@ async function served(): Promise<{
   return { url: server.url, engine, tokenFor };
 }
 
-const put = (url: string, body: string): Promise<Answer> => request(url, { method: 'PUT', body });
+const put = (url: string, body: string): Promise<ErrorResponse> => request(url, { method: 'PUT', body });
 
 test('a namespace is a store of its own', async () => {
   const { url, engine } = await served();
@@ -105,7 +105,7 @@ test('a write to a namespace can be sent again, so the client works on one', asy
   const { url } = await served();
   const shop = `${url}/ns/shop`;
   await sendJson(shop, { maxKeys: 2 }, 'PUT');
-  const add = (counter: string): Promise<Answer> =>
+  const add = (counter: string): Promise<ErrorResponse> =>
     request(`${shop}/counters/${counter}`, { method: 'POST', headers: { 'idempotency-key': counter } });
   for (const _ of [1, 2]) expect((await add('n')).json).toEqual({ value: 1 });
 

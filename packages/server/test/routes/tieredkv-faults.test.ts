@@ -8,12 +8,12 @@ import { MemoryObjects } from '@htkv/tiering/testing';
 import { expect, test } from 'vitest';
 
 import { freshDirectory } from '../fresh-directory.ts';
-import { request, sendJson, type Answer } from '../request.ts';
+import { request, sendJson, type ErrorResponse } from '../request.ts';
 import { served } from '../served.ts';
 import { servedOver } from '../tiered.ts';
 
 const value = 'v'.repeat(1000);
-const put = (url: string, key: string, content = value): Promise<Answer> =>
+const put = (url: string, key: string, content = value): Promise<ErrorResponse> =>
   sendJson(`${url}/kv/${key}`, { value: content }, 'PUT');
 const migrate = async (url: string): Promise<unknown> =>
   (await request(`${url}/admin/migrate`, { method: 'POST' })).json;

@@ -4,7 +4,7 @@
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 
-import { request, sendJson, type Answer } from '../request.ts';
+import { request, sendJson, type ErrorResponse } from '../request.ts';
 import { served, type Served } from '../served.ts';
 
 let server: Served;
@@ -14,7 +14,7 @@ beforeAll(async () => {
 afterAll(() => server[Symbol.asyncDispose]());
 
 /** Does what `curl` does with the options that the README uses. */
-function curl(line: string): Promise<Answer> {
+function curl(line: string): Promise<ErrorResponse> {
   const path = /http:\/\/localhost:8080(\S*)/.exec(line)![1]!;
   const method = line.includes(' -I ') ? 'HEAD' : (/ -X (\w+)/.exec(line)?.[1] ?? 'GET');
   const headers = Array.from(line.matchAll(/-H "(.+?): (.+?)"/g), ([, name, value]): [string, string] => [

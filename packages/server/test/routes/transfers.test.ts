@@ -9,10 +9,10 @@ import { createArgon2AesGcmAuth } from '@htkv/auth';
 import type { SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
-import { request, type Answer } from '../request.ts';
+import { request, type ErrorResponse } from '../request.ts';
 import { served } from '../served.ts';
 
-function sendStream(url: string, pieces: Iterable<Uint8Array>, type: string): Promise<Answer> {
+function sendStream(url: string, pieces: Iterable<Uint8Array>, type: string): Promise<ErrorResponse> {
   const body = Readable.toWeb(Readable.from(pieces)) as ReadableStream;
   return request(url, { method: 'POST', body, duplex: 'half', headers: { 'content-type': type } });
 }
@@ -57,7 +57,7 @@ test.for([
 
 test('an error is reported with its position, and what came before is kept', async () => {
   await using server = await served();
-  const send = (format: string, body: string | Uint8Array<ArrayBuffer>): Promise<Answer> =>
+  const send = (format: string, body: string | Uint8Array<ArrayBuffer>): Promise<ErrorResponse> =>
     request(`${server.url}/import?format=${format}`, { method: 'POST', body });
   const line = (index: number): string => `{"key":"${index}","value":"x"}\n`;
   const good = Array.from({ length: 5000 }, (_, index) => line(index)).join('');

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { request } from '../request.ts';
 import { served } from '../served.ts';
 
-interface Answer {
+interface ErrorResponse {
   readonly items: readonly { readonly key: string; readonly version?: number }[];
   readonly cursor?: string;
 }
@@ -16,7 +16,7 @@ async function listed(url: string, query: string): Promise<string[]> {
   let cursor: string | undefined;
   do {
     const from = cursor === undefined ? '' : `&cursor=${cursor}`;
-    const answer = (await request(`${url}/tree?${query}${from}`)).json as Answer;
+    const answer = (await request(`${url}/tree?${query}${from}`)).json as ErrorResponse;
     keys.push(...answer.items.map(({ key, version }) => (version === undefined ? `folder ${key}` : key)));
     cursor = answer.cursor;
   } while (cursor !== undefined);

@@ -3,7 +3,7 @@ import { systemTime } from '@htkv/development/real-time';
 import { createArgon2AesGcmAuth } from '@htkv/auth';
 import { expect, test } from 'vitest';
 
-import { request, sendJson, type Answer } from '../request.ts';
+import { request, sendJson, type ErrorResponse } from '../request.ts';
 import { served } from '../served.ts';
 
 test('users and keys are made, listed, changed and removed', async () => {
@@ -18,7 +18,7 @@ test('users and keys are made, listed, changed and removed', async () => {
   const { token, keyId } = issued.json as { token: string; keyId: string };
 
   expect((await request(users)).status).toBe(401);
-  const send = (url: string, method = 'GET', body?: unknown): Promise<Answer> =>
+  const send = (url: string, method = 'GET', body?: unknown): Promise<ErrorResponse> =>
     request(url, {
       method,
       headers: {

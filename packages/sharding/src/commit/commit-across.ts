@@ -13,7 +13,7 @@ import {
 import { catchDamage, mayBeRefused, wait, type Steps } from '@htkv/store/internal';
 
 import { notSupported } from '../base/failure.ts';
-import { findIn, type PlacedKey } from '../placement/placed-key.ts';
+import { findIn, type RoutedKey } from '../placement/routed-key.ts';
 import { readMerged, versionPairs, type ReadPairs } from '../range/merged-range.ts';
 import { REFUSED } from '../records/records.ts';
 import type { Shard } from '../shard/shard.ts';
@@ -42,7 +42,7 @@ export interface ShardedBatch extends BatchCommand {
 }
 
 /** The result of a batch without its sequence, and the shards that wrote a part of it. */
-export type BatchResult = Omit<Commit, 'sequence'> & { readonly written: readonly Shard[] };
+export type CrossShardResult = Omit<Commit, 'sequence'> & { readonly written: readonly Shard[] };
 
 interface Draft {
   readonly outcomes: ApplyOutcome[];
@@ -54,18 +54,18 @@ interface Draft {
 export interface BatchRouting {
   /** All shards that hold keys, in the order in which ranges read them. */
   readonly shards: readonly Shard[];
-  readonly home: (key: PlacedKey) => Shard;
+  readonly home: (key: RoutedKey) => Shard;
   /** The shard that a key was moved from; undefined unless keys move. */
-  readonly left: ((key: PlacedKey) => Shard) | undefined;
+  readonly left: ((key: RoutedKey) => Shard) | undefined;
   /** The commands whose keys are still in the shards that they leave, because they are damaged. */
-  readonly damaged: ReadonlySet<PlacedKey>;
+  readonly damaged: ReadonlySet<RoutedKey>;
 }
 
 export function* commitAcross(
   writing: PartWriting,
   { shards, home, left, damaged }: BatchRouting,
   batch: ShardedBatch,
-): Steps<BatchResult> {
+): Steps<CrossShardResult> {
   if (batch.commands.some((command) => command.type === 'set' && command.move !== undefined)) {
     throw notSupported('expected sets without move: a value is moved in the shard that has it');
   }
@@ -99,9 +99,9 @@ export function* commitAcross(
   return { ...draft, applied, written: parts.map(({ shard }) => shard) };
 }
 
-function sharesOf({ commands, conditions = [] }: BatchCommand, home: (key: PlacedKey) => Shard): Share[] {
+function sharesOf({ commands, conditions = [] }: BatchCommand, home: (key: RoutedKey) => Shard): Share[] {
   const shares = new Map<Shard, Share>();
-  const shareOf = (key: PlacedKey): Share => {
+  const shareOf = (key: RoutedKey): Share => {
     const shard = home(key);
     let share = shares.get(shard);
     if (share === undefined)
@@ -122,7 +122,7 @@ function sharesOf({ commands, conditions = [] }: BatchCommand, home: (key: Place
  * but a crash may undo the move and keep a part of this batch; completing the batch must then delete them
  * again.
  */
-function withDeletions(shares: readonly Share[], left: (key: PlacedKey) => Shard): Part[] {
+function withDeletions(shares: readonly Share[], left: (key: RoutedKey) => Shard): Part[] {
   const parts = new Map(shares.map(({ shard, commands }) => [shard, [...commands]]));
   for (const { shard, commands } of shares) {
     for (const { key, system } of commands) {
@@ -152,7 +152,7 @@ function* conditionsHold(
   return true;
 }
 
-function* refusedAll(shares: readonly Share[], draft: Draft): Steps<BatchResult> {
+function* refusedAll(shares: readonly Share[], draft: Draft): Steps<CrossShardResult> {
   for (const { shard, commands, indexes } of shares) {
     for (const [at, batchIndex] of indexes.entries()) {
       const [store, key] = findIn(shard.store, commands[at]!);

@@ -15,7 +15,7 @@ import {
   type BatchRecord,
 } from '../records/batch-record.ts';
 import { BATCHES, setRecord } from '../records/records.ts';
-import { heldIn } from '../shard/held-entry.ts';
+import { storedIn } from '../shard/stored-entry.ts';
 import type { Shard } from '../shard/shard.ts';
 
 /**
@@ -93,7 +93,7 @@ function* forUndamaged(shard: Shard, commands: readonly SingleCommand[]): Steps<
   const kept: SingleCommand[] = [];
   for (const command of commands) {
     try {
-      yield* wait(heldIn(shard, command));
+      yield* wait(storedIn(shard, command));
       kept.push(command);
     } catch (error) {
       if (!isDamage(error)) throw error;
@@ -113,7 +113,7 @@ function* withVersion(
 ): Steps<SetCommand[]> {
   const renewed: SetCommand[] = [];
   for (const command of commands) {
-    if (version === 0 || command.type !== 'set' || (yield* wait(heldIn(target, command))) !== undefined)
+    if (version === 0 || command.type !== 'set' || (yield* wait(storedIn(target, command))) !== undefined)
       continue;
     renewed.push(
       command.move === undefined
@@ -132,7 +132,7 @@ function* lostBy(source: Shard, commands: readonly SingleCommand[]): Steps<Delet
   const lost: DeleteCommand[] = [];
   for (const command of commands) {
     if (command.type !== 'delete' || command.ifVersion === undefined) continue;
-    if ((yield* wait(heldIn(source, command)))?.version !== command.ifVersion) lost.push(command);
+    if ((yield* wait(storedIn(source, command)))?.version !== command.ifVersion) lost.push(command);
   }
   return lost;
 }
@@ -144,7 +144,7 @@ function* lostBy(source: Shard, commands: readonly SingleCommand[]): Steps<Delet
 function* writeAgain(shards: readonly Shard[], lost: readonly DeleteCommand[]): Steps<void> {
   for (const { key, system, ifVersion } of lost) {
     for (const shard of shards) {
-      const entry = yield* wait(heldIn(shard, { key, system }));
+      const entry = yield* wait(storedIn(shard, { key, system }));
       // A value is offloaded only once its write is durable, so watches have reported it.
       if (entry === undefined || entry.version !== ifVersion || entry.outside === true) continue;
       yield* wait(shard.apply([{ type: 'set', key, system, ...entry, version: undefined }]));

@@ -70,7 +70,7 @@ export class LayoutBoard {
    * Registers a write under the current layout, which stays in use until {@link leave}. `shardOf` returns the
    * shard in which the write is counted.
    */
-  enter(shardOf: (layout: Layout) => number): Writer {
+  enter(shardOf: (layout: Layout) => number): LayoutWriter {
     for (;;) {
       const { layout } = this;
       const shard = shardOf(layout);
@@ -81,7 +81,7 @@ export class LayoutBoard {
     }
   }
 
-  leave({ word }: Writer): void {
+  leave({ word }: LayoutWriter): void {
     Atomics.sub(this.#words, word, 1);
   }
 
@@ -115,7 +115,7 @@ export class LayoutBoard {
 }
 
 /** A write that is under way. */
-export interface Writer {
+export interface LayoutWriter {
   readonly layout: Layout;
   /** The shard that it is counted in. */
   readonly shard: number;

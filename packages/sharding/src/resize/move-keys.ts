@@ -7,8 +7,8 @@ import type { DeleteCommand, SetCommand } from '@htkv/state';
 import { wait, type Steps } from '@htkv/store/internal';
 
 import { applyHalfMove, applyMove, type PartWriting } from '../commit/apply-parts.ts';
-import type { PlacedKey } from '../placement/placed-key.ts';
-import { heldIn, setsOf, type MovingEntry } from '../shard/held-entry.ts';
+import type { RoutedKey } from '../placement/routed-key.ts';
+import { storedIn, setsOf, type MovingEntry } from '../shard/stored-entry.ts';
 import type { Shard } from '../shard/shard.ts';
 
 /** Writers of the two shards wait for a batch, so it is small. */
@@ -18,7 +18,7 @@ const BATCH_KEYS = 256;
 /** A value beyond this size is on disk in its new shard before the old one deletes it, instead of being written twice. */
 const LARGE_BYTES = 4_194_304;
 
-interface Moving extends PlacedKey {
+interface Moving extends RoutedKey {
   readonly entry: MovingEntry;
 }
 
@@ -27,19 +27,19 @@ export function* moveKeys(
   writing: PartWriting,
   source: Shard,
   target: Shard,
-  keys: readonly PlacedKey[],
+  keys: readonly RoutedKey[],
 ): Steps<number> {
   const moving: Moving[] = [];
   let bytes = 0;
   let count = 0;
-  for (const placed of keys) {
+  for (const routed of keys) {
     if (bytes >= BATCH_BYTES || count >= BATCH_KEYS) break;
     count += 1;
-    const entry: Entry | undefined = yield* wait(heldIn(source, placed));
+    const entry: Entry | undefined = yield* wait(storedIn(source, routed));
     if (entry === undefined) continue;
     bytes += entry.value.length;
     // `placed` may be a whole command, so only its key is copied.
-    moving.push({ key: placed.key, system: placed.system, entry });
+    moving.push({ key: routed.key, system: routed.system, entry });
   }
   if (moving.length === 0) return count;
   const move = bytes > LARGE_BYTES ? moveLarge : moveTogether;

@@ -34,7 +34,7 @@ export interface Shard {
   /** The last position in its commit order; of another store than an engine, that of this object's last batch. */
   readonly position: Position;
   /** Resolves when everything that {@link apply} has written has the durability, that of the store unless given. */
-  settled(durability: Durability | undefined): Promise<unknown>;
+  whenCommitted(durability: Durability | undefined): Promise<unknown>;
   /** Whether everything up to a position that {@link apply} has returned is on disk; false if the store does not know. */
   isDurable(sequence: Position): boolean;
 }
@@ -120,7 +120,7 @@ export class EngineShard implements Shard {
     return Number.isSafeInteger(version) ? version : undefined;
   }
 
-  async settled(durability: Durability | undefined): Promise<void> {
+  async whenCommitted(durability: Durability | undefined): Promise<void> {
     if (durability !== 'memory') await this.engine.commit([], { durability });
   }
 
@@ -153,7 +153,7 @@ export class StoreShard implements Shard {
   }
 
   /** Does nothing: the commits of such a store resolve when they are durable. */
-  async settled(): Promise<void> {}
+  async whenCommitted(): Promise<void> {}
 
   nextVersion(): undefined {
     return undefined;

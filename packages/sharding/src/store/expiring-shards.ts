@@ -16,8 +16,8 @@ export function expiringShards(group: ShardGroup, range: RangeOptions): Expiring
     now,
     settle: async () => {
       const time = now();
-      const behind = group.all.filter((shard) => !shard.isDurable(shard.position));
-      await Promise.all(behind.map((shard) => shard.settled('disk')));
+      const lagging = group.all.filter((shard) => !shard.isDurable(shard.position));
+      await Promise.all(lagging.map((shard) => shard.whenCommitted('disk')));
       return time;
     },
   };

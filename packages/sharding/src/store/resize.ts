@@ -2,7 +2,7 @@
 import type { PartWriting } from '../commit/apply-parts.ts';
 import { keyHash } from '../placement/key-hash.ts';
 import type { Layout } from '../placement/layout.ts';
-import { placedKey, type PlacedKey } from '../placement/placed-key.ts';
+import { routedKey, type RoutedKey } from '../placement/routed-key.ts';
 import { moveKeys } from '../resize/move-keys.ts';
 import { nextTurn, Pace } from '../resize/pace.ts';
 import type { Shard } from '../shard/shard.ts';
@@ -23,7 +23,7 @@ export async function moveAll(group: ShardGroup, layout: Layout, isOver: () => b
     if (!loses) continue;
     for (const name of names) if (!(await moveFrom(group, shard, name, layout, isOver))) return false;
   }
-  await Promise.all(group.shards.all.map((shard) => shard.settled('disk')));
+  await Promise.all(group.shards.all.map((shard) => shard.whenCommitted('disk')));
   return true;
 }
 
@@ -46,8 +46,8 @@ async function moveFrom(
     for await (const key of store.keys(range)) keys.push(key);
     for (const [index, moving] of Map.groupBy(keys, (key) => layout.target(keyHash(key)))) {
       if (index === source.index) continue;
-      const placed = moving.map((key) => placedKey(name, key));
-      await moveTo(group, pace, group.writingBy(layout), source, group.shards.at(index), placed);
+      const routed = moving.map((key) => routedKey(name, key));
+      await moveTo(group, pace, group.writingBy(layout), source, group.shards.at(index), routed);
     }
     if (keys.length < KEYS_PER_STEP) return true;
     gt = keys.at(-1);
@@ -61,7 +61,7 @@ async function moveTo(
   writing: PartWriting,
   source: Shard,
   target: Shard,
-  keys: readonly PlacedKey[],
+  keys: readonly RoutedKey[],
 ): Promise<void> {
   for (let rest = keys; rest.length > 0;) {
     const moving = rest.slice(0, pace.keys);

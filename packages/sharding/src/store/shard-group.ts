@@ -9,18 +9,18 @@ import { isDamage, mayBeRefused, run, runAtOnce, wait, type Steps } from '@htkv/
 import { notSupported } from '../base/failure.ts';
 import type { PartWriting } from '../commit/apply-parts.ts';
 import { BatchSlots } from '../commit/batch-slots.ts';
-import { commitAcross, type BatchResult, type ShardedBatch } from '../commit/commit-across.ts';
+import { commitAcross, type CrossShardResult, type ShardedBatch } from '../commit/commit-across.ts';
 import { completeIfNeeded } from '../commit/complete-batches.ts';
 import { keyHash } from '../placement/key-hash.ts';
-import type { LayoutBoard, Writer } from '../placement/layout-board.ts';
+import type { LayoutBoard, LayoutWriter } from '../placement/layout-board.ts';
 import type { Layout } from '../placement/layout.ts';
-import { findIn, placeHash, type PlacedKey } from '../placement/placed-key.ts';
+import { findIn, routingHash, type RoutedKey } from '../placement/routed-key.ts';
 import { moveKeys } from '../resize/move-keys.ts';
 import type { EngineShard, Shard } from '../shard/shard.ts';
 import type { Shards } from '../shard/shards.ts';
 import { SystemNames } from '../shard/system-names.ts';
 import type { WatchedShards } from '../watch/merged-changes.ts';
-import { textBehind, type ShardPositions } from '../watch/position-text.ts';
+import { textAfter, type ShardPositions } from '../watch/position-text.ts';
 import { beginOf } from './open-shards.ts';
 
 /** Stands for a result: a batch must be completed first. */
@@ -173,11 +173,11 @@ export class ShardGroup implements WatchedShards {
     const batch = noted === undefined ? this.kept(lent) : withOwnBytes(lent);
     const { commands, conditions = [], ranges = [], atomic, freesRoom } = batch;
     if (noted !== undefined) await noted;
-    const keys: readonly PlacedKey[] = [...commands, ...conditions];
-    const writer = this.#enter(keys[0] === undefined ? 0 : placeHash(keys[0]));
+    const keys: readonly RoutedKey[] = [...commands, ...conditions];
+    const writer = this.#enter(keys[0] === undefined ? 0 : routingHash(keys[0]));
     const { layout } = writer;
     const order = this.inReadingOrder(layout);
-    const home = (key: PlacedKey): Shard => this.shards.at(layout.target(placeHash(key)));
+    const home = (key: RoutedKey): Shard => this.shards.at(layout.target(routingHash(key)));
     const concerned = ranges.length > 0 ? order : [...new Set(keys.map(home))];
     const leave = (): void => this.board.leave(writer);
     const before = this.positions;
@@ -186,9 +186,9 @@ export class ShardGroup implements WatchedShards {
       const call = (): Promise<Commit> =>
         shard.store.commit(commands, { atomic, conditions, durability, freesRoom });
       const commit = await this.shards.write(shard, call, leave);
-      return { ...commit, sequence: textBehind(before, [[shard.index, commit.sequence]]) };
+      return { ...commit, sequence: textAfter(before, [[shard.index, commit.sequence]]) };
     }
-    let result: Commit & BatchResult;
+    let result: Commit & CrossShardResult;
     try {
       result = await this.run(this.#commitAcross(batch, keys, layout, concerned, home, before));
     } finally {
@@ -197,7 +197,7 @@ export class ShardGroup implements WatchedShards {
     const { written, ...commit } = result;
     // Each shard remembers the whole batch, so one is enough. But what the batch depends on has to be as durable as itself.
     const isBlind = conditions.length === 0 && ranges.length === 0;
-    if (commit.applied) await this.#settled(isBlind ? lowestOf(written) : concerned, durability);
+    if (commit.applied) await this.#whenCommitted(isBlind ? lowestOf(written) : concerned, durability);
     return commit;
   }
 
@@ -214,7 +214,7 @@ export class ShardGroup implements WatchedShards {
     const before = this.positions;
     const own = (commit: Commit): Commit => ({
       ...commit,
-      sequence: textBehind(before, [[0, commit.sequence]]),
+      sequence: textAfter(before, [[0, commit.sequence]]),
     });
     const receipt = {
       ...options.receipt!,
@@ -262,7 +262,7 @@ export class ShardGroup implements WatchedShards {
     return { board: this.board, slots: this.slots, layout };
   }
 
-  #enter(hash: number): Writer {
+  #enter(hash: number): LayoutWriter {
     return this.board.enter((layout) => this.#reached(layout).target(hash));
   }
 
@@ -288,17 +288,17 @@ export class ShardGroup implements WatchedShards {
   /** Commits a batch over several shards. `before` are the positions at which it began. */
   *#commitAcross(
     batch: ShardedBatch,
-    keys: readonly PlacedKey[],
+    keys: readonly RoutedKey[],
     layout: Layout,
     concerned: readonly Shard[],
-    home: (key: PlacedKey) => Shard,
+    home: (key: RoutedKey) => Shard,
     before: ShardPositions,
-  ): Steps<Commit & BatchResult> {
+  ): Steps<Commit & CrossShardResult> {
     const writing = this.writingBy(layout);
     const shards = this.inReadingOrder(layout);
     let all = concerned;
-    let left: ((key: PlacedKey) => Shard) | undefined;
-    const damaged = new Set<PlacedKey>();
+    let left: ((key: RoutedKey) => Shard) | undefined;
+    const damaged = new Set<RoutedKey>();
     if (layout.isMoving) {
       for (const [index, key] of keys.entries()) {
         try {
@@ -309,14 +309,14 @@ export class ShardGroup implements WatchedShards {
           damaged.add(command);
         }
       }
-      const leave = (key: PlacedKey): Shard => this.shards.at(layout.source(placeHash(key)));
+      const leave = (key: RoutedKey): Shard => this.shards.at(layout.source(routingHash(key)));
       left = leave;
       all = [...new Set([...concerned, ...keys.map(leave)])];
     }
     return yield* this.alone(all, function* () {
       const result = yield* commitAcross(writing, { shards, home, left, damaged }, batch);
       // Others may have written to other shards in between, which a watch from here on has to show.
-      const sequence = textBehind(
+      const sequence = textAfter(
         before,
         all.map(({ index, position }) => [index, position]),
       );
@@ -325,8 +325,8 @@ export class ShardGroup implements WatchedShards {
   }
 
   /** Moves a key to its new shard, so that it can be written there. Requires that the layout stays. */
-  *#bringHome(key: PlacedKey, layout: Layout): Steps<void> {
-    const hash = placeHash(key);
+  *#bringHome(key: RoutedKey, layout: Layout): Steps<void> {
+    const hash = routingHash(key);
     const [source, target] = [this.shards.at(layout.source(hash)), this.shards.at(layout.target(hash))];
     if (source === target) return;
     const [store, own] = findIn(source.store, key);
@@ -336,8 +336,8 @@ export class ShardGroup implements WatchedShards {
   }
 
   /** Resolves when everything in these shards has the durability. */
-  async #settled(shards: readonly Shard[], durability: Durability | undefined): Promise<void> {
-    const settled = await Promise.allSettled(shards.map((shard) => shard.settled(durability)));
+  async #whenCommitted(shards: readonly Shard[], durability: Durability | undefined): Promise<void> {
+    const settled = await Promise.allSettled(shards.map((shard) => shard.whenCommitted(durability)));
     const failed = settled.find(({ status }) => status === 'rejected');
     if (failed === undefined) return;
     // A shard may have rolled its part back, and others not.

@@ -309,7 +309,7 @@ export class ShardedStore extends ShardedReads {
   /** Resolves when everything so far is on disk. */
   async flush(): Promise<void> {
     this.requireOpen();
-    await Promise.all(this.#group.shards.all.map((shard) => shard.settled('disk')));
+    await Promise.all(this.#group.shards.all.map((shard) => shard.whenCommitted('disk')));
   }
 
   /** Only if the shards are engines, or prefixed views of users' keys in some; else throws `ENGINE_UNSUPPORTED`. */

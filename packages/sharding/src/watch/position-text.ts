@@ -22,7 +22,7 @@ export function positionsOf(text: unknown): ShardPositions {
 }
 
 /** The text of `positions`, with the positions of some shards replaced. */
-export function textBehind(
+export function textAfter(
   { serial, sequences }: ShardPositions,
   changed: readonly (readonly [shard: number, position: Position])[],
 ): string {

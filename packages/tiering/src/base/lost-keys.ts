@@ -16,7 +16,7 @@ export function isDamage(error: unknown): boolean {
   return DAMAGES.has(errorCode(error)) || isLocalDamage(error);
 }
 
-export class LostKeys {
+export class UnreadableKeys {
   /** The keys by their texts, because several scans of a job may meet the same key. */
   readonly #keys = new Map<string, Uint8Array>();
   #cause: Error | undefined;

@@ -9,7 +9,7 @@ import { CodedError } from '@htkv/state';
 import { bytesInObject, HEADER_BYTES, TRAILER_BYTES } from '../format/object-format.ts';
 import { enginesOf, holdersOf } from '../local/holders.ts';
 import type { ObjectRecord, ValueCount } from '../local/records.ts';
-import type { LostKeys } from '../base/lost-keys.ts';
+import type { UnreadableKeys } from '../base/lost-keys.ts';
 import { moveValues } from './mover.ts';
 import { requireOwnership } from './owner.ts';
 import { allHolders, allPointers, changesOf, offloadedValues } from './scans.ts';
@@ -55,7 +55,7 @@ export class GarbageCollector {
   }
 
   /** Scans the store, unless nothing has changed since the last scan; with `restMs`, it does nothing within that time of it. */
-  async collect(lost: LostKeys, restMs = 0): Promise<GarbageReport> {
+  async collect(lost: UnreadableKeys, restMs = 0): Promise<GarbageReport> {
     const { records, settings, now } = this.#context;
     const last = this.#usage;
     const time = now();
@@ -75,7 +75,7 @@ export class GarbageCollector {
   }
 
   /** Rewrites every object that holds a deleted value, and removes all garbage, whatever the settings say. */
-  async erase(lost: LostKeys): Promise<GarbageReport> {
+  async erase(lost: UnreadableKeys): Promise<GarbageReport> {
     let total = NOTHING_COLLECTED;
     // The objects that the first pass has emptied are garbage in the second.
     for (const eraseWithinMs of [0, Number.POSITIVE_INFINITY]) {
@@ -91,7 +91,7 @@ export class GarbageCollector {
   }
 
   /** Counts what is in use. O(entries). */
-  async scan(lost: LostKeys): Promise<Usage> {
+  async scan(lost: UnreadableKeys): Promise<Usage> {
     const context = this.#context;
     const [countedAt, changes, lostBefore] = [context.now(), changesOf(context), lost.added];
     const used = new Map<string, { values: number; bytes: number }>();
@@ -118,7 +118,7 @@ export class GarbageCollector {
     objects: ReadonlyMap<string, ObjectRecord>,
     usage: Usage,
     { keepGarbageMs, eraseWithinMs }: { keepGarbageMs?: number; eraseWithinMs: number },
-    lost: LostKeys,
+    lost: UnreadableKeys,
   ): Promise<GarbageReport> {
     const context = this.#context;
     const { records, now } = context;

@@ -3,7 +3,7 @@ import { errorCode } from '@htkv/state';
 
 import { tieringFailure } from '../base/failure.ts';
 import { fewAtATime } from '../base/few-at-a-time.ts';
-import { LostKeys } from '../base/lost-keys.ts';
+import { UnreadableKeys } from '../base/lost-keys.ts';
 import { allPointers } from './scans.ts';
 import type { TierContext } from './tier-context.ts';
 
@@ -19,7 +19,7 @@ export async function requireObjects(context: TierContext, hasClaim: boolean): P
   const isKnown = location !== undefined && known !== undefined;
   if (isKnown || !hasClaim) {
     const used = new Set<string>();
-    for await (const { pointer } of allPointers(context, new LostKeys())) used.add(pointer.objectId);
+    for await (const { pointer } of allPointers(context, new UnreadableKeys())) used.add(pointer.objectId);
     const missing = await countMissing(context, [...used]);
     if (missing > 0 && (isKnown || missing === used.size))
       throw wrongLocation(missing, used.size, location, known);

@@ -5,7 +5,7 @@ import { joinBytes, startsWith, utf8 } from '@htkv/state';
 import type { MovingValue } from '../format/packed-object.ts';
 import { POINTER_BYTES } from '../format/pointer.ts';
 import { enginesOf, holdersOf, namespaceHoldersOf, type Holder } from '../local/holders.ts';
-import type { LostKeys } from '../base/lost-keys.ts';
+import type { UnreadableKeys } from '../base/lost-keys.ts';
 import { fetchValues, moveValues, NOTHING_MOVED, type MoveReport } from './mover.ts';
 import { changesOf, headerGroups, unlessDamaged } from './scans.ts';
 import type { TierContext } from './tier-context.ts';
@@ -45,7 +45,7 @@ export class Migration {
    * Moves the values that are older than `migrationAgeMs`. It scans the store unless the last scan shows that none is; with
    * `restMs`, also not within that time of the last scan, and not for writes with old timestamps of their own.
    */
-  async moveDue(lost: LostKeys, restMs?: number): Promise<MoveReport> {
+  async moveDue(lost: UnreadableKeys, restMs?: number): Promise<MoveReport> {
     const { now, settings } = this.#context;
     const last = this.#ageScan;
     const time = now();
@@ -60,7 +60,7 @@ export class Migration {
   }
 
   /** Brings back values that moved before the settings said that they stay. The settings do not change, so once is enough. */
-  async fetchKept(lost: LostKeys): Promise<void> {
+  async fetchKept(lost: UnreadableKeys): Promise<void> {
     if (this.#hasFetchedKept) return;
     const context = this.#context;
     const { local } = context.backend;
@@ -75,7 +75,7 @@ export class Migration {
   }
 
   /** Moves all values that are at least `ageMs` old, except those that expire within that time. */
-  async moveOlder(ageMs: number, lost: LostKeys): Promise<MoveReport> {
+  async moveOlder(ageMs: number, lost: UnreadableKeys): Promise<MoveReport> {
     const context = this.#context;
     const scan = {
       at: context.now(),
@@ -101,7 +101,7 @@ export class Migration {
    * If the store is larger than `diskBytesMax`, or its device was full since the last call, moves the least recently used
    * values until it is at the low-water mark. The limit of a full device is what the store takes now.
    */
-  async relievePressure(lost: LostKeys): Promise<MoveReport> {
+  async relievePressure(lost: UnreadableKeys): Promise<MoveReport> {
     const context = this.#context;
     const { diskBytesMax } = context.settings;
     const engines = enginesOf(context.backend.local);
@@ -122,7 +122,7 @@ export class Migration {
   }
 
   /** A first scan sums the bytes of each age. The second takes the oldest classes whole, and of the last one what is missing. */
-  async #moveLeastRecent(bytes: number, lost: LostKeys): Promise<MoveReport> {
+  async #moveLeastRecent(bytes: number, lost: UnreadableKeys): Promise<MoveReport> {
     const time = this.#context.now();
     const saved = new Float64Array(AGE_CLASSES);
     await this.#move(time, lost, (age, { valueBytes }) => {
@@ -141,7 +141,7 @@ export class Migration {
     });
   }
 
-  async #move(time: number, lost: LostKeys, isChosen: Choice): Promise<MoveReport> {
+  async #move(time: number, lost: UnreadableKeys, isChosen: Choice): Promise<MoveReport> {
     const context = this.#context;
     const { backend, settings } = context;
     const ofNamespaces = (await this.#movesNamespaces()) ? namespaceHoldersOf(backend.local) : [];

@@ -19,7 +19,7 @@ import { TRAILER_BYTES } from '../format/object-format.ts';
 import { PackedObject, type MovingValue } from '../format/packed-object.ts';
 import { encodePointer } from '../format/pointer.ts';
 import type { Holder } from '../local/holders.ts';
-import type { LostKeys } from '../base/lost-keys.ts';
+import type { UnreadableKeys } from '../base/lost-keys.ts';
 import { offloadedValues } from './scans.ts';
 import type { TierContext } from './tier-context.ts';
 
@@ -64,7 +64,11 @@ export async function moveValues(
 }
 
 /** Brings the values of a holder back, and resolves with their number. */
-export async function fetchValues(context: TierContext, holder: Holder, lost: LostKeys): Promise<number> {
+export async function fetchValues(
+  context: TierContext,
+  holder: Holder,
+  lost: UnreadableKeys,
+): Promise<number> {
   const slices = new Slices();
   let count = 0;
   for await (const group of offloadedValues(context, holder, () => true, lost)) {

@@ -9,7 +9,7 @@ import { randomBytes, randomUUID } from 'node:crypto';
 import { errorCode, firstForm, utf8 } from '@htkv/state';
 
 import { tieringFailure } from '../base/failure.ts';
-import type { Claim } from '../local/records.ts';
+import type { PrefixClaim } from '../local/records.ts';
 import { requireObjects } from './location.ts';
 import type { TierContext } from './tier-context.ts';
 import { findLoss } from './verification.ts';
@@ -69,7 +69,7 @@ export async function releasePrefix(context: TierContext): Promise<void> {
 }
 
 /** This store's latest claim with the name of `found`. */
-async function requireOwnClaim(context: TierContext, found: Claim): Promise<Claim> {
+async function requireOwnClaim(context: TierContext, found: PrefixClaim): Promise<PrefixClaim> {
   const own = (await ownClaims(context)).find(({ name }) => name === found.name);
   if (own === undefined) throw taken('it belongs to another store, such as the original of this backup');
   const isSame = found.generation === own.generation && found.nonce === own.nonce;
@@ -81,32 +81,32 @@ async function requireOwnClaim(context: TierContext, found: Claim): Promise<Clai
  * The claims that this store has made itself. A name ends with the store's hash of it, which differs in a
  * store that was restored from a backup.
  */
-async function ownClaims({ backend, records }: TierContext): Promise<Claim[]> {
+async function ownClaims({ backend, records }: TierContext): Promise<PrefixClaim[]> {
   return (await records.claims()).filter(({ name }) => {
     const [id = ''] = name.split(' ');
     return name === `${id} ${backend.identityOf(id)}`;
   });
 }
 
-function newClaim({ backend }: TierContext): Claim {
+function newClaim({ backend }: TierContext): PrefixClaim {
   const id = randomUUID();
   return nextClaim(`${id} ${backend.identityOf(id)}`, 0);
 }
 
 /** The nonce distinguishes two copies that advance at the same time. */
-function nextClaim(name: string, generation: number): Claim {
+function nextClaim(name: string, generation: number): PrefixClaim {
   return { name, generation: generation + 1, nonce: randomBytes(8).toString('hex') };
 }
 
 /** Stores a claim, and returns its marker. */
-async function record(context: TierContext, claim: Claim): Promise<Uint8Array> {
+async function record(context: TierContext, claim: PrefixClaim): Promise<Uint8Array> {
   const others = (await ownClaims(context)).filter(({ name }) => name !== claim.name);
   await context.records.setClaims([claim, ...others].slice(0, CLAIMS_KEPT));
   context.onStep('before the claim is uploaded');
   return utf8(`${claim.name} ${claim.generation} ${claim.nonce}`);
 }
 
-export async function readMarker({ objects }: TierContext): Promise<Claim | undefined> {
+export async function readMarker({ objects }: TierContext): Promise<PrefixClaim | undefined> {
   try {
     const bytes = firstForm(await objects.read(MARKER, 0, MARKER_BYTES_MAX), 'the owner of a prefix');
     const [id, hash, generation = '0', nonce = ''] = new TextDecoder().decode(bytes).split(' ');

@@ -6,7 +6,7 @@ import { Slices } from '../base/slices.ts';
 import type { MovingValue } from '../format/packed-object.ts';
 import { decodePlace, isPointer, type Place } from '../format/pointer.ts';
 import { enginesOf, holdersOf, namespaceHoldersOf, type Holder } from '../local/holders.ts';
-import { isDamage, type LostKeys } from '../base/lost-keys.ts';
+import { isDamage, type UnreadableKeys } from '../base/lost-keys.ts';
 import type { TierContext } from './tier-context.ts';
 
 export interface OffloadedEntry {
@@ -44,7 +44,7 @@ export async function buildOrderedIndex(space: KeySpace): Promise<void> {
 export async function* headerGroups(
   { requireOpen }: TierContext,
   { space, prefix }: Holder,
-  lost: LostKeys,
+  lost: UnreadableKeys,
 ): AsyncGenerator<readonly KeyHeader[], void, undefined> {
   const slices = new Slices();
   await buildOrderedIndex(space);
@@ -72,7 +72,7 @@ export async function* headerGroups(
 /** What `read` returns; undefined if the local record of `key` is damaged. */
 export function unlessDamaged<Result>(
   key: Uint8Array,
-  lost: LostKeys,
+  lost: UnreadableKeys,
   read: () => Result,
 ): Result | undefined {
   try {
@@ -87,7 +87,7 @@ export function unlessDamaged<Result>(
 /** All entries with offloaded values. The entry of a key that moves to another shard may come twice. */
 export async function* allPointers(
   context: TierContext,
-  lost: LostKeys,
+  lost: UnreadableKeys,
 ): AsyncGenerator<OffloadedEntry, void, undefined> {
   for (const holder of allHolders(context)) yield* pointersIn(context, holder, lost);
 }
@@ -95,7 +95,7 @@ export async function* allPointers(
 async function* pointersIn(
   context: TierContext,
   holder: Holder,
-  lost: LostKeys,
+  lost: UnreadableKeys,
 ): AsyncGenerator<OffloadedEntry, void, undefined> {
   if (!holder.engine.stats().hasValuesOutside) return;
   for await (const group of headerGroups(context, holder, lost)) {
@@ -134,7 +134,7 @@ export async function* offloadedValues(
   context: TierContext,
   holder: Holder,
   isWanted: (entry: OffloadedEntry) => boolean,
-  lost: LostKeys,
+  lost: UnreadableKeys,
 ): AsyncGenerator<FetchedValue[], void, undefined> {
   let entries: OffloadedEntry[] = [];
   let bytes = 0;
@@ -157,7 +157,7 @@ export async function* offloadedValues(
 async function valuesOf(
   context: TierContext,
   entries: readonly OffloadedEntry[],
-  lost: LostKeys,
+  lost: UnreadableKeys,
 ): Promise<FetchedValue[]> {
   try {
     const found = await context.values.readAll(entries.map(({ pointer }) => pointer));

@@ -12,7 +12,7 @@ import type { Figures, ValueCount } from '../local/records.ts';
 import { TIMER_MS_MAX } from '../objects/requests.ts';
 import { adoptOrphans, GarbageCollector, type GarbageReport } from './garbage.ts';
 import { storeUncertain } from '../base/failure.ts';
-import { isDamage, LostKeys } from '../base/lost-keys.ts';
+import { isDamage, UnreadableKeys } from '../base/lost-keys.ts';
 import { Migration } from './migration.ts';
 import { fetchValues, NOTHING_MOVED, sumOfMoves, type MoveReport } from './mover.ts';
 import { claimPrefix, readMarker, releasePrefix, takePrefix } from './owner.ts';
@@ -193,7 +193,9 @@ export class TierJobs {
   /** Exact figures, by a scan of all entries. Makes no request. */
   async status(): Promise<TierStatus> {
     const { objects, objectBytes } = await this.#context.records.figures();
-    const { values, valueBytes } = await new GarbageCollector(this.#context, () => {}).scan(new LostKeys());
+    const { values, valueBytes } = await new GarbageCollector(this.#context, () => {}).scan(
+      new UnreadableKeys(),
+    );
     const { moved, returned, requests, failure } = this.stats();
     return { objects, objectBytes, values, valueBytes, moved, returned, requests, failure };
   }
@@ -227,7 +229,7 @@ export class TierJobs {
     return this.#context.backend.local.supports.uncertainUpToVersion !== undefined;
   }
 
-  async #migrate(lost: LostKeys, ageMs: number | undefined, restMs?: number): Promise<MoveReport> {
+  async #migrate(lost: UnreadableKeys, ageMs: number | undefined, restMs?: number): Promise<MoveReport> {
     const { backend, reads } = this.#context;
     for (const engine of enginesOf(backend.local)) reads.of(engine).fit();
     const migration = this.#migration;
@@ -247,7 +249,7 @@ export class TierJobs {
     this.#count = { ...this.#count, values: values + moved.values, valueBytes: valueBytes + moved.bytes };
   }
 
-  async #fetchAll(lost: LostKeys): Promise<number> {
+  async #fetchAll(lost: UnreadableKeys): Promise<number> {
     const context = this.#context;
     let count = 0;
     for (const holder of allHolders(context)) count += await fetchValues(context, holder, lost);
@@ -256,21 +258,21 @@ export class TierJobs {
     return count;
   }
 
-  #asOwner<Result>(job: (lost: LostKeys) => Promise<Result>): Promise<Result> {
+  #asOwner<Result>(job: (lost: UnreadableKeys) => Promise<Result>): Promise<Result> {
     return this.#asMover(async (lost) => {
       await claimPrefix(this.#context, true);
       return job(lost);
     });
   }
 
-  #asMover<Result>(job: (lost: LostKeys) => Promise<Result>): Promise<Result> {
+  #asMover<Result>(job: (lost: UnreadableKeys) => Promise<Result>): Promise<Result> {
     return this.#next(() => this.#context.backend.asMover(() => this.#writing(job)));
   }
 
   /**
    * Runs `job` unless it is the turn of another node. Then this one only checks that it reaches the bucket.
    */
-  async #inTurn(job: (lost: LostKeys) => Promise<void>): Promise<void> {
+  async #inTurn(job: (lost: UnreadableKeys) => Promise<void>): Promise<void> {
     const { backend, settings } = this.#context;
     try {
       await backend.asMover(() => this.#writing(job), INTERVALS_PER_TURN * settings.intervalMs);
@@ -282,10 +284,10 @@ export class TierJobs {
   }
 
   /** Stores the count of values for other programs and nodes. Rejects for the keys that `job` could not read, once it is done. */
-  async #writing<Result>(job: (lost: LostKeys) => Promise<Result>): Promise<Result> {
+  async #writing<Result>(job: (lost: UnreadableKeys) => Promise<Result>): Promise<Result> {
     if (this.#isUncertain) throw storeUncertain();
     const { records } = this.#context;
-    const lost = new LostKeys();
+    const lost = new UnreadableKeys();
     this.#count = await records.count();
     try {
       const result = await job(lost);
@@ -321,7 +323,7 @@ export class TierJobs {
     const { signal } = this.#ended;
     const { settings, onFailure } = this.#context;
     const { intervalMs, migrationAgeMs, keepGarbageMs, eraseWithinMs } = settings;
-    const run = async (lost: LostKeys): Promise<void> => {
+    const run = async (lost: UnreadableKeys): Promise<void> => {
       await claimPrefix(this.#context, true);
       await this.#migrate(lost, undefined, Math.min(migrationAgeMs, DAY_MS) / SCANS_PER_PERIOD);
       const periodMs = Math.min(migrationAgeMs, keepGarbageMs, eraseWithinMs, DAY_MS);

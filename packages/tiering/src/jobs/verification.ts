@@ -6,7 +6,7 @@ import { fewAtATime } from '../base/few-at-a-time.ts';
 import { readObject } from '../format/object-format.ts';
 import type { ObjectRecord } from '../local/records.ts';
 import { requireSameLocation } from './location.ts';
-import { isDamage, LostKeys, withKeys } from '../base/lost-keys.ts';
+import { isDamage, UnreadableKeys, withKeys } from '../base/lost-keys.ts';
 import { allHolders, allPointers, offloadedValues, type OffloadedEntry } from './scans.ts';
 import type { TierContext } from './tier-context.ts';
 
@@ -27,7 +27,7 @@ const ANY_OFFSET: Offsets = { has: () => true };
  * `TIERING_WRONG_LOCATION` if it is another one than before and has none of the objects.
  */
 export async function verify(context: TierContext, isQuick: boolean): Promise<TierCheck> {
-  const lost = new LostKeys();
+  const lost = new UnreadableKeys();
   const damages: Error[] = [];
   /** Undefined for an object of which no value can be read. */
   const checked = new Map<string, Offsets | undefined>();

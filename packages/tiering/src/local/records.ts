@@ -50,7 +50,7 @@ export const NO_FIGURES: Figures = {
 };
 
 /** A store's claim on a prefix of a bucket; see `owner.ts`. */
-export interface Claim {
+export interface PrefixClaim {
   readonly name: string;
   readonly generation: number;
   readonly nonce: string;
@@ -110,15 +110,15 @@ export class Records {
   }
 
   /** The store's claims, the latest first. */
-  async claims(): Promise<Claim[]> {
-    const claims = await this.#get<Claim[]>(CLAIMS, 'the claims of a cold tier');
+  async claims(): Promise<PrefixClaim[]> {
+    const claims = await this.#get<PrefixClaim[]>(CLAIMS, 'the claims of a cold tier');
     if (claims !== undefined) return claims;
     const name = await this.#store.get(OWNER);
     if (name === undefined) return [];
     return [{ name: text.decode(firstForm(name, 'the owner of a cold tier')), generation: 0, nonce: '' }];
   }
 
-  setClaims(claims: readonly Claim[]): Promise<void> {
+  setClaims(claims: readonly PrefixClaim[]): Promise<void> {
     return this.#set(CLAIMS, claims);
   }
 

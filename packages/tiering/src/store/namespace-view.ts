@@ -5,13 +5,13 @@ import { clockOf, type OffloadedKeys, type SizedEntry } from '@htkv/store/intern
 
 import { valueBytesOf } from '../format/pointer.ts';
 import { holdersOf } from '../local/holders.ts';
-import { TieredView, type ViewContext } from './tiered-view.ts';
+import { TieredView, type TieredViewContext } from './tiered-view.ts';
 
 export class NamespaceView extends TieredView implements OffloadedKeys {
   readonly #space: KeySpace;
   readonly #now: () => number;
 
-  constructor(context: ViewContext, systemKeys: KvStore) {
+  constructor(context: TieredViewContext, systemKeys: KvStore) {
     super(context, systemKeys);
     this.#space = holdersOf(systemKeys).next().value!.space;
     this.#now = clockOf(this.#space);

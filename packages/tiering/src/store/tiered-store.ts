@@ -28,10 +28,10 @@ import { openS3 } from '../objects/s3-objects.ts';
 import { ColdValues } from '../read/cold-values.ts';
 import { checkOptionNames, checkSettings, withGiven, type TieringOptions } from '../settings/options.ts';
 import { NamespaceView } from './namespace-view.ts';
-import { TieredView, type ViewContext } from './tiered-view.ts';
+import { TieredView, type TieredViewContext } from './tiered-view.ts';
 
 export class TieredStore extends TieredView {
-  readonly #context: ViewContext;
+  readonly #context: TieredViewContext;
   readonly #store: KvStore;
   readonly #port: TierPort | undefined;
   /** What moves values: by itself every `intervalMs`, and when it is called. */
@@ -43,9 +43,9 @@ export class TieredStore extends TieredView {
   private constructor(
     store: KvStore,
     figures: Figures,
-    made: Omit<ViewContext, 'requireOpen' | 'onColdRead' | 'onReadFailure'>,
+    made: Omit<TieredViewContext, 'requireOpen' | 'onColdRead' | 'onReadFailure'>,
   ) {
-    const context: ViewContext = {
+    const context: TieredViewContext = {
       ...made,
       requireOpen: () => this.#requireOpen(),
       onReadFailure: (error) => this.tier.recordLoss(error),

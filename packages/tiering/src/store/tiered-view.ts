@@ -49,7 +49,7 @@ export interface ColdHead {
 const ATTEMPTS_MAX = 10;
 
 /** What a view needs of its tier. */
-export interface ViewContext extends TierContext {
+export interface TieredViewContext extends TierContext {
   /** Called with the error of a read of offloaded values. */
   readonly onReadFailure: (error: Error) => void;
   /** Whether `now` is the caller's. A timer does not follow such a clock, so each read asks it. */
@@ -59,13 +59,13 @@ export interface ViewContext extends TierContext {
 }
 
 export class TieredView extends BaseStore {
-  readonly #context: ViewContext;
+  readonly #context: TieredViewContext;
   readonly #store: KvStore;
   /** The store whose engines have the entries: `#store`, or the replica of a cluster, which reads offloaded values itself. */
   readonly #local: KvStore;
 
   /** @internal */
-  constructor(context: ViewContext, store: KvStore, local: KvStore = store) {
+  constructor(context: TieredViewContext, store: KvStore, local: KvStore = store) {
     super();
     this.#context = context;
     this.#store = store;

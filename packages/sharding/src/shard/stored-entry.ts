@@ -2,23 +2,23 @@
 import type { Awaitable, Entry } from '@htkv/engine';
 import type { SetCommand } from '@htkv/state';
 
-import { findIn, type PlacedKey } from '../placement/placed-key.ts';
+import { findIn, type RoutedKey } from '../placement/routed-key.ts';
 import { EngineShard, type Shard } from './shard.ts';
 
 /** An entry that moves between shards. Without a version, the target shard chooses one. */
 export type MovingEntry = Omit<Entry, 'version'> & { readonly version: number | undefined };
 
 /** The entry of a key, with the tier's pointer where its value was offloaded. */
-export function heldIn(shard: Shard, placed: PlacedKey): Awaitable<Entry | undefined> {
-  if (shard instanceof EngineShard && placed.system === undefined) {
-    return shard.engine.getHeld(shard.location.keyInBase(placed.key));
+export function storedIn(shard: Shard, routed: RoutedKey): Awaitable<Entry | undefined> {
+  if (shard instanceof EngineShard && routed.system === undefined) {
+    return shard.engine.getHeld(shard.location.keyInBase(routed.key));
   }
-  const [store, key] = findIn(shard.store, placed);
+  const [store, key] = findIn(shard.store, routed);
   return store.getEntry(key);
 }
 
 /** The commands that make such an entry in another shard, in one batch: only an entry that is there can get a pointer. */
-export function setsOf({ key, system }: PlacedKey, { outside, ...entry }: MovingEntry): SetCommand[] {
+export function setsOf({ key, system }: RoutedKey, { outside, ...entry }: MovingEntry): SetCommand[] {
   const set: SetCommand = { type: 'set', key, system, ...entry };
   if (outside !== true) return [set];
   // At time 0 no entry has expired, so the second command is applied whenever the first one is.

@@ -6,7 +6,7 @@ import { MEDIA_TYPE_KEYS } from '@htkv/store/internal';
 export const MEDIA_TYPES: string = MEDIA_TYPE_KEYS.system;
 
 /** The stored results of requests with an `Idempotency-Key`. */
-export const ANSWERS = 'http/answer';
+export const RESPONSES = 'http/answer';
 
 /** A system key includes the name of its key space, so the very longest keys cannot have a media type. */
 const TYPED_KEY_BYTES_MAX: number = KEY_BYTES_MAX - 100;

@@ -5,22 +5,22 @@
 import type { CommitOptions, KvStore } from '@htkv/engine';
 
 import { inProgressElsewhere } from '../base/http-failure.ts';
-import { answerTo } from '../base/server-failure.ts';
-import { onlyDeletes, type Writer } from '../data/writer.ts';
-import type { KeptWrite, Mark } from './kept-write.ts';
+import { responseTo } from '../base/server-failure.ts';
+import { onlyDeletes, type RequestWriter } from '../data/writer.ts';
+import type { KeptWrite, RequestMark } from './kept-write.ts';
 
 type MarkOptions = Pick<CommitOptions, 'durability' | 'freesRoom'>;
 
 /** Wraps `writer` so that it writes once. `answers` is the system key space of marks and results. */
-export function writerWithMark(writer: Writer, answers: KvStore, mark: Mark): Writer {
+export function writerWithMark(writer: RequestWriter, responses: KvStore, mark: RequestMark): RequestWriter {
   const count = (write: () => Promise<number>, options: MarkOptions): Promise<number> =>
-    writeOnce({ answers, mark, ...options }, write, (sum) => ({ sum }));
+    writeOnce({ responses, mark, ...options }, write, (sum) => ({ sum }));
   return {
     commit: (commands, options) =>
       commands.length === 0
         ? writer.commit(commands, options)
         : writeOnce(
-            { answers, mark, durability: options.durability, freesRoom: onlyDeletes(commands) },
+            { responses, mark, durability: options.durability, freesRoom: onlyDeletes(commands) },
             () => writer.commit(commands, options),
             (commit) => (commit.applied ? { commit } : undefined),
           ),
@@ -32,32 +32,32 @@ export function writerWithMark(writer: Writer, answers: KvStore, mark: Mark): Wr
 
 async function writeOnce<Result>(
   {
-    answers,
+    responses,
     mark: { key, kept, expiresAt },
     durability,
     freesRoom,
-  }: MarkOptions & { answers: KvStore; mark: Mark },
+  }: MarkOptions & { responses: KvStore; mark: RequestMark },
   write: () => Promise<Result>,
   keptOf: (result: Result) => Partial<KeptWrite> | undefined,
 ): Promise<Result> {
   const mark = { type: 'set', key, value: JSON.stringify(kept), expiresAt, ifAbsent: true } as const;
-  const marked = await answers.commit([mark], { durability, freesRoom });
+  const marked = await responses.commit([mark], { durability, freesRoom });
   if (!marked.applied) throw inProgressElsewhere();
   let result: Result;
   try {
     result = await write();
   } catch (error) {
-    const { status } = answerTo(error);
+    const { status } = responseTo(error);
     // A refused write leaves no mark. After any other failure the outcome is unknown, so the mark stays.
-    if (status < 500 || status === 507) await answers.delete(key, { durability });
+    if (status < 500 || status === 507) await responses.delete(key, { durability });
     throw error;
   }
   const outcome = keptOf(result);
-  if (outcome === undefined) await answers.delete(key, { durability });
+  if (outcome === undefined) await responses.delete(key, { durability });
   // A numeric result has no commit; the mark's own commit is stored to show that the request is complete.
   else {
     const value = JSON.stringify({ ...kept, commit: marked, ...outcome });
-    await answers.commit([{ type: 'set', key, value, expiresAt }], { durability, freesRoom });
+    await responses.commit([{ type: 'set', key, value, expiresAt }], { durability, freesRoom });
   }
   return result;
 }

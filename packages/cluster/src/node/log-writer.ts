@@ -8,7 +8,7 @@ import type { Commit } from '@htkv/engine';
 import { clusterFailure } from '../base/failure.ts';
 import { commitBytes, encodeEntry, type EncodedCommit } from '../log/entry.ts';
 import { NotAppended } from '../log/log.ts';
-import type { AppliedEntry } from '../replica/replica.ts';
+import type { AppliedRecord } from '../replica/replica.ts';
 import type { Follower } from './follower.ts';
 import type { Tasks } from './tasks.ts';
 
@@ -31,7 +31,7 @@ const WAITING_BYTES = 256;
 /** Commits of one entry that expire within this share of the timeout are given up together. */
 const EXPIRY_SHARE = 1 / 8;
 
-export class Writer {
+export class LogWriter {
   readonly #node: string;
   readonly #follower: Follower;
   readonly #tasks: Tasks;
@@ -164,7 +164,7 @@ export class Writer {
     for (const { batch } of commits) this.#queuedBytes += WAITING_BYTES + batch.length;
   }
 
-  #handleEntry({ entry, commits }: AppliedEntry): void {
+  #handleEntry({ entry, commits }: AppliedRecord): void {
     if (entry.node !== this.#node || this.#epoch === 0) return;
     if (entry.epoch > this.#epoch) return this.#tasks.stop(this.#nameTaken());
     const sent = this.#sent;

@@ -12,7 +12,7 @@ export const SMALL_BYTES: number = 64 * 1024;
 const GRACE_MS = 120_000;
 const BYTES_PER_MS = 256;
 
-export class HeldMemory {
+export class RequestMemory {
   readonly #memory: Quota;
   readonly #exchange: Exchange;
   #release: (() => void) | undefined;

@@ -1,29 +1,21 @@
 /**
- * Gate: what would be published is right. Packs every package and looks at the tarball: `publint` and `attw` on the
+ * Gate: what would be published is right. Looks at the tarball of every package: `publint` and `attw` on the
  * manifest and the types, our own rules on what is inside.
  */
 
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { type PackedPackage, packPackages } from './pack-packages.ts';
+import { type PackedPackage, packedPackages } from './pack-packages.ts';
 import { runCommand, runScript, runTool } from '../packages/repo-tests/runner/run-command.ts';
 
 /** A bundled library has no business being larger; a fixture or a binary has slipped in. */
 const tarballBytesMax = 1024 * 1024;
 
 await runScript(() => {
-  const folder = mkdtempSync(join(tmpdir(), 'htkv-pack-'));
-  try {
-    for (const packed of packPackages(folder)) {
-      check(packed);
-      const kilobytes = (packed.bytes / 1000).toFixed(1);
-      console.log(
-        `${packed.manifest.name} ${packed.manifest.version}: ${packed.files.length} files, ${kilobytes} kB, right`,
-      );
-    }
-  } finally {
-    rmSync(folder, { recursive: true });
+  for (const packed of packedPackages()) {
+    check(packed);
+    const kilobytes = (packed.bytes / 1000).toFixed(1);
+    console.log(
+      `${packed.manifest.name} ${packed.manifest.version}: ${packed.files.length} files, ${kilobytes} kB, right`,
+    );
   }
 });
 

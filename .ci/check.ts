@@ -3,7 +3,7 @@
  * with a line `N passed, N failed`. Names of gates as arguments run just those; `--release` runs those that take too long for
  * every change, and run each night and before a release: `npx -y pnpm@12 test:release`.
  *
- * The build comes first and alone, then the tools of the gates. All other gates only read the checkout, and run side by side: those that take longest begin.
+ * The build comes first and alone, then what several gates share: the tarballs, and their tools. All other gates only read the checkout, and run side by side: those that take longest begin.
  */
 
 import { availableParallelism } from 'node:os';
@@ -12,12 +12,13 @@ import { type EndedProgram, type Program, runSideBySide } from './side-by-side.t
 
 interface Gate extends Program {
   /** What it looks at. */
-  readonly of: 'build' | 'sources';
+  readonly of: 'sources' | 'build' | 'tarballs';
   /** Whether it takes too long for every change. */
   readonly isForRelease?: boolean;
 }
 
 const build: Program = { name: 'build', command: ['pnpm', 'build'] };
+const pack: Program = { name: 'pack', command: ['node', '.ci/pack-packages.ts'] };
 /** What several gates install; two of them would disturb each other. */
 const tools: Program = {
   name: 'tools',
@@ -27,8 +28,8 @@ const tools: Program = {
 const gates: readonly Gate[] = [
   { name: 'built', of: 'build', command: ['node', '.ci/test-built.ts'] },
   { name: 'released', of: 'build', command: ['node', '.ci/check-released.ts'] },
-  { name: 'smoke', of: 'build', command: ['node', '.ci/smoke.ts'] },
-  { name: 'packages', of: 'build', command: ['node', '.ci/check-packages.ts'] },
+  { name: 'smoke', of: 'tarballs', command: ['node', '.ci/smoke.ts'] },
+  { name: 'packages', of: 'tarballs', command: ['node', '.ci/check-packages.ts'] },
   { name: 'install', of: 'sources', command: ['node', '.ci/check-install.ts'] },
   { name: 'browser', of: 'build', command: ['pnpm', 'exec', 'vitest', 'run', '--mode', 'browser'] },
   { name: 'tidy', of: 'build', command: ['pnpm', 'exec', 'vitest', 'run', '--mode', 'tidy'] },
@@ -65,7 +66,7 @@ const gates: readonly Gate[] = [
   },
   { name: 'rehearsal', of: 'sources', isForRelease: true, command: ['node', '.ci/rehearse-release.ts'] },
   { name: 'reference', of: 'sources', isForRelease: true, command: ['node', '.ci/reference.ts'] },
-  { name: 'bundlers', of: 'build', isForRelease: true, command: ['node', '.ci/check-bundlers.ts'] },
+  { name: 'bundlers', of: 'tarballs', isForRelease: true, command: ['node', '.ci/check-bundlers.ts'] },
   {
     name: 'built-all',
     of: 'build',
@@ -85,13 +86,17 @@ if (unknown.length > 0) throw new RangeError(`expected ${names.join(', ')}, got 
 const chosen = gates.filter(({ name, isForRelease = false }) =>
   wanted.length === 0 ? isForRelease === values.release : wanted.includes(name),
 );
-const needsBuild = wanted.includes(build.name) || chosen.some((gate) => gate.of === 'build');
+const needsBuild = wanted.includes(build.name) || chosen.some((gate) => gate.of !== 'sources');
+const preparations = [
+  ...(chosen.some((gate) => gate.of === 'tarballs') ? [pack] : []),
+  ...(needsBuild && chosen.length > 1 ? [tools] : []),
+];
 // Those for a release have the machine to themselves; of the others some wait for the disk most of the time.
 const lanes =
   chosen.length === 1 || chosen.some(({ isForRelease }) => isForRelease) ? 1 : availableParallelism() + 1;
 const verdicts: EndedProgram[] = [
   ...(needsBuild ? await runSideBySide([build], 1) : []),
-  ...(needsBuild && chosen.length > 1 ? await runSideBySide([tools], 1) : []),
+  ...(await runSideBySide(preparations, 2)),
   ...(await runSideBySide(chosen, lanes)),
 ];
 

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 
 import type { NodeRuntime } from './node-runtimes.ts';
 import { packDependencies } from './pack-dependencies.ts';
-import { type PackedPackage, packPackages } from './pack-packages.ts';
+import { type PackedPackage, packedPackages } from './pack-packages.ts';
 import { runCommand } from '../packages/repo-tests/runner/run-command.ts';
 
 export interface Tarballs {
@@ -16,11 +16,11 @@ export interface Tarballs {
   readonly paths: readonly string[];
 }
 
-/** Packs everything into a new folder `tarballs` in `folder`. */
+/** Adds the outside libraries to the packed packages, in a new folder `tarballs` in `folder`. */
 export function packAll(folder: string): Tarballs {
   const target = join(folder, 'tarballs');
   mkdirSync(target);
-  const packed = packPackages(target);
+  const packed = packedPackages();
   return { packed, paths: [...packed.map(({ tarball }) => tarball), ...packDependencies(target)] };
 }
 

@@ -6,9 +6,10 @@
  * With the argument `everywhere` it runs all tests on every supported Node, each on `dist` unless it imports a source by its path: such
  * a test would otherwise change one copy of a module, and run another.
  */
-import { testFilesOf } from '../packages/repo-tests/runner/dear-tests.ts';
+import { globSync } from 'node:fs';
+
 import { nodeRuntimes, type NodeRuntime } from './node-runtimes.ts';
-import { runCommand, runScript } from '../packages/repo-tests/runner/run-command.ts';
+import { root, runCommand, runScript } from '../packages/repo-tests/runner/run-command.ts';
 
 /** Below `packages` and `apps`. Each has to match a file. */
 const BREAKABLE = [
@@ -29,6 +30,13 @@ const OF_STREAMS = [
 
 /** Threads and processes that tests start take what is published as well. Counts are not what this gate is about. */
 const environment = { ...process.env, NODE_OPTIONS: '--conditions=built', HTKV_SCALE: '0.1' };
+
+/** The test files that a pattern such as those above names, from the root. Throws if there is none. */
+function testFilesOf(pattern: string): string[] {
+  const files = globSync(`{packages,apps}/${pattern}{,.costly}.test.ts`, { cwd: root });
+  if (files.length === 0) throw new Error(`expected a test file for ${pattern}`);
+  return files;
+}
 
 function runTests(
   { version, path }: NodeRuntime,

@@ -5,23 +5,19 @@
 import { spawnSync } from 'node:child_process';
 
 import { NATS_SERVER } from '../development/nats-servers.ts';
-import { dearTests } from './dear-tests.ts';
 import { root, runCommand, runScript } from './run-command.ts';
 
 /** The arguments of vitest for all tests, after a build. */
 function prepareAll(): string[] {
   runCommand('pnpm', ['build']);
   const isFullScale = Number(process.env['HTKV_SCALE']) >= 1;
-  const left = isFullScale ? [] : dearTests();
   if (!isFullScale)
-    console.log(
-      `A part of each simulation, and without ${left.length} dear files. HTKV_SCALE=1 runs everything.`,
-    );
+    console.log('A part of each simulation, and no file named *.costly.*. HTKV_SCALE=1 runs everything.');
   if (NATS_SERVER === undefined)
     console.log(
       'Without nats-server, a cluster is tested on its log in memory only; DEVELOPERS.md says how to get it.',
     );
-  return ['--mode=all', ...left.map((path) => `--exclude=${path}`)];
+  return ['--mode=all', ...(isFullScale ? [] : ['--exclude=**/*.costly.*'])];
 }
 
 await runScript(() => {

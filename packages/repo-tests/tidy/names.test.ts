@@ -17,7 +17,7 @@ function objection(path: string): string | undefined {
       part
         .replace(/^\./, '')
         .replace(
-          /(\.(test|long|release|sweep|fuzz|model|crash|fault|bench|config|isolated|browser))*\.ts$/,
+          /(\.(test|costly|long|release|sweep|fuzz|model|crash|fault|bench|config|isolated|browser))*\.ts$/,
           '',
         ),
     );

@@ -1,4 +1,4 @@
-/** Proves on a real file system of a few megabytes what `blocks.test.ts` proves on a simulated one. It takes root to mount it. */
+/** Proves on a real file system of a few megabytes what `blocks.costly.test.ts` proves on a simulated one. It takes root to mount it. */
 import { appendFileSync, cpSync, readdirSync, statSync } from 'node:fs';
 
 import { until } from '@htkv/development/real-time';

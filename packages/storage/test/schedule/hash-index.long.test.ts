@@ -1,4 +1,4 @@
-/** Proves what `hash-index.test.ts` proves, with all threads everywhere. */
+/** Proves what `hash-index.costly.test.ts` proves, with all threads everywhere. */
 import { forCases } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 

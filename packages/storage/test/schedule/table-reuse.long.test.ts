@@ -1,4 +1,4 @@
-/** Proves what `table-reuse.test.ts` proves, with more threads and preemptions. */
+/** Proves what `table-reuse.costly.test.ts` proves, with more threads and preemptions. */
 import { forCases } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 

@@ -716,7 +716,7 @@ importers:
   packages/shared-store:
     dependencies:
       '@htkv/engine':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../engine
       '@htkv/store':
         specifier: workspace:*

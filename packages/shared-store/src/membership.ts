@@ -5,28 +5,33 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 
+import type { SingleNodeEngine } from '@htkv/engine';
 import { CodedError } from '@htkv/store';
+import { untilAborted, type GatheredReads } from '@htkv/store/internal';
 
-import { clientClosed, OwnerGone, type Link, type Once, type OwnedEngine, type Request } from './requests.ts';
+import { clientClosed, OwnerGone, type Link, type Once, type Request } from './requests.ts';
 import { writeUnknown } from './session.ts';
 import { listen, reach } from './socket-link.ts';
 
 const PAUSE_MS = 25;
 /** A request that has outlived so many owners in a row may be what ends them. */
 const OWNERS_MAX = 20;
+const LATER_REQUESTS: ReadonlySet<Request['type']> = new Set(['getEntries', 'stats', 'compact'] as const);
 
 export interface MembershipOptions {
   /** An absolute path. */
   readonly dataDir: string;
   /** Rejects with `STORAGE_LOCKED` while another process has the engine open. */
-  readonly open: () => Promise<OwnedEngine>;
+  readonly open: () => Promise<SingleNodeEngine>;
   /** How long the directory may be locked by a process that does not listen. */
   readonly timeoutMs: number;
+  /** How long a read or write waits for its reply. */
+  readonly callTimeoutMs: number | undefined;
 }
 
 export class Membership {
-  /** That of the last owner. */
-  uncertainUpToVersion: number | undefined;
+  /** The link to the last owner, which may have ended. */
+  lastLink: Link | undefined;
   readonly #options: MembershipOptions;
   /** Calls that closing waits for. */
   readonly #running = new Set<Promise<unknown>>();
@@ -34,6 +39,7 @@ export class Membership {
   readonly #beginning = new Set<Promise<unknown>>();
   #link: Promise<Link> | undefined;
   #closing: Promise<void> | undefined;
+  #gathered: GatheredReads | undefined;
 
   constructor(options: MembershipOptions) {
     this.#options = options;
@@ -46,10 +52,7 @@ export class Membership {
   /** After a failure, the next call tries again. */
   link(): Promise<Link> {
     return (this.#link ??= this.#elect().then(
-      (link) => {
-        this.uncertainUpToVersion = link.uncertainUpToVersion;
-        return link;
-      },
+      (link) => (this.lastLink = link),
       (error: unknown) => {
         this.#link = undefined;
         throw error;
@@ -57,9 +60,19 @@ export class Membership {
     ));
   }
 
-  call(request: Request): Promise<unknown> {
+  /** Makes sure that no later call overtakes the pending `reads`. */
+  beforeNextCall(reads: GatheredReads | undefined): void {
+    const earlier = this.#gathered;
+    this.#gathered = undefined;
+    if (earlier !== reads) earlier?.send();
+    this.#gathered = reads;
+  }
+
+  /** `signal` ends the wait for a read. */
+  call(request: Request, signal?: AbortSignal): Promise<unknown> {
+    this.beforeNextCall(undefined);
     if (this.isClosed) return Promise.reject(clientClosed());
-    const result = this.#deliver(request);
+    const result = this.#deliverInTime(request, signal);
     if (request.type === 'watch' && request.first === undefined) return result;
     const calls = request.type === 'watch' ? this.#beginning : this.#running;
     const forget = (): boolean => calls.delete(result);
@@ -69,6 +82,7 @@ export class Membership {
   }
 
   close(): Promise<void> {
+    this.beforeNextCall(undefined);
     return (this.#closing ??= this.#close());
   }
 
@@ -78,16 +92,29 @@ export class Membership {
     await link?.close();
   }
 
-  async #deliver(request: Request): Promise<unknown> {
+  #deliverInTime(request: Request, signal: AbortSignal | undefined): Promise<unknown> {
+    const { callTimeoutMs } = this.#options;
+    if (callTimeoutMs === undefined || request.type === 'watch' || request.type === 'compact')
+      return untilAborted(this.#deliver(request, signal), signal);
+    const late = new AbortController();
+    const timer = setTimeout(() => late.abort(noReply(request)), callTimeoutMs);
+    const either = signal === undefined ? late.signal : AbortSignal.any([signal, late.signal]);
+    return untilAborted(this.#deliver(request, either), either).finally(() => clearTimeout(timer));
+  }
+
+  async #deliver(request: Request, signal: AbortSignal | undefined): Promise<unknown> {
     if (request.type !== 'watch' && this.#beginning.size > 0) await Promise.allSettled(this.#beginning);
     const isWrite = request.type === 'commit' || request.type === 'increment';
     let once: Once | undefined;
     for (let owners = 1; ; owners += 1) {
+      // A call that was given up must not open the engine again after `close`.
+      signal?.throwIfAborted();
       const link = await this.link().catch((error: unknown) => {
         throw once === undefined ? error : writeUnknown(error);
       });
       if (isWrite && link.isRemote) once ??= { id: randomUUID(), sentAt: Date.now(), isRepeated: false };
       try {
+        if (!link.isProtocol2 && LATER_REQUESTS.has(request.type)) return await askOldOwner(link, request);
         return await link.call(isWrite && once !== undefined ? { ...request, once } : request);
       } catch (error) {
         if (!(error instanceof OwnerGone)) throw error;
@@ -120,6 +147,21 @@ export class Membership {
     // Without waiting for a call, which reports the failure if this one recurs.
     if (!this.isClosed) this.link().catch(() => undefined);
   }
+}
+
+function askOldOwner(link: Link, request: Request): Promise<unknown> {
+  const { isSystem } = request;
+  if (request.type === 'getEntries')
+    return Promise.all(request.keys.map((key) => link.call({ type: 'getEntry', key, isSystem })));
+  throw new CodedError(
+    'ENGINE_UNSUPPORTED',
+    'the owner of the store runs 0.3.0, which does not have this call',
+  );
+}
+
+function noReply({ type }: Request): CodedError {
+  if (type === 'commit' || type === 'increment') return writeUnknown(undefined, 'has not replied in time to');
+  return new CodedError('CLIENT_UNREACHABLE', 'the owner of the store has not replied within callTimeoutMs');
 }
 
 function ownersGone(): CodedError {

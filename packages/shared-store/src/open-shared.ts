@@ -2,15 +2,18 @@
 import { resolve } from 'node:path';
 
 import { SingleNodeEngine, type StoreConfig } from '@htkv/engine';
-import { checkKnownOptions, CodedError, type KvStore } from '@htkv/store';
+import { checkKnownOptions, CodedError } from '@htkv/store';
 
-import { joinShared } from './shared-store.ts';
+import { Membership } from './membership.ts';
+import { MemberStore, type SharedStore } from './shared-store.ts';
 
 const TIMEOUT_MS = 30_000;
+/** Timers have 32 bits. */
+const TIMER_MS_MAX = 2 ** 31 - 1;
 /** Options that cannot hold for an engine that changes hands. */
 const REFUSED = new Set(['readOnly', 'follower', 'errorIfExists', 'clock']);
 
-/** The engine's options apply while this process is the owner, so give all processes the same. */
+/** The engine's options apply while this process is the owner, so give all processes the same. `durability` always applies to its own writes. */
 export interface SharedOptions extends Omit<
   StoreConfig,
   'readOnly' | 'follower' | 'errorIfExists' | 'clock' | 'dataDir'
@@ -18,6 +21,11 @@ export interface SharedOptions extends Omit<
   readonly dataDir: string;
   /** How long to wait for a process that has the directory locked and does not share it yet; 30 seconds unless given. */
   readonly timeoutMs?: number | undefined;
+  /**
+   * How long a call waits for an owner that is stopped or blocked; without a limit unless given. Then a read rejects with
+   * `CLIENT_UNREACHABLE`, and a write with `CLIENT_COMMIT_UNKNOWN`.
+   */
+  readonly callTimeoutMs?: number | undefined;
 }
 
 /**
@@ -25,20 +33,25 @@ export interface SharedOptions extends Omit<
  * local socket. When it ends, another takes over. Rejects as `SingleNodeEngine.open` does; with `STORAGE_LOCKED` only after
  * `timeoutMs`, and on Windows with `ENGINE_UNSUPPORTED`.
  */
-export async function openShared(options: SharedOptions): Promise<KvStore> {
+export async function openShared(options: SharedOptions): Promise<SharedStore> {
   // The engine refuses the names that it does not know.
   const names = Object.keys(options ?? {}).filter((name) => !REFUSED.has(name));
   checkKnownOptions(
     options,
-    [...new Set(['dataDir', 'timeoutMs', ...names])],
+    [...new Set(['dataDir', 'timeoutMs', 'callTimeoutMs', ...names])],
     'the options of a shared store',
   );
-  const { dataDir, timeoutMs = TIMEOUT_MS, ...config } = options;
+  const { dataDir, timeoutMs = TIMEOUT_MS, callTimeoutMs, ...config } = options;
   if (typeof dataDir !== 'string' || dataDir === '') {
     throw Object.assign(new TypeError('expected dataDir to be a path'), { code: 'VALIDATION_TYPE' });
   }
   if (typeof timeoutMs !== 'number' || !(timeoutMs >= 0)) {
     throw Object.assign(new RangeError('expected timeoutMs to be 0 or more'), { code: 'VALIDATION_RANGE' });
+  }
+  const isTimer = typeof callTimeoutMs === 'number' && callTimeoutMs >= 1 && callTimeoutMs <= TIMER_MS_MAX;
+  if (callTimeoutMs !== undefined && !isTimer) {
+    const message = `expected callTimeoutMs to be from 1 to ${TIMER_MS_MAX}`;
+    throw Object.assign(new RangeError(message), { code: 'VALIDATION_RANGE' });
   }
   if (process.platform === 'win32') {
     throw new CodedError(
@@ -51,8 +64,12 @@ export async function openShared(options: SharedOptions): Promise<KvStore> {
   let { createIfMissing } = config;
   const open = (): Promise<SingleNodeEngine> =>
     SingleNodeEngine.open({ ...config, dataDir: path, createIfMissing });
-  const store = await joinShared({ dataDir: path, open, timeoutMs }, config.ordered !== false);
+  const membership = new Membership({ dataDir: path, open, timeoutMs, callTimeoutMs });
+  await membership.link();
   // A store that was removed meanwhile must not come back empty.
   createIfMissing = false;
-  return store;
+  return new MemberStore(membership, {
+    isOrdered: config.ordered !== false,
+    durability: config.durability ?? 'disk',
+  });
 }

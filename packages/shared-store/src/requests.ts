@@ -5,23 +5,19 @@ import {
   type ChangeFilter,
   type CommitOptions,
   type DurabilityOption,
-  type KvEngine,
   type RangeOptions,
   type SingleInput,
-  type SyncStore,
 } from '@htkv/store';
 import type { KeyHead } from '@htkv/store/internal';
-
-export type OwnedEngine = KvEngine & SyncStore;
 
 export type Request = {
   /** Whether it concerns the engine's system keys, or those of users. */
   readonly isSystem: boolean;
-} & (Read | Write | WatchStep | { readonly type: 'unwatch'; readonly watch: number });
+} & (Read | Write | Upkeep | WatchStep | { readonly type: 'unwatch'; readonly watch: number });
 
 export type Read =
   | { readonly type: 'getEntry'; readonly key: Uint8Array }
-  | { readonly type: 'getMany' | 'hasMany'; readonly keys: readonly Uint8Array[] }
+  | { readonly type: 'getEntries' | 'getMany' | 'hasMany'; readonly keys: readonly Uint8Array[] }
   | { readonly type: 'count' | 'fullEntries' | 'keys' | 'versions'; readonly range: RangeOptions };
 
 export type Write = { readonly once?: Once } & (
@@ -33,6 +29,10 @@ export type Write = { readonly once?: Once } & (
       readonly options: DurabilityOption;
     }
 );
+
+export type Upkeep =
+  | { readonly type: 'stats' }
+  | { readonly type: 'compact'; readonly options: { readonly whole?: boolean | undefined } };
 
 /** Identifies a write that has gone to another process, so that it can be repeated. */
 export interface Once {
@@ -67,6 +67,10 @@ export interface WatchReply {
 /** The way to the owner, which may be this process. */
 export interface Link {
   readonly isRemote: boolean;
+  /** False for an owner of 0.3.0, which knows neither `getEntries` nor {@link Upkeep}. */
+  readonly isProtocol2: boolean;
+  /** The time of the owner's engine, as it was last reported; 0 before that. */
+  now(): number;
   /** That of the owner's engine. */
   readonly uncertainUpToVersion?: number | undefined;
   /** Rejects with {@link OwnerGone} if the owner has ended before its reply. */

@@ -1,21 +1,19 @@
 /** Answers the requests of one process from the engine. */
+import type { SingleNodeEngine } from '@htkv/engine';
+import { systemKeysOf } from '@htkv/engine/internal';
 import {
   boundsOf,
   CodedError,
   type Change,
   type Commit,
-  type CommitOptions,
-  type PartOfStore,
   type Receipt,
-  type SingleInput,
   type SyncStore,
   type Watch,
 } from '@htkv/store';
-import { checkFilter, incrementStep, snapshotHeads, type KeyHead } from '@htkv/store/internal';
+import { checkFilter, clockOf, incrementStep, snapshotHeads, type KeyHead } from '@htkv/store/internal';
 
 import {
   clientClosed,
-  type OwnedEngine,
   type Read,
   type Request,
   type WatchReply,
@@ -43,12 +41,12 @@ interface OpenWatch {
 }
 
 export class Session {
-  readonly #engine: OwnedEngine;
+  readonly #engine: SingleNodeEngine;
   readonly #isGuest: boolean;
   readonly #watches = new Map<number, OpenWatch>();
   readonly #turns: Turns;
 
-  constructor(engine: OwnedEngine, turns: AllTurns, isGuest: boolean) {
+  constructor(engine: SingleNodeEngine, turns: AllTurns, isGuest: boolean) {
     this.#turns = new Turns(turns);
     this.#engine = engine;
     this.#isGuest = isGuest;
@@ -59,19 +57,23 @@ export class Session {
     const store = request.isSystem ? systemKeysOf(engine) : engine;
     if (request.type === 'unwatch') return this.#unwatch(request.watch);
     if (request.type === 'watch') return this.#step(store, request);
-    if (request.type === 'commit' || request.type === 'increment') return this.#write(store, request);
-    if (request.type === 'getEntry' && !this.#turns.isIdle) await this.#turns.beforeRead(request.key);
-    const result = read(store, request);
+    if (request.type === 'stats') return engine.stats();
+    if (request.type === 'compact') return engine.runCompactionNow(request.options);
+    const admitted = this.#turns.admit(request);
+    if (admitted !== undefined) await admitted;
+    if ('options' in request) return this.#write(store, request);
+    const result = read(store, request, (reached) => this.#turns.afterRead(request, reached));
     await this.#handOver(engine.latestSequence());
     return result;
   }
 
   end(): void {
+    this.#turns.end();
     for (const id of this.#watches.keys()) this.#unwatch(id);
   }
 
-  get #now(): number {
-    return this.#engine.readWith(({ timestamp }) => timestamp);
+  get now(): number {
+    return clockOf(this.#engine)();
   }
 
   /**
@@ -83,12 +85,12 @@ export class Session {
     await this.#engine.commit([], { durability: 'os' });
   }
 
-  async #commit(store: SyncStore, commands: readonly SingleInput[], options: CommitOptions): Promise<Commit> {
+  async #commit(store: SyncStore, write: Write & { readonly type: 'commit' }): Promise<Commit> {
+    const { commands, options } = write;
     const committing = store.commit(commands, options);
-    const keys = [...commands, ...(options.conditions ?? [])];
-    this.#turns.afterCommit(keys);
+    const turnMs = this.#turns.afterCommit(write);
     const commit = await committing;
-    if (!commit.applied && this.#isGuest) this.#turns.afterConflict(keys);
+    if (!commit.applied) this.#turns.afterConflict(write, turnMs);
     if (options.durability !== 'os') await this.#handOver(commit.sequence as number);
     return commit;
   }
@@ -105,25 +107,22 @@ export class Session {
       if (Date.now() - once.sentAt > REPEATABLE_MS) throw writeUnknown(undefined);
     }
     const receipt = (describe: Receipt['describe']): Receipt | undefined =>
-      once && { system: RECEIPTS, key: once.id, expiresAt: this.#now + RECEIPT_MS, describe };
+      once && { system: RECEIPTS, key: once.id, expiresAt: this.now + RECEIPT_MS, describe };
     if (write.type === 'commit') {
-      if (once === undefined || write.commands.length === 0)
-        return this.#commit(store, write.commands, options);
+      if (once === undefined || write.commands.length === 0) return this.#commit(store, write);
       const freesRoom =
         write.options.freesRoom === true || write.commands.every(({ type }) => type === 'delete');
-      return this.#commit(store, write.commands, {
-        ...options,
-        freesRoom,
-        receipt: receipt((commit) => JSON.stringify(commit)),
-      });
+      const withReceipt = { ...options, freesRoom, receipt: receipt((commit) => JSON.stringify(commit)) };
+      return this.#commit(store, { ...write, options: withReceipt });
     }
     if (once === undefined) return store.increment(write.key, write.by, options);
     // Read and write are one synchronous step, so only the counter's expiry can come between them.
     for (;;) {
       const { command, result } = incrementStep(write.by)(write.key, store.getEntry(write.key));
-      const { applied } = await this.#commit(store, [command!], {
-        ...options,
-        receipt: receipt(() => String(result)),
+      const { applied } = await this.#commit(store, {
+        type: 'commit',
+        commands: [command!],
+        options: { ...options, receipt: receipt(() => String(result)) },
       });
       if (applied) return result;
       if (store.system(RECEIPTS).has(once.id)) return resultOf(store.system(RECEIPTS).getString(once.id)!);
@@ -137,7 +136,7 @@ export class Session {
       watch: store.watch({ ...filter, since, persistent }) as Watch,
     };
     this.#watches.set(step.watch, open);
-    const now = this.#now;
+    const now = this.now;
     if (first !== undefined) {
       const { position } = open.watch;
       const [heads] = await Promise.all([
@@ -151,7 +150,7 @@ export class Session {
     const changes = await changesWithin(open, dueAt <= now ? CATCH_UP_MS : Math.min(dueAt - now, IDLE_MS));
     const { position } = open.watch;
     const isSettled = dueAt <= now && position >= durableSequence;
-    return { changes, position, now: this.#now, settledTime: isSettled ? now : undefined };
+    return { changes, position, now: this.now, settledTime: isSettled ? now : undefined };
   }
 
   #unwatch(id: number): void {
@@ -160,31 +159,31 @@ export class Session {
   }
 }
 
-export function writeUnknown(cause: unknown): CodedError {
-  const message =
-    'the process that had the store open has ended during a write: it may have been made, or not';
+export function writeUnknown(cause: unknown, what = 'has ended during'): CodedError {
+  const message = `the process that had the store open ${what} a write: it may have been made, or not`;
   return new CodedError('CLIENT_COMMIT_UNKNOWN', message, { cause });
 }
 
-/** The system keys of all packages, of which `system(name)` is a prefixed view. */
-function systemKeysOf(engine: OwnedEngine): SyncStore {
-  return (engine.system(RECEIPTS) as unknown as PartOfStore).whole.store as SyncStore;
-}
-
-/** A range is read up to its limit, or until it has about a mebibyte. */
-function read(store: SyncStore, request: Read): unknown {
+/** A range is read up to its limit, or until it has about a mebibyte. `onRead` gets its last key if it may have more. */
+function read(store: SyncStore, request: Read, onRead: (reached?: Uint8Array) => void): unknown {
+  if (!('range' in request) || request.type === 'count') onRead();
   if ('key' in request) return store.getEntry(request.key);
+  if (request.type === 'getEntries') return request.keys.map((key) => store.getEntry(key));
   if ('keys' in request) return store[request.type](request.keys);
   if (request.type === 'count') return store.count(request.range);
   const items: unknown[] = [];
   let bytes = 0;
+  let key: Uint8Array | undefined;
   for (const item of store[request.type](request.range)) {
     items.push(item);
-    if (item instanceof Uint8Array) bytes += item.length;
-    else bytes += item[0].length + (typeof item[1] === 'number' ? 0 : item[1].value.length);
-    if (bytes >= PAGE_BYTES) return { items, isCut: true };
+    key = item instanceof Uint8Array ? item : item[0];
+    bytes +=
+      key.length + (item instanceof Uint8Array || typeof item[1] === 'number' ? 0 : item[1].value.length);
+    if (bytes >= PAGE_BYTES) break;
   }
-  return { items, isCut: false };
+  const isCut = bytes >= PAGE_BYTES;
+  onRead(isCut || items.length === request.range.limit ? key : undefined);
+  return { items, isCut };
 }
 
 function resultOf(receipt: string): Commit | number {
@@ -196,7 +195,7 @@ function resultOf(receipt: string): Commit | number {
 
 async function headsOf(store: SyncStore, { filter }: WatchStep): Promise<KeyHead[]> {
   const range = checkFilter(filter);
-  const snapshot = (store as OwnedEngine).snapshot();
+  const snapshot = (store as SingleNodeEngine).snapshot();
   const heads: KeyHead[] = [];
   for await (const [key, { version, expiresAt }] of snapshotHeads(
     [{ snapshot, keys: undefined }],

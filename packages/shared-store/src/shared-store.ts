@@ -1,9 +1,11 @@
 /** The store of a directory that several processes share. Its calls are the same in the owner and in a guest. */
+import type { EngineStats, SingleNodeEngine } from '@htkv/engine';
 import {
   allKeyBytes,
   BaseStore,
   boundsOf,
   checkFollow,
+  checkKnownOptions,
   checkRange,
   commitCommand,
   keyBytes,
@@ -26,52 +28,76 @@ import {
 } from '@htkv/store';
 import {
   checkSubmitOptions,
+  GatheredReads,
   incrementStep,
   prefixOfSystem,
   rangeAfter,
   withOwnBytes,
 } from '@htkv/store/internal';
 
-import { Membership, type MembershipOptions } from './membership.ts';
-import { clientClosed, type Read, type Write } from './requests.ts';
+import type { Membership } from './membership.ts';
+import { clientClosed, type Read, type Upkeep, type Write } from './requests.ts';
 import { SharedWatch } from './shared-watch.ts';
 
 const PAGE_ENTRIES = 1000;
 
-/** Resolves when this process has the engine open, or has reached the one that has. */
-export async function joinShared(options: MembershipOptions, isOrdered = true): Promise<KvStore> {
-  const membership = new Membership(options);
-  await membership.link();
-  return new SharedStore(membership, false, {
-    writes: true,
-    ranges: isOrdered,
-    watch: true,
-    synchronous: false,
-    systemKeys: true,
-  });
+/** A store whose engine is in this process or in another one. */
+export interface SharedStore extends KvStore {
+  /** The figures of the owner's engine. Rejects with `ENGINE_UNSUPPORTED` while the owner runs 0.3.0. */
+  stats(): Promise<EngineStats>;
+  /** As the engine's, in the owner; the next owner repeats it if that one ends. Rejects as {@link stats} does. */
+  runCompactionNow: SingleNodeEngine['runCompactionNow'];
 }
 
-class SharedStore extends BaseStore {
+/** The options of this process that hold whoever the owner is. */
+export interface MemberOptions {
+  readonly isOrdered: boolean;
+  readonly durability: NonNullable<DurabilityOption['durability']>;
+}
+
+export class MemberStore extends BaseStore implements SharedStore {
   readonly #supports: StoreSupport;
   readonly #membership: Membership;
+  readonly #options: MemberOptions;
   readonly #isSystem: boolean;
+  readonly #reads = new GatheredReads({
+    one: (key) => this.#call({ type: 'getEntry', key }),
+    many: (keys) => this.#call({ type: 'getEntries', keys }),
+  });
 
-  constructor(membership: Membership, isSystem: boolean, supports: StoreSupport) {
+  constructor(membership: Membership, options: MemberOptions, isSystem = false) {
     super();
-    this.#supports = supports;
+    this.#supports = {
+      writes: true,
+      ranges: options.isOrdered,
+      watch: true,
+      synchronous: false,
+      systemKeys: true,
+    };
     this.#membership = membership;
+    this.#options = options;
     this.#isSystem = isSystem;
   }
 
   get supports(): StoreSupport {
-    const { uncertainUpToVersion } = this.#membership;
+    const uncertainUpToVersion = this.#membership.lastLink?.uncertainUpToVersion;
     return uncertainUpToVersion === undefined
       ? this.#supports
       : { ...this.#supports, writes: false, uncertainUpToVersion };
   }
 
+  /** The engine's time stands still after the system's clock was set back, and a `ttl` has to count from there. */
+  protected override now(): number {
+    return Math.max(Date.now(), this.#membership.lastLink?.now() ?? 0);
+  }
+
+  /** A guest's reads that are started together share a request. */
   async getEntry(key: BytesLike): Promise<Entry | undefined> {
-    return this.#call({ type: 'getEntry', key: keyBytes(key) });
+    if (this.#membership.lastLink?.isRemote !== true)
+      return this.#call({ type: 'getEntry', key: keyBytes(key) });
+    const entry = this.#reads.get(withOwnBytes(keyBytes(key)));
+    this.#membership.beforeNextCall(this.#reads);
+    return entry;
   }
 
   override async has(key: BytesLike): Promise<boolean> {
@@ -101,18 +127,33 @@ class SharedStore extends BaseStore {
   override async count(range?: RangeOptions): Promise<number> {
     const { keys, isEmpty, limit, signal } = checkRange(range);
     signal?.throwIfAborted();
-    return this.#call({ type: 'count', range: isEmpty ? { limit: 0 } : { ...boundsOf(keys), limit } });
+    return this.#call(
+      { type: 'count', range: isEmpty ? { limit: 0 } : { ...boundsOf(keys), limit } },
+      signal,
+    );
   }
 
   async commit(commands: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
-    return this.#call({ type: 'commit', commands: commitCommand(commands, options).commands, options });
+    const checked = commitCommand(commands, options).commands;
+    return this.#call({ type: 'commit', commands: checked, options: this.#withDurability(options) });
   }
 
   /** The owner adds, so processes that count together never conflict. */
   override async increment(key: BytesLike, by = 1, options: DurabilityOption = {}): Promise<number> {
     incrementStep(by);
     checkSubmitOptions(options);
-    return this.#call({ type: 'increment', key: keyBytes(key), by, options });
+    return this.#call({ type: 'increment', key: keyBytes(key), by, options: this.#withDurability(options) });
+  }
+
+  async stats(): Promise<EngineStats> {
+    return this.#call({ type: 'stats' });
+  }
+
+  async runCompactionNow(
+    options: { readonly whole?: boolean | undefined } = {},
+  ): ReturnType<SharedStore['runCompactionNow']> {
+    checkKnownOptions(options, ['whole'], 'options');
+    return this.#call({ type: 'compact', options });
   }
 
   watch(options: ExpiryWatchOptions<Position>): ExpiryWatch<Position>;
@@ -130,7 +171,7 @@ class SharedStore extends BaseStore {
 
   /** The same view as an engine returns, so that what is nested in it has the same keys in both. */
   override system(name: string): KvStore {
-    return new PartOfStore(new SharedStore(this.#membership, true, this.#supports), prefixOfSystem(name));
+    return new PartOfStore(new MemberStore(this.#membership, this.#options, true), prefixOfSystem(name));
   }
 
   /** Waits for the calls that were made. If this process is the owner, another one takes over. */
@@ -138,9 +179,16 @@ class SharedStore extends BaseStore {
     if (!this.#isSystem) await this.#membership.close();
   }
 
-  #call<Result>(request: Read | Write): Promise<Result> {
+  #withDurability<Options extends DurabilityOption>(options: Options): Options {
+    return { ...options, durability: options.durability ?? this.#options.durability };
+  }
+
+  #call<Result>(request: Read | Write | Upkeep, signal?: AbortSignal): Promise<Result> {
     // The request waits for an owner, and is sent again to the next one.
-    return this.#membership.call({ ...withOwnBytes(request), isSystem: this.#isSystem }) as Promise<Result>;
+    return this.#membership.call(
+      { ...withOwnBytes(request), isSystem: this.#isSystem },
+      signal,
+    ) as Promise<Result>;
   }
 
   #range<Item extends Uint8Array | [Uint8Array, unknown]>(
@@ -149,7 +197,7 @@ class SharedStore extends BaseStore {
   ): StoreRange<Item> {
     const checked = checkRange(options);
     const page = (range: RangeOptions): Promise<{ items: Item[]; isCut: boolean }> =>
-      this.#call({ type, range });
+      this.#call({ type, range }, checked.signal);
     async function* all(): AsyncGenerator<Item, void, undefined> {
       const { reverse, signal } = checked;
       let { keys } = checked;

@@ -13,6 +13,7 @@ import {
   lstatSync,
   mkdirSync,
   mkdtempSync,
+  readdirSync,
   readFileSync,
   renameSync,
   rmSync,
@@ -25,9 +26,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 
-import { CodedError } from '@htkv/store';
+import type { SingleNodeEngine } from '@htkv/engine';
+import { CodedError, errorCode } from '@htkv/store';
 
-import { OwnerGone, type Link, type OwnedEngine, type Request } from './requests.ts';
+import { OwnerGone, type Link, type Request } from './requests.ts';
 import { Session } from './session.ts';
 import type { AllTurns } from './turns.ts';
 
@@ -35,6 +37,8 @@ const FOLDER = '.htkv-shared';
 const SOCKET = 'socket';
 /** A file with the `uncertainUpToVersion` of the owner's engine, if it has one. A request for it would make each guest wait. */
 const UNCERTAIN = 'uncertain';
+/** A file by which an owner says that it is later than 0.3.0. It has the engine's time, for a guest that has had no reply yet. */
+const PROTOCOL_2 = 'protocol-2';
 /** macOS takes 103 bytes, and Linux 107. */
 const PATH_BYTES_MAX = 103;
 const LENGTH_BYTES = 4;
@@ -42,7 +46,7 @@ const LENGTH_BYTES = 4;
 const MESSAGE_BYTES_MAX = 2 ** 30;
 
 type Failure = Pick<CodedError, 'name' | 'message' | 'code' | 'details'>;
-type Reply = readonly [id: number, result: unknown, failure?: Failure];
+type Reply = readonly [id: number, result: unknown, failure?: Failure, now?: number];
 
 /** Whether processes share the directory, or did until they were killed. */
 export function isShared(dataDir: string): boolean {
@@ -50,10 +54,11 @@ export function isShared(dataDir: string): boolean {
 }
 
 /** Serves `engine` to guests. It holds the directory's lock, so what is in the folder is stale. Closing the link closes it. */
-export async function listen(engine: OwnedEngine, dataDir: string): Promise<Link> {
+export async function listen(engine: SingleNodeEngine, dataDir: string): Promise<Link> {
   const folder = join(dataDir, FOLDER);
   const { uncertainUpToVersion } = engine.supports;
-  const turns: AllTurns = new Map();
+  const turns: AllTurns = new Set();
+  const session = new Session(engine, turns, false);
   const guests = new Set<Socket>();
   const server = createServer((socket) => {
     guests.add(socket.once('close', () => guests.delete(socket)));
@@ -66,6 +71,7 @@ export async function listen(engine: OwnedEngine, dataDir: string): Promise<Link
     if ((statSync(folder).mode & 0o077) !== 0) throw new Error('the file system does not keep permissions');
     if (uncertainUpToVersion !== undefined)
       writeFileSync(join(folder, UNCERTAIN), String(uncertainUpToVersion));
+    writeFileSync(join(folder, PROTOCOL_2), String(session.now));
     // Node removes the name that it listens on as late as the process ends, when it might be that of the next owner.
     const name = randomBytes(4).toString('hex');
     // Without `exclusive`, the primary of Node's `cluster` would listen instead of this worker.
@@ -74,7 +80,8 @@ export async function listen(engine: OwnedEngine, dataDir: string): Promise<Link
     // When root has taken over another user's store, the lock file is that user's, whose processes must still get in.
     const { uid, gid } = lstatSync(join(dataDir, 'LOCK'));
     if (process.geteuid?.() === 0 && uid !== 0)
-      for (const path of [join(folder, name), folder]) lchownSync(path, uid, gid);
+      for (const path of [...readdirSync(folder).map((each) => join(folder, each)), folder])
+        lchownSync(path, uid, gid);
     renameSync(join(folder, name), join(folder, SOCKET));
   } catch (cause) {
     server.close();
@@ -85,9 +92,10 @@ export async function listen(engine: OwnedEngine, dataDir: string): Promise<Link
   }
   // A guest that cannot be accepted, for lack of file descriptors, connects again.
   server.unref().on('error', () => undefined);
-  const session = new Session(engine, turns, false);
   return {
     isRemote: false,
+    isProtocol2: true,
+    now: () => session.now,
     uncertainUpToVersion,
     call: (request) => session.answer(request),
     close: async () => {
@@ -115,7 +123,11 @@ export async function reach(dataDir: string, onGone: () => void): Promise<Link> 
   let isGone = false;
   /** Calls that keep the process alive. */
   let holding = 0;
-  receive(socket, ([id, result, failure]: Reply) => {
+  const uncertainUpToVersion = numberIn(dataDir, UNCERTAIN);
+  const openedAt = numberIn(dataDir, PROTOCOL_2);
+  let ownersTime = openedAt ?? 0;
+  receive(socket, ([id, result, failure, now = ownersTime]: Reply) => {
+    ownersTime = now;
     if (failure === undefined) waiting.get(id)?.resolve(result);
     else waiting.get(id)?.reject(errorOf(failure));
   });
@@ -139,9 +151,24 @@ export async function reach(dataDir: string, onGone: () => void): Promise<Link> 
       if (holds && (holding -= 1) === 0) socket.unref();
     }
   };
-  const note = join(dataDir, FOLDER, UNCERTAIN);
-  const uncertainUpToVersion = existsSync(note) ? Number(readFileSync(note, 'utf8')) : undefined;
-  return { isRemote: true, uncertainUpToVersion, call, close: async () => void socket.destroy() };
+  return {
+    isRemote: true,
+    isProtocol2: openedAt !== undefined,
+    now: () => ownersTime,
+    uncertainUpToVersion,
+    call,
+    close: async () => void socket.destroy(),
+  };
+}
+
+/** Undefined if the owner has not written that file, or has removed it as it ended. */
+function numberIn(dataDir: string, name: string): number | undefined {
+  try {
+    return Number(readFileSync(join(dataDir, FOLDER, name), 'utf8'));
+  } catch (error) {
+    if (errorCode(error) === 'ENOENT') return undefined;
+    throw error;
+  }
 }
 
 /** Guests do not keep the owner alive: one of them takes over. */
@@ -150,7 +177,7 @@ function serve(socket: Socket, session: Session): void {
   receive(socket, ([id, request]: readonly [number, Request]) => {
     session
       .answer(request)
-      .then((result) => send(socket, [id, result]))
+      .then((result) => send(socket, [id, result, undefined, session.now]))
       .catch(({ name, message, code, details }: Failure) =>
         send(socket, [id, undefined, { name, message, code, details }]),
       );

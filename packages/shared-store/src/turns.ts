@@ -1,66 +1,139 @@
 /**
- * Fairness on a contended key. The owner reads and commits in one turn of its event loop, and a guest needs two round trips, so the
- * guest would lose every time. When it reads a key again after a conflict, other processes' reads of that key wait for its commit.
- * Versions keep the writes correct with or without that.
+ * Fairness under contention. The owner reads and commits in one turn of its event loop, and a guest needs two round trips, so the
+ * guest would lose every time. A process that reads again after a conflict therefore gets a turn: until it commits, the writes of other
+ * processes to what it reads wait. Turns are served in order. Versions keep the writes correct with or without them.
  */
-import { Buffer } from 'node:buffer';
+import { Footprint } from './footprint.ts';
+import type { Read, Write } from './requests.ts';
 
-import type { BytesLike } from '@htkv/store';
-
-/** The longest that one process delays the others. */
-const TURN_MS = 50;
+/** The first turn is short, because a process that reads after a conflict may not write again. */
+const TURN_MS_FIRST = 50;
+/** The longest that one turn delays others, and for which a conflict is remembered. */
+const TURN_MS_MAX = 1_000;
+/** The number of conflicts that are remembered of one process. */
+const CONFLICTS_MAX = 64;
 
 interface Turn {
-  readonly holder: object;
-  readonly end: () => void;
-  readonly ended: Promise<void>;
+  readonly footprint: Footprint;
+  readonly ended: PromiseWithResolvers<void>;
+  beganAt?: number;
+  timer?: ReturnType<typeof setTimeout>;
 }
 
-/** The running turns of an engine, by key. */
-export type AllTurns = Map<string, Turn>;
+interface Conflict {
+  readonly footprint: Footprint;
+  readonly at: number;
+  readonly turnMs: number;
+}
+
+/** The running and waiting turns of an engine, oldest first. */
+export type AllTurns = Set<Turn>;
 
 /** The turns of one process. */
 export class Turns {
   readonly #all: AllTurns;
-  /** The keys of its last commit that has lost to another write. */
-  #lost = new Set<string>();
+  #conflicts: Conflict[] = [];
+  /** Its last turn, until it commits; that may be after the turn has ended. */
+  #turn: Turn | undefined;
+  /** Resolves when its last delayed request may run. Later ones wait for that, so that they keep their order. */
+  #delayed: Promise<unknown> | undefined;
 
   constructor(all: AllTurns) {
     this.#all = all;
   }
 
-  /** Whether there is no contention, and so nothing to wait for. */
-  get isIdle(): boolean {
-    return this.#all.size === 0 && this.#lost.size === 0;
+  /** Resolves when `request` may run; undefined if it may at once. */
+  admit(request: Read | Write): Promise<unknown> | undefined {
+    const delayed = this.#delayed?.then(() => this.#waitFor(request)) ?? this.#waitFor(request);
+    if (delayed === undefined) return undefined;
+    this.#delayed = delayed;
+    const forget = (): void => void (this.#delayed === delayed && (this.#delayed = undefined));
+    delayed.then(forget, forget);
+    return delayed;
   }
 
-  async beforeRead(key: BytesLike): Promise<void> {
-    const name = nameOf(key);
-    for (let turn; (turn = this.#all.get(name)) !== undefined && turn.holder !== this;) await turn.ended;
-    if (!this.#lost.delete(name) || this.#all.has(name)) return;
-    const { promise: ended, resolve } = Promise.withResolvers<void>();
-    const end = (): void => {
-      clearTimeout(timer);
-      this.#all.delete(name);
-      resolve();
+  /** `reached` is the last key of a range that has more. */
+  afterRead(read: Read, reached: Uint8Array | undefined): void {
+    if (this.#hasTurn) this.#turn!.footprint.addRead(read, reached);
+  }
+
+  /** Ends the turn that `write` was read in, once it is decided. Returns the length of the next, should it have lost. */
+  afterCommit(write: Write): number {
+    const turn = this.#turn;
+    if (turn === undefined || !turn.footprint.overlaps(footprintOf(write))) return TURN_MS_FIRST;
+    this.end();
+    const neededMs = performance.now() - (turn.beganAt ?? 0);
+    return neededMs > TURN_MS_MAX ? TURN_MS_FIRST : Math.min(TURN_MS_MAX, TURN_MS_FIRST + 2 * neededMs);
+  }
+
+  afterConflict(write: Write, turnMs: number): void {
+    if (!dependsOnReads(write)) return;
+    this.#conflicts.push({ footprint: footprintOf(write), at: performance.now(), turnMs });
+    if (this.#conflicts.length > CONFLICTS_MAX) this.#conflicts.shift();
+  }
+
+  end(): void {
+    if (this.#turn !== undefined) this.#release(this.#turn);
+    this.#turn = undefined;
+  }
+
+  get #hasTurn(): boolean {
+    return this.#turn !== undefined && this.#all.has(this.#turn);
+  }
+
+  #waitFor(request: Read | Write): Promise<unknown> | undefined {
+    if ('options' in request)
+      return this.#all.size === 0 ? undefined : this.#earlierTurns(new Footprint().addWritten(request));
+    if (this.#conflicts.length === 0 || this.#hasTurn) return undefined;
+    const [read, now] = [new Footprint().addRead(request), performance.now()];
+    const recent = this.#conflicts.filter(({ at }) => now - at < TURN_MS_MAX);
+    const conflict = recent.find(({ footprint }) => footprint.overlaps(read));
+    this.#conflicts = recent.filter((each) => each !== conflict);
+    return conflict && this.#takeTurn(conflict);
+  }
+
+  #takeTurn({ footprint, turnMs }: Conflict): Promise<void> | undefined {
+    const turn: Turn = { footprint, ended: Promise.withResolvers() };
+    this.#all.add((this.#turn = turn));
+    const begin = (): void => {
+      turn.beganAt = performance.now();
+      turn.timer = setTimeout(() => this.#release(turn), turnMs);
     };
-    const timer = setTimeout(end, TURN_MS);
-    this.#all.set(name, { holder: this, end, ended });
+    const earlier = this.#earlierTurns(footprint);
+    if (earlier === undefined) begin();
+    return earlier?.then(begin);
   }
 
-  /** Ends the turns on the keys of a commit that was just decided. */
-  afterCommit(keys: readonly { readonly key: BytesLike }[]): void {
-    for (const { key } of this.#all.size === 0 ? [] : keys) {
-      const turn = this.#all.get(nameOf(key));
-      if (turn?.holder === this) turn.end();
+  /** A process waits only for turns that are older than its own, so there is no deadlock. */
+  #earlierTurns(footprint: Footprint): Promise<unknown> | undefined {
+    const ends: Promise<void>[] = [];
+    for (const turn of this.#all) {
+      if (turn === this.#turn) break;
+      if (turn.footprint.overlaps(footprint)) ends.push(turn.ended.promise);
     }
+    return ends.length === 0 ? undefined : Promise.all(ends);
   }
 
-  afterConflict(keys: readonly { readonly key: BytesLike }[]): void {
-    this.#lost = new Set(keys.map(({ key }) => nameOf(key)));
+  #release(turn: Turn): void {
+    clearTimeout(turn.timer);
+    this.#all.delete(turn);
+    turn.ended.resolve();
   }
 }
 
-function nameOf(key: BytesLike): string {
-  return Buffer.from(key).toString('latin1');
+function footprintOf(write: Write): Footprint {
+  return new Footprint().addWritten(write).addConditions(write);
+}
+
+/** Whether the write is that of a transaction or an update, which runs again. One that only finds a key taken is not. */
+function dependsOnReads(write: Write): boolean {
+  if (write.type !== 'commit') return false;
+  const { conditions = [], ranges = [] } = write.options;
+  // An empty commit with one condition asks for a position.
+  const conditionsMin = write.commands.length === 0 ? 2 : 1;
+  return (
+    ranges.length > 0 ||
+    conditions.length >= conditionsMin ||
+    write.commands.some(({ ifVersion }) => ifVersion !== undefined)
+  );
 }

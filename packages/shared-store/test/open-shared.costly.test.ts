@@ -85,7 +85,7 @@ test('of several that start at once in a long path, all get the store, and nobod
     (await Promise.all(stores.map((store) => store.increment('count')))).toSorted((a, b) => a - b),
   ).toEqual([1, 2, 3]);
   expect(statSync(join(dataDir, '.htkv-shared')).mode & 0o777).toBe(0o700);
-  expect(readdirSync(join(dataDir, '.htkv-shared'))).toEqual(['socket']);
+  expect(readdirSync(join(dataDir, '.htkv-shared'))).toEqual(['protocol-2', 'socket']);
 });
 
 test.runIf(process.geteuid?.() === 0)(
@@ -130,6 +130,7 @@ test('an engine that does not share keeps all out', async () => {
 test.each([
   { dataDir: undefined },
   { timeoutMs: -1 },
+  { callTimeoutMs: 0 },
   { readOnly: true },
   { clock: () => 0 },
   { durabilty: 'os' },

@@ -2,4 +2,4 @@
 import { openShared } from '@htkv/shared-store';
 
 await openShared({ dataDir: process.argv[2]!, memoryBudget: 2 ** 24, ballastBytes: 0 });
-process.send!('ready');
+process.on('message', () => undefined).send!('ready');

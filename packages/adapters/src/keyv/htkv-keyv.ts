@@ -14,6 +14,7 @@ import {
 import { argumentTypeError } from '../base/argument-type-error.ts';
 import { decodeText, getText, getTexts } from '../base/decode-text.ts';
 import { storeTtl } from '../base/store-ttl.ts';
+import { warnOfDurability } from '../base/warn-of-durability.ts';
 import { givenKey, prefixOf, storedKey } from './stored-key.ts';
 
 export interface HtkvKeyvOptions extends DurabilityOption {
@@ -59,6 +60,7 @@ export class HtkvKeyv {
       throw argumentTypeError(`expected namespace to be text, got ${typeof namespace}`);
     this.#store = namespace === '' ? store : prefixed(store, prefixOf(namespace));
     this.#durability = { durability };
+    warnOfDurability(durability, 'HtkvKeyv');
   }
 
   /** Internal. Keyv 6 reads it when it takes a store, which is the only sign of its version that a store gets. */

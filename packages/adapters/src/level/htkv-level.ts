@@ -16,6 +16,7 @@ import type { AbstractDatabaseOptions } from 'abstract-level';
 
 import { argumentTypeError } from '../base/argument-type-error.ts';
 import { getText, getTexts } from '../base/decode-text.ts';
+import { warnOfDurability } from '../base/warn-of-durability.ts';
 import { batchCommands, type Operation } from './level-batch.ts';
 import { ENCODINGS, type Format } from './level-format.ts';
 import { LevelIterator, type IteratorOptions, type Reads } from './level-iterator.ts';
@@ -66,6 +67,7 @@ export class HtkvLevel<Key = string, Value = string> extends SyncedLevelBase<Key
     super(manifest, others);
     this.#source = source;
     this.#durability = durability === undefined ? {} : { durability };
+    warnOfDurability(durability, 'HtkvLevel');
   }
 
   async _open(options: OpenOptions): Promise<void> {

@@ -4,6 +4,7 @@ import type { Awaitable, KvStore, StoreWatch } from '@htkv/engine/store';
 import { argumentTypeError } from '../base/argument-type-error.ts';
 import { decodeText, getText, getTexts } from '../base/decode-text.ts';
 import { storeTtl } from '../base/store-ttl.ts';
+import { warnOfDurability } from '../base/warn-of-durability.ts';
 import {
   checkCallOptions,
   checkDriverOptions,
@@ -89,6 +90,7 @@ function driverCalls(
   canWatch: boolean,
 ): Omit<HtkvDriver, 'options' | 'getInstance'> {
   const { durability } = options;
+  warnOfDurability(durability, 'htkvDriver');
   const watches = new Set<() => Promise<void>>();
 
   const use = async <Result>(

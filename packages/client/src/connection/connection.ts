@@ -29,6 +29,8 @@ interface Call {
   readonly body?: string | undefined;
   /** The `Idempotency-Key` header, which only a write has. */
   readonly idempotencyKey?: string;
+  /** Ends a read, which rejects with its reason. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 const PAUSE_MS_FIRST = 50;
@@ -101,8 +103,8 @@ export class Connection {
   }
 
   /** A read whose response is JSON. `body` is for a query that is too long for a URL. */
-  async ask(path: string, body?: unknown): Promise<unknown> {
-    return jsonOf(await this.#retrying({ path, body: JSON.stringify(body) }));
+  async ask(path: string, body?: unknown, signal?: AbortSignal): Promise<unknown> {
+    return jsonOf(await this.#retrying({ path, body: JSON.stringify(body), signal }));
   }
 
   /**
@@ -136,7 +138,7 @@ export class Connection {
 
   async #retrying(call: Call): Promise<Reply> {
     const limit = AbortSignal.timeout(this.#options.timeoutMs);
-    const signal = AbortSignal.any([limit, this.#closing.signal]);
+    const signal = AbortSignal.any([limit, this.#closing.signal, ...(call.signal ? [call.signal] : [])]);
     const beganAt = Date.now();
     let mayBeMade = false;
     let pauseMs = PAUSE_MS_FIRST;
@@ -148,6 +150,7 @@ export class Connection {
         // The connection can break after the headers of a response as well.
         return { headers: response.headers, body: new Uint8Array(await response.arrayBuffer()) };
       } catch (error) {
+        call.signal?.throwIfAborted();
         mayBeMade ||= call.idempotencyKey !== undefined && mayHaveWritten(error);
         const isRetried = canRetry(error);
         if (isRetried) this.leave(url);
@@ -155,6 +158,7 @@ export class Connection {
           await pause(pauseMs, signal);
           pauseMs = Math.min(2 * pauseMs, PAUSE_MS_MAX);
         }
+        call.signal?.throwIfAborted();
         const isTooLate = mayBeMade && Date.now() - beganAt > REPEATABLE_MS;
         if (isRetried && !signal.aborted && !isTooLate) continue;
         // The refusal of a later try says nothing about an earlier one.

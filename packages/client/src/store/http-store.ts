@@ -29,7 +29,7 @@ import {
   type StoreWatch,
   type WatchOptions,
 } from '@htkv/store';
-import { durabilityOf, setCommand } from '@htkv/store/internal';
+import { durabilityOf, GatheredReads, setCommand, withOwnBytes } from '@htkv/store/internal';
 
 import { Connection } from '../connection/connection.ts';
 import {
@@ -102,6 +102,10 @@ export class HttpStore extends BaseStore {
     systemKeys: false,
   };
   readonly #connection: Connection;
+  readonly #reads = new GatheredReads({
+    one: (key) => this.#entryOf(key),
+    many: (keys) => this.#entriesOf(keys),
+  });
   /** Watches that the server has not begun yet. A write of this store waits for them, so that they see it. */
   readonly #beginning = new Set<Promise<void>>();
 
@@ -126,8 +130,12 @@ export class HttpStore extends BaseStore {
     Object.assign(this.supports, { writes: uncertainUpToVersion === undefined, uncertainUpToVersion });
   }
 
+  /** Reads that are started together share a request. */
   override async getEntry(key: BytesLike): Promise<Entry | undefined> {
-    const bytes = keyBytes(key);
+    return this.#reads.get(withOwnBytes(keyBytes(key)));
+  }
+
+  async #entryOf(bytes: Uint8Array): Promise<Entry | undefined> {
     if (bytes.length > URL_KEY_BYTES_MAX) return (await this.#entriesOf([bytes]))[0];
     const response = await this.#connection.get(`values/${toBase64Url(bytes)}?encoding=base64`);
     if (response === undefined) return undefined;
@@ -165,12 +173,13 @@ export class HttpStore extends BaseStore {
   }
 
   override async count(range: RangeOptions = {}): Promise<number> {
-    const { keys, isEmpty, limit } = checkRange(range);
-    if (isEmpty) return 0;
+    const { keys, isEmpty, limit, signal } = checkRange(range);
+    if (isEmpty || limit === 0) return 0;
     if ((keys.lower?.length ?? 0) + (keys.upper?.length ?? 0) > URL_KEY_BYTES_MAX) return super.count(range);
     const query = new URLSearchParams({ ...boundTexts(keys), encoding: 'base64' });
-    const { count } = (await this.#connection.ask(`count?${query.toString()}`)) as { readonly count: number };
-    return Math.min(count, limit);
+    if (Number.isSafeInteger(limit)) query.set('limit', String(limit));
+    const reply = await this.#connection.ask(`count?${query.toString()}`, undefined, signal);
+    return Math.min((reply as { readonly count: number }).count, limit);
   }
 
   /** Rejects with `CLIENT_COMMIT_UNKNOWN` if no response has arrived in time: the writes may have been made. */

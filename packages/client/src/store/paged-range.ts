@@ -62,13 +62,15 @@ export class PagedRange<Item> implements StoreRange<Item> {
     query.set('limit', String(limit));
     if (cursor !== undefined) query.set('cursor', cursor);
     const path = `entries?${query.toString()}`;
-    if (path.length <= URL_CHARACTERS_MAX) return (await this.#connection.ask(path)) as Page;
+    const { signal } = this.#range;
+    if (path.length <= URL_CHARACTERS_MAX)
+      return (await this.#connection.ask(path, undefined, signal)) as Page;
     const body = {
       ...Object.fromEntries(query),
       limit,
       reverse: query.has('reverse'),
       values: !query.has('values'),
     };
-    return (await this.#connection.ask('entries', body)) as Page;
+    return (await this.#connection.ask('entries', body, signal)) as Page;
   }
 }

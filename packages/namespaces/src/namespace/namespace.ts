@@ -5,6 +5,8 @@
 import type {
   BytesLike,
   Entry,
+  ExpiryWatch,
+  ExpiryWatchOptions,
   KvStore,
   Position,
   RangeOptions,
@@ -126,7 +128,9 @@ export class Namespace {
   }
 
   /** The changes of its keys, as the `watch` of a store has them. */
-  watch(options?: WatchOptions<Position>): StoreWatch {
+  watch(options: ExpiryWatchOptions<Position>): ExpiryWatch<Position>;
+  watch(options?: WatchOptions<Position>): StoreWatch;
+  watch(options?: WatchOptions<Position>): ExpiryWatch<Position> {
     return this.#limited.watch(options);
   }
 

@@ -123,7 +123,9 @@ export class OptimisticTransaction extends WritingTransaction implements StoreTr
     const own = new MergedWrites(this.writes, range, this.timestamp);
     const read: ContentRead = { keys, reverse, reached: undefined, isWhole: false, versions: [] };
     this.#ranges.push(read);
-    for await (const [key, entry] of this.#store.fullEntries({ ...boundsOf(keys), reverse, signal })) {
+    // Each own write hides at most one entry, so the caller has its limit before the store's is used up.
+    const limit = Number.isSafeInteger(range.limit + own.count) ? range.limit + own.count : undefined;
+    for await (const [key, entry] of this.#store.fullEntries({ ...boundsOf(keys), reverse, signal, limit })) {
       this.requireOpen();
       read.reached = copyBytes(key);
       read.versions.push([read.reached, entry.version]);

@@ -25,13 +25,16 @@ export async function runLastSteps(steps: readonly LastStep[]): Promise<VersionC
 }
 
 /** Makes a transaction wait for `work`. Its failure fails the transaction, unless the program has awaited the result. */
-export function partOf(transaction: object, work: Promise<void>): Promise<void> {
+export function partOf<Result>(transaction: object, work: Promise<Result>): Promise<Result> {
   let isAwaited = false;
   work.catch(() => undefined);
   addLastStep(transaction, () =>
-    work.catch((error: Error) => (isAwaited ? undefined : Promise.reject(error))),
+    work.then(
+      () => undefined,
+      (error: Error) => (isAwaited ? undefined : Promise.reject(error)),
+    ),
   );
-  const observed = (...handlers: Parameters<Promise<void>['then']>): Promise<unknown> => {
+  const observed = (...handlers: Parameters<Promise<Result>['then']>): Promise<unknown> => {
     isAwaited = true;
     return work.then(...handlers);
   };

@@ -82,6 +82,10 @@ export class MergedWrites {
     this.#now = now;
   }
 
+  get count(): number {
+    return this.#writes.length;
+  }
+
   /** Whether there is nothing left to merge. */
   get isOver(): boolean {
     return this.#next === this.#writes.length;

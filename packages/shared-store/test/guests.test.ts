@@ -1,0 +1,169 @@
+/** Proves that a guest gets its turn, its options and its answers, whatever the owner does. */
+import { once } from 'node:events';
+import { rmSync } from 'node:fs';
+import { fork } from 'node:child_process';
+import { join } from 'node:path';
+
+import { freshDirectory } from '@htkv/development/fresh-directory';
+import { jitter, systemTime } from '@htkv/development/real-time';
+import { SingleNodeEngine, type StoreTransaction } from '@htkv/engine';
+import { openShared, type SharedOptions, type SharedStore } from '@htkv/shared-store';
+import { expect, onTestFinished, test, vi } from 'vitest';
+
+import { Session } from '../src/session.ts';
+
+const CONFIG = { memoryBudget: 2 ** 22, ballastBytes: 0, workerThreads: 0, durability: 'os' } as const;
+const text = (bytes: Uint8Array | undefined): string | undefined => bytes && Buffer.from(bytes).toString();
+
+async function open(dataDir: string, options: Partial<SharedOptions> = {}): Promise<SharedStore> {
+  const store = await openShared({ dataDir, ...CONFIG, ...options });
+  onTestFinished(() => store.close());
+  return store;
+}
+
+function spyOnRequests(): () => unknown[] {
+  const answer = vi.spyOn(Session.prototype, 'answer');
+  onTestFinished(() => answer.mockRestore());
+  return () => answer.mock.calls.splice(0).map(([request]) => request);
+}
+
+const keyAt = (index: number): string => `job/${String(index).padStart(9, '0')}`;
+
+async function moveFirstToEnd(tx: StoreTransaction): Promise<void> {
+  const [[key]] = (await tx.entries({ prefix: 'job/', limit: 1 }).toArray()) as [[Uint8Array, Uint8Array]];
+  tx.delete(key);
+  tx.put(keyAt(Number(text(key)!.slice(4)) + 3), '');
+}
+
+const CONTESTS: Record<
+  string,
+  [ofOwner: (store: SharedStore) => Promise<unknown>, ofGuest: (tx: StoreTransaction) => Promise<unknown>]
+> = {
+  'the first entry of a range': [(owner) => owner.transaction(moveFirstToEnd), moveFirstToEnd],
+  'a key that the owner writes without reading it': [
+    (owner) => owner.increment('count'),
+    async (tx) => tx.put('copy', (await tx.get('count')) ?? ''),
+  ],
+  'a range that it only reads, slowly': [
+    (owner) => owner.put(keyAt(1), ''),
+    async (tx) => {
+      await tx.entries({ prefix: 'job/' }).toArray();
+      await jitter(tx.attempt < 3 ? 60 : 0);
+    },
+  ],
+};
+
+test.for(Object.keys(CONTESTS))('two guests get their turns at %s', async (name) => {
+  const [ofOwner, ofGuest] = CONTESTS[name]!;
+  const dataDir = freshDirectory();
+  const [owner, ...guests] = [await open(dataDir), await open(dataDir), await open(dataDir)];
+  await owner.putMany([0, 1, 2].map((index) => [keyAt(index), '']));
+  let isRunning = true;
+  const running = (async (): Promise<void> => {
+    for (;;) if (await ofOwner(owner).then(() => !isRunning)) return;
+  })();
+  const results = await Promise.allSettled(
+    guests.map(async (guest) => {
+      for (let round = 0; round < 3; round += 1) await guest.transaction(ofGuest, { attempts: 12 });
+    }),
+  );
+  isRunning = false;
+  await running;
+  expect([results.map(({ status }) => status), await owner.count({ prefix: 'job/' })]).toEqual([
+    ['fulfilled', 'fulfilled'],
+    3,
+  ]);
+});
+
+test('writes that wait for the turn of another process keep their order', async () => {
+  const dataDir = freshDirectory();
+  const [owner, guest] = [await open(dataDir), await open(dataDir)];
+  await guest.put('hot', '', { ifVersion: 99 });
+  await guest.get('hot');
+  const calls = [
+    owner.put('hot', 'first'),
+    owner.put('cold', 'second'),
+    Promise.resolve(owner.get('hot')).then(text),
+  ];
+  expect(await Promise.all(calls)).toEqual(['applied', 'applied', 'first']);
+  expect((await owner.getEntry('hot'))!.version).toBeLessThan((await owner.getEntry('cold'))!.version);
+});
+
+test('reads that start together are one request, which no write overtakes, and a range asks for its limit', async () => {
+  const dataDir = freshDirectory();
+  const [owner, guest] = [await open(dataDir), await open(dataDir)];
+  await owner.putMany(['a', 'b', 'c', 'd'].map((key) => [key, key]));
+  const requests = spyOnRequests();
+  const [values] = await Promise.all([
+    Promise.all(['a', 'b', 'x'].map(async (key) => guest.get(key))),
+    guest.put('x', ''),
+  ]);
+  expect(values.map(text)).toEqual(['a', 'b', undefined]);
+  expect(requests()).toMatchObject([{ type: 'getEntries' }, { type: 'commit' }]);
+  const first = await guest.transaction((tx) => {
+    tx.delete('a');
+    return tx.entries({ limit: 1 }).toArray();
+  });
+  expect([first.map(([key]) => text(key)), requests()[0]]).toMatchObject([['b'], { range: { limit: 2 } }]);
+});
+
+test('each process writes with its own durability', async () => {
+  const dataDir = freshDirectory();
+  const owner = await open(dataDir, { durability: 'memory' });
+  const [given, byDefault] = [await open(dataDir), await open(dataDir, { durability: undefined })];
+  const requests = spyOnRequests();
+  await owner.put('a', '');
+  await given.increment('b');
+  await byDefault.put('c', '');
+  await byDefault.put('d', '', { durability: 'os' });
+  expect(requests()).toMatchObject(
+    ['memory', 'os', 'disk', 'os'].map((durability) => ({ options: { durability } })),
+  );
+});
+
+test('a guest has figures and compaction, except from an owner of 0.3.0, whom it asks key by key', async () => {
+  const dataDir = freshDirectory();
+  const [owner, guest] = [await open(dataDir), await open(dataDir)];
+  await guest.putMany([
+    ['a', '1'],
+    ['b', '2'],
+  ]);
+  expect(Object.keys(await guest.runCompactionNow({ whole: true })).length).toBeGreaterThan(0);
+  expect(Object.keys(await guest.stats())).toEqual(Object.keys(await owner.stats()));
+
+  rmSync(join(dataDir, '.htkv-shared', 'protocol-2'));
+  const ofOldOwner = await open(dataDir);
+  const requests = spyOnRequests();
+  expect((await Promise.all([ofOldOwner.get('a'), ofOldOwner.get('b')])).map(text)).toEqual(['1', '2']);
+  await expect(ofOldOwner.runCompactionNow()).rejects.toMatchObject({ code: 'ENGINE_UNSUPPORTED' });
+  expect(requests()).toMatchObject([{ type: 'getEntry' }, { type: 'getEntry' }]);
+});
+
+test("a ttl counts from the engine's time, which is ahead after the clock was set back", async () => {
+  const dataDir = freshDirectory();
+  const engine = await SingleNodeEngine.open({ dataDir, ...CONFIG, clock: () => systemTime() + 3_600_000 });
+  await engine.put('a', '', { ttl: 1 });
+  await engine.close();
+  for (const store of [await open(dataDir), await open(dataDir)]) {
+    await store.put('session', '', { ttl: 60_000 });
+    expect(await store.consume('session')).toBeDefined();
+  }
+});
+
+test('a signal and callTimeoutMs end the wait for a stopped owner, and closing does not wait for it', async () => {
+  const dataDir = freshDirectory();
+  const owner = fork(join(import.meta.dirname, 'waiting-worker.ts'), [dataDir], { execArgv: [] });
+  onTestFinished(() => void owner.kill('SIGKILL'));
+  await once(owner, 'message');
+  const [patient, impatient] = [await open(dataDir), await open(dataDir, { callTimeoutMs: 20 })];
+  owner.kill('SIGSTOP');
+  const controller = new AbortController();
+  const { signal } = controller;
+  const ranges = [patient.entries({ signal }).toArray(), patient.count({ signal })];
+  controller.abort({ code: 'enough' });
+  const results = await Promise.allSettled([...ranges, impatient.get('a'), impatient.put('a', '')]);
+  expect(results).toMatchObject(
+    ['enough', 'enough', 'CLIENT_UNREACHABLE', 'CLIENT_COMMIT_UNKNOWN'].map((code) => ({ reason: { code } })),
+  );
+  await Promise.all([patient.close(), impatient.close()]);
+});
